@@ -191,7 +191,8 @@ def _compare_findings(report: HostReport, expected: Sequence[ExpectedFinding], u
                 unmatched.remove(finding)
                 closest = ()
                 break
-            closest = differences if closest is None or len(differences) < len(closest) else closest
+            if closest is None or len(differences) < len(closest):
+                closest = differences
         if closest is None:
             reason = report.inapplicable.get(wanted.id, "")
             if unset:
@@ -210,7 +211,8 @@ def _compare_findings(report: HostReport, expected: Sequence[ExpectedFinding], u
 def _compare_finding(finding: Finding, wanted: ExpectedFinding, ids: Mapping[str, str]) -> Iterable[str]:
     if wanted.severity is not None and finding.severity is not wanted.severity:
         yield f"severity is {finding.severity}, not {wanted.severity}"
-    if wanted.event not in {None, finding.period is not None}:
+    is_event = finding.period is not None
+    if wanted.event is not None and wanted.event != is_event:
         yield "is a current state, not an event" if wanted.event else "is an event, not a current state"
     for part in ("scope", "evidence"):
         actual: Mapping[str, Any] = getattr(finding, part)
@@ -239,9 +241,11 @@ def _compare_offers(actual: Sequence[Offer], wanted: Sequence[ExpectedOffer]) ->
         if expected_offer.say not in offer.say:
             yield f"offer {offer.action} says {offer.say!r}, which does not contain {expected_offer.say!r}"
         if expected_offer.together not in {None, offer.together}:
-            yield f"offer {offer.action} is {'' if offer.together else 'not '}approved together with the step before it"
+            verb = "is" if offer.together else "is not"
+            yield f"offer {offer.action} {verb} approved together with the step before it"
         if expected_offer.expected not in {None, offer.expected}:
-            yield f"offer {offer.action} is {'' if offer.expected else 'not '}expected"
-        yield from _compare_offers(
-            [offer.then] if offer.then else [], [expected_offer.then] if expected_offer.then else []
-        )
+            verb = "is" if offer.expected else "is not"
+            yield f"offer {offer.action} {verb} expected"
+        follow_ups = [offer.then] if offer.then else []
+        expected_follow_ups = [expected_offer.then] if expected_offer.then else []
+        yield from _compare_offers(follow_ups, expected_follow_ups)

@@ -102,10 +102,9 @@ def check_same_types(specs: Sequence[PlaybookSpec], index: int) -> Iterator[Play
         path = ("expects", name)
         for number, other in enumerate(specs[:index]):
             other_spec = other.expects.get(name)
-            if other_spec is not None and (other_spec.type, _type_name(other_spec.of)) != (
-                spec.type,
-                _type_name(spec.of),
-            ):
+            if other_spec is None:
+                continue
+            if other_spec.type != spec.type or _type_name(other_spec.of) != _type_name(spec.of):
                 if other_spec.type in {"list", "map"}:
                     kind = f"a {other_spec.type} of type {other_spec.of}"
                 else:
@@ -134,15 +133,19 @@ def list_label_values(spec: PlaybookSpec) -> frozenset[tuple[str, str]]:
 
 
 def _find_names(pattern: "re.Pattern[str]", spec: PlaybookSpec) -> frozenset[str]:
-    texts = _list_texts(spec.model_dump())
-    return frozenset(name for text in texts for names in pattern.findall(text) for name in names if name)
+    names: set[str] = set()
+    for text in _list_texts(spec.model_dump()):
+        for match_groups in pattern.findall(text):
+            names.update(name for name in match_groups if name)
+    return frozenset(names)
 
 
 def _list_texts(value: Any) -> Iterator[str]:
     if isinstance(value, str):
         yield value
     elif isinstance(value, Mapping | list | tuple):
-        for item in value.values() if isinstance(value, Mapping) else value:
+        items = value.values() if isinstance(value, Mapping) else value
+        for item in items:
             yield from _list_texts(item)
 
 
@@ -175,9 +178,10 @@ def bind_expected(
                 bound[name] = convert_expected(name, spec, values[name])
             except RequestError as error:
                 return Unknown(f"{_location_prefix(locations, name)}expect.{error}")
-        elif typo := get_close_matches(name, unexpected, n=1):
+        elif close_keys := get_close_matches(name, unexpected, n=1):
+            typo = close_keys[0]
             return Unknown(
-                f'{_location_prefix(locations, typo[0])}no playbook reads expect.{typo[0]}; did you mean "{name}"?'
+                f'{_location_prefix(locations, typo)}no playbook reads expect.{typo}; did you mean "{name}"?'
             )
         elif spec.default is not None:
             bound[name] = convert_expected(name, spec, spec.default)
@@ -228,7 +232,9 @@ def _find_misspelt_labels(inventory: Inventory, playbooks: Iterable[Playbook]) -
                 )
         for label, value in sorted(playbook.label_values):
             inventory_values = {host.labels[label] for host in inventory.hosts.values() if label in host.labels}
-            if value not in inventory_values and (misspelt := find_misspelt(value, inventory_values)):
+            if value in inventory_values:
+                continue
+            if misspelt := find_misspelt(value, inventory_values):
                 message = f'playbook {playbook.name} looks for {label}="{value}", which no host has'
                 yield InventoryProblem(message, f'the inventory has "{misspelt}"', is_error=True)
 

@@ -192,8 +192,12 @@ def _describe_type(hint: Any, *, as_plural: bool = False) -> str:
     args = get_args(bare)
     plural = "s" if as_plural else ""
     if isinstance(origin, type) and args:
-        word, last = ("map", args[-1]) if issubclass(origin, Mapping) else ("list", args[0])
-        name = word + plural + ("" if _find_model(last)[0] else f" of {_describe_type(last, as_plural=True)}")
+        is_map = issubclass(origin, Mapping)
+        name = f"map{plural}" if is_map else f"list{plural}"
+        item_type = args[-1] if is_map else args[0]
+        item_model, _ = _find_model(item_type)
+        if item_model is None:
+            name += f" of {_describe_type(item_type, as_plural=True)}"
     else:
         scalar_names = (word for kind, word in _SCALARS.items() if isinstance(bare, type) and issubclass(bare, kind))
         name = next((word + plural for word in scalar_names), "any")
@@ -211,12 +215,14 @@ def _find_model(hint: Any) -> tuple[type[BaseModel] | None, str]:
         return None, ""
     is_map = issubclass(origin, Mapping)
     model, suffix = _find_model(args[-1] if is_map else args[0])
-    return model, f"{'[key]' if is_map else '[]'}{suffix}"
+    subscript = "[key]" if is_map else "[]"
+    return model, f"{subscript}{suffix}"
 
 
 def describe_sampling(probe: ProbeFacts) -> str:
     sampling = f"{probe.sampled}, so that findings can use `confirm`" if probe.confirms else probe.sampled
-    return f"Scope: {probe.scope}. It is {sampling}.{' It needs root.' if probe.root else ''}"
+    text = f"Scope: {probe.scope}. It is {sampling}."
+    return f"{text} It needs root." if probe.root else text
 
 
 def format_example(fact: Fact) -> str:
@@ -232,6 +238,11 @@ def explain_items(facts: Sequence[Fact]) -> str:
     items, _, rest = first.partition("[")
     if not rest:
         return ""
-    mark, name = ("[]", "as: x") if rest.startswith("]") else ("[key]", "as: [key, x]")
-    description = f"`{mark}` stands for any {'item of a list' if mark == '[]' else 'entry of a map'}"
-    return f"{description}. With `each: {items}` and `{name}`, write `x{rest.partition(']')[2]}`."
+    if rest.startswith("]"):
+        description = "`[]` stands for any item of a list"
+        binding = "as: x"
+    else:
+        description = "`[key]` stands for any entry of a map"
+        binding = "as: [key, x]"
+    _, _, field_path = rest.partition("]")
+    return f"{description}. With `each: {items}` and `{binding}`, write `x{field_path}`."

@@ -87,16 +87,16 @@ def _describe_value(hint: Any, definitions: Schema) -> Schema:
         schema: Schema = {"$ref": f"#/$defs/{_define(bare, definitions)}"}
         return {"anyOf": [schema, {"type": "null"}]} if nullable else schema
     if isinstance(origin, type) and args:
-        is_map = issubclass(origin, Mapping)
-        inner = _describe_value(args[-1 if is_map else 0], definitions)
-        if is_map:
-            schema = {"type": "object", "additionalProperties": inner}
+        if issubclass(origin, Mapping):
+            schema = {"type": "object", "additionalProperties": _describe_value(args[-1], definitions)}
         else:
-            schema = {"type": "array", "items": inner}
+            schema = {"type": "array", "items": _describe_value(args[0], definitions)}
     else:
         name = next((name for kind, name in _SCALARS if isinstance(bare, type) and issubclass(bare, kind)), None)
         schema = {"type": name} if name else {}
-    return {**schema, "type": [schema["type"], "null"]} if nullable and schema else schema
+    if nullable and schema:
+        schema["type"] = [schema["type"], "null"]
+    return schema
 
 
 def _define(model: type[BaseModel], definitions: Schema) -> str:

@@ -79,7 +79,8 @@ def _simplify(part: Any) -> Any:
         return part
     if part.get("type") == EXPRESSION["type"]:
         return {"$ref": "#/$defs/Expression"}
-    noise = {key for key in ("title", "default") if not isinstance(part.get(key), dict)}  # a dict is a key of a file
+    # If the value is a dict, the key is the name of a property and not a JSON Schema keyword.
+    noise = {key for key in ("title", "default") if not isinstance(part.get(key), dict)}
     simplified = {key: _simplify(value) for key, value in part.items() if key not in noise}
     options = [option for option in simplified.pop("anyOf", ()) if option != {"type": "null"}]
     if len(options) == 1:

@@ -213,4 +213,7 @@ _INTERFACE_KEY = re.compile(r"(net\.ipv[46]\.(?:conf|neigh))\.(.+)\.(\w+)")
 def split_setting(key: str) -> tuple[str, str]:
     """Split a key into its pattern and interface, such as `net.ipv4.conf.*.rp_filter` and `eth0`."""
     match = _INTERFACE_KEY.fullmatch(key)
-    return (f"{match[1]}.*.{match[3]}", match[2]) if match else (key, "")
+    if match is None:
+        return key, ""
+    prefix, interface, setting = match.groups()
+    return f"{prefix}.*.{setting}", interface

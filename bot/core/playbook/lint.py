@@ -81,7 +81,8 @@ def outline_playbook(
     spec: PlaybookSpec, probes: Mapping[str, Probe[Any]], actions: Mapping[str, Action[Any]]
 ) -> Playbook:
     """The playbook without its checks, which is enough to plan a visit. Raises KeyError for an unknown name."""
-    offered = frozenset(step.action for each in spec.findings for offer in each.offer for step in follow_chain(offer))
+    offers = [offer for finding in spec.findings for offer in finding.offer]
+    offered = frozenset(step.action for offer in offers for step in follow_chain(offer))
     # For `netdiag path`, an action's probes run only when the change is proposed.
     path_only = spec.on_request and spec.on_path
     if path_only:
@@ -147,10 +148,11 @@ def _compile_finding(
     each, item, lets, names = bind_names(checker, path, finding, names)
     where = checker.condition((*path, "where"), finding.where, names)
     when = checker.condition((*path, "when"), finding.when, names)
-    used = [name for condition in (when, where) if condition for name in condition.expression.names & lets.keys()]
+    conditions = [condition.expression for condition in (when, where) if condition]
+    used = [name for expression in conditions for name in expression.names & lets.keys()]
     needed_lets = find_reachable(used, lambda name: lets[name].names & lets.keys())
-    deciding = [each, *(lets[name] for name in needed_lets), when and when.expression, where and where.expression]
-    decisive = [expression for expression in deciding if expression]
+    item_expressions = [*(lets[name] for name in needed_lets), *conditions]
+    decisive = [each, *item_expressions] if each else item_expressions
     momentary = _momentary_probes(checker, path, finding, decisive)
     thresholds, otherwise = _compile_severity(checker, path, finding, names)
     scope = compile_expressions(checker, (*path, "scope"), finding.scope, names)
@@ -191,9 +193,7 @@ def _compile_finding(
         momentary_probes=momentary,
         required_probes=_find_required_probes(checker, decisive),
         masking_probes=_find_required_probes(checker, decisive, labels=False),
-        needs_complete_data=_needs_complete_data(decisive[1:] if each else decisive)
-        if finding.whole is None
-        else finding.whole,
+        needs_complete_data=_needs_complete_data(item_expressions) if finding.whole is None else finding.whole,
         age=age,
         past=past,
         traits=finding.traits,
@@ -210,7 +210,12 @@ def _find_required_probes(
     used = {probe for expression in deciding for probe in (*expression.names, *expression.reads)}
     probes = checker.probes
     starts = used & probes.keys() & set(checker.listed_probes)
-    required = find_reachable(starts, lambda name: set(probes[name].after) - set(() if labels else probes[name].labels))
+
+    def list_dependencies(name: str) -> set[str]:
+        dependencies = set(probes[name].after)
+        return dependencies if labels else dependencies - set(probes[name].labels)
+
+    required = find_reachable(starts, list_dependencies)
     return frozenset(required)
 
 

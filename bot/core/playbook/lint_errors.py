@@ -70,10 +70,12 @@ class PlaybookChecker:
     def require_probes(self, path: PlaybookPath, expressions: Iterable[Expression | None]) -> None:
         """Add an error for each function whose probe is not listed under `probes`."""
         for expression in expressions:
-            for probe in sorted(expression.reads if expression else ()):
+            if expression is None:
+                continue
+            for probe in sorted(expression.reads):
                 if probe not in self.listed_probes:
-                    called = sorted(expression.calls) if expression else []
-                    self.add_error(path, f'{", ".join(called)} reads {probe}: add "{probe}" to probes')
+                    function_names = ", ".join(sorted(expression.calls))
+                    self.add_error(path, f'{function_names} reads {probe}: add "{probe}" to probes')
 
     def require_unique(self, kind: str, ids: list[str]) -> None:
         for index, name in enumerate(ids):
@@ -116,9 +118,9 @@ class PlaybookChecker:
         return compiled
 
     def _check_spelling(self, path: PlaybookPath, source: str, expressions: Iterable[Expression]) -> None:
-        for expression in (
-            expression for expression in expressions if expression.reads or "expect" in expression.names
-        ):
+        for expression in expressions:
+            if not expression.reads and "expect" not in expression.names:
+                continue
             for offset, warning in check_spelling(expression.source, self.probes):
                 before = source[: source.find(expression.source) + offset]
                 line = before.count("\n") + 1

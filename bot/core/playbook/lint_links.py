@@ -39,11 +39,9 @@ def check_links(
                     errors[index].append(PlaybookError(path, message))
         errors[index].extend(check_same_types(specs, index))
         errors[index].extend(_check_traits(spec, {*finding_ids, *external_ids}))
-    for index, error in (
-        *_find_duplicate_ids(specs, layers, "findings"),
-        *_find_duplicate_ids(specs, layers, "measures"),
-    ):
-        errors[index].append(error)
+    for section in ("findings", "measures"):
+        for index, error in _find_duplicate_ids(specs, layers, section):
+            errors[index].append(error)
     return errors
 
 
@@ -68,10 +66,11 @@ def _find_duplicate_ids(
     for index, spec in enumerate(specs):
         for number, part in enumerate(getattr(spec, kind)):
             path: PlaybookPath = (kind, number, "id")
-            other = owners.setdefault((layers[index], part.id), (index, path))
-            if (owner := specs[other[0]].name) != spec.name:
-                message = f'playbook "{owner}" already has a {kind[:-1]} "{part.id}": use another id'
-                yield index, PlaybookError(path, message, related=other)
+            owner_index, owner_path = owners.setdefault((layers[index], part.id), (index, path))
+            owner = specs[owner_index].name
+            if owner != spec.name:
+                message = f'playbook "{owner}" already has a {kind.removesuffix("s")} "{part.id}": use another id'
+                yield index, PlaybookError(path, message, related=(owner_index, owner_path))
 
 
 def collect_symptoms(start: str, explains: Mapping[str, set[str]]) -> set[str]:

@@ -56,8 +56,11 @@ def _check_measure(
 
 def _check_number(checker: PlaybookChecker, path: PlaybookPath, source: str, names: VariableTypes) -> Expression | None:
     expression = checker.expression(path, source, names)
-    kind = expression.kind.name() if expression else ""
-    if expression and not any(number in kind.replace("<", " ").replace(">", " ").split() for number in _NUMBERS):
+    if expression is None:
+        return None
+    kind = expression.kind.name()
+    type_names = kind.replace("<", " ").replace(">", " ").split()
+    if not any(type_name in _NUMBERS for type_name in type_names):
         checker.add_error(path, f"must be a number, but is {describe_type(kind)}")
         return None
     return expression

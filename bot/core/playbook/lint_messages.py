@@ -12,7 +12,6 @@ from bot.core.report.report import EvidenceUnit
 
 MAX_IMPACT_LENGTH = 60
 """The length of heading that fits on a phone screen."""
-_STEP_KEYS = ("say", "on", "run")
 
 
 def compile_messages(
@@ -27,12 +26,16 @@ def compile_messages(
             checker.add_error(
                 (*path, "units", key), f'"{key}" is not an evidence key{suggest_name(key, finding.evidence)}'
             )
-    steps = [
-        ManualStepRule(
-            *(checker.template((*path, "by_hand", number, key), getattr(step, key), names) for key in _STEP_KEYS)
+    steps = []
+    for number, step in enumerate(finding.by_hand):
+        step_path = (*path, "by_hand", number)
+        steps.append(
+            ManualStepRule(
+                message=checker.template((*step_path, "say"), step.say, names),
+                on=checker.template((*step_path, "on"), step.on, names),
+                run=checker.template((*step_path, "run"), step.run, names),
+            )
         )
-        for number, step in enumerate(finding.by_hand)
-    ]
     return FindingMessages(
         impact=impact,
         resolved_text=checker.template((*path, "relief"), finding.relief, names),

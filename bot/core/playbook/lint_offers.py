@@ -91,13 +91,13 @@ def _check_parameter_type(checker: PlaybookChecker, path: PlaybookPath, value: o
             kind = value.single_expression.kind.name().partition("<")[0]
         else:
             kind = "STRING"
-        expected = [kinds for base, kinds in _KINDS if field_info.annotation is base]
-        if expected and kind not in (*expected[0], "DYN"):
-            checker.add_error(path, f"must be {describe_type(expected[0][0])}, but is {describe_type(kind)}")
+        accepted_kinds = next((kinds for base, kinds in _KINDS if field_info.annotation is base), ())
+        if accepted_kinds and kind not in (*accepted_kinds, "DYN"):
+            checker.add_error(path, f"must be {describe_type(accepted_kinds[0])}, but is {describe_type(kind)}")
     elif not (isinstance(value, list) and any(isinstance(item, Template) for item in value)):
-        hint: Any = (
-            Annotated[(field_info.annotation, *field_info.metadata)] if field_info.metadata else field_info.annotation
-        )
+        hint: Any = field_info.annotation
+        if field_info.metadata:
+            hint = Annotated[(field_info.annotation, *field_info.metadata)]
         try:
             TypeAdapter(hint).validate_json(json.dumps(value), strict=True)
         except ValidationError as error:

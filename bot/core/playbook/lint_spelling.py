@@ -33,17 +33,20 @@ class SpellingWarning:
 
 def check_spelling(source: str, probes: Mapping[str, Probe[Any]]) -> Iterator[tuple[int, SpellingWarning]]:
     """Yield each suspicious name in an expression, with its offset."""
-    for match in _SECTION.finditer(_TEXT.sub(lambda text: "_" * len(text[0]), source)):
+    # Masking the string literals, instead of removing them, keeps the offsets valid.
+    masked_source = _TEXT.sub(lambda literal: "_" * len(literal[0]), source)
+    for match in _SECTION.finditer(masked_source):
         suggestion = find_misspelt(match[1], EXPECTED_SECTIONS)
         if suggestion and suggestion != match[1]:
             message = f'there is no built-in expect.{match[1]}; did you mean "{suggestion}"?'
             yield match.start(1), SpellingWarning(message, is_certain=False)
     for match in _LITERAL_NETNS.finditer(source):
         function, first, second = match.groups()
-        if first[1:-1] == HOST_NETNS or first[1:-1].isdecimal():
+        first_value = first[1:-1]  # without the quotes
+        if first_value == HOST_NETNS or first_value.isdecimal():
             continue
         message = f'{first} is not a network namespace: use "host" for the host itself, or an id such as q.netns'
-        if second and (first[1:-1] in COUNTERS or first[1:].startswith("net.")):
+        if second and (first_value in COUNTERS or first_value.startswith("net.")):
             message = f"the network namespace comes first: write {function}({second}, {first})"
         yield match.start(2), SpellingWarning(message, is_certain=True)
     for offset, function, name in _list_names(source):
@@ -114,7 +117,9 @@ def find_setting(key: str) -> str | None:
         return plain
     full_key = next((name for name in sorted(SETTINGS) if name.endswith(f".{plain}")), None)
     suggestion = full_key or find_misspelt(pattern, SETTINGS)
-    return suggestion and suggestion.replace("*", interface or "all")
+    if not suggestion:
+        return None
+    return suggestion.replace("*", interface or "all")
 
 
 def find_misspelt(name: str, valid_names: Collection[str]) -> str | None:
@@ -145,4 +150,6 @@ def _is_one_typo(one: str, other: str) -> bool:
     long_tail = long[offset:]
     if len(short) < len(long):
         return short_tail == long_tail[1:]
-    return short_tail[1:] == long_tail[1:] or (short_tail[:2] == long_tail[1::-1] and short_tail[2:] == long_tail[2:])
+    is_substitution = short_tail[1:] == long_tail[1:]
+    is_transposition = short_tail[:2] == long_tail[1::-1] and short_tail[2:] == long_tail[2:]
+    return is_substitution or is_transposition

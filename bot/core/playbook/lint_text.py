@@ -15,7 +15,9 @@ def check_template_text(template: Template, names: VariableTypes) -> Iterator[st
         if not isinstance(part, str):
             continue
         for match in _FIELD.finditer(part):
-            if match[2] in names.schema.fields.get(names.type_names.get(match[1], ""), ()):
+            variable, field_name = match.groups()
+            type_name = names.type_names.get(variable, "")
+            if field_name in names.schema.fields.get(type_name, ()):
                 yield f'"{match[0]}" will be printed literally; to insert its value, write {{{match[0]}}}'
         for match in _BRACED.finditer(part):
             if match[1] in names.types:

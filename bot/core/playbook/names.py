@@ -68,8 +68,10 @@ def bind_names(
 def check_new_name(checker: PlaybookChecker, path: PlaybookPath, name: str, names: VariableTypes) -> None:
     if not re.fullmatch(WORD, name) or name in RESERVED:
         checker.add_error(path, f'"{name}" is reserved or invalid: use lowercase letters, digits and _')
-    elif name in names.types and (name != HOST or names.types[name].name() != names.schema.types[name].name()):
-        checker.add_error(path, f'"{name}" is already in use')
+    elif name in names.types:
+        shadows_builtin_host = name == HOST and names.types[name].name() == names.schema.types[name].name()
+        if not shadows_builtin_host:
+            checker.add_error(path, f'"{name}" is already in use')
 
 
 def _bind_item(
@@ -86,10 +88,10 @@ def _bind_item(
     elif item_names is not None:
         item = item_names
     path = (*spec_path, "as" if item else "each")
-    if (spec.each is None) != (not item):
-        checker.add_error(
-            path, '"as" needs "each": the list to iterate over' if item else '"each" needs "as": a name for each item'
-        )
+    if item and spec.each is None:
+        checker.add_error(path, '"as" needs "each": the list to iterate over')
+    elif not item and spec.each is not None:
+        checker.add_error(path, '"each" needs "as": a name for each item')
     for name in item:
         check_new_name(checker, path, name, names)
     kinds = iterated_types(each.kind) if each else None
@@ -101,7 +103,8 @@ def _bind_item(
         checker.add_error(path, "each is a map, so name its key and value with `as: [key, value]`")
     if is_list and len(item) == 2:  # noqa: PLR2004 - a key and a value
         checker.add_error(path, "each is a list, so give one name with `as: item`")
-    item_types = (kinds or (ANY_TYPE, ANY_TYPE))[-len(item) :]
+    key_and_value_types = kinds or (ANY_TYPE, ANY_TYPE)
+    item_types = key_and_value_types[-len(item) :]  # a single name gets the type of the value
     for name, kind in zip(item, item_types, strict=False):
         names = names.bind(name, kind)
     return item, names

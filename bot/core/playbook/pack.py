@@ -150,15 +150,14 @@ def _parse_level(setting: Any) -> str | None:
 def _explain_invalid_level(name: str, setting: Any, playbook: Playbook) -> str:
     if isinstance(setting, str):
         return f'must be {", ".join(_LEVELS[:-1])} or {_LEVELS[-1]}, not "{setting[:40]}"'
-    if isinstance(setting, dict) and (level := next(filter(None, map(_parse_level, setting.values())), None)):
-        return f'must be off, on or a severity: write "{name}: {level}"'
-    key, param = next(iter(playbook.params.items()), ("", None))
-    if param is None:
-        return f"must be off, on or a severity: {playbook.name} has no parameters to set"
     if isinstance(setting, dict):
-        value = next((value for name, value in setting.items() if name == key), None)
-    else:
-        value = setting
+        for nested_setting in setting.values():
+            if level := _parse_level(nested_setting):
+                return f'must be off, on or a severity: write "{name}: {level}"'
+    if not playbook.params:
+        return f"must be off, on or a severity: {playbook.name} has no parameters to set"
+    key, param = next(iter(playbook.params.items()))
+    value = setting.get(key) if isinstance(setting, dict) else setting
     if value is not None:
         example = value
     elif param.default is not None:

@@ -17,10 +17,11 @@ _BOOLEANS = {"true": True, "yes": True, "on": True, "false": False, "no": False,
 
 
 def parameter_model(params: Mapping[str, ParamSpec]) -> type[BaseModel]:
-    fields: dict[str, Any] = {
-        name: (TYPES[spec.type] | None if spec.default is None and spec.optional else TYPES[spec.type], ...)
-        for name, spec in params.items()
-    }
+    fields: dict[str, Any] = {}
+    for name, spec in params.items():
+        value_type = TYPES[spec.type]
+        is_nullable = spec.optional and spec.default is None
+        fields[name] = (value_type | None, ...) if is_nullable else (value_type, ...)
     model: type[BaseModel] = create_model("Params", __config__=ConfigDict(defer_build=True), **fields)
     return model
 
@@ -37,16 +38,23 @@ def convert_value(spec: ParamSpec, raw: object) -> Any:
     value = _parse_value(spec, raw)
     if spec.choices and value not in spec.choices:
         raise RequestError(f'"{value}" is not one of {", ".join(spec.choices)}')
-    low = spec.min
-    high = spec.max
-    if (low is not None and value < low) or (high is not None and value > high):
-        span = f"from {low} to {high}" if low is not None and high is not None else ""
-        raise RequestError(f"{value} must be {span or (f'at least {low}' if high is None else f'at most {high}')}")
+    is_too_low = spec.min is not None and value < spec.min
+    is_too_high = spec.max is not None and value > spec.max
+    if is_too_low or is_too_high:
+        raise RequestError(f"{value} must be {_describe_range(spec)}")
     return value
 
 
+def _describe_range(spec: ParamSpec) -> str:
+    if spec.max is None:
+        return f"at least {spec.min}"
+    if spec.min is None:
+        return f"at most {spec.max}"
+    return f"from {spec.min} to {spec.max}"
+
+
 def _parse_value(spec: ParamSpec, raw: object) -> Any:
-    text = str(raw).strip() if not isinstance(raw, bool) else str(raw).lower()
+    text = str(raw).lower() if isinstance(raw, bool) else str(raw).strip()
     if spec.type in ("integer", "number"):
         try:
             return TYPES[spec.type](text)
@@ -70,7 +78,8 @@ def bind_parameters(playbook: Playbook, raw: Mapping[str, Any]) -> Mapping[str, 
         elif spec.optional:
             bound[name] = None
         else:
-            raise RequestError(f"{playbook.name} needs {name}=…{f' ({spec.about})' if spec.about else ''}")
+            description = f" ({spec.about})" if spec.about else ""
+            raise RequestError(f"{playbook.name} needs {name}=…{description}")
     return bound
 
 

@@ -134,9 +134,8 @@ class FindingCheck:
 
     @cached_property
     def max_severity(self) -> Severity:
-        return min(
-            (self.default_severity, *(severity for severity, _ in self.severity_rules)), key=list(Severity).index
-        )
+        conditional_severities = [severity for severity, _ in self.severity_rules]
+        return min([self.default_severity, *conditional_severities], key=list(Severity).index)
 
 
 @dataclass(frozen=True, eq=False)
@@ -203,8 +202,10 @@ class Playbook:
                 *check.lets.values(),
                 *(condition.expression for condition in (check.where, check.when) if condition),
             ]
-            expressions.append(check.past.count if check.past else None)
-            expressions.append(check.applies.expression if check.applies else None)
+            if check.past:
+                expressions.append(check.past.count)
+            if check.applies:
+                expressions.append(check.applies.expression)
         for rule in self.measures:
             expressions += [rule.each, *rule.lets.values(), rule.value, rule.limit, *rule.scope.values()]
         for expression in filter(None, expressions):
@@ -217,13 +218,14 @@ class Playbook:
     @cached_property
     def required_probes(self) -> tuple[frozenset[str], frozenset[str]]:
         """The probes that informational checks depend on, and those that the other checks depend on."""
-        info = frozenset(
-            name for check in self.checks if check.max_severity is Severity.INFO for name in check.required_probes
-        )
-        other = frozenset(
-            name for check in self.checks if check.max_severity is not Severity.INFO for name in check.required_probes
-        )
-        return info, other
+        info_probes: set[str] = set()
+        other_probes: set[str] = set()
+        for check in self.checks:
+            if check.max_severity is Severity.INFO:
+                info_probes |= check.required_probes
+            else:
+                other_probes |= check.required_probes
+        return frozenset(info_probes), frozenset(other_probes)
 
 
 def list_visit_probes(playbooks: Iterable[Playbook]) -> tuple[str, ...]:

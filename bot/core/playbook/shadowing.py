@@ -23,7 +23,8 @@ Actions = Mapping[str, Action[Any]]
 
 def find_plugin_names(spec: PlaybookSpec, probes: Probes, actions: Actions) -> dict[str, str]:
     """The probes and actions of a shipped playbook that a plugin shadows, as {"probe NAME": package}."""
-    offered = [step.action for finding in spec.findings for offer in finding.offer for step in follow_chain(offer)]
+    offers = [offer for finding in spec.findings for offer in finding.offer]
+    offered = [step.action for offer in offers for step in follow_chain(offer)]
     packages = {f"probe {name}": probes[name].package for name in spec.probes if name in probes}
     packages |= {f"action {name}": actions[name].package for name in offered if name in actions}
     return {name: package for name, package in packages.items() if package}
@@ -31,12 +32,12 @@ def find_plugin_names(spec: PlaybookSpec, probes: Probes, actions: Actions) -> d
 
 def find_retyped_keys(spec: PlaybookSpec, higher_layers: Sequence[tuple[PlaybookSpec, str]]) -> dict[str, str]:
     """The `expects` keys that a higher playbook declares with another type, as {"expect.KEY": its file}."""
-    return {
-        f"expect.{key}": file
-        for other, file in higher_layers
-        for key, expect_spec in spec.expects.items()
-        if _has_other_meaning(key, expect_spec, other)
-    }
+    file_by_key = {}
+    for other, file in higher_layers:
+        for key, expect_spec in spec.expects.items():
+            if _has_other_meaning(key, expect_spec, other):
+                file_by_key[f"expect.{key}"] = file
+    return file_by_key
 
 
 def _has_other_meaning(key: str, expect_spec: ExpectSpec, other: PlaybookSpec) -> bool:
@@ -52,12 +53,10 @@ def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probe
     Offers and measures that need one are dropped. A finding that needs one keeps its id, and says why it was not
     checked. The type checker finds them: they are the parts that no longer compile.
     """
-    findings = [
-        finding.model_copy(
-            update={"offer": tuple(offer for offer in finding.offer if not _offers_any(offer, shadowed))}
-        )
-        for finding in spec.findings
-    ]
+    findings = []
+    for finding in spec.findings:
+        usable_offers = tuple(offer for offer in finding.offer if not _offers_any(offer, shadowed))
+        findings.append(finding.model_copy(update={"offer": usable_offers}))
     expects = {key: expect_spec for key, expect_spec in spec.expects.items() if f"expect.{key}" not in shadowed}
     kept_probes = tuple(name for name in spec.probes if f"probe {name}" not in shadowed)
     spec = spec.model_copy(update={"probes": kept_probes, "findings": tuple(findings)})
@@ -86,7 +85,7 @@ def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probe
 def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:
     """The playbooks, each without the findings and measures that a higher layer also has. The lowest layer is first.
 
-    If `explains` forms a circle across layers, the link from the lower layer to the higher one is dropped.
+    If `explains` forms a cycle across layers, the link from the lower layer to the higher one is dropped.
     """
     findings = {check.id: (layer, playbook.file) for layer, playbook in layered for check in playbook.checks}
     measures = {rule.id: (layer, playbook.file) for layer, playbook in layered for rule in playbook.measures}
@@ -95,21 +94,25 @@ def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:
     for layer, playbook in layered:
         higher = {name: file for name, (owner, file) in findings.items() if owner > layer}
         shadowed = {f"finding {check.id}": higher[check.id] for check in playbook.checks if check.id in higher}
-        shadowed |= {
-            f"measure {rule.id}": measures[rule.id][1] for rule in playbook.measures if measures[rule.id][0] > layer
-        }
+        rules = []
+        for rule in playbook.measures:
+            owner_layer, owner_file = measures[rule.id]
+            if owner_layer > layer:
+                shadowed[f"measure {rule.id}"] = owner_file
+            elif owner_layer == layer:
+                rules.append(rule)
         checks = []
-        for check in (check for check in playbook.checks if check.id not in higher):
+        for check in playbook.checks:
+            if check.id in higher:
+                continue
             circular = {name for name in check.explains if name in higher and check.id in collect_symptoms(name, links)}
             explains = tuple(name for name in check.explains if name not in circular)
             checks.append(replace(check, explains=explains) if circular else check)
-        rules = tuple(rule for rule in playbook.measures if measures[rule.id][0] == layer)
-        changed = shadowed or any(new is not old for new, old in zip(checks, playbook.checks, strict=True))
-        resolved.append(
-            replace(playbook, checks=tuple(checks), measures=rules, shadowed={**playbook.shadowed, **shadowed})
-            if changed
-            else playbook
-        )
+        if shadowed or any(new is not old for new, old in zip(checks, playbook.checks, strict=True)):
+            all_shadowed = {**playbook.shadowed, **shadowed}
+            resolved.append(replace(playbook, checks=tuple(checks), measures=tuple(rules), shadowed=all_shadowed))
+        else:
+            resolved.append(playbook)
     return resolved
 
 

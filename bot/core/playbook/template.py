@@ -68,10 +68,11 @@ class Template:
         values = [part if isinstance(part, str) else part.value(variables) for part in self.parts]
         if any(isinstance(value, Unknown) for value in values):
             return ""
-        pieces = (
-            value if isinstance(part, str) else shlex.quote(value if isinstance(value, str) else format_value(value))
-            for part, value in zip(self.parts, values, strict=True)
-        )
+        pieces = []
+        for part, value in zip(self.parts, values, strict=True):
+            text = value if isinstance(value, str) else format_value(value)
+            is_literal = isinstance(part, str)
+            pieces.append(text if is_literal else shlex.quote(text))
         return sanitize_text("".join(pieces), MAX_LINE_LENGTH)
 
     def value(self, variables: VariableValues) -> Any:
@@ -79,8 +80,10 @@ class Template:
         if self.single_expression is not None:
             return self.single_expression.value(variables)
         values = [part if isinstance(part, str) else part.value(variables) for part in self.parts]
-        unknown = next((value for value in values if isinstance(value, Unknown)), None)
-        return unknown or "".join(value if isinstance(value, str) else format_value(value) for value in values)
+        for value in values:
+            if isinstance(value, Unknown):
+                return value
+        return "".join(value if isinstance(value, str) else format_value(value) for value in values)
 
 
 def split_template(source: str) -> tuple[tuple[str, bool], ...]:
@@ -108,11 +111,11 @@ def _split_parts(source: str, problems: list[ExpressionError]) -> Iterator[tuple
     position = 0
     while position < len(source):
         if plain := _PLAIN.match(source, position):
-            text = text + plain[0]
+            text += plain[0]
             position = plain.end()
         elif source.startswith(("{{", "}}"), position):
-            text = text + source[position]
-            position = position + 2
+            text += source[position]
+            position += 2
         elif source[position] == "{":
             end = find_unnested(source, "}", position + 1, "{", "}")
             if end is None:
@@ -139,14 +142,18 @@ def find_unnested(
     while position < len(source):
         char = source[position]
         if quote:
-            position += char == "\\"
-            quote = "" if char == quote else quote
+            if char == "\\":
+                position += 1  # skip the escaped character
+            elif char == quote:
+                quote = ""
         elif char == delimiter and depth == 0:
             return position
         elif char in "\"'":
             quote = char
-        else:
-            depth += (char in opening) - (char in closing)
+        elif char in opening:
+            depth += 1
+        elif char in closing:
+            depth -= 1
         position += 1
     return None
 
@@ -155,5 +162,8 @@ def _shift_error(problem: ExpressionError, source: str, offset: int) -> Expressi
     """Convert an error's position in an expression to its position in the whole template."""
     before = source[:offset]
     line = before.count("\n")
-    column = problem.column + (len(before) - before.rfind("\n") - 1 if problem.line == 1 else 0)
+    column = problem.column
+    if problem.line == 1:
+        _, _, line_prefix = before.rpartition("\n")
+        column += len(line_prefix)
     return replace(problem, line=problem.line + line, column=column)

@@ -58,7 +58,9 @@ def suggest_key(key: str, valid: Iterable[str]) -> tuple[str, str]:
     keys = list(valid)
     suggestion = next((name for name, others in _KEY_SYNONYMS.items() if name in keys and key.lower() in others), "")
     suggestion = suggestion or closest_name(key, keys)
-    return suggestion, f'; did you mean "{suggestion}"?' if suggestion else format_valid_names(keys)
+    if suggestion:
+        return suggestion, f'; did you mean "{suggestion}"?'
+    return "", format_valid_names(keys)
 
 
 def describe_validation_error(
@@ -71,18 +73,19 @@ def describe_validation_error(
     value = detail["input"]
     kind = detail["type"]
     context = detail.get("ctx", {})
-    if isinstance(value, dict | list):
+    if value is None:
+        actual = ", but is empty: add a value or remove the key"
+    elif isinstance(value, dict | list):
         actual = ""
     else:
         actual = f", not {json.dumps(value, ensure_ascii=False)[:60]}"
-    if value is None:
-        actual = ", but is empty: add a value or remove the key"
     if kind in CHOICE_ERRORS:
         *names, last = str(context["expected"]).replace("'", "").replace(" or ", ", ").split(", ")
         suggestion = next((name for name in (*names, last) if isinstance(value, str) and name == value.lower()), "")
         if keys and not names:  # a mapping is more likely to be meant than the only keyword
             names = [last]
-            last = f"{{{', '.join(f'{key}: …' for key in keys)}}}"
+            example_entries = ", ".join(f"{key}: …" for key in keys)
+            last = f"{{{example_entries}}}"
         hint = f": write {suggestion}" if suggestion and yaml else ""
         choices = f"{', '.join(names)} or {last}" if names else last
         return f"must be {choices}{actual}{hint}"
@@ -90,7 +93,8 @@ def describe_validation_error(
     if kind in {"string_pattern_mismatch", "string_type"} and required_pattern in _PATTERNS:
         return _PATTERNS[required_pattern] + actual
     if kind in _MESSAGES:
-        return f"{_MESSAGES[kind].format(**context)}{actual}{_yaml_hint(kind, value) if yaml else ''}"
+        hint = _yaml_hint(kind, value) if yaml else ""
+        return f"{_MESSAGES[kind].format(**context)}{actual}{hint}"
     message = detail["msg"].removeprefix("Value error, ").replace("a valid boolean", "true or false")
     return f"{message[:1].lower()}{message[1:]}{actual}"
 
