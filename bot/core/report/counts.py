@@ -108,11 +108,11 @@ def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...
     if has_multiple_hosts and report.thing in RANKED:
         rows.sort(key=lambda row: -float(row.get(columns[0].name) or 0))
     cells: list[tuple[str, ...]] = []
-    for (_, _, service), group in groupby(
-        rows[:max_rows], lambda row: (row["host"], row.get("place"), row.get("service"))
-    ):
+    rows_by_service = groupby(rows[:max_rows], lambda row: (row["host"], row.get("place"), row.get("service")))
+    for (_, _, service), group in rows_by_service:
         if service:  # a row of its own, as in ipvsadm: a phone has no room for both addresses
-            cells.append((str(service), *[""] * (len(columns) - 1)))
+            empty_cells = [""] * (len(columns) - 1)
+            cells.append((str(service), *empty_cells))
         cells += [tuple(_format_value(column.name, row.get(column.name)) for column in columns) for row in group]
     return tuple(column.heading for column in columns), cells
 
@@ -159,8 +159,13 @@ def summarize_counts(report: CountsReport) -> str:
         location = format_count(len(report.hosts), "host")
     rows = [row for host in report.hosts for row in host.rows]
     if not rows:
-        return f"{location}: {_NONE_FOUND[report.thing] if report.known else 'unknown'}"
-    top = max(rows, key=lambda row: float(row.get(COLUMNS[report.thing][0].name) or 0) if report.thing in RANKED else 0)
+        summary = _NONE_FOUND[report.thing] if report.known else "unknown"
+        return f"{location}: {summary}"
+    if report.thing in RANKED:
+        key_column = COLUMNS[report.thing][0]
+        top = max(rows, key=lambda row: float(row.get(key_column.name) or 0))
+    else:
+        top = rows[0]
     keys = {row.get("key") for row in rows}
     values = {row.get("value") for row in rows}
     match report.thing:

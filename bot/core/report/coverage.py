@@ -31,13 +31,13 @@ def describe_coverage(report: Report) -> str:
 
 
 def describe_all_clear(coverage: str, *, has_earlier_events: bool) -> str:
-    """The claim of a report without problems.
-
-    With `has_earlier_events` events beside it, it can only say that none is new.
-    """
-    return f"no {'new ' if has_earlier_events else ''}problems {coverage}".rstrip()
+    """The claim of a report without problems. If it lists earlier events, it can only say that none is new."""
+    claim = "no new problems" if has_earlier_events else "no problems"
+    return f"{claim} {coverage}".rstrip()
 
 
 def _format_age(seconds: float) -> str:
-    size, unit = next(((size, unit) for size, unit in _UNITS if seconds >= 2 * size), (1, "second"))
-    return format_count(max(round(seconds / size), 1), unit)
+    for unit_seconds, unit in _UNITS:
+        if seconds >= 2 * unit_seconds:
+            return format_count(round(seconds / unit_seconds), unit)
+    return format_count(max(round(seconds), 1), "second")

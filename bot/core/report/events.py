@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime, timedelta
+from typing import NamedTuple
 
 from bot.core.durations import MINUTE
 from bot.core.report.order import root_causes
@@ -16,6 +17,11 @@ MAX_EVENTS = 200
 MAX_PER_VISIT = 10
 _LOG_TIME_TOLERANCE = timedelta(seconds=30)
 """Two visits date the same log message differently, by as much as their logins took."""
+
+
+class _DatedEvent(NamedTuple):
+    period: Period
+    event: Finding
 
 
 def is_counter_event(finding: Finding) -> bool:
@@ -61,10 +67,9 @@ def drop_repeats(events: Iterable[Finding]) -> Sequence[Finding]:
 
     A sweep and a diagnosis each compare with their own previous visit, so both find the same increase.
     """
-    dated = sorted(
-        ((event.period, event) for event in events if event.period), key=lambda pair: pair[0].end - pair[0].start
-    )
-    distinct: list[tuple[Period, Finding]] = []
+    dated = [_DatedEvent(event.period, event) for event in events if event.period]
+    dated.sort(key=lambda item: item.period.end - item.period.start)
+    distinct: list[_DatedEvent] = []
     for period, event in dated:
         tolerance = timedelta() if is_counter_event(event) else _LOG_TIME_TOLERANCE
         within = [
@@ -75,8 +80,10 @@ def drop_repeats(events: Iterable[Finding]) -> Sequence[Finding]:
             and inner.end <= period.end + tolerance
         ]
         if sum(map(_count, within)) < _count(event):
-            distinct = [pair for pair in distinct if pair[1] not in within] + [(period, event)]
-    return [event for _, event in sorted(distinct, key=lambda pair: pair[0].end)]
+            distinct = [item for item in distinct if item.event not in within]
+            distinct.append(_DatedEvent(period, event))
+    distinct.sort(key=lambda item: item.period.end)
+    return [item.event for item in distinct]
 
 
 def _count(event: Finding) -> int:
@@ -88,14 +95,11 @@ def add_recent_events(host: HostReport, stored: Iterable[Finding], now: datetime
     """Add the latest occurrence of each recent event that this visit did not find itself, as `info`."""
     current = {finding.fingerprint for finding in host.findings} | {finding.fingerprint for finding in host.expected}
     checked = {*host.healthy, *(finding.id for finding in host.findings)}
-    latest = {
-        event.fingerprint: event
-        for event in drop_repeats(stored)
-        if event.period
-        and now - event.period.end <= RECENT_WINDOW
-        and event.id in checked
-        and event.fingerprint not in current
-    }
+    latest = {}
+    for event in drop_repeats(stored):
+        is_recent = event.period is not None and now - event.period.end <= RECENT_WINDOW
+        if is_recent and event.id in checked and event.fingerprint not in current:
+            latest[event.fingerprint] = event
     recent = [_as_info_event(event) for event in reversed(latest.values())]
     if not recent:
         return host

@@ -20,11 +20,9 @@ def summarize_hosts_for_audit(report: Report) -> Mapping[str, Any]:
     }
     if len(hosts) <= MAX_LOGGED_HOSTS:
         return {"hosts": hosts}
-    unhealthy = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK][
-        :MAX_LOGGED_HOSTS
-    ]
+    unhealthy = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK]
     return {
-        "hosts": {name: hosts[name] for name in unhealthy},
+        "hosts": {name: hosts[name] for name in unhealthy[:MAX_LOGGED_HOSTS]},
         "statuses": dict(Counter(str(host.status) for host in report.hosts)),
         "all_hosts": hashlib.sha256(write_canonical_json(hosts)).hexdigest(),
     }

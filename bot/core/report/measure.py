@@ -68,13 +68,17 @@ def split_measure_key(key: str) -> tuple[str, Mapping[str, Any]]:
         scope = json.loads(scope_json) if scope_json else {}
     except ValueError:
         scope = {}
-    return name, scope if isinstance(scope, dict) else {}
+    if not isinstance(scope, dict):
+        scope = {}
+    return name, scope
 
 
 def format_scope(scope: Mapping[str, Any]) -> str:
     """A scope as text: `legacy-api[17] in shop`, `10.0.0.1:80 in host`, or "" for the whole host."""
-    pid = f"[{scope['pid']}]" if "pid" in scope and "process" in scope else ""
-    words = [f"{scope['process']}{pid}"] if "process" in scope else []
+    words = []
+    if "process" in scope:
+        pid_suffix = f"[{scope['pid']}]" if "pid" in scope else ""
+        words.append(f"{scope['process']}{pid_suffix}")
     words += [str(value) for key, value in stable_scope(scope).items() if key not in ("process", "namespace")]
     namespace = str(scope.get("namespace", ""))
     if namespace:

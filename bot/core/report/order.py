@@ -64,7 +64,8 @@ def index_remote_symptoms(hosts: Iterable[HostReport]) -> RemoteSymptoms:
 def describe_remote_cause(symptoms: Sequence[Finding]) -> str:
     """`explained by the finding on gw-1`"""
     hosts = list(dict.fromkeys(symptom.cause_host for symptom in symptoms))
-    return f"explained by the {'finding' if len(hosts) == 1 else 'findings'} on {format_first_names(hosts, 3)}"
+    noun = "finding" if len(hosts) == 1 else "findings"
+    return f"explained by the {noun} on {format_first_names(hosts, 3)}"
 
 
 def detach_orphans(hosts: Sequence[HostReport]) -> tuple[HostReport, ...]:
@@ -85,7 +86,8 @@ def detach_orphans(hosts: Sequence[HostReport]) -> tuple[HostReport, ...]:
 def identify_cause(finding: Finding) -> CauseKey:
     """A key that is equal for findings that are listed as one cause. Traces tell the causes of one symptom apart."""
     traced = str(finding.evidence.get("path_finding", ""))
-    return finding.playbook, finding.id, traced, *(finding.through if traced else ())
+    suspect_hosts = finding.through if traced else ()
+    return finding.playbook, finding.id, traced, *suspect_hosts
 
 
 def symptoms_of(host: HostReport, root: Finding) -> tuple[Finding, ...]:
@@ -130,11 +132,14 @@ def reasons_for_unknown(host: HostReport) -> tuple[UnknownReason, ...]:
         return ()
     by_reason: dict[tuple[str, bool], tuple[dict[str, None], dict[str, None]]] = {}
     for probe, reason in failed_probes.items():
-        by_reason.setdefault((reason, False), ({}, {}))[1][probe] = None
+        _, affected_probes = by_reason.setdefault((reason, False), ({}, {}))
+        affected_probes[probe] = None
     unqualified = {qualify_reason(probe, reason): reason for probe, reason in failed_probes.items()}
     for part in host.undecided:
         reason = unqualified.get(part.reason, part.reason)
-        by_reason.setdefault((reason, part.clear and reason not in failed_probes.values()), ({}, {}))[0][part.id] = None
+        is_clear = part.clear and reason not in failed_probes.values()
+        affected_checks, _ = by_reason.setdefault((reason, is_clear), ({}, {}))
+        affected_checks[part.id] = None
     return tuple(
         UnknownReason(reason=reason, clear=clear, checks=tuple(checks), probes=tuple(names))
         for (reason, clear), (checks, names) in by_reason.items()
@@ -153,7 +158,8 @@ def summarize_report(report: Report) -> RunSummary:
             checks.update(dict.fromkeys(unknown.checks))
             probes.update(dict.fromkeys(unknown.probes))
         if host.failure is not None:
-            reasons.setdefault(f"could not be read: {host.failure.reason}", ([], {}, {}))[0].append(host.host)
+            hosts, _, _ = reasons.setdefault(f"could not be read: {host.failure.reason}", ([], {}, {}))
+            hosts.append(host.host)
     remote = index_remote_symptoms(report.hosts)
     causes = [_build_root_cause(findings, remote) for findings in by_cause.values()]
     return RunSummary(
@@ -195,7 +201,7 @@ def playbooks_without_findings(report: Report, host: HostReport) -> tuple[str, .
 
 
 def list_inapplicable(host: HostReport) -> tuple[str, ...]:
-    """The checks that did not apply. One that only lacks a counter for the time between visits did."""
+    """The checks that did not apply, excluding those that only lack a counter for the time between visits."""
     passed = set(host.passed)
     return tuple(check for check in host.not_applicable if check not in passed)
 
@@ -242,7 +248,8 @@ def describe_evidence(finding: Finding, sample_seconds: float = 0.0) -> tuple[tu
     `sample_seconds` is the host's sampling period, which a rate is shown with unless it declares its own.
     """
     evidence = finding.evidence
-    keys = (*(key for key in finding.units if key in evidence), *(key for key in evidence if key not in finding.units))
+    keys = [key for key in finding.units if key in evidence]
+    keys += [key for key in evidence if key not in finding.units]
     values = {key: _drop_empty_items(evidence[key]) for key in keys}
     periods = {unit.over for unit in finding.units.values()}
     rows = []
@@ -287,11 +294,14 @@ def describe_finding_scope(finding: Finding) -> str:
     """The parts of the scope that the evidence does not already show: `process id 53, interface eth0`."""
     evidence = {format_evidence(value) for value in finding.evidence.values()}
     parts = {key: format_evidence(value) for key, value in finding.scope.items() if key not in _OPAQUE_SCOPE_KEYS}
-    return ", ".join(
-        f"{unit.label if (unit := finding.units.get(key)) else _SCOPE_LABELS.get(key, key.replace('_', ' '))} {value}"
-        for key, value in parts.items()
-        if value and value not in evidence
-    )
+    descriptions = []
+    for key, value in parts.items():
+        if not value or value in evidence:
+            continue
+        unit = finding.units.get(key)
+        label = unit.label if unit else _SCOPE_LABELS.get(key, key.replace("_", " "))
+        descriptions.append(f"{label} {value}")
+    return ", ".join(descriptions)
 
 
 def describe_step(step: ManualStep) -> str:

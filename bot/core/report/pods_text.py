@@ -40,7 +40,8 @@ def _format_cell(row: PodsRow, name: str) -> str:
     value = row.values.get(name)
     if value is None:
         return "?"
-    return ("≥" if name in row.at_least else "") + format_column_value(name, value)
+    text = format_column_value(name, value)
+    return f"≥{text}" if name in row.at_least else text
 
 
 def _format_queue(row: PodsRow) -> str:
@@ -66,7 +67,8 @@ def group_unknown_cells(host: HostPods) -> tuple[UnknownCells, ...]:
     for row in host.rows:
         for name, reason in row.unknown.items():
             columns, labels = by_reason.setdefault(reason, ({}, {}))
-            columns[name] = labels[row.label] = None
+            columns[name] = None
+            labels[row.label] = None
     all_labels = {row.label for row in host.rows}
     return tuple(
         UnknownCells(reason, tuple(columns), tuple(labels), set(labels) == all_labels)
@@ -99,26 +101,25 @@ def summarize_pods(host: HostPods) -> str:
     pods = len({row.pod for row in host.rows if row.pod})
     worst = [row.hurts[0].severity for row in host.rows if row.hurts]
     noted = worst.count(Severity.INFO)
-    parts = [format_count(namespaces, "namespace")] + ([format_count(pods, "pod")] if pods else [])
-    if host.known:
-        all_clear = "no problems"
-    else:
-        all_clear = "no problems found, but not everything was read"
-    if affected := len(worst) - noted:
-        parts.append(f"{affected} with problems")
+    affected_count = len(worst) - noted
+    parts = [format_count(namespaces, "namespace")]
+    if pods:
+        parts.append(format_count(pods, "pod"))
+    if affected_count:
+        parts.append(f"{affected_count} with problems")
     if noted:
         parts.append(f"{noted} with high counts")
-    return ", ".join(parts if worst else [*parts, all_clear])
+    if not worst:
+        parts.append("no problems" if host.known else "no problems found, but not everything was read")
+    return ", ".join(parts)
 
 
 def format_text_table(rows: Sequence[PodsRow]) -> tuple[str, ...]:
     body = [HEADINGS, *map(format_cells, rows)]
     symbols = [" ", *map(problem_symbol, rows)]
-    widths = [max(len(line[column]) for line in body) for column in range(len(HEADINGS))]
-    return tuple(
-        "  ".join(
-            [f"{symbol} {line[0].ljust(widths[0])}"]
-            + [cell.rjust(width) for cell, width in zip(line[1:], widths[1:], strict=True)]
-        )
-        for symbol, line in zip(symbols, body, strict=True)
-    )
+    label_width, *value_widths = [max(len(line[column]) for line in body) for column in range(len(HEADINGS))]
+    lines = []
+    for symbol, (label, *values) in zip(symbols, body, strict=True):
+        value_cells = [value.rjust(width) for value, width in zip(values, value_widths, strict=True)]
+        lines.append("  ".join([f"{symbol} {label.ljust(label_width)}", *value_cells]))
+    return tuple(lines)

@@ -14,13 +14,14 @@ MAX_LINES = 3
 
 def add_quoted_lines(report: Report, quotes: Mapping[str, Sequence[QuotedLine]]) -> Report:
     """Return a copy in which each finding that shows a log's message also has the line. `quotes` are by host."""
-    hosts = tuple(
-        host.model_copy(update={"findings": tuple(_add_lines(finding, quotes[host.host]) for finding in host.findings)})
-        if quotes.get(host.host)
-        else host
-        for host in report.hosts
-    )
-    return report.model_copy(update={"hosts": hosts})
+    hosts = []
+    for host in report.hosts:
+        if host_quotes := quotes.get(host.host):
+            findings = tuple(_add_lines(finding, host_quotes) for finding in host.findings)
+            hosts.append(host.model_copy(update={"findings": findings}))
+        else:
+            hosts.append(host)
+    return report.model_copy(update={"hosts": tuple(hosts)})
 
 
 def _add_lines(finding: Finding, quotes: Sequence[QuotedLine]) -> Finding:

@@ -52,7 +52,9 @@ def describe_subject(finding: Finding, others: Iterable[Finding] = ()) -> Subjec
     if finding.id in FAILING_DESTINATION:
         subject = _add_client(finding, subject)
     cause = next((other.id for other in others if other.fingerprint == finding.explained_by), "")
-    return subject | {CAUSE: cause} if cause else subject
+    if cause:
+        subject[CAUSE] = cause
+    return subject
 
 
 def _add_client(finding: Finding, subject: dict[str, str]) -> dict[str, str]:
@@ -61,7 +63,10 @@ def _add_client(finding: Finding, subject: dict[str, str]) -> dict[str, str]:
         subject[PROCESS] = str(finding.evidence.get("client_process", ""))
     if message := str(finding.evidence.get("message", "")):
         destinations = [destination for destination in find_destinations(message) if destination.network is not None]
-        subject |= {TO: str(destinations[0])} if destinations else {"message": re.sub(r"[0-9]+", "N", message)}
+        if destinations:
+            subject[TO] = str(destinations[0])
+        else:
+            subject["message"] = re.sub(r"[0-9]+", "N", message)
     return subject | {key: "" for key in CLIENT_KEYS if key not in subject}
 
 
@@ -70,4 +75,6 @@ def list_subject_keys(finding_id: str, scope_keys: Iterable[str]) -> frozenset[s
     keys = {CAUSE, *(_KEY_ALIASES.get(key, key) for key in scope_keys if key not in _UNSTABLE_KEYS)}
     if TO in keys:
         keys.discard("port")
-    return frozenset(keys | {TO, "message", *CLIENT_KEYS} if finding_id in FAILING_DESTINATION else keys)
+    if finding_id in FAILING_DESTINATION:
+        keys |= {TO, "message", *CLIENT_KEYS}
+    return frozenset(keys)

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping, Sequence
+from typing import NamedTuple
 
 from pydantic import Field
 
@@ -130,9 +131,17 @@ class Verdict(FrozenModel):
         return (*(ref for cause in self.causes for ref in cause.places), *earlier)
 
 
+class _Occurrence(NamedTuple):
+    """A cause on one host. `severity` is the worst of the cause and its symptoms."""
+
+    host: HostReport
+    finding: Finding
+    severity: Severity
+
+
 def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[VerdictCause, ...]:
     """The causes on these hosts, worst first. `watched`: the reports merge the visits of a watch."""
-    groups: dict[order.CauseKey, list[tuple[HostReport, Finding, Severity]]] = {}
+    groups: dict[order.CauseKey, list[_Occurrence]] = {}
     for host in order.sort_worst_first(hosts):
         for finding in order.root_causes(host):
             worst = min(
@@ -141,7 +150,8 @@ def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[
             if worst.severity is not Severity.INFO:
                 # An info-level cause is presented through its worst symptom.
                 displayed = worst if finding.severity is Severity.INFO else finding
-                groups.setdefault(order.identify_cause(finding), []).append((host, displayed, worst.severity))
+                occurrence = _Occurrence(host, displayed, worst.severity)
+                groups.setdefault(order.identify_cause(finding), []).append(occurrence)
     remote = order.index_remote_symptoms(hosts)
     causes = [_build_cause(occurrences, remote, watched=watched) for occurrences in groups.values()]
     return tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts))))
@@ -219,9 +229,12 @@ def _merge_occurrences(existing: VerdictCause, current: VerdictCause) -> Verdict
 def find_absent(refs: Sequence[tuple[str, FindingRef]], report: Report) -> frozenset[FindingRef]:
     """The places where the finding is provably gone. Missing evidence does not count."""
     hosts = {host.host: host for host in report.hosts if host.failure is None}
-    return frozenset(
-        ref for finding_id, ref in refs if (host := hosts.get(ref[0])) and _is_absent(finding_id, ref[1], host)
-    )
+    absent_refs = set()
+    for finding_id, ref in refs:
+        host_name, fingerprint = ref
+        if host_name in hosts and _is_absent(finding_id, fingerprint, hosts[host_name]):
+            absent_refs.add(ref)
+    return frozenset(absent_refs)
 
 
 def _is_absent(finding_id: str, fingerprint: str, host: HostReport) -> bool:
@@ -229,17 +242,13 @@ def _is_absent(finding_id: str, fingerprint: str, host: HostReport) -> bool:
     matching = [finding for finding in findings if finding.id == finding_id]
     undecided = fingerprint in host.unclear or any(part.id == finding_id for part in host.undecided)
     present = [finding for finding in matching if finding.fingerprint not in host.earlier_events]
-    return (
-        not undecided
-        and (bool(matching) or finding_id in host.healthy)
-        and all(finding.fingerprint != fingerprint for finding in present)
-    )
+    was_checked = bool(matching) or finding_id in host.healthy
+    is_present = any(finding.fingerprint == fingerprint for finding in present)
+    return was_checked and not undecided and not is_present
 
 
-def _build_cause(
-    occurrences: Sequence[tuple[HostReport, Finding, Severity]], remote: order.RemoteSymptoms, *, watched: bool
-) -> VerdictCause:
-    occurrences = sorted(occurrences, key=lambda part: SEVERITY_RANK[part[2]])
+def _build_cause(occurrences: Sequence[_Occurrence], remote: order.RemoteSymptoms, *, watched: bool) -> VerdictCause:
+    occurrences = sorted(occurrences, key=lambda occurrence: SEVERITY_RANK[occurrence.severity])
     host, first, severity = occurrences[0]
     proposals = {
         (proposal.change, proposal.refused): proposal
@@ -261,7 +270,7 @@ def _build_cause(
         severity=severity,
         harm=first.harm or first.title or first.id,
         relief=first.relief,
-        short=first.short or (first.cause if first.harm == first.summary else "") or first.summary,
+        short=_choose_short_cause(first),
         places=refs,
         alike=len({finding.harm or finding.summary for _, finding, _ in occurrences}) == 1,
         fixes=fixes,
@@ -273,16 +282,27 @@ def _build_cause(
     )
 
 
+def _choose_short_cause(finding: Finding) -> str:
+    if finding.short:
+        return finding.short
+    if finding.cause and finding.harm == finding.summary:  # the summary would only repeat the headline
+        return finding.cause
+    return finding.summary
+
+
 def _describe_symptoms(symptoms: Sequence[tuple[str, Finding]]) -> tuple[str, ...]:
     """One line for each impact, with the hosts that have it."""
     impacts: dict[str, tuple[str, dict[str, None]]] = {}
     for host, symptom in sorted(symptoms, key=lambda host_symptom: SEVERITY_RANK[host_symptom[1].severity]):
         if symptom.severity is not Severity.INFO:
             impact = symptom.harm or symptom.summary
-            impacts.setdefault(strip_figures(impact), (impact, {}))[1][host] = None
+            _, affected_hosts = impacts.setdefault(strip_figures(impact), (impact, {}))
+            affected_hosts[host] = None
     lines = [f"{format_first_names(list(hosts), 3)}: {impact}" for impact, hosts in impacts.values()]
     omitted = len(lines) - MAX_SYMPTOMS
-    return (*lines[:MAX_SYMPTOMS], *([f"and {omitted} more under Evidence"] if omitted > 0 else []))
+    if omitted > 0:
+        return (*lines[:MAX_SYMPTOMS], f"and {omitted} more under Evidence")
+    return tuple(lines)
 
 
 def add_host_to_steps(steps: Sequence[ManualStep], host: str) -> tuple[ManualStep, ...]:
@@ -302,29 +322,21 @@ def _group_unknown(hosts: Sequence[HostReport]) -> tuple[Unknown, ...]:
     suggested_targets: dict[str, str] = {}
     for host in hosts:
         if host.failure is not None:
-            unreachable.setdefault((host.failure.describe_without(host.host), host.failure.remedy), []).append(
-                host.host
-            )
+            failure_key = (host.failure.describe_without(host.host), host.failure.remedy)
+            unreachable.setdefault(failure_key, []).append(host.host)
         for unknown in order.reasons_for_unknown(host):
             names, checks = inconclusive.setdefault((unknown.reason, host.not_root), ([], set()))
             names.append(host.host)
             checks.update(unknown.checks)
-            suggested_targets |= [
-                (unknown.reason, part.ask) for part in host.undecided if part.ask and part.id in unknown.checks
-            ]
-    return (
-        *(
-            Unknown(hosts=tuple(names), whole=True, reason=reason, remedy=advice)
-            for (reason, advice), names in unreachable.items()
-        ),
-        *(
-            Unknown(
-                hosts=tuple(dict.fromkeys(names)),
-                checks=len(checks),
-                reason=reason,
-                remedy=advice,
-                ask=suggested_targets.get(reason, ""),
-            )
-            for (reason, advice), (names, checks) in inconclusive.items()
-        ),
-    )
+            for check in host.undecided:
+                if check.ask and check.id in unknown.checks:
+                    suggested_targets[unknown.reason] = check.ask
+    groups = [
+        Unknown(hosts=tuple(names), whole=True, reason=reason, remedy=advice)
+        for (reason, advice), names in unreachable.items()
+    ]
+    for (reason, advice), (names, checks) in inconclusive.items():
+        host_names = tuple(dict.fromkeys(names))
+        target = suggested_targets.get(reason, "")
+        groups.append(Unknown(hosts=host_names, checks=len(checks), reason=reason, remedy=advice, ask=target))
+    return tuple(groups)

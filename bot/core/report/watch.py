@@ -68,7 +68,8 @@ def _find_end(visit: Report) -> datetime:
 def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport, list[Sighting]]:
     successful = [host for _, host in visits if host.failure is None]
     if not successful:
-        return visits[-1][1], []
+        _, last_failed_report = visits[-1]
+        return last_failed_report, []
     latest = successful[-1]
     by_fingerprint: dict[str, list[tuple[Finding, Period]]] = {}
     for visit, host in visits:
@@ -89,27 +90,25 @@ def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport
         findings.append(worst.model_copy(update={"period": None if fingerprint in ongoing else period}))
         sightings.append(Sighting(host=latest.host, fingerprint=fingerprint, visits=len(occurrences), period=period))
     finding_ids = {finding.id for finding in findings}
-    earlier = [
-        finding
-        for finding in successful[0].findings
-        if finding.fingerprint in set(successful[0].earlier_events) - by_fingerprint.keys()
-    ]
+    first_report = successful[0]
+    earlier_fingerprints = set(first_report.earlier_events) - by_fingerprint.keys()
+    earlier = [finding for finding in first_report.findings if finding.fingerprint in earlier_fingerprints]
     findings += earlier
     findings.sort(key=lambda finding: (finding.explained_by is not None, SEVERITY_RANK[finding.severity]))
     gaps = _describe_gaps([host for _, host in visits])
     statuses = [latest.status, *(host.status for host in successful if host.status is not Status.UNKNOWN)]
+    if gaps:
+        statuses.append(Status.UNKNOWN)
+    proposals = {(proposal.change, proposal.refused): proposal for host in successful for proposal in host.proposals}
+    expected_findings = {finding.fingerprint: finding for host in successful for finding in host.expected}
     update = {
-        "status": min([*statuses, *(Status.UNKNOWN for _ in gaps)], key=WORST_FIRST.index),
+        "status": min(statuses, key=WORST_FIRST.index),
         "findings": tuple(findings),
-        "proposals": tuple(
-            {
-                (proposal.change, proposal.refused): proposal for host in successful for proposal in host.proposals
-            }.values()
-        ),
+        "proposals": tuple(proposals.values()),
         "undecided": (*latest.undecided, *gaps),
         "healthy": tuple(check for check in latest.healthy if check not in finding_ids),
-        "expected": tuple({finding.fingerprint: finding for host in successful for finding in host.expected}.values()),
-        "covered_since": successful[0].covered_since,
+        "expected": tuple(expected_findings.values()),
+        "covered_since": first_report.covered_since,
         "earlier_events": tuple(event.fingerprint for event in earlier),
     }
     return latest.model_copy(update=update), sightings
@@ -129,4 +128,9 @@ def list_sightings(report: Report) -> list[tuple[Finding, Sighting]]:
     findings = {finding.fingerprint: finding for host in report.hosts for finding in host.findings}
     sightings = report.watch.sightings if report.watch else ()
     pairs = [(findings[sighting.fingerprint], sighting) for sighting in sightings if sighting.fingerprint in findings]
-    return sorted(pairs, key=lambda pair: (SEVERITY_RANK[pair[0].severity], pair[0].explained_by is not None))
+
+    def rank(pair: tuple[Finding, Sighting]) -> tuple[int, bool]:
+        finding, _ = pair
+        return SEVERITY_RANK[finding.severity], finding.explained_by is not None
+
+    return sorted(pairs, key=rank)
