@@ -26,7 +26,9 @@ def has_type(value: str, declared: str) -> bool:
 
 def _is_in_range(number: int, bounds: str) -> bool:
     minimum, _, maximum = bounds.partition("..")
-    return bool(_NUMBER.fullmatch(minimum) and _NUMBER.fullmatch(maximum)) and int(minimum) <= number <= int(maximum)
+    if not _NUMBER.fullmatch(minimum) or not _NUMBER.fullmatch(maximum):
+        return False
+    return int(minimum) <= number <= int(maximum)
 
 
 def _is_address_in(value: str, networks: Sequence[str]) -> bool:
@@ -45,7 +47,7 @@ def describe_type(declared: str) -> str:
         case ["number", *ranges]:
             return "a number" + "".join(f" from {bounds.replace('..', ' to ')}" for bounds in ranges)
         case ["address", *networks]:
-            return "an IP address" + (f" in {' or '.join(networks)}" if networks else "")
+            return f"an IP address in {' or '.join(networks)}" if networks else "an IP address"
         case ["choice", *choices]:
             return " or ".join(choices)
     return declared
