@@ -108,10 +108,10 @@ class ChangeStatus:
 
     def document(self) -> dict[str, Any]:
         change = self.record.change
-        hosts = self.hosts or (
-            HostOutcome(change.host, phase=self.phase),
-            *(HostOutcome(other.host) for other in change.others),
-        )
+        hosts = self.hosts
+        if not hosts:
+            other_hosts = [HostOutcome(other.host) for other in change.others]
+            hosts = (HostOutcome(change.host, phase=self.phase), *other_hosts)
         return {"status": self.label, "hosts": {host.host: host.label for host in hosts}}
 
     def describe_hosts(self) -> str:
@@ -129,10 +129,10 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
     """
     change = record.change
     phase = find_phase(record, now, halt_reason)
-    steps = [
-        related[step.change] for step in change.later if step.change in related and phase is Phase.RUNNING_NEXT_STEP
-    ]
-    blocked = next((step for step in steps if step.state in (ChangeState.PENDING, ChangeState.UNKNOWN)), None)
+    blocked = None
+    if phase is Phase.RUNNING_NEXT_STEP:
+        steps = [related[step.change] for step in change.later if step.change in related]
+        blocked = next((step for step in steps if step.state in (ChangeState.PENDING, ChangeState.UNKNOWN)), None)
     last = record
     while successor := related.get(last.replaced_by or last.follow_up or ""):
         last = successor
@@ -153,7 +153,8 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
     else:
         irreversible = []
     partly_applied = any(step and step.state is ChangeState.DONE for step in irreversible)
-    return ChangeStatus(record, phase, hosts, blocked or related.get(record.follow_up or ""), partly_applied)
+    next_step = blocked or related.get(record.follow_up or "")
+    return ChangeStatus(record, phase, hosts, next_step, partly_applied)
 
 
 def list_related(record: ChangeRecord) -> list[str]:
@@ -190,10 +191,13 @@ def _list_hosts(first: ChangeRecord, related: Records, now: datetime) -> tuple[H
         (first.change.host, first),
         *((other.host, related.get(other.change)) for other in first.change.others),
     ]
-    return tuple(
-        HostOutcome(host, record.state is ChangeState.DONE, find_phase(record, now)) if record else HostOutcome(host)
-        for host, record in host_records
-    )
+    outcomes = []
+    for host, record in host_records:
+        if record is None:
+            outcomes.append(HostOutcome(host))
+        else:
+            outcomes.append(HostOutcome(host, changed=record.state is ChangeState.DONE, phase=find_phase(record, now)))
+    return tuple(outcomes)
 
 
 def is_finished(record: ChangeRecord) -> bool:

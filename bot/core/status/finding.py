@@ -55,23 +55,24 @@ def finding_status(
     last_seen = _floor(fault.last) if fault else EPOCH
     present = fault is not None and fault.stage in _FOUND_STAGES
     cleared_at = max((at for at in (_find_cleared(fault), absent_at) if at and at >= reported_at), default=None)
-    verified_fix = max((fix for fix in fixes if fix.stage is FixStage.FIXED), key=lambda fix: fix.at, default=None)
-    verified_fix = verified_fix if verified_fix and verified_fix.at >= reported_at else None
+    verified_fixes = [fix for fix in fixes if fix.stage is FixStage.FIXED and fix.at >= reported_at]
+    verified_fix = max(verified_fixes, key=lambda fix: fix.at, default=None)
     rollback = max((fix for fix in fixes if fix.record.reverted_by), key=lambda fix: fix.at, default=None)
     active_fixes = tuple(fix for fix in fixes if fix.stage in _LIVE_STAGES)
-    if (
-        rollback
-        and rollback.at >= max(reported_at, last_seen, cleared_at or EPOCH)
-        and not (verified_fix and verified_fix.at >= rollback.at)
-    ):
-        return FindingStatus(FindingState.ROLLED_BACK, active_fixes or (rollback,), fault)
+    if rollback:
+        is_newest_evidence = rollback.at >= max(reported_at, last_seen, cleared_at or EPOCH)
+        was_fixed_again = verified_fix is not None and verified_fix.at >= rollback.at
+        if is_newest_evidence and not was_fixed_again:
+            return FindingStatus(FindingState.ROLLED_BACK, active_fixes or (rollback,), fault)
     if verified_fix and verified_fix.at >= last_seen:
         return FindingStatus(FindingState.FIXED, (verified_fix,), fault)
     if cleared_at and not (present and last_seen >= cleared_at):
         return FindingStatus(FindingState.RESOLVED, (), fault)
-    has_recurred = verified_fix or (cleared_at and (absent_at or cleared_at > reported_at))
-    last = tuple(fix for fix in fixes[-1:] if fix.stage is not FixStage.FIXED)
-    return FindingStatus(FindingState.RECURRED if has_recurred else FindingState.OPEN, active_fixes or last, fault)
+    was_cleared = cleared_at is not None and (absent_at is not None or cleared_at > reported_at)
+    state = FindingState.RECURRED if verified_fix or was_cleared else FindingState.OPEN
+    if not active_fixes and fixes and fixes[-1].stage is not FixStage.FIXED:
+        return FindingStatus(state, (fixes[-1],), fault)
+    return FindingStatus(state, active_fixes, fault)
 
 
 def current_fault(status: FindingStatus) -> Fault | None:
@@ -120,19 +121,12 @@ def host_status(visit: HostState, findings: Sequence[FindingStatus], *, complete
             return HostState(Status(fault.event.severity), visit.at, fault.event.summary)
     if any(state is FindingState.ROLLED_BACK for _, state in causes):
         return HostState(Status.UNKNOWN, visit.at, "not diagnosed since a fix was rolled back")
-    if gap := next(
-        (
-            finding.fault
-            for finding in findings
-            if finding.fault and finding.state in PRESENT_STATES and is_coverage_gap(finding.fault)
-        ),
-        None,
-    ):
-        return HostState(Status.UNKNOWN, visit.at, gap.title)
+    for finding in findings:
+        if finding.fault and finding.state in PRESENT_STATES and is_coverage_gap(finding.fault):
+            return HostState(Status.UNKNOWN, visit.at, finding.fault.title)
     # a visit during maintenance updates no faults, so only the visit's own status is known
-    if visit.status is not Status.OK and not any(
-        finding.fault and finding.fault.last >= visit.at for finding in findings
-    ):
+    has_updated_faults = any(finding.fault.last >= visit.at for finding in findings if finding.fault)
+    if visit.status is not Status.OK and not has_updated_faults:
         return visit
     if complete:
         return HostState(Status.OK, visit.at)

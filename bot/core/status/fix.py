@@ -75,7 +75,8 @@ def follow_fix(change: str, records: Mapping[str, ChangeRecord], now: datetime) 
         successor = records.get(record.replaced_by or record.follow_up or "")
         if successor is None:
             break
-        earlier_steps += [] if record.replaced_by else [record]
+        if not record.replaced_by:
+            earlier_steps.append(record)
         record = successor
     if record is None:
         return None
