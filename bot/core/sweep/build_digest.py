@@ -78,11 +78,14 @@ def _group_unknown_hosts(
                 fingerprint = unreadable_host_fingerprint(host.host)
             else:
                 fingerprint = unknown_checks_fingerprint(host.host, reason)
-            groups.setdefault((reason, is_unreadable, (host.host, fingerprint) in new_keys), {})[host.host] = None
+            is_new = (host.host, fingerprint) in new_keys
+            group_hosts = groups.setdefault((reason, is_unreadable, is_new), {})
+            group_hosts[host.host] = None
     unknown_hosts = [
-        UnknownHosts(reason=reason, hosts=tuple(hosts), whole=is_unreadable, news=new)
-        for (reason, is_unreadable, new), hosts in groups.items()
+        UnknownHosts(reason=reason, hosts=tuple(hosts), whole=is_unreadable, news=is_new)
+        for (reason, is_unreadable, is_new), hosts in groups.items()
     ]
+    unknown_hosts.sort(key=lambda group: (not group.whole, not group.news, -len(group.hosts)))
     readable_again = tuple(
         dict.fromkeys(
             update.fault.host
@@ -90,9 +93,7 @@ def _group_unknown_hosts(
             if update.fault.id == HOST_UNREAD and update.kind is UpdateKind.RESOLVED
         )
     )
-    return tuple(
-        sorted(unknown_hosts, key=lambda part: (not part.whole, not part.news, -len(part.hosts)))
-    ), readable_again
+    return tuple(unknown_hosts), readable_again
 
 
 def _unknown_reasons(host: HostReport) -> Iterable[tuple[str, bool]]:

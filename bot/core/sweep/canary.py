@@ -24,13 +24,14 @@ def add_canaries(digest: Digest, fixable: Collection[HostFault]) -> Digest:
 
 
 def faults_to_propose(digest: Digest) -> frozenset[HostFault]:
-    return frozenset(
-        (affected.host, affected.fingerprint)
-        for item in digest.items
-        if item.news in PROPOSABLE_UPDATES
-        for affected in item.places
-        if not item.canaries or affected.host in item.canaries
-    )
+    faults = set()
+    for item in digest.items:
+        if item.news not in PROPOSABLE_UPDATES:
+            continue
+        for affected in item.places:
+            if not item.canaries or affected.host in item.canaries:
+                faults.add((affected.host, affected.fingerprint))
+    return frozenset(faults)
 
 
 def _choose_canaries(item: DigestItem, hosts: tuple[str, ...]) -> DigestItem:

@@ -8,45 +8,51 @@ from bot.core.faults.lifecycle import unknown_checks_fingerprint, unreadable_hos
 from bot.core.sweep.digest import Digest, FaultNotification, UnknownHosts
 
 
+def _with_notified(fault: Fault, channel: str, notified: Notified) -> Fault:
+    return fault.model_copy(update={"told": {**fault.told, channel: notified}})
+
+
 def mark_notified(
     faults: Iterable[Fault], notifications: Iterable[FaultNotification], channel: str
 ) -> tuple[Fault, ...]:
     by_key = {(fault.host, fault.fingerprint): fault for fault in faults}
-    return tuple(
-        fault.model_copy(update={"told": {**fault.told, channel: part.told}})
-        for part in notifications
-        if (fault := by_key.get((part.host, part.fingerprint))) is not None
-    )
+    updated = []
+    for part in notifications:
+        fault = by_key.get((part.host, part.fingerprint))
+        if fault is not None:
+            updated.append(_with_notified(fault, channel, part.told))
+    return tuple(updated)
 
 
 def mark_answered(faults: Iterable[Fault], channel: str, at: datetime) -> tuple[Fault, ...]:
     """Record that the causes which a run found at `at` were shown in a channel."""
-    return tuple(
-        mark_shown([fault], channel, at)[0] if at in (fault.last, fault.revised) and not fault.under else fault
-        for fault in faults
-    )
+    updated = []
+    for fault in faults:
+        if at in (fault.last, fault.revised) and not fault.under:
+            updated.append(_with_notified(fault, channel, _notified_by_report(fault, channel, at)))
+        else:
+            updated.append(fault)
+    return tuple(updated)
 
 
 def mark_shown(faults: Iterable[Fault], channel: str, at: datetime) -> tuple[Fault, ...]:
-    return tuple(
-        fault.model_copy(update={"told": {**fault.told, channel: _notified_by_report(fault, channel, at)}})
-        for fault in faults
-    )
+    return tuple(_with_notified(fault, channel, _notified_by_report(fault, channel, at)) for fault in faults)
 
 
 def remaining_notifications(
     faults: Iterable[Fault], notifications: Iterable[FaultNotification], channel: str
 ) -> tuple[FaultNotification, ...]:
-    """The parts that no other message has reported since.
+    """The notifications that no other message has superseded.
 
-    The digest's own count, so it can be reposted after a crash.
+    Those that the digest itself recorded are included, so that it can be reposted after a crash.
     """
     by_key = {(fault.host, fault.fingerprint): fault.told.get(channel) for fault in faults}
     return tuple(part for part in notifications if _is_remaining(by_key.get((part.host, part.fingerprint)), part))
 
 
 def _is_remaining(notified: Notified | None, part: FaultNotification) -> bool:
-    return notified == part.told or (notified.at if notified else None) == part.before
+    notified_at = notified.at if notified else None
+    return notified == part.told or notified_at == part.before
 
 
 def undo_notified(
@@ -58,48 +64,48 @@ def undo_notified(
         part = parts.get((fault.host, fault.fingerprint))
         if part is not None and fault.told.get(channel) == part.told:
             notified = {name: entry for name, entry in fault.told.items() if name != channel}
-            updated.append(fault.model_copy(update={"told": {**notified, channel: part.was} if part.was else notified}))
+            if part.was:
+                notified[channel] = part.was
+            updated.append(fault.model_copy(update={"told": notified}))
     return tuple(updated)
 
 
 def reduce_digest(digest: Digest, notifications: Sequence[FaultNotification]) -> Digest:
     remaining_keys = {(part.host, part.fingerprint) for part in notifications}
-    superseded = {
-        affected for part in digest.heard if (affected := (part.host, part.fingerprint)) not in remaining_keys
-    }
+    superseded = {(part.host, part.fingerprint) for part in digest.heard} - remaining_keys
     if not superseded:
         return digest
-    items = [
-        item.model_copy(update={"places": affected_hosts})
-        for item in digest.items
-        if (
-            affected_hosts := tuple(
-                affected for affected in item.places if (affected.host, affected.fingerprint) not in superseded
-            )
+    items = []
+    for item in digest.items:
+        affected_hosts = tuple(
+            affected for affected in item.places if (affected.host, affected.fingerprint) not in superseded
         )
-    ]
-    unknown_hosts = [
-        part.model_copy(
-            update={"news": part.news and not all(_unknown_fault_key(host, part) in superseded for host in part.hosts)}
-        )
-        for part in digest.blind
-    ]
+        if affected_hosts:
+            items.append(item.model_copy(update={"places": affected_hosts}))
+    unknown_hosts = []
+    for group in digest.blind:
+        is_new = group.news and any(_unknown_fault_key(host, group) not in superseded for host in group.hosts)
+        unknown_hosts.append(group.model_copy(update={"news": is_new}))
     readable_again = tuple(
         host for host in digest.sighted if (host, unreadable_host_fingerprint(host)) not in superseded
     )
+    has_new_unknown_hosts = any(group.news for group in unknown_hosts)
+    has_updates = any((items, readable_again, digest.missed, has_new_unknown_hosts))
     return digest.model_copy(
         update={
             "items": tuple(items),
             "blind": tuple(unknown_hosts),
             "sighted": readable_again,
             "heard": tuple(notifications),
-            "quiet": not (items or readable_again or digest.missed or any(part.news for part in unknown_hosts)),
+            "quiet": not has_updates,
         }
     )
 
 
-def _unknown_fault_key(host: str, part: UnknownHosts) -> tuple[str, str]:
-    return (host, unreadable_host_fingerprint(host) if part.whole else unknown_checks_fingerprint(host, part.reason))
+def _unknown_fault_key(host: str, group: UnknownHosts) -> tuple[str, str]:
+    if group.whole:
+        return host, unreadable_host_fingerprint(host)
+    return host, unknown_checks_fingerprint(host, group.reason)
 
 
 def make_notification(

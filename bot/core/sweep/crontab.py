@@ -143,10 +143,14 @@ def _parse_term(field: _Field, term: str) -> Iterator[int]:
     else:
         last = first
     if first > field.last:
-        first, last = field.first, last % size  # Sunday written as 7 can also start a range
+        # Sunday written as 7 can also start a range.
+        first = field.first
+        last %= size
     if last < first and field.name != "weekday":
         raise ValueError(f'{field.name} "{term}" is a descending range; use {first}-{field.last},{field.first}-{last}')
-    values = range(first, (last if last >= first else last + size) + 1, int(step or 1))
+    if last < first:  # a range of weekdays that wraps around, such as fri-mon
+        last += size
+    values = range(first, last + 1, int(step or 1))
     yield from ((value - field.first) % size + field.first for value in values)
 
 
@@ -168,7 +172,8 @@ def _parse_value(field: _Field, word: str) -> int:
     if index is not None:
         return field.first + index
     short = {"month": MONTHS, "weekday": DAYS}.get(field.name, ())
-    raise ValueError(f'{field.name} "{word}" is unknown{suggest_name(word, short) or "; use a number"}')
+    hint = suggest_name(word, short) or "; use a number"
+    raise ValueError(f'{field.name} "{word}" is unknown{hint}')
 
 
 def _next_match(trigger: CronTrigger, wall: datetime) -> datetime | None:
@@ -220,6 +225,7 @@ def _utc_offset(moment: datetime, zone: ZoneInfo) -> timedelta | None:
 
 
 def _find_offset_change(zone: ZoneInfo, before: datetime, after: datetime) -> datetime:
+    """Find the first instant at which the zone's UTC offset differs from that at `before`, by bisection."""
     start = _utc_offset(before, zone)
     tick = timedelta(microseconds=1)
     ticks = range((after - before) // tick)

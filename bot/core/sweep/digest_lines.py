@@ -84,13 +84,12 @@ def list_open_causes(
 
 
 def _is_open(context: DigestInput, fault: Fault, known_faults: Mapping[FaultKey, Fault]) -> bool:
-    return (
-        (fault.stage in PRESENT_STAGES or fault.flapping)
-        and (fault.playbook != NETDIAG_PLAYBOOK or fault.flapping)
-        and not _is_listed_under_cause(context, fault, known_faults)
-        and fault.host not in context.maintenance
-        and not _is_silenced(context, fault)
-    )
+    is_present_finding = fault.stage in PRESENT_STAGES and fault.playbook != NETDIAG_PLAYBOOK
+    if not is_present_finding and not fault.flapping:
+        return False
+    if _is_listed_under_cause(context, fault, known_faults):
+        return False
+    return fault.host not in context.maintenance and not _is_silenced(context, fault)
 
 
 def _is_listed_under_cause(context: DigestInput, fault: Fault, known_faults: Mapping[FaultKey, Fault]) -> bool:
@@ -153,6 +152,12 @@ def _build_affected_host(context: DigestInput, fault: Fault, kind: UpdateKind) -
     missed_this_run = (
         kind not in ENDED_OR_BETTER and kind is not UpdateKind.EVENT and fault.stage is not FaultStage.OPEN
     )
+    period = None
+    occurrence_count = 0
+    if occurrences:
+        *earlier_occurrences, latest_occurrence = occurrences
+        period = Period(start=latest_occurrence.start, end=latest_occurrence.end)
+        occurrence_count = 1 + sum(occurrence.end >= since for occurrence in earlier_occurrences)
     return AffectedHost(
         host=fault.host,
         fingerprint=fault.fingerprint,
@@ -163,8 +168,8 @@ def _build_affected_host(context: DigestInput, fault: Fault, kind: UpdateKind) -
         harm=fault.harm,
         relief=fault.relief,
         short=fault.short,
-        period=Period(start=occurrences[-1].start, end=occurrences[-1].end) if occurrences else None,
-        times=sum(occurrence.end >= since for occurrence in occurrences[:-1]) + bool(occurrences),
+        period=period,
+        times=occurrence_count,
         last_seen=fault.last if missed_this_run else None,
     )
 
@@ -188,5 +193,6 @@ def _list_symptoms(context: DigestInput, causes: Sequence[Fault], symptoms: _Sym
             is_similar = strip_figures(impact) == strip_figures(cause.harm) or is_same_problem(symptom, cause)
             repeats_cause = is_similar and symptom.host == cause.host
             if symptom.severity is not Severity.INFO and not repeats_cause and not _is_silenced(context, symptom):
-                lines.setdefault(strip_figures(impact), (impact, {}))[1][symptom.host] = None
+                _, affected_hosts = lines.setdefault(strip_figures(impact), (impact, {}))
+                affected_hosts[symptom.host] = None
     return tuple(Symptom(harm=impact, hosts=tuple(hosts)) for impact, hosts in lines.values())

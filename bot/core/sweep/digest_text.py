@@ -91,11 +91,11 @@ def describe_canaries(item: DigestItem) -> str:
 
 def describe_ending(item: DigestItem, severity: str, duration: str) -> tuple[str, str]:
     """The symbol and suffix of an item that ended or improved. Removed hosts get no tick: their state is unknown."""
-    suffixes = {
-        UpdateKind.RESOLVED: f" after {duration}",
-        UpdateKind.REMOVED: f", last known {severity}, open for {duration}",
-    }
-    return ("-" if item.news is UpdateKind.REMOVED else "✔"), suffixes.get(item.news, f", now {severity}")
+    if item.news is UpdateKind.REMOVED:
+        return "-", f", last known {severity}, open for {duration}"
+    if item.news is UpdateKind.RESOLVED:
+        return "✔", f" after {duration}"
+    return "✔", f", now {severity}"
 
 
 def list_symptoms(line: DigestItem | OpenCause) -> tuple[str, ...]:

@@ -1,8 +1,8 @@
 """Decides the next step of a sweep: run, skip, mark as missed, or wait.
 
-The mark is the time up to which every due run is settled: its outcome is stored. The caller stores the outcomes and
-claims the run first, and moves the mark last. If it crashes in between, the same decision is made again, and runs that
-are already stored are neither started nor recorded twice.
+The watermark is the time up to which every due run has a stored outcome. The caller stores the outcomes and claims the
+run first, and moves the watermark last. If it crashes in between, the same decision is made again, and runs that are
+already stored are neither started nor recorded twice.
 """
 
 from collections.abc import Iterable
@@ -52,11 +52,10 @@ def decide_next_step(
 ) -> NextStep:
     """Decide what to do about the due times after `watermark` that have been reached.
 
-    `stored_runs` holds the stored runs due after `watermark`, `active_run` is the active run, and `missed_reason` is
-    the reason recorded for missed runs. If several runs are due, only the latest is started. A scheduled run waits for
-    a manual one.
+    `stored_runs` holds the stored runs due after `watermark`, and `missed_reason` is the reason recorded for missed
+    runs. If several runs are due, only the latest is started. A scheduled run waits for a manual one.
 
-    A mark in the future means that the clock was ahead, so the mark is moved back. Runs that were prematurely recorded
+    A watermark in the future means that the clock was ahead, so it is moved back. Runs that were prematurely recorded
     as missed still run at their real time. No other stored run is repeated.
     """
     if not sweep.enabled:
@@ -76,7 +75,9 @@ def decide_next_step(
     else:
         overlap_reason = f"the run of {format_clock_time(active_run.due, sweep.zone)} was still in progress"
     missed = RunPhase.MISSED, missed_reason or "no process was running"
-    is_recent = (now - start_time(sweep, pending[-1])).total_seconds() <= max(sweep.catch_up, ON_TIME_SECONDS)
+    *older_due_times, latest_due = pending
+    delay_seconds = (now - start_time(sweep, latest_due)).total_seconds()
+    is_recent = delay_seconds <= max(sweep.catch_up, ON_TIME_SECONDS)
     if has_more:
         outcome: tuple[RunPhase, str] | None = missed
     elif pause is not None and pause.until > now:
@@ -90,16 +91,16 @@ def decide_next_step(
     if outcome is not None:
         return NextStep(new_watermark, _unstarted_runs(sweep, outcome, pending), has_more=has_more)
     if overlap_reason:
-        return NextStep(
-            pending[-2] if pending[1:] else watermark,
-            _unstarted_runs(sweep, (RunPhase.SKIPPED, overlap_reason), pending[:-1]),
-            wait_reason=overlap_reason,
-        )
-    return NextStep(new_watermark, _unstarted_runs(sweep, missed, pending[:-1]), pending[-1])
+        # The watermark stays before the latest run, which is still waiting to start.
+        settled_until = older_due_times[-1] if older_due_times else watermark
+        skipped_runs = _unstarted_runs(sweep, (RunPhase.SKIPPED, overlap_reason), older_due_times)
+        return NextStep(settled_until, skipped_runs, wait_reason=overlap_reason)
+    return NextStep(new_watermark, _unstarted_runs(sweep, missed, older_due_times), latest_due)
 
 
 def _unstarted_runs(sweep: Sweep, outcome: tuple[RunPhase, str], due_times: Iterable[datetime]) -> tuple[SweepRun, ...]:
-    return tuple(SweepRun(sweep.name, due, outcome[0], why=outcome[1]) for due in due_times)
+    phase, reason = outcome
+    return tuple(SweepRun(sweep.name, due, phase, why=reason) for due in due_times)
 
 
 def find_active_run(sweep_runs: Iterable[SweepRun], now: datetime) -> SweepRun | None:

@@ -25,9 +25,7 @@ def find_sweep(config: SweepConfig, name: str) -> Sweep:
     if stopped := next((sweep for sweep in config.stopped if sweep.name == name), None):
         raise RequestError(f"{name} is not running: {stopped.why}")
     if sweep is None:
-        hint = suggest_name(name, config.sweeps) or (
-            "" if config.sweeps else "; inventory/sweeps.yaml does not exist yet"
-        )
+        hint = suggest_name(name, config.sweeps) if config.sweeps else "; inventory/sweeps.yaml does not exist yet"
         raise RequestError(f'no sweep "{sanitize_text(name, 80)}"{hint}; see `netdiag sweep`')
     return sweep
 

@@ -62,10 +62,7 @@ def is_abandoned(sweep_run: SweepRun, now: datetime, lease: float) -> bool:
 
 
 def resolve_claim(stored: SweepRun | None, sweep_run: SweepRun, lease: float) -> SweepRun | None:
-    """The run to store for claim `sweep_run`, or None if stored run `stored` is taken.
-
-    Raises ValueError without a heartbeat.
-    """
+    """The run to store for a claim, or None if it is already taken. Raises ValueError without a heartbeat."""
     if sweep_run.beat is None:
         raise ValueError(f"the claim of a run of {sweep_run.sweep} has no heartbeat")
     if stored is None or stored.phase is RunPhase.MISSED:

@@ -82,9 +82,9 @@ def describe_schedule(sweep: Sweep) -> str:
 def _describe_crontab(cron: Crontab) -> str:
     minutes = cron.fields["minute"]
     hours = cron.fields["hour"]
-    if not (cron.matches_all("day") and cron.matches_all("month")) or (
-        len(hours) * len(minutes) > MAX_DESCRIBED_TIMES and not cron.uses_elapsed_time
-    ):
+    matches_every_date = cron.matches_all("day") and cron.matches_all("month")
+    has_too_many_times = len(hours) * len(minutes) > MAX_DESCRIBED_TIMES and not cron.uses_elapsed_time
+    if not matches_every_date or has_too_many_times:
         return f'cron "{cron.text}"'
     if cron.matches_all("weekday"):
         days = ""
@@ -93,13 +93,17 @@ def _describe_crontab(cron: Crontab) -> str:
     if not cron.uses_elapsed_time:
         times = ", ".join(f"{hour:02}:{minute:02}" for hour in hours for minute in minutes)
         return f"{days or 'daily '}{times}"
-    steps = {after - before for before, after in zip(minutes, (*minutes[1:], minutes[0] + 60), strict=True)}
+    next_minutes = (*minutes[1:], minutes[0] + 60)
+    steps = {next_minute - minute for minute, next_minute in zip(minutes, next_minutes, strict=True)}
     if len(minutes) > 1 and len(steps) == 1:
         return f"{days}every {format_exact_duration(60 * steps.pop())}"
-    return f"{days}hourly at {', '.join(f':{minute:02}' for minute in minutes)}"
+    times = ", ".join(f":{minute:02}" for minute in minutes)
+    return f"{days}hourly at {times}"
 
 
 def _format_weekdays(days: tuple[int, ...]) -> str:
-    if days[-1] - days[0] == len(days) - 1 > 1:
+    span_days = days[-1] - days[0]
+    is_consecutive = span_days == len(days) - 1
+    if is_consecutive and span_days > 1:
         return f"{DAYS[days[0]]}-{DAYS[days[-1]]}"
     return ",".join(DAYS[day] for day in days)

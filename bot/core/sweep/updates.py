@@ -40,9 +40,9 @@ class FaultUpdate:
     def is_item(self) -> bool:
         """Whether it becomes an item of the digest. Unreadable hosts and checks are listed as unknown instead."""
         host_removed = self.kind is UpdateKind.REMOVED and self.fault.id == HOST_UNREAD
-        return not self.silent and (
-            self.fault.playbook != NETDIAG_PLAYBOOK or host_removed or self.kind is UpdateKind.FLAPPING
-        )
+        if self.silent:
+            return False
+        return self.fault.playbook != NETDIAG_PLAYBOOK or host_removed or self.kind is UpdateKind.FLAPPING
 
 
 def fault_key(fault: Fault) -> FaultKey:
@@ -68,7 +68,9 @@ def collect_updates(context: DigestInput, known_faults: Mapping[FaultKey, Fault]
             decided = _decide_symptom(update, cause, updates.get(fault_key(cause)), channel)
         else:
             decided = update
-        if decided and (decided := _decide_repeat(decided, by_host.get(update.fault.host, ()), channel)):
+        if decided is not None:
+            decided = _decide_repeat(decided, by_host.get(update.fault.host, ()), channel)
+        if decided is not None:
             yield decided
     unchanged = [
         fault
@@ -79,7 +81,7 @@ def collect_updates(context: DigestInput, known_faults: Mapping[FaultKey, Fault]
 
 
 def is_reported(fault: Fault, channel: str) -> bool:
-    """Whether the channel takes a fault to be open."""
+    """Whether the channel's last notification about a fault said that it is open."""
     notified = fault.told.get(channel)
     return notified is not None and notified.stage not in ENDED_STAGES
 
@@ -97,7 +99,8 @@ def _find_update(context: DigestInput, fault: Fault, known_faults: Mapping[Fault
     kind = classify_update(fault, notified, context.sweep.tuning)
     if kind is None:
         return _find_event(context, fault, notified)
-    if kind is UpdateKind.NEW and notified is not None and notified.event and _adds_nothing(fault, notified):
+    was_reported_as_event = notified is not None and notified.event and _adds_nothing(fault, notified)
+    if kind is UpdateKind.NEW and was_reported_as_event:
         return FaultUpdate(fault, kind, silent=True)  # the message about its first event becomes that of the problem
     return FaultUpdate(fault, kind, suppression_reason(context, fault, kind))
 
@@ -109,12 +112,14 @@ def _adds_nothing(fault: Fault, notified: Notified) -> bool:
 
 
 def _find_event(context: DigestInput, fault: Fault, notified: Notified | None) -> FaultUpdate | None:
-    """The event that the channel has not heard of yet, whichever run found it."""
+    """The event that the channel has not been notified of yet, whichever run found it."""
     event = fault.event
     if event is None or fault.stage is FaultStage.UNTRACKED or not _is_later(event.revised, notified):
         return None
-    if notified is not None and (notified.stage not in ENDED_STAGES or (event.outage and notified.at >= event.outage)):
-        return None
+    if notified is not None:
+        was_outage_reported = event.outage is not None and notified.at >= event.outage
+        if notified.stage not in ENDED_STAGES or was_outage_reported:
+            return None
     if _is_worse(Severity(context.sweep.tuning.least), event.severity):
         return None
     if context.now - event.occurrences[-1].end > MAX_EVENT_AGE:
@@ -126,6 +131,10 @@ def _find_event(context: DigestInput, fault: Fault, notified: Notified | None) -
     return FaultUpdate(
         past, UpdateKind.EVENT, suppression_reason(context, past, UpdateKind.EVENT), silent=bool(silenced)
     )
+
+
+def _posts_problem(update: FaultUpdate) -> bool:
+    return update.kind in PROBLEM_UPDATES and not update.suppressed_by and not update.silent
 
 
 def _decide_symptom(
@@ -144,11 +153,7 @@ def _decide_symptom(
             return update
         # A counter that comes and goes under an open cause stays reported until the cause ends.
         return update if own_subject else None
-    if (
-        cause_update
-        and cause_update.kind in PROBLEM_UPDATES
-        and not (cause_update.suppressed_by or cause_update.silent)
-    ):
+    if cause_update and _posts_problem(cause_update):
         if own_subject:
             return replace(update, folded=True)
         return replace(update, suppressed_by="", silent=True, folded=True)
@@ -241,12 +246,17 @@ def classify_update(fault: Fault, notified: Notified | None, tuning: FaultTuning
 
 def _has_spread(fault: Fault, notified: Notified) -> bool:
     """Whether a reported fault has since reached another process or destination, or has become continuous."""
-    opening_or_event = (*fault.changes[-1:], fault.event.revised if fault.event else None)
-    return _is_later(fault.revised, notified) and fault.revised not in opening_or_event
+    if fault.changes and fault.revised == fault.changes[-1]:
+        return False
+    if fault.event and fault.revised == fault.event.revised:
+        return False
+    return _is_later(fault.revised, notified)
 
 
 def _is_later(revised: datetime | None, notified: Notified | None) -> bool:
-    return revised is not None and (notified is None or notified.revised is None or notified.revised < revised)
+    if revised is None:
+        return False
+    return notified is None or notified.revised is None or notified.revised < revised
 
 
 def _is_worse(severity: Severity, than: Severity) -> bool:
@@ -263,20 +273,20 @@ def is_covered_by_cause(fault: Fault, known_faults: Mapping[FaultKey, Fault]) ->
     return cause is not None and (fault.stage in ENDED_STAGES or cause.stage not in ENDED_STAGES)
 
 
+def _may_remind(context: DigestInput, fault: Fault) -> bool:
+    if fault.id == CHANGED:  # a single event needs no reminder
+        return False
+    is_open = fault.stage is FaultStage.OPEN or (fault.stage is FaultStage.RESOLVING and not fault.hold)
+    meets_threshold = not _is_worse(Severity(context.sweep.tuning.least), fault.severity)
+    return is_open and meets_threshold and not suppression_reason(context, fault, UpdateKind.REMIND)
+
+
 def _due_reminders(inputs: DigestInput, unchanged: Iterable[Fault]) -> Iterable[Fault]:
     """Once one reminder is due, faults past half the interval join it, which gives one message instead of many."""
     tuning = inputs.sweep.tuning
     channel = inputs.sweep.channel
-    ages = [
-        (inputs.now - notified.at, fault)
-        for fault in unchanged
-        if (notified := fault.told.get(channel)) is not None
-        and notified.stage not in ENDED_STAGES
-        and (fault.stage is FaultStage.OPEN or (fault.stage is FaultStage.RESOLVING and not fault.hold))
-        and fault.id != CHANGED  # a single event: no reminder
-        and SEVERITY_RANK[fault.severity] <= SEVERITY_RANK[Severity(tuning.least)]
-        and not suppression_reason(inputs, fault, UpdateKind.REMIND)
-    ]
+    open_faults = [fault for fault in unchanged if is_reported(fault, channel) and _may_remind(inputs, fault)]
+    ages = [(inputs.now - fault.told[channel].at, fault) for fault in open_faults]
     interval = timedelta(seconds=tuning.remind_after)
     if not any(age >= interval for age, _ in ages):
         return ()
