@@ -7,6 +7,7 @@ from datetime import datetime
 from enum import StrEnum
 from itertools import groupby
 from operator import attrgetter
+from typing import NamedTuple
 
 from bot.core.alert.group import AlertGroup
 from bot.core.audit import AuditEvent, LogNames, format_change_name, format_command, format_sentence
@@ -76,18 +77,31 @@ MAX_TRANSITIONS = 6
 """A fault with more transitions than this is summarised in three lines."""
 
 
+class _Transition(NamedTuple):
+    at: datetime
+    is_opening: bool
+
+
+def _list_transitions(fault: Fault) -> list[_Transition]:
+    """Openings and endings alternate. Only the newest are stored, so they are identified from the current stage."""
+    is_opening = fault.stage not in ENDED_STAGES
+    transitions: list[_Transition] = []
+    for at in reversed(fault.changes):
+        transitions.insert(0, _Transition(at, is_opening))
+        is_opening = not is_opening
+    return transitions
+
+
 def list_fault_events(fault: Fault, since: datetime, until: datetime) -> Iterator[TimelineEvent]:
     """The events of a fault, including its start if it was already open. Symptoms and `info` findings have none."""
     if fault.under or fault.severity is Severity.INFO or fault.stage is FaultStage.UNCONFIRMED:
         return
-    ended = fault.stage in ENDED_STAGES
-    transitions = [
-        (at, (len(fault.changes) - index) % 2 == (0 if ended else 1)) for index, at in enumerate(fault.changes)
-    ]
-    before = [at for at, opened in transitions if at < since]
-    within = [(at, opened) for at, opened in transitions if since <= at <= until]
-    already_open = bool(before) and transitions[len(before) - 1][1]
-    within = [transitions[len(before) - 1], *within] if already_open else within
+    transitions = _list_transitions(fault)
+    within = [transition for transition in transitions if since <= transition.at <= until]
+    if earlier_count := sum(transition.at < since for transition in transitions):
+        previous_transition = transitions[earlier_count - 1]
+        if previous_transition.is_opening:
+            within.insert(0, previous_transition)
     impact = sanitize_text(fault.harm or fault.summary or fault.title, 400)
     common = {
         "hosts": (fault.host,),
@@ -107,20 +121,16 @@ def list_fault_events(fault: Fault, since: datetime, until: datetime) -> Iterato
         return TimelineEvent(at, EventKind.FAULT, event_type, text, **common)  # type: ignore[arg-type]
 
     shown = within if len(within) <= MAX_TRANSITIONS else [within[0], within[-1]]
-    for at, opened in shown:
-        if opened:
-            event_type = "opened"
+    for at, is_opening in shown:
+        if is_opening:
+            prefix = ALREADY_OPEN_PREFIX if at < since else ""
+            yield event(at, "opened", f"{prefix}{impact}")
         elif is_untracked:
-            event_type = "left"
+            yield event(at, "left", end_text)
         else:
-            event_type = "resolved"
-        yield event(
-            at,
-            event_type,
-            f"{ALREADY_OPEN_PREFIX}{impact}" if opened and at < since else impact if opened else end_text,
-        )
+            yield event(at, "resolved", end_text)
     if shown is not within:
-        yield event(within[1][0], "flapped", f"flapped {len(within) // 2} times: {impact}")
+        yield event(within[1].at, "flapped", f"flapped {len(within) // 2} times: {impact}")
     for at in fault.shifts:
         if since <= at <= until:
             label = f"now {fault.severity}" if at == fault.shifts[-1] else "severity changed"
@@ -151,15 +161,13 @@ def list_alert_events(
         for alert in group.alerts:
             affected_hosts = tuple(host for host in alert.hosts if host in hosts)
             summary = f": {sanitize_text(alert.summary, 300)}" if alert.summary else ""
-            ended_at = None if alert.firing else alert.ends or group.last
-            for at, event_type, text in (
-                (alert.starts, "fired", f"fired{summary}"),
-                (ended_at, "resolved", "resolved"),
-            ):
-                if affected_hosts and at is not None and since <= at <= until:
-                    yield TimelineEvent(
-                        at, EventKind.ALERT, event_type, f"alert {sanitize_text(alert.name)} {text}", affected_hosts
-                    )
+            transitions = [(alert.starts, "fired", f"fired{summary}")]
+            if not alert.firing:
+                transitions.append((alert.ends or group.last, "resolved", "resolved"))
+            for at, event_type, text in transitions:
+                if affected_hosts and since <= at <= until:
+                    description = f"alert {sanitize_text(alert.name)} {text}"
+                    yield TimelineEvent(at, EventKind.ALERT, event_type, description, affected_hosts)
 
 
 LOGGED_KINDS: Mapping[str, EventKind] = {

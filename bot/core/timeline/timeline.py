@@ -123,17 +123,17 @@ def write_markdown(timeline: Timeline) -> str:
         lines += ["", f"**{day}**", ""]
         for event in events:
             text = format_prose(format_event(event))
-            symbol = event_symbol(event)
-            lines.append(f"- {event.at.astimezone(UTC):%H:%M} {symbol}{' ' * bool(symbol)}{text}")
+            if symbol := event_symbol(event):
+                text = f"{symbol} {text}"
+            lines.append(f"- {event.at.astimezone(UTC):%H:%M} {text}")
             lines += [f"  - {format_code(command)}" for command in event.commands]
     if not timeline.events:
         lines += ["", "No events were recorded."]
     if timeline.open_faults:
-        items = (
-            f"- {format_prose(format_open_event(event))}{f' ({format_code(event.finding)})' if event.finding else ''}"
-            for event in timeline.open_faults
-        )
-        lines += ["", f"Still open at {timeline.until.astimezone(UTC):%H:%M}:", "", *items]
+        lines += ["", f"Still open at {timeline.until.astimezone(UTC):%H:%M}:", ""]
+        for event in timeline.open_faults:
+            finding_suffix = f" ({format_code(event.finding)})" if event.finding else ""
+            lines.append(f"- {format_prose(format_open_event(event))}{finding_suffix}")
     if timeline.current_state:
         lines += ["", "Current state:", "", *(f"- {format_prose(line)}" for line in timeline.current_state)]
     if timeline.data_gaps:
