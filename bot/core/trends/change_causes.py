@@ -38,8 +38,8 @@ def explains(change: ConfigChange, failure: Finding) -> bool:
     if is_learned(change):
         return False
     if change.kind == "firewall":
-        rule = change.before or change.after or ""
-        return layer is Layer.FIREWALL or (layer is Layer.CONNECTION and not change.after and bool(_DNAT.search(rule)))
+        removes_dnat = not change.after and bool(_DNAT.search(change.before or ""))
+        return layer is Layer.FIREWALL or (layer is Layer.CONNECTION and removes_dnat)
     if change.after is None and change.kind in ("route", "rule"):
         return layer is Layer.ROUTE and not failure.offers  # a finding with its own fix has proved another cause
     values = _list_new_values(change)
@@ -60,15 +60,18 @@ def removes_silent_address(change: ConfigChange, failure: Finding) -> bool:
 def find_disabled_link(change: ConfigChange, others: Sequence[ConfigChange]) -> str:
     """The interface that went down and took this route or IPv6 address with it; "" if none did."""
     device = re.search(r"\bdev (\S+)", change.before or "")
-    if device is None or change.after is not None or not (change.kind == "route" or change.part == "ipv6 address"):
+    is_lost_with_link = change.kind == "route" or change.part == "ipv6 address"
+    if device is None or change.after is not None or not is_lost_with_link:
         return ""
-    states = [one.after for one in others if one.kind == "link" and one.key == f"{device[1]} state"]
-    return device[1] if states[-1:] == ["down"] else ""
+    interface = device[1]
+    states = [other.after for other in others if other.kind == "link" and other.key == f"{interface} state"]
+    return interface if states and states[-1] == "down" else ""
 
 
 def removes_unannounced_route(change: ConfigChange, failure: Finding) -> bool:
     """Whether a change on any hop removed the static route to a target that no routing daemon supplies."""
-    if "daemon" not in failure.scope or change.kind != "route" or change.after is not None or is_learned(change):
+    removes_static_route = change.kind == "route" and change.after is None and not is_learned(change)
+    if "daemon" not in failure.scope or not removes_static_route:
         return False
     return match_prefix(change.key.partition(" ")[0], str(failure.scope.get("to"))) >= 0
 
@@ -76,11 +79,11 @@ def removes_unannounced_route(change: ConfigChange, failure: Finding) -> bool:
 def exceeds_path_mtu(change: ConfigChange, failure: Finding) -> bool:
     """Whether a change on any hop raised an MTU above that of the link where large packets are now lost."""
     narrowest = failure.evidence.get("mtu")
-    if not (isinstance(narrowest, int) and change.key.endswith(" mtu") and change.before and change.after):
+    if not isinstance(narrowest, int) or not change.key.endswith(" mtu"):
         return False
-    return (
-        change.before.isdecimal() and change.after.isdecimal() and int(change.before) <= narrowest < int(change.after)
-    )
+    old_mtu = change.before or ""
+    new_mtu = change.after or ""
+    return old_mtu.isdecimal() and new_mtu.isdecimal() and int(old_mtu) <= narrowest < int(new_mtu)
 
 
 def find_removed_snat(changes: Sequence[ConfigChange], flow: Flow, interface: str) -> ConfigChange | None:
@@ -99,8 +102,10 @@ def _translates_source(rule: str, flow: Flow, interface: str) -> bool:
         if field in ("-o", "oif", "oifname"):
             matches = value == interface
         else:
-            matches = match_prefix(value, flow.source if field.endswith(("-s", "saddr")) else flow.to) >= 0
-        if matches == bool(negation or inequality):
+            address = flow.source if field.endswith(("-s", "saddr")) else flow.to
+            matches = match_prefix(value, address) >= 0
+        is_negated = bool(negation or inequality)
+        if matches == is_negated:
             return False
     return True
 

@@ -60,13 +60,16 @@ class ConfigChange:
     def text(self) -> str:
         if self.part == DROPPED:
             return f"some {self.key} changes up to {format_utc(self.at)} were dropped, because there were too many"
-        name = f"{self.kind if self.kind in ('route', 'address') else self.part} {self.key}"
+        label = self.kind if self.kind in ("route", "address") else self.part
+        name = f"{label} {self.key}"
         where = "" if self.namespace == "host" else f"in {self.namespace}: "
         by = f" (netdiag change {self.by})" if self.by else ""
-        if self.before is not None and self.after is not None:
-            difference = f"{self.before} → {self.after}"
+        if self.after is None:
+            difference = f"removed: {self.before}"
+        elif self.before is None:
+            difference = f"added: {self.after}"
         else:
-            difference = f"removed: {self.before}" if self.after is None else f"added: {self.after}"
+            difference = f"{self.before} → {self.after}"
         return f"{where}{name} {difference}{by}".replace("\n", "; ")
 
 
@@ -108,23 +111,30 @@ def merge_reading(
 ) -> tuple[StoredSettings, list[ConfigChange]]:
     """The new state and the changes. Unread entries are kept while their namespace exists; new ones are no change."""
     live = set(list_namespaces(reading).values())
-    merged = {key: entry for key, entry in stored.items() if not live or _split_key(key)[0] in live}
+    merged: StoredSettings = {}
+    for key, entry in stored.items():
+        label, _ = _split_key(key)
+        if not live or label in live:
+            merged[key] = entry
     changes: list[ConfigChange] = []
     for key, value in reading.items():
-        before = stored[key][0] if key in stored else None
-        (label, name) = _split_key(key)
+        before = None
+        if key in stored:
+            before, _, _ = stored[key]
+        label, name = _split_key(key)
         if before == value or key in (NAMESPACES_KEY, SKIPPED_KEY, TAKEN_KEY):
             continue
-        merged[key] = (value, at, None if "\t" in key else before)
-        if before is not None and "\t" in key:
-            differences = _compare_part(name, before, value)
-            if key + DEFAULT_ROUTES_SUFFIX in stored:
-                differences = (difference for difference in differences if not is_default_route(difference[0]))
-            changes += (
-                ConfigChange(taken, label, name.removesuffix(DEFAULT_ROUTES_SUFFIX), *difference)
-                for difference in differences
-            )
-        elif before is not None and not is_same_value(key, before, value):
+        is_packed_part = "\t" in key
+        merged[key] = (value, at, None if is_packed_part else before)
+        if before is None:
+            continue
+        if is_packed_part:
+            part = name.removesuffix(DEFAULT_ROUTES_SUFFIX)
+            has_separate_defaults = key + DEFAULT_ROUTES_SUFFIX in stored
+            for entry_key, old_entry, new_entry in _compare_part(name, before, value):
+                if not (has_separate_defaults and is_default_route(entry_key)):
+                    changes.append(ConfigChange(taken, label, part, entry_key, old_entry, new_entry))
+        elif not is_same_value(key, before, value):
             changes.append(ConfigChange(taken, label, "sysctl", name, before, value))
     return merged, _limit_per_part(_collapse_interfaces(changes))
 
@@ -154,9 +164,15 @@ def _compare_part(part: str, packed: str, new_packed: str) -> Iterator[tuple[str
                 yield from ((key, None, line) for line in new_lines[new_begin:new_end])
 
 
+def _is_whole_interface(change: ConfigChange) -> bool:
+    """The key of a link's attribute has two words, such as "eth0 mtu"."""
+    return change.part == "link" and " " not in change.key
+
+
 def _collapse_interfaces(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
+    """Report an added or removed interface as one change, together with its addresses and routes."""
     by_interface: dict[tuple[str, str], list[str]] = {
-        (change.namespace, change.key): [] for change in changes if change.part == "link" and " " not in change.key
+        (change.namespace, change.key): [] for change in changes if _is_whole_interface(change)
     }
     rest = []
     for change in changes:
@@ -165,21 +181,19 @@ def _collapse_interfaces(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
             name = change.key.split()[0]
         else:
             name = value.partition(" dev ")[2].partition(" ")[0]
-        if (
-            (change.namespace, name) not in by_interface
-            or None not in (change.before, change.after)
-            or change.key == name
-        ):
+        is_modification = change.before is not None and change.after is not None
+        if (change.namespace, name) not in by_interface or is_modification or change.key == name:
             rest.append(change)
         elif change.part != "link" and "proto kernel" not in value:
             by_interface[change.namespace, name].append(change.key)
 
     def summarize(link: ConfigChange) -> ConfigChange:
         related_keys = by_interface[link.namespace, link.key][:5]
-        before, after = (kind and ", ".join((kind, *related_keys)) for kind in (link.before, link.after))
+        before = ", ".join((link.before, *related_keys)) if link.before else link.before
+        after = ", ".join((link.after, *related_keys)) if link.after else link.after
         return replace(link, part="interface", before=before, after=after)
 
-    return [summarize(change) if change.part == "link" and " " not in change.key else change for change in rest]
+    return [summarize(change) if _is_whole_interface(change) else change for change in rest]
 
 
 def _limit_per_part(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
@@ -206,9 +220,12 @@ def limit_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
             # Container engines keep their rules in chains of their own.
             built_in = change.key.upper().endswith((" INPUT", " OUTPUT", " FORWARD"))
             sources[change.namespace == "host", change.part, built_in].append(number)
-    for _ in range(sum(map(len, sources.values())) - MAX_STORED_CHANGES):
-        evicted = recent[max(sources.values(), key=len).popleft()]
+    excess_count = sum(map(len, sources.values())) - MAX_STORED_CHANGES
+    for _ in range(excess_count):
+        largest_source = max(sources.values(), key=len)
+        evicted = recent[largest_source.popleft()]
         dropped[evicted.kind] = max(evicted.at, dropped.get(evicted.kind, evicted.at))
-    retained = [recent[number] for number in sorted(number for source in sources.values() for number in source)]
+    retained_indexes = sorted(number for source in sources.values() for number in source)
+    retained = [recent[number] for number in retained_indexes]
     retained += [ConfigChange(at, "host", DROPPED, kind, None, None) for kind, at in dropped.items()]
     return sorted(retained, key=lambda change: change.at)

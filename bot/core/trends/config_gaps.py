@@ -45,7 +45,9 @@ def describe_new_parts(
         else:
             later.setdefault(label, []).append(part)
     names = [label for label in later if label not in earlier]
-    names += [_format_part(label, part) for label in later if label in earlier for part in later[label]]
+    for label, parts in later.items():
+        if label in earlier:
+            names += [_format_part(label, part) for part in parts]
     if names:
         yield f"no snapshot from the start of the period: {format_first_names(names)}"
 

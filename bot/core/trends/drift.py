@@ -11,6 +11,8 @@ from bot.core.timestamps import parse_timestamp
 from bot.core.trends.config_changes import ConfigChange
 from bot.core.trends.history import KernelSetting
 
+_KEY_PARAMS_BY_KIND = {"sysctl": ("key",), "route": ("to",), "rule": ("priority",), "link": ("dev", "attribute")}
+"""The parameters of an action that form the key of the configuration entry that it changes."""
 REPORT_DURATION = timedelta(days=1)
 """How long a changed setting is reported after it was first seen."""
 
@@ -59,17 +61,15 @@ def find_changed_settings(
         value = current.get(setting.key)
         if setting.host != host or value is None:
             continue
-        old_value, since = (setting.value, now) if value != setting.value else (setting.before, setting.since)
+        if value == setting.value:
+            old_value = setting.before
+            since = setting.since
+        else:
+            old_value = setting.value
+            since = now
         if old_value is not None and not is_same_value(setting.key, old_value, value) and since > now - REPORT_DURATION:
-            changed.append(
-                ChangedSetting(
-                    setting.key,
-                    old_value,
-                    value,
-                    since,
-                    _find_applied_setting(host, setting.key, value, applied_settings),
-                )
-            )
+            applied_by = _find_applied_setting(host, setting.key, value, applied_settings)
+            changed.append(ChangedSetting(setting.key, old_value, value, since, applied_by))
     return sorted(changed, key=lambda drift: drift.key)
 
 
@@ -111,14 +111,12 @@ def attribute_netdiag_changes(
         params = record.change.with_
         kind = record.change.action.partition(".")[0]
         check = record.change.plan.verify[-1]
-        names = {"sysctl": ("key",), "route": ("to",), "rule": ("priority",), "link": ("dev", "attribute")}.get(
-            kind, ()
-        )
-        entry = " ".join(str(params.get(name)) for name in names)
+        entry = " ".join(str(params.get(name)) for name in _KEY_PARAMS_BY_KIND.get(kind, ()))
         sent_at = record.intent_at or record.change.created
         for index, change in enumerate(changes):
-            same = (change.namespace, change.kind.replace("offload", "link")) == (check.namespace, kind)
-            if same and f"{change.key} ".startswith(f"{entry} ") and change.at >= parse_timestamp(sent_at):
+            is_same_kind = change.kind.replace("offload", "link") == kind
+            is_same_entry = change.namespace == check.namespace and f"{change.key} ".startswith(f"{entry} ")
+            if is_same_kind and is_same_entry and change.at >= parse_timestamp(sent_at):
                 if _has_result(change, check.expect):
                     marked[index] = replace(change, by=record.change.id)
                 break

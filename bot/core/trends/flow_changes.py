@@ -58,12 +58,12 @@ def add_related_changes(
     related = find_related_changes(changes, Flow(label, *endpoints, int(scope["port"]), scope["protocol"], interfaces))
     if not related or "changed" in finding.evidence:  # following the flow has found the change that explains it
         return finding
-    rows = {
-        f"changed_{n}": (f"Changed (seen {format_utc(change.change.at, now)})", change.change.text)
-        for n, change in enumerate(related[:MAX_EVIDENCE], 1)
-    }
-    evidence = {**finding.evidence, **{key: text for key, (_, text) in rows.items()}}
-    units = {**finding.units, **{key: EvidenceUnit(label=name) for key, (name, _) in rows.items()}}
+    evidence = dict(finding.evidence)
+    units = dict(finding.units)
+    for number, related_change in enumerate(related[:MAX_EVIDENCE], 1):
+        key = f"changed_{number}"
+        evidence[key] = related_change.change.text
+        units[key] = EvidenceUnit(label=f"Changed (seen {format_utc(related_change.change.at, now)})")
     return finding.model_copy(update={"evidence": evidence, "units": units})
 
 
@@ -111,21 +111,25 @@ def _score(change: ConfigChange, flow: Flow) -> int:
         return any(match_prefix(network, endpoint) >= 0 for network in networks for endpoint in endpoints)
 
     addresses = _ADDRESS.findall(text)
-    scores = {
-        # A link that goes down takes its routes with it, so it comes before them.
-        "link": 100 if change.after == "down" and on_path else 80 * on_path,
-        "route": 90 * covers([name]),
-        "rule": 85 * all(covers([network]) for network in addresses),
-        "interface": 75 * (on_path or covers(addresses)),
-        "address": 95 * covers([name]),
-        "offload": 65 * on_path,
-        "listener": 70 * (name.endswith(f":{flow.port}") and flow.protocol == "tcp"),
-        "resolver": DIRECT_RELEVANCE * (flow.to in addresses),
-        "firewall": _score_firewall_rule(text, flow, covers(addresses) if addresses else None),
-    }
     if change.kind == "sysctl":
         return _score_sysctl(change, flow)
-    return scores.get(change.kind, 0)
+    if change.kind == "firewall":
+        addresses_match = covers(addresses) if addresses else None
+        return _score_firewall_rule(text, flow, addresses_match)
+    # A link that goes down takes its routes with it, so it comes before them.
+    link_score = 100 if change.after == "down" else 80
+    rules_by_kind = {
+        "link": (link_score, on_path),
+        "route": (90, covers([name])),
+        "rule": (85, all(covers([network]) for network in addresses)),
+        "interface": (75, on_path or covers(addresses)),
+        "address": (95, covers([name])),
+        "offload": (65, on_path),
+        "listener": (70, name.endswith(f":{flow.port}") and flow.protocol == "tcp"),
+        "resolver": (DIRECT_RELEVANCE, flow.to in addresses),
+    }
+    score, affects_flow = rules_by_kind.get(change.kind, (0, False))
+    return score if affects_flow else 0
 
 
 def _score_firewall_rule(text: str, flow: Flow, addresses_match: bool | None) -> int:
@@ -134,8 +138,10 @@ def _score_firewall_rule(text: str, flow: Flow, addresses_match: bool | None) ->
         ports_match = any(int(low) <= flow.port <= int(high or low) for low, high in ranges)
     else:
         ports_match = None
-    if not (ports_match or addresses_match):
-        return 40 * (ports_match is None and addresses_match is None)
+    if ports_match is None and addresses_match is None:  # the rule names no port or address
+        return 40
+    if not ports_match and not addresses_match:
+        return 0
     return 30 if False in (ports_match, addresses_match) else 70  # NAT may have changed the other half
 
 
@@ -144,11 +150,13 @@ def _score_sysctl(change: ConfigChange, flow: Flow) -> int:
         case [_, family, "conf", *_] if (family == "ipv6") != (":" in flow.to):
             return 0
         case [_, _, "conf", name, _]:
-            return 70 * (name == "all" or (change.namespace, name.replace("/", ".")) in flow.interfaces)
+            is_on_path = name == "all" or (change.namespace, name.replace("/", ".")) in flow.interfaces
+            return 70 if is_on_path else 0
         case [_, "ipv4", "ip_forward"] | [_, "bridge", _]:
             return 72
         case [*_, last] if last.startswith(("tcp_", "udp_")):
-            return 30 * (last.startswith(flow.protocol) and change.namespace == flow.namespace)
+            affects_flow = last.startswith(flow.protocol) and change.namespace == flow.namespace
+            return 30 if affects_flow else 0
     return 30
 
 
@@ -157,6 +165,7 @@ def plan_revert(change: ConfigChange) -> Offer | None:
     before = change.before
     after = change.after
     dev, _, attribute = key.partition(" ")
+    is_link_setting = change.kind == "offload" or (change.kind == "link" and attribute in SETTABLE_ATTRIBUTES)
     params: Mapping[str, Any] | None = None
     if before is None:
         action = f"{change.kind}.delete"
@@ -171,9 +180,7 @@ def plan_revert(change: ConfigChange) -> Offer | None:
     elif change.kind == "sysctl":
         action = "sysctl.set"
         params = {"key": key, "value": before}
-    elif (
-        before and after and (change.kind == "offload" or (change.kind == "link" and attribute in SETTABLE_ATTRIBUTES))
-    ):
+    elif is_link_setting and before and after:
         action = "link.set"
         params = {"dev": dev, "attribute": attribute, "value": before}
     note = f"Reverts a recent change: {change.text}."
@@ -195,11 +202,10 @@ def _list_interfaces(config: Mapping[str, str], namespace: str, endpoints: Seque
         entries = read(f"{family} route") | read(f"{family} address")
         lengths = {key: match_prefix(key.split()[0], endpoint) for key in entries}
         best = max((0, *lengths.values()))
-        interfaces.update(
-            dev for key in entries if lengths[key] == best for dev in re.findall(r"dev (\S+)", entries[key])
-        )
+        for key, entry in entries.items():
+            if lengths[key] == best:
+                interfaces.update(re.findall(r"dev (\S+)", entry))
     links = read("link")
     interfaces |= {links.get(f"{name} parent", name) for name in interfaces}
-    return interfaces | {
-        key.split()[0] for key, value in links.items() if key.endswith(" master") and value in interfaces
-    }
+    member_ports = {key.split()[0] for key, value in links.items() if key.endswith(" master") and value in interfaces}
+    return interfaces | member_ports

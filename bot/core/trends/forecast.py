@@ -81,7 +81,8 @@ class Forecast:
 
 
 def forecast_limit(points: Sequence[Point], limit: float, now: datetime) -> Forecast:
-    samples = [sample for point in points if (sample := _to_sample(point, now))[0] <= 0]
+    all_samples = (_to_sample(point, now) for point in points)
+    samples = [(at, value) for at, value in all_samples if at <= 0]
     if len(samples) < MIN_POINTS:
         return _no_forecast(f"only {len(samples)} of the {MIN_POINTS} samples needed so far")
     values = [value for _, value in samples]
@@ -97,7 +98,9 @@ def forecast_limit(points: Sequence[Point], limit: float, now: datetime) -> Fore
     if SIMILAR_SHARE <= share <= 1 / SIMILAR_SHARE:
         return _forecast_from_earlier_rise(since_reset, rise, limit, lag)
     uncertain = slowing or len(starts) > 1 or share > 1
-    return _extrapolate_line(rise, limit, uncertain=uncertain, first_day=-since_reset[0][0] < DAY + rise.span)
+    first_sample_at, _ = since_reset[0]
+    is_first_day = -first_sample_at < DAY + rise.span
+    return _extrapolate_line(rise, limit, uncertain=uncertain, first_day=is_first_day)
 
 
 def _no_forecast(reason: str) -> Forecast:
@@ -148,7 +151,9 @@ def _find_rise(samples: Sequence[Sample]) -> tuple[Slope | None, bool]:
     """
     slowing = False
     jitter = _measure_noise(samples)
-    best: tuple[float, Slope] | None = None
+    min_rate_ratio, max_rate_ratio = STEADY_RANGE
+    best_rise: Slope | None = None
+    best_signal_to_noise = 0.0
     size = len(samples)
     while size >= MIN_POINTS:
         recent = samples[-size:]
@@ -156,20 +161,22 @@ def _find_rise(samples: Sequence[Sample]) -> tuple[Slope | None, bool]:
         recent_fit = fit_slope(recent[-max(MIN_POINTS - 2, size // 3) :])
         shortest = size * 3 // 4 < MIN_POINTS
         size = size * 3 // 4
-        if overall is None or recent_fit is None or overall.low <= 0 or overall.kendall_z < MIN_KENDALL_Z:
+        if overall is None or recent_fit is None:
+            continue
+        if overall.low <= 0 or overall.kendall_z < MIN_KENDALL_Z:
             continue
         total_rise = overall.rate * overall.span
-        if recent_fit.high < STEADY_RANGE[0] * overall.rate or recent_fit.level < overall.level - max(
-            LEVELLING_NOISE * overall.noise, LEVELLING_SHARE * total_rise
-        ):
+        level_tolerance = max(LEVELLING_NOISE * overall.noise, LEVELLING_SHARE * total_rise)
+        is_below_line = recent_fit.level < overall.level - level_tolerance
+        is_steady = shortest or recent_fit.low <= max_rate_ratio * overall.rate
+        if recent_fit.high < min_rate_ratio * overall.rate or is_below_line:
             slowing = True
-        elif total_rise >= MIN_RISE_TO_NOISE * overall.noise and (
-            shortest or recent_fit.low <= STEADY_RANGE[1] * overall.rate
-        ):
+        elif is_steady and total_rise >= MIN_RISE_TO_NOISE * overall.noise:
             signal_to_noise = total_rise / max(overall.noise, jitter, total_rise / MAX_RISE_TO_NOISE)
-            if best is None or signal_to_noise > SHORTER_PERIOD_FACTOR * best[0]:
-                best = signal_to_noise, _widen_interval(overall, recent_fit)
-    return best and best[1], slowing
+            if best_rise is None or signal_to_noise > SHORTER_PERIOD_FACTOR * best_signal_to_noise:
+                best_rise = _widen_interval(overall, recent_fit)
+                best_signal_to_noise = signal_to_noise
+    return best_rise, slowing
 
 
 def _measure_noise(samples: Sequence[Sample]) -> float:
@@ -200,20 +207,20 @@ def _extrapolate_line(rise: Slope, limit: float, *, uncertain: bool, first_day: 
             reason = "the rise is slowing or has been reset"
         else:
             reason = "it has only been rising for a short time"
-        return Forecast(
-            Confidence.POSSIBLE, reason, rise, soonest, latest if latest <= 2 * MAX_EXTRAPOLATION * rise.span else None
-        )
+        upper_bound = latest if latest <= 2 * MAX_EXTRAPOLATION * rise.span else None
+        return Forecast(Confidence.POSSIBLE, reason, rise, soonest, upper_bound)
     return Forecast(Confidence.LIKELY, "it is rising steadily", rise, soonest, latest)
 
 
 def _find_earlier_rise(samples: Sequence[Sample], rise: Slope) -> tuple[float, float]:
     """Find the same rise a week or a day ago: the lag, and its ratio to the current rise (0 if there is none)."""
+    first_sample_at, _ = samples[0]
     for lag in (WEEK, DAY):
-        started = max(-rise.span, samples[0][0] + lag)  # the part of the rise that the history covers a lag earlier
+        # Only the part of the rise that the history also covers one lag earlier can be compared.
+        started = max(-rise.span, first_sample_at + lag)
         if started <= -0.3 * min(rise.span, lag):
-            earlier_rise, total_rise = (
-                _value_near(samples, at) - _value_near(samples, at + started) for at in (-lag, 0.0)
-            )
+            earlier_rise = _value_near(samples, -lag) - _value_near(samples, started - lag)
+            total_rise = _value_near(samples, 0.0) - _value_near(samples, started)
             if earlier_rise >= SIMILAR_SHARE * total_rise > 0:
                 return lag, earlier_rise / total_rise
     return DAY, 0.0
@@ -227,16 +234,16 @@ def _value_near(samples: Sequence[Sample], at: float) -> float:
 def _forecast_from_earlier_rise(samples: Sequence[Sample], rise: Slope, limit: float, lag: float) -> Forecast:
     """Forecast from the previous day or week: assume the same course, raised by the current difference to it."""
     recent = [(x, y) for x, y in samples if x >= -min(rise.span, lag / 4)]
-    offsets = [y - _value_near(samples, x - lag) for x, y in recent if x - lag >= samples[0][0]]
+    first_sample_at, _ = samples[0]
+    offsets = [y - _value_near(samples, x - lag) for x, y in recent if x - lag >= first_sample_at]
     name = "a week" if lag == WEEK else "a day"
     path = [(x + lag, y) for x, y in samples if x > -lag]
     if len(offsets) < MIN_POINTS // 2 or not path:
         return _no_forecast(f"it rose just as much {name} ago")
     low, typical, high = quantiles(offsets, n=4)
     cycles = 1 if lag == WEEK else 3
-    soonest, latest = (
-        _time_to_limit(path, lag, typical, limit - spread, cycles) for spread in (high - typical, low - typical)
-    )
+    soonest = _time_to_limit(path, lag, typical, limit - (high - typical), cycles)
+    latest = _time_to_limit(path, lag, typical, limit - (low - typical), cycles)
     if soonest is None:
         return _no_forecast(f"it rose just as much {name} ago, then dropped again")
     confidence = Confidence.POSSIBLE if latest is None else Confidence.LIKELY

@@ -101,11 +101,14 @@ def draw_sparkline(
     present = [value for value in values if value is not None]
     low = min(present, default=0.0)
     high = max(present, default=0.0)
-    low = min(low, 0.0) if from_zero else low
+    if from_zero:
+        low = min(low, 0.0)
+    value_range = (high - low) or 1.0
 
     def draw(value: float) -> str:
         lowest = 1 if from_zero and value > 0 else 0
-        return BARS[min(len(BARS) - 1, max(lowest, int((value - low) / ((high - low) or 1.0) * len(BARS))))]
+        bar_index = max(lowest, int((value - low) / value_range * len(BARS)))
+        return BARS[min(bar_index, len(BARS) - 1)]
 
     return "".join(GAP if value is None else draw(value) for value in values)
 
@@ -125,6 +128,14 @@ def _measure_document(series: MeasureHistory) -> Mapping[str, Any]:
     curve = series.curve
     forecast = series.forecast
     name, scope = split_measure_key(curve.key)
+    forecast_document = None
+    if forecast is not None:
+        forecast_document = {
+            "confidence": forecast.confidence.value,
+            "why": forecast.reason,
+            "soonest_seconds": forecast.soonest,
+            "latest_seconds": forecast.latest,
+        }
     return {
         "id": name,
         "scope": dict(scope),
@@ -132,14 +143,7 @@ def _measure_document(series: MeasureHistory) -> Mapping[str, Any]:
         "unit": curve.unit,
         "limit": series.limit,
         "per_hour": series.rate * 3600,
-        "forecast": None
-        if forecast is None
-        else {
-            "confidence": forecast.confidence.value,
-            "why": forecast.reason,
-            "soonest_seconds": forecast.soonest,
-            "latest_seconds": forecast.latest,
-        },
+        "forecast": forecast_document,
         "points": [
             [point.at.isoformat(timespec="seconds"), point.step, point.low, point.mean, point.high]
             for point in curve.points

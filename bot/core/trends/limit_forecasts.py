@@ -53,9 +53,12 @@ def _limit_forecast_finding(host: HostReport, measure: Measure, limit: float, fo
     rise = forecast.slope
     assert rise is not None
     assert forecast.soonest is not None
-    soon = forecast.confidence is Confidence.LIKELY and forecast.latest is not None and forecast.latest < HOUR
-    likely_severity = Severity.CRITICAL if soon else Severity.WARNING
-    severity = likely_severity if forecast.confidence is Confidence.LIKELY else Severity.INFO
+    if forecast.confidence is not Confidence.LIKELY:
+        severity = Severity.INFO
+    elif forecast.latest is not None and forecast.latest < HOUR:
+        severity = Severity.CRITICAL
+    else:
+        severity = Severity.WARNING
     when = format_duration_range(forecast.soonest, forecast.latest)
     related_ids = [finding.id for finding in _findings_of_same_process(host, measure)]
     return make_trend_finding(
@@ -107,28 +110,28 @@ def _limit_reached_finding(host: HostReport, measure: Measure, limit: float) -> 
 
 def _describe_usage(measure: Measure, limit: float) -> str:
     scope_text = format_scope(measure.scope)
-    return (
-        f"{scope_text + ': ' if scope_text else ''}{_measure_name(measure)} {format_number(measure.value)} of "
-        f"{format_number(limit)}"
-    )
+    usage = f"{_measure_name(measure)} {format_number(measure.value)} of {format_number(limit)}"
+    return f"{scope_text}: {usage}" if scope_text else usage
 
 
 def _measure_name(measure: Measure) -> str:
+    """The title for use inside a sentence. An acronym, such as TCP, keeps its capitals."""
     name = measure.title or measure.id
     return name[:1].lower() + name[1:] if name[1:2].islower() else name
 
 
 def _explain_forecast(measure: Measure, rise: Slope, forecast: Forecast, related_ids: Sequence[str]) -> str:
     rise_text = f"{format_rate(rise.rate)} over {format_duration(rise.span)}"
-    parts = [
-        f"It rose by {rise_text} ({format_count(rise.count, 'sample')}): {forecast.reason}.",
-        measure.at_limit,
-        f"The same process also has {', '.join(related_ids)}." if related_ids else "",
-        "The limit has not been reached yet. Look for a leak, or raise the limit, before it is."
-        if forecast.confidence is Confidence.LIKELY
-        else "It may level off first, so check again before acting.",
-    ]
-    return " ".join(part for part in parts if part)
+    sentences = [f"It rose by {rise_text} ({format_count(rise.count, 'sample')}): {forecast.reason}."]
+    if measure.at_limit:
+        sentences.append(measure.at_limit)
+    if related_ids:
+        sentences.append(f"The same process also has {', '.join(related_ids)}.")
+    if forecast.confidence is Confidence.LIKELY:
+        sentences.append("The limit has not been reached yet. Look for a leak, or raise the limit, before it is.")
+    else:
+        sentences.append("It may level off first, so check again before acting.")
+    return " ".join(sentences)
 
 
 def _findings_of_same_process(host: HostReport, measure: Measure) -> Sequence[Finding]:

@@ -23,15 +23,16 @@ MAX_POINTS = 96
 def find_moved_measures(
     hosts: Iterable[HostReport], history: TrendHistory, now: datetime, horizon: int
 ) -> tuple[MovedMeasure, ...]:
-    candidates = [
-        (abs(measure.value - before) / measure.limit, (host.host, measure, series, before))
-        for host in hosts
-        for measure in measures_to_forecast(host)
-        if measure.limit is not None
-        and (series := history.series.get((host.host, measure.key), ()))
-        and (before := _daily_median(series, now)) is not None
-        and abs(measure.value - before) >= MIN_CHANGE * measure.limit
-    ]
+    candidates = []
+    for host in hosts:
+        for measure in measures_to_forecast(host):
+            series = history.series.get((host.host, measure.key), ())
+            before = _daily_median(series, now)
+            if measure.limit is None or before is None:
+                continue
+            difference = abs(measure.value - before)
+            if difference >= MIN_CHANGE * measure.limit:
+                candidates.append((difference / measure.limit, (host.host, measure, series, before)))
     largest = nlargest(MAX_MOVED, candidates, key=itemgetter(0))  # forecasts are slow: make them only for these
     return tuple(_make_moved_measure(*candidate, now, horizon) for _, candidate in largest)
 

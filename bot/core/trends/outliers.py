@@ -110,9 +110,8 @@ def _compare_value(
     peers = len(values.ordered) - 1
     if peers >= MIN_PEERS:
         peer_median = _median_without(values.ordered, value)
-        if value < OUTLIER_FACTOR * peer_median or value - peer_median < MIN_SPREADS_APART * values.spread_around(
-            peer_median, value
-        ):
+        is_near_peers = value < OUTLIER_FACTOR * peer_median
+        if is_near_peers or value - peer_median < MIN_SPREADS_APART * values.spread_around(peer_median, value):
             return None
         if not values.is_bimodal(OUTLIER_FACTOR * peer_median):
             return peer_median, f"the median of its {peers} peers in role {role}"
@@ -132,7 +131,12 @@ def _median_without(ordered: Sequence[float], value: float) -> float:
     """The median of the sorted values without one `value`, which must be among them."""
     skipped = bisect_left(ordered, value)
     remaining = len(ordered) - 1
-    low, high = (ordered[index + (index >= skipped)] for index in ((remaining - 1) // 2, remaining // 2))
+
+    def value_at(index: int) -> float:
+        return ordered[index] if index < skipped else ordered[index + 1]
+
+    low = value_at((remaining - 1) // 2)
+    high = value_at(remaining // 2)
     return low if remaining % 2 else (low + high) / 2
 
 
@@ -145,6 +149,8 @@ def _outlier_finding(host: str, measure: Measure, role: str, reference: float, r
     ratio = measure.value / reference if reference > 0 else inf
     ratio_text = f"{format_number(ratio)} times" if isfinite(ratio) else "far above"
     name = measure.title or measure.id
+    if scope_text:
+        name += f" of {scope_text}"
     return make_trend_finding(
         OUTLIER,
         host,
@@ -152,8 +158,7 @@ def _outlier_finding(host: str, measure: Measure, role: str, reference: float, r
         severity=Severity.WARNING,
         playbook=measure.playbook,
         scope=_measure_scope(measure),
-        summary=f"{name}{' of ' + scope_text if scope_text else ''}: {format_number(measure.value)}, "
-        f"{ratio_text} {reference_label} ({format_number(reference)})",
+        summary=f"{name}: {format_number(measure.value)}, {ratio_text} {reference_label} ({format_number(reference)})",
         cause=f"Hosts in role {role} do the same work, so their values should be similar. This host is either "
         "getting more than its share of traffic (load balancer weights, sticky clients) or leaking. Compare it with "
         "its peers before this causes an outage.",
@@ -201,15 +206,21 @@ def compare_settings(
                     ),
                     None,
                 )
-                yield name, _differing_setting_finding(name, key, (value, common), (role, tuple(agreeing)), applied)
+                finding = _differing_setting_finding(
+                    name, key, host_value=value, peer_value=common, role=role, agreeing=tuple(agreeing), applied=applied
+                )
+                yield name, finding
 
 
 def _list_differing_keys(group: Sequence[HostReport]) -> Sequence[str]:
     """The settings that differ between these hosts. Most hosts of a role share one mapping object."""
     first: dict[str, str] = {}
     differing: set[str] = set()
-    for settings in {id(host.settings): host.settings for host in group}.values():
-        differing.update(key for key, value in settings.items() if first.setdefault(key, value) != value)
+    settings_by_identity = {id(host.settings): host.settings for host in group}
+    for settings in settings_by_identity.values():
+        for key, value in settings.items():
+            if first.setdefault(key, value) != value:
+                differing.add(key)
     return [key for key in first if key in differing]
 
 
@@ -219,11 +230,16 @@ def _setting_scope(key: str) -> Mapping[str, Any]:
 
 
 def _differing_setting_finding(
-    host: str, key: str, values: tuple[str, str], peers: tuple[str, Sequence[str]], applied: AppliedSetting | None
+    host: str,
+    key: str,
+    *,
+    host_value: str,
+    peer_value: str,
+    role: str,
+    agreeing: Sequence[str],
+    applied: AppliedSetting | None,
 ) -> Finding:
     namespace, _, name = key.rpartition(" ")
-    (host_value, peer_value) = values
-    (role, agreeing) = peers
     if applied:
         attribution = f"netdiag set it in change {applied.change}, requested by {applied.requester}."
     else:

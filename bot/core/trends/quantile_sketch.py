@@ -68,17 +68,19 @@ class QuantileSketch:
         yield from zip(self._values, self._weights, strict=True)
         for layer in self._layers:
             if layer is not None:
-                yield from ((value, layer[1]) for value in layer[0])
+                yield from _expand_layer(layer)
 
     def _compact(self) -> None:
         compacted = self._make_layer(0, sorted(zip(self._values, self._weights, strict=True)))
-        self._values, self._weights = array("d"), array("d")
+        self._values = array("d")
+        self._weights = array("d")
         for number, layer in enumerate(self._layers, 1):
             if layer is None:
                 self._layers[number - 1] = compacted
                 return
-            merged = [(value, item[1]) for item in (compacted, layer) for value in item[0]]
-            self._layers[number - 1], compacted = None, self._make_layer(number, sorted(merged))
+            merged = _expand_layer(compacted) + _expand_layer(layer)
+            compacted = self._make_layer(number, sorted(merged))
+            self._layers[number - 1] = None
         self._layers.append(compacted)
 
     def _make_layer(self, layer: int, ordered: Sequence[WeightedValue]) -> tuple["array[float]", float]:
@@ -90,6 +92,11 @@ class QuantileSketch:
         self.max_rank_error += total / self.layer_size * (0.5 + SHARE_OFFSET)
         middles = [(number + 0.5 + offset) / self.layer_size for number in range(self.layer_size)]
         return array("d", weighted_quantiles(ordered, middles)), total / self.layer_size
+
+
+def _expand_layer(layer: tuple["array[float]", float]) -> list[WeightedValue]:
+    values, weight = layer
+    return [(value, weight) for value in values]
 
 
 def weigh_point(point: Point) -> Sequence[WeightedValue]:
@@ -104,4 +111,9 @@ def weigh_point(point: Point) -> Sequence[WeightedValue]:
 
 def weighted_quantiles(ordered: Sequence[WeightedValue], shares: Sequence[float]) -> tuple[float, ...]:
     totals = list(accumulate(weight for _, weight in ordered))
-    return tuple(ordered[bisect_left(totals, share * totals[-1], hi=len(totals) - 1)][0] for share in shares)
+    quantiles = []
+    for share in shares:
+        index = bisect_left(totals, share * totals[-1], hi=len(totals) - 1)
+        value, _weight = ordered[index]
+        quantiles.append(value)
+    return tuple(quantiles)

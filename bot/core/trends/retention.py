@@ -67,7 +67,7 @@ class Retention:
 
 def is_workload(key: str) -> bool:
     """Whether a series describes a container, a process or a socket, and not the host as a whole."""
-    scope = split_measure_key(key)[1]
+    _, scope = split_measure_key(key)
     return "namespace" in scope and scope != {"namespace": "host"}
 
 
@@ -76,7 +76,10 @@ def find_removed_series(newest: Mapping[str, datetime], retention: Retention) ->
 
     Ages count from the host's last value, so that a host that was not checked for a while keeps its history.
     """
-    namespaces = {key: str(split_measure_key(key)[1].get("namespace", "host")) for key in newest}
+    namespaces = {}
+    for key in newest:
+        _, scope = split_measure_key(key)
+        namespaces[key] = str(scope.get("namespace", "host"))
     cutoff = max(newest.values(), default=EPOCH) - timedelta(seconds=retention.removed)
     present = {"host", *(namespaces[key] for key, at in newest.items() if at >= cutoff)}
     return [key for key, namespace in namespaces.items() if namespace not in present]

@@ -48,18 +48,25 @@ def fit_slope(samples: Sequence[Sample]) -> Slope | None:
         return None
     size = len(thinned)
     spread = math.sqrt(size * (size - 1) * (2 * size + 5) / 18)
-    kendall_s = sum((slope > 0) - (slope < 0) for slope in slopes)
+    kendall_s = sum(slope > 0 for slope in slopes) - sum(slope < 0 for slope in slopes)
+    # The continuity correction moves S one step toward 0.
+    if kendall_s > 0:
+        kendall_s -= 1
+    elif kendall_s < 0:
+        kendall_s += 1
     tail_index = max(0, int((len(slopes) - _Z * spread) / 2))
     rate = median(slopes)
     level = median(y - rate * x for x, y in thinned)
+    first_sample_at, _ = samples[0]
+    last_sample_at, _ = samples[-1]
     return Slope(
         rate=rate,
         low=slopes[tail_index],
         high=slopes[-1 - tail_index],
         level=level,
-        kendall_z=(kendall_s - (kendall_s > 0) + (kendall_s < 0)) / spread,
+        kendall_z=kendall_s / spread,
         noise=_SCALE * median(abs(y - level - rate * x) for x, y in thinned),
-        span=samples[-1][0] - samples[0][0],
+        span=last_sample_at - first_sample_at,
         count=len(samples),
     )
 
