@@ -14,7 +14,6 @@ _MIN_PREFIX_LENGTH = 3
 
 def find_name_index(word: str, names: Sequence[str]) -> int | None:
     prefix = word.lower()
-    return next(
-        (index for index, name in enumerate(names) if len(prefix) >= _MIN_PREFIX_LENGTH and name.startswith(prefix)),
-        None,
-    )
+    if len(prefix) < _MIN_PREFIX_LENGTH:
+        return None
+    return next((index for index, name in enumerate(names) if name.startswith(prefix)), None)

@@ -34,8 +34,9 @@ def parse_duration(text: str) -> float:
     seconds = 0.0
     offset = 0
     while (part := _PART.match(text, offset)) is not None:
-        unit = next(unit for unit in part.groups()[1:] if unit).lower()
-        seconds += float(part[1]) * _SECONDS[unit]
+        amount, *unit_groups = part.groups()
+        unit = next(unit for unit in unit_groups if unit).lower()
+        seconds += float(amount) * _SECONDS[unit]
         offset = part.end()
     if offset == 0 or text[offset:].strip():
         raise RequestError(f'"{sanitize_text(text, 40)}" is not a duration; use 90s, 30m, 1h30m or 2d')
@@ -53,7 +54,10 @@ def format_duration(seconds: float) -> str:
     """A measured duration, rounded: `40 s`, `25 min`, `1.5 h`, `2 days`."""
     size, name = next((size, name) for size, name, upper_bound in _UNITS if seconds < upper_bound)
     value = seconds / size
-    return f"{f'{value:.1f}'.removesuffix('.0') if value < _ROUNDED_FROM else round(value)} {name}"
+    if value >= _ROUNDED_FROM:
+        return f"{round(value)} {name}"
+    amount = f"{value:.1f}".removesuffix(".0")
+    return f"{amount} {name}"
 
 
 def format_exact_duration(seconds: int) -> str:
@@ -72,5 +76,7 @@ def format_duration_range(soonest: float, latest: float | None) -> str:
     last = format_duration(latest)
     if first == last:
         return f"about {last}"
-    same_unit = first.rpartition(" ")[2] == last.rpartition(" ")[2]
-    return f"{first.rpartition(' ')[0] if same_unit else first} to {last}"
+    amount, _, unit = first.rpartition(" ")
+    if last.endswith(f" {unit}"):
+        return f"{amount} to {last}"
+    return f"{first} to {last}"

@@ -70,7 +70,8 @@ def suggest_name(name: str, valid: Iterable[str]) -> str:
 
 
 def closest_name(name: str, valid: Iterable[str]) -> str:
-    return next(iter(get_close_matches(name, list(valid), n=1, cutoff=0.6)), "")
+    close_names = get_close_matches(name, list(valid), n=1, cutoff=0.6)
+    return close_names[0] if close_names else ""
 
 
 def format_valid_names(valid: Iterable[str]) -> str:

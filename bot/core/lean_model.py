@@ -46,7 +46,9 @@ _ADAPTERS: dict[Any, TypeAdapter[Any]] = {}
 
 
 def _get_adapter(kind: Any) -> TypeAdapter[Any]:
-    return _ADAPTERS.get(kind) or _ADAPTERS.setdefault(kind, TypeAdapter(kind))
+    if kind not in _ADAPTERS:
+        _ADAPTERS[kind] = TypeAdapter(kind)
+    return _ADAPTERS[kind]
 
 
 def intern_value(value: _Value) -> _Value:

@@ -89,15 +89,16 @@ def check_sweep(
     """
     if not sweep.enabled:
         return None
+    channel_problem, channel_advice = channel
     if pause is not None:
         reason = f"it is paused: {pause.why} ({pause.by})"
         advice = f"Run /netdiag sweep {sweep.name} resume"
     elif not sweep.channel and unhealthy_hosts:
         reason = f"it has findings on {format_count(unhealthy_hosts, 'host')}, but no channel"
         advice = "Set one in sweeps.yaml"
-    elif channel[0]:
-        reason = f"its channel {channel[0]}"
-        advice = channel[1].rstrip(".")
+    elif channel_problem:
+        reason = f"its channel {channel_problem}"
+        advice = channel_advice.rstrip(".")
     elif silence is not None:
         reason = f"all its findings are silenced: {silence.why}"
         advice = f"Run netdiag silence end {silence.id}"
@@ -130,7 +131,9 @@ def check_backup(last: datetime | None, started: datetime, now: datetime) -> Mai
 
 def check_certificate(file: str, begin: datetime, end: datetime, now: datetime) -> MaintenanceTask | None:
     """An SSH certificate that is about to expire. Open connections outlive it, but new ones fail."""
-    if end - now > (CERTIFICATE_WARNING_PERIOD if end - begin > AUTO_RENEWED_LIFETIME else timedelta()):
+    is_auto_renewed = end - begin <= AUTO_RENEWED_LIFETIME
+    warning_period = timedelta() if is_auto_renewed else CERTIFICATE_WARNING_PERIOD
+    if end - now > warning_period:
         return None
     verb = "expired" if end <= now else "expires"
     message = f"netdiag's SSH certificate {verb} on {end:%b %d}."

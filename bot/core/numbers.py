@@ -33,5 +33,6 @@ def format_approximate(number: float) -> str:
         return "less than 1"
     power = 10 ** int(math.log10(size))
     steps = _ROUND_STEPS if size < _THOUSAND else [tenths / 10 for tenths in range(10, 101)]
-    rounded = round(math.copysign(min(steps, key=lambda step: abs(step * power - size)) * power, number))
+    nearest_step = min(steps, key=lambda step: abs(step * power - size))
+    rounded = round(math.copysign(nearest_step * power, number))
     return f"{rounded:,}" if rounded == number else f"about {rounded:,}"

@@ -46,10 +46,13 @@ def parse_store_url(url: str) -> StoreUrl:
     user, password, host, database = (
         unquote(match[part] or "") or None for part in ("user", "password", "host", "database")
     )
-    password = options.pop("password")[-1] if "password" in options else password
+    if "password" in options:
+        password = options.pop("password")[-1]
+    if host:
+        host = host.strip("[]")
     scheme = re.sub(r"^postgres\b", "postgresql", match["scheme"])
     port = int(match["port"] or 0) or None
-    return StoreUrl(scheme, user, password, host and host.strip("[]"), port, database, options)
+    return StoreUrl(scheme, user, password, host, port, database, options)
 
 
 def redact_url(url: str) -> str:

@@ -48,7 +48,9 @@ def escape_line(text: str, limit: int) -> str:
         if size > limit:
             return "".join(out)[: limit - 1] + "…"
         out.append(piece)
-    return "".join(out) + ("…" if len(text) > limit * 4 else "")
+    if len(text) > limit * 4:
+        out.append("…")
+    return "".join(out)
 
 
 def escape_lines(text: str) -> str:
@@ -60,9 +62,14 @@ def escape_lines(text: str) -> str:
 
 def escape_json(document: str, *, ascii_only: bool = False) -> str:
     """JSON-escape every dangerous character in a document or, with `ascii_only`, every non-ASCII character."""
-    return _OTHER_THAN_ASCII_AND_BREAKS.sub(
-        lambda match: json.dumps(match[0])[1:-1] if ascii_only or _is_dangerous(match[0]) else match[0], document
-    )
+
+    def escape(match: re.Match[str]) -> str:
+        char = match[0]
+        if ascii_only or _is_dangerous(char):
+            return json.dumps(char)[1:-1]  # without the quotes
+        return char
+
+    return _OTHER_THAN_ASCII_AND_BREAKS.sub(escape, document)
 
 
 def escape_false_breaks(text: str) -> str:

@@ -62,12 +62,13 @@ def normalize_proxy_url(url: str) -> str:
 
     A library that cannot parse the URL quotes it, or a part of it, in a form that `hide_credentials` cannot recognize.
     """
-    scheme = re.match(r"[a-z][\w+.-]*://", url, re.IGNORECASE)
-    login, at, address = url[scheme.end() if scheme else 0 :].rpartition("@")
+    scheme_match = re.match(r"[a-z][\w+.-]*://", url, re.IGNORECASE)
+    scheme = scheme_match[0] if scheme_match else "http://"
+    login, at, address = url.removeprefix(scheme).rpartition("@")
     if not at:
         return url
     encoded = ":".join(quote(part, safe="%", errors="surrogateescape") for part in login.split(":", 1))
-    return f"{scheme[0] if scheme else 'http://'}{encoded}@{address}"
+    return f"{scheme}{encoded}@{address}"
 
 
 def _hide_login(match: re.Match[str]) -> str:
