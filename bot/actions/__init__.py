@@ -16,11 +16,13 @@ _NAME = re.compile(r"[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)+")
 
 def catalog() -> "MappingProxyType[str, Action[Any]]":
     """Every action by ID; a plugin's wins. Raises ValueError if a module is not named after its action."""
-    return MappingProxyType({**_load_builtin(), **_load_plugins()[0]})
+    plugin_actions, _ = _load_plugins()
+    return MappingProxyType({**_load_builtin(), **plugin_actions})
 
 
 def list_broken_packages() -> Sequence[str]:
-    return _load_plugins()[1]
+    _, broken_packages = _load_plugins()
+    return broken_packages
 
 
 def list_shadowed() -> Sequence[str]:
@@ -49,6 +51,8 @@ def _load_plugins() -> tuple[Mapping[str, Action[Any]], Sequence[str]]:
             yield "it has no `title`"
         probe_catalog = probes.catalog()
         reads = (*action.reads, *action.reads_late)
-        yield from (f'it reads "{name}", which is no probe' for name in reads if name not in probe_catalog)
+        for name in reads:
+            if name not in probe_catalog:
+                yield f'it reads "{name}", which is no probe'
 
     return load_plugins(ACTIONS_GROUP, Action, (), list_problems)

@@ -92,7 +92,7 @@ def describe_namespace(label: str, netns: str = "") -> str:
     """Where something is, for a sentence: "on the host", or "in shop (net:[4026532414])"."""
     if label == "host":
         return "on the host"
-    return f"in {label}" + (f" (net:[{netns}])" if netns else "")
+    return f"in {label} (net:[{netns}])" if netns else f"in {label}"
 
 
 def format_owner(namespace: Namespace, snapshot: Snapshot) -> str:

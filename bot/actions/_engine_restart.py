@@ -76,12 +76,11 @@ RESTART = {
 def find_container(name_or_id: str, facts: ContainerEngineFacts) -> Container | Refused:
     """The container with this name or ID. Only root's are found by ID, because a user can forge their own."""
     is_id = len(name_or_id) >= _MIN_ID_DIGITS
-    named = [container for container in facts.containers if container.label == name_or_id]
-    matches = named or [
-        container
-        for container in facts.containers
-        if is_id and not container.user and container.id.startswith(name_or_id)
-    ]
+    matches = [container for container in facts.containers if container.label == name_or_id]
+    if not matches and is_id:
+        matches = [
+            container for container in facts.containers if not container.user and container.id.startswith(name_or_id)
+        ]
     if len(matches) == 1:
         return matches[0]
     similar = [
@@ -93,7 +92,8 @@ def find_container(name_or_id: str, facts: ContainerEngineFacts) -> Container | 
         hint = f"did you mean {' or '.join(similar[:3])}?"
     else:
         hint = "; ".join(facts.unseen[:3])
-    return Refused(f"this host has no Docker or Podman container {name_or_id}" + (hint and f": {hint}"))
+    reason = f"this host has no Docker or Podman container {name_or_id}"
+    return Refused(f"{reason}: {hint}" if hint else reason)
 
 
 def plan_restart(name_or_id: str, facts: ContainerEngineFacts, snapshot: Snapshot) -> Plan | Refused:
@@ -104,9 +104,9 @@ def plan_restart(name_or_id: str, facts: ContainerEngineFacts, snapshot: Snapsho
     dependents = [other for other in facts.containers if other.state == "running" and _shares_network(other, container)]
     if len(dependents) > MAX_DEPENDENTS:
         return Refused(f"{len(dependents)} containers share the network of {container.label}", final=True)
-    affected = [container, *dependents]
-    if reason := next(filter(None, (_reason_to_refuse(container, facts, snapshot) for container in affected)), ""):
-        return Refused(reason, final=True)
+    for affected_container in (container, *dependents):
+        if reason := _reason_to_refuse(affected_container, facts, snapshot):
+            return Refused(reason, final=True)
     return _build_plan(container, dependents)
 
 

@@ -32,6 +32,7 @@ MAX_STACKED = 40
 def list_upper_links(links: Mapping[str, str], dev: str) -> list[str]:
     """The interface and all that depend on it, lowest first: its bridge or bond, its VLANs, and so on."""
     names = [dev]
+    # The list grows during the loop, which makes this a breadth-first search.
     for lower in names:
         children = [key.removesuffix(" parent") for key in links if key.endswith(" parent") and links[key] == lower]
         names += [name for name in (links.get(f"{lower} master"), *children) if name and name not in names]
@@ -96,14 +97,17 @@ def _find_in_other_netns(netns_config: NamespaceConfig, uppers: list[str], new_m
     else:
         indexes = {}
     for netns, parts in config.namespaces.items():
-        links = parts.get("link", {}) if netns != netns_config.namespace.id else {}
+        if netns == netns_config.namespace.id:
+            continue
+        links = parts.get("link", {})
         for name in links:
             parent = links.get(f"{name} parent")
-            is_foreign = parent is not None and parent not in links
-            if is_foreign and indexes.get(str(parent), uppers[0]) in uppers and _is_lowered(links, name, new_mtu):
-                if netns in netns_facts.namespaces:
-                    label = netns_facts.namespaces[netns].label
-                else:
-                    label = netns
+            if parent is None or parent in links:
+                continue
+            # An unknown index may be the interface that is being changed.
+            parent_name = indexes.get(parent, uppers[0])
+            if parent_name in uppers and _is_lowered(links, name, new_mtu):
+                namespace = netns_facts.namespaces.get(netns)
+                label = namespace.label if namespace else netns
                 return f"{name} {describe_namespace(label)}"
     return ""

@@ -127,10 +127,13 @@ def find_namespace_config(snapshot: Snapshot, netns: str, *required_parts: str) 
         return result
     if isinstance(ssh_connection, Refused):
         return ssh_connection
-    namespace = result[0]
-    parts = result[1].namespaces.get(result[0].id, {})
-    if missing := next((part for part in required_parts if part not in parts), ""):
-        return Refused(f"the {missing}s {describe_namespace(namespace.label)} could not be read, or there are too many")
+    namespace, config = result
+    parts = config.namespaces.get(namespace.id, {})
+    for part in required_parts:
+        if part not in parts:
+            return Refused(
+                f"the {part}s {describe_namespace(namespace.label)} could not be read, or there are too many"
+            )
     is_ssh_netns = ssh_connection.netns == namespace.id or (not ssh_connection.netns and namespace.host)
     sessions = _list_sessions(ssh_connection, snapshot) if is_ssh_netns else ()
     if isinstance(sessions, Refused):

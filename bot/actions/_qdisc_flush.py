@@ -65,7 +65,8 @@ def plan_flushes(device: str, queues: Sequence[Qdisc], default_kind: str) -> lis
     """Plan a flush for each of the device's non-empty `queues`, skipping kinds that cannot be flushed safely."""
     if all(queue.handle == DEFAULT_HANDLE and queue.parent.startswith(("root", ":")) for queue in queues):
         return [_replace_defaults(device, queues, default_kind)]
-    return [flush for queue in queues if queue.qlen and (flush := _flush_leaf(device, queue))]
+    flushes = (_flush_leaf(device, queue) for queue in queues if queue.qlen)
+    return [flush for flush in flushes if flush is not None]
 
 
 def _replace_defaults(device: str, queues: Sequence[Qdisc], default_kind: str) -> Flush:

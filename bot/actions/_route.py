@@ -35,10 +35,15 @@ def _normalize_network(text: str) -> str:
     return str(network.network_address if network.num_addresses == 1 else network)
 
 
+def _normalize_address(text: str) -> str:
+    if not text:
+        return text
+    # `ip_address` accepts arbitrary text after "%" as a zone. Replacing it makes such an address invalid.
+    return str(ip_address(text.replace("%", " ")))
+
+
 Network = Annotated[str, Field(max_length=50), AfterValidator(_normalize_network)]
-Address = Annotated[
-    str, Field(max_length=45), AfterValidator(lambda text: text and str(ip_address(text.replace("%", " "))))
-]
+Address = Annotated[str, Field(max_length=45), AfterValidator(_normalize_address)]
 
 
 class RouteKey(NamespaceParams):
@@ -86,7 +91,11 @@ class Route(RouteKey):
     """The scope, if the kernel should not choose it."""
 
     def list_arguments(self, *names: str) -> list[str]:
-        return [word for name in names if (value := getattr(self, name)) for word in (name, str(value))]
+        arguments = []
+        for name in names:
+            if value := getattr(self, name):
+                arguments += [name, str(value)]
+        return arguments
 
     def build_step(self, verb: str, *, old_target: str = "") -> ConfigStep:
         arguments = self.list_arguments("via", "dev", "src", "mtu", "proto", "scope")
@@ -142,7 +151,8 @@ def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, exists: 
     else:
         route = new or old
         assert route is not None
-        forward, rollback = (route.build_step(verb) for verb in (("add", "delete") if new else ("delete", "add")))
+        forward = route.build_step("add" if new else "delete")
+        rollback = route.build_step("delete" if new else "add")
     if forward.expected_output == rollback.expected_output:
         return Refused(f"nothing to do: the route {key.key} is already {current}")
     read_command = ("sh", "-c", READ_ROUTE, "sh", f"-{key.family[-1]}", key.to, key.table, key.priority)
@@ -191,7 +201,10 @@ def _check_sessions(
             and selects_session(netns_config, session, parse_rule(priority, line) or {})
             for priority, line in rules
         )
-        if length < 0 or not consulted or find_route_to_peer(netns_config, session.peer, key.table)[0] > length:
+        if length < 0 or not consulted:
+            continue
+        longest_prefix, _ = find_route_to_peer(netns_config, session.peer, key.table)
+        if longest_prefix > length:
             continue
         removes_session_route = old is not None and old.dev == session.device
         if removes_session_route or (new is not None and not session.is_served_by(new.dev, new.via)):
@@ -208,20 +221,25 @@ def selects_session(netns_config: NamespaceConfig, session: SshSession, rule: Ma
         sources = [session.source]
     else:
         sources = [address.partition("/")[0].split()[0] for address in addresses]
-    return ("to" not in rule or match_prefix(rule["to"], session.peer) >= 0) and (
-        "src" not in rule or any(match_prefix(rule["src"], source) >= 0 for source in sources)
-    )
+    if "to" in rule and match_prefix(rule["to"], session.peer) < 0:
+        return False
+    return "src" not in rule or any(match_prefix(rule["src"], source) >= 0 for source in sources)
 
 
 def find_route_to_peer(netns_config: NamespaceConfig, peer: str, table: str) -> tuple[int, str]:
     """The prefix length and the next hop of the most specific route to `peer` in a table. (-1, "") without one."""
-    matches = [
-        (length, value)
-        for key, value in netns_config.parts.get("ipv6 route" if ":" in peer else "ipv4 route", {}).items()
-        if (parse_route(key, "") or {}).get("table", "main") == table
-        and (length := match_prefix(key.split()[0], peer)) >= 0
-    ]
-    return max(matches, key=lambda route: route[0], default=(-1, ""))
+    routes = netns_config.parts.get("ipv6 route" if ":" in peer else "ipv4 route", {})
+    longest_prefix = -1
+    best_next_hop = ""
+    for key, next_hop in routes.items():
+        fields = parse_route(key, "") or {}
+        if fields.get("table", "main") != table:
+            continue
+        length = match_prefix(key.split()[0], peer)
+        if length > longest_prefix:
+            longest_prefix = length
+            best_next_hop = next_hop
+    return longest_prefix, best_next_hop
 
 
 TYPES = {
@@ -241,7 +259,8 @@ def declare_commands(verb: str, inverse: str) -> tuple[Command, ...]:
     route = "<type> <to> table <table> metric <metric> <via:via> <dev:dev> <src:src> <mtu:mtu> <proto:proto>"
 
     def declare(role: Literal["change", "undo"], word: str) -> Command:
-        proof = read_command, "absent" if word == "delete" else "<type> <via> <dev> <src> <mtu>"
+        expected_output = "absent" if word == "delete" else "<type> <via> <dev> <src> <mtu>"
+        proof = (read_command, expected_output)
         template = f"ip <family> route {word} {route} <scope:scope> <onlink>"
         if verb == "replace":  # only its rollback has another next hop
             return command(role, template, "<to> <table>", "<via> <dev> <type>", proof)

@@ -48,6 +48,19 @@ class Rule(NamespaceParams):
     """The origin to record, such as "static"."""
 
 
+def _list_rule_words(rule: Rule, selectors: dict[str, str]) -> list[str]:
+    """The words of the rule, in the order in which `ip rule show` prints them."""
+    words = [] if "src" in selectors else ["from", "all"]
+    for keyword, name in RULE_KEYWORDS.items():
+        if name in selectors:
+            words += [keyword, selectors[name]]
+    if rule.type and rule.proto:
+        words.insert(-2, rule.type)  # before "proto NAME"
+    elif rule.type:
+        words.append(rule.type)
+    return words
+
+
 def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     if bool(rule.table) == bool(rule.type):
         return Refused("a rule needs either table or type")
@@ -58,12 +71,7 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     selectors = {
         name: value for name in RULE_KEYWORDS.values() if (value := getattr(rule, name)) and not value.endswith("/0")
     }
-    words = [part for word, name in RULE_KEYWORDS.items() if name in selectors for part in (word, selectors[name])]
-    type_index = len(words) - 2 * bool(rule.proto)
-    if rule.type:
-        words.insert(type_index, rule.type)
-    if "src" not in selectors:
-        words = ["from", "all", *words]
+    words = _list_rule_words(rule, selectors)
     text = " ".join(words)
     existing = netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
     noun = "IPv6 rule" if family == "6" else "rule"
@@ -71,7 +79,11 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     if (text in existing) == add:
         existing_note = f". Priority {rule.priority} has: {'; '.join(existing)}" if existing else ""
         return Refused(f"nothing to do: {name} already exists" if add else f"there is no {name}{existing_note}")
-    if len([line for line in existing if set(words) - {"from", "all"} <= set(line.split())]) > (not add):
+    # The kernel deletes the first rule that has all the given selectors, even if it has more.
+    selector_words = set(words) - {"from", "all"}
+    matching_rules = [line for line in existing if selector_words <= set(line.split())]
+    expected_matches = 0 if add else 1
+    if len(matching_rules) > expected_matches:
         return Refused(f"`ip rule delete` could not distinguish {name} from another rule with that priority")
     for session in netns_config.sessions:
         if _affects_session(netns_config, session, parse_rule("", text) or {}, family, add=add):
@@ -79,7 +91,8 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     risk = Risk.MEDIUM if selectors.keys() - {"table", "proto"} else Risk.HIGH
     ip = ("ip", f"-{family}", "rule")
     spec = ("priority", str(rule.priority), *words)
-    add_effect = f"Matching packets are {f'routed by table {rule.table}' if rule.table else 'dropped'}."
+    outcome = f"routed by table {rule.table}" if rule.table else "dropped"
+    add_effect = f"Matching packets are {outcome}."
     delete_effect = "Matching packets are routed by the later rules."
     impact = "open connections that match are rerouted too"
     add_risk = Risk.HIGH if rule.type else risk
@@ -91,32 +104,36 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
         (*ip, "delete", *spec), "0", f"delete {name}", f"{name} deleted", delete_effect, delete_impact, risk
     )
     read_argv = ("sh", "-c", COUNT_RULES, "sh", f"-{family}", f"{rule.priority}: {text}")
-    return netns_config.plan(
-        f"number of {name}", read_argv, *((add_step, delete_step) if add else (delete_step, add_step))
-    )
+    forward, rollback = (add_step, delete_step) if add else (delete_step, add_step)
+    return netns_config.plan(f"number of {name}", read_argv, forward, rollback)
 
 
 def _affects_session(
     netns_config: NamespaceConfig, session: SshSession, rule: Fields, family: str, *, add: bool
 ) -> bool:
     """Whether the new rule would divert the session, or the old one may be what routes it."""
-    if (":" in session.peer) != (family == "6") or not selects_session(netns_config, session, rule):
+    session_family = "6" if ":" in session.peer else "4"
+    if session_family != family or not selects_session(netns_config, session, rule):
         return False
     if "fwmark" in rule:  # SSH packets are rarely marked; if they are, the automatic rollback applies
         return False
     if "table" in rule:
-        route = find_route_to_peer(netns_config, session.peer, rule["table"])[1]
+        _, route = find_route_to_peer(netns_config, session.peer, rule["table"])
     else:
         route = rule["type"]
+    if not route:
+        return False
     next_hops = re.findall(r"(?:\bvia (\S+) )?dev (\S+)", route)
-    return bool(route) and any(session.is_served_by(device, via) for via, device in next_hops) != add
+    serves_session = any(session.is_served_by(device, via) for via, device in next_hops)
+    return not serves_session if add else serves_session
 
 
 def declare_commands(verb: str, inverse: str) -> tuple[Command, ...]:
     types = {**TYPES, "src": f"all|{TYPES['src']}", "type": "(blackhole|unreachable|prohibit)?"}
     command = partial(Command, netns=True, types=types | {"fwmark": "0x[0-9a-fx/]+", "text": "[A-Za-z0-9_.:/ -]+"})
     rule = "from <src> <to:to> <fwmark:fwmark> <iif:iif> <oif:oif> <lookup:table> <type> <proto:proto>"
-    proof = write_script_call(COUNT_RULES, f"<family> '<priority>: {rule}'"), "1" if inverse == "add" else "0"
+    expected_count = "1" if inverse == "add" else "0"
+    proof = (write_script_call(COUNT_RULES, f"<family> '<priority>: {rule}'"), expected_count)
     target = "<priority> <src> <to> <table><type>"  # one word, because a type overrides the table
     return (
         WATCH_TRAFFIC,

@@ -47,7 +47,7 @@ def _explain_refusal(unit: UnitDetails) -> str:
 
 
 def _describe_state(unit: UnitDetails) -> str:
-    result = unit.result and f" with result {unit.result}"
+    result = f" with result {unit.result}" if unit.result else ""
     if unit.waits_for_restart:
         return f"exited{result} and is waiting for its automatic restart"
     return f"failed{result}" if unit.state == "failed" else "is not running"

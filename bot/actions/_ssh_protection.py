@@ -156,9 +156,9 @@ def check_no_login_server(nsenter: Argv, port: int, label: str) -> HostCheck:
 
 def carries_ssh_connection(device: str, netns: str, connection: SshConnection | Refused) -> bool:
     """Whether netdiag's connection uses this interface, or may do so because its interface is not known."""
-    return isinstance(connection, Refused) or (
-        connection.port != 0 and connection.netns in (netns, "") and connection.device in (device, "")
-    )
+    if isinstance(connection, Refused):
+        return True
+    return connection.port != 0 and connection.netns in (netns, "") and connection.device in (device, "")
 
 
 def _tunnel_services(device: str) -> Iterable[str]:

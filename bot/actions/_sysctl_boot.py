@@ -47,13 +47,9 @@ def add_drop_in(boot: SysctlBootFacts, path: str, key: str, value: str) -> Sysct
 def _find_last(files: Sequence[SysctlFile | None], key: str) -> Source | None:
     """The last line that names the key wins. A glob counts only if no line names it (sysctl.d(5))."""
     path = key.replace(".", "/")
-    matches = [
-        (file, assignment)
-        for file in files
-        if file
-        for assignment in file.assignments
-        if _matches(path, assignment.key)
-    ]
+    matches = []
+    for file in filter(None, files):
+        matches += [(file, assignment) for assignment in file.assignments if _matches(path, assignment.key)]
     exact = [(file, assignment) for file, assignment in matches if assignment.key == path]
     if not matches:
         return None

@@ -67,12 +67,18 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
         caveat = f"{reload} if someone runs `sysctl -p` or `sysctl --system`"
     else:
         caveat = ""
+    write_argv: Argv
+    restore_argv: Argv
+    if old:
+        write_argv = ("sh", "-c", REPLACE_FILE, "sh", path, line, old)
+        restore_argv = ("sh", "-c", REPLACE_FILE, "sh", path, old, line)
+    else:
+        write_argv = ("sh", "-c", WRITE_FILE, "sh", path, line)
+        restore_argv = ("sh", "-c", REMOVE_FILE, "sh", path, line)
     return DropIn(
         path=path,
-        write=("sh", "-c", REPLACE_FILE, "sh", path, line, old) if old else ("sh", "-c", WRITE_FILE, "sh", path, line),
-        restore=(
-            ("sh", "-c", REPLACE_FILE, "sh", path, old, line) if old else ("sh", "-c", REMOVE_FILE, "sh", path, line)
-        ),
+        write=write_argv,
+        restore=restore_argv,
         before=check,
         after=check.model_copy(update={"expect": line}),
         is_new=not old,
@@ -95,11 +101,10 @@ def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> st
     if not boot.writable:
         return "/etc/sysctl.d is missing or read-only"
     netdiag_file = next((file for file in boot.drop_ins if file.path == path), None)
-    if netdiag_file and (
-        netdiag_file.lines != 1
-        or [assignment.key for assignment in netdiag_file.assignments if assignment.value] != [key.replace(".", "/")]
-    ):
-        return f"{path} has been edited. Set the value there, or remove the file"
+    if netdiag_file:
+        assigned_keys = [assignment.key for assignment in netdiag_file.assignments if assignment.value]
+        if netdiag_file.lines != 1 or assigned_keys != [key.replace(".", "/")]:
+            return f"{path} has been edited. Set the value there, or remove the file"
     if module := find_late_module(boot, key):
         return f"it does not exist at boot until {module} is loaded. Add {module} to /etc/modules-load.d first"
     winner = find_boot_source(add_drop_in(boot, path, key, value), key)

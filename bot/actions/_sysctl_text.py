@@ -218,28 +218,28 @@ class SysctlChange:
 def describe_setting(setting: SysctlChange) -> tuple[str, str, str]:
     """The verb of the title, the rest of it ("somaxconn 128 → 4096 in the shop pod"), and the effect in a sentence."""
     key = setting.key
-    (old, new) = setting.numbers
-    is_limit = (
-        bool(old) and len(old) == len(new) and old[-1] != new[-1] and key != PORT_RANGE and not find_value_texts(key)
-    )
+    old, new = setting.numbers
+    last_number_changes = bool(old) and len(old) == len(new) and old[-1] != new[-1]
+    is_limit = last_number_changes and key != PORT_RANGE and not find_value_texts(key)
     if is_limit:
         verb = "raise" if new[-1] > old[-1] else "lower"
     else:
         verb = "set"
-    words = (
-        f"{key.rpartition('.')[2]} {setting.old} → {setting.new}",
-        "for IPv6" if key.startswith("net.ipv6.") else "",
-        f"on {interface}" if (interface := interface_of_key(key)) else "",
-        f"in {setting.owner}" if setting.owner else "",
-    )
+    words = [f"{key.rpartition('.')[2]} {setting.old} → {setting.new}"]
+    if key.startswith("net.ipv6."):
+        words.append("for IPv6")
+    if interface := interface_of_key(key):
+        words.append(f"on {interface}")
+    if setting.owner:
+        words.append(f"in {setting.owner}")
     choice = find_value_texts(key).get(setting.new)
     effect = describe_choice(key, choice.effect) if choice else _describe_numbers(setting)
-    return verb, " ".join(filter(None, words)), effect or f"Sets {key} to {setting.new}."
+    return verb, " ".join(words), effect or f"Sets {key} to {setting.new}."
 
 
 def _describe_numbers(setting: SysctlChange) -> str:
     key = setting.key
-    (old, new) = setting.numbers
+    old, new = setting.numbers
     if not old or len(old) != len(new):
         return ""
     if key == SOMAXCONN and new[0] < old[0]:
@@ -254,7 +254,8 @@ def _describe_numbers(setting: SysctlChange) -> str:
         protocol = key.removeprefix("net.ipv4.").partition("_")[0].upper()
         return f"{protocol} can use up to {format_size(find_memory_limit(key, new) * setting.page_size)} of memory."
     if key in BUFFER_SIZES:
-        return f"A connection's {'receive' if 'rmem' in key else 'send'} buffer can grow to {new[-1]:,} bytes."
+        direction = "receive" if "rmem" in key else "send"
+        return f"A connection's {direction} buffer can grow to {new[-1]:,} bytes."
     return next(
         (effect.format(new=f"{new[0]:,}") for pattern, effect in NUMBER_EFFECTS.items() if fnmatchcase(key, pattern)),
         "",
@@ -263,7 +264,7 @@ def _describe_numbers(setting: SysctlChange) -> str:
 
 def find_memory_limit(key: str, pages: Sequence[int]) -> int:
     """The pages above which packets are dropped. UDP has no pressure state, so its first value is its limit."""
-    return pages[0] if key == MEMORY_LIMITS[1] else pages[-1]
+    return pages[0] if key == "net.ipv4.udp_mem" else pages[-1]
 
 
 def find_value_texts(key: str) -> dict[str, ValueText]:

@@ -43,6 +43,7 @@ _CONNECTIONS_UNAFFECTED = "no traffic is interrupted; open connections are not a
 
 SIGNIFICANT_DECREASE_RATIO = 0.95
 _MB = 1_000_000
+_TCP_MEM, _UDP_MEM = MEMORY_LIMITS
 _TRIPLE = 3
 
 
@@ -134,7 +135,8 @@ def _describe_numbers(
 def _check_choice(key: str, new: str, choices: Mapping[str, ValueText]) -> str:
     if new not in choices:
         return f"{key} can be {' or '.join(choices)}, not {new}"
-    if fnmatchcase(key, STRICT_RP_FILTER[0]) and new == STRICT_RP_FILTER[1]:
+    strict_pattern, strict_value = STRICT_RP_FILTER
+    if fnmatchcase(key, strict_pattern) and new == strict_value:
         return (
             f"netdiag never makes {key} strict: connections with asymmetric routes would break,"
             " perhaps netdiag's own. 2 (loose) is allowed. Set 1 manually, from the console"
@@ -158,7 +160,8 @@ def _check_range(key: str, safe_range: SafeRange, old: int, new: int, sockstat: 
 
 def _describe_range(safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None) -> tuple[Risk, str]:
     if new < old:
-        return Risk.HIGH if new < safe_range.minimum else Risk.MEDIUM, _format_impact(safe_range.impact_if_lower, new)
+        risk = Risk.HIGH if new < safe_range.minimum else Risk.MEDIUM
+        return risk, _format_impact(safe_range.impact_if_lower, new)
     memory = sockstat.limits.memory if sockstat and sockstat.limits else 0
     needed_bytes = new * safe_range.bytes_per_unit
     memory_suffix = f" of this host's {format_size(memory)}" if memory else " of memory"
@@ -184,7 +187,7 @@ def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockstat: So
         return f"{key} can only be set in the host's own namespace"
     page = limits.page_size
     memory = limits.memory
-    used = sockstat.tcp_mem_pages if key == MEMORY_LIMITS[0] else sockstat.udp_mem_pages
+    used = sockstat.tcp_mem_pages if key == _TCP_MEM else sockstat.udp_mem_pages
     floor = memory // page // MIN_MEMORY_DIVISOR
     lowered = [new_value for new_value, old_value in zip(new, old, strict=True) if new_value < old_value]
     protocol = key.removeprefix("net.ipv4.").partition("_")[0].upper()
@@ -219,9 +222,9 @@ def _describe_memory(
     page = sockstat.limits.page_size if sockstat and sockstat.limits else 4_096
     limit = find_memory_limit(key, new)
     old_limit = find_memory_limit(key, old)
-    if key == MEMORY_LIMITS[1] and limit < old_limit * SIGNIFICANT_DECREASE_RATIO:
+    if key == _UDP_MEM and limit < old_limit * SIGNIFICANT_DECREASE_RATIO:
         return Risk.HIGH, f"UDP drops datagrams once {format_size(limit * page)} are queued"
-    if key == MEMORY_LIMITS[0] and any(
+    if key == _TCP_MEM and any(
         new_value < old_value * SIGNIFICANT_DECREASE_RATIO
         for new_value, old_value in zip(new[1:], old[1:], strict=True)
     ):
@@ -239,13 +242,13 @@ def _describe_memory(
 def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str:
     if len(old) != _TRIPLE or list(new) != sorted(new):
         return f"the three numbers of {key} must not decrease: minimum, default and maximum buffer size"
-    too_small = next((pair for pair in zip(new, old, MIN_BUFFERS, strict=True) if pair[0] < min(pair[1:])), None)
-    if too_small is None:
-        return ""
-    return (
-        f"netdiag never sets a buffer of {key} below {too_small[2]} bytes: "
-        f"with {too_small[0]}, connections would be very slow"
-    )
+    for new_size, old_size, min_size in zip(new, old, MIN_BUFFERS, strict=True):
+        if new_size < min(old_size, min_size):
+            return (
+                f"netdiag never sets a buffer of {key} below {min_size} bytes: "
+                f"with {new_size}, connections would be very slow"
+            )
+    return ""
 
 
 def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
@@ -254,8 +257,10 @@ def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str
             new_value < min(old_value, minimum)
             for new_value, old_value, minimum in zip(new, old, MIN_BUFFERS, strict=True)
         )
+        # One full buffer is sent per round trip, and there are 20 round trips per second.
         speed = f"{new[2] * 8 * 20 / _MB:.0f} Mbit/s at an RTT of 50 ms"
-        return Risk.HIGH if below else Risk.MEDIUM, f"a new connection reaches at most {speed}"
+        risk = Risk.HIGH if below else Risk.MEDIUM
+        return risk, f"a new connection reaches at most {speed}"
     if any(
         new_value > max(old_value, maximum) for new_value, old_value, maximum in zip(new, old, MAX_BUFFERS, strict=True)
     ):
@@ -279,7 +284,8 @@ def _check_ports(old: Sequence[int], new: Sequence[int]) -> str:
 def _describe_ports(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
     ports = new[1] - new[0] + 1
     if ports < old[1] - old[0] + 1:
-        return Risk.HIGH if ports < MIN_PORTS else Risk.MEDIUM, "new connections may fail; open ones are not affected"
+        risk = Risk.HIGH if ports < MIN_PORTS else Risk.MEDIUM
+        return risk, "new connections may fail; open ones are not affected"
     if new[0] < min(FIRST_EPHEMERAL_PORT, old[0]):
         port_range = f"{new[0]} to {min(FIRST_EPHEMERAL_PORT, old[0]) - 1}"
         return Risk.MEDIUM, f"a service that starts later may find its port taken ({port_range})"

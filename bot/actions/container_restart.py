@@ -81,11 +81,9 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
     if not processes:
         return Refused(f"no container {params.container} of pod {params.pod} has open sockets on this node")
     ssh_connection = read_ssh_connection(snapshot)
-    if reason := next(
-        filter(None, (reason_to_keep_process(process.pid, process.process, ssh_connection) for process in processes)),
-        "",
-    ):
-        return Refused(reason, final=True)
+    for process in processes:
+        if reason := reason_to_keep_process(process.pid, process.process, ssh_connection):
+            return Refused(reason, final=True)
     runtime = require_facts(snapshot, "container_runtime", ContainerRuntimeFacts)
     if isinstance(runtime, Refused):
         return runtime
@@ -95,7 +93,8 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
         else:
             missing = "no CRI socket in a usual place"
         return Refused(f"the container cannot be restarted: this node has {missing}")
-    return _build_plan(min(processes, key=lambda process: (process.start_time, process.pid)), runtime)
+    oldest_process = min(processes, key=lambda process: (process.start_time, process.pid))
+    return _build_plan(oldest_process, runtime)
 
 
 def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan:

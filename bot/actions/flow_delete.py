@@ -63,11 +63,11 @@ def _select_flows(group: TranslatedFlows) -> tuple[str, ...]:
     """The conntrack options that select the entries. A single entry is selected by its full tuple."""
     _, _, port = group.backend.rpartition(":")
     client, _, client_port = group.client.rpartition(":")
-    return (
-        *("-p", "udp", "--orig-dst", group.address, "--dport", str(group.port)),
-        *("--reply-src", group.backend_address, "--reply-port-src", port),
-        *(("--orig-src", client.strip("[]"), "--sport", client_port) if group.flows == 1 else ()),
-    )
+    options = ["-p", "udp", "--orig-dst", group.address, "--dport", str(group.port)]
+    options += ["--reply-src", group.backend_address, "--reply-port-src", port]
+    if group.flows == 1:
+        options += ["--orig-src", client.strip("[]"), "--sport", client_port]
+    return tuple(options)
 
 
 _FLOWS = (

@@ -132,14 +132,13 @@ def list_real_servers(snapshot: Snapshot) -> Sequence[Target]:
     if not isinstance(facts, IpvsFacts) or not isinstance(netns_facts, NetnsFacts):
         return ()
     host_netns_ids = {namespace.id for namespace in netns_facts.namespaces.values() if namespace.host}
-    return [
-        Target(
-            {"service": server.service, "real_server": server.address}
-            | ({} if server.netns in host_netns_ids else {"netns": server.netns}),
-            f"weight {server.weight}, {server.established} open",
-        )
-        for server in sorted(facts.real_servers, key=lambda server: (server.accepted > 0, server.service))
-    ]
+    targets = []
+    for server in sorted(facts.real_servers, key=lambda server: (server.accepted > 0, server.service)):
+        params = {"service": server.service, "real_server": server.address}
+        if server.netns not in host_netns_ids:
+            params["netns"] = server.netns
+        targets.append(Target(params, f"weight {server.weight}, {server.established} open"))
+    return targets
 
 
 def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
@@ -186,9 +185,8 @@ def evaluate_watch(params: IpvsPrune, snapshot: Snapshot) -> str:
     namespace, facts = result
     if namespace.id not in facts.tables or facts.tables[namespace.id].owner != "kube-proxy":
         return ""
-    if (namespace.id, params.service, params.real_server) in {
-        (s.netns, s.service, s.address) for s in facts.real_servers
-    }:
+    server_keys = {(server.netns, server.service, server.address) for server in facts.real_servers}
+    if (namespace.id, params.service, params.real_server) in server_keys:
         return f"kube-proxy has added {params.real_server} again"
     if isinstance(proxy, KubeProxyFacts) and proxy.synced_ago is not None and proxy.synced_ago < 2 * SYNC_SECONDS:
         return "kube-proxy has synced since the removal, and did not add the server again"
@@ -283,6 +281,13 @@ def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
     re_add_warning, persistence_advice = _describe_persistence(server, table)
     drain_notes = ["the server stays in the table with weight 0"] if only_drain else []
     connections_note = f" Its {server.established:,} open connections continue." if server.established else ""
+    if only_drain:
+        title = f"drain {server.address} (weight {weight} → 0)"
+        done_title = f"{server.address} weight {weight} → 0"
+    else:
+        title = f"remove {server.address} from {_service_label(server)}"
+        done_title = f"{server.address} removed from {_service_label(server)}"
+    wait_seconds = drain_seconds if wait in change_steps else 0
     return Plan(
         steps=(*change_steps, *watch),
         precondition=(*identity_checks, check),
@@ -290,13 +295,8 @@ def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
         verify=(*identity_checks, check.model_copy(update={"expect": expected})),
         risk=Risk.MEDIUM,
         summary=_describe_change(server, namespace, only_drain=only_drain),
-        title=(
-            f"drain {server.address} (weight {weight} → 0)"
-            if only_drain
-            else f"remove {server.address} from {_service_label(server)}"
-        ),
-        done=f"{server.address} "
-        + (f"weight {weight} → 0" if only_drain else f"removed from {_service_label(server)}"),
+        title=title,
+        done=done_title,
         does=f"IPVS stops sending new connections to {server.address}.{connections_note}",
         told=(*(descriptions[step] for step in change_steps), *watch_descriptions[:periods]),
         impact=(
@@ -306,7 +306,7 @@ def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
         not_fixed="; ".join([*drain_notes, re_add_warning]),
         keep=persistence_advice,
         rests=UNCHANGED_SECONDS,
-        takes=drain_seconds * (wait in change_steps) + SYNC_SECONDS * periods,
+        takes=wait_seconds + SYNC_SECONDS * periods,
         undo=_describe_undo(server, namespace, only_drain=only_drain),
     )
 
@@ -315,8 +315,10 @@ def _choose_watch(server: RealServer, owner: str, *, only_drain: bool) -> tuple[
     """Return the program that may put the server back at any moment, and for how many periods to watch."""
     if server.health_check_at:
         # A server that keepalived has inhibited is meant to return, and a rollback would reset its weight to 0.
-        return "keepalived", 1 if server.weight > 0 else 0
-    return owner, 2 if owner in SYNCING_OWNERS and not only_drain else 0
+        periods = 1 if server.weight > 0 else 0
+        return "keepalived", periods
+    periods = 2 if owner in SYNCING_OWNERS and not only_drain else 0
+    return owner, periods
 
 
 def _describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
@@ -353,17 +355,18 @@ def _describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool
         outcome = "is put back, and gets no new connections"
         effect = "It gets no clients until its weight is raised."
         impact = "no traffic is interrupted"
+    if only_drain:
+        title = f"undrain {server.address} (weight 0 → {server.weight})"
+        done_title = f"{server.address} weight 0 → {server.weight}"
+    else:
+        title = f"add {server.address} to {_service_label(server)} again"
+        done_title = f"{server.address} back in {_service_label(server)}"
     return Undo(
         summary=(
             f"{server.address} of {server.service}{_namespace_suffix(namespace)} {outcome} (weight {server.weight})"
         ),
-        title=(
-            f"undrain {server.address} (weight 0 → {server.weight})"
-            if only_drain
-            else f"add {server.address} to {_service_label(server)} again"
-        ),
-        done=f"{server.address} "
-        + (f"weight 0 → {server.weight}" if only_drain else f"back in {_service_label(server)}"),
+        title=title,
+        done=done_title,
         does=effect,
         impact=impact,
         not_fixed="the reason why the server was stale",

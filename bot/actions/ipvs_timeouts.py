@@ -174,10 +174,12 @@ def _describe_effect(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]
     if not lower:
         return Risk.LOW, "no connection is interrupted; IPVS needs a little more memory"
     impact = "; ".join(IMPACT_IF_SHORTER[name].format(new=new_value) for name, (_, new_value) in lower.items())
-    return (Risk.LOW if set(lower) == {"tcpfin"} else Risk.MEDIUM), impact
+    risk = Risk.LOW if set(lower) == {"tcpfin"} else Risk.MEDIUM
+    return risk, impact
 
 
 def evaluate_undo(_params: IpvsTimeouts, applied_plan: Plan) -> Refused | None:
+    # The last precondition expects "Timeout (tcp tcpfin udp): 900 120 300".
     old = applied_plan.precondition[-1].expect.split()[-3:]
     too_short = [
         name for (name, minimum), old_value in zip(MIN_SECONDS.items(), old, strict=True) if int(old_value) < minimum

@@ -69,8 +69,10 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
     netns_config = find_namespace_config(snapshot, params.netns, *parts)
     if isinstance(netns_config, Refused):
         return netns_config
-    if dev not in (links := netns_config.parts["link"]):
-        return Refused(f"there is no interface {dev}{suggest_name(dev, [name for name in links if ' ' not in name])}")
+    links = netns_config.parts["link"]
+    if dev not in links:
+        interface_names = [name for name in links if " " not in name]  # the other keys are attributes: "eth0 mtu"
+        return Refused(f"there is no interface {dev}{suggest_name(dev, interface_names)}")
     old = netns_config.parts["offload" if feature else "link"].get(f"{dev} {attribute}")
     if old is None:
         return Refused(f"{attribute} of {dev} is fixed by its driver" if feature else f"{dev} is not a bridge port")
@@ -82,7 +84,8 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
         read_command = ("sh", "-c", READ_OFFLOAD, "sh", dev, feature)
     else:
         read_command = ("sh", "-c", READ_LINK, "sh", dev, attribute)
-    forward, rollback = (_build_step(netns_config, params, *values) for values in ((old, new), (new, old)))
+    forward = _build_step(netns_config, params, old, new)
+    rollback = _build_step(netns_config, params, new, old)
     change = netns_config.plan(f"{attribute} of {dev}", read_command, forward, rollback)
     if attribute == "mtu":
         return restore_stacked(change, netns_config, (dev, int(new)), read_command[:-2], snapshot)
@@ -119,8 +122,10 @@ def _check_safety(netns_config: NamespaceConfig, params: LinkSet) -> Refused | N
         return session.refuse_cutting(f"setting {params.attribute} of {params.dev} to {params.value}")
     if params.value != "down":
         return None
+    # A part that could not be read is assumed to have an entry on this interface.
+    assumed_entries = {"that could not be read": f"dev {params.dev}"}
     for part in ("ipv4 route", "ipv6 route", "ipv6 address"):
-        for key, value in netns_config.parts.get(part, {"that could not be read": f"dev {params.dev}"}).items():
+        for key, value in netns_config.parts.get(part, assumed_entries).items():
             if f" dev {params.dev} " in f" {' '.join(value.split())} " and "proto kernel" not in value:
                 return Refused(f"{params.dev} would lose the {part} {key}, and a rollback could not restore it")
     return None
@@ -145,7 +150,8 @@ def _build_step(netns_config: NamespaceConfig, params: LinkSet, old: str, new: s
     elif attribute in PORT_FLAGS:
         argv = (*argv, "type", "bridge_slave", attribute, new)
         effect = f"Changes how the bridge forwards for {dev}."
-        impact = PORT_FLAGS[attribute][new == "off"]
+        impact_if_on, impact_if_off = PORT_FLAGS[attribute]
+        impact = impact_if_off if new == "off" else impact_if_on
     else:
         argv = ("ethtool", "-K", dev, attribute, new)
         effect = f"Turns the offload {new}, with those that depend on it."

@@ -94,8 +94,10 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
     if identity.uid != 0:
         return Refused("loading a module needs root, but the visit did not run as root")
     modules = snapshot.facts("kernel_modules")
-    if isinstance(modules, KernelModulesFacts) and (obstacle := _OBSTACLES.get(modules.states[params.module])):
-        return Refused(obstacle.format(module=params.module))
+    if isinstance(modules, KernelModulesFacts):
+        state = modules.states[params.module]
+        if state in _OBSTACLES:
+            return Refused(_OBSTACLES[state].format(module=params.module))
     effect = EFFECTS[params.module]
     unload_effect, unload_impact = UNLOAD_EFFECTS.get(params.module, _DEFAULT_UNLOAD_EFFECT)
     check = HostCheck(

@@ -56,7 +56,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     if reason := _reason_to_refuse(router):
         return Refused(reason)
     pid = str(router.pid)
-    where = describe_namespace(next((name for name in (router.unit, router.container) if name), router.netns_label))
+    where = describe_namespace(router.unit or router.container or router.netns_label)
     identity_check = check_same_process(router.pid, router.start_time)
     return Plan(
         steps=(

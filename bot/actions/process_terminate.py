@@ -70,7 +70,8 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     where = describe_namespace(process.pod or process.container or process.netns_label)
     kill_after = params.kill_after if isinstance(params, ProcessTerminate) else None
     runtime = snapshot.facts("container_runtime")
-    if not kill_after and isinstance(runtime, ContainerRuntimeFacts) and process.pid in runtime.ignoring_sigterm:
+    ignores_sigterm = isinstance(runtime, ContainerRuntimeFacts) and process.pid in runtime.ignoring_sigterm
+    if ignores_sigterm and not kill_after:
         pod = f"pod={process.pod} " if process.container_id else ""
         alternative = f"container.restart {pod}container={process.container}"
         if process.container_id or process.engine:

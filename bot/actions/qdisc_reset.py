@@ -122,19 +122,18 @@ def _plan_flush(
     flushes = plan_flushes(device, queues, default_kind)
     # Traffic refills the queues at once, so an empty one cannot be required.
     max_backlog = max(queued_packets // 2, sum(flush.remaining_packets for flush in flushes))
+    length_step = ("sh", "-c", CHANGE_AND_RESTORE, "sh", device, str(link.tx_queue_len + 1), str(link.tx_queue_len))
     steps: dict[Argv, str] = {
-        ("sh", "-c", CHANGE_AND_RESTORE, "sh", device, str(link.tx_queue_len + 1), str(link.tx_queue_len)): (
-            f"Changes the txqueuelen of {device} and restores it, which empties its queues before Linux 7.1."
-        )
+        length_step: f"Changes the txqueuelen of {device} and restores it, which empties its queues before Linux 7.1."
     }
     for script in dict.fromkeys(flush.script for flush in flushes):
         commands = [command for flush in flushes if flush.script == script for command in flush.commands]
-        steps["sh", "-c", script, "sh", device, str(max_backlog), *commands] = (
-            "If the backlog remains, empties the qdiscs with tc and keeps their settings."
-        )
+        flush_step = ("sh", "-c", script, "sh", device, str(max_backlog), *commands)
+        steps[flush_step] = "If the backlog remains, empties the qdiscs with tc and keeps their settings."
     if not flushes and _keeps_backlog(snapshot):
+        longest_queue = max(queues, key=lambda queue: queue.qlen)
         return Refused(
-            f"netdiag cannot empty {max(queues, key=lambda queue: queue.qlen).kind} on this kernel without losing its "
+            f"netdiag cannot empty {longest_queue.kind} on this kernel without losing its "
             f"configuration. Delete the qdisc of {device} and add it again manually"
         )
     backlog = HostCheck(
@@ -164,10 +163,9 @@ def _plan_flush(
 
 def _keeps_backlog(snapshot: Snapshot) -> bool:
     identity = snapshot.facts("identity")
-    if isinstance(identity, IdentityFacts):
-        release = re.match(r"(\d+)\.(\d+)", identity.kernel)
-    else:
-        release = None
+    if not isinstance(identity, IdentityFacts):
+        return False
+    release = re.match(r"(\d+)\.(\d+)", identity.kernel)
     return release is not None and (int(release[1]), int(release[2])) >= KEEPS_BACKLOG_SINCE
 
 
@@ -206,6 +204,9 @@ def _plan_default(
         expect=current_qdisc,
     )
     restore = ("tc", "qdisc", "replace", "dev", device, "root", "handle", root.handle, root.kind, *root.spec.split())
+    undo_impact = "packets are queued or dropped again"
+    if carries_ssh:
+        undo_impact += "; netdiag's own connection uses this interface and may become too slow for further changes"
     return Plan(
         steps=((*nsenter, "tc", "qdisc", "del", "dev", device, "root"),),
         precondition=(*identity_checks, shaper),
@@ -223,12 +224,7 @@ def _plan_default(
             title=f"restore the tbf shaper on {device}{owner_suffix}",
             done=f"tbf shaper restored on {device}{owner_suffix}",
             does="The interface is rate-limited again.",
-            impact="packets are queued or dropped again"
-            + (
-                "; netdiag's own connection uses this interface and may become too slow for further changes"
-                if carries_ssh
-                else ""
-            ),
+            impact=undo_impact,
             not_fixed="the exact latency and burst, which tc prints rounded; the packets that were lost",
             risk=Risk.HIGH if carries_ssh else None,
         ),

@@ -152,10 +152,11 @@ def validate_params(params: Mapping[str, Any]) -> Mapping[str, str]:
 def list_scripts(snapshot: Snapshot) -> Sequence[Target]:
     facts = snapshot.facts("scripts")
     declared = facts.declared if isinstance(facts, ScriptsFacts) else {}
-    return [
-        Target({"script": name}, " ".join((*(f"{key}=…" for key in script.parameters), f"({script.description})")))
-        for name, script in declared.items()
-    ]
+    targets = []
+    for name, script in declared.items():
+        placeholders = [f"{key}=…" for key in script.parameters]
+        targets.append(Target({"script": name}, " ".join([*placeholders, f"({script.description})"])))
+    return targets
 
 
 _ARGUMENT = f"{PARAMETER_NAME}=[A-Za-z0-9_.:@-]+"

@@ -66,7 +66,8 @@ def _plan_start(
     name = details.name if details else requested_name
     if reason := reason_to_keep_service(name.removesuffix(".socket"), facts, read_ssh_connection(snapshot)):
         return Refused(reason, final=True)
-    if isinstance(details_result := require_facts(snapshot, "unit_details", UnitDetailsFacts), Refused):
+    details_result = require_facts(snapshot, "unit_details", UnitDetailsFacts)
+    if isinstance(details_result, Refused):
         return Refused(f"no service {name!r} is running on this host, and {details_result.reason}")
     if details is None or details.load_state == "not-found":
         return refuse_unknown_service(requested_name, facts)
@@ -113,7 +114,9 @@ def _adapt_to_service(restart: Plan, unit: Unit | UnitDetails) -> Plan | Refused
 def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:
     """Plan to close and reopen the socket. systemd refuses to do that while the activated service is running."""
     for name in (socket.name.removesuffix(".socket"), socket.service):
-        if reason := name and reason_to_keep_service(name, facts, read_ssh_connection(snapshot)):
+        if not name:
+            continue
+        if reason := reason_to_keep_service(name, facts, read_ssh_connection(snapshot)):
             return Refused(reason, final=True)
     service = facts.units.get(socket.service)
     running = [service] if service and service.active else []
@@ -123,7 +126,9 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
     # The sockets stop first, or a waiting client would activate the service again. A plain stop would also stop the
     # units that require these, and the start would not bring them back.
     stop = ("systemctl", "stop", "--job-mode=ignore-requirements")
-    stops = [(*stop, *sockets), *([(*stop, socket.service)] if socket.service else [])]
+    stops = [(*stop, *sockets)]
+    if socket.service:
+        stops.append((*stop, socket.service))
     started = (*sockets, *(unit.name for unit in running))
     restart = Plan(
         steps=(*stops, ("systemctl", "start", *started)),

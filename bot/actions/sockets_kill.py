@@ -99,6 +99,7 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
     port = str(params.port)
     connections, effect, impact, not_fixed = STATE_DESCRIPTIONS[params.state]
     owner = format_owner(namespace, snapshot)
+    owner_suffix = f" of {owner}" if owner else ""
     check = HostCheck(
         about=f"connections in state {params.state} on port {port} {describe_namespace(namespace.label)}",
         argv=(*nsenter, "sh", "-c", READ_ANY_CONNECTION, "sh", params.state, port),
@@ -118,8 +119,8 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
             f"close all TCP connections in state {params.state} on local port {port}"
             f" {describe_namespace(namespace.label, namespace.id)}"
         ),
-        title=f"close {connections} on port {port}{f' of {owner}' if owner else ''}",
-        done=f"{connections.removeprefix('the ')} on port {port}{f' of {owner}' if owner else ''} closed",
+        title=f"close {connections} on port {port}{owner_suffix}",
+        done=f"{connections.removeprefix('the ')} on port {port}{owner_suffix} closed",
         does=effect,
         told=(f"Lists the connections in {KILLED_FILE}, and closes them with ss -K.",),
         impact=impact,

@@ -109,8 +109,10 @@ def parse_raw_params(raw_params: Mapping[str, Any]) -> Mapping[str, Any]:
     keys = [name for name in raw_params if "." in name]
     if len(keys) > 1:
         raise RequestError(f"a change sets one key: request {keys[0]} first, then the others")
+    if not keys:
+        return raw_params
     rest = {name: value for name, value in raw_params.items() if name not in keys}
-    return {**rest, "key": keys[0], "value": raw_params[keys[0]]} if keys else raw_params
+    return {**rest, "key": keys[0], "value": raw_params[keys[0]]}
 
 
 def list_settings(snapshot: Snapshot) -> Sequence[Target]:
@@ -119,14 +121,16 @@ def list_settings(snapshot: Snapshot) -> Sequence[Target]:
     if not isinstance(netns_facts, NetnsFacts) or not isinstance(values, SysctlFacts):
         return ()
     namespaces = [namespace for namespace in netns_facts.namespaces.values() if namespace.id in values.namespaces]
-    return [
-        Target({"key": key}, value)
-        if namespace.host
-        else Target({"key": key, "netns": namespace.id}, f"{value} in {namespace.label}")
-        for namespace in sorted(namespaces, key=lambda namespace: not namespace.host)
-        for key, value in sorted(values.namespaces[namespace.id].items())
-        if key not in COUNTER_KEYS
-    ]
+    targets = []
+    for namespace in sorted(namespaces, key=lambda namespace: not namespace.host):
+        for key, value in sorted(values.namespaces[namespace.id].items()):
+            if key in COUNTER_KEYS:
+                continue
+            if namespace.host:
+                targets.append(Target({"key": key}, value))
+            else:
+                targets.append(Target({"key": key, "netns": namespace.id}, f"{value} in {namespace.label}"))
+    return targets
 
 
 def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
@@ -229,24 +233,29 @@ def _current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str
     if value := (parts.get("sysctl", {}) | parts.get("tuning", {})).get(key):
         return value
     if match := RP_FILTER_KEY.fullmatch(key):
-        filters = snapshot.facts("rp_filter")
-        netns_filters = filters.namespaces.get(netns) if isinstance(filters, RpFilterFacts) else None
-        if netns_filters and match[1] in netns_filters.interfaces:
-            return str(netns_filters.interfaces[match[1]])
-        return None
+        return _read_rp_filter(snapshot, netns, interface=match[1])
     if match := FORWARDING_KEY.fullmatch(key):
-        forwarding = snapshot.facts("forwarding")
-        if isinstance(forwarding, ForwardingFacts):
-            router = forwarding.routers.get(netns)
-        else:
-            router = None
-        if router is not None:
-            if match[1] is None:
-                return str(int(router.forwards4))
-            if match[1] in router.closed:
-                return "0"
-            return None
+        return _read_forwarding(snapshot, netns, interface=match[1])
     return None
+
+
+def _read_rp_filter(snapshot: Snapshot, netns: str, interface: str) -> str | None:
+    facts = snapshot.facts("rp_filter")
+    filters = facts.namespaces.get(netns) if isinstance(facts, RpFilterFacts) else None
+    if filters and interface in filters.interfaces:
+        return str(filters.interfaces[interface])
+    return None
+
+
+def _read_forwarding(snapshot: Snapshot, netns: str, interface: str | None) -> str | None:
+    """The forwarding setting of an interface, or `ip_forward` without one."""
+    facts = snapshot.facts("forwarding")
+    router = facts.routers.get(netns) if isinstance(facts, ForwardingFacts) else None
+    if router is None:
+        return None
+    if interface is None:
+        return "1" if router.forwards4 else "0"
+    return "0" if interface in router.closed else None
 
 
 def _build_plan(
@@ -259,7 +268,7 @@ def _build_plan(
     else:
         kind = "namespace"
     key = params.key
-    (old, value) = values
+    old, value = values
     owner = "" if namespace.host else f"the {format_owner(namespace, snapshot)} {kind}"
     nsenter, identity_checks = ((), (IN_HOST_NETNS,)) if params.persist else enter_namespace(namespace)
     check = HostCheck(
