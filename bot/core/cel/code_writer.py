@@ -102,7 +102,8 @@ class CodeWriter:
         return f"{self._bind_constant(operations.charge_iterations)}(" in code
 
     def _bind_constant(self, value: Any) -> str:
-        return self._constants.setdefault(repr(value), (f"c{len(self._constants)}", value))[0]
+        name, _ = self._constants.setdefault(repr(value), (f"c{len(self._constants)}", value))
+        return name
 
     def _new_variable(self) -> str:
         self._count += 1
@@ -126,10 +127,8 @@ class CodeWriter:
 
     def _write_select(self, operand: str, field: str, *, test_only: bool = False) -> str:
         if test_only or self._slow_path:
-            return (
-                f"{self._bind_constant(operations.has_field if test_only else operations.select_field)}({operand}, "
-                f"{field})"
-            )
+            operation = operations.has_field if test_only else operations.select_field
+            return f"{self._bind_constant(operation)}({operand}, {field})"
         return f"{operand}[{field}]"
 
     def _write_loop(self, loop: parser.Loop) -> str:
@@ -168,7 +167,8 @@ class CodeWriter:
 
     def _join_conditions(self, name: str, parts: Sequence[str]) -> str:
         if not self._slow_path:
-            return f"({(' and ' if name == '&&' else ' or ').join(parts)})"
+            operator = " and " if name == "&&" else " or "
+            return f"({operator.join(parts)})"
         if len(parts) == 1:
             return parts[0]
         cases = "".join(f"lambda: {part}, " for part in parts)
@@ -183,25 +183,30 @@ class CodeWriter:
         if name in _LOOKUP_FUNCTIONS and len(parts) == 2 and not self._slow_path:  # noqa: PLR2004 - namespace and name
             function = _LOOKUP_FUNCTIONS[name]
             keys = [parts[key] if isinstance(key, int) else self._bind_constant(key) for key in function.lookup_path]
-            result_type = _PYTHON_TYPES[function.overloads[0][1].name()]
+            _, cel_result_type = function.overloads[0]
+            result_type = _PYTHON_TYPES[cel_result_type.name()]
             return f"{result_type}(known[{self._bind_constant(function.reads)}][{']['.join(keys)}])"
         if name in BINARY and len(parts) == 2:  # noqa: PLR2004 - left and right
             return self._write_operation(name, self._bind_constant(BINARY[name]), parts)
         if name in UNARY and len(parts) == 1:
             return self._write_operation(name, self._bind_constant(UNARY[name]), parts)
-        return self._write_operation(name, f"{self._bind_constant(NETDIAG_FUNCTIONS[name])}", parts, "world, ")
+        return self._write_operation(name, self._bind_constant(NETDIAG_FUNCTIONS[name]), parts, "world, ")
 
     def _write_operation(self, name: str, function: str, values: Sequence[str], leading_args: str = "") -> str:
         if name not in _FAST_PATHS:
             return f"{function}({leading_args}{', '.join(values)})"
         kind, result = _FAST_PATHS[name]
         names = [self._new_variable() for _ in values]
+        # One chained comparison binds and tests the operands: `type(x1 := a) is type(x2 := b) is int`.
         types = [f"type({name} := {value}) is " for name, value in zip(names, values, strict=True)]
-        return f"({result.format(*names)} if {''.join(types)}{kind} else {function}({leading_args}{', '.join(names)}))"
+        fast_code = result.format(*names)
+        general_code = f"{function}({leading_args}{', '.join(names)})"
+        return f"({fast_code} if {''.join(types)}{kind} else {general_code})"
 
     def _write_comparison(self, name: str, left: parser.Node, right: parser.Node) -> str:
         if name in {"==", "!="} and isinstance(right, parser.Literal) and right.value is None:
-            return f"({self.write(left)} {'is' if name == '==' else 'is not'} {self._bind_constant(None)})"
+            operator = "is" if name == "==" else "is not"
+            return f"({self.write(left)} {operator} {self._bind_constant(None)})"
         likely_type = "str" if name in {"==", "!="} else "int"
         left_var = self._new_variable()
         right_var = self._new_variable()
@@ -247,5 +252,9 @@ def is_selection(node: parser.Node) -> bool:
 
 def has_short_circuit(part: object) -> bool:
     """Whether the expression can have a value even if part of it has none."""
-    joins = isinstance(part, parser.Call | parser.Loop) and part[0] in _SHORT_CIRCUIT_OPERATORS
-    return joins or (isinstance(part, tuple) and any(map(has_short_circuit, part)))
+    if isinstance(part, parser.Call) and part.name in _SHORT_CIRCUIT_OPERATORS:
+        return True
+    if isinstance(part, parser.Loop) and part.kind in _SHORT_CIRCUIT_OPERATORS:
+        return True
+    # Nodes are named tuples, so this visits all their children.
+    return isinstance(part, tuple) and any(map(has_short_circuit, part))

@@ -52,7 +52,8 @@ _TYPES = {
 def describe_type(kind: str) -> str:
     """A readable name for a CEL type, such as `an integer` or `a list of Listener`."""
     if kind.startswith("LIST<"):
-        return f"a list of {kind[5:-1].removeprefix('facts.')}"
+        item_type = kind.removeprefix("LIST<").removesuffix(">")
+        return f"a list of {item_type.removeprefix('facts.')}"
     return _TYPES.get(kind.partition("<")[0].lower(), kind.removeprefix("facts."))
 
 
@@ -84,7 +85,9 @@ def explain_errors(
         errors.append(ExpressionError(explanation, line, column, name))
     if any(error.name in _LOOPS for error in errors):  # its loop variables are then undefined too
         errors = [error for error in errors if not error.name or error.name in (*_LOOPS, *_CEL_EQUIVALENTS)]
-    return InvalidExpression(*(errors or [ExpressionError(strip_status(library_message.splitlines()[0]))]))
+    if not errors:
+        errors.append(ExpressionError(strip_status(library_message.splitlines()[0])))
+    return InvalidExpression(*errors)
 
 
 _QUOTED = re.compile(r'"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])*\'')
@@ -119,13 +122,14 @@ _FOREIGN_SYNTAX: tuple[tuple[re.Pattern[str], str], ...] = tuple(
 
 
 def _explain_foreign_syntax(source: str) -> ExpressionError | None:
+    # String literals are masked at their full length, so that positions stay valid.
     code = _QUOTED.sub(lambda text: '"' + "_" * (len(text[0]) - 2) + '"', source)
     for pattern, advice in _FOREIGN_SYNTAX:
         if match := pattern.search(code):
             before = code[: match.start()]
             if match[0].startswith("not") and not before.strip():
                 return ExpressionError(f"{advice}; in YAML, quote a value that starts with !")
-            return ExpressionError(advice, before.count("\n") + 1, len(before) - before.rfind("\n"))
+            return ExpressionError(advice, line=before.count("\n") + 1, column=len(before) - before.rfind("\n"))
     return None
 
 
@@ -134,12 +138,10 @@ def _explain_syntax(message: str, source: str) -> str:
     if code.count('"') % 2 or code.count("'") % 2:
         return "the string has no closing quote"
     for begin, end in ("()", "[]", "{}"):
-        if code.count(begin) != code.count(end):
-            unmatched = begin if code.count(begin) > code.count(end) else end
-            return (
-                f'"{unmatched}" has no {"closing" if unmatched == begin else "opening"} '
-                f'"{end if unmatched == begin else begin}"'
-            )
+        if code.count(begin) > code.count(end):
+            return f'"{begin}" has no closing "{end}"'
+        if code.count(begin) < code.count(end):
+            return f'"{end}" has no opening "{begin}"'
     if "expecting ':'" in message:
         return '"?" needs two values: condition ? this : that'
     if match := _UNEXPECTED.search(message):
@@ -176,8 +178,9 @@ _CEL_EQUIVALENTS: Mapping[str, str] = {
     "False": "false",
     "FALSE": "false",
 }
-_LOOPS = ("all", "exists", "exists_one", "filter", "map", "any", "some", "every", "find")
-_CEL_BUILTINS = ("contains", "startsWith", "endsWith", "matches", "size", "has", "int", "double", "string", *_LOOPS[:5])
+_CEL_LOOPS = ("all", "exists", "exists_one", "filter", "map")
+_LOOPS = (*_CEL_LOOPS, "any", "some", "every", "find")
+_CEL_BUILTINS = ("contains", "startsWith", "endsWith", "matches", "size", "has", "int", "double", "string", *_CEL_LOOPS)
 
 
 def _explain_message(
@@ -185,9 +188,9 @@ def _explain_message(
 ) -> tuple[str, str]:
     """Return the undefined name, if any, and an explanation. `remaining_source` is the source from the error onward."""
     if match := _NO_FIELD.search(message):
-        field_names = fields.get(match[2], ())
-        owner = match[2].removeprefix("facts.")
-        return "", f'{owner} has no field "{match[1]}"{suggest_name(match[1], field_names)}'
+        field_name, message_type = match.groups()
+        hint = suggest_name(field_name, fields.get(message_type, ()))
+        return "", f'{message_type.removeprefix("facts.")} has no field "{field_name}"{hint}'
     if match := _NO_NAME.search(message):
         return _explain_name(match[1].partition(".")[0], names, remaining_source)
     if match := _NO_OVERLOAD.search(message):

@@ -17,7 +17,7 @@ from bot.core.visit.probe import NoEvidence
 class CompiledExpression:
     """An expression compiled to two functions.
 
-    The quick one assumes that all values exist. If one is missing, the careful one reports why, or finds that it does
+    The fast path assumes that all values exist. If one is missing, the slow path reports why, or finds that it does
     not matter: `true || unknown` is true.
     """
 

@@ -157,7 +157,8 @@ class Expression:
             )
         called = _FUNCTIONS & frozenset(_CALL.findall(code))
         path = tuple(source.strip().split(".")) if _PATH.fullmatch(source.strip()) else ()
-        return Expression(source, kind, frozenset(names.types) & frozenset(_VARIABLE.findall(code)), called, path)
+        used_variables = frozenset(names.types) & frozenset(_VARIABLE.findall(code))
+        return Expression(source, kind, used_variables, called, path)
 
     @property
     def reads(self) -> frozenset[str]:

@@ -23,7 +23,8 @@ _MAX_EXACT_INT = 1 << 53
 _ORDERED_TYPES = frozenset({int, float, str})
 _NUMBERS = frozenset({int, float})
 _SCALAR_TYPES = frozenset({int, float, str, type(None)})
-_PLAIN_FLOAT_RANGE = (1e-4, 1e6)
+_MIN_PLAIN_FLOAT = 1e-4
+_MAX_PLAIN_FLOAT = 1e6
 """CEL formats floats outside this range with an exponent."""
 _NUMBER = re.compile(r"[+-]?[0-9]{1,15}", re.ASCII)
 _FRACTION = re.compile(r"[+-]?[0-9]{1,15}(\.[0-9]{1,15})?", re.ASCII)
@@ -44,7 +45,8 @@ def short_circuit(decisive: bool, predicate: Callable[[Any], bool], cases: Itera
             if predicate(case) is decisive:
                 return decisive
         except FAILURES as error:  # report the first failure, unless the library might find a value
-            failure = error if failure is None or isinstance(error, NeedsLibrary) else failure
+            if failure is None or isinstance(error, NeedsLibrary):
+                failure = error
     if failure is not None:
         raise failure
     return not decisive
@@ -159,6 +161,7 @@ def _divide(a: Any, b: Any) -> Any:
         raise NeedsLibrary
     if type(a) is float:
         return a / b
+    # CEL rounds toward zero, whereas Python's // rounds down.
     quotient = abs(a) // abs(b)
     return quotient if (a < 0) is (b < 0) else -quotient
 
@@ -166,7 +169,8 @@ def _divide(a: Any, b: Any) -> Any:
 def _take_remainder(a: int, b: int) -> int:
     if b in {0, -1}:  # the library rejects INT_MIN % -1
         raise NeedsLibrary
-    return abs(a) % abs(b) * (-1 if a < 0 else 1)
+    remainder = abs(a) % abs(b)
+    return -remainder if a < 0 else remainder
 
 
 def _contains(item: Any, container: Any) -> bool:
@@ -208,7 +212,7 @@ def _to_string(value: Any) -> str:
         return str(value)
     if type(value) is bool:
         return "true" if value else "false"
-    if type(value) is float and (value == 0 or _PLAIN_FLOAT_RANGE[0] <= abs(value) < _PLAIN_FLOAT_RANGE[1]):
+    if type(value) is float and (value == 0 or _MIN_PLAIN_FLOAT <= abs(value) < _MAX_PLAIN_FLOAT):
         return repr(value).removesuffix(".0")
     if value is None:
         raise NoValue

@@ -20,7 +20,7 @@ class Name(NamedTuple):
 
 
 class Select(NamedTuple):
-    """`operand.field`. With `test`, whether there is such a field: `has(of.field)`."""
+    """`operand.field`. With `test`, whether there is such a field: `has(operand.field)`."""
 
     operand: "Node"
     field: str
@@ -133,8 +133,12 @@ class _Parser:
 
     def _parse_binary(self, min_precedence: int = 0) -> Node:
         node = self._parse_unary()
-        while self._kind in {"sign", "name"} and (level := _PRECEDENCE.get(self._text, -1)) >= min_precedence:
-            node = Call(self._advance(), (node, self._parse_binary(level + 1)))
+        while self._kind in {"sign", "name"}:
+            precedence = _PRECEDENCE.get(self._text, -1)
+            if precedence < min_precedence:
+                break
+            operator = self._advance()
+            node = Call(operator, (node, self._parse_binary(precedence + 1)))
         return node
 
     def _parse_unary(self) -> Node:

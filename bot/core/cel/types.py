@@ -152,7 +152,10 @@ def unwrap_annotation(hint: Any) -> tuple[Any, bool]:
     if get_origin(hint) in (Union, UnionType):
         options = [option for option in get_args(hint) if option is not NoneType]
         nullable = len(options) < len(get_args(hint))
-        return (unwrap_annotation(options[0])[0] if len(options) == 1 else Any), nullable
+        if len(options) != 1:
+            return Any, nullable
+        inner_type, _ = unwrap_annotation(options[0])
+        return inner_type, nullable
     if get_origin(hint) is Literal:
         kinds = {type(value) for value in get_args(hint)}
         return (kinds.pop() if len(kinds) == 1 else Any), False

@@ -32,7 +32,7 @@ class LetExpression(Protocol):
 class VariableValues:
     """The variables of one evaluation on one host: their plain values, or the reasons why they are missing.
 
-    `missing` can also name part of a value, such as `expect.workers`. `budget` is the remaining iteration budget.
+    `missing` can also name part of a value, such as `expect.workers`. `left` is the remaining iteration budget.
     """
 
     __slots__ = ("host", "left", "lets", "missing", "values")
@@ -120,6 +120,7 @@ class VariableValues:
             return self.values[name]
         if name in self.missing or name not in self.lets:
             raise NoValue(name)
+        # A `let` has its own iteration budget, so the caller's is restored afterwards.
         budget = self.left
         value = self.lets[name].value(self)
         self.left = budget
@@ -133,12 +134,16 @@ class VariableValues:
         if probe in self.values:
             return self.values[probe]
         reason = self.missing.get(probe, Unknown(f"{probe} was not run"))
-        raise NoEvidence(reason.reason) if reason.applies else NotApplicable(reason.reason)
+        if not reason.applies:
+            raise NotApplicable(reason.reason)
+        raise NoEvidence(reason.reason)
 
 
 def _needs_eager_evaluation(lets: Mapping[str, LetExpression], shadowed: frozenset[str]) -> bool:
     """Whether a `let` shadows a name that it or an earlier `let` uses, which rules out lazy evaluation."""
-    for name, computed in lets.items() if shadowed else ():
+    if not shadowed:
+        return False
+    for name, computed in lets.items():
         if not shadowed.isdisjoint(computed.names):
             return True
         shadowed -= {name}
