@@ -50,9 +50,9 @@ def parse_ruleset(lines: Sequence[str]) -> Ruleset:
     section: list[str] = []
     for line in lines:
         if line.startswith("tool "):
-            section = sections.setdefault(line[5:], [])
+            section = sections.setdefault(line.removeprefix("tool "), [])
         elif line.startswith("unread "):
-            ruleset.unread.append(line[7:])
+            ruleset.unread.append(line.removeprefix("unread "))
         else:
             section.append(line)
     sets = parse_ipsets(sections.pop("ipset", []))
@@ -76,15 +76,19 @@ def decide(traversal: PacketTraversal, packet: Packet) -> Decision:
         limits = list(_find_rate_limits(traversal, packet, outcomes))
     except TooComplexError:
         return Decision(Verdict("unknown"), Verdict("unknown"), unread=["the rules are too complex to evaluate"])
-    sources = {other.snat for other in accepted} | {"?" for outcome in outcomes if outcome.verdict == "unknown"}
+    sources = {accepted_packet.snat for accepted_packet in accepted}
+    if any(outcome.verdict == "unknown" for outcome in outcomes):
+        sources.add("?")
     source = sources.pop() if len(sources) == 1 else "?"
+    is_source_unknown = source == "?" or (bool(unread) and not source)
+    outcome_by_backend = {
+        (outcome.packet.destination, outcome.packet.port): outcome for outcome in traversal.translated
+    }
     return Decision(
         request=_summarize(outcomes, complete=not unread),
         reply=_summarize(replies, complete=not unread),
-        backends=list(
-            {(outcome.packet.destination, outcome.packet.port): outcome for outcome in traversal.translated}.values()
-        ),
-        source_nat=None if source == "?" or (unread and not source) else source,
+        backends=list(outcome_by_backend.values()),
+        source_nat=None if is_source_unknown else source,
         untracked=all(outcome.packet.state == "untracked" for outcome in outcomes),
         rate_limits=limits,
         unread=unread,
@@ -125,9 +129,9 @@ def _find_rate_limits(
 ) -> Iterator[RateLimit]:
     """Find the limits that deny once they are exceeded. Most others only throttle logging."""
     denying = {outcome.rule for outcome in normal_outcomes}
-    for rule, limit in [item for item in traversal.limits.items() if not isinstance(item[0].steps[-1], Limit)][
-        :MAX_LIMITS
-    ]:
+    # A limit that is the last step of its rule guards no action.
+    candidates = [(rule, limit) for rule, limit in traversal.limits.items() if not isinstance(rule.steps[-1], Limit)]
+    for rule, limit in candidates[:MAX_LIMITS]:
         outcomes = replace(traversal, exceeded_rule=rule).send(packet)
         denials = [
             outcome for outcome in outcomes if outcome.verdict in ("drop", "reject") and outcome.rule not in denying

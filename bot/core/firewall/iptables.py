@@ -94,7 +94,7 @@ def _split_modules(words: Sequence[str]) -> list[tuple[str, dict[str, str]]]:
     option = ""
     rest = iter(words)
     for word in rest:
-        options = modules[-1][1]
+        _, options = modules[-1]
         if word in ("-m", "-j", "-g"):
             modules.append((f"{word} {next(rest, '')}".removeprefix("-m "), {}))
         elif word in ("--comment", "--log-prefix", "--nflog-prefix"):
@@ -109,6 +109,7 @@ def _split_modules(words: Sequence[str]) -> list[tuple[str, dict[str, str]]]:
 
 def _parse_module(module: str, options: Mapping[str, str], sets: Mapping[str, IpSet]) -> Iterator[Step]:
     try:
+        only_records = module in ("comment", "nfacct") or (module == "recent" and "--set" in options)
         if module.startswith(("-j ", "-g ")):
             yield from _parse_target(module[3:], options, goto=module.startswith("-g"))
         elif module in _PLAIN_MODULES:
@@ -119,7 +120,7 @@ def _parse_module(module: str, options: Mapping[str, str], sets: Mapping[str, Ip
             yield Match((key,), (("missing",),), "--invert" not in options)
         elif module in _ABSENT_HEADERS and not any(option.startswith("!") for option in options):
             yield Match((), ())
-        elif module != "comment" and not (module == "recent" and "--set" in options) and module != "nfacct":
+        elif not only_records:
             yield _parse_limit(module, options)
     except (ValueError, KeyError):
         yield Action("unknown") if module.startswith("-") else UNKNOWN
@@ -140,12 +141,16 @@ def _parse_match(module: str, option: str, value: str, sets: Mapping[str, IpSet]
         match = Match(("tcp flags",), ((flags,),), negated, rules.parse_bits(mask))
     elif option == "--mark":
         mark, _, mask = value.partition("/")
-        match = Match(("mark" if module == "mark" else "ct mark",), ((mark,),), negated, int(mask, 0) if mask else None)
+        mark_key = "mark" if module == "mark" else "ct mark"
+        mask_bits = int(mask, 0) if mask else None
+        match = Match((mark_key,), ((mark,),), negated, mask_bits)
     elif option == "--match-set":
         name, sides = value.split()
         dimensions = zip(sets[name].kinds, sides.split(","), strict=False)
         keys = [key.format(side[:1]) for kind, side in dimensions for key in _SET_KEYS[kind]]
-        match = Match(tuple(keys[1:] if sets[name].kinds == ["port"] else keys), tuple(sets[name].members), negated)
+        if sets[name].kinds == ["port"]:
+            keys = keys[1:]  # the members of a bitmap:port set have no protocol
+        match = Match(tuple(keys), tuple(sets[name].members), negated)
     elif option == "-f":
         match = Match((), (), negated)
     return match

@@ -75,7 +75,9 @@ def _list_actions(rule: Rule) -> Iterator[tuple[Sequence[Match], Action]]:
         if isinstance(step, Action):
             yield matches, step
         elif isinstance(step, Lookup):
-            yield from (([*matches, key], action) for key, action in step.entries if action.kind in ("jump", "goto"))
+            for key, action in step.entries:
+                if action.kind in ("jump", "goto"):
+                    yield [*matches, key], action
 
 
 def _list_matches(rule: Rule) -> list[Match]:
@@ -97,10 +99,15 @@ def _explain(candidate: _Candidate, packet: Packet, routes: Mapping[Address, Rou
         return ""
     if not sees_packet and not failing:
         return "applies only to packets that arrive from outside, not to this host's own connections"
-    if len(failing) != 1 or (subject := _SUBJECTS.get(_tested_field(failing[0]))) is None:
+    return _describe_condition(failing[0]) if len(failing) == 1 else ""
+
+
+def _describe_condition(match: Match) -> str:
+    subject = _SUBJECTS.get(_tested_field(match))
+    if subject is None:
         return ""
-    values = ", ".join(" . ".join(value) for value in (failing[0].values or ())[:3])
-    if failing[0].negated:
+    values = ", ".join(" . ".join(value) for value in (match.values or ())[:3])
+    if match.negated:
         return f"does not apply to {subject} {values}"
     return f"applies only to {subject} {values}"
 

@@ -69,8 +69,10 @@ def _join_flags(text: str) -> str:
 
 def _parse_verdict(text: str, comment: str = "") -> Action:
     kind, _, target = text.partition(" ")
-    is_known = kind in (*_VERDICTS, "continue", "jump", "goto")
-    return Action(kind if is_known else "unknown", target.strip('"') if kind in ("jump", "goto") else "", comment)
+    if kind in ("jump", "goto"):
+        return Action(kind, target.strip('"'), comment)
+    is_known = kind in (*_VERDICTS, "continue")
+    return Action(kind if is_known else "unknown", "", comment)
 
 
 @dataclass(slots=True)
@@ -103,8 +105,9 @@ class _Parser:
                 if pop() in ("tcp", "ip"):  # log flags tcp options
                     pop()
         elif self.take("meter", "add", "update", "delete"):
-            while not (body := pop()).startswith("{"):
-                continue
+            body = pop()
+            while not body.startswith("{"):
+                body = pop()
             if limit := re.search(r"\b(limit rate|ct count) .*(?= \})", body):
                 yield from parse_steps(limit[0], {})[:1]
         elif limit_step := self.read_limit():
@@ -117,7 +120,7 @@ class _Parser:
     def read_limit(self) -> Limit | None:
         if list(self.words)[:2] not in (["limit", "rate"], ["ct", "count"]):
             return None
-        _ = self.words.popleft()
+        self.words.popleft()
         kind = self.words.popleft()
         above = bool(self.take("over"))
         amount = self.words.popleft()
@@ -126,7 +129,8 @@ class _Parser:
         if "/" not in amount:  # 10 mbytes/second
             self.words.popleft()
         if self.take("burst"):
-            self.words.popleft(), self.words.popleft()
+            self.words.popleft()  # the amount
+            self.words.popleft()  # its unit
         return rules.parse_rate(amount, above=above)
 
     def read_nat(self, kind: str) -> Step:
@@ -165,12 +169,15 @@ class _Parser:
             values = [element.key for element in self.read_elements()]
         else:
             values = [self.read_value(len(keys))]
-        mask = self.words.popleft() if self.take("/") else mask
+        if self.take("/"):
+            mask = self.words.popleft()
+        is_flag_field = keys[0] in ("ct state", "ct status", "tcp flags")
+        is_plain_value = not is_set and not mask
         try:
-            if keys[0] in ("ct state", "ct status", "tcp flags") and operator in ("", "!") and not (is_set or mask):
+            if is_flag_field and is_plain_value and operator in ("", "!"):
                 yield rules.match_any_bit(keys[0], values[0][0], negated=operator == "!")
                 return
-            if operator[:1] in ("<", ">"):
+            if operator.startswith(("<", ">")):
                 bound = int(values[0][0], 0) + {"<": -1, ">": 1}.get(operator, 0)
                 values = [(f"0-{bound}" if "<" in operator else f"{bound}-{rules.ALL_BITS}",)]
             yield Match(keys, tuple(values), operator == "!=", rules.parse_bits(mask) if mask else None)
@@ -178,7 +185,11 @@ class _Parser:
             yield Match(keys, None)
 
     def read_value(self, parts: int) -> tuple[str, ...]:
-        return tuple(self.words.popleft().strip('"') for part in range(parts) if not part or self.take("."))
+        """Read a concatenation such as `10.0.0.1 . 80`."""
+        values = [self.words.popleft()]
+        while len(values) < parts and self.take("."):
+            values.append(self.words.popleft())
+        return tuple(value.strip('"') for value in values)
 
     def read_elements(self) -> Sequence[Element]:
         word = self.words.popleft()
@@ -194,12 +205,19 @@ class _Parser:
             if key.endswith(("addr", "port", "pkttype")):
                 yield Action("unknown")
             return
+        # Any sequence of bitwise operations with constants reduces to `(source & source_mask) ^ xor_mask`.
         source_mask = rules.ALL_BITS
         xor_mask = int(value, 0)
         while operator := self.take("&", "|", "^"):
             bits = int(self.words.popleft(), 0)
-            source_mask &= {"&": bits, "|": ~bits, "^": rules.ALL_BITS}[operator]
-            xor_mask = {"&": xor_mask & bits, "|": xor_mask | bits, "^": xor_mask ^ bits}[operator]
+            if operator == "&":
+                source_mask &= bits
+                xor_mask &= bits
+            elif operator == "|":
+                source_mask &= ~bits
+                xor_mask |= bits
+            else:
+                xor_mask ^= bits
         yield SetMark("mark" if key == "mark" else "ct mark", 0, xor_mask, source, source_mask)
 
     def read_keys(self) -> tuple[str, ...]:
@@ -222,7 +240,9 @@ class _Parser:
             inputs = [pop()]
             while self.take("."):
                 inputs.append(pop())
-            return " ".join(["fib", *(other for other in inputs if other != "mark"), pop().replace("check", "oif")])
+            selectors = [name for name in inputs if name != "mark"]
+            result_type = pop().replace("check", "oif")
+            return " ".join(["fib", *selectors, result_type])
         if word in ("numgen", "jhash", "symhash"):
             while pop() != "mod":
                 continue

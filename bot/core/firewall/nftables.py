@@ -52,7 +52,7 @@ def _split_blocks(lines: Sequence[str], ruleset: Ruleset) -> list[str | _Block]:
         if line == "}" and len(blocks) > 1:
             blocks.pop()
         elif line.endswith(" {"):
-            block = _Block(line[:-2])
+            block = _Block(line.removesuffix(" {"))
             blocks[-1].items.append(block)
             blocks.append(block)
         elif line:
@@ -96,7 +96,9 @@ def _add_table(ruleset: Ruleset, block: _Block) -> None:
 
 def _read_elements(block: _Block) -> Iterator[Element]:
     lines: list[str] = []
-    for line in (item for item in block.items if isinstance(item, str)):
+    for line in block.items:
+        if not isinstance(line, str):
+            continue
         if lines or line.startswith("elements = {"):
             lines.append(line)
             if line.endswith("}"):
@@ -159,9 +161,11 @@ def _set_hook(ruleset: Ruleset, table: str, name: str, line: str) -> None:
         return
     _, hook, devices, priority, sign, offset, policy = base.groups(default="")
     chain.priority = PRIORITIES.get(priority, 0) if priority.isalpha() else int(priority)
-    chain.priority += int(sign + offset or 0)
+    if offset:
+        chain.priority += int(sign + offset)
     chain.policy = Rule("nft", table, name, f"policy {policy}", (Action(policy),))
     if bridge or devices:
+        # The chain sees only some interfaces, so its first rule lets the packets of all others pass.
         names = tuple((device,) for device in re.findall(r'[^\s"{},=]+', devices))
         other_devices = Match(("iifname" if hook == "ingress" else "oifname",), names, negated=True)
         skip: tuple[Step, ...] = (UNKNOWN if bridge else other_devices, Action("accept"))

@@ -54,21 +54,22 @@ class Packet:
 
 def evaluate(match: Match, packet: Packet, routes: Mapping[Address, Route]) -> bool | None:
     headers = {key.partition(" ")[0] for key in match.keys}
-    if headers & (_PROTOCOLS | {"ip", "ip6", "arp", "frag"}) - {packet.family, packet.protocol}:
+    absent_headers = (_PROTOCOLS | {"ip", "ip6", "arp", "frag"}) - {packet.family, packet.protocol}
+    if headers & absent_headers:
         return False  # a test of a header that the packet lacks fails even if it is negated
     if match.values is None:
         return None
     fields = [_read_field(key, packet, routes) for key in match.keys]
     if match.mask is not None:
         fields = [field & match.mask if isinstance(field, int) else None for field in fields]
-    matched = _combine(
-        (
-            _combine(map(_compare, fields, value), decisive=False) if len(value) == len(fields) else None
-            for value in match.values
-        ),
-        decisive=True,
-    )
+    matched = _combine((_compare_all(fields, value) for value in match.values), decisive=True)
     return None if matched is None else matched != match.negated
+
+
+def _compare_all(fields: list[object], texts: tuple[str, ...]) -> bool | None:
+    if len(texts) != len(fields):
+        return None
+    return _combine(map(_compare, fields, texts), decisive=False)
 
 
 def _combine(results: Iterable[bool | None], *, decisive: bool) -> bool | None:
@@ -77,7 +78,8 @@ def _combine(results: Iterable[bool | None], *, decisive: bool) -> bool | None:
     for result in results:
         if result is decisive:
             return decisive
-        combined = None if result is None else combined
+        if result is None:
+            combined = None
     return combined
 
 
@@ -90,28 +92,52 @@ def _read_field(key: str, packet: Packet, routes: Mapping[Address, Route]) -> ob
     if header == "ct" and packet.state is None:
         return None
     state = BITS.get(packet.state or "", 0)
-    status = BITS["dnat"] * packet.dnat + BITS["snat"] * bool(packet.snat)
-    return {
-        "saddr": packet.source, "daddr": packet.destination, "sport": packet.source_port, "dport": packet.port,
-        "l4proto": packet.protocol, "protocol": packet.protocol, "nexthdr": packet.protocol, "pkttype": "host",
-        "nfproto": "ipv4" if packet.family == "ip" else "ipv6", "ether type": packet.family,
-        "iifname": packet.iif, "oifname": packet.oif, "mark": packet.mark, "ct mark": packet.ct_mark,
-        "flags": BITS["syn"] + BITS["ack"] * packet.reply, "ct state": state, "ct status": status,
-        "ct state and status": state | status, "ct direction": "reply" if packet.reply else "original",
+    status = 0
+    if packet.dnat:
+        status |= BITS["dnat"]
+    if packet.snat:
+        status |= BITS["snat"]
+    tcp_flags = BITS["syn"] | BITS["ack"] if packet.reply else BITS["syn"]
+    value_by_field = {
+        "saddr": packet.source,
+        "daddr": packet.destination,
+        "sport": packet.source_port,
+        "dport": packet.port,
+        "l4proto": packet.protocol,
+        "protocol": packet.protocol,
+        "nexthdr": packet.protocol,
+        "pkttype": "host",
+        "nfproto": "ipv4" if packet.family == "ip" else "ipv6",
+        "ether type": packet.family,
+        "iifname": packet.iif,
+        "oifname": packet.oif,
+        "mark": packet.mark,
+        "ct mark": packet.ct_mark,
+        "flags": tcp_flags,
+        "ct state": state,
+        "ct status": status,
+        "ct state and status": state | status,
+        "ct direction": "reply" if packet.reply else "original",
         "icmpv6 type": _NOT_NEIGHBOR_DISCOVERY,
-        "ct original saddr": first.source, "ct original daddr": first.destination, "ct original proto-dst": first.port,
-    }.get(name if header in ("ip", "ip6", "th", "tcp", "udp") else key)  # fmt: skip
+        "ct original saddr": first.source,
+        "ct original daddr": first.destination,
+        "ct original proto-dst": first.port,
+    }
+    return value_by_field.get(name if header in ("ip", "ip6", "th", "tcp", "udp") else key)
 
 
 def _read_route(result: str, route: Route | None, packet: Packet) -> object:
-    if route is None or result in ("type", "iif type"):
-        # whether a local address belongs to the input interface was not looked up
-        if route is None or (result != "type" and route.kind == "local"):
-            return None
+    if route is None:
+        return None
+    if result == "iif type" and route.kind == "local":
+        return None  # whether a local address belongs to the input interface was not looked up
+    if result in ("type", "iif type"):
         return route.kind
     if result == "iif oif" and packet.iif not in (route.interface, "lo"):
         return None  # one of several equal routes may still use this interface
-    return route.kind != "unreachable" if result in ("oif", "iif oif") else None
+    if result in ("oif", "iif oif"):
+        return route.kind != "unreachable"
+    return None
 
 
 def _compare(field: object, text: str) -> bool | None:
@@ -138,4 +164,7 @@ def _compare(field: object, text: str) -> bool | None:
             return None
     except ValueError:
         pass
-    return False if isinstance(field, frozenset) and text in field else None
+    # A frozenset holds the values that the field certainly does not have.
+    if isinstance(field, frozenset) and text in field:
+        return False
+    return None

@@ -61,7 +61,10 @@ class Action:
 
 @dataclass(frozen=True, slots=True)
 class SetMark:
-    """Sets the mark `key` to `(key & keep) ^ (source & take) ^ flip`. An unknown `source` makes it unknown."""
+    """Sets the mark `key` to `(key & keep_mask) ^ (source & source_mask) ^ xor_mask`.
+
+    An unknown `source` makes it unknown.
+    """
 
     key: Literal["mark", "ct mark"]
     keep_mask: int = 0

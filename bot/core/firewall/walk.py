@@ -12,9 +12,14 @@ from bot.core.firewall.rules import PRIORITIES, Action, Chain, Limit, Lookup, Ma
 MAX_STEPS = 500_000
 MAX_DEPTH = 40
 _CONNTRACK_PRIORITY = -200
-_NAT_PRIORITY = dict.fromkeys(("prerouting", "output"), PRIORITIES["dstnat"]) | dict.fromkeys(
-    ("input", "postrouting"), PRIORITIES["srcnat"]
-)
+_NAT_PRIORITY = {
+    "prerouting": PRIORITIES["dstnat"],
+    "output": PRIORITIES["dstnat"],
+    "input": PRIORITIES["srcnat"],
+    "postrouting": PRIORITIES["srcnat"],
+}
+_NEXT_HOOK = {"ingress": "prerouting", "forward": "postrouting", "postrouting": "egress"}
+_WILDCARD = (("*",),)
 
 
 class TooComplexError(Exception):
@@ -78,14 +83,16 @@ class PacketTraversal:
         # the kernel runs all NAT chains of a hook together, at a fixed priority
         nat_priority = _NAT_PRIORITY.get(hook, 0)
         stages: list[Chain | None] = [chain for chain in chains if not chain.nat]
-        stages.insert(sum(not chain.nat and chain.priority < nat_priority for chain in chains), None)
+        nat_position = sum(not chain.nat and chain.priority < nat_priority for chain in chains)
+        stages.insert(nat_position, None)  # None stands for the NAT chains
         packets = [packet]
         for chain in stages:
-            outcomes = [
-                outcome
-                for other in packets
-                for outcome in (self._pass_base(chain, other) if chain else self._pass_nat(hook, chains, other))
-            ]
+            outcomes: list[Outcome] = []
+            for other in packets:
+                if chain is None:
+                    outcomes += self._pass_nat(hook, chains, other)
+                else:
+                    outcomes += self._pass_base(chain, other)
             yield from (outcome for outcome in outcomes if outcome.verdict != "accept")
             packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
         for other in packets:
@@ -94,6 +101,7 @@ class PacketTraversal:
     def _leave_hook(self, hook: str, packet: Packet) -> Iterator[Outcome]:
         if hook == "prerouting":
             route = self.routes.get(packet.destination) if packet.destination else None
+            # Without a known route, both local delivery and forwarding are possible.
             if packet.iif == "lo" or route is None or route.kind == "local":
                 yield from self._pass_hook("input", packet)
             if packet.iif != "lo" and (route is None or route.kind != "local"):
@@ -102,7 +110,7 @@ class PacketTraversal:
             yield from self._pass_hook("postrouting", replace(packet, oif=self._find_interface(packet)))
         elif hook == "egress" and packet.oif == "lo":
             yield from self._pass_hook("ingress", replace(packet, iif="lo", oif=""))
-        elif next_hook := {"ingress": "prerouting", "forward": "postrouting", "postrouting": "egress"}.get(hook):
+        elif next_hook := _NEXT_HOOK.get(hook):
             yield from self._pass_hook(next_hook, packet)
         else:
             yield Outcome("accept", packet)
@@ -111,7 +119,8 @@ class PacketTraversal:
         route = self.routes.get(packet.destination) if packet.destination else None
         if route and route.kind == "local":
             return "lo"
-        if route and not (self.routes_by_mark and packet.mark != 0):
+        may_route_by_mark = self.routes_by_mark and packet.mark != 0
+        if route and not may_route_by_mark:
             return route.interface or None
         return None
 
@@ -123,13 +132,16 @@ class PacketTraversal:
             packet = replace(packet, source=original.destination, source_port=original.port)
         packets = [packet]
         tracked_as_new = packet.state == "new" and not packet.reply and packet.iif != "lo"
-        for chain in (chain for chain in chains if chain.nat and tracked_as_new):
+        nat_chains = [chain for chain in chains if chain.nat] if tracked_as_new else []
+        for chain in nat_chains:
             outcomes = [outcome for other in packets for outcome in self._pass_base(chain, other)]
             packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
             self.translated += [outcome for outcome in outcomes if outcome.verdict == "dnat"]
             for outcome in outcomes:
-                if outcome.verdict != "accept":
-                    yield Outcome("accept", outcome.packet) if outcome.verdict in ("dnat", "snat") else outcome
+                if outcome.verdict in ("dnat", "snat"):
+                    yield Outcome("accept", outcome.packet)
+                elif outcome.verdict != "accept":
+                    yield outcome
         yield from (Outcome("accept", other) for other in packets)
 
     def _pass_base(self, chain: Chain, packet: Packet) -> Iterator[Outcome]:
@@ -164,11 +176,8 @@ class PacketTraversal:
             if isinstance(step, Limit):
                 self.limits[rule] = step
             if isinstance(step, Match | Limit):
-                matches = (
-                    step.above == (rule is self.exceeded_rule)
-                    if isinstance(step, Limit)
-                    else evaluate(step, packet, self.routes)
-                )
+                matches = self._evaluate_condition(rule, step, packet)
+                # An unknown result (None) takes both branches: it skips the rule, and also continues with it.
                 if not matches:
                     yield Outcome("continue", packet)
                 if matches is False:
@@ -185,20 +194,30 @@ class PacketTraversal:
                 return
         yield Outcome("continue", packet)
 
+    def _evaluate_condition(self, rule: Rule, step: Match | Limit, packet: Packet) -> bool | None:
+        if isinstance(step, Match):
+            return evaluate(step, packet, self.routes)
+        is_exceeded = rule is self.exceeded_rule
+        return step.above == is_exceeded
+
     def _look_up(self, rule: Rule, lookup: Lookup, packet: Packet, depth: int) -> Iterator[Outcome]:
         self._steps += len(lookup.entries)
         # the wildcard is the last resort wherever it is listed
-        for match, action in sorted(lookup.entries, key=lambda entry: entry[0].values == (("*",),)):
-            matches = match.values == (("*",),) or evaluate(match, packet, self.routes)
+        for match, action in sorted(lookup.entries, key=lambda entry: entry[0].values == _WILDCARD):
+            matches = match.values == _WILDCARD or evaluate(match, packet, self.routes)
             if matches is not False:
                 yield from self._run_action(rule, action, packet, depth)
             if matches:
                 return
-        if not lookup.entries or lookup.entries[0][0].keys != ("random",):
+        # A load-balancing map is assumed to have an entry for every random number.
+        is_random = any(match.keys == ("random",) for match, _ in lookup.entries[:1])
+        if not is_random:
             yield Outcome("continue", packet)
 
     def _run_action(self, rule: Rule, action: Action, packet: Packet, depth: int) -> Iterator[Outcome]:
-        comment = action.comment or rule.comment or (rules.find_service(rule.chain) if rule.tool == "nft" else "")
+        comment = action.comment or rule.comment
+        if not comment and rule.tool == "nft":
+            comment = rules.find_service(rule.chain)
         chain = self.ruleset.chains.get((rule.tool, rule.table, action.target))
         if action.kind in ("jump", "goto") and chain:
             for outcome in self._pass_chain(chain, packet, depth + 1):
@@ -212,7 +231,8 @@ class PacketTraversal:
         elif action.kind in ("accept", "drop", "reject", "return", "continue"):
             yield Outcome(action.kind, packet, rule, comment)
         else:
-            yield from (Outcome("unknown", packet, rule, comment), Outcome("continue", packet))
+            yield Outcome("unknown", packet, rule, comment)
+            yield Outcome("continue", packet)
 
     def _translate(self, action: Action, packet: Packet) -> Packet:
         address, port = _split_target(action.target)
@@ -257,9 +277,9 @@ def _set_mark(step: SetMark, packet: Packet) -> Packet:
     marks = {"mark": packet.mark, "ct mark": packet.ct_mark, "": 0}
     old = marks[step.key] if step.keep_mask else 0
     source = marks.get(step.source)
-    new = (
-        None if old is None or source is None else (old & step.keep_mask) ^ (source & step.source_mask) ^ step.xor_mask
-    )
+    new = None
+    if old is not None and source is not None:
+        new = (old & step.keep_mask) ^ (source & step.source_mask) ^ step.xor_mask
     if step.key == "mark":
         return replace(packet, mark=new)
     return replace(packet, ct_mark=new)
