@@ -53,9 +53,8 @@ class AddressPseudonyms:
         self._secret = secret
         self._mapping: dict[int, int] = {}
         self._texts: dict[str, str] = {}
-        self._next = (
-            value for pool in _ADDRESS_POOLS for address in pool.hosts() if (value := int(address)) not in taken
-        )
+        pool_addresses = (int(address) for pool in _ADDRESS_POOLS for address in pool.hosts())
+        self._next = (value for value in pool_addresses if value not in taken)
         self._relocated = _allocate_networks(networks, taken)
 
     @staticmethod
@@ -64,7 +63,8 @@ class AddressPseudonyms:
         networks = _list_networks(text)
         taken = _list_addresses(text)
         blocks = {value >> _BYTE for value in taken if _private_prefix_length(value)}
-        for number in range(_MAX_ATTEMPTS if len(blocks) < _MAX_BLOCKS_TO_RETRY else 1):
+        attempts = _MAX_ATTEMPTS if len(blocks) < _MAX_BLOCKS_TO_RETRY else 1
+        for number in range(attempts):
             pseudonyms = AddressPseudonyms(secret + bytes([number]), networks, taken)
             if not any(pseudonyms.replace4(block << _BYTE) >> _BYTE in blocks for block in blocks):
                 break
@@ -77,7 +77,7 @@ class AddressPseudonyms:
             block = value >> _BYTE << _BYTE
             if block not in self._mapping:
                 self._mapping[block] = self._scramble(block, _IPV4, bits, _IPV4 - _BYTE)
-            return self._mapping[block] | value - block
+            return self._mapping[block] | (value - block)
         for first, last, base in self._relocated:
             if first <= value <= last:
                 return base + value - first
@@ -92,21 +92,25 @@ class AddressPseudonyms:
         if any(address in net for net in _WITH_IPV4):
             return value >> _IPV4 << _IPV4 | self.replace4(value & 0xFFFF_FFFF)
         network = value >> 64 << 64
-        interface = value & (1 << 64) - 1
+        interface = value - network
         if address in _PRIVATE6:
             network = self._scramble(network, _IPV6, _BYTE, 64)
         elif address not in _LOCAL6:
-            network = self._scramble(network, _IPV6, 32, 64) & ~(0xFFFF_FFFF << 96) | _DOCUMENTATION_PREFIX6 << 96
+            subnet_bits = self._scramble(network, _IPV6, 32, 64) & ~(0xFFFF_FFFF << 96)
+            network = (_DOCUMENTATION_PREFIX6 << 96) | subnet_bits
         return network | self._replace_interface(interface)
 
     def _replace_interface(self, interface: int) -> int:
         """The lower 64 bits of an IPv6 address, which may be derived from the MAC address."""
         if interface < _MAX_MANUAL_INTERFACE_ID:
             return interface
-        if interface >> 24 & 0xFFFF == _EUI64_MARKER:
-            mac = (interface >> 40 ^ 0x020000) << 24 | interface & 0xFFFFFF
-            mac = int(self.replace_mac(":".join(re.findall("..", f"{mac:012x}"))).replace(":", ""), 16)
-            return (mac >> 24 ^ 0x020000) << 40 | _EUI64_MARKER << 24 | mac & 0xFFFFFF
+        if (interface >> 24) & 0xFFFF == _EUI64_MARKER:
+            # EUI-64 puts the marker between the halves of the MAC address, and flips its universal/local bit.
+            vendor_bits = (interface >> 40) ^ 0x020000
+            mac = (vendor_bits << 24) | (interface & 0xFFFFFF)
+            new_mac = int(_replace_bare_mac(self, f"{mac:012x}"), 16)
+            new_vendor_bits = (new_mac >> 24) ^ 0x020000
+            return (new_vendor_bits << 40) | (_EUI64_MARKER << 24) | (new_mac & 0xFFFFFF)
         return self._hash(f"interface {interface >> 16}", 6) << 16 | interface & 0xFFFF
 
     def replace_mac(self, text: str) -> str:
@@ -128,12 +132,14 @@ class AddressPseudonyms:
         except ValueError:
             return text
         size = address.max_prefixlen
-        pseudonym = (self.replace4 if size == _IPV4 else self.replace6)(int(address))
+        replace_address = self.replace4 if size == _IPV4 else self.replace6
+        pseudonym = replace_address(int(address))
         if slash and int(length) <= size:
-            host_mask = (1 << size - int(length)) - 1
-            if not int(address) & host_mask:
-                pseudonym &= ~host_mask
-            elif size == _IPV4 and not ~int(address) & host_mask:
+            host_mask = (1 << (size - int(length))) - 1
+            host_bits = int(address) & host_mask
+            if host_bits == 0:
+                pseudonym &= ~host_mask  # the network address
+            elif size == _IPV4 and host_bits == host_mask:
                 pseudonym |= host_mask  # the broadcast address
         replacement = type(address)(pseudonym)
         is_exploded = size == _IPV6 and len(plain) == len(address.exploded)
@@ -149,7 +155,8 @@ class AddressPseudonyms:
         data = bytes.fromhex(text)
         words = [data[at : at + 4] for at in range(0, len(data), 4)]
         value = int.from_bytes(b"".join(word[::-1] for word in words) if little_endian else data)
-        pseudonym = (self.replace4 if len(words) == 1 else self.replace6)(value).to_bytes(len(data))
+        replace_address = self.replace4 if len(words) == 1 else self.replace6
+        pseudonym = replace_address(value).to_bytes(len(data))
         if little_endian:
             pseudonym = b"".join(pseudonym[at : at + 4][::-1] for at in range(0, len(data), 4))
         if text == text.lower() and not text.isdecimal():
@@ -225,7 +232,7 @@ _PACKET = re.compile(r"^(packet (?:\d+ ){5})(\S+) ([0-9a-f]{40,}) ")
 def _list_networks(text: str) -> set[IPv4Network]:
     """The IPv4 networks in a text, including those of interfaces. Very large ones just stand for the Internet."""
     found = set()
-    for literal in {found[0] for found in _TEXT4.finditer(text) if "/" in found[0]}:
+    for literal in {match[0] for match in _TEXT4.finditer(text) if "/" in match[0]}:
         with suppress(ValueError):
             found.add(IPv4Network(literal, strict=False))
     return {net for net in found if net.prefixlen > _BYTE}
@@ -233,7 +240,7 @@ def _list_networks(text: str) -> set[IPv4Network]:
 
 def _list_addresses(text: str) -> set[int]:
     found = set()
-    for literal in {found[0].partition("/")[0] for found in _TEXT4.finditer(text)}:
+    for literal in {match[0].partition("/")[0] for match in _TEXT4.finditer(text)}:
         with suppress(ValueError):
             found.add(int(IPv4Address(literal)))
     return found
@@ -257,11 +264,13 @@ def replace_addresses(line: str, pseudonyms: AddressPseudonyms) -> str:
 
 def _replace_route(pseudonyms: AddressPseudonyms, match: re.Match[str]) -> str:
     """A row of /proc/net/route: destination, gateway and mask."""
-    mask = int.from_bytes(bytes.fromhex(match[5]), "little")
-    network = IPv4Address(bytes.fromhex(match[2])[::-1])
-    target = pseudonyms.replace_network(f"{network}/{mask.bit_count()}").partition("/")[0]
-    gateway = pseudonyms.replace_hexadecimal(match[3], little_endian=True)
-    return f"{match[1]} {IPv4Address(target).packed[::-1].hex().upper()} {gateway} {match[4]} {match[5]}"
+    interface, destination_hex, gateway_hex, other_columns, mask_hex = match.groups()
+    mask = int.from_bytes(bytes.fromhex(mask_hex), "little")
+    network = IPv4Address(bytes.fromhex(destination_hex)[::-1])
+    target, _, _ = pseudonyms.replace_network(f"{network}/{mask.bit_count()}").partition("/")
+    gateway = pseudonyms.replace_hexadecimal(gateway_hex, little_endian=True)
+    target_hex = IPv4Address(target).packed[::-1].hex().upper()
+    return f"{interface} {target_hex} {gateway} {other_columns} {mask_hex}"
 
 
 def _replace_dns_response(pseudonyms: AddressPseudonyms, match: re.Match[str]) -> str:
@@ -280,11 +289,13 @@ def _replace_bare_mac(pseudonyms: AddressPseudonyms, text: str) -> str:
 
 
 def _replace_capture(pseudonyms: AddressPseudonyms, match: re.Match[str]) -> str:
-    return f"{match[1]}{_replace_bare_mac(pseudonyms, match[2])} {_replace_packet(pseudonyms, match[3])} "
+    prefix, mac, headers = match.groups()
+    return f"{prefix}{_replace_bare_mac(pseudonyms, mac)} {_replace_packet(pseudonyms, headers)} "
 
 
 def _replace_packet(pseudonyms: AddressPseudonyms, text: str) -> str:
     """A packet's captured headers in hex. The source and destination addresses are adjacent."""
+    # The first digit is the IP version. The offset and the size are in hex digits.
     begin, size = (24, 8) if text[0] == "4" else (16, 32)
     addresses = (text[begin : begin + size], text[begin + size : begin + 2 * size])
     if any(len(address) < size for address in addresses):

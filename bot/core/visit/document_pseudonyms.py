@@ -51,7 +51,8 @@ def _replace_certificate(text: str, rename: Callable[[str], str]) -> str:
         if _DEFAULT_CERTIFICATE.search(common_name):
             pseudonym = common_name
         else:
-            pseudonym = f"{'*.' if host != common_name else ''}{rename(host)}"
+            wildcard = "*." if common_name.startswith("*.") else ""
+            pseudonym = f"{wildcard}{rename(host)}"
         return x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, pseudonym[:64])])
 
     pem = f"-----BEGIN CERTIFICATE-----\n{text.replace(' ', chr(10))}\n-----END CERTIFICATE-----\n"

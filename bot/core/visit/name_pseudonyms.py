@@ -54,7 +54,10 @@ class NamePseudonyms:
 
 
 def collect_names(text: str) -> set[str]:
-    candidates = {word for pattern in _NAME_PATTERNS for match in pattern.finditer(text) for word in match[1].split()}
+    candidates: set[str] = set()
+    for pattern in _NAME_PATTERNS:
+        for match in pattern.finditer(text):
+            candidates.update(match[1].split())
     candidates |= {match[0] for match in _DOMAIN.finditer(text)}
     return {name for name in candidates if _is_name(name)}
 

@@ -21,7 +21,8 @@ _COMPLETE_STAT = re.compile(r"\) [A-Za-z](?: -?[0-9]{1,20}){20}")
 
 def repair_split_names(text: str, *, is_clean: bool = False) -> str:
     """Repair names that contain line breaks. `is_clean` says that `escape_false_breaks` would change nothing."""
-    text = text if is_clean else escape_false_breaks(text)
+    if not is_clean:
+        text = escape_false_breaks(text)
     if ("/stat:" in text and _TWO_STATS.search(text)) or ("/comm:" in text and _TWO_COMMS.search(text)):
         return "\n".join(_join_broken_lines(text))
     return text
@@ -33,12 +34,15 @@ def _join_broken_lines(text: str) -> Iterator[str]:
     for line in text.split("\n"):
         match = _ONE_LINE_FILE.match(line)
         if match and match[0] == file and not _COMPLETE_STAT.search(pending):
-            pending = f"{pending.rstrip(chr(13))} {line[match.end() :]}"
+            pending = pending.rstrip("\r") + " " + line[match.end() :]
             continue
         if file:
             yield pending
-        file, pending = (match[0], line) if match else ("", "")
-        if not match:
+        if match:
+            file = match[0]
+            pending = line
+        else:
+            file = pending = ""
             yield line
     if file:
         yield pending

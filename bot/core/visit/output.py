@@ -52,9 +52,7 @@ def split_sections(
 
     `visit_span` is the start and end of the visit by the bot's clock, in Unix seconds.
     """
-    expected: Mapping[_Title, tuple[Probe[Any], int]] = {
-        (probe.name.encode(), b"%d" % n): (probe, n) for probe in probes for n in sample_numbers(probe)
-    }
+    expected = _index_by_title(probes)
     sections, ended = _find_sections(stdout, expected, nonce)
     span = _measure_span(sections.values(), visit_span)
     readings: dict[str, dict[int, Reading]] = {}
@@ -69,9 +67,16 @@ def collect_quotes(stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str) -
     """Return the quoted lines of the probes that read logs. In other sections, a user's text can imitate them."""
     if QUOTE.encode() not in stdout:
         return ()
-    titles = {(probe.name.encode(), b"%d" % n) for probe in probes if probe.quotes_logs for n in sample_numbers(probe)}
+    titles = _index_by_title([probe for probe in probes if probe.quotes_logs])
     sections, _ = _find_sections(stdout, titles, nonce)
     return tuple(quote for _, _, text, _ in sections.values() for quote in find_quotes(text))
+
+
+def _index_by_title(probes: Sequence[Probe[Any]]) -> dict[_Title, tuple[Probe[Any], int]]:
+    """The probe and the sample number of each section that these probes print."""
+    return {
+        (probe.name.encode(), b"%d" % sample): (probe, sample) for probe in probes for sample in sample_numbers(probe)
+    }
 
 
 def _find_sections(stdout: bytes, expected: Collection[_Title], nonce: str) -> tuple[dict[_Title, _Section], bool]:
@@ -79,6 +84,7 @@ def _find_sections(stdout: bytes, expected: Collection[_Title], nonce: str) -> t
     sections: dict[_Title, _Section] = {}
     ended = False
     opened = closed = b""
+    # After the nonce, "+" begins a section, "-" begins its status, "=" completes it, and "." ends the program.
     for piece in (b"\n" + stdout).split(f"\n@{nonce}".encode())[1:]:
         match piece[:1]:
             case b"+":
@@ -105,12 +111,8 @@ def _parse_section(opened: bytes, closed: bytes) -> tuple[_Title, _Section]:
         _, end_name, number, trailer = closed.split(b" ", 3)
         began, _, text = text.partition(b"\n")
         ended, _, trailer = trailer.partition(b" ")
-        return (name, sample) if name == end_name and sample == number else (), (
-            float(began),
-            float(ended),
-            text,
-            trailer,
-        )
+        title = (name, sample) if name == end_name and sample == number else ()
+        return title, (float(began), float(ended), text, trailer)
     except ValueError:
         return (), (0.0, 0.0, b"", b"")
 
@@ -123,8 +125,8 @@ def _measure_span(sections: Collection[_Section], visit_span: tuple[float, float
     """None if it is not known, or if the host's clock counted more time than the visit took."""
     if visit_span is None or not sections:
         return None
-    first = min([section[0] for section in sections])
-    last = max([section[1] for section in sections])
+    first = min([start for start, _, _, _ in sections])
+    last = max([end for _, end, _, _ in sections])
     began, visit_end = visit_span
     if 0 <= last - first <= visit_end - began:
         return (first, last, began, visit_end)
@@ -147,7 +149,8 @@ def _make_reading(probe: Probe[Any], section: _Section, span: _Span | None) -> R
     except ValueError:
         status = -1  # the section's shell was killed before it reported a status
     # timeout exits with 124, or 137 after KILL; busybox exits with 143, the status for TERM
-    timed_out = status in (124, 137, 143, -1) and ended - began >= float(section_seconds(probe)) - 0.1
+    was_stopped = status in (124, 137, 143, -1)
+    timed_out = was_stopped and ended - began >= float(section_seconds(probe)) - 0.1
     stderr = errors.decode(errors="replace").strip("\n")
     return replace(reading, exit_status=status, timed_out=timed_out, stderr=stderr)
 
@@ -246,9 +249,9 @@ def _explain_failure(probe: Probe[Any], reading: Reading) -> str:
         return f"truncated at {probe.max_bytes} bytes"
     if _SIGNAL_BASE < reading.exit_status < _SIGNAL_BASE + 65:
         return f"killed by signal {reading.exit_status - _SIGNAL_BASE}"
-    missing = re.search(r"(?:^|[\s:/])([\w.+-]{1,40}): (?:command )?not found", reading.stderr) or re.search(
-        r"failed to execute ([\w.+/-]{1,60}): No such file", reading.stderr
-    )
+    missing = re.search(r"(?:^|[\s:/])([\w.+-]{1,40}): (?:command )?not found", reading.stderr)
+    if not missing:
+        missing = re.search(r"failed to execute ([\w.+/-]{1,60}): No such file", reading.stderr)
     if missing:
         return f"{missing[1]}: not found"
     stderr_lines = reading.stderr.strip().splitlines()

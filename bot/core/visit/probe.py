@@ -23,8 +23,8 @@ class PartialFacts(Facts):
 
 
 NULL_MEANS_ABSENT = "what is missing is none"
-"""Marks a field in which null, or a name that is missing, means that there is none: `Annotated[float | None, NONE]`. In
-any other field it means that the evidence is missing."""
+"""An `Annotated` marker for a field in which null, or a missing key, means that the thing does not exist.
+In any other field it means that the evidence is missing."""
 Tally = Annotated[dict[str, int], NULL_MEANS_ABSENT]
 
 F = TypeVar("F", bound=Facts)

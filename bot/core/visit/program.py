@@ -62,10 +62,8 @@ def with_dependencies(names: Iterable[str], catalog: Mapping[str, Probe[Any]]) -
             return
         if name in ancestors:
             raise ValueError(f"probes have a circular dependency: {' > '.join((*ancestors, name))}")
-        for dependency in (
-            *catalog[name].after,
-            *(other for other in catalog[name].optional_after if other in requested),
-        ):
+        optional_dependencies = [other for other in catalog[name].optional_after if other in requested]
+        for dependency in (*catalog[name].after, *optional_dependencies):
             add(dependency, (*ancestors, name))
         order[name] = catalog[name]
 
@@ -120,24 +118,30 @@ def compose_probe_file(probe: Probe[Any]) -> str:
         code |= {"awk": gather.awk}
     variables = {f"sent_{kind}_{name}": text for kind, text in code.items()}
     files = dict.fromkeys(gather.files)
-    traits = {"g": probe.gather, "n": _needs_namespaces(probe), "r": probe.root, "s": gather.extra_script == SIZES}
-    traits["a"] = probe.runs_alone
+    first_sample_files = [file for file in dict.fromkeys(gather.first_sample_files) if file not in files]
+    traits = {
+        "g": probe.gather,
+        "n": _needs_namespaces(probe),
+        "r": probe.root,
+        "s": gather.extra_script == SIZES,
+        "a": probe.runs_alone,
+    }
+    trait_letters = "".join(letter for letter, applies in traits.items() if applies)
+    # Within a sample, probes that are read once follow the repeated ones, and those that watch come last.
+    run_order = 1 if probe.sampling is Sampling.ONCE else 0
+    if probe.watches:
+        run_order += 2
     words = (
         name,
-        str(2 * probe.watches + (probe.sampling is Sampling.ONCE)),
+        str(run_order),
         "".join(map(str, sample_numbers(probe))),
         section_seconds(probe),
         str(probe.max_bytes),
-        "".join(letter for letter, has in traits.items() if has) or "-",
+        trait_letters or "-",
         quote(probe.idle.word) if probe.idle else "",
-        *map(
-            " ".join,
-            (
-                gather.resample_triggers,
-                files,
-                (file for file in dict.fromkeys(gather.first_sample_files) if file not in files),
-            ),
-        ),
+        " ".join(gather.resample_triggers),
+        " ".join(files),
+        " ".join(first_sample_files),
         gather.skip_pattern,
         gather.extra_script,
         " ".join(variables),
@@ -147,10 +151,10 @@ def compose_probe_file(probe: Probe[Any]) -> str:
 
 def with_parameters(probe: Probe[Any], **values: object) -> Probe[Any]:
     """The probe with parameters, which the visit exports as variables. Its `script` still works on its own."""
-    parameters = tuple((dict(probe.parameters) | {name: str(value) for name, value in values.items()}).items())
-    return replace(
-        probe, parameters=parameters, script=_assign(parameters) + probe.script.removeprefix(_assign(probe.parameters))
-    )
+    merged_parameters = dict(probe.parameters) | {name: str(value) for name, value in values.items()}
+    parameters = tuple(merged_parameters.items())
+    script_body = probe.script.removeprefix(_assign(probe.parameters))
+    return replace(probe, parameters=parameters, script=_assign(parameters) + script_body)
 
 
 def list_parameters(probes: Sequence[Probe[Any]]) -> Mapping[str, str]:
@@ -211,10 +215,12 @@ def _compute_idle_timeout(probes: Sequence[Probe[Any]], window: float) -> float:
 
 
 def _needs_namespaces(probe: Probe[Any]) -> bool:
-    files, awk = (probe.gather.files, probe.gather.awk) if probe.gather else ((), "")
-    return (
-        "$NETNS" in probe.script or "SPACES" in awk or "NETNS" in awk or any(file.startswith("net/") for file in files)
-    )
+    if "$NETNS" in probe.script:
+        return True
+    if probe.gather is None:
+        return False
+    awk = probe.gather.awk
+    return "SPACES" in awk or "NETNS" in awk or any(file.startswith("net/") for file in probe.gather.files)
 
 
 def guarded_script(probe: Probe[Any]) -> str:
@@ -232,6 +238,6 @@ def guarded_script(probe: Probe[Any]) -> str:
 def _batch_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[int, int]:
     """The batch limits, as in schedule.sh: far more time than usual, and twice the largest output per sample."""
     max_seconds = max(int(section_seconds(probe)) for probe in probes)
-    return math.ceil(window) + min(_BATCH_SECONDS, 2 * max_seconds), 2 * SAMPLES * max(
-        probe.max_bytes for probe in probes
-    )
+    batch_seconds = math.ceil(window) + min(_BATCH_SECONDS, 2 * max_seconds)
+    batch_bytes = 2 * SAMPLES * max(probe.max_bytes for probe in probes)
+    return batch_seconds, batch_bytes

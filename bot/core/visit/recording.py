@@ -79,15 +79,19 @@ def replay_recording(recording: Recording, program: str) -> bytes:
     marker = f"\n@{mark[1]}".encode()
     out: list[bytes] = []
     for name, samples, seconds, size, traits in _PROBE.findall(program):
-        readings = recording.probes.get(name, ()) if recording.root or "r" not in traits else ()
+        needs_root = "r" in traits
+        if needs_root and not recording.root:
+            continue
+        readings = recording.probes.get(name, ())
         for position, sample in enumerate(samples):
-            if (number := _choose_reading(int(sample), position, len(readings))) is not None:
+            number = _choose_reading(int(sample), position, len(readings))
+            if number is not None:
                 out.append(_render_section(f"{name} {sample}", readings[number], float(seconds), int(size), marker))
     return b"".join(out) + marker + b".\n"
 
 
 def _choose_reading(sample: int, position: int, reading_count: int) -> int | None:
-    """The index of the reading to replay: the one of the same turn, or the last one for a counter's last sample."""
+    """The index of the reading to replay: the one at the same position, or the last one for a counter's last sample."""
     if position < reading_count:
         return position
     return reading_count - 1 if sample == SAMPLES and reading_count > 1 else None
@@ -131,11 +135,11 @@ _Dumper.add_representer(str, _represent_text)
 def dump_recording(recording: Recording) -> str:
     defaults = {"stderr": "", "exit_status": 0, "complete": True, "timed_out": False, "asked": None}
     document = recording.model_dump(mode="json")
-    document["probes"] = {
-        name: [{key: value for key, value in reading.items() if defaults.get(key) != value or key not in defaults}
-               for reading in readings]
-        for name, readings in document["probes"].items()
-    }  # fmt: skip
+    for readings in document["probes"].values():
+        for reading in readings:
+            for key, default in defaults.items():
+                if reading[key] == default:
+                    del reading[key]
     return yaml.dump(document, Dumper=_Dumper, sort_keys=False, allow_unicode=True, width=4096)
 
 
@@ -148,7 +152,10 @@ def load_recording(text: str, file: str = "recording") -> Recording:
         for count, event in enumerate(yaml.parse(text, Loader=yaml.CSafeLoader)):
             if count > _MAX_ELEMENTS:
                 raise ConfigError(f"{file}: more than {_MAX_ELEMENTS} YAML elements; this is not a recording")
-            depth += isinstance(event, yaml.CollectionStartEvent) - isinstance(event, yaml.CollectionEndEvent)
+            if isinstance(event, yaml.CollectionStartEvent):
+                depth += 1
+            elif isinstance(event, yaml.CollectionEndEvent):
+                depth -= 1
             if depth > _MAX_DEPTH:  # stop early: parsing time is quadratic in the depth
                 line = event.start_mark.line + 1 if event.start_mark else 0
                 raise ConfigError(f"{file}:{line}: nested deeper than {_MAX_DEPTH} levels; a recording needs four")
@@ -193,10 +200,11 @@ def redact_recording(
     the same. Ports, pids, inodes, and the names of interfaces, services, pods and containers stay. Process names stay
     unless `processes` is set. Recordings with the same `secret` get the same private addresses.
     """
-    texts = [reading.text for readings in recording.probes.values() for reading in readings]
-    all_text = "\n".join((*texts, *(reading.stderr for readings in recording.probes.values() for reading in readings)))
+    all_readings = [reading for readings in recording.probes.values() for reading in readings]
+    all_text = "\n".join([reading.text for reading in all_readings] + [reading.stderr for reading in all_readings])
     hostname_pattern = _hostname_pattern(recording)
-    all_text = hostname_pattern.sub(name, all_text) if hostname_pattern else all_text
+    if hostname_pattern:
+        all_text = hostname_pattern.sub(name, all_text)
     secret = secret or hashlib.blake2b(recording.model_dump_json().encode()).digest()
     addresses = AddressPseudonyms.from_text(all_text, secret[:32])
     names = NamePseudonyms()
@@ -204,7 +212,9 @@ def redact_recording(
     commands: dict[str, str] = {}
 
     def redact_command(match: re.Match[str]) -> str:
-        return f"{match[1]} ({commands.setdefault(match[2], f'process-{len(commands) + 1}')}) "
+        pid, command = match.groups()
+        pseudonym = commands.setdefault(command, f"process-{len(commands) + 1}")
+        return f"{pid} ({pseudonym}) "
 
     def redact_line(line: str) -> str:
         if line.startswith(_VERSIONS):
@@ -214,7 +224,8 @@ def redact_recording(
 
     def redact_text(text: str) -> str:
         text = _BOOT_ID.sub("boot_id=00000000-0000-4000-8000-000000000000", text)
-        text = hostname_pattern.sub(name, text) if hostname_pattern else text
+        if hostname_pattern:
+            text = hostname_pattern.sub(name, text)
         return "\n".join(map(redact_line, text.split("\n")))
 
     def redact_reading(reading: Reading) -> Reading:
