@@ -2,7 +2,7 @@
 
 Probes are found by :func:`catalog` and registered nowhere else. Modules whose name starts with `_` are helpers. Copy
 the example in `docs/contributing/extending.md` for a new one; its test cases go in `tests/probes/cases/NAME`.
-Other packages bring probes by entry points.
+Plugins add probes through entry points.
 """
 
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
@@ -27,20 +27,21 @@ ON_DEMAND = frozenset({
 
 
 def catalog() -> "MappingProxyType[str, Probe[Any]]":
-    """Return every probe by name, with those of other packages, which win if both have a name.
+    """Return every probe by name. A plugin's probe replaces a built-in one with the same name.
 
     Raises ValueError when a module and its probe have different names.
     """
     builtin = _load_builtin()
-    plugins = _load_plugins(builtin)[0]
+    plugins, _ = _load_plugins(builtin)
     probes = {**builtin, **plugins}
-    if shadowed := {name: probe.package for name, probe in plugins.items() if name in builtin}:
+    shadowed = {name: probe.package for name, probe in plugins.items() if name in builtin}
+    if shadowed:
         probes = {name: _detach(probe, shadowed) for name, probe in probes.items()}
     return MappingProxyType(probes)
 
 
 def load_default_visit() -> Mapping[str, Probe[Any]]:
-    """The probes of a default run's first visit, without importing the others. Empty if a package brings probes."""
+    """The probes of a default run's first visit, without importing the others. Empty if a plugin provides probes."""
     if has_plugins(PROBES_GROUP):
         return {}
     return _load_builtin(skipped=ON_DEMAND | {"expected_paths"})
@@ -48,12 +49,14 @@ def load_default_visit() -> Mapping[str, Probe[Any]]:
 
 def list_shadowed() -> Sequence[str]:
     builtin = _load_builtin()
-    return describe_shadowed("probe", builtin, _load_plugins(builtin)[0])
+    plugins, _ = _load_plugins(builtin)
+    return describe_shadowed("probe", builtin, plugins)
 
 
 def list_broken_packages() -> Sequence[str]:
-    """The probes of other packages that are left out, each with its package and why."""
-    return _load_plugins(_load_builtin())[1]
+    """One message for each plugin probe that could not be loaded, with its package and the reason."""
+    _, errors = _load_plugins(_load_builtin())
+    return errors
 
 
 def _detach(probe: Probe[Any], shadowed: Mapping[str, str]) -> Probe[Any]:

@@ -5,7 +5,7 @@ from dataclasses import replace
 from ipaddress import ip_address
 from typing import Annotated
 
-from bot.core.firewall.decision import decide
+from bot.core.firewall.decision import Decision, decide
 from bot.core.firewall.packet import Packet, Route
 from bot.core.firewall.rules import Limit, Rule, Ruleset
 from bot.core.firewall.walk import PacketTraversal, TooComplexError
@@ -69,15 +69,14 @@ def list_reachable_denials(ruleset: Ruleset, families: Sequence[str]) -> list[Ru
 def list_neighbor_denials(ruleset: Ruleset, interfaces: Mapping[str, str]) -> list[RuleKey]:
     """Return the rules that certainly deny IPv6 neighbor discovery, unless they are meant to deny all of IPv6."""
     results = []
-    for text in [interface for interface in interfaces if ":" in interface and not interface.startswith("fe80:")][
-        :MAX_TARGETS
-    ]:
+    ipv6_addresses = [text for text in interfaces if ":" in text and not text.startswith("fe80:")]
+    for text in ipv6_addresses[:MAX_TARGETS]:
         address = ip_address(text)
         any_tcp = Packet("ip6", "tcp", None, address, None, None, interfaces[text], state=None)
-        packets = any_tcp, replace(any_tcp, protocol="icmpv6", state="untracked")
-        tcp, neighbor = (
-            decide(PacketTraversal(ruleset, {address: Route("local", "lo")}), packet).request for packet in packets
-        )
+        any_icmp = replace(any_tcp, protocol="icmpv6", state="untracked")
+        routes = {address: Route("local", "lo")}
+        tcp = decide(PacketTraversal(ruleset, routes), any_tcp).request
+        neighbor = decide(PacketTraversal(ruleset, routes), any_icmp).request
         if tcp.kind in ("accept", "unknown") and neighbor.kind != "unknown":
             results += [rule_key(denial.rule) for denial in neighbor.denials if denial.rule]
     return results
@@ -100,13 +99,7 @@ def find_blocked_listeners(
     if not counter_deltas or not isinstance(sockets, ListenFacts) or not isinstance(netns_facts, NetnsFacts):
         return []
     host_netns = {name for name, namespace in netns_facts.namespaces.items() if namespace.host}
-    targets = {
-        (address, listener.port): listener.process
-        for address in interfaces
-        for listener in sockets.listeners
-        if listener.netns in host_netns and not address.startswith("fe80:")
-        if listener.address.strip("[]") in (address, "*", "::" if ":" in address else "0.0.0.0")  # noqa: S104
-    }
+    targets = _list_targets(interfaces, sockets, host_netns)
     routes = {ip_address(address): Route("local", "lo") for address in interfaces}
     results: dict[tuple[Rule, int], BlockedListener] = {}
     for (address, port), process in list(targets.items())[:MAX_TARGETS]:
@@ -114,18 +107,7 @@ def find_blocked_listeners(
             "ip6" if ":" in address else "ip", "tcp", None, ip_address(address), port, iif=interfaces[address]
         )
         decision = decide(PacketTraversal(ruleset, routes), packet)
-        denials: list[tuple[Rule, Limit | None, str, RuleKey]] = [
-            (rule, limit, denial.verdict, key)
-            for rule, limit, denial in decision.rate_limits
-            if denial.rule and counter_deltas.get(key := rule_key(rule if limit.above else denial.rule))
-        ]
-        # Rules that close a port are intended. keepalived closes a whole address, often without anyone knowing.
-        denials += [
-            (denial.rule, None, denial.verdict, key)
-            for denial in decision.request.denials
-            if denial.rule and denial.rule.owner == "keepalived" and (key := rule_key(denial.rule)) in counter_deltas
-            if decision.request.kind != "unknown"
-        ]
+        denials = _list_unintended_denials(decision, counter_deltas)
         for rule, limit, verdict, key in denials:
             lists_clients = limit is not None and "--hitcount" in rule.text
             clients = [
@@ -141,6 +123,43 @@ def find_blocked_listeners(
             )  # fmt: skip
             results.setdefault((rule, port), blocked)
     return list(results.values())
+
+
+def _list_targets(
+    interfaces: Mapping[str, str], sockets: ListenFacts, host_netns: set[str]
+) -> dict[tuple[str, int], str]:
+    """The listening process for each local address and port."""
+    process_by_endpoint = {}
+    for address in interfaces:
+        if address.startswith("fe80:"):
+            continue
+        wildcard = "::" if ":" in address else "0.0.0.0"  # noqa: S104
+        for listener in sockets.listeners:
+            if listener.netns in host_netns and listener.address.strip("[]") in (address, "*", wildcard):
+                process_by_endpoint[address, listener.port] = listener.process
+    return process_by_endpoint
+
+
+def _list_unintended_denials(
+    decision: Decision, counter_deltas: Mapping[RuleKey, int | None]
+) -> list[tuple[Rule, Limit | None, str, RuleKey]]:
+    """Each rule with its rate limit, its verdict, and the key of the rule that counts the denied packets."""
+    denials: list[tuple[Rule, Limit | None, str, RuleKey]] = []
+    for rule, limit, denial in decision.rate_limits:
+        if denial.rule is None:
+            continue
+        key = rule_key(rule if limit.above else denial.rule)
+        if counter_deltas.get(key):
+            denials.append((rule, limit, denial.verdict, key))
+    if decision.request.kind == "unknown":
+        return denials
+    # Rules that close a port are intended. keepalived closes a whole address, often without anyone knowing.
+    for denial in decision.request.denials:
+        if denial.rule and denial.rule.owner == "keepalived":
+            key = rule_key(denial.rule)
+            if key in counter_deltas:
+                denials.append((denial.rule, None, denial.verdict, key))
+    return denials
 
 
 def rule_key(rule: Rule) -> RuleKey:

@@ -73,11 +73,15 @@ def parse_mountinfo(lines: Iterable[str]) -> Membership:
     container = runtime = pod = ""
     for line in lines:
         if match := _ETC_MOUNT.search(line[:1000]):
-            container = container or match[2] or ""
-            pod = pod or match[3] or ""
-            runtime = runtime or next((name for part, name in _RUNTIME_BY_MOUNT if match[2] and part in match[1]), "")
+            source, container_id, pod_id = match.groups(default="")
+            container = container or container_id
+            pod = pod or pod_id
+            if container_id and not runtime:
+                runtime = next((name for part, name in _RUNTIME_BY_MOUNT if part in source), "")
     # CRI-O and podman share their storage; a pod of the kubelet is CRI-O's
-    return Membership(container[:SHORT_ID_LENGTH], "cri-o" if pod and runtime == "podman" else runtime, pod)
+    if pod and runtime == "podman":
+        runtime = "cri-o"
+    return Membership(container[:SHORT_ID_LENGTH], runtime, pod)
 
 
 def _sort_paths(lines: Iterable[str]) -> list[str]:
@@ -85,12 +89,9 @@ def _sort_paths(lines: Iterable[str]) -> list[str]:
     for line in lines:
         parts = line.strip().split(":", 2)
         if len(parts) == 3:  # noqa: PLR2004 - id:controllers:path
-            controllers = parts[1].split(",")
-            rank = min(
-                (_PREFERRED_CONTROLLERS.index(c) for c in controllers if c in _PREFERRED_CONTROLLERS),
-                default=len(_PREFERRED_CONTROLLERS),
-            )
-            ranked.append((rank, parts[2]))
+            _, controllers, path = parts
+            ranks = [rank for rank, name in enumerate(_PREFERRED_CONTROLLERS) if name in controllers.split(",")]
+            ranked.append((min(ranks, default=len(_PREFERRED_CONTROLLERS)), path))
     return [path for _, path in sorted(ranked, key=lambda pair: pair[0])]
 
 

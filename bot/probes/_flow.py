@@ -31,4 +31,5 @@ def require_address(text: str) -> str:
 def parse_hex_address(text: str) -> str:
     """Parse an address of /proc/net/ip_vs or ip_vs_conn. Raises ValueError or ParseError."""
     unbracketed = text.strip("[]")
-    return require_address(str(ipaddress.ip_address(unbracketed if ":" in unbracketed else bytes.fromhex(unbracketed))))
+    address = ipaddress.ip_address(unbracketed if ":" in unbracketed else bytes.fromhex(unbracketed))
+    return require_address(str(address))

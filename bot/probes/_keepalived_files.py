@@ -17,7 +17,7 @@ _LINE_LENGTH = 100
 _LINE_WORDS = 8
 """So does a line with more words, because each word is an object in memory."""
 _LINE_COMPARISONS = 10_000
-"""An `include` with a wildcard counts as a line for each so many characters that it may have to compare."""
+"""An `include` with a wildcard costs one line of the budget per this many character comparisons."""
 _MAX_EXPANDED_LENGTH = 1024
 MAX_SERVERS = 100_000
 """Groups multiply the real servers of a block by the addresses of the group."""
@@ -127,9 +127,13 @@ def _split_at_braces(lines: Iterable[tuple[int, str]]) -> list[tuple[int, str]]:
     """Split lines so that each has at most one brace, at the end: `name { x }` becomes three lines."""
     parts: list[tuple[int, str]] = []
     for number, line in lines:
-        for piece in re.split(r"([{}])", line.split(" #", 1)[0].split(" !", 1)[0].replace('"', " ")):
-            if piece == "{" and parts and not parts[-1][1].endswith(("{", "}")):
-                parts[-1] = parts[-1][0], parts[-1][1] + " {"
-            elif piece.strip():
+        code = re.split(" [#!]", line, maxsplit=1)[0].replace('"', " ")
+        for piece in re.split(r"([{}])", code):
+            if piece == "{" and parts:
+                previous_number, previous_text = parts[-1]
+                if not previous_text.endswith(("{", "}")):
+                    parts[-1] = (previous_number, previous_text + " {")
+                    continue
+            if piece.strip():
                 parts.append((number, piece.strip()))
     return parts

@@ -23,5 +23,9 @@ def are_logs_denied(text: str) -> bool:
 
 def require_logs(text: str) -> None:
     """Raise NotApplicable if the host's owner has turned off log reading, and NoEvidence if it would not be safe."""
-    if reasons := split_not_read(text)[1]:
-        raise (NotApplicable if are_logs_denied(text) else NoEvidence)(reasons[0])
+    _, reasons = split_not_read(text)
+    if not reasons:
+        return
+    if are_logs_denied(text):
+        raise NotApplicable(reasons[0])
+    raise NoEvidence(reasons[0])

@@ -1,4 +1,4 @@
-"""Finds the probes and actions that other packages bring.
+"""Finds the probes and actions that plugins provide.
 
 A package names them as entry points in its `pyproject.toml`. See `docs/contributing/extending.md`. A broken package is
 reported by name, and does not affect the others.
@@ -32,9 +32,9 @@ def has_plugins(group: str) -> bool:
 def load_plugins(
     group: str, kind: type[T], reserved_names: Container[str], list_problems: Callable[[T], Iterable[str]]
 ) -> tuple[Mapping[str, T], Sequence[str]]:
-    """Load the parts of a group that have no problems and no name in `reserved_names`. Each has a `name`.
+    """Load the plugins of an entry point group, except those with a problem or a name in `reserved_names`.
 
-    Returns them by name, and why others are left out.
+    Returns them by name, and an error message for each one that was left out.
     """
     plugins: dict[str, T] = {}
     errors = []
@@ -54,7 +54,8 @@ def load_plugins(
                 problem = "there is already one with this name"
             else:
                 problem = "; ".join(list_problems(plugin))
-                plugins |= {} if problem else {name: _with_package(plugin, package)}
+                if not problem:
+                    plugins[name] = _with_package(plugin, package)
         except (Exception, SystemExit) as error:
             problem = f"{type(error).__name__}: {error}"
         if problem:

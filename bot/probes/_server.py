@@ -150,7 +150,8 @@ def describe_server(
         socket = None
     fields = dict(owner)
     if socket is not None and pid <= 1:
-        fields |= {"pid": 0, "process": (socket.service or socket.name).rpartition(".")[0], "unit": socket.service}
+        unit_stem, _, _ = (socket.service or socket.name).rpartition(".")
+        fields |= {"pid": 0, "process": unit_stem, "unit": socket.service}
     process = fields.get("process", "")
     unit = fields.get("unit", "")
     software = next((software for software in _SOFTWARE if re.fullmatch(software.process, process)), _UNKNOWN_SOFTWARE)
@@ -191,7 +192,8 @@ def _dies_with_server(namespace: Namespace, pid: int, unit: str) -> bool:
     # Docker and Podman mount a container's namespace, but remove the mount when the container stops.
     if namespace.engine or (namespace.container and not namespace.pod):
         return True
-    return not namespace.mounted and (namespace.pid == pid or bool(unit and namespace.unit == unit))
+    belongs_to_server = namespace.pid == pid or bool(unit and namespace.unit == unit)
+    return belongs_to_server and not namespace.mounted
 
 
 def _find_backlog(software: _Software, statements: Sequence[Statement], local: str) -> tuple[int | None, str]:
@@ -213,7 +215,8 @@ def _find_backlog(software: _Software, statements: Sequence[Statement], local: s
         for statement in reversed(relevant):  # a later statement overrides an earlier one
             if match := re.match(pattern, statement.text):
                 value = int(match[1])
-                return value if 0 <= value < UNLIMITED else UNLIMITED, f"{statement.file}:{statement.line}"
+                backlog = value if 0 <= value < UNLIMITED else UNLIMITED
+                return backlog, f"{statement.file}:{statement.line}"
     if relevant and software.default:
         return (software.default, "its default")
     return (None, "")
@@ -244,7 +247,8 @@ def _inherit_defaults(sections: Iterable[Sequence[Statement]]) -> Iterator[Seque
         combined = [*inherited, *section]
         if kind == "defaults":
             latest = combined
-            defaults_by_name.update(dict.fromkeys(words[:1], combined))
+            if words:
+                defaults_by_name[words[0]] = combined
         yield combined
 
 

@@ -49,10 +49,18 @@ def parse_group(words: Sequence[str]) -> SocketGroup:
         case ["unanswered" | "half-open" | "stalled" | "waiting" as kind, inbound, peer, port, local, size, *rest] if (
             len(rest) == 4  # noqa: PLR2004
         ):
-            endpoints = "" if kind == "waiting" else parse_ip(peer), parse_number(port), parse_ip(local)
-            times = parse_seconds(rest[0]), parse_seconds(rest[1])
+            seconds, idle, accepted, pid = rest
             return SocketGroup(
-                kind, inbound == "1", *endpoints, parse_number(size), *times, *map(parse_number, rest[2:])
+                kind=kind,
+                inbound=inbound == "1",
+                peer="" if kind == "waiting" else parse_ip(peer),
+                port=parse_number(port),
+                local=parse_ip(local),
+                seconds=parse_seconds(seconds),
+                idle=parse_seconds(idle),
+                size=parse_number(size),
+                accepted=parse_number(accepted),
+                pid=parse_number(pid),
             )
     raise ParseError(f"expected a group of connections, got {' '.join(words)[:60]!r}")
 

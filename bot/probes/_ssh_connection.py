@@ -63,7 +63,8 @@ def split_ssh_connection(text: str) -> tuple[SshConnection | None, str]:
     head, *parts = f"\n{text}".split("\nway ")
     rows = [part.partition("\n") for part in parts]
     rest = head + "".join([separator + others for _, separator, others in rows])
-    return (_parse_lines([line for line, _, _ in rows]) if rows else None), rest[1:]
+    connection = _parse_lines([line for line, _, _ in rows]) if rows else None
+    return connection, rest.removeprefix("\n")
 
 
 def _parse_lines(lines: Sequence[str]) -> SshConnection:
@@ -76,18 +77,24 @@ def _parse_lines(lines: Sequence[str]) -> SshConnection:
     if not rows_by_kind.keys() >= {"process", "connection", "netns"}:
         raise ParseError("the processes of the visit or their connection are missing")
     processes = [_parse_process(line) for line in rows_by_kind["process"]]
-    connection = _CONNECTION.fullmatch(rows_by_kind["connection"][0])
-    port = parse_number(connection[5]) if connection else None
-    if not rows_by_kind["connection"][0] and not any(process.name in SSH_SERVERS for process in processes):
+    connection_text = rows_by_kind["connection"][0]
+    peer = device = ""
+    port = None
+    if connection := _CONNECTION.fullmatch(connection_text):
+        # The zone of a link-local address is its interface.
+        peer, device, _, _, port_text = connection.groups(default="")
+        port = parse_number(port_text)
+    elif not connection_text and not any(process.name in SSH_SERVERS for process in processes):
         port = 0
     route = _ROUTE.fullmatch(rows_by_kind.get("route", [""])[0])
-    # a link-local address names its interface
-    device = (connection[2] if connection else "") or (route[1] if route else "")
+    if route and not device:
+        device = route[1]
+    netns_text = rows_by_kind["netns"][0]
     return SshConnection(
         processes=list({process.pid: process for process in processes}.values()),
-        netns=rows_by_kind["netns"][0] and str(parse_number(rows_by_kind["netns"][0])),
+        netns=str(parse_number(netns_text)) if netns_text else "",
         port=port,
-        peer=connection[1] if connection else "",
+        peer=peer,
         device=sanitize_text(device, 15),
     )
 

@@ -102,9 +102,10 @@ def split_netns(text: str) -> tuple[Mapping[int, str], str]:
 
 def split_by_namespace(text: str, expected: str) -> dict[str, str]:
     """Return the text after each `in NAMESPACE` line, by namespace id. Raises ParseError for text before the first."""
-    head, *parts = f"\n{text.removesuffix(chr(10))}".split("\nin ")
+    head, *parts = ("\n" + text.removesuffix("\n")).split("\nin ")
     if head.strip():
-        raise ParseError(f"expected {expected}, got {head[1:].partition(chr(10))[0][:60]!r}")
+        first_line, _, _ = head.removeprefix("\n").partition("\n")
+        raise ParseError(f"expected {expected}, got {first_line[:60]!r}")
     sections: dict[str, str] = {}
     for part in parts:
         netns, _, lines = part.partition("\n")
@@ -162,7 +163,9 @@ def parse_number_row(text: str) -> list[int]:
     """Parse space-separated decimal numbers. Raises ParseError."""
     if _NUMBERS.fullmatch(text):  # one check for the whole row: a host prints hundreds of numbers for each namespace
         return list(map(int, text.split(" ")))
-    return list(map(parse_number, text.split(" ") if text else ()))  # raises an error that names the invalid word
+    if not text:
+        return []
+    return list(map(parse_number, text.split(" ")))  # raises an error that names the invalid word
 
 
 def decode_address(word: str) -> IPv4Address | IPv6Address:
@@ -230,7 +233,8 @@ def parse_process_files(lines: Iterable[str]) -> tuple[dict[int, tuple[str, int]
     cgroups: dict[int, list[str]] = {}
     for pid, file, text in parse_process_lines(lines):
         if file == "stat":
-            stats[pid] = parse_process_start(text)[1:]
+            _, command, start_time = parse_process_start(text)
+            stats[pid] = (command, start_time)
         elif file != "limits":
             cgroups.setdefault(pid, []).append(text)
     return stats, cgroups

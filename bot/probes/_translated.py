@@ -66,14 +66,15 @@ class BlockedForward(Facts):
 
 def parse_guest_listeners(lines: Sequence[str]) -> set[Target]:
     """The addresses and ports at which guests accept connections. Raises ParseError."""
-    addresses = [
-        (row[1], ip_address(parse_ip(row[2])) if "." in row[2] else IPv6Address(int(row[2], 16)))
-        for row in filter(None, map(_ADDRESS_LINE.fullmatch, lines))
-    ]
-    listeners = [
-        (row[1], parse_socket_address(row[2]), int(row[3], 16))
-        for row in filter(None, map(_LISTENER_LINE.fullmatch, lines))
-    ]
+    addresses = []
+    for match in filter(None, map(_ADDRESS_LINE.fullmatch, lines)):
+        pid, text = match.groups()
+        address = ip_address(parse_ip(text)) if "." in text else IPv6Address(int(text, 16))
+        addresses.append((pid, address))
+    listeners = []
+    for match in filter(None, map(_LISTENER_LINE.fullmatch, lines)):
+        pid, address_hex, port_hex = match.groups()
+        listeners.append((pid, parse_socket_address(address_hex), int(port_hex, 16)))
     return {
         (address, port)
         for (holder, address), (server, bound, port) in product(addresses, listeners)
@@ -130,31 +131,38 @@ def find_blocked_forwards(
     for (address, port), outcomes in outcomes_by_target.items():
         nat = translations[address, port].rule
         active_denials = [
-            (outcome.verdict, rule_key(outcome.rule), outcome.rule) for outcome in outcomes if outcome.rule
+            (outcome.verdict, outcome.rule)
+            for outcome in outcomes
+            if outcome.rule and rule_key(outcome.rule) in counter_deltas
         ]
-        active_denials = [denial for denial in active_denials if denial[1] in counter_deltas]
-        if (
-            active_denials
-            and nat
-            and nat.packets != 0
-            and all(outcome.verdict in ("drop", "reject") for outcome in outcomes)
-        ):
-            verdict, key, rule = active_denials[0]
+        denies_everyone = all(outcome.verdict in ("drop", "reject") for outcome in outcomes)
+        if active_denials and denies_everyone and nat and nat.packets != 0:
+            verdict, rule = active_denials[0]
+            table, chain, rule_text = rule_key(rule)
+            _, _, nat_text = rule_key(nat)
             blocked = BlockedForward(
-                address=str(address), port=port, nat_rule=rule_key(nat)[2], tool=rule.tool, table=key[0],
-                chain=key[1], rule=key[2], rejects=verdict == "reject", forwarded=address not in host_addresses,
-                packets=counter_deltas[key], owner=_find_owner(rule, nat),
+                address=str(address),
+                port=port,
+                nat_rule=nat_text,
+                tool=rule.tool,
+                table=table,
+                chain=chain,
+                rule=rule_text,
+                rejects=verdict == "reject",
+                forwarded=address not in host_addresses,
+                packets=counter_deltas[table, chain, rule_text],
+                owner=_find_owner(rule, nat),
                 interface=routes[address].interface if address in routes else "",
-            )  # fmt: skip
+            )
             results.append(blocked)
     return results
 
 
 def add_container(forward: BlockedForward, engines: ContainerEngineFacts) -> BlockedForward:
     """Add the container that publishes the port. Rootless ones are not behind NAT, and could claim any address."""
-    for container in (
-        container for container in engines.containers if not container.user and container.state == "running"
-    ):
+    for container in engines.containers:
+        if container.user or container.state != "running":
+            continue
         has_address = any(forward.address in network.addresses for network in container.networks)
         ports = [port.port for port in container.ports if (port.target_port, port.protocol) == (forward.port, "tcp")]
         if has_address and ports:
@@ -196,7 +204,7 @@ def _list_packets(
     guest_networks: Sequence[Interface],
     ports: Sequence[int | None],
 ) -> Iterator[Packet]:
-    """SYNs to the host, from a stranger and from each source that a rule names, except those `guest_networks`."""
+    """SYNs to the host, from an external client and from each source that a rule names outside `guest_networks`."""
     ingresses = [network for network in networks if network not in guest_networks and not network.ip.is_link_local]
     rule_clients = [
         client
@@ -207,19 +215,20 @@ def _list_packets(
         return
     for ingress in ingresses:
         family = "ip" if isinstance(ingress, IPv4Interface) else "ip6"
-        for client in (
-            _EXTERNAL_CLIENTS[ingress.version],
-            *(client for client in rule_clients if client.version == ingress.version),
-        ):
+        same_family_clients = [client for client in rule_clients if client.version == ingress.version]
+        for client in (_EXTERNAL_CLIENTS[ingress.version], *same_family_clients):
             yield from (Packet(family, "tcp", client, ingress.ip, port, iif=networks[ingress]) for port in ports)
 
 
 def _list_named_clients(ruleset: Ruleset) -> Sequence[Address]:
     """One address of each source that a rule tests for."""
     results: dict[Address, None] = {}
-    for match in (step for step in _list_steps(ruleset) if isinstance(step, Match)):
+    matches = (step for step in _list_steps(ruleset) if isinstance(step, Match))
+    for match in matches:
         for value in match.values or ():
-            for text in (text for key, text in zip(match.keys, value, strict=False) if key.endswith("saddr")):
+            sources = [text for key, text in zip(match.keys, value, strict=False) if key.endswith("saddr")]
+            for text in sources:
+                range_start, _, _ = text.partition("-")
                 with suppress(ValueError):  # a value that cannot be read makes the verdict unknown anyway
-                    results[ip_network(text.partition("-")[0], strict=False)[0]] = None
+                    results[ip_network(range_start, strict=False).network_address] = None
     return [result for result in results if not (result.is_loopback or result.is_link_local or result.is_unspecified)]

@@ -85,6 +85,22 @@ class _Process:
     throttled: list[int] = field(default_factory=list)
 
 
+@dataclass(slots=True)
+class _Thread:
+    state: str = ""
+    wchan: str = ""
+
+    def is_stopped(self) -> bool:
+        return self.state in ("T", "t") or self.wchan in _FROZEN
+
+    def add_file(self, name: str, content: str) -> None:
+        if name == "stat":
+            _, _, stat_fields = parse_process_stat(content)
+            self.state = stat_fields[0]
+        else:
+            self.wchan = content.strip()
+
+
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFacts:
     """Parse the processes with the socket open, then the state of their threads. Raises ParseError."""
     text, unseen = split_not_read(readings[-1].text)
@@ -93,7 +109,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
     if text.strip() == "none":
         return AcceptorsFacts(acceptors=[], unseen=unseen)
     holders: list[tuple[int, int, int]] = []
-    samples: list[dict[int, dict[str, list[str]]]] = []
+    samples: list[dict[int, dict[str, _Thread]]] = []
     processes: defaultdict[int, _Process] = defaultdict(_Process)
     for line in text.splitlines():
         match line.split():
@@ -110,9 +126,9 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
                 elif file == "limits":
                     processes[pid].fd_limit = parse_open_file_limit(rest)
                 elif (task := _TASK.fullmatch(file)) and samples:
-                    index = 0 if task[2] == "stat" else 1
-                    thread = samples[-1].setdefault(pid, {}).setdefault(task[1], ["", ""])
-                    thread[index] = parse_process_stat(rest)[2][0] if index == 0 else rest.strip()
+                    tid, file_name = task.groups()
+                    threads = samples[-1].setdefault(pid, {})
+                    threads.setdefault(tid, _Thread()).add_file(file_name, rest)
                 else:
                     raise ParseError(f"expected the state of a thread, got {line[:60]!r}")
     if not holders or len(samples) != SAMPLE_COUNT:
@@ -142,24 +158,19 @@ def _explain_unowned(inodes: Sequence[str], other_facts: JoinedFacts) -> list[st
 
 
 def _build_acceptor(
-    pid: int, inode: int, count: int, process: _Process, samples: Sequence[Mapping[str, list[str]]]
+    pid: int, inode: int, count: int, process: _Process, samples: Sequence[Mapping[str, _Thread]]
 ) -> Acceptor:
     stable_threads = set.intersection(*(set(sample) for sample in samples))
-    blocked = [tid for tid in sorted(stable_threads, key=int) if all(sample[tid][0] == "D" for sample in samples)]
-    stopped = [
-        tid
-        for tid in stable_threads
-        if all(sample[tid][0] in ("T", "t") or sample[tid][1] in _FROZEN for sample in samples)
-    ]
+    blocked = [tid for tid in sorted(stable_threads, key=int) if all(sample[tid].state == "D" for sample in samples)]
+    stopped = [tid for tid in stable_threads if all(sample[tid].is_stopped() for sample in samples)]
+    wchans = (sanitize_text(samples[-1][tid].wchan, 64) for tid in blocked)
     return Acceptor(
         inode=inode,
         pid=pid,
         process=process.name,
         threads=len(samples[-1]) or len(samples[0]),
         blocked=len([tid for tid in blocked if tid not in stopped]),
-        blocked_in=next(
-            (wchan for tid in blocked if (wchan := sanitize_text(samples[-1][tid][1], 64)) not in ("", "0")), ""
-        ),
+        blocked_in=next((wchan for wchan in wchans if wchan not in ("", "0")), ""),
         stopped=bool(stable_threads) and len(stopped) == len(stable_threads),
         descriptors=count,
         fd_limit=process.fd_limit,

@@ -88,10 +88,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> AddressesFac
         match = _IF_INET6_ROW.fullmatch(line.strip())
         if match is None or pid not in pids:
             raise ParseError(f"expected a row of if_inet6, got {line[:60]!r}")
-        if int(match[2], 16) & _DAD_FAILED:
+        address_hex, flags_hex, interface_name = match.groups()
+        if int(flags_hex, 16) & _DAD_FAILED:
             inode = pids[pid]
-            address = str(ipaddress.IPv6Address(int(match[1], 16)))
-            interface = sanitize_text(match[3], 40)
+            address = str(ipaddress.IPv6Address(int(address_hex, 16)))
+            interface = sanitize_text(interface_name, 40)
             failed.append(FailedAddress(netns=inode, netns_label=labels[inode], interface=interface, address=address))
     head, _, rest = rest.partition("\n")
     if not head.strip():
@@ -100,8 +101,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> AddressesFac
         raise ParseError(f"expected the default route, got {head[:60]!r}")
     gateway = str(ipaddress.IPv4Address(bytes.fromhex(via[2])[::-1]))
     neighbors, _, address_rows = f"\n{rest}".partition("\n\n")
-    arp_rows = [words for line in neighbors.splitlines() if len(words := line.split()) > 4]  # noqa: PLR2004
-    macs = {words[0]: sanitize_text(words[3], 40) for words in arp_rows if set(words[3]) - set("0:")}
+    macs = {}
+    for arp_row in neighbors.splitlines():
+        match arp_row.split():
+            case [neighbor_address, _, _, mac, _, *_] if mac.strip("0:"):  # an unresolved entry has only zeros
+                macs[neighbor_address] = sanitize_text(mac, 40)
     return AddressesFacts(
         gateway=gateway,
         gateway_mac=macs.get(gateway, ""),

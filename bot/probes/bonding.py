@@ -84,7 +84,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> BondingFacts
         return BondingFacts(bonds=[])
     require_evidence(other_facts, "netns")
     labels = label_namespaces(other_facts)
-    first, last = (_parse_bonds(reading.text, labels) for reading in (readings[0], readings[-1]))
+    first = _parse_bonds(readings[0].text, labels)
+    last = _parse_bonds(readings[-1].text, labels)
     before = {(bond.netns, bond.name, member.name): member for bond in first for member in bond.legs}
     return BondingFacts(bonds=[_compare_bond(bond, before) for bond in last])
 
@@ -112,7 +113,8 @@ def _parse_bonds(text: str, labels: Mapping[str, str]) -> list[Bond]:
         match = _LINE.fullmatch(line)
         if match is None or int(match[1]) not in netns_by_pid:
             raise ParseError(f"expected a line of a bond, got {line[:60]!r}")
-        files.setdefault((netns_by_pid[int(match[1])], match[2]), []).append(match[3])
+        pid, bond_name, content = match.groups()
+        files.setdefault((netns_by_pid[int(pid)], bond_name), []).append(content)
     if not files:
         raise ParseError(f"expected namespaces and bonds, got {text[:60]!r}")
     return [
@@ -137,7 +139,8 @@ def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str =
     head, *rows = parts
     mode = head.get("Bonding Mode")
     if mode is None or "MII Status" not in head:
-        raise ParseError(f"{sanitize_text(name, 40)}: no bonding mode and state in {lines[0][:40] if lines else ''!r}")
+        excerpt = lines[0][:40] if lines else ""
+        raise ParseError(f"{sanitize_text(name, 40)}: no bonding mode and state in {excerpt!r}")
     lacp = "802.3ad" in mode
     members = [_parse_member(row, lacp=lacp) for row in rows]
     active = parse_optional_number(head.get("Aggregator ID"))
@@ -172,6 +175,8 @@ def _parse_member(row: Mapping[str, str], *, lacp: bool) -> BondLeg:
         parse_optional_number(row.get(f"details {side} lacp pdu port state")) for side in ("actor", "partner")
     ]
     states = [state for state in port_states if state is not None]
+    has_inactive_side = any(state & _ACTIVE_PORT_STATE != _ACTIVE_PORT_STATE for state in states)
+    is_out_of_sync = has_inactive_side if states else churned  # older kernels do not report the port state
     return BondLeg(
         name=sanitize_text(row["Slave Interface"], 40),
         up=row["MII Status"] == "up",
@@ -181,8 +186,7 @@ def _parse_member(row: Mapping[str, str], *, lacp: bool) -> BondLeg:
         failed_now=0,
         aggregator=parse_optional_number(row.get("Aggregator ID")),
         churned=churned,
-        out_of_step=lacp
-        and (any(state & _ACTIVE_PORT_STATE != _ACTIVE_PORT_STATE for state in states) if states else churned),
+        out_of_step=lacp and is_out_of_sync,
     )
 
 

@@ -89,9 +89,11 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> Certificate
     lacks_openssl = "lacks openssl" in lines
     for line in lines:
         if listener := _LISTENER.fullmatch(line):
-            addresses[listener[1]] = sanitize_text(listener[2], 80)
+            port, local = listener.groups()
+            addresses[port] = sanitize_text(local, 80)
         elif answer := _ANSWER.fullmatch(line):
-            answers[answer[2]] = answer[1], answer[3]
+            kind, port, text = answer.groups()
+            answers[port] = (kind, text)
         elif garbled := _GARBLED.match(line):  # one server's answer must not hide the other certificates
             answers[garbled[1]] = "certificate", ""
         elif line != "lacks openssl":
@@ -102,10 +104,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> Certificate
         if kind == "certificate":
             certificate = read_certificate(text, now)
         else:
-            certificate = {
-                "state": kind,
-                "unread": _UNREAD_REASONS.get(kind, _NO_TOOL if lacks_openssl else _SKIPPED_REASON),
-            }
+            default_reason = _NO_TOOL if lacks_openssl else _SKIPPED_REASON
+            certificate = {"state": kind, "unread": _UNREAD_REASONS.get(kind, default_reason)}
         listeners.append(TlsListener.model_validate({**_EMPTY_CERTIFICATE, **certificate, "local": local}))
     return CertificatesFacts(listeners=listeners)
 
@@ -114,7 +114,8 @@ def read_certificate(text: str, now: float) -> Mapping[str, object]:
     """Return the fields of a base64-encoded certificate, or the reason why it cannot be parsed."""
     from cryptography import x509  # noqa: PLC0415 - slow to import, and rarely needed
 
-    pem = f"-----BEGIN CERTIFICATE-----\n{text.replace(' ', chr(10)).strip()}\n-----END CERTIFICATE-----\n"
+    base64_lines = text.replace(" ", "\n").strip()
+    pem = f"-----BEGIN CERTIFICATE-----\n{base64_lines}\n-----END CERTIFICATE-----\n"
     try:
         certificate = x509.load_pem_x509_certificate(pem.encode())
         valid_from = certificate.not_valid_before_utc

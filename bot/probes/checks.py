@@ -88,7 +88,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ChecksFacts
         elif code in STATUSES:
             results[name] = _build_result(STATUSES[code], output, data)
         else:
-            unknown[name] = _FAILURES.get(code, f"it exited with status {code}") + (output and f": {output}")
+            reason = _FAILURES.get(code, f"it exited with status {code}")
+            unknown[name] = f"{reason}: {output}" if output else reason
     return ChecksFacts(results=results, unknown=unknown)
 
 
@@ -102,7 +103,8 @@ def _read_metrics(data: str) -> dict[str, Metric]:
     """Malformed items and the value "U" are left out, so an expression that needs them is unknown."""
     metrics = {}
     for quoted, plain, number, unit, rest in _METRIC.findall(data)[:MAX_METRICS]:
-        warning, critical, minimum, maximum = f"{rest};;;;".split(";")[1:5]
+        # The padding supplies the trailing fields of ";WARN;CRIT;MIN;MAX", which are optional.
+        _, warning, critical, minimum, maximum, *_ = f"{rest};;;;".split(";")
         if (value := _read_number(number)) is not None:
             metrics[sanitize_text(plain or quoted.replace("''", "'"))] = Metric(
                 value=value,
@@ -116,7 +118,9 @@ def _read_metrics(data: str) -> dict[str, Metric]:
 
 
 def _read_number(text: str) -> float | None:
-    number = float(text.replace(",", ".")) if re.fullmatch(_NUMBER, text) else math.nan
+    if not re.fullmatch(_NUMBER, text):
+        return None
+    number = float(text.replace(",", "."))
     return number if math.isfinite(number) else None
 
 

@@ -76,8 +76,9 @@ def _compare_clocks(reading: Reading) -> tuple[str, float | None, float | None]:
     host_time = parse_number(now.removeprefix("now "))
     if reading.asked is None:
         return rest, None, None
-    min_offset = host_time - reading.asked[1]
-    max_offset = host_time + 1 - reading.asked[0]
+    earliest_bot_time, latest_bot_time = reading.asked
+    min_offset = host_time - latest_bot_time
+    max_offset = host_time + 1 - earliest_bot_time  # `date` rounds down to whole seconds
     return rest, round((min_offset + max_offset) / 2, 2), round((max_offset - min_offset) / 2, 2)
 
 
@@ -97,7 +98,8 @@ def parse_chrony(lines: Sequence[str]) -> dict[str, object]:
     time = _CHRONY_TIME.match(fields.get("System time", ""))
     if time is None:
         raise ParseError(f"expected the System time of chronyc, got {fields.get('System time', '')[:60]!r}")
-    offset = float(time[1]) * (1 if time[2] == "fast" else -1)
+    seconds, direction = time.groups()
+    offset = float(seconds) if direction == "fast" else -float(seconds)
     return {
         "synchronized": synchronized,
         "offset": offset if synchronized else None,
@@ -112,16 +114,19 @@ def parse_ntp(lines: Sequence[str]) -> dict[str, object]:
     if not any(line.split()[:2] == ["remote", "refid"] for line in lines):
         raise ParseError(f"expected the peers of ntpd, got {' '.join(lines)[:60]!r}")
     peer = next((match for line in lines if (match := _PEER.match(line.strip()))), None)
+    if peer is None:
+        return {**_UNREPORTED, "synchronized": False}
+    source, _, stratum, offset_ms = peer.groups()
     try:
         # ntpq prints the peer's clock minus the host's, in milliseconds
-        offset = -float(peer[4]) / 1000 if peer else None
+        offset = -float(offset_ms) / 1000
     except ValueError:
-        raise ParseError(f"expected an offset, got {peer[4][:20] if peer else ''!r}") from None
+        raise ParseError(f"expected an offset, got {offset_ms[:20]!r}") from None
     return {
-        "synchronized": peer is not None,
-        "offset": None if offset is None else round(offset, 9),
-        "stratum": int(peer[3]) if peer else None,
-        "source": sanitize_text(peer[1], 80) if peer else "",
+        "synchronized": True,
+        "offset": round(offset, 9),
+        "stratum": int(stratum),
+        "source": sanitize_text(source, 80),
         "leap": "",
     }
 
@@ -151,8 +156,9 @@ def parse_timesyncd(lines: Sequence[str]) -> dict[str, object]:
 
 def _parse_time_span(text: str) -> float:
     """Convert a time span like `-5.224ms` or `+1min 2.5s` to seconds. Raises ParseError."""
+    sign = -1 if text.startswith("-") else 1
     try:
-        return (-1 if text.startswith("-") else 1) * parse_duration(text.lstrip("+-"))
+        return sign * parse_duration(text.lstrip("+-"))
     except RequestError:
         raise ParseError(f"expected a time span, got {text[:40]!r}") from None
 

@@ -28,10 +28,11 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerRu
     for line in readings[-1].text.splitlines():
         if (match := _LINE.fullmatch(line)) is None:
             raise ParseError(f"expected a socket, a client or a pid, got {line[:60]!r}")
-        if match[3]:
-            pids.append(int(match[3]))
+        field_name, value, pid = match.groups()
+        if pid:
+            pids.append(int(pid))
         else:
-            fields.setdefault(match[1], match[2])
+            fields.setdefault(field_name, value)
     return ContainerRuntimeFacts(**fields, ignoring_sigterm=pids)
 
 

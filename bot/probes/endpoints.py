@@ -67,12 +67,15 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> EndpointsFa
 
 def select_services(cluster: EndpointsFacts, services: Iterable[str]) -> EndpointsFacts:
     """Keep only these virtual services. One on a node address is matched by its NodePort."""
-    keys = {service: service if service in cluster.services else service[service.rfind(":") :] for service in services}
-    matched = {service: key for service, key in keys.items() if key in cluster.services}
-    endpoints = {service: cluster.services[key] for service, key in matched.items()}
-    return cluster.model_copy(
-        update={"services": endpoints, "names": {service: cluster.names[matched[service]] for service in matched}}
-    )
+    endpoints = {}
+    names = {}
+    for service in services:
+        node_port_key = service[service.rfind(":") :]
+        key = service if service in cluster.services else node_port_key
+        if key in cluster.services:
+            endpoints[service] = cluster.services[key]
+            names[service] = cluster.names[key]
+    return cluster.model_copy(update={"services": endpoints, "names": names})
 
 
 def _parse_items(text: str, kind: str) -> list[Mapping[str, Any]]:
@@ -94,22 +97,28 @@ _PortKey = tuple[str, str, str, str]
 """Namespace, service, port name, protocol."""
 
 
-def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapping[str, Any]]) -> EndpointsFacts:
-    """Join Services and EndpointSlices. A NodePort has a key without an address. Raises one of `MALFORMED`."""
+def _index_slices(slices: Iterable[Mapping[str, Any]]) -> dict[_PortKey, set[str]]:
+    """The endpoints of each Service port. Raises one of `MALFORMED`."""
     endpoints_by_port: dict[_PortKey, set[str]] = {}
-    slice_budget = MAX_ENDPOINTS
+    endpoint_count = 0
     for endpoint_slice in slices:
         metadata = endpoint_slice["metadata"]
-        owner = (metadata.get("labels") or {}).get("kubernetes.io/service-name", "")
+        service_name = (metadata.get("labels") or {}).get("kubernetes.io/service-name", "")
+        endpoints = endpoint_slice.get("endpoints") or ()
         for port in endpoint_slice.get("ports") or ():
-            if owner and port.get("port") is not None:
-                slice_budget -= sum(
-                    len(endpoint.get("addresses") or ()) for endpoint in endpoint_slice.get("endpoints") or ()
-                )
-                if slice_budget < 0:
-                    raise ValueError(f"more than {MAX_ENDPOINTS} endpoints over all services")
-                backends = endpoints_by_port.setdefault((metadata["namespace"], owner, *_get_port_name(port)), set())
-                backends.update(_list_endpoints(endpoint_slice.get("endpoints") or (), int(port["port"])))
+            if not service_name or port.get("port") is None:
+                continue
+            endpoint_count += sum(len(endpoint.get("addresses") or ()) for endpoint in endpoints)
+            if endpoint_count > MAX_ENDPOINTS:
+                raise ValueError(f"more than {MAX_ENDPOINTS} endpoints over all services")
+            key = (metadata["namespace"], service_name, *_get_port_name(port))
+            endpoints_by_port.setdefault(key, set()).update(_list_endpoints(endpoints, int(port["port"])))
+    return endpoints_by_port
+
+
+def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapping[str, Any]]) -> EndpointsFacts:
+    """Join Services and EndpointSlices. A NodePort has a key without an address. Raises one of `MALFORMED`."""
+    endpoints_by_port = _index_slices(slices)
     by_service: dict[str, list[str]] = {}
     names: dict[str, str] = {}
     service_budget = MAX_ENDPOINTS
@@ -122,10 +131,12 @@ def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapp
                     continue
                 name, protocol = _get_port_name(port)
                 backends = endpoints_by_port.get((metadata["namespace"], metadata["name"], name, protocol), set())
-                key = f"{host}:{int(port['port' if host else 'nodePort'])}/{protocol}"
+                port_number = int(port["port"] if host else port["nodePort"])
+                key = f"{host}:{port_number}/{protocol}"
                 service_budget -= len(backends) + 1
                 if service_budget < 0:
                     raise ValueError(f"more than {MAX_ENDPOINTS} endpoints over all services")
+                # An address gets only the backends of its own family. IPv6 addresses are in brackets.
                 by_service[key] = sorted(
                     backend for backend in backends if not host or backend.startswith("[") == host.startswith("[")
                 )
@@ -155,11 +166,11 @@ def _list_service_hosts(spec: Mapping[str, Any], status: Mapping[str, Any]) -> l
 
 def _format_host(address: Any) -> str:
     """Format an address for use before a port. Returns "" for a host name, and for a headless Service's "None"."""
-    try:
-        parsed = ipaddress.ip_address(address) if isinstance(address, str) else None
-    except ValueError:
+    if not isinstance(address, str):
         return ""
-    if parsed is None:
+    try:
+        parsed = ipaddress.ip_address(address)
+    except ValueError:
         return ""
     return f"[{parsed}]" if parsed.version == 6 else f"{parsed}"  # noqa: PLR2004 - IPv6
 

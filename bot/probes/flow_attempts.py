@@ -167,23 +167,26 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowAttempt
     if not matches or not all(matches):
         raise ParseError(f"expected the result of each attempt, got {text[:60]!r}")
     rows = sorted((row for row in matches if row), key=lambda row: int(row[1]))
+    largest_bytes, large_result, learned_mtu = large.groups(default="0") if large else ("0", "-", "0")
     return FlowAttemptsFacts(
-        attempts=[
-            Attempt(
-                outcome=sanitize_text(row[2].replace("-", " "), 20),
-                milliseconds=float(row[3]),
-                sender="" if row[4] == "-" else row[4],
-                source_port=int(row[5] or 0),
-                wait=float(row["wait"] or 0),
-                closed_by=row["closed_by"] or "",
-            )
-            for row in rows
-        ],
-        largest=int(large[1]) if large else 0,
-        large=_LARGE_RESULTS[large[2]] if large else "",
-        large_data_lost=large is not None and large[2] == "swallowed",
-        too_big=large is not None and large[2] == "too-big",
-        learned_mtu=int(large[3] or 0) if large else 0,
+        attempts=[_build_attempt(row) for row in rows],
+        largest=int(largest_bytes),
+        large=_LARGE_RESULTS[large_result],
+        large_data_lost=large_result == "swallowed",
+        too_big=large_result == "too-big",
+        learned_mtu=int(learned_mtu),
+    )
+
+
+def _build_attempt(match: re.Match[str]) -> Attempt:
+    _, outcome, milliseconds, sender, source_port, wait_ms, closed_by = match.groups(default="")
+    return Attempt(
+        outcome=sanitize_text(outcome.replace("-", " "), 20),
+        milliseconds=float(milliseconds),
+        sender="" if sender == "-" else sender,
+        source_port=int(source_port or 0),
+        wait=float(wait_ms or 0),
+        closed_by=closed_by,
     )
 
 

@@ -151,15 +151,16 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowCapture
 
 
 def _parse_packet(row: re.Match[str]) -> CapturedHeaders:
+    pid, timestamp, packet_type, ethertype, hardware_type, mac, headers, interface = row.groups()
     return CapturedHeaders(
-        pid=int(row[1]),
-        at=int(row[2]),
-        kind=int(row[3]),
-        ethertype=int(row[4]),
-        hardware=int(row[5]),
-        mac=row[6].strip("-"),
-        headers=row[7],
-        card=sanitize_text(row[8], 60),
+        pid=int(pid),
+        at=int(timestamp),
+        kind=int(packet_type),
+        ethertype=int(ethertype),
+        hardware=int(hardware_type),
+        mac=mac.strip("-"),
+        headers=headers,
+        card=sanitize_text(interface, 60),
     )
 
 

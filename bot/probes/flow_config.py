@@ -188,10 +188,11 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowConfigF
 def _parse_addresses(rows: Sequence[str]) -> Mapping[str, list[str]]:
     addresses = defaultdict(list)
     for match in filter(None, map(_ADDRESS.match, rows)):
+        interface, cidr = match.groups()
         try:
-            addresses[match[1]].append(str(ip_interface(match[2])))
+            addresses[interface].append(str(ip_interface(cidr)))
         except ValueError:
-            raise ParseError(f"expected an address, got {match[2][:60]!r}") from None
+            raise ParseError(f"expected an address, got {cidr[:60]!r}") from None
     return addresses
 
 

@@ -110,7 +110,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowCounter
     tcp = _TCP.search(text)
     if tcp is None:
         raise ParseError(f"expected the TCP counters, got {text[:60]!r}")
-    resets = dict(zip(tcp[1].split(), tcp[2].split(), strict=False)).get("OutRsts", "")
+    counter_names, counter_values = tcp.groups()
+    resets = dict(zip(counter_names.split(), counter_values.split(), strict=False)).get("OutRsts", "")
     return FlowCountersFacts(
         links=list(_parse_links(text)),
         resets=int(resets) if resets.isdecimal() else None,
@@ -123,16 +124,17 @@ def _parse_links(text: str) -> Iterator[LinkCounters]:
     _, *parts = _LINK.split(text)
     for name, numbers, details in zip(parts[::3], parts[1::3], parts[2::3], strict=True):
         counters = [int(number) for number in numbers.split()]
-        received = counters[:8]
-        sent = counters[8:]
+        # /proc/net/dev has eight receive columns, then eight transmit columns.
+        rx_bytes, rx_packets, rx_errors, *_ = counters[:8]
+        tx_bytes, tx_packets, tx_errors, tx_drops, *_ = counters[8:]
         yield LinkCounters(
             name=sanitize_text(name, 40),
-            rx_bytes=received[0],
-            rx_packets=received[1],
-            rx_errors=received[2],
-            tx_bytes=sent[0],
-            tx_packets=sent[1],
-            tx_errors=sent[2] + sent[3],
+            rx_bytes=rx_bytes,
+            rx_packets=rx_packets,
+            rx_errors=rx_errors,
+            tx_bytes=tx_bytes,
+            tx_packets=tx_packets,
+            tx_errors=tx_errors + tx_drops,
             neighbors=_NEIGHBOR.findall(details),
             queues=[_parse_queue(match) for match in _QUEUE.finditer(details)],
         )

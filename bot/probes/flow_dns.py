@@ -90,12 +90,13 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowDnsFact
     servers, search, options = parse_resolv_conf(rows["resolver"])
     candidates = _list_candidates(name, search, options)
     responses: dict[str, list[_Response]] = defaultdict(list)
-    for server, _, message in (row.partition(" ") for row in rows["response"]):
+    for row in rows["response"]:
+        server, _, message = row.partition(" ")
         responses[server] += _parse_response(message)
-    answers = {
-        server: _summarize(require_address(server), outcome, responses[server], candidates)
-        for server, _, outcome in (row.partition(" ") for row in rows["server"])
-    }
+    answers = {}
+    for row in rows["server"]:
+        server, _, outcome = row.partition(" ")
+        answers[server] = _summarize(require_address(server), outcome, responses[server], candidates)
     return FlowDnsFacts(
         name=name,
         hosts_entries=[sanitize_text(row.partition(" ")[0], 60) for row in rows["hosts"]],
@@ -109,9 +110,12 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowDnsFact
 
 def _list_candidates(name: str, search: Sequence[str], options: Sequence[str]) -> list[str]:
     """The names that the C library tries, in its order."""
-    ndots = [int(match[1]) for option in options if (match := re.fullmatch(r"ndots:([0-9]{1,2})", option))]
+    ndots = 1
+    for option in options:
+        if match := re.fullmatch(r"ndots:([0-9]{1,2})", option):
+            ndots = int(match[1])
     searched = [f"{name}.{domain}" for domain in search if not name.endswith(".")]
-    ordered = [name, *searched] if name.count(".") >= [1, *ndots][-1] else [*searched, name]
+    ordered = [name, *searched] if name.count(".") >= ndots else [*searched, name]
     return [candidate.rstrip(".").lower() for candidate in ordered]
 
 
@@ -129,7 +133,8 @@ def _summarize(server: str, outcome: str, responses: Sequence[_Response], candid
     answered = [candidate for candidate in candidates if candidate in codes]
     # A server that knows the search domain answers for it at once, also while it cannot reach its upstream server.
     if not answered or (outcome == "silent" and candidates[0] not in codes):
-        outcome = "silent" if outcome == "answered" else outcome
+        if outcome == "answered":
+            outcome = "silent"
         return DnsAnswer(server=server, outcome=outcome, names=answered, addresses=[])
     rcode = codes[answered[0]]
     names = [candidate for candidate in answered if codes[candidate] == rcode]
@@ -141,10 +146,12 @@ def _parse_response(text: str) -> Iterator[_Response]:
     try:
         message = bytes.fromhex(text.ljust(2 * _MESSAGE_BYTES, "0"))
         labels, offset = _read_labels(message, _HEADER_BYTES)
-        offset += 4
+        offset += 4  # the question's type and class
         addresses = []
-        for _ in range(int.from_bytes(message[6:8])):
+        answer_count = int.from_bytes(message[6:8])
+        for _ in range(answer_count):
             _, offset = _read_labels(message, offset)
+            # After the name: type (2 bytes), class (2), TTL (4), data length (2), and the data.
             kind = int.from_bytes(message[offset : offset + 2])
             length = int.from_bytes(message[offset + 8 : offset + 10])
             offset += 10 + length
@@ -162,7 +169,8 @@ def _read_labels(message: bytes, offset: int) -> tuple[list[bytes], int]:
     while 0 < (length := message[offset]) < _POINTER:
         labels.append(message[offset + 1 : offset + 1 + length])
         offset += 1 + length
-    return labels, offset + (2 if length else 1)
+    terminator_bytes = 2 if length else 1  # a compression pointer, or the empty root label
+    return labels, offset + terminator_bytes
 
 
 PROBE = Probe(

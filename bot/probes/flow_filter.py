@@ -176,7 +176,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFa
     if counts is None:
         raise ParseError(f"expected what the IP layer lost, got {head[:60]!r}")
     if failed := next((line for line in lines if line.startswith("failed ")), ""):
-        raise NoEvidence(f"the rules of {sanitize_text(failed[7:], 40)} cannot be read")
+        tool = sanitize_text(failed.removeprefix("failed "), 40)
+        raise NoEvidence(f"the rules of {tool} cannot be read")
     lost = int(counts[1]) + int(counts[2])
     if not lines:
         return _build_facts(Decision(Verdict("accept"), Verdict("accept"), source_nat=""), lost)
@@ -197,7 +198,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFa
     if not decision.request.denials:
         return facts
     request, reply = find_remaining_denials(walk, packet, decision.request.denials[-1])
-    remaining = {"next_denial": request and _describe(request), "next_reply_denial": reply and _describe(reply)}
+    remaining = {
+        "next_denial": _describe(request) if request else None,
+        "next_reply_denial": _describe(reply) if reply else None,
+    }
     return facts.model_copy(update=remaining)
 
 
@@ -211,9 +215,8 @@ def _parse_routes(lines: Sequence[str]) -> dict[Address, Route]:
         if words:
             kind = words[0] if words[0] in ("local", "broadcast", "multicast") else "unicast"
             known_source = earlier.source if earlier.interface == attributes.get("dev") else None
-            routes[address] = Route(
-                kind, attributes.get("dev", ""), ip_address(attributes["src"]) if "src" in attributes else known_source
-            )
+            source = ip_address(attributes["src"]) if "src" in attributes else known_source
+            routes[address] = Route(kind, attributes.get("dev", ""), source)
     return routes
 
 
@@ -233,10 +236,10 @@ def _parse_packet(line: str, routes: dict[Address, Route]) -> Packet:
 
 
 def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
-    request, reply = (
-        [_describe(denial) for denial in side.denials[-MAX_RULES:]] for side in (decision.request, decision.reply)
-    )
-    denied, reply_denied = (side.kind in ("drop", "reject") for side in (decision.request, decision.reply))
+    request = [_describe(denial) for denial in decision.request.denials[-MAX_RULES:]]
+    reply = [_describe(denial) for denial in decision.reply.denials[-MAX_RULES:]]
+    denied = decision.request.kind in ("drop", "reject")
+    reply_denied = decision.reply.kind in ("drop", "reject")
     backends = [
         FlowBackend(
             address=str(backend.packet.destination or ""),
@@ -264,7 +267,7 @@ def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
         reply_decided_by=reply[-1] if reply_denied else None,
         reply_candidates=[] if reply_denied and len(reply) == 1 else reply,
         backends=backends,
-        source_nat=decision.source_nat and sanitize_text(decision.source_nat, 80),
+        source_nat=None if decision.source_nat is None else sanitize_text(decision.source_nat, 80),
         untracked=decision.untracked,
         rate_limits=limits,
         unread=[sanitize_text(reason) for reason in decision.unread[:5]],
@@ -289,13 +292,19 @@ def _describe(outcome: Outcome, rule: Rule | None = None, counter_rule: Rule | N
         comment=sanitize_text(outcome.comment, 200),
         owner=rule.owner,
         service=find_service(outcome.comment)[:130] if rule.owner == "kube-proxy" else "",
-        direction="out" if packet.iif == "" else "in" if packet.oif == "" else "through",
+        direction=_describe_direction(packet),
         source=str(packet.source or ""),
         destination=str(packet.destination or ""),
         port=port if isinstance(port, int) else 0,
         zone=zone[1] if zone else "",
         unknown_action=outcome.verdict == "unknown",
     )
+
+
+def _describe_direction(packet: Packet) -> str:
+    if packet.iif == "":
+        return "out"
+    return "in" if packet.oif == "" else "through"
 
 
 def _describe_near_miss(miss: NearMiss) -> FlowNearMiss:
@@ -334,7 +343,8 @@ def subtract_counters(before: FlowFilterFacts, after: FlowFilterFacts, sent: int
     for name in ("denials", "candidates", "reply_candidates", "rate_limits"):
         update[name] = subtract(getattr(before, name), getattr(after, name))
     for name in ("decided_by", "reply_decided_by"):
-        update[name] = (rule := getattr(before, name)) and subtract([rule], after.denials)[0]
+        rule = getattr(before, name)
+        update[name] = subtract([rule], after.denials)[0] if rule else None
     return before.model_copy(update=update)
 
 

@@ -247,6 +247,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
     answers = {word: _parse_answer(route) for word, route in routes.items()}
     default = dict(pairwise(general.get("default", "").split()))
     dataplane, _, pid = general.get("dataplane", "").partition(" ")
+    gateway = default.get("via", "")
     return FlowRouteFacts(
         to=require_address(to) if addresses else sanitize_text(to, 60),
         port=parse_number(port),
@@ -256,14 +257,14 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
         forwards=forwards != "0",
         strict=max(rp_filters, default="0") == "1",
         addresses=addresses,
-        name="".join(name_fields[:1]),
+        name=name_fields[0] if name_fields else "",
         known=[field for field in name_fields[1:] if field != "-"],
         strange=len(name_fields) > 1 and sanitize_text(to, 60) not in name_fields,
         forth=answers["forth"],
         back=answers.get("back"),
         servers=servers,
         virtual="virtual" in text.splitlines(),
-        gateway=gateway if is_address(gateway := default.get("via", "")) else "",
+        gateway=gateway if is_address(gateway) else "",
         gateway_interface=sanitize_text(default.get("dev", ""), 40),
         bridge_filter=sanitize_text(general.get("bridge_filter", ""), 4),
         lost_address=require_address(general["gone"]) if "gone" in general else "",
@@ -278,9 +279,8 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
     neighbor = lines.get("neighbour", "")
     status, _, output = lines["answer"].partition(" ")
     if status != "0":
-        if (
-            "answers: " not in output and output != _UNRESOLVED
-        ):  # only the kernel's own error means that there is no route
+        # Only the kernel's own error means that there is no route.
+        if "answers: " not in output and output != _UNRESOLVED:
             raise ParseError(f"`ip route get` failed: {output[:80]!r}")
         reason = output.rpartition("answers: ")[2].strip() or "no reason"
         blackhole = require_address(lines["blackhole"]) if "blackhole" in lines else ""
@@ -290,6 +290,7 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
     route_attributes = dict(pairwise(words))
     local = words[:1] == ["local"]
     next_hop = route_attributes.get("inet6") or route_attributes.get("via") or next(filter(is_address, words), "")
+    # Reversed, so that the first occurrence of a keyword counts.
     attributes = dict(reversed(list(pairwise(link.split()))))
     mtu = route_attributes.get("mtu") or attributes.get("mtu", "")
     kind = LINK_KIND.search(link)
@@ -319,10 +320,10 @@ def _parse_port(link: str, routed: str) -> LinkPort | None:
     if header is None:
         return None
     attributes = dict(pairwise(link.split()))
+    is_forwarding = "bridge_slave" not in link or "bridge_slave state forwarding" in link
     return LinkPort(
         name=sanitize_text(header["name"], 40),
-        up="UP" in header["flags"].split(",")
-        and ("bridge_slave" not in link or "bridge_slave state forwarding" in link),
+        up="UP" in header["flags"].split(",") and is_forwarding,
         master=sanitize_text(attributes.get("master", ""), 40),
         hairpin=attributes.get("hairpin") == "on",
         routed_via=sanitize_text(routed, 40),

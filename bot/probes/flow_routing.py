@@ -123,7 +123,10 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouting
     unread = [
         daemon for daemon in dict.fromkeys(first_words["process"] + first_words["running"]) if daemon not in running
     ]
-    as_numbers = {words[0]: (parse_number(words[1]), parse_number(words[2])) for words in rows["as"]}
+    as_numbers = {
+        neighbor: (parse_number(local_as), parse_number(neighbor_as))
+        for neighbor, local_as, neighbor_as, *_ in rows["as"]
+    }
     return FlowRoutingFacts(
         running=running,
         stopped=[daemon for daemon in first_words["stopped"] if daemon not in first_words["running"]],
@@ -132,7 +135,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouting
             for words in rows["session"]
             if words[0] in running
         ],
-        known={words[0]: words[1] for words in rows["known"] if words[0] in running},
+        known={daemon: prefix for daemon, prefix, *_ in rows["known"] if daemon in running},
         unread=unread,
         router_ids=first_words["router-id"],
         ospf_interfaces=[_parse_interface(words) for words in rows["ospf"] if words[0] in running],

@@ -174,6 +174,10 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowSeenFac
         group for group in groups if group.kind == "stalled" and not group.inbound and group.seconds >= _STALLED_SECONDS
     ]
     ipv4, _, ipv6 = next(iter(rows["working"]), "0 0").partition(" ")
+    interface_by_table = {}
+    for row in rows["other-table"]:
+        table, _, interface = sanitize_text(row, 80).partition(" ")
+        interface_by_table[table] = interface
     return FlowSeenFacts(
         listeners=[_parse_listener(row) for row in rows["listen"]],
         tracked=[_parse_conntrack_entry(row, timeout) for row in rows["tracked"]]
@@ -189,7 +193,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowSeenFac
         idle=min((group.idle for group in stalled), default=0.0),
         names=[_parse_name(row) for row in rows["name"]],
         wireguard=[_parse_peer(row) for row in rows["wireguard"]],
-        other_tables=dict(sanitize_text(row, 80).partition(" ")[::2] for row in rows["other-table"]),
+        other_tables=interface_by_table,
         only_ipv4_works=parse_number(ipv4) > 0 and parse_number(ipv6) == 0,
         not_read="; ".join(not_read),
     )
@@ -206,7 +210,8 @@ def _parse_table(text: str) -> list[int]:
     words = text.split()
     if not 3 <= len(words) <= _TABLE_FIELD_COUNT:  # noqa: PLR2004
         raise ParseError(f"expected the size of the conntrack table, got {text[:60]!r}")
-    return [parse_number(word) for word in [*words, "0", "0"][:_TABLE_FIELD_COUNT]]
+    padding = [0] * (_TABLE_FIELD_COUNT - len(words))
+    return [*map(parse_number, words), *padding]
 
 
 def _parse_peer(line: str) -> WireGuardPeer:
@@ -224,11 +229,13 @@ def _parse_listener(line: str) -> FlowListener:
     words = line.split()
     if len(words) < 4:  # noqa: PLR2004 - the state, both queues and the address
         raise ParseError(f"expected a listener, got {line[:60]!r}")
-    address = words[3].rpartition(":")[0].partition("%")[0]
+    _, queue_length, backlog, endpoint, *_ = words
+    host, _, _ = endpoint.rpartition(":")
+    address, _, _ = host.partition("%")
     return FlowListener(
         address="0.0.0.0" if address == "*" else sanitize_text(address, 60),  # noqa: S104 - what the host says
-        waiting=parse_number(words[1]),
-        limit=parse_number(words[2]),
+        waiting=parse_number(queue_length),
+        limit=parse_number(backlog),
         dual_stack=address == "*",
     )
 

@@ -112,7 +112,14 @@ def _build_router(inode: str, lines: str, labels: Mapping[str, str], other_facts
         needed |= {route.interface for route in tables[inode].default4}
     if label == "host" and isinstance(links, LinksFacts):
         needed |= {link.name for link in links.links if link.kind not in _NIC_KINDS}
-    guests6 = [name for name, table in others.items() for route in table.default6[:1] if route.gateway in interfaces]
+    gateway4_by_guest = {name: table.default4[0].gateway for name, table in others.items() if table.default4}
+    gateway6_by_guest = {name: table.default6[0].gateway for name, table in others.items() if table.default6}
+    guests4 = [
+        name
+        for name, gateway in gateway4_by_guest.items()
+        if gateway in interfaces or (label == "host" and gateway.startswith(LINK_LOCAL))
+    ]
+    guests6 = [name for name, gateway in gateway6_by_guest.items() if gateway in interfaces]
     return Router(
         netns_label=label,
         forwards4=ip_forward,
@@ -120,12 +127,7 @@ def _build_router(inode: str, lines: str, labels: Mapping[str, str], other_facts
         closed=sorted(closed)[:MAX_LISTED],
         in_the_way=sorted(needed.intersection(closed))[:MAX_LISTED],
         addresses=[address for address, name in interfaces.items() if name != "lo"][:MAX_LISTED],
-        guests4=sorted(
-            name
-            for name, table in others.items()
-            for route in table.default4[:1]
-            if route.gateway in interfaces or (label == "host" and route.gateway.startswith(LINK_LOCAL))
-        )[:MAX_LISTED],
+        guests4=sorted(guests4)[:MAX_LISTED],
         guests6=sorted(guests6)[:MAX_LISTED],
     )
 
@@ -145,7 +147,9 @@ def _parse_namespace(inode: str, lines: str) -> tuple[dict[str, str], dict[tuple
             if name not in ("default", "lo"):
                 forwards[family, sanitize_text(name, 64)] = value != "0"
         elif row := parse_address_row(line):
-            interfaces[row[1].partition("/")[0]] = sanitize_text(row[0], 64)
+            interface, cidr = row
+            address, _, _ = cidr.partition("/")
+            interfaces[address] = sanitize_text(interface, 64)
         else:
             raise ParseError(f"expected an address or a setting, got {line[:60]!r}")
     if ("4", "all") not in forwards:

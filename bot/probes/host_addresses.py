@@ -44,7 +44,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> HostAddresse
     """Parse the IP and MAC addresses. Raises ParseError."""
     require_evidence(other_facts, "netns")
     pids, body = split_netns(readings[-1].text)
-    rows, separator, interfaces = body.partition("\n\n") if not body.startswith("\n") else ("", "\n", body[1:])
+    # The added newline makes the separator match even if there are no address rows.
+    rows, separator, interfaces = f"\n{body}".partition("\n\n")
     if not separator:
         raise ParseError(f"expected addresses and interfaces, got {body[:60]!r}")
     namespaces = get_namespaces(other_facts)
@@ -56,30 +57,27 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> HostAddresse
     container_pids = {
         (container.netns, container.label): container.pid for container in get_engines(other_facts).containers
     }
-    return HostAddressesFacts(
-        namespaces={
-            inode: AddressedNamespace(
-                label=labels[inode],
-                pid=0
-                if inode in namespaces and namespaces[inode].host
-                else container_pids.get((inode, labels[inode]), pid),
-                addresses=list(addresses[inode])[:_MAX_ADDRESSES],
-            )
-            for pid, inode in pids.items()
-        },
-        cards={
-            sanitize_text(name, 40): sanitize_text(mac, 60)
-            for name, _, mac in (line.partition(" ") for line in interfaces.splitlines())
-            if mac.strip("0:")
-        },
-    )
+    addressed_namespaces = {}
+    for pid, inode in pids.items():
+        is_host = inode in namespaces and namespaces[inode].host
+        addressed_namespaces[inode] = AddressedNamespace(
+            label=labels[inode],
+            pid=0 if is_host else container_pids.get((inode, labels[inode]), pid),
+            addresses=list(addresses[inode])[:_MAX_ADDRESSES],
+        )
+    mac_by_interface = {}
+    for line in interfaces.splitlines():
+        name, _, mac = line.partition(" ")
+        if mac.strip("0:"):
+            mac_by_interface[sanitize_text(name, 40)] = sanitize_text(mac, 60)
+    return HostAddressesFacts(namespaces=addressed_namespaces, cards=mac_by_interface)
 
 
 def _parse_address(text: str) -> str:
     try:
-        return str(
-            ipaddress.IPv6Address(int(text, 16)) if len(text) == _IPV6_HEX_LENGTH else ipaddress.IPv4Address(text)
-        )
+        if len(text) == _IPV6_HEX_LENGTH:
+            return str(ipaddress.IPv6Address(int(text, 16)))
+        return str(ipaddress.IPv4Address(text))
     except ValueError:
         raise ParseError(f"expected an address, got {text[:60]!r}") from None
 

@@ -129,22 +129,30 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> KernelLogFa
         row = _ROW.fullmatch(line)
         if row is None:
             raise ParseError(f"expected a count, two times and a line, got {line[:60]!r}")
-        event = classify_line(row[4])
+        count, first_time, last_time, message = row.groups()
+        event = classify_line(message)
         if event is None:
             continue
-        ages = [None if at == "-" else max(0.0, round(reading.uptime - float(at), 1)) for at in (row[2], row[3])]
         event = event.model_copy(
-            update={"count": int(row[1]), "first_seconds_ago": ages[0], "last_seconds_ago": ages[1]}
+            update={
+                "count": int(count),
+                "first_seconds_ago": _compute_age(reading, first_time),
+                "last_seconds_ago": _compute_age(reading, last_time),
+            }
         )
         key = (event.kind, event.device, event.queue, event.table, event.port, event.subject)
         events[key] = _merge_events(events[key], event) if key in events else event
     return KernelLogFacts(
         source=source,
-        covers_seconds=None
-        if first_timestamp is None
-        else max(0.0, round(reading.uptime - float(first_timestamp[1]), 1)),
+        covers_seconds=_compute_age(reading, first_timestamp[1]) if first_timestamp else None,
         events=sorted(events.values(), key=_rank_by_age),
     )
+
+
+def _compute_age(reading: Reading, timestamp: str) -> float | None:
+    if timestamp == "-":
+        return None
+    return max(0.0, round(reading.uptime - float(timestamp), 1))
 
 
 def classify_line(text: str) -> KernelEvent | None:
@@ -156,15 +164,24 @@ def classify_line(text: str) -> KernelEvent | None:
     return None
 
 
+def _find_device(kind: str, text: str) -> str:
+    """The interface that a message is about. For a bond's link messages, that is the member."""
+    if kind.startswith("link-") and (member := _SLAVE.search(text)):
+        return member["device"] or member["other"]
+    match = _DEVICE_NAME.search(text)
+    return match["device"] if match else ""
+
+
+def _find_driver(text: str) -> str:
+    match = _DRIVER.match(text)
+    return match["driver"] if match else ""
+
+
 def _build_event(kind: str, parts: Mapping[str, str | None], text: str) -> KernelEvent:
-    device_match = (_SLAVE.search(text) if kind.startswith("link-") else None) or _DEVICE_NAME.search(text)
-    device = (
-        parts.get("device")
-        or (device_match and (device_match["device"] or device_match.groupdict().get("other")))
-        or ""
-    )
-    driver = parts.get("driver") or ((bus := _DRIVER.match(text)) and bus["driver"]) or ""
-    table = parts.get("table") or ("arp_cache" if kind == "neighbour-overflow" else "")
+    device = parts.get("device") or _find_device(kind, text)
+    driver = parts.get("driver") or _find_driver(text)
+    default_table = "arp_cache" if kind == "neighbour-overflow" else ""
+    table = parts.get("table") or default_table
     netns = parts.get("netns")
     queue = parts.get("queue")
     return KernelEvent(

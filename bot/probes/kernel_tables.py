@@ -96,11 +96,11 @@ class KernelTablesFacts(CounterFacts):
         neighbors = {
             name: table.restate(increase, make_item_key(HOST_WIDE, name)) for name, table in self.neighbours.items()
         }
-        cpus = [
-            backlog.model_copy(update=counts)
-            for backlog in self.cpus
-            if (counts := deltas[make_item_key(HOST_WIDE, backlog.cpu)]).keys() == backlog.value.keys()
-        ]
+        cpus = []
+        for backlog in self.cpus:
+            counts = deltas[make_item_key(HOST_WIDE, backlog.cpu)]
+            if counts.keys() == backlog.value.keys():
+                cpus.append(backlog.model_copy(update=counts))
         return self.model_copy(
             update={"seconds": increase.seconds, "conntrack": conntrack, "neighbours": neighbors, "cpus": cpus}
         )
@@ -135,6 +135,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KernelTables
     before = _parse_reading(first.text)
     after = _parse_reading(text)
     conntrack = {inode: f"{pid}/stat/nf_conntrack" for pid, inode in after.pids.items()}
+    # An idle namespace is not read again, so its first rows still apply.
     after.rows |= {path: before.rows[path] for path in map(conntrack.get, idle) if path and path in before.rows}
     tables = {
         path: compare_tables(parse_table(before.rows[path]), parse_table(rows), seconds)
@@ -142,16 +143,19 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KernelTables
         if path in before.rows and not path.endswith("softnet_stat")
     }
     neighbor_paths = {"arp": "/stat/arp_cache", "ndisc": "/stat/ndisc_cache"}
+    conntrack_tables = {inode: tables[path] for inode, path in conntrack.items() if path in tables}
+    if not conntrack_tables:
+        conntrack_tables = count_tracked_connections(other_facts)
+    backlogs = []
+    if after.machine and before.machine:
+        backlogs = compare_backlogs(before.rows["/softnet_stat"], after.rows["/softnet_stat"])
     return KernelTablesFacts(
         seconds=round(seconds, 2),
         machine=after.machine,
         files=after.files,
-        conntrack={inode: tables[path] for inode, path in conntrack.items() if path in tables}
-        or count_tracked_connections(other_facts),
+        conntrack=conntrack_tables,
         neighbours={name: tables[path] for name, path in neighbor_paths.items() if path in tables},
-        cpus=compare_backlogs(before.rows["/softnet_stat"], after.rows["/softnet_stat"])
-        if after.machine and before.machine
-        else [],
+        cpus=backlogs,
         mem_available=after.available,
     )
 
@@ -174,11 +178,13 @@ def _parse_reading(text: str) -> _TablesReading:
     for line in lines:
         path, colon, row = line.partition(":")
         if colon and path == "MemAvailable":
-            reading.available = parse_number((row.split() or [""])[0]) * 1024
+            kilobytes, *_ = row.split() or [""]
+            reading.available = parse_number(kilobytes) * 1024
         elif colon and path == _FILE_NR:
             reading.files = parse_open_files(row)
         elif colon and (match := _TABLE.fullmatch(path)):
-            reading.rows.setdefault(f"{match[1] or ''}/{match[2]}", []).append(row)
+            pid, file_name = match.groups(default="")
+            reading.rows.setdefault(f"{pid}/{file_name}", []).append(row)
         else:
             raise ParseError(f"expected a row of a kernel table, got {line[:60]!r}")
     if reading.machine:
@@ -239,22 +245,25 @@ def compare_backlogs(before: Sequence[str], after: Sequence[str]) -> list[Backlo
         deltas = [(value - previous) % _COUNTER_MODULUS for value, previous in zip(row, old[cpu], strict=True)]
         if max(deltas) >= _COUNTER_MODULUS // 2:
             continue  # the counters were reset
-        counts, totals = (dict(zip(_BACKLOG_COLUMNS, numbers, strict=True)) for numbers in (deltas, row))
+        counts = dict(zip(_BACKLOG_COLUMNS, deltas, strict=True))
+        totals = dict(zip(_BACKLOG_COLUMNS, row, strict=True))
         backlogs.append(Backlog(cpu=cpu, value=totals, **counts))
     return backlogs
 
 
 def _parse_cpus(rows: Sequence[str]) -> dict[int, Sequence[int]]:
-    size = min((len(row.split()) for row in rows[:1]), default=0)
-    if rows and size <= 8:  # noqa: PLR2004 - no kernel prints fewer than nine columns
+    if not rows:
+        return {}
+    size = len(rows[0].split())
+    if size <= 8:  # noqa: PLR2004 - no kernel prints fewer than nine columns
         raise ParseError(f"expected nine or more columns of softnet_stat, got {rows[0][:60]!r}")
     numbers = _parse_hexadecimals(rows, size)
-    return {
-        numbers[offset + _CPU_COLUMN] if size > _CPU_COLUMN else offset // size: numbers[
-            offset : offset + len(_BACKLOG_COLUMNS)
-        ]
-        for offset in range(0, len(numbers), size or 1)
-    }
+    counters_by_cpu = {}
+    for row_number, offset in enumerate(range(0, len(numbers), size)):
+        # Kernels before 5.10 have no column with the CPU number.
+        cpu = numbers[offset + _CPU_COLUMN] if size > _CPU_COLUMN else row_number
+        counters_by_cpu[cpu] = numbers[offset : offset + len(_BACKLOG_COLUMNS)]
+    return counters_by_cpu
 
 
 def _parse_hexadecimals(rows: Sequence[str], size: int) -> Sequence[int]:

@@ -51,7 +51,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LeftOpenFac
             case ["close_wait" | "detached" as kind, pid, sampled, still_open, age]:
                 percent_open[kind][pid] = 100 * parse_number(still_open) // max(1, parse_number(sampled))
                 if kind == "close_wait":
-                    waited[pid] = parse_number(age) / 1000 or None
+                    age_ms = parse_number(age)
+                    waited[pid] = age_ms / 1000 if age_ms else None
             case _:
                 raise ParseError(f"expected a process and its sockets, got {line[:60]!r}")
     return LeftOpenFacts(

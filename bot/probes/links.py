@@ -157,13 +157,12 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LinksFacts:
     first = _parse_files(files)
     last = _parse_files(last_files)
     # An interface that was deleted during the visit is reported as it was in the first sample.
-    links = [
-        _build_link(
-            name, first[name], (last if name in after else first)[name], (counters, after.get(name, counters)), seconds
-        )
-        for name, counters in before.items()
-        if all(key in first[name].files for key in _REQUIRED_FILES)
-    ]
+    links = []
+    for name, counters in before.items():
+        if not all(key in first[name].files for key in _REQUIRED_FILES):
+            continue
+        latest_sysfs = last[name] if name in after else first[name]
+        links.append(_build_link(name, first[name], latest_sysfs, (counters, after.get(name, counters)), seconds))
     if not links:
         raise ParseError("expected at least one interface, got none")
     return LinksFacts(
@@ -185,10 +184,12 @@ def parse_counters(line: str) -> tuple[str, dict[str, int]]:
 def _split_counters(text: str) -> tuple[dict[str, dict[str, int]], str]:
     """Return the rows of /proc/net/dev by interface, and the other lines."""
     lines = text.splitlines()
+    # Only the column titles contain "|".
     rows = [
-        line[len(_NET_DEV_PREFIX) :] for line in lines if line.startswith(_NET_DEV_PREFIX) and "|" not in line
-    ]  # no column titles
-    return dict(map(parse_counters, rows)), "\n".join([line for line in lines if not line.startswith(_NET_DEV_PREFIX)])
+        line.removeprefix(_NET_DEV_PREFIX) for line in lines if line.startswith(_NET_DEV_PREFIX) and "|" not in line
+    ]
+    other_lines = [line for line in lines if not line.startswith(_NET_DEV_PREFIX)]
+    return dict(map(parse_counters, rows)), "\n".join(other_lines)
 
 
 @dataclass(slots=True)
@@ -201,7 +202,8 @@ def _parse_files(text: str) -> defaultdict[str, _Files]:
     by_interface: defaultdict[str, _Files] = defaultdict(_Files)
     for line in text.splitlines():
         if " -> " in line and (symlink := _SYMLINK.fullmatch(line)):
-            by_interface[symlink[1]].files[symlink[2]] = symlink[3]
+            name, path, target = symlink.groups()
+            by_interface[name].files[path] = target
             continue
         if not line or line in _CLAMP:
             continue
@@ -211,7 +213,7 @@ def _parse_files(text: str) -> defaultdict[str, _Files]:
         if path == "uevent":
             path, _, value = value.partition("=")
         if path.startswith(_STATISTICS):
-            by_interface[name].counters.setdefault(path[len(_STATISTICS) :], parse_number(value))
+            by_interface[name].counters.setdefault(path.removeprefix(_STATISTICS), parse_number(value))
         else:
             by_interface[name].files.setdefault(path, value)
     return by_interface
@@ -229,9 +231,12 @@ def _build_link(name: str, first: _Files, last: _Files, rows: Sequence[Mapping[s
     flaps = (changes or 0) - (_parse_if_present(files, "carrier_changes") or 0)
     speed = _parse_if_present(files, "speed")
     # /proc/net/dev sums several sysfs counters, and its values take precedence.
-    previous, value = ({**row, **sysfs.counters, **row} for row, sysfs in zip(rows, (first, last), strict=True))
+    # Unpacking its row twice also keeps its keys first.
+    first_row, last_row = rows
+    previous = {**first.counters, **first_row}
+    value = {**last_row, **last.counters, **last_row}
     delta = {
-        key: growth for key, current in value.items() if key in previous and (growth := current - previous[key]) >= 0
+        key: current - previous[key] for key, current in value.items() if key in previous and current >= previous[key]
     }
     return Link(
         name=sanitize_text(name, 40),

@@ -43,7 +43,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LoginsFacts
     for line in readings[-1].text.splitlines():
         if (match := _ROUTE.fullmatch(line)) is None:
             raise ParseError(f"expected the route of a session, got {line[:60]!r}")
-        logins.append(Login(source=match[1], peer=match[2], device=sanitize_text(match[3], 15), via=match[4]))
+        source, peer, device, via = match.groups()
+        logins.append(Login(source=source, peer=peer, device=sanitize_text(device, 15), via=via))
     return LoginsFacts(logins=logins)
 
 

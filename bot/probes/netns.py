@@ -118,8 +118,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
     nameless = frozenset(others.split())
     if (total := parse_number(total_text)) > len(pids):
         unseen.append(f"{total - len(pids)} of {total} network namespaces are beyond the limit of {MAX_NETNS}")
-    counts = {int(line.split()[1]): int(line.split()[2]) for line in rest.partition("\n\n")[0].splitlines()}
-    lines, _, logs = body.partition("\n\n") if "\n\n" in body else (body.strip("\n"), "", "")
+    counts = _count_processes(rest)
+    lines, _, logs = body.partition("\n\n")
     rows = lines.strip("\n").splitlines()
     self_rows = [row for row in rows if row.startswith(_SELF_PREFIXES)]
     hidden_pids = list(_find_hidden_processes(self_rows))
@@ -152,14 +152,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
         if membership.uid and not membership.container and not host:
             # Rootless Podman starts its port forwarder in the namespace before the container.
             membership = rootless.get((membership.uid, inode), membership)
-        pod, container = containers.get(
-            membership.container, (pods.get(membership.pod, membership.pod), _label(membership, labels))
-        )
-        if membership.container:
-            unit = ""
-        else:
-            unit = sanitize_text(unit_by_pid.get(str(pid), membership.unit), 128)
+        fallback_names = (pods.get(membership.pod, membership.pod), _label(membership, labels))
+        pod, container = containers.get(membership.container, fallback_names)
+        unit = "" if membership.container else sanitize_text(unit_by_pid.get(str(pid), membership.unit), 128)
         creator = None if host else _find_creator(inode, container, standalone)
+        fallback_label = f"{sanitize_text(command, 64)}[{pid}]" if inode in nameless else f"net:[{inode}]"
         namespaces[inode] = Namespace(
             id=inode,
             host=host,
@@ -175,12 +172,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
             pod=pod,
             unit=unit,
             mounted=inode in pinned,
-            label="host"
-            if host
-            else pod
-            or container
-            or unit
-            or (f"{sanitize_text(command, 64)}[{pid}]" if inode in nameless else f"net:[{inode}]"),
+            label="host" if host else (pod or container or unit or fallback_label),
         )
     if not namespaces:
         raise ParseError("no process with a network namespace")
@@ -246,11 +238,12 @@ def _label(membership: Membership, labels: Mapping[str, str]) -> str:
 
 
 def _index_labels(facts: ContainerEngineFacts) -> dict[str, str]:
-    return {
-        f"{container.uid}/{container.id[:SHORT_ID_LENGTH]}" if container.user else container.id: container.label
-        for container in facts.containers
-        if container.state != "stopped"
-    }
+    label_by_key = {}
+    for container in facts.containers:
+        if container.state != "stopped":
+            key = f"{container.uid}/{container.id[:SHORT_ID_LENGTH]}" if container.user else container.id
+            label_by_key[key] = container.label
+    return label_by_key
 
 
 def _index_rootless(facts: ContainerEngineFacts) -> dict[tuple[str, str], Membership]:
@@ -270,6 +263,12 @@ def _find_creator(inode: str, label: str, containers: Iterable[Container]) -> Co
         container for container in containers if container.netns == inode and container.network_mode != "container"
     )
     return next((candidate for candidate in candidates if not candidate.user or candidate.label == label), None)
+
+
+def _count_processes(text: str) -> dict[int, int]:
+    """The number of processes in each namespace by pid, from the `INODE PID COUNT` rows that begin the text."""
+    rows, _, _ = text.partition("\n\n")
+    return {int(words[1]): int(words[2]) for words in map(str.split, rows.splitlines())}
 
 
 def _is_exiting(fields: Sequence[str]) -> bool:
@@ -326,9 +325,11 @@ def _parse_log_names(logs: Sequence[str]) -> tuple[dict[str, tuple[str, str]], d
     pods: dict[str, str] = {}
     for name in logs:
         if log := _CONTAINER_LOG.fullmatch(name):
-            containers[log[4]] = f"{log[2]}/{log[1]}", log[3]
+            pod, namespace, container, container_id = log.groups()
+            containers[container_id] = (f"{namespace}/{pod}", container)
         elif directory := _POD_DIRECTORY.fullmatch(name):
-            pods[directory[3]] = f"{directory[1]}/{directory[2]}"
+            namespace, pod, pod_uid = directory.groups()
+            pods[pod_uid] = f"{namespace}/{pod}"
     return containers, pods
 
 

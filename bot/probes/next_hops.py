@@ -89,17 +89,19 @@ def _parse_hops(lines: str, inode: str, label: str) -> Iterator[SilentHop]:
     routes: dict[str, list[str]] = {}
     for line in lines.splitlines():
         if route := _ROUTE.fullmatch(line):
-            routes.setdefault(route[1], []).append(_name_route(route[2]))
+            next_hop, route_text = route.groups()
+            routes.setdefault(next_hop, []).append(_name_route(route_text))
         elif hop := _HOP.fullmatch(line.rstrip()):
-            hop_routes = routes.get(f"{hop[2]} {hop[3]}", [])
+            ip_version, address, interface, seconds_since_use, state = hop.groups()
+            hop_routes = routes.get(f"{address} {interface}", [])
             yield SilentHop(
                 netns=inode,
                 netns_label=label,
-                family=f"ipv{hop[1]}",
-                address=sanitize_text(hop[2], 50),
-                interface=sanitize_text(hop[3], 60),
-                state=hop[5],
-                asked_ago=None if hop[4] is None else parse_number(hop[4]),
+                family=f"ipv{ip_version}",
+                address=sanitize_text(address, 50),
+                interface=sanitize_text(interface, 60),
+                state=state,
+                asked_ago=None if seconds_since_use is None else parse_number(seconds_since_use),
                 default="default" in hop_routes,
                 routes=list(dict.fromkeys(hop_routes)),
             )

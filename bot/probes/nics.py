@@ -83,11 +83,13 @@ def _build_nic(lines: Sequence[str]) -> Nic:
     cpus = [line.removeprefix("irq ") for line in lines if line.startswith("irq ")]
     for line in lines:
         if row := _FIELD.fullmatch(line):
-            heading = row[1]
+            heading, value = row.groups()
             if heading == "RX":
-                rings.append(row[2].strip())
+                rings.append(value.strip())
         modes.setdefault(heading, []).extend(int(mode[1]) for mode in _MODE.finditer(line[:400]))
-    max_ring, current_ring, *_ = *rings, "", ""  # the maximum comes first
+    # ethtool prints the maximum first.
+    max_ring = rings[0] if rings else ""
+    current_ring = rings[1] if len(rings) > 1 else ""
     return Nic(
         rx_ring=parse_optional_number(current_ring) or None,
         rx_ring_max=parse_optional_number(max_ring) or None,

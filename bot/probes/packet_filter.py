@@ -38,6 +38,7 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Seconds
 from bot.probes._blocked import (
     BlockedListener,
+    RuleKey,
     find_blocked_listeners,
     list_neighbor_denials,
     list_reachable_denials,
@@ -216,6 +217,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
     lost = re.fullmatch(r"lost (\d{1,20}) (\d{1,20})(?: (\S{1,64}))?", head)
     if lost is None:
         raise ParseError(f"expected what the IP layer lost, got {head[:60]!r}")
+    lost_count, unsent_count, lossy_bridge = lost.groups(default="")
     lost_ever, totals, lines = _split_totals(lines)
     end = next((index for index, line in enumerate(lines) if line.startswith("rules ")), len(lines))
     parsed = _parse_rules(lines[:end])
@@ -226,18 +228,15 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
     blocked: list[BlockedListener] = []
     forwards: list[BlockedForward] = []
     unseen: list[str] = []
-    if lines[end:]:
+    if end < len(lines):
         ruleset = parse_ruleset(lines[end + 1 :])
-        counter_deltas = {(denial.table, denial.chain, denial.rule): denial.packets for denial in parsed.denials}
+        counter_deltas = {_denial_key(denial): denial.packets for denial in parsed.denials}
         blocked = find_blocked_listeners(ruleset, counter_deltas, parsed.interfaces, parsed.recent, other_facts)
         listening = parse_guest_listeners(lines[:end]) | list_host_listeners(parsed.networks, other_facts)
         forwards = find_blocked_forwards(ruleset, counter_deltas, parsed.networks, listening)
-        if None in counter_deltas.values() and (reachable := list_reachable_denials(ruleset, lines[end].split()[1:])):
-            uncounted = {
-                (denial.table, denial.chain, denial.rule): denial for denial in parsed.denials if denial.packets is None
-            }
-            parsed.denials = [denial for denial in parsed.denials if denial.packets is not None]
-            parsed.denials += [uncounted[key] for key in reachable if key in uncounted]
+        if None in counter_deltas.values():
+            _, *families = lines[end].split()
+            parsed.denials = _drop_unreachable_denials(parsed.denials, ruleset, families)
         neighbor_denials = list_neighbor_denials(ruleset, parsed.interfaces)
         if known_rules := remove_unfamiliar(ruleset):
             parsed.denials = _mark_unfamiliar(parsed.denials, ruleset)
@@ -249,14 +248,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
             )
             if would_block:
                 unseen.append("traffic may be blocked, depending on rules that netdiag does not understand")
-        parsed.denials = [
-            denial.model_copy(update={"neighbor_discovery": True})
-            if denial.family != "ipv4" and (denial.table, denial.chain, denial.rule) in neighbor_denials
-            else denial
-            for denial in parsed.denials
-        ]
-    is_losing = bool(lost[3]) or int(lost[1]) >= MIN_LOST
+        parsed.denials = [_mark_neighbor_discovery(denial, neighbor_denials) for denial in parsed.denials]
+    is_losing = bool(lossy_bridge) or int(lost_count) >= MIN_LOST
     if not is_losing:  # the rules were only read because IPv6 was receiving nothing
+        forwards = []
         parsed.denials = [denial for denial in parsed.denials if denial.neighbor_discovery]
     parsed.denials = [denial for denial in parsed.denials if _DENYING.search(denial.rule)]
     parsed.denials.sort(key=lambda denial: (denial.packets is None, -(denial.packets or 0)))
@@ -264,8 +259,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
     unanswered, turned_away = _find_affected_guests(other_facts, parsed, guests)
     return PacketFilterFacts(
         looked=bool(lines) and (is_losing or bool(parsed.denials)),
-        lost=parse_number(lost[1]),
-        unsent=parse_number(lost[2]),
+        lost=parse_number(lost_count),
+        unsent=parse_number(unsent_count),
         seconds=parsed.seconds,
         denials=parsed.denials[:MAX_LISTED],
         accepts_answers=bool(parsed.stateful_families),
@@ -274,26 +269,45 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
         unanswered=sorted(unanswered)[:MAX_LISTED],
         turned_away=sorted(turned_away)[:MAX_LISTED],
         addresses=list(parsed.interfaces),
-        stateless=sorted({"ipv4", "ipv6"} - parsed.stateful_families)
-        if parsed.stateful_families and "" not in parsed.stateful_families
-        else [],
+        stateless=_list_stateless_families(parsed.stateful_families),
         blocked=blocked,
-        blocked_forwards=[add_container(forward, get_engines(other_facts)) for forward in forwards[:MAX_LISTED]]
-        if is_losing
-        else [],
-        lossy_bridge=sanitize_text(lost[3] or "", 40),
+        blocked_forwards=[add_container(forward, get_engines(other_facts)) for forward in forwards[:MAX_LISTED]],
+        lossy_bridge=sanitize_text(lossy_bridge, 40),
         lost_ever=lost_ever,
         totals=totals,
         unseen=unseen,
     )
 
 
+def _denial_key(denial: Denial) -> RuleKey:
+    return denial.table, denial.chain, denial.rule
+
+
+def _drop_unreachable_denials(denials: list[Denial], ruleset: Ruleset, families: Sequence[str]) -> list[Denial]:
+    """Keep a rule without a counter only if traffic can reach it, or if that is unknown."""
+    reachable_keys = list_reachable_denials(ruleset, families)
+    if not reachable_keys:
+        return denials
+    counted_denials = [denial for denial in denials if denial.packets is not None]
+    uncounted_by_key = {_denial_key(denial): denial for denial in denials if denial.packets is None}
+    return counted_denials + [uncounted_by_key[key] for key in reachable_keys if key in uncounted_by_key]
+
+
+def _list_stateless_families(stateful_families: set[str]) -> list[str]:
+    if not stateful_families or "" in stateful_families:  # "" is a table for both families
+        return []
+    return sorted({"ipv4", "ipv6"} - stateful_families)
+
+
+def _mark_neighbor_discovery(denial: Denial, neighbor_denials: Collection[RuleKey]) -> Denial:
+    if denial.family != "ipv4" and _denial_key(denial) in neighbor_denials:
+        return denial.model_copy(update={"neighbor_discovery": True})
+    return denial
+
+
 def _mark_unfamiliar(denials: Sequence[Denial], ruleset: Ruleset) -> list[Denial]:
     keys = {rule_key(rule) for chain in ruleset.chains.values() for rule in chain.rules if UNKNOWN in rule.steps}
-    return [
-        denial.model_copy(update={"unfamiliar": (denial.table, denial.chain, denial.rule) in keys})
-        for denial in denials
-    ]
+    return [denial.model_copy(update={"unfamiliar": _denial_key(denial) in keys}) for denial in denials]
 
 
 def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], list[str]]:
@@ -311,7 +325,9 @@ def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], li
             duplicate = totals.get(rule.counter_key())
             packets = rule.packets + (duplicate.packets if duplicate else 0)
             totals[rule.counter_key()] = rule.model_copy(update={"packets": packets})
-    return lost_ever, list(totals.values()), rest if any(map(str.strip, rest)) else []
+    if not any(line.strip() for line in rest):
+        rest = []
+    return lost_ever, list(totals.values()), rest
 
 
 @dataclass(slots=True)
@@ -338,19 +354,18 @@ def _parse_rules(lines: Sequence[str]) -> _Rules:
         if denial := _DENIAL.fullmatch(line):
             parsed.denials.append(_build_denial(denial))
         elif row := parse_address_row(line):
-            parsed.interfaces |= {row[1].partition("/")[0]: row[0]} if row[0] != "lo" else {}
-            parsed.networks |= {ip_interface(row[1]): row[0]} if row[0] != "lo" else {}
+            _add_address(parsed, *row)
         elif hits := re.fullmatch(r"recent ([\da-f.:]{2,39}) (\d{1,5})", line):
             parsed.recent[hits[1]] = int(hits[2])
         elif word == "unread":
             parsed.unread = sanitize_text(rest)
         elif flow := _STOPPED.fullmatch(line):
             # Traffic within one subnet is not routed by the host, which may only be bridging it.
-            source, destination = (item.rpartition(".")[0] or item[:19] for item in (flow[3], flow[4]))
-            if source != destination and flow[4] not in {
-                ip_address(interface).exploded for interface in parsed.interfaces
-            }:
-                parsed.blocked_flows.add((flow[1], flow[2]))
+            netns, protocol, source, destination = flow.groups()
+            if _guess_subnet(source) != _guess_subnet(destination):
+                host_addresses = {ip_address(address).exploded for address in parsed.interfaces}
+                if destination not in host_addresses:
+                    parsed.blocked_flows.add((netns, protocol))
         elif word == "seconds" and re.fullmatch(r"\d{1,6}(\.\d{1,6})?", rest):
             parsed.seconds = float(rest)
         elif (fields := line.split("\t"))[0] == "answers":
@@ -358,6 +373,19 @@ def _parse_rules(lines: Sequence[str]) -> _Rules:
         elif line.strip() and word not in ("tool", "tracked", "holds", "serves"):
             raise ParseError(f"expected a firewall rule, got {line[:60]!r}")
     return parsed
+
+
+def _add_address(rules: _Rules, interface: str, cidr: str) -> None:
+    if interface != "lo":
+        address, _, _ = cidr.partition("/")
+        rules.interfaces[address] = interface
+        rules.networks[ip_interface(cidr)] = interface
+
+
+def _guess_subnet(address: str) -> str:
+    """The /24 of an IPv4 address, or the /64 of an unabbreviated IPv6 address."""
+    ipv4_prefix, _, _ = address.rpartition(".")
+    return ipv4_prefix or address[:19]
 
 
 def _find_family(tool_and_table: str) -> str:
@@ -375,13 +403,15 @@ def _find_guests(other_facts: JoinedFacts, addresses: Collection[str]) -> dict[s
     netns_facts = other_facts.get("netns")
     if not addresses or not isinstance(routes, RoutesFacts) or not isinstance(netns_facts, NetnsFacts):
         return {}
-    return {
-        inode: namespace.label
-        for inode, namespace in netns_facts.namespaces.items()
-        if not namespace.host and inode in routes.namespaces
-        for route in (*routes.namespaces[inode].default4[:1], *routes.namespaces[inode].default6[:1])
-        if route.gateway in addresses or route.gateway.startswith(LINK_LOCAL)
-    }
+    label_by_guest = {}
+    for inode, namespace in netns_facts.namespaces.items():
+        if namespace.host or inode not in routes.namespaces:
+            continue
+        table = routes.namespaces[inode]
+        gateways = [route.gateway for route in (*table.default4[:1], *table.default6[:1])]
+        if any(gateway in addresses or gateway.startswith(LINK_LOCAL) for gateway in gateways):
+            label_by_guest[inode] = namespace.label
+    return label_by_guest
 
 
 def _find_affected_guests(
@@ -401,8 +431,9 @@ def _find_affected_guests(
         no_replies = any(
             deltas[f"{udp}OutDatagrams"] > 1 and not deltas[f"{udp}InDatagrams"] for udp in ("Udp", "Udp6")
         )
-        tcp, udp = (not parsed.tracked or (inode, protocol) in parsed.blocked_flows for protocol in ("tcp", "udp"))
-        if (tcp and deltas["TCPSynRetrans"]) or (udp and no_replies):
+        may_block_tcp = not parsed.tracked or (inode, "tcp") in parsed.blocked_flows
+        may_block_udp = not parsed.tracked or (inode, "udp") in parsed.blocked_flows
+        if (may_block_tcp and deltas["TCPSynRetrans"]) or (may_block_udp and no_replies):
             unanswered.add(guests[inode])
     return unanswered, turned_away
 

@@ -170,10 +170,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PortsFacts:
 
 def _build_group(inode: str, limits: PortRange, words: Sequence[str]) -> PortGroup:
     remote, port = decode_socket(words[1])
-    used, established, time_wait, close_wait, opening = map(parse_number, [*words[2:], "0", "0"][:5])
-    reusable = limits.timestamps and (
-        limits.tw_reuse == 1 or (limits.tw_reuse == _TW_REUSE_LOOPBACK and remote.is_loopback)
-    )
+    used, established, time_wait, *newer_counts = map(parse_number, words[2:])
+    close_wait, opening = newer_counts or (0, 0)  # recordings of netdiag 0.1 lack these
+    allows_reuse = limits.tw_reuse == 1 or (limits.tw_reuse == _TW_REUSE_LOOPBACK and remote.is_loopback)
+    reusable = allows_reuse and limits.timestamps != 0
     return PortGroup(
         netns=inode,
         netns_label=limits.netns_label,
@@ -205,7 +205,8 @@ def _build_source(inode: str, limits: PortRange, words: Sequence[str]) -> Source
 
 def parse_address(word: str) -> str:
     """Parse an address from /proc/net/tcp or tcp6. An IPv4-mapped one is returned as IPv4. Raises ParseError."""
-    return str(decode_socket(f"{word}:0000")[0])
+    address, _ = decode_socket(f"{word}:0000")
+    return str(address)
 
 
 PROBE = Probe(

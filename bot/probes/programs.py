@@ -82,46 +82,51 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ProgramsFact
         if row := _PROGRAM_ROW.fullmatch(line):
             rows.append(row)
         elif user_match := _USER.fullmatch(line):
-            users[user_match[1]] = sanitize_text(user_match[2], 64)
+            uid, user_name = user_match.groups()
+            users[uid] = sanitize_text(user_name, 64)
         elif link := _LINK.fullmatch(line):
-            links[link[1], link[2]] = link[3] or ""
+            pid, link_name, target = link.groups(default="")
+            links[pid, link_name] = target
         elif line:
             raise ParseError(f"expected a program, got {line[:60]!r}")
     netns_facts = get_known_facts(other_facts, "netns")
     programs: dict[tuple[str, ...], Program] = {}
     for row in rows:
-        owner = _find_owner(row, links, other_facts)
-        name = _complete_name(row[8], links.get((row[2], "exe"), ""))
-        user = row[6] if owner["container"] else users.get(row[6], row[6])
+        process_count, pid, oldest_start, newest_start, file_limit, uid, cgroup, comm = row.groups()
+        owner = _find_owner(pid, cgroup, links, other_facts)
+        name = _complete_name(comm, links.get((pid, "exe"), ""))
+        user = uid if owner["container"] else users.get(uid, uid)
         program = Program(
             name=name,
             user=user,
             **owner,
-            processes=parse_number(row[1]),
-            pid=parse_number(row[2]),
-            seconds=_compute_age(reading, row[3]),
-            newest=_compute_age(reading, row[4]),
-            open_files=None if row[5] == "-" else parse_number(row[5]),
+            processes=parse_number(process_count),
+            pid=parse_number(pid),
+            seconds=_compute_age(reading, oldest_start),
+            newest=_compute_age(reading, newest_start),
+            open_files=None if file_limit == "-" else parse_number(file_limit),
         )
         key = (name, user, *owner.values())
         programs[key] = _join_programs(programs[key], program) if key in programs else program
-    skipped = parse_number(head.split()[1]) - len(rows)
+    skipped = parse_number(head.removeprefix("programs ")) - len(rows)
+    unseen = list(netns_facts.hidden) if isinstance(netns_facts, NetnsFacts) else []
+    if skipped > 0:
+        unseen.append(f"{skipped} programs were skipped, because the limit is {MAX_LISTED}")
     return ProgramsFacts(
         running=sorted(programs.values(), key=lambda program: (program.container != "", program.name, program.pid)),
-        unseen=[
-            *(netns_facts.hidden if isinstance(netns_facts, NetnsFacts) else ()),
-            *([f"{skipped} programs were skipped, because the limit is {MAX_LISTED}"] if skipped > 0 else ()),
-        ],
+        unseen=unseen,
     )
 
 
-def _find_owner(row: "re.Match[str]", links: Mapping[tuple[str, str], str], other_facts: JoinedFacts) -> dict[str, str]:
-    membership = parse_cgroup([row[7]])
+def _find_owner(
+    pid: str, cgroup: str, links: Mapping[tuple[str, str], str], other_facts: JoinedFacts
+) -> dict[str, str]:
+    membership = parse_cgroup([cgroup])
     units = get_known_facts(other_facts, "units")
     if not membership.container and not membership.pod:
-        unit = units.of_pid.get(row[2], "") if isinstance(units, UnitsFacts) else ""
+        unit = units.of_pid.get(pid, "") if isinstance(units, UnitsFacts) else ""
         return {"unit": sanitize_text(unit or membership.unit, 128), "container": "", "pod": ""}
-    inode = links.get((row[2], "ns/net"), "").removeprefix("net:[").removesuffix("]")
+    inode = links.get((pid, "ns/net"), "").removeprefix("net:[").removesuffix("]")
     names = describe_workload(inode, membership, "", other_facts)
     return {"unit": "", "container": names["container"] or "?", "pod": names["pod"]}
 

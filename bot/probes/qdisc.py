@@ -98,11 +98,11 @@ class QdiscFacts(CounterFacts):
         return {netns: {} for netns in self.entered} | queues
 
     def with_increase(self, increase: Increase) -> Self:
-        queues = [
-            queue.model_copy(update=counts)
-            for queue in self.queues
-            if (counts := increase.items.get(queue.counter_key(), {})).keys() == {"packets", "drops"}
-        ]
+        queues = []
+        for queue in self.queues:
+            counts = increase.items.get(queue.counter_key(), {})
+            if counts.keys() == {"packets", "drops"}:
+                queues.append(queue.model_copy(update=counts))
         return self.model_copy(update={"seconds": increase.seconds, "queues": queues})
 
 
@@ -179,19 +179,27 @@ def _parse_disciplines(lines: str) -> list[dict[str, str]]:
 
 
 def _select_leaves(disciplines: Sequence[Mapping[str, str]]) -> dict[tuple[str, str, str], Mapping[str, str]]:
-    parents = {(row["device"], row["parent"].partition(":")[0] + ":") for row in disciplines if row["parent"]}
-    manualle = {(row["device"], row["handle"]): row for row in disciplines}
-    return {
-        (row["device"], row["parent"] or "root", row["handle"]): {**row, "ancestors": _name_ancestors(row, manualle)}
-        for row in disciplines
-        if row["kind"] not in _NO_QUEUE and (row["handle"] == "0:" or (row["device"], row["handle"]) not in parents)
-    }
+    parents = {_parent_key(row) for row in disciplines if row["parent"]}
+    qdisc_by_handle = {(row["device"], row["handle"]): row for row in disciplines}
+    leaves: dict[tuple[str, str, str], Mapping[str, str]] = {}
+    for row in disciplines:
+        has_children = row["handle"] != "0:" and (row["device"], row["handle"]) in parents
+        if row["kind"] not in _NO_QUEUE and not has_children:
+            key = (row["device"], row["parent"] or "root", row["handle"])
+            leaves[key] = {**row, "ancestors": _name_ancestors(row, qdisc_by_handle)}
+    return leaves
 
 
-def _name_ancestors(row: Mapping[str, str], manualle: Mapping[tuple[str, str], Mapping[str, str]]) -> str:
+def _parent_key(row: Mapping[str, str]) -> tuple[str, str]:
+    """The device and handle of the parent qdisc. The class "1:10" belongs to the qdisc "1:"."""
+    major_number, _, _ = row["parent"].partition(":")
+    return row["device"], f"{major_number}:"
+
+
+def _name_ancestors(row: Mapping[str, str], qdisc_by_handle: Mapping[tuple[str, str], Mapping[str, str]]) -> str:
     kinds = []
     for _ in range(_MAX_DEPTH):
-        parent = manualle.get((row["device"], row["parent"].partition(":")[0] + ":"))
+        parent = qdisc_by_handle.get(_parent_key(row))
         if parent is None:
             break
         kinds.append(parent["kind"])

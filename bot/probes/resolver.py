@@ -127,14 +127,17 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ResolverFac
         if query_match := _QUERY_LINE.fullmatch(line):
             results[query_match[1]] = query_match
         elif query_match := _EXTRA_QUERY_LINE.fullmatch(line):
-            codes[query_match[1], query_match[2]] = int(query_match[3], 16) & _RCODE_MASK
+            query_kind, address, flags_hex = query_match.groups()
+            codes[query_kind, address] = int(flags_hex, 16) & _RCODE_MASK
         elif query_match := _UPSTREAM_LINE.fullmatch(line):
-            upstreams[sanitize_text(query_match[1], 60)] = query_match[2] == "answered"
+            address, outcome = query_match.groups()
+            upstreams[sanitize_text(address, 60)] = outcome == "answered"
         else:
             raise ParseError(f"expected the result of each query, got {answers[:60]!r}")
     unnamed = not addresses and bool(results)
     servers = [_build_server(address, results.get(address), codes) for address in addresses or results]
-    if len(results) < min(3, len({address for address in addresses if _SERVER.fullmatch(address)})):
+    valid_addresses = {address for address in addresses if _SERVER.fullmatch(address)}
+    if len(results) < min(3, len(valid_addresses)):
         raise ParseError(f"expected a result for each queried server, got {len(results)} for {len(addresses)} servers")
     forwarders = [Forwarder(address=address, answered=answered) for address, answered in sorted(upstreams.items())]
     return ResolverFacts(
@@ -155,7 +158,10 @@ def parse_resolv_conf(lines: Sequence[str]) -> tuple[list[str], list[str], list[
     options: list[str] = []
     for line in lines:
         words = sanitize_text(line.strip(), 600).split()[:_MAX_WORDS]
-        word, *rest = list(takewhile(lambda item: item[0] not in "#;", words)) or [""]
+        words_before_comment = list(takewhile(lambda item: not item.startswith(("#", ";")), words))
+        if not words_before_comment:
+            continue
+        word, *rest = words_before_comment
         if word == "nameserver" and rest and rest[0] not in servers:
             servers.append(rest[0])
         elif word == "search":
@@ -174,20 +180,21 @@ def _build_server(
         return NameServer(
             address=address, asked=False, answered=False, state="", milliseconds=None, tries=0, rcode=None
         )
-    answered = query_match[3] is not None
+    _, state, milliseconds, tries, flags_hex = query_match.groups()
+    answered = milliseconds is not None
     has_local_answer = ("cached", address) in codes or ("own", address) in codes
+    if answered:
+        state = "answered"
+    elif state == "silent" and has_local_answer:
+        state = "cache"
     return NameServer(
         address=address,
         asked=True,
         answered=answered,
-        state="answered"
-        if answered
-        else "cache"
-        if query_match[2] == "silent" and has_local_answer
-        else query_match[2],
-        milliseconds=parse_number(query_match[3]) if answered else None,
-        tries=parse_number(query_match[4]) if answered else 0,
-        rcode=int(query_match[5], 16) & _RCODE_MASK if answered and query_match[5] != "-" else None,
+        state=state,
+        milliseconds=parse_number(milliseconds) if answered else None,
+        tries=parse_number(tries) if answered else 0,
+        rcode=int(flags_hex, 16) & _RCODE_MASK if answered and flags_hex != "-" else None,
         own=codes.get(("own", address)) in _RESOLVED_RCODES,
     )
 

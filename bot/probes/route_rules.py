@@ -66,19 +66,19 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> RouteRulesF
 def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
     rules, _, rest = text.partition("\n\n")
     tables = {match[1]: parse_number(match[2]) for line in rest.splitlines() if (match := _TABLE.fullmatch(line))}
-    interfaces = {row[1].partition("/")[0]: row[0] for line in rest.splitlines() if (row := parse_address_row(line))}
+    address_rows = filter(None, map(parse_address_row, rest.splitlines()))
+    interfaces = {cidr.partition("/")[0]: interface for interface, cidr in address_rows}
     default_count = None if "incomplete" in rest.splitlines() else 0
     for line in rules.splitlines():
         if (match := _RULE.fullmatch(line)) is None:
             raise ParseError(f"expected a routing rule, got {line[:60]!r}")
-        selector = _NOT_A_SELECTOR.sub("", match[2])
-        if lookup := _LOOKUP.search(match[2]):
-            table = lookup[1]
-        else:
-            table = ""
+        priority, rule_text = match.groups()
+        selector = _NOT_A_SELECTOR.sub("", rule_text)
+        lookup = _LOOKUP.search(rule_text)
+        table = lookup[1] if lookup else ""
         if selector != "from all" or table not in BUILT_IN_TABLES:
             yield RouteRule(
-                priority=parse_number(match[1]),
+                priority=parse_number(priority),
                 selector=sanitize_text(selector, 200),
                 table=sanitize_text(table, 60),
                 routes=tables.get(table, default_count),

@@ -72,7 +72,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
     pids, body = split_netns(readings[-1].text)
     default4 = defaultdict[str, list[Route]](list)
     default6 = defaultdict[str, list[Route]](list)
-    refused, interfaces, interfaces6 = (defaultdict[str, list[str]](list) for _ in range(3))
+    refused = defaultdict[str, list[str]](list)
+    interfaces = defaultdict[str, list[str]](list)
+    interfaces6 = defaultdict[str, list[str]](list)
     for pid, file, line in map(parse_process_line, body.splitlines()):
         inode = get_namespace_id(pids, pid)
         words = line.split()
@@ -81,16 +83,19 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
             raise ParseError(f"expected a route, got {line[:60]!r}")
         has_interface = words[0] not in ("Iface", "lo", "*")
         # The entry is created even without an interface: it shows that the namespace's table was read.
-        routed_interfaces = (interfaces6 if ipv6 else interfaces)[inode]
+        routed_interfaces = interfaces6[inode] if ipv6 else interfaces[inode]
         if has_interface:
             routed_interfaces.append(sanitize_text(words[0], 32))
         if len(words) == 1:
             continue
         # A blackhole route has no interface, or loopback if it uses a nexthop object.
         if has_interface and not parse_hexadecimal(words[3]) & _RTF_REJECT:
-            (default6 if ipv6 else default4)[inode].append(_parse_route(words, ipv6=ipv6))
+            default_routes = default6[inode] if ipv6 else default4[inode]
+            default_routes.append(_parse_route(words, ipv6=ipv6))
         elif not ipv6:
-            refused[inode].append(f"{_parse_address(words[1])}/{int(_parse_address(words[5])).bit_count()}")
+            destination = _parse_address(words[1])
+            prefix_length = int(_parse_address(words[5])).bit_count()
+            refused[inode].append(f"{destination}/{prefix_length}")
     if not interfaces:
         raise ParseError("no routing table")
     return RoutesFacts(
@@ -117,12 +122,17 @@ def _parse_address(word: str) -> IPv4Address | IPv6Address:
 
 
 def _parse_route(words: Sequence[str], *, ipv6: bool) -> Route:
-    gateway = _parse_address(words[1 if ipv6 else 2])
+    if ipv6:
+        interface, gateway_hex, metric, _ = words
+        mtu = "0"  # /proc does not show it
+    else:
+        interface, _, gateway_hex, _, metric, _, mtu = words
+    gateway = _parse_address(gateway_hex)
     return Route(
-        interface=sanitize_text(words[0], 32),
+        interface=sanitize_text(interface, 32),
         gateway="" if gateway.is_unspecified else str(gateway),
-        metric=parse_hexadecimal(words[2]) if ipv6 else parse_number(words[4]),
-        mtu=0 if ipv6 else parse_number(words[6]),
+        metric=parse_hexadecimal(metric) if ipv6 else parse_number(metric),
+        mtu=parse_number(mtu),
     )
 
 

@@ -73,7 +73,8 @@ def _parse_filters(lines: str) -> ReversePathFilter:
     for line in lines.split("\n"):
         if (row := _ROW.fullmatch(line)) is None:
             raise ParseError(f"expected {_EXPECTED}, got {line[:60]!r}")
-        values[row[1]] = int(row[2])
+        interface, mode = row.groups()
+        values[interface] = int(mode)
     return compute_effective_filters(values)
 
 

@@ -67,7 +67,9 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ScriptsFact
 
 def _build_script(name: str, lines: defaultdict[str, list[str]]) -> Script:
     digests = dict(line.split() for line in lines["sha256"])
-    needed = {"command", "declaration", *(["rollback"] if lines["rollback"] else [])}
+    needed = {"command", "declaration"}
+    if lines["rollback"]:
+        needed.add("rollback")
     is_declared = all(lines[key] for key in ("description", "risk", "user", "timeout", "command"))
     if not is_declared or not (lines["refused"] or digests.keys() == needed):
         raise ParseError(f"the declaration of script {name[:40]} is incomplete")

@@ -5,13 +5,13 @@ That takes milliseconds even when it is empty, so it is read only in namespaces 
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from ipaddress import ip_address
 
 from bot.core.visit.probe import Cost, Facts, Gather, JoinedFacts, ParseError, PartialFacts, Probe, Reading, Scope
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Seconds
-from bot.probes._text import explain_inaccessible, parse_number
+from bot.probes._text import explain_inaccessible, format_socket, parse_number
 from bot.probes.netns import label_namespaces
 
 MAX_LISTED = 500
@@ -69,22 +69,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SilentPeersF
     counts: dict[str, int] = {}
     for line in readings[-1].text.splitlines():
         if row := _PEER.fullmatch(line):
-            local = _read_address(row[10])
-            peers.append(
-                SilentPeer(
-                    netns=row[1],
-                    netns_label=labels[row[1]],
-                    address=_read_address(row[2]),
-                    port=parse_number(row[3]),
-                    client=row[4] == "1",
-                    connections=parse_number(row[5]),
-                    connects=parse_number(row[6]),
-                    waiting=parse_number(row[7]),
-                    tries=parse_number(row[8]),
-                    seconds=parse_number(row[9]) / 100,
-                    local=f"{f'[{local}]' if ':' in local else local}:{row[11]}",
-                )
-            )
+            peers.append(_build_peer(row, labels))
             continue
         match line.split():
             case ["read" | "more" as name, number]:
@@ -98,6 +83,25 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SilentPeersF
     peers.sort(key=lambda peer: (peer.client, -peer.seconds, peer.netns, peer.address, peer.port))
     unseen = explain_inaccessible("the connections", inaccessible, labels)
     return SilentPeersFacts(peers=peers, more=counts.get("more", 0), unseen=unseen)
+
+
+def _build_peer(row: re.Match[str], labels: Mapping[str, str]) -> SilentPeer:
+    netns, address, port, client_flag, *numbers, local_address, local_port = row.groups()
+    connections, connects, queued_bytes, retransmits, centiseconds = map(parse_number, numbers)
+    local_endpoint = format_socket(_read_address(local_address), local_port)
+    return SilentPeer(
+        netns=netns,
+        netns_label=labels[netns],
+        address=_read_address(address),
+        port=parse_number(port),
+        client=client_flag == "1",
+        connections=connections,
+        connects=connects,
+        waiting=queued_bytes,
+        tries=retransmits,
+        seconds=centiseconds / 100,
+        local=local_endpoint,
+    )
 
 
 def _read_address(word: str) -> str:

@@ -145,6 +145,5 @@ def widen_probe(key: str) -> Probe[SysctlFacts]:
         raise RequestError(f'netdiag only shows non-secret net.* sysctls, not "{sanitize_text(key, 80)}"')
     is_extra_key = re.fullmatch(r"net(?:\.[\w-]{1,64}){2,8}", key, re.ASCII) and key not in KEYS
     gather = replace(_build_gather(_PATHS, 0), extra_script='[ -z "$sysctl_path" ] || grep -sH "" "$sysctl_path"')
-    return with_parameters(
-        replace(PROBE, gather=gather), sysctl_path=SYSCTL_ROOT + key.replace(".", "/") if is_extra_key else ""
-    )
+    extra_path = SYSCTL_ROOT + key.replace(".", "/") if is_extra_key else ""
+    return with_parameters(replace(PROBE, gather=gather), sysctl_path=extra_path)

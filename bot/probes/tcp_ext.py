@@ -101,7 +101,10 @@ def measure_growth(before: Mapping[str, int], after: Mapping[str, int], seconds:
     """Return each counter's value, increase and rate. One that fell was reset, unless it wrapped at 32 bits."""
     delta = {}
     for name, value in after.items():
-        if name in before and name not in _GAUGES and (increase := subtract_counter(value, before[name])) is not None:
+        if name not in before or name in _GAUGES:
+            continue
+        increase = subtract_counter(value, before[name])
+        if increase is not None:
             delta[name] = increase
     rate = {name: round(increase / seconds, 3) if increase else 0.0 for name, increase in delta.items()}
     return {"value": dict(after), "delta": delta, "rate": rate}
@@ -115,7 +118,8 @@ def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, dic
     """Return the counters of each namespace. `headers` are those that were printed so far, by group."""
     pids, body = split_netns(text)
     lines = _LINE.findall(body)
-    if len(lines) != len(raw_lines := body.splitlines()):
+    raw_lines = body.splitlines()
+    if len(lines) != len(raw_lines):
         invalid = next(line for line in raw_lines if not _LINE.fullmatch(line))
         raise ParseError(f"expected counters, got {invalid[:60]!r}")
     by_namespace: dict[str, dict[str, int]] = {}
@@ -134,7 +138,8 @@ def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, dic
 
 
 def _parse_header(row: str, group: str) -> tuple[str, ...]:
-    prefix = group[:-1] if group[:-1] in _PREFIXED else ""
+    group_name = group.removesuffix(":")
+    prefix = group_name if group_name in _PREFIXED else ""
     return tuple(prefix + name for name in row.split())
 
 

@@ -123,19 +123,17 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> TcpRetransmi
         if row := _ROW.fullmatch(line):
             connections.append(_build_connection(row, labels))
         elif echo := _ECHO.fullmatch(line):
-            pings.setdefault((echo[1], sanitize_text(echo[2], 60)), {})[parse_number(echo[3])] = _PING_STATUS.get(
-                echo[4]
-            )
+            netns, address, size, exit_status = echo.groups()
+            answered_by_size = pings.setdefault((netns, sanitize_text(address, 60)), {})
+            answered_by_size[parse_number(size)] = _PING_STATUS.get(exit_status)
         elif omitted := _MORE.fullmatch(line):
             more += parse_number(omitted[2])
         else:
             raise ParseError(f"expected a connection or a ping result, got {line[:60]!r}")
     for connection in connections:
-        if (
-            connection.state == "ESTAB"
-            and connection.tries >= STALL_RETRANSMITS
-            and connection.send_q >= max(1, connection.mss)
-        ):
+        is_stalled = connection.state == "ESTAB" and connection.tries >= STALL_RETRANSMITS
+        has_full_segment = connection.send_q >= max(1, connection.mss)
+        if is_stalled and has_full_segment:
             pings.setdefault((connection.netns, connection.peer_address), {connection.pmtu: None})
     connections.sort(
         key=lambda retransmitting: (
@@ -155,21 +153,22 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> TcpRetransmi
 
 
 def _build_connection(row: "re.Match[str]", labels: Mapping[str, str]) -> Retransmitting:
-    address = row[5].rpartition(":")[0].strip("[]").removeprefix("::ffff:")
+    netns, state, send_q, local, peer, tries, resent, mss, pmtu, sacked, large_acknowledged = row.groups(default="0")
+    address = peer.rpartition(":")[0].strip("[]").removeprefix("::ffff:")
     return Retransmitting(
-        netns=row[1],
-        netns_label=labels[row[1]],
-        state=row[2],
-        local=sanitize_text(row[4], 80),
-        peer=sanitize_text(row[5], 80),
+        netns=netns,
+        netns_label=labels[netns],
+        state=state,
+        local=sanitize_text(local, 80),
+        peer=sanitize_text(peer, 80),
         peer_address=sanitize_text(address, 60),
-        send_q=parse_number(row[3]),
-        tries=parse_number(row[6]),
-        resent=parse_number(row[7]),
-        mss=parse_number(row[8]),
-        pmtu=parse_number(row[9]),
-        sacked=parse_number(row[10] or "0"),
-        large_acknowledged=row[11] == "1",
+        send_q=parse_number(send_q),
+        tries=parse_number(tries),
+        resent=parse_number(resent),
+        mss=parse_number(mss),
+        pmtu=parse_number(pmtu),
+        sacked=parse_number(sacked),
+        large_acknowledged=large_acknowledged == "1",
         peer_internal=is_internal(address),
     )
 

@@ -85,10 +85,12 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UdpSocketsFa
     sockets = []
     for (netns, inode), words in after.items():
         old = before.get((netns, inode))
-        new_drops = parse_number(words[-1]) - (parse_number(old[-1]) if old else 0)
+        drops_before = parse_number(old[-1]) if old else 0
+        new_drops = parse_number(words[-1]) - drops_before
         if new_drops <= 0:
             continue
         pid = owners.get(inode, 0)
+        process_name, _ = processes.get(pid, ("", 0))
         membership = parse_cgroup(cgroups.get(pid, ()))
         local, port = parse_address(words[1])
         sockets.append(
@@ -102,7 +104,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UdpSocketsFa
                 rate=round(new_drops / seconds, 2),
                 queued=parse_queued_bytes(words),
                 pid=pid,
-                process=sanitize_text(processes.get(pid, ("", 0))[0], 64),
+                process=sanitize_text(process_name, 64),
             )
         )
     sockets.sort(key=lambda socket: (-socket.drops_now, socket.inode))
@@ -115,7 +117,8 @@ def _parse_sockets(text: str) -> tuple[dict[tuple[str, str], list[str]], str]:
     sockets: dict[tuple[str, str], list[str]] = {}
     for pid, _, line in parse_process_lines(row for row in rows.splitlines() if row):
         words = split_row(line)
-        sockets[get_namespace_id(pids, pid), words[9]] = words
+        inode = words[9]
+        sockets[get_namespace_id(pids, pid), inode] = words
     return sockets, rest
 
 
@@ -124,7 +127,7 @@ def split_row(line: str) -> list[str]:
     words = line.split()
     if len(words) != 13 or not _PORT.fullmatch(words[1]) or not words[9].isdecimal():  # noqa: PLR2004 - its columns
         raise ParseError(f"expected a row of /proc/net/udp, got {line[:60]!r}")
-    parse_number(words[-1])
+    parse_number(words[-1])  # only to reject a malformed drop count
     return words
 
 

@@ -77,6 +77,7 @@ GATHER = Gather((), extra_script=_MANAGER, awk=FIND_SSH_CONNECTION + read_script
 
 SCRIPT = FOLLOW_SSH_CONNECTION + LIST_PROCESSES + LIST_PID_FILES + read_script(__name__, "units.list.sh")
 
+_MAX_PROCESS_TREE_DEPTH = 64
 _NAME = re.compile(r"[A-Za-z0-9:_.\\@-]{1,255}")
 # Old versions of systemd print the first form.
 _STREAM = re.compile(r"^ListenStream=(.+)$|^Listen=(.+) \(Stream\)$", re.MULTILINE)
@@ -174,8 +175,9 @@ def _parse_pid_files(manager: str, listing: Sequence[str], processes: Sequence[s
         words = line.split()
         if len(words) != 3:  # noqa: PLR2004 - pid, parent, start time
             raise ParseError(f"expected pid, parent and start time, got {line[:60]!r}")
-        pid = parse_number(words[0])
-        parent[pid], started[pid] = parse_number(words[1]), parse_number(words[2])
+        pid, parent_pid, start_time = map(parse_number, words)
+        parent[pid] = parent_pid
+        started[pid] = start_time
     units: dict[str, Unit] = {}
     for line in listing:
         name, _, word = line.partition(" ")
@@ -198,7 +200,9 @@ def _assign_descendants(units: Mapping[str, Unit], parent: Mapping[int, int]) ->
     for pid in parent:
         ancestors: list[int] = []
         current = pid
-        while current in parent and current not in unit_by_pid and current not in ancestors and len(ancestors) < 64:  # noqa: PLR2004 - deep enough
+        while current in parent and current not in unit_by_pid:
+            if current in ancestors or len(ancestors) >= _MAX_PROCESS_TREE_DEPTH:
+                break
             ancestors.append(current)
             current = parent[current]
         if current in unit_by_pid:

@@ -81,7 +81,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> VethsFacts:
     if mounts.strip() == "nameless":
         raise NotApplicable("iproute2 before 4.18 does not show the name of a veth peer's namespace")
     alive = set(pids.values())
-    pinned = {mount[2]: mount[1] for line in mounts.splitlines() if (mount := _PINNED.match(line))}
+    pinned = {}
+    for mount in filter(None, map(_PINNED.match, mounts.splitlines())):
+        inode, name = mount.groups()
+        pinned[name] = inode
     rows = links.strip("\n").splitlines()
     orphans: list[Veth] = []
     for line in rows:

@@ -101,29 +101,31 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> VhostFacts:
     if not options_by_pid and not denied_pids:
         raise ParseError("expected virtual machines or 'absent', got neither")
     machines = [_build_machine(pid, options, vhost_fds.get(pid, 0)) for pid, options in sorted(options_by_pid.items())]
-    unseen = [
-        f"the file descriptors of {len(denied_pids)} VM(s) cannot be read (pid {pid}): {DENIED}"
-        for pid in denied_pids[:1]
-    ]
+    unseen = []
+    if denied_pids:
+        unseen.append(
+            f"the file descriptors of {len(denied_pids)} VM(s) cannot be read (pid {denied_pids[0]}): {DENIED}"
+        )
     loaded = True if "loaded" in lines else None
     return VhostFacts(device="device" in lines, loaded=loaded, machines=machines, module=module, unseen=unseen)
 
 
 def _build_machine(pid: int, options: Sequence[tuple[str, str]], vhost_fds: int) -> Machine:
     name = next((value for option, value in options if option == "name"), "")
-    backends = {
-        backend["id"]: backend
-        for option, value in options
-        if option == "netdev" and "id" in (backend := parse_option(value))
-    }
+    netdevs = [parse_option(value) for option, value in options if option == "netdev"]
+    backends = {netdev["id"]: netdev for netdev in netdevs if "id" in netdev}
     models: dict[str, str] = {}
     for option, value in options:
-        if option == "device" and (device := parse_option(value)).get("netdev") in backends:
-            models[device["netdev"]] = device.get("driver", device.get("", ""))
-        if option == "nic" and (nic := parse_option(value)).get("", "") in _TAPS:
-            key = nic.get("id", f"nic{len(backends)}")
-            backends[key] = {**nic, "type": nic[""]}
-            models[key] = nic.get("model", "virtio-net")
+        if option == "device":
+            device = parse_option(value)
+            if device.get("netdev") in backends:
+                models[device["netdev"]] = device.get("driver", device.get("", ""))
+        elif option == "nic":
+            nic = parse_option(value)
+            if nic.get("") in _TAPS:
+                key = nic.get("id", f"nic{len(backends)}")
+                backends[key] = {**nic, "type": nic[""]}
+                models[key] = nic.get("model", "virtio-net")
     taps = {key: backend for key, backend in backends.items() if (backend.get("type") or backend.get("", "")) in _TAPS}
     virtio = {key: backend for key, backend in taps.items() if models.get(key, "").startswith("virtio")}
     requested = {key for key, backend in virtio.items() if _uses_vhost(backend)}
@@ -152,9 +154,13 @@ def parse_option(value: str) -> dict[str, str]:
             return {}
         return {str(key): str(part).lower() if isinstance(part, bool) else str(part) for key, part in document.items()}
     fields: dict[str, str] = {}
+    # QEMU escapes a comma in a value by doubling it.
     for part in re.split(r"(?<!,),(?!,)", value):
         key, equals, rest = part.partition("=")
-        fields.setdefault(key if equals else "", rest if equals else key)
+        if equals:
+            fields.setdefault(key, rest)
+        else:
+            fields.setdefault("", part)
     return fields
 
 

@@ -71,7 +71,8 @@ class _Listing:
         elif path == ["state"] and value in ("ok", *_PROBLEMS):
             self.state = value
         elif path and self.objects:
-            self.objects[-1][1][tuple(path)] = value
+            _, current_record = self.objects[-1]
+            current_record[tuple(path)] = value
 
     def list_records(self, *kinds: str) -> Iterator[records.Record]:
         return (record for kind, record in self.objects if kind in kinds)
@@ -87,13 +88,16 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerEn
     containers = []
     networks = []
     # Root's engines come first.
-    for source, listing in sorted(listings.items(), key=lambda item: (item[0].isdigit(), item[0])):
+    for source in sorted(listings, key=lambda source: (source.isdigit(), source)):
+        listing = listings[source]
         engine = _build_engine(source, listing, users)
         engines.append(engine)
         containers += _list_containers(listing, engine, namespaces)
         built = (records.build_network(record, engine) for record in listing.list_records("network"))
         networks += sorted(filter(None, built), key=lambda network: network.name)
-        title = engine.engine.capitalize() + (f" of user {engine.user}" if engine.user else "")
+        title = engine.engine.capitalize()
+        if engine.user:
+            title += f" of user {engine.user}"
         if listing.partial:
             unseen.append(f"{title} was read only in part: there are too many containers")
         elif engine.state != "ok":
@@ -114,7 +118,8 @@ def _split_listings(text: str) -> tuple[dict[str, _Listing], dict[str, str], dic
             uid, _, name = rest.partition(" ")
             users[uid] = name if _USER.fullmatch(name) else uid
         elif link := _NAMESPACE.fullmatch(line):
-            namespaces[link[1]] = link[2]
+            pid, netns = link.groups()
+            namespaces[pid] = netns
         elif _SOURCE.fullmatch(source):
             listings.setdefault(source, _Listing()).add_line(rest)
         else:

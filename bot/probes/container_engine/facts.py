@@ -146,7 +146,9 @@ class Network(OfEngine):
     def list_bridge_subnets(self) -> list[Subnet]:
         """The IPv4 subnets whose gateway address must be on a bridge in the host's namespace."""
         has_gateway = self.bridge and self.addressed and not self.user and not self.internal
-        return [subnet for subnet in self.subnets if has_gateway and ":" not in subnet.subnet]
+        if not has_gateway:
+            return []
+        return [subnet for subnet in self.subnets if ":" not in subnet.subnet]
 
 
 class ContainerEngineFacts(PartialFacts):

@@ -58,15 +58,23 @@ class _KernelState:
 
     def add_line(self, line: str) -> None:
         if match := _BRIDGE.fullmatch(line):
-            self.bridges[match[1]] = _Device(bool(int(match[2], 16) & _IFF_UP), match[3] == "veth")
+            name, flags_hex, port_kind = match.groups()
+            self.bridges[name] = _Device(
+                is_up=bool(int(flags_hex, 16) & _IFF_UP), has_only_containers=port_kind == "veth"
+            )
         elif match := _TARGET.fullmatch(line):
-            ports = range(int(match[2] or 0), int(match[3] or match[2] or _LAST_PORT) + 1)
-            self.targets.setdefault(match[1], []).append(ports)
+            address, first_port, last_port = match.groups()
+            ports = range(_LAST_PORT + 1)  # a target without a port covers all ports
+            if first_port:
+                ports = range(int(first_port), int(last_port or first_port) + 1)
+            self.targets.setdefault(address, []).append(ports)
         elif match := _LISTENER.fullmatch(line):
-            listener = int(match[3], 16), parse_socket_address(match[2]).is_loopback
-            self.listeners.setdefault(int(match[1]), set()).add(listener)
+            pid, address_hex, port_hex = match.groups()
+            listener = int(port_hex, 16), parse_socket_address(address_hex).is_loopback
+            self.listeners.setdefault(int(pid), set()).add(listener)
         elif row := parse_address_row(line):
-            self.addresses.setdefault(row[0], []).append(row[1])
+            interface, cidr = row
+            self.addresses.setdefault(interface, []).append(cidr)
         elif re.fullmatch(r"none|bridges|target \S+|exempt (docker|podman)|listed [0-9]+", line):
             self.markers.add(line)
         else:

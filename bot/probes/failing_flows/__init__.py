@@ -6,7 +6,7 @@ compared rather than sockets, because clients time out and retry.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from bot.core.path.internal import is_internal
 from bot.core.text import format_first_names
@@ -92,7 +92,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
                 flows.append(flow)
         flows += filter(None, (_evaluate_packets(scope, observed, rows, other_facts) for observed in rows.observed))
         closed += list_closed_ports(scope, rows, other_facts, rare=False)
-        working |= set() if scope.pid else list_working(rows)
+        if not scope.pid:
+            working |= list_working(rows)
         unanswered += _list_unanswered(scope, rows)
         flows += _list_queries(scope, rows)
         full += _list_full_servers(scope, rows)
@@ -100,15 +101,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
         queued += _list_queued(scope, rows)
         transfers += {(transfer.peer, transfer.port): transfer for transfer in _list_transfers(scope, rows)}.values()
     flows += (flow for flow in closed if flow.confirmed)
-    flows += filter(
-        None, (_evaluate_unreplied(list(scopes.values()), unreplied, other_facts) for unreplied in unreplied)
-    )
+    flows += filter(None, (_evaluate_unreplied(list(scopes.values()), entries, other_facts) for entries in unreplied))
     destinations = {(flow.to, flow.port) for flow in flows}  # sockets and conntrack entries are better evidence
     flows += (flow for flow in unanswered if (flow.to, flow.port) not in destinations)
     unseen = explain_inaccessible("the connections", inaccessible, labels)
-    for reason, text in SKIP_REASONS.items():
-        if names := [labels[netns] for netns, rows in namespaces.items() if reason in rows.skipped]:
-            unseen.append(text.format(format_first_names(names, 3)))
+    unseen += _explain_skipped(namespaces, labels)
     return FailingFlowsFacts(
         flows=_deduplicate(flows)[:MAX_FLOWS],
         listeners=listeners,
@@ -121,6 +118,13 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
         unseen=unseen,
         **logs,
     )
+
+
+def _explain_skipped(namespaces: Mapping[str, NamespaceRows], labels: Mapping[str, str]) -> Iterator[str]:
+    for reason, template in SKIP_REASONS.items():
+        names = [labels[netns] for netns, rows in namespaces.items() if reason in rows.skipped]
+        if names:
+            yield template.format(format_first_names(names, 3))
 
 
 def _evaluate_sockets(
@@ -143,8 +147,9 @@ def _evaluate_sockets(
     else:
         earlier = _find_earlier_seconds(scope, group, other_facts)
         is_persistent = group.kind == "stalled" or earlier is not None or group.seconds > 1
-        confirmed = (has_enough and is_persistent) or max(group.seconds, earlier or 0) >= LONG_WAIT_SECONDS
-        confirmed = confirmed and not is_mail_delivery(process, group.peer, group.port)
+        has_waited_long = max(group.seconds, earlier or 0) >= LONG_WAIT_SECONDS
+        is_significant = (has_enough and is_persistent) or has_waited_long
+        confirmed = is_significant and not is_mail_delivery(process, group.peer, group.port)
     if group.inbound:
         endpoints = (group.peer, group.local, group.port)
     else:
@@ -174,9 +179,8 @@ def _evaluate_packets(
 ) -> FailingFlow | None:
     """The failing flow that these packets show, or None for connections that a listener takes and for scans."""
     has_enough = observed.packets >= MIN_CONNECTIONS
-    if (
-        observed.kind == "closed"
-    ):  # a sender of logs or metrics often outlives its receiver, so this is only a suspicion
+    if observed.kind == "closed":
+        # A sender of logs or metrics often outlives its receiver, so this is only a suspicion.
         endpoints = observed.peer, observed.local, observed.port
         if has_enough:
             return scope.build_flow("refused", "inbound", endpoints, observed.packets, protocol="udp")
@@ -190,21 +194,18 @@ def _evaluate_packets(
         return mark_total_failure(flow, rows, other_facts)
     endpoints = observed.peer, observed.local, observed.port
     bound = {address for address, port in rows.listeners if port == observed.port}
-    has_listener = not bound.isdisjoint({observed.local, "*", "::" if ":" in observed.local else "0.0.0.0"})  # noqa: S104
+    wildcard = "::" if ":" in observed.local else "0.0.0.0"  # noqa: S104
+    has_listener = not bound.isdisjoint({observed.local, "*", wildcard})
     if observed.kind == "unroutable":
         return scope.build_flow("unroutable", "inbound", endpoints, observed.packets, confirmed=has_listener)
-    if (
-        observed.kind != "attempted"
-        or has_listener
-        or observed.peer == observed.local
-        or not is_internal(observed.peer)
-    ):
+    is_unserved = observed.kind == "attempted" and not has_listener
+    if not is_unserved or observed.peer == observed.local or not is_internal(observed.peer):
         return None
     return scope.build_flow("refused", "inbound", endpoints, observed.packets)
 
 
 def _list_unanswered(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[FailingFlow]:
-    """The SYNs of internal clients that arrived and got no reply. Firewalls drop those of strangers all the time."""
+    """The SYNs of internal clients that arrived and got no reply. Firewalls drop external ones all the time."""
     for observed in rows.observed:
         if observed.kind in _NO_REPLY and is_internal(observed.peer):
             endpoints = observed.peer, observed.local, observed.port
@@ -253,7 +254,8 @@ def _deduplicate(flows: Sequence[FailingFlow]) -> list[FailingFlow]:
     outbound_targets = {(flow.to, flow.port) for flow in flows if flow.direction == "outbound" and flow.confirmed}
     unique: dict[tuple[object, ...], FailingFlow] = {}
     for flow in ranked:
-        if flow.pid and flow.closed and flow.direction == "inbound" and (flow.to, flow.port) in outbound_targets:
+        is_closed_container_port = flow.pid != 0 and flow.closed and flow.direction == "inbound"
+        if is_closed_container_port and (flow.to, flow.port) in outbound_targets:
             continue
         if flow.direction == "inbound" and (flow.netns, flow.to, flow.port) not in outages:
             client = flow.source
@@ -285,7 +287,8 @@ def _describe_listener(scope: NamespaceScope, group: SocketGroup, rows: Namespac
 
 def _list_closing_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[ClosingServer]:
     for port, (client, closed, attempts) in rows.closing.items():
-        pid = max(rows.acceptors.get(port) or {0}, key=rows.messages.__contains__)
+        # Prefer a process that has logged something.
+        pid = max(rows.acceptors.get(port) or {0}, key=lambda candidate: candidate in rows.messages)
         yield ClosingServer(
             netns=scope.netns,
             netns_label=scope.label,
@@ -327,7 +330,8 @@ def _list_full_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[F
         counts = [sample.accepted for sample in samples]
         connections = samples[-1]._replace(accepted=min(counts))
         steady = len(samples) > 1 and max(counts) - min(counts) <= CLOSING_TOLERANCE
-        if steady and attempts >= MIN_CONNECTIONS and 2 * attempts > sum(arrival.packets for arrival in arrivals):
+        gets_most_attempts = 2 * attempts > sum(arrival.packets for arrival in arrivals)
+        if steady and attempts >= MIN_CONNECTIONS and gets_most_attempts:
             yield FullServer(
                 netns=scope.netns,
                 netns_label=scope.label,
@@ -343,7 +347,9 @@ def _list_transfers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[Limi
 
     A slow reader's window is zero or varies, and it moves several of its small windows at once after each read.
     """
-    for samples in (samples for samples in rows.transfers.values() if len(samples) >= SAMPLE_COUNT):
+    for samples in rows.transfers.values():
+        if len(samples) < SAMPLE_COUNT:
+            continue
         before = samples[0]
         after = samples[-1]
         rate = (after.sent - before.sent) / max(0.01, after.uptime - before.uptime)

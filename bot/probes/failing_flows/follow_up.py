@@ -95,7 +95,8 @@ def _list_outbound(scope: NamespaceScope, rows: NamespaceRows) -> Sequence[Faili
 
 
 def _parse_logs(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FailingFlowsFacts:
-    return FailingFlowsFacts(flows=[], listeners=[], transfers=[], **split_logs(readings[-1].text)[1])
+    _, log_fields = split_logs(readings[-1].text)
+    return FailingFlowsFacts(flows=[], listeners=[], transfers=[], **log_fields)
 
 
 _BASE_VARIANT = replace(PROBE, gather=None, sampling=Sampling.ONCE, after=(), labels=(), optional_after=())

@@ -35,7 +35,8 @@ def split_logs(output: str) -> tuple[list[str], Mapping[str, Any]]:
                 message=sanitize_text(message, 200),
                 seconds_ago=None if age is None else float(age),
             )
-            (ongoing if age is None else earlier)[kind].append(entry)
+            messages_by_kind = ongoing if age is None else earlier
+            messages_by_kind[kind].append(entry)
         elif line.startswith("unreadable "):
             unreadable.append(sanitize_text(line.removeprefix("unreadable "), MAX_LOG_NAME))
         elif line == "idle":

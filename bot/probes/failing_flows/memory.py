@@ -1,7 +1,7 @@
 """Remembers what has worked on a host, so that its total failure is a warning however few clients there are.
 
 A client that seldom retries is rarely seen in a sample, but each failed attempt raises a counter. A rise above the
-usual rate therefore asks for a second, longer look.
+usual rate therefore triggers a second, longer visit.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -21,10 +21,10 @@ MAX_REMEMBERED = 200
 MAX_OUTAGES = 5
 RETENTION_SECONDS = 7 * DAY
 OUTAGE_RETENTION_SECONDS = 30 * MINUTE
-"""A client may retry less often than it is watched, so one look without an attempt does not end an outage."""
+"""A client may retry less often than it is watched, so one visit without an attempt does not end an outage."""
 SHORT_PERIOD = 2 * MINUTE
 
-# It takes three more failures than usual to look again, or fewer if they came this close together.
+# It takes three more failures than usual to visit again, or fewer if they came this close together.
 MIN_FAILURES = 3
 SECONDS_PER_FAILURE = 30
 
@@ -89,7 +89,8 @@ class TrafficVisit:
         if self.memory.outages:
             return True
         if self.seconds is None:  # the totals may be months old, so refusals have to be most of what happened
-            return 0 < self._counter_delta("refused") >= self._counter_delta("accepted") - MIN_ARRIVALS / 2
+            refusals = self._counter_delta("refused")
+            return refusals > 0 and refusals >= self._counter_delta("accepted") - MIN_ARRIVALS / 2
         min_excess = min(MIN_FAILURES, self.seconds / SECONDS_PER_FAILURE)
         expected = {
             name: BASELINE_FACTOR * self.memory.usual.get(name, 0.0) * self.seconds for name in FAILURE_COUNTERS
@@ -113,7 +114,9 @@ class TrafficVisit:
         outage_flows = {_flow_key(outage.flow): outage.flow for outage in outages}
         flows = [*outage_flows.values(), *(flow for flow in sampled if _flow_key(flow) not in outage_flows)]
         failing = [flow for flow in flows if flow.confirmed and flow.total and not flow.pid]
-        in_use = [*self.facts.working, *(follow_up.working if follow_up else ())]
+        in_use = list(self.facts.working)
+        if follow_up:
+            in_use += follow_up.working
         in_use += (_destination_name(flow) for flow in failing if flow.direction == "outbound")
         closed = [_destination_name(flow) for flow in failing if flow.closed]
         memory = TrafficMemory(
@@ -164,15 +167,11 @@ class TrafficVisit:
         for outage in self.memory.outages:
             flow = outage.flow
             key = _flow_key(outage.flow)
+            is_recent = self.now - outage.seen < OUTAGE_RETENTION_SECONDS
             if key in outages:
                 updated = flow.model_copy(update={"connections": outages[key].flow.connections})
                 outages[key] = Outage(flow=updated, seen=self.now)
-            elif (
-                follow_up
-                and may_continue
-                and self.now - outage.seen < OUTAGE_RETENTION_SECONDS
-                and not _is_working(flow, follow_up)
-            ):
+            elif follow_up and may_continue and is_recent and not _is_working(flow, follow_up):
                 outages[key] = outage
         return sorted(outages.values(), key=lambda outage: _flow_key(outage.flow))[:MAX_OUTAGES]
 
@@ -194,7 +193,8 @@ def _confirm(flow: FailingFlow) -> FailingFlow:
 
 def _is_rare(flow: FailingFlow) -> bool:
     is_local = flow.closed and flow.direction == "outbound"
-    return flow.total and flow.connections < (MIN_LOCAL_ATTEMPTS if is_local else MIN_CONNECTIONS)
+    min_attempts = MIN_LOCAL_ATTEMPTS if is_local else MIN_CONNECTIONS
+    return flow.total and flow.connections < min_attempts
 
 
 def _destination_name(flow: FailingFlow) -> str:
@@ -218,8 +218,7 @@ def _is_working(flow: FailingFlow, follow_up: RareFailures) -> bool:
 
 def _refresh(previous: Mapping[str, float], active: Iterable[str], now: float) -> Mapping[str, float]:
     """Keep the most recent entries. Public addresses come and go in large numbers, so they are dropped first."""
-    entries = {name: min(at, now) for name, at in previous.items() if now - at < RETENTION_SECONDS} | dict.fromkeys(
-        active, now
-    )
+    entries = {name: min(at, now) for name, at in previous.items() if now - at < RETENTION_SECONDS}
+    entries |= dict.fromkeys(active, now)
     ranked = sorted(entries, key=lambda name: (not is_internal(name.partition(" ")[0]), -entries[name], name))
     return {name: float(round(entries[name])) for name in ranked[:MAX_REMEMBERED]}

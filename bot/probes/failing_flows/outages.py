@@ -14,12 +14,12 @@ from bot.probes.keepalived import KeepalivedFacts
 
 MIN_SCANNED_PORTS = 5
 
-# Attempts in two seconds that are an outage. It takes more from strangers, and at a container that may be starting.
+# Attempts in two seconds that are an outage. More are needed from external clients, and at a starting container.
 MIN_ATTEMPTS = 2
 MIN_UNCERTAIN_ATTEMPTS = 3
 
 MIN_SHARE = 0.75
-"""Scanners spread over many ports, so strangers are clients only if one port gets this share of their attempts."""
+"""Scanners spread over many ports, so external peers count as clients only if one port gets this share of attempts."""
 MONITORS = frozenset({"prometheus", "vmagent", "blackbox_export"})
 BALANCERS = frozenset({"haproxy", "nginx", "envoy", "traefik", "keepalived"})
 MAIL_SENDERS = frozenset({"smtp", "exim", "exim4", "sendmail", "sendmail-mta", "qmail-remote"})
@@ -83,6 +83,7 @@ def list_closed_ports(
     for attempt in attempts:
         if ports_tried[attempt.peer] < MIN_SCANNED_PORTS:
             by_port[attempt.local, attempt.port].append(attempt)
+    total_packets = _count_packets(attempts)
     for (address, port), clients in by_port.items():
         virtual = address in _list_virtual_addresses(scope.netns, other_facts)
         internal = [client for client in clients if is_internal(client.peer)]
@@ -97,10 +98,10 @@ def list_closed_ports(
             enough = _count_packets(clients) >= MIN_ATTEMPTS
         else:
             enough = not rare and _count_packets(clients) >= MIN_UNCERTAIN_ATTEMPTS
-        confirmed = _count_packets(internal) >= min_attempts or (
-            enough and _count_packets(clients) >= MIN_SHARE * _count_packets(attempts)
-        )
-        endpoints = (internal or clients)[0].peer, address, port
+        is_main_target = _count_packets(clients) >= MIN_SHARE * total_packets
+        confirmed = _count_packets(internal) >= min_attempts or (enough and is_main_target)
+        example_client = internal[0] if internal else clients[0]
+        endpoints = example_client.peer, address, port
         yield scope.build_flow(
             "refused",
             "inbound",

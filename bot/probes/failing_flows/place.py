@@ -19,6 +19,17 @@ class NamespaceScope:
         """A group in this namespace. `endpoints` are the client's address, and the server's address and port."""
         source, to, port = endpoints
         return FailingFlow.model_validate(
-            {"netns": self.netns, "netns_label": self.label, "pid": self.pid, "kind": kind, "direction": direction}
-            | {"protocol": "tcp", "source": source, "to": to, "port": port, "connections": connections, **extra}
+            {
+                "netns": self.netns,
+                "netns_label": self.label,
+                "pid": self.pid,
+                "kind": kind,
+                "direction": direction,
+                "protocol": "tcp",
+                "source": source,
+                "to": to,
+                "port": port,
+                "connections": connections,
+                **extra,
+            }
         )

@@ -124,11 +124,17 @@ class NamespaceRows:
             case ["acceptor", port, pid]:
                 self.acceptors[parse_number(port)].add(parse_number(pid))
             case ["held", port, accepted, idle, peer, from_peer, pid]:
-                counts = parse_number(accepted), parse_number(idle)
-                connections = AcceptedConnections(*counts, parse_ip(peer), parse_number(from_peer), parse_number(pid))
+                connections = AcceptedConnections(
+                    accepted=parse_number(accepted),
+                    idle=parse_number(idle),
+                    peer=parse_ip(peer),
+                    from_peer=parse_number(from_peer),
+                    pid=parse_number(pid),
+                )
                 self.connections[parse_number(port)].append(connections)
             case ["unresolved" | "diverted" as problem, address]:
-                (self.unresolved if problem == "unresolved" else self.diverted).add(parse_ip(address))
+                clients = self.unresolved if problem == "unresolved" else self.diverted
+                clients.add(parse_ip(address))
             case ["query", local, server]:
                 self.queries.add((local, server))
             case ["still", local, server]:
@@ -137,25 +143,38 @@ class NamespaceRows:
             case ["says", pid, *words]:
                 self.messages[parse_number(pid)] = sanitize_text(" ".join(words), 410)
             case ["transfer", "queued", sending, peer, port, transferred, delay, others, delayed, pid]:
-                flow = (
-                    sending == "1",
-                    parse_ip(peer),
-                    parse_number(port),
-                    parse_number(transferred),
-                    parse_seconds(delay),
+                sample = QueuedSample(
+                    uptime=self.uptime,
+                    sending=sending == "1",
+                    peer=parse_ip(peer),
+                    port=parse_number(port),
+                    transferred=parse_number(transferred),
+                    delay=parse_seconds(delay),
+                    others=parse_number(others),
+                    delayed=parse_number(delayed),
+                    pid=parse_number(pid),
                 )
-                self.queued.append(QueuedSample._make((self.uptime, *flow, *map(parse_number, (others, delayed, pid)))))
+                self.queued.append(sample)
             case ["transfer", limit, inbound, peer, peer_port, local, own_port, sent, window, rtt, scaled, pid] if (
                 limit in _LIMITS
             ):
                 port = own_port if inbound == "1" else peer_port
-                numbers = map(parse_number, (sent, window))
-                endpoint = parse_ip(peer), parse_number(port)
-                row = (self.uptime, limit, *endpoint, *numbers, parse_seconds(rtt), scaled == "1", parse_number(pid))
-                self.transfers[limit, peer, peer_port, local, own_port].append(Transfer._make(row))
+                transfer = Transfer(
+                    uptime=self.uptime,
+                    limit=limit,
+                    peer=parse_ip(peer),
+                    port=parse_number(port),
+                    sent=parse_number(sent),
+                    window=parse_number(window),
+                    rtt=parse_seconds(rtt),
+                    scaled=scaled == "1",
+                    pid=parse_number(pid),
+                )
+                self.transfers[limit, peer, peer_port, local, own_port].append(transfer)
             case _:
-                owner, name, fields = parse_process_stat(parse_process_line(line)[2])
-                ticks = parse_number(fields[11]) + parse_number(fields[12])
+                _, _, stat_line = parse_process_line(line)
+                owner, name, fields = parse_process_stat(stat_line)
+                ticks = parse_number(fields[11]) + parse_number(fields[12])  # utime and stime
                 self.processes[owner].append(ProcessState(sanitize_text(name, 64), fields[0] == "S", ticks))
 
 
@@ -179,19 +198,28 @@ def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[Unr
                     parse_number(total),
                 )
             case ["heard", netns, kind, protocol, peer, port, local, sender, count] if kind in _PACKET_KINDS:
-                endpoints = (
-                    parse_ip(peer),
-                    parse_number(port),
-                    parse_ip(local),
-                    "" if sender == "-" else parse_ip(sender),
+                packets = ObservedPackets(
+                    kind=kind,
+                    protocol="udp" if protocol == "17" else "tcp",
+                    peer=parse_ip(peer),
+                    port=parse_number(port),
+                    local=parse_ip(local),
+                    sender="" if sender == "-" else parse_ip(sender),
+                    packets=parse_number(count),
                 )
-                namespaces[netns].observed.append(
-                    ObservedPackets(kind, "udp" if protocol == "17" else "tcp", *endpoints, parse_number(count))
-                )
+                namespaces[netns].observed.append(packets)
             case ["unreplied", "tcp" | "udp" as protocol, to, port, recent, age, source, translated, pid]:
-                numbers = parse_number(port), parse_number(recent), parse_number(age)
-                origin = parse_ip(source), translated == "1", parse_number(pid)
-                unreplied.append(UnrepliedEntries(protocol, parse_ip(to), *numbers, *origin))
+                entries = UnrepliedEntries(
+                    protocol=protocol,
+                    port=parse_number(port),
+                    recent=parse_number(recent),
+                    seconds=parse_number(age),
+                    source=parse_ip(source),
+                    translated=translated == "1",
+                    pid=parse_number(pid),
+                    to=parse_ip(to),
+                )
+                unreplied.append(entries)
             case _ if current is not None:
                 current.add(line)
             case _:
@@ -217,4 +245,6 @@ _PACKET_KINDS = frozenset({
 
 
 def _strip_port(endpoint: str) -> str:
-    return parse_ip(endpoint.rpartition(":")[0].partition("%")[0].strip("[]").removeprefix("::ffff:"))
+    host, _, _ = endpoint.rpartition(":")
+    address, _, _ = host.partition("%")
+    return parse_ip(address.strip("[]").removeprefix("::ffff:"))

@@ -224,14 +224,16 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> IpvsFacts:
     texts = [split_inaccessible(text) for text in (first_text, *(reading.text for reading in readings[1:]))]
     samples = [parse_reading(text) for text, _ in texts]
     last = samples[-1]
-    inaccessible = [last.netns_ids[int(pid)] for _, pids in texts for pid in pids if int(pid) in last.netns_ids]
+    inaccessible_pids = [int(pid) for _, pids in texts for pid in pids]
+    inaccessible = [last.netns_ids[pid] for pid in inaccessible_pids if pid in last.netns_ids]
     names = label_namespaces(other_facts)
     labels = {pid: names[inode] for pid, inode in last.netns_ids.items()}
     index = ReadingsIndex.of(samples, labels)
     real_servers = [_build_real_server(key, samples, labels[key[0]], index) for key in last.servers]
     seconds = readings[-1].uptime - readings[0].uptime
     tables = {last.netns_ids[pid]: _build_table(pid, samples, labels[pid], seconds, index) for pid in index.services}
-    if isinstance(proxy := other_facts.get("kube_proxy"), KubeProxyFacts) and proxy.stalled:
+    proxy = other_facts.get("kube_proxy")
+    if isinstance(proxy, KubeProxyFacts) and proxy.stalled:
         stalled = {"stalled": proxy.stalled}
         tables |= {
             netns: table.model_copy(update=stalled) for netns, table in tables.items() if table.owner == "kube-proxy"
@@ -279,7 +281,8 @@ def _collect_members(sample: IpvsReading, servers: Sequence[RealServer]) -> dict
     for server in sorted(servers, key=lambda server: server.address):
         if entry := members.get(server.service):
             entry.every.append(server.address)
-            entry.weighted.extend([server.address] if server.weight > 0 else [])
+            if server.weight > 0:
+                entry.weighted.append(server.address)
     return members
 
 
@@ -302,8 +305,10 @@ def _build_real_server(key: ServerKey, samples: Sequence[IpvsReading], label: st
     by_mark = service.startswith("mark ")
     needs_family = by_mark and ":" in server.endpoint.address
     excluded = index.excluded.get(pid)
-    vip = service.rpartition("/")[0].rpartition(":")[0].strip("[]")
-    suspect = not by_mark and bool(other_ports or disagrees or (not established and failed * 2 > entries))
+    service_endpoint, _, protocol = service.rpartition("/")
+    vip = service_endpoint.rpartition(":")[0].strip("[]")
+    mostly_fails = not established and failed * 2 > entries
+    suspect = not by_mark and (bool(other_ports) or disagrees or mostly_fails)
     needs_test = suspect and weighted and server.forward == "Masq" and service.endswith("/tcp")
     not_tried = _explain_missing_test(test_results, samples) if needs_test else ""
     configured = (config.find_server(service, server) for config in index.configs.get(pid, ()))
@@ -323,7 +328,7 @@ def _build_real_server(key: ServerKey, samples: Sequence[IpvsReading], label: st
         entries=entries,
         other_ports=other_ports,
         port_disagrees=disagrees,
-        others_weighted=group.weighted - weighted,
+        others_weighted=group.weighted - 1 if weighted else group.weighted,
         appeared=key not in samples[0].servers,
         left_alone=not by_mark and excluded is not None and bool(excluded.contains(vip)),
         suspect=suspect,
@@ -331,12 +336,12 @@ def _build_real_server(key: ServerKey, samples: Sequence[IpvsReading], label: st
         refused=None if not_tried else test_results.count("refused"),
         accepted=test_results.count("accepted"),
         unanswered=test_results.count("silent") + test_results.count("unreachable"),
-        sibling_accepts=len(group.accepting) > (address in group.accepting),
+        sibling_accepts=any(sibling != address for sibling in group.accepting),
         not_tried=not_tried,
         configured_at=entry.location,
         health_check_at=entry.check_location,
         inhibit_on_failure=entry.inhibit_on_failure,
-        service_option=_SERVICE_OPTIONS.get(service.rpartition("/")[2], "-f"),
+        service_option=_SERVICE_OPTIONS.get(protocol, "-f"),
         service_address=service.removeprefix("mark ").partition("/")[0],
         forward_option=_FORWARD_OPTIONS.get(server.forward, "-g") + ("6" if needs_family else ""),
     )
@@ -414,7 +419,10 @@ def _count_unread(sample: IpvsReading, pid: int, read: int) -> int:
     """Estimate the skipped entries from the real servers' own connection counts."""
     if pid not in sample.truncated:
         return 0
-    return max(1, sum(row.active + row.inactive for key, row in sample.servers.items() if key[0] == pid) - read)
+    connection_count = sum(
+        row.active + row.inactive for (table_pid, _, _), row in sample.servers.items() if table_pid == pid
+    )
+    return max(1, connection_count - read)
 
 
 PROBE = Probe(

@@ -83,17 +83,18 @@ class ReadingsIndex:
                 group.weighted += 1
                 group.ports[server.endpoint.port] += 1
                 group.ports_by_address.setdefault(server.endpoint.address, []).append(server.endpoint.port)
-        for (pid, service, address), verdict in (item for sample in samples for item in sample.test_results.items()):
-            if verdict == "accepted" and (pid, service) in groups:
-                groups[pid, service].accepting.add(address)
+        for sample in samples:
+            for (pid, service, address), verdict in sample.test_results.items():
+                if verdict == "accepted" and (pid, service) in groups:
+                    groups[pid, service].accepting.add(address)
         # Addresses and configurations are only read in the first sample.
         return ReadingsIndex(
-            groups,
-            {pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.local.items()},
-            {pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.excluded.items()},
-            Counter(pid for pid, _row in last.services),
-            Counter(key[0] for key in last.servers),
-            _parse_configs(samples[0], labels or {}),
+            groups=groups,
+            local={pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.local.items()},
+            excluded={pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.excluded.items()},
+            services=Counter(pid for pid, _row in last.services),
+            servers=Counter(pid for pid, _, _ in last.servers),
+            configs=_parse_configs(samples[0], labels or {}),
         )
 
 

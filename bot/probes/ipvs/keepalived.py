@@ -26,7 +26,8 @@ class _Block:
         return [block for block in self.body if block.head.words[0] in keywords]
 
     def argument(self, index: int) -> str:
-        return next(iter(self.head.words[index : index + 1]), "")
+        words = self.head.words
+        return words[index] if index < len(words) else ""
 
     @property
     def location(self) -> str:
@@ -35,7 +36,7 @@ class _Block:
 
 @dataclass(frozen=True, slots=True)
 class ConfiguredServer:
-    """A `real_server` or `sorry_server`. Places are `file:line`."""
+    """A `real_server` or `sorry_server`. Locations are `file:line`."""
 
     port: int = 0
     location: str = ""
@@ -97,8 +98,9 @@ def _build_tree(statements: Iterable[Statement]) -> tuple[_Block, bool]:
         elif words in (["}"], [UNRESOLVED]) or len(stack) > MAX_DEPTH:
             complete = False
         elif words[-1] == "{":
-            stack.append(_Block(statement._replace(words=words[:-1] or ["block"])))
-            stack[-2].body.append(stack[-1])
+            block = _Block(statement._replace(words=words[:-1] or ["block"]))
+            stack[-1].body.append(block)
+            stack.append(block)
         else:
             stack[-1].body.append(_Block(statement))
     return stack[0], complete and len(stack) == 1
@@ -117,19 +119,26 @@ def _list_servers(block: _Block, groups: Mapping[str, _Block]) -> Iterator[tuple
         address = str(ipaddress.ip_address(server.argument(1)))
         check = next((other.location for other in server.body if _CHECKER.fullmatch(other.head.words[0])), "")
         inhibit_on_failure = _inhibits(server, default=inherited)
-        for service, port in (item for member in members for item in _list_services(member.head.words, protocol)):
-            entry = ConfiguredServer(int(server.argument(2) or 0) or port, server.location, check, inhibit_on_failure)
-            yield service, address, entry
+        for member in members:
+            for service, service_port in _list_services(member.head.words, protocol):
+                port = int(server.argument(2) or 0) or service_port
+                yield service, address, ConfiguredServer(port, server.location, check, inhibit_on_failure)
 
 
 def _list_services(words: Sequence[str], protocol: str) -> Iterator[tuple[str, int]]:
     """Return name and port for `ADDRESS [PORT]`, `FIRST-LAST [PORT]` or `fwmark N`. Raises ValueError."""
-    target, number, *_ = (*words, "0", "0")
+    target = words[0] if words else "0"
+    number = words[1] if len(words) > 1 else "0"
     if target == "fwmark":
         yield f"mark {int(number)}", 0
         return
     span = _IPV4_RANGE.fullmatch(target) or _IPV6_RANGE.fullmatch(target)
-    first, last = map(ipaddress.ip_address, (span[1] + span[2], span[1] + span[3]) if span else (target, target))
+    if span:
+        prefix, first_suffix, last_suffix = span.groups()
+        first = ipaddress.ip_address(prefix + first_suffix)
+        last = ipaddress.ip_address(prefix + last_suffix)
+    else:
+        first = last = ipaddress.ip_address(target)
     if int(last) < int(first):  # it has no entries, so the budget would not limit the work
         raise ValueError(f"the range {target} is reversed")
     for offset in range(int(last) - int(first) + 1):
@@ -137,6 +146,7 @@ def _list_services(words: Sequence[str], protocol: str) -> Iterator[tuple[str, i
 
 
 def _inhibits(block: _Block, *, default: bool) -> bool:
-    return next(
-        (other.argument(1) not in ("off", "false", "no") for other in block.find("inhibit_on_failure")), default
-    )
+    settings = block.find("inhibit_on_failure")
+    if not settings:
+        return default
+    return settings[0].argument(1) not in ("off", "false", "no")

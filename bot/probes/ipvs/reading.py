@@ -105,9 +105,11 @@ def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> N
             files.pop(path, None)  # a file that is included twice must be the last key again
             files[path] = []
         case "line":
-            if not (files := reading.configs.get(pid, {}).get(parse_number(rest[0]), {})):
+            files = reading.configs.get(pid, {}).get(parse_number(rest[0]), {})
+            if not files:
                 raise ParseError("a configuration line without a file")
-            next(reversed(files.values())).append((parse_number(rest[1]), " ".join(rest[2:])))
+            current_file = next(reversed(files.values()))
+            current_file.append((parse_number(rest[1]), " ".join(rest[2:])))
         case "conn":
             _add_connections(reading, pid, rest)
         case "lasts":
@@ -125,9 +127,9 @@ def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> N
         case "sysctl":
             reading.sysctls.setdefault(pid, {})[sanitize_text(rest[0], 60)] = sanitize_text(rest[1], 40)
         case "local" | "excluded":
-            (reading.local if kind == "local" else reading.excluded).setdefault(pid, []).append(rest[0])
+            addresses_by_pid = reading.local if kind == "local" else reading.excluded
+            addresses_by_pid.setdefault(pid, []).append(rest[0])
         case "connect":
             vip, dip, result = rest
-            reading.test_results[
-                pid, f"{_ipvs.parse_socket_address(vip)}/tcp", str(_ipvs.parse_socket_address(dip))
-            ] = result
+            service = f"{_ipvs.parse_socket_address(vip)}/tcp"
+            reading.test_results[pid, service, str(_ipvs.parse_socket_address(dip))] = result

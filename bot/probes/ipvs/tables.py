@@ -73,7 +73,8 @@ def parse_socket_address(text: str) -> SocketAddress:
     match = _DECIMAL.fullmatch(text)
     if match is None or int(match[3]) > 65535:  # noqa: PLR2004 - the last port
         raise ParseError(f"expected a numeric address and port, got {text[:60]!r}")
-    return SocketAddress(_parse_address(match[1] or match[2]), int(match[3]))
+    ipv6_address, ipv4_address, port = match.groups()
+    return SocketAddress(_parse_address(ipv6_address or ipv4_address), int(port))
 
 
 def parse_address_columns(address: str, port: str) -> SocketAddress:
@@ -86,15 +87,16 @@ def parse_virtual_service(line: str) -> VirtualServiceRow:
     words = line.split()
     if len(words) < 3 or words[0] not in (*PROTOCOLS, "FWM"):  # noqa: PLR2004 - protocol, address, scheduler
         raise ParseError(f"expected a virtual service, got {line[:60]!r}")
-    endpoint = None if words[0] == "FWM" else parse_socket_address(words[1])
+    protocol, target, scheduler, *flags = words
+    endpoint = None if protocol == "FWM" else parse_socket_address(target)
     mark = 0
     if endpoint is None:
         # /proc prints eight hexadecimal digits, ipvsadm a plain number
-        if re.fullmatch(r"[0-9A-F]{8}", words[1]):
-            mark = int(words[1], 16)
+        if re.fullmatch(r"[0-9A-F]{8}", target):
+            mark = int(target, 16)
         else:
-            mark = parse_number(words[1])
-    return VirtualServiceRow(PROTOCOLS.get(words[0], "any"), endpoint, mark, words[2], " ".join(words[3:])[:80])
+            mark = parse_number(target)
+    return VirtualServiceRow(PROTOCOLS.get(protocol, "any"), endpoint, mark, scheduler, " ".join(flags)[:80])
 
 
 def parse_real_server(line: str) -> RealServerRow:
@@ -102,8 +104,9 @@ def parse_real_server(line: str) -> RealServerRow:
     words = line.split()
     if len(words) < 6 or words[0] != "->" or words[2] not in FORWARDING_METHODS:  # noqa: PLR2004 - its columns
         raise ParseError(f"expected a real server, got {line[:60]!r}")
+    _, endpoint, forward, weight, active, inactive, *_ = words
     return RealServerRow(
-        parse_socket_address(words[1]), words[2], parse_number(words[3]), parse_number(words[4]), parse_number(words[5])
+        parse_socket_address(endpoint), forward, parse_number(weight), parse_number(active), parse_number(inactive)
     )
 
 

@@ -162,6 +162,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
     instances: dict[int, list[VrrpInstance]] = {}
     remaining = MAX_INSTANCES
     budget = Budget()
+    # Pid 0 stands for a keepalived that is configured but not running.
     for pid in _sort_by_trust(daemons, first) or [0]:
         router_pid = _find_vrrp_process(pid, first, parents) if pid else 0
         try:
@@ -215,7 +216,8 @@ def _find_vrrp_process(daemon: int, reading: KeepalivedReading, parents: Mapping
     holders = {reading.holders[inode] for inode in reading.drops_by_inode if inode in reading.holders}
     with_sockets = [pid for pid in children if pid in holders]
     named = [pid for pid in children if reading.stats[pid][0] == "keepalived_vrrp"]
-    return next(iter(with_sockets or named), max(children, default=daemon))
+    candidates = with_sockets or named
+    return candidates[0] if candidates else max(children, default=daemon)
 
 
 def _build_instance(
@@ -226,22 +228,20 @@ def _build_instance(
     local_addresses = first.addresses.get(netns, NO_ADDRESSES)
     # With use_vmac, the addresses are on a macvlan interface.
     links = {router.interface, router.vmac, f"vrrp.{router.vrid}", f"vrrp1.{router.vrid}"}
-    held_before, held_after = (
-        _find_assigned_vips(reading.addresses.get(netns, NO_ADDRESSES), router, links) for reading in (first, last)
-    )
+    held_before = _find_assigned_vips(local_addresses, router, links)
+    held_after = _find_assigned_vips(last.addresses.get(netns, NO_ADDRESSES), router, links)
     joined = (last.groups_joined6 if router.ipv6 else last.groups_joined).get(pid, set())
     prefix = "Ip6" if router.ipv6 else ""
     addresses = sorted(router.addresses, key=lambda address: address.startswith("fe80:"))
-    stat = last.stats.get(pid, ("", []))[1]
-    is_same_process = first.stats.get(pid, ("", []))[1][19:20] == stat[19:20]
-    if is_same_process:
-        runs = _compute_increase(first.time_slices, last.time_slices, pid)
-    else:
-        runs = None
+    _, first_stat = first.stats.get(pid, ("", []))
+    _, stat = last.stats.get(pid, ("", []))
+    is_same_process = first_stat[19:20] == stat[19:20]  # the start time, if the process exists
+    runs = wait = None
     if is_same_process:
         wait = _compute_increase(first.run_delays, last.run_delays, pid)
-    else:
-        wait = None
+        runs = _compute_increase(first.time_slices, last.time_slices, pid)
+        if runs is None:
+            runs = _compute_increase(first.context_switches, last.context_switches, pid)
     before = first.multicast.get(pid, {})
     after = last.multicast.get(pid, {})
     return VrrpInstance(
@@ -272,9 +272,7 @@ def _build_instance(
         multicast_in=_compute_increase(before, after, f"{prefix}InMcastPkts"),
         multicast_out=_compute_increase(before, after, f"{prefix}OutMcastPkts"),
         adverts_dropped=max(0, last.drops.get(pid, 0) - first.drops.get(pid, 0)),
-        runs=runs
-        if runs is not None or not is_same_process
-        else _compute_increase(first.context_switches, last.context_switches, pid),
+        runs=runs,
         waited=None if wait is None else round(wait / 1e9, 3),
         waited_since_start=round(last.run_delays[pid] / 1e9, 3) if is_same_process and pid in last.run_delays else None,
         slices_since_start=last.time_slices.get(pid) if is_same_process else None,
@@ -289,10 +287,12 @@ def _build_instance(
 
 def _find_assigned_vips(local_addresses: NamespaceAddresses, router: VirtualRouter, links: set[str]) -> set[str]:
     """A link-local address only counts on the router's own link, because fe80::1 is commonly used on every VLAN."""
-    scopes = {
-        address: [f"%{link}" for link in links] if address.startswith("fe80:") else [""] for address in router.addresses
-    }
-    return {address for address in scopes if any(address + scope in local_addresses.ips for scope in scopes[address])}
+    assigned_vips = set()
+    for address in router.addresses:
+        scoped_addresses = [f"{address}%{link}" for link in links] if address.startswith("fe80:") else [address]
+        if any(candidate in local_addresses.ips for candidate in scoped_addresses):
+            assigned_vips.add(address)
+    return assigned_vips
 
 
 def _compute_increase(before: Mapping[K, int], after: Mapping[K, int], key: K) -> int | None:
@@ -303,7 +303,12 @@ def _compute_increase(before: Mapping[K, int], after: Mapping[K, int], key: K) -
 
 
 def _is_stopped(reading: KeepalivedReading, pid: int) -> bool:
-    return reading.frozen or pid in reading.frozen_pids or reading.stats.get(pid, ("", ["S"]))[1][0] in ("T", "t")
+    if reading.frozen or pid in reading.frozen_pids:
+        return True
+    if pid not in reading.stats:
+        return False
+    _, (state, *_) = reading.stats[pid]
+    return state in ("T", "t")
 
 
 _STEAL_INDEX = 7

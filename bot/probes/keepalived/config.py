@@ -38,18 +38,21 @@ class VirtualRouter:
 
     @property
     def multicast_group(self) -> str:
-        default = STANDARD_GROUPS[self.ipv6]
+        ipv4_group, ipv6_group = STANDARD_GROUPS
+        default = ipv6_group if self.ipv6 else ipv4_group
         return next((group for group in reversed(self.groups) if (":" in group) == self.ipv6), default)
 
     @property
     def ipv6(self) -> bool:
-        return any(":" in address for address in self.addresses[:1])
+        return bool(self.addresses) and ":" in self.addresses[0]
 
     @property
     def master_down(self) -> float:
         """Seconds without an advert until a backup takes over: three intervals and the skew time (RFC 3768, 5798)."""
         skew = (256 - self.priority) / 256
-        return 3 * self.interval + skew * (self.interval if self.version == 3 or self.ipv6 else 1.0)  # noqa: PLR2004 - VRRPv3
+        if self.version == 3 or self.ipv6:  # noqa: PLR2004 - VRRPv3
+            skew *= self.interval
+        return 3 * self.interval + skew
 
 
 def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = None) -> list[VirtualRouter]:
@@ -58,26 +61,27 @@ def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = N
     routers: list[VirtualRouter] = []
     version = 2
     groups: dict[str, list[str]] = {}
-    block_stack: list[list[str]] = []
+    block_stack: list[str] = []
     current: VirtualRouter | None = None
     for line, _, _ in read_statements(numbered, main, budget or Budget()):
         if line in (["{"], [UNRESOLVED]):
             continue
         if line == ["}"]:
-            if block_stack and (block_stack.pop() or [""])[0] == "vrrp_instance":
+            if block_stack and block_stack.pop() == "vrrp_instance":
                 current = None
             continue
         opens_block = line[-1] == "{"
         words = line[:-1] if opens_block else line
+        keyword = words[0] if words else ""
         if current is not None and not opens_block:
-            _apply_setting(current, block_stack[-1][0] if block_stack and block_stack[-1] else "", words)
-        elif words[:1] == ["vrrp_version"]:
+            _apply_setting(current, block_stack[-1] if block_stack else "", words)
+        elif keyword == "vrrp_version":
             version = _parse_number(words[1:], 2)
-        elif words[:1] in (["vrrp_mcast_group4"], ["vrrp_mcast_group6"]):
-            groups[words[0]] = _parse_address(words[-1])
+        elif keyword in ("vrrp_mcast_group4", "vrrp_mcast_group6"):
+            groups[keyword] = _parse_address(words[-1])
         if opens_block and len(block_stack) < MAX_DEPTH:
-            block_stack.append(words)
-            if words[:1] == ["vrrp_instance"]:
+            block_stack.append(keyword)
+            if keyword == "vrrp_instance":
                 current = VirtualRouter(name=words[1] if len(words) > 1 else "", version=version)
                 current.groups = [group for other in groups.values() for group in other]
                 routers.append(current)

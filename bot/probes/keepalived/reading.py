@@ -28,7 +28,8 @@ class NamespaceAddresses:
             ip = address.partition("/")[0]
             result.ips |= {ip, f"{ip}%{interface}"}
             counts = result.networks.setdefault(interface, Counter())
-            if (network := _find_network(address)) and (network in counts or len(counts) < _MAX_NETWORKS):
+            network = _find_network(address)
+            if network and (network in counts or len(counts) < _MAX_NETWORKS):
                 counts[network] += 1
                 result.network_of.setdefault((interface, ip), []).append(network)
         return result
@@ -83,6 +84,7 @@ def parse_reading(text: str) -> KeepalivedReading:
     section = ""
     arguments = ("", "")
     lines: list[str] = []
+    # The extra header ends the last section.
     for line in [*text.splitlines(), "-- host"]:
         if not line.startswith("-- "):
             lines.append(line)
@@ -91,8 +93,8 @@ def parse_reading(text: str) -> KeepalivedReading:
         head = _SECTION_HEADER.fullmatch(line)
         if head is None:
             raise ParseError(f"expected a section header, got {line[:60]!r}")
-        section = head[1]
-        arguments = (head[2] or "", head[3] or "")
+        section, subject_id, path = head.groups(default="")
+        arguments = (subject_id, path)
         lines = []
     if not section or not reading.cpu:
         raise ParseError(f"expected processes and the host's CPU times, got {text[:60]!r}")
@@ -103,6 +105,7 @@ def parse_reading(text: str) -> KeepalivedReading:
 
 
 def _parse_section(reading: KeepalivedReading, section: str, arguments: tuple[str, str], lines: Sequence[str]) -> None:
+    subject_id, path = arguments
     match section:
         case "process":
             _parse_processes(reading, lines)
@@ -113,13 +116,11 @@ def _parse_section(reading: KeepalivedReading, section: str, arguments: tuple[st
         case "links":
             _parse_links(reading, lines)
         case "addresses":
-            reading.addresses[arguments[0]] = NamespaceAddresses.of(
-                row for line in lines if (row := parse_address_row(line))
-            )
+            reading.addresses[subject_id] = NamespaceAddresses.of(filter(None, map(parse_address_row, lines)))
         case "file":
-            pid = parse_number(arguments[0])
-            reading.main_config.setdefault(pid, arguments[1])
-            reading.files.setdefault(pid, {})[arguments[1]] = "\n".join(lines)
+            pid = parse_number(subject_id)
+            reading.main_config.setdefault(pid, path)
+            reading.files.setdefault(pid, {})[path] = "\n".join(lines)
         case _ if any(line.strip() for line in lines):
             raise ParseError(f"expected a section header, got {lines[0][:60]!r}")
 
@@ -129,18 +130,25 @@ def _parse_processes(reading: KeepalivedReading, lines: Sequence[str]) -> None:
         match file:
             case "stat":
                 _, command, fields = parse_process_stat(text)
-                parse_start_time(fields)
+                parse_start_time(fields)  # only to reject a malformed line
                 reading.stats[pid] = command, fields
             case "schedstat":
                 words = text.split()
                 if len(words) == 3:  # noqa: PLR2004 - time, run delay, slices
-                    reading.run_delays[pid], reading.time_slices[pid] = parse_number(words[1]), parse_number(words[2])
+                    _, run_delay, slice_count = words
+                    reading.run_delays[pid] = parse_number(run_delay)
+                    reading.time_slices[pid] = parse_number(slice_count)
             case "status" if text.startswith(("voluntary", "nonvoluntary")):
                 reading.context_switches[pid] = reading.context_switches.get(pid, 0) + parse_number(text.split()[-1])
             case "status" if uid := _UID.match(text):
                 reading.uids[pid] = int(uid[1])
             case "cgroup":
                 reading.cgroups.setdefault(pid, []).append(text)
+
+
+# VRRP's multicast groups, as /proc/net/igmp and igmp6 print them.
+_VRRP_GROUP4_HEX = "120000E0"
+_VRRP_GROUP6_HEX = "ff020000000000000000000000000012"
 
 
 def _parse_network_files(reading: KeepalivedReading, lines: Sequence[str]) -> None:
@@ -156,13 +164,13 @@ def _parse_network_files(reading: KeepalivedReading, lines: Sequence[str]) -> No
                 reading.multicast[pid] = {name: parse_number(value) for name, value in values if "McastPkts" in name}
             case "net/snmp6" if len(words) > 1:
                 reading.multicast.setdefault(pid, {})[words[0]] = parse_number(words[1])
-            case "net/igmp6" if words[2:3] == ["ff020000000000000000000000000012"]:
+            case "net/igmp6" if words[2:3] == [_VRRP_GROUP6_HEX]:
                 reading.groups_joined6.setdefault(pid, set()).add(words[1])
             case "net/raw" | "net/raw6" if len(words) > 12:  # noqa: PLR2004 - sl … inode ref pointer drops
                 reading.drops_by_inode[words[9]] = parse_number(words[12])
             case "net/igmp" if text[:1].isdigit() and len(words) > 1:
                 interface[pid, file] = words[1]
-            case "net/igmp" if words and words[0] == "120000E0" and (pid, file) in interface:
+            case "net/igmp" if words and words[0] == _VRRP_GROUP4_HEX and (pid, file) in interface:
                 reading.groups_joined.setdefault(pid, set()).add(interface[pid, file])
 
 
@@ -214,7 +222,9 @@ def parse_scheduling_policy(fields: Sequence[str]) -> str:
     if len(fields) <= 38:  # noqa: PLR2004 - field 41 is the 39th from there
         return ""
     number = parse_number(fields[38])
-    return (POLICIES[number] if 0 <= number < len(POLICIES) else "") or f"policy {number}"
+    if 0 <= number < len(POLICIES) and POLICIES[number]:
+        return POLICIES[number]
+    return f"policy {number}"
 
 
 def parse_realtime_priority(fields: Sequence[str]) -> int:

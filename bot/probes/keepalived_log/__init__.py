@@ -121,11 +121,14 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLo
     require_evidence(other_facts, "keepalived")
     facts = get_known_facts(other_facts, "keepalived")
     if isinstance(facts, KeepalivedFacts):
-        instances = [i for i in facts.instances if i.pid]
+        instances = [instance for instance in facts.instances if instance.pid]
     else:
         instances = []
-    now = float(clock[1])
-    offset = (int(clock[3]) * 3600 + int(clock[4]) * 60) * (1 if clock[2] == "+" else -1)
+    epoch, sign, hours, minutes = clock.groups()
+    now = float(epoch)
+    offset = int(hours) * 3600 + int(minutes) * 60
+    if sign == "-":
+        offset = -offset
     rest, _, others = rest.partition("\n-- others\n")
     logs = _split_logs(rest.splitlines())
     if instances:  # any user can name a process keepalived, and its log says nothing about the routers
@@ -145,7 +148,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLo
         for event in parse_events(others.splitlines(), now, offset)
         if event.kind == "standstill"
     ]
-    routers = [_summarize_router(i, _select_events(i, instances, logged), stalls, now) for i in instances]
+    routers = [
+        _summarize_router(instance, _select_events(instance, instances, logged), stalls, now) for instance in instances
+    ]
     if coverage < HORIZON_SECONDS and not any(r.flapping or r.late_now for r in routers):
         raise NoEvidence(f"the keepalived log covers only {coverage:.0f} s; {HORIZON_SECONDS:.0f} s are needed")
     source = ", ".join(dict.fromkeys(sanitize_text(source, 120) for source, _ in logs.values()))
@@ -157,12 +162,13 @@ def _split_logs(lines: Sequence[str]) -> dict[int, tuple[str, list[str]]]:
     logs: dict[int, tuple[str, list[str]]] = {}
     current: list[str] | None = None
     for line in lines:
-        if line.startswith("-- ") and (head := line.split(" ", 2))[1].isdecimal() and len(head) > 2:  # noqa: PLR2004
-            _, current = logs.setdefault(parse_number(head[1]), (head[2], []))
-        elif current is not None:
-            current.append(line)
-        elif line.strip():
-            raise ParseError(f"expected the source of a log, got {line[:60]!r}")
+        match line.split(" ", 2):
+            case ["--", pid, source] if pid.isdecimal():
+                _, current = logs.setdefault(parse_number(pid), (source, []))
+            case _ if current is not None:
+                current.append(line)
+            case _ if line.strip():
+                raise ParseError(f"expected the source of a log, got {line[:60]!r}")
     return logs
 
 
@@ -172,12 +178,19 @@ def _compute_coverage(
     """Return how many seconds a log covers. One that includes keepalived's startup is complete."""
     if source == "journal":
         return HORIZON_SECONDS  # the script reads a longer period
-    start_times = [
-        at[0] for line in lines if line.startswith("from ") and (at := parse_log_line(line[5:] + " x: ", now, offset))
-    ]
+    start_times = []
+    for line in lines:
+        if not line.startswith("from "):
+            continue
+        # A dummy program name makes the timestamp parse as a log line.
+        if parsed_line := parse_log_line(line.removeprefix("from ") + " x: ", now, offset):
+            timestamp, _, _ = parsed_line
+            start_times.append(timestamp)
     if any(event.kind == "start" for event in logged):
         return HORIZON_SECONDS
-    return max(0.0, min(HORIZON_SECONDS, now - min(start_times))) if start_times else 0.0
+    if not start_times:
+        return 0.0
+    return max(0.0, min(HORIZON_SECONDS, now - min(start_times)))
 
 
 def _select_events(

@@ -101,7 +101,9 @@ def parse_log_line(line: str, now: float, offset: float) -> tuple[float, int, st
             continue
         fields = match.groupdict()
         at = _parse_timestamp(fields, now, offset)
-        return None if at is None else (at, int(fields.get("pid") or 0), fields["said"])
+        if at is None:
+            return None
+        return at, int(fields.get("pid") or 0), fields["said"]
     return None
 
 
@@ -177,8 +179,11 @@ class RouterHistory:
     def cause(self) -> str:
         """Most frequent cause of the latest moves."""
         latest = self.causes[-_RECENT_MOVE_COUNT:]
+        if not latest:
+            return ""
         failures = [cause for cause in latest if cause not in ("handover", "preempted", "unknown")]
-        return Counter(failures or latest).most_common(1)[0][0] if latest else ""
+        count_by_cause = Counter(failures or latest)
+        return max(count_by_cause, key=lambda cause: count_by_cause[cause])
 
 
 def is_ongoing(ages: Sequence[float]) -> bool:
@@ -216,38 +221,49 @@ def build_history(
 ) -> RouterHistory:
     recent = [event for event in _add_timeouts(events) if now - horizon <= event.at <= now + _RELATED_SECONDS]
     # the first result of a check after a start is not a change
-    starts = _Timeline(e for e in recent if e.kind == "start")
-    relevant = [e for e in recent if e.kind != "check" or not starts.has_near(e, "start", 2 * _RELATED_SECONDS, 0)]
+    starts = _Timeline(event for event in recent if event.kind == "start")
+    relevant = [
+        event
+        for event in recent
+        if event.kind != "check" or not starts.has_near(event, "start", 2 * _RELATED_SECONDS, 0)
+    ]
     timeline = _Timeline(relevant)
-    state = next((e.detail for e in reversed(events) if e.kind == "enter"), "")
-    late = [e for e in relevant if e.kind == "timeout" and not _has_local_reason(e, timeline, master_down)]
+    state = next((event.detail for event in reversed(events) if event.kind == "enter"), "")
+    late = [
+        event for event in relevant if event.kind == "timeout" and not _has_local_reason(event, timeline, master_down)
+    ]
     timeouts = _Timeline(late)
     moves: list[tuple[float, str]] = []
     elections = _merge_close_times(
-        [e.at for e in relevant if e.kind == "election"], max(_ELECTION_MERGE_SECONDS, 2 * interval)
+        [event.at for event in relevant if event.kind == "election"], max(_ELECTION_MERGE_SECONDS, 2 * interval)
     )
-    for event in sorted([*(e for e in relevant if e.kind == "enter"), *elections], key=lambda e: e.at):
+    state_changes = [event for event in relevant if event.kind == "enter"]
+    previous_cause = ""
+    for event in sorted([*state_changes, *elections], key=_TIME):
         if timeline.has_near(event, "init", 1.0, 1.0) or (event.kind == "enter" and timeline.repeats_state(event)):
             continue
-        cause = _find_cause(event, timeline, timeouts, master_down, moves[-1][1] if moves else "")
+        cause = _find_cause(event, timeline, timeouts, master_down, previous_cause)
         if cause == "restart":
             continue  # the first change of state after a start is normal
         # A forced election counts twice: the addresses moved away and came back.
-        moves += [(event.at, cause)] * (2 if event.kind == "election" else 1)
-    stalls = [e for e in relevant if e.kind == "stall"]
+        if event.kind == "election":
+            moves.append((event.at, cause))
+        moves.append((event.at, cause))
+        previous_cause = cause
+    stalls = [event for event in relevant if event.kind == "stall"]
     return RouterHistory(
         state=state,
         moves=tuple(round(now - at, 1) for at, _ in moves),
         causes=tuple(cause for _, cause in moves),
-        missed_adverts=tuple(round(now - e.at, 1) for e in late),
-        stalls=tuple(round(now - e.at, 1) for e in _merge_close_times([e.at for e in stalls], 1.0)),
-        longest_stall=max((float(e.detail) for e in stalls), default=0.0),
-        checks=tuple(sorted({e.detail for e in relevant if e.kind == "check" and e.detail})),
-        link_changes=sum(e.kind == "link" for e in relevant),
-        refused=sum(e.kind == "refused" for e in relevant),
-        rivals=tuple(dict.fromkeys(e.sender for e in relevant if e.sender)),
-        late_inferred=any(e.detail == _INFERRED for e in late),
-        last_start=next((round(now - e.at, 1) for e in reversed(relevant) if e.kind == "start"), None),
+        missed_adverts=tuple(round(now - event.at, 1) for event in late),
+        stalls=tuple(round(now - event.at, 1) for event in _merge_close_times([event.at for event in stalls], 1.0)),
+        longest_stall=max((float(event.detail) for event in stalls), default=0.0),
+        checks=tuple(sorted({event.detail for event in relevant if event.kind == "check" and event.detail})),
+        link_changes=sum(event.kind == "link" for event in relevant),
+        refused=sum(event.kind == "refused" for event in relevant),
+        rivals=tuple(dict.fromkeys(event.sender for event in relevant if event.sender)),
+        late_inferred=any(event.detail == _INFERRED for event in late),
+        last_start=next((round(now - event.at, 1) for event in reversed(relevant) if event.kind == "start"), None),
     )
 
 
@@ -276,9 +292,9 @@ def _has_local_reason(event: LogEvent, timeline: _Timeline, master_down: float) 
     """Return whether the log has a reason other than missing adverts before a timeout."""
     before = master_down + 1.0
     reasons = ("lower", "goodbye", "refused", "start", "init", "link", "fault")
-    return any(timeline.has_near(event, kind, before, 0) for kind in reasons) or timeline.has_near(
-        event, "stall", 1.0, _RELATED_SECONDS
-    )
+    if any(timeline.has_near(event, kind, before, 0) for kind in reasons):
+        return True
+    return timeline.has_near(event, "stall", 1.0, _RELATED_SECONDS)
 
 
 def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, master_down: float, last_cause: str) -> str:
@@ -299,8 +315,9 @@ def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, maste
         "peer": leaves_backup and timeline.has_near(event, "lower", before, 0),
         "election": event.kind == "election",
     }
-    if cause := next((cause for cause, applies in candidates.items() if applies), ""):
-        return cause
+    for cause, applies in candidates.items():
+        if applies:
+            return cause
     if last_cause and not leaves_backup:  # a return to BACKUP has the same cause as the move before it
         return last_cause
     return "preempted" if timeline.has_near(event, "higher", 1.0, 0) else "unknown"

@@ -55,7 +55,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KubeProxyFac
         raise ParseError(f"expected the time, got {readings[-1].text[:60]!r}")
     now = parse_number(fields["now"])
     try:
-        ages = {(bool(match[1]), match[2]): now - float(match[3]) for match in map(_METRIC.fullmatch, lines) if match}
+        ages = {}
+        for match in filter(None, map(_METRIC.fullmatch, lines)):
+            queued_prefix, family, timestamp = match.groups()
+            ages[bool(queued_prefix), family] = now - float(timestamp)
         endpoints, empty = parse_services(lines, other_facts)
     except ValueError as error:
         raise ParseError(f"expected Services, sockets and metrics: {error}"[:200]) from None
@@ -77,15 +80,14 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KubeProxyFac
 
 
 def _list_gaps(fields: Mapping[str, str]) -> list[str]:
-    gaps = (
-        ("cut" in fields, f"only the first {MAX_ROWS} Services were read"),
-        ("unread" in fields, "some of kube-proxy's rules have an unfamiliar form, so their Services were not checked"),
-        (
-            "process" in fields and "mode" not in fields,
-            "kube-proxy is running, but no rules of a familiar form were found",
-        ),
-    )
-    return [gap for applies, gap in gaps if applies]
+    gaps = []
+    if "cut" in fields:
+        gaps.append(f"only the first {MAX_ROWS} Services were read")
+    if "unread" in fields:
+        gaps.append("some of kube-proxy's rules have an unfamiliar form, so their Services were not checked")
+    if "process" in fields and "mode" not in fields:
+        gaps.append("kube-proxy is running, but no rules of a familiar form were found")
+    return gaps
 
 
 def _explain_stall(fields: Mapping[str, str], ages: Mapping[tuple[bool, str], float]) -> str | None:

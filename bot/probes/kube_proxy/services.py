@@ -84,12 +84,13 @@ def parse_services(lines: Iterable[str], other_facts: JoinedFacts) -> tuple[list
                 target = _parse_endpoint(endpoint[0]) if endpoint else None
                 routes.append((_parse_service(name, frontends), target))
 
-    def find_clients(sockets: Iterable[str], *waiting: bool) -> dict[str, list[str]]:
-        return {
-            "clients": sorted(
-                {peer for socket_address in sockets for state in waiting for peer in peers[socket_address, state]}
-            )
-        }
+    def list_clients(sockets: Iterable[str], *, only_waiting: bool) -> list[str]:
+        clients: set[str] = set()
+        for socket_address in sockets:
+            clients |= peers[socket_address, True]
+            if not only_waiting:
+                clients |= peers[socket_address, False]
+        return sorted(clients)
 
     owners = _find_owners(claims, other_facts)
     routes.sort(key=lambda route: route[0].name == "hostPort")  # a Service is the more familiar name
@@ -100,7 +101,9 @@ def parse_services(lines: Iterable[str], other_facts: JoinedFacts) -> tuple[list
     }
     endpoints = [
         LocalEndpoint(
-            **dict(service) | find_clients([*service.frontends, f"{format_socket(address, port)}/tcp"], True, False),
+            name=service.name,
+            frontends=service.frontends,
+            clients=list_clients([*service.frontends, f"{format_socket(address, port)}/tcp"], only_waiting=False),
             netns=owners[address].id,
             pod=owners[address].label,
             port=port,
@@ -112,7 +115,7 @@ def parse_services(lines: Iterable[str], other_facts: JoinedFacts) -> tuple[list
         for service, address, port in local
     ]
     empty = (
-        service.model_copy(update=find_clients(service.frontends, True))
+        service.model_copy(update={"clients": list_clients(service.frontends, only_waiting=True)})
         for service, endpoint in routes
         if endpoint is None
     )
@@ -146,11 +149,12 @@ def _parse_endpoint(text: str) -> tuple[Address, int]:
 
 
 def _parse_service(name: str, frontends: str) -> EmptyService:
-    sockets = [frontend.rpartition("/")[::2] for frontend in frontends.split(",")]
-    formatted = [
-        f"{addr if addr.startswith(':') else format_socket(*_parse_endpoint(addr))}/{protocol}"
-        for addr, protocol in sockets
-    ]
+    formatted = []
+    for frontend in frontends.split(","):
+        endpoint, _, protocol = frontend.rpartition("/")
+        if not endpoint.startswith(":"):  # a port of the node has no address
+            endpoint = format_socket(*_parse_endpoint(endpoint))
+        formatted.append(f"{endpoint}/{protocol}")
     formatted = sorted((sanitize_text(item, 60) for item in formatted), key=lambda item: item.startswith(":"))
     return EmptyService(
         name="" if name == "-" else sanitize_text(name.partition(":")[0], 130), frontends=formatted, clients=[]

@@ -106,17 +106,14 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ListenFacts:
     require_evidence(other_facts, "netns")
     last, configs = split_server_configs(readings[-1].text)
     samples = [_parse_sample(text) for text in (*(reading.text for reading in readings[:-1]), last)]
-    peaks: Counter[int] = Counter()
-    for listener in (
-        listener for by_namespace, _ in samples for queues in by_namespace.values() for listener in queues.listeners
-    ):
-        peaks[listener.inode] = max(peaks[listener.inode], listener.recv_q)
+    peaks = _find_peaks([by_namespace for by_namespace, _ in samples])
     latest: dict[str, _Queues] = {}
     inaccessible: dict[str, None] = {}
     for by_namespace, denied in samples:
         latest.update(by_namespace)
         inaccessible |= dict.fromkeys(denied)
-    before = [listener for queues in samples[0][0].values() for listener in queues.listeners]
+    first_queues, _ = samples[0]
+    before = [listener for queues in first_queues.values() for listener in queues.listeners]
     drops = {listener.inode: listener.drops for listener in before if listener.inode}
     initially_busy = _find_busy_ports(before)
     seconds = readings[-1].uptime - readings[0].uptime
@@ -135,15 +132,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ListenFacts:
                 endpoint.clients for endpoint in endpoints if (endpoint.netns, endpoint.port) == (inode, listener.port)
             )
             description["clients"] = sorted(set().union(*client_lists))
-            previous_drops = drops.get(listener.inode)
-            if (
-                seconds > 0
-                and previous_drops is not None
-                and listener.drops is not None
-                and listener.drops >= previous_drops
-            ):
-                description["drops_now"] = listener.drops - previous_drops
-                description["dropped_per_second"] = round((listener.drops - previous_drops) / seconds, 3)
+            description |= _measure_drops(drops.get(listener.inode), listener.drops, seconds)
             if listener.recv_q and listener.port in queues.waits:
                 description |= queues.waits[listener.port]
             elif listener.recv_q and (inode, listener.port) in busy:
@@ -161,6 +150,26 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ListenFacts:
 class _Queues(NamedTuple):
     listeners: Sequence[Listener]
     waits: Mapping[int, Mapping[str, float | None]]
+
+
+def _find_peaks(samples: Sequence[Mapping[str, _Queues]]) -> Counter[int]:
+    """The longest accept queue of each listener, by socket inode."""
+    peak_by_inode: Counter[int] = Counter()
+    for sample in samples:
+        for queues in sample.values():
+            for listener in queues.listeners:
+                peak_by_inode[listener.inode] = max(peak_by_inode[listener.inode], listener.recv_q)
+    return peak_by_inode
+
+
+def _measure_drops(first_total: int | None, last_total: int | None, seconds: float) -> dict[str, float]:
+    """The drop fields of a `Listener`. Empty unless the counter was read twice."""
+    if first_total is None or last_total is None:
+        return {}
+    increase = last_total - first_total
+    if seconds > 0 and increase >= 0:
+        return {"drops_now": increase, "dropped_per_second": round(increase / seconds, 3)}
+    return {}
 
 
 def _parse_sample(text: str) -> tuple[Mapping[str, _Queues], Sequence[str]]:
@@ -198,8 +207,9 @@ def _parse_waits(row: str) -> tuple[int, dict[str, float | None]]:
     words = row.split()
     if len(words) != 7 or not re.fullmatch(r"\d{1,9}\.\d\d", words[3]):  # noqa: PLR2004 - its columns
         raise ParseError(f"expected a wait time, got {row[:60]!r}")
-    port, first, waiting, still_waiting, longest_ms = (parse_number(words[index]) for index in (1, 2, 4, 5, 6))
-    accepted = max(0, first - still_waiting) / max(0.01, float(words[3]))
+    _, port_text, first_text, seconds_text, *count_texts = words
+    port, first, waiting, still_waiting, longest_ms = map(parse_number, (port_text, first_text, *count_texts))
+    accepted = max(0, first - still_waiting) / max(0.01, float(seconds_text))
     wait = longest_ms / 1000
     if not still_waiting:  # the queue drained, so the accept rate may be higher than measured
         return port, {"wait": wait}
@@ -226,20 +236,21 @@ def parse_listener(row: str, netns: str = "") -> Listener:
     words = row.removeprefix("LISTEN").split(maxsplit=4)
     if len(words) < 4:  # noqa: PLR2004 - two queues, two addresses
         raise ParseError(f"expected a listening socket, got {row[:80]!r}")
-    address, colon, port = words[2].rpartition(":")
+    recv_q, send_q, endpoint, _, *details = words
+    address, colon, port = endpoint.rpartition(":")
     if not colon or not port.isdecimal():
-        raise ParseError(f"expected address:port, got {words[2][:60]!r}")
-    rest = words[4] if len(words) > 4 else ""  # noqa: PLR2004 - what follows the addresses
+        raise ParseError(f"expected address:port, got {endpoint[:60]!r}")
+    rest = details[0] if details else ""
     inode = _INODE.search(rest)
     drops = _DROPS.findall(rest)
     return Listener(
         netns=netns,
         netns_label=f"net:[{netns}]",
-        local=sanitize_text(words[2], 80),
+        local=sanitize_text(endpoint, 80),
         address=sanitize_text(address.replace("[", "").replace("]", ""), 60),
         port=parse_number(port),
-        recv_q=parse_number(words[0]),
-        send_q=parse_number(words[1]),
+        recv_q=parse_number(recv_q),
+        send_q=parse_number(send_q),
         inode=int(inode[1]) if inode else 0,
         drops=int(drops[-1]) if drops else None,
         pid=0,

@@ -78,13 +78,15 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFac
     netns = ""
     for name, text in zip(sections[::2], sections[1::2], strict=True):
         if name.startswith("in "):
-            netns = name[3:]
+            netns = name.removeprefix("in ")
             parts = by_namespace.setdefault(netns, {})
         else:
             attempted.setdefault(netns, []).extend(_list_expected_parts(name))
             parts.update(_parse_sysctls(text) if name == "sysctl" else _parse_section(name, text.split("\n")))
-    if isinstance(queues := other_facts.get("listen_queues"), ListenFacts) and not queues.unseen:
-        host_netns = sections[0][3:]  # the listeners of other namespaces are read only when their queues fill
+    queues = other_facts.get("listen_queues")
+    if isinstance(queues, ListenFacts) and not queues.unseen:
+        # The listeners of other namespaces are read only when their queues fill.
+        host_netns = sections[0].removeprefix("in ")
         ports = (
             listener.local
             for listener in queues.listeners

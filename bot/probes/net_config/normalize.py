@@ -61,7 +61,8 @@ def parse_ip(family: str, lines: Sequence[str]) -> Iterator[tuple[str, Entries]]
 
 
 def _list_links(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
-    for name, parent, flags, rest in (matched.groups() for matched in map(_LINK.fullmatch, lines) if matched):
+    for match in filter(None, map(_LINK.fullmatch, lines)):
+        name, parent, flags, rest = match.groups()
         kind = _LINK_TYPE.search(rest)
         yield name, kind[1] if kind else "device"
         if parent and kind and kind[1] != "veth":
@@ -72,14 +73,16 @@ def _list_links(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
 
 
 def _list_addresses(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
-    for name, address, peer, rest in (matched.groups() for matched in map(_ADDRESS.fullmatch, lines) if matched):
+    for match in filter(None, map(_ADDRESS.fullmatch, lines)):
+        name, address, peer, rest = match.groups()
         # kube-proxy puts the address of every Service on kube-ipvs0.
         if name != "kube-ipvs0" and not address.startswith("fe80:") and " temporary" not in rest:
             yield f"{address}{peer or ''}", f"dev {name}"
 
 
 def _list_routes(lines: Sequence[str], family: str) -> Iterator[tuple[str, str]]:
-    for kind, destination, rest in (matched.groups() for matched in map(_ROUTE.fullmatch, lines) if matched):
+    for match in filter(None, map(_ROUTE.fullmatch, lines)):
+        kind, destination, rest = match.groups()
         key = dict(_ROUTE_KEY.findall(f" {rest}"))
         if key.get("table") == "local" or destination in ("fe80::/64", "ff00::/8"):
             continue
@@ -90,10 +93,11 @@ def _list_routes(lines: Sequence[str], family: str) -> Iterator[tuple[str, str]]
             network = "0.0.0.0/0"
         else:
             network = "::/0"
-        yield (
-            format_route_key(network, key.get("table", "main"), key.get("metric", "0")),
-            value if kind == "unicast" else kind + (value if kind == "local" else value.replace(" dev lo", "")),
-        )
+        if kind == "local":
+            value = kind + value
+        elif kind != "unicast":
+            value = kind + value.replace(" dev lo", "")
+        yield format_route_key(network, key.get("table", "main"), key.get("metric", "0")), value
 
 
 def list_firewall_rules(lines: Sequence[str]) -> Iterator[tuple[str, str]]:

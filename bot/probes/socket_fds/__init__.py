@@ -119,10 +119,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
         membership = parse_cgroup(cgroups.get(pid, ()))
         # A process in a container does not belong to the runtime's unit, unless it is that unit's main process.
         in_container = (membership.container or membership.pod) and pid not in main_pids
-        unit = "" if in_container else services.get(str(pid), "") or membership.unit
+        unit = "" if in_container else (services.get(str(pid)) or membership.unit)
         owner = describe_workload(netns, membership, unit, other_facts)
         if names := pod_containers.get(membership.container):
-            owner |= {"pod": names[0], "container": names[1], "container_id": membership.container}
+            pod, container = names
+            owner |= {"pod": pod, "container": container, "container_id": membership.container}
         elif not owner["pod"] and (membership.container or membership.uid):
             owner["engine"] = engines.get(owner["container"], "")
         processes.append(
@@ -191,8 +192,9 @@ def _parse_holders(lines: Sequence[str]) -> tuple[_Summary, dict[str, int], dict
     states_by_pid: dict[int, dict[str, int]] = {}
     for line in lines:
         if row := _HOLDS.fullmatch(line):
-            pairs = (pair.split("=") for pair in row[2].split())
-            states_by_pid[int(row[1])] = {state: int(count) for state, count in pairs}
+            pid, counts_text = row.groups()
+            pairs = (pair.split("=") for pair in counts_text.split())
+            states_by_pid[int(pid)] = {state: int(count) for state, count in pairs}
             continue
         match line.split():
             case ["unwalked" | "detached" | "spare" | "tuns" | "lost" | "total" as name, n]:

@@ -95,15 +95,17 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SockstatFact
     first = readings[0]
     last = readings[-1]
     seconds = elapsed_seconds(readings)
-    before, host_values = _parse_counts(first.text.partition("\n\n")[2], first.text)
+    _, _, first_body = first.text.partition("\n\n")
+    before, host_values = _parse_counts(first_body, first.text)
     text, idle = split_idle(last.text)
     text, inaccessible = split_inaccessible(text)
-    counts, separator, holder_text = text.partition("\n\n")[2].partition("\n\n")
+    _, _, last_body = text.partition("\n\n")
+    counts, separator, holder_text = last_body.partition("\n\n")
     after, _ = _parse_counts(counts, last.text)
     per_namespace = _parse_kernel_release(host_values) >= _PER_NAMESPACE_SINCE
-    totals, totals_before = (
-        next(iter(rows.values())) for rows in (after, before)
-    )  # every namespace shows the same totals
+    # Every namespace shows the same kernel-wide totals.
+    totals = next(iter(after.values()))
+    totals_before = next(iter(before.values()))
     after |= {inode: before[inode] for inode in idle if inode in before}
     namespaces = {
         inode: _build_sockstat(groups, before.get(inode), per_namespace=per_namespace)
@@ -131,14 +133,18 @@ CountsByProtocol = dict[str, dict[str, int]]
 
 def _parse_counts(body: str, text: str) -> tuple[dict[str, CountsByProtocol], dict[str, str]]:
     """Return the rows of each namespace by protocol, and the machine's values by file name."""
-    pids = split_netns(text)[0]
+    pids, _ = split_netns(text)
     rows: dict[str, CountsByProtocol] = {}
     host_values: dict[str, str] = {}
     for line in body.splitlines():
         if line.startswith(("/proc/sys/", "/proc/meminfo:")):
             path, _, value = line.partition(":")
             key, _, rest = value.partition(":")
-            host_values[key if rest else path.rpartition("/")[2]] = (rest or value).strip()
+            if rest:  # a line of meminfo, such as "MemTotal: 1024 kB"
+                host_values[key] = rest.strip()
+            else:
+                _, _, file_name = path.rpartition("/")
+                host_values[file_name] = value.strip()
             continue
         if line.startswith(("page ", "kernel ")):
             name, _, rest = line.partition(" ")
@@ -179,10 +185,10 @@ def _build_sockstat(groups: CountsByProtocol, before: CountsByProtocol | None, *
     tcp = groups["TCP"]
     sockets = groups["sockets"]
     listed = sockets.get("listed")
-    used, used_before = (
-        _get_used_sockets(sample, per_namespace=per_namespace) for sample in (groups, before or groups)
-    )
-    listed_before = (before or groups)["sockets"].get("listed")
+    first_groups = before or groups
+    used = _get_used_sockets(groups, per_namespace=per_namespace)
+    used_before = _get_used_sockets(first_groups, per_namespace=per_namespace)
+    listed_before = first_groups["sockets"].get("listed")
     return Sockstat(
         used=used,
         used_grown=0 if used is None or used_before is None else used - used_before,

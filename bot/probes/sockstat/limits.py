@@ -35,7 +35,8 @@ def parse_limits(host_values: Mapping[str, str]) -> Limits | None:
     if "tcp_mem" not in host_values and "tcp_rmem" in host_values:
         return None  # inside a container: the kernel shows its limits only in the machine's own namespace
     require_keys(host_values, "tcp_mem", "udp_mem", "tcp_max_orphans", "page", "MemTotal")
-    tcp, udp = ([parse_number(word) for word in host_values[key].split()] for key in ("tcp_mem", "udp_mem"))
+    tcp = [parse_number(word) for word in host_values["tcp_mem"].split()]
+    udp = [parse_number(word) for word in host_values["udp_mem"].split()]
     if len(tcp) != 3 or len(udp) != 3:  # noqa: PLR2004 - low, pressure, most
         raise ParseError(f"expected three numbers in tcp_mem and udp_mem, got {host_values['tcp_mem'][:60]!r}")
     return Limits(

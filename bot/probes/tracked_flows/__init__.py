@@ -73,7 +73,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> TrackedFlow
     if "unlisted" in lines:
         raise NotApplicable("conntrack entries cannot be listed through /proc or the conntrack command")
     prefixes = ("flow ", *_RULE_PREFIXES.values())
-    if unexpected := next((line for line in lines if not line.startswith(prefixes) and line not in _MARKERS), None):
+    unexpected = next((line for line in lines if not line.startswith(prefixes) and line not in _MARKERS), None)
+    if unexpected:
         raise ParseError(f"expected a flow or a rule, got {unexpected[:60]!r}")
     rulesets = {}
     if "rules cut" not in lines:
@@ -98,25 +99,28 @@ def _build_flows(line: str, rulesets: Mapping[int, Ruleset], *, complete: bool) 
     if row is None or len({item.version for item in addresses}) != 1:
         raise ParseError(f"expected a translated flow, got {line[:80]!r}")
     service, backend, client = addresses
+    _, service_port, _, backend_port, flow_count, unanswered_count, idle_seconds, _, client_port = row.groups()
     rules = rulesets.get(service.version)
-    current_rules = rules.find(service, int(row[2])) if rules else []
+    current_rules = rules.find(service, int(service_port)) if rules else []
     if rules is None:
         stale = False
-    elif (service, row[2]) == (backend, row[4]):
-        stale = rules.translates(client, service, int(row[2]))
+    elif (service, service_port) == (backend, backend_port):
+        stale = rules.translates(client, service, int(service_port))
     else:
-        stale = bool(current_rules or complete) and not rules.mentions(backend, int(row[4]))
-    targets = dict.fromkeys(_format_endpoint(to, port or row[2]) for rule in current_rules for to, port in rule.targets)
+        stale = bool(current_rules or complete) and not rules.mentions(backend, int(backend_port))
+    targets = dict.fromkeys(
+        _format_endpoint(to, port or service_port) for rule in current_rules for to, port in rule.targets
+    )
     return TranslatedFlows(
-        service=_format_endpoint(service, row[2]),
+        service=_format_endpoint(service, service_port),
         address=str(service),
-        port=int(row[2]),
-        backend=_format_endpoint(backend, row[4]),
+        port=int(service_port),
+        backend=_format_endpoint(backend, backend_port),
         backend_address=str(backend),
-        flows=int(row[5]),
-        unanswered=int(row[6]),
-        idle=int(row[7]),
-        client=_format_endpoint(client, row[9]),
+        flows=int(flow_count),
+        unanswered=int(unanswered_count),
+        idle=int(idle_seconds),
+        client=_format_endpoint(client, client_port),
         stale=stale,
         served=bool(current_rules),
         leads_to=list(targets),

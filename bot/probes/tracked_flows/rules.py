@@ -48,7 +48,8 @@ class TranslationRule:
     def matches(self, address: Address, port: int) -> bool:
         if any((":" in target) != (":" in str(address)) for target, _port in self.targets):
             return False  # an inet table has rules for both families
-        in_networks = not self.networks or any(address in network for network in self.networks) is not self.negated
+        is_listed = any(address in network for network in self.networks)
+        in_networks = not self.networks or is_listed != self.negated
         return in_networks and any(first <= port <= last for first, last in self.ports)
 
 
@@ -69,10 +70,10 @@ class Ruleset:
         text = _SOURCE.sub("", "\n".join(rule_lines))
         ranges = [_parse_networks((bound, "") for bound in bounds) for bounds in _RANGE.findall(text)]
         return Ruleset(
-            text,
-            tuple(rule for line in rule_lines if (rule := _parse_rule(line)) is not None),
-            tuple((pair[0].network_address, pair[1].network_address) for pair in ranges if pair),
-            _IMPLICIT_TARGET.search(text) is not None,
+            text=text,
+            rules=tuple(rule for rule in map(_parse_rule, rule_lines) if rule is not None),
+            ranges=tuple((first.network_address, last.network_address) for first, last in filter(None, ranges)),
+            has_implicit_target=_IMPLICIT_TARGET.search(text) is not None,
         )
 
     def mentions(self, address: Address, port: int) -> bool:
@@ -89,11 +90,15 @@ class Ruleset:
 
     def translates(self, client: Address, address: Address, port: int) -> bool:
         """Whether a rule is certain to translate this client's next flow."""
-        return any(
-            not rule.restricts_clients
-            and not (rule.excludes_interface and any(_are_neighbors(client, target) for target, _port in rule.targets))
-            for rule in self.find(address, port)
-        )
+        for rule in self.find(address, port):
+            if rule.restricts_clients:
+                continue
+            may_exclude_client = rule.excludes_interface and any(
+                _are_neighbors(client, target) for target, _port in rule.targets
+            )
+            if not may_exclude_client:
+                return True
+        return False
 
     def find(self, address: Address, port: int) -> list[TranslationRule]:
         return [rule for rule in self.rules if rule.matches(address, port)]
@@ -102,9 +107,9 @@ class Ruleset:
 def _parse_rule(line: str) -> TranslationRule | None:
     targets = tuple((parsed[1], parsed[2] or "") for parsed in _TARGET.finditer(line))
     if parsed := _IPTABLES.match(line):
-        match = parsed[1]
-        ports = _DESTINATION_PORTS.search(parsed[1])
-        if parsed[2] in _NON_DNAT_TARGETS or not _UDP.search(match) or ports is None:
+        match, jump_target = parsed.groups()
+        ports = _DESTINATION_PORTS.search(match)
+        if jump_target in _NON_DNAT_TARGETS or not _UDP.search(match) or ports is None:
             return None
         networks = _parse_networks(_DESTINATION.findall(match))
         return TranslationRule(
@@ -124,8 +129,9 @@ def _parse_rule(line: str) -> TranslationRule | None:
             restricts_clients=re.search(r"\b(saddr|iif|iifname|mark)\b", line) is not None,
         )
     if parsed := _NFT_ELEMENT.search(line):
-        networks = _parse_networks([(parsed[1], "")])
-        return TranslationRule(_parse_ports(parsed[2]), networks) if networks else None
+        address, port = parsed.groups()
+        networks = _parse_networks([(address, "")])
+        return TranslationRule(_parse_ports(port), networks) if networks else None
     return None
 
 

@@ -92,10 +92,12 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnixQueueFac
         text, configs = split_server_configs(reading.text)
         for line in filter(str.strip, text.splitlines()):
             if queue := _QUEUE.fullmatch(line):
-                limit, samples, lowest, peak = map(int, queue.group(3, 4, 5, 6))
-                rows.setdefault((queue[1], queue[2]), []).append(_Row(limit, samples, lowest, peak, queue[7]))
+                netns, inode, *numbers, path = queue.groups()
+                limit, samples, lowest, peak = map(int, numbers)
+                rows.setdefault((netns, inode), []).append(_Row(limit, samples, lowest, peak, path))
             elif owner := _OWNER.fullmatch(line):
-                owners[owner[1]] = _describe_owner(int(owner[2]), owner[3], other_facts)
+                inode, pid, process = owner.groups()
+                owners[inode] = _describe_owner(int(pid), process, other_facts)
             elif socket := _UNMANAGED.fullmatch(line):
                 unmanaged.add(socket[1])
             else:
