@@ -4,7 +4,7 @@
     python -m benchmarks story --quick    run one, with few rounds
 
 Each module here without a leading underscore is a benchmark and is found by its file. It has `TITLE`, `missing()` (why
-it cannot run on this machine, or None) and `measure(effort, say)`.
+it cannot run on this machine, or None) and `measure(effort, on_progress)`.
 """
 
 from collections.abc import Callable

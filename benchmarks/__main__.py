@@ -60,11 +60,13 @@ def main(argv: Sequence[str] | None = None) -> int:
             _update_page(
                 args.update, outcomes[-1], f"Measured on {started[:10]}: {summarize_machine(machine)}{quick_note}."
             )
-    return int(any(outcome.failed for outcome in outcomes) or not any(outcome.result.tables for outcome in outcomes))
+    any_failed = any(outcome.failed for outcome in outcomes)
+    any_measured = any(outcome.result.tables for outcome in outcomes)
+    return 1 if any_failed or not any_measured else 0
 
 
 def _exit_normally(*_signal: object) -> NoReturn:
-    """End so that everything is cleaned up, which a second signal must not break off."""
+    """Exit through the normal cleanup, and ignore a second signal that would interrupt it."""
     signal.signal(signal.SIGTERM, signal.SIG_IGN)
     sys.exit(143)
 
@@ -144,9 +146,8 @@ def _outcome_as_markdown(outcome: Outcome) -> str:
 
 def _format_omissions(outcome: Outcome) -> list[str]:
     lines = [f"Failed: {outcome.failed}"] if outcome.failed else []
-    return lines + [
-        f"Skipped: {reason}" for reason in ([outcome.skipped] if outcome.skipped else outcome.result.skipped)
-    ]
+    skip_reasons = (outcome.skipped,) if outcome.skipped else outcome.result.skipped
+    return lines + [f"Skipped: {reason}" for reason in skip_reasons]
 
 
 def _results_document(

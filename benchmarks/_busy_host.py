@@ -50,23 +50,32 @@ def start_processes(size: HostSize) -> None:
     with open("/proc/self/oom_score_adj", "w") as score:
         score.write("1000")
     leaked = size.sockets // 2 if size.leaks else 0
+    # Sockets are opened in fours: both ends of a TCP connection and a Unix socket pair.
     sockets_per_process = round((size.sockets - leaked) / max(1, size.processes - size.leaks) / 4) * 4
-    fd_limit = max(sockets_per_process, leaked // max(1, size.leaks)) * 2 + _SPARE_DESCRIPTORS
-    resource.setrlimit(resource.RLIMIT_NOFILE, (fd_limit, max(fd_limit, resource.getrlimit(resource.RLIMIT_NOFILE)[1])))
+    sockets_per_leak = leaked // max(1, size.leaks)
+    fd_limit = max(sockets_per_process, sockets_per_leak) * 2 + _SPARE_DESCRIPTORS
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (fd_limit, max(fd_limit, hard_limit)))
     bring_up_loopback()
     read_fd, write_fd = os.pipe()
     namespace_count = size.namespaces + 1  # the host's own network namespace is the first
     for index in range(namespace_count):
-        process_count = size.processes // namespace_count + (index < size.processes % namespace_count)
-        leaks = size.leaks // namespace_count + (index < size.leaks % namespace_count)
+        process_count = _divide_evenly(size.processes, namespace_count, index)
+        leaks = _divide_evenly(size.leaks, namespace_count, index)
         if os.fork() == 0:
             _fill_namespace(
-                index, process_count - 1, leaks, sockets_per_process, leaked // max(1, size.leaks), traffic=size.traffic
+                index, process_count - 1, leaks, sockets_per_process, sockets_per_leak, traffic=size.traffic
             )
     os.close(write_fd)
     while os.read(read_fd, 1):  # returns nothing once every namespace is ready and has closed its end
         pass
     os.close(read_fd)
+
+
+def _divide_evenly(total: int, namespace_count: int, index: int) -> int:
+    """Return one namespace's share of `total`. The remainder goes to the first namespaces."""
+    share, remainder = divmod(total, namespace_count)
+    return share + 1 if index < remainder else share
 
 
 def _fill_namespace(

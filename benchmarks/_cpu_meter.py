@@ -25,7 +25,8 @@ WINDOW = 0.3
 
 def measure_loop() -> dict[str, float]:
     """Measure the shell loop that netdiag replaces."""
-    return {"cpu": _measure_cpu(["sh", "-c", LOOP], b"")[0]}
+    cpu_ms, _ = _measure_cpu(["sh", "-c", LOOP], b"")
+    return {"cpu": cpu_ms}
 
 
 def measure_visit(playbooks: Sequence[str], shell: str = "sh", *, gate: bool = False) -> dict[str, Any]:
@@ -59,7 +60,7 @@ def measure_visit(playbooks: Sequence[str], shell: str = "sh", *, gate: bool = F
         cpu, answer = _measure_cpu(shell.split(), sent)
     outcomes = parse_output(answer, wanted, nonce=nonce, root=True)
     unknown = {
-        name: unknown.reason for name, unknown in outcomes.items() if isinstance(unknown, Unknown) and unknown.applies
+        name: outcome.reason for name, outcome in outcomes.items() if isinstance(outcome, Unknown) and outcome.applies
     }
     return {"cpu": cpu, "unknown": unknown, "program": len(program), "answer": len(answer), "probes": len(wanted)}
 

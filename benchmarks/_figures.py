@@ -68,9 +68,14 @@ def table_as_text(table: Table) -> str:
     right = _numeric_columns(table)
     lines = [table.title, ""] if table.title else []
     for row in (table.head, tuple("-" * width for width in widths), *table.rows):
-        cells = (c.rjust(w) if r else c.ljust(w) for c, w, r in zip(row, widths, right, strict=True))
+        cells = (
+            cell.rjust(width) if is_numeric else cell.ljust(width)
+            for cell, width, is_numeric in zip(row, widths, right, strict=True)
+        )
         lines.append("  ".join(cells).rstrip())
-    return "\n".join([*lines, *(["", table.note] if table.note else [])])
+    if table.note:
+        lines += ["", table.note]
+    return "\n".join(lines)
 
 
 def table_as_markdown(table: Table) -> str:
@@ -78,7 +83,8 @@ def table_as_markdown(table: Table) -> str:
     rule = tuple("--:" if right else "---" for right in _numeric_columns(table))
     rows = ("| " + " | ".join(row) + " |" for row in (table.head, rule, *table.rows))
     title = [f"**{table.title}**", ""] if table.title else []
-    return "\n".join([*title, *rows, *(["", table.note] if table.note else [])])
+    note_lines = ["", table.note] if table.note else []
+    return "\n".join([*title, *rows, *note_lines])
 
 
 def _numeric_columns(table: Table) -> list[bool]:
@@ -100,5 +106,7 @@ def replace_tables(page: str, name: str, tables: Iterable[Table], origin: str) -
     _, closed, after = rest.partition(end)
     if not found or not closed:
         raise ValueError(f"the marks {begin} and {end} are missing; add them where the tables belong")
-    body = "\n\n".join([*([origin] if origin else []), *map(table_as_markdown, tables)])
+    paragraphs = [origin] if origin else []
+    paragraphs.extend(table_as_markdown(table) for table in tables)
+    body = "\n\n".join(paragraphs)
     return f"{before}{begin}\n\n{body}\n\n{end}{after}"

@@ -28,7 +28,7 @@ class TrafficCount:
     received: int = 0
 
     def since(self, before: "TrafficCount") -> "TrafficCount":
-        """The difference to an earlier tally."""
+        """The traffic since an earlier reading."""
         return TrafficCount(
             self.logins - before.logins,
             self.round_trips - before.round_trips,
@@ -83,7 +83,8 @@ class Relay:
             try:
                 while data := await source.read(CHUNK):
                     if name == "bot":
-                        self.round_trips += last_sender != name
+                        if last_sender != name:
+                            self.round_trips += 1
                         self.sent += len(data)
                     else:
                         self.received += len(data)
@@ -112,9 +113,10 @@ async def start_relays(hosts: Mapping[str, Host], inventory: Path) -> AsyncItera
             for name, host in hosts.items()
         }
         known_hosts = inventory / "known_hosts"
-        keys = {
-            line.split()[0].split(",")[0]: line.split(maxsplit=1)[1] for line in known_hosts.read_text().splitlines()
-        }
+        keys = {}
+        for line in known_hosts.read_text().splitlines():
+            host_names, public_key = line.split(maxsplit=1)
+            keys[host_names.split(",")[0]] = public_key
         known_hosts.write_text("".join(f"[127.0.0.1]:{relays[name].port} {keys[name]}\n" for name in hosts))
         path = inventory / "hosts.yaml"
         document = yaml.safe_load(path.read_text())

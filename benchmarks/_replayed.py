@@ -55,31 +55,32 @@ SHARED_FIELDS = frozenset({"coverage", "settings", "id", "playbook", "title", "u
 """The fields of a report, a finding and a measure that do not depend on the host."""
 LONG_NUMBER = re.compile(r"\b\d{3,}\b")
 EVALUATED_FAULTY_HOSTS = 20
-"""Faulty hosts that are judged. The other reports are copies of theirs: judging is measured with healthy hosts."""
+"""Faulty hosts that are evaluated. The other reports are copies, since evaluation is measured with healthy hosts."""
 SWEEP = Sweep("fleet", IntervalSchedule(900), "all")
 PEAK_RESET = Path("/proc/self/clear_refs")
 
 
 @dataclass
 class Meter:
-    """Measures one part after the other."""
+    """Measures the CPU time and peak memory of consecutive phases."""
 
     costs: dict[str, dict[str, float]] = field(default_factory=dict)
     _part: str = ""
     _started: float = 0.0
 
     def begin(self, part: str) -> None:
-        """End the part before, and begin another one. "": only end it."""
+        """End the current phase and begin the next. An empty name only ends the current one."""
         spent = time.process_time() - self._started
         if self._part:
             self.costs[self._part] = {"cpu": round(spent, 3), "peak": round(read_peak(os.getpid()), 1)}
         gc.collect()
-        PEAK_RESET.write_text("5")
-        self._part, self._started = part, time.process_time()
+        PEAK_RESET.write_text("5")  # resets VmHWM, see proc(5)
+        self._part = part
+        self._started = time.process_time()
 
     @contextmanager
     def pause(self) -> Iterator[None]:
-        """Do not count the CPU time of something."""
+        """Exclude the CPU time of the `with` block from the measurement."""
         before = time.process_time()
         yield
         self._started += time.process_time() - before
@@ -128,7 +129,7 @@ def _readdress(output: bytes, host: Host) -> bytes:
 
 
 def write_inventory(directory: Path, size: int, state: str) -> None:
-    """Write an inventory of so many hosts, in networks and groups as a data center has them."""
+    """Write an inventory of `size` hosts, divided into networks and racks as in a data center."""
     hosts: dict[str, Any] = {}
     groups: dict[str, Any] = {}
     for number in range(size):
@@ -189,7 +190,7 @@ async def _read(app: App, task: PlannedRun, meter: Meter) -> Sequence[HostReport
 
 
 def _copy_reports(read: Sequence[HostReport], hosts: Sequence[Host]) -> Sequence[HostReport]:
-    """A report for each host. What a playbook says of every host is the same, and the numbers are the host's own."""
+    """Copy the sample reports to every host. The copies share the playbook's fields and differ in their numbers."""
     return [
         _renumber(read[number % len(read)], number).model_copy(update={"host": host.name})
         for number, host in enumerate(hosts)
@@ -197,7 +198,7 @@ def _copy_reports(read: Sequence[HostReport], hosts: Sequence[Host]) -> Sequence
 
 
 def _renumber(value: Any, offset: int) -> Any:
-    """Make a value anew, as if the same fault was found with other process ids, rates and counts."""
+    """Copy a value, as if the same fault had been found with other process IDs, rates and counts."""
     if isinstance(value, BaseModel | Measure):
         names = type(value).model_fields if isinstance(value, BaseModel) else value.__slots__
         parts = ((name, getattr(value, name)) for name in names)
@@ -214,7 +215,7 @@ def _renumber(value: Any, offset: int) -> Any:
 
 
 async def _store(app: App, task: PlannedRun, hosts: Sequence[HostReport], begin: partial[None]) -> None:
-    """Do what follows the reading in each run of a sweep."""
+    """Run the steps of a sweep that follow the visits: evaluate, store, and post the digest."""
     context = app.create_sweep_context(NullNotifier())
     sweeper = context.runner
     assert isinstance(sweeper, Sweeper)

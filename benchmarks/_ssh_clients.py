@@ -1,9 +1,8 @@
-"""The SSH clients that are compared: netdiag's adapter, parallel-ssh, and `start_plain_ssh` with and without
-ControlMaster.
+"""The SSH clients that are compared: netdiag's adapter, parallel-ssh, and `ssh` with and without ControlMaster.
 
 Each client runs in its own process, which keeps its connections between rounds. All run the same program on the same
-addresses, with the same number at a time. A client is a function `start(place, addresses) -> (ask, close)`;
-`ask(program)` returns how many hosts answered completely.
+addresses, with the same number at a time. A client is a function `start(directory, addresses) -> (run, close)`;
+`run(program)` returns how many hosts answered completely.
 """
 
 import asyncio
@@ -55,11 +54,12 @@ def start_netdiag(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts
             completed = 0
             for host in waiting:
                 result = await shell.run(host, program, deadline=DEADLINE, max_bytes=MAX_BYTES)
-                completed += (
+                if (
                     isinstance(result, ProgramOutput)
                     and result.status == 0
                     and result.stdout.endswith(END_MARK + b"\n")
-                )
+                ):
+                    completed += 1
             return completed
 
         return sum(await asyncio.gather(*(run_worker() for _ in range(CONCURRENCY))))
@@ -115,19 +115,21 @@ def _start_ssh(directory: Path, addresses: Sequence[str], *, master: bool) -> tu
         return sum(END_MARK in answer.read_bytes() for answer in directory.glob("answer-*"))
 
     def close() -> None:
-        for name in addresses if master else ():
+        if not master:
+            return
+        for name in addresses:
             subprocess.run([*argv, "-O", "exit", name], stderr=subprocess.DEVNULL, check=False)
 
     return visit, close
 
 
 def start_control_master(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts, Callable[[], None]]:
-    """`start_plain_ssh` started by xargs, over persistent master connections."""
+    """`ssh` started by xargs, over persistent master connections."""
     return _start_ssh(directory, addresses, master=True)
 
 
 def start_plain_ssh(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts, Callable[[], None]]:
-    """`start_plain_ssh` started by xargs, with a new login each time."""
+    """`ssh` started by xargs, with a new login each time."""
     return _start_ssh(directory, addresses, master=False)
 
 
@@ -141,14 +143,12 @@ CLIENTS: Mapping[str, StartClient] = {
 
 def _cpu_seconds(directory: Path) -> float:
     """CPU seconds of this process, its ended children, and the ssh masters that still run in the background."""
-    used: float = sum(
-        getattr(resource.getrusage(who), field)
-        for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN)
-        for field in ("ru_utime", "ru_stime")
-    )
+    usages = [resource.getrusage(resource.RUSAGE_SELF), resource.getrusage(resource.RUSAGE_CHILDREN)]
+    used: float = sum(usage.ru_utime + usage.ru_stime for usage in usages)
     needle = f"{directory}/c-".encode()
-    masters = any(directory.glob("c-*"))  # looking for them would count as work of a client that has none
-    for process in Path("/proc").glob("[0-9]*") if masters else ():
+    if not any(directory.glob("c-*")):
+        return used  # scanning /proc would count as work of a client that has no masters
+    for process in Path("/proc").glob("[0-9]*"):
         try:
             if needle in (process / "cmdline").read_bytes() and process.name != str(os.getpid()):
                 used += int((process / "schedstat").read_text().split()[0]) / 1e9
@@ -179,7 +179,8 @@ def main() -> None:
             close()
         print(json.dumps(sample), flush=True)
     if warm is not None:
-        warm[1]()
+        _, close = warm
+        close()
 
 
 if __name__ == "__main__":

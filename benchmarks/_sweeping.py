@@ -1,9 +1,9 @@
 """One process of a sweep over a PostgreSQL store: its leader, or a worker.
 
-    python -m benchmarks._sweeping lead FOLDER URL
-    python -m benchmarks._sweeping work FOLDER URL
+    python -m benchmarks._sweeping lead DIR URL
+    python -m benchmarks._sweeping work DIR URL
 
-The hosts of FOLDER/inventory replay recordings, and take as long to answer as real ones. FOLDER/visits gets a line for
+The hosts of DIR/inventory replay recordings, and take as long to answer as real ones. DIR/visits gets a line for
 each visit. The leader prints one JSON object.
 """
 
@@ -35,7 +35,7 @@ SWEEP = Sweep("fleet", IntervalSchedule(900), "all", timeout=1_800)
 
 @dataclass(frozen=True)
 class DelayedShell:
-    """Replays hosts that take their time, and writes down each visit when it begins."""
+    """Replays hosts with a realistic delay, and logs the start of each visit."""
 
     inner: Shell
     visits: Path

@@ -1,9 +1,9 @@
 """Runs the bot over replayed hosts, in a process of its own, until it gets SIGTERM.
 
-    python -m benchmarks._sweeping_bot FOLDER      with NETDIAG_SLACK_... as for `netdiag serve`
+    python -m benchmarks._sweeping_bot DIR      with NETDIAG_SLACK_... as for `netdiag serve`
 
-The folder has the inventory that `write_fleet` wrote there. Nothing is sent to any host: also those that may be changed
-are recordings, and a change of theirs never begins.
+The directory has the inventory that `write_fleet` wrote there. Nothing is sent to any host: also those that may be
+changed are recordings, and a change of theirs never begins.
 """
 
 import asyncio
@@ -58,7 +58,7 @@ class RecordedHosts:
 def write_fleet(
     directory: Path, size: int, faulty_hosts: Sequence[str], people: Mapping[str, str], channel: str
 ) -> None:
-    """Write the inventory of a bot that sweeps so many healthy hosts without a break, and may change the sick ones."""
+    """Write the inventory of a bot that continuously sweeps `size` healthy hosts, and may change the faulty ones."""
     write_inventory(directory / "fleet", size, "healthy")
     config_dir = directory / "own"
     config_dir.mkdir()

@@ -36,7 +36,7 @@ LOAD = 9
 TIMEOUT = 300.0
 """Seconds to wait for anything."""
 GRACE = 3.0
-"""Seconds that a process has to end by itself."""
+"""Seconds that a process has to exit before it is killed."""
 ROOT = Path(__file__).parents[1]
 
 
@@ -58,7 +58,7 @@ def missing() -> str | None:
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
-    """Ask and approve in turns."""
+    """Request a diagnosis and approve its fix, once per round."""
     return asyncio.run(_measure_waits(effort, on_progress))
 
 
@@ -94,7 +94,7 @@ def _result_row(action: str, waits: Sequence[Latency]) -> tuple[str, ...]:
 
 
 async def diagnose_and_approve(slack: LocalSlack, host: str) -> tuple[Latency, Latency]:
-    """Ask about a sick host, and approve the change that is proposed for it."""
+    """Diagnose a faulty host, and approve the proposed fix."""
     before = len(slack.messages(CHANNEL))
     command_latency = await _wait_for(
         slack,
@@ -163,7 +163,7 @@ def _raised_priority() -> Iterator[None]:
 
 @contextmanager
 def _keep_busy() -> Iterator[None]:
-    """Add processes that take all the time they get, unless the load is high enough already."""
+    """Start busy loops until the load average would reach its target."""
     with ExitStack() as stack:
         for _ in range(LOAD - int(os.getloadavg()[0])):
             stack.enter_context(_terminate_on_exit(subprocess.Popen([sys.executable, "-c", "while True: pass"])))
@@ -178,6 +178,6 @@ def _terminate_on_exit(process: "subprocess.Popen[bytes]") -> Iterator[None]:
         process.terminate()
         try:
             process.wait(GRACE)
-        except subprocess.TimeoutExpired:  # a bot finishes what it does, and here nobody needs that
+        except subprocess.TimeoutExpired:  # a graceful shutdown is not needed here
             process.kill()
             process.wait()

@@ -57,7 +57,8 @@ class Comparison:
         excluded = {"parallel-ssh"} if find_spec("pssh") is None else set()
         if self.hosts > MAX_SSH_HOSTS:
             excluded |= {"ssh", "ssh, ControlMaster"}
-        return [peer for peer in (WARM if self.mode == "warm" else COLD) if peer not in excluded]
+        candidates = WARM if self.mode == "warm" else COLD
+        return [peer for peer in candidates if peer not in excluded]
 
 
 COMPARISONS = (
@@ -81,7 +82,7 @@ def missing() -> str | None:
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
-    """Measure every scene, with the clients in turns."""
+    """Run every comparison, alternating between the clients."""
     comparisons = QUICK_COMPARISONS if effort.quick else COMPARISONS
     programs = {"short command": f"{SHORT}\necho {END_MARK.decode()}\n", "visit": _compose_visit()}
     if find_spec("pssh"):
@@ -120,13 +121,15 @@ def _compose_visit() -> str:
 def _run_rounds(
     fleet: NamespaceProcess, comparison: Comparison, program: str, rounds: int, on_progress: ProgressPrinter
 ) -> Mapping[str, list[dict[str, float]]]:
-    """Run the rounds of all clients in turns. The first round, with connections and imports, is not counted."""
+    """Run the rounds of all clients in turn. The first round, with connections and imports, is not counted."""
     peers = list(comparison.peers)
     by_client: dict[str, list[dict[str, float]]] = {peer: [] for peer in peers}
     for peer in peers:
         fleet.request(do="start", peer=peer, count=comparison.hosts)
     for round_number in range(rounds + 1):
-        for peer in peers[round_number % len(peers) :] + peers[: round_number % len(peers)]:
+        # Rotate the order, so that no client always runs first.
+        offset = round_number % len(peers)
+        for peer in peers[offset:] + peers[:offset]:
             measured = fleet.request(do="round", peer=peer, mode=comparison.mode, program=program)
             if round_number:
                 by_client[peer].append(measured)
@@ -150,15 +153,18 @@ def _result_rows(
             ratio = "1"
         else:
             ratio = format_ratios([r["wall"] for r in theirs], [r["wall"] for r in ours])
+        if answered != comparison.hosts:
+            ratio = f"only {answered:.0f} answered"
+        host_cpu = "-"
+        if has_host_cpu:
+            host_cpu = format_number(median(sample["hosts"] for sample in theirs) * 1000 / comparison.hosts)
         yield (
             f"{comparison.program}, {comparison.hosts} hosts, {comparison.mode}",
             peer,
             format_spread([sample["wall"] for sample in theirs], 2),
-            ratio if answered == comparison.hosts else f"only {answered:.0f} answered",
+            ratio,
             format_number(median(sample["cpu"] for sample in theirs) * 1000 / comparison.hosts),
-            format_number(median(sample["hosts"] for sample in theirs) * 1000 / comparison.hosts)
-            if has_host_cpu
-            else "-",
+            host_cpu,
         )
 
 

@@ -1,7 +1,7 @@
 """Measures the CPU time that a visit costs the host, compared with the shell loop that netdiag replaces.
 
-The host is a large number of processes (`_crowd`) in their own namespaces. Loop and visit run there in turns, and
-`_inside` measures their user and system time. The visit is the program that netdiag sends, run by the same `sh`.
+The host is a large number of processes (`_busy_host`) in their own namespaces. Loop and visit run there in turn, and
+`_cpu_meter` measures their user and system time. The visit is the program that netdiag sends, run by the same `sh`.
 """
 
 import json
@@ -53,7 +53,8 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     rows: list[tuple[str, ...]] = []
     gate_rows: list[tuple[str, ...]] = []
     samples: dict[str, Any] = {}
-    for size in (TYPICAL,) if effort.quick else SIZES:
+    sizes = (TYPICAL,) if effort.quick else SIZES
+    for size in sizes:
         on_progress(f"creating a host: {size}")
         shells = installed if size == TYPICAL else ["sh"]
         modes = [*shells, *(shell + GATE for shell in shells if size == TYPICAL)]
@@ -71,11 +72,9 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
                 ratio = format_spread(pair_ratios(gated, visits), 2)
                 gate_rows.append((f"`{shell}`", format_spread(visits, 0), format_spread(gated, 0), ratio))
         # a visit in which a probe failed looks cheaper than it is
-        skipped += [
-            f"{probe} failed on {size}: {reason}"
-            for mode in modes
-            for probe, reason in by_mode[mode][-1]["unknown"].items()
-        ]
+        for mode in modes:
+            failed_probes = by_mode[mode][-1]["unknown"]
+            skipped += [f"{probe} failed on {size}: {reason}" for probe, reason in failed_probes.items()]
     head = ("Host", "Loop (ms)", "Visit (ms)", "Visit / loop")
     gate_head = ("Shell", "Root mode (ms)", "Gate (ms)", "Gate / root mode")
     tables = (
@@ -92,8 +91,14 @@ def _measure_rounds(
     by_mode: Samples = {name: [] for name in ("loop", *shells)}
     host.request(do="visit", playbooks=playbooks)  # fills the kernel's cache of /proc entries
     for round_number in range(rounds):
-        for name in reversed(by_mode) if round_number % 2 else by_mode:
-            visit = {"playbooks": playbooks, "shell": name.removesuffix(GATE), "gate": name.endswith(GATE)}
-            by_mode[name].append(host.request(do="loop") if name == "loop" else host.request(do="visit", **visit))
+        run_order = reversed(by_mode) if round_number % 2 else by_mode
+        for name in run_order:
+            if name == "loop":
+                sample = host.request(do="loop")
+            else:
+                sample = host.request(
+                    do="visit", playbooks=playbooks, shell=name.removesuffix(GATE), gate=name.endswith(GATE)
+                )
+            by_mode[name].append(sample)
         on_progress(", ".join(f"{name} {runs[-1]['cpu']:.0f} ms" for name, runs in by_mode.items()))
     return by_mode

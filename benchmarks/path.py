@@ -92,8 +92,12 @@ async def _measure(rounds: int, on_progress: ProgressPrinter) -> Result:
             observer = replace(service.observer, shell=_SerialShell(service.observer.shell))
             inventory = Inventory(hosts={name: Host(name=name, address=address) for name, address in ADDRESSES.items()})
             service = replace(service, inventory=inventory, playbooks=playbooks, observer=observer)
-            destination = "10.96.0.1:80" if SERVICES in scripts.values() else "10.66.3.2:8080"
-            destination = "shop.example.test:8080" if fault.startswith("By name") else destination
+            if fault.startswith("By name"):
+                destination = "shop.example.test:8080"
+            elif SERVICES in scripts.values():
+                destination = "10.96.0.1:80"
+            else:
+                destination = "10.66.3.2:8080"
             # each command at the terminal starts without known addresses
             samples[fault] = [
                 await _trace(replace(service, address_cache=AddressCache()), destination) for _ in range(rounds)

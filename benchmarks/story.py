@@ -67,7 +67,7 @@ def missing() -> str | None:
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
-    """Measure every command in turns, without (cold) and with (warm) an open connection to the hosts."""
+    """Measure every command in turn, without (cold) and with (warm) an open connection to the hosts."""
     structlog.configure(
         wrapper_class=structlog.make_filtering_bound_logger(logging.ERROR),
         logger_factory=structlog.PrintLoggerFactory(sys.stderr),
@@ -80,9 +80,8 @@ async def _measure_commands(effort: Effort, on_progress: ProgressPrinter) -> Res
     by_command: dict[tuple[str, str], list[CommandTimes]] = {}
     async with _run_slack_and_bot() as (page, relays, app):
         on_progress(f"the bot is connected; {len(relays)} hosts are up; window {app.settings.window} s")
-        await _run_command(
-            page, relays, COMMANDS[-1]
-        )  # warm-up, not counted: imports, first logins, first use of the store
+        # An uncounted warm-up covers imports, the first logins and the first use of the store.
+        await _run_command(page, relays, COMMANDS[-1])
         for round_number in range(effort.rounds(ROUNDS)):
             for command in COMMANDS:
                 for connection in ("cold", "warm"):
@@ -214,7 +213,7 @@ async def _run_command(
     if "no answer" in answer["text"]:
         raise RuntimeError(f"{typed}: {answer['text']}")
     if proposes:
-        card = (await page.wait_for_message(start, lambda message: _is_proposal_card(message, answer["ts"])))[0]
+        card, _ = await page.wait_for_message(start, lambda message: _is_proposal_card(message, answer["ts"]))
     else:
         card = None
     await _wait_until_quiet(slack)
@@ -234,17 +233,15 @@ async def _run_command(
 def _shows_result(message: Json) -> bool:
     """Whether the message shows the result. Progress is one line, with at most a button to cancel the run."""
     top_level = message.get("thread_ts") in (None, message["ts"])
-    buttons = [
-        item["action_id"] for block in message["blocks"] if block["type"] == "actions" for item in block["elements"]
-    ]
+    action_blocks = [block for block in message["blocks"] if block["type"] == "actions"]
+    buttons = [element["action_id"] for block in action_blocks for element in block["elements"]]
     return top_level and len(message["blocks"]) > 1 and CANCEL_RUN not in buttons
 
 
 def _is_proposal_card(message: Json, parent: str) -> bool:
     """Whether the message is the card of a proposal: a reply in this thread with buttons."""
-    return message.get("thread_ts") == parent != message["ts"] and any(
-        b["type"] == "actions" for b in message["blocks"]
-    )
+    is_reply = message.get("thread_ts") == parent and message["ts"] != parent
+    return is_reply and any(block["type"] == "actions" for block in message["blocks"])
 
 
 async def _wait_until_quiet(slack: LocalSlack) -> None:

@@ -21,8 +21,10 @@ TITLE = "a sweep of 10,000 hosts by one bot"
 HOSTS = 10_000
 QUICK_HOSTS = 1_000
 BASELINE_HOSTS = 512
-MAX_DIAGNOSES, PAUSE = 15, 5.0
-"""The most diagnoses that are requested during a sweep, and the seconds between them."""
+MAX_DIAGNOSES = 15
+"""The maximum number of diagnoses that are requested during a sweep."""
+PAUSE = 5.0
+"""Seconds between those requests."""
 TIMEOUT = 1_200
 
 

@@ -24,12 +24,12 @@ ROOT = Path(__file__).parents[1]
 HOSTS = 2_000
 QUICK = 600
 RUNS = ((4, 1.0, True), (1, 0.5, False))
-"""How many workers read which part of the hosts, and whether one of them is killed when half are read."""
+"""For each run: the number of workers, the fraction of the hosts, and whether a worker is killed halfway."""
 
 
 @dataclass(frozen=True, slots=True)
 class _Sweep:
-    """What came of one sweep."""
+    """The measurements of one sweep."""
 
     hosts: int
     seconds: float
