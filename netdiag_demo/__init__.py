@@ -16,7 +16,7 @@ __all__ = ["Fleet", "FleetError", "fleet_unavailable_reason"]
 
 
 def __getattr__(name: str) -> Any:
-    """Import `Fleet` on first use. The guardian process also loads this package, but needs no `Fleet` or asyncio."""
+    """Import `Fleet` on first use. The supervisor process also loads this package, but needs no `Fleet` or asyncio."""
     if name != "Fleet":
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     from netdiag_demo.fleet.fleet import Fleet  # noqa: PLC0415

@@ -51,7 +51,9 @@ def select_fleet(directory: Path | None) -> RunningFleet:
     if fleets:
         directories = ", ".join(str(fleet.directory) for fleet in fleets)
         raise FleetError(f"several fleets are running; select one with --in DIR: {directories}")
-    raise FleetError("no fleet is running" + (f" in {directory}" if directory else ""))
+    if directory:
+        raise FleetError(f"no fleet is running in {directory}")
+    raise FleetError("no fleet is running")
 
 
 @contextlib.asynccontextmanager

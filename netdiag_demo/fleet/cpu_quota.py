@@ -42,7 +42,8 @@ def quota_unavailable_reason() -> str | None:
     hierarchy = find_cpu_hierarchy()
     try:
         if hierarchy is not None:
-            trial = hierarchy[1] / f"netdiag-trial-{os.getpid()}"
+            _, mount_point = hierarchy
+            trial = mount_point / f"netdiag-trial-{os.getpid()}"
             trial.mkdir()
             try:
                 (trial / "cpu.cfs_quota_us").write_text(str(QUOTA))
@@ -84,9 +85,8 @@ def create_quota_group(instance: int, host: str, pid: int, host_group: Path | No
             for ancestor in (tree, host_group.parent):
                 (ancestor / "cgroup.subtree_control").write_text("+cpu")
             (host_group / REST_GROUP).mkdir(exist_ok=True)
-            move_processes(
-                host_group, host_group / REST_GROUP
-            )  # a group that enables a controller for its children must have no processes itself
+            # A group that enables a controller for its children must have no processes itself.
+            move_processes(host_group, host_group / REST_GROUP)
             (host_group / "cgroup.subtree_control").write_text("+cpu")
             (host_group / QUOTA_GROUP).mkdir(exist_ok=True)
             (host_group / QUOTA_GROUP / "cpu.max").write_text(f"{QUOTA} {PERIOD}")
@@ -110,7 +110,8 @@ def remove_quota_group(instance: int, host: str, host_group: Path | None) -> Non
     hierarchy = find_cpu_hierarchy()
     removed = True
     if hierarchy is not None:
-        removed = _empty_and_remove(hierarchy[1] / _group_name(instance, host), hierarchy[1])
+        _, mount_point = hierarchy
+        removed = _empty_and_remove(mount_point / _group_name(instance, host), mount_point)
     elif host_group is not None and (host_group / QUOTA_GROUP).is_dir():
         removed = _empty_and_remove(host_group / QUOTA_GROUP, host_group / REST_GROUP)
         (host_group / "cgroup.subtree_control").write_text("-cpu")
@@ -123,8 +124,9 @@ def remove_quota_leftovers(instance: int) -> None:
     """Remove the v1 groups of a killed fleet. Its v2 groups are removed together with the fleet's own group."""
     hierarchy = find_cpu_hierarchy()
     if hierarchy is not None:
-        for group in hierarchy[1].glob(_group_name(instance, "*")):
-            _empty_and_remove(group, hierarchy[1])
+        _, mount_point = hierarchy
+        for group in mount_point.glob(_group_name(instance, "*")):
+            _empty_and_remove(group, mount_point)
 
 
 def move_processes(group: Path, target: Path) -> None:
@@ -146,9 +148,9 @@ def _empty_and_remove(group: Path, target: Path) -> bool:
     """Move the processes of a group to `target` and remove it. Returns whether it is gone."""
     if not group.is_dir():
         return True
-    if (
-        group / "cpu.cfs_quota_us"
-    ).exists():  # v1: without a quota, no process has to wait for CPU time before it can be moved
-        (group / "cpu.cfs_quota_us").write_text("-1")
+    quota_file = group / "cpu.cfs_quota_us"
+    if quota_file.exists():
+        # cgroup v1: without a quota, no process has to wait for CPU time before it can be moved.
+        quota_file.write_text("-1")
     move_processes(group, target)
     return cgroups.remove_group(group)

@@ -143,9 +143,8 @@ def add_login(upper: Path) -> None:
     etc = upper / "etc"
     users = Path("/etc/passwd").read_text()
     groups = Path("/etc/group").read_text()
-    used_ids = {
-        int(line.split(":")[2]) for text in (users, groups) for line in text.splitlines() if line.count(":") > 1
-    }
+    account_lines = [*users.splitlines(), *groups.splitlines()]
+    used_ids = {int(line.split(":")[2]) for line in account_lines if line.count(":") > 1}
     number = next(number for number in range(900, 60000) if number not in used_ids)
     write_file(etc / "passwd", f"{users}{LOGIN}:x:{number}:{number}:netdiag:/home/{LOGIN}:/bin/sh\n")
     write_file(etc / "group", f"{groups}{LOGIN}:x:{number}:\n")

@@ -200,7 +200,7 @@ TOOLS: Final[Mapping[str, Mapping[str, str]]] = MappingProxyType(
 
 
 def fleet_unavailable_reason(names: Sequence[str] = ()) -> str | None:
-    """Return why this machine cannot run a fleet with these parts, with the remedy, or None if it can."""
+    """Return why this machine cannot run a fleet with these parts, with advice, or None if it can."""
     reason = machine.host_unavailable_reason()
     if reason is not None:
         return reason

@@ -1,7 +1,7 @@
 """Starts a fleet of real Linux hosts on this machine, runs commands on them and causes faults.
 
     async with Fleet.up(directory, hosts=4) as fleet:
-        done = await fleet.exec("node-3", ["ss", "-ltn"])
+        result = await fleet.exec("node-3", ["ss", "-ltn"])
 
 Each host is a set of namespaces with its own sshd, users, services and faults. All hosts share the machine's kernel:
 its log, boot id and clock, and its global counters (TCP `alloc`, `orphan` and `mem` in /proc/net/sockstat). Only guests
@@ -25,14 +25,14 @@ from netdiag_demo.fleet.machine import FleetError
 from netdiag_demo.fleet.plan import FleetHost, plan_fleet
 from netdiag_demo.fleet.serial import SerialLine
 
-FAULT_SECONDS = 300.0  # seconds after which a disconnected or frozen host recovers by itself
+FAULT_SECONDS = 300.0  # seconds after which a disconnected or frozen host recovers automatically
 ORIGINAL_SUFFIX = ".netdiag-demo"  # suffix of the original tool while it is broken
 BROKEN_TOOLS: Mapping[str, str] = {
     "slow": "exec sleep 3600",
     "flood": """text='LISTEN 129 128 0.0.0.0:80 0.0.0.0:* this line goes on and on'
 while [ ${#text} -lt 60000 ]; do text="$text
 $text"; done
-while echo "$text"; do sleep 0.05; done""",  # more than a megabyte a second, and the machine has its processors left
+while echo "$text"; do sleep 0.05; done""",  # more than a megabyte a second, without saturating the CPUs
     "garbage": "exec head -c 65536 /dev/urandom",
     "failing": "echo 'Segmentation fault' >&2; exit 139",
 }
@@ -107,7 +107,7 @@ class Fleet:
         running in
         `directory`, and ValueError for an invalid number of hosts or an unknown part.
         """
-        plan_fleet(0, hosts, get_part_hosts(parts))
+        plan_fleet(0, hosts, get_part_hosts(parts))  # validates the arguments before anything is started
         reason = await asyncio.to_thread(fleet_unavailable_reason, parts)
         if reason is not None:
             raise FleetError(reason)
@@ -185,7 +185,7 @@ class Fleet:
     # --- faults ---
 
     async def disconnect(self, host: str, seconds: float = FAULT_SECONDS) -> None:
-        """Silently drop all packets from and to a host. Ends by itself after `seconds`."""
+        """Silently drop all packets from and to a host. Ends automatically after `seconds`."""
         await self._send_command("cut", host=host, seconds=seconds)
 
     async def reconnect(self, host: str) -> None:
@@ -193,7 +193,7 @@ class Fleet:
         await self._send_command("heal", host=host)
 
     async def freeze(self, host: str, seconds: float = FAULT_SECONDS) -> None:
-        """Stop every process of a host, like a paused virtual machine. Ends by itself after `seconds`."""
+        """Stop every process of a host, like a paused virtual machine. Ends automatically after `seconds`."""
         await self._send_command("freeze", host=host, seconds=seconds)
 
     async def thaw(self, host: str) -> None:
@@ -228,7 +228,7 @@ class Fleet:
         await self._run_script(host, f'{_FIND_HIDDEN_TOOL}; mv -f "$path{ORIGINAL_SUFFIX}" "$path"', tool)
 
     async def send_command(self, command: str, **args: Any) -> None:
-        """Send the guardian an order for a host. The table `ORDERS` of the guardian lists them."""
+        """Send the supervisor a command for a host. `runtime.COMMANDS` lists them."""
         await self._send_command(command, **args)
 
     def fill(self, text: str) -> str:

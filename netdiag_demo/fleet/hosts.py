@@ -65,7 +65,7 @@ class RunningHost:
                 raise FleetError(f"{self.name} did not start: {keyword} {rest}")
 
     def signal_network_ready(self) -> None:
-        """Tell PID 1 that the network is ready."""
+        """Notify PID 1 that the network is ready."""
         assert self.process.stdin is not None
         self.process.stdin.write(b"go\n")
         self.process.stdin.close()

@@ -1,7 +1,7 @@
 """Assigns instance numbers to fleets and removes what killed fleets left behind.
 
 Each number has a lock file. The fleet that holds the lock owns every name that is derived from the number. A number
-with a note but without a held lock belongs to a killed fleet and is cleaned up.
+with metadata but without a held lock belongs to a killed fleet and is cleaned up.
 """
 
 import contextlib
@@ -34,11 +34,11 @@ class InstanceClaim:
 
     @property
     def directory(self) -> Path:
-        """The directory of this number, for mounts and the note."""
+        """The directory of this number, for mounts and the metadata."""
         return REGISTRY / str(self.instance)
 
     def write_metadata(self, **facts: Any) -> None:
-        """Write the note: what a later fleet must know to clean up after this one."""
+        """Write the metadata: what a later fleet must know to clean up after this one."""
         self.directory.mkdir(exist_ok=True)
         (self.directory / "note.new").write_text(json.dumps(facts | {"network": os.readlink(OWN_NETWORK)}))
         (self.directory / "note.new").replace(self.directory / "note.json")
@@ -74,7 +74,7 @@ def lock_instance(instance: int) -> InstanceClaim | None:
 
 
 def read_metadata(instance: int) -> dict[str, Any]:
-    """Return the note of a fleet, or an empty dictionary."""
+    """Return the metadata of a fleet, or an empty dictionary."""
     try:
         metadata = json.loads((REGISTRY / str(instance) / "note.json").read_text())
     except (OSError, ValueError):
@@ -157,7 +157,9 @@ def claim_instance() -> InstanceClaim:
             else:
                 stale_claim.release()
     for instance in range(INSTANCES):
-        claim = None if is_in_other_netns(instance) else lock_instance(instance)
+        if is_in_other_netns(instance):
+            continue
+        claim = lock_instance(instance)
         if claim is None:
             continue
         if not run_command(["ip", "route", "show", "root", plan_fleet(instance, 1).cidr]).strip():

@@ -61,7 +61,7 @@ NAMESPACES: Final = (
 
 
 class FleetError(Exception):
-    """An operation on a fleet failed. The message gives the reason and, if there is one, the remedy."""
+    """An operation on a fleet failed. The message gives the reason and, if known, how to fix it."""
 
 
 def run_command(argv: Sequence[str], *, stdin: str = "", timeout: float = 30.0, check: bool = True) -> str:
@@ -76,7 +76,8 @@ def run_command(argv: Sequence[str], *, stdin: str = "", timeout: float = 30.0, 
     except (OSError, subprocess.TimeoutExpired) as error:
         raise FleetError(f"{argv[0]}: {error}") from error
     if check and result.returncode:
-        raise FleetError(f"{' '.join(argv[:8])}: {(result.stderr or result.stdout).strip() or result.returncode}")
+        output = (result.stderr or result.stdout).strip()
+        raise FleetError(f"{' '.join(argv[:8])}: {output or result.returncode}")
     return result.stdout
 
 
@@ -89,7 +90,7 @@ def find_tool(name: str) -> str:
 
 
 def host_unavailable_reason() -> str | None:
-    """Return why this machine cannot run hosts in namespaces, with the remedy, or None if it can."""
+    """Return why this machine cannot run hosts in namespaces, with advice, or None if it can."""
     if os.geteuid() != 0:
         return "creating network namespaces requires root; run as root, or in a container started with --privileged"
     missing = {name: package for name, package in TOOLS.items() if shutil.which(name, path=PATH) is None}
@@ -110,7 +111,7 @@ def _namespace_refusal() -> str | None:
 
 
 def guest_unavailable_reason() -> str | None:
-    """Return why this machine cannot run guests with their own kernel, with the remedy, or None if it can."""
+    """Return why this machine cannot run guests with their own kernel, with advice, or None if it can."""
     kernel = shutil.which(UML, path=PATH)
     if kernel is None or not MODULES.is_dir():
         return "User-Mode Linux is missing; install: user-mode-linux"
@@ -157,9 +158,11 @@ def list_process_tree(pid: int) -> list[int]:
     for path in Path("/proc").glob("[0-9]*/stat"):
         with contextlib.suppress(OSError):
             child, rest = path.read_text().split(" ", 1)
-            parents.setdefault(int(rest.rpartition(")")[2].split()[1]), []).append(int(child))
+            # The command name may contain spaces and parentheses, so fields are counted from its end.
+            parent_pid = int(rest.rpartition(")")[2].split()[1])
+            parents.setdefault(parent_pid, []).append(int(child))
     pids = [pid]
-    for each in pids:
+    for each in pids:  # also visits the PIDs that it appends
         pids += parents.get(each, [])
     return pids
 

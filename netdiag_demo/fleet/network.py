@@ -13,7 +13,7 @@ from netdiag_demo.fleet.plan import ROUTE_METRIC, FleetHost, FleetLayout
 
 
 def run_ip_batch(lines: Iterable[str], pid: int | None = None) -> None:
-    """Run `ip` commands in the network namespace of process `pid`, or in the own one. Raises FleetError on failure."""
+    """Run `ip` commands in the network namespace of process `pid`, or in this one. Raises FleetError on failure."""
     inside = [] if pid is None else ["nsenter", "-t", str(pid), "-n"]
     run_command([*inside, "ip", "-batch", "-"], stdin="\n".join(lines) + "\n")
 
@@ -48,7 +48,7 @@ def build_switch(fleet: FleetLayout, switch: int, machine: int) -> None:
             f"route add unreachable {fleet.cidr} metric {ROUTE_METRIC}",
             f"address add {fleet.machine_address}/24 dev {fleet.machine_interface}",
             f"link set {fleet.machine_interface} up",
-            # With a permanent neighbour entry, a disconnected host times out instead of "no route to host".
+            # With a permanent neighbor entry, a disconnected host times out instead of "no route to host".
             *(
                 f"neighbour add {node.address} lladdr {node.mac} nud permanent dev {fleet.machine_interface}"
                 for node in fleet.nodes
@@ -62,20 +62,15 @@ def attach_hosts(nodes: Iterable[tuple[FleetHost, int]], switch: int) -> None:
 
     `nodes` has a PID in the namespaces of each host. It is not used for a guest, which has tap links.
     """
-    run_ip_batch(
-        (
-            line
-            for node, host in nodes
-            for link in node.legs
-            for line in (
-                f"tuntap add dev {link.port} mode tap"
-                if node.is_guest
-                else f"link add {link.port} type veth peer name {link.name} address {link.mac} netns {host}",
-                f"link set {link.port} master {link.bridge} up",
-            )
-        ),
-        switch,
-    )
+    commands = []
+    for node, pid in nodes:
+        for link in node.legs:
+            if node.is_guest:
+                commands.append(f"tuntap add dev {link.port} mode tap")
+            else:
+                commands.append(f"link add {link.port} type veth peer name {link.name} address {link.mac} netns {pid}")
+            commands.append(f"link set {link.port} master {link.bridge} up")
+    run_ip_batch(commands, switch)
 
 
 def format_host_network(fleet: FleetLayout, node: FleetHost) -> str:

@@ -47,7 +47,7 @@ http {
 class HostService:
     """A service in /etc/init.d. `words` is its command; `settings` are further variables in /etc/default/NAME.
 
-    If the first word ends in .py, it is a program from the folder `programs`.
+    If the first word ends in .py, it is a program from the directory `programs`.
     """
 
     name: str
@@ -209,10 +209,10 @@ def plan_fleet(instance: int, hosts: int, extra_hosts: Sequence[tuple[str, int, 
     """
     if not 0 <= hosts <= MAX_HOSTS or not (hosts or extra_hosts):
         raise ValueError(f"a demo fleet has 1 to {MAX_HOSTS} hosts, not {hosts}")
-    numbered = [
-        (f"node-{number}", 10 + number, ROLES[number - 1] if number <= len(ROLES) else IDLE)
-        for number in range(1, hosts + 1)
-    ]
+    numbered = []
+    for number in range(1, hosts + 1):
+        role = ROLES[number - 1] if number <= len(ROLES) else IDLE
+        numbered.append((f"node-{number}", 10 + number, role))
     return FleetLayout(instance, tuple(_plan_host(instance, *spec) for spec in (*numbered, *extra_hosts)))
 
 

@@ -23,7 +23,7 @@ from netdiag_demo.fleet.machine import FleetError
 RECORDINGS: Final = HERE / "recordings"
 PREFIX: Final = "recorded-"
 _SECRET: Final = b"demo hosts"
-"""One for all hosts, so that they still know each other's addresses."""
+"""Shared by all hosts, so that an address is redacted to the same value in every recording."""
 
 
 def write_recorded_inventory(
@@ -49,7 +49,7 @@ def write_recorded_inventory(
 
 
 def format_notice(reason: str) -> str:
-    """Return the notice for users that the hosts are recorded. `reason` is the result of `availability`."""
+    """Return the notice for users that the hosts are recorded. `reason` comes from `fleet_unavailable_reason`."""
     return (
         f"This machine cannot run demo hosts: {reason}. The hosts named {PREFIX}* are recordings, so they always show "
         "the same values and no fix can be applied to them."

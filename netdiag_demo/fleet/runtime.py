@@ -1,6 +1,6 @@
-"""Holds the processes of a running fleet and carries out the orders that the guardian receives.
+"""Holds the processes of a running fleet and carries out the commands that the supervisor receives.
 
-All of them are children of the guardian process and end with it.
+All of them are children of the supervisor process and end with it.
 """
 
 import contextlib
@@ -41,7 +41,7 @@ class RecurringFault:
 
 
 class FleetRuntime:
-    """One running fleet. Each method in `COMMANDS` carries out one order of the owner."""
+    """One running fleet. Each method in `COMMANDS` carries out one command of the owner."""
 
     def __init__(self, claim: InstanceClaim, hosts: int, parts: Sequence[str], mode: str) -> None:
         self.claim = claim
@@ -54,7 +54,7 @@ class FleetRuntime:
         self.running: dict[str, RunningHost | Guest] = {}
         self.clients: list[subprocess.Popen[bytes]] = []
         self.recurring_faults: dict[tuple[str, str], RecurringFault] = {}  # (host, kind)
-        self.fault_deadlines: dict[tuple[str, str], float] = {}  # (order that ends a fault, host) -> monotonic seconds
+        self.fault_deadlines: dict[tuple[str, str], float] = {}  # (command that ends a fault, host) -> monotonic time
 
     # --- start and stop ---
 
@@ -65,11 +65,16 @@ class FleetRuntime:
         disk = self.claim.directory / "disk"
         disk.mkdir(parents=True, exist_ok=True)
         run_command(["mount", "-t", "tmpfs", "-o", "mode=755,size=2g", "tmpfs", str(disk)])
-        self.keys = create_key_pair(disk, "client") | (create_key_pair(disk, "admin") if gate else {})
+        self.keys = create_key_pair(disk, "client")
+        if gate:
+            self.keys |= create_key_pair(disk, "admin")
         for node in self.plan.nodes:
             self.keys |= create_key_pair(disk, node.name)
-            keys = {"client.pub": self.keys["client.pub"]}
-            keys |= {f"host{end}": self.keys[f"{node.name}{end}"] for end in ("", ".pub")}
+            keys = {
+                "client.pub": self.keys["client.pub"],
+                "host": self.keys[node.name],
+                "host.pub": self.keys[f"{node.name}.pub"],
+            }
             create_disk(disk / node.name, node, self.plan, keys)
             if gate:
                 add_gate(disk / node.name / "upper", gate, keys["client.pub"], self.keys["admin.pub"])
@@ -82,9 +87,8 @@ class FleetRuntime:
             each.wait_until_started(deadline)
         self.write_metadata(owner, directory)
         network.build_switch(self.plan, self.switch.pid, os.getpid())
-        network.attach_hosts(
-            [(node, 0) for node in guests], self.switch.pid
-        )  # a guest's kernel needs its links to boot
+        # A guest's kernel needs its links to boot.
+        network.attach_hosts([(node, 0) for node in guests], self.switch.pid)
         for node in guests:
             self.running[node.name] = self.start(node)
         self.write_metadata(owner, directory)
@@ -108,11 +112,13 @@ class FleetRuntime:
         }
 
     def write_metadata(self, owner: int, directory: str) -> None:
-        """Update the note that a later fleet needs to clean up after this one."""
+        """Update the metadata that a later fleet needs to clean up after this one."""
         pids = [os.getpid()]
         for each in (self.switch, *self.running.values()):
             if each is not None:
-                pids += [each.process.pid, *([each.pid] if each.pid else [])]
+                pids.append(each.process.pid)
+                if each.pid:
+                    pids.append(each.pid)
         self.claim.write_metadata(
             directory=directory, owner=owner, processes={str(pid): start_time(pid) for pid in pids}
         )
@@ -159,10 +165,10 @@ class FleetRuntime:
 
     def list_limitations(self) -> list[str]:
         """Return what is limited on this machine compared with real hosts, without duplicates."""
-        limitations = {word: None for running in self.running.values() for word in running.limitations}
+        limitations = [limitation for running in self.running.values() for limitation in running.limitations]
         if self.group is None:
-            limitations["control groups are not writable, so containers have no id"] = None
-        return list(limitations)
+            limitations.append("control groups are not writable, so containers have no id")
+        return list(dict.fromkeys(limitations))
 
     def down(self) -> None:
         """Stop the fleet. Safe to call twice, and when the start failed halfway."""
@@ -191,7 +197,7 @@ class FleetRuntime:
     def reconnect(self, host: str) -> dict[str, Any]:
         """Let the packets of a disconnected host pass again."""
         self.fault_deadlines.pop(("heal", host), None)
-        return self.port(host, "3")
+        return self.port(host, "3")  # forwarding
 
     def port(self, host: str, state: str) -> dict[str, Any]:
         """Set the bridge state of a host's port on the switch."""
@@ -230,7 +236,11 @@ class FleetRuntime:
         self.running[host].kill()
         for command in ("heal", "thaw"):
             self.fault_deadlines.pop((command, host), None)
-        self.recurring_faults = {key: recurring for key, recurring in self.recurring_faults.items() if key[0] != host}
+        self.recurring_faults = {
+            (fault_host, kind): recurring
+            for (fault_host, kind), recurring in self.recurring_faults.items()
+            if fault_host != host
+        }
         self.remove_cpu_quota(host)
         if self.group is not None:
             cgroups.remove_group(self.group / host)
@@ -319,7 +329,9 @@ class FleetRuntime:
                 COMMANDS[command](self, host=host)
         times = [end - now for end in self.fault_deadlines.values()]
         next_toggle = self.toggle_due_faults()
-        return min([*times, *([] if next_toggle is None else [next_toggle])], default=None)
+        if next_toggle is not None:
+            times.append(next_toggle)
+        return min(times, default=None)
 
 
 COMMANDS: dict[str, Callable[..., dict[str, Any]]] = {

@@ -56,19 +56,15 @@ class SerialLine:
                     waiting.set_result(answer)
 
     async def _send_request(self, request_id: int, request: dict[str, Any]) -> None:
-        """Send an order in pieces, each after the previous one was read. Otherwise the line would lose data."""
+        """Send a command in pieces, each after the previous one was read. Otherwise the line would lose data."""
         text = json.dumps(request)
         pieces = [text[start : start + CHUNK_CHARS] for start in range(0, len(text), CHUNK_CHARS)]
         async with self._sending:
-            for offset_from_last, piece in enumerate(pieces, start=1 - len(pieces)):
+            for number, piece in enumerate(pieces, start=1):
                 ack = asyncio.get_running_loop().create_future()
                 self._pending_acks[request_id] = ack
-                os.write(
-                    self._input_fd,
-                    b"\n"
-                    + json.dumps({"id": request_id, "piece": piece, "last": not offset_from_last}).encode()
-                    + b"\n",
-                )
+                frame = json.dumps({"id": request_id, "piece": piece, "last": number == len(pieces)})
+                os.write(self._input_fd, f"\n{frame}\n".encode())
                 await ack
 
     async def run(self, argv: Sequence[str], stdin: str, within: float) -> subprocess.CompletedProcess[str]:

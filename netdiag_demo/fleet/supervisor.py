@@ -1,8 +1,8 @@
 """Runs a fleet in a separate process that stops it even if the fleet's owner crashes.
 
-The guardian has its own mount namespace. It reads orders as lines of JSON from standard input and answers each with a
-line on standard output. It stops the fleet on the order `down`, when the pipe closes, or when the owner has ended. If
-the guardian itself is killed, parent death signals end the hosts, and the next fleet to start removes the rest.
+The supervisor has its own mount namespace. It reads commands as lines of JSON from standard input and answers each with
+a line on standard output. It stops the fleet on the command `down`, when the pipe closes, or when the owner has ended.
+If the supervisor itself is killed, parent death signals end the hosts, and the next fleet to start removes the rest.
 """
 
 import contextlib
@@ -23,7 +23,7 @@ LOCK_TIMEOUT = 5.0  # seconds to wait for the directory while the fleet of a kil
 
 
 def read_commands(owner: int, wait: Callable[[], float | None]) -> Iterator[dict[str, Any]]:
-    """Yield the owner's orders until the pipe closes or the owner ends.
+    """Yield the owner's commands until the pipe closes or the owner ends.
 
     `wait` is called before each wait for input. It returns the seconds until it must be called again, or None.
     """
@@ -34,7 +34,8 @@ def read_commands(owner: int, wait: Callable[[], float | None]) -> Iterator[dict
     poll.register(owner_pidfd, select.POLLIN)
     while True:
         seconds = wait()
-        ready = dict(poll.poll(None if seconds is None else max(0.0, seconds) * 1000))
+        timeout_ms = None if seconds is None else max(0.0, seconds) * 1000
+        ready = dict(poll.poll(timeout_ms))
         if 0 in ready:
             chunk = os.read(0, 65536)
             if not chunk:
@@ -52,7 +53,7 @@ def send_answer(answer: dict[str, Any]) -> None:
 
 
 def main() -> None:
-    """Serve one owner. Its first order is `up`."""
+    """Serve one owner. Its first command is `up`."""
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # the owner handles Ctrl-C
     signal.signal(signal.SIGHUP, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))

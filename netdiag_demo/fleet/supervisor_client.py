@@ -1,4 +1,4 @@
-"""Starts the guardian of a fleet, sends it orders, and runs commands in the namespaces of hosts."""
+"""Starts the supervisor of a fleet, sends it commands, and runs commands in the namespaces of hosts."""
 
 import asyncio
 import contextlib
@@ -14,12 +14,12 @@ from typing import Any
 from netdiag_demo.fleet.disk import HERE
 from netdiag_demo.fleet.machine import CLEAN_ENVIRONMENT, FleetError
 
-COMMAND_TIMEOUT = 90.0  # seconds that the guardian has for one order
+COMMAND_TIMEOUT = 90.0  # seconds that the supervisor has for one command
 ALL_NAMESPACES = ("-n", "-u", "-i", "-m", "-p", "-C")  # every namespace of a host
 
 
 async def start_supervisor(directory: Path, hosts: int, parts: Sequence[str], mode: str) -> asyncio.subprocess.Process:
-    """Start a guardian. It stops its fleet when this process closes the pipe or ends."""
+    """Start a supervisor. It stops its fleet when this process closes the pipe or ends."""
     argv = [sys.executable, "-m", "netdiag_demo.fleet.supervisor", str(os.getpid()), str(directory)]
     argv += [str(hosts), " ".join(parts), mode]
     return await asyncio.create_subprocess_exec(
@@ -33,7 +33,7 @@ async def start_supervisor(directory: Path, hosts: int, parts: Sequence[str], mo
 
 
 async def send_command(supervisor: asyncio.subprocess.Process, command: dict[str, Any]) -> dict[str, Any]:
-    """Send the guardian an order and return its answer. Raises FleetError with its error message."""
+    """Send the supervisor a command and return its answer. Raises FleetError with its error message."""
     assert supervisor.stdin is not None
     assert supervisor.stdout is not None
     with contextlib.suppress(ConnectionError):  # it has ended, but its last answer can still be read
@@ -50,7 +50,7 @@ async def send_command(supervisor: asyncio.subprocess.Process, command: dict[str
 
 
 async def stop_supervisor(supervisor: asyncio.subprocess.Process) -> None:
-    """Close the guardian's pipe, which stops the fleet, and wait until it has ended."""
+    """Close the supervisor's pipe, which stops the fleet, and wait until it has ended."""
     assert supervisor.stdin is not None
     supervisor.stdin.close()
     try:

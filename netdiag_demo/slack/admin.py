@@ -52,11 +52,11 @@ IMMEDIATE_FAULTS: Mapping[str, tuple[str, Callable[[WorkspaceState, Json], Await
     "rates": ('turn rate limits on or off ({"enabled": false})', _switch_rate_limits),
     "disarm": ("remove every armed fault", _disarm_faults),
 }
-"""Faults that take effect immediately. The kinds in `KINDS` are armed first and strike later."""
+"""Faults that take effect immediately. The kinds in `KINDS` are armed first and fire later."""
 
 
 async def list_faults(request: web.Request) -> web.Response:
-    """GET: lists the known faults, the armed ones and those that have struck."""
+    """GET: lists the known faults, the armed ones and those that have fired."""
     state = request.app[STATE_KEY]
     if not _is_admin(request):
         return web.json_response({"ok": False, "error": "not_authed"}, status=403)
@@ -80,7 +80,8 @@ async def inject_fault(request: web.Request) -> web.Response:
         body = dict(await request.json())
         kind = str(body.pop("kind"))
         if kind in IMMEDIATE_FAULTS:
-            await IMMEDIATE_FAULTS[kind][1](state, body)
+            _, apply_fault = IMMEDIATE_FAULTS[kind]
+            await apply_fault(state, body)
         else:
             state.faults.arm(kind, str(body.pop("at", "*")), int(body.pop("times", 1)), **body)
     except (ValueError, TypeError, KeyError) as error:

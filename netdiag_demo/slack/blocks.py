@@ -80,14 +80,10 @@ def find_elements(blocks: Sequence[Json]) -> Iterator[InteractiveElement]:
 
 def find_element(blocks: Sequence[Json], action_id: str, block_id: str | None = None) -> InteractiveElement | None:
     """Return the first element with this action_id, in the given block if `block_id` is set."""
-    return next(
-        (
-            element
-            for element in find_elements(blocks)
-            if element.element.get("action_id") == action_id and block_id in (None, element.block.get("block_id"))
-        ),
-        None,
-    )
+    for control in find_elements(blocks):
+        if control.element.get("action_id") == action_id and block_id in (None, control.block.get("block_id")):
+            return control
+    return None
 
 
 def normalize_blocks(blocks: Sequence[Json], new_id: Callable[[], str]) -> tuple[Json, ...]:
@@ -127,6 +123,7 @@ def build_state(blocks: Sequence[Json], inputs: Mapping[str, Mapping[str, Json]]
         if known is None:
             continue
         key, initial = known
+        # A plural key, such as `selected_options`, holds a list.
         empty: Any = [] if key.endswith("s") else None
         entry = {"type": element["type"], key: element.get(initial, empty)}
         entered = (inputs or {}).get(block["block_id"], {}).get(element["action_id"])
@@ -169,7 +166,7 @@ def find_input_errors(blocks: Sequence[Json], values: Mapping[str, Mapping[str, 
     for block, element in find_elements(blocks):
         if block["type"] != "input":
             continue
-        key = STATE_KEYS.get(element["type"], ("value", ""))[0]
+        key, _ = STATE_KEYS.get(element["type"], ("value", ""))
         value = values.get(block["block_id"], {}).get(element["action_id"], {}).get(key)
         if value in (None, "", []):
             if not block.get("optional"):
@@ -195,10 +192,10 @@ def build_action(control: InteractiveElement, chosen: Json, ts: str) -> Json:
     for key in ("text", "value", "style", "confirm", "placeholder"):
         if key in element and (key != "value" or kind == "button"):
             out[key] = element[key]
-    key = STATE_KEYS.get(kind, ("selected_option", ""))[0]
+    state_key, _ = STATE_KEYS.get(kind, ("selected_option", ""))
     if kind == "overflow" or kind in STATE_KEYS:
-        picked = chosen.get(key, chosen.get("value"))
+        picked = chosen.get(state_key, chosen.get("value"))
         if picked is None and kind == "overflow" and len(element["options"]) == 1:
             picked = element["options"][0]  # a menu sends an option or nothing at all
-        out[key] = _parse_state_value(element, key, picked)
+        out[state_key] = _parse_state_value(element, state_key, picked)
     return {**out, "type": kind, "action_ts": ts}

@@ -120,7 +120,9 @@ def find_surface(state: WorkspaceState, person: Person, body: Json) -> StoredMes
         if (ephemeral.channel, ephemeral.ts) == (channel, ts)
     )
     is_visible = channel in {conversation.id for conversation in state.workspace.visible_channels(person.id)}
-    surface = next(ephemerals, None) or (state.workspace.message(channel, ts) if is_visible else None)
+    surface = next(ephemerals, None)
+    if surface is None and is_visible:
+        surface = state.workspace.message(channel, ts)
     if surface is None:
         raise LookupError("This message no longer exists.")
     return surface

@@ -69,36 +69,31 @@ def _convert_token(match: re.Match[str], workspace: Workspace) -> tuple[str, Jso
     """Return one token as mrkdwn and rich text, or None if it is plain text because the name is unknown."""
     kind = match.lastgroup or ""
     body = match.group(kind)
-    mark = _MARKS.get(kind, "")
-    named = _resolve_name(kind, body, workspace)
-    pieces: dict[str, tuple[str, Json]] = {
-        "pre": (
-            f"```{escape_text(body)}```",
-            {"type": "rich_text_preformatted", "border": 0, "elements": [{"type": "text", "text": body}]},
-        ),
-        "url": (f"<{escape_text(body)}>", {"type": "link", "url": body}),
-        "emoji": (f":{body}:", {"type": "emoji", "name": body}),
-    }
-    if mark:
+    if mark := _MARKS.get(kind):
         return f"{mark}{escape_text(body)}{mark}", {"type": "text", "text": body, "style": {kind: True}}
-    return pieces.get(kind, named)
+    if kind == "pre":
+        element = {"type": "rich_text_preformatted", "border": 0, "elements": [{"type": "text", "text": body}]}
+        return f"```{escape_text(body)}```", element
+    if kind == "url":
+        return f"<{escape_text(body)}>", {"type": "link", "url": body}
+    if kind == "emoji":
+        return f":{body}:", {"type": "emoji", "name": body}
+    return _resolve_name(kind, body, workspace)
 
 
 def _resolve_name(kind: str, body: str, workspace: Workspace) -> tuple[str, Json] | None:
     """Return the person, group or channel that `@body` or `#body` refers to, or None."""
     if kind == "hash":
-        conversations = (channel for channel in workspace.channels.values() if channel.name == body)
-        return next(
-            (
-                (f"<#{conversation.id}>", {"type": "channel", "channel_id": conversation.id})
-                for conversation in conversations
-            ),
-            None,
-        )
+        for channel in workspace.channels.values():
+            if channel.name == body:
+                return f"<#{channel.id}>", {"type": "channel", "channel_id": channel.id}
+        return None
     if body in _BROADCASTS:
         return f"<!{body}>", {"type": "broadcast", "range": body}
-    people = (person for person in workspace.people.values() if person.name.casefold() == body.casefold())
-    groups = (usergroup for usergroup in workspace.usergroups.values() if usergroup.handle == body)
-    person = next(((f"<@{person.id}>", {"type": "user", "user_id": person.id}) for person in people), None)
-    group = (({"type": "usergroup", "usergroup_id": group.id}, group.id) for group in groups)
-    return person or next(((f"<!subteam^{id_}>", element) for element, id_ in group), None)
+    for person in workspace.people.values():
+        if person.name.casefold() == body.casefold():
+            return f"<@{person.id}>", {"type": "user", "user_id": person.id}
+    for group in workspace.usergroups.values():
+        if group.handle == body:
+            return f"<!subteam^{group.id}>", {"type": "usergroup", "usergroup_id": group.id}
+    return None

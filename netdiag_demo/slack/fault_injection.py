@@ -1,4 +1,4 @@
-"""Injects faults into the local Slack. A fault is armed for a number of uses and strikes at the named place.
+"""Injects faults into the local Slack. A fault is armed for a number of uses and fires at the named place.
 
 faults.arm("drop", "slash_commands")             the next slash command does not reach the app
 faults.arm("error", "views.open", error="expired_trigger_id")
@@ -23,14 +23,14 @@ KINDS: Mapping[str, str] = {
     "burned_ticket": "the next Socket Mode URL has already been used",
     "refuse_socket": "the next Socket Mode handshake is refused",
 }
-"""Faults that are armed and strike once per use. `/admin/faults` also lists those that take effect immediately."""
+"""Faults that are armed and fire once per use. `/admin/faults` also lists those that take effect immediately."""
 
 
 @dataclass(frozen=True, slots=True)
 class ArmedFault:
-    """An armed fault: its kind, where it strikes (`at`, * for anywhere), how often, and the settings of its kind.
+    """An armed fault: its kind, where it fires (`at`, * for anywhere), how often, and the settings of its kind.
 
-    With `every` it spares the uses in between. `spared` counts them.
+    With `every` it skips the uses in between. `spared` counts them.
     """
 
     kind: str
@@ -47,7 +47,7 @@ class FaultInjector:
     def __init__(self) -> None:
         self._armed: list[ArmedFault] = []
         self.triggered: list[ArmedFault] = []
-        """The last 1000 faults that struck, oldest first, for tests and the demo."""
+        """The last 1000 faults that fired, oldest first, for tests and the demo."""
 
     def arm(self, kind: str, at: str = "*", times: int = 1, *, every: int = 1, **options: Any) -> None:
         """Arm a fault for `times` uses of `at`: the next ones, or each `every`-th. Raises ValueError for a bad kind."""
@@ -56,14 +56,16 @@ class FaultInjector:
         self._armed.append(ArmedFault(kind, at, times, options, every))
 
     def take(self, kind: str, at: str) -> ArmedFault | None:
-        """Return the fault that strikes here now, or None. This uses it once."""
+        """Return the fault that fires here now, or None. This uses it once."""
         for index, fault in enumerate(self._armed):
             if fault.kind == kind and fault.at in ("*", at):
                 if fault.spared + 1 < fault.every:
                     self._armed[index] = replace(fault, spared=fault.spared + 1)
                     return None
-                remaining = replace(fault, times=fault.times - 1, spared=0)
-                self._armed[index : index + 1] = [remaining] if remaining.times > 0 else []
+                if fault.times > 1:
+                    self._armed[index] = replace(fault, times=fault.times - 1, spared=0)
+                else:
+                    del self._armed[index]
                 self.triggered = [*self.triggered[-999:], fault]
                 return fault
         return None
@@ -74,5 +76,5 @@ class FaultInjector:
 
     @property
     def armed(self) -> tuple[ArmedFault, ...]:
-        """The faults that will still strike."""
+        """The faults that will still fire."""
         return tuple(self._armed)

@@ -50,11 +50,11 @@ async def click_element(
 
 
 def _collect_blocks(surface: StoredMessage | View) -> list[Json]:
-    if isinstance(surface, View):
-        nested = []
-    else:
-        nested = [b for attachment in surface.attachments for b in attachment.get("blocks", ())]
-    return [*surface.blocks, *nested]
+    blocks = list(surface.blocks)
+    if isinstance(surface, StoredMessage):
+        for attachment in surface.attachments:
+            blocks.extend(attachment.get("blocks", ()))
+    return blocks
 
 
 async def request_options(
@@ -72,8 +72,10 @@ async def request_options(
         answer = await workspace_state.socket_mode.request("interactive", payload)
     except NotAcknowledged:
         return []
-    groups = answer.get("option_groups") or ()
-    return [*answer.get("options", ()), *(item for group in groups for item in group["options"])][:100]
+    options = list(answer.get("options", ()))
+    for group in answer.get("option_groups") or ():
+        options.extend(group["options"])
+    return options[:100]
 
 
 async def submit_modal(

@@ -68,7 +68,7 @@ def full_person_json(person: Person, team_id: str) -> Json:
 
 
 def pick_color(user: str) -> str:
-    """Return a colour for a person, as six hex digits. It is always the same for one id."""
+    """Return a color for a person, as six hex digits. It is always the same for one id."""
     return COLORS[adler32(user.encode()) % len(COLORS)]
 
 
@@ -113,7 +113,7 @@ def channel_json(channel: Conversation, workspace: Workspace, app: AppIdentity) 
 
 
 def message_json(message: StoredMessage, workspace: Workspace, app: AppIdentity, *, metadata: bool = False) -> Json:
-    """Return a `message_json` object with its reactions, files and thread summary."""
+    """Return a `message` object with its reactions, files and thread summary."""
     out: Json = {
         "type": "message",
         "user": message.user,
@@ -175,7 +175,7 @@ def _thread_fields(message: StoredMessage, workspace: Workspace) -> Json:
 
 
 def file_json(file: StoredFile, app: AppIdentity) -> Json:
-    """Return a `file_json` object. Its URLs point to this server."""
+    """Return a `file` object. Its URLs point to this server."""
     shares: dict[str, list[Json]] = {}
     for channel, ts in file.shares:
         shares.setdefault(channel, []).append({"ts": ts})
@@ -204,7 +204,7 @@ def file_json(file: StoredFile, app: AppIdentity) -> Json:
 
 
 def view_json(view: View, workspace: Workspace, app: AppIdentity, values: Json | None = None) -> Json:
-    """Return a `view_json` object. `values` is its `state.values`."""
+    """Return a `view` object. `values` is its `state.values`."""
     body = view.body
     out: Json = {
         "id": view.id,

@@ -182,7 +182,7 @@ class LocalSlack:
 
     @property
     def faults(self) -> FaultInjector:
-        """Arms faults that strike later.
+        """Arms faults that fire later.
 
         Immediate ones are methods below: `disconnect`, `abort_connections`, `expire_triggers`, …
         """
@@ -362,7 +362,7 @@ class LocalSlack:
         self.state.tokens = replace(self.state.tokens, revoked=revoked)
 
     def change_channel(self, channel: str, *, archived: bool = False, shared: bool = False) -> None:
-        """Archive a channel, share it with another organisation, or undo both."""
+        """Archive a channel, share it with another organization, or undo both."""
         conversation = replace(self.state.channel(channel), archived=archived, shared=shared)
         self.state.commit(
             replace(

@@ -90,8 +90,12 @@ def parse_manifest(document: Mapping[str, Any]) -> Manifest:
     display = document.get("display_information") or {}
     features = document.get("features") or {}
     home = features.get("app_home") or {}
-    scopes = ((document.get("oauth_config") or {}).get("scopes") or {}).get("bot") or ()
-    events = ((document.get("settings") or {}).get("event_subscriptions") or {}).get("bot_events") or ()
+    oauth_config = document.get("oauth_config") or {}
+    scopes_by_token = oauth_config.get("scopes") or {}
+    scopes = scopes_by_token.get("bot") or ()
+    settings = document.get("settings") or {}
+    subscriptions = settings.get("event_subscriptions") or {}
+    events = subscriptions.get("bot_events") or ()
     return Manifest(
         name=(features.get("bot_user") or {}).get("display_name") or display.get("name") or "app",
         description=display.get("description") or "",

@@ -54,7 +54,7 @@ class UserGroup:
 class Conversation:
     """A conversation and its members. A direct message channel has the bot and one person.
 
-    `shared` means that people of another organisation are in it, by Slack Connect.
+    `shared` means that people of another organization are in it, by Slack Connect.
     """
 
     id: str
@@ -236,28 +236,25 @@ def remove_message(workspace: Workspace, message: StoredMessage) -> Workspace:
 
 def add_reaction(message: StoredMessage, name: str, user: str) -> StoredMessage:
     """Return the message with this person's reaction added."""
-    if any(reaction.name == name for reaction in message.reactions):
-        return replace(
-            message,
-            reactions=tuple(
-                replace(reaction, users=(*reaction.users, user))
-                if reaction.name == name and user not in reaction.users
-                else reaction
-                for reaction in message.reactions
-            ),
-        )
-    return replace(message, reactions=(*message.reactions, Reaction(name, (user,))))
+    if not any(reaction.name == name for reaction in message.reactions):
+        return replace(message, reactions=(*message.reactions, Reaction(name, (user,))))
+    reactions = list(message.reactions)
+    for index, reaction in enumerate(reactions):
+        if reaction.name == name and user not in reaction.users:
+            reactions[index] = replace(reaction, users=(*reaction.users, user))
+    return replace(message, reactions=tuple(reactions))
 
 
 def remove_reaction(message: StoredMessage, name: str, user: str) -> StoredMessage:
     """Return the message without this person's reaction. An emoji without users is removed."""
-    remaining = (
-        replace(reaction, users=tuple(other for other in reaction.users if other != user))
-        if reaction.name == name
-        else reaction
-        for reaction in message.reactions
-    )
-    return replace(message, reactions=tuple(reaction for reaction in remaining if reaction.users))
+    reactions = []
+    for reaction in message.reactions:
+        users = reaction.users
+        if reaction.name == name:
+            users = tuple(other for other in users if other != user)
+        if users:
+            reactions.append(replace(reaction, users=users))
+    return replace(message, reactions=tuple(reactions))
 
 
 def add_member(workspace: Workspace, channel: str, user: str) -> Workspace:

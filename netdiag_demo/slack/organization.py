@@ -1,6 +1,6 @@
-"""Makes the workspace part of an Enterprise organisation, as the app sees it in payloads and replies. Pure functions.
+"""Makes the workspace part of an Enterprise organization, as the app sees it in payloads and replies. Pure functions.
 
-The fields follow Slack's reference for `auth.test` and `users.info`, and its pages about apps for whole organisations
+The fields follow Slack's reference for `auth.test` and `users.info`, and its pages about apps for whole organizations
 (`is_enterprise_install`, `authorizations`, interactions whose `team` is null). They were not recorded from Slack.
 """
 
@@ -12,11 +12,11 @@ from netdiag_demo.slack.model import Json
 
 @dataclass(frozen=True, slots=True)
 class Organization:
-    """The organisation of the workspace. `org_wide_install` means that the app is installed for all of its workspaces.
+    """The organization of the workspace. `org_wide_install` means that the app is installed for all of its workspaces.
 
-    `teams` has the team that Slack names for a person: another workspace of theirs, or the organisation.
-    `other_workspace_users` lists people of the organisation who are not in this workspace, and `external_users` people
-    of other organisations.
+    `teams` has the team that Slack names for a person: another workspace of theirs, or the organization.
+    `other_workspace_users` lists people of the organization who are not in this workspace, and `external_users` people
+    of other organizations.
     """
 
     id: str = "E0ACME"
@@ -27,7 +27,7 @@ class Organization:
     external_users: frozenset[str] = frozenset()
 
     def shape_reply(self, method: str, reply: Json) -> Json:
-        """Return a Web API reply with the fields of an organisation."""
+        """Return a Web API reply with the fields of an organization."""
         if method == "auth.test":
             installed = {"team_id": self.id, "team": self.name} if self.org_wide_install else {}
             return reply | installed | {"enterprise_id": self.id, "is_enterprise_install": self.org_wide_install}
@@ -48,7 +48,7 @@ class Organization:
         return person | {"team_id": team, "enterprise_user": account | {"is_admin": False, "is_owner": False}}
 
     def shape_payload(self, kind: str, payload: Json) -> Json:
-        """Return a payload of Socket Mode with the fields of an organisation."""
+        """Return a payload of Socket Mode with the fields of an organization."""
         if kind == "slash_commands":
             installed = str(self.org_wide_install).lower()
             extra = {"enterprise_id": self.id, "enterprise_name": self.name, "is_enterprise_install": installed}

@@ -85,7 +85,9 @@ async def serve_index(request: web.Request) -> web.StreamResponse:
 async def redirect_permalink(request: web.Request) -> web.Response:
     """Redirect a permalink to its channel or thread on the page."""
     thread = request.query.get("thread_ts")
-    location = f"/#/c/{quote(request.match_info['channel'])}" + (f"/{quote(thread)}" if thread else "")
+    location = f"/#/c/{quote(request.match_info['channel'])}"
+    if thread:
+        location += f"/{quote(thread)}"
     return web.Response(status=303, headers={"Location": location})
 
 

@@ -74,9 +74,10 @@ def message_action(
         "channel_id": message.channel,
         "is_ephemeral": message.recipient is not None,
     }
-    thread = message.thread_ts or (message.ts if context.workspace.replies(message.channel, message.ts) else None)
-    if thread is not None:
-        container["thread_ts"] = thread
+    if message.thread_ts:
+        container["thread_ts"] = message.thread_ts
+    elif context.workspace.replies(message.channel, message.ts):
+        container["thread_ts"] = message.ts
     message_json = json_shapes.message_json(message, context.workspace, context.app)
     out = _build_interaction("block_actions", context) | {
         "container": container,

@@ -17,9 +17,8 @@ async def post_message(
         return await run_command(state, person, conversation, typed, thread_ts)
     if person.id not in conversation.members:
         return Outcome(False, f"You are not in #{conversation.name}.")
-    if conversation.kind is ConversationKind.IM and (
-        state.manifest.messages_read_only or not state.manifest.messages_tab
-    ):
+    accepts_direct_messages = state.manifest.messages_tab and not state.manifest.messages_read_only
+    if conversation.kind is ConversationKind.IM and not accepts_direct_messages:
         return Outcome(False, "Sending messages to this app has been turned off.")
     text, rich = compose_message(typed.strip(), state.workspace, state.ids.short_id())
     if not text:
@@ -82,7 +81,8 @@ async def run_command(
     try:
         answer = await state.socket_mode.request("slash_commands", payload)
         if answer.get("text") or answer.get("blocks"):
-            response_urls.apply_ack_payload(state, state.tickets.response_urls[response_url.rpartition("/")[2]], answer)
+            _, _, url_id = response_url.rpartition("/")
+            response_urls.apply_ack_payload(state, state.tickets.response_urls[url_id], answer)
     except NotAcknowledged as error:
         notice = f"`{command}` failed because {explain_no_answer(state, error)}"
         state.post_notice(person.id, conversation.id, notice)
@@ -145,7 +145,11 @@ def invite_person(state: WorkspaceState, person: Person, conversation: Conversat
 def toggle_reaction(state: WorkspaceState, person: Person, message: StoredMessage, name: str) -> Outcome:
     """Add a reaction to a message, or remove it if this person already added it."""
     had_reacted = any(reaction.name == name and person.id in reaction.users for reaction in message.reactions)
-    state.edit((model.remove_reaction if had_reacted else model.add_reaction)(message, name, person.id))
-    kind = "reaction_removed" if had_reacted else "reaction_added"
+    if had_reacted:
+        state.edit(model.remove_reaction(message, name, person.id))
+        kind = "reaction_removed"
+    else:
+        state.edit(model.add_reaction(message, name, person.id))
+        kind = "reaction_added"
     state.emit(kind, payloads.reaction_event(kind, person.id, name, message, state.ids.ts()))
     return Outcome()

@@ -17,12 +17,13 @@ def handle_response(state: WorkspaceState, id_: str, body: Json) -> tuple[int, s
     try:
         _apply_response(state, response_url, ApiCall(body))
     except ApiError as error:
-        return 400 if error.error != "message_not_found" else 404, error.error
+        status = 404 if error.error == "message_not_found" else 400
+        return status, error.error
     return 200, "ok"
 
 
 def apply_ack_payload(state: WorkspaceState, response_url: ResponseUrl, body: Json) -> None:
-    """Do the same for the payload of an ack, which is the immediate answer to a slash command. Raises Refused."""
+    """Apply the payload of an ack, which is the immediate response to a slash command. Raises ApiError."""
     _apply_response(state, response_url, ApiCall(body))
 
 

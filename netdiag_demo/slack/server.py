@@ -37,7 +37,7 @@ async def read_arguments(request: web.Request) -> dict[str, Any]:
 
 
 def check_token(state: WorkspaceState, method: ApiMethod, token: str) -> None:
-    """Raise Refused with Slack's error code if the token is missing, wrong, revoked or of the wrong type."""
+    """Raise ApiError with Slack's error code if the token is missing, wrong, revoked or of the wrong type."""
     if not token:
         raise ApiError("not_authed")
     kinds = {state.tokens.bot: "bot", state.tokens.app: "app"}

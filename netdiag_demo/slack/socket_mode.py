@@ -118,17 +118,16 @@ class SocketModeServer:
             frame = json.loads(text)
         except ValueError:
             return
-        if isinstance(frame, dict):
-            waiting = self._waiting.get(frame.get("envelope_id", ""))
-        else:
-            waiting = None
+        if not isinstance(frame, dict):
+            return
+        waiting = self._waiting.get(frame.get("envelope_id", ""))
         if waiting is not None and not waiting.done():
             waiting.set_result(frame.get("payload") or {})
 
     async def request(
         self, kind: str, payload: Json, *, accepts: bool = True, extra: Mapping[str, Any] | None = None
     ) -> Json:
-        """Send an envelope and return the payload of the ack. Raises NoResponse if there is no ack in time."""
+        """Send an envelope and return the payload of the ack. Raises NotAcknowledged if there is no ack in time."""
         envelope: Json = {
             "envelope_id": self._ids.secret(32),
             "payload": self.transform_payload(kind, payload),
@@ -159,7 +158,7 @@ class SocketModeServer:
         return answer
 
     async def _send_envelope(self, kind: str, envelope: Json) -> bool:
-        """Send the envelope on the next socket in turn. Returns False if there is none. Armed faults strike here."""
+        """Send the envelope on the next socket in turn. Returns False if there is none. Armed faults fire here."""
         if self._faults.take("drop", kind) is not None:
             return True
         copies = 2 if self._faults.take("duplicate", kind) is not None else 1
@@ -172,7 +171,9 @@ class SocketModeServer:
             try:
                 await live[index % len(live)].send_json(envelope)
             except ConnectionError:
-                return await self._send_envelope(kind, envelope) if len(live) > 1 else False
+                if len(live) == 1:
+                    return False
+                return await self._send_envelope(kind, envelope)
         return True
 
     async def send_event(self, payload: Json) -> bool:

@@ -33,7 +33,7 @@ from netdiag_demo.slack.tickets import ResponseUrl, TicketStore
 
 SLACKBOT = "USLACKBOT"
 RECHECK_SECONDS = 0.05
-"""Seconds after which `until` checks its condition again if nothing has changed here."""
+"""Seconds after which `wait_until` checks its condition again if nothing has changed here."""
 UPDATES_MAX = 1_000
 """Updates queued for one page. A page that falls further behind has to reload its state."""
 
@@ -173,11 +173,10 @@ class WorkspaceState:
         self._refresh_parent(message)
 
     def _refresh_parent(self, message: StoredMessage) -> None:
-        if message.is_reply:
-            parent = self.workspace.message(message.channel, message.thread_ts or "")
-        else:
-            parent = None
-        if parent is not None and message.recipient is None:
+        if not message.is_reply or message.recipient is not None:
+            return
+        parent = self.workspace.message(message.channel, message.thread_ts or "")
+        if parent is not None:
             self.commit(self.workspace, self._create_update("message", parent, self.workspace))
 
     def _create_update(self, kind: str, message: StoredMessage, workspace: Workspace) -> PageUpdate:
@@ -191,38 +190,30 @@ class WorkspaceState:
             StoredMessage(ts=ts, channel=channel, user=SLACKBOT, text=text, thread_ts=thread_ts, recipient=user)
         )
 
-    # -- who and where ----------------------------------------------------------------------------------------
+    # -- people and channels ----------------------------------------------------------------------------------
 
     def person(self, reference: str) -> Person:
         """Return the person with this id or name, ignoring case. Raises LookupError."""
-        found = self.workspace.people.get(reference)
-        if found is None:
-            wanted = reference.removeprefix("@").casefold()
-            named = (
-                person
-                for person in self.workspace.people.values()
-                if wanted in (person.name.casefold(), person.real_name.casefold())
-            )
-            found = next(named, None)
-        if found is None:
-            known = ", ".join(person.name for person in self.workspace.people.values())
-            raise LookupError(f"no person {reference!r}; known: {known}")
-        return found
+        people = self.workspace.people
+        if reference in people:
+            return people[reference]
+        name = reference.removeprefix("@").casefold()
+        for person in people.values():
+            if name in (person.name.casefold(), person.real_name.casefold()):
+                return person
+        known_names = ", ".join(person.name for person in people.values())
+        raise LookupError(f"no person {reference!r}; known: {known_names}")
 
     def channel(self, reference: str) -> Conversation:
         """Return the channel with this id or name, with or without `#`. Raises LookupError."""
-        found = self.workspace.channels.get(reference)
-        if found is None:
-            named = (
-                channel
-                for channel in self.workspace.channels.values()
-                if channel.name and channel.name == reference.removeprefix("#")
-            )
-            found = next(named, None)
-        if found is None:
-            known = ", ".join(f"#{channel.name}" for channel in self.workspace.channels.values() if channel.name)
-            raise LookupError(f"no channel {reference!r}; known: {known}")
-        return found
+        channels = self.workspace.channels
+        if reference in channels:
+            return channels[reference]
+        for channel in channels.values():
+            if channel.name and channel.name == reference.removeprefix("#"):
+                return channel
+        known_names = ", ".join(f"#{channel.name}" for channel in channels.values() if channel.name)
+        raise LookupError(f"no channel {reference!r}; known: {known_names}")
 
     def im(self, user: str) -> Conversation:
         """Return the direct message channel of a person and the bot. It is created if it does not exist yet."""

@@ -75,7 +75,7 @@ class TicketStore:
         return hook
 
     def use_response_url(self, id_: str) -> ResponseUrl | str:
-        """Use a response URL once. Returns the hook, or the error code."""
+        """Use a response URL once. Returns its record, or the error code."""
         entry = self._response_urls.get(id_)
         if entry is None or self._now() - entry.created_at > RESPONSE_URL_SECONDS:
             return "expired_url"

@@ -122,8 +122,12 @@ def _check_blocks(blocks: object, pointer: str) -> Iterator[Problem]:
 def _check_object(value: Json, pointer: str, parse: Callable[[Json], JsonObject | None]) -> Iterator[Problem]:
     """A model silently drops the children that it does not know, so each child is checked separately, and first."""
     problems = list(_check_children(value, pointer))
-    problems = problems or list(_check_model(lambda: parse(value), value, pointer))
-    yield from problems or (Problem(pointer, message) for message in _check_documented_limits(value))
+    if not problems:
+        problems = list(_check_model(lambda: parse(value), value, pointer))
+    yield from problems
+    if not problems:
+        for message in _check_documented_limits(value):
+            yield Problem(pointer, message)
 
 
 def _check_children(value: Json, pointer: str) -> Iterator[Problem]:

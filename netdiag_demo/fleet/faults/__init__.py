@@ -1,10 +1,10 @@
 """Causes and removes faults on a fleet.
 
-    await faults.make(fleet, "stuck-queue")
-    await faults.heal(fleet, "stuck-queue")
+    await faults.inject_fault(fleet, "stuck-queue")
+    await faults.heal_fault(fleet, "stuck-queue")
 
 Each fault belongs to a part of the fleet (`netdiag_demo.fleet.extra_hosts`), which must be running. To add a fault,
-add an entry to a table in one of the other modules of this folder.
+add an entry to a table in one of the other modules of this directory.
 """
 
 import contextlib

@@ -21,7 +21,7 @@ class ScriptStep:
 
 @dataclass(frozen=True, slots=True)
 class SupervisorCommand:
-    """An order for the fleet's guardian, with its arguments. The table `ORDERS` of the guardian lists them."""
+    """A command for the fleet's supervisor, with its arguments. `runtime.COMMANDS` lists them."""
 
     name: str
     arguments: Mapping[str, Any] = field(default_factory=dict)

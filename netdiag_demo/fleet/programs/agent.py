@@ -36,8 +36,11 @@ def run_command(request: dict[str, Any]) -> dict[str, Any]:
         os.killpg(child.pid, signal.SIGKILL)
         child.wait()
         return {"error": "timeout"}
-    texts = [base64.b64encode(each[:OUTPUT_MAX]).decode() for each in (out, err)]
-    return {"code": child.returncode, "out": texts[0], "err": texts[1]}
+    return {
+        "code": child.returncode,
+        "out": base64.b64encode(out[:OUTPUT_MAX]).decode(),
+        "err": base64.b64encode(err[:OUTPUT_MAX]).decode(),
+    }
 
 
 def main(path: str) -> None:

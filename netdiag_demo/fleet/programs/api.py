@@ -47,7 +47,7 @@ def main(port: int) -> None:
     with open("/proc/self/comm", "w") as comm:  # without pathlib, the start takes a third less time
         comm.write("api")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (min(DESCRIPTORS, hard), hard))
     listener = socket.socket()
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)

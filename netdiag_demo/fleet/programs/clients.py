@@ -30,7 +30,7 @@ RETRY = 0.5  # seconds before another attempt if the server is not available
 
 
 def report_ready() -> None:
-    """Tell the parent process that the load is established."""
+    """Notify the parent process that the load is established."""
     print("ready", flush=True)
 
 
@@ -82,10 +82,8 @@ def hold_connections(address: Address, count: int) -> None:
 # --- dial: more clients than an accept queue of 128 can hold, fewer than 4096 --------------------------------------
 
 RESPONSE_TIMEOUT = 240.0  # seconds that a client waits for its answer; more than the longest queue takes
-TICK = 0.05  # seconds between looks at the clients' times
-CONNECT_TIMEOUT = (
-    1.0  # seconds that a client waits for a connection; a free place in the queue is taken within milliseconds
-)
+TICK = 0.05  # seconds between checks of the clients' deadlines
+CONNECT_TIMEOUT = 1.0  # seconds; a free slot in the accept queue is taken within milliseconds
 # A full queue also drops the last ACK of a handshake. Without a limit, that client would fail long after the fix.
 UNACKNOWLEDGED_MS = 2000
 
@@ -150,13 +148,16 @@ def dial_repeatedly(address: Address, count: int) -> None:
         for key, _ in selector.select(0.1):
             handle_event(key.data, key.data.sock)
         now = time.monotonic()
-        if now < last_tick + TICK:  # each look goes through all clients, and events come by the hundred a second
+        if now < last_tick + TICK:  # each tick scans all clients, and events come by the hundred a second
             time.sleep(TICK / 4)
             continue
         last_tick = now
         for client in clients:
             if client.deadline < now:
-                connect(client) if client.sock is None else finish_request(client)
+                if client.sock is None:
+                    connect(client)
+                else:
+                    finish_request(client)
         write_counts(**counts)
         if (
             not reported_ready
@@ -208,7 +209,7 @@ def leak_connections(address: Address, count: int, more: int) -> None:
 def main(kind: str, address: str, port: str, *numbers: str) -> None:
     """Simulate one kind of clients forever."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (min(8192, hard), hard))
     kinds: dict[str, Callable[..., None]] = {
         "hold": hold_connections,

@@ -1,4 +1,4 @@
-"""A name server that returns the same address for every name.
+"""A DNS server that returns the same address for every name.
 
 Usage: dns.py ADDRESS.
 """
@@ -12,13 +12,20 @@ ANSWER_ADDRESS = socket.inet_aton("192.0.2.80")
 
 def answer_query(query: bytes) -> bytes:
     """Return the answer to a query: one address for type A, no records for other types."""
-    end = 12
+    end = 12  # the question follows the 12-byte header
     while query[end]:
         end += query[end] + 1
-    end += 5
-    for_address = query[end - 4 : end - 2] == b"\0\1" and query[12]
-    answer = b"\xc0\x0c\0\1\0\1\0\0\0\x3c\0\4" + ANSWER_ADDRESS if for_address else b""
-    return query[:2] + b"\x81\x80\0\1\0" + bytes([bool(answer)]) + b"\0\0\0\0" + query[12:end] + answer
+    end += 5  # the root label, QTYPE and QCLASS
+    question = query[12:end]
+    is_type_a = query[end - 4 : end - 2] == b"\0\1"
+    is_root_name = question[0] == 0
+    answer = b""
+    if is_type_a and not is_root_name:
+        # A pointer to the question's name, type A, class IN, a TTL of 60 s, and 4 bytes of data.
+        answer = b"\xc0\x0c\0\1\0\1\0\0\0\x3c\0\4" + ANSWER_ADDRESS
+    answer_count = b"\0\1" if answer else b"\0\0"
+    header = query[:2] + b"\x81\x80\0\1" + answer_count + b"\0\0\0\0"
+    return header + question + answer
 
 
 def main(address: str) -> None:

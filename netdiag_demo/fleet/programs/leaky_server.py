@@ -20,7 +20,7 @@ def main(name: str, port: int, descriptors: int, backlog: int, address: str = "0
     with open("/proc/self/comm", "w") as comm:  # without pathlib, the start takes a third less time
         comm.write(name)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (min(descriptors, hard), hard))
     listener = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET)
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)

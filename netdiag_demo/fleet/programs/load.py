@@ -22,7 +22,7 @@ BATCH_SIZE = 40  # connections opened at once; fewer than the smallest backlog
 
 
 def report_ready() -> None:
-    """Tell the parent process that the load is established."""
+    """Notify the parent process that the load is established."""
     print("ready", flush=True)
 
 
@@ -306,7 +306,7 @@ KINDS: dict[str, Callable[..., None]] = {
 def main(kind: str, *words: str) -> None:
     """Generate one kind of load forever."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (min(8192, hard), hard))
     KINDS[kind](*words)
 

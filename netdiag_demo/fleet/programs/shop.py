@@ -13,7 +13,7 @@ from types import FrameType
 
 BACKLOG = 4096  # the requested queue length; net.core.somaxconn of the namespace limits it
 CLOSE_TIMEOUT = 2.0  # seconds that a served client has to close the connection first
-POLL_SECONDS = 0.05  # seconds between two looks at the served clients
+POLL_SECONDS = 0.05  # seconds between two checks of the served clients
 ANSWER = b"HTTP/1.0 200 OK\r\nContent-Length: 5\r\n\r\nsold\n"
 
 
@@ -49,8 +49,12 @@ class SlowServer:
 
     def close_finished(self) -> None:
         """Close finished connections."""
-        while self.closing and (self.closing[0][0] < time.monotonic() or has_disconnected(self.closing[0][1])):
-            self.closing.popleft()[1].close()
+        while self.closing:
+            deadline, client = self.closing[0]
+            if deadline >= time.monotonic() and not has_disconnected(client):
+                break
+            self.closing.popleft()
+            client.close()
 
     def on_hangup(self, _signal: int, _frame: FrameType | None) -> None:
         """Ignore SIGHUP. Like a real server on reload, it keeps its listener and that listener's backlog."""

@@ -1,4 +1,4 @@
-"""Collects the supported Web API methods. Each module in this folder lists its own in `METHODS`."""
+"""Collects the supported Web API methods. Each module in this directory lists its own in `METHODS`."""
 
 from collections.abc import Mapping
 from importlib import import_module

@@ -39,7 +39,7 @@ class ApiCall:
         return default if value is None else str(value)
 
     def require(self, name: str, error: str) -> str:
-        """Return a required string argument. Raises Refused with `error` if it is missing or empty."""
+        """Return a required string argument. Raises ApiError with `error` if it is missing or empty."""
         value = self.text(name)
         if not value:
             raise ApiError(error)
@@ -50,7 +50,7 @@ class ApiCall:
         return self.text(name).lower() in ("1", "true")
 
     def number(self, name: str, default: int, error: str) -> int:
-        """Return an integer argument. Raises Refused with `error` if it is not a number."""
+        """Return an integer argument. Raises ApiError with `error` if it is not a number."""
         try:
             return int(self.text(name) or default)
         except ValueError:
@@ -87,7 +87,7 @@ class ApiMethod:
 
 
 def check_scopes(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> None:
-    """Raise Refused with missing_scope if the manifest grants none of the method's scopes."""
+    """Raise ApiError with missing_scope if the manifest grants none of the method's scopes."""
     if not method.scopes:
         return
     conversation = state.workspace.channels.get(call.text("channel"))
@@ -117,7 +117,7 @@ def find_conversation(state: WorkspaceState, call: ApiCall, name: str = "channel
 
 
 def require_membership(state: WorkspaceState, conversation: Conversation, error: str = "not_in_channel") -> None:
-    """Raise Refused with `error` if the bot is not in the channel."""
+    """Raise ApiError with `error` if the bot is not in the channel."""
     if state.app.user_id not in conversation.members:
         raise ApiError(error)
 
@@ -127,7 +127,7 @@ SIZE_CODES = frozenset({"msg_blocks_too_long", "view_too_large"})
 
 
 def raise_violations(problems: Sequence[Problem], error: str, too_long: str | None = None) -> None:
-    """Raise Refused if there are Block Kit violations: with a size code if one applies, otherwise with `error`.
+    """Raise ApiError if there are Block Kit violations: with a size code if one applies, otherwise with `error`.
 
     `too_long` replaces the size code in methods that have a code of their own for it.
     """

@@ -113,7 +113,9 @@ def get_history(state: WorkspaceState, call: ApiCall) -> Json:
         "channel_actions_ts": None,
         "channel_actions_count": 0,
     }
-    return out | ({"response_metadata": {"next_cursor": cursor}} if cursor else {})
+    if cursor:
+        out["response_metadata"] = {"next_cursor": cursor}
+    return out
 
 
 def get_replies(state: WorkspaceState, call: ApiCall) -> Json:
@@ -132,7 +134,9 @@ def get_replies(state: WorkspaceState, call: ApiCall) -> Json:
         ],
         "has_more": bool(cursor),
     }
-    return out | ({"response_metadata": {"next_cursor": cursor}} if cursor else {})
+    if cursor:
+        out["response_metadata"] = {"next_cursor": cursor}
+    return out
 
 
 METHODS = (

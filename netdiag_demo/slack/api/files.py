@@ -29,8 +29,11 @@ def create_upload_url(state: WorkspaceState, call: ApiCall) -> Json:
         raise ApiError("missing_argument")
     if len(call.text("alt_txt")) > ALT_MAX:
         raise ApiError("alt_txt_too_large")
-    if length > (SNIPPET_MAX if call.text("snippet_type") else BYTES_MAX):
-        raise ApiError("snippet_too_large" if call.text("snippet_type") else "file_upload_size_restricted")
+    if call.text("snippet_type"):
+        if length > SNIPPET_MAX:
+            raise ApiError("snippet_too_large")
+    elif length > BYTES_MAX:
+        raise ApiError("file_upload_size_restricted")
     mimetype = mimetypes.guess_type(name)[0] or "text/plain"
     file = StoredFile(
         id=state.ids.id("F"),

@@ -84,9 +84,10 @@ def blocks_validate(_state: WorkspaceState, call: ApiCall) -> Json:
         "message": check_message,
         "view": check_view,
     }
-    problems = checks[given[0]](call.json(given[0], f"invalid_{given[0]}"))
+    (argument,) = given
+    problems = checks[argument](call.json(argument, f"invalid_{argument}"))
     if problems:
-        raise ApiError(f"invalid_{given[0]}", errors=[problem.to_json() for problem in problems])
+        raise ApiError(f"invalid_{argument}", errors=[problem.to_json() for problem in problems])
     return {}
 
 

@@ -41,7 +41,9 @@ def list_user_groups(state: WorkspaceState, call: ApiCall) -> Json:
             "date_delete": 0,
             "user_count": len(usergroup.users),
         }
-        groups.append(group | {"users": list(usergroup.users)} if call.flag("include_users") else group)
+        if call.flag("include_users"):
+            group["users"] = list(usergroup.users)
+        groups.append(group)
     return {"usergroups": groups}
 
 

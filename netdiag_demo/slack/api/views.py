@@ -12,7 +12,7 @@ from netdiag_demo.slack.validation import check_view
 
 
 def validate_view(state: WorkspaceState, view: Any, kinds: tuple[str, ...]) -> Json:
-    """Return the view with defaults added. Raises Refused if it is invalid."""
+    """Return the view with defaults added. Raises ApiError if it is invalid."""
     if not isinstance(view, dict):
         raise ApiError("invalid_arguments", response_metadata={"messages": ["[ERROR] missing required field: view"]})
     if view.get("type") not in kinds:
@@ -25,8 +25,9 @@ def validate_view(state: WorkspaceState, view: Any, kinds: tuple[str, ...]) -> J
 def create_view(state: WorkspaceState, user: str, body: Json, parent: View | None = None) -> View:
     """Create a view for a person, on top of the view `parent` if it is given."""
     id_ = state.ids.id("V")
-    root, previous = (parent.root_id, parent.id) if parent is not None else (id_, None)
-    return View(id_, user, body, _create_hash(state), root, previous)
+    if parent is None:
+        return View(id_, user, body, _create_hash(state), root_id=id_)
+    return View(id_, user, body, _create_hash(state), root_id=parent.root_id, previous_id=parent.id)
 
 
 def replace_body(state: WorkspaceState, old: View, body: Json) -> View:
@@ -84,7 +85,8 @@ def update_view(state: WorkspaceState, call: ApiCall) -> Json:
     )
     if old is None:
         raise ApiError("not_found")
-    if (expected_hash := call.text("hash")) and expected_hash != old.hash:
+    expected_hash = call.text("hash")
+    if expected_hash and expected_hash != old.hash:
         raise ApiError("hash_conflict")
     view = replace_body(state, old, validate_view(state, call.json("view", "invalid_arguments"), (old.body["type"],)))
     show_view(state, view)
@@ -109,7 +111,8 @@ def publish_home(state: WorkspaceState, call: ApiCall) -> Json:
         raise ApiError("invalid_arguments", response_metadata={"messages": ["[ERROR] invalid `user_id`"]})
     body = validate_view(state, call.json("view", "invalid_arguments"), ("home",))
     old = state.workspace.homes.get(user)
-    if (expected_hash := call.text("hash")) and old is not None and expected_hash != old.hash:
+    expected_hash = call.text("hash")
+    if expected_hash and old is not None and expected_hash != old.hash:
         raise ApiError("hash_conflict")
     if old is not None:
         view = replace_body(state, old, body)
