@@ -17,7 +17,7 @@ from pathlib import Path
 from types import CodeType, ModuleType
 from typing import Any
 
-from bot.compat.renames import add_old_names, parse_renames
+from bot.compat.renames import add_old_names, parse_renames, restore_result
 
 
 def _read_rows(table: str) -> list[str]:
@@ -46,7 +46,7 @@ def _load_moved(module: str, name: str) -> Any:
     new_module, _, new_name = MOVED.get(f"{module}:{name}", f"{_find_successor(module)}:{name}").partition(":")
     value = getattr(import_module(new_module), new_name)
     warnings.warn(f"{module}.{name} is {new_module}.{new_name} now", DeprecationWarning, stacklevel=3)
-    return value
+    return restore_result(value, RENAMED.get(new_module, {}).get(new_name))
 
 
 def _moved_with_module(module: str, name: str) -> bool:

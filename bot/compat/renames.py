@@ -4,8 +4,9 @@ Each row of `renamed.tsv` has the current `module:name` of a class or function, 
 
 - `old=new` renames a member of a class, or a parameter of a function. A renamed field of a dataclass or named tuple is
   also a renamed parameter of its constructor.
-- `parameter@module:Protocol` says that a parameter takes an implementation of a protocol that has renamed members. A
-  program may pass an object of its own there, which has only the old names.
+- `parameter@module:Protocol` says that a parameter takes an implementation of a protocol that has changed. A program
+  may pass an object of its own there, which has only the old names, and lacks what `protocols.py` lists.
+- `None=""` says that a function or property returns `None` where it returned `""`. Its old names still return `""`.
 """
 
 import inspect
@@ -16,15 +17,19 @@ from functools import wraps
 from types import ModuleType
 from typing import Any
 
+from bot.compat.protocols import complete_implementation
+
 
 @dataclass
 class Renames:
     """The renames of one class or function."""
 
+    location: str
     new_names: dict[str, str] = field(default_factory=dict)
     """Maps each old name to the current one."""
     protocols: dict[str, "Renames"] = field(default_factory=dict)
     """Maps a parameter to the renames of the protocol that its argument implements."""
+    returned_empty_string: bool = False
 
 
 def parse_renames(rows: Iterable[str]) -> dict[str, dict[str, Renames]]:
@@ -33,13 +38,15 @@ def parse_renames(rows: Iterable[str]) -> dict[str, dict[str, Renames]]:
 
     def get_renames(location: str) -> Renames:
         module, name = location.split(":")
-        return table.setdefault(module, {}).setdefault(name, Renames())
+        return table.setdefault(module, {}).setdefault(name, Renames(location))
 
     for row in rows:
         location, entries = row.split("\t")
         renames = get_renames(location)
         for entry in entries.split():
-            if "@" in entry:
+            if entry == 'None=""':
+                renames.returned_empty_string = True
+            elif "@" in entry:
                 parameter, protocol = entry.split("@")
                 renames.protocols[parameter] = get_renames(protocol)
             else:
@@ -57,21 +64,43 @@ def add_old_names(module: ModuleType, table: Mapping[str, Renames]) -> None:
             owner = getattr(owner, class_name)
         target = getattr(owner, name)
         if isinstance(target, type):
-            _add_old_members(target, renames)
-        else:
+            _add_old_members(target, renames, table)
+        elif renames.new_names or renames.protocols:
             _add_old_parameters(owner, name, renames)
+
+
+def restore_result(value: Any, renames: Renames | None) -> Any:
+    """A function, or the value of a property, as its old name gave it."""
+    if renames is None or not renames.returned_empty_string or isinstance(value, property):
+        return value
+    if not callable(value):
+        return value or ""
+
+    @wraps(value)
+    def wrapper(*args: Any, **kwargs: Any) -> Any:
+        return value(*args, **kwargs) or ""
+
+    @wraps(value)
+    async def async_wrapper(*args: Any, **kwargs: Any) -> Any:
+        return await value(*args, **kwargs) or ""
+
+    return async_wrapper if inspect.iscoroutinefunction(value) else wrapper
 
 
 class _OldMember:
     """A descriptor that forwards the old name of a member to the new one."""
 
-    def __init__(self, owner: type, old: str, new: str) -> None:
+    def __init__(self, owner: type, old: str, new: str, member_renames: Renames | None) -> None:
         self._owner = owner
         self._old = old
         self._new = new
+        self._member_renames = member_renames
 
     def __get__(self, instance: object, cls: type) -> Any:
         self._warn()
+        return restore_result(self._get_current(instance, cls), self._member_renames)
+
+    def _get_current(self, instance: object, cls: type) -> Any:
         if isinstance(inspect.getattr_static(cls, self._new, None), _NewMember):
             # An override with the old name is calling `super()`. The new name would lead back to that override.
             inherited = inspect.getattr_static(self._owner, self._new)
@@ -106,9 +135,10 @@ def _add_new_member(cls: type, old: str, new: str) -> None:
     setattr(cls, new, _NewMember(old))
 
 
-def _add_old_members(cls: type[Any], renames: Renames) -> None:
+def _add_old_members(cls: type[Any], renames: Renames, table: Mapping[str, Renames]) -> None:
+    _, class_name = renames.location.split(":")
     for old, new in renames.new_names.items():
-        setattr(cls, old, _OldMember(cls, old, new))
+        setattr(cls, old, _OldMember(cls, old, new, table.get(f"{class_name}.{new}")))
 
     if is_dataclass(cls):
         _add_old_parameters(cls, "__init__", renames)
@@ -161,6 +191,8 @@ def _accept_old_parameters(function: Callable[..., Any], renames: Renames) -> Ca
 
 
 def _adapt_implementation(implementation: object, protocol: Renames) -> None:
+    if implementation is None or type(implementation).__module__.startswith("bot."):
+        return
     for old, new in protocol.new_names.items():
         if hasattr(implementation, new) or not hasattr(implementation, old):
             continue
@@ -168,3 +200,4 @@ def _adapt_implementation(implementation: object, protocol: Renames) -> None:
             _add_new_member(type(implementation), old, new)
         else:
             vars(implementation)[new] = getattr(implementation, old)
+    complete_implementation(implementation, protocol.location)

@@ -14,7 +14,9 @@ from bot.compat import RENAMED
 from bot.compat.renames import add_old_names, parse_renames
 
 TABLE = [
-    "example:Timer\tspan=seconds twice=double",
+    "example:Timer\tspan=seconds twice=double trouble=find_problem fault=problem",
+    'example:Timer.find_problem\tNone=""',
+    'example:Timer.problem\tNone=""',
     "example:Timer.from_minutes\tcount=minutes",
     "example:Pair\tfirst=left",
     "example:Color\tCRIMSON=RED",
@@ -31,6 +33,11 @@ def example():
 
         def double(self):
             return 2 * self.seconds
+
+        def find_problem(self):
+            return "negative" if self.seconds < 0 else None
+
+        problem = property(find_problem)
 
         @classmethod
         def from_minutes(cls, minutes):
@@ -58,6 +65,9 @@ OLD_USES = {
     "field": (lambda module: module.Timer(3).span, 3),
     "method": (lambda module: module.Timer(3).twice(), 6),
     "unbound method": (lambda module: module.Timer.twice(module.Timer(3)), 6),
+    "method without a result": (lambda module: module.Timer(3).trouble(), ""),
+    "method with a result": (lambda module: module.Timer(-3).trouble(), "negative"),
+    "property without a value": (lambda module: module.Timer(3).fault, ""),
     "constructor": (lambda module: module.Timer(span=3).seconds, 3),
     "class method": (lambda module: module.Timer.from_minutes(count=2).seconds, 120),
     "named tuple": (lambda module: module.Pair(first=1, right=2), (1, 2)),
@@ -114,7 +124,7 @@ def test_every_renamed_parameter_in_the_table_exists():
     for module, table in RENAMED.items():
         for name, renames in table.items():
             target = reduce(getattr, name.split("."), import_module(module))
-            if not isinstance(target, type):
+            if not isinstance(target, type | property):
                 parameters = inspect.signature(target).parameters.keys()
                 assert {*renames.new_names.values(), *renames.protocols} <= parameters, f"{module}:{name}"
                 assert parameters.isdisjoint(renames.new_names), f"{module}:{name}"
