@@ -69,6 +69,7 @@ nav:
       - gate.md
       - approval.md
       - maintenance.md
+      - upgrade-0.3.md
       - scale.md
       - security.md
       - troubleshooting.md
