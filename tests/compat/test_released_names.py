@@ -122,7 +122,8 @@ def broken_constructor(model: type, name: str, released_names: Mapping[str, obje
 def test_every_release_in_the_changelog_has_its_list() -> None:
     changelog = (Path(__file__).parents[2] / "CHANGELOG.md").read_text("utf-8")
     versions = re.findall(r"^## ([\d.]+)(?: \([\d-]+\))?$", changelog, re.MULTILINE)
-    assert [file.stem for file in RELEASES] == sorted(f"released-{version}" for version in versions)
+    versions.append("0.3.0.dev0")  # a801793f, the first build with `bot.api`
+    assert {file.stem for file in RELEASES} == {f"released-{version}" for version in versions}
 
 
 @pytest.mark.filterwarnings("ignore::DeprecationWarning")

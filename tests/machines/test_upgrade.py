@@ -1,0 +1,63 @@
+"""A fix that an earlier release proposed can be approved and applied after an upgrade."""
+
+import compileall
+import subprocess
+
+import pytest
+
+from tests.machines.clients import clients
+from tests.machines.controller import CHECKOUT
+from tests.machines.test_backlog import SERVERS, start_stalling
+
+COMMITS = {"0.1.0": "75cbd7a", "0.2.0": "f7a91e1f", "0.3.0.dev0": "a801793f"}
+POLICY = """
+people: {alice: {terminal: alice}, bob: {terminal: bob}}
+groups: {ops: [alice, bob]}
+rules: [{hosts: all, risk: [low, medium, high], approve: {people: 1, from: [ops], ttl: 30m}}]
+"""
+
+
+@pytest.fixture(scope="module")
+def release():
+    return "debian12"
+
+
+def extract_commit(commit):
+    """Returns the directory as the controller sees it."""
+    archive = subprocess.run(["git", "archive", commit], cwd=CHECKOUT, capture_output=True, check=False)
+    if archive.returncode != 0:
+        pytest.skip(f"this clone does not have {commit}: {archive.stderr.decode()}")
+    directory = CHECKOUT / ".venvs" / commit
+    directory.mkdir(parents=True, exist_ok=True)
+    subprocess.run(["tar", "-x"], cwd=directory, input=archive.stdout, check=True)
+    compileall.compile_dir(directory / "bot", quiet=1)
+    return f"/opt/checkout/.venvs/{commit}"
+
+
+def wait_for_proposal(netdiag, machine):
+    """0.1.0 and 0.2.0 propose the fix only if the queue happens to be full in two of their three samples."""
+    for _ in range(15):
+        report = netdiag.diagnose(machine, "listen-queue")
+        if report["proposals"]:
+            return report["proposals"][0]
+    pytest.fail(f"no fix was proposed: {report}")
+
+
+@pytest.mark.parametrize("commit", COMMITS.values(), ids=COMMITS)
+def test_pending_fix_of_an_earlier_release_is_applied_after_the_upgrade(machine, netdiag, commit):
+    netdiag.controller.write(f"{netdiag.directory}/inventory/policy.yaml", POLICY)
+    netdiag.controller.sh(f"rm -rf {netdiag.directory}/state/*")  # `init` may have created a store of today's schema
+    start_stalling(machine, SERVERS["nginx"])
+
+    with clients(machine, 8080, rate=400):
+        netdiag.program = f"PYTHONPATH={extract_commit(commit)}:/opt/libraries python3 -m bot"
+        proposal = wait_for_proposal(netdiag, machine)
+
+        netdiag.program = "netdiag"
+        assert [change["change"] for change in netdiag.pending()] == [proposal["change"]]
+        result = netdiag.approve(proposal["change"])
+
+    assert result["state"] == "done", result
+    assert machine.sh("sysctl -n net.core.somaxconn") == "4096"
+    assert netdiag.controller.sh(f"ls {netdiag.directory}/state/netdiag.db.schema-*")
+    assert netdiag.cli("audit", "verify").status == 0
