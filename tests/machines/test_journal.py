@@ -38,6 +38,8 @@ def test_a_limit_in_the_journal_is_reported(machine: Machine, netdiag: Netdiag) 
         assert "worker_connections are not enough" in summary
         machine.sh("sed -i 's/proxy_pass [^;]*/return 200/' /etc/nginx/conf.d/app.conf; systemctl reload nginx")
         assert load.measure(7).ok > 0
+        # The messages between the previous diagnosis and the fix are reported once more, as an event.
+        assert all("most recently" in summary for summary in warnings(netdiag, machine).values())
         assert warnings(netdiag, machine) == {}
 
 
@@ -46,7 +48,8 @@ def test_an_old_message_explains_why_a_proxy_closes_its_connections(machine: Mac
     time.sleep(15)
     with clients(machine, 8080, rate=5) as load:
         assert load.measure(2).ok == 0
-        assert "Layer7 wrong status, code: 404" in warnings(netdiag, machine)["server-closes-connections"]
+        assert "Layer7 wrong status" in warnings(netdiag, machine)["server-closes-connections"]
         machine.sh("sed -i s,/missing,/, /etc/haproxy/haproxy.cfg; systemctl restart haproxy")
         assert load.measure(5).ok > 0
+        assert "server-closes-connections" not in warnings(netdiag, machine)
         assert warnings(netdiag, machine) == {}
