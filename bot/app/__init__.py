@@ -1,6 +1,6 @@
 """Wires netdiag together (the composition root): the only package that passes adapters to the engine.
 
-Names are imported on first use, so that `netdiag run` can start its visits before the store and the engine load.
+Names are imported on first use, so that `netdiag diagnose` can start its visits before the store and the engine load.
 """
 
 from importlib import import_module

@@ -89,7 +89,7 @@ def _find_unsatisfiable_rules(
         approvers = sorted({person for name in rule.approve.groups for person in members[name]} & set(eligible))
         if len(approvers) < rule.approve.quorum:
             groups = " or ".join(rule.approve.groups)
-            names = ", ".join(approvers) or "nobody"
-            problem = f"{rule.location}: {rule.approve.quorum} of {groups} must approve, but only {names} can"
+            names = f"only {', '.join(approvers)}" if approvers else "nobody"
+            problem = f"{rule.location}: {rule.approve.quorum} of {groups} must approve, but {names} can"
             advice = "add an approver with `netdiag people add`; until then, these changes cannot be approved"
             yield SUBJECT, True, problem, advice

@@ -106,7 +106,7 @@ async def check_anchors(settings: Settings, text: str) -> Sequence[DoctorFinding
     async with await Store.open_read_only(settings.state, SystemClock(), url=settings.store) as store:
         same_epoch = [checkpoint for checkpoint in checkpoints if checkpoint.epoch == store.epoch]
         if not same_epoch:
-            description = "the heads in the audit channel are those of another log"
+            description = "the checkpoints in the audit channel are those of another log"
             return (
                 DoctorFinding("audit anchors", "unknown", description, "find out who replaced the store, and when"),
             )

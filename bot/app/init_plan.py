@@ -274,7 +274,7 @@ def find_owner(setup: Setup) -> str:
     return find_person(rules, terminal_actor()) or next(iter(rules.people), "")
 
 
-def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool) -> str:
+def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool, is_whole_inventory: bool = True) -> str:
     """The commands or Ansible plays that give netdiag access to the hosts; "" if none needs any."""
     groups: dict[tuple[str, bool], list[LoginPlan]] = {}
     for plan in plans:
@@ -282,7 +282,7 @@ def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool) -> str:
             groups.setdefault((plan.host.user, plan.host.gate), []).append(plan)
     texts = []
     for (user, gate), group_plans in groups.items():
-        if len(group_plans) < len(plans):
+        if len(group_plans) < len(plans) or not is_whole_inventory:
             hosts = ",".join(plan.host.name for plan in group_plans)
         else:
             hosts = "all"

@@ -101,7 +101,7 @@ async def test_departed_users_and_a_replaced_audit_log_are_reported(tmp_path: Pa
             for finding in await run_slack_checks(slack, tmp_path, slack_audit_channel="C0AUDIT")
             if "anchors" in finding.about
         ]
-        assert (seen.state, seen.detail) == ("unknown", "the heads in the audit channel are those of another log")
+        assert (seen.state, seen.detail) == ("unknown", "the checkpoints in the audit channel are those of another log")
 
         slack.faults.arm("error", "users.info", error="internal_error", times=1)
         [seen] = [finding for finding in await run_slack_checks(slack, tmp_path) if finding.state == "unknown"]

@@ -302,7 +302,7 @@ def _write_host_setup(setup: "Setup", listed: Inventory, names: set[str]) -> Seq
     from bot.app.init_plan import KEY_PLACEHOLDER, find_public_key, format_host_setup, plan_logins  # noqa: PLC0415
 
     plans = [plan for plan in plan_logins(setup.settings, listed) if plan.host.name in names]
-    text = format_host_setup(plans, ansible=setup.is_ansible)
+    text = format_host_setup(plans, ansible=setup.is_ansible, is_whole_inventory=len(plans) == len(listed.hosts))
     if not text:
         return ()
     lines = []

@@ -349,7 +349,7 @@ def _describe_phase(sample: Request, phase: str, duration: str) -> str:
 
 def _explain_slow_lookup(question: PathQuestion, milliseconds: float) -> RequestProblem:
     text = f"resolving {question.destination} takes {format_milliseconds(milliseconds)}; the request itself is fast"
-    step = ManualStep(say=f"Check the DNS servers of {question.host}", run=f"netdiag run {question.host} dns")
+    step = ManualStep(say=f"Check the DNS servers of {question.host}", run=f"netdiag diagnose {question.host} dns")
     return RequestProblem("path-slow-dns", text, Side.DNS, step=step)
 
 
@@ -358,7 +358,7 @@ def _suggest_server_check(server: ServerView) -> ManualStep | None:
         return None
     host = server.host.partition("/")[0]
     return ManualStep(
-        say=f"Read the application's log on {server.host}, and diagnose the host", run=f"netdiag run {host}"
+        say=f"Read the application's log on {server.host}, and diagnose the host", run=f"netdiag diagnose {host}"
     )
 
 
