@@ -1,4 +1,4 @@
-"""Starts the visits of `netdiag diagnose` early, so that the rest of the application loads during the sampling window."""
+"""Starts the visits of `netdiag diagnose` early, so that the application loads during the sampling window."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence

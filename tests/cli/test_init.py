@@ -22,10 +22,12 @@ from bot.adapters.files.inventory import load_inventory
 from bot.adapters.files.policy import load_policy, read_policy
 from bot.adapters.files.sweeps import FileSweepConfig
 from bot.adapters.files.yaml_text import YamlText
-from bot.app.init_plan import find_setup
+from bot.adapters.ssh.plan import LoginPlanner
+from bot.app.init_plan import find_setup, format_host_setup
 from bot.cli import terminal
 from bot.cli.operate import doctor
 from bot.core.errors import RequestError
+from bot.core.hosts.host import Host
 from bot.core.report.report import Risk
 from bot.settings import load_settings
 from tests import phrases
@@ -201,6 +203,13 @@ def test_init_does_not_copy_or_edit_an_ansible_inventory(fresh_netdiag: Netdiag)
     }, done.output  # fmt: skip
     assert CURRENT_USER in fresh_netdiag("people", "list").stdout, "other commands find the files"
     assert "does not edit Ansible inventories" in str(fresh_netdiag("init", "localhost", "--yes").exception)
+
+
+@pytest.mark.parametrize(("is_whole_inventory", "pattern"), [(True, "all"), (False, "web-3")])
+def test_ansible_play_covers_only_the_hosts_that_lack_access(is_whole_inventory, pattern):
+    plan = LoginPlanner("none").plan(Host(name="web-3", address="127.0.0.1", user="netdiag", sudo=True))
+    play = format_host_setup([plan], ansible=True, is_whole_inventory=is_whole_inventory)
+    assert play.startswith(f"- hosts: {pattern}\n")
 
 
 # These look for the hosts alone, so that nobody is asked for them if they are found after all.

@@ -20,6 +20,7 @@ from bot.adapters.ssh.openssh_hints import compare_with_ssh
 from bot.adapters.ssh.plan import LoginPlan, LoginPlanner
 from bot.adapters.ssh.trust import KnownHosts, TrustedKeys, format_known_hosts_name
 from bot.core.hosts.host import FIND_HUNG_COMMAND, FailureCause, Host, HostFailure, Inventory, Transport
+from bot.core.live_mapping import pin
 from bot.engine.ports.hosts import SLOW_LOGIN_SECONDS, ProgramOutput
 from bot.engine.slots import Slots
 
@@ -336,7 +337,7 @@ class RemoteShell:
         return result
 
     def _get_listed_hosts(self) -> Mapping[str, Host]:
-        hosts = self.inventory.hosts
+        hosts = pin(self.inventory.hosts)
         indexed_hosts, host_index = self._listed
         if indexed_hosts is not hosts:
             ssh_hosts = [host for host in hosts.values() if host.transport is Transport.SSH]

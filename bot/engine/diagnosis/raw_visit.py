@@ -1,4 +1,4 @@
-"""Sends a visit's program to a host. This needs no playbooks, so `netdiag diagnose` can do it before they are loaded."""
+"""Sends a visit's program to a host. This needs no playbooks, so `netdiag diagnose` can do it before they load."""
 
 from collections.abc import Sequence
 from datetime import datetime

@@ -8,9 +8,11 @@ from time import time
 
 import pytest
 
+from bot.adapters.ssh import HostShell
 from bot.core.hosts.host import FailureCause, Host, HostFailure
+from bot.core.live_mapping import LiveMapping
 from bot.engine.ports.hosts import ProgramOutput
-from tests.adapters.ssh.conftest import ShellFactory
+from tests.adapters.ssh.conftest import ShellFactory, make_inventory
 from tests.adapters.ssh.servers import Sshd, fingerprint, keygen, public_key, sign, ssh_agent, sshd
 
 
@@ -261,6 +263,19 @@ async def test_host_is_reached_through_two_chained_jump_hosts(
         outer_host = server.host("outer")
         middle_host = middle.host("middle", jump="outer")
         assert await can_log_in(make_shell, inner.host("inner", jump="middle"), outer_host, middle_host)
+
+
+async def test_jump_host_that_is_added_to_the_inventory_is_used_without_a_restart(server, tmp_path):
+    with sshd(tmp_path / "inner") as inner:
+        host = inner.host(jump="bastion")
+        hosts = {host.name: host}
+        shell = HostShell(make_inventory().model_copy(update={"hosts": LiveMapping(lambda: hosts)}))
+        try:
+            expect_failure(await shell.run(host, "true", deadline=20, max_bytes=1000))
+            hosts = {**hosts, "bastion": server.host("bastion")}
+            assert isinstance(await shell.run(host, "true", deadline=20, max_bytes=1000), ProgramOutput)
+        finally:
+            await shell.close()
 
 
 async def test_a_jump_host_that_fails_says_which_and_why(

@@ -166,7 +166,7 @@ class AnsibleTree:
     def _get_priority(self, name: str) -> int:
         priority, _ = self.groups[name].vars.get("ansible_group_priority", (1, self.location))
         value = str(priority)
-        return int(value) if value.isdigit() else 1
+        return int(value) if value.removeprefix("-").isdecimal() else 1
 
 
 def split_port(pattern: str) -> tuple[str, int | None]:

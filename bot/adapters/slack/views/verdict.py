@@ -86,14 +86,12 @@ def step_lines(steps: Sequence[ManualStep]) -> Iterator[Element]:
     """Numbered manual steps, each command in its own code block so that it can be copied."""
     for number, step in enumerate(steps):
         if step.on and step.run:
-            where = f" On {step.on}:"
+            where = f". On {step.on}:"
         elif step.run:
             where = ":"
         else:
             where = "."
         instruction = step.say.rstrip(".")
-        if step.on:
-            instruction += "."
         yield numbered_item(text_line(text_run(f"{instruction}{where}")), number)
         if step.run:
             yield fixed_width_text([sanitize_text(step.run, 1_000)])
