@@ -19,6 +19,7 @@ _FLAG_OPTIONS = {
 }
 """The ssh_config(5) option for each flag, with a fixed value if the flag takes none."""
 
+_OPTION_SEPARATOR = re.compile(r"\s*=\s*|\s+")
 _FORWARD = frozenset({"%h:%p", "[%h]:%p"})
 _NETCAT = re.compile(r"(exec )?(\S*/)?(nc|ncat|netcat)( -\S+( [0-9]+)?)* %h %p")
 
@@ -60,8 +61,8 @@ def parse_ssh_arguments(text: str) -> SshArguments:
                 if not value and words:
                     value = words.pop(0)
             if letter == "o":
-                name, _, value = value.strip().replace("=", " ", 1).partition(" ")
-                options.append((name.lower(), value.strip(" =")))
+                name, _, value = _OPTION_SEPARATOR.sub(" ", value.strip(), count=1).partition(" ")
+                options.append((name.lower(), value))
             elif letter in _FLAG_OPTIONS:
                 name, fixed = _FLAG_OPTIONS[letter]
                 options.append((name, fixed or value))

@@ -38,9 +38,9 @@ def convert_value(spec: ParamSpec, raw: object) -> Any:
     value = _parse_value(spec, raw)
     if spec.choices and value not in spec.choices:
         raise RequestError(f'"{value}" is not one of {", ".join(spec.choices)}')
-    is_too_low = spec.min is not None and value < spec.min
-    is_too_high = spec.max is not None and value > spec.max
-    if is_too_low or is_too_high:
+    meets_min = spec.min is None or value >= spec.min
+    meets_max = spec.max is None or value <= spec.max
+    if not (meets_min and meets_max):  # NaN meets neither
         raise RequestError(f"{value} must be {_describe_range(spec)}")
     return value
 

@@ -149,6 +149,8 @@ def _find_rise(samples: Sequence[Sample]) -> tuple[Slope | None, bool]:
 
     A leak that started an hour ago is not a line over the whole week. One that started a week ago fits best as a whole.
     """
+    if len(samples) < MIN_POINTS:  # just after a reset
+        return None, False
     slowing = False
     jitter = _measure_noise(samples)
     min_rate_ratio, max_rate_ratio = STEADY_RANGE
@@ -180,7 +182,7 @@ def _find_rise(samples: Sequence[Sample]) -> tuple[Slope | None, bool]:
 
 
 def _measure_noise(samples: Sequence[Sample]) -> float:
-    """The noise between neighbouring samples, whatever their curve. Few samples may lie on a line by chance."""
+    """The noise between neighboring samples, whatever their curve. Few samples may lie on a line by chance."""
     values = [value for _, value in samples]
     bends = [abs(a - 2 * b + c) for a, b, c in zip(values, values[1:], values[2:], strict=False)]
     return median(bends) / _NOISE_BEND

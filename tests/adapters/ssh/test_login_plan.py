@@ -12,7 +12,7 @@ import yaml
 from bot.adapters.ssh.client_config import ClientOptions
 from bot.adapters.ssh.plan import LoginPlan, LoginPlanner
 from bot.core.hosts.host import Host
-from bot.core.hosts.ssh_arguments import parse_destination
+from bot.core.hosts.ssh_arguments import parse_destination, parse_ssh_arguments
 
 DATA = yaml.safe_load(Path(__file__).with_name("configurations.yaml").read_text("utf-8"))
 KNOWN_HOSTS = ("~/.ssh/known_hosts", "~/.ssh/known_hosts2")
@@ -112,3 +112,9 @@ def test_inventory_jump_host_keeps_its_settings_except_user_and_port() -> None:
     behind = planner.plan(Host(name="web", address="10.0.0.1", jump="root@192.0.2.1:2222"))
     jump = planner.plan_jump_host(behind, {"bastion": listed, "192.0.2.1": listed})
     assert (jump.name, jump.user, jump.port, jump.key) == ("bastion", "root", 2222, "/k")
+
+
+@pytest.mark.parametrize("separator", [" ", "=", " = ", "\t"])
+def test_option_value_keeps_its_equals_signs(separator):
+    arguments = parse_ssh_arguments(f"-o 'ProxyCommand{separator}ssh -o Port=22 bastion'")
+    assert arguments.get("proxycommand") == "ssh -o Port=22 bastion"

@@ -160,7 +160,7 @@ def test_all_errors_are_reported_together() -> None:
 PARAMS = """params:
   port: {type: integer, optional: true, min: 1, max: 65535}
   wait: {type: duration, default: 30s}
-  share: {type: number, default: 0.5}
+  share: {type: number, default: 0.5, max: 1}
   deep: {type: boolean, default: no}
   way: {type: string, default: in, choices: [in, out]}
 """
@@ -188,6 +188,7 @@ def test_parameters_are_converted_to_their_types_and_have_defaults() -> None:
     [
         ({"port": "http"}, f'port: "http" {phrases.WRONG_TYPE} integer'),
         ({"port": "0"}, "port: 0 must be from 1 to 65535"),
+        ({"share": "nan"}, "share: nan must be at most 1"),
         ({"wait": "soon"}, f"wait: {phrases.invalid_duration('soon')}"),
         ({"deep": "maybe"}, "is not true or false"),
         ({"way": "up"}, 'way: "up" is not one of in, out'),

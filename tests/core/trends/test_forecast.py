@@ -44,6 +44,11 @@ def daily(at: float, *, middle: float = 500, swing: float = 400, phase: float = 
     return middle - swing * math.cos(2 * math.pi * (at / HOUR + phase) / 24)
 
 
+def test_no_forecast_is_made_just_after_a_reset():
+    forecast = make_forecast(lambda at: 90 + at / MINUTE if at < 0 else 20, 100, back=80 * MINUTE)
+    assert forecast.confidence is Confidence.NONE
+
+
 def test_slope_fit_is_robust_to_outliers() -> None:
     samples = [(float(at), 3.0 * at) for at in range(20)]
     spoilt = [(at, 9_999.0 if at in (4, 9, 15) else value) for at, value in samples]
