@@ -47,7 +47,7 @@ _UNREPORTED: Mapping[str, object] = {"synchronized": None, "offset": None, "stra
 _CHRONY_TIME = re.compile(r"(\d{1,12}\.\d{1,12}) seconds (fast|slow)")
 _PEER = re.compile(
     r"[*o](\S{1,64}) +(\S{1,64}) +(\d{1,2}) +\S{1,4} +\S{1,8} +\S{1,8} +[0-7]{1,3} +"
-    r"-?[\d.]{1,12} +(-?[\d.]{1,12}) +[\d.]{1,12}"
+    r"-?[\d.]{1,12} +([-+]?[\d.]{1,12}) +[\d.]{1,12}"
 )
 
 
