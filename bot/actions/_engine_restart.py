@@ -114,7 +114,7 @@ def _shares_network(container: Container, owner: Container) -> bool:
     return (container.engine, container.user, container.shares_network_of) == (owner.engine, owner.user, owner.id)
 
 
-def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapshot: Snapshot) -> str:
+def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapshot: Snapshot) -> str | None:
     states = [
         engine.state for engine in facts.engines if (engine.engine, engine.user) == (container.engine, container.user)
     ]
@@ -136,7 +136,7 @@ def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapsho
     ]
     if container.network_mode == "host" and not container.user:
         reasons.append(reason_to_keep_host_network(container.label, ssh_connection))
-    return next(filter(None, reasons), "")
+    return next(filter(None, reasons), None)
 
 
 def _build_plan(container: Container, dependents: Sequence[Container]) -> Plan:

@@ -32,7 +32,7 @@ def plan_start(manager: str, unit: UnitDetails) -> Plan | Refused:
     )
 
 
-def _explain_refusal(unit: UnitDetails) -> str:
+def _explain_refusal(unit: UnitDetails) -> str | None:
     if unit.load_state == "masked":
         return f"{unit.name} is masked: run `systemctl unmask {unit.name}` if it should run"
     if unit.load_state != "loaded":
@@ -43,7 +43,7 @@ def _explain_refusal(unit: UnitDetails) -> str:
         return f"{unit.name} is part of booting or shutting down, so netdiag does not start it"
     if not unit.is_daemon:
         return f"{unit.name} is a one-shot job or has no pid file, so its start could not be verified"
-    return ""
+    return None
 
 
 def _describe_state(unit: UnitDetails) -> str:

@@ -96,7 +96,7 @@ def read_ssh_connection(snapshot: Snapshot) -> SshConnection | Refused:
     return units.way_in or Refused("netdiag could not identify its own SSH connection, so the change might cut it")
 
 
-def reason_to_keep_service(name: str, units: UnitsFacts, connection: SshConnection | Refused) -> str:
+def reason_to_keep_service(name: str, units: UnitsFacts, connection: SshConnection | Refused) -> str | None:
     if isinstance(connection, Refused):
         return connection.reason
     base_name = name.removesuffix(".service")
@@ -110,10 +110,10 @@ def reason_to_keep_service(name: str, units: UnitsFacts, connection: SshConnecti
     if connection.port != 0 and _matches_any(base_name, _tunnel_services(connection.device)):
         interface = connection.device or "an interface that could not be read"
         return _describe_refusal(name, f"netdiag's own connection to this host uses {interface}", USE_CONSOLE_ADVICE)
-    return ""
+    return None
 
 
-def reason_to_keep_process(pid: int, name: str, connection: SshConnection | Refused) -> str:
+def reason_to_keep_process(pid: int, name: str, connection: SshConnection | Refused) -> str | None:
     if isinstance(connection, Refused):
         return connection.reason
     for protected in PROTECTED_PROCESSES:
@@ -123,27 +123,27 @@ def reason_to_keep_process(pid: int, name: str, connection: SshConnection | Refu
         return _describe_refusal(
             f"{name}[{pid}]", "netdiag's own connection to this host runs through it", USE_CONSOLE_ADVICE
         )
-    return ""
+    return None
 
 
-def reason_to_keep_host_network(container: str, connection: SshConnection | Refused) -> str:
+def reason_to_keep_host_network(container: str, connection: SshConnection | Refused) -> str | None:
     """A container in the host's network namespace may be what maintains a VPN interface."""
     if isinstance(connection, Refused):
         return connection.reason
     if connection.port == 0 or not _matches_any(connection.device, (tunnel for tunnel, _ in TUNNELS)):
-        return ""
+        return None
     reason = f"netdiag's own connection to this host uses {connection.device}, which this container may maintain"
     return _describe_refusal(container, reason, USE_CONSOLE_ADVICE)
 
 
-def reason_to_keep_connections(netns: str, port: int, connection: SshConnection | Refused) -> str:
+def reason_to_keep_connections(netns: str, port: int, connection: SshConnection | Refused) -> str | None:
     if isinstance(connection, Refused):
         return connection.reason
     if connection.port is None:
         return "netdiag could not determine the port of its own SSH connection, so the change might cut it"
     if port == SSH_PORT or (port == connection.port and connection.netns in (netns, "")):
         return f"netdiag never closes established connections on port {port}: it is used for SSH logins"
-    return ""
+    return None
 
 
 def check_no_login_server(nsenter: Argv, port: int, label: str) -> HostCheck:

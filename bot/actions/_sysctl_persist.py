@@ -97,7 +97,7 @@ def _describe_kube_proxy(key: str, snapshot: Snapshot) -> str:
     return f"kube-proxy can overwrite it at each start, so set {_KUBE_PROXY_SETTINGS[key]} in its configuration"
 
 
-def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> str:
+def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> str | None:
     if not boot.writable:
         return "/etc/sysctl.d is missing or read-only"
     netdiag_file = next((file for file in boot.drop_ins if file.path == path), None)
@@ -110,7 +110,7 @@ def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> st
     winner = find_boot_source(add_drop_in(boot, path, key, value), key)
     if winner and winner.value != value:
         return f"{winner} at boot, and would override {path}. Change that line instead"
-    return ""
+    return None
 
 
 def is_set_at_boot(key: str, value: str, snapshot: Snapshot) -> bool:

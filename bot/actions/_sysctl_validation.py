@@ -50,7 +50,7 @@ def validate_offered_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
     return {"value": reason} if reason else {}
 
 
-def _validate_value(key: str, value: str) -> str:
+def _validate_value(key: str, value: str) -> str | None:
     reason = check_forbidden(key, "", value)
     if reason or not has_safe_range(key):
         return reason
@@ -65,6 +65,6 @@ def _validate_value(key: str, value: str) -> str:
         return f"{key} can be at most {maximum}: the kernel rejects larger values"
     if key in MEMORY_LIMITS:  # the rest depends on the memory of the host
         if numbers == sorted(numbers):
-            return ""
+            return None
         return f"the numbers of {key} must not decrease: low, pressure, high"
     return check_value(key, value, value, None)

@@ -52,25 +52,25 @@ def has_safe_range(key: str) -> bool:
     return key in KEYS or bool(find_value_texts(key))
 
 
-def check_forbidden(key: str, old: str, new: str) -> str:
-    """Why netdiag refuses this change on any host; empty if it is allowed. `old` is empty if unknown."""
+def check_forbidden(key: str, old: str, new: str) -> str | None:
+    """Why netdiag refuses this change on any host; None if it is allowed. `old` is empty if unknown."""
     if is_secret(key):
         return f"netdiag never reads or sets {key}, because it may be a secret"
     for pattern, applies, reason in FORBIDDEN_CHANGES:
         if fnmatchcase(key, pattern) and applies(old, new):
             hint = f". {old} or more is allowed" if applies is lowers_value else ""
             return f"netdiag never sets {key} = {new}: {reason}{hint}"
-    return ""
+    return None
 
 
-def check_value(key: str, old: str, new: str, sockstat: SockstatFacts | None) -> str:
-    """Why this value is unsafe on this machine; empty if it may be set."""
+def check_value(key: str, old: str, new: str, sockstat: SockstatFacts | None) -> str | None:
+    """Why this value is unsafe on this machine; None if it may be set."""
     if choices := find_value_texts(key):
         return _check_choice(key, new, choices)
     numbers = parse_numbers(new)
     old_numbers = parse_numbers(old)
     if not _is_numeric(key):
-        return ""
+        return None
     if not numbers or len(numbers) != len(old_numbers):
         count = {0: "a number", 1: "one number", 2: "two numbers"}.get(len(old_numbers), f"{len(old_numbers)} numbers")
         expected = "three numbers of pages: low, pressure, high" if key in MEMORY_LIMITS else count
@@ -110,7 +110,7 @@ def describe_effect(key: str, old: str, new: str, sockstat: SockstatFacts | None
     return _describe_numbers(key, old_numbers, numbers, sockstat)
 
 
-def _check_numbers(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str:
+def _check_numbers(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str | None:
     if max(new) > MAX_NUMBER:
         return f"{key} can be at most {MAX_NUMBER}: the kernel rejects larger values"
     if safe_range := _find_range(key):
@@ -132,7 +132,7 @@ def _describe_numbers(
     return _describe_ports(old, new)
 
 
-def _check_choice(key: str, new: str, choices: Mapping[str, ValueText]) -> str:
+def _check_choice(key: str, new: str, choices: Mapping[str, ValueText]) -> str | None:
     if new not in choices:
         return f"{key} can be {' or '.join(choices)}, not {new}"
     strict_pattern, strict_value = STRICT_RP_FILTER
@@ -141,10 +141,10 @@ def _check_choice(key: str, new: str, choices: Mapping[str, ValueText]) -> str:
             f"netdiag never makes {key} strict: connections with asymmetric routes would break,"
             " perhaps netdiag's own. 2 (loose) is allowed. Set 1 manually, from the console"
         )
-    return ""
+    return None
 
 
-def _check_range(key: str, safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None) -> str:
+def _check_range(key: str, safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None) -> str | None:
     if new < min(safe_range.minimum, old):
         return f"netdiag never sets {key} below {safe_range.minimum}: {_format_impact(safe_range.impact_if_lower, new)}"
     memory = sockstat.limits.memory if sockstat and sockstat.limits else 0
@@ -155,7 +155,7 @@ def _check_range(key: str, safe_range: SafeRange, old: int, new: int, sockstat: 
             f" ({format_size(memory)}). "
             f"Up to {memory // MAX_MEMORY_DIVISOR // safe_range.bytes_per_unit} would use at most a quarter of it"
         )
-    return ""
+    return None
 
 
 def _describe_range(safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None) -> tuple[Risk, str]:
@@ -178,7 +178,7 @@ def _format_impact(template: str, new: int) -> str:
     return template.format(new=f"{new:,}")
 
 
-def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str:
+def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str | None:
     if len(old) != _TRIPLE:
         return f"{key} needs three numbers of pages: low, pressure, high"
     low, pressure, maximum = new
@@ -213,7 +213,7 @@ def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockstat: So
             f"{protocol} uses {used} pages now: the second number must be higher, or all connections slow down at once",
         ),
     )
-    return next((problem for is_valid, problem in bounds if not is_valid), "")
+    return next((problem for is_valid, problem in bounds if not is_valid), None)
 
 
 def _describe_memory(
@@ -239,7 +239,7 @@ def _describe_memory(
     return Risk.MEDIUM, f"less memory is left for applications{memory_note}"
 
 
-def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str:
+def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str | None:
     if len(old) != _TRIPLE or list(new) != sorted(new):
         return f"the three numbers of {key} must not decrease: minimum, default and maximum buffer size"
     for new_size, old_size, min_size in zip(new, old, MIN_BUFFERS, strict=True):
@@ -248,7 +248,7 @@ def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str:
                 f"netdiag never sets a buffer of {key} below {min_size} bytes: "
                 f"with {new_size}, connections would be very slow"
             )
-    return ""
+    return None
 
 
 def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
@@ -268,7 +268,7 @@ def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str
     return Risk.LOW, _CONNECTIONS_UNAFFECTED
 
 
-def _check_ports(old: Sequence[int], new: Sequence[int]) -> str:
+def _check_ports(old: Sequence[int], new: Sequence[int]) -> str | None:
     first, last = new
     ports = last - first + 1
     if not 1_024 <= first < last <= 65_535:  # noqa: PLR2004 - the ports that need no root, and the highest
@@ -278,7 +278,7 @@ def _check_ports(old: Sequence[int], new: Sequence[int]) -> str:
             f"netdiag never leaves fewer than {MIN_PORTS} ports: with {ports}, the host could not open more connections"
             " to one address and port"
         )
-    return ""
+    return None
 
 
 def _describe_ports(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:

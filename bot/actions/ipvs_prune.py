@@ -196,7 +196,7 @@ def evaluate_watch(params: IpvsPrune, snapshot: Snapshot) -> str:
     )
 
 
-def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str:
+def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str | None:
     try:
         expected = normalize_ipvs(snapshot.expect.get("ipvs", {})).get(server.service, ())
     except ValueError as error:
@@ -231,7 +231,7 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str:
             f"{address} uses the forwarding method {server.forward}, which a rollback could not restore",
         ),
     )
-    return next((reason for applies, reason in reasons if applies), "")
+    return next((reason for applies, reason in reasons if applies), None)
 
 
 def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:

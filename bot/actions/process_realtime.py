@@ -91,7 +91,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     )
 
 
-def _reason_to_refuse(router: VrrpInstance) -> str:
+def _reason_to_refuse(router: VrrpInstance) -> str | None:
     name = f"keepalived[{router.pid}]"
     if router.policy in ("rr", "fifo"):
         return f"{name} is already real-time ({router.policy}, priority {router.realtime_priority}): nothing to do"
@@ -103,7 +103,7 @@ def _reason_to_refuse(router: VrrpInstance) -> str:
         return f"the scheduling policy of {name} could not be read, so a rollback could not restore it"
     if router.policy not in POLICY_NUMBERS:
         return f"{name} uses the scheduling policy {router.policy!r}, which a rollback could not restore"
-    return ""
+    return None
 
 
 def _check_scheduling(pid: int, policy: int, priority: int) -> HostCheck:

@@ -101,15 +101,15 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     )
 
 
-def _reason_to_refuse(process: ProcessSockets, units: UnitsFacts, snapshot: Snapshot) -> str:
+def _reason_to_refuse(process: ProcessSockets, units: UnitsFacts, snapshot: Snapshot) -> str | None:
     ssh_connection = read_ssh_connection(snapshot)
     if reason := reason_to_keep_process(process.pid, process.process, ssh_connection):
         return reason
     if not process.unit:
-        return ""
+        return None
     service_refusal = reason_to_keep_service(process.unit, units, ssh_connection)
     if process.survives_restart and not service_refusal:
-        return ""
+        return None
     return f"{process.process} belongs to {process.unit}: {service_refusal or 'restart that service instead'}"
 
 

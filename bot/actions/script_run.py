@@ -94,7 +94,7 @@ def _find_script(name: str, snapshot: Snapshot) -> Script | Refused:
     return script
 
 
-def _explain_arguments(name: str, types: Mapping[str, str], arguments: Mapping[str, str]) -> str:
+def _explain_arguments(name: str, types: Mapping[str, str], arguments: Mapping[str, str]) -> str | None:
     for key, value in arguments.items():
         if key not in types:
             hint = suggest_name(key, types)
@@ -102,7 +102,7 @@ def _explain_arguments(name: str, types: Mapping[str, str], arguments: Mapping[s
         if not has_type(value, types[key]):
             return f'{key} cannot be "{sanitize_text(value, 60)}": expected {describe_type(types[key])}'
     missing = [f"{key} ({describe_type(kind)})" for key, kind in types.items() if key not in arguments]
-    return f"script {name} needs {' and '.join(missing)}" if missing else ""
+    return f"script {name} needs {' and '.join(missing)}" if missing else None
 
 
 def _check_digests(name: str, script: Script) -> tuple[HostCheck, ...]:

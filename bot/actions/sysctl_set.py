@@ -163,15 +163,15 @@ def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
     return _build_plan(params, namespace, (old, value), sockstat, snapshot)
 
 
-def _check_syntax(key: str, value: str) -> str:
+def _check_syntax(key: str, value: str) -> str | None:
     if not KEY.fullmatch(key):
         return f"{key!r} is not a network setting: keys are dotted and start with net., except for {FILE_MAX}"
     if not VALUE.fullmatch(value):
         return f"{value!r} is not a valid value: use numbers or words with single spaces between them"
-    return ""
+    return None
 
 
-def _check_useful(params: SysctlSet, namespace: Namespace, values: tuple[str, str], snapshot: Snapshot) -> str:
+def _check_useful(params: SysctlSet, namespace: Namespace, values: tuple[str, str], snapshot: Snapshot) -> str | None:
     old, value = values
     if old == value and (not params.persist or (namespace.host and is_set_at_boot(params.key, value, snapshot))):
         boot_note = ", and is set at boot" if params.persist else ""
@@ -181,7 +181,7 @@ def _check_useful(params: SysctlSet, namespace: Namespace, values: tuple[str, st
             f"{params.key} cannot be made persistent in {namespace.label}: its values are lost with the namespace; "
             "set it where the namespace is created (a pod's securityContext.sysctls, a container's --sysctl, a unit)"
         )
-    return ""
+    return None
 
 
 def build_other_keys_probe(changes: Sequence[SysctlSet]) -> Probe[SysctlKeysFacts] | None:

@@ -12,23 +12,23 @@ from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import StorePort, StoreUnavailable
 
 
-def describe_file_error(source: FileSource[Any]) -> str:
+def describe_file_error(source: FileSource[Any]) -> str | None:
     """Report an error without its text, which can name hosts and users: `/readyz` requires no token."""
     subject = "the policy" if source.name == "policy" else f"the {source.name} configuration"
-    return f"{subject} has an error: see `netdiag doctor`" if source.load_error else ""
+    return f"{subject} has an error: see `netdiag doctor`" if source.load_error else None
 
 
 def file_checks(sources: Iterable[FileSource[Any]]) -> Mapping[str, ReadinessCheck]:
 
-    async def check(source: FileSource[Any]) -> str:
+    async def check(source: FileSource[Any]) -> str | None:
         return describe_file_error(source)
 
     return {source.name.replace(" ", "_"): partial(check, source) for source in sources}
 
 
-async def find_store_error(store: StorePort, clock: Clock) -> str:
+async def find_store_error(store: StorePort, clock: Clock) -> str | None:
     try:
         await store.put_value(value_kinds.HEALTH, "written", {"at": format_timestamp(clock.now())})
     except StoreUnavailable as error:
         return str(error)
-    return ""
+    return None

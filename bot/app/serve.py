@@ -234,7 +234,7 @@ def measure_titles(app: App) -> Mapping[str, tuple[str, str]]:
     return titles_by_measure(app.operations.playbooks.values())
 
 
-async def find_signing_error(app: App) -> str:
+async def find_signing_error(app: App) -> str | None:
     return app.store.unsigned_reason
 
 

@@ -37,7 +37,7 @@ class GateResponse:
 
     @property
     def refusal(self) -> str:
-        return read_refusal(self.stdout, self.status)
+        return read_refusal(self.stdout, self.status) or ""
 
 
 class GateHost:

@@ -179,12 +179,12 @@ def _check_people(document: Document, parsed: _PolicyFile) -> Iterator[str]:
             yield f"{location}: {name} has no identity; add a `slack` member ID or a `terminal` user"
 
 
-def _check_identity(ident: str, key: str) -> str:
+def _check_identity(ident: str, key: str) -> str | None:
     if key.startswith("slack:") and not _SLACK_USER.fullmatch(ident):
         return f'"{ident}" is not a Slack member ID; use one like U024BE7LH (profile, More, Copy member ID)'
     if key.startswith("terminal:") and not _UNIX_USER.fullmatch(ident):
         return f'"{ident}" is not a valid Unix user name'
-    return ""
+    return None
 
 
 def _check_groups(document: Document, parsed: _PolicyFile) -> Iterator[str]:
@@ -225,13 +225,13 @@ def _check_rules(document: Document, parsed: _PolicyFile) -> Iterator[str]:
             yield f"{location}: {size_problem}"
 
 
-def _check_group_size(parsed: _PolicyFile, approve: _Approve) -> str:
+def _check_group_size(parsed: _PolicyFile, approve: _Approve) -> str | None:
     groups = [parsed.groups[name] for name in approve.from_ if name in parsed.groups]
     if any(isinstance(group, _Usergroup) for group in groups):
-        return ""
+        return None
     members = {person for group in groups if not isinstance(group, _Usergroup) for person in group}
     if len(members) >= approve.people:
-        return ""
+        return None
     return f"{approve.people} approvals are required, but {' and '.join(approve.from_)} has only {len(members)} people"
 
 

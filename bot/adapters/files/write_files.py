@@ -44,8 +44,8 @@ def _split_lines(content: bytes) -> list[str]:
     return StringIO(content.decode("utf-8", errors="replace"), newline="\n").readlines()
 
 
-def explain_unwritable(change: FileChange) -> str:
-    """The reason the file should not be written (read-only, or managed by another tool), or ""."""
+def explain_unwritable(change: FileChange) -> str | None:
+    """The reason the file should not be written (read-only, or managed by another tool), or None."""
     found = _MANAGED.search((change.before or b"")[:_HEAD_BYTES])
     if found:
         return f"it is marked as managed by another tool ({found[0].decode()})"
@@ -53,7 +53,7 @@ def explain_unwritable(change: FileChange) -> str:
     if change.before is not None and not os.access(change.path, os.W_OK):
         return f"it {_describe_unwritable(change.path)}"
     if os.access(directory, os.W_OK):
-        return ""
+        return None
     return f"{directory} {_describe_unwritable(directory)}"
 
 

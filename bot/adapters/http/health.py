@@ -11,8 +11,8 @@ from aiohttp import web
 from bot.adapters.http.server import Handler, Reply
 from bot.core.text import sanitize_text
 
-ReadinessCheck = Callable[[], Awaitable[str]]
-"""Returns the reason a component is not ready, or "". `/readyz` shows it without authentication."""
+ReadinessCheck = Callable[[], Awaitable[str | None]]
+"""Returns the reason a component is not ready, or None. `/readyz` shows it without authentication."""
 MAX_REASON_LENGTH = 2_000
 TIMEOUT_SECONDS = 5.0
 """Timeout for one check, in seconds."""
@@ -53,7 +53,8 @@ async def run_check(name: str, check: ReadinessCheck) -> str:
     """The reason a component is not ready, or "". A check that hangs or raises must not stop the bot."""
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
-            return sanitize_text((await check()).replace("\n", "; "), MAX_REASON_LENGTH)
+            reason = await check() or ""
+            return sanitize_text(reason.replace("\n", "; "), MAX_REASON_LENGTH)
     except TimeoutError:
         return f"timed out after {TIMEOUT_SECONDS:.0f} s"
     except Exception:

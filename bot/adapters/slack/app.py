@@ -253,18 +253,18 @@ class SlackFront:
         """Whether Slack can reach the bot right now. Meant for liveness checks."""
         return self._socket is not None and await self._socket.connected()
 
-    async def find_problem(self) -> str:
-        """The reason why the bot cannot receive or answer requests, or ""."""
+    async def find_problem(self) -> str | None:
+        """The reason why the bot cannot receive or answer requests, or None."""
         if await self.connected():
             return await self._api.find_problem()
         if self._retry.last_error or not self._api.is_open:
             return self._retry.last_error or "not connected to Slack"
         return await self._api.find_app_problem() or "not connected to Slack"
 
-    async def find_token_problem(self) -> str:
+    async def find_token_problem(self) -> str | None:
         """Like `find_problem`, but only if Slack is rejecting a token."""
         problem = await self.find_problem()
-        return problem if self._api.is_token_refused(connected=await self.connected()) else ""
+        return problem if self._api.is_token_refused(connected=await self.connected()) else None
 
     async def send_dm(self, user: str, title: str, lines: Sequence[str]) -> bool:
         try:

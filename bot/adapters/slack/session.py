@@ -279,8 +279,8 @@ class SlackSession:
             return True
         return bool(self._app_refused) and not connected
 
-    async def find_problem(self) -> str:
-        """The reason why calls to Slack fail, or "". Checks at most once a minute, unless a call has failed."""
+    async def find_problem(self) -> str | None:
+        """The reason why calls to Slack fail, or None. Checks at most once a minute, unless a call has failed."""
         if self.queue.now() - self._checked >= CHECK_INTERVAL or self.client.token_error_code or self.client.failing:
             self._checked = -inf  # the caller may be cancelled before Slack responds
             try:
@@ -291,10 +291,10 @@ class SlackSession:
             self._checked = self.queue.now()
         if self.client.token_error_code:
             return str(_token_error(BOT_TOKEN, self.client.token_error_code))
-        return str(self._scope_error or "")
+        return str(self._scope_error) if self._scope_error else None
 
-    async def find_app_problem(self) -> str:
-        """The error if Slack is rejecting the app-level token, or "". Checks at most every five minutes."""
+    async def find_app_problem(self) -> str | None:
+        """The error if Slack is rejecting the app-level token, or None. Checks at most every five minutes."""
         if self.queue.now() - self._app_checked >= APP_CHECK_INTERVAL:
             self._app_checked = self.queue.now()
             self._app_refused = ""
@@ -302,7 +302,7 @@ class SlackSession:
                 await self.client.apps_connections_open(app_token=self.app_token)
             except CALL_ERRORS as error:
                 self._app_refused = error_code(error) if error_code(error) in TOKEN_REFUSED else ""
-        return str(_token_error(APP_TOKEN, self._app_refused)) if self._app_refused else ""
+        return str(_token_error(APP_TOKEN, self._app_refused)) if self._app_refused else None
 
     def anonymous(self) -> AsyncWebClient:
         """A client without a token over the same session: bolt adds the token to each request itself."""

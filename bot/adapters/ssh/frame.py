@@ -25,13 +25,13 @@ class FrameError(StrEnum):
 _SURROGATE = re.compile("[\ud800-\udfff]")
 
 
-def check_program(program: str) -> str:
-    """Why this program cannot be sent to a shell, or "": a NUL byte would end it, a lone surrogate has no encoding."""
+def check_program(program: str) -> str | None:
+    """Why a shell cannot receive this program, or None: a NUL byte would end it, a lone surrogate has no encoding."""
     if "\0" in program:
         return "the program contains a NUL byte"
     if not program.isascii() and _SURROGATE.search(program):
         return "the program contains an unpaired surrogate character"
-    return ""
+    return None
 
 
 def wrap_program(program: str, nonce: str, *, bulk: bool = False, rest: str = "") -> bytes:

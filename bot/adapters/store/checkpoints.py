@@ -63,10 +63,10 @@ class CheckpointLog:
         self._unwritten.append(head)
         self.flush()
 
-    def flush(self) -> str:
-        """Write any pending checkpoints. Returns the reason if that fails, or ""."""
+    def flush(self) -> str | None:
+        """Write any pending checkpoints. Returns the reason if that fails, or None."""
         if not self._unwritten:
-            return ""
+            return None
         lines = "".join(f"{head.format_line()}\n" for head in self._unwritten).encode()
         try:
             handle = open_or_create(self._path, os.O_WRONLY | os.O_APPEND, 0o644)
@@ -80,7 +80,7 @@ class CheckpointLog:
         if not complete:
             return f"{self._path}: the disk is full"
         self._unwritten.clear()
-        return ""
+        return None
 
     def all(self) -> list[ChainHead]:
         if self._path.exists():

@@ -125,12 +125,12 @@ class Store:
         return not self._transactions.unavailable_reason
 
     @property
-    def reopen_reason(self) -> str:
-        """The reason the store must be reopened before it can be written, or ""."""
+    def reopen_reason(self) -> str | None:
+        """The reason the store must be reopened before it can be written, or None."""
         reason = self._transactions.unavailable_reason or self._transactions.outdated_reason
         if not reason and self._read_only:
             return f"{self._state_dir.path}: the disk could not be written when the store was opened"
-        return reason
+        return reason or None
 
     @classmethod
     async def open_read_only(cls, state: Path, clock: Clock, *, url: str | None = None) -> Self:
@@ -333,9 +333,9 @@ class Store:
         return self._checkpoints.keys.public
 
     @property
-    def unsigned_reason(self) -> str:
+    def unsigned_reason(self) -> str | None:
         problem = self._checkpoints.error_message
-        return explain_unsigned(problem) if problem else ""
+        return explain_unsigned(problem) if problem else None
 
     @property
     def key_error(self) -> ConfigError | None:

@@ -112,7 +112,7 @@ class LogVerifier:
                 return Verification(LogState.TAMPERED, reason, head.seq)
         return None
 
-    def _find_entry_problem(self, entry: AuditEntry) -> str:
+    def _find_entry_problem(self, entry: AuditEntry) -> str | None:
         if entry.seq != self._next_number:
             return f"entry {self._next_number} is missing: the log continues with {entry.seq}"
         if self._last and entry.epoch != self._last.epoch:
@@ -124,7 +124,7 @@ class LogVerifier:
         for heads, label in ((self._checkpoints, "signed checkpoint"), (self._anchors, "anchor")):
             if any((head.hash, head.epoch) != (entry.hash, entry.epoch) for head in heads.get(entry.seq, ())):
                 return f"entry {entry.seq} differs from the {label}: the log was rewritten"
-        return ""
+        return None
 
     def _expected_previous_hash(self, entry: AuditEntry) -> str:
         if self._last:

@@ -262,28 +262,28 @@ def find_eligible_voter(policy: Policy, groups: Sequence[str], account: AccountS
     )
 
 
-def explain_silence_denial(policy: Policy, account: AccountStatus) -> str:
-    """Why a user may not silence or pause, or "". Policy users may; with an empty policy, only terminal users."""
+def explain_silence_denial(policy: Policy, account: AccountStatus) -> str | None:
+    """Why a user may not silence or pause, or None. Policy users may; with an empty policy, only terminal users."""
     if account.ineligible_reason:
         return account.ineligible_reason
     if policy.people:
         is_listed = find_person(policy, account.actor) is not None
         if is_listed:
-            return ""
+            return None
         return "that id is not in the access policy: add it to a person in policy.yaml"
     if account.actor.kind == "terminal":
-        return ""
+        return None
     return "the access policy lists no users: create policy.yaml (`netdiag doctor` shows where)"
 
 
-def explain_request_denial(policy: Policy, account: AccountStatus) -> str:
+def explain_request_denial(policy: Policy, account: AccountStatus) -> str | None:
     key = account.actor.key
     if account.ineligible_reason:
         return f"{key} may not request changes: {account.ineligible_reason}"
     if find_person(policy, account.actor) or (
         account.actor.kind == "assistant" and account.actor.owner in policy.people
     ):
-        return ""
+        return None
     if not policy.people:
         return policy.empty_reason or NO_POLICY
     return f"{key} is not in the access policy: add the id to a person under `people` in policy.yaml"

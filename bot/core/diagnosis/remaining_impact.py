@@ -48,12 +48,14 @@ def causes_of(playbook: Playbook, finding: str) -> frozenset[str]:
     return frozenset(cause.id for cause in playbook.checks if finding in cause.explains)
 
 
-def find_missing_evidence(playbook: Playbook, finding: str, before: Mapping[str, Any], after: Mapping[str, Any]) -> str:
-    """Name a proving measure that was known before the change but is unknown now, with the reason, or return ""."""
+def find_missing_evidence(
+    playbook: Playbook, finding: str, before: Mapping[str, Any], after: Mapping[str, Any]
+) -> str | None:
+    """Name a proving measure that was known before the change but is unknown now, with the reason, or return None."""
     for key, unit in units_of(playbook, finding).items():
         if unit.proves and isinstance(before.get(key), int | float) and isinstance(after.get(key), str):
             return f"{unit.label}: {after[key]}"
-    return ""
+    return None
 
 
 def units_of(playbook: Playbook, finding: str) -> Mapping[str, EvidenceUnit]:

@@ -84,22 +84,24 @@ def _list_matches(rule: Rule) -> list[Match]:
     return [step for step in rule.steps if isinstance(step, Match)]
 
 
-def _explain(candidate: _Candidate, packet: Packet, routes: Mapping[Address, Route], *, sees_packet: bool) -> str:
+def _explain(
+    candidate: _Candidate, packet: Packet, routes: Mapping[Address, Route], *, sees_packet: bool
+) -> str | None:
     # A port in a jump does not count, or every Kubernetes Service with that port would be a near miss.
     rule_matches = _list_matches(candidate.rule)
     ports = [match for match in rule_matches if _tested_field(match) == "dport" and not match.negated]
     if not ports:
-        return ""
+        return None
     matches = list(dict.fromkeys([*candidate.jump_conditions, *rule_matches]))
     other = replace(packet, protocol="udp" if packet.protocol == "tcp" else "tcp")
     failing = [match for match in matches if evaluate(match, packet, routes) is False]
     if failing and all(evaluate(match, other, routes) for match in matches):
         return f"applies only to {other.protocol}"
     if not all(evaluate(match, packet, routes) for match in ports):
-        return ""
+        return None
     if not sees_packet and not failing:
         return "applies only to packets that arrive from outside, not to this host's own connections"
-    return _describe_condition(failing[0]) if len(failing) == 1 else ""
+    return _describe_condition(failing[0]) if len(failing) == 1 else None
 
 
 def _describe_condition(match: Match) -> str:

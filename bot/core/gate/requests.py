@@ -50,9 +50,9 @@ def join_records(*records: Iterable[str]) -> str:
     return "\t".join("|".join(re.sub(r"[|\t\n]", "\x01", word) for word in record) for record in records)
 
 
-def read_refusal(stdout: bytes, status: int | None) -> str:
-    """Why the gate refused a request without running anything, or "" if it did not."""
+def read_refusal(stdout: bytes, status: int | None) -> str | None:
+    """Why the gate refused a request without running anything, or None if it did not."""
     refused = status == _REFUSED_STATUS and stdout.startswith(b"netdiag-refused ")
     if refused:
         return sanitize_text(stdout.decode(errors="replace").partition(" ")[2].strip(), 500)
-    return ""
+    return None

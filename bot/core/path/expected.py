@@ -63,7 +63,7 @@ def check_expected_paths(raw: Any, inventory: Inventory) -> Iterator[tuple[Entry
             return
 
 
-def _check_path_count(by_source: Mapping[str, Collection[PathQuestion]]) -> str:
+def _check_path_count(by_source: Mapping[str, Collection[PathQuestion]]) -> str | None:
     total = sum(map(len, by_source.values()))
     if total > MAX_PATHS:
         advice = "select fewer hosts, such as one per role"
@@ -71,7 +71,7 @@ def _check_path_count(by_source: Mapping[str, Collection[PathQuestion]]) -> str:
     overloaded_host = next((host for host, questions in by_source.items() if len(questions) > MAX_PATHS_PER_HOST), "")
     if overloaded_host:
         return f"more than {MAX_PATHS_PER_HOST} paths start at {overloaded_host}; remove some"
-    return ""
+    return None
 
 
 def _check_entry(entry: Any, inventory: Inventory) -> Iterator[tuple[EntryLocation, str]]:
@@ -102,7 +102,7 @@ def _check_entry(entry: Any, inventory: Inventory) -> Iterator[tuple[EntryLocati
         yield ("to",), problem
 
 
-def _check_destination(destination: str, inventory: Inventory) -> str:
+def _check_destination(destination: str, inventory: Inventory) -> str | None:
     try:
         question = parse_question("host", destination)
     except RequestError as error:
@@ -114,5 +114,5 @@ def _check_destination(destination: str, inventory: Inventory) -> str:
         return f'"{sanitize_text(destination, 80)}" has no port; add one, as in db-1:5432'
     is_qualified_name = "." in to and "/" not in to
     if to in inventory.hosts or is_address(to) or is_qualified_name:
-        return ""
+        return None
     return f'"{to}" is not in the inventory, and other names must be fully qualified{suggest_name(to, inventory.hosts)}'

@@ -111,13 +111,13 @@ def _to_sample(point: Point, now: datetime) -> Sample:
     return (point.at - now).total_seconds() + point.step / 2, point.mean
 
 
-def _reason_out_of_reach(values: Sequence[float], limit: float) -> str:
+def _reason_out_of_reach(values: Sequence[float], limit: float) -> str | None:
     gap = limit - values[-1]
     if gap <= 0:
         return "it is at the limit"
     if gap > 2 * MAX_EXTRAPOLATION * (max(values) - min(values)):
         return "it is far from the limit"
-    return ""
+    return None
 
 
 def _find_resets(values: Sequence[float]) -> Sequence[int]:
@@ -130,17 +130,17 @@ def _find_resets(values: Sequence[float]) -> Sequence[int]:
     return [0, *(at + 1 for at, step in enumerate(steps) if step < 0 and -step >= min_drop)]
 
 
-def _reason_dropped(values: Sequence[float], starts: Sequence[int], limit: float) -> str:
+def _reason_dropped(values: Sequence[float], starts: Sequence[int], limit: float) -> str | None:
     """Why a rise is not extrapolated: it dropped on its own at least twice and is not above its earlier peaks."""
     falls = len(starts) - 1
     if falls <= 1:
-        return ""
+        return None
     earlier = values[: starts[-1]]
     peak = max(earlier)
     floor = min(values)
     margin = 0.1 * (peak - floor)
     if limit - peak <= margin or values[-1] > peak + margin:
-        return ""
+        return None
     return f"it has dropped back {falls} times"
 
 

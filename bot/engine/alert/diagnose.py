@@ -145,7 +145,7 @@ class AlertDiagnoser:
             return False
         return await self.notifier.adopt_thread(MessageLocation(group.posted_in, group.ts), run)
 
-    async def _refusal_reason(self, diagnosis: AlertDiagnosis) -> str:
+    async def _refusal_reason(self, diagnosis: AlertDiagnosis) -> str | None:
         if diagnosis.attempt >= MAX_ATTEMPTS:
             return f"it was started {MAX_ATTEMPTS} times and never finished; see the bot's log"
         if await self._remaining_diagnoses() <= 0:
@@ -153,7 +153,7 @@ class AlertDiagnoser:
             return (
                 f"the limit of {limit} diagnoses per hour was reached; diagnose {', '.join(diagnosis.hosts)} manually"
             )
-        return ""
+        return None
 
     async def _request_report(self, group: AlertGroup, diagnosis: AlertDiagnosis) -> Report | str:
         """The report, the reason why there cannot be one, or "" after an error that is worth retrying."""

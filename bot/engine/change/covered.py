@@ -17,8 +17,8 @@ from bot.engine.ports.store import StoreUnavailable
 
 async def start_covered_change(
     context: ChangeContext, first: ChangeRecord, change: Change, finding: Finding | None = None
-) -> str:
-    """Store a change with the first one's votes, which are rechecked. Returns the reason for a refusal, or "".
+) -> str | None:
+    """Store a change with the first one's votes, which are rechecked. Returns the reason for a refusal, or None.
 
     If too few votes are still valid, it waits for approval. Missing timestamps are set from now. Raises ConfigError,
     StoreUnavailable.
@@ -68,7 +68,7 @@ async def start_covered_change(
         return Admission(record, (transition,))
 
     await context.store.admit(change.host, admit)
-    return ""
+    return None
 
 
 async def continue_each(records: Iterable[ChangeRecord], advance: Callable[[ChangeRecord], Awaitable[object]]) -> None:

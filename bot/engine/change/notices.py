@@ -86,10 +86,10 @@ class NoticeService:
             names.update(notice.name for notice in state.notices if notice.step is step and not notice.quiet)
         return frozenset(names)
 
-    async def acknowledge(self, record: ChangeRecord, account: AccountStatus) -> str:
+    async def acknowledge(self, record: ChangeRecord, account: AccountStatus) -> str | None:
         """Record that someone is handling it, which stops reminders.
 
-        Returns a refusal, or "". Raises StoreUnavailable.
+        Returns a refusal, or None. Raises StoreUnavailable.
         """
         try:
             is_known_user = find_person(self.policy.policy(), account.actor) is not None
@@ -102,7 +102,7 @@ class NoticeService:
         async with self._lock(record):
             state = await self.state(record.change.id)
             await self._save_state(record, state.model_copy(update={"taken_by": account.actor.key}))
-        return ""
+        return None
 
     async def remind(self, record: ChangeRecord) -> Sequence[Notice] | str:
         """Remind the approvers on request. Returns the new notices, or why there are none. Raises StoreUnavailable."""

@@ -57,8 +57,8 @@ def _add_visit(snapshot: Snapshot, names: Sequence[str], visit: VisitResult) -> 
     return replace(snapshot, outcomes={**outcomes, **snapshot.outcomes})
 
 
-async def find_gate_refusal(context: ChangeContext, host: Host, change: Change) -> str:
-    """Why the host's gate would refuse the change or its later steps, with the rules to add; "" if it would not."""
+async def find_gate_refusal(context: ChangeContext, host: Host, change: Change) -> str | None:
+    """Why the host's gate would refuse the change or its later steps, with the rules to add; None if it would not."""
     reasons = []
     if host.uses_gate:
         for step in list_steps(change):
@@ -68,10 +68,10 @@ async def find_gate_refusal(context: ChangeContext, host: Host, change: Change) 
                 return f"the preflight check on {host.name} failed: {output.reason}"
             if output.status != 0:
                 reasons.append(read_refusal(output.stdout, output.status) or "its gate did not answer")
-    return f"{host.name}: {'; '.join(dict.fromkeys(reasons))}" if reasons else ""
+    return f"{host.name}: {'; '.join(dict.fromkeys(reasons))}" if reasons else None
 
 
-async def find_preflight_error(context: ChangeContext, host: Host, change: Change) -> str:
+async def find_preflight_error(context: ChangeContext, host: Host, change: Change) -> str | None:
     if refusal := await find_gate_refusal(context, host, change):
         return refusal
     plans = [step.plan for step in list_steps(change)]
@@ -90,4 +90,4 @@ async def find_preflight_error(context: ChangeContext, host: Host, change: Chang
         return f"this change needs tools that are not installed on {host.name}: {describe_tools(preflight.missing)}"
     if preflight.at_logout is LogoutBehavior.KILLED and any(plan.inverse for plan in plans):
         return f"{KILLED_AT_LOGOUT}. On {host.name}, {EXCLUDE_USER_ADVICE.format(user=preflight.user)}"
-    return ""
+    return None

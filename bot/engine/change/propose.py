@@ -94,18 +94,18 @@ async def draft_change(context: ChangeContext, request: ProposalRequest) -> Chan
         draft = _add_later_steps(context, request, _build_draft(context, request, plan, conditions.policy), conditions)
         if isinstance(draft, Refused):
             return refused_proposal(request, draft.reason, plan)
-        preflight_error = "" if request.hold_reason else await find_preflight_error(context, request.host, draft)
+        preflight_error = None if request.hold_reason else await find_preflight_error(context, request.host, draft)
     except (ConfigError, StoreUnavailable, ValueError) as error:
         return refused_proposal(request, str(error), plan)
     return refused_proposal(request, preflight_error, plan) if preflight_error else draft
 
 
-def _explain_read_only(context: ChangeContext, host: Host) -> str:
+def _explain_read_only(context: ChangeContext, host: Host) -> str | None:
     if host.transport == "replay":
         return f"{host.name} is a recording and cannot be changed"
     if host.name not in context.inventory.hosts:
         return f"{host.name} is not in the inventory: add it and create a policy before netdiag can change it"
-    return ""
+    return None
 
 
 async def submit_draft(context: ChangeContext, request: ProposalRequest, draft: Change) -> Proposal:
@@ -249,15 +249,15 @@ def _add_later_steps(
     return draft
 
 
-def _explain_impossible_step(action: str, plan: Plan | Refused, conditions: Conditions) -> str:
+def _explain_impossible_step(action: str, plan: Plan | Refused, conditions: Conditions) -> str | None:
     if isinstance(plan, Refused):
-        return plan.reason if plan.final else ""
+        return plan.reason if plan.final else None
     if not conditions.policy.rules:
-        return ""  # the first step is refused, with advice on writing a policy
+        return None  # the first step is refused, with advice on writing a policy
     requirement = check_other_sysctl(conditions.policy, plan.other_sysctl) or find_requirement(
         conditions.policy, conditions.host, plan.risk, reversible=bool(plan.inverse), action=action
     )
-    return requirement.reason if isinstance(requirement, PolicyDenial) else ""
+    return requirement.reason if isinstance(requirement, PolicyDenial) else None
 
 
 def new_change_id(context: ChangeContext) -> str:

@@ -76,24 +76,24 @@ async def _replan_step(context: ChangeContext, host: str, step: LaterStep) -> La
     return step.model_copy(update={"plan": plan}) if isinstance(plan, Plan) else step
 
 
-def explain_unsafe_undos(context: ChangeContext, applied: Sequence[Change]) -> str:
+def explain_unsafe_undos(context: ChangeContext, applied: Sequence[Change]) -> str | None:
     reasons = (explain_unsafe_undo(context, step) for step in applied if step.plan.inverse)
-    return next(filter(None, reasons), "")
+    return next(filter(None, reasons), None)
 
 
-def explain_unsafe_undo(context: ChangeContext, change: Change) -> str:
-    """Why the previous state must not be restored, or "". The action decides (`Action.evaluate_undo`)."""
+def explain_unsafe_undo(context: ChangeContext, change: Change) -> str | None:
+    """Why the previous state must not be restored, or None. The action decides (`Action.evaluate_undo`)."""
     action = context.actions.get(change.action)
     if action is None:
         return f'action "{change.action}" no longer exists, so the old state cannot be validated'
     if action.evaluate_undo is None:
-        return ""
+        return None
     try:
         params = action.params.model_validate(dict(change.with_))
     except ValidationError as error:
         return f"{change.action} no longer accepts its parameters: {error.errors()[0]['msg']}"
     refused = action.evaluate_undo(params, change.plan)
-    return refused.reason if isinstance(refused, Refused) else ""
+    return refused.reason if isinstance(refused, Refused) else None
 
 
 def inverse_change(change: Change, new_id: str, nonce: str, requester: str, policy_version: str) -> Change:

@@ -104,7 +104,7 @@ class ChangeService(ChangeContext):
     async def reconcile(self) -> None:
         await reconcile.reconcile_changes(self)
 
-    async def settle_abandoned(self) -> str:
+    async def settle_abandoned(self) -> str | None:
         """Settle abandoned changes unless a bot is running.
 
         Returns any error, so that a read-only store stays usable.
@@ -114,7 +114,7 @@ class ChangeService(ChangeContext):
                 await reconcile.reconcile_changes(self)
         except (StoreUnavailable, NetdiagError) as error:
             return str(error)
-        return ""
+        return None
 
     async def get_record(self, change_id: str) -> ChangeRecord:
         """One change, by its id or a prefix. Raises RequestError if there is none, StoreUnavailable."""

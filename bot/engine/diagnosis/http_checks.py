@@ -83,7 +83,7 @@ class HttpChecker:
             return failed.model_copy(update={"problem": problem})
         milliseconds = round(request.total, 1) if request.outcome == "complete" else None
         observed = {"status": request.status, "matched": request.matched, "milliseconds": milliseconds}
-        return failed.model_copy(update={"ok": not problem, "problem": problem, **observed})
+        return failed.model_copy(update={"ok": not problem, "problem": problem or "", **observed})
 
     async def _request(self, check: HttpCheck, flow: Flow) -> Request | None:
         """The request to the first address that accepts a connection. None if the name does not resolve."""
@@ -106,8 +106,8 @@ class HttpChecker:
         return _require_facts(visit, "flow_route", FlowRouteFacts).addresses[:MAX_ADDRESSES]
 
 
-def find_problem(check: HttpCheck, request: Request) -> str:
-    """Why a response is not the expected one, or "" if it is."""
+def find_problem(check: HttpCheck, request: Request) -> str | None:
+    """Why a response is not the expected one, or None if it is."""
     if request.outcome == "timeout":
         if request.phase == "connect":
             return "connection timed out"
@@ -116,7 +116,7 @@ def find_problem(check: HttpCheck, request: Request) -> str:
         return _PROBLEMS[request.outcome]
     if request.status not in check.statuses:
         return f"status {request.status}"
-    return "the body does not match" if check.body and not request.matched else ""
+    return "the body does not match" if check.body and not request.matched else None
 
 
 def _find_container(pattern: str, snapshot: Snapshot) -> int | None:

@@ -196,8 +196,8 @@ def _sort_by_trust(daemons: Sequence[int], reading: KeepalivedReading) -> list[i
     return sorted(daemons, key=lambda pid: (reading.uids.get(pid, 0) != 0, position[pid]))
 
 
-def _explain_unread(daemon: int, reading: KeepalivedReading) -> str:
-    """Return why the configuration of a keepalived could not be read, or "" if it was."""
+def _explain_unread(daemon: int, reading: KeepalivedReading) -> str | None:
+    """Return why the configuration of a keepalived could not be read, or None if it was."""
     files = reading.files.get(daemon)
     if reading.netns_by_pid and daemon not in reading.netns_by_pid:
         return f"the network namespace of keepalived[{daemon}] cannot be entered: {DENIED}"
@@ -207,7 +207,7 @@ def _explain_unread(daemon: int, reading: KeepalivedReading) -> str:
         return (
             f"the configuration {sanitize_text(reading.main_config[daemon])} of keepalived[{daemon}] could not be read"
         )
-    return ""
+    return None
 
 
 def _find_vrrp_process(daemon: int, reading: KeepalivedReading, parents: Mapping[int, int]) -> int:

@@ -14,14 +14,14 @@ NEWS = make_digest(items=(make_digest_item(),))
 
 
 async def test_a_revoked_token_fails_the_health_check_and_the_status(bot: Bot) -> None:
-    assert await bot.front.find_problem() == ""
+    assert await bot.front.find_problem() is None
     bot.slack.revoke_token()
     bot.front._api._checked = -1e9
     assert "token_revoked" in await bot.front.find_problem()
     assert "token_revoked" in await ask(bot, "alice", "status")
     assert "Slack is rejecting my token" in await ask(bot, "alice", "node-3")
     bot.slack.revoke_token(False)
-    assert await bot.front.find_problem() == ""
+    assert await bot.front.find_problem() is None
 
 
 async def test_health_check_times_out_every_time_while_the_web_api_hangs(bot: Bot) -> None:

@@ -804,11 +804,11 @@ async def test_startup_retries_and_reports_why_slack_is_unavailable(
     clock = FakeClock()
     made = make_bot(slack, MemoryStore(clock), clock, backoff=Backoff(0.02, 0.02))
     starting = asyncio.get_running_loop().create_task(made.start())
-    while expected not in await made.front.find_problem():
+    while expected not in (await made.front.find_problem() or ""):
         assert not starting.done(), "it connected without having said why it waited"
         await asyncio.sleep(0)
     await starting
-    assert await made.front.find_problem() == ""
+    assert await made.front.find_problem() is None
     await made.end()
 
 
@@ -824,7 +824,7 @@ async def test_missing_scope_is_reported_and_other_features_keep_working(slack: 
     await slack.wait_until(lambda: slack.ephemerals("alice"))
     slack.state.manifest = whole
     made.front._api._checked = -1e9
-    assert await made.front.find_problem() == ""
+    assert await made.front.find_problem() is None
     await made.end()
 
 

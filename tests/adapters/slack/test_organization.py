@@ -135,4 +135,4 @@ ACCOUNTS: dict[str, tuple[str, dict[str, Any], bool]] = {
 @pytest.mark.parametrize(("team", "fields", "good"), ACCOUNTS.values(), ids=ACCOUNTS)
 def test_membership_is_determined_from_the_user_account_fields(team: str, fields: dict[str, Any], good: bool) -> None:
     user = {"id": "U0BOB", "team_id": "T0SALES"} | FLAGS | fields
-    assert (find_user_problem(user, team, "U0BOB", "E0ACME") == "") is good
+    assert (find_user_problem(user, team, "U0BOB", "E0ACME") is None) is good

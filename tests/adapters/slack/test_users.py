@@ -47,7 +47,7 @@ def test_a_deactivated_account_is_recognized_without_the_guest_flags() -> None:
 
 
 def test_a_full_member_may_decide() -> None:
-    assert find_user_problem(MEMBER, "T0TEAM", "U0BOB") == ""
+    assert find_user_problem(MEMBER, "T0TEAM", "U0BOB") is None
 
 
 @pytest.mark.parametrize("flag", [*REQUIRED_DENY_FLAGS, *OPTIONAL_DENY_FLAGS])
@@ -64,12 +64,12 @@ def test_user_is_rejected_if_a_required_field_is_missing(field: str) -> None:
 @pytest.mark.parametrize("flag", OPTIONAL_DENY_FLAGS)
 def test_optional_user_flags_may_be_absent(flag: str) -> None:
     assert flag not in MEMBER
-    assert find_user_problem(MEMBER | {flag: False}, "T0TEAM", "U0BOB") == ""
+    assert find_user_problem(MEMBER | {flag: False}, "T0TEAM", "U0BOB") is None
 
 
 def test_another_team_another_user_and_slacks_own_bot_are_refused() -> None:
     assert find_user_problem(MEMBER, "T0OTHER", "U0BOB")
-    assert find_user_problem(MEMBER | {"team_id": ""}, "", "U0BOB") == ""
+    assert find_user_problem(MEMBER | {"team_id": ""}, "", "U0BOB") is None
     assert find_user_problem(MEMBER, "T0TEAM", "U0EVE")
     assert find_user_problem(MEMBER | {"id": "USLACKBOT"}, "T0TEAM", "USLACKBOT")
 
@@ -88,7 +88,7 @@ CHANNELS: dict[str, tuple[dict[str, Any], bool]] = {
 
 @pytest.mark.parametrize(("channel", "good"), CHANNELS.values(), ids=CHANNELS)
 def test_only_a_channel_known_to_be_unshared_is_accepted(channel: dict[str, Any], good: bool) -> None:
-    assert (find_sharing_problem(channel) == "") is good
+    assert (find_sharing_problem(channel) is None) is good
 
 
 @pytest.mark.parametrize("key", ["slack:U0BOB", "terminal:bob", "slack:T0TEAM:bob", "slack:T0TEAM:U0BOB x", ""])
@@ -111,7 +111,7 @@ BODY: dict[str, Any] = {
 
 
 def test_click_on_the_posted_card_is_accepted() -> None:
-    assert find_origin_problem(read_click(BODY), CARD, "T1", "A1") == ""
+    assert find_origin_problem(read_click(BODY), CARD, "T1", "A1") is None
 
 
 TAMPERED: dict[str, dict[str, Any]] = {

@@ -72,7 +72,7 @@ async def test_missing_key_blocks_only_changes_until_it_is_restored(tmp_path: Pa
 
     if running:
         store = await Store.open(state, FakeClock())
-        assert store.unsigned_reason == ""
+        assert store.unsigned_reason is None
         lose(state)
     else:
         lose(state)
@@ -94,7 +94,7 @@ async def test_missing_key_blocks_only_changes_until_it_is_restored(tmp_path: Pa
             (state / name).rmdir()
         shutil.copy2(backup / name, state)
     assert isinstance(await store.transact("c0ffee01", approve), Transitioned)
-    assert store.unsigned_reason == ""
+    assert store.unsigned_reason is None
     checked = await store.verify()
     assert (checked.verdict, checked.signed) == (LogState.OK, checked.checked)
     await store.close()
@@ -115,7 +115,7 @@ async def test_a_missing_public_key_is_written_again(tmp_path: Path) -> None:
     before = (tmp_path / "audit.pub").read_bytes()
     (tmp_path / "audit.pub").unlink()
     store = await Store.open(tmp_path, FakeClock())
-    assert store.unsigned_reason == ""
+    assert store.unsigned_reason is None
     assert (tmp_path / "audit.pub").read_bytes() == before
     await store.close()
 
@@ -127,7 +127,9 @@ def assert_unsigned_reason(state: Path, uid: int, expected: str) -> None:
         switch_user(uid, GROUP)
         store = await Store.open(state, FakeClock())
         assert [entry async for entry in store.entries()]
-        assert (expected in store.unsigned_reason) if expected else (store.unsigned_reason == ""), store.unsigned_reason
+        assert (expected in store.unsigned_reason) if expected else (store.unsigned_reason is None), (
+            store.unsigned_reason
+        )
         await store.close()
 
     asyncio.run(check())

@@ -312,7 +312,7 @@ def test_a_store_on_a_disk_that_was_read_only_can_be_written_later_without_a_res
         remount(disk, "rw")
         await store.replace_with(await Store.open(disk / "state", FakeClock()))
         await store.append([EVENT])
-        assert (store.reopen_reason, store.unsigned_reason) == ("", "")
+        assert (store.reopen_reason, store.unsigned_reason) == (None, None)
         await store.close()
 
     run_on_disk(test, tmp_path / "disk")
@@ -330,7 +330,7 @@ async def test_unavailable_store_reports_why_until_it_is_opened(tmp_path: Path) 
     assert not store.is_open
     await store.replace_with(await Store.open(tmp_path, FakeClock()))
     await store.append([EVENT])
-    assert (store.is_open, store.reopen_reason, store.unsigned_reason) == (True, "", "")
+    assert (store.is_open, store.reopen_reason, store.unsigned_reason) == (True, None, None)
     assert (await store.verify()).verdict is LogState.OK
     await store.close()
 

@@ -253,7 +253,7 @@ async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None
     assert "node-3" in held.reason
     await asyncio.to_thread(wait_until, lambda: world.host.state(record.change) == "reverted", "the automatic revert")
     world.clock.ahead = 130.0
-    assert await bot.settle_abandoned() == ""
+    assert await bot.settle_abandoned() is None
     assert (await world.record(first)).state is ChangeState.REVERTED
     world.clock.ahead = 0.0
     done = await bot.wait_until_settled(second)

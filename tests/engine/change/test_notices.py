@@ -162,7 +162,7 @@ async def test_nobody_is_notified_during_a_halt_or_once_someone_is_on_it() -> No
         == "is deactivated"
     )
     assert names(await notices.advance(record)) == ["alice", "bob", "carol"]
-    assert await notices.acknowledge(record, make_slack_account(BOB)) == ""
+    assert await notices.acknowledge(record, make_slack_account(BOB)) is None
     clock.tick(1500)
     assert [notice.step for notice in (await notices.advance(record)).notices] == [NoticeStep.INITIAL] * 3
     assert await notices.remind(record) == "someone is already on it"

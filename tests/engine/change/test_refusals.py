@@ -102,8 +102,8 @@ def test_only_a_final_refusal_of_a_later_step_blocks_the_fix(monkeypatch: pytest
     monkeypatch.setattr(propose, "plan_offer", lambda *_: refused)
     then = propose._plan_follow_up(None, Offer(action="set", params={"a": (1,)}, expected=True, together=True), None)
     assert then == FollowUp(action="set", params={"a": [1]}, title="", expected=False, together=final)
-    assert propose._explain_impossible_step("set", refused, make_conditions()) == ("why" if final else "")
-    assert propose._explain_impossible_step("set", make_plan(), make_conditions(policy=Policy())) == ""
+    assert propose._explain_impossible_step("set", refused, make_conditions()) == ("why" if final else None)
+    assert propose._explain_impossible_step("set", make_plan(), make_conditions(policy=Policy())) is None
 
 
 @pytest.mark.parametrize(

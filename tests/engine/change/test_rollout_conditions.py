@@ -135,7 +135,7 @@ async def test_a_covered_change_inherits_the_quorum_and_valid_votes(people: int,
     first = seed(bot, people=people, **FIXED)
     bot.directory.ineligible[f"slack:{BOB}"] = fault
     bot.clock.tick(100)
-    assert await start_covered_change(bot, first, OTHERS[0]) == ""
+    assert await start_covered_change(bot, first, OTHERS[0]) is None
     made = bot.store.records[OTHERS[0].id]
     assert (made.state, made.people, made.asker, made.run) == (state, people, first.asker, "r7")
     assert ([vote.why for vote in made.votes], made.change.expires) == ([] if fault else ["INC-1"], at(1800))
@@ -176,7 +176,7 @@ async def test_step_does_not_start_while_its_duplicate_or_rollback_is_open(
         bot, build_change(later=(LaterStep(change="c2", action="sysctl.set", with_={}, plan=make_plan()),)), **FIXED
     )
     seed(bot, build_change(**open_change))
-    assert await start_covered_change(bot, first, build_change(**new)) == ""
+    assert await start_covered_change(bot, first, build_change(**new)) is None
     assert any(event.change == new["id"] for event in bot.store.events) == started
 
 

@@ -62,7 +62,7 @@ async def test_another_workers_heartbeat_counts_for_20_seconds(own: bool, second
     await bot.store.put_value(*worker.HEARTBEAT_KEY, {"owner": bot.owner if own else "other", "at": at(seconds)})
     assert await worker.is_other_worker_alive(bot) == alive
     seed(bot, state=ChangeState.UNKNOWN)
-    assert (await bot.settle_abandoned(), bool(bot.shell.contacted)) == ("", not alive)
+    assert (await bot.settle_abandoned(), bool(bot.shell.contacted)) == (None, not alive)
     await worker.clear_heartbeat(bot)
     assert bot.store.memory[worker.HEARTBEAT_KEY]["at"] == ("" if own else at(seconds))
 

@@ -19,8 +19,8 @@ STORE_WAIT_SECONDS = 1.0
 """Seconds that an acknowledgement waits for the store. Slack shows an error after three."""
 
 
-async def accept_job(api: SlackApi, inbox: Inbox, job: Job, ack: Callable[[], Awaitable[Any]]) -> str:
-    """Store a job, acknowledge it and start it. Returns why it was neither accepted nor acknowledged, or "".
+async def accept_job(api: SlackApi, inbox: Inbox, job: Job, ack: Callable[[], Awaitable[Any]]) -> str | None:
+    """Store a job, acknowledge it and start it. Returns why it was neither accepted nor acknowledged, or None.
 
     While the store is busy, the job is acknowledged before it is stored. A crash in between loses it.
     """
@@ -36,7 +36,7 @@ async def accept_job(api: SlackApi, inbox: Inbox, job: Job, ack: Callable[[], Aw
     if not late:
         await ack()
     await dispatch_stored_job(api, inbox, job, stored)
-    return ""
+    return None
 
 
 async def start_job(api: SlackApi, inbox: Inbox, job: Job) -> None:

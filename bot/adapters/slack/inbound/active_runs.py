@@ -46,12 +46,12 @@ class ActiveRuns(Generic[T]):
             return RunCancelled("The run was cancelled. Nothing was changed.")
         return entry.task.result()
 
-    def cancel(self, run: str, user: str) -> str:
-        """Cancel a run for its requester. Returns the reason for a refusal, or ""."""
+    def cancel(self, run: str, user: str) -> str | None:
+        """Cancel a run for its requester. Returns the reason for a refusal, or None."""
         for entry in self._entries:
             if entry.tracked.latest is not None and entry.tracked.latest.run == run:
                 if entry.user != user:
                     return "Only the requester can cancel this."
                 entry.task.cancel()
-                return ""
+                return None
         return "The run has already finished."

@@ -101,8 +101,8 @@ def read_click(body: Mapping[str, Any]) -> Click:
     )
 
 
-def find_origin_problem(click: Click, card: CardReceipt | None, team: str, app: str) -> str:
-    """The reason why the click cannot come from the card that the bot posted, or ""."""
+def find_origin_problem(click: Click, card: CardReceipt | None, team: str, app: str) -> str | None:
+    """The reason why the click cannot come from the card that the bot posted, or None."""
     if not click.team or click.team != team or click.user_team != team:
         return "it comes from another workspace"
     if not click.app or click.app != app:
@@ -111,7 +111,7 @@ def find_origin_problem(click: Click, card: CardReceipt | None, team: str, app: 
         return "this card does not match the stored one; use the newest card of the change"
     if click.container != "message" or (click.channel, click.ts) != (card.channel, card.ts):
         return "the button is not on the card that was posted"
-    return ""
+    return None
 
 
 def describe_approvers(declined: Declined, action: str) -> tuple[str, ...]:

@@ -163,13 +163,13 @@ class FormHandlers:
         requester = submitting_user(body, origin.channel, origin.thread)
         await self.store_submission(ack, view, inbox_kind(parsed), to_body(requester, parsed), silence_form.REASON)
 
-    def _find_problem(self, command: Command) -> str:
-        """The reason why a command would fail, or "". Checking while the form is open preserves the user's input."""
+    def _find_problem(self, command: Command) -> str | None:
+        """The reason why a command would fail, or None. Checking while the form is open preserves the user's input."""
         try:
             self.catalog.check(command)
         except RequestError as error:
             return sanitize_text(str(error), ERROR_MAX)
-        return ""
+        return None
 
     async def show(self, trigger: str, requester: RequestOrigin, filled: Command | None = None) -> None:
         origin = form.RunFormOrigin(requester.channel, requester.thread)

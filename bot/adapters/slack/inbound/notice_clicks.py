@@ -51,7 +51,7 @@ class NoticeClicks:
         errors = [await self.service.acknowledge(record, account) for record in records]
         if not all(errors):
             return ()
-        error = errors[0]
+        error = next(filter(None, errors))
         return ("Not done.", f"{error[:1].upper()}{error[1:]}.")
 
     async def _remind(self, record: ChangeRecord) -> tuple[str, ...]:

@@ -70,8 +70,8 @@ async def send_answer(api: SlackApi, origin: RequestOrigin, message: Message, *,
         log.warning("slack.answer.lost", channel=origin.channel, user=origin.user, fault=error_code(error))
 
 
-async def share_file(api: SlackApi, store: StorePort, origin: RequestOrigin, file: File, key: str) -> str:
-    """Share a file where it was requested, at most once per key. Returns the reason for a failure, or ""."""
+async def share_file(api: SlackApi, store: StorePort, origin: RequestOrigin, file: File, key: str) -> str | None:
+    """Share a file where it was requested, at most once per key. Returns the reason for a failure, or None."""
     notice = rich_text_block(bold_line(file.title, ", requested by ", actor_mention(origin.actor.key)))
     try:
         if problem := await find_channel_problem(api, origin.channel):
@@ -80,7 +80,7 @@ async def share_file(api: SlackApi, store: StorePort, origin: RequestOrigin, fil
     except CALL_ERRORS as error:
         log.warning("slack.file.lost", key=key, fault=error_code(error))
         return CANNOT_POST.get(error_code(error), f"Slack refused it ({error_code(error)}). Try again in a minute.")
-    return ""
+    return None
 
 
 async def _find_active_thread(api: SlackApi, origin: RequestOrigin) -> str:

@@ -39,8 +39,8 @@ SLACKBOT = "USLACKBOT"
 """Slack's own bot, for which `is_bot` is false."""
 
 
-def find_user_problem(user: Mapping[str, Any], team: str, user_id: str, organization: str = "") -> str:
-    """The reason why this user may not approve, or "". `team` is the organisation for an org-wide installation."""
+def find_user_problem(user: Mapping[str, Any], team: str, user_id: str, organization: str = "") -> str | None:
+    """The reason why this user may not approve, or None. `team` is the organisation for an org-wide installation."""
     if user.get("id") != user_id:
         return _find_response_problem(user, user_id)
     if user.get("deleted") is True:  # Slack omits most other fields of such an account
@@ -56,16 +56,16 @@ def find_user_problem(user: Mapping[str, Any], team: str, user_id: str, organiza
     reasons += [reason for name, reason in OPTIONAL_DENY_FLAGS.items() if user.get(name, False) is not False]
     if user_id == SLACKBOT:
         reasons.append("is a bot")
-    return reasons[0] if reasons else ""
+    return reasons[0] if reasons else None
 
 
-def _find_response_problem(user: Mapping[str, Any], user_id: str) -> str:
+def _find_response_problem(user: Mapping[str, Any], user_id: str) -> str | None:
     if user.get("id") != user_id:
         return "could not be looked up: Slack returned a different user"
     missing = [name for name in REQUIRED_DENY_FLAGS if not isinstance(user.get(name), bool)]
     if missing:
         return f"could not be looked up: Slack's response lacks {', '.join(missing)}"
-    return ""
+    return None
 
 
 def is_in_organization(user: Mapping[str, Any], organization: str) -> bool:
@@ -180,11 +180,11 @@ def check_sharing(channel: Mapping[str, Any]) -> ChannelProblem | None:
     return None
 
 
-async def find_channel_problem(api: SlackApi, channel: str) -> str:
+async def find_channel_problem(api: SlackApi, channel: str) -> str | None:
     problem = await check_channel(api, channel)
-    return problem.text if problem else ""
+    return problem.text if problem else None
 
 
-def find_sharing_problem(channel: Mapping[str, Any]) -> str:
+def find_sharing_problem(channel: Mapping[str, Any]) -> str | None:
     problem = check_sharing(channel)
-    return problem.text if problem else ""
+    return problem.text if problem else None

@@ -149,7 +149,7 @@ def _build_refusal_card(record: ChangeRecord, problem: str) -> Message:
     return Message(notification_text(end_sentence(head)), (header_block(head), body, context_block(hint)))
 
 
-def _find_display_problem(card: Message, record: ChangeRecord) -> str:
+def _find_display_problem(card: Message, record: ChangeRecord) -> str | None:
     longest = max(map(len, _all_texts(json.loads(record.change.canonical_json()))))
     if longest >= TEXT_LIMIT:
         return f"one of its fields is {longest} characters long"
@@ -164,7 +164,7 @@ def _find_display_problem(card: Message, record: ChangeRecord) -> str:
             f"its summary is too long for the confirmation dialog ({len(question)} characters, "
             f"at most {CONFIRMATION_MAX})"
         )
-    return ""
+    return None
 
 
 def _all_texts(part: object) -> Iterator[str]:

@@ -344,12 +344,12 @@ def _recount_votes(
     return tuple(counted.values()), tuple(void_reasons)
 
 
-def _explain_unproven(transition: TransitionRequest, result: ChangeOutcome) -> str:
+def _explain_unproven(transition: TransitionRequest, result: ChangeOutcome) -> str | None:
     if result.state not in TRANSITIONS[transition.record.state, transition.kind]:
         return f"a change that is {transition.record.state} cannot become {result.state}"
     if result.state is ChangeState.DONE and not result.readback:
         return "a change cannot be marked done without a read-back from the host"
-    return ""
+    return None
 
 
 def _apply_outcome(transition: TransitionRequest, result: ChangeOutcome) -> Decision:

@@ -22,13 +22,16 @@ CLOCK_TOLERANCE = timedelta(seconds=60)
 """Allowed clock skew between two bots. A stored time further in the future means the clock was set back."""
 
 
-def explain_expiry(change: Change, now: datetime) -> str:
-    """Why a change has expired, or "". If the clock was set back past the proposal, its age is unknown: it expires."""
+def explain_expiry(change: Change, now: datetime) -> str | None:
+    """Why a change has expired, or None.
+
+    If the clock was set back past the proposal, its age is unknown: it expires.
+    """
     if now >= parse_timestamp(change.expires):
         return f"expired at {change.expires}"
     if now < parse_timestamp(change.created) - CLOCK_TOLERANCE:
         return f"expired: the clock was set back, and the time since the proposal at {change.created} is unknown"
-    return ""
+    return None
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,10 +45,10 @@ class TransitionRequest:
     data: Mapping[str, Any] = field(default_factory=dict)
 
     @property
-    def invalid_transition_reason(self) -> str:
+    def invalid_transition_reason(self) -> str | None:
         record = self.record
         if (record.state, self.kind) in TRANSITIONS:
-            return ""
+            return None
         return INVALID_TRANSITION_MESSAGES[record.state].format(
             voters=record.voters or "nobody",
             denied_by=record.denied_by or "someone",
@@ -62,14 +65,14 @@ class TransitionRequest:
         return self.record.lease is None or self.now >= parse_timestamp(self.record.lease)
 
     @property
-    def digest_mismatch(self) -> str:
+    def digest_mismatch(self) -> str | None:
         same = self.record.change.digest == self.record.digest
-        return "" if same else "the stored change is not the one that was approved"
+        return None if same else "the stored change is not the one that was approved"
 
-    def explain_stale_fence(self, fence: int) -> str:
+    def explain_stale_fence(self, fence: int) -> str | None:
         current = self.record.fence
         if fence == current:
-            return ""
+            return None
         return f"fence {fence} is outdated (now {current}): another process has the claim"
 
     def move_to(self, to: ChangeState, data: Mapping[str, Any], *, reason: str, **fields: Any) -> Transitioned:
@@ -81,7 +84,7 @@ class TransitionRequest:
 
     def expire(self) -> Transitioned:
         change = self.record.change
-        reason = explain_expiry(change, self.now)
+        reason = explain_expiry(change, self.now) or ""
         return self.move_to(ChangeState.EXPIRED, {"expires": change.expires}, reason=reason, owner=None, lease=None)
 
     def refuse(self, reason: str, data: Mapping[str, Any] | None = None) -> Declined:
