@@ -64,7 +64,7 @@ class Bot:
         self.pending_calls = 0
         """Calls of the store that have not returned."""
         self._tasks: list[asyncio.Task[Any]] = []
-        self.advice = ChangeService(
+        self.change_service = ChangeService(
             store=TappedStore(self),  # type: ignore[arg-type]  # it hands the other calls on
             policy=policy,
             directory=AccountDirectory(),

@@ -162,7 +162,7 @@ async def _run_trial(trial: Trial, point: Point, result: Result) -> None:
     if point.moment.of_revert:
         await trial.approve(trial.change)
         assert await trial.wait_until_closed(60), trial.record
-        rollback = await trial.bot.advice.revert(trial.change, await trial.account("alice"))
+        rollback = await trial.bot.change_service.revert(trial.change, await trial.account("alice"))
         trial.change = rollback.change.id
     await trial.approve(trial.change)
     async with asyncio.timeout(60):
@@ -198,7 +198,9 @@ async def _close_manually(trial: Trial, result: Result) -> None:
                 ChangeState.DONE if await trial.host.value() == _target_value(record) else ChangeState.FAILED
             )
             account = await trial.account("bob")
-            decision = await trial.bot.advice.settle(trial.change, account, observed_state, "I looked at the host")
+            decision = await trial.bot.change_service.settle(
+                trial.change, account, observed_state, "I looked at the host"
+            )
             refusal = getattr(decision, "reason", "")
     except (RequestError, AttributeError) as error:
         refusal = str(error)

@@ -112,7 +112,7 @@ async def restart_bot(trial: Trial) -> None:
 
 async def revert_again(trial: Trial) -> None:
     """Revert the change that is a revert, while the bot still notes that it is done."""
-    again = await trial.bot.advice.revert(trial.change, await trial.account("alice"))
+    again = await trial.bot.change_service.revert(trial.change, await trial.account("alice"))
     await trial.approve(again.change.id)
 
 

@@ -86,7 +86,7 @@ class Trial:
         hosts = {self.entry.name: self.entry} if self.listed else {}
         policy = FilePolicy(self.room)
         self.bots.append(await Bot.start(self.room / "state", self.clock, policy, Inventory(hosts=hosts), self))
-        self.bot.spawn(self.tasks, self.bot.advice.apply_approved())
+        self.bot.spawn(self.tasks, self.bot.change_service.apply_approved())
 
     async def end(self) -> None:
         for bot in self.bots:
@@ -123,7 +123,7 @@ class Trial:
         key = asyncssh.import_public_key(self.entry.known_hosts).get_fingerprint()
         snapshot = Snapshot(self.entry.name, self.clock.now(), 0.0, key, {})
         alice = Actor("terminal", "root", "root")
-        proposal = await self.bot.advice.propose(finding, offer, snapshot, self.entry, alice, "run", "0")
+        proposal = await self.bot.change_service.propose(finding, offer, snapshot, self.entry, alice, "run", "0")
         assert proposal.refused is None, proposal.refused
         return proposal.change
 
@@ -133,19 +133,19 @@ class Trial:
         user = await self.account(person)
 
         async def vote() -> None:
-            self.answers.append(await bot.advice.approve(change, user))
+            self.answers.append(await bot.change_service.approve(change, user))
 
         bot.spawn(self.tasks, vote())
 
     async def deny(self, person: str = "carol") -> bool:
         """Deny the change. Returns whether that was in time."""
-        decision = await self.bot.advice.deny(self.change, await self.account(person), "something is wrong")
+        decision = await self.bot.change_service.deny(self.change, await self.account(person), "something is wrong")
         self.answers.append(decision)
         return isinstance(decision, Transitioned)
 
     async def halt(self) -> None:
         """Set the kill switch."""
-        change_service = self.bot.advice
+        change_service = self.bot.change_service
         decision = await set_kill_switch(
             change_service.store, change_service.policy, self.clock, await self.account("carol"), "something is wrong"
         )
@@ -153,7 +153,7 @@ class Trial:
 
     async def resume(self) -> None:
         """Clear the kill switch."""
-        change_service = self.bot.advice
+        change_service = self.bot.change_service
         for person in ("bob", "carol"):
             await clear_kill_switch(change_service.store, change_service.policy, self.clock, await self.account(person))
 

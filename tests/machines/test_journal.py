@@ -37,7 +37,7 @@ def test_a_limit_in_the_journal_is_reported(machine: Machine, netdiag: Netdiag) 
         assert "journal" in summary
         assert "worker_connections are not enough" in summary
         machine.sh("sed -i 's/proxy_pass [^;]*/return 200/' /etc/nginx/conf.d/app.conf; systemctl reload nginx")
-        assert load.measure(7).ok > 0
+        assert load.measure(65).ok > 0  # consecutive searches of a log overlap by a minute
         # The messages between the previous diagnosis and the fix are reported once more, as an event.
         assert all("most recently" in summary for summary in warnings(netdiag, machine).values())
         assert warnings(netdiag, machine) == {}

@@ -105,7 +105,7 @@ def test_realtime_priority_survives_a_reload_and_needs_the_named_line_for_a_rest
     assert machine.sh(f"{RELOAD}; {HOLDS}; {scheduling}") == "RR 50"
     assert machine.sh(f"systemctl restart keepalived; {scheduling}") == "TS -"
 
-    ((line, path),) = re.findall(r'Add "(.+?)" to global_defs in (\S+)\.', card)
+    ((line, path),) = re.findall(r'add "(.+?)" to global_defs in (\S+)\.', card)
     assert machine.sh(f"sed -i '/^global_defs/a {line}' {path}; {RELOAD}; {scheduling}") == "RR 50"
     machine.sh("systemctl restart keepalived")
     machine.wait_until(f'[ "$({scheduling})" = "RR 50" ]')
