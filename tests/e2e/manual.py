@@ -57,7 +57,7 @@ class Operator:
     def follow(
         self, page: str, start: str, *answers: str, status: Sequence[int] = (0,), expect: str = "", **replacements: str
     ) -> str:
-        """Run a command of the manual, with these answers to its questions. `words` replace those of its example."""
+        """Run a command of the manual, with these answers to its questions. `replacements` edit its example."""
         command = find_command(page, start)
         for example, replacement in replacements.items():
             command = command.replace(example, replacement)

@@ -66,7 +66,7 @@ class Year:
         assert f"echo '{key} netdiag' >> " in output, "to be copied, so never wrapped"
         hosts = Path("inventory/hosts.yaml")
         hosts.write_text(hosts.read_text().replace("user: netdiag", "user: root"))  # the only one that is here
-        self.follow("setup.md", "netdiag diagnose all", status=DIAGNOSIS_STATUSES, told="web-3")
+        self.follow("setup.md", "netdiag diagnose all", status=DIAGNOSIS_STATUSES, expect="web-3")
         self.secrets.mkdir()
         (self.secrets / "slack-bot-token").write_text(self.chat.slack.bot_token)
         (self.secrets / "slack-app-token").write_text(self.chat.slack.app_token)
@@ -76,14 +76,14 @@ class Year:
         """One comes, and another one goes."""
         self.follow("maintenance.md", "netdiag people add dave", "yes", U024BE7LH=PEOPLE["dave"])
         self.follow("maintenance.md", "netdiag people remove alice", "yes")
-        assert "alice" not in self.follow("maintenance.md", "netdiag people list", told="dave")
+        assert "alice" not in self.follow("maintenance.md", "netdiag people list", expect="dave")
 
     def host_replaced(self) -> None:
         """It has another host key."""
         self.hosts["web-3"].terminate()
         self.hosts["web-3"].wait()
         self.hosts["web-3"] = install_host(self.directory, "web-3")
-        self.follow("maintenance.md", "netdiag inventory check web-3", status=(3,), told="THE HOST KEY OF web-3")
+        self.follow("maintenance.md", "netdiag inventory check web-3", status=(3,), expect="THE HOST KEY OF web-3")
         self.follow("maintenance.md", "ssh-keygen -R web-3")
         output = self.follow("maintenance.md", "netdiag init", "yes", status=DIAGNOSIS_STATUSES)
         assert servers.fingerprint(self.directory / "web-3/key") in output
@@ -92,10 +92,10 @@ class Year:
     def token_rotated(self) -> None:
         """Before, somebody mixes up the two."""
         (self.secrets / "slack-bot-token").write_text(self.chat.slack.app_token)
-        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, told=MIXED_UP)
+        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect=MIXED_UP)
         Path("new-token").write_text(self.chat.slack.bot_token)
         self.follow("maintenance.md", "install -m 0400 new-token", **{"/etc/netdiag/secrets": str(self.secrets)})
-        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, told="both are valid")
+        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect="both are valid")
 
     def reboot_before_slack(self) -> None:
         """Slack cannot be reached when the bot is up."""
@@ -138,7 +138,7 @@ class Year:
         self.state.rename(self.directory / "store of now")
         make_old_store(self.state, 3)
         self.follow("sweeps.md", "netdiag sweep fleet --once", status=DIAGNOSIS_STATUSES)
-        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, told=f"schema {SCHEMA}")
+        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect=f"schema {SCHEMA}")
         self.follow("maintenance.md", "netdiag audit verify")
         self.follow(
             "maintenance.md", "cd /var/lib/netdiag", **{"/var/lib/netdiag": str(self.state), "schema-4": "schema-3"}
@@ -149,13 +149,13 @@ class Year:
     def _assert_not_ready(self, part: str, reason: str) -> None:
         """The bot and the command say the same."""
         await_readiness(part, reason)
-        self.follow("troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, told=reason)
+        self.follow("troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, expect=reason)
 
     def _assert_ready(self) -> None:
         """Nobody restarts the bot for that."""
         await_readiness()
         self.follow(
-            "troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, told="ready: slack, store"
+            "troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, expect="ready: slack, store"
         )
         self.chat.type("bob", find_command("setup.md", "/netdiag sweep"))
 
