@@ -71,7 +71,7 @@ kubernetes:  ## test against a real Kubernetes cluster; needs micromamba; ARGS g
 chaos:  ## inject faults into changes on real hosts, and check Slack after random events; SEED=N repeats a run
 	@.ci/setup test
 	@exec $(SUDO) .venv/bin/python -m tests.chaos $(if $(SEED),--seed $(SEED)) $(ARGS)
-	STATUS_SEED=$(or $(SEED),$$$$) STATUS_RUNS=10 STATUS_STEPS=30 .venv/bin/python -m pytest -q tests/status/test_property.py
+	STATUS_SEED=$(or $(SEED),$$$$) STATUS_RUNS=10 STATUS_STEPS=30 .venv/bin/python -m pytest -q tests/status/test_consistency_property.py
 
 accuracy:  ## inject generated faults into a site, and grade netdiag's answers; see ARGS=--help
 	@.ci/setup test

@@ -29,8 +29,8 @@ class Outcome:
     title: str
     seconds: float = 0.0
     result: Result = field(default_factory=lambda: Result(()))
-    skipped: str = ""
-    failed: str = ""
+    skip_reason: str = ""
+    failure: str = ""
 
 
 def main(argv: Sequence[str] | None = None) -> int:
@@ -38,21 +38,21 @@ def main(argv: Sequence[str] | None = None) -> int:
     if args.list:
         print("\n".join(f"{name:10} {import_module(f'benchmarks.{name}').TITLE}" for name in list_benchmarks()))
         return 0
-    unknown = [name for name in args.names if name not in list_benchmarks()]
+    unknown_names = [name for name in args.names if name not in list_benchmarks()]
     page = _read_page(args.update)
-    if unknown or page is None:
-        for name in unknown:
+    if unknown_names or page is None:
+        for name in unknown_names:
             print(f"no benchmark {name!r}{suggest_name(name, list_benchmarks())}; `--list` shows all", file=sys.stderr)
         return 2
     signal.signal(signal.SIGTERM, _exit_normally)
     machine = describe_machine()
     started = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-    show: Callable[[Outcome], str] = _outcome_as_markdown if args.markdown else _outcome_as_text
+    format_outcome: Callable[[Outcome], str] = _outcome_as_markdown if args.markdown else _outcome_as_text
     print(_format_machine(machine, as_markdown=args.markdown), flush=True)
     outcomes = []
     for name in args.names or list_benchmarks():
         outcomes.append(_run_benchmark(name, Effort(args.quick, args.rounds)))
-        print(f"\n{show(outcomes[-1])}", flush=True)
+        print(f"\n{format_outcome(outcomes[-1])}", flush=True)
         if args.json:
             args.json.write_text(json.dumps(_results_document(machine, started, args.quick, outcomes), indent=1) + "\n")
         if args.update:
@@ -60,7 +60,7 @@ def main(argv: Sequence[str] | None = None) -> int:
             _update_page(
                 args.update, outcomes[-1], f"Measured on {started[:10]}: {summarize_machine(machine)}{quick_note}."
             )
-    any_failed = any(outcome.failed for outcome in outcomes)
+    any_failed = any(outcome.failure for outcome in outcomes)
     any_measured = any(outcome.result.tables for outcome in outcomes)
     return 1 if any_failed or not any_measured else 0
 
@@ -115,12 +115,12 @@ def _run_benchmark(name: str, effort: Effort) -> Outcome:
 
     reason = module.missing()
     if reason:
-        return Outcome(name, module.TITLE, skipped=reason)
+        return Outcome(name, module.TITLE, skip_reason=reason)
     try:
         result = module.measure(effort, on_progress)
     except Exception as error:  # the other benchmarks still run, and the result names this one
         on_progress(f"failed: {error!r}")
-        return Outcome(name, module.TITLE, time.monotonic() - started, failed=f"{type(error).__name__}: {error}")
+        return Outcome(name, module.TITLE, time.monotonic() - started, failure=f"{type(error).__name__}: {error}")
     return Outcome(name, module.TITLE, time.monotonic() - started, result)
 
 
@@ -145,8 +145,8 @@ def _outcome_as_markdown(outcome: Outcome) -> str:
 
 
 def _format_omissions(outcome: Outcome) -> list[str]:
-    lines = [f"Failed: {outcome.failed}"] if outcome.failed else []
-    skip_reasons = (outcome.skipped,) if outcome.skipped else outcome.result.skipped
+    lines = [f"Failed: {outcome.failure}"] if outcome.failure else []
+    skip_reasons = (outcome.skip_reason,) if outcome.skip_reason else outcome.result.skipped
     return lines + [f"Skipped: {reason}" for reason in skip_reasons]
 
 
@@ -162,8 +162,8 @@ def _results_document(
             outcome.name: {
                 "title": outcome.title,
                 "seconds": round(outcome.seconds, 1),
-                "failed": outcome.failed or None,
-                "skipped_because": outcome.skipped or None,
+                "failed": outcome.failure or None,
+                "skipped_because": outcome.skip_reason or None,
                 **outcome.result.to_json(),
             }
             for outcome in outcomes
@@ -171,12 +171,12 @@ def _results_document(
     }
 
 
-def _update_page(path: Path, outcome: Outcome, origin: str) -> None:
+def _update_page(path: Path, outcome: Outcome, caption: str) -> None:
     if not outcome.result.tables:
         print(f"{path}: the tables of {outcome.name} were not updated", file=sys.stderr)
         return
     try:
-        path.write_text(replace_tables(path.read_text(encoding="utf-8"), outcome.name, outcome.result.tables, origin))
+        path.write_text(replace_tables(path.read_text(encoding="utf-8"), outcome.name, outcome.result.tables, caption))
     except ValueError as error:
         print(f"{path}: {error}", file=sys.stderr)
 

@@ -14,12 +14,12 @@ import struct
 import subprocess
 from dataclasses import dataclass
 
-_NEWNET = 0x40000000
+_CLONE_NEWNET = 0x40000000
 _SIOCSIFFLAGS = 0x8914
 _IFF_UP = 1
-_SLEEP = ("sleep", "1000000")
-_PING = ("ping", "-q", "-i", "0.1", "-w", "3600", "127.0.0.1")
-_FILES = 3
+_SLEEP_COMMAND = ("sleep", "1000000")
+_PING_COMMAND = ("ping", "-q", "-i", "0.1", "-w", "3600", "127.0.0.1")
+_FILES_PER_PROCESS = 3
 _SPARE_DESCRIPTORS = 64
 
 
@@ -39,20 +39,20 @@ class HostSize:
     """Whether the listener of every namespace keeps sending packets, so that no namespace is idle."""
 
     def __str__(self) -> str:
-        leaking = f" ({self.sockets // 2:,} leaked)" if self.leaks else ""
-        tracked = f", {self.conntrack:,} conntrack entries" if self.conntrack else ""
+        leak_note = f" ({self.sockets // 2:,} leaked)" if self.leaks else ""
+        conntrack_note = f", {self.conntrack:,} conntrack entries" if self.conntrack else ""
         namespaces = f"{self.namespaces} {'active ' if self.traffic else ''}namespaces"
-        return f"{self.processes:,} processes, {self.sockets:,} sockets{leaking}, {namespaces}{tracked}"
+        return f"{self.processes:,} processes, {self.sockets:,} sockets{leak_note}, {namespaces}{conntrack_note}"
 
 
 def start_processes(size: HostSize) -> None:
     """Start all processes. Call this in process 1 of new pid, mount and network namespaces."""
     with open("/proc/self/oom_score_adj", "w") as score:
         score.write("1000")
-    leaked = size.sockets // 2 if size.leaks else 0
+    leaked_socket_count = size.sockets // 2 if size.leaks else 0
     # Sockets are opened in fours: both ends of a TCP connection and a Unix socket pair.
-    sockets_per_process = round((size.sockets - leaked) / max(1, size.processes - size.leaks) / 4) * 4
-    sockets_per_leak = leaked // max(1, size.leaks)
+    sockets_per_process = round((size.sockets - leaked_socket_count) / max(1, size.processes - size.leaks) / 4) * 4
+    sockets_per_leak = leaked_socket_count // max(1, size.leaks)
     fd_limit = max(sockets_per_process, sockets_per_leak) * 2 + _SPARE_DESCRIPTORS
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (fd_limit, max(fd_limit, hard_limit)))
@@ -79,41 +79,41 @@ def _divide_evenly(total: int, namespace_count: int, index: int) -> int:
 
 
 def _fill_namespace(
-    index: int, process_count: int, leaks: int, sockets_per_process: int, leaked: int, *, traffic: bool
+    index: int, process_count: int, leaks: int, sockets_per_process: int, leaked_socket_count: int, *, traffic: bool
 ) -> None:
     """Fill one network namespace with its processes. This process becomes the listener."""
     os.setsid()  # as container runtimes and service managers do
     if index:
-        if ctypes.CDLL(None, use_errno=True).unshare(_NEWNET) != 0:
+        if ctypes.CDLL(None, use_errno=True).unshare(_CLONE_NEWNET) != 0:
             os._exit(1)
         bring_up_loopback()
     server = socket.create_server(("127.0.0.1", 80), backlog=100)
     for number in range(process_count):
         if number < leaks:
-            descriptors = _open_leaked_sockets(leaked, server)
+            descriptors = _open_leaked_sockets(leaked_socket_count, server)
         else:
             descriptors = _open_descriptors(sockets_per_process, server)
-        subprocess.Popen(_SLEEP, pass_fds=descriptors, stdin=subprocess.DEVNULL)
+        subprocess.Popen(_SLEEP_COMMAND, pass_fds=descriptors, stdin=subprocess.DEVNULL)
         for descriptor in descriptors:
             os.close(descriptor)
     os.set_inheritable(server.fileno(), True)
     os.dup2(os.open(os.devnull, os.O_WRONLY), 1)
-    program = _PING if traffic else _SLEEP
+    program = _PING_COMMAND if traffic else _SLEEP_COMMAND
     os.execvp(program[0], program)  # closes the pipe: this namespace is ready
 
 
-def _open_descriptors(sockets: int, server: socket.socket) -> list[int]:
+def _open_descriptors(socket_count: int, server: socket.socket) -> list[int]:
     descriptors: list[int] = []
-    for _ in range(sockets // 4):
+    for _ in range(socket_count // 4):
         descriptors += _open_connection(server)
         descriptors += [end.detach() for end in socket.socketpair()]
-    return descriptors + [os.open("/dev/null", os.O_RDONLY) for _ in range(_FILES)]
+    return descriptors + [os.open("/dev/null", os.O_RDONLY) for _ in range(_FILES_PER_PROCESS)]
 
 
-def _open_leaked_sockets(sockets: int, server: socket.socket) -> list[int]:
+def _open_leaked_sockets(socket_count: int, server: socket.socket) -> list[int]:
     """Hold leaked sockets: half are in CLOSE_WAIT, half were reset and have no connection any more."""
     descriptors = []
-    for number in range(sockets):
+    for number in range(socket_count):
         client_fd, server_fd = _open_connection(server)
         client = socket.socket(fileno=client_fd)
         if number % 2:

@@ -18,14 +18,14 @@ from typing import Any
 from benchmarks._busy_host import HostSize, start_processes
 from benchmarks._router import start_routing
 
-LOOP = "for i in $(ps aux |awk '{print $2}');do echo $i;ls -l /proc/$i/fd |awk '/socket/' |wc -l;done"
-WINDOW = 0.3
+SHELL_LOOP = "for i in $(ps aux |awk '{print $2}');do echo $i;ls -l /proc/$i/fd |awk '/socket/' |wc -l;done"
+WINDOW_SECONDS = 0.3
 """Seconds between the samples of a visit. The host's work does not depend on it, so it is short."""
 
 
 def measure_loop() -> dict[str, float]:
     """Measure the shell loop that netdiag replaces."""
-    cpu_ms, _ = _measure_cpu(["sh", "-c", LOOP], b"")
+    cpu_ms, _ = _measure_cpu(["sh", "-c", SHELL_LOOP], b"")
     return {"cpu": cpu_ms}
 
 
@@ -38,7 +38,7 @@ def measure_visit(playbooks: Sequence[str], shell: str = "sh", *, gate: bool = F
     from bot import probes as catalog
     from bot.adapters.files.playbooks.load import load_playbooks
     from bot.adapters.ssh.frame import wrap_program
-    from bot.core.gate.requests import PROTOCOL, format_visit_request
+    from bot.core.gate.requests import PROTOCOL_VERSION, format_visit_request
     from bot.core.playbook.playbook import list_visit_probes
     from bot.core.visit.output import parse_output
     from bot.core.visit.probe import Unknown
@@ -47,22 +47,30 @@ def measure_visit(playbooks: Sequence[str], shell: str = "sh", *, gate: bool = F
 
     probe_catalog = catalog.catalog()
     all_playbooks = load_playbooks(CHECKED_OUT_PLAYBOOKS, probe_catalog, actions.catalog())
-    wanted = with_dependencies(list_visit_probes([all_playbooks[name] for name in playbooks]), probe_catalog)
+    visit_probes = with_dependencies(list_visit_probes([all_playbooks[name] for name in playbooks]), probe_catalog)
     nonce = secrets.token_hex(16)
-    program = compose_program(wanted, nonce=nonce, window=WINDOW)
+    program = compose_program(visit_probes, nonce=nonce, window=WINDOW_SECONDS)
     # as the bot sends it to bash, which reads its input byte by byte
-    sent = wrap_program(program, nonce, bulk=True) if shell == "bash" else program.encode()
+    stdin = wrap_program(program, nonce, bulk=True) if shell == "bash" else program.encode()
     if gate:
-        request = f"f00d\t{PROTOCOL}\t{format_visit_request(wanted, nonce=nonce, window=WINDOW)}\n"
+        request = (
+            f"f00d\t{PROTOCOL_VERSION}\t{format_visit_request(visit_probes, nonce=nonce, window=WINDOW_SECONDS)}\n"
+        )
         with TemporaryDirectory() as directory:
-            cpu, answer = _measure_cpu([*shell.split(), _install_gate(Path(directory))], request.encode())
+            cpu, stdout = _measure_cpu([*shell.split(), _install_gate(Path(directory))], request.encode())
     else:
-        cpu, answer = _measure_cpu(shell.split(), sent)
-    outcomes = parse_output(answer, wanted, nonce=nonce, root=True)
-    unknown = {
+        cpu, stdout = _measure_cpu(shell.split(), stdin)
+    outcomes = parse_output(stdout, visit_probes, nonce=nonce, root=True)
+    reason_by_unknown_probe = {
         name: outcome.reason for name, outcome in outcomes.items() if isinstance(outcome, Unknown) and outcome.applies
     }
-    return {"cpu": cpu, "unknown": unknown, "program": len(program), "answer": len(answer), "probes": len(wanted)}
+    return {
+        "cpu": cpu,
+        "unknown": reason_by_unknown_probe,
+        "program": len(program),
+        "answer": len(stdout),
+        "probes": len(visit_probes),
+    }
 
 
 def _install_gate(directory: Path) -> str:
@@ -79,10 +87,10 @@ def _install_gate(directory: Path) -> str:
 def count_resources() -> dict[str, int]:
     """Count the real processes, descriptors, sockets and network namespaces in /proc."""
     pids = [name for name in os.listdir("/proc") if name.isdecimal()]
-    links = [_read_link(f"/proc/{pid}/fd/{number}") for pid in pids for number in os.listdir(f"/proc/{pid}/fd")]
+    fd_targets = [_read_link(f"/proc/{pid}/fd/{number}") for pid in pids for number in os.listdir(f"/proc/{pid}/fd")]
     namespaces = {_read_link(f"/proc/{pid}/ns/net") for pid in pids}
-    sockets = sum(link.startswith("socket:") for link in links)
-    return {"processes": len(pids), "descriptors": len(links), "sockets": sockets, "namespaces": len(namespaces)}
+    sockets = sum(link.startswith("socket:") for link in fd_targets)
+    return {"processes": len(pids), "descriptors": len(fd_targets), "sockets": sockets, "namespaces": len(namespaces)}
 
 
 def _read_link(path: str) -> str:
@@ -94,11 +102,11 @@ def _read_link(path: str) -> str:
 
 def _measure_cpu(argv: Sequence[str], program: bytes) -> tuple[float, bytes]:
     """Run a command. Returns its CPU time in milliseconds and its output."""
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    usage_before = resource.getrusage(resource.RUSAGE_CHILDREN)
     stdout = subprocess.run(argv, input=program, capture_output=True, timeout=600, check=False).stdout
     _reap_orphans()
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return (after.ru_utime - before.ru_utime + after.ru_stime - before.ru_stime) * 1e3, stdout
+    usage_after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return (usage_after.ru_utime - usage_before.ru_utime + usage_after.ru_stime - usage_before.ru_stime) * 1e3, stdout
 
 
 def _reap_orphans() -> None:
@@ -115,10 +123,10 @@ def main() -> None:
     start_processes(size)
     if size.conntrack:
         start_routing(size.conntrack)
-    tasks: Mapping[str, Any] = {"loop": measure_loop, "visit": measure_visit, "counted": count_resources}
+    handlers: Mapping[str, Any] = {"loop": measure_loop, "visit": measure_visit, "counted": count_resources}
     for line in sys.stdin:
         request = json.loads(line)
-        print(json.dumps(tasks[request.pop("do")](**request)), flush=True)
+        print(json.dumps(handlers[request.pop("do")](**request)), flush=True)
 
 
 if __name__ == "__main__":

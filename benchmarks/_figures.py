@@ -10,7 +10,7 @@ from dataclasses import asdict, dataclass, field
 from statistics import median
 from typing import Any
 
-ROUND_FROM = 100
+NO_DECIMALS_FROM = 100
 """From this value on, numbers are shown without decimals."""
 
 
@@ -39,7 +39,7 @@ class Result:
 
 def format_number(value: float, digits: int = 1) -> str:
     """Format one number, without decimals if it is large."""
-    return f"{value:,.0f}" if abs(value) >= ROUND_FROM else f"{value:.{digits}f}"
+    return f"{value:,.0f}" if abs(value) >= NO_DECIMALS_FROM else f"{value:.{digits}f}"
 
 
 def format_spread(values: Sequence[float], digits: int = 1) -> str:
@@ -50,14 +50,14 @@ def format_spread(values: Sequence[float], digits: int = 1) -> str:
     )
 
 
-def pair_ratios(theirs: Sequence[float], ours: Sequence[float]) -> list[float]:
+def pair_ratios(numerators: Sequence[float], denominators: Sequence[float]) -> list[float]:
     """Divide theirs by ours, pair by pair."""
-    return [other / max(own, 1e-9) for other, own in zip(theirs, ours, strict=True)]
+    return [numerator / max(denominator, 1e-9) for numerator, denominator in zip(numerators, denominators, strict=True)]
 
 
-def format_ratios(theirs: Sequence[float], ours: Sequence[float]) -> str:
+def format_ratios(numerators: Sequence[float], denominators: Sequence[float]) -> str:
     """Format the ratios of theirs to ours: the median, with minimum and maximum."""
-    ratios = pair_ratios(theirs, ours)
+    ratios = pair_ratios(numerators, denominators)
     return f"{format_number(median(ratios))}x ({format_number(min(ratios))}-{format_number(max(ratios))})"
 
 
@@ -65,12 +65,12 @@ def table_as_text(table: Table) -> str:
     """Format a table for the terminal, with aligned columns."""
     rows = [table.head, *table.rows]
     widths = [max(len(row[column]) for row in rows) for column in range(len(table.head))]
-    right = _numeric_columns(table)
+    right_aligned = _numeric_columns(table)
     lines = [table.title, ""] if table.title else []
     for row in (table.head, tuple("-" * width for width in widths), *table.rows):
         cells = (
             cell.rjust(width) if is_numeric else cell.ljust(width)
-            for cell, width, is_numeric in zip(row, widths, right, strict=True)
+            for cell, width, is_numeric in zip(row, widths, right_aligned, strict=True)
         )
         lines.append("  ".join(cells).rstrip())
     if table.note:
@@ -80,8 +80,8 @@ def table_as_text(table: Table) -> str:
 
 def table_as_markdown(table: Table) -> str:
     """Format a table as Markdown."""
-    rule = tuple("--:" if right else "---" for right in _numeric_columns(table))
-    rows = ("| " + " | ".join(row) + " |" for row in (table.head, rule, *table.rows))
+    separator_row = tuple("--:" if right_aligned else "---" for right_aligned in _numeric_columns(table))
+    rows = ("| " + " | ".join(row) + " |" for row in (table.head, separator_row, *table.rows))
     title = [f"**{table.title}**", ""] if table.title else []
     note_lines = ["", table.note] if table.note else []
     return "\n".join([*title, *rows, *note_lines])
@@ -95,18 +95,18 @@ def _numeric_columns(table: Table) -> list[bool]:
     ]
 
 
-def replace_tables(page: str, name: str, tables: Iterable[Table], origin: str) -> str:
+def replace_tables(page: str, name: str, tables: Iterable[Table], caption: str) -> str:
     """Replace the text between the marks `<!-- figures: NAME -->` and `<!-- /figures -->` of a page with these tables.
 
     Raises ValueError if the page has no such marks.
     """
-    begin = f"<!-- figures: {name} -->"
-    end = "<!-- /figures -->"
-    before, found, rest = page.partition(begin)
-    _, closed, after = rest.partition(end)
-    if not found or not closed:
-        raise ValueError(f"the marks {begin} and {end} are missing; add them where the tables belong")
-    paragraphs = [origin] if origin else []
+    begin_marker = f"<!-- figures: {name} -->"
+    end_marker = "<!-- /figures -->"
+    text_before, found_begin, rest = page.partition(begin_marker)
+    _, found_end, text_after = rest.partition(end_marker)
+    if not found_begin or not found_end:
+        raise ValueError(f"the marks {begin_marker} and {end_marker} are missing; add them where the tables belong")
+    paragraphs = [caption] if caption else []
     paragraphs.extend(table_as_markdown(table) for table in tables)
     body = "\n\n".join(paragraphs)
-    return f"{before}{begin}\n\n{body}\n\n{end}{after}"
+    return f"{text_before}{begin_marker}\n\n{body}\n\n{end_marker}{text_after}"

@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from importlib import metadata
 from pathlib import Path
 
-VERSIONS = ("asyncssh", "parallel-ssh", "slack-bolt", "ssh2-python")
+REPORTED_PACKAGES = ("asyncssh", "parallel-ssh", "slack-bolt", "ssh2-python")
 
 
 def describe_machine() -> Mapping[str, str]:
@@ -24,15 +24,15 @@ def describe_machine() -> Mapping[str, str]:
         "python": platform.python_version(),
         "openssh": _openssh_version(),
         "sh": Path(shutil.which("sh") or "sh").resolve().name,
-        **{name: found for name in VERSIONS if (found := _package_version(name))},
+        **{name: version for name in REPORTED_PACKAGES if (version := _package_version(name))},
     }
     return {name: text for name, text in facts.items() if text}
 
 
 def summarize_machine(facts: Mapping[str, str]) -> str:
     """The most important of these facts in one line, for a page."""
-    wanted = {"cores": "{} cores", "processor": "{}", "kernel": "{}", "load before": "load {}"}
-    return ", ".join(form.format(facts[name]) for name, form in wanted.items() if name in facts)
+    template_by_fact = {"cores": "{} cores", "processor": "{}", "kernel": "{}", "load before": "load {}"}
+    return ", ".join(template.format(facts[name]) for name, template in template_by_fact.items() if name in facts)
 
 
 def _read_field(path: str, name: str, separator: str = ":") -> str:
@@ -40,8 +40,8 @@ def _read_field(path: str, name: str, separator: str = ":") -> str:
         text = Path(path).read_text(errors="replace")
     except OSError:
         return ""
-    found = re.search(rf"^{re.escape(name)}\s*{separator}\s*(.+)$", text, re.MULTILINE)
-    return found[1].strip() if found else ""
+    match = re.search(rf"^{re.escape(name)}\s*{separator}\s*(.+)$", text, re.MULTILINE)
+    return match[1].strip() if match else ""
 
 
 def _openssh_version() -> str:

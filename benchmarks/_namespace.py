@@ -16,7 +16,12 @@ from typing import Any
 
 ROOT = Path(__file__).resolve().parent.parent
 _UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc", "--")
-_TOOLS: Mapping[str, str] = {"unshare": "util-linux", "setpriv": "util-linux", "ip": "iproute2", "ps": "procps"}
+_PACKAGE_BY_TOOL: Mapping[str, str] = {
+    "unshare": "util-linux",
+    "setpriv": "util-linux",
+    "ip": "iproute2",
+    "ps": "procps",
+}
 _SBIN = "/usr/local/sbin:/usr/sbin:/sbin"
 
 
@@ -24,10 +29,12 @@ def missing_requirement(tools: Mapping[str, str] | None = None) -> str | None:
     """Why the benchmark cannot run here: no namespaces, or a missing tool (with its package). None if it can."""
     if os.geteuid() != 0:
         return "needs root, to create namespaces"
-    wanted = {**_TOOLS, **(tools or {})}
-    missing = {name: package for name, package in wanted.items() if shutil.which(name, path=_search_path()) is None}
-    if missing:
-        return f"{', '.join(missing)} missing; install: {' '.join(sorted(set(missing.values())))}"
+    required_tools = {**_PACKAGE_BY_TOOL, **(tools or {})}
+    missing_tools = {
+        name: package for name, package in required_tools.items() if shutil.which(name, path=_search_path()) is None
+    }
+    if missing_tools:
+        return f"{', '.join(missing_tools)} missing; install: {' '.join(sorted(set(missing_tools.values())))}"
     result = subprocess.run([*_UNSHARE, "true"], capture_output=True, text=True, timeout=30, check=False)
     if result.returncode:
         return f"this machine does not allow new namespaces: {result.stderr.strip()[-200:]}"

@@ -15,7 +15,7 @@ import yaml
 
 from bot.core.hosts.host import Host
 
-CHUNK = 65_536
+CHUNK_BYTES = 65_536
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,16 +24,16 @@ class TrafficCount:
 
     logins: int = 0
     round_trips: int = 0
-    sent: int = 0
-    received: int = 0
+    bytes_sent: int = 0
+    bytes_received: int = 0
 
     def since(self, before: "TrafficCount") -> "TrafficCount":
         """The traffic since an earlier reading."""
         return TrafficCount(
             self.logins - before.logins,
             self.round_trips - before.round_trips,
-            self.sent - before.sent,
-            self.received - before.received,
+            self.bytes_sent - before.bytes_sent,
+            self.bytes_received - before.bytes_received,
         )
 
 
@@ -46,18 +46,18 @@ class Relay:
     port: int = 0
     logins: int = 0
     round_trips: int = 0
-    sent: int = 0
-    received: int = 0
-    _open: set[asyncio.StreamWriter] = field(default_factory=set)
+    bytes_sent: int = 0
+    bytes_received: int = 0
+    _open_writers: set[asyncio.StreamWriter] = field(default_factory=set)
 
     @property
     def counts(self) -> TrafficCount:
         """The counters now."""
-        return TrafficCount(self.logins, self.round_trips, self.sent, self.received)
+        return TrafficCount(self.logins, self.round_trips, self.bytes_sent, self.bytes_received)
 
     def abort_connections(self) -> None:
         """Break every connection, as a restarted firewall does."""
-        for writer in tuple(self._open):
+        for writer in tuple(self._open_writers):
             writer.transport.abort()
 
     @asynccontextmanager
@@ -75,19 +75,19 @@ class Relay:
         self.logins += 1
         host_reader, host_writer = await asyncio.open_connection(self.address, self.host_port)
         writers = {writer, host_writer}
-        self._open |= writers
+        self._open_writers |= writers
         last_sender = ""
 
         async def pump(source: asyncio.StreamReader, sink: asyncio.StreamWriter, name: str) -> None:
             nonlocal last_sender
             try:
-                while data := await source.read(CHUNK):
+                while data := await source.read(CHUNK_BYTES):
                     if name == "bot":
                         if last_sender != name:
                             self.round_trips += 1
-                        self.sent += len(data)
+                        self.bytes_sent += len(data)
                     else:
-                        self.received += len(data)
+                        self.bytes_received += len(data)
                     last_sender = name
                     sink.write(data)
                     await sink.drain()
@@ -101,7 +101,7 @@ class Relay:
                 pumps.create_task(pump(reader, host_writer, "bot"))
                 pumps.create_task(pump(host_reader, writer, "host"))
         finally:
-            self._open -= writers
+            self._open_writers -= writers
 
 
 @asynccontextmanager
@@ -113,11 +113,11 @@ async def start_relays(hosts: Mapping[str, Host], inventory: Path) -> AsyncItera
             for name, host in hosts.items()
         }
         known_hosts = inventory / "known_hosts"
-        keys = {}
+        key_by_host = {}
         for line in known_hosts.read_text().splitlines():
             host_names, public_key = line.split(maxsplit=1)
-            keys[host_names.split(",")[0]] = public_key
-        known_hosts.write_text("".join(f"[127.0.0.1]:{relays[name].port} {keys[name]}\n" for name in hosts))
+            key_by_host[host_names.split(",")[0]] = public_key
+        known_hosts.write_text("".join(f"[127.0.0.1]:{relays[name].port} {key_by_host[name]}\n" for name in hosts))
         path = inventory / "hosts.yaml"
         document = yaml.safe_load(path.read_text())
         for name, entry in document["hosts"].items():

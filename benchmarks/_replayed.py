@@ -42,12 +42,12 @@ from bot.engine.sweep.sweeper import Sweeper
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from netdiag_demo.fleet.replay import RECORDINGS
 
-LOAD = "load the inventory"
-EVALUATE = "parse and judge"
-COMPARE = "compare hosts"
-FIRST = "store the first run"
-SECOND = "store the second run, with its digest"
-STATES = {"healthy": ("node-1", "node-2"), "faulty": ("node-3", "node-4")}
+LOAD_PHASE = "load the inventory"
+EVALUATE_PHASE = "parse and judge"
+COMPARE_PHASE = "compare hosts"
+FIRST_STORE_PHASE = "store the first run"
+SECOND_STORE_PHASE = "store the second run, with its digest"
+RECORDINGS_BY_STATE = {"healthy": ("node-1", "node-2"), "faulty": ("node-3", "node-4")}
 """The recordings that the hosts replay in turn."""
 HOSTS_PER_NETWORK = 200
 HOSTS_PER_GROUP = 40
@@ -65,28 +65,28 @@ class Meter:
     """Measures the CPU time and peak memory of consecutive phases."""
 
     costs: dict[str, dict[str, float]] = field(default_factory=dict)
-    _part: str = ""
+    _phase: str = ""
     _started: float = 0.0
 
-    def begin(self, part: str) -> None:
+    def begin(self, phase: str) -> None:
         """End the current phase and begin the next. An empty name only ends the current one."""
-        spent = time.process_time() - self._started
-        if self._part:
-            self.costs[self._part] = {"cpu": round(spent, 3), "peak": round(read_peak(os.getpid()), 1)}
+        cpu_seconds = time.process_time() - self._started
+        if self._phase:
+            self.costs[self._phase] = {"cpu": round(cpu_seconds, 3), "peak": round(read_peak_memory_mb(os.getpid()), 1)}
         gc.collect()
         PEAK_RESET.write_text("5")  # resets VmHWM, see proc(5)
-        self._part = part
+        self._phase = phase
         self._started = time.process_time()
 
     @contextmanager
     def pause(self) -> Iterator[None]:
         """Exclude the CPU time of the `with` block from the measurement."""
-        before = time.process_time()
+        paused_at = time.process_time()
         yield
-        self._started += time.process_time() - before
+        self._started += time.process_time() - paused_at
 
 
-def read_peak(pid: int) -> float:
+def read_peak_memory_mb(pid: int) -> float:
     """Peak memory of a process in MB."""
     status = Path(f"/proc/{pid}/status").read_text(encoding="utf-8")
     return next(int(line.split()[1]) / 1_024 for line in status.splitlines() if line.startswith("VmHWM:"))
@@ -115,16 +115,16 @@ class ReaddressingShell:
 
 def _readdress(output: bytes, host: Host) -> bytes:
     """The recorded hosts are 198.18.1.11 to .14, which /proc writes as 0B0112C6 to 0E0112C6."""
-    recorded = 10 + int(Path(host.recording or "").stem[-1])
-    _, upper, lower, last = map(int, host.address.split("."))
-    for before, after in (
-        (f"198.18.1.{recorded}", host.address),
-        ("198.18.1.", f"10.{upper}.{lower}."),
-        (f"{recorded:02X}0112C6", f"{last:02X}{lower:02X}{upper:02X}0A"),
-        ("0112C6", f"{lower:02X}{upper:02X}0A"),
-        (f"02:6e:64:03:00:{recorded:02x}", f"02:6e:{upper:02x}:{lower:02x}:00:{last:02x}"),
+    recorded_octet = 10 + int(Path(host.recording or "").stem[-1])
+    _, octet2, octet3, octet4 = map(int, host.address.split("."))
+    for old_text, new_text in (
+        (f"198.18.1.{recorded_octet}", host.address),
+        ("198.18.1.", f"10.{octet2}.{octet3}."),
+        (f"{recorded_octet:02X}0112C6", f"{octet4:02X}{octet3:02X}{octet2:02X}0A"),
+        ("0112C6", f"{octet3:02X}{octet2:02X}0A"),
+        (f"02:6e:64:03:00:{recorded_octet:02x}", f"02:6e:{octet2:02x}:{octet3:02x}:00:{octet4:02x}"),
     ):
-        output = output.replace(before.encode(), after.encode())
+        output = output.replace(old_text.encode(), new_text.encode())
     return output
 
 
@@ -138,7 +138,7 @@ def write_inventory(directory: Path, size: int, state: str) -> None:
         hosts[name] = {
             "address": f"10.{network // 250}.{network % 250}.{index + 20}",
             "transport": "replay",
-            "recording": str(RECORDINGS / f"{STATES[state][number % 2]}.yaml"),
+            "recording": str(RECORDINGS / f"{RECORDINGS_BY_STATE[state][number % 2]}.yaml"),
             "labels": {"role": "web"},
         }
         groups.setdefault(f"rack-{number // HOSTS_PER_GROUP + 1}", {"hosts": []})["hosts"].append(name)
@@ -151,19 +151,19 @@ async def measure(size: int, state: str, directory: Path, meter: Meter) -> None:
     """Measure all parts with a fleet of this size."""
     write_inventory(directory / "inventory", size, state)
     if state == "healthy":
-        meter.begin(LOAD)
+        meter.begin(LOAD_PHASE)
         load_inventory(directory / "inventory")
         meter.begin("")
     overrides = {"inventory": directory / "inventory", "state": directory / "state", "playbooks": CHECKED_OUT_PLAYBOOKS}
     async with open_app(load_settings(overrides, {})) as app:
-        task = _plan(app, "all")
+        planned_run = _plan(app, "all")
         if state == "healthy":
-            hosts = await _read(app, task, meter)
+            reports = await _read_reports(app, planned_run, meter)
         else:
-            sample_run = _plan(app, ",".join(host.name for host in task.hosts[:EVALUATED_FAULTY_HOSTS]))
-            hosts = _copy_reports(await _read(app, sample_run, Meter()), task.hosts)
-        for part in (FIRST, SECOND):
-            await _store(app, task, hosts, partial(meter.begin, part))
+            sample_run = _plan(app, ",".join(host.name for host in planned_run.hosts[:EVALUATED_FAULTY_HOSTS]))
+            reports = _copy_reports(await _read_reports(app, sample_run, Meter()), planned_run.hosts)
+        for phase in (FIRST_STORE_PHASE, SECOND_STORE_PHASE):
+            await _store(app, planned_run, reports, partial(meter.begin, phase))
             meter.begin("")
 
 
@@ -172,27 +172,29 @@ def _plan(app: App, target: str) -> PlannedRun:
     return plan_run(app.inventory, app.operations.playbooks, request, "r1", app.clock.now())
 
 
-async def _read(app: App, task: PlannedRun, meter: Meter) -> Sequence[HostReport]:
+async def _read_reports(app: App, planned_run: PlannedRun, meter: Meter) -> Sequence[HostReport]:
     observer = replace(app.operations.observer, shell=ReaddressingShell(app.shell, meter))
-    remaining = len(task.hosts)
+    remaining_hosts = len(planned_run.hosts)
 
-    async def each(_host: Host, _visit: VisitResult, report: HostReport) -> HostReport:
-        nonlocal remaining
-        remaining -= 1
-        if not remaining:
-            meter.begin(COMPARE)
+    async def on_report(_host: Host, _visit: VisitResult, report: HostReport) -> HostReport:
+        nonlocal remaining_hosts
+        remaining_hosts -= 1
+        if not remaining_hosts:
+            meter.begin(COMPARE_PHASE)
         return report
 
-    meter.begin(EVALUATE)
-    hosts = await read_hosts(observer, task, lambda _: None, concurrency=app.settings.concurrency, on_report=each)
+    meter.begin(EVALUATE_PHASE)
+    reports = await read_hosts(
+        observer, planned_run, lambda _: None, concurrency=app.settings.concurrency, on_report=on_report
+    )
     meter.begin("")
-    return hosts
+    return reports
 
 
-def _copy_reports(read: Sequence[HostReport], hosts: Sequence[Host]) -> Sequence[HostReport]:
+def _copy_reports(sample_reports: Sequence[HostReport], hosts: Sequence[Host]) -> Sequence[HostReport]:
     """Copy the sample reports to every host. The copies share the playbook's fields and differ in their numbers."""
     return [
-        _renumber(read[number % len(read)], number).model_copy(update={"host": host.name})
+        _renumber(sample_reports[number % len(sample_reports)], number).model_copy(update={"host": host.name})
         for number, host in enumerate(hosts)
     ]
 
@@ -208,23 +210,25 @@ def _renumber(value: Any, offset: int) -> Any:
     if isinstance(value, list | tuple):
         return type(value)(_renumber(part, offset) for part in value)
     if isinstance(value, str) and not isinstance(value, StrEnum):
-        return LONG_NUMBER.sub(lambda found: str(int(found[0]) + offset), value)
+        return LONG_NUMBER.sub(lambda match: str(int(match[0]) + offset), value)
     if isinstance(value, int | float) and not isinstance(value, bool):
         return value + (offset / 1e6 if isinstance(value, float) else offset)
     return value
 
 
-async def _store(app: App, task: PlannedRun, hosts: Sequence[HostReport], begin: partial[None]) -> None:
+async def _store(app: App, planned_run: PlannedRun, reports: Sequence[HostReport], begin_phase: partial[None]) -> None:
     """Run the steps of a sweep that follow the visits: evaluate, store, and post the digest."""
     context = app.create_sweep_context(NullNotifier())
     sweeper = context.runner
     assert isinstance(sweeper, Sweeper)
     sweep_run = await claim_manual_run(context, SWEEP)
-    begin()
-    stored, report = await sweeper.evaluator.evaluate(SWEEP, replace(sweep_run, run=task.run), task, hosts, {})
-    assert stored is not None, "no other process runs this sweep"
-    await record_run(app.store, task.request, report)
-    await sweeper.repost_digest(SWEEP, stored)
+    begin_phase()
+    stored_run, report = await sweeper.evaluator.evaluate(
+        SWEEP, replace(sweep_run, run=planned_run.run), planned_run, reports, {}
+    )
+    assert stored_run is not None, "no other process runs this sweep"
+    await record_run(app.store, planned_run.request, report)
+    await sweeper.repost_digest(SWEEP, stored_run)
 
 
 def main() -> None:

@@ -23,9 +23,9 @@ from benchmarks._sshd import PORT, host_address
 
 CONCURRENCY = 64
 """Hosts that every client queries at the same time."""
-DEADLINE = 120.0
+TIMEOUT_SECONDS = 120.0
 MAX_BYTES = 8_000_000
-MAX_COMMAND = 30_000
+MAX_COMMAND_CHARS = 30_000
 """Longest program that libssh2 can send as a command. A longer one is written to the standard input of `sh`."""
 END_MARK = b"the program came to its end"
 """The last line that every program prints. An answer without it is incomplete and does not count."""
@@ -41,26 +41,26 @@ def start_netdiag(directory: Path, addresses: Sequence[str]) -> tuple[RunOnHosts
     from bot.engine.ports.hosts import ProgramOutput
 
     gc.set_threshold(50_000)  # as `netdiag` does
-    common = {"port": PORT, "user": getpass.getuser(), "sudo": False, "key": str(directory / "id")}
+    host_defaults = {"port": PORT, "user": getpass.getuser(), "sudo": False, "key": str(directory / "id")}
     known_hosts = str(directory / "known_hosts")
-    hosts = {name: Host(name=name, address=name, known_hosts=known_hosts, **common) for name in addresses}
+    hosts = {name: Host(name=name, address=name, known_hosts=known_hosts, **host_defaults) for name in addresses}
     shell = HostShell(Inventory(hosts=hosts))
     runner = asyncio.Runner()
 
     async def visit(program: str) -> int:
-        waiting = iter(hosts.values())
+        pending_hosts = iter(hosts.values())
 
         async def run_worker() -> int:
-            completed = 0
-            for host in waiting:
-                result = await shell.run(host, program, deadline=DEADLINE, max_bytes=MAX_BYTES)
+            completed_count = 0
+            for host in pending_hosts:
+                result = await shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=MAX_BYTES)
                 if (
                     isinstance(result, ProgramOutput)
                     and result.status == 0
                     and result.stdout.endswith(END_MARK + b"\n")
                 ):
-                    completed += 1
-            return completed
+                    completed_count += 1
+            return completed_count
 
         return sum(await asyncio.gather(*(run_worker() for _ in range(CONCURRENCY))))
 
@@ -79,9 +79,11 @@ def start_parallel_ssh(directory: Path, addresses: Sequence[str]) -> tuple[RunOn
     )  # fmt: skip
 
     def visit(program: str) -> int:
-        large = len(program) > MAX_COMMAND
-        answers = client.run_command("sh" if large else program, read_timeout=DEADLINE, stop_on_errors=False)
-        if large:
+        needs_stdin = len(program) > MAX_COMMAND_CHARS
+        answers = client.run_command(
+            "sh" if needs_stdin else program, read_timeout=TIMEOUT_SECONDS, stop_on_errors=False
+        )
+        if needs_stdin:
             joinall([spawn(_send_program, answer, program) for answer in answers if answer.exception is None])
         client.join(answers)
         # on a busy machine, the exit status of a complete answer is missing now and then
@@ -100,17 +102,31 @@ def _start_ssh(directory: Path, addresses: Sequence[str], *, master: bool) -> tu
     argv += ["-o", f"UserKnownHostsFile={directory}/known_hosts", "-o", "GlobalKnownHostsFile=/dev/null"]
     if master:
         argv += ["-o", f"ControlPath={directory}/c-%h", "-o", "ControlMaster=auto", "-o", "ControlPersist=300"]
-    out = directory / "out"
+    output_file = directory / "out"
     names = "\n".join(addresses).encode()
 
     def visit(program: str) -> int:
         (directory / "program").write_text(program)
         # one file per host: in a shared pipe the answers would be mixed
-        each = f'exec "$@" sh <{directory}/program >{directory}/answer-"$host" 2>/dev/null'
-        xargs = ["xargs", "-P", str(CONCURRENCY), "-I", "{}", "env", "host={}", "sh", "-c", each, "sh", *argv, "{}"]
-        for old in directory.glob("answer-*"):
-            old.unlink()
-        with out.open("wb") as sink:
+        per_host_script = f'exec "$@" sh <{directory}/program >{directory}/answer-"$host" 2>/dev/null'
+        xargs = [
+            "xargs",
+            "-P",
+            str(CONCURRENCY),
+            "-I",
+            "{}",
+            "env",
+            "host={}",
+            "sh",
+            "-c",
+            per_host_script,
+            "sh",
+            *argv,
+            "{}",
+        ]
+        for stale_answer in directory.glob("answer-*"):
+            stale_answer.unlink()
+        with output_file.open("wb") as sink:
             subprocess.run(xargs, input=names, stdout=sink, stderr=subprocess.DEVNULL, check=False)
         return sum(END_MARK in answer.read_bytes() for answer in directory.glob("answer-*"))
 
@@ -144,42 +160,46 @@ CLIENTS: Mapping[str, StartClient] = {
 def _cpu_seconds(directory: Path) -> float:
     """CPU seconds of this process, its ended children, and the ssh masters that still run in the background."""
     usages = [resource.getrusage(resource.RUSAGE_SELF), resource.getrusage(resource.RUSAGE_CHILDREN)]
-    used: float = sum(usage.ru_utime + usage.ru_stime for usage in usages)
-    needle = f"{directory}/c-".encode()
+    cpu_seconds: float = sum(usage.ru_utime + usage.ru_stime for usage in usages)
+    control_path_prefix = f"{directory}/c-".encode()
     if not any(directory.glob("c-*")):
-        return used  # scanning /proc would count as work of a client that has no masters
+        return cpu_seconds  # scanning /proc would count as work of a client that has no masters
     for process in Path("/proc").glob("[0-9]*"):
         try:
-            if needle in (process / "cmdline").read_bytes() and process.name != str(os.getpid()):
-                used += int((process / "schedstat").read_text().split()[0]) / 1e9
+            if control_path_prefix in (process / "cmdline").read_bytes() and process.name != str(os.getpid()):
+                cpu_seconds += int((process / "schedstat").read_text().split()[0]) / 1e9
         except OSError:
             continue  # the process has ended meanwhile
-    return used
+    return cpu_seconds
 
 
 def main() -> None:
     """Run rounds on request. A request is a line of JSON with `mode` (warm or cold) and `program`; the answer is one
     with `wall`, `cpu` and `good` (complete answers).
     """
-    peer = sys.argv[1]
+    client_name = sys.argv[1]
     directory = Path(sys.argv[2])
     count = int(sys.argv[3])
     addresses = [host_address(number) for number in range(count)]
-    warm = None
+    warm_client = None
     for line in sys.stdin:
         request = json.loads(line)
-        if request["mode"] == "warm" and warm is None:
-            warm = CLIENTS[peer](directory, addresses)
-        cpu = _cpu_seconds(directory)
+        if request["mode"] == "warm" and warm_client is None:
+            warm_client = CLIENTS[client_name](directory, addresses)
+        cpu_before = _cpu_seconds(directory)
         started = time.perf_counter()
-        run, close = warm or CLIENTS[peer](directory, addresses)
-        completed = run(request["program"])
-        sample = {"wall": time.perf_counter() - started, "cpu": _cpu_seconds(directory) - cpu, "good": completed}
-        if warm is None:
+        run, close = warm_client or CLIENTS[client_name](directory, addresses)
+        completed_count = run(request["program"])
+        sample = {
+            "wall": time.perf_counter() - started,
+            "cpu": _cpu_seconds(directory) - cpu_before,
+            "good": completed_count,
+        }
+        if warm_client is None:
             close()
         print(json.dumps(sample), flush=True)
-    if warm is not None:
-        _, close = warm
+    if warm_client is not None:
+        _, close = warm_client
         close()
 
 

@@ -43,13 +43,13 @@ def host_address(number: int) -> str:
     return f"127.1.{number // 250}.{number % 250 + 1}"
 
 
-_STARTUP = (".bashrc", ".zshenv", ".kshrc")
+_SHELL_STARTUP_FILES = (".bashrc", ".zshenv", ".kshrc")
 """Start-up files of shells. A slow one would distort the results of clients that start a shell for each command."""
 
 
 def hide_startup_files() -> None:
     """Hide the start-up files of this user, in this mount namespace only."""
-    for name in _STARTUP:
+    for name in _SHELL_STARTUP_FILES:
         if (path := Path.home() / name).is_file():
             subprocess.run(["mount", "--bind", "/dev/null", path], check=True)
 
@@ -57,10 +57,10 @@ def hide_startup_files() -> None:
 class SshdFleet:
     """The sshd and the running clients."""
 
-    def __init__(self, directory: Path, max_hosts: int, group: Path | None) -> None:
+    def __init__(self, directory: Path, max_hosts: int, cgroup: Path | None) -> None:
         self.directory = directory
-        self._group = group
-        self._peers: dict[str, subprocess.Popen[str]] = {}
+        self._cgroup = cgroup
+        self._clients: dict[str, subprocess.Popen[str]] = {}
         for name in ("host", "id"):
             subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", directory / name], check=True)
         key = " ".join((directory / "host.pub").read_text().split()[:2])
@@ -76,13 +76,13 @@ class SshdFleet:
         )
         if "PerSourcePenalties" in result.stderr:  # sshd before 9.8 does not know this option
             (self.directory / "config").write_text(config.replace("PerSourcePenalties no\n", ""))
-        if self._group:
-            join = f'echo $$ >{self._group}/cgroup.procs; exec "$@"'
+        if self._cgroup:
+            launch_script = f'echo $$ >{self._cgroup}/cgroup.procs; exec "$@"'
         else:
-            join = 'exec "$@"'
+            launch_script = 'exec "$@"'
         log = (self.directory / "log").open("wb")
         server = subprocess.Popen(
-            ["sh", "-c", join, "sh", SSHD, "-D", "-e", "-f", self.directory / "config"],
+            ["sh", "-c", launch_script, "sh", SSHD, "-D", "-e", "-f", self.directory / "config"],
             stderr=log,
             stdin=subprocess.DEVNULL,
         )
@@ -105,31 +105,31 @@ class SshdFleet:
         for name in ("id", "known_hosts"):
             shutil.copy(self.directory / name, directory / name)
         argv = [sys.executable, "-m", "benchmarks._ssh_clients", peer, str(directory), str(count)]
-        self._peers[peer] = subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+        self._clients[peer] = subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
 
     def round(self, peer: str, mode: str, program: str) -> dict[str, float]:
         """Run one round of one client: seconds, CPU seconds of client and hosts, and hosts that answered."""
-        process = self._peers[peer]
+        process = self._clients[peer]
         assert process.stdin is not None
         assert process.stdout is not None
-        before = self._cpu_used()
+        cpu_before = self._cpu_used()
         process.stdin.write(json.dumps({"mode": mode, "program": program}) + "\n")
         process.stdin.flush()
         sample: dict[str, float] = json.loads(process.stdout.readline())
-        return {**sample, "hosts": self._cpu_used() - before}
+        return {**sample, "hosts": self._cpu_used() - cpu_before}
 
     def stop(self) -> None:
         """Stop all clients."""
-        for process in self._peers.values():
+        for process in self._clients.values():
             assert process.stdin is not None
             process.stdin.close()
             process.wait(120)
-        self._peers.clear()
+        self._clients.clear()
 
     def _cpu_used(self) -> float:
-        if self._group is None:
+        if self._cgroup is None:
             return 0.0
-        words = (self._group / "cpu.stat").read_text().split()
+        words = (self._cgroup / "cpu.stat").read_text().split()
         return int(words[words.index("usage_usec") + 1]) / 1e6
 
 
@@ -137,8 +137,8 @@ def main() -> None:
     bring_up_loopback()
     hide_startup_files()
     Path("/run/sshd").mkdir(exist_ok=True)
-    directory, max_hosts, group = sys.argv[1:]
-    fleet = SshdFleet(Path(directory), int(max_hosts), Path(group) if group else None)
+    directory, max_hosts, cgroup = sys.argv[1:]
+    fleet = SshdFleet(Path(directory), int(max_hosts), Path(cgroup) if cgroup else None)
     for line in sys.stdin:
         request: dict[str, Any] = json.loads(line)
         print(json.dumps(getattr(fleet, request.pop("do"))(**request)), flush=True)

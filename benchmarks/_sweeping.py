@@ -28,7 +28,7 @@ from bot.engine.sweep.no_chat import NullNotifier
 from bot.engine.sweep.sweeper import Sweeper
 from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 
-ANSWER_TIME = 3.0
+RESPONSE_SECONDS = 3.0
 """Seconds between the samples of a visit, for which netdiag waits."""
 SWEEP = Sweep("fleet", IntervalSchedule(900), "all", timeout=1_800)
 
@@ -38,12 +38,12 @@ class DelayedShell:
     """Replays hosts with a realistic delay, and logs the start of each visit."""
 
     inner: Shell
-    visits: Path
+    visit_log: Path
 
     async def run(self, host: Host, program: str, **limits: Any) -> ProgramOutput | HostFailure:
-        with self.visits.open("a") as file:
+        with self.visit_log.open("a") as file:
             file.write(f"{os.getpid()} {host.name}\n")
-        await asyncio.sleep(ANSWER_TIME)
+        await asyncio.sleep(RESPONSE_SECONDS)
         return await self.inner.run(host, program, **limits)
 
     async def close(self) -> None:

@@ -26,9 +26,9 @@ from netdiag_demo.fleet.inventory_files import write_policy, write_yaml
 from netdiag_demo.fleet.replay import RECORDINGS
 
 PREFLIGHT_END = "netdiag-preflight-end"
-FIRST_VISIT = "the first visit begins"
+FIRST_VISIT_MARKER = "the first visit begins"
 """Printed when the sweep has started."""
-ANSWER_TIME = 3.0
+RESPONSE_SECONDS = 3.0
 """Seconds that a host takes to answer."""
 
 
@@ -46,10 +46,10 @@ class RecordedHosts:
             answer = f"logout spared\n{PREFLIGHT_END}\n".encode()
             return ProgramOutput(stdout=answer, status=0, root=True, root_reason="", host_key=HOST_KEY)
         if host.name == "host-00001":
-            print(FIRST_VISIT, flush=True)
-        await asyncio.sleep(ANSWER_TIME)
-        recorded = host.model_copy(update={"transport": Transport.REPLAY})
-        return await self.inner.run(recorded, program, deadline=deadline, max_bytes=max_bytes)
+            print(FIRST_VISIT_MARKER, flush=True)
+        await asyncio.sleep(RESPONSE_SECONDS)
+        replay_host = host.model_copy(update={"transport": Transport.REPLAY})
+        return await self.inner.run(replay_host, program, deadline=deadline, max_bytes=max_bytes)
 
     async def close(self) -> None:
         await self.inner.close()

@@ -13,27 +13,27 @@ from benchmarks._busy_host import bring_up_loopback
 from benchmarks._sshd import PORT, SshdFleet, hide_startup_files, host_address
 
 
-def time_run(place: Path, window: float, *, bare: bool) -> dict[str, float]:
+def time_run(directory: Path, window: float, *, bare: bool) -> dict[str, float]:
     """Seconds from starting the command until it prints the report and until it exits, and its CPU time."""
     # An installed package has its bytecode, whatever the environment of this checkout says.
     environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
-    environment.setdefault("PYTHONPYCACHEPREFIX", str(place / "bytecode"))
+    environment.setdefault("PYTHONPYCACHEPREFIX", str(directory / "bytecode"))
     command = [sys.executable, "-m", "bot", "run", "web-1", f"--window={window}", "--state=state", "-i", "hosts.yaml"]
     if bare:
         command = [sys.executable, "-m", "benchmarks._bare_run", host_address(0), str(PORT), str(window)]
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    usage_before = resource.getrusage(resource.RUSAGE_CHILDREN)
     started = time.monotonic()
-    with subprocess.Popen(command, cwd=place, env=environment, stdout=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(command, cwd=directory, env=environment, stdout=subprocess.PIPE, text=True) as process:
         assert process.stdout is not None
         report = process.stdout.read(1)
-        printed = time.monotonic() - started
+        seconds_to_report = time.monotonic() - started
         report += process.stdout.read()
-    exited = time.monotonic() - started
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    seconds_to_exit = time.monotonic() - started
+    usage_after = resource.getrusage(resource.RUSAGE_CHILDREN)
     if "checks" not in report:
         raise RuntimeError(f"the host was not diagnosed: {report}")
-    cpu = after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
-    return {"printed": printed, "exited": exited, "cpu": cpu}
+    cpu = usage_after.ru_utime + usage_after.ru_stime - usage_before.ru_utime - usage_before.ru_stime
+    return {"printed": seconds_to_report, "exited": seconds_to_exit, "cpu": cpu}
 
 
 def main() -> None:

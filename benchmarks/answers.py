@@ -24,18 +24,18 @@ from netdiag_demo.slack import LocalSlack, StoredMessage
 from netdiag_demo.slack.outcome import Outcome
 
 TITLE = "Slack response time during a sweep, on an overloaded machine"
-SIZE = 1_000
-QUICK_SIZE = 100
+HOST_COUNT = 1_000
+QUICK_HOST_COUNT = 100
 ROUNDS = 15
 REQUESTER = "alice"
 APPROVER = "bob"
 CHANNEL = "#netops"
 SWEEP_CHANNEL = "#netdiag-audit"
-LOAD = 9
+TARGET_LOAD_AVERAGE = 9
 """Processes that compete for the processors, at least."""
 TIMEOUT = 300.0
 """Seconds to wait for anything."""
-GRACE = 3.0
+EXIT_GRACE_SECONDS = 3.0
 """Seconds that a process has to exit before it is killed."""
 ROOT = Path(__file__).parents[1]
 
@@ -59,14 +59,14 @@ def missing() -> str | None:
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Request a diagnosis and approve its fix, once per round."""
-    return asyncio.run(_measure_waits(effort, on_progress))
+    return asyncio.run(_measure_latencies(effort, on_progress))
 
 
-async def _measure_waits(effort: Effort, on_progress: ProgressPrinter) -> Result:
+async def _measure_latencies(effort: Effort, on_progress: ProgressPrinter) -> Result:
     rounds = effort.rounds(ROUNDS)
-    size = QUICK_SIZE if effort.quick else SIZE
+    size = QUICK_HOST_COUNT if effort.quick else HOST_COUNT
     samples: dict[str, list[Latency]] = {"`/netdiag db-1`": [], "*Approve*": []}
-    loads = []
+    load_averages = []
     with tempfile.TemporaryDirectory(prefix="netdiag-answers-") as directory:
         async with await LocalSlack.start() as slack:
             with run_bot(slack, Path(directory), size, rounds) as bot:
@@ -75,54 +75,64 @@ async def _measure_waits(effort: Effort, on_progress: ProgressPrinter) -> Result
                     raise RuntimeError(f"the bot ended: {(Path(directory) / 'log').read_text(errors='replace')[-600:]}")
                 with _keep_busy(), _raised_priority():
                     for number in range(rounds):
-                        waits = await diagnose_and_approve(slack, f"db-{number + 1}")
-                        loads.append(os.getloadavg()[0])
-                        for action, wait in zip(samples, waits, strict=True):
-                            samples[action].append(wait)
-                        on_progress(f"load {loads[-1]:.0f}, acknowledged and answered: {', '.join(map(str, waits))}")
-    rows = tuple(_result_row(action, waits) for action, waits in samples.items())
-    head = ("Action", "Acknowledged (s)", "First answer (s)", "Not acknowledged within 3 s")
-    table = Table("", head, rows, f"The load average was {format_spread(loads, 0)}.")
-    return Result((table,), {action: [asdict(wait) for wait in waits] for action, waits in samples.items()})
+                        latencies = await diagnose_and_approve(slack, f"db-{number + 1}")
+                        load_averages.append(os.getloadavg()[0])
+                        for action, latency in zip(samples, latencies, strict=True):
+                            samples[action].append(latency)
+                        on_progress(
+                            f"load {load_averages[-1]:.0f}, acknowledged and answered: {', '.join(map(str, latencies))}"
+                        )
+    rows = tuple(_result_row(action, latencies) for action, latencies in samples.items())
+    headers = ("Action", "Acknowledged (s)", "First answer (s)", "Not acknowledged within 3 s")
+    table = Table("", headers, rows, f"The load average was {format_spread(load_averages, 0)}.")
+    return Result(
+        (table,), {action: [asdict(latency) for latency in latencies] for action, latencies in samples.items()}
+    )
 
 
-def _result_row(action: str, waits: Sequence[Latency]) -> tuple[str, ...]:
-    acknowledged = [wait.acknowledged for wait in waits]
-    first = [wait.first for wait in waits]
-    failed = sum(not wait.taken for wait in waits)
-    return action, format_spread(acknowledged, 2), format_spread(first, 2), str(failed)
+def _result_row(action: str, latencies: Sequence[Latency]) -> tuple[str, ...]:
+    ack_seconds = [latency.acknowledged for latency in latencies]
+    first_reply_seconds = [latency.first for latency in latencies]
+    failure_count = sum(not latency.taken for latency in latencies)
+    return action, format_spread(ack_seconds, 2), format_spread(first_reply_seconds, 2), str(failure_count)
 
 
 async def diagnose_and_approve(slack: LocalSlack, host: str) -> tuple[Latency, Latency]:
     """Diagnose a faulty host, and approve the proposed fix."""
-    before = len(slack.messages(CHANNEL))
-    command_latency = await _wait_for(
+    earlier_message_count = len(slack.messages(CHANNEL))
+    command_latency = await _measure_latency(
         slack,
         lambda: slack.command(REQUESTER, CHANNEL, f"/netdiag {host}"),
-        lambda: len(slack.messages(CHANNEL)) > before,
+        lambda: len(slack.messages(CHANNEL)) > earlier_message_count,
     )
 
     def find_card() -> StoredMessage | None:
-        replies = (reply for parent in slack.messages(CHANNEL)[before:] for reply in slack.thread(CHANNEL, parent.ts))
+        replies = (
+            reply
+            for parent in slack.messages(CHANNEL)[earlier_message_count:]
+            for reply in slack.thread(CHANNEL, parent.ts)
+        )
         return next((reply for reply in replies if "change.approve" in str(reply.blocks)), None)
 
     await slack.wait_until(find_card, TIMEOUT)
     card = find_card()
     assert card is not None
-    return command_latency, await _wait_for(
+    return command_latency, await _measure_latency(
         slack,
         lambda: slack.click(APPROVER, CHANNEL, card.ts, "change.approve"),
         lambda: slack.message(CHANNEL, card.ts).blocks != card.blocks,
     )
 
 
-async def _wait_for(slack: LocalSlack, act: Callable[[], Awaitable[Outcome]], answered: Callable[[], bool]) -> Latency:
+async def _measure_latency(
+    slack: LocalSlack, act: Callable[[], Awaitable[Outcome]], is_answered: Callable[[], bool]
+) -> Latency:
     now = asyncio.get_running_loop().time
     started = now()
     outcome = await act()
     acknowledged = now() - started
     if outcome.ok:
-        await slack.wait_until(answered, TIMEOUT)
+        await slack.wait_until(is_answered, TIMEOUT)
     return Latency(round(acknowledged, 3), round(now() - started, 3), outcome.ok)
 
 
@@ -152,20 +162,20 @@ def run_bot(
 @contextmanager
 def _raised_priority() -> Iterator[None]:
     """Give this process a higher priority than those that it has started, where that is allowed."""
-    before = os.getpriority(os.PRIO_PROCESS, 0)
+    original_priority = os.getpriority(os.PRIO_PROCESS, 0)
     with suppress(PermissionError):
         os.setpriority(os.PRIO_PROCESS, 0, -10)
     try:
         yield
     finally:
-        os.setpriority(os.PRIO_PROCESS, 0, before)
+        os.setpriority(os.PRIO_PROCESS, 0, original_priority)
 
 
 @contextmanager
 def _keep_busy() -> Iterator[None]:
     """Start busy loops until the load average would reach its target."""
     with ExitStack() as stack:
-        for _ in range(LOAD - int(os.getloadavg()[0])):
+        for _ in range(TARGET_LOAD_AVERAGE - int(os.getloadavg()[0])):
             stack.enter_context(_terminate_on_exit(subprocess.Popen([sys.executable, "-c", "while True: pass"])))
         yield
 
@@ -177,7 +187,7 @@ def _terminate_on_exit(process: "subprocess.Popen[bytes]") -> Iterator[None]:
     finally:
         process.terminate()
         try:
-            process.wait(GRACE)
+            process.wait(EXIT_GRACE_SECONDS)
         except subprocess.TimeoutExpired:  # a graceful shutdown is not needed here
             process.kill()
             process.wait()

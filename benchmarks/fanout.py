@@ -29,14 +29,14 @@ from bot.settings import CHECKED_OUT_PLAYBOOKS
 from netdiag_demo.fleet import cgroups
 
 TITLE = "fan-out over SSH: netdiag, parallel-ssh, ssh with ControlMaster"
-WINDOW = 0.2
-SHORT = (
+WINDOW_SECONDS = 0.2
+SHORT_COMMAND = (
     "cat /proc/net/sockstat /proc/net/netstat /proc/net/snmp; ss -Hnt state listening; cat /proc/sys/net/core/somaxconn"
 )
 """Not `ss -l`: it also asks for closed sockets, for which the kernel walks through all connections of the machine. That
 takes longer than all the rest, whoever asks."""
-WARM = ("netdiag", "parallel-ssh", "ssh, ControlMaster")
-COLD = ("netdiag", "parallel-ssh", "ssh")
+WARM_CLIENTS = ("netdiag", "parallel-ssh", "ssh, ControlMaster")
+COLD_CLIENTS = ("netdiag", "parallel-ssh", "ssh")
 MAX_SSH_HOSTS = 64
 """Most hosts for `ssh` itself: each login costs it a tenth of a second of CPU, and more of them show nothing new."""
 CGROUP_PREFIX = "netdiag-bench-"
@@ -48,17 +48,17 @@ class Comparison:
 
     program: str
     mode: str
-    hosts: int
+    host_count: int
     rounds: int
 
     @property
-    def peers(self) -> Sequence[str]:
+    def clients(self) -> Sequence[str]:
         """The clients to compare."""
         excluded = {"parallel-ssh"} if find_spec("pssh") is None else set()
-        if self.hosts > MAX_SSH_HOSTS:
+        if self.host_count > MAX_SSH_HOSTS:
             excluded |= {"ssh", "ssh, ControlMaster"}
-        candidates = WARM if self.mode == "warm" else COLD
-        return [peer for peer in candidates if peer not in excluded]
+        candidates = WARM_CLIENTS if self.mode == "warm" else COLD_CLIENTS
+        return [client for client in candidates if client not in excluded]
 
 
 COMPARISONS = (
@@ -84,26 +84,26 @@ def missing() -> str | None:
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Run every comparison, alternating between the clients."""
     comparisons = QUICK_COMPARISONS if effort.quick else COMPARISONS
-    programs = {"short command": f"{SHORT}\necho {END_MARK.decode()}\n", "visit": _compose_visit()}
+    programs = {"short command": f"{SHORT_COMMAND}\necho {END_MARK.decode()}\n", "visit": _compose_visit()}
     if find_spec("pssh"):
-        skipped = []
+        skip_reasons = []
     else:
-        skipped = ["parallel-ssh: not installed here (pip install parallel-ssh)"]
+        skip_reasons = ["parallel-ssh: not installed here (pip install parallel-ssh)"]
     rows: list[tuple[str, ...]] = []
     samples: dict[str, Any] = {}
-    max_hosts = str(max(comparison.hosts for comparison in comparisons))
+    max_hosts = str(max(comparison.host_count for comparison in comparisons))
     with tempfile.TemporaryDirectory(prefix="netdiag-fanout-") as directory, _create_cgroup() as group:
         if group is None:
-            skipped.append("CPU of the hosts' side: there is no writable cgroup v2 tree")
+            skip_reasons.append("CPU of the hosts' side: there is no writable cgroup v2 tree")
         with run_in_namespaces("benchmarks._sshd", directory, max_hosts, str(group or "")) as fleet:
             for comparison in comparisons:
-                by_client = _run_rounds(
+                samples_by_client = _run_rounds(
                     fleet, comparison, programs[comparison.program], effort.rounds(comparison.rounds), on_progress
                 )
-                samples[f"{comparison.program}, {comparison.mode}, {comparison.hosts} hosts"] = by_client
-                rows += _result_rows(comparison, by_client, has_host_cpu=group is not None)
-    head = ("Program", "Client", "Seconds", "Relative to netdiag", "Client CPU (ms/host)", "Host CPU (ms/host)")
-    return Result((Table("", head, tuple(rows)),), samples, tuple(skipped))
+                samples[f"{comparison.program}, {comparison.mode}, {comparison.host_count} hosts"] = samples_by_client
+                rows += _result_rows(comparison, samples_by_client, has_host_cpu=group is not None)
+    headers = ("Program", "Client", "Seconds", "Relative to netdiag", "Client CPU (ms/host)", "Host CPU (ms/host)")
+    return Result((Table("", headers, tuple(rows)),), samples, tuple(skip_reasons))
 
 
 def _compose_visit() -> str:
@@ -113,7 +113,7 @@ def _compose_visit() -> str:
     program = compose_program(
         with_dependencies(required_by_playbooks(tuple(playbooks.values())), probe_catalog),
         nonce=secrets.token_hex(16),
-        window=WINDOW,
+        window=WINDOW_SECONDS,
     )
     return f"{program}\necho {END_MARK.decode()}\n"
 
@@ -122,48 +122,52 @@ def _run_rounds(
     fleet: NamespaceProcess, comparison: Comparison, program: str, rounds: int, on_progress: ProgressPrinter
 ) -> Mapping[str, list[dict[str, float]]]:
     """Run the rounds of all clients in turn. The first round, with connections and imports, is not counted."""
-    peers = list(comparison.peers)
-    by_client: dict[str, list[dict[str, float]]] = {peer: [] for peer in peers}
-    for peer in peers:
-        fleet.request(do="start", peer=peer, count=comparison.hosts)
+    clients = list(comparison.clients)
+    samples_by_client: dict[str, list[dict[str, float]]] = {client: [] for client in clients}
+    for client in clients:
+        fleet.request(do="start", peer=client, count=comparison.host_count)
     for round_number in range(rounds + 1):
         # Rotate the order, so that no client always runs first.
-        offset = round_number % len(peers)
-        for peer in peers[offset:] + peers[:offset]:
-            measured = fleet.request(do="round", peer=peer, mode=comparison.mode, program=program)
+        offset = round_number % len(clients)
+        for client in clients[offset:] + clients[:offset]:
+            measured = fleet.request(do="round", peer=client, mode=comparison.mode, program=program)
             if round_number:
-                by_client[peer].append(measured)
+                samples_by_client[client].append(measured)
         if round_number:
-            walls = ", ".join(f"{peer} {measured[-1]['wall']:.2f} s" for peer, measured in by_client.items())
+            wall_times = ", ".join(
+                f"{client} {measured[-1]['wall']:.2f} s" for client, measured in samples_by_client.items()
+            )
             on_progress(
-                f"{comparison.program}, {comparison.mode}, {comparison.hosts} hosts, "
-                f"round {round_number} of {rounds}: {walls}"
+                f"{comparison.program}, {comparison.mode}, {comparison.host_count} hosts, "
+                f"round {round_number} of {rounds}: {wall_times}"
             )
     fleet.request(do="stop")
-    return by_client
+    return samples_by_client
 
 
 def _result_rows(
-    comparison: Comparison, by_client: Mapping[str, list[dict[str, float]]], *, has_host_cpu: bool
+    comparison: Comparison, samples_by_client: Mapping[str, list[dict[str, float]]], *, has_host_cpu: bool
 ) -> Iterator[tuple[str, ...]]:
-    ours = by_client["netdiag"]
-    for peer, theirs in by_client.items():
-        answered = min(sample["good"] for sample in [*theirs, *ours])
-        if peer == "netdiag":
+    netdiag_samples = samples_by_client["netdiag"]
+    for client, client_samples in samples_by_client.items():
+        min_answered_hosts = min(sample["good"] for sample in [*client_samples, *netdiag_samples])
+        if client == "netdiag":
             ratio = "1"
         else:
-            ratio = format_ratios([r["wall"] for r in theirs], [r["wall"] for r in ours])
-        if answered != comparison.hosts:
-            ratio = f"only {answered:.0f} answered"
+            ratio = format_ratios([r["wall"] for r in client_samples], [r["wall"] for r in netdiag_samples])
+        if min_answered_hosts != comparison.host_count:
+            ratio = f"only {min_answered_hosts:.0f} answered"
         host_cpu = "-"
         if has_host_cpu:
-            host_cpu = format_number(median(sample["hosts"] for sample in theirs) * 1000 / comparison.hosts)
+            host_cpu = format_number(
+                median(sample["hosts"] for sample in client_samples) * 1000 / comparison.host_count
+            )
         yield (
-            f"{comparison.program}, {comparison.hosts} hosts, {comparison.mode}",
-            peer,
-            format_spread([sample["wall"] for sample in theirs], 2),
+            f"{comparison.program}, {comparison.host_count} hosts, {comparison.mode}",
+            client,
+            format_spread([sample["wall"] for sample in client_samples], 2),
             ratio,
-            format_number(median(sample["cpu"] for sample in theirs) * 1000 / comparison.hosts),
+            format_number(median(sample["cpu"] for sample in client_samples) * 1000 / comparison.host_count),
             host_cpu,
         )
 
@@ -175,9 +179,9 @@ def _create_cgroup() -> Iterator[Path | None]:
     if root is None:
         yield None
         return
-    for old in root.glob(f"{CGROUP_PREFIX}*"):
+    for stale_group in root.glob(f"{CGROUP_PREFIX}*"):
         with contextlib.suppress(OSError):
-            old.rmdir()  # fails if the cgroup is still in use
+            stale_group.rmdir()  # fails if the cgroup is still in use
     group = root / f"{CGROUP_PREFIX}{os.getpid()}"
     try:
         group.mkdir()

@@ -16,7 +16,7 @@ from benchmarks._figures import Result, Table, format_number
 TITLE = "CPU and memory of a sweep, by the size of the fleet"
 STATES = ("healthy", "faulty")
 SIZES = (100, 1_000)
-QUICK = (10, 100)
+QUICK_SIZES = (10, 100)
 ROUNDS = 1
 ROOT = Path(__file__).parents[1]
 
@@ -33,40 +33,41 @@ def missing() -> str | None:
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Measure every part with a fleet of each size, and how much more the largest one costs than the one before."""
-    sizes = QUICK if effort.quick else SIZES
+    sizes = QUICK_SIZES if effort.quick else SIZES
     runs: dict[int, list[Figures]] = {size: [] for size in sizes}
     for _ in range(effort.rounds(ROUNDS)):
         for size in sizes:
             runs[size].append(_measure_size(size, on_progress))
     figures = {size: _summarize(runs[size]) for size in sizes}
-    before, last = sizes[-2:]
+    previous_size, largest_size = sizes[-2:]
     rows = tuple(
         (
-            part,
-            *(_format_costs(figures[size][part]) for size in sizes),
-            f"{format_number(figures[last][part]['cpu'] / max(figures[before][part]['cpu'], 1e-3))}x",
+            phase,
+            *(_format_costs(figures[size][phase]) for size in sizes),
+            f"{format_number(figures[largest_size][phase]['cpu'] / max(figures[previous_size][phase]['cpu'], 1e-3))}x",
         )
-        for part in figures[last]
+        for phase in figures[largest_size]
     )
-    head = ("Phase", *(f"{size:,} hosts (CPU s / peak MB)" for size in sizes), "CPU growth")
-    return Result((Table("", head, rows),), {str(size): figures[size] for size in sizes})
+    headers = ("Phase", *(f"{size:,} hosts (CPU s / peak MB)" for size in sizes), "CPU growth")
+    return Result((Table("", headers, rows),), {str(size): figures[size] for size in sizes})
 
 
 def _measure_size(size: int, on_progress: ProgressPrinter) -> Figures:
     """The figures of a healthy fleet of this size, and of a faulty one."""
     figures: dict[str, Mapping[str, float]] = {}
     for state in STATES:
-        measured = _measure_fleet(size, state)
+        costs_by_phase = _measure_fleet(size, state)
         suffix = "" if state == "healthy" else f", every host {state}"
-        figures |= {f"{part}{suffix}": costs for part, costs in measured.items()}
+        figures |= {f"{phase}{suffix}": costs for phase, costs in costs_by_phase.items()}
         on_progress(
-            f"{size:,} {state} hosts: " + ", ".join(f"{part} {costs['cpu']} s" for part, costs in measured.items())
+            f"{size:,} {state} hosts: "
+            + ", ".join(f"{phase} {costs['cpu']} s" for phase, costs in costs_by_phase.items())
         )
     return figures
 
 
 def _summarize(runs: Sequence[Figures]) -> Figures:
-    return {part: {cost: median(run[part][cost] for run in runs) for cost in ("cpu", "peak")} for part in runs[0]}
+    return {phase: {cost: median(run[phase][cost] for run in runs) for cost in ("cpu", "peak")} for phase in runs[0]}
 
 
 def _measure_fleet(size: int, state: str) -> Figures:

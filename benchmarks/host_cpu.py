@@ -19,9 +19,9 @@ from bot.adapters.files.playbooks.load import load_playbooks
 from bot.settings import CHECKED_OUT_PLAYBOOKS
 
 TITLE = "host CPU per visit, compared with a shell loop over /proc/*/fd"
-TYPICAL = HostSize(300, 20_000, 20)
+TYPICAL_HOST = HostSize(300, 20_000, 20)
 SIZES = (
-    TYPICAL,
+    TYPICAL_HOST,
     HostSize(300, 20_000, 20, traffic=True),
     HostSize(300, 20_000, 20, leaks=2),
     HostSize(300, 20_000, 20, conntrack=250_000),
@@ -30,11 +30,11 @@ SIZES = (
     HostSize(3_000, 50_000, 200),
 )
 ROUNDS = 9
-ROUNDS_BIG = 1
-BIG = 1_000  # processes
+LARGE_HOST_ROUNDS = 1
+LARGE_HOST_PROCESSES = 1_000  # processes
 SHELLS = ("sh", "bash", "busybox sh")
 """The shells that are `sh` on Debian, Red Hat and Alpine. They are compared on the typical host."""
-GATE = " (gate)"
+GATE_SUFFIX = " (gate)"
 
 Samples = dict[str, list[dict[str, Any]]]
 
@@ -48,57 +48,60 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Measure the loop and a visit with all default playbooks, alternately, on hosts of several sizes."""
     playbooks = load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
     names = [name for name, playbook in playbooks.items() if not playbook.on_request]
-    installed = [shell for shell in SHELLS if which(shell.split()[0])]
-    skipped = [f"{shell}: not on this machine" for shell in SHELLS if shell not in installed]
+    installed_shells = [shell for shell in SHELLS if which(shell.split()[0])]
+    skip_reasons = [f"{shell}: not on this machine" for shell in SHELLS if shell not in installed_shells]
     rows: list[tuple[str, ...]] = []
     gate_rows: list[tuple[str, ...]] = []
     samples: dict[str, Any] = {}
-    sizes = (TYPICAL,) if effort.quick else SIZES
+    sizes = (TYPICAL_HOST,) if effort.quick else SIZES
     for size in sizes:
         on_progress(f"creating a host: {size}")
-        shells = installed if size == TYPICAL else ["sh"]
-        modes = [*shells, *(shell + GATE for shell in shells if size == TYPICAL)]
-        rounds = effort.rounds(ROUNDS_BIG if size.processes > BIG else ROUNDS)
+        shells = installed_shells if size == TYPICAL_HOST else ["sh"]
+        modes = [*shells, *(shell + GATE_SUFFIX for shell in shells if size == TYPICAL_HOST)]
+        rounds = effort.rounds(LARGE_HOST_ROUNDS if size.processes > LARGE_HOST_PROCESSES else ROUNDS)
         with run_in_namespaces("benchmarks._cpu_meter", json.dumps(asdict(size))) as host:
-            by_mode = _measure_rounds(host, names, modes, rounds, on_progress)
-            samples[str(size)] = {"there": host.request(do="counted"), **by_mode}
-        loops = [run["cpu"] for run in by_mode["loop"]]
+            samples_by_mode = _measure_rounds(host, names, modes, rounds, on_progress)
+            samples[str(size)] = {"there": host.request(do="counted"), **samples_by_mode}
+        loop_ms = [run["cpu"] for run in samples_by_mode["loop"]]
         for shell in shells:
-            visits = [run["cpu"] for run in by_mode[shell]]
+            visit_ms = [run["cpu"] for run in samples_by_mode[shell]]
             label = str(size) if shell == "sh" else f"The same, with `{shell}`"
-            share = format_spread(pair_ratios(visits, loops), 2)
-            rows.append((label, format_spread(loops, 0), format_spread(visits, 0), share))
-            if gated := [run["cpu"] for run in by_mode.get(shell + GATE, ())]:
-                ratio = format_spread(pair_ratios(gated, visits), 2)
-                gate_rows.append((f"`{shell}`", format_spread(visits, 0), format_spread(gated, 0), ratio))
+            share = format_spread(pair_ratios(visit_ms, loop_ms), 2)
+            rows.append((label, format_spread(loop_ms, 0), format_spread(visit_ms, 0), share))
+            if gate_ms := [run["cpu"] for run in samples_by_mode.get(shell + GATE_SUFFIX, ())]:
+                ratio = format_spread(pair_ratios(gate_ms, visit_ms), 2)
+                gate_rows.append((f"`{shell}`", format_spread(visit_ms, 0), format_spread(gate_ms, 0), ratio))
         # a visit in which a probe failed looks cheaper than it is
         for mode in modes:
-            failed_probes = by_mode[mode][-1]["unknown"]
-            skipped += [f"{probe} failed on {size}: {reason}" for probe, reason in failed_probes.items()]
-    head = ("Host", "Loop (ms)", "Visit (ms)", "Visit / loop")
-    gate_head = ("Shell", "Root mode (ms)", "Gate (ms)", "Gate / root mode")
+            failed_probes = samples_by_mode[mode][-1]["unknown"]
+            skip_reasons += [f"{probe} failed on {size}: {reason}" for probe, reason in failed_probes.items()]
+    headers = ("Host", "Loop (ms)", "Visit (ms)", "Visit / loop")
+    gate_headers = ("Shell", "Root mode (ms)", "Gate (ms)", "Gate / root mode")
     tables = (
-        Table("", head, tuple(rows), f"The visit runs {len(names)} playbooks."),
-        Table("Gate mode on the typical host", gate_head, tuple(gate_rows), "The gate's figure includes its start."),
+        Table("", headers, tuple(rows), f"The visit runs {len(names)} playbooks."),
+        Table("Gate mode on the typical host", gate_headers, tuple(gate_rows), "The gate's figure includes its start."),
     )
-    return Result(tables, samples, tuple(skipped))
+    return Result(tables, samples, tuple(skip_reasons))
 
 
 def _measure_rounds(
     host: NamespaceProcess, playbooks: Sequence[str], shells: Sequence[str], rounds: int, on_progress: ProgressPrinter
 ) -> Samples:
     """Run the loop and each visit, in reverse order in every second round."""
-    by_mode: Samples = {name: [] for name in ("loop", *shells)}
+    samples_by_mode: Samples = {name: [] for name in ("loop", *shells)}
     host.request(do="visit", playbooks=playbooks)  # fills the kernel's cache of /proc entries
     for round_number in range(rounds):
-        run_order = reversed(by_mode) if round_number % 2 else by_mode
+        run_order = reversed(samples_by_mode) if round_number % 2 else samples_by_mode
         for name in run_order:
             if name == "loop":
                 sample = host.request(do="loop")
             else:
                 sample = host.request(
-                    do="visit", playbooks=playbooks, shell=name.removesuffix(GATE), gate=name.endswith(GATE)
+                    do="visit",
+                    playbooks=playbooks,
+                    shell=name.removesuffix(GATE_SUFFIX),
+                    gate=name.endswith(GATE_SUFFIX),
                 )
-            by_mode[name].append(sample)
-        on_progress(", ".join(f"{name} {runs[-1]['cpu']:.0f} ms" for name, runs in by_mode.items()))
-    return by_mode
+            samples_by_mode[name].append(sample)
+        on_progress(", ".join(f"{name} {runs[-1]['cpu']:.0f} ms" for name, runs in samples_by_mode.items()))
+    return samples_by_mode

@@ -27,8 +27,8 @@ from tests.engine.path.network import ADDRESSES, network
 
 TITLE = "response time of `netdiag path`"
 ROUNDS = 5
-DROP = "iptables-legacy -A INPUT -p tcp -j DROP"
-SERVICES = """awk 'BEGIN {
+DROP_TCP = "iptables-legacy -A INPUT -p tcp -j DROP"
+ADD_KUBE_SERVICES = """awk 'BEGIN {
   print "*nat\\n:KUBE-SERVICES -\\n-A PREROUTING -j KUBE-SERVICES"
   for (i = 0; i < 5000; i++) {
     suffix = int(i / 250) "." i % 250 + 1; comment = " -m comment --comment many/s" i
@@ -39,13 +39,17 @@ SERVICES = """awk 'BEGIN {
   }
   print "COMMIT"
 }' | iptables-nft-restore"""
-SERVICES += "; ip route add 10.96.0.0/16 dev $(ip -o -4 addr | awk '/10.66.2/ { print $2 }')"
+ADD_KUBE_SERVICES += "; ip route add 10.96.0.0/16 dev $(ip -o -4 addr | awk '/10.66.2/ { print $2 }')"
 FAULTS = {
     "None": {},
     "A router does not forward": {"router": "echo 0 >/proc/sys/net/ipv4/ip_forward"},
-    "The server's firewall drops SYNs": {"server": DROP},
-    "The same, behind one of 5,000 Services": {"server": DROP, "router": SERVICES, "node": SERVICES},
-    "A rule drops SYNs that only its counter identifies": {"server": DROP.replace("-j", "-m ttl --ttl-lt 99 -j")},
+    "The server's firewall drops SYNs": {"server": DROP_TCP},
+    "The same, behind one of 5,000 Services": {
+        "server": DROP_TCP,
+        "router": ADD_KUBE_SERVICES,
+        "node": ADD_KUBE_SERVICES,
+    },
+    "A rule drops SYNs that only its counter identifies": {"server": DROP_TCP.replace("-j", "-m ttl --ttl-lt 99 -j")},
     "Packets are lost between two hosts": {
         "node": "bash -c ': >/dev/tcp/10.66.3.2/8080'; tc qdisc add dev pod0 root pfifo limit 0",
     },
@@ -94,7 +98,7 @@ async def _measure(rounds: int, on_progress: ProgressPrinter) -> Result:
             service = replace(service, inventory=inventory, playbooks=playbooks, observer=observer)
             if fault.startswith("By name"):
                 destination = "shop.example.test:8080"
-            elif SERVICES in scripts.values():
+            elif ADD_KUBE_SERVICES in scripts.values():
                 destination = "10.96.0.1:80"
             else:
                 destination = "10.66.3.2:8080"
@@ -107,24 +111,24 @@ async def _measure(rounds: int, on_progress: ProgressPrinter) -> Result:
         (fault, *(format_spread([run[key] for run in runs]) for key in ("hops", "seconds", "cpu")))
         for fault, runs in samples.items()
     )
-    head = ("Fault", "All hops shown (s)", "Result (s)", "CPU of all hosts (s)")
-    return Result((Table("", head, rows),), samples)
+    headers = ("Fault", "All hops shown (s)", "Result (s)", "CPU of all hosts (s)")
+    return Result((Table("", headers, rows),), samples)
 
 
 async def _trace(service: PathService, destination: str) -> dict[str, Any]:
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
+    usage_before = resource.getrusage(resource.RUSAGE_CHILDREN)
     started = time.monotonic()
-    shown: dict[int, float] = {}
+    seconds_by_hop_count: dict[int, float] = {}
 
     def on_progress(step: RunProgress) -> None:
-        shown.setdefault(len(step.hops or ()), time.monotonic() - started)
+        seconds_by_hop_count.setdefault(len(step.hops or ()), time.monotonic() - started)
 
     question = parse_question("client", destination)
     report = await service.trace(question, Actor("terminal", "root"), on_progress, may_leave=lambda: True)
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    usage_after = resource.getrusage(resource.RUSAGE_CHILDREN)
     return {
-        "hops": shown[max(shown)],
+        "hops": seconds_by_hop_count[max(seconds_by_hop_count)],
         "seconds": time.monotonic() - started,
-        "cpu": after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime,
+        "cpu": usage_after.ru_utime + usage_after.ru_stime - usage_before.ru_utime - usage_before.ru_stime,
         "cause": report.cause and report.cause.id,
     }

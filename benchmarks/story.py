@@ -77,7 +77,7 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
 
 
 async def _measure_commands(effort: Effort, on_progress: ProgressPrinter) -> Result:
-    by_command: dict[tuple[str, str], list[CommandTimes]] = {}
+    times_by_command: dict[tuple[str, str], list[CommandTimes]] = {}
     async with _run_slack_and_bot() as (page, relays, app):
         on_progress(f"the bot is connected; {len(relays)} hosts are up; window {app.settings.window} s")
         # An uncounted warm-up covers imports, the first logins and the first use of the store.
@@ -90,18 +90,18 @@ async def _measure_commands(effort: Effort, on_progress: ProgressPrinter) -> Res
                             relay.abort_connections()
                     await _deny_open_changes(page, app)
                     times = await _run_command(page, relays, command)
-                    by_command.setdefault((command[0], connection), []).append(times)
+                    times_by_command.setdefault((command[0], connection), []).append(times)
                     on_progress(
                         f"round {round_number + 1}: {command[0]}, {connection}: "
                         f"verdict after {times.verdict:.2f} s, {times.trips} trips"
                     )
-    rows = tuple(_result_row(command, connection, times) for (command, connection), times in by_command.items())
-    head = ("Command", "Connection", "First reply (s)", "Result (s)", "Round trips", "kB sent / received")
+    rows = tuple(_result_row(command, connection, times) for (command, connection), times in times_by_command.items())
+    headers = ("Command", "Connection", "First reply (s)", "Result (s)", "Round trips", "kB sent / received")
     samples = {
         f"{command}, {connection}": [asdict(times) for times in runs]
-        for (command, connection), runs in by_command.items()
+        for (command, connection), runs in times_by_command.items()
     }
-    return Result((Table("", head, rows),), samples)
+    return Result((Table("", headers, rows),), samples)
 
 
 def _result_row(command: str, connection: str, times: Sequence[CommandTimes]) -> tuple[str, ...]:
@@ -173,14 +173,14 @@ async def _run_slack_and_bot() -> AsyncIterator[tuple[_RequesterPage, Mapping[st
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(run_bot(app, stop=stop, ready=ready))
             page = _RequesterPage(slack)
-            listening = tasks.create_task(page.listen(REQUESTER))
+            listen_task = tasks.create_task(page.listen(REQUESTER))
             try:
                 async with asyncio.timeout(TIMEOUT):
                     await ready.wait()
                 yield page, relays, app
             finally:
                 stop.set()
-                listening.cancel()
+                listen_task.cancel()
 
 
 async def _deny_open_changes(page: _RequesterPage, app: App) -> None:
@@ -195,38 +195,38 @@ async def _run_command(
     page: _RequesterPage, relays: Mapping[str, Relay], command: tuple[str, tuple[str, ...], bool]
 ) -> CommandTimes:
     """Type a command as a person does, and wait until the bot has posted everything."""
-    typed, hosts, proposes = command
+    command_text, hosts, expects_proposal = command
     slack = page.slack
-    start = len(page.received)
-    before = {name: relays[name].counts for name in hosts}
+    start_index = len(page.received)
+    traffic_before = {name: relays[name].counts for name in hosts}
     started = slack.state.ids.now()
-    outcome = await slack.command(REQUESTER, CHANNEL, typed)
-    acknowledged = slack.state.ids.now()
+    outcome = await slack.command(REQUESTER, CHANNEL, command_text)
+    acknowledged_at = slack.state.ids.now()
     if not outcome.ok:
-        raise RuntimeError(f"{typed} was refused: {outcome.notice}")
-    first, parent = await page.wait_for_message(start, lambda message: not message.get("thread_ts"))
+        raise RuntimeError(f"{command_text} was refused: {outcome.notice}")
+    first_reply_at, parent = await page.wait_for_message(start_index, lambda message: not message.get("thread_ts"))
     # the result of a long run is a new message; an older one may be edited meanwhile
-    verdict, answer = await page.wait_for_message(
-        start, lambda message: float(message["ts"]) >= float(parent["ts"]) and _shows_result(message)
+    verdict_at, answer = await page.wait_for_message(
+        start_index, lambda message: float(message["ts"]) >= float(parent["ts"]) and _shows_result(message)
     )
-    used = [relays[name].counts.since(before[name]) for name in hosts]
+    traffic_per_host = [relays[name].counts.since(traffic_before[name]) for name in hosts]
     if "no answer" in answer["text"]:
-        raise RuntimeError(f"{typed}: {answer['text']}")
-    if proposes:
-        card, _ = await page.wait_for_message(start, lambda message: _is_proposal_card(message, answer["ts"]))
+        raise RuntimeError(f"{command_text}: {answer['text']}")
+    if expects_proposal:
+        card_at, _ = await page.wait_for_message(start_index, lambda message: _is_proposal_card(message, answer["ts"]))
     else:
-        card = None
+        card_at = None
     await _wait_until_quiet(slack)
-    busiest = max(used, key=lambda tally: tally.round_trips, default=TrafficCount())
+    busiest = max(traffic_per_host, key=lambda traffic: traffic.round_trips, default=TrafficCount())
     return CommandTimes(
-        acknowledged=acknowledged - started,
-        first=first - started,
-        verdict=verdict - started,
-        card=card - started if card else 0.0,
+        acknowledged=acknowledged_at - started,
+        first=first_reply_at - started,
+        verdict=verdict_at - started,
+        card=card_at - started if card_at else 0.0,
         logins=busiest.logins,
         trips=busiest.round_trips,
-        sent=busiest.sent,
-        received=busiest.received,
+        sent=busiest.bytes_sent,
+        received=busiest.bytes_received,
     )
 
 
@@ -234,8 +234,8 @@ def _shows_result(message: Json) -> bool:
     """Whether the message shows the result. Progress is one line, with at most a button to cancel the run."""
     top_level = message.get("thread_ts") in (None, message["ts"])
     action_blocks = [block for block in message["blocks"] if block["type"] == "actions"]
-    buttons = [element["action_id"] for block in action_blocks for element in block["elements"]]
-    return top_level and len(message["blocks"]) > 1 and CANCEL_RUN not in buttons
+    action_ids = [element["action_id"] for block in action_blocks for element in block["elements"]]
+    return top_level and len(message["blocks"]) > 1 and CANCEL_RUN not in action_ids
 
 
 def _is_proposal_card(message: Json, parent: str) -> bool:
@@ -246,7 +246,7 @@ def _is_proposal_card(message: Json, parent: str) -> bool:
 
 async def _wait_until_quiet(slack: LocalSlack) -> None:
     """Wait until the bot posts nothing more. It leaves a second between posts, as Slack requires."""
-    calls = -1
-    while len(slack.calls) != calls:
-        calls = len(slack.calls)
+    call_count = -1
+    while len(slack.calls) != call_count:
+        call_count = len(slack.calls)
         await asyncio.sleep(1.2)

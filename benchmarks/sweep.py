@@ -12,18 +12,18 @@ from pathlib import Path
 
 from benchmarks import Effort, ProgressPrinter
 from benchmarks._figures import Result, Table, format_number, format_spread
-from benchmarks._replayed import read_peak
-from benchmarks._sweeping_bot import FIRST_VISIT
+from benchmarks._replayed import read_peak_memory_mb
+from benchmarks._sweeping_bot import FIRST_VISIT_MARKER
 from benchmarks.answers import diagnose_and_approve, run_bot
 from netdiag_demo.slack import LocalSlack
 
 TITLE = "a sweep of 10,000 hosts by one bot"
-HOSTS = 10_000
+HOST_COUNT = 10_000
 QUICK_HOSTS = 1_000
 BASELINE_HOSTS = 512
 MAX_DIAGNOSES = 15
 """The maximum number of diagnoses that are requested during a sweep."""
-PAUSE = 5.0
+REQUEST_INTERVAL_SECONDS = 5.0
 """Seconds between those requests."""
 TIMEOUT = 1_200
 
@@ -50,7 +50,7 @@ def missing() -> str | None:
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Sweep once with each setting."""
     baseline = asyncio.run(_sweep(BASELINE_HOSTS, on_progress, concurrency="64"))
-    sweeps = {"64": baseline, "default": asyncio.run(_sweep(QUICK_HOSTS if effort.quick else HOSTS, on_progress))}
+    sweeps = {"64": baseline, "default": asyncio.run(_sweep(QUICK_HOSTS if effort.quick else HOST_COUNT, on_progress))}
     rows = tuple(
         (
             name,
@@ -62,12 +62,12 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
         )
         for name, sweep in sweeps.items()
     )
-    head = ("`concurrency`", "Hosts", "Seconds", "Hosts/s", "Peak memory (MB)", "First answer in Slack (s)")
-    return Result((Table("", head, rows),), {name: asdict(sweep) for name, sweep in sweeps.items()})
+    headers = ("`concurrency`", "Hosts", "Seconds", "Hosts/s", "Peak memory (MB)", "First answer in Slack (s)")
+    return Result((Table("", headers, rows),), {name: asdict(sweep) for name, sweep in sweeps.items()})
 
 
 async def _sweep(hosts: int, on_progress: ProgressPrinter, **settings: str) -> _Sweep:
-    answers: list[float] = []
+    first_reply_seconds: list[float] = []
     with tempfile.TemporaryDirectory(prefix="netdiag-sweep-") as directory:
         async with await LocalSlack.start() as slack, asyncio.timeout(TIMEOUT):
             with run_bot(slack, Path(directory), hosts, MAX_DIAGNOSES, **settings) as bot:
@@ -81,14 +81,14 @@ async def _sweep(hosts: int, on_progress: ProgressPrinter, **settings: str) -> _
 
                 async def request_diagnoses() -> None:
                     for number in range(1, MAX_DIAGNOSES + 1):
-                        await asyncio.sleep(PAUSE)
+                        await asyncio.sleep(REQUEST_INTERVAL_SECONDS)
                         latency, _approved = await diagnose_and_approve(slack, f"db-{number}")
-                        answers.append(latency.first)
+                        first_reply_seconds.append(latency.first)
                         on_progress(f"{hosts:,} hosts: first answer after {latency.first:.2f} s")
 
-                started = await wait_for(FIRST_VISIT)
+                started = await wait_for(FIRST_VISIT_MARKER)
                 async with asyncio.TaskGroup() as tasks:
                     request_task = tasks.create_task(request_diagnoses())
                     seconds = await wait_for("sweep.told") - started
                     request_task.cancel()
-                return _Sweep(hosts, seconds, read_peak(bot.pid), answers)
+                return _Sweep(hosts, seconds, read_peak_memory_mb(bot.pid), first_reply_seconds)

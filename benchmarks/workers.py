@@ -21,8 +21,8 @@ databases: Any = import_module("tests.adapters.store.databases")
 """Starts the PostgreSQL of Debian's package."""
 TITLE = "A sweep by several workers"
 ROOT = Path(__file__).parents[1]
-HOSTS = 2_000
-QUICK = 600
+HOST_COUNT = 2_000
+QUICK_HOST_COUNT = 600
 RUNS = ((4, 1.0, True), (1, 0.5, False))
 """For each run: the number of workers, the fraction of the hosts, and whether a worker is killed halfway."""
 
@@ -49,8 +49,8 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
     """Sweep with four workers, and with one."""
     rows: list[tuple[str, ...]] = []
     samples = {}
-    for workers, part, kill in RUNS:
-        result = _sweep(workers, int((QUICK if effort.quick else HOSTS) * part), kill=kill)
+    for workers, host_fraction, kill in RUNS:
+        result = _sweep(workers, int((QUICK_HOST_COUNT if effort.quick else HOST_COUNT) * host_fraction), kill=kill)
         on_progress(f"{workers} workers: {result}")
         rate = result.hosts / result.seconds
         rows.insert(
@@ -66,39 +66,39 @@ def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:
             ),
         )
         samples[str(workers)] = {"hosts": result.hosts, "seconds": result.seconds, "twice": result.read_twice}
-    head = ("Workers", "Hosts", "Seconds", "Hosts/s", "Hosts read", "Read twice", "Leader CPU (ms/host)")
-    return Result((Table("", head, tuple(rows)),), samples)
+    headers = ("Workers", "Hosts", "Seconds", "Hosts/s", "Hosts read", "Read twice", "Leader CPU (ms/host)")
+    return Result((Table("", headers, tuple(rows)),), samples)
 
 
-def _sweep(workers: int, hosts: int, *, kill: bool) -> _Sweep:
+def _sweep(worker_count: int, host_count: int, *, kill: bool) -> _Sweep:
     with ExitStack() as stack:
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="netdiag-workers-")))
         url = stack.enter_context(databases.cluster())
-        write_inventory(directory / "inventory", hosts, "healthy")
-        visits = directory / "visits"
-        visits.touch()
-        logs = [directory / f"worker-{number}.log" for number in range(workers)]
-        running = [_start("work", directory, url, log) for log in logs]
-        for process in running:
+        write_inventory(directory / "inventory", host_count, "healthy")
+        visit_log = directory / "visits"
+        visit_log.touch()
+        logs = [directory / f"worker-{number}.log" for number in range(worker_count)]
+        worker_processes = [_start("work", directory, url, log) for log in logs]
+        for process in worker_processes:
             stack.callback(_kill, process)
-        for process, log in zip(running, logs, strict=True):
+        for process, log in zip(worker_processes, logs, strict=True):
             _wait_for(log, "worker.ready", process)
         leader = _start("lead", directory, url, directory / "leader.log")
         stack.callback(_kill, leader)
         while kill and leader.poll() is None:
             time.sleep(0.5)
-            if len(visits.read_text().splitlines()) > hosts / 2:
-                running[0].kill()
+            if len(visit_log.read_text().splitlines()) > host_count / 2:
+                worker_processes[0].kill()
                 break
-        answer, _ = leader.communicate()
+        stdout, _ = leader.communicate()
         if leader.returncode:
             raise RuntimeError((directory / "leader.log").read_text()[-2_000:])
-        summary: dict[str, Any] = json.loads(answer.splitlines()[-1])
-        visit_counts = Counter(line.split()[1] for line in visits.read_text().splitlines())
+        summary: dict[str, Any] = json.loads(stdout.splitlines()[-1])
+        visit_counts = Counter(line.split()[1] for line in visit_log.read_text().splitlines())
         assert summary["phase"] == "told"
-        assert sum(summary["hosts"].values()) == hosts
+        assert sum(summary["hosts"].values()) == host_count
         return _Sweep(
-            hosts,
+            host_count,
             summary["seconds"],
             summary["cpu"],
             len(visit_counts),
@@ -107,12 +107,12 @@ def _sweep(workers: int, hosts: int, *, kill: bool) -> _Sweep:
 
 
 def _start(role: str, directory: Path, url: str, log: Path) -> "subprocess.Popen[str]":
-    with log.open("w") as errors:
+    with log.open("w") as log_file:
         return subprocess.Popen(
             [sys.executable, "-m", "benchmarks._sweeping", role, str(directory), url],
             cwd=ROOT,
-            stdout=subprocess.PIPE if role == "lead" else errors,
-            stderr=errors,
+            stdout=subprocess.PIPE if role == "lead" else log_file,
+            stderr=log_file,
             text=True,
         )
 

@@ -28,8 +28,8 @@ START_TIMEOUT: Final = 120.0  # seconds
 async def run_fleet(directory: Path, hosts: int, parts: list[str]) -> None:
     """Run a fleet until SIGINT or SIGTERM."""
     stop = asyncio.Event()
-    for number in (signal.SIGINT, signal.SIGTERM):
-        asyncio.get_running_loop().add_signal_handler(number, stop.set)
+    for signal_number in (signal.SIGINT, signal.SIGTERM):
+        asyncio.get_running_loop().add_signal_handler(signal_number, stop.set)
     async with Fleet.up(directory, hosts=hosts, parts=parts) as fleet, control.serve_requests(fleet):
         for name, node in fleet.hosts.items():
             print(f"{name:10} {node.address:15} {node.role.labels['role']}")
@@ -43,9 +43,9 @@ async def run_fleet(directory: Path, hosts: int, parts: list[str]) -> None:
 
 def start_fleet(args: Arguments) -> None:
     """Start a fleet and write its inventory to a directory. Does nothing if one is already running there."""
-    running = [fleet for fleet in control.list_running_fleets() if fleet.directory == args.directory.resolve()]
-    if running:
-        print(f"a fleet is already running in {args.directory} (process {running[0].owner})")
+    running_fleets = [fleet for fleet in control.list_running_fleets() if fleet.directory == args.directory.resolve()]
+    if running_fleets:
+        print(f"a fleet is already running in {args.directory} (process {running_fleets[0].owner})")
     elif args.detach:
         start_detached(args.directory)
     else:
@@ -57,8 +57,10 @@ def start_detached(directory: Path) -> None:
     directory.mkdir(parents=True, exist_ok=True)
     log = directory / "fleet.log"
     argv = [sys.executable, "-m", "netdiag_demo", *(word for word in sys.argv[1:] if word != "--detach")]
-    with log.open("w") as text:
-        process = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=text, stderr=text, start_new_session=True)
+    with log.open("w") as log_file:
+        process = subprocess.Popen(
+            argv, stdin=subprocess.DEVNULL, stdout=log_file, stderr=log_file, start_new_session=True
+        )
     deadline = time.monotonic() + START_TIMEOUT
     while process.poll() is None and time.monotonic() < deadline:
         if any(fleet.owner == process.pid for fleet in control.list_running_fleets()):
@@ -137,7 +139,7 @@ def parse_arguments() -> Arguments:
     """Parse the command line."""
     parser = argparse.ArgumentParser(prog="python -m netdiag_demo", description=__doc__)
     subparsers = parser.add_subparsers(required=True, dest="word")
-    parsers = {name: subparsers.add_parser(name, help=word.__doc__) for name, word in COMMANDS.items()}
+    parsers = {name: subparsers.add_parser(name, help=handler.__doc__) for name, handler in COMMANDS.items()}
     parsers["up"].add_argument("directory", type=Path, help="directory for the inventory")
     parsers["up"].add_argument("--hosts", type=int, default=4, help="number of hosts (default: %(default)s)")
     parsers["up"].add_argument(

@@ -53,15 +53,15 @@ structlog.configure(
 )  # the usual tracebacks show the code around each line, and take a tenth of a second
 
 
-def _limit_in_tests(probe: Probe[Any]) -> str:
+def _extended_probe_timeout(probe: Probe[Any]) -> str:
     """Seconds that a probe may take here: a busy machine is no fault of the host that a test makes."""
     seconds = int(section_seconds(probe))
-    return str(seconds * 4 if seconds >= SHORTEST_SHIPPED else seconds)
+    return str(seconds * 4 if seconds >= MIN_SHIPPED_TIMEOUT_SECONDS else seconds)
 
 
-SHORTEST_SHIPPED = 5
+MIN_SHIPPED_TIMEOUT_SECONDS = 5
 """Probes with a shorter limit are made by tests, which wait for it to pass."""
-program.section_seconds = output.section_seconds = _limit_in_tests
+program.section_seconds = output.section_seconds = _extended_probe_timeout
 # At the lowest priority, a visit would not end while other tests keep the machine busy.
 program.RUN_VISIT = program.RUN_VISIT.replace("renice -n 19", "renice -n 0")
 # A busy machine can pause a test for longer than Slack's three seconds. Tests of the deadlines set their own.
@@ -88,8 +88,8 @@ CLONE_NEWNET = 0x40000000
 
 
 @functools.cache
-def _is_io_bound(path: Path, kinds: tuple[str, ...]) -> bool:
-    return path.relative_to(Path(__file__).parent).as_posix().startswith(kinds)
+def _is_io_bound(path: Path, prefixes: tuple[str, ...]) -> bool:
+    return path.relative_to(Path(__file__).parent).as_posix().startswith(prefixes)
 
 
 @pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
@@ -119,9 +119,9 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
     The difference is small, so that the others go on as well.
     """
     if os.geteuid() == 0:  # others may not raise their priority again
-        kernels, hosts = (_is_io_bound(item.path, kinds) for kinds in IO_BOUND_TESTS)
+        waits_for_kernels, waits_for_hosts = (_is_io_bound(item.path, prefixes) for prefixes in IO_BOUND_TESTS)
         with contextlib.suppress(PermissionError):  # below 0 in a container
-            os.setpriority(os.PRIO_PROCESS, 0, -2 if kernels else 0 if hosts else 2)
+            os.setpriority(os.PRIO_PROCESS, 0, -2 if waits_for_kernels else 0 if waits_for_hosts else 2)
 
 
 def pytest_collection_finish() -> None:
@@ -130,7 +130,7 @@ def pytest_collection_finish() -> None:
     gc.freeze()
 
 
-CHROMIUM = [
+CHROMIUM_ARGS = [
     "--no-sandbox",  # as root there is no other way; the only pages it opens are our own
     "--disable-gpu",
     "--disable-quic",
@@ -145,13 +145,13 @@ CHROMIUM = [
 def restored_logs() -> Iterator[None]:
     """Restore logging after the test: it was redirected to a stream that is closed then."""
     root = logging.getLogger()
-    before = structlog.get_config()
+    original_config = structlog.get_config()
     handlers = root.handlers
     level = root.level
     yield
     root.handlers = handlers
     root.setLevel(level)
-    structlog.configure(**before)
+    structlog.configure(**original_config)
 
 
 @pytest.fixture
@@ -178,9 +178,9 @@ async def browser() -> AsyncIterator[Browser]:
     `pytest.mark.asyncio(loop_scope="module")`. Without one they are skipped.
     """
     async with async_playwright() as playwright:
-        running = await playwright.chromium.launch(executable_path=find_chromium(), args=CHROMIUM)
-        yield running
-        await running.close()
+        chromium = await playwright.chromium.launch(executable_path=find_chromium(), args=CHROMIUM_ARGS)
+        yield chromium
+        await chromium.close()
 
 
 @asynccontextmanager

@@ -31,11 +31,11 @@ ROOT = Path(__file__).parents[1]
 IMAGE = "netdiag:local"
 PROGRAMS = {"buildah": "buildah", "mmdebstrap": "mmdebstrap", "unshare": "util-linux", "chroot": "coreutils"}
 """Programs that are needed, and their Debian packages."""
-REGISTRIES = ("/etc/apt", "/etc/pip.conf", "/etc/xdg/pip", "/etc/ssl/certs")
+REGISTRY_CONFIG_PATHS = ("/etc/apt", "/etc/pip.conf", "/etc/xdg/pip", "/etc/ssl/certs")
 """How this machine reaches its package registries. The build reaches them in the same way."""
 HEALTH_TIMEOUT = 120.0
 """Seconds until the bot is healthy, on a busy machine. The limit for its end is that of compose.yaml."""
-CONTAINER = """
+CONTAINER_SCRIPT = """
 set -eu
 mount --make-rprivate /
 mount --bind "$1" "$1"
@@ -72,7 +72,7 @@ class Builder:
         """Make an image of Debian with `python` and `pip`, as the official ones have them."""
         container = self("from", "scratch").strip()
         self("add", "--quiet", container, tarball, "/")
-        for file in filter(os.path.exists, REGISTRIES):
+        for file in filter(os.path.exists, REGISTRY_CONFIG_PATHS):
             self("copy", "--quiet", container, file, file)
         self("run", "--isolation", "chroot", container, "--", "python3", "-m", "venv", "/usr/local")
         self("config", "--env", "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", container)
@@ -108,9 +108,9 @@ async def serve(root: Path, config: Mapping[str, Any]) -> list[str]:
     inventory = root / "inventory"
     inventory.mkdir(exist_ok=True)
     (inventory / "hosts.yaml").write_text("hosts: {here: {address: localhost, transport: local, sudo: false}}\n")
-    with socket.socket() as free:
-        free.bind(("127.0.0.1", 0))
-        port = free.getsockname()[1]
+    with socket.socket() as probe_socket:
+        probe_socket.bind(("127.0.0.1", 0))
+        port = probe_socket.getsockname()[1]
     async with await LocalSlack.start(rates=False) as slack:
         env = dict(pair.split("=", 1) for pair in config["Env"]) | {
             "NETDIAG_SLACK_BOT_TOKEN": slack.bot_token,
@@ -118,17 +118,17 @@ async def serve(root: Path, config: Mapping[str, Any]) -> list[str]:
             "NETDIAG_SLACK_API_URL": slack.api_url,
             "NETDIAG_HTTP_LISTEN": f"127.0.0.1:{port}",
         }
-        prefix = ["unshare", "--mount", "sh", "-c", CONTAINER, "sh", str(root), config["User"]]
+        prefix = ["unshare", "--mount", "sh", "-c", CONTAINER_SCRIPT, "sh", str(root), config["User"]]
         bot = await asyncio.create_subprocess_exec(*prefix, *config["Entrypoint"], *config["Cmd"], env=env)
         try:
-            return await watch(bot, [*prefix, *config["Healthcheck"]["Test"][1:]], env)
+            return await check_health_and_stop(bot, [*prefix, *config["Healthcheck"]["Test"][1:]], env)
         finally:
             if bot.returncode is None:
                 bot.kill()
                 await bot.wait()
 
 
-async def watch(bot: asyncio.subprocess.Process, check: list[str], env: Mapping[str, str]) -> list[str]:
+async def check_health_and_stop(bot: asyncio.subprocess.Process, check: list[str], env: Mapping[str, str]) -> list[str]:
     """Ask the health check until it is content, then stop the bot."""
     started = time.monotonic()
     healthy = False

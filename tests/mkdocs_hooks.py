@@ -7,7 +7,7 @@ from mkdocs.config.defaults import MkDocsConfig
 from mkdocs.structure.files import File, Files
 
 ROOT = Path(__file__).parents[1]
-TOP_LEVEL = {
+PAGE_BY_TOP_LEVEL_FILE = {
     "README.md": "overview.md",
     "CHANGELOG.md": "changelog.md",
     "CONTRIBUTING.md": "contribute.md",
@@ -17,8 +17,10 @@ TOP_LEVEL = {
 
 def on_files(files: Files, config: MkDocsConfig) -> Files:
     """As pages of the site, the top-level files are searchable and have their links checked."""
-    for source, page in TOP_LEVEL.items():
-        text = re.sub(r"(?<=\]\()[A-Z]+\.md", lambda link: TOP_LEVEL[link[0]], (ROOT / source).read_text("utf-8"))
+    for source, page in PAGE_BY_TOP_LEVEL_FILE.items():
+        text = re.sub(
+            r"(?<=\]\()[A-Z]+\.md", lambda link: PAGE_BY_TOP_LEVEL_FILE[link[0]], (ROOT / source).read_text("utf-8")
+        )
         files.append(File.generated(config, page, content=re.sub(r'(\]\(|src=")docs/', r"\1", text)))
     return files
 

@@ -23,24 +23,24 @@ PICTURES = {
     ),
 }
 """By name in docs/images: the test that shows it, and the name of its screenshot."""
-COLORS = 128  # a quarter of the size, and nobody sees a difference
+PALETTE_SIZE = 128  # a quarter of the size, and nobody sees a difference
 
 
 def main() -> None:
     """Run the tests, and keep their screenshots with fewer colours."""
-    with tempfile.TemporaryDirectory() as shots:
+    with tempfile.TemporaryDirectory() as screenshot_directory:
         tests = [test for test, _ in PICTURES.values()]
         result = subprocess.run(
             [sys.executable, "-m", "pytest", "-q", *tests],
             cwd=ROOT,
-            env={**os.environ, "STORY_SHOTS": shots},
+            env={**os.environ, "STORY_SHOTS": screenshot_directory},
             check=False,
         )
         if result.returncode:
             sys.exit(result.returncode)
-        for name, (_, shot) in PICTURES.items():
-            with Image.open(Path(shots) / shot) as picture:
-                quantized = picture.convert("RGB").quantize(COLORS, dither=Image.Dither.NONE)
+        for name, (_, screenshot_name) in PICTURES.items():
+            with Image.open(Path(screenshot_directory) / screenshot_name) as picture:
+                quantized = picture.convert("RGB").quantize(PALETTE_SIZE, dither=Image.Dither.NONE)
                 quantized.save(ROOT / "docs/images" / name, optimize=True)
 
 

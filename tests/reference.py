@@ -26,8 +26,8 @@ from bot.settings import Settings
 assert commands.__all__, "importing the commands registers them"
 
 DOCS = Path(__file__).parents[1] / "docs"
-BEGIN = "<!-- generated -->"
-END = "<!-- /generated -->"
+BEGIN_MARKER = "<!-- generated -->"
+END_MARKER = "<!-- /generated -->"
 SHARED_OPTIONS = ("--inventory", "--config", "--state")
 TOML_TABLE = re.compile(r"^(slack|pagerduty|http|alerts|metrics|api|retention)_")
 
@@ -37,9 +37,13 @@ format_prose = partial(markdown.format_prose, links=True)  # help texts are trus
 def describe_commands() -> Iterator[str]:
     root: Any = typer.main.get_command(cli)
     panels = sorted(root.commands.items(), key=lambda item: item[1].rich_help_panel or "")
-    leaves = [(top.rich_help_panel, *leaf) for name, top in panels for leaf in list_commands(name, top)]
-    shared = {param.opts[0]: param for *_, command in reversed(leaves) for param in command.params}
-    yield from describe_options(shared[name] for name in SHARED_OPTIONS)
+    leaves = [
+        (top_command.rich_help_panel, *leaf)
+        for name, top_command in panels
+        for leaf in list_commands(name, top_command)
+    ]
+    param_by_option = {param.opts[0]: param for *_, command in reversed(leaves) for param in command.params}
+    yield from describe_options(param_by_option[name] for name in SHARED_OPTIONS)
     for panel, members in groupby(leaves, key=lambda leaf: leaf[0]):
         yield from (f"## {panel}", "")
         for _, name, command in members:
@@ -56,7 +60,7 @@ def list_commands(name: str, command: Any) -> Iterator[tuple[str, Any]]:
 
 def describe_command(name: str, command: Any) -> Iterator[str]:
     description, *examples = re.split(r"\bExamples?:", Text.from_markup(command.help).plain, maxsplit=1)  # noqa: TID251
-    arguments = [name_argument(param) for param in command.params if param.param_type_name == "argument"]
+    arguments = [format_argument(param) for param in command.params if param.param_type_name == "argument"]
     yield from (
         f"### netdiag {name}",
         "",
@@ -69,7 +73,7 @@ def describe_command(name: str, command: Any) -> Iterator[str]:
         yield from (*format_code_block([line.strip() for line in lines.splitlines()]), "", *write_paragraphs(rest))
 
 
-def name_argument(param: Any) -> str:
+def format_argument(param: Any) -> str:
     name = (param.metavar or param.name.upper()).removesuffix("...")
     return (name if param.required or name.startswith("[") else f"[{name}]") + ("..." if param.nargs < 0 else "")
 
@@ -115,13 +119,13 @@ def describe_settings() -> Iterator[str]:
 
 
 def describe_actions() -> Iterator[str]:
-    described = [describe_action(action) for _, action in sorted(actions.catalog().items())]
+    action_helps = [describe_action(action) for _, action in sorted(actions.catalog().items())]
     rows = [
         (f"[`{action_help.action}`](#{action_help.action.replace('.', '')})", format_prose(action_help.title))
-        for action_help in described
+        for action_help in action_helps
     ]
     yield from (*format_table(("Action", "Purpose"), rows), "")
-    for action_help in described:
+    for action_help in action_helps:
         yield from (f"## {action_help.action}", "", *write_paragraphs(action_help.about))
         yield from (
             f"- **Risk:** {format_prose(action_help.risk)}",
@@ -141,15 +145,17 @@ def describe_actions() -> Iterator[str]:
 
 
 def describe_parameter(parameter: ParameterHelp) -> tuple[str, str, str]:
-    need = "required" if parameter.required else f"default {parameter.default}" if parameter.default else "optional"
-    values = "detected on the host" if parameter.found else f"{parameter.takes}; {need}"
+    requirement = (
+        "required" if parameter.required else f"default {parameter.default}" if parameter.default else "optional"
+    )
+    values = "detected on the host" if parameter.found else f"{parameter.takes}; {requirement}"
     return format_code(parameter.name), format_prose(parameter.about), format_prose(values)
 
 
 def describe_transitions() -> Iterator[str]:
     rows = (
-        (start.value if start else "", act.value, end.value, format_code(event))
-        for (start, act), targets in TRANSITIONS.items()
+        (start.value if start else "", transition.value, end.value, format_code(event))
+        for (start, transition), targets in TRANSITIONS.items()
         for end, event in targets.items()
     )
     yield from format_table(("From", "Request", "To", "Audit event"), rows)
@@ -175,9 +181,9 @@ PAGES = {
 
 def render_page(name: str) -> str:
     """The page with its generated part brought up to date."""
-    before, rest = (DOCS / name).read_text("utf-8").split(BEGIN)
+    preamble, rest = (DOCS / name).read_text("utf-8").split(BEGIN_MARKER)
     generated = "\n".join(PAGES[name]()).strip()
-    return f"{before}{BEGIN}\n\n{generated}\n\n{END}{rest.partition(END)[2]}"
+    return f"{preamble}{BEGIN_MARKER}\n\n{generated}\n\n{END_MARKER}{rest.partition(END_MARKER)[2]}"
 
 
 if __name__ == "__main__":

@@ -27,7 +27,7 @@ PYTEST_DETAILS = re.compile(r"^(?:FAILED|ERROR|SKIPPED|XFAIL) \S.*", re.MULTILIN
 COVERAGE_TOTAL = re.compile(r"^TOTAL .* ([\d.]+%)$", re.MULTILINE)
 SCRIPT_SKIPPED = re.compile(r"^skipped: .*", re.MULTILINE)
 """What a part that does not use pytest prints if this machine cannot run it."""
-LAST_LINES = 5
+FAILURE_TAIL_LINES = 5
 
 
 class Outcome(StrEnum):
@@ -63,7 +63,7 @@ class PartResult:
         """Each failed or skipped test, and the coverage. For a failure outside pytest, the end of the output."""
         details = PYTEST_DETAILS.findall(self.output) + SCRIPT_SKIPPED.findall(self.output)
         if self.outcome is Outcome.FAILED and not self.test_totals:
-            details = self.output.splitlines()[-LAST_LINES:]
+            details = self.output.splitlines()[-FAILURE_TAIL_LINES:]
         if coverage := COVERAGE_TOTAL.search(self.output):
             details.append(f"{coverage[1]} of statements and branches are covered")
         return details
@@ -126,11 +126,11 @@ def main() -> int:
     parts = list_parts()
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("parts", nargs="*", metavar="PART", help=f"run only these: {', '.join(parts)}")
-    selected = parser.parse_args().parts or list(parts)
-    for name in selected:
+    selected_parts = parser.parse_args().parts or list(parts)
+    for name in selected_parts:
         if name not in parts:
             parser.error(f"there is no part {name}; choose from {', '.join(parts)}")
-    return run_parts({name: parts[name] for name in selected}, LOGS)
+    return run_parts({name: parts[name] for name in selected_parts}, LOGS)
 
 
 if __name__ == "__main__":

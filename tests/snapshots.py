@@ -12,7 +12,7 @@ import yaml
 
 def check_file(path: Path, actual: str) -> None:
     """Compare `actual` with a whole file."""
-    if _updating():
+    if _is_updating():
         path.write_text(actual, "utf-8")
     stored = path.read_text("utf-8")
     assert actual == stored, _describe_difference(path, stored, actual)
@@ -20,7 +20,7 @@ def check_file(path: Path, actual: str) -> None:
 
 def check_entry(path: Path, keys: Sequence[str], stored: str | list[str], actual: str | list[str]) -> None:
     """Compare `actual` with `stored`, which the test read at `keys` of a YAML file. An absent entry counts as empty."""
-    if not _updating():
+    if not _is_updating():
         assert actual == stored, _describe_difference(path, stored, actual)
     elif actual != stored:
         with path.open("r+", encoding="utf-8") as file:
@@ -31,14 +31,14 @@ def check_entry(path: Path, keys: Sequence[str], stored: str | list[str], actual
             file.truncate()
 
 
-def _updating() -> bool:
+def _is_updating() -> bool:
     return os.environ.get("UPDATE_SNAPSHOTS") == "1"
 
 
 def _describe_difference(path: Path, stored: str | list[str], actual: str | list[str]) -> str:
     """Build a diff here, because pytest explains assertions only in test modules."""
-    before, after = (text.split("\n") if isinstance(text, str) else text for text in (stored, actual))
-    diff = difflib.unified_diff(before, after, str(path), "actual", lineterm="")
+    stored_lines, actual_lines = (text.split("\n") if isinstance(text, str) else text for text in (stored, actual))
+    diff = difflib.unified_diff(stored_lines, actual_lines, str(path), "actual", lineterm="")
     return "\n".join(["The snapshot differs. To accept the change, run the test with UPDATE_SNAPSHOTS=1.", *diff])
 
 

@@ -37,7 +37,7 @@ SETTINGS = {f"NETDIAG_{key.upper()}" for key in Settings.model_fields}
 SECRETS = {
     f"NETDIAG_{key.upper()}" for key, field in Settings.model_fields.items() if "SecretStr" in str(field.annotation)
 }
-GIVEN = SECRETS - {"NETDIAG_PAGERDUTY_TOKEN", "NETDIAG_API_TOKEN"}
+DEPLOYED_SECRETS = SECRETS - {"NETDIAG_PAGERDUTY_TOKEN", "NETDIAG_API_TOKEN"}
 """What containers and the unit name. Not everybody has PagerDuty, and a missing file would keep the bot down. Only a
 command needs the token for the API.
 """
@@ -46,7 +46,7 @@ command needs the token for the API.
 # --- the image -------------------------------------------------------------------------------------------------------
 
 
-def instructions() -> list[tuple[str, str]]:
+def read_dockerfile() -> list[tuple[str, str]]:
     """(instruction, its words) of the Dockerfile, continued lines joined."""
     text = re.sub(r"^\s*#.*\n", "", (ROOT / "Dockerfile").read_text(), flags=re.MULTILINE)
     lines = re.sub(r"\\\n\s*", " ", text).splitlines()
@@ -54,16 +54,16 @@ def instructions() -> list[tuple[str, str]]:
 
 
 def last_stage() -> list[tuple[str, str]]:
-    known = instructions()
-    begin = max(at for at, (name, _) in enumerate(known) if name == "FROM")
-    return known[begin:]
+    all_instructions = read_dockerfile()
+    stage_start = max(index for index, (name, _) in enumerate(all_instructions) if name == "FROM")
+    return all_instructions[stage_start:]
 
 
 def instruction_args(name: str, stage: list[tuple[str, str]] | None = None) -> list[str]:
-    return [arguments for kind, arguments in (instructions() if stage is None else stage) if kind == name]
+    return [arguments for kind, arguments in (read_dockerfile() if stage is None else stage) if kind == name]
 
 
-def environment() -> dict[str, str]:
+def read_image_environment() -> dict[str, str]:
     return dict(
         pair.split("=", 1) for arguments in instruction_args("ENV", last_stage()) for pair in shlex.split(arguments)
     )
@@ -98,22 +98,22 @@ def test_image_installs_only_locked_dependencies() -> None:
     assert "/venv/bin/pip check" in " ".join(instruction_args("RUN"))
     assert "/venv/bin/pip uninstall -y pip" in " ".join(instruction_args("RUN"))
     assert not instruction_args("ADD")
-    locked = set(re.findall(r"^([\w-]+)==", (ROOT / "requirements.lock").read_text(), re.MULTILINE))
-    assert locked >= {"asyncpg", "procrastinate", "psycopg-binary"}, "nobody can add them to the image later"
+    locked_packages = set(re.findall(r"^([\w-]+)==", (ROOT / "requirements.lock").read_text(), re.MULTILINE))
+    assert locked_packages >= {"asyncpg", "procrastinate", "psycopg-binary"}, "nobody can add them to the image later"
 
 
 def test_the_image_names_no_secret_and_only_settings_that_exist() -> None:
-    given = environment()
-    assert {name for name in given if name.startswith("NETDIAG_")} <= SETTINGS
-    assert not set(given) & SECRETS
+    variables = read_image_environment()
+    assert {name for name in variables if name.startswith("NETDIAG_")} <= SETTINGS
+    assert not set(variables) & SECRETS
     assert not instruction_args("ARG")
-    load_settings(environ={name: value for name, value in given.items() if name != "PATH"})
+    load_settings(environ={name: value for name, value in variables.items() if name != "PATH"})
 
 
 def test_image_writes_only_to_state_and_tmp() -> None:
-    given = environment()
-    assert given["NETDIAG_STATE"] == "/state"
-    assert given["MPLCONFIGDIR"].startswith("/tmp/")
+    variables = read_image_environment()
+    assert variables["NETDIAG_STATE"] == "/state"
+    assert variables["MPLCONFIGDIR"].startswith("/tmp/")
     assert instruction_args("VOLUME", last_stage()) == ["/state"]
 
 
@@ -126,25 +126,25 @@ def test_entrypoint_runs_netdiag_without_a_shell() -> None:
 def test_image_health_check_requests_healthz(status: int, well: bool) -> None:
     (arguments,) = instruction_args("HEALTHCHECK", last_stage())
     command = json.loads(arguments[arguments.index("[") :])
-    asked: list[str] = []
+    requested_paths: list[str] = []
 
-    class Answer(BaseHTTPRequestHandler):
+    class HealthHandler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
-            asked.append(self.path)
+            requested_paths.append(self.path)
             self.send_response(status)
             self.end_headers()
 
         def log_message(self, *_: Any) -> None:
             pass
 
-    with HTTPServer(("127.0.0.1", 0), Answer) as server:
+    with HTTPServer(("127.0.0.1", 0), HealthHandler) as server:
         threading.Thread(target=server.serve_forever, daemon=True).start()
         listen = {"NETDIAG_HTTP_LISTEN": f"0.0.0.0:{server.server_port}"}
-        done = subprocess.run(
+        result = subprocess.run(
             [sys.executable, *command[1:]], env={**os.environ, **listen}, check=False, capture_output=True
         )
         server.shutdown()
-    assert (done.returncode == 0, asked) == (well, ["/healthz"])
+    assert (result.returncode == 0, requested_paths) == (well, ["/healthz"])
 
 
 def test_missing_buildah_is_reported_with_an_install_command(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -156,12 +156,12 @@ def test_missing_buildah_is_reported_with_an_install_command(monkeypatch: pytest
 # --- compose ---------------------------------------------------------------------------------------------------------
 
 
-def service() -> dict[str, Any]:
+def read_compose_service() -> dict[str, Any]:
     return yaml.safe_load((ROOT / "compose.yaml").read_text())["services"]["netdiag"]
 
 
 def test_compose_drops_privileges_and_is_read_only() -> None:
-    bot = service()
+    bot = read_compose_service()
     assert bot["read_only"] is True
     assert bot["cap_drop"] == ["ALL"]
     assert bot["security_opt"] == ["no-new-privileges:true"]
@@ -172,32 +172,32 @@ def test_compose_drops_privileges_and_is_read_only() -> None:
     assert sorted(writable) == ["/state", "/tmp"]
 
 
-def test_compose_gives_secrets_by_file_alone(tmp_path: Path) -> None:
-    bot = service()
-    whole = yaml.safe_load((ROOT / "compose.yaml").read_text())
-    given = bot["environment"]
-    assert set(given) <= SETTINGS
-    assert set(given) >= GIVEN
-    for name in GIVEN:
-        assert given[name].removeprefix("file:/run/secrets/") in bot["secrets"]
-    assert set(bot["secrets"]) == set(whole["secrets"])
-    assert all(list(item) == ["file"] for item in whole["secrets"].values())
+def test_compose_passes_secrets_only_as_files(tmp_path: Path) -> None:
+    bot = read_compose_service()
+    compose = yaml.safe_load((ROOT / "compose.yaml").read_text())
+    variables = bot["environment"]
+    assert set(variables) <= SETTINGS
+    assert set(variables) >= DEPLOYED_SECRETS
+    for name in DEPLOYED_SECRETS:
+        assert variables[name].removeprefix("file:/run/secrets/") in bot["secrets"]
+    assert set(bot["secrets"]) == set(compose["secrets"])
+    assert all(list(item) == ["file"] for item in compose["secrets"].values())
 
 
 def test_compose_sets_a_fixed_hostname() -> None:
-    assert service()["hostname"], "else it is that of the container's id"
+    assert read_compose_service()["hostname"], "else it is that of the container's id"
 
 
 def test_stop_timeouts_exceed_the_shutdown_grace_period() -> None:
     from bot.engine.change.worker import SHUTDOWN_GRACE_SECONDS
 
-    assert int(service()["stop_grace_period"].removesuffix("s")) > SHUTDOWN_GRACE_SECONDS
+    assert int(read_compose_service()["stop_grace_period"].removesuffix("s")) > SHUTDOWN_GRACE_SECONDS
     assert float(re.findall(r"^TimeoutStopSec=(\d+)$", UNIT.read_text(), re.MULTILINE)[0]) > SHUTDOWN_GRACE_SECONDS
 
 
 # --- installing and upgrading ----------------------------------------------------------------------------------------
 
-PYTHON = """#!/bin/sh
+FAKE_PYTHON = """#!/bin/sh
 mkdir -p "$4/bin" "$4/lib/python3.11/site-packages/bot/_manual/docs"
 touch "$4/lib/python3.11/site-packages/bot/_manual/docs/operations.md"
 printf '#!/bin/sh\necho "$0 $*" >>%s; exit %s\n' "$LOG" "$PIP" >"$4/bin/pip"
@@ -207,48 +207,57 @@ chmod +x "$4"/bin/*
 """In the place of python3: an environment with the manual, whose pip does nothing, and ends with $PIP."""
 
 
-def install(at: Path, *packages: str, pip: int = 0) -> tuple[int, str]:
+def install(directory: Path, *packages: str, pip: int = 0) -> tuple[int, str]:
     """Run the script. Returns its exit status, and what /opt/netdiag is then."""
-    (at / "bin").mkdir(exist_ok=True)
-    (at / "bin" / "python3").write_text(PYTHON)
-    (at / "bin" / "python3").chmod(0o755)
-    given = {"PATH": f"{at}/bin:/usr/bin:/bin", "PREFIX": f"{at}/netdiag", "LOG": f"{at}/log", "PIP": str(pip)}
-    done = subprocess.run([ROOT / "deploy" / "install.sh", *packages], env=given, check=False, capture_output=True)
-    place = at / "netdiag"
-    return done.returncode, place.readlink().name if place.is_symlink() else "a folder"
+    (directory / "bin").mkdir(exist_ok=True)
+    (directory / "bin" / "python3").write_text(FAKE_PYTHON)
+    (directory / "bin" / "python3").chmod(0o755)
+    variables = {
+        "PATH": f"{directory}/bin:/usr/bin:/bin",
+        "PREFIX": f"{directory}/netdiag",
+        "LOG": f"{directory}/log",
+        "PIP": str(pip),
+    }
+    result = subprocess.run(
+        [ROOT / "deploy" / "install.sh", *packages], env=variables, check=False, capture_output=True
+    )
+    install_link = directory / "netdiag"
+    return result.returncode, install_link.readlink().name if install_link.is_symlink() else "a folder"
 
 
 def test_installer_switches_versions_only_after_a_successful_install(tmp_path: Path) -> None:
     (tmp_path / "netdiag" / "bin").mkdir(parents=True)  # as 0.1.0 was installed
-    ours = f"netdiag-{__version__}"
+    version_directory = f"netdiag-{__version__}"
     assert install(tmp_path, pip=1) == (1, "a folder")
-    assert install(tmp_path, "asyncpg") == (0, ours)
+    assert install(tmp_path, "asyncpg") == (0, version_directory)
     assert (tmp_path / "netdiag-before" / "bin").is_dir()
-    pip = f"{tmp_path}/{ours}/bin/pip install --quiet"
-    locked, package, more, check = (tmp_path / "log").read_text().splitlines()[1:]
-    assert (locked, package) == (f"{pip} --no-deps --require-hashes -r requirements.lock", f"{pip} --no-deps .")
-    assert more == f"{pip} asyncpg"
-    assert check == f"{tmp_path}/{ours}/bin/pip check"
+    pip = f"{tmp_path}/{version_directory}/bin/pip install --quiet"
+    lock_install, package, extra_install, check = (tmp_path / "log").read_text().splitlines()[1:]
+    assert (lock_install, package) == (f"{pip} --no-deps --require-hashes -r requirements.lock", f"{pip} --no-deps .")
+    assert extra_install == f"{pip} asyncpg"
+    assert check == f"{tmp_path}/{version_directory}/bin/pip check"
     (page,) = re.findall(r"^Documentation=file:/opt/(.+)$", UNIT.read_text(), re.MULTILINE)
     assert (tmp_path / page).is_file()
-    assert install(tmp_path) == (0, f"{ours}.again")
-    assert install(tmp_path, pip=1) == (1, f"{ours}.again")
+    assert install(tmp_path) == (0, f"{version_directory}.again")
+    assert install(tmp_path, pip=1) == (1, f"{version_directory}.again")
 
 
 def test_a_bot_that_was_not_restarted_after_an_upgrade_is_found(tmp_path: Path) -> None:
-    place = tmp_path / "netdiag"
+    install_link = tmp_path / "netdiag"
     package = Path("lib/bot/__init__.py")
     for version in (__version__, "9.9.0"):
         (tmp_path / version / "lib" / "bot").mkdir(parents=True)
         (tmp_path / version / package).write_text(f'__version__ = "{version}"\n')
-    running = tmp_path / __version__
-    place.symlink_to(running)
-    assert find_pending_version(place / "bin" / "netdiag", running / package, running) == ""
-    place.unlink()
-    place.symlink_to(tmp_path / "9.9.0")  # deploy/install.sh
-    assert find_pending_version(place / "bin" / "netdiag", running / package, running) == "9.9.0"
-    (running / package).write_text('__version__ = "9.9.1"\n')  # pipx and uv replace the files
-    assert find_pending_version(running / "bin" / "netdiag", running / package, running) == "9.9.1"
+    running_install = tmp_path / __version__
+    install_link.symlink_to(running_install)
+    assert find_pending_version(install_link / "bin" / "netdiag", running_install / package, running_install) == ""
+    install_link.unlink()
+    install_link.symlink_to(tmp_path / "9.9.0")  # deploy/install.sh
+    assert find_pending_version(install_link / "bin" / "netdiag", running_install / package, running_install) == "9.9.0"
+    (running_install / package).write_text('__version__ = "9.9.1"\n')  # pipx and uv replace the files
+    assert (
+        find_pending_version(running_install / "bin" / "netdiag", running_install / package, running_install) == "9.9.1"
+    )
 
 
 def test_the_changelog_begins_with_this_version() -> None:
@@ -261,45 +270,45 @@ def test_the_changelog_begins_with_this_version() -> None:
 # --- systemd ---------------------------------------------------------------------------------------------------------
 
 
-def test_the_unit_gives_only_settings_that_exist_and_secrets_as_credentials() -> None:
+def test_unit_sets_only_valid_settings_and_passes_secrets_as_credentials() -> None:
     unit = UNIT.read_text()
-    given = dict(re.findall(r"^Environment=(\w+)=(.+)$", unit, re.MULTILINE))
-    assert {name for name in given if name.startswith("NETDIAG_")} <= SETTINGS
-    assert set(given) >= GIVEN
-    loaded = set(re.findall(r"^LoadCredential=([\w-]+):", unit, re.MULTILINE))
-    for name in GIVEN:
-        assert given[name].removeprefix("file:%d/") in loaded
+    variables = dict(re.findall(r"^Environment=(\w+)=(.+)$", unit, re.MULTILINE))
+    assert {name for name in variables if name.startswith("NETDIAG_")} <= SETTINGS
+    assert set(variables) >= DEPLOYED_SECRETS
+    credentials = set(re.findall(r"^LoadCredential=([\w-]+):", unit, re.MULTILINE))
+    for name in DEPLOYED_SECRETS:
+        assert variables[name].removeprefix("file:%d/") in credentials
 
 
-def test_the_unit_reads_the_settings_that_every_command_finds(tmp_path: Path) -> None:
+def test_unit_uses_the_system_config_file(tmp_path: Path) -> None:
     assert f"\nEnvironment=NETDIAG_CONFIG={SYSTEM_CONFIG_FILE}\n" in UNIT.read_text()
     shipped = (ROOT / "deploy" / SYSTEM_CONFIG_FILE.name).read_text()
     file = tmp_path / SYSTEM_CONFIG_FILE.name
     file.write_text(shipped.replace(str(SYSTEM_CONFIG_FILE.parent), str(tmp_path)))
-    found = load_settings(environ={"NETDIAG_CONFIG": str(file)})
-    assert {f"NETDIAG_{key.upper()}" for key in found.unread} == GIVEN
-    assert f"\nStateDirectory={found.state.name}\n" in UNIT.read_text()
-    loaded = re.findall(r"^LoadCredential=[\w-]+:(\S+)$", UNIT.read_text(), re.MULTILINE)
-    assert set(re.findall(r"file:([^\"]+)", shipped)) <= set(loaded)
+    settings = load_settings(environ={"NETDIAG_CONFIG": str(file)})
+    assert {f"NETDIAG_{key.upper()}" for key in settings.unread} == DEPLOYED_SECRETS
+    assert f"\nStateDirectory={settings.state.name}\n" in UNIT.read_text()
+    credentials = re.findall(r"^LoadCredential=[\w-]+:(\S+)$", UNIT.read_text(), re.MULTILINE)
+    assert set(re.findall(r"file:([^\"]+)", shipped)) <= set(credentials)
 
 
 def test_unit_always_restarts_except_after_a_usage_error() -> None:
-    given = dict(re.findall(r"^(\w+)=(.*)$", UNIT.read_text(), re.MULTILINE))
-    assert (given["Restart"], given["StartLimitIntervalSec"]) == ("always", "0")
-    assert given["RestartPreventExitStatus"] == str(EXIT_USAGE)
+    directives = dict(re.findall(r"^(\w+)=(.*)$", UNIT.read_text(), re.MULTILINE))
+    assert (directives["Restart"], directives["StartLimitIntervalSec"]) == ("always", "0")
+    assert directives["RestartPreventExitStatus"] == str(EXIT_USAGE)
 
 
 async def test_bot_sends_systemd_watchdog_notifications(tmp_path: Path) -> None:
-    place = str(tmp_path / "notify")
+    socket_path = str(tmp_path / "notify")
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
-        manager.bind(place)
+        manager.bind(socket_path)
         manager.setblocking(False)
         async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-            life = tasks.create_task(ping_watchdog({"NOTIFY_SOCKET": place, "WATCHDOG_USEC": "30000"}))
+            watchdog_task = tasks.create_task(ping_watchdog({"NOTIFY_SOCKET": socket_path, "WATCHDOG_USEC": "30000"}))
             messages = [await asyncio.get_running_loop().sock_recv(manager, 100) for _ in range(3)]
-            life.cancel()
+            watchdog_task.cancel()
     assert messages == [b"WATCHDOG=1"] * 3
-    await ping_watchdog({"NOTIFY_SOCKET": place})  # nobody asks for it
+    await ping_watchdog({"NOTIFY_SOCKET": socket_path})  # nobody asks for it
 
 
 @pytest.fixture
@@ -317,15 +326,15 @@ def analyze(*args: str) -> "subprocess.CompletedProcess[str]":
 
 
 def test_unit_passes_systemd_analyze_verify(unit: Path) -> None:
-    done = analyze("verify", "--man=no", str(unit))
-    assert (done.returncode, done.stderr.strip()) == (0, "")
+    result = analyze("verify", "--man=no", str(unit))
+    assert (result.returncode, result.stderr.strip()) == (0, "")
 
 
 def test_unit_has_a_low_systemd_exposure_score(unit: Path) -> None:
-    done = analyze("security", "--offline=true", "--no-pager", str(unit))
-    found = re.search(r"Overall exposure level for \S+: ([\d.]+)", done.stdout)
-    assert found, done.stderr
-    assert float(found[1]) <= 1.5
+    result = analyze("security", "--offline=true", "--no-pager", str(unit))
+    match = re.search(r"Overall exposure level for \S+: ([\d.]+)", result.stdout)
+    assert match, result.stderr
+    assert float(match[1]) <= 1.5
 
 
 # --- Prometheus ------------------------------------------------------------------------------------------------------
@@ -335,32 +344,32 @@ RULES = yaml.safe_load((ROOT / "deploy" / "prometheus-rules.yaml").read_text())[
 
 def list_metrics() -> dict[str, set[str]]:
     """Every figure that can be read, with its labels."""
-    known = {f"netdiag_{name}_total": set(labels) for name, (_, labels) in COUNTERS.items()}
-    known |= {f"netdiag_{name}": set(labels) for name, (_, labels) in GAUGES.items()}
+    labels_by_metric = {f"netdiag_{name}_total": set(labels) for name, (_, labels) in COUNTERS.items()}
+    labels_by_metric |= {f"netdiag_{name}": set(labels) for name, (_, labels) in GAUGES.items()}
     for name, (_, labels) in HISTOGRAMS.items():
-        known |= {f"netdiag_{name}_{part}": {*labels, "le"} for part in ("bucket", "count", "sum")}
-    return known
+        labels_by_metric |= {f"netdiag_{name}_{part}": {*labels, "le"} for part in ("bucket", "count", "sum")}
+    return labels_by_metric
 
 
 @pytest.mark.parametrize("rule", [rule for group in RULES for rule in group["rules"]], ids=lambda rule: rule["alert"])
 def test_alert_rules_use_existing_metrics_and_labels(rule: dict[str, Any]) -> None:
-    known = list_metrics()
+    labels_by_metric = list_metrics()
     assert set(rule) <= {"alert", "expr", "for", "labels", "annotations"}
     for name, _, matchers in re.findall(r"\b(netdiag_\w+)(\{([^}]*)\})?", rule["expr"]):
-        assert name in known
-        assert set(re.findall(r"(\w+)\s*(?:=~|!=|!~|=)", matchers)) <= known[name]
-    used = set(re.findall(r"\$labels\.(\w+)", str(rule["annotations"])))
-    labels = set().union(*(known[name] for name in re.findall(r"\bnetdiag_\w+", rule["expr"])), {"job"})
-    assert used <= labels
+        assert name in labels_by_metric
+        assert set(re.findall(r"(\w+)\s*(?:=~|!=|!~|=)", matchers)) <= labels_by_metric[name]
+    used_labels = set(re.findall(r"\$labels\.(\w+)", str(rule["annotations"])))
+    labels = set().union(*(labels_by_metric[name] for name in re.findall(r"\bnetdiag_\w+", rule["expr"])), {"job"})
+    assert used_labels <= labels
     assert rule["labels"]["severity"] in ("critical", "warning")
 
 
 def test_alert_rules_pass_their_promtool_tests() -> None:
     if shutil.which("promtool") is None:
         pytest.skip("no promtool on PATH (Debian: apt-get install prometheus)")
-    messages = ["promtool", "test", "rules", str(ROOT / "tests" / "prometheus_rules.yaml")]
-    done = subprocess.run(messages, check=False, capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
+    argv = ["promtool", "test", "rules", str(ROOT / "tests" / "prometheus_rules.yaml")]
+    result = subprocess.run(argv, check=False, capture_output=True, text=True)
+    assert result.returncode == 0, result.stdout + result.stderr
 
 
 def test_every_reminder_kind_is_documented_and_has_an_alert_rule() -> None:
@@ -370,42 +379,50 @@ def test_every_reminder_kind_is_documented_and_has_an_alert_rule() -> None:
         "need",
         *MaintenanceKind,
     }
-    ruled = set(re.findall(r'need="(\w+)"', str(RULES)))
-    assert ruled == {*MaintenanceKind} - {MaintenanceKind.FILE}  # netdiag_ready tells of it
+    kinds_with_rule = set(re.findall(r'need="(\w+)"', str(RULES)))
+    assert kinds_with_rule == {*MaintenanceKind} - {MaintenanceKind.FILE}  # netdiag_ready tells of it
 
 
 def test_every_metric_is_documented() -> None:
     page = (ROOT / "docs" / "reference" / "monitoring.md").read_text()
-    messages = set(re.findall(r"`(netdiag_\w+)`", page))
-    ours = {f"netdiag_{name}{'_total' if name in COUNTERS else ''}" for name in (*COUNTERS, *GAUGES, *HISTOGRAMS)}
-    assert messages == ours
+    documented_metrics = set(re.findall(r"`(netdiag_\w+)`", page))
+    defined_metrics = {
+        f"netdiag_{name}{'_total' if name in COUNTERS else ''}" for name in (*COUNTERS, *GAUGES, *HISTOGRAMS)
+    }
+    assert documented_metrics == defined_metrics
 
 
 # --- the log ---------------------------------------------------------------------------------------------------------
 
 
-def events() -> dict[str, str]:
+def list_log_events() -> dict[str, str]:
     """Every event that the code logs, and where."""
-    found = {}
+    event_by_location = {}
     for file in (ROOT / "bot").rglob("*.py"):
         text = file.read_text(encoding="utf-8")
         for node in ast.walk(ast.parse(text)) if re.search(r"\b(log|poll)\b", text) else ():
             if isinstance(node, ast.Call) and getattr(node.func, "id", "") == "poll":  # it logs `error_event`
-                (event,) = (word.value for word in node.keywords if word.arg == "error_event")
-                found[f"{file.relative_to(ROOT)}:{node.lineno}"] = ast.literal_eval(event)
+                (event,) = (keyword.value for keyword in node.keywords if keyword.arg == "error_event")
+                event_by_location[f"{file.relative_to(ROOT)}:{node.lineno}"] = ast.literal_eval(event)
             if file.name == "polling.py" or not isinstance(node, ast.Call) or not isinstance(node.func, ast.Attribute):
                 continue
             if getattr(node.func.value, "id", "") == "log" and node.func.attr in {
                 "debug", "info", "warning", "error", "exception", "critical",
             }:  # fmt: skip
                 event = node.args[0]
-                where = f"{file.relative_to(ROOT)}:{node.lineno}"
-                found[where] = event.value if isinstance(event, ast.Constant) else f"not a constant: {ast.dump(event)}"
-    return found
+                location = f"{file.relative_to(ROOT)}:{node.lineno}"
+                event_by_location[location] = (
+                    event.value if isinstance(event, ast.Constant) else f"not a constant: {ast.dump(event)}"
+                )
+    return event_by_location
 
 
 def test_log_events_have_dotted_names() -> None:
-    found = events()
-    odd = {where: event for where, event in found.items() if not re.fullmatch(r"[a-z]+(\.[a-z_]+)+", str(event))}
-    assert len(found) > 40
-    assert not odd
+    event_by_location = list_log_events()
+    invalid_events = {
+        location: event
+        for location, event in event_by_location.items()
+        if not re.fullmatch(r"[a-z]+(\.[a-z_]+)+", str(event))
+    }
+    assert len(event_by_location) > 40
+    assert not invalid_events

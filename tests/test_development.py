@@ -36,22 +36,22 @@ findings:
 @pytest.fixture(scope="module")
 def checkout(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A copy of this checkout, with its compiled files, and with the examples in it."""
-    here = tmp_path_factory.mktemp("development")
+    directory = tmp_path_factory.mktemp("development")
     for part in ("bot", "netdiag_demo", "playbooks", "tests"):
-        shutil.copytree(ROOT / part, here / part)
-    shutil.copy(ROOT / "pyproject.toml", here)
+        shutil.copytree(ROOT / part, directory / part)
+    shutil.copy(ROOT / "pyproject.toml", directory)
     for name, text in EXAMPLES.items():
-        (here / name).parent.mkdir(parents=True, exist_ok=True)
-        (here / name).write_text(text, "utf-8")
-    (here / "inventory").mkdir()
-    (here / "inventory" / "hosts.yaml").write_text(HOSTS)
-    (here / "inventory" / "policy.yaml").write_text(POLICY)
-    return here
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(text, "utf-8")
+    (directory / "inventory").mkdir()
+    (directory / "inventory" / "hosts.yaml").write_text(HOSTS)
+    (directory / "inventory" / "policy.yaml").write_text(POLICY)
+    return directory
 
 
-def run(checkout: Path, words: Sequence[str]) -> subprocess.CompletedProcess[str]:
+def run(checkout: Path, args: Sequence[str]) -> subprocess.CompletedProcess[str]:
     environment = os.environ | {"PYTHONPATH": str(checkout), "NETDIAG_STATE": str(checkout / "state")}
-    return subprocess.run(words, cwd=checkout, env=environment, capture_output=True, text=True, check=False)
+    return subprocess.run(args, cwd=checkout, env=environment, capture_output=True, text=True, check=False)
 
 
 def test_examples_cover_probes_actions_commands_and_playbooks() -> None:
@@ -62,53 +62,53 @@ def test_examples_cover_probes_actions_commands_and_playbooks() -> None:
 def test_examples_pass_ruff(checkout: Path) -> None:
     files = [name for name in EXAMPLES if name.endswith(".py")]
     for check in (["check"], ["format", "--check"]):
-        done = run(checkout, [sys.executable, "-m", "ruff", *check, *files])
-        assert done.returncode == 0, done.stdout
+        result = run(checkout, [sys.executable, "-m", "ruff", *check, *files])
+        assert result.returncode == 0, result.stdout
 
 
 def test_the_cases_of_the_probe_and_the_action_are_found_and_pass(checkout: Path) -> None:
     files = ["tests/probes/test_cases.py", "tests/actions/test_actions.py"]
-    done = run(checkout, [sys.executable, "-m", "pytest", "-v", *files, "-k", "default_ttl or ttl.restore"])
-    assert done.returncode == 0, done.stdout
-    assert {"default_ttl-usual", "ttl.restore-lowered"} <= set(re.findall(r"\[([\w.-]+)\]", done.stdout))
+    result = run(checkout, [sys.executable, "-m", "pytest", "-v", *files, "-k", "default_ttl or ttl.restore"])
+    assert result.returncode == 0, result.stdout
+    assert {"default_ttl-usual", "ttl.restore-lowered"} <= set(re.findall(r"\[([\w.-]+)\]", result.stdout))
 
 
 def test_example_playbook_passes_lint_and_its_case(checkout: Path) -> None:
-    alone = checkout / "alone"
+    isolated_directory = checkout / "alone"
     for name in (name for name in EXAMPLES if name.startswith("playbooks/")):
-        (alone / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copy(checkout / name, alone / name)
-    for words in (["lint"], ["test", str(alone / "playbooks")]):
-        done = run(checkout, [sys.executable, "-m", "bot", "playbooks", *words])
-        assert done.returncode == 0, done.stdout + done.stderr
+        (isolated_directory / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(checkout / name, isolated_directory / name)
+    for args in (["lint"], ["test", str(isolated_directory / "playbooks")]):
+        result = run(checkout, [sys.executable, "-m", "bot", "playbooks", *args])
+        assert result.returncode == 0, result.stdout + result.stderr
 
 
 def test_the_probe_of_a_package_is_found_and_reads_this_host(checkout: Path) -> None:
-    about = checkout / "acme_netdiag-1.0.dist-info"
-    about.mkdir()
-    (about / "METADATA").write_text("Metadata-Version: 2.1\nName: acme-netdiag\nVersion: 1.0\n")
-    (about / "entry_points.txt").write_text("[netdiag.probes]\ndisk_errors = acme_netdiag.disk_errors:PROBE\n")
+    dist_info = checkout / "acme_netdiag-1.0.dist-info"
+    dist_info.mkdir()
+    (dist_info / "METADATA").write_text("Metadata-Version: 2.1\nName: acme-netdiag\nVersion: 1.0\n")
+    (dist_info / "entry_points.txt").write_text("[netdiag.probes]\ndisk_errors = acme_netdiag.disk_errors:PROBE\n")
     (checkout / "own").mkdir()
     (checkout / "own" / "disks.yaml").write_text(DISKS)
-    done = run(checkout, [sys.executable, "-m", "bot", "run", "here", "--playbooks", "own", "--format", "json"])
-    (host,) = json.loads(done.stdout)["hosts"]
+    result = run(checkout, [sys.executable, "-m", "bot", "run", "here", "--playbooks", "own", "--format", "json"])
+    (host,) = json.loads(result.stdout)["hosts"]
     assert host["coverage"] == [{"probe": "disk_errors", "state": "ok", "reason": None, "unseen": []}]
     assert host["healthy"] == ["disk-fails"]
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a network namespace of its own")
 def test_the_finding_its_offer_and_the_command_work_on_a_kernel(checkout: Path) -> None:
-    lowered = "sysctl -qw net.ipv4.ip_default_ttl=8 && exec python -m bot"
-    netdiag = ["unshare", "--net", "sh", "-c", lowered.replace("python", sys.executable) + ' "$@"', "sh"]
-    done = run(checkout, [*netdiag, "run", "here", "short-ttl", "--format", "json"])
-    assert done.returncode == 1, done.stdout + done.stderr
-    (host,) = json.loads(done.stdout)["hosts"]
+    lower_ttl_script = "sysctl -qw net.ipv4.ip_default_ttl=8 && exec python -m bot"
+    netdiag = ["unshare", "--net", "sh", "-c", lower_ttl_script.replace("python", sys.executable) + ' "$@"', "sh"]
+    result = run(checkout, [*netdiag, "run", "here", "short-ttl", "--format", "json"])
+    assert result.returncode == 1, result.stdout + result.stderr
+    (host,) = json.loads(result.stdout)["hosts"]
     assert [finding["id"] for finding in host["findings"]] == ["ttl-too-short"]
     assert host["proposals"][0]["commands"] == [["sysctl", "-w", "net.ipv4.ip_default_ttl=64"]]
     assert run(checkout, [*netdiag, "ttl", "here"]).stdout == "here 8\n"
 
 
-def test_every_file_and_folder_that_the_page_names_exists() -> None:
-    named = re.findall(r"`((?:bot|tests|playbooks|core|engine|adapters|cli)/[\w/]+(?:\.py)?)`", GUIDE)
-    assert len(named) > 30
-    assert [name for name in named if not any((ROOT / base / name).exists() for base in ("", "bot"))] == []
+def test_every_path_mentioned_in_the_guide_exists() -> None:
+    mentioned_paths = re.findall(r"`((?:bot|tests|playbooks|core|engine|adapters|cli)/[\w/]+(?:\.py)?)`", GUIDE)
+    assert len(mentioned_paths) > 30
+    assert [name for name in mentioned_paths if not any((ROOT / base / name).exists() for base in ("", "bot"))] == []

@@ -29,9 +29,9 @@ from tests import reference
 
 ROOT = Path(__file__).parents[1]
 PAGES = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")])
-NAMES = [page.relative_to(ROOT).as_posix() for page in PAGES]
+PAGE_NAMES = [page.relative_to(ROOT).as_posix() for page in PAGES]
 COMMANDS: Any = typer.main.get_command(cli)
-USAGE: Any = typer.BadParameter.__base__
+USAGE_ERROR: Any = typer.BadParameter.__base__
 assert commands.__all__, "importing them registers them"
 
 FENCE = re.compile(r"^ *(```|~~~).*?^ *\1\s*$", re.MULTILINE | re.DOTALL)
@@ -46,7 +46,7 @@ def text(name: str) -> str:
 # --- commands --------------------------------------------------------------------------------------------------------
 
 
-def shown_commands(name: str) -> Iterator[str]:
+def list_documented_commands(name: str) -> Iterator[str]:
     """Every command line of netdiag on a page: from code blocks, and spans that begin with its name."""
     page = text(name)
     blocks = [match.group() for match in (*FENCE.finditer(page), *INDENTED.finditer(FENCE.sub("", page)))]
@@ -61,37 +61,39 @@ def shown_commands(name: str) -> Iterator[str]:
 
 def alternatives(command: str) -> Iterator[str]:
     """`netdiag audit list|show` is two commands."""
-    head, slot, tail = re.fullmatch(r"(\S+(?: [a-z]+)?) ?((?:[a-z]+\|[a-z|]+)?)(.*)", command, re.DOTALL).groups()
-    yield from [f"{head} {word}{tail}" for word in slot.split("|")] if slot else [command]
+    head, choices, tail = re.fullmatch(r"(\S+(?: [a-z]+)?) ?((?:[a-z]+\|[a-z|]+)?)(.*)", command, re.DOTALL).groups()
+    yield from [f"{head} {word}{tail}" for word in choices.split("|")] if choices else [command]
 
 
 def parse(command: str) -> None:
     """Let the real command line read it, without doing it."""
     arguments = shlex.split(command)[1:]
-    at: Any = COMMANDS
-    while isinstance(at, TyperGroup):
+    current_command: Any = COMMANDS
+    while isinstance(current_command, TyperGroup):
         if not arguments or arguments[0].startswith("-"):
-            options = {option for part in at.params for option in part.opts} | {"--help"}
+            options = {option for part in current_command.params for option in part.opts} | {"--help"}
             assert set(arguments) <= options, f"{command}: no such option"
             return
-        assert arguments[0] in at.commands, f"{command}: no command {arguments[0]!r}"
-        at = at.commands[arguments[0]]
+        assert arguments[0] in current_command.commands, f"{command}: no command {arguments[0]!r}"
+        current_command = current_command.commands[arguments[0]]
         arguments = arguments[1:]
-    needed = [part for part in at.params if part.param_type_name == "argument" and part.required]
-    if arguments and any(arguments[-1] in part.opts for part in at.params):
+    required_arguments = [
+        part for part in current_command.params if part.param_type_name == "argument" and part.required
+    ]
+    if arguments and any(arguments[-1] in part.opts for part in current_command.params):
         arguments.pop()  # `netdiag run --inventory` names the option
-    if arguments or not needed:  # and `netdiag record` the command
-        at.make_context(at.name, arguments)
+    if arguments or not required_arguments:  # and `netdiag record` the command
+        current_command.make_context(current_command.name, arguments)
 
 
 def test_every_documented_command_line_parses() -> None:
-    wrong = []
-    for name, command in ((page, shown) for page in NAMES for shown in shown_commands(page)):
+    failures = []
+    for name, command in ((page, example) for page in PAGE_NAMES for example in list_documented_commands(page)):
         try:
             parse(command)
-        except (USAGE, AssertionError) as error:
-            wrong.append(f"{name}: {command}: {error}")
-    assert not wrong
+        except (USAGE_ERROR, AssertionError) as error:
+            failures.append(f"{name}: {command}: {error}")
+    assert not failures
 
 
 @pytest.mark.parametrize(
@@ -99,38 +101,38 @@ def test_every_documented_command_line_parses() -> None:
     ["netdiag audit rewrite", "netdiag deny c0ffee --because x", "netdiag run --format text", "netdiag changes 1"],
 )
 def test_invalid_command_line_fails_the_check(command: str) -> None:
-    with pytest.raises((USAGE, AssertionError)):
+    with pytest.raises((USAGE_ERROR, AssertionError)):
         parse(command)
 
 
-def test_every_slash_command_shown_is_understood() -> None:
-    for typed in re.findall(r"`/netdiag ([^`]*)`", "\n".join(map(text, NAMES))):
-        plain = re.sub(r"[\[\]]|\.\.\.", "", typed)
-        if "=" not in plain.split()[0]:
-            hosts = re.findall(r"\b[a-z]+-\d+\b", plain)
-            words.parse_command(plain, {"playbook", "listen-queue", "traffic"}, {*hosts, "TARGET"})
+def test_every_documented_slash_command_parses() -> None:
+    for command_text in re.findall(r"`/netdiag ([^`]*)`", "\n".join(map(text, PAGE_NAMES))):
+        bare_command = re.sub(r"[\[\]]|\.\.\.", "", command_text)
+        if "=" not in bare_command.split()[0]:
+            hosts = re.findall(r"\b[a-z]+-\d+\b", bare_command)
+            words.parse_command(bare_command, {"playbook", "listen-queue", "traffic"}, {*hosts, "TARGET"})
 
 
 # --- settings --------------------------------------------------------------------------------------------------------
 
 
-def test_every_setting_named_exists() -> None:
-    known = {f"NETDIAG_{key.upper()}" for key in Settings.model_fields} | {"NETDIAG_CONFIG"}
-    named = {(name, setting) for name in NAMES for setting in re.findall(r"NETDIAG_[A-Z_]*[A-Z]", text(name))}
-    assert not {(name, setting) for name, setting in named if setting not in known}
+def test_every_documented_setting_exists() -> None:
+    known_names = {f"NETDIAG_{key.upper()}" for key in Settings.model_fields} | {"NETDIAG_CONFIG"}
+    mentions = {(name, setting) for name in PAGE_NAMES for setting in re.findall(r"NETDIAG_[A-Z_]*[A-Z]", text(name))}
+    assert not {(name, setting) for name, setting in mentions if setting not in known_names}
 
 
 # --- files shown -----------------------------------------------------------------------------------------------------
 
 
-def shown_files(name: str, language: str) -> list[str]:
+def list_code_blocks(name: str, language: str) -> list[str]:
     return re.findall(rf"^```{language}\n(.*?)^```$", text(name), re.MULTILINE | re.DOTALL)
 
 
 @pytest.mark.parametrize("name", ["docs/inventory.md", "docs/approval.md"])
 def test_every_documented_inventory_and_policy_is_valid(name: str, tmp_path: Path) -> None:
-    seen = 0
-    for content in shown_files(name, "yaml"):
+    example_count = 0
+    for content in list_code_blocks(name, "yaml"):
         if content.startswith("#cloud-config"):
             continue
         if re.search(r"^hosts:", content, re.MULTILINE):
@@ -141,37 +143,39 @@ def test_every_documented_inventory_and_policy_is_valid(name: str, tmp_path: Pat
         else:
             policy = read_policy(content.encode(), name, "1")
             assert policy.rules or policy.empty_reason
-        seen += 1
-    assert seen
+        example_count += 1
+    assert example_count
 
 
 def test_documented_and_shipped_alert_files_are_valid() -> None:
-    (shown,) = [content for content in shown_files("docs/alerts.md", "yaml") if "channel:" in content]
-    assert read_alerts(shown.encode(), "docs/alerts.md", "1").routes
+    (example,) = [content for content in list_code_blocks("docs/alerts.md", "yaml") if "channel:" in content]
+    assert read_alerts(example.encode(), "docs/alerts.md", "1").routes
     shipped = ROOT / "inventory" / "alerts.yaml"
     routing = read_alerts(shipped.read_bytes(), str(shipped), "1")
     playbooks = load_playbooks(ROOT / "playbooks", probes.catalog(), actions.catalog())
-    known = AlertReferences(load_policy(ROOT / "inventory").people, playbooks)
+    known_names = AlertReferences(load_policy(ROOT / "inventory").people, playbooks)
     assert routing.routes
-    assert not list(find_unknown_names(routing, known))
+    assert not list(find_unknown_names(routing, known_names))
 
 
 def test_documented_settings_file_is_valid(tmp_path: Path) -> None:
-    (shown,) = shown_files("docs/reference/settings.md", "toml")
+    (example,) = list_code_blocks("docs/reference/settings.md", "toml")
     file = tmp_path / "netdiag.toml"
-    file.write_text(re.sub(r"file:[^\"]+", f"file:{file}", shown))
+    file.write_text(re.sub(r"file:[^\"]+", f"file:{file}", example))
     assert load_settings(environ={"NETDIAG_CONFIG": str(file)}).slack_app_token is not None
 
 
 def read_marked_section(page: str, name: str) -> str:
-    found = re.search(rf"<!-- {name} -->\n(.*?)<!-- /{name} -->", page, re.DOTALL)
-    assert found, f"no marks for {name}"
-    return found[1].strip()
+    match = re.search(rf"<!-- {name} -->\n(.*?)<!-- /{name} -->", page, re.DOTALL)
+    assert match, f"no marks for {name}"
+    return match[1].strip()
 
 
 def list_event_kinds() -> set[str]:
     """Every kind of event that the code can write."""
-    kinds = {kind for ends in TRANSITIONS.values() for kind in ends.values()} | set(REFUSAL_EVENTS.values())
+    kinds = {kind for event_by_state in TRANSITIONS.values() for kind in event_by_state.values()} | set(
+        REFUSAL_EVENTS.values()
+    )
     for file in (ROOT / "bot").rglob("*.py"):
         for first_argument in re.findall(r"\bAuditEvent\(([^,]*)", file.read_text(encoding="utf-8")):
             kinds |= set(re.findall(r'"([A-Z]\w+)"', first_argument))
@@ -198,9 +202,9 @@ PAGES_OF_0_2_0 = """
 
 def test_the_manual_command_finds_old_page_names_and_pages_named_in_messages() -> None:
     sources = (file.read_text("utf-8") for file in (*ROOT.glob("bot/**/*.py"), *ROOT.glob("playbooks/*.yaml")))
-    named = {page for source in sources for page in re.findall(r"netdiag manual ([a-z][\w.-]*\w)", source)}
-    old = [form.format(page) for page in PAGES_OF_0_2_0.split() for form in ("{}", "{}.md", "docs/{}.md")]
-    for page in (*named, *old):
+    mentions = {page for source in sources for page in re.findall(r"netdiag manual ([a-z][\w.-]*\w)", source)}
+    old_page_names = [form.format(page) for page in PAGES_OF_0_2_0.split() for form in ("{}", "{}.md", "docs/{}.md")]
+    for page in (*mentions, *old_page_names):
         manual(page)  # raises RequestError for an unknown page
 
 

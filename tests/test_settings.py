@@ -40,7 +40,7 @@ def test_retention_is_set_in_days_by_file_or_environment(tmp_path: Path) -> None
     assert load_settings(environ=environ).retention == Retention(**{name: age * DAY for name, age in days.items()})
 
 
-WRONG = [
+INVALID_RETENTIONS = [
     ({"NETDIAG_RETENTION_RAW": "100"}, "setting retention_hourly: .*90 days, but retention_raw is 100: set it to 100"),
     ({"NETDIAG_RETENTION_DAILY": "30"}, "setting retention_daily: .*30 days, but retention_hourly is 90"),
     ({"NETDIAG_RETENTION_HOURLY": "8"}, "setting retention_hourly: .*greater than or equal to 9"),
@@ -55,7 +55,9 @@ WRONG = [
 ]
 
 
-@pytest.mark.parametrize(("environ", "expected"), WRONG, ids=[next(iter(environ)) for environ, _ in WRONG])
+@pytest.mark.parametrize(
+    ("environ", "expected"), INVALID_RETENTIONS, ids=[next(iter(environ)) for environ, _ in INVALID_RETENTIONS]
+)
 def test_invalid_retention_is_rejected_with_advice(environ: dict[str, str], expected: str) -> None:
     with pytest.raises(ConfigError, match=expected):
         load_settings(environ=environ)
@@ -64,10 +66,12 @@ def test_invalid_retention_is_rejected_with_advice(environ: dict[str, str], expe
 def test_configured_playbooks_add_layers_and_the_option_replaces_them(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    def layers(*named: Path, **environ: str) -> list[str]:
-        found = load_settings({"playbooks": list(named) or None}, environ)
-        assert isinstance(found.playbooks, PlaybookDirectories)
-        return ["netdiag" if layer == CHECKED_OUT_PLAYBOOKS else str(layer) for layer in found.playbooks.layers]
+    def layers(*option_paths: Path, **environ: str) -> list[str]:
+        loaded_settings = load_settings({"playbooks": list(option_paths) or None}, environ)
+        assert isinstance(loaded_settings.playbooks, PlaybookDirectories)
+        return [
+            "netdiag" if layer == CHECKED_OUT_PLAYBOOKS else str(layer) for layer in loaded_settings.playbooks.layers
+        ]
 
     monkeypatch.chdir(tmp_path)
     assert layers() == ["netdiag"]
@@ -83,44 +87,48 @@ def test_configured_playbooks_add_layers_and_the_option_replaces_them(
 
 def test_machine_wide_settings_file_is_the_fallback(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Neither cron nor sudo hands over the environment of the bot, and both must find its store."""
-    machine = tmp_path / "etc" / "netdiag.toml"
-    machine.parent.mkdir()
-    machine.write_text('state = "/srv/state"\nwindow = 5\n')
-    monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", machine)
+    system_file = tmp_path / "etc" / "netdiag.toml"
+    system_file.parent.mkdir()
+    system_file.write_text('state = "/srv/state"\nwindow = 5\n')
+    monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", system_file)
     monkeypatch.chdir(tmp_path)
     (tmp_path / "playbooks").mkdir()  # what lies around in a working directory changes nothing
-    found = load_settings(environ={"NETDIAG_WINDOW": "4"})
-    assert (str(found.state), found.window, found.inventory) == ("/srv/state", 4, machine.parent)
-    machine.write_text("")
+    loaded_settings = load_settings(environ={"NETDIAG_WINDOW": "4"})
+    assert (str(loaded_settings.state), loaded_settings.window, loaded_settings.inventory) == (
+        "/srv/state",
+        4,
+        system_file.parent,
+    )
+    system_file.write_text("")
     assert str(load_settings(environ={}).state) == "/var/lib/netdiag"
-    assert "playbooks" not in str(found.playbooks).replace(str(CHECKED_OUT_PLAYBOOKS), "")
-    assert found.origins == {
-        "state": f"{machine}:1", "window": "NETDIAG_WINDOW"
+    assert "playbooks" not in str(loaded_settings.playbooks).replace(str(CHECKED_OUT_PLAYBOOKS), "")
+    assert loaded_settings.origins == {
+        "state": f"{system_file}:1", "window": "NETDIAG_WINDOW"
     }  # fmt: skip
-    assert load_settings(environ={}, use_system_file=False).state != found.state
+    assert load_settings(environ={}, use_system_file=False).state != loaded_settings.state
     assert load_settings({"state": Path("x")}, {}).origins["state"] == "--state"
     (tmp_path / "own.toml").write_text("window = 6")
-    assert load_settings(environ={"NETDIAG_CONFIG": "own.toml"}).state != found.state
+    assert load_settings(environ={"NETDIAG_CONFIG": "own.toml"}).state != loaded_settings.state
     (tmp_path / "netdiag.toml").write_text("window = 7")
     assert load_settings(environ={}).window == 7
-    assert load_settings(environ={}).state != found.state
+    assert load_settings(environ={}).state != loaded_settings.state
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as another user")
 def test_settings_load_from_an_inaccessible_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`sudo -u netdiag netdiag doctor` is typed in root's own folder."""
     make_world_readable(tmp_path)
-    closed = tmp_path / "root"
-    machine = tmp_path / "etc" / "netdiag.toml"
-    closed.mkdir(0o700)
-    machine.parent.mkdir()
-    machine.write_text("window = 5\n")
-    monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", machine)
-    monkeypatch.chdir(closed)
+    private_directory = tmp_path / "root"
+    system_file = tmp_path / "etc" / "netdiag.toml"
+    private_directory.mkdir(0o700)
+    system_file.parent.mkdir()
+    system_file.write_text("window = 5\n")
+    monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", system_file)
+    monkeypatch.chdir(private_directory)
     os.seteuid(54322)
     try:
         assert load_settings(environ={}).window == 5
-        monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", closed / "netdiag.toml")
+        monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", private_directory / "netdiag.toml")
         with pytest.raises(ConfigError, match="run this as the bot's user"):
             load_settings(environ={})
     finally:
@@ -134,23 +142,29 @@ def test_unreadable_slack_secret_is_tolerated_but_an_unreadable_store_url_is_not
     url = tmp_path / "url"
     url.write_text("postgresql+asyncpg://netdiag:hunter2@db/netdiag\n")
     file.write_text(f'store = "file:{url}"\n[slack]\napp_token = "x"\nbot_token = "file:{tmp_path}/none"\n')
-    found = load_settings(environ={"NETDIAG_CONFIG": str(file)})
-    assert found.store == url.read_text().strip()
-    assert (found.slack_bot_token, found.origins["slack_app_token"]) == (None, f"{file}:3")
-    assert found.unread == {"slack_bot_token": f"{file}:4: cannot read {tmp_path}/none: No such file or directory"}
+    loaded_settings = load_settings(environ={"NETDIAG_CONFIG": str(file)})
+    assert loaded_settings.store == url.read_text().strip()
+    assert (loaded_settings.slack_bot_token, loaded_settings.origins["slack_app_token"]) == (None, f"{file}:3")
+    assert loaded_settings.unread == {
+        "slack_bot_token": f"{file}:4: cannot read {tmp_path}/none: No such file or directory"
+    }
     assert not load_settings(environ={"NETDIAG_CONFIG": str(file), "NETDIAG_SLACK_BOT_TOKEN": "x"}).unread
     monkeypatch.setenv("NETDIAG_CONFIG", str(file))
     monkeypatch.setenv("COLUMNS", "300")
-    shown = CliRunner().invoke(cli, ["settings"]).stdout
-    assert "postgresql+asyncpg://netdiag:***@db/netdiag" in shown
-    for hidden in ("netdiag:hun:ter2@db/x", "netdiag:hunter2/@db/x", "netdiag@/x?host=/run&password=hunter2"):
-        monkeypatch.setenv("NETDIAG_STORE", f"postgresql+asyncpg://{hidden}")
+    output = CliRunner().invoke(cli, ["settings"]).stdout
+    assert "postgresql+asyncpg://netdiag:***@db/netdiag" in output
+    for url_with_password in (
+        "netdiag:hun:ter2@db/x",
+        "netdiag:hunter2/@db/x",
+        "netdiag@/x?host=/run&password=hunter2",
+    ):
+        monkeypatch.setenv("NETDIAG_STORE", f"postgresql+asyncpg://{url_with_password}")
         assert "ter2" not in CliRunner().invoke(cli, ["settings"]).stdout
         assert "ter2" not in str(connect_database(os.environ["NETDIAG_STORE"]).url)
     monkeypatch.delenv("NETDIAG_STORE")
-    assert found.unread["slack_bot_token"] in shown
-    refused = CliRunner().invoke(cli, ["serve"])
-    assert str(refused.exception) == f"setting slack_bot_token: {found.unread['slack_bot_token']}"
+    assert loaded_settings.unread["slack_bot_token"] in output
+    serve_result = CliRunner().invoke(cli, ["serve"])
+    assert str(serve_result.exception) == f"setting slack_bot_token: {loaded_settings.unread['slack_bot_token']}"
     url.unlink()
     with pytest.raises(ConfigError, match="setting store: cannot read"):  # never another store instead
         load_settings(environ={"NETDIAG_CONFIG": str(file)})
@@ -158,11 +172,11 @@ def test_unreadable_slack_secret_is_tolerated_but_an_unreadable_store_url_is_not
 
 async def test_store_uses_the_configured_retention(tmp_path: Path) -> None:
     (tmp_path / "hosts.yaml").write_text("hosts: {here: {address: localhost, transport: local}}\n")
-    for days, kept in ((60, 1), (30, 0)):
-        chosen = load_settings(
+    for days, expected_faults in ((60, 1), (30, 0)):
+        loaded_settings = load_settings(
             {"state": tmp_path / "state", "inventory": tmp_path, "retention_faults": days}, environ={}
         )
-        async with open_app(chosen) as app:
+        async with open_app(loaded_settings) as app:
             now = app.clock.now()
             past = now - timedelta(days=40)
             fault = Fault(
@@ -178,4 +192,4 @@ async def test_store_uses_the_configured_retention(tmp_path: Path) -> None:
             )
             await app.store.history.put_faults([fault])
             await app.store.history.prune(now)
-            assert len(await app.store.history.faults(since=past - timedelta(days=1))) == kept
+            assert len(await app.store.history.faults(since=past - timedelta(days=1))) == expected_faults

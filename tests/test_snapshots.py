@@ -7,9 +7,9 @@ import yaml
 
 from tests import snapshots
 
-BEFORE = "# comment\ncases:\n  a:\n    given: &given {x: 1}\n"
+TEXT_BEFORE = "# comment\ncases:\n  a:\n    given: &given {x: 1}\n"
 ENTRY = "    says: |\n      old\n\n      text\n"
-AFTER = "\n  # another comment\n  b:\n    given: *given\n"
+TEXT_AFTER = "\n  # another comment\n  b:\n    given: *given\n"
 
 
 def test_a_difference_fails_and_writes_nothing(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -30,9 +30,9 @@ def test_an_update_changes_only_its_entry(
 ) -> None:
     monkeypatch.setenv("UPDATE_SNAPSHOTS", "1")
     file = tmp_path / "cases.yaml"
-    file.write_text(BEFORE + entry + AFTER)
+    file.write_text(TEXT_BEFORE + entry + TEXT_AFTER)
     snapshots.check_entry(file, ["cases", "a", "says"], "old\n\ntext\n" if entry else "", actual)
     updated = file.read_text("utf-8")
-    assert updated.startswith(BEFORE)
-    assert updated.endswith(AFTER)
+    assert updated.startswith(TEXT_BEFORE)
+    assert updated.endswith(TEXT_AFTER)
     assert yaml.safe_load(updated)["cases"]["a"].get("says", "") == actual

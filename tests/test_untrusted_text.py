@@ -1,6 +1,6 @@
 """What a host, a file or a person wrote stays text: each name goes through every way in and every way out.
 
-A new probe with names belongs into `READ`, a new command into `COMMANDS`.
+A new probe with names belongs into `PROBES_WITH_NAMES`, a new command into `COMMANDS`.
 """
 
 import asyncio
@@ -75,22 +75,22 @@ PROBES = catalog()
 assert commands.__all__, "importing them registers them"
 
 
-def squeeze(text: str) -> str:
+def remove_whitespace(text: str) -> str:
     return "".join(text.split())
 
 
-def shown(name: str) -> str:
+def as_displayed(name: str) -> str:
     """How a name reads wherever netdiag shows it, apart from blanks."""
-    return squeeze(sanitize_text(name))
+    return remove_whitespace(sanitize_text(name))
 
 
-def flat(text: str) -> str:
+def collapse_whitespace(text: str) -> str:
     return " ".join(text.split())
 
 
 # --- the ways in: hosts -----------------------------------------------------------------------------------------------
 
-READ: Mapping[str, tuple[str, str, str]] = {
+PROBES_WITH_NAMES: Mapping[str, tuple[str, str, str]] = {
     "acceptors": ("process", "blocked", "nginx"),
     "failing_flows": ("process", "failing-sockets", "backend"),
     "netns": ("process", "containers", "pause"),
@@ -119,7 +119,7 @@ READ: Mapping[str, tuple[str, str, str]] = {
     "vhost": ("machine", "three-machines", "web-1"),
 }
 """For each probe that reads names: what has the name, a case, and the name in it."""
-NO_NAMES = frozenset({
+PROBES_WITHOUT_NAMES = frozenset({
     "clock", "endpoints", "identity", "ipvs", "kernel_tables", "left_open", "listen_queues", "ports", "resolver",
     "silent_peers", "sysctl_net", "sysctl_keys", "tcp_ext", "tcp_retransmits",  # numbers, addresses, settings
     "kernel_log", "keepalived_log",  # free text: tests/probes/cases/kernel_log/hostile-name.yaml
@@ -140,14 +140,19 @@ NO_NAMES = frozenset({
 _FILE = re.compile(r"/proc/\d+/(?:task/\d+/)?(?:stat|comm):")
 
 
-FORBIDDEN = {"program": "\n", "interface": "\t\n\v\f\r /:", "setting": "\t\n\v\f\r /:{}", "machine": "\n/"}
+FORBIDDEN_CHARS_BY_KIND = {
+    "program": "\n",
+    "interface": "\t\n\v\f\r /:",
+    "setting": "\t\n\v\f\r /:{}",
+    "machine": "\n/",
+}
 """Characters that the kernel does not take in such a name, nor keepalived or libvirt in theirs. The probe itself writes
 the name of a program in one line.
 """
 
 
-def can_have(kind: str, name: str) -> bool:
-    return not any(char in FORBIDDEN.get(kind, "") for char in name)
+def is_valid_name(kind: str, name: str) -> bool:
+    return not any(char in FORBIDDEN_CHARS_BY_KIND.get(kind, "") for char in name)
 
 
 def rename(text: str, old: str, new: str) -> str:
@@ -159,34 +164,36 @@ def rename(text: str, old: str, new: str) -> str:
     return "\n".join(lines)
 
 
-def read(probe: str, case: str, old: str, new: str) -> Any:
+def read_renamed_facts(probe: str, case: str, old: str, new: str) -> Any:
     """The facts that a visit finds in recorded output, in which something has another name."""
-    given = yaml.load((CASES / probe / f"{case}.yaml").read_text(), yaml.CSafeLoader)
-    rows = given.get("readings") or [{key: given[key] for key in ("text", "uptime") if key in given}]
-    found = [Reading(**row | {"text": rename(row["text"], old, new)}) for row in rows]
-    samples = dict(zip(sample_numbers(PROBES[probe]), [*found, *found[-1:] * 3], strict=False))
+    case_data = yaml.load((CASES / probe / f"{case}.yaml").read_text(), yaml.CSafeLoader)
+    rows = case_data.get("readings") or [{key: case_data[key] for key in ("text", "uptime") if key in case_data}]
+    readings = [Reading(**row | {"text": rename(row["text"], old, new)}) for row in rows]
+    samples = dict(zip(sample_numbers(PROBES[probe]), [*readings, *readings[-1:] * 3], strict=False))
     (outcome,) = parse_readings(VisitOutput({probe: samples}, ended=True), [PROBES[probe]], root=True).values()
     assert not isinstance(outcome, Unknown), outcome.reason
     return [facts.model_dump(mode="json") for facts in outcome]
 
 
 def test_every_probe_is_classified_as_reading_names_or_not() -> None:
-    assert set(READ) | NO_NAMES == set(PROBES)
+    assert set(PROBES_WITH_NAMES) | PROBES_WITHOUT_NAMES == set(PROBES)
 
 
-@pytest.mark.parametrize("probe", READ)
+@pytest.mark.parametrize("probe", PROBES_WITH_NAMES)
 def test_a_host_is_read_whatever_its_processes_and_interfaces_are_named(probe: str) -> None:
-    kind, case, old = READ[probe]
-    expected = json.dumps(read(probe, case, old, "NAME"))
+    kind, case, old = PROBES_WITH_NAMES[probe]
+    expected = json.dumps(read_renamed_facts(probe, case, old, "NAME"))
     assert "NAME" in expected
     for name in NAMES:
-        if can_have(kind, name):
-            found = json.dumps(read(probe, case, old, name))
-            wanted = expected.replace("NAME", json.dumps(sanitize_text(escape_false_breaks(name)))[1:-1])
-            assert sorted(flat(found)) == sorted(flat(wanted)), f"{name!a}: the same facts, perhaps in another order"
+        if is_valid_name(kind, name):
+            actual_facts = json.dumps(read_renamed_facts(probe, case, old, name))
+            expected_facts = expected.replace("NAME", json.dumps(sanitize_text(escape_false_breaks(name)))[1:-1])
+            assert sorted(collapse_whitespace(actual_facts)) == sorted(collapse_whitespace(expected_facts)), (
+                f"{name!a}: the same facts, perhaps in another order"
+            )
 
 
-NAMED = """
+RENAMING_PROCESS = """
 import ctypes, json, subprocess, sys
 for line in sys.stdin:
     ctypes.CDLL(None).prctl(15, bytes.fromhex(line), 0, 0, 0)
@@ -201,17 +208,19 @@ SHELLS = {name: argv for name, *argv in (["dash"] * 2, ["bash"] * 2, ["busybox",
 @contextmanager
 def named_process(*command: str) -> Iterator[tuple[Popen[str], Callable[[str], tuple[str, str]]]]:
     """The process, and the function that gives it a name. That returns the start time and what the command printed."""
-    came = {**os.environ, "SSH_CONNECTION": "127.0.0.1 50000 127.0.0.1 22"}
-    with Popen([sys.executable, "-c", NAMED, *command], stdin=PIPE, stdout=PIPE, text=True, env=came) as process:
+    environment = {**os.environ, "SSH_CONNECTION": "127.0.0.1 50000 127.0.0.1 22"}
+    with Popen(
+        [sys.executable, "-c", RENAMING_PROCESS, *command], stdin=PIPE, stdout=PIPE, text=True, env=environment
+    ) as process:
         assert process.stdin is not None
         assert process.stdout is not None
 
-        def take(name: str) -> tuple[str, str]:
+        def set_name(name: str) -> tuple[str, str]:
             print(name.encode().hex(), file=process.stdin, flush=True)
-            began, output = json.loads(process.stdout.readline())  # type: ignore[union-attr]
-            return began, output
+            start_time, output = json.loads(process.stdout.readline())  # type: ignore[union-attr]
+            return start_time, output
 
-        yield process, take
+        yield process, set_name
         process.stdin.close()
 
 
@@ -220,16 +229,19 @@ def test_visit_finds_its_ssh_connection_despite_odd_ancestor_names(shell: str) -
     nonce = "0" * 32
     program = compose_program([units.PROBE], nonce=nonce, window=0.2)
     # as below sudo, which takes the variable away
-    with named_process("env", "-u", "SSH_CONNECTION", *SHELLS[shell], "-c", program) as (process, take):
+    with named_process("env", "-u", "SSH_CONNECTION", *SHELLS[shell], "-c", program) as (process, set_name):
         for name in list(NAMES)[list(SHELLS).index(shell) :: len(SHELLS)]:  # each shell has its share of the names
-            began, output = take(name)
+            start_time, output = set_name(name)
             outcome = parse_output(output.encode(), [units.PROBE], nonce=nonce, root=True)["units"]
             assert isinstance(outcome, tuple), outcome
-            way = outcome[-1].way_in
-            (found,) = (other for other in way.processes if other.pid == process.pid)
-            assert (found.start_time, squeeze(found.name)) == (int(began), shown(escape_false_breaks(name)))
-            assert way.processes[-1].pid == 1
-            assert (way.peer, way.port, way.device) == ("127.0.0.1", 22, "lo")
+            connection = outcome[-1].way_in
+            (ancestor,) = (other for other in connection.processes if other.pid == process.pid)
+            assert (ancestor.start_time, remove_whitespace(ancestor.name)) == (
+                int(start_time),
+                as_displayed(escape_false_breaks(name)),
+            )
+            assert connection.processes[-1].pid == 1
+            assert (connection.peer, connection.port, connection.device) == ("127.0.0.1", 22, "lo")
 
 
 @pytest.mark.parametrize("shell", SHELLS)
@@ -237,20 +249,22 @@ def test_a_change_finds_its_process_whatever_its_name(shell: str) -> None:
     # tests/probes/test_pid_files.py covers the search for the pid.
     find_service = READ_MAIN_PROCESS.replace(LIST_PID_FILES, 'list_pid_files() { echo "web $1"; }\n')
 
-    def ask(*command: str) -> str:
+    def run_command(*command: str) -> str:
         return collapse_blanks(subprocess.run(command, capture_output=True, text=True, check=True).stdout)
 
-    with named_process() as (process, take):
+    with named_process() as (process, set_name):
         for name in NAMES:
-            began, _ = take(name)
-            same = check_same_process(process.pid, int(began))
-            still = (*SHELLS[shell], "-c", READ_STATE, "sh", str(process.pid), began)
-            assert ask(*same.argv) == same.expect, name
-            assert ask(*still) == "runs", name
-            assert ask(*SHELLS[shell], "-c", find_service, "sh", str(process.pid)) == f"{process.pid}:{began}", name
+            start_time, _ = set_name(name)
+            identity_check = check_same_process(process.pid, int(start_time))
+            state_command = (*SHELLS[shell], "-c", READ_STATE, "sh", str(process.pid), start_time)
+            assert run_command(*identity_check.argv) == identity_check.expect, name
+            assert run_command(*state_command) == "runs", name
+            assert (
+                run_command(*SHELLS[shell], "-c", find_service, "sh", str(process.pid)) == f"{process.pid}:{start_time}"
+            ), name
         process.terminate()
         process.wait()
-        assert ask(*still) == "ended"
+        assert run_command(*state_command) == "ended"
 
 
 # --- the ways in: files and alerts ------------------------------------------------------------------------------------
@@ -264,9 +278,9 @@ def test_a_comment_in_an_inventory_ends_where_its_line_does(tmp_path: Path, file
 
 
 def test_alert_names_and_summaries_are_sanitized() -> None:
-    sent = ({"labels": {"alertname": name}, "annotations": {"summary": name}} for name in NAMES)
-    found = Delivery.parse(make_body(*sent))
-    assert [(alert.name, alert.summary) for alert in found.alerts] == [(sanitize_text(name),) * 2 for name in NAMES]
+    raw_alerts = ({"labels": {"alertname": name}, "annotations": {"summary": name}} for name in NAMES)
+    delivery = Delivery.parse(make_body(*raw_alerts))
+    assert [(alert.name, alert.summary) for alert in delivery.alerts] == [(sanitize_text(name),) * 2 for name in NAMES]
 
 
 # --- the ways out: commands -------------------------------------------------------------------------------------------
@@ -312,7 +326,7 @@ COMMANDS: Sequence[tuple[str, Sequence[str], str]] = (
     ("record host-2 socket-fds", NAMES[2:3], ""),
 )
 """Each command, the names that it must show, and its other format."""
-NO_COMMANDS = frozenset({
+EXEMPT_COMMANDS = frozenset({
     "approve", "propose", "revert", "changes settle", "silence end", "expected remove",  # print as `deny` and `add` do
     "diagnose", "hosts", "rollback",  # the same functions as `run`, `inventory list` and `revert`
     "runbooks",  # needs a host with declarations; it prints `Text` from `sanitize_text`
@@ -324,16 +338,16 @@ NO_COMMANDS = frozenset({
 })  # fmt: skip
 
 
-def list_commands(group: Any, above: str = "") -> Iterator[str]:
+def list_commands(group: Any, prefix: str = "") -> Iterator[str]:
     for name, command in group.commands.items():
-        yield from list_commands(command, f"{name} ") if hasattr(command, "commands") else (f"{above}{name}",)
+        yield from list_commands(command, f"{name} ") if hasattr(command, "commands") else (f"{prefix}{name}",)
 
 
 def test_every_command_is_classified_as_printing_names_or_not() -> None:
-    known = {
+    tested_commands = {
         name for name in list_commands(get_command(cli)) for words, *_ in COMMANDS if f"{words} ".startswith(f"{name} ")
     }
-    assert known | NO_COMMANDS == set(list_commands(get_command(cli)))
+    assert tested_commands | EXEMPT_COMMANDS == set(list_commands(get_command(cli)))
 
 
 @pytest.fixture(scope="module")
@@ -344,24 +358,26 @@ def installation(tmp_path_factory: pytest.TempPathFactory) -> Path:
     (installation / "inventory").mkdir()
     hosts = {}
     sweeps = {}
-    tape = load_recording((RECORDINGS / "node-4.yaml").read_text(), "node-4.yaml")
+    recording = load_recording((RECORDINGS / "node-4.yaml").read_text(), "node-4.yaml")
     for number, name in enumerate(NAMES):
         probes = {
             probe: tuple(
                 replace(reading, text=rename(reading.text, "(legacy-api)", f"({name})")) for reading in readings
             )
-            for probe, readings in tape.probes.items()
+            for probe, readings in recording.probes.items()
         }
         (installation / "inventory" / f"{number}.yaml").write_text(
-            dump_recording(tape.model_copy(update={"probes": probes}))
+            dump_recording(recording.model_copy(update={"probes": probes}))
         )
         hosts[f"host-{number}"] = {"transport": "replay", "recording": f"{number}.yaml", "labels": {"by": name}}
         sweeps[f"s-{number}"] = {"every": "1h", "target": f"host-{number}", "title": name, "playbooks": ["socket-fds"]}
         finding = {"id": f"odd-{number}", "title": name, "when": "false", "severity": "info", "say": "x"}
-        book = {"name": f"odd-{number}", "title": name, "about": name, "probes": ["clock"], "findings": [finding]}
-        (installation / "playbooks" / f"odd-{number}.yaml").write_text(yaml.safe_dump(book))
-    for book in ("socket-fds", "acceptors", "listen-queue", "retransmits", "syn-flood", "tcp-memory"):
-        (installation / "playbooks" / f"{book}.yaml").write_text((ROOT / "playbooks" / f"{book}.yaml").read_text())
+        playbook = {"name": f"odd-{number}", "title": name, "about": name, "probes": ["clock"], "findings": [finding]}
+        (installation / "playbooks" / f"odd-{number}.yaml").write_text(yaml.safe_dump(playbook))
+    for playbook in ("socket-fds", "acceptors", "listen-queue", "retransmits", "syn-flood", "tcp-memory"):
+        (installation / "playbooks" / f"{playbook}.yaml").write_text(
+            (ROOT / "playbooks" / f"{playbook}.yaml").read_text()
+        )
     (installation / "inventory" / "hosts.yaml").write_text(yaml.safe_dump({"hosts": hosts}))
     (installation / "inventory" / "sweeps.yaml").write_text(yaml.safe_dump({"sweeps": sweeps}))
     (installation / "inventory" / "policy.yaml").write_text(POLICY.replace("ME", terminal_actor().id))
@@ -378,35 +394,36 @@ halt: {people: 1}
 
 
 async def _fill_store(installation: Path) -> None:
-    chosen = load_settings({"state": installation / "state", "inventory": installation / "inventory"}, environ={})
-    async with open_app(chosen) as app:
-        me = await app.directory.get_account(terminal_actor().key)
+    settings = load_settings({"state": installation / "state", "inventory": installation / "inventory"}, environ={})
+    async with open_app(settings) as app:
+        account = await app.directory.get_account(terminal_actor().key)
         now = app.clock.now()
         for name in REASONS:
-            await app.operations.halt(me, name)
-            await app.silence_service().add(SilenceRequest("all", "*", 3600, name), me)
-            unused = join_words(["interface-down", f"interface={sanitize_text(name)}"])
-            await app.silence_service().add(SilenceRequest("host-0", unused, None, name), me)
-        await app.operations.resume(me)
+            await app.operations.halt(account, name)
+            await app.silence_service().add(SilenceRequest("all", "*", 3600, name), account)
+            selector = join_words(["interface-down", f"interface={sanitize_text(name)}"])
+            await app.silence_service().add(SilenceRequest("host-0", selector, None, name), account)
+        await app.operations.resume(account)
         for number, name in enumerate(NAMES):
-            made = build_change(
+            change = build_change(
                 id=f"c{number:07}",
                 host=f"host-{number}",
                 plan=make_plan().model_copy(update={"summary": name}),
                 now=now,
             )
-            asked = create_proposal(
-                made, make_conditions(now, host=app.inventory.hosts[made.host]), requester=me.actor.key
+            proposal = create_proposal(
+                change, make_conditions(now, host=app.inventory.hosts[change.host]), requester=account.actor.key
             )
-            assert isinstance(asked, Transitioned)
-            await app.store.create(asked.record, asked.events)
-            used = Measure(id="process-descriptors", playbook="socket-fds", scope={"process": name}, value=3)
+            assert isinstance(proposal, Transitioned)
+            await app.store.create(proposal.record, proposal.events)
+            measure = Measure(id="process-descriptors", playbook="socket-fds", scope={"process": name}, value=3)
             fault = Fault(
-                host=made.host, fingerprint="f", id="close-wait-leak", playbook="socket-fds", severity=Severity.WARNING,
+                host=change.host, fingerprint="f", id="close-wait-leak", playbook="socket-fds",
+                severity=Severity.WARNING,
                 summary=name, stage=FaultStage.OPEN, first=now, since=now, last=now,
             )  # fmt: skip
-            seen = HostReport(host=made.host, status=Status.OK, measures=(used,))
-            await app.store.history.save_results(VisitResults(now, f"r{number}", [seen], [fault]))
+            report = HostReport(host=change.host, status=Status.OK, measures=(measure,))
+            await app.store.history.save_results(VisitResults(now, f"r{number}", [report], [fault]))
 
 
 @pytest.fixture
@@ -422,15 +439,17 @@ def netdiag(installation: Path, monkeypatch: pytest.MonkeyPatch, restored_logs: 
 def test_a_command_shows_every_name_as_text(
     netdiag: Callable[[str], Any], words: str, names: Sequence[str], other: str
 ) -> None:
-    done = netdiag(words)
-    assert done.exception is None or isinstance(done.exception, SystemExit), done.exception
-    assert find_control_characters(done.output) == []
-    assert [name for name in names if shown(name) not in squeeze(done.stdout)] == []
+    result = netdiag(words)
+    assert result.exception is None or isinstance(result.exception, SystemExit), result.exception
+    assert find_control_characters(result.output) == []
+    assert [name for name in names if as_displayed(name) not in remove_whitespace(result.stdout)] == []
     if other:
-        again = netdiag(f"{words} --format {other}")
-        assert find_control_characters(again.output) == []
-        output = squeeze(" ".join(texts(json.loads(again.stdout))))
-        assert [name for name in names if squeeze(name) not in output and shown(name) not in output] == []
+        json_result = netdiag(f"{words} --format {other}")
+        assert find_control_characters(json_result.output) == []
+        output = remove_whitespace(" ".join(texts(json.loads(json_result.stdout))))
+        assert [
+            name for name in names if remove_whitespace(name) not in output and as_displayed(name) not in output
+        ] == []
 
 
 def test_errors_and_files_are_printed_without_terminal_control_sequences(
@@ -440,11 +459,13 @@ def test_errors_and_files_are_printed_without_terminal_control_sequences(
     terminal.print_file(text)
     assert capsys.readouterr().out == text, "exact when piped"
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
-    for say in (terminal.print_file, terminal.print_line, terminal.print_error, terminal.print_note):
-        say(text)
-        printed = capsys.readouterr()
-        assert find_control_characters(printed.out + printed.err) == []
-        assert [name for name in NAMES if shown(name) not in squeeze(printed.out + printed.err)] == []
+    for print_function in (terminal.print_file, terminal.print_line, terminal.print_error, terminal.print_note):
+        print_function(text)
+        captured = capsys.readouterr()
+        assert find_control_characters(captured.out + captured.err) == []
+        assert [
+            name for name in NAMES if as_displayed(name) not in remove_whitespace(captured.out + captured.err)
+        ] == []
 
 
 # --- the other ways out -----------------------------------------------------------------------------------------------
@@ -455,8 +476,10 @@ def test_slack_gets_every_name_as_text(netdiag: Callable[[str], Any]) -> None:
     evidence = [message for host in report.hosts for message in host_messages(host, report)]
     for message in (report_message(report), *evidence):
         assert find_unescaped_markup(message.text, message.blocks, frozenset({report.asker})) == []
-    output = squeeze(" ".join([*texts([join_runs(message.blocks) for message in evidence]), full_report_text(report)]))
-    assert [name for name in NAMES if shown(name) not in output] == []
+    output = remove_whitespace(
+        " ".join([*texts([join_runs(message.blocks) for message in evidence]), full_report_text(report)])
+    )
+    assert [name for name in NAMES if as_displayed(name) not in output] == []
 
 
 def test_check_and_script_output_is_sanitized() -> None:
@@ -474,17 +497,19 @@ def test_check_and_script_output_is_sanitized() -> None:
 
 @pytest.mark.parametrize("name", REASONS, ids=ascii)
 def test_slack_gets_an_expected_finding_and_a_watch_as_text(name: str) -> None:
-    found = fake_slack.make_finding(title=name, harm=name, scope={"rule": name})
-    sick = fake_slack.host(status=Status.CRITICAL, findings=(found,))
-    (candidate,) = list_candidates([sick])
-    entry = Silence("s1", sick.host, candidate.findings, "terminal:me", name, fake_slack.NOW, FOREVER)
-    accepted = separate_expected(sick, Host(name=sick.host, address="192.0.2.1"), [entry], (), fake_slack.NOW)
-    assert accepted.expected
+    finding = fake_slack.make_finding(title=name, harm=name, scope={"rule": name})
+    faulty_host = fake_slack.host(status=Status.CRITICAL, findings=(finding,))
+    (candidate,) = list_candidates([faulty_host])
+    entry = Silence("s1", faulty_host.host, candidate.findings, "terminal:me", name, fake_slack.NOW, FOREVER)
+    separated_report = separate_expected(
+        faulty_host, Host(name=faulty_host.host, address="192.0.2.1"), [entry], (), fake_slack.NOW
+    )
+    assert separated_report.expected
     parts = [
         build_expected_form([candidate], candidate, EvidenceOrigin("r1", "C1", "1.1"))["blocks"],
         format_expected([entry], "/netdiag").blocks,
-        list(build_expected_lines(build_verdict(fake_slack.make_report(accepted)))),
-        build_watch_summary(merge_visits([fake_slack.make_report(sick)])),
+        list(build_expected_lines(build_verdict(fake_slack.make_report(separated_report)))),
+        build_watch_summary(merge_visits([fake_slack.make_report(faulty_host)])),
     ]
     for blocks in parts:
         assert blocks
@@ -496,7 +521,9 @@ def test_a_generated_page_shows_a_name_as_text(name: str) -> None:
     parsed = MarkdownIt().enable(["table", "strikethrough"]).parse(f"- {format_prose(f'a {name} b')}")
     parts = [part for token in parsed for part in token.children or ()]
     assert {part.type for part in parts} <= {"text", "code_inline"}, "code between backticks stays code"
-    assert squeeze("".join(part.content for part in parts)) == squeeze(f"a{sanitize_text(name)}b").replace("`", "")
+    assert remove_whitespace("".join(part.content for part in parts)) == remove_whitespace(
+        f"a{sanitize_text(name)}b"
+    ).replace("`", "")
 
 
 @pytest.mark.parametrize("name", NAMES, ids=ascii)
@@ -515,9 +542,9 @@ def test_name_cannot_forge_a_log_entry(name: str, form: str, capsys: pytest.Capt
     configure_logging(load_settings({"log_format": form}, environ={}))
     structlog.get_logger().warning("odd", said=name, several=[name])
     structlog.get_logger().error("failed", exc_info=ValueError(name))
-    printed = capsys.readouterr().err
-    assert find_control_characters(printed) == []
-    assert len(re.findall(r"(?m)^\S", printed)) == 2, "what belongs to an entry is indented"
+    captured = capsys.readouterr().err
+    assert find_control_characters(captured) == []
+    assert len(re.findall(r"(?m)^\S", captured)) == 2, "what belongs to an entry is indented"
 
 
 def test_chart_draws_unusual_names_without_errors() -> None:

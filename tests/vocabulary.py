@@ -8,7 +8,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).parents[1]
 PACKAGES = ("bot", "netdiag_demo", "benchmarks", "tests")
-OLD_CODE = ("bot/compat/", "tests/compat/programs/", "bot/adapters/store/migrations/")
+EXEMPT_DIRECTORIES = ("bot/compat/", "tests/compat/programs/", "bot/adapters/store/migrations/")
 
 REPLACEMENTS = {
     "annals": "fault_history",
@@ -36,7 +36,7 @@ STANDARD_PHRASES = re.compile(r"looks?_(up|like)|fire_time")
 SYSTEMD_DIRECTORIES = ("bot/probes/", "netdiag_demo/", "tests/probes/", "tests/machines/", "tests/safety/")
 """In these directories, the journal is systemd's."""
 
-RELEASED = {
+RELEASED_NAMES_BY_FILE = {
     "bot/adapters/slack/views/alert.py": {"told_by"},
     "bot/adapters/slack/views/answers.py": {"said"},
     "bot/app/doctor_finding.py": {"remedy"},
@@ -80,7 +80,7 @@ def split_words(name: str) -> set[str]:
 
 def list_problems(path: str, source: str) -> Iterator[str]:
     for line, name in [(1, Path(path).stem), *list_definitions(source)]:
-        if name in RELEASED.get(path, ()):
+        if name in RELEASED_NAMES_BY_FILE.get(path, ()):
             continue
         for word in split_words(name) & REPLACEMENTS.keys():
             if word != "journal" or not path.startswith(SYSTEMD_DIRECTORIES):
@@ -92,7 +92,7 @@ def main() -> int:
     for package in PACKAGES:
         for file in sorted((ROOT / package).rglob("*.py")):
             path = file.relative_to(ROOT).as_posix()
-            if not path.startswith(OLD_CODE):
+            if not path.startswith(EXEMPT_DIRECTORIES):
                 problems += list_problems(path, file.read_text("utf-8"))
     for problem in problems:
         print(problem)

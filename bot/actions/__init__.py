@@ -11,7 +11,7 @@ from bot import probes
 from bot.core.change.action import Action
 from bot.probes._packages import ACTIONS_GROUP, describe_shadowed, load_plugins
 
-_NAME = re.compile(r"[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)+")
+_ACTION_NAME = re.compile(r"[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)+")
 
 
 def catalog() -> "MappingProxyType[str, Action[Any]]":
@@ -45,13 +45,13 @@ def _load_builtin() -> Mapping[str, Action[Any]]:
 
 def _load_plugins() -> tuple[Mapping[str, Action[Any]], Sequence[str]]:
     def list_problems(action: Action[Any]) -> Iterator[str]:
-        if not _NAME.fullmatch(action.name):
+        if not _ACTION_NAME.fullmatch(action.name):
             yield "its name must have a dot, as in service.reload"
         if not action.title:
             yield "it has no `title`"
         probe_catalog = probes.catalog()
-        reads = (*action.reads, *action.reads_late)
-        for name in reads:
+        probe_names = (*action.reads, *action.reads_late)
+        for name in probe_names:
             if name not in probe_catalog:
                 yield f'it reads "{name}", which is no probe'
 

@@ -8,7 +8,7 @@ from pydantic import Field
 
 from bot.core.change.action import Params, Refused
 from bot.core.change.change import Argv, CompareMode, HostCheck
-from bot.core.change.command import START_TIME
+from bot.core.change.command import START_TIME_AWK
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
@@ -50,11 +50,11 @@ class NamespaceParams(Params):
     """The network namespace: "host" or its inode. A typed request can also name a pod or container."""
 
 
-def require_facts(snapshot: Snapshot, probe: str, kind: type[F]) -> F | Refused:
+def require_facts(snapshot: Snapshot, probe: str, facts_type: type[F]) -> F | Refused:
     facts = snapshot.facts(probe)
     if isinstance(facts, Unknown):
         return Refused(f"the change cannot be planned without the facts of {probe}: {facts.reason}")
-    if not isinstance(facts, kind):
+    if not isinstance(facts, facts_type):
         return Refused(f"the change cannot be planned: {probe} returned unexpected facts ({type(facts).__name__})")
     return facts
 
@@ -62,7 +62,7 @@ def require_facts(snapshot: Snapshot, probe: str, kind: type[F]) -> F | Refused:
 def check_same_process(pid: int, start_time: int) -> HostCheck:
     """Check that the process is still the same one. A pid can be reused, but not together with its start time."""
     return HostCheck(
-        about=f"start time of process {pid}", argv=("awk", START_TIME, f"/proc/{pid}/stat"), expect=str(start_time)
+        about=f"start time of process {pid}", argv=("awk", START_TIME_AWK, f"/proc/{pid}/stat"), expect=str(start_time)
     )
 
 
@@ -74,10 +74,10 @@ def find_namespace(facts: NetnsFacts, netns: str) -> Namespace | None:
 
 
 def require_facts_of_namespace(
-    snapshot: Snapshot, netns: str, probe: str, kind: type[F]
+    snapshot: Snapshot, netns: str, probe: str, facts_type: type[F]
 ) -> tuple[Namespace, F] | Refused:
     netns_facts = require_facts(snapshot, "netns", NetnsFacts)
-    facts = require_facts(snapshot, probe, kind)
+    facts = require_facts(snapshot, probe, facts_type)
     if isinstance(netns_facts, Refused):
         return netns_facts
     if isinstance(facts, Refused):
@@ -101,9 +101,11 @@ def format_owner(namespace: Namespace, snapshot: Snapshot) -> str:
         return ""
     facts = snapshot.facts("netns")
     namespaces = facts.namespaces.values() if isinstance(facts, NetnsFacts) else ()
-    short = _shorten_label(namespace)
-    same_label = [other for other in namespaces if other.id != namespace.id and _shorten_label(other) == short]
-    return namespace.label if same_label else short
+    short_label = _shorten_label(namespace)
+    namespaces_with_same_label = [
+        other for other in namespaces if other.id != namespace.id and _shorten_label(other) == short_label
+    ]
+    return namespace.label if namespaces_with_same_label else short_label
 
 
 def _shorten_label(namespace: Namespace) -> str:

@@ -4,7 +4,7 @@ import re
 import shlex
 from collections.abc import Sequence
 
-from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_host_network, reason_to_keep_process
+from bot.actions._ssh_protection import explain_protected_host_network, explain_protected_process, read_ssh_connection
 from bot.core.change.action import Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
@@ -17,20 +17,20 @@ WATCH_SECONDS = 5
 """Seconds that the container must stay up after the restart."""
 STEP_TIMEOUT_SECONDS = 300
 """The container's own stop timeout applies, which can be minutes for a database."""
-MAX_DEPENDENTS = 8
+MAX_CONTAINERS_SHARING_NETWORK = 8
 _MIN_ID_DIGITS = 12
-_TYPES = {"name": "[A-Za-z0-9][A-Za-z0-9_.-]*", "user": "[A-Za-z_][A-Za-z0-9_.@-]*"}
+_PLACEHOLDER_PATTERNS = {"name": "[A-Za-z0-9][A-Za-z0-9_.-]*", "user": "[A-Za-z_][A-Za-z0-9_.@-]*"}
 
 # The scripts take the container's name and the pid of its first process. An engine also accepts the beginning of an ID
 # as a name, so the name is compared: otherwise the gate's rule for one container would cover others.
-_STATE = (
+_STATE_FUNCTIONS = (
     'name=$1 pid=$2; inspect() { engine container inspect -f "$1" "$name"; }; '
     'state() { found=$(inspect "{{.Name}} {{.State.Status}} {{.State.Pid}}"); case ${found#/} in '
     '"$name running $pid") echo unchanged ;; "$name running "*) echo restarted ;; *) echo down ;; esac; }'
 )
-_DOCKER = 'engine() { docker -H unix:///run/docker.sock "$@"; }'
+_DOCKER_FUNCTION = 'engine() { docker -H unix:///run/docker.sock "$@"; }'
 # With INVOCATION_ID, Podman would leave the container's monitor in the cgroup of the service that netdiag runs in.
-_PODMAN = 'unset INVOCATION_ID; engine() { podman "$@"; }'
+_PODMAN_FUNCTION = 'unset INVOCATION_ID; engine() { podman "$@"; }'
 _RESTART_WITH_ENGINE = 'restart() { engine restart "$name"; }'
 # `podman restart` ends the container's monitor. If that is the main process of a unit, as with Quadlet, systemd then
 # removes the container. It can also leave a container stopped, because the old pasta still holds the published ports.
@@ -61,12 +61,16 @@ def _run_as_user(script: str) -> str:
     )
 
 
-_READ_PODMAN = f"{_PODMAN}; {_STATE}; state 2>/dev/null"
-_RESTART_PODMAN = f"{_PODMAN}; {_STATE}; {_RESTART_WITH_UNIT}; {_RESTART_AND_WATCH}"
-READ_STATE = {"docker": f"{_DOCKER}; {_STATE}; state", "podman": _READ_PODMAN, "rootless": _run_as_user(_READ_PODMAN)}
+_READ_PODMAN = f"{_PODMAN_FUNCTION}; {_STATE_FUNCTIONS}; state 2>/dev/null"
+_RESTART_PODMAN = f"{_PODMAN_FUNCTION}; {_STATE_FUNCTIONS}; {_RESTART_WITH_UNIT}; {_RESTART_AND_WATCH}"
+READ_STATE_SCRIPTS = {
+    "docker": f"{_DOCKER_FUNCTION}; {_STATE_FUNCTIONS}; state",
+    "podman": _READ_PODMAN,
+    "rootless": _run_as_user(_READ_PODMAN),
+}
 """sh: prints whether container $1 is still running as pid $2 ("unchanged"), has "restarted", or is "down"."""
-RESTART = {
-    "docker": f"{_DOCKER}; {_STATE}; {_RESTART_WITH_ENGINE}; {_RESTART_AND_WATCH}",
+RESTART_SCRIPTS = {
+    "docker": f"{_DOCKER_FUNCTION}; {_STATE_FUNCTIONS}; {_RESTART_WITH_ENGINE}; {_RESTART_AND_WATCH}",
     "podman": _RESTART_PODMAN,
     "rootless": _run_as_user(_RESTART_PODMAN),
 }
@@ -83,13 +87,13 @@ def find_container(name_or_id: str, facts: ContainerEngineFacts) -> Container | 
         ]
     if len(matches) == 1:
         return matches[0]
-    similar = [
+    similar_labels = [
         container.label
         for container in facts.containers
         if name_or_id in (container.name, container.service) or container.id.startswith(name_or_id)
     ]
-    if similar:
-        hint = f"did you mean {' or '.join(similar[:3])}?"
+    if similar_labels:
+        hint = f"did you mean {' or '.join(similar_labels[:3])}?"
     else:
         hint = "; ".join(facts.unseen[:3])
     reason = f"this host has no Docker or Podman container {name_or_id}"
@@ -102,7 +106,7 @@ def plan_restart(name_or_id: str, facts: ContainerEngineFacts, snapshot: Snapsho
         return container
     # These would be left behind in the old network namespace, without an interface.
     dependents = [other for other in facts.containers if other.state == "running" and _shares_network(other, container)]
-    if len(dependents) > MAX_DEPENDENTS:
+    if len(dependents) > MAX_CONTAINERS_SHARING_NETWORK:
         return Refused(f"{len(dependents)} containers share the network of {container.label}", final=True)
     for affected_container in (container, *dependents):
         if reason := _reason_to_refuse(affected_container, facts, snapshot):
@@ -115,40 +119,42 @@ def _shares_network(container: Container, owner: Container) -> bool:
 
 
 def _reason_to_refuse(container: Container, facts: ContainerEngineFacts, snapshot: Snapshot) -> str | None:
-    states = [
+    engine_states = [
         engine.state for engine in facts.engines if (engine.engine, engine.user) == (container.engine, container.user)
     ]
-    if states != ["ok"]:
+    if engine_states != ["ok"]:
         return f"the engine of {container.label} could not be read: {'; '.join(facts.unseen[:3])}"
     if container.state != "running":
         return f"{container.label} is not running: its state is {container.state}"
     if orchestrator := container.find_orchestrator():
         return f"{container.label} is managed by {orchestrator}, so it must be restarted there"
-    if container.user and not re.fullmatch(_TYPES["user"], container.user):
+    if container.user and not re.fullmatch(_PLACEHOLDER_PATTERNS["user"], container.user):
         return f"the owner of {container.label} has no user name"
     ssh_connection = read_ssh_connection(snapshot)
     sockets = snapshot.facts("socket_fds")
     processes = sockets.processes if isinstance(sockets, SocketFdsFacts) else ()
     reasons = [
-        reason_to_keep_process(process.pid, process.process, ssh_connection)
+        explain_protected_process(process.pid, process.process, ssh_connection)
         for process in processes
         if process.container == container.label
     ]
     if container.network_mode == "host" and not container.user:
-        reasons.append(reason_to_keep_host_network(container.label, ssh_connection))
+        reasons.append(explain_protected_host_network(container.label, ssh_connection))
     return next(filter(None, reasons), None)
 
 
 def _build_plan(container: Container, dependents: Sequence[Container]) -> Plan:
-    affected = [container, *dependents]
-    names = ", ".join(target.label for target in affected)
+    affected_containers = [container, *dependents]
+    names = ", ".join(target.label for target in affected_containers)
     return Plan(
-        steps=tuple((*_build_script_call(RESTART, target), str(WATCH_SECONDS)) for target in affected),
-        told=tuple(_describe_step(target, container) for target in affected),
-        takes=WATCH_SECONDS * len(affected),
+        steps=tuple(
+            (*_build_script_call(RESTART_SCRIPTS, target), str(WATCH_SECONDS)) for target in affected_containers
+        ),
+        told=tuple(_describe_step(target, container) for target in affected_containers),
+        takes=WATCH_SECONDS * len(affected_containers),
         step_limit=STEP_TIMEOUT_SECONDS,
-        precondition=tuple(_check_state(target, "unchanged") for target in affected),
-        verify=tuple(_check_state(target, "restarted") for target in affected),
+        precondition=tuple(_check_state(target, "unchanged") for target in affected_containers),
+        verify=tuple(_check_state(target, "restarted") for target in affected_containers),
         risk=Risk.HIGH,
         summary=f"restart {container.engine.capitalize()} container{'s' if dependents else ''} {names}",
         title=f"restart {names}",
@@ -167,20 +173,22 @@ def _build_script_call(scripts: dict[str, str], container: Container) -> Argv:
 
 
 def _check_state(container: Container, state: str) -> HostCheck:
-    return HostCheck(about=f"container {container.label}", argv=_build_script_call(READ_STATE, container), expect=state)
+    return HostCheck(
+        about=f"container {container.label}", argv=_build_script_call(READ_STATE_SCRIPTS, container), expect=state
+    )
 
 
-def _describe_step(container: Container, first: Container) -> str:
-    owner = f" as {container.user}" if container.user else ""
+def _describe_step(container: Container, network_owner: Container) -> str:
+    user_note = f" as {container.user}" if container.user else ""
     if container.engine == "podman":
-        unit = ", or restarts its systemd unit if it has one"
+        unit_note = ", or restarts its systemd unit if it has one"
     else:
-        unit = ""
-    if container is first:
+        unit_note = ""
+    if container is network_owner:
         reason = ""
     else:
-        reason = f" It uses the network namespace of {first.label}."
-    return f"Runs `{container.engine} restart {container.name}`{owner}{unit}.{reason}"
+        reason = f" It uses the network namespace of {network_owner.label}."
+    return f"Runs `{container.engine} restart {container.name}`{user_note}{unit_note}.{reason}"
 
 
 def _describe_network(container: Container) -> str:
@@ -191,16 +199,21 @@ def _describe_network(container: Container) -> str:
     return "It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change."
 
 
-def _declare(variant: str, arguments: str, target: str) -> tuple[Command, Command]:
+def _declare_commands(variant: str, arguments: str, target: str) -> tuple[Command, Command]:
     """The check needs a rule too, because it runs the engine."""
     return (
-        Command("read", write_script_call(READ_STATE[variant], arguments), target, types=_TYPES),
-        Command("change", write_script_call(RESTART[variant], f"{arguments} <seconds>"), target, types=_TYPES),
+        Command("read", write_script_call(READ_STATE_SCRIPTS[variant], arguments), target, types=_PLACEHOLDER_PATTERNS),
+        Command(
+            "change",
+            write_script_call(RESTART_SCRIPTS[variant], f"{arguments} <seconds>"),
+            target,
+            types=_PLACEHOLDER_PATTERNS,
+        ),
     )
 
 
 COMMANDS = (
-    *_declare("docker", "<name> <pid>", "<name>"),
-    *_declare("podman", "<name> <pid>", "<name>"),
-    *_declare("rootless", "<user> <name> <pid>", "<name>@<user>"),
+    *_declare_commands("docker", "<name> <pid>", "<name>"),
+    *_declare_commands("podman", "<name> <pid>", "<name>"),
+    *_declare_commands("rootless", "<user> <name> <pid>", "<name>@<user>"),
 )

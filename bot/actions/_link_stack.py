@@ -23,9 +23,9 @@ RESTORE_STACKED = (
 )
 """sh: sets the MTU of interface $2 to $3, if it is stacked on $1. The gate's rule for $1 therefore covers no others."""
 
-FOLLOWS_PARENT = ("vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec")
-MACSEC_OVERHEAD = 32
-MAX_STACKED = 40
+KINDS_FOLLOWING_PARENT_MTU = ("vlan", "macvlan", "macvtap", "ipvlan", "ipvtap", "macsec")
+MACSEC_OVERHEAD_BYTES = 32
+MAX_STACKED_INTERFACES = 40
 """Each takes two of the 100 records in a request to the gate."""
 
 
@@ -33,27 +33,35 @@ def list_upper_links(links: Mapping[str, str], dev: str) -> list[str]:
     """The interface and all that depend on it, lowest first: its bridge or bond, its VLANs, and so on."""
     names = [dev]
     # The list grows during the loop, which makes this a breadth-first search.
-    for lower in names:
-        children = [key.removesuffix(" parent") for key in links if key.endswith(" parent") and links[key] == lower]
-        names += [name for name in (links.get(f"{lower} master"), *children) if name and name not in names]
+    for lower_link in names:
+        children = [
+            key.removesuffix(" parent") for key in links if key.endswith(" parent") and links[key] == lower_link
+        ]
+        names += [name for name in (links.get(f"{lower_link} master"), *children) if name and name not in names]
     return names
 
 
-def restore_stacked(
-    plan: Plan, netns_config: NamespaceConfig, mtu: tuple[str, int], read_argv: Argv, snapshot: Snapshot
+def add_stacked_mtu_rollback(
+    plan: Plan, netns_config: NamespaceConfig, dev_and_mtu: tuple[str, int], read_argv: Argv, snapshot: Snapshot
 ) -> Plan | Refused:
-    """Extend the rollback of setting `mtu` (interface, value). `read_argv` prints an attribute of an interface."""
-    (dev, new_mtu) = mtu
+    """Extend the rollback of setting `dev_and_mtu` (interface, value).
+
+    `read_argv` prints an attribute of an interface.
+    """
+    (dev, new_mtu) = dev_and_mtu
     links = netns_config.parts["link"]
     if new_mtu > int(links[f"{dev} mtu"]):
         return plan
-    uppers = list_upper_links(links, dev)
-    if other := _find_in_other_netns(netns_config, uppers, new_mtu, snapshot):
-        return Refused(f"{other} may be stacked on {dev}, and a rollback could not restore its MTU")
-    lowered = {name: links[f"{name} mtu"] for name in uppers[1:] if _is_lowered(links, name, new_mtu)}
-    if len(lowered) > MAX_STACKED:
-        return Refused(f"{len(lowered)} interfaces are stacked on {dev}, and a rollback can restore {MAX_STACKED}")
-    if not lowered:
+    upper_links = list_upper_links(links, dev)
+    if foreign_link := _find_in_other_netns(netns_config, upper_links, new_mtu, snapshot):
+        return Refused(f"{foreign_link} may be stacked on {dev}, and a rollback could not restore its MTU")
+    old_mtu_by_link = {name: links[f"{name} mtu"] for name in upper_links[1:] if _is_lowered(links, name, new_mtu)}
+    if len(old_mtu_by_link) > MAX_STACKED_INTERFACES:
+        return Refused(
+            f"{len(old_mtu_by_link)} interfaces are stacked on {dev}, "
+            f"and a rollback can restore {MAX_STACKED_INTERFACES}"
+        )
+    if not old_mtu_by_link:
         return plan
     nsenter, _ = enter_namespace(netns_config.namespace)
     checks = [
@@ -62,15 +70,17 @@ def restore_stacked(
             argv=(*nsenter, *read_argv, name, "mtu"),
             expect=old,
         )
-        for name, old in lowered.items()
+        for name, old in old_mtu_by_link.items()
     ]
-    restores = [(*nsenter, "sh", "-c", RESTORE_STACKED, "sh", dev, name, old) for name, old in lowered.items()]
+    restore_steps = [
+        (*nsenter, "sh", "-c", RESTORE_STACKED, "sh", dev, name, old) for name, old in old_mtu_by_link.items()
+    ]
     assert plan.undo is not None
-    names = ", ".join(lowered)
+    names = ", ".join(old_mtu_by_link)
     return plan.model_copy(
         update={
             "precondition": (*plan.precondition, *checks),
-            "inverse": (*plan.inverse, *restores),
+            "inverse": (*plan.inverse, *restore_steps),
             "impact": f"it also lowers the MTU of {names}; {plan.impact}",
             "undo": plan.undo.model_copy(update={"summary": f"{plan.undo.summary}, and restore the MTU of {names}"}),
         }
@@ -78,24 +88,26 @@ def restore_stacked(
 
 
 def _is_lowered(links: Mapping[str, str], name: str, new_mtu: int) -> bool:
-    overhead = MACSEC_OVERHEAD if links.get(name) == "macsec" else 0
+    overhead = MACSEC_OVERHEAD_BYTES if links.get(name) == "macsec" else 0
     max_mtu = new_mtu - overhead
-    return links.get(name) in FOLLOWS_PARENT and int(links.get(f"{name} mtu", 0)) > max_mtu
+    return links.get(name) in KINDS_FOLLOWING_PARENT_MTU and int(links.get(f"{name} mtu", 0)) > max_mtu
 
 
-def _find_in_other_netns(netns_config: NamespaceConfig, uppers: list[str], new_mtu: int, snapshot: Snapshot) -> str:
+def _find_in_other_netns(
+    netns_config: NamespaceConfig, upper_links: list[str], new_mtu: int, snapshot: Snapshot
+) -> str:
     """An interface in another namespace that would be lowered too. `ip` names its parent only by index, as "if5"."""
-    config, netns_facts, host = (snapshot.facts(name) for name in (READS_LATE[0], "netns", "links"))
+    config, netns_facts, host_links = (snapshot.facts(name) for name in (READS_LATE[0], "netns", "links"))
     if (
         not netns_config.namespace.host
         or not isinstance(config, NetConfigFacts)
         or not isinstance(netns_facts, NetnsFacts)
     ):
         return ""
-    if isinstance(host, LinksFacts):
-        indexes = {f"if{link.index}": link.name for link in host.links}
+    if isinstance(host_links, LinksFacts):
+        name_by_index = {f"if{link.index}": link.name for link in host_links.links}
     else:
-        indexes = {}
+        name_by_index = {}
     for netns, parts in config.namespaces.items():
         if netns == netns_config.namespace.id:
             continue
@@ -105,8 +117,8 @@ def _find_in_other_netns(netns_config: NamespaceConfig, uppers: list[str], new_m
             if parent is None or parent in links:
                 continue
             # An unknown index may be the interface that is being changed.
-            parent_name = indexes.get(parent, uppers[0])
-            if parent_name in uppers and _is_lowered(links, name, new_mtu):
+            parent_name = name_by_index.get(parent, upper_links[0])
+            if parent_name in upper_links and _is_lowered(links, name, new_mtu):
                 namespace = netns_facts.namespaces.get(netns)
                 label = namespace.label if namespace else netns
                 return f"{name} {describe_namespace(label)}"

@@ -63,10 +63,10 @@ class SshSession:
     def refuse_cutting(self, operation: str) -> Refused:
         is_netdiag_session = self.via is None
         if is_netdiag_session:
-            victim = "netdiag's own connection to this host"
+            session_label = "netdiag's own connection to this host"
         else:
-            victim = f"an administrator's SSH session from {self.peer}"
-        return Refused(f"{operation} could cut {victim}. Make the change from the console")
+            session_label = f"an administrator's SSH session from {self.peer}"
+        return Refused(f"{operation} could cut {session_label}. Make the change from the console")
 
 
 @dataclass(frozen=True, slots=True)
@@ -85,15 +85,15 @@ class NamespaceConfig:
         check = HostCheck(
             about=f"{subject} in {label}", argv=(*nsenter, *read_argv), expect=rollback.expected_output, namespace=label
         )
-        where = describe_namespace(label, self.namespace.id)
+        namespace_phrase = describe_namespace(label, self.namespace.id)
         owner = f" in {self.owner}" if self.owner else ""
         step = (*nsenter, *forward.argv)
-        watch = (*nsenter, TRAFFIC_COMMAND)
-        watched = "SSH sessions" if forward.drops_traffic else "connections"
+        watch_argv = (*nsenter, TRAFFIC_COMMAND)
+        watched_noun = "SSH sessions" if forward.drops_traffic else "connections"
         return Plan(
-            steps=((*watch, "note"), step, (*watch, "check-logins" if forward.drops_traffic else "check")),
+            steps=((*watch_argv, "note"), step, (*watch_argv, "check-logins" if forward.drops_traffic else "check")),
             told=(
-                f"Notes the working {watched}.",
+                f"Notes the working {watched_noun}.",
                 " ".join(step),
                 f"Watches them for {WATCH_SECONDS} s, and rolls back if they break.",
             ),
@@ -101,7 +101,7 @@ class NamespaceConfig:
             inverse=((*nsenter, *rollback.argv),),
             verify=(*identity_checks, check.model_copy(update={"expect": forward.expected_output})),
             risk=forward.risk,
-            summary=f"{forward.title} {where}".replace("→", "->"),
+            summary=f"{forward.title} {namespace_phrase}".replace("→", "->"),
             title=forward.title + owner,
             done=forward.done_title + owner,
             does=forward.effect,
@@ -110,7 +110,7 @@ class NamespaceConfig:
             if self.owner
             else "It is lost at the next reboot, and the host's network manager may revert it sooner.",
             undo=Undo(
-                summary=f"{rollback.title} {where}".replace("→", "->"),
+                summary=f"{rollback.title} {namespace_phrase}".replace("→", "->"),
                 title=rollback.title + owner,
                 done=rollback.done_title + owner,
                 does=rollback.effect,
@@ -151,7 +151,10 @@ def _list_sessions(ssh_connection: SshConnection, snapshot: Snapshot) -> tuple[S
         netdiag_sessions = [SshSession(ssh_connection.peer, ssh_connection.device)]
     else:
         netdiag_sessions = []
-    others = [
+    other_logins = [
         login for login in facts.logins if (login.peer, login.device) != (ssh_connection.peer, ssh_connection.device)
     ]
-    return (*netdiag_sessions, *(SshSession(other.peer, other.device, other.source, other.via) for other in others))
+    return (
+        *netdiag_sessions,
+        *(SshSession(other.peer, other.device, other.source, other.via) for other in other_logins),
+    )

@@ -49,11 +49,14 @@ REPLACE_HTB_QUEUES = _STOP_IF_EMPTIED + (
 
 @dataclass(frozen=True, slots=True)
 class Flush:
-    """The commands for one or more qdiscs. `before` and `after` are text that `tc qdisc show` must print then."""
+    """The commands for one or more qdiscs.
+
+    `expected_before` and `expected_after` are text that `tc qdisc show` must print then.
+    """
 
     commands: tuple[str, ...]
-    before: tuple[str, ...]
-    after: tuple[str, ...]
+    expected_before: tuple[str, ...]
+    expected_after: tuple[str, ...]
     remaining_packets: int = 0
     """Packets that may remain: the lowest limit is 1."""
     caveat: str = ""
@@ -64,42 +67,47 @@ class Flush:
 def plan_flushes(device: str, queues: Sequence[Qdisc], default_kind: str) -> list[Flush]:
     """Plan a flush for each of the device's non-empty `queues`, skipping kinds that cannot be flushed safely."""
     if all(queue.handle == DEFAULT_HANDLE and queue.parent.startswith(("root", ":")) for queue in queues):
-        return [_replace_defaults(device, queues, default_kind)]
-    flushes = (_flush_leaf(device, queue) for queue in queues if queue.qlen)
+        return [_plan_default_replacement(device, queues, default_kind)]
+    flushes = (_plan_leaf_flush(device, queue) for queue in queues if queue.qlen)
     return [flush for flush in flushes if flush is not None]
 
 
-def _replace_defaults(device: str, queues: Sequence[Qdisc], default_kind: str) -> Flush:
+def _plan_default_replacement(device: str, queues: Sequence[Qdisc], default_kind: str) -> Flush:
     """Replace the kernel's own root qdisc, or its mq with all children, which `tc` cannot address one by one."""
     kind = queues[0].kind
-    root = f"dev {device} root"
-    before = tuple(_format_show_prefix(queue) for queue in queues)
+    root_selector = f"dev {device} root"
+    expected_before = tuple(_format_show_prefix(queue) for queue in queues)
     if kind == default_kind:
-        return Flush((f"qdisc replace {root} pfifo", f"qdisc del {root}"), before, before)
+        return Flush(
+            (f"qdisc replace {root_selector} pfifo", f"qdisc del {root_selector}"), expected_before, expected_before
+        )
     # Deleting the root would attach net.core.default_qdisc, which has changed since the interface came up.
     if queues[0].parent == "root":
-        commands = [f"qdisc replace {root} {kind}"]
+        commands = [f"qdisc replace {root_selector} {kind}"]
     else:
-        commands = [f"qdisc replace {root} handle 1: mq"]
+        commands = [f"qdisc replace {root_selector} handle 1: mq"]
         commands += [f"qdisc replace dev {device} parent 1{queue.parent} {queue.kind}" for queue in queues]
-    return Flush(tuple(commands), before, (f"qdisc {kind} ",), caveat="the qdiscs may get new handles")
+    return Flush(tuple(commands), expected_before, (f"qdisc {kind} ",), caveat="the qdiscs may get new handles")
 
 
-def _flush_leaf(device: str, queue: Qdisc) -> Flush | None:
-    selector = f"dev {device} {_position(queue)}"
+def _plan_leaf_flush(device: str, queue: Qdisc) -> Flush | None:
+    selector = f"dev {device} {_format_parent(queue)}"
     show_prefix = _format_show_prefix(queue)
     if queue.handle == DEFAULT_HANDLE:
-        after = (f"qdisc {queue.kind} ",)
+        expected_after = (f"qdisc {queue.kind} ",)
         return Flush(
-            (f"qdisc replace {selector} {queue.kind}",), (show_prefix,), after, caveat="the qdiscs may get new handles"
+            (f"qdisc replace {selector} {queue.kind}",),
+            (show_prefix,),
+            expected_after,
+            caveat="the qdiscs may get new handles",
         )
     qdisc_spec = f"{selector} handle {queue.handle} {queue.kind}"
     if queue.kind in TRIMMED_KINDS and queue.limit:
-        limited = (f"{show_prefix}limit {queue.limit}p ",)
+        expected_limit_output = (f"{show_prefix}limit {queue.limit}p ",)
         return Flush(
             (f"qdisc change {qdisc_spec} limit 1", f"qdisc change {qdisc_spec} limit {queue.limit}"),
-            limited,
-            limited,
+            expected_limit_output,
+            expected_limit_output,
             1,
         )
     if queue.kind in RECREATED_KINDS and QDISC_OPTIONS.fullmatch(queue.spec):
@@ -107,8 +115,8 @@ def _flush_leaf(device: str, queue: Qdisc) -> Flush | None:
         temporary_kind = "bfifo" if queue.kind == "pfifo" else "pfifo"
         options = f"limit {queue.limit}" if queue.kind == "pfifo" else queue.spec
         commands = (f"qdisc replace {selector} {temporary_kind}", f"qdisc replace {qdisc_spec} {options}".strip())
-        configured = (show_prefix + queue.spec,)
-        return Flush(commands, configured, configured)
+        expected_output = (show_prefix + queue.spec,)
+        return Flush(commands, expected_output, expected_output)
     if queue.kind == "tbf" and queue.parent == "root" and QDISC_OPTIONS.fullmatch(queue.spec):
         options = re.sub(r" (lat|limit) \S+", "", queue.spec)
         commands = (f"qdisc replace {selector} pfifo", f"qdisc replace {qdisc_spec} {options}")
@@ -119,9 +127,9 @@ def _flush_leaf(device: str, queue: Qdisc) -> Flush | None:
     return None
 
 
-def _position(queue: Qdisc) -> str:
+def _format_parent(queue: Qdisc) -> str:
     return "root" if queue.parent == "root" else f"parent {queue.parent}"
 
 
 def _format_show_prefix(queue: Qdisc) -> str:
-    return f"qdisc {queue.kind} {queue.handle} {_position(queue)} "
+    return f"qdisc {queue.kind} {queue.handle} {_format_parent(queue)} "

@@ -24,7 +24,7 @@ READ_ROUTE = (
     ' v["mtu"] } } END { if (!n) print "absent" }\''
 )
 """sh: prints type, gateway, interface, source and MTU of the route of family $1 to $2 in table $3 with metric $4."""
-IPV6_METRIC = 1024
+DEFAULT_IPV6_METRIC = 1024
 
 
 def _normalize_network(text: str) -> str:
@@ -62,7 +62,7 @@ class RouteKey(NamespaceParams):
 
     @property
     def priority(self) -> str:
-        default = IPV6_METRIC if self.family == "ipv6" else 0
+        default = DEFAULT_IPV6_METRIC if self.family == "ipv6" else 0
         return str(self.metric or default)
 
     @property
@@ -120,9 +120,9 @@ class Route(RouteKey):
             effect = "is dropped"
             impact = f"open connections to {self.to} fail too"
             risk = Risk.HIGH
-        drops = verb != "delete" and self.type != "unicast"
+        drops_traffic = verb != "delete" and self.type != "unicast"
         return ConfigStep(
-            argv, state, f"{verb} {name}", done_title, f"Traffic to {self.to} {effect}.", impact, risk, drops
+            argv, state, f"{verb} {name}", done_title, f"Traffic to {self.to} {effect}.", impact, risk, drops_traffic
         )
 
     @property
@@ -132,19 +132,23 @@ class Route(RouteKey):
         return f"({self.type})"
 
 
-def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, exists: bool) -> Plan | Refused:
+def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, must_exist: bool) -> Plan | Refused:
     """Plan to turn the route at `key`, which must exist or must not, into `new`. None deletes it."""
     netns_config = find_namespace_config(snapshot, key.netns, "link", f"{key.family} route", f"{key.family} rule")
     if isinstance(netns_config, Refused):
         return netns_config
-    current = netns_config.parts[f"{key.family} route"].get(key.key)
-    if exists != (current is not None):
-        return Refused(f"there is no route {key.key}" if exists else f"the route {key.key} already exists: {current}")
-    old = _read_route(key, current) if current is not None else None
+    current_route_text = netns_config.parts[f"{key.family} route"].get(key.key)
+    if must_exist != (current_route_text is not None):
+        return Refused(
+            f"there is no route {key.key}"
+            if must_exist
+            else f"the route {key.key} already exists: {current_route_text}"
+        )
+    old = _read_route(key, current_route_text) if current_route_text is not None else None
     if isinstance(old, Refused):
         return old
-    if refused := _check_route(netns_config, new) or _check_sessions(netns_config, key, old, new):
-        return refused
+    if refusal := _check_route(netns_config, new) or _check_sessions(netns_config, key, old, new):
+        return refusal
     if old and new:
         forward = new.build_step("replace", old_target=old.target)
         rollback = old.build_step("replace", old_target=new.target)
@@ -154,18 +158,18 @@ def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, exists: 
         forward = route.build_step("add" if new else "delete")
         rollback = route.build_step("delete" if new else "add")
     if forward.expected_output == rollback.expected_output:
-        return Refused(f"nothing to do: the route {key.key} is already {current}")
+        return Refused(f"nothing to do: the route {key.key} is already {current_route_text}")
     read_command = ("sh", "-c", READ_ROUTE, "sh", f"-{key.family[-1]}", key.to, key.table, key.priority)
     return netns_config.plan(f"route {key.key}", read_command, forward, rollback)
 
 
-def _read_route(key: RouteKey, current: str) -> Route | Refused:
-    fields = parse_route(key.key, current)
+def _read_route(key: RouteKey, current_route_text: str) -> Route | Refused:
+    fields = parse_route(key.key, current_route_text)
     try:
         return Route.model_validate(fields and {"netns": key.netns, **fields})
     except ValidationError:
         return Refused(
-            f"the route {key.key} has options that a rollback could not restore: {' '.join(current.split())}"
+            f"the route {key.key} has options that a rollback could not restore: {' '.join(current_route_text.split())}"
         )
 
 
@@ -195,16 +199,16 @@ def _check_sessions(
         for line in text.split("\n")
     ]
     for session in netns_config.sessions:
-        length = match_prefix(key.to, session.peer)
-        consulted = any(
+        prefix_length = match_prefix(key.to, session.peer)
+        is_table_consulted = any(
             f" lookup {key.table} " in f"{line} "
             and selects_session(netns_config, session, parse_rule(priority, line) or {})
             for priority, line in rules
         )
-        if length < 0 or not consulted:
+        if prefix_length < 0 or not is_table_consulted:
             continue
         longest_prefix, _ = find_route_to_peer(netns_config, session.peer, key.table)
-        if longest_prefix > length:
+        if longest_prefix > prefix_length:
             continue
         removes_session_route = old is not None and old.dev == session.device
         if removes_session_route or (new is not None and not session.is_served_by(new.dev, new.via)):
@@ -235,14 +239,14 @@ def find_route_to_peer(netns_config: NamespaceConfig, peer: str, table: str) -> 
         fields = parse_route(key, "") or {}
         if fields.get("table", "main") != table:
             continue
-        length = match_prefix(key.split()[0], peer)
-        if length > longest_prefix:
-            longest_prefix = length
+        prefix_length = match_prefix(key.split()[0], peer)
+        if prefix_length > longest_prefix:
+            longest_prefix = prefix_length
             best_next_hop = next_hop
     return longest_prefix, best_next_hop
 
 
-TYPES = {
+PLACEHOLDER_PATTERNS = {
     **dict.fromkeys(("to", "src"), f"({ADDRESS})(/[0-9]+)?"),
     **dict.fromkeys(("table", "dev", "proto", "iif", "oif"), NAME),
     "family": "-4|-6",
@@ -253,18 +257,18 @@ TYPES = {
 }
 
 
-def declare_commands(verb: str, inverse: str) -> tuple[Command, ...]:
+def declare_commands(verb: str, undo_verb: str) -> tuple[Command, ...]:
     read_command = write_script_call(READ_ROUTE, "<family> <to> <table> <metric>")
-    command = partial(Command, netns=True, types=TYPES)
-    route = "<type> <to> table <table> metric <metric> <via:via> <dev:dev> <src:src> <mtu:mtu> <proto:proto>"
+    command = partial(Command, netns=True, types=PLACEHOLDER_PATTERNS)
+    route_template = "<type> <to> table <table> metric <metric> <via:via> <dev:dev> <src:src> <mtu:mtu> <proto:proto>"
 
     def declare(role: Literal["change", "undo"], word: str) -> Command:
         expected_output = "absent" if word == "delete" else "<type> <via> <dev> <src> <mtu>"
         proof = (read_command, expected_output)
-        template = f"ip <family> route {word} {route} <scope:scope> <onlink>"
+        template = f"ip <family> route {word} {route_template} <scope:scope> <onlink>"
         if verb == "replace":  # only its rollback has another next hop
             return command(role, template, "<to> <table>", "<via> <dev> <type>", proof)
         return command(role, template, "<to> <table> <via> <dev> <type>", proof=proof)
 
-    undo = (declare("undo", inverse),) if inverse != verb else ()
-    return (WATCH_TRAFFIC, command("read", read_command), declare("change", verb), *undo)
+    undo_commands = (declare("undo", undo_verb),) if undo_verb != verb else ()
+    return (WATCH_TRAFFIC, command("read", read_command), declare("change", verb), *undo_commands)

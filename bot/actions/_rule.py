@@ -8,7 +8,7 @@ from pydantic import Field
 
 from bot.actions._common import NamespaceParams
 from bot.actions._net_config import WATCH_TRAFFIC, ConfigStep, Name, NamespaceConfig, SshSession, find_namespace_config
-from bot.actions._route import TYPES, Network, find_route_to_peer, selects_session
+from bot.actions._route import PLACEHOLDER_PATTERNS, Network, find_route_to_peer, selects_session
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.command import Command, write_script_call
@@ -73,15 +73,15 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     }
     words = _list_rule_words(rule, selectors)
     text = " ".join(words)
-    existing = netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
+    existing_rules = netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
     noun = "IPv6 rule" if family == "6" else "rule"
     name = f"{noun} {rule.priority}: {text}"
-    if (text in existing) == add:
-        existing_note = f". Priority {rule.priority} has: {'; '.join(existing)}" if existing else ""
+    if (text in existing_rules) == add:
+        existing_note = f". Priority {rule.priority} has: {'; '.join(existing_rules)}" if existing_rules else ""
         return Refused(f"nothing to do: {name} already exists" if add else f"there is no {name}{existing_note}")
     # The kernel deletes the first rule that has all the given selectors, even if it has more.
     selector_words = set(words) - {"from", "all"}
-    matching_rules = [line for line in existing if selector_words <= set(line.split())]
+    matching_rules = [line for line in existing_rules if selector_words <= set(line.split())]
     expected_matches = 0 if add else 1
     if len(matching_rules) > expected_matches:
         return Refused(f"`ip rule delete` could not distinguish {name} from another rule with that priority")
@@ -89,7 +89,7 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
         if _affects_session(netns_config, session, parse_rule("", text) or {}, family, add=add):
             return session.refuse_cutting(f"changing {name}")
     risk = Risk.MEDIUM if selectors.keys() - {"table", "proto"} else Risk.HIGH
-    ip = ("ip", f"-{family}", "rule")
+    ip_rule_argv = ("ip", f"-{family}", "rule")
     spec = ("priority", str(rule.priority), *words)
     outcome = f"routed by table {rule.table}" if rule.table else "dropped"
     add_effect = f"Matching packets are {outcome}."
@@ -98,10 +98,17 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     add_risk = Risk.HIGH if rule.type else risk
     delete_impact = "without a later route, their connections fail"
     add_step = ConfigStep(
-        (*ip, "add", *spec), "1", f"add {name}", f"{name} added", add_effect, impact, add_risk, bool(rule.type)
+        (*ip_rule_argv, "add", *spec),
+        "1",
+        f"add {name}",
+        f"{name} added",
+        add_effect,
+        impact,
+        add_risk,
+        bool(rule.type),
     )
     delete_step = ConfigStep(
-        (*ip, "delete", *spec), "0", f"delete {name}", f"{name} deleted", delete_effect, delete_impact, risk
+        (*ip_rule_argv, "delete", *spec), "0", f"delete {name}", f"{name} deleted", delete_effect, delete_impact, risk
     )
     read_argv = ("sh", "-c", COUNT_RULES, "sh", f"-{family}", f"{rule.priority}: {text}")
     forward, rollback = (add_step, delete_step) if add else (delete_step, add_step)
@@ -128,16 +135,20 @@ def _affects_session(
     return not serves_session if add else serves_session
 
 
-def declare_commands(verb: str, inverse: str) -> tuple[Command, ...]:
-    types = {**TYPES, "src": f"all|{TYPES['src']}", "type": "(blackhole|unreachable|prohibit)?"}
+def declare_commands(verb: str, undo_verb: str) -> tuple[Command, ...]:
+    types = {
+        **PLACEHOLDER_PATTERNS,
+        "src": f"all|{PLACEHOLDER_PATTERNS['src']}",
+        "type": "(blackhole|unreachable|prohibit)?",
+    }
     command = partial(Command, netns=True, types=types | {"fwmark": "0x[0-9a-fx/]+", "text": "[A-Za-z0-9_.:/ -]+"})
     rule = "from <src> <to:to> <fwmark:fwmark> <iif:iif> <oif:oif> <lookup:table> <type> <proto:proto>"
-    expected_count = "1" if inverse == "add" else "0"
+    expected_count = "1" if undo_verb == "add" else "0"
     proof = (write_script_call(COUNT_RULES, f"<family> '<priority>: {rule}'"), expected_count)
     target = "<priority> <src> <to> <table><type>"  # one word, because a type overrides the table
     return (
         WATCH_TRAFFIC,
         command("read", write_script_call(COUNT_RULES, "<family> <text>")),
         command("change", f"ip <family> rule {verb} priority <priority> {rule}", target),
-        command("undo", f"ip <family> rule {inverse} priority <priority> {rule}", target, proof=proof),
+        command("undo", f"ip <family> rule {undo_verb} priority <priority> {rule}", target, proof=proof),
     )

@@ -12,7 +12,7 @@ from bot.actions._common import (
     require_facts,
     strip_service_suffix,
 )
-from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_service
+from bot.actions._ssh_protection import explain_protected_service, read_ssh_connection
 from bot.core.change.action import Params, Refused
 from bot.core.change.change import Argv, CompareMode, HostCheck
 from bot.core.change.command import Command
@@ -88,7 +88,7 @@ def find_running_service(params: ServiceParams, snapshot: Snapshot) -> tuple[str
     unit = facts.units.get(params.unit)
     if unit is None or not NAME.fullmatch(params.unit):
         return refuse_unknown_service(params.unit, facts, "running service")
-    if reason := reason_to_keep_service(unit.name, facts, read_ssh_connection(snapshot)):
+    if reason := explain_protected_service(unit.name, facts, read_ssh_connection(snapshot)):
         return Refused(reason, final=True)
     # systemd tracks no main process for a unit that wraps an init script, but its cgroup has processes.
     if not unit.active or not (unit.main_pid or unit.name in facts.of_pid.values()):
@@ -98,7 +98,7 @@ def find_running_service(params: ServiceParams, snapshot: Snapshot) -> tuple[str
     return facts.manager, unit
 
 
-def manager_command(manager: str, unit: str, verb: str) -> Argv:
+def build_manager_command(manager: str, unit: str, verb: str) -> Argv:
     return tuple(word.format(verb=verb, unit=unit) for word in MANAGER_COMMANDS[manager])
 
 
@@ -129,17 +129,22 @@ def _check_invocation(unit: Unit, compare: CompareMode) -> HostCheck:
     return check_unit_property(unit.name, "InvocationID", unit.invocation, compare)
 
 
-UNIT = r"[A-Za-z0-9:_.@][A-Za-z0-9:_.@\\-]*"
-SYSTEMD_UNIT = f"{UNIT}[.](service|socket)"
+UNIT_PATTERN = r"[A-Za-z0-9:_.@][A-Za-z0-9:_.@\\-]*"
+SYSTEMD_UNIT_PATTERN = f"{UNIT_PATTERN}[.](service|socket)"
 
 
 def declare_commands(verb: str) -> tuple[Command, ...]:
     properties = "ActiveState|ActiveEnterTimestampMonotonic|CanReload|InvocationID|MainPID"
-    types = {manager: {"unit": SYSTEMD_UNIT if manager == "systemd" else UNIT} for manager in MANAGER_COMMANDS}
+    types = {
+        manager: {"unit": SYSTEMD_UNIT_PATTERN if manager == "systemd" else UNIT_PATTERN}
+        for manager in MANAGER_COMMANDS
+    }
     return (
-        Command("read", "systemctl show -p <property> <unit>", types={"property": properties, "unit": SYSTEMD_UNIT}),
-        Command("read", f"{MAIN_PROCESS_COMMAND} <unit>", types={"unit": UNIT}),
-        Command("change", f"{TEST_CONFIG_COMMAND} <unit>", "<unit>", types={"unit": UNIT}),
+        Command(
+            "read", "systemctl show -p <property> <unit>", types={"property": properties, "unit": SYSTEMD_UNIT_PATTERN}
+        ),
+        Command("read", f"{MAIN_PROCESS_COMMAND} <unit>", types={"unit": UNIT_PATTERN}),
+        Command("change", f"{TEST_CONFIG_COMMAND} <unit>", "<unit>", types={"unit": UNIT_PATTERN}),
         *(
             Command("change", " ".join(words).format(verb=verb, unit="<unit>"), "<unit>", types=types[manager])
             for manager, words in MANAGER_COMMANDS.items()

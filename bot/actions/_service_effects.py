@@ -1,6 +1,6 @@
 """Adds to a restart or reload what makes it safe: a configuration test, and warnings about what else it affects."""
 
-from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_service
+from bot.actions._ssh_protection import explain_protected_service, read_ssh_connection
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.config_test import CONFIG_TESTS, TEST_CONFIG_COMMAND
@@ -37,11 +37,11 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot) -> Plan:
         return _add_note(plan, f"its configuration is not tested first, because {reason}")
     # The host's limits know the service by its own name, not by an alias.
     service = details.server if details.name.endswith(".socket") else details.name
-    test = f"Tests the configuration ({CONFIG_TESTS[details.software]}), and stops if it has an error."
+    test_description = f"Tests the configuration ({CONFIG_TESTS[details.software]}), and stops if it has an error."
     return plan.model_copy(
         update={
             "steps": ((TEST_CONFIG_COMMAND, service), *plan.steps),
-            "told": (test, *(plan.told or map(" ".join, plan.steps))),
+            "told": (test_description, *(plan.told or map(" ".join, plan.steps))),
         }
     )
 
@@ -65,14 +65,14 @@ def add_affected_units(
 ) -> Plan | Refused:
     """Name the units that systemd stops too, or refuse if netdiag would not touch one of them."""
     for unit in units:
-        if reason := reason_to_keep_service(unit.removesuffix(".socket"), facts, read_ssh_connection(snapshot)):
+        if reason := explain_protected_service(unit.removesuffix(".socket"), facts, read_ssh_connection(snapshot)):
             return Refused(f"systemd would also stop {unit}, and {reason}", final=True)
     if len(units) > MAX_LISTED_UNITS:
-        more = f" and {len(units) - MAX_LISTED_UNITS} more"
+        overflow_note = f" and {len(units) - MAX_LISTED_UNITS} more"
     else:
-        more = ""
+        overflow_note = ""
     if units:
-        return _prepend_warning(plan, f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{more}")
+        return _prepend_warning(plan, f"systemd also {effect} {', '.join(units[:MAX_LISTED_UNITS])}{overflow_note}")
     return plan
 
 

@@ -1,7 +1,7 @@
 """Plans `service.restart` for a service that has failed or was stopped."""
 
 from bot.actions._common import check_unit_property, strip_service_suffix
-from bot.actions._service import RESTART_TIMEOUT_SECONDS, manager_command
+from bot.actions._service import RESTART_TIMEOUT_SECONDS, build_manager_command
 from bot.core.change.action import Refused
 from bot.core.change.change import CompareMode, HostCheck, Plan
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, NOT_RUNNING
@@ -14,13 +14,13 @@ def plan_start(manager: str, unit: UnitDetails) -> Plan | Refused:
         return Refused(reason)
     # Without this, systemd refuses a unit that has reached its start limit. It would delete a transient unit.
     needs_reset = unit.state == "failed" and not unit.transient
-    reset = [("systemctl", "reset-failed", unit.name)] if needs_reset else []
-    before, after = _check_down_and_up(manager, unit)
+    reset_steps = [("systemctl", "reset-failed", unit.name)] if needs_reset else []
+    down_check, up_check = _check_down_and_up(manager, unit)
     stopped_note = "" if unit.result else "; someone may have stopped it on purpose"
     return Plan(
-        steps=(*reset, manager_command(manager, unit.name, "restart")),
-        precondition=(before,),
-        verify=(after,),
+        steps=(*reset_steps, build_manager_command(manager, unit.name, "restart")),
+        precondition=(down_check,),
+        verify=(up_check,),
         risk=Risk.HIGH,
         step_limit=RESTART_TIMEOUT_SECONDS,
         summary=f"start {unit.name} ({_describe_state(unit)})",
@@ -47,18 +47,18 @@ def _explain_refusal(unit: UnitDetails) -> str | None:
 
 
 def _describe_state(unit: UnitDetails) -> str:
-    result = f" with result {unit.result}" if unit.result else ""
+    result_note = f" with result {unit.result}" if unit.result else ""
     if unit.waits_for_restart:
-        return f"exited{result} and is waiting for its automatic restart"
-    return f"failed{result}" if unit.state == "failed" else "is not running"
+        return f"exited{result_note} and is waiting for its automatic restart"
+    return f"failed{result_note}" if unit.state == "failed" else "is not running"
 
 
 def _check_down_and_up(manager: str, unit: UnitDetails) -> tuple[HostCheck, HostCheck]:
     if manager != "systemd":
         argv = (MAIN_PROCESS_COMMAND, unit.name, NOT_RUNNING)
-        down = HostCheck(about=f"main process of {unit.name}", argv=argv, expect=NOT_RUNNING)
-        return down, down.model_copy(update={"compare": CompareMode.DIFFERS})
-    up = check_unit_property(unit.name, "ActiveState", "active")
+        down_check = HostCheck(about=f"main process of {unit.name}", argv=argv, expect=NOT_RUNNING)
+        return down_check, down_check.model_copy(update={"compare": CompareMode.DIFFERS})
+    up_check = check_unit_property(unit.name, "ActiveState", "active")
     if unit.waits_for_restart:  # it may reach its start limit before the approval
-        return up.model_copy(update={"compare": CompareMode.DIFFERS}), up
-    return check_unit_property(unit.name, "ActiveState", unit.state), up
+        return up_check.model_copy(update={"compare": CompareMode.DIFFERS}), up_check
+    return check_unit_property(unit.name, "ActiveState", unit.state), up_check

@@ -96,7 +96,7 @@ def read_ssh_connection(snapshot: Snapshot) -> SshConnection | Refused:
     return units.way_in or Refused("netdiag could not identify its own SSH connection, so the change might cut it")
 
 
-def reason_to_keep_service(name: str, units: UnitsFacts, connection: SshConnection | Refused) -> str | None:
+def explain_protected_service(name: str, units: UnitsFacts, connection: SshConnection | Refused) -> str | None:
     if isinstance(connection, Refused):
         return connection.reason
     base_name = name.removesuffix(".service")
@@ -107,13 +107,13 @@ def reason_to_keep_service(name: str, units: UnitsFacts, connection: SshConnecti
     unit = units.units.get(name)
     if any(units.of_pid.get(pid) == name for pid in pids) or (unit and str(unit.main_pid) in pids):
         return _describe_refusal(name, "netdiag's own connection to this host runs through it", USE_CONSOLE_ADVICE)
-    if connection.port != 0 and _matches_any(base_name, _tunnel_services(connection.device)):
+    if connection.port != 0 and _matches_any(base_name, _list_tunnel_services(connection.device)):
         interface = connection.device or "an interface that could not be read"
         return _describe_refusal(name, f"netdiag's own connection to this host uses {interface}", USE_CONSOLE_ADVICE)
     return None
 
 
-def reason_to_keep_process(pid: int, name: str, connection: SshConnection | Refused) -> str | None:
+def explain_protected_process(pid: int, name: str, connection: SshConnection | Refused) -> str | None:
     if isinstance(connection, Refused):
         return connection.reason
     for protected in PROTECTED_PROCESSES:
@@ -126,7 +126,7 @@ def reason_to_keep_process(pid: int, name: str, connection: SshConnection | Refu
     return None
 
 
-def reason_to_keep_host_network(container: str, connection: SshConnection | Refused) -> str | None:
+def explain_protected_host_network(container: str, connection: SshConnection | Refused) -> str | None:
     """A container in the host's network namespace may be what maintains a VPN interface."""
     if isinstance(connection, Refused):
         return connection.reason
@@ -136,7 +136,7 @@ def reason_to_keep_host_network(container: str, connection: SshConnection | Refu
     return _describe_refusal(container, reason, USE_CONSOLE_ADVICE)
 
 
-def reason_to_keep_connections(netns: str, port: int, connection: SshConnection | Refused) -> str | None:
+def explain_protected_connections(netns: str, port: int, connection: SshConnection | Refused) -> str | None:
     if isinstance(connection, Refused):
         return connection.reason
     if connection.port is None:
@@ -161,10 +161,10 @@ def carries_ssh_connection(device: str, netns: str, connection: SshConnection | 
     return connection.port != 0 and connection.netns in (netns, "") and connection.device in (device, "")
 
 
-def _tunnel_services(device: str) -> Iterable[str]:
+def _list_tunnel_services(device: str) -> Iterable[str]:
     """The services that may maintain this interface; all tunnel services if the interface is unknown."""
-    named = [f"*@{device}"] if device else []
-    return [*named, *(service for tunnel, service in TUNNELS if not device or fnmatchcase(device, tunnel))]
+    instance_patterns = [f"*@{device}"] if device else []
+    return [*instance_patterns, *(service for tunnel, service in TUNNELS if not device or fnmatchcase(device, tunnel))]
 
 
 def _matches_any(name: str, patterns: Iterable[str]) -> bool:

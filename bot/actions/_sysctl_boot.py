@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
-from bot.probes.sysctl_boot import MODULES, Assignment, SysctlBootFacts, SysctlFile
+from bot.probes.sysctl_boot import MODULE_BY_KEY_PREFIX, Assignment, SysctlBootFacts, SysctlFile
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,39 +22,42 @@ class Source:
 def find_boot_source(boot: SysctlBootFacts, key: str) -> Source | None:
     """The line whose value the key has after a reboot. None if no file sets it."""
     if find_late_module(boot, key):
-        return _find_last([boot.ufw], key)
+        return _find_last_assignment([boot.ufw], key)
     files = boot.drop_ins if boot.systemd else [*boot.drop_ins, boot.sysctl_conf]
-    return _find_last([boot.ufw], key) or _find_last(files, key)
+    return _find_last_assignment([boot.ufw], key) or _find_last_assignment(files, key)
 
 
 def find_reload_source(boot: SysctlBootFacts, key: str) -> Source | None:
     """The line that `sysctl -p` and `sysctl --system` apply last, even where systemd does not."""
-    return _find_last([boot.sysctl_conf], key)
+    return _find_last_assignment([boot.sysctl_conf], key)
 
 
 def find_late_module(boot: SysctlBootFacts, key: str) -> str:
     """The module that creates the key, if it is not loaded in time for sysctl.d. Otherwise ""."""
-    return next((name for prefix, name in MODULES.items() if key.startswith(prefix) and name in boot.late_modules), "")
+    return next(
+        (name for prefix, name in MODULE_BY_KEY_PREFIX.items() if key.startswith(prefix) and name in boot.late_modules),
+        "",
+    )
 
 
 def add_drop_in(boot: SysctlBootFacts, path: str, key: str, value: str) -> SysctlBootFacts:
     assignment = Assignment(line=1, key=key.replace(".", "/"), value=value)
-    added = SysctlFile(path=path, target=path, assignments=[assignment], lines=1)
-    files = {file.path.rpartition("/")[2]: file for file in (*boot.drop_ins, added)}
+    new_file = SysctlFile(path=path, target=path, assignments=[assignment], lines=1)
+    files = {file.path.rpartition("/")[2]: file for file in (*boot.drop_ins, new_file)}
     return boot.model_copy(update={"drop_ins": [files[name] for name in sorted(files)]})
 
 
-def _find_last(files: Sequence[SysctlFile | None], key: str) -> Source | None:
+def _find_last_assignment(files: Sequence[SysctlFile | None], key: str) -> Source | None:
     """The last line that names the key wins. A glob counts only if no line names it (sysctl.d(5))."""
     path = key.replace(".", "/")
     matches = []
     for file in filter(None, files):
         matches += [(file, assignment) for assignment in file.assignments if _matches(path, assignment.key)]
-    exact = [(file, assignment) for file, assignment in matches if assignment.key == path]
+    exact_matches = [(file, assignment) for file, assignment in matches if assignment.key == path]
     if not matches:
         return None
-    file, last = (exact or matches)[-1]
-    return None if last.value is None else Source(file.target, last.line, last.value)
+    file, last_assignment = (exact_matches or matches)[-1]
+    return None if last_assignment.value is None else Source(file.target, last_assignment.line, last_assignment.value)
 
 
 def _matches(path: str, glob: str) -> bool:

@@ -156,13 +156,13 @@ SAFE_RANGES: tuple[SafeRange, ...] = (
 )  # fmt: skip
 
 STRICT_RP_FILTER = ("net.ipv4.conf.*.rp_filter", "1")
-MIN_PORTS = 10_000
+MIN_EPHEMERAL_PORTS = 10_000
 FIRST_EPHEMERAL_PORT = 32_768
-MIN_BUFFERS = (4_096, 16_384, 262_144)
+MIN_BUFFER_BYTES = (4_096, 16_384, 262_144)
 """The lowest values of tcp_rmem and tcp_wmem in bytes. The last limits throughput to 42 Mbit/s at an RTT of 50 ms."""
-MAX_BUFFERS = (1_048_576, 16_777_216, 536_870_912)
+MAX_BUFFER_BYTES = (1_048_576, 16_777_216, 536_870_912)
 """Above one of these, the risk is high."""
-MAX_NUMBER = 2_147_483_647
+MAX_SYSCTL_VALUE = 2_147_483_647
 MAX_RAISE_FACTOR = 2
 MAX_MEMORY_DIVISOR = 4
 """The new limit may be at most the host's memory divided by this."""

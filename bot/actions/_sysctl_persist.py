@@ -12,7 +12,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.sysctl_boot import SysctlBootFacts
 
-DROP_IN = "/etc/sysctl.d/zz-netdiag-{}.conf"
+DROP_IN_PATH = "/etc/sysctl.d/zz-netdiag-{}.conf"
 """The name sorts after every numbered file, including 99-sysctl.conf, the usual symlink to /etc/sysctl.conf."""
 
 WRITE_FILE = """[ -e "$1" ] || printf '%s\\n' "$2" >"$1"; [ "$(cat "$1")" = "$2" ]"""
@@ -46,8 +46,8 @@ class DropIn:
     path: str
     write: Argv
     restore: Argv
-    before: HostCheck
-    after: HostCheck
+    check_before: HostCheck
+    check_after: HostCheck
     is_new: bool
     caveat: str
 
@@ -56,22 +56,22 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
     boot = require_facts(snapshot, "sysctl_boot", SysctlBootFacts)
     if isinstance(boot, Refused):
         return boot
-    path = DROP_IN.format(key)
+    path = DROP_IN_PATH.format(key)
     line = f"{key} = {value}"
     if obstacle := _find_obstacle(boot, path, key, value):
         return Refused(f"{key} cannot be made persistent: {obstacle}")
-    old = next((f"{key} = {file.assignments[0].value}" for file in boot.drop_ins if file.path == path), "")
-    check = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect=old or "absent")
-    reload = find_reload_source(boot, key)
-    if reload and reload.value != value:
-        caveat = f"{reload} if someone runs `sysctl -p` or `sysctl --system`"
+    old_line = next((f"{key} = {file.assignments[0].value}" for file in boot.drop_ins if file.path == path), "")
+    check = HostCheck(about=path, argv=("sh", "-c", READ_FILE, "sh", path), expect=old_line or "absent")
+    reload_source = find_reload_source(boot, key)
+    if reload_source and reload_source.value != value:
+        caveat = f"{reload_source} if someone runs `sysctl -p` or `sysctl --system`"
     else:
         caveat = ""
     write_argv: Argv
     restore_argv: Argv
-    if old:
-        write_argv = ("sh", "-c", REPLACE_FILE, "sh", path, line, old)
-        restore_argv = ("sh", "-c", REPLACE_FILE, "sh", path, old, line)
+    if old_line:
+        write_argv = ("sh", "-c", REPLACE_FILE, "sh", path, line, old_line)
+        restore_argv = ("sh", "-c", REPLACE_FILE, "sh", path, old_line, line)
     else:
         write_argv = ("sh", "-c", WRITE_FILE, "sh", path, line)
         restore_argv = ("sh", "-c", REMOVE_FILE, "sh", path, line)
@@ -79,9 +79,9 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
         path=path,
         write=write_argv,
         restore=restore_argv,
-        before=check,
-        after=check.model_copy(update={"expect": line}),
-        is_new=not old,
+        check_before=check,
+        check_after=check.model_copy(update={"expect": line}),
+        is_new=not old_line,
         caveat="; ".join(filter(None, (caveat, _describe_kube_proxy(key, snapshot)))),
     )
 
@@ -107,9 +107,9 @@ def _find_obstacle(boot: SysctlBootFacts, path: str, key: str, value: str) -> st
             return f"{path} has been edited. Set the value there, or remove the file"
     if module := find_late_module(boot, key):
         return f"it does not exist at boot until {module} is loaded. Add {module} to /etc/modules-load.d first"
-    winner = find_boot_source(add_drop_in(boot, path, key, value), key)
-    if winner and winner.value != value:
-        return f"{winner} at boot, and would override {path}. Change that line instead"
+    winning_source = find_boot_source(add_drop_in(boot, path, key, value), key)
+    if winning_source and winning_source.value != value:
+        return f"{winning_source} at boot, and would override {path}. Change that line instead"
     return None
 
 
@@ -127,8 +127,8 @@ def describe_reset(key: str, value: str, namespace: Namespace, owner: str, snaps
     if not namespace.host:
         event = "restarts" if namespace.engine else "is replaced"
         return f"The value is lost when {owner} {event}. {_advise_owner(setting, namespace, owner)}"
-    if overwritten := _describe_kube_proxy(key, snapshot):
-        return f"{overwritten}."
+    if kube_proxy_warning := _describe_kube_proxy(key, snapshot):
+        return f"{kube_proxy_warning}."
     return _describe_boot(key, value, snapshot)
 
 
@@ -145,10 +145,10 @@ def _describe_boot(key: str, value: str, snapshot: Snapshot) -> str:
 
 def _advise_pod(key: str, value: str) -> str:
     if _SAFE_IN_PODS.fullmatch(key):
-        kubelet = ""
+        kubelet_advice = ""
     else:
-        kubelet = " and list it in the kubelet's allowedUnsafeSysctls"
-    return f"It is lost if the pod is recreated. Set {key}={value} in securityContext.sysctls{kubelet}."
+        kubelet_advice = " and list it in the kubelet's allowedUnsafeSysctls"
+    return f"It is lost if the pod is recreated. Set {key}={value} in securityContext.sysctls{kubelet_advice}."
 
 
 def _advise_owner(setting: str, namespace: Namespace, owner: str) -> str:

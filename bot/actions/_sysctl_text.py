@@ -4,12 +4,12 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
 
-MEMORY_LIMITS = ("net.ipv4.tcp_mem", "net.ipv4.udp_mem")
-BUFFER_SIZES = ("net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem")
-PORT_RANGE = "net.ipv4.ip_local_port_range"
+MEMORY_LIMIT_KEYS = ("net.ipv4.tcp_mem", "net.ipv4.udp_mem")
+BUFFER_SIZE_KEYS = ("net.ipv4.tcp_rmem", "net.ipv4.tcp_wmem")
+PORT_RANGE_KEY = "net.ipv4.ip_local_port_range"
 SOMAXCONN = "net.core.somaxconn"
 _MB = 1_000_000
-_INTERFACES = {"all": "all interfaces", "default": "new interfaces"}
+_PSEUDO_INTERFACE_LABELS = {"all": "all interfaces", "default": "new interfaces"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,44 +42,46 @@ NUMBER_EFFECTS: Mapping[str, str] = {
 }
 
 
-def _toggle_choices(feature: str, if_off: str, if_on: str, on: str = "1") -> dict[str, ValueText]:
-    """A setting that 0 disables, and that each digit of `on` enables."""
+def _build_toggle_texts(
+    feature: str, impact_if_off: str, impact_if_on: str, enabling_digits: str = "1"
+) -> dict[str, ValueText]:
+    """A setting that 0 disables, and that each digit of `enabling_digits` enables."""
     return {
-        "0": ValueText(f"Disables {feature}.", if_off),
-        **dict.fromkeys(on, ValueText(f"Enables {feature}.", if_on)),
+        "0": ValueText(f"Disables {feature}.", impact_if_off),
+        **dict.fromkeys(enabling_digits, ValueText(f"Enables {feature}.", impact_if_on)),
     }
 
 
 VALUE_TEXTS: Mapping[str, dict[str, ValueText]] = {
-    "net.bridge.bridge-nf-call-*tables": _toggle_choices(
+    "net.bridge.bridge-nf-call-*tables": _build_toggle_texts(
         "the firewall and NAT for bridged packets",
         "bridged packets bypass both",
         "FORWARD rules may drop bridged packets",
     ),
-    "net.ipv4.conf.*.route_localnet": _toggle_choices(
+    "net.ipv4.conf.*.route_localnet": _build_toggle_texts(
         "routing of 127.0.0.0/8 on {interface}",
         "DNAT to loopback stops working",
         "neighbours can reach loopback services",
     ),
-    "net.ipv4.conf.*.accept_local": _toggle_choices(
+    "net.ipv4.conf.*.accept_local": _build_toggle_texts(
         "accept_local on {interface}", "packets from local addresses are dropped", "local addresses can be spoofed"
     ),
-    "net.ipv4.conf.*.src_valid_mark": _toggle_choices(
+    "net.ipv4.conf.*.src_valid_mark": _build_toggle_texts(
         "fwmark in the reverse path check", "packets routed by mark may be dropped", "the check uses other routes"
     ),
-    "net.ipv4.conf.*.proxy_arp": _toggle_choices(
+    "net.ipv4.conf.*.proxy_arp": _build_toggle_texts(
         "proxy ARP on {interface}", "clients that rely on it are cut off", "the host answers for other addresses"
     ),
-    "net.ipv4.conf.*.arp_filter": _toggle_choices(
+    "net.ipv4.conf.*.arp_filter": _build_toggle_texts(
         "ARP filtering by route on {interface}", "several interfaces may answer", "ARP on asymmetric routes fails"
     ),
-    "net.ipv4.conf.*.arp_ignore": _toggle_choices(
+    "net.ipv4.conf.*.arp_ignore": _build_toggle_texts(
         "ARP reply filtering on {interface}",
         "the host answers for all its addresses, including a VIP on lo",
         "it stops answering ARP for the addresses of other interfaces",
         "12",
     ),
-    "net.ipv4.conf.*.arp_announce": _toggle_choices(
+    "net.ipv4.conf.*.arp_announce": _build_toggle_texts(
         "ARP source restrictions on {interface}", "ARP may announce a VIP", "ARP may use another source address", "12"
     ),
     "net.ipv6.conf.*.disable_ipv6": {
@@ -88,27 +90,27 @@ VALUE_TEXTS: Mapping[str, dict[str, ValueText]] = {
         ),
         "1": ValueText("Disables IPv6 on {interface}.", "its IPv6 addresses and routes are removed"),
     },
-    "net.ipv[46].ip_nonlocal_bind": _toggle_choices(
+    "net.ipv[46].ip_nonlocal_bind": _build_toggle_texts(
         "binding to non-local addresses", "a standby cannot bind its VIP", "a wrong bind address goes unnoticed"
     ),
     "net.ipv4.ip_no_pmtu_disc": {
         "0": ValueText("Enables path MTU discovery.", "new sockets set the DF flag and depend on ICMP errors"),
         "1": ValueText("Disables path MTU discovery.", "packets from new sockets may be fragmented"),
     },
-    "net.ipv4.tcp_window_scaling": _toggle_choices(
+    "net.ipv4.tcp_window_scaling": _build_toggle_texts(
         "TCP window scaling", "new connections are limited to a 64 kB window", "only new connections use it"
     ),
-    "net.ipv4.tcp_sack": _toggle_choices(
+    "net.ipv4.tcp_sack": _build_toggle_texts(
         "selective acknowledgements", "loss recovery is slower", "only new connections use it"
     ),
     "net.ipv4.tcp_ecn": {
-        **_toggle_choices("ECN", "congestion causes drops instead", "some middleboxes drop SYNs that request ECN"),
+        **_build_toggle_texts("ECN", "congestion causes drops instead", "some middleboxes drop SYNs that request ECN"),
         "2": ValueText("Uses ECN only when an incoming connection requests it."),
     },
-    "net.ipv4.vs.conntrack": _toggle_choices(
+    "net.ipv4.vs.conntrack": _build_toggle_texts(
         "conntrack for IPVS", "SNAT of IPVS traffic stops", "the conntrack table grows"
     ),
-    "net.netfilter.nf_conntrack_tcp_loose": _toggle_choices(
+    "net.netfilter.nf_conntrack_tcp_loose": _build_toggle_texts(
         "tracking connections from mid-stream", "untracked connections become INVALID", "a bare ACK creates an entry"
     ),
     "net.ipv4.ip_forward": {
@@ -220,7 +222,7 @@ def describe_setting(setting: SysctlChange) -> tuple[str, str, str]:
     key = setting.key
     old, new = setting.numbers
     last_number_changes = bool(old) and len(old) == len(new) and old[-1] != new[-1]
-    is_limit = last_number_changes and key != PORT_RANGE and not find_value_texts(key)
+    is_limit = last_number_changes and key != PORT_RANGE_KEY and not find_value_texts(key)
     if is_limit:
         verb = "raise" if new[-1] > old[-1] else "lower"
     else:
@@ -248,12 +250,12 @@ def _describe_numbers(setting: SysctlChange) -> str:
             f"Caps the backlog of new listeners at {new[0]:,}."
             " Servers that are already listening keep their longer queue until their next restart."
         )
-    if key == PORT_RANGE:
+    if key == PORT_RANGE_KEY:
         return f"Outgoing connections get {new[1] - new[0] + 1:,} ephemeral ports per destination."
-    if key in MEMORY_LIMITS:
+    if key in MEMORY_LIMIT_KEYS:
         protocol = key.removeprefix("net.ipv4.").partition("_")[0].upper()
         return f"{protocol} can use up to {format_size(find_memory_limit(key, new) * setting.page_size)} of memory."
-    if key in BUFFER_SIZES:
+    if key in BUFFER_SIZE_KEYS:
         direction = "receive" if "rmem" in key else "send"
         return f"A connection's {direction} buffer can grow to {new[-1]:,} bytes."
     return next(
@@ -278,7 +280,7 @@ def describe_choice(key: str, template: str) -> str:
 def interface_of_key(key: str) -> str:
     """The interface in net.ipv4.conf.NAME.…, or ""."""
     name = key.split(".")[3] if fnmatchcase(key, "net.ipv[46].conf.*.*") else ""
-    return _INTERFACES.get(name, name)
+    return _PSEUDO_INTERFACE_LABELS.get(name, name)
 
 
 def format_size(size: int) -> str:

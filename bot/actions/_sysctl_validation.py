@@ -3,20 +3,20 @@
 from collections.abc import Mapping
 from typing import Any
 
-from bot.actions._sysctl_limits import MAX_NUMBER
-from bot.actions._sysctl_text import BUFFER_SIZES, MEMORY_LIMITS, PORT_RANGE, find_value_texts
-from bot.actions._sysctl_values import check_forbidden, check_value, has_safe_range, parse_numbers
+from bot.actions._sysctl_limits import MAX_SYSCTL_VALUE
+from bot.actions._sysctl_text import BUFFER_SIZE_KEYS, MEMORY_LIMIT_KEYS, PORT_RANGE_KEY, find_value_texts
+from bot.actions._sysctl_values import explain_forbidden_change, explain_unsafe_value, has_safe_range, parse_numbers
 from bot.core.change.host_program import collapse_blanks
 from bot.core.playbook.lint_spelling import find_setting
-from bot.probes.sysctl_keys import KEY, is_secret
+from bot.probes.sysctl_keys import ALLOWED_KEY_PATTERN, is_secret
 
 _VALUE_FORMATS: Mapping[str, tuple[int, str]] = {
-    **dict.fromkeys(MEMORY_LIMITS, (3, "three numbers of pages: low, pressure, high")),
-    **dict.fromkeys(BUFFER_SIZES, (3, "three numbers of bytes: minimum, default and maximum buffer size")),
-    PORT_RANGE: (2, "two numbers: the first and the last port"),
+    **dict.fromkeys(MEMORY_LIMIT_KEYS, (3, "three numbers of pages: low, pressure, high")),
+    **dict.fromkeys(BUFFER_SIZE_KEYS, (3, "three numbers of bytes: minimum, default and maximum buffer size")),
+    PORT_RANGE_KEY: (2, "two numbers: the first and the last port"),
 }
 KERNEL_MAX: Mapping[str, int] = {"net.ipv4.tcp_keepalive_probes": 255}
-"""The largest value that the kernel accepts, where that is less than `MAX_NUMBER`."""
+"""The largest value that the kernel accepts, where that is less than `MAX_SYSCTL_VALUE`."""
 _ALL_PORTS = "1024 65535"
 
 
@@ -29,7 +29,7 @@ def validate_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
         suggestion = find_setting(key) or key
         if suggestion != key:
             return {"key": f'no setting "{key}"; did you mean "{suggestion}"?'}
-        if not KEY.fullmatch(key) or is_secret(key):
+        if not ALLOWED_KEY_PATTERN.fullmatch(key) or is_secret(key):
             return {"key": f"sysctl.set never changes {key}: set it manually (`by_hand` in a playbook)"}
     if not isinstance(value, str):
         return {}
@@ -42,29 +42,29 @@ def validate_offered_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
     key = params.get("key")
     value = params.get("value")
     problems = validate_setting(params)
-    if problems or not isinstance(key, str) or not isinstance(value, str) or key in MEMORY_LIMITS:
+    if problems or not isinstance(key, str) or not isinstance(value, str) or key in MEMORY_LIMIT_KEYS:
         return problems
     count = len(parse_numbers(collapse_blanks(value)))
-    assumed_current = _ALL_PORTS if key == PORT_RANGE else " ".join([str(MAX_NUMBER)] * count)
-    reason = check_value(key, assumed_current, collapse_blanks(value), None)
+    assumed_current = _ALL_PORTS if key == PORT_RANGE_KEY else " ".join([str(MAX_SYSCTL_VALUE)] * count)
+    reason = explain_unsafe_value(key, assumed_current, collapse_blanks(value), None)
     return {"value": reason} if reason else {}
 
 
 def _validate_value(key: str, value: str) -> str | None:
-    reason = check_forbidden(key, "", value)
+    reason = explain_forbidden_change(key, "", value)
     if reason or not has_safe_range(key):
         return reason
     if find_value_texts(key):
-        return check_value(key, value, value, None)
+        return explain_unsafe_value(key, value, value, None)
     numbers = parse_numbers(value)
     count, expected = _VALUE_FORMATS.get(key, (1, "one number"))
     if len(numbers) != count:
         return f"{key} needs {expected}, not {value!r}"
-    maximum = KERNEL_MAX.get(key, MAX_NUMBER)
+    maximum = KERNEL_MAX.get(key, MAX_SYSCTL_VALUE)
     if max(numbers) > maximum:
         return f"{key} can be at most {maximum}: the kernel rejects larger values"
-    if key in MEMORY_LIMITS:  # the rest depends on the memory of the host
+    if key in MEMORY_LIMIT_KEYS:  # the rest depends on the memory of the host
         if numbers == sorted(numbers):
             return None
         return f"the numbers of {key} must not decrease: low, pressure, high"
-    return check_value(key, value, value, None)
+    return explain_unsafe_value(key, value, value, None)

@@ -7,13 +7,13 @@ from fnmatch import fnmatchcase
 from bot.actions._sysctl_limits import (
     FIRST_EPHEMERAL_PORT,
     FORBIDDEN_CHANGES,
-    MAX_BUFFERS,
+    MAX_BUFFER_BYTES,
     MAX_MEMORY_DIVISOR,
-    MAX_NUMBER,
     MAX_RAISE_FACTOR,
-    MIN_BUFFERS,
+    MAX_SYSCTL_VALUE,
+    MIN_BUFFER_BYTES,
+    MIN_EPHEMERAL_PORTS,
     MIN_MEMORY_DIVISOR,
-    MIN_PORTS,
     RISKS,
     SAFE_RANGES,
     STRICT_RP_FILTER,
@@ -21,9 +21,9 @@ from bot.actions._sysctl_limits import (
     lowers_value,
 )
 from bot.actions._sysctl_text import (
-    BUFFER_SIZES,
-    MEMORY_LIMITS,
-    PORT_RANGE,
+    BUFFER_SIZE_KEYS,
+    MEMORY_LIMIT_KEYS,
+    PORT_RANGE_KEY,
     ValueText,
     describe_choice,
     find_memory_limit,
@@ -43,7 +43,7 @@ _CONNECTIONS_UNAFFECTED = "no traffic is interrupted; open connections are not a
 
 SIGNIFICANT_DECREASE_RATIO = 0.95
 _MB = 1_000_000
-_TCP_MEM, _UDP_MEM = MEMORY_LIMITS
+_TCP_MEM, _UDP_MEM = MEMORY_LIMIT_KEYS
 _TRIPLE = 3
 
 
@@ -52,7 +52,7 @@ def has_safe_range(key: str) -> bool:
     return key in KEYS or bool(find_value_texts(key))
 
 
-def check_forbidden(key: str, old: str, new: str) -> str | None:
+def explain_forbidden_change(key: str, old: str, new: str) -> str | None:
     """Why netdiag refuses this change on any host; None if it is allowed. `old` is empty if unknown."""
     if is_secret(key):
         return f"netdiag never reads or sets {key}, because it may be a secret"
@@ -63,7 +63,7 @@ def check_forbidden(key: str, old: str, new: str) -> str | None:
     return None
 
 
-def check_value(key: str, old: str, new: str, sockstat: SockstatFacts | None) -> str | None:
+def explain_unsafe_value(key: str, old: str, new: str, sockstat: SockstatFacts | None) -> str | None:
     """Why this value is unsafe on this machine; None if it may be set."""
     if choices := find_value_texts(key):
         return _check_choice(key, new, choices)
@@ -72,9 +72,11 @@ def check_value(key: str, old: str, new: str, sockstat: SockstatFacts | None) ->
     if not _is_numeric(key):
         return None
     if not numbers or len(numbers) != len(old_numbers):
-        count = {0: "a number", 1: "one number", 2: "two numbers"}.get(len(old_numbers), f"{len(old_numbers)} numbers")
-        expected = "three numbers of pages: low, pressure, high" if key in MEMORY_LIMITS else count
-        return f"{key} needs {expected}, without leading zeros, not {new!r}"
+        count_phrase = {0: "a number", 1: "one number", 2: "two numbers"}.get(
+            len(old_numbers), f"{len(old_numbers)} numbers"
+        )
+        expected_format = "three numbers of pages: low, pressure, high" if key in MEMORY_LIMIT_KEYS else count_phrase
+        return f"{key} needs {expected_format}, without leading zeros, not {new!r}"
     return _check_numbers(key, old_numbers, numbers, sockstat)
 
 
@@ -83,15 +85,15 @@ def describe_limits(key: str) -> str:
         return " or ".join(
             choice
             for choice in choices
-            if not (check_forbidden(key, "", choice) or _check_choice(key, choice, choices))
+            if not (explain_forbidden_change(key, "", choice) or _check_choice(key, choice, choices))
         )
     if safe_range := _find_range(key):
         return f"{safe_range.minimum:,} or more; above {safe_range.maximum:,} the risk is high"
-    if key in MEMORY_LIMITS:
+    if key in MEMORY_LIMIT_KEYS:
         return "three numbers of pages: low, pressure, high"
-    if key in BUFFER_SIZES:
+    if key in BUFFER_SIZE_KEYS:
         return "three numbers of bytes: minimum, default and maximum buffer size"
-    return "the first and the last port" if key == PORT_RANGE else ""
+    return "the first and the last port" if key == PORT_RANGE_KEY else ""
 
 
 def describe_effect(key: str, old: str, new: str, sockstat: SockstatFacts | None) -> tuple[Risk, str]:
@@ -111,13 +113,13 @@ def describe_effect(key: str, old: str, new: str, sockstat: SockstatFacts | None
 
 
 def _check_numbers(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str | None:
-    if max(new) > MAX_NUMBER:
-        return f"{key} can be at most {MAX_NUMBER}: the kernel rejects larger values"
+    if max(new) > MAX_SYSCTL_VALUE:
+        return f"{key} can be at most {MAX_SYSCTL_VALUE}: the kernel rejects larger values"
     if safe_range := _find_range(key):
         return _check_range(key, safe_range, old[0], new[0], sockstat)
-    if key in MEMORY_LIMITS:
+    if key in MEMORY_LIMIT_KEYS:
         return _check_memory(key, old, new, sockstat)
-    return _check_buffers(key, old, new) if key in BUFFER_SIZES else _check_ports(old, new)
+    return _check_buffers(key, old, new) if key in BUFFER_SIZE_KEYS else _check_ports(old, new)
 
 
 def _describe_numbers(
@@ -125,9 +127,9 @@ def _describe_numbers(
 ) -> tuple[Risk, str]:
     if safe_range := _find_range(key):
         return _describe_range(safe_range, old[0], new[0], sockstat)
-    if key in MEMORY_LIMITS:
+    if key in MEMORY_LIMIT_KEYS:
         return _describe_memory(key, old, new, sockstat)
-    if key in BUFFER_SIZES:
+    if key in BUFFER_SIZE_KEYS:
         return _describe_buffers(old, new)
     return _describe_ports(old, new)
 
@@ -147,13 +149,13 @@ def _check_choice(key: str, new: str, choices: Mapping[str, ValueText]) -> str |
 def _check_range(key: str, safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None) -> str | None:
     if new < min(safe_range.minimum, old):
         return f"netdiag never sets {key} below {safe_range.minimum}: {_format_impact(safe_range.impact_if_lower, new)}"
-    memory = sockstat.limits.memory if sockstat and sockstat.limits else 0
-    if memory and new > old and new * safe_range.bytes_per_unit > memory:
+    memory_bytes = sockstat.limits.memory if sockstat and sockstat.limits else 0
+    if memory_bytes and new > old and new * safe_range.bytes_per_unit > memory_bytes:
         return (
             f"{new:,} {safe_range.unit} can take {format_size(new * safe_range.bytes_per_unit)}, "
             "more than this host has"
-            f" ({format_size(memory)}). "
-            f"Up to {memory // MAX_MEMORY_DIVISOR // safe_range.bytes_per_unit} would use at most a quarter of it"
+            f" ({format_size(memory_bytes)}). "
+            f"Up to {memory_bytes // MAX_MEMORY_DIVISOR // safe_range.bytes_per_unit} would use at most a quarter of it"
         )
     return None
 
@@ -162,14 +164,14 @@ def _describe_range(safe_range: SafeRange, old: int, new: int, sockstat: Socksta
     if new < old:
         risk = Risk.HIGH if new < safe_range.minimum else Risk.MEDIUM
         return risk, _format_impact(safe_range.impact_if_lower, new)
-    memory = sockstat.limits.memory if sockstat and sockstat.limits else 0
+    memory_bytes = sockstat.limits.memory if sockstat and sockstat.limits else 0
     needed_bytes = new * safe_range.bytes_per_unit
-    memory_suffix = f" of this host's {format_size(memory)}" if memory else " of memory"
+    memory_suffix = f" of this host's {format_size(memory_bytes)}" if memory_bytes else " of memory"
     if safe_range.bytes_per_unit:
         memory_note = f"; {new:,} {safe_range.unit} use up to {format_size(needed_bytes)}{memory_suffix}"
     else:
         memory_note = ""
-    if new > safe_range.maximum or (memory and needed_bytes * MAX_MEMORY_DIVISOR > memory):
+    if new > safe_range.maximum or (memory_bytes and needed_bytes * MAX_MEMORY_DIVISOR > memory_bytes):
         return Risk.HIGH, _format_impact(safe_range.impact_if_higher, new) + memory_note
     return Risk.LOW, f"no traffic is interrupted{memory_note}"
 
@@ -185,50 +187,56 @@ def _check_memory(key: str, old: Sequence[int], new: Sequence[int], sockstat: So
     limits = sockstat.limits if sockstat else None
     if not limits or not sockstat:
         return f"{key} can only be set in the host's own namespace"
-    page = limits.page_size
-    memory = limits.memory
-    used = sockstat.tcp_mem_pages if key == _TCP_MEM else sockstat.udp_mem_pages
-    floor = memory // page // MIN_MEMORY_DIVISOR
-    lowered = [new_value for new_value, old_value in zip(new, old, strict=True) if new_value < old_value]
+    page_size = limits.page_size
+    memory_bytes = limits.memory
+    used_pages = sockstat.tcp_mem_pages if key == _TCP_MEM else sockstat.udp_mem_pages
+    min_pages = memory_bytes // page_size // MIN_MEMORY_DIVISOR
+    lowered_values = [new_value for new_value, old_value in zip(new, old, strict=True) if new_value < old_value]
     protocol = key.removeprefix("net.ipv4.").partition("_")[0].upper()
-    bounds = (
+    requirements = (
         (0 < low <= pressure <= maximum, f"the three numbers of {key} must not decrease: low, pressure, high"),
         (
             maximum <= MAX_RAISE_FACTOR * old[2],
             f"the limit can only be doubled at a time, to {MAX_RAISE_FACTOR * old[2]} pages",
         ),
         (
-            maximum <= old[2] or maximum * page * MAX_MEMORY_DIVISOR <= memory,
+            maximum <= old[2] or maximum * page_size * MAX_MEMORY_DIVISOR <= memory_bytes,
             (
                 f"{maximum} pages are more than a quarter of the memory: "
-                f"at most {memory // page // MAX_MEMORY_DIVISOR} are allowed"
+                f"at most {memory_bytes // page_size // MAX_MEMORY_DIVISOR} are allowed"
             ),
         ),
         (
-            all(pages >= floor for pages in lowered),
-            f"{protocol} needs at least {floor} pages ({format_size(floor * page)}) here: with less, it drops packets",
+            all(pages >= min_pages for pages in lowered_values),
+            (
+                f"{protocol} needs at least {min_pages} pages ({format_size(min_pages * page_size)}) here: "
+                "with less, it drops packets"
+            ),
         ),
         (
-            not lowered or pressure > used,
-            f"{protocol} uses {used} pages now: the second number must be higher, or all connections slow down at once",
+            not lowered_values or pressure > used_pages,
+            (
+                f"{protocol} uses {used_pages} pages now: the second number must be higher, "
+                "or all connections slow down at once"
+            ),
         ),
     )
-    return next((problem for is_valid, problem in bounds if not is_valid), None)
+    return next((problem for is_valid, problem in requirements if not is_valid), None)
 
 
 def _describe_memory(
     key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None
 ) -> tuple[Risk, str]:
-    page = sockstat.limits.page_size if sockstat and sockstat.limits else 4_096
+    page_size = sockstat.limits.page_size if sockstat and sockstat.limits else 4_096
     limit = find_memory_limit(key, new)
     old_limit = find_memory_limit(key, old)
     if key == _UDP_MEM and limit < old_limit * SIGNIFICANT_DECREASE_RATIO:
-        return Risk.HIGH, f"UDP drops datagrams once {format_size(limit * page)} are queued"
+        return Risk.HIGH, f"UDP drops datagrams once {format_size(limit * page_size)} are queued"
     if key == _TCP_MEM and any(
         new_value < old_value * SIGNIFICANT_DECREASE_RATIO
         for new_value, old_value in zip(new[1:], old[1:], strict=True)
     ):
-        pressure, maximum = (format_size(pages * page) for pages in new[1:])
+        pressure, maximum = (format_size(pages * page_size) for pages in new[1:])
         return Risk.HIGH, f"TCP comes under memory pressure at {pressure}, and drops packets at {maximum}"
     if limit <= old_limit:
         return Risk.MEDIUM, "no traffic is interrupted"
@@ -242,7 +250,7 @@ def _describe_memory(
 def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str | None:
     if len(old) != _TRIPLE or list(new) != sorted(new):
         return f"the three numbers of {key} must not decrease: minimum, default and maximum buffer size"
-    for new_size, old_size, min_size in zip(new, old, MIN_BUFFERS, strict=True):
+    for new_size, old_size, min_size in zip(new, old, MIN_BUFFER_BYTES, strict=True):
         if new_size < min(old_size, min_size):
             return (
                 f"netdiag never sets a buffer of {key} below {min_size} bytes: "
@@ -253,16 +261,17 @@ def _check_buffers(key: str, old: Sequence[int], new: Sequence[int]) -> str | No
 
 def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
     if any(new_value < old_value for new_value, old_value in zip(new, old, strict=True)):
-        below = any(
+        is_below_minimum = any(
             new_value < min(old_value, minimum)
-            for new_value, old_value, minimum in zip(new, old, MIN_BUFFERS, strict=True)
+            for new_value, old_value, minimum in zip(new, old, MIN_BUFFER_BYTES, strict=True)
         )
         # One full buffer is sent per round trip, and there are 20 round trips per second.
         speed = f"{new[2] * 8 * 20 / _MB:.0f} Mbit/s at an RTT of 50 ms"
-        risk = Risk.HIGH if below else Risk.MEDIUM
+        risk = Risk.HIGH if is_below_minimum else Risk.MEDIUM
         return risk, f"a new connection reaches at most {speed}"
     if any(
-        new_value > max(old_value, maximum) for new_value, old_value, maximum in zip(new, old, MAX_BUFFERS, strict=True)
+        new_value > max(old_value, maximum)
+        for new_value, old_value, maximum in zip(new, old, MAX_BUFFER_BYTES, strict=True)
     ):
         return Risk.HIGH, f"each new connection starts with {new[1]:,} bytes, so many of them can exhaust memory"
     return Risk.LOW, _CONNECTIONS_UNAFFECTED
@@ -270,21 +279,22 @@ def _describe_buffers(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str
 
 def _check_ports(old: Sequence[int], new: Sequence[int]) -> str | None:
     first, last = new
-    ports = last - first + 1
+    port_count = last - first + 1
     if not 1_024 <= first < last <= 65_535:  # noqa: PLR2004 - the ports that need no root, and the highest
-        return f"{PORT_RANGE} needs two ports from 1024 to 65535, the lower one first"
-    if ports < min(MIN_PORTS, old[1] - old[0] + 1):
+        return f"{PORT_RANGE_KEY} needs two ports from 1024 to 65535, the lower one first"
+    if port_count < min(MIN_EPHEMERAL_PORTS, old[1] - old[0] + 1):
         return (
-            f"netdiag never leaves fewer than {MIN_PORTS} ports: with {ports}, the host could not open more connections"
+            f"netdiag never leaves fewer than {MIN_EPHEMERAL_PORTS} ports: "
+            f"with {port_count}, the host could not open more connections"
             " to one address and port"
         )
     return None
 
 
 def _describe_ports(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
-    ports = new[1] - new[0] + 1
-    if ports < old[1] - old[0] + 1:
-        risk = Risk.HIGH if ports < MIN_PORTS else Risk.MEDIUM
+    port_count = new[1] - new[0] + 1
+    if port_count < old[1] - old[0] + 1:
+        risk = Risk.HIGH if port_count < MIN_EPHEMERAL_PORTS else Risk.MEDIUM
         return risk, "new connections may fail; open ones are not affected"
     if new[0] < min(FIRST_EPHEMERAL_PORT, old[0]):
         port_range = f"{new[0]} to {min(FIRST_EPHEMERAL_PORT, old[0]) - 1}"
@@ -293,7 +303,7 @@ def _describe_ports(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
 
 
 def _is_numeric(key: str) -> bool:
-    return bool(_find_range(key)) or key in (*MEMORY_LIMITS, *BUFFER_SIZES, PORT_RANGE)
+    return bool(_find_range(key)) or key in (*MEMORY_LIMIT_KEYS, *BUFFER_SIZE_KEYS, PORT_RANGE_KEY)
 
 
 def _find_range(key: str) -> SafeRange | None:

@@ -10,7 +10,7 @@ from pydantic import Field
 
 from bot.actions import _engine_restart
 from bot.actions._common import check_same_process, require_facts
-from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_process
+from bot.actions._ssh_protection import explain_protected_process, read_ssh_connection
 from bot.core.change.action import Action, Params, Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
@@ -74,48 +74,52 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
     sockets = require_facts(snapshot, "socket_fds", SocketFdsFacts)
     if isinstance(sockets, Refused):
         return sockets
-    wanted = params.pod, params.container
+    container_key = params.pod, params.container
     processes = [
-        process for process in sockets.processes if process.container_id and (process.pod, process.container) == wanted
+        process
+        for process in sockets.processes
+        if process.container_id and (process.pod, process.container) == container_key
     ]
     if not processes:
         return Refused(f"no container {params.container} of pod {params.pod} has open sockets on this node")
     ssh_connection = read_ssh_connection(snapshot)
     for process in processes:
-        if reason := reason_to_keep_process(process.pid, process.process, ssh_connection):
+        if reason := explain_protected_process(process.pid, process.process, ssh_connection):
             return Refused(reason, final=True)
     runtime = require_facts(snapshot, "container_runtime", ContainerRuntimeFacts)
     if isinstance(runtime, Refused):
         return runtime
     if not runtime.socket or not runtime.client:
         if runtime.socket:
-            missing = "neither crictl nor a curl with HTTP/2"
+            missing_requirement = "neither crictl nor a curl with HTTP/2"
         else:
-            missing = "no CRI socket in a usual place"
-        return Refused(f"the container cannot be restarted: this node has {missing}")
+            missing_requirement = "no CRI socket in a usual place"
+        return Refused(f"the container cannot be restarted: this node has {missing_requirement}")
     oldest_process = min(processes, key=lambda process: (process.start_time, process.pid))
     return _build_plan(oldest_process, runtime)
 
 
 def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan:
     namespace, _, pod = process.pod.partition("/")
-    names = f"{pod}_{namespace}_{process.container}", process.container_id
+    log_name_and_id = f"{pod}_{namespace}_{process.container}", process.container_id
     ignores_sigterm = process.pid in runtime.ignoring_sigterm
-    grace = 1 if ignores_sigterm else GRACE_SECONDS
+    grace_seconds = 1 if ignores_sigterm else GRACE_SECONDS
     if ignores_sigterm:
-        signals = f"{process.process} is PID 1 and ignores SIGTERM, so it is killed"
+        signal_note = f"{process.process} is PID 1 and ignores SIGTERM, so it is killed"
     else:
-        signals = f"SIGKILL after {grace} s"
+        signal_note = f"SIGKILL after {grace_seconds} s"
     check = HostCheck(
-        about=f"container {process.container}", argv=("sh", "-c", READ_STATE, "sh", *names), expect="restarted"
+        about=f"container {process.container}",
+        argv=("sh", "-c", READ_STATE, "sh", *log_name_and_id),
+        expect="restarted",
     )
     return Plan(
         steps=(
-            _stop_command(runtime, process.container_id, grace),
-            ("sh", "-c", WAIT_FOR_START, "sh", *names, str(START_TIMEOUT_SECONDS)),
+            _build_stop_command(runtime, process.container_id, grace_seconds),
+            ("sh", "-c", WAIT_FOR_START, "sh", *log_name_and_id, str(START_TIMEOUT_SECONDS)),
         ),
         told=(
-            f"Stops container {process.container} ({process.container_id[:12]}) through the CRI: {signals}.",
+            f"Stops container {process.container} ({process.container_id[:12]}) through the CRI: {signal_note}.",
             f"Waits up to {START_TIMEOUT_SECONDS} s for the kubelet to start it again.",
         ),
         takes=START_TIMEOUT_SECONDS,
@@ -132,7 +136,7 @@ def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan
     )
 
 
-def _stop_command(runtime: ContainerRuntimeFacts, container: str, seconds: int) -> Argv:
+def _build_stop_command(runtime: ContainerRuntimeFacts, container: str, seconds: int) -> Argv:
     if runtime.client == "curl":
         return ("sh", "-c", STOP_WITH_CURL, "sh", runtime.socket, container, str(seconds))
     return (runtime.client, f"--runtime-endpoint=unix://{runtime.socket}", "stop", f"--timeout={seconds}", container)
@@ -144,19 +148,19 @@ def list_containers(snapshot: Snapshot) -> Sequence[Target]:
     process_by_container = {
         (process.pod, process.container): process.process for process in processes if process.container_id
     }
-    in_pods = [
+    pod_targets = [
         Target({"pod": pod, "container": name}, process) for (pod, name), process in process_by_container.items()
     ]
     engines = snapshot.facts("container_engine")
     containers = engines.containers if isinstance(engines, ContainerEngineFacts) else ()
-    running = (
+    running_containers = (
         container for container in containers if container.state == "running" and not container.find_orchestrator()
     )
-    others = [
+    engine_targets = [
         Target({"container": container.label}, f"{container.engine}, restart policy {container.restart_policy}")
-        for container in running
+        for container in running_containers
     ]
-    return [*in_pods, *others]
+    return [*pod_targets, *engine_targets]
 
 
 def complete_container(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mapping[str, Any]:
@@ -170,7 +174,7 @@ def complete_container(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Map
     return {**raw_params, "container": container.label}
 
 
-_TYPES = {
+_PLACEHOLDER_PATTERNS = {
     "container": "[0-9a-f]+",
     "name": "[a-z0-9][a-z0-9_.-]*",
     "crictl": "/(usr|usr/local|opt|var/lib/rancher/rke2)/bin/crictl",
@@ -178,10 +182,15 @@ _TYPES = {
 }
 _STOP_WITH_CRICTL = "<crictl> --runtime-endpoint=unix://<socket> stop --timeout=<seconds> <container>"
 COMMANDS = (
-    Command("read", write_script_call(READ_STATE, "<name> <container>"), types=_TYPES),
-    Command("read", write_script_call(WAIT_FOR_START, "<name> <container> <seconds>"), types=_TYPES),
-    Command("change", write_script_call(STOP_WITH_CURL, "<socket> <container> <seconds>"), "<container>", types=_TYPES),
-    Command("change", _STOP_WITH_CRICTL, "<container>", types=_TYPES),
+    Command("read", write_script_call(READ_STATE, "<name> <container>"), types=_PLACEHOLDER_PATTERNS),
+    Command("read", write_script_call(WAIT_FOR_START, "<name> <container> <seconds>"), types=_PLACEHOLDER_PATTERNS),
+    Command(
+        "change",
+        write_script_call(STOP_WITH_CURL, "<socket> <container> <seconds>"),
+        "<container>",
+        types=_PLACEHOLDER_PATTERNS,
+    ),
+    Command("change", _STOP_WITH_CRICTL, "<container>", types=_PLACEHOLDER_PATTERNS),
     *_engine_restart.COMMANDS,
 )
 ACTION = Action(

@@ -29,15 +29,15 @@ def plan(params: FlowDelete, snapshot: Snapshot) -> Plan | Refused:
     facts = require_facts(snapshot, "tracked_flows", TrackedFlowsFacts)
     if isinstance(facts, Refused):
         return facts
-    wanted = params.service, params.backend
-    group = next((flows for flows in facts.translated if (flows.service, flows.backend) == wanted), None)
+    flow_key = params.service, params.backend
+    group = next((flows for flows in facts.translated if (flows.service, flows.backend) == flow_key), None)
     if group is None:
         return Refused(f"no active conntrack entry maps {params.service} to {params.backend}")
     if not group.stale:
         return Refused(f"a NAT rule still points to {group.backend_address}, so new flows may be sent there too")
     if not facts.command:
         return Refused("`conntrack` is not installed on the host: install it (package conntrack or conntrack-tools)")
-    selector = _select_flows(group)
+    selector = _build_flow_selector(group)
     check = HostCheck(
         about=f"UDP flows from {group.service} to {group.backend}",
         argv=("sh", "-c", READ_ANY_FLOW, "sh", *selector),
@@ -59,7 +59,7 @@ def plan(params: FlowDelete, snapshot: Snapshot) -> Plan | Refused:
     )
 
 
-def _select_flows(group: TranslatedFlows) -> tuple[str, ...]:
+def _build_flow_selector(group: TranslatedFlows) -> tuple[str, ...]:
     """The conntrack options that select the entries. A single entry is selected by its full tuple."""
     _, _, port = group.backend.rpartition(":")
     client, _, client_port = group.client.rpartition(":")
@@ -70,14 +70,14 @@ def _select_flows(group: TranslatedFlows) -> tuple[str, ...]:
     return tuple(options)
 
 
-_FLOWS = (
+_FLOW_SELECTOR = (
     "-p udp --orig-dst <service> --dport <port> --reply-src <backend> --reply-port-src <backendport>"
     " <--orig-src:client> <--sport:clientport>"
 )
-_TYPES = dict.fromkeys(("service", "backend", "client"), ADDRESS)
+_PLACEHOLDER_PATTERNS = dict.fromkeys(("service", "backend", "client"), ADDRESS)
 COMMANDS = (
-    Command("read", write_script_call(READ_ANY_FLOW, _FLOWS), types=_TYPES),
-    Command("change", f"conntrack -D {_FLOWS}", "<service> <port>", types=_TYPES),
+    Command("read", write_script_call(READ_ANY_FLOW, _FLOW_SELECTOR), types=_PLACEHOLDER_PATTERNS),
+    Command("change", f"conntrack -D {_FLOW_SELECTOR}", "<service> <port>", types=_PLACEHOLDER_PATTERNS),
 )
 ACTION = Action(
     name="flow.delete",

@@ -147,9 +147,9 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
     if isinstance(result, Refused):
         return result
     namespace, facts = result
-    wanted = (namespace.id, params.service, params.real_server)
+    server_key = (namespace.id, params.service, params.real_server)
     server = next(
-        (server for server in facts.real_servers if (server.netns, server.service, server.address) == wanted), None
+        (server for server in facts.real_servers if (server.netns, server.service, server.address) == server_key), None
     )
     if server is None:
         return Refused(
@@ -159,10 +159,10 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
     if refusal:
         return Refused(refusal)
     table = facts.tables[namespace.id]
-    removal = _build_plan(server, namespace, table)
+    removal_plan = _build_plan(server, namespace, table)
     if table.owner not in SYNCING_OWNERS:
-        return removal
-    return removal.model_copy(update={"does": f"{removal.does} {_describe_comparison(server, snapshot)}"})
+        return removal_plan
+    return removal_plan.model_copy(update={"does": f"{removal_plan.does} {_describe_comparison(server, snapshot)}"})
 
 
 def _describe_comparison(server: RealServer, snapshot: Snapshot) -> str:
@@ -198,7 +198,7 @@ def evaluate_watch(params: IpvsPrune, snapshot: Snapshot) -> str:
 
 def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str | None:
     try:
-        expected = normalize_ipvs(snapshot.expect.get("ipvs", {})).get(server.service, ())
+        expected_servers = normalize_ipvs(snapshot.expect.get("ipvs", {})).get(server.service, ())
     except ValueError as error:
         return f"the value of expect in the inventory is not valid: {error}"
     address = server.address
@@ -211,7 +211,7 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str | None:
             "a service with a firewall mark may cover many addresses: its servers are never removed",
         ),
         (
-            address in expected,
+            address in expected_servers,
             f"the inventory lists {address} for {service}: repair the server, or correct the inventory",
         ),
         (address in endpoints, f"Kubernetes lists {address} as an endpoint of {service}: it is not stale"),
@@ -237,45 +237,45 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str | None:
 def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
     nsenter, identity_checks = enter_namespace(namespace)
     vip, _, protocol = server.service.rpartition("/")
-    kind = PROTOCOL_FLAGS[protocol]
-    flag = FORWARD_FLAGS[server.forward]
+    protocol_flag = PROTOCOL_FLAGS[protocol]
+    forward_flag = FORWARD_FLAGS[server.forward]
 
     def ipvsadm(verb: str, *weight: str) -> Argv:
-        return (*nsenter, "ipvsadm", verb, kind, vip, "-r", server.address, *weight)
+        return (*nsenter, "ipvsadm", verb, protocol_flag, vip, "-r", server.address, *weight)
 
     def script(text: str, *args: str) -> Argv:
-        return (*nsenter, "sh", "-c", text, "sh", kind, vip, server.address, *args)
+        return (*nsenter, "sh", "-c", text, "sh", protocol_flag, vip, server.address, *args)
 
     weight = str(server.weight)
     check = HostCheck(
         about=f"{server.address} in {server.service}",
         argv=script(READ_SERVER),
-        expect=f"{flag} -w {weight} 0 0, others yes",
+        expect=f"{forward_flag} -w {weight} 0 0, others yes",
     )
-    drain = ipvsadm("-e", flag, "-w", "0")
-    undrain = ipvsadm("-e", flag, "-w", weight)
+    drain = ipvsadm("-e", forward_flag, "-w", "0")
+    undrain = ipvsadm("-e", forward_flag, "-w", weight)
     remove = ipvsadm("-d")
-    add = ipvsadm("-a", flag, "-w", weight)
+    add = ipvsadm("-a", forward_flag, "-w", weight)
     # With inhibit_on_failure, keepalived adds a deleted server again with weight 0 as soon as its check fails.
     only_drain = server.established > 0 or (server.inhibit_on_failure and server.weight > 0)
-    watcher, periods = _choose_watch(server, table.owner, only_drain=only_drain)
-    watch = (script(WATCH_ABSENCE, str(SYNC_SECONDS)),) * periods
-    drain_seconds = SHORT_DRAIN_SECONDS if periods > 1 else DRAIN_SECONDS
-    wait = script(WAIT_FOR_ESTABLISHED if server.syn_recv else WAIT_FOR_DRAIN, str(drain_seconds))
-    expected = f"{flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
+    managing_program, sync_periods = _choose_watch(server, table.owner, only_drain=only_drain)
+    watch_steps = (script(WATCH_ABSENCE, str(SYNC_SECONDS)),) * sync_periods
+    drain_seconds = SHORT_DRAIN_SECONDS if sync_periods > 1 else DRAIN_SECONDS
+    wait_step = script(WAIT_FOR_ESTABLISHED if server.syn_recv else WAIT_FOR_DRAIN, str(drain_seconds))
+    expected_output = f"{forward_flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
     if only_drain:
         change_steps = [drain]
     elif server.weight == 0:
-        change_steps = [wait, remove]
+        change_steps = [wait_step, remove]
     else:
-        change_steps = [drain, wait, remove]
+        change_steps = [drain, wait_step, remove]
     descriptions = {
         drain: f"Sets the weight of {server.address} to 0, so it gets no new connections.",
-        wait: f"Waits up to {drain_seconds} seconds for its connections to end, and rolls back if they do not.",
+        wait_step: f"Waits up to {drain_seconds} seconds for its connections to end, and rolls back if they do not.",
         remove: "Deletes it from the IPVS table.",
     }
     watch_descriptions = (
-        f"Watches for {SYNC_SECONDS} seconds, and fails if {watcher} puts it back into service.",
+        f"Watches for {SYNC_SECONDS} seconds, and fails if {managing_program} puts it back into service.",
         f"Watches for another {SYNC_SECONDS} seconds.",
     )
     re_add_warning, persistence_advice = _describe_persistence(server, table)
@@ -285,20 +285,20 @@ def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
         title = f"drain {server.address} (weight {weight} → 0)"
         done_title = f"{server.address} weight {weight} → 0"
     else:
-        title = f"remove {server.address} from {_service_label(server)}"
-        done_title = f"{server.address} removed from {_service_label(server)}"
-    wait_seconds = drain_seconds if wait in change_steps else 0
+        title = f"remove {server.address} from {_format_service(server)}"
+        done_title = f"{server.address} removed from {_format_service(server)}"
+    wait_seconds = drain_seconds if wait_step in change_steps else 0
     return Plan(
-        steps=(*change_steps, *watch),
+        steps=(*change_steps, *watch_steps),
         precondition=(*identity_checks, check),
         inverse=(undrain,) if only_drain else (add, undrain),
-        verify=(*identity_checks, check.model_copy(update={"expect": expected})),
+        verify=(*identity_checks, check.model_copy(update={"expect": expected_output})),
         risk=Risk.MEDIUM,
         summary=_describe_change(server, namespace, only_drain=only_drain),
         title=title,
         done=done_title,
         does=f"IPVS stops sending new connections to {server.address}.{connections_note}",
-        told=(*(descriptions[step] for step in change_steps), *watch_descriptions[:periods]),
+        told=(*(descriptions[step] for step in change_steps), *watch_descriptions[:sync_periods]),
         impact=(
             "connections to the other servers are not affected; runs only if the server is unchanged for"
             f" {UNCHANGED_SECONDS} seconds"
@@ -306,7 +306,7 @@ def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
         not_fixed="; ".join([*drain_notes, re_add_warning]),
         keep=persistence_advice,
         rests=UNCHANGED_SECONDS,
-        takes=wait_seconds + SYNC_SECONDS * periods,
+        takes=wait_seconds + SYNC_SECONDS * sync_periods,
         undo=_describe_undo(server, namespace, only_drain=only_drain),
     )
 
@@ -315,18 +315,20 @@ def _choose_watch(server: RealServer, owner: str, *, only_drain: bool) -> tuple[
     """Return the program that may put the server back at any moment, and for how many periods to watch."""
     if server.health_check_at:
         # A server that keepalived has inhibited is meant to return, and a rollback would reset its weight to 0.
-        periods = 1 if server.weight > 0 else 0
-        return "keepalived", periods
-    periods = 2 if owner in SYNCING_OWNERS and not only_drain else 0
-    return owner, periods
+        sync_periods = 1 if server.weight > 0 else 0
+        return "keepalived", sync_periods
+    sync_periods = 2 if owner in SYNCING_OWNERS and not only_drain else 0
+    return owner, sync_periods
 
 
 def _describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
     """Return what would re-add the server, and how to prevent that."""
     if server.configured_at:
-        check = f", and whenever its health check ({server.health_check_at}) recovers" if server.health_check_at else ""
+        health_check_note = (
+            f", and whenever its health check ({server.health_check_at}) recovers" if server.health_check_at else ""
+        )
         return (
-            f"keepalived manages this server ({server.configured_at}) and puts it back on restart{check}",
+            f"keepalived manages this server ({server.configured_at}) and puts it back on restart{health_check_note}",
             f"Delete the real_server block at {server.configured_at}, and reload keepalived.",
         )
     if table.owner == "keepalived" and table.keepalived_config_complete:
@@ -344,7 +346,7 @@ def _describe_change(server: RealServer, namespace: Namespace, *, only_drain: bo
         effect = "is removed once it has no active connections"
     else:
         effect = "gets no new connections, and is removed once it has no active one"
-    return f"{server.address} of {server.service}{_namespace_suffix(namespace)} {effect}"
+    return f"{server.address} of {server.service}{_format_namespace_suffix(namespace)} {effect}"
 
 
 def _describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool) -> Undo:
@@ -359,11 +361,12 @@ def _describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool
         title = f"undrain {server.address} (weight 0 → {server.weight})"
         done_title = f"{server.address} weight 0 → {server.weight}"
     else:
-        title = f"add {server.address} to {_service_label(server)} again"
-        done_title = f"{server.address} back in {_service_label(server)}"
+        title = f"add {server.address} to {_format_service(server)} again"
+        done_title = f"{server.address} back in {_format_service(server)}"
     return Undo(
         summary=(
-            f"{server.address} of {server.service}{_namespace_suffix(namespace)} {outcome} (weight {server.weight})"
+            f"{server.address} of {server.service}{_format_namespace_suffix(namespace)} "
+            f"{outcome} (weight {server.weight})"
         ),
         title=title,
         done=done_title,
@@ -373,21 +376,21 @@ def _describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool
     )
 
 
-def _namespace_suffix(namespace: Namespace) -> str:
+def _format_namespace_suffix(namespace: Namespace) -> str:
     if namespace.host:
         return ""
     return f" {describe_namespace(namespace.label, namespace.id)}"
 
 
-def _service_label(server: RealServer) -> str:
+def _format_service(server: RealServer) -> str:
     return server.service.removesuffix("/tcp")
 
 
-_TYPES = {"kind": "|".join(PROTOCOL_FLAGS.values()), "forward": "|".join(FORWARD_FLAGS.values())}
-_TYPES |= dict.fromkeys(("service", "server"), r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+")
-_command = partial(Command, netns=True, types=_TYPES)
+_PLACEHOLDER_PATTERNS = {"kind": "|".join(PROTOCOL_FLAGS.values()), "forward": "|".join(FORWARD_FLAGS.values())}
+_PLACEHOLDER_PATTERNS |= dict.fromkeys(("service", "server"), r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+")
+_command = partial(Command, netns=True, types=_PLACEHOLDER_PATTERNS)
 _TARGET = "<service> <server>"
-_SERVER = "<kind> <service> -r <server>"
+_SERVER_ARGUMENTS = "<kind> <service> -r <server>"
 _PROOF = write_script_call(READ_SERVER, f"<kind> {_TARGET}"), "<forward> -w <weight> 0 0, others yes"
 COMMANDS = (
     _command("read", _PROOF[0]),
@@ -395,10 +398,10 @@ COMMANDS = (
         _command("read", write_script_call(text, f"<kind> {_TARGET} <seconds>"))
         for text in (WAIT_FOR_DRAIN, WAIT_FOR_ESTABLISHED, WATCH_ABSENCE)
     ),
-    _command("change", f"ipvsadm -e {_SERVER} <forward> -w 0", _TARGET),
-    _command("change", f"ipvsadm -d {_SERVER}", _TARGET),
+    _command("change", f"ipvsadm -e {_SERVER_ARGUMENTS} <forward> -w 0", _TARGET),
+    _command("change", f"ipvsadm -d {_SERVER_ARGUMENTS}", _TARGET),
     *(
-        _command("undo", f"ipvsadm {verb} {_SERVER} <forward> -w <weight>", _TARGET, proof=_PROOF)
+        _command("undo", f"ipvsadm {verb} {_SERVER_ARGUMENTS} <forward> -w <weight>", _TARGET, proof=_PROOF)
         for verb in ("-a", "-e")
     ),
 )

@@ -31,7 +31,7 @@ class IpvsTimeouts(NamespaceParams):
     """For UDP entries."""
 
 
-MIN_SECONDS = {"tcp": 60, "tcpfin": 10, "udp": 10}
+MIN_TIMEOUT_SECONDS = {"tcp": 60, "tcpfin": 10, "udp": 10}
 """The shortest values allowed. With less, entries expire while their connections are still in use."""
 
 TIMEOUT_SUBJECTS = {"tcp": "idle TCP connections", "tcpfin": "connections in FIN_WAIT", "udp": "idle UDP flows"}
@@ -71,14 +71,17 @@ def plan(params: IpvsTimeouts, snapshot: Snapshot) -> Plan | Refused:
     if (table := facts.tables.get(namespace.id)) is None:
         return Refused(f"there is no IPVS table in network namespace {params.netns}")
     old = (table.tcp, table.tcpfin, table.udp)
-    requested = (params.tcp, params.tcpfin, params.udp)
-    new = tuple(wanted or (before or 0) for wanted, before in zip(requested, old, strict=True))
-    too_short = [name for name, minimum in MIN_SECONDS.items() if 0 < getattr(params, name) < minimum]
+    requested_timeouts = (params.tcp, params.tcpfin, params.udp)
+    new = tuple(
+        requested_seconds or (old_seconds or 0)
+        for requested_seconds, old_seconds in zip(requested_timeouts, old, strict=True)
+    )
+    too_short_names = [name for name, minimum in MIN_TIMEOUT_SECONDS.items() if 0 < getattr(params, name) < minimum]
     reasons = (
         (None in old, f"the IPVS timeouts {describe_namespace(namespace.label)} could not be read: {table.unread}"),
         (
-            bool(too_short),
-            f"too short: {_describe_minimum(too_short)}; with less, connections end while they are in use",
+            bool(too_short_names),
+            f"too short: {_describe_minimum(too_short_names)}; with less, connections end while they are in use",
         ),
         (
             new == old,
@@ -92,7 +95,7 @@ def plan(params: IpvsTimeouts, snapshot: Snapshot) -> Plan | Refused:
 def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Plan:
     nsenter, identity_checks = enter_namespace(namespace)
     old = tuple(seconds or 0 for seconds in (table.tcp, table.tcpfin, table.udp))
-    where = describe_namespace(namespace.label, namespace.id)
+    namespace_phrase = describe_namespace(namespace.label, namespace.id)
     risk, impact = _describe_effect(old, new)
     undo_risk, undo_impact = _describe_effect(new, old)
     check = HostCheck(
@@ -112,7 +115,7 @@ def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Pla
             check.model_copy(update={"expect": f"Timeout (tcp tcpfin udp): {_join_values(new)}"}),
         ),
         risk=risk,
-        summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(old)} -> {_join_values(new)} {where}",
+        summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(old)} -> {_join_values(new)} {namespace_phrase}",
         title=f"set {done_title}",
         done=done_title,
         does=effect,
@@ -120,7 +123,7 @@ def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Pla
         not_fixed=f"existing entries keep the old timeout until their next packet; {reset_warning}",
         keep=persistence_advice,
         undo=Undo(
-            summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(new)} -> {_join_values(old)} {where}",
+            summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(new)} -> {_join_values(old)} {namespace_phrase}",
             title=f"set {undo_title}",
             done=undo_title,
             does=undo_effect,
@@ -132,14 +135,16 @@ def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Pla
 
 
 def _describe_change(old: Sequence[int], new: Sequence[int]) -> tuple[str, str]:
-    changed = [
+    changed_timeouts = [
         (name, old_value, new_value)
         for name, old_value, new_value in zip(TIMEOUT_SUBJECTS, old, new, strict=True)
         if old_value != new_value
     ]
-    values = ", ".join(f"{name} {old_value} → {new_value} s" for name, old_value, new_value in changed)
-    expires = " and ".join(f"{TIMEOUT_SUBJECTS[name]} after {new_value:,} seconds" for name, _, new_value in changed)
-    return f"IPVS timeout {values}", f"IPVS expires {expires}."
+    values = ", ".join(f"{name} {old_value} → {new_value} s" for name, old_value, new_value in changed_timeouts)
+    expiry_phrase = " and ".join(
+        f"{TIMEOUT_SUBJECTS[name]} after {new_value:,} seconds" for name, _, new_value in changed_timeouts
+    )
+    return f"IPVS timeout {values}", f"IPVS expires {expiry_phrase}."
 
 
 def _describe_persistence(table: Table, new: Sequence[int]) -> tuple[str, str]:
@@ -166,31 +171,35 @@ def _describe_persistence(table: Table, new: Sequence[int]) -> tuple[str, str]:
 
 
 def _describe_effect(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
-    lower = {
+    lowered_timeouts = {
         name: (old_value, new_value)
         for name, old_value, new_value in zip(IMPACT_IF_SHORTER, old, new, strict=True)
         if new_value < old_value
     }
-    if not lower:
+    if not lowered_timeouts:
         return Risk.LOW, "no connection is interrupted; IPVS needs a little more memory"
-    impact = "; ".join(IMPACT_IF_SHORTER[name].format(new=new_value) for name, (_, new_value) in lower.items())
-    risk = Risk.LOW if set(lower) == {"tcpfin"} else Risk.MEDIUM
+    impact = "; ".join(
+        IMPACT_IF_SHORTER[name].format(new=new_value) for name, (_, new_value) in lowered_timeouts.items()
+    )
+    risk = Risk.LOW if set(lowered_timeouts) == {"tcpfin"} else Risk.MEDIUM
     return risk, impact
 
 
 def evaluate_undo(_params: IpvsTimeouts, applied_plan: Plan) -> Refused | None:
     # The last precondition expects "Timeout (tcp tcpfin udp): 900 120 300".
     old = applied_plan.precondition[-1].expect.split()[-3:]
-    too_short = [
-        name for (name, minimum), old_value in zip(MIN_SECONDS.items(), old, strict=True) if int(old_value) < minimum
+    too_short_names = [
+        name
+        for (name, minimum), old_value in zip(MIN_TIMEOUT_SECONDS.items(), old, strict=True)
+        if int(old_value) < minimum
     ]
-    if too_short:
-        return Refused(f"the old timeouts were too short: {_describe_minimum(too_short)}")
+    if too_short_names:
+        return Refused(f"the old timeouts were too short: {_describe_minimum(too_short_names)}")
     return None
 
 
 def _describe_minimum(names: Sequence[str]) -> str:
-    return ", ".join(f"{name} needs at least {MIN_SECONDS[name]} s" for name in names)
+    return ", ".join(f"{name} needs at least {MIN_TIMEOUT_SECONDS[name]} s" for name in names)
 
 
 def _join_values(values: tuple[int | None, ...]) -> str:

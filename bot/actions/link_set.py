@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import ConfigDict, Field
 
 from bot.actions._common import NamespaceParams
-from bot.actions._link_stack import RESTORE_STACKED, list_upper_links, restore_stacked
+from bot.actions._link_stack import RESTORE_STACKED, add_stacked_mtu_rollback, list_upper_links
 from bot.actions._net_config import (
     READS,
     READS_LATE,
@@ -64,7 +64,7 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
     dev = params.dev
     attribute = params.attribute
     new = params.value
-    feature = next((long for long, short in OFFLOADS.items() if short == attribute), "")
+    feature = next((long_name for long_name, short_name in OFFLOADS.items() if short_name == attribute), "")
     parts = ["link", "offload"] if feature else ["link"]
     netns_config = find_namespace_config(snapshot, params.netns, *parts)
     if isinstance(netns_config, Refused):
@@ -78,8 +78,8 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
         return Refused(f"{attribute} of {dev} is fixed by its driver" if feature else f"{dev} is not a bridge port")
     if old == new:
         return Refused(f"nothing to do: {attribute} of {dev} is already {new}")
-    if refused := _check_value(attribute, old, new) or _check_safety(netns_config, params):
-        return refused
+    if refusal := _check_value(attribute, old, new) or _check_safety(netns_config, params):
+        return refusal
     if feature:
         read_command = ("sh", "-c", READ_OFFLOAD, "sh", dev, feature)
     else:
@@ -88,31 +88,34 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
     rollback = _build_step(netns_config, params, new, old)
     change = netns_config.plan(f"{attribute} of {dev}", read_command, forward, rollback)
     if attribute == "mtu":
-        return restore_stacked(change, netns_config, (dev, int(new)), read_command[:-2], snapshot)
+        return add_stacked_mtu_rollback(change, netns_config, (dev, int(new)), read_command[:-2], snapshot)
     return change
 
 
 def _check_value(attribute: str, old: str, new: str) -> Refused | None:
     if attribute == "mtu":
         minimum = min(MIN_MTU, int(old)) if old.isdecimal() else MIN_MTU
-        valid = new.isdecimal() and minimum <= int(new) <= MAX_MTU
-        allowed = f"{minimum} to {MAX_MTU}"
+        is_valid = new.isdecimal() and minimum <= int(new) <= MAX_MTU
+        allowed_values = f"{minimum} to {MAX_MTU}"
     else:
         choices = ("up", "down") if attribute == "state" else ("on", "off")
-        valid = new in choices
-        allowed = " or ".join(choices)
-    return None if valid else Refused(f"{attribute} can be {allowed}, not {new}")
+        is_valid = new in choices
+        allowed_values = " or ".join(choices)
+    return None if is_valid else Refused(f"{attribute} can be {allowed_values}, not {new}")
 
 
 def _find_session(netns_config: NamespaceConfig, dev: str) -> SshSession | None:
     """An SSH session whose route or address is on the interface, or on a bridge, bond or VLAN on top of it."""
-    uppers = list_upper_links(netns_config.parts["link"], dev)
+    upper_links = list_upper_links(netns_config.parts["link"], dev)
     addresses = {**netns_config.parts.get("ipv4 address", {}), **netns_config.parts.get("ipv6 address", {})}
     sources = {
-        key.partition("/")[0].split()[0] for key, device in addresses.items() if device.removeprefix("dev ") in uppers
+        key.partition("/")[0].split()[0]
+        for key, device in addresses.items()
+        if device.removeprefix("dev ") in upper_links
     }
     return next(
-        (session for session in netns_config.sessions if session.device in uppers or session.source in sources), None
+        (session for session in netns_config.sessions if session.device in upper_links or session.source in sources),
+        None,
     )
 
 
@@ -160,31 +163,42 @@ def _build_step(netns_config: NamespaceConfig, params: LinkSet, old: str, new: s
     return ConfigStep(argv, new, f"set {done_title}", done_title, effect, impact, risk)
 
 
-_TYPES = {"dev": NAME, "upper": NAME, "state": "up|down", "switch": "on|off", "flag": "|".join(PORT_FLAGS)}
-_TYPES |= {"attribute": "|".join(("mtu", "state", *PORT_FLAGS)), "feature": "|".join(OFFLOADS)}
+_PLACEHOLDER_PATTERNS = {
+    "dev": NAME,
+    "upper": NAME,
+    "state": "up|down",
+    "switch": "on|off",
+    "flag": "|".join(PORT_FLAGS),
+}
+_PLACEHOLDER_PATTERNS |= {"attribute": "|".join(("mtu", "state", *PORT_FLAGS)), "feature": "|".join(OFFLOADS)}
 
 
-def _declare(template: str, attribute: str, value: str, feature: str = "") -> Command:
+def _declare_change(template: str, attribute: str, value: str, feature: str = "") -> Command:
     read_command = write_script_call(READ_OFFLOAD if feature else READ_LINK, f"<dev> {feature or attribute}")
-    return Command("change", template, f"<dev> {attribute}", value, (read_command, value), netns=True, types=_TYPES)
+    return Command(
+        "change", template, f"<dev> {attribute}", value, (read_command, value), netns=True, types=_PLACEHOLDER_PATTERNS
+    )
 
 
 COMMANDS = (
     WATCH_TRAFFIC,
-    Command("read", write_script_call(READ_LINK, "<dev> <attribute>"), netns=True, types=_TYPES),
-    Command("read", write_script_call(READ_OFFLOAD, "<dev> <feature>"), netns=True, types=_TYPES),
-    _declare("ip link set dev <dev> <state>", "state", "<state>"),
-    _declare("ip link set dev <dev> mtu <mtu>", "mtu", "<mtu>"),
+    Command("read", write_script_call(READ_LINK, "<dev> <attribute>"), netns=True, types=_PLACEHOLDER_PATTERNS),
+    Command("read", write_script_call(READ_OFFLOAD, "<dev> <feature>"), netns=True, types=_PLACEHOLDER_PATTERNS),
+    _declare_change("ip link set dev <dev> <state>", "state", "<state>"),
+    _declare_change("ip link set dev <dev> mtu <mtu>", "mtu", "<mtu>"),
     Command(
         "undo",
         write_script_call(RESTORE_STACKED, "<dev> <upper> <mtu>"),
         "<dev> mtu",
         proof=(write_script_call(READ_LINK, "<upper> mtu"), "<mtu>"),
         netns=True,
-        types=_TYPES,
+        types=_PLACEHOLDER_PATTERNS,
     ),
-    _declare("ip link set dev <dev> type bridge_slave <flag> <switch>", "<flag>", "<switch>"),
-    *(_declare(f"ethtool -K <dev> {short} <switch>", short, "<switch>", long) for long, short in OFFLOADS.items()),
+    _declare_change("ip link set dev <dev> type bridge_slave <flag> <switch>", "<flag>", "<switch>"),
+    *(
+        _declare_change(f"ethtool -K <dev> {short_name} <switch>", short_name, "<switch>", long_name)
+        for long_name, short_name in OFFLOADS.items()
+    ),
 )
 GUIDE = Guide(
     risk="medium; high for `down`, and for the interface of an SSH session",

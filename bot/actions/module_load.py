@@ -69,7 +69,7 @@ UNLOAD_UNUSED = {
 }
 """sh: unloads a module whose removal would also delete its interfaces, possibly the one that netdiag uses."""
 
-_OBSTACLES = {
+_REFUSAL_BY_STATE = {
     "loaded": "nothing to do: {module} is already loaded",
     "builtin": "nothing to do: {module} is built into the kernel",
     "missing": "{module} is not installed for the running kernel: install its package, or reboot after a kernel update",
@@ -96,8 +96,8 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
     modules = snapshot.facts("kernel_modules")
     if isinstance(modules, KernelModulesFacts):
         state = modules.states[params.module]
-        if state in _OBSTACLES:
-            return Refused(_OBSTACLES[state].format(module=params.module))
+        if state in _REFUSAL_BY_STATE:
+            return Refused(_REFUSAL_BY_STATE[state].format(module=params.module))
     effect = EFFECTS[params.module]
     unload_effect, unload_impact = UNLOAD_EFFECTS.get(params.module, _DEFAULT_UNLOAD_EFFECT)
     check = HostCheck(
@@ -132,14 +132,20 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
     )
 
 
-_TYPES = {"module": "|".join(EFFECTS)}
-_READ = partial(write_script_call, READ_MODULE_STATE)
+_PLACEHOLDER_PATTERNS = {"module": "|".join(EFFECTS)}
+_write_state_check = partial(write_script_call, READ_MODULE_STATE)
 COMMANDS = (
-    Command("read", _READ("<module>"), types=_TYPES),
-    Command("change", "modprobe <module>", "<module>", types=_TYPES),
-    Command("undo", "rmmod <module>", "<module>", proof=(_READ("<module>"), "absent"), types=_TYPES),
+    Command("read", _write_state_check("<module>"), types=_PLACEHOLDER_PATTERNS),
+    Command("change", "modprobe <module>", "<module>", types=_PLACEHOLDER_PATTERNS),
+    Command(
+        "undo",
+        "rmmod <module>",
+        "<module>",
+        proof=(_write_state_check("<module>"), "absent"),
+        types=_PLACEHOLDER_PATTERNS,
+    ),
     *(
-        Command("undo", write_script_call(text), name, proof=(_READ(name), "absent"))
+        Command("undo", write_script_call(text), name, proof=(_write_state_check(name), "absent"))
         for name, text in UNLOAD_UNUSED.items()
     ),
 )

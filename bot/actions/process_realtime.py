@@ -56,7 +56,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     if reason := _reason_to_refuse(router):
         return Refused(reason)
     pid = str(router.pid)
-    where = describe_namespace(router.unit or router.container or router.netns_label)
+    location_phrase = describe_namespace(router.unit or router.container or router.netns_label)
     identity_check = check_same_process(router.pid, router.start_time)
     return Plan(
         steps=(
@@ -67,7 +67,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         inverse=(("chrt", f"--{router.policy}", "--pid", "0", pid),),
         verify=(identity_check, _check_scheduling(router.pid, 2, PRIORITY)),
         risk=Risk.MEDIUM,
-        summary=f"keepalived[{pid}] {where}: scheduling {router.policy} -> rr, real-time priority {PRIORITY}",
+        summary=f"keepalived[{pid}] {location_phrase}: scheduling {router.policy} -> rr, real-time priority {PRIORITY}",
         title=f"set keepalived scheduling SCHED_{router.policy.upper()} → SCHED_RR (real-time)",
         done=f"keepalived scheduling SCHED_{router.policy.upper()} → SCHED_RR (real-time)",
         does="It can send VRRP advertisements on time even when the CPUs are busy.",
@@ -81,7 +81,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         f' To keep it, add "vrrp_rt_priority {PRIORITY}" to global_defs in {router.config}.',
         takes=WATCH_SECONDS,
         undo=Undo(
-            summary=f"keepalived[{pid}] {where}: scheduling rr -> {router.policy}, no real-time priority",
+            summary=f"keepalived[{pid}] {location_phrase}: scheduling rr -> {router.policy}, no real-time priority",
             title=f"set keepalived scheduling SCHED_RR → SCHED_{router.policy.upper()}",
             done=f"keepalived scheduling SCHED_RR → SCHED_{router.policy.upper()}",
             does="It competes for CPU time like any other process.",
@@ -119,13 +119,15 @@ def complete_process(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mappi
     return add_start_time(raw_params, facts.instances if isinstance(facts, KeepalivedFacts) else ())
 
 
-_READ = f"awk {quote(READ_SCHEDULING)} /proc/<process>/stat"
+_READ_SCHEDULING_COMMAND = f"awk {quote(READ_SCHEDULING)} /proc/<process>/stat"
 COMMANDS = (
-    Command("read", _READ),
+    Command("read", _READ_SCHEDULING_COMMAND),
     Command("read", write_script_call(WATCH_CPU_WAIT, "<process> <seconds>")),
     Command("change", f"chrt --reset-on-fork --rr --pid {PRIORITY} <process>", "<process>"),
     *(
-        Command("undo", f"chrt --{policy} --pid 0 <process>", "<process>", proof=(_READ, f"{number} 0"))
+        Command(
+            "undo", f"chrt --{policy} --pid 0 <process>", "<process>", proof=(_READ_SCHEDULING_COMMAND, f"{number} 0")
+        )
         for policy, number in POLICY_NUMBERS.items()
     ),
 )

@@ -12,7 +12,7 @@ from bot.actions._common import (
     describe_namespace,
     require_facts,
 )
-from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_process, reason_to_keep_service
+from bot.actions._ssh_protection import explain_protected_process, explain_protected_service, read_ssh_connection
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
@@ -67,13 +67,13 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     pid = str(process.pid)
     start_time = str(process.start_time)
     subject = f"whether {process.process}[{pid}] runs"
-    where = describe_namespace(process.pod or process.container or process.netns_label)
+    location_phrase = describe_namespace(process.pod or process.container or process.netns_label)
     kill_after = params.kill_after if isinstance(params, ProcessTerminate) else None
     runtime = snapshot.facts("container_runtime")
     ignores_sigterm = isinstance(runtime, ContainerRuntimeFacts) and process.pid in runtime.ignoring_sigterm
     if ignores_sigterm and not kill_after:
-        pod = f"pod={process.pod} " if process.container_id else ""
-        alternative = f"container.restart {pod}container={process.container}"
+        pod_argument = f"pod={process.pod} " if process.container_id else ""
+        alternative = f"container.restart {pod_argument}container={process.container}"
         if process.container_id or process.engine:
             advice = f"request {alternative}"
         else:
@@ -91,7 +91,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         precondition=(check_same_process(process.pid, process.start_time),),
         verify=(HostCheck(about=subject, argv=("sh", "-c", READ_STATE, "sh", pid, start_time), expect="ended"),),
         risk=Risk.HIGH,
-        summary=f"terminate {process.process}[{pid}] {where}",
+        summary=f"terminate {process.process}[{pid}] {location_phrase}",
         title=f"terminate {process.process}",
         done=f"{process.process} terminated",
         does="Frees its memory, its connections and its file descriptors.",
@@ -103,11 +103,11 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
 
 def _reason_to_refuse(process: ProcessSockets, units: UnitsFacts, snapshot: Snapshot) -> str | None:
     ssh_connection = read_ssh_connection(snapshot)
-    if reason := reason_to_keep_process(process.pid, process.process, ssh_connection):
+    if reason := explain_protected_process(process.pid, process.process, ssh_connection):
         return reason
     if not process.unit:
         return None
-    service_refusal = reason_to_keep_service(process.unit, units, ssh_connection)
+    service_refusal = explain_protected_service(process.unit, units, ssh_connection)
     if process.survives_restart and not service_refusal:
         return None
     return f"{process.process} belongs to {process.unit}: {service_refusal or 'restart that service instead'}"
@@ -118,11 +118,13 @@ def complete_process(raw_params: Mapping[str, Any], snapshot: Snapshot) -> Mappi
     return add_start_time(raw_params, facts.processes if isinstance(facts, SocketFdsFacts) else ())
 
 
-_TYPES = {"process": "[2-9]|[1-9][0-9]+"}  # kill treats 0 as the whole process group
+_PLACEHOLDER_PATTERNS = {"process": "[2-9]|[1-9][0-9]+"}  # kill treats 0 as the whole process group
 COMMANDS = (
     Command("read", write_script_call(READ_STATE, "<process> <start>")),
     *(
-        Command("change", write_script_call(text, "<process> <start> <seconds>"), "<process>", types=_TYPES)
+        Command(
+            "change", write_script_call(text, "<process> <start> <seconds>"), "<process>", types=_PLACEHOLDER_PATTERNS
+        )
         for text in (TERMINATE, TERMINATE_OR_KILL)
     ),
 )

@@ -41,7 +41,7 @@ from bot.probes.links import LinksFacts
 from bot.probes.netns import Namespace
 from bot.probes.qdisc import Qdisc, QdiscFacts
 
-DEVICE = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@-]{0,14}")
+DEVICE_NAME = re.compile(r"[A-Za-z0-9_][A-Za-z0-9_.@-]{0,14}")
 RESTORABLE_SHAPERS = frozenset({"tbf"})
 """Shapers that a rollback can restore from the output of tc, which rounds its numbers."""
 
@@ -80,7 +80,7 @@ class QdiscReset(NamespaceParams):
 
 
 def plan(params: QdiscReset, snapshot: Snapshot) -> Plan | Refused:
-    if not DEVICE.fullmatch(params.device):
+    if not DEVICE_NAME.fullmatch(params.device):
         return Refused(f"{params.device!r} is not a valid interface name")
     result = require_facts_of_namespace(snapshot, params.netns, "qdisc", QdiscFacts)
     if isinstance(result, Refused):
@@ -92,7 +92,9 @@ def plan(params: QdiscReset, snapshot: Snapshot) -> Plan | Refused:
     carries_ssh = carries_ssh_connection(params.device, namespace.id, read_ssh_connection(snapshot))
     if params.how == "flush":
         return _plan_flush(params.device, namespace, queues, facts.default_kind, snapshot, carries_ssh=carries_ssh)
-    return _plan_default(params.device, namespace, queues, format_owner(namespace, snapshot), carries_ssh=carries_ssh)
+    return _plan_shaper_removal(
+        params.device, namespace, queues, format_owner(namespace, snapshot), carries_ssh=carries_ssh
+    )
 
 
 def _plan_flush(
@@ -123,20 +125,20 @@ def _plan_flush(
     # Traffic refills the queues at once, so an empty one cannot be required.
     max_backlog = max(queued_packets // 2, sum(flush.remaining_packets for flush in flushes))
     length_step = ("sh", "-c", CHANGE_AND_RESTORE, "sh", device, str(link.tx_queue_len + 1), str(link.tx_queue_len))
-    steps: dict[Argv, str] = {
+    description_by_step: dict[Argv, str] = {
         length_step: f"Changes the txqueuelen of {device} and restores it, which empties its queues before Linux 7.1."
     }
     for script in dict.fromkeys(flush.script for flush in flushes):
         commands = [command for flush in flushes if flush.script == script for command in flush.commands]
         flush_step = ("sh", "-c", script, "sh", device, str(max_backlog), *commands)
-        steps[flush_step] = "If the backlog remains, empties the qdiscs with tc and keeps their settings."
+        description_by_step[flush_step] = "If the backlog remains, empties the qdiscs with tc and keeps their settings."
     if not flushes and _keeps_backlog(snapshot):
         longest_queue = max(queues, key=lambda queue: queue.qlen)
         return Refused(
             f"netdiag cannot empty {longest_queue.kind} on this kernel without losing its "
             f"configuration. Delete the qdisc of {device} and add it again manually"
         )
-    backlog = HostCheck(
+    backlog_check = HostCheck(
         about=f"backlog of {device}",
         argv=("sh", "-c", READ_BACKLOG, "sh", device, str(max_backlog)),
         expect=f"at most {max_backlog} packets",
@@ -144,15 +146,22 @@ def _plan_flush(
     link_checks = (*identity_checks, index_check, length_check)
     caveats = "".join(dict.fromkeys(f"; {flush.caveat}" for flush in flushes if flush.caveat))
     return Plan(
-        steps=tuple(steps),
-        precondition=(*link_checks, *_check_qdiscs(device, [text for flush in flushes for text in flush.before])),
-        verify=(*link_checks, *_check_qdiscs(device, [text for flush in flushes for text in flush.after]), backlog),
+        steps=tuple(description_by_step),
+        precondition=(
+            *link_checks,
+            *_check_qdiscs(device, [text for flush in flushes for text in flush.expected_before]),
+        ),
+        verify=(
+            *link_checks,
+            *_check_qdiscs(device, [text for flush in flushes for text in flush.expected_after]),
+            backlog_check,
+        ),
         risk=Risk.MEDIUM,
         summary=f"empty the transmit queues of {device} {describe_namespace(namespace.label)}",
         title=f"flush the transmit queues of {device}",
         done=f"transmit queues of {device} flushed",
         does="Frees the sockets that the queued packets are holding.",
-        told=tuple(steps.values()),
+        told=tuple(description_by_step.values()),
         impact=(
             f"{_describe_loss(queued_packets)}; "
             f"{device} stays up{caveats}{_describe_pause(device, carries_ssh=carries_ssh)}"
@@ -186,41 +195,56 @@ def _describe_pause(device: str, *, carries_ssh: bool) -> str:
     return ""
 
 
-def _plan_default(
+def _plan_shaper_removal(
     device: str, namespace: Namespace, queues: list[Qdisc], owner: str, *, carries_ssh: bool
 ) -> Plan | Refused:
-    root = queues[0]
-    if len(queues) > 1 or root.parent != "root":
+    root_qdisc = queues[0]
+    if len(queues) > 1 or root_qdisc.parent != "root":
         return Refused(f"{device} has a qdisc hierarchy, which a rollback could not restore")
-    if root.kind not in RESTORABLE_SHAPERS or root.handle == "0:" or not QDISC_OPTIONS.fullmatch(root.spec):
-        return Refused(f"the qdisc of {device} ({root.kind}) is not a shaper that a rollback could restore")
+    if (
+        root_qdisc.kind not in RESTORABLE_SHAPERS
+        or root_qdisc.handle == "0:"
+        or not QDISC_OPTIONS.fullmatch(root_qdisc.spec)
+    ):
+        return Refused(f"the qdisc of {device} ({root_qdisc.kind}) is not a shaper that a rollback could restore")
     nsenter, identity_checks = enter_namespace(namespace)
-    where = describe_namespace(namespace.label, namespace.id)
+    namespace_phrase = describe_namespace(namespace.label, namespace.id)
     owner_suffix = f" in {owner}" if owner else ""
-    current_qdisc = f"qdisc {root.kind} {root.handle} root {root.spec}"
-    shaper = HostCheck(
+    current_qdisc = f"qdisc {root_qdisc.kind} {root_qdisc.handle} root {root_qdisc.spec}"
+    shaper_check = HostCheck(
         about=f"queue discipline of {device}",
         argv=(*nsenter, "sh", "-c", READ_ROOT_QDISC, "sh", device, current_qdisc),
         expect=current_qdisc,
     )
-    restore = ("tc", "qdisc", "replace", "dev", device, "root", "handle", root.handle, root.kind, *root.spec.split())
+    restore_argv = (
+        "tc",
+        "qdisc",
+        "replace",
+        "dev",
+        device,
+        "root",
+        "handle",
+        root_qdisc.handle,
+        root_qdisc.kind,
+        *root_qdisc.spec.split(),
+    )
     undo_impact = "packets are queued or dropped again"
     if carries_ssh:
         undo_impact += "; netdiag's own connection uses this interface and may become too slow for further changes"
     return Plan(
         steps=((*nsenter, "tc", "qdisc", "del", "dev", device, "root"),),
-        precondition=(*identity_checks, shaper),
-        inverse=((*nsenter, *restore),),
-        verify=(*identity_checks, shaper.model_copy(update={"compare": CompareMode.DIFFERS})),
+        precondition=(*identity_checks, shaper_check),
+        inverse=((*nsenter, *restore_argv),),
+        verify=(*identity_checks, shaper_check.model_copy(update={"compare": CompareMode.DIFFERS})),
         risk=Risk.MEDIUM,
-        summary=f"remove the shaper of {device} {where}: {root.kind} {root.spec}",
+        summary=f"remove the shaper of {device} {namespace_phrase}: {root_qdisc.kind} {root_qdisc.spec}",
         title=f"remove the tbf shaper from {device}{owner_suffix}",
         done=f"tbf shaper removed from {device}{owner_suffix}",
         does="The interface is no longer rate-limited.",
-        impact=f"{_describe_loss(root.qlen)}{_describe_pause(device, carries_ssh=carries_ssh)}",
+        impact=f"{_describe_loss(root_qdisc.qlen)}{_describe_pause(device, carries_ssh=carries_ssh)}",
         not_fixed="whatever configured the shaper may add it again",
         undo=Undo(
-            summary=f"shape {device} {where} again: {root.kind} {root.spec}",
+            summary=f"shape {device} {namespace_phrase} again: {root_qdisc.kind} {root_qdisc.spec}",
             title=f"restore the tbf shaper on {device}{owner_suffix}",
             done=f"tbf shaper restored on {device}{owner_suffix}",
             does="The interface is rate-limited again.",
@@ -233,11 +257,22 @@ def _plan_default(
 
 _HANDLE = "[0-9a-f]*:[0-9a-f]*"
 _OPTIONS = "[A-Za-z0-9_.+ -]*"
-_KIND = f"[a-z_]+|({'|'.join(sorted(TRIMMED_KINDS | RECREATED_KINDS))}|tbf) {_OPTIONS}"
-_TC = f"qdisc (replace|change|del) dev <dev> (root|parent {_HANDLE})( handle {_HANDLE})?( ({_KIND}))?"
-_TYPES = {"dev": NAME, "file": "ifindex|tx_queue_len", "handle": _HANDLE, "commands...": f"({_TC}(;{_TC})*)?"}
-_TYPES |= {"text": "[A-Za-z0-9_.+: -]+", "texts...": "[A-Za-z0-9_.+:; -]+", "options...": "[A-Za-z0-9_.+;-]+"}
-_command = partial(Command, types=_TYPES)
+_QDISC_SPEC_PATTERN = f"[a-z_]+|({'|'.join(sorted(TRIMMED_KINDS | RECREATED_KINDS))}|tbf) {_OPTIONS}"
+_TC_COMMAND_PATTERN = (
+    f"qdisc (replace|change|del) dev <dev> (root|parent {_HANDLE})( handle {_HANDLE})?( ({_QDISC_SPEC_PATTERN}))?"
+)
+_PLACEHOLDER_PATTERNS = {
+    "dev": NAME,
+    "file": "ifindex|tx_queue_len",
+    "handle": _HANDLE,
+    "commands...": f"({_TC_COMMAND_PATTERN}(;{_TC_COMMAND_PATTERN})*)?",
+}
+_PLACEHOLDER_PATTERNS |= {
+    "text": "[A-Za-z0-9_.+: -]+",
+    "texts...": "[A-Za-z0-9_.+:; -]+",
+    "options...": "[A-Za-z0-9_.+;-]+",
+}
+_command = partial(Command, types=_PLACEHOLDER_PATTERNS)
 _SHAPER = "qdisc tbf <handle> root <options...>"
 COMMANDS = (
     _command("read", "cat /sys/class/net/<dev>/<file>"),

@@ -9,7 +9,7 @@ from bot.core.visit.snapshot import Snapshot
 
 
 def plan(params: RouteKey, snapshot: Snapshot) -> Plan | Refused:
-    return plan_route(params, None, snapshot, exists=True)
+    return plan_route(params, None, snapshot, must_exist=True)
 
 
 COMMANDS = declare_commands("delete", "add")

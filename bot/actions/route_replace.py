@@ -9,7 +9,7 @@ from bot.core.visit.snapshot import Snapshot
 
 
 def plan(params: Route, snapshot: Snapshot) -> Plan | Refused:
-    return plan_route(params, params, snapshot, exists=True)
+    return plan_route(params, params, snapshot, must_exist=True)
 
 
 COMMANDS = declare_commands("replace", "replace")

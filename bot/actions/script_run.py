@@ -17,7 +17,7 @@ from bot.core.change.command import Command
 from bot.core.change.guide import Guide, Target
 from bot.core.errors import suggest_name
 from bot.core.report.report import Risk
-from bot.core.runbooks.host_programs import RUNBOOKS, SCRIPT_COMMAND
+from bot.core.runbooks.host_programs import RUNBOOKS_PATH, SCRIPT_COMMAND
 from bot.core.runbooks.parameters import PARAMETER_NAME, describe_type, fill_command, has_type
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import Unknown
@@ -53,22 +53,24 @@ def plan(params: ScriptRun, snapshot: Snapshot) -> Plan | Refused:
         return script
     if problem := _explain_arguments(name, script.parameters, arguments):
         return Refused(problem, final=True)
-    call = (name, *(f"{key}={arguments[key]}" for key in script.parameters))
+    name_and_arguments = (name, *(f"{key}={arguments[key]}" for key in script.parameters))
     command = fill_command(script.command, arguments)
-    label = " ".join(call)
-    state = HostCheck(about=f"state of script {name}", argv=(SCRIPT_COMMAND, "state", *call), expect="not-applied")
+    label = " ".join(name_and_arguments)
+    state_check = HostCheck(
+        about=f"state of script {name}", argv=(SCRIPT_COMMAND, "state", *name_and_arguments), expect="not-applied"
+    )
     digest_checks = _check_digests(name, script)
     return Plan(
-        steps=((SCRIPT_COMMAND, "run", *call),),
+        steps=((SCRIPT_COMMAND, "run", *name_and_arguments),),
         runs=command,
-        precondition=(*digest_checks, state),
-        inverse=((SCRIPT_COMMAND, "rollback", *call),) if script.rollback else (),
-        verify=(*digest_checks, state.model_copy(update={"expect": "applied"})),
+        precondition=(*digest_checks, state_check),
+        inverse=((SCRIPT_COMMAND, "rollback", *name_and_arguments),) if script.rollback else (),
+        verify=(*digest_checks, state_check.model_copy(update={"expect": "applied"})),
         risk=Risk(script.risk),
         summary=_summarize(command, script, "command"),
         title=f"run {label}",
         done=f"{label} completed",
-        does=f"Script {name} is declared in {RUNBOOKS}.",
+        does=f"Script {name} is declared in {RUNBOOKS_PATH}.",
         impact=f"{script.description.rstrip('.')}. {_describe_limits(script)}",
         step_limit=script.timeout + STEP_MARGIN_SECONDS,
         undo=_describe_rollback(label, script, arguments) if script.rollback else None,
@@ -87,22 +89,24 @@ def _find_script(name: str, snapshot: Snapshot) -> Script | Refused:
             declared_hint = ""
         hint = suggest_name(name, facts.declared) or declared_hint
         return Refused(
-            f'{RUNBOOKS} on {snapshot.host} declares no script "{sanitize_text(name, 60)}"{hint}', final=True
+            f'{RUNBOOKS_PATH} on {snapshot.host} declares no script "{sanitize_text(name, 60)}"{hint}', final=True
         )
     if script.refused:
         return Refused(f"{snapshot.host} refuses to run script {name}: {script.refused}", final=True)
     return script
 
 
-def _explain_arguments(name: str, types: Mapping[str, str], arguments: Mapping[str, str]) -> str | None:
+def _explain_arguments(name: str, type_by_parameter: Mapping[str, str], arguments: Mapping[str, str]) -> str | None:
     for key, value in arguments.items():
-        if key not in types:
-            hint = suggest_name(key, types)
+        if key not in type_by_parameter:
+            hint = suggest_name(key, type_by_parameter)
             return f'script {name} has no parameter "{sanitize_text(key, 60)}"{hint}'
-        if not has_type(value, types[key]):
-            return f'{key} cannot be "{sanitize_text(value, 60)}": expected {describe_type(types[key])}'
-    missing = [f"{key} ({describe_type(kind)})" for key, kind in types.items() if key not in arguments]
-    return f"script {name} needs {' and '.join(missing)}" if missing else None
+        if not has_type(value, type_by_parameter[key]):
+            return f'{key} cannot be "{sanitize_text(value, 60)}": expected {describe_type(type_by_parameter[key])}'
+    missing_parameters = [
+        f"{key} ({describe_type(kind)})" for key, kind in type_by_parameter.items() if key not in arguments
+    ]
+    return f"script {name} needs {' and '.join(missing_parameters)}" if missing_parameters else None
 
 
 def _check_digests(name: str, script: Script) -> tuple[HostCheck, ...]:
@@ -145,32 +149,32 @@ def validate_params(params: Mapping[str, Any]) -> Mapping[str, str]:
         if not re.fullmatch(PARAMETER_NAME, name)
     }
     if "script" in params and not re.fullmatch(SCRIPT_NAME, str(params["script"])):
-        problems["script"] = f"script takes a name from the host's {RUNBOOKS}, such as unban, and never a path"
+        problems["script"] = f"script takes a name from the host's {RUNBOOKS_PATH}, such as unban, and never a path"
     return problems
 
 
 def list_scripts(snapshot: Snapshot) -> Sequence[Target]:
     facts = snapshot.facts("scripts")
-    declared = facts.declared if isinstance(facts, ScriptsFacts) else {}
+    declared_scripts = facts.declared if isinstance(facts, ScriptsFacts) else {}
     targets = []
-    for name, script in declared.items():
+    for name, script in declared_scripts.items():
         placeholders = [f"{key}=…" for key in script.parameters]
         targets.append(Target({"script": name}, " ".join([*placeholders, f"({script.description})"])))
     return targets
 
 
 _ARGUMENT = f"{PARAMETER_NAME}=[A-Za-z0-9_.:@-]+"
-_TYPES = {
+_PLACEHOLDER_PATTERNS = {
     "script": SCRIPT_NAME,
     "part": "command|rollback|declaration",
     "arguments...": f"({_ARGUMENT}(;{_ARGUMENT})*)?",
 }
 COMMANDS = (
-    Command("read", f"{SCRIPT_COMMAND} sha256 <script> <part>", types=_TYPES),
-    Command("read", f"{SCRIPT_COMMAND} state <script> <arguments...>", types=_TYPES),
-    Command("change", f"{SCRIPT_COMMAND} run <script> <arguments...>", "<script>", types=_TYPES),
+    Command("read", f"{SCRIPT_COMMAND} sha256 <script> <part>", types=_PLACEHOLDER_PATTERNS),
+    Command("read", f"{SCRIPT_COMMAND} state <script> <arguments...>", types=_PLACEHOLDER_PATTERNS),
+    Command("change", f"{SCRIPT_COMMAND} run <script> <arguments...>", "<script>", types=_PLACEHOLDER_PATTERNS),
     # The host runs a rollback script only if its ledger shows that the script ran with the same arguments.
-    Command("change", f"{SCRIPT_COMMAND} rollback <script> <arguments...>", "<script>", types=_TYPES),
+    Command("change", f"{SCRIPT_COMMAND} rollback <script> <arguments...>", "<script>", types=_PLACEHOLDER_PATTERNS),
 )
 ACTION = Action(
     name="script.run",

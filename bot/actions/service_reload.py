@@ -3,12 +3,12 @@
 from bot.actions._common import check_unit_property, strip_service_suffix
 from bot.actions._service import (
     ServiceParams,
+    build_manager_command,
     build_service_guide,
     build_services_probe,
     check_not_restarted,
     declare_commands,
     find_running_service,
-    manager_command,
 )
 from bot.actions._service_effects import add_config_test
 from bot.core.change.action import Action, Refused
@@ -26,8 +26,8 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
         return Refused(f"{unit.name} does not support reloading (CanReload=no): restart it instead", final=True)
     not_restarted_checks = check_not_restarted(manager, unit)
     can_reload_checks = (check_unit_property(unit.name, "CanReload", "yes"),) if manager == "systemd" else ()
-    reload = Plan(
-        steps=(manager_command(manager, unit.name, "reload"),),
+    reload_plan = Plan(
+        steps=(build_manager_command(manager, unit.name, "reload"),),
         precondition=(*can_reload_checks, *not_restarted_checks),
         verify=not_restarted_checks,
         risk=Risk.MEDIUM,
@@ -38,7 +38,7 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
         impact="connections stay open; any pending configuration edits take effect",
         not_fixed="settings that the service only reads when it starts",
     )
-    return add_config_test(reload, params.unit, snapshot)
+    return add_config_test(reload_plan, params.unit, snapshot)
 
 
 ACTION = Action(

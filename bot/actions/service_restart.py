@@ -3,9 +3,10 @@
 from bot.actions._common import check_unit_property, require_facts, strip_service_suffix
 from bot.actions._service import (
     RESTART_TIMEOUT_SECONDS,
-    SYSTEMD_UNIT,
-    UNIT,
+    SYSTEMD_UNIT_PATTERN,
+    UNIT_PATTERN,
     ServiceParams,
+    build_manager_command,
     build_service_guide,
     build_services_probe,
     check_not_restarted,
@@ -13,13 +14,12 @@ from bot.actions._service import (
     check_start_time,
     declare_commands,
     find_running_service,
-    manager_command,
     refuse_unknown_service,
     require_services,
 )
 from bot.actions._service_effects import add_affected_units, add_config_test, add_data_loss_warning, find_details
 from bot.actions._service_start import plan_start
-from bot.actions._ssh_protection import read_ssh_connection, reason_to_keep_service
+from bot.actions._ssh_protection import explain_protected_service, read_ssh_connection
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import CompareMode, Plan
 from bot.core.change.command import Command, write_script_call
@@ -48,35 +48,35 @@ def plan(params: ServiceParams, snapshot: Snapshot) -> Plan | Refused:
     details = find_details(params.unit, snapshot)
     name = details.name if details else params.unit
     if name in facts.sockets:
-        restart = _plan_socket(facts.sockets[name], facts, snapshot)
+        restart_plan = _plan_socket(facts.sockets[name], facts, snapshot)
     elif name in facts.units and facts.units[name].active:
-        restart = _plan_restart(name, snapshot)
-        if details and isinstance(restart, Plan):
-            restart = add_affected_units(restart, details.dependents, "restarts", facts, snapshot)
+        restart_plan = _plan_restart(name, snapshot)
+        if details and isinstance(restart_plan, Plan):
+            restart_plan = add_affected_units(restart_plan, details.dependents, "restarts", facts, snapshot)
     else:
         return _plan_start(params.unit, details, facts, snapshot)
-    if isinstance(restart, Refused):
-        return restart
-    return add_config_test(add_data_loss_warning(restart, details), params.unit, snapshot)
+    if isinstance(restart_plan, Refused):
+        return restart_plan
+    return add_config_test(add_data_loss_warning(restart_plan, details), params.unit, snapshot)
 
 
 def _plan_start(
     requested_name: str, details: UnitDetails | None, facts: UnitsFacts, snapshot: Snapshot
 ) -> Plan | Refused:
     name = details.name if details else requested_name
-    if reason := reason_to_keep_service(name.removesuffix(".socket"), facts, read_ssh_connection(snapshot)):
+    if reason := explain_protected_service(name.removesuffix(".socket"), facts, read_ssh_connection(snapshot)):
         return Refused(reason, final=True)
     details_result = require_facts(snapshot, "unit_details", UnitDetailsFacts)
     if isinstance(details_result, Refused):
         return Refused(f"no service {name!r} is running on this host, and {details_result.reason}")
     if details is None or details.load_state == "not-found":
         return refuse_unknown_service(requested_name, facts)
-    start = plan_start(facts.manager, details)
-    if isinstance(start, Plan):
-        start = add_affected_units(start, details.dependents, "restarts", facts, snapshot)
-    if isinstance(start, Plan):
-        start = add_affected_units(start, details.conflicts, "stops", facts, snapshot)
-    return start if isinstance(start, Refused) else _adapt_to_service(start, details)
+    start_plan = plan_start(facts.manager, details)
+    if isinstance(start_plan, Plan):
+        start_plan = add_affected_units(start_plan, details.dependents, "restarts", facts, snapshot)
+    if isinstance(start_plan, Plan):
+        start_plan = add_affected_units(start_plan, details.conflicts, "stops", facts, snapshot)
+    return start_plan if isinstance(start_plan, Refused) else _adapt_to_service(start_plan, details)
 
 
 def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
@@ -84,8 +84,8 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
     if isinstance(result, Refused):
         return result
     manager, unit = result
-    restart = Plan(
-        steps=(manager_command(manager, unit.name, "restart"),),
+    restart_plan = Plan(
+        steps=(build_manager_command(manager, unit.name, "restart"),),
         precondition=check_not_restarted(manager, unit),
         verify=check_restarted(manager, unit),
         risk=Risk.HIGH,
@@ -97,18 +97,20 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
         impact=_IMPACT,
         not_fixed=_NOT_FIXED,
     )
-    return _adapt_to_service(restart, unit)
+    return _adapt_to_service(restart_plan, unit)
 
 
-def _adapt_to_service(restart: Plan, unit: Unit | UnitDetails) -> Plan | Refused:
+def _adapt_to_service(restart_plan: Plan, unit: Unit | UnitDetails) -> Plan | Refused:
     """Refuse what systemd would refuse, and watch a service whose start systemd does not check."""
     if unit.refuses_restart:
         return Refused(f"systemd refuses to restart {unit.name} (RefuseManualStart or RefuseManualStop)", final=True)
     if not unit.starts_unchecked:
-        return restart
-    watch = ("sh", "-c", WATCH_SERVICE, "sh", unit.name, str(WATCH_SECONDS))
-    descriptions = (*map(" ".join, restart.steps), f"Checks that it stays up for {WATCH_SECONDS} s.")
-    return restart.model_copy(update={"steps": (*restart.steps, watch), "told": descriptions, "takes": WATCH_SECONDS})
+        return restart_plan
+    watch_step = ("sh", "-c", WATCH_SERVICE, "sh", unit.name, str(WATCH_SECONDS))
+    descriptions = (*map(" ".join, restart_plan.steps), f"Checks that it stays up for {WATCH_SECONDS} s.")
+    return restart_plan.model_copy(
+        update={"steps": (*restart_plan.steps, watch_step), "told": descriptions, "takes": WATCH_SECONDS}
+    )
 
 
 def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> Plan | Refused:
@@ -116,22 +118,22 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
     for name in (socket.name.removesuffix(".socket"), socket.service):
         if not name:
             continue
-        if reason := reason_to_keep_service(name, facts, read_ssh_connection(snapshot)):
+        if reason := explain_protected_service(name, facts, read_ssh_connection(snapshot)):
             return Refused(reason, final=True)
     service = facts.units.get(socket.service)
-    running = [service] if service and service.active else []
+    running_services = [service] if service and service.active else []
     # Any of its other sockets could activate the service again before this one is listening.
     siblings = [unit.name for unit in facts.sockets.values() if socket.service and unit.service == socket.service]
     sockets = siblings or [socket.name]
     # The sockets stop first, or a waiting client would activate the service again. A plain stop would also stop the
     # units that require these, and the start would not bring them back.
-    stop = ("systemctl", "stop", "--job-mode=ignore-requirements")
-    stops = [(*stop, *sockets)]
+    stop_argv = ("systemctl", "stop", "--job-mode=ignore-requirements")
+    stop_steps = [(*stop_argv, *sockets)]
     if socket.service:
-        stops.append((*stop, socket.service))
-    started = (*sockets, *(unit.name for unit in running))
-    restart = Plan(
-        steps=(*stops, ("systemctl", "start", *started)),
+        stop_steps.append((*stop_argv, socket.service))
+    units_to_start = (*sockets, *(unit.name for unit in running_services))
+    restart_plan = Plan(
+        steps=(*stop_steps, ("systemctl", "start", *units_to_start)),
         # A check that is in both lists must also hold between the steps, where the socket is stopped.
         precondition=(
             check_unit_property(socket.name, "ActiveState", "inactive", CompareMode.DIFFERS),
@@ -140,28 +142,31 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
         verify=(
             check_unit_property(socket.name, "ActiveState", "active"),
             check_start_time(socket.name, socket.started, CompareMode.DIFFERS),
-            *(check for unit in running for check in check_restarted("systemd", unit)),
+            *(check for unit in running_services for check in check_restarted("systemd", unit)),
         ),
         risk=Risk.HIGH,
         step_limit=RESTART_TIMEOUT_SECONDS,
-        summary=f"restart {', '.join(started)}",
-        title=f"restart {socket.name}" + "".join(f" and {strip_service_suffix(unit.name)}" for unit in running),
-        done=f"{' and '.join((socket.name, *(unit.name for unit in running)))} restarted",
+        summary=f"restart {', '.join(units_to_start)}",
+        title=f"restart {socket.name}"
+        + "".join(f" and {strip_service_suffix(unit.name)}" for unit in running_services),
+        done=f"{' and '.join((socket.name, *(unit.name for unit in running_services)))} restarted",
         does="The socket is closed and reopened.",
         impact=_IMPACT,
         not_fixed=_NOT_FIXED,
     )
-    return _adapt_to_service(restart, running[0]) if running else restart
+    return _adapt_to_service(restart_plan, running_services[0]) if running_services else restart_plan
 
 
-_TYPES = {"unit": SYSTEMD_UNIT, "units...": f"{SYSTEMD_UNIT}(;{SYSTEMD_UNIT})*"}
+_PLACEHOLDER_PATTERNS = {"unit": SYSTEMD_UNIT_PATTERN, "units...": f"{SYSTEMD_UNIT_PATTERN}(;{SYSTEMD_UNIT_PATTERN})*"}
 COMMANDS = (
     *declare_commands("restart"),
-    Command("read", write_script_call(WATCH_SERVICE, "<unit> <seconds>"), types=_TYPES),
-    Command("change", "systemctl stop --job-mode=ignore-requirements <units...>", "<units...>", types=_TYPES),
-    Command("change", "systemctl start <units...>", "<units...>", types=_TYPES),
-    Command("change", "systemctl reset-failed <unit>", "<unit>", types=_TYPES),
-    Command("read", f"{MAIN_PROCESS_COMMAND} <unit> {NOT_RUNNING}", types={"unit": UNIT}),
+    Command("read", write_script_call(WATCH_SERVICE, "<unit> <seconds>"), types=_PLACEHOLDER_PATTERNS),
+    Command(
+        "change", "systemctl stop --job-mode=ignore-requirements <units...>", "<units...>", types=_PLACEHOLDER_PATTERNS
+    ),
+    Command("change", "systemctl start <units...>", "<units...>", types=_PLACEHOLDER_PATTERNS),
+    Command("change", "systemctl reset-failed <unit>", "<unit>", types=_PLACEHOLDER_PATTERNS),
+    Command("read", f"{MAIN_PROCESS_COMMAND} <unit> {NOT_RUNNING}", types={"unit": UNIT_PATTERN}),
 )
 ACTION = Action(
     name="service.restart",

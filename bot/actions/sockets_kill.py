@@ -15,8 +15,8 @@ from bot.actions._common import (
 from bot.actions._ssh_protection import (
     READ_LOGIN_SERVER,
     check_no_login_server,
+    explain_protected_connections,
     read_ssh_connection,
-    reason_to_keep_connections,
 )
 from bot.core.change.action import Action, Refused
 from bot.core.change.change import HostCheck, Plan
@@ -36,15 +36,15 @@ KILLED_FILE = "/run/netdiag.killed"
 """Lists the connections that were closed last. Clients reconnect at once, so the port itself never stays empty."""
 
 # The cookie (sk:) distinguishes a new connection that has the same addresses and ports.
-_LIST = (
+_LIST_CONNECTIONS = (
     'rows=$(ss -tne state "$1" "( sport = :$2 )") || exit; '
     """listed=$(printf '%s\\n' "$rows" | """
     """awk 'NR > 1 { match($0, /sk:[^ ]*/); print $3, $4, substr($0, RSTART, RLENGTH) }'); """
 )
-_FIND_SURVIVORS = _LIST + 'printf "%s\\n" "$listed" | grep . | grep -qxFf "$3"'
+_FIND_SURVIVORS = _LIST_CONNECTIONS + 'printf "%s\\n" "$listed" | grep . | grep -qxFf "$3"'
 
 KILL = (
-    f"""umask 077; {_LIST}printf '%s\\n' "$listed" >"$3" && """
+    f"""umask 077; {_LIST_CONNECTIONS}printf '%s\\n' "$listed" >"$3" && """
     'ss -K -tn state "$1" "( sport = :$2 )" >/dev/null || exit; '
     f"if {_FIND_SURVIVORS}; then "
     'echo "ss -K left connections open: it needs a kernel with CONFIG_INET_DIAG_DESTROY"; exit 1; fi'
@@ -93,11 +93,11 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
     namespace, _ = result
     nsenter, guards = enter_namespace(namespace)
     if params.state == "established":
-        if reason := reason_to_keep_connections(namespace.id, params.port, read_ssh_connection(snapshot)):
+        if reason := explain_protected_connections(namespace.id, params.port, read_ssh_connection(snapshot)):
             return Refused(reason)
         guards = (*guards, check_no_login_server(nsenter, params.port, namespace.label))
     port = str(params.port)
-    connections, effect, impact, not_fixed = STATE_DESCRIPTIONS[params.state]
+    connections_label, effect, impact, not_fixed = STATE_DESCRIPTIONS[params.state]
     owner = format_owner(namespace, snapshot)
     owner_suffix = f" of {owner}" if owner else ""
     check = HostCheck(
@@ -105,7 +105,7 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
         argv=(*nsenter, "sh", "-c", READ_ANY_CONNECTION, "sh", params.state, port),
         expect="some",
     )
-    survivors = HostCheck(
+    survivors_check = HostCheck(
         about=f"earlier {check.about}",
         argv=(*nsenter, "sh", "-c", READ_SURVIVORS, "sh", params.state, port, KILLED_FILE),
         expect="none",
@@ -113,14 +113,14 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
     return Plan(
         steps=((*nsenter, "sh", "-c", KILL, "sh", params.state, port, KILLED_FILE),),
         precondition=(*guards, check),
-        verify=(*guards, survivors),
+        verify=(*guards, survivors_check),
         risk=Risk.HIGH,
         summary=(
             f"close all TCP connections in state {params.state} on local port {port}"
             f" {describe_namespace(namespace.label, namespace.id)}"
         ),
-        title=f"close {connections} on port {port}{owner_suffix}",
-        done=f"{connections.removeprefix('the ')} on port {port}{owner_suffix} closed",
+        title=f"close {connections_label} on port {port}{owner_suffix}",
+        done=f"{connections_label.removeprefix('the ')} on port {port}{owner_suffix} closed",
         does=effect,
         told=(f"Lists the connections in {KILLED_FILE}, and closes them with ss -K.",),
         impact=impact,

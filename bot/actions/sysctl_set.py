@@ -18,7 +18,7 @@ from bot.actions._common import (
     require_facts_of_namespace,
 )
 from bot.actions._sysctl_persist import (
-    DROP_IN,
+    DROP_IN_PATH,
     IN_HOST_NETNS,
     READ_FILE,
     REMOVE_FILE,
@@ -29,13 +29,13 @@ from bot.actions._sysctl_persist import (
     is_set_at_boot,
     plan_drop_in,
 )
-from bot.actions._sysctl_text import MEMORY_LIMITS, SOMAXCONN, SysctlChange, describe_setting
+from bot.actions._sysctl_text import MEMORY_LIMIT_KEYS, SOMAXCONN, SysctlChange, describe_setting
 from bot.actions._sysctl_validation import validate_offered_setting, validate_setting
 from bot.actions._sysctl_values import (
-    check_forbidden,
-    check_value,
     describe_effect,
     describe_limits,
+    explain_forbidden_change,
+    explain_unsafe_value,
     has_safe_range,
     parse_numbers,
 )
@@ -52,7 +52,7 @@ from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.rp_filter import RpFilterFacts
 from bot.probes.sockstat import SockstatFacts
-from bot.probes.sysctl_keys import FILE_MAX, KEY, SysctlKeysFacts, build_sysctl_probe
+from bot.probes.sysctl_keys import ALLOWED_KEY_PATTERN, FILE_MAX, SysctlKeysFacts, build_sysctl_probe
 from bot.probes.sysctl_net import KEYS, SysctlFacts
 
 VALUE = re.compile(r"[A-Za-z0-9_+.,:-]{1,64}( [A-Za-z0-9_+.,:-]{1,64}){0,7}")
@@ -111,8 +111,8 @@ def parse_raw_params(raw_params: Mapping[str, Any]) -> Mapping[str, Any]:
         raise RequestError(f"a change sets one key: request {keys[0]} first, then the others")
     if not keys:
         return raw_params
-    rest = {name: value for name, value in raw_params.items() if name not in keys}
-    return {**rest, "key": keys[0], "value": raw_params[keys[0]]}
+    other_params = {name: value for name, value in raw_params.items() if name not in keys}
+    return {**other_params, "key": keys[0], "value": raw_params[keys[0]]}
 
 
 def list_settings(snapshot: Snapshot) -> Sequence[Target]:
@@ -135,28 +135,28 @@ def list_settings(snapshot: Snapshot) -> Sequence[Target]:
 
 def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
     value = collapse_blanks(params.value)
-    problem = _check_syntax(params.key, value) or check_forbidden(params.key, "", value)
+    problem = _check_syntax(params.key, value) or explain_forbidden_change(params.key, "", value)
     if problem:
         return Refused(problem)
     result = require_facts_of_namespace(snapshot, params.netns, "sysctl_net", SysctlFacts)
     if isinstance(result, Refused):
         return result
-    namespace, values = result
+    namespace, sysctl_facts = result
     if has_safe_range(params.key):
-        old = _read_known_key(params.key, namespace, values, snapshot)
+        old = _read_known_key(params.key, namespace, sysctl_facts, snapshot)
     else:
         old = _read_other_key(params.key, namespace, snapshot)
     if isinstance(old, Refused):
         return old
-    sockets = require_facts(snapshot, "sockstat", SockstatFacts)
-    if isinstance(sockets, Refused) and params.key in MEMORY_LIMITS:
-        return sockets
-    sockstat = None if isinstance(sockets, Refused) else sockets
+    sockstat_result = require_facts(snapshot, "sockstat", SockstatFacts)
+    if isinstance(sockstat_result, Refused) and params.key in MEMORY_LIMIT_KEYS:
+        return sockstat_result
+    sockstat = None if isinstance(sockstat_result, Refused) else sockstat_result
     old = collapse_blanks(old)
     problem = (
         _check_useful(params, namespace, (old, value), snapshot)
-        or check_forbidden(params.key, old, value)
-        or check_value(params.key, old, value, sockstat)
+        or explain_forbidden_change(params.key, old, value)
+        or explain_unsafe_value(params.key, old, value, sockstat)
     )
     if problem:
         return Refused(problem)
@@ -164,15 +164,17 @@ def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
 
 
 def _check_syntax(key: str, value: str) -> str | None:
-    if not KEY.fullmatch(key):
+    if not ALLOWED_KEY_PATTERN.fullmatch(key):
         return f"{key!r} is not a network setting: keys are dotted and start with net., except for {FILE_MAX}"
     if not VALUE.fullmatch(value):
         return f"{value!r} is not a valid value: use numbers or words with single spaces between them"
     return None
 
 
-def _check_useful(params: SysctlSet, namespace: Namespace, values: tuple[str, str], snapshot: Snapshot) -> str | None:
-    old, value = values
+def _check_useful(
+    params: SysctlSet, namespace: Namespace, old_and_new: tuple[str, str], snapshot: Snapshot
+) -> str | None:
+    old, value = old_and_new
     if old == value and (not params.persist or (namespace.host and is_set_at_boot(params.key, value, snapshot))):
         boot_note = ", and is set at boot" if params.persist else ""
         return f"nothing to do: {params.key} is already {value} {describe_namespace(namespace.label)}{boot_note}"
@@ -185,10 +187,12 @@ def _check_useful(params: SysctlSet, namespace: Namespace, values: tuple[str, st
 
 
 def build_other_keys_probe(changes: Sequence[SysctlSet]) -> Probe[SysctlKeysFacts] | None:
-    others = [change for change in changes if not has_safe_range(change.key)]
-    if changes and not others:
+    changes_without_safe_range = [change for change in changes if not has_safe_range(change.key)]
+    if changes and not changes_without_safe_range:
         return None
-    return build_sysctl_probe((change.key for change in others), (change.netns for change in others))
+    return build_sysctl_probe(
+        (change.key for change in changes_without_safe_range), (change.netns for change in changes_without_safe_range)
+    )
 
 
 def _read_other_key(key: str, namespace: Namespace, snapshot: Snapshot) -> str | Refused:
@@ -208,7 +212,7 @@ def _read_other_key(key: str, namespace: Namespace, snapshot: Snapshot) -> str |
 
 
 def _read_known_key(key: str, namespace: Namespace, values: SysctlFacts, snapshot: Snapshot) -> str | Refused:
-    old = _current_value(values, snapshot, namespace.id, key)
+    old = _find_current_value(values, snapshot, namespace.id, key)
     if old is None:
         return Refused(
             f"{key} was not read {describe_namespace(namespace.label)}: the network namespace does not have it, or"
@@ -217,13 +221,13 @@ def _read_known_key(key: str, namespace: Namespace, values: SysctlFacts, snapsho
     return old
 
 
-def _write_command(key: str, value: str) -> Argv:
+def _build_write_command(key: str, value: str) -> Argv:
     if value:
         return ("sysctl", "-w", f"{key}={value}")
     return ("sh", "-c", CLEAR_VALUE, "sh", key)
 
 
-def _current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str) -> str | None:
+def _find_current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str) -> str | None:
     """The current value, from whichever probe read it."""
     known_value = values.namespaces.get(netns, {}).get(key)
     if known_value is not None:
@@ -259,7 +263,11 @@ def _read_forwarding(snapshot: Snapshot, netns: str, interface: str | None) -> s
 
 
 def _build_plan(
-    params: SysctlSet, namespace: Namespace, values: tuple[str, str], sockets: SockstatFacts | None, snapshot: Snapshot
+    params: SysctlSet,
+    namespace: Namespace,
+    old_and_new: tuple[str, str],
+    sockstat: SockstatFacts | None,
+    snapshot: Snapshot,
 ) -> Plan | Refused:
     if namespace.pod:
         kind = "pod"
@@ -268,76 +276,76 @@ def _build_plan(
     else:
         kind = "namespace"
     key = params.key
-    old, value = values
+    old, value = old_and_new
     owner = "" if namespace.host else f"the {format_owner(namespace, snapshot)} {kind}"
     nsenter, identity_checks = ((), (IN_HOST_NETNS,)) if params.persist else enter_namespace(namespace)
     check = HostCheck(
         about=f"{key} in {namespace.label}", argv=(*nsenter, "sysctl", "-n", key), expect=old, namespace=namespace.label
     )
-    where = describe_namespace(namespace.label, namespace.id)
-    risk, impact = describe_effect(key, old, value, sockets)
-    verb, done_title, effect = _describe(key, old, value, sockets, owner)
+    namespace_phrase = describe_namespace(namespace.label, namespace.id)
+    risk, impact = describe_effect(key, old, value, sockstat)
+    verb, done_title, effect = _describe_change(key, old, value, sockstat, owner)
     runtime_plan = Plan(
-        steps=((*nsenter, *_write_command(key, value)),),
+        steps=((*nsenter, *_build_write_command(key, value)),),
         precondition=(*identity_checks, check),
-        inverse=((*nsenter, *_write_command(key, old)),),
+        inverse=((*nsenter, *_build_write_command(key, old)),),
         verify=(*identity_checks, check.model_copy(update={"expect": value})),
         risk=risk,
-        summary=f"{key} {old or EMPTY} -> {value} {where}",
+        summary=f"{key} {old or EMPTY} -> {value} {namespace_phrase}",
         title=f"{verb} {done_title}",
         done=done_title,
         does=effect,
         impact=impact,
         not_fixed="; ".join(_list_caveats(key, old, value)),
-        undo=_describe_undo(key, (value, old), where, sockets, owner),
+        undo=_describe_undo(key, (value, old), namespace_phrase, sockstat, owner),
         other_sysctl="" if has_safe_range(key) else key,
     )
     if not params.persist:
         return runtime_plan.model_copy(update={"keep": describe_reset(key, value, namespace, owner, snapshot)})
-    file = plan_drop_in(key, value, snapshot)
-    if isinstance(file, Refused):
-        return file
+    drop_in = plan_drop_in(key, value, snapshot)
+    if isinstance(drop_in, Refused):
+        return drop_in
     if old == value:
-        return _persist_only(runtime_plan, file, key, value)
-    return _add_file(runtime_plan, file)
+        return _persist_only(runtime_plan, drop_in, key, value)
+    return _add_drop_in(runtime_plan, drop_in)
 
 
-def _add_file(runtime_plan: Plan, file: DropIn) -> Plan:
+def _add_drop_in(runtime_plan: Plan, drop_in: DropIn) -> Plan:
     """The file is written after the confirmation, so a host that the value cuts off comes back without it."""
     assert runtime_plan.undo is not None
-    undo_summary = f"{runtime_plan.undo.summary}, and {file.path} is {'removed' if file.is_new else 'restored'}"
+    undo_summary = f"{runtime_plan.undo.summary}, and {drop_in.path} is {'removed' if drop_in.is_new else 'restored'}"
     return runtime_plan.model_copy(
         update={
-            "precondition": (*runtime_plan.precondition, file.before),
-            "inverse": (*runtime_plan.inverse, file.restore),
-            "lasting": (file.write,),
-            "lasts": (file.after,),
-            "summary": f"{runtime_plan.summary}, also after a reboot ({file.path})",
-            "not_fixed": "; ".join(filter(None, (runtime_plan.not_fixed, file.caveat))),
+            "precondition": (*runtime_plan.precondition, drop_in.check_before),
+            "inverse": (*runtime_plan.inverse, drop_in.restore),
+            "lasting": (drop_in.write,),
+            "lasts": (drop_in.check_after,),
+            "summary": f"{runtime_plan.summary}, also after a reboot ({drop_in.path})",
+            "not_fixed": "; ".join(filter(None, (runtime_plan.not_fixed, drop_in.caveat))),
             "undo": runtime_plan.undo.model_copy(update={"summary": undo_summary}),
         }
     )
 
 
-def _persist_only(runtime_plan: Plan, file: DropIn, key: str, value: str) -> Plan:
+def _persist_only(runtime_plan: Plan, drop_in: DropIn, key: str, value: str) -> Plan:
     """The value is already active, usually from an earlier fix, so writing the file is the whole change."""
     setting = f"{key.rpartition('.')[2]} {value}"
     return Plan(
-        steps=(file.write,),
-        told=(f"Writes {key} = {value} to {file.path}.",),
-        precondition=(*runtime_plan.precondition, file.before),
-        inverse=(file.restore,),
-        verify=(*runtime_plan.precondition, file.after),
+        steps=(drop_in.write,),
+        told=(f"Writes {key} = {value} to {drop_in.path}.",),
+        precondition=(*runtime_plan.precondition, drop_in.check_before),
+        inverse=(drop_in.restore,),
+        verify=(*runtime_plan.precondition, drop_in.check_after),
         risk=runtime_plan.risk,
         other_sysctl=runtime_plan.other_sysctl,
-        summary=f"{key} stays {value} after a reboot ({file.path})",
+        summary=f"{key} stays {value} after a reboot ({drop_in.path})",
         title=f"persist {setting}",
         done=f"{setting} persisted",
         does="The current value survives a reboot.",
         impact="nothing changes until the next reboot",
-        not_fixed=file.caveat,
+        not_fixed=drop_in.caveat,
         undo=Undo(
-            summary=f"{file.path} is {'removed' if file.is_new else 'restored'}",
+            summary=f"{drop_in.path} is {'removed' if drop_in.is_new else 'restored'}",
             title=f"stop persisting {setting}",
             does="The current value stays active until the next reboot.",
             impact="the value is reset at the next reboot",
@@ -345,19 +353,21 @@ def _persist_only(runtime_plan: Plan, file: DropIn, key: str, value: str) -> Pla
     )
 
 
-def _describe(key: str, old: str, new: str, sockets: SockstatFacts | None, owner: str) -> tuple[str, str, str]:
-    page = sockets.limits.page_size if sockets and sockets.limits else 4_096
+def _describe_change(key: str, old: str, new: str, sockstat: SockstatFacts | None, owner: str) -> tuple[str, str, str]:
+    page_size = sockstat.limits.page_size if sockstat and sockstat.limits else 4_096
     return describe_setting(
-        SysctlChange(key, old or EMPTY, new or EMPTY, owner, (parse_numbers(old), parse_numbers(new)), page)
+        SysctlChange(key, old or EMPTY, new or EMPTY, owner, (parse_numbers(old), parse_numbers(new)), page_size)
     )
 
 
-def _describe_undo(key: str, values: tuple[str, str], where: str, sockets: SockstatFacts | None, owner: str) -> Undo:
-    old, new = values
-    risk, impact = describe_effect(key, old, new, sockets)
-    verb, done_title, effect = _describe(key, old, new, sockets, owner)
+def _describe_undo(
+    key: str, old_and_new: tuple[str, str], namespace_phrase: str, sockstat: SockstatFacts | None, owner: str
+) -> Undo:
+    old, new = old_and_new
+    risk, impact = describe_effect(key, old, new, sockstat)
+    verb, done_title, effect = _describe_change(key, old, new, sockstat, owner)
     return Undo(
-        summary=f"{key} {old} -> {new or EMPTY} {where}",
+        summary=f"{key} {old} -> {new or EMPTY} {namespace_phrase}",
         title=f"{verb} {done_title}",
         done=done_title,
         does=effect,
@@ -375,40 +385,40 @@ def _list_caveats(key: str, old: str, new: str) -> list[str]:
     return _list_texts((*TAKES_EFFECT_LATER, *NOT_FIXED), key)
 
 
-def _list_texts(table: tuple[tuple[str, str], ...], key: str) -> list[str]:
-    return [text for pattern, text in table if fnmatchcase(key, pattern)]
+def _list_texts(texts_by_pattern: tuple[tuple[str, str], ...], key: str) -> list[str]:
+    return [text for pattern, text in texts_by_pattern if fnmatchcase(key, pattern)]
 
 
 def evaluate_undo(params: SysctlSet, applied_plan: Plan) -> Refused | None:
     old_values = {check.argv[-1]: check.expect for check in applied_plan.precondition}
-    reason = check_forbidden(params.key, "", old_values.get(params.key, ""))
+    reason = explain_forbidden_change(params.key, "", old_values.get(params.key, ""))
     return Refused(reason) if reason else None
 
 
-_TYPES = dict.fromkeys(("value", "old"), "[A-Za-z0-9_+.,:-]+( [A-Za-z0-9_+.,:-]+)*")
+_PLACEHOLDER_PATTERNS = dict.fromkeys(("value", "old"), "[A-Za-z0-9_+.,:-]+( [A-Za-z0-9_+.,:-]+)*")
 # Given a directory, sysctl prints every key below it, so the directories that contain a secret are rejected too.
 _NET_KEY = f"net([.][A-Za-z0-9_-]+)+!{SECRET_SYSCTL_PATTERN}|^net[.](core|ipv4|ipv6([.]conf([.][^.]+)?)?)$"
-_PATH = DROP_IN.format("<key>")
-_READ = "sysctl -n <key>"
-_READ_FILE = write_script_call(READ_FILE, _PATH)
+_DROP_IN_TEMPLATE = DROP_IN_PATH.format("<key>")
+_READ_VALUE = "sysctl -n <key>"
+_READ_FILE = write_script_call(READ_FILE, _DROP_IN_TEMPLATE)
 _LINE = "<key> = <value>"
 
 
 def _declare_commands(key_type: str) -> tuple[Command, ...]:
-    declare = partial(Command, target="<key>", types={**_TYPES, "key": key_type})
+    declare = partial(Command, target="<key>", types={**_PLACEHOLDER_PATTERNS, "key": key_type})
     return (
-        declare("read", _READ, netns=True),
+        declare("read", _READ_VALUE, netns=True),
         declare("read", _READ_FILE),
-        declare("change", "sysctl -w <key>=<value>", values="<value>", proof=(_READ, "<value>"), netns=True),
-        declare("change", write_script_call(WRITE_FILE, f"{_PATH} '{_LINE}'"), values="<value>"),
+        declare("change", "sysctl -w <key>=<value>", values="<value>", proof=(_READ_VALUE, "<value>"), netns=True),
+        declare("change", write_script_call(WRITE_FILE, f"{_DROP_IN_TEMPLATE} '{_LINE}'"), values="<value>"),
         declare(
             "change",
-            write_script_call(REPLACE_FILE, f"{_PATH} '{_LINE}' '<key> = <old>'"),
+            write_script_call(REPLACE_FILE, f"{_DROP_IN_TEMPLATE} '{_LINE}' '<key> = <old>'"),
             values="<value>",
             proof=(_READ_FILE, _LINE),
         ),
-        declare("undo", write_script_call(REMOVE_FILE, f"{_PATH} '{_LINE}'"), proof=(_READ_FILE, "absent")),
-        declare("undo", write_script_call(CLEAR_VALUE, "<key>"), proof=(_READ, ""), netns=True),
+        declare("undo", write_script_call(REMOVE_FILE, f"{_DROP_IN_TEMPLATE} '{_LINE}'"), proof=(_READ_FILE, "absent")),
+        declare("undo", write_script_call(CLEAR_VALUE, "<key>"), proof=(_READ_VALUE, ""), netns=True),
     )
 
 

@@ -47,11 +47,11 @@ class KubernetesClient:
             library.config.load_incluster_config(client_configuration=settings)
             return settings
         kube_config = library.config.kube_config
-        file = kube_config.KubeConfigMerger(cluster.kubeconfig).config
-        if file is None:
+        kubeconfig = kube_config.KubeConfigMerger(cluster.kubeconfig).config
+        if kubeconfig is None:
             raise ConfigError(f"{cluster.kubeconfig} is missing or empty")
-        loader = kube_config.KubeConfigLoader(file, cluster.context or None, config_base_path=None)
-        if not self.allow_exec_login and _runs_login_program(file, loader.current_context):
+        loader = kube_config.KubeConfigLoader(kubeconfig, cluster.context or None, config_base_path=None)
+        if not self.allow_exec_login and _runs_login_program(kubeconfig, loader.current_context):
             raise ConfigError(f"the bot does not run the login program that {cluster.kubeconfig} names; use a token")
         await loader.load_and_set(settings)
         # kubectl ignores the line break at the end of a `tokenFile`, but the library would send it in the header.
@@ -59,10 +59,10 @@ class KubernetesClient:
         return settings
 
 
-def _runs_login_program(file: Any, context: Any) -> bool:
+def _runs_login_program(kubeconfig: Any, context: Any) -> bool:
     """Whether the selected context's user logs in through a program. The file's other users are never loaded."""
     name = context["context"].get("user")
-    logins = (user["user"] for user in file.value["users"] if user["name"] == name)
+    logins = (user["user"] for user in kubeconfig.value["users"] if user["name"] == name)
     return any("exec" in login or "auth-provider" in login for login in logins)
 
 

@@ -19,13 +19,15 @@ GROUP_NOT_FOUND_ERROR = "no_such_subteam"
 
 
 async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[PreflightRow]:
-    ids: list[tuple[str, str]] = []
+    slack_identities: list[tuple[str, str]] = []
     for person, keys in policy.people.items():
-        ids += [(person, key) for key in sorted(keys) if key.startswith("slack:")]
+        slack_identities += [(person, key) for key in sorted(keys) if key.startswith("slack:")]
     directory = SlackDirectory(api)
-    accounts = await asyncio.gather(*(directory.get_account(_qualify_with_team(key, api.me.team)) for _, key in ids))
+    accounts = await asyncio.gather(
+        *(directory.get_account(_qualify_with_team(key, api.me.team)) for _, key in slack_identities)
+    )
     lookup_failed = False
-    for (person, key), account in zip(ids, accounts, strict=True):
+    for (person, key), account in zip(slack_identities, accounts, strict=True):
         if account.ineligible_reason:
             row = _describe_ineligible(person, key.rpartition(":")[2], account)
             _, failed, _, _ = row
@@ -33,15 +35,17 @@ async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[Preflight
                 lookup_failed = True
             yield row
     full_members = [
-        (person, account) for (person, _), account in zip(ids, accounts, strict=True) if not account.ineligible_reason
+        (person, account)
+        for (person, _), account in zip(slack_identities, accounts, strict=True)
+        if not account.ineligible_reason
     ]
     if full_members:
         names = [f"{person} is @{account.actor.display}" for person, account in full_members]
         yield SUBJECT, False, f"{format_count(len(full_members), 'full member')}: {format_first_names(names, 12)}", ""
-    members: dict[str, Collection[str]] = {}
+    members_by_group: dict[str, Collection[str]] = {}
     for name in approver_groups(policy):
         group = policy.groups[name]
-        members[name] = group.people
+        members_by_group[name] = group.people
         if group.slack_usergroup:
             member_keys = await SlackUsergroups(api).list_on_call(group.slack_usergroup)
             if isinstance(member_keys, OnCallUnknown):
@@ -53,10 +57,10 @@ async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[Preflight
                     yield SUBJECT, None, f"{subject}: {member_keys.reason}", "try again later"
                     lookup_failed = True
                 member_keys = ()
-            members[name] = {member for key in member_keys if (member := find_person(policy, key))}
+            members_by_group[name] = {member for key in member_keys if (member := find_person(policy, key))}
     if not lookup_failed:
-        eligible = {person for person, _ in full_members} | await _list_terminal_users(policy)
-        for row in _find_unsatisfiable_rules(policy, members, eligible):
+        eligible_people = {person for person, _ in full_members} | await _list_terminal_users(policy)
+        for row in _find_unsatisfiable_rules(policy, members_by_group, eligible_people):
             yield row
 
 
@@ -81,12 +85,14 @@ async def _list_terminal_users(policy: Policy) -> set[str]:
 
 
 def _find_unsatisfiable_rules(
-    policy: Policy, members: Mapping[str, Collection[str]], eligible: Collection[str]
+    policy: Policy, members_by_group: Mapping[str, Collection[str]], eligible_people: Collection[str]
 ) -> Iterator[PreflightRow]:
     for rule in policy.rules:
         if rule.approve is None:
             continue
-        approvers = sorted({person for name in rule.approve.groups for person in members[name]} & set(eligible))
+        approvers = sorted(
+            {person for name in rule.approve.groups for person in members_by_group[name]} & set(eligible_people)
+        )
         if len(approvers) < rule.approve.quorum:
             groups = " or ".join(rule.approve.groups)
             names = f"only {', '.join(approvers)}" if approvers else "nobody"

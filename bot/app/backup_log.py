@@ -47,13 +47,13 @@ async def back_up_and_log(settings: Settings, file: Path, *, include_key: bool) 
 async def restore_and_log(settings: Settings, file: Path, *, force: bool) -> tuple[RestoreResult, str]:
     """Restore a backup. Also returns the reason this could not be logged, or "". Raises ConfigError."""
     now = SystemClock().now()
-    name = f"replaced-{now:%Y%m%dT%H%M%SZ}"
+    archive_name = f"replaced-{now:%Y%m%dT%H%M%SZ}"
     if settings.store:
-        result = await restore_to_database(file, settings.store, settings.state, force=force, name=name)
+        result = await restore_to_database(file, settings.store, settings.state, force=force, name=archive_name)
     else:
-        result = restore_backup(file, settings.state, force=force, name=name)
-    replaced = str(result.replaced) if result.replaced else ""
-    data = {"file": str(file), "entries": result.store.entries, "replaced": replaced}
+        result = restore_backup(file, settings.state, force=force, name=archive_name)
+    replaced_path = str(result.replaced) if result.replaced else ""
+    data = {"file": str(file), "entries": result.store.entries, "replaced": replaced_path}
     event = AuditEvent("StoreRestored", terminal_actor().key, format_timestamp(now), data=data)
     return result, await _log_event(settings, event)
 

@@ -72,8 +72,8 @@ async def verify_audit_log(
     public_key = read_public_key(key) if key else None
     if file is not None:
         entries, checkpoints = read_audit_export(file)
-        selected = dropwhile(lambda entry: entry.seq < first_seq, entries)
-        return audit.verify_log(selected, checkpoints, public_key, external_checkpoints, first=first_seq)
+        selected_entries = dropwhile(lambda entry: entry.seq < first_seq, entries)
+        return audit.verify_log(selected_entries, checkpoints, public_key, external_checkpoints, first=first_seq)
     async with await open_existing_store(settings) as store:
         return await store.verify(external_checkpoints, first=first_seq, key=public_key)
 

@@ -12,7 +12,7 @@ from bot.core.gate.table import command_id
 from bot.core.playbook.playbook import Playbook
 from bot.core.text import format_first_names
 from bot.core.visit.program import with_dependencies
-from bot.core.visit.unprivileged import LIMITS
+from bot.core.visit.unprivileged import LIMITS_PATH
 from bot.engine.diagnosis.check_access import OPTIONAL_TOOLS, GateAccess, HostAccess
 
 MIN_SYSTEMD_FOR_INVOCATION_ID = 232
@@ -41,11 +41,11 @@ def check_gate(name: str, gate: GateAccess, needed_files: dict[str, set[str]]) -
         advice = f"remove the key's unrestricted line from authorized_keys, or {REINSTALL_ADVICE}"
         yield DoctorFinding(name, "fault", "this key also opens a shell, so the gate does not protect the host", advice)
     if gate.error or "read" not in gate.rules:
-        reason = gate.error or f"{LIMITS} lacks `allow read`"
+        reason = gate.error or f"{LIMITS_PATH} lacks `allow read`"
         detail = f"the gate is refusing all requests: {reason}"
         yield DoctorFinding(name, "fault", detail, "correct the file; see `netdiag manual gate`")
-    if outdated := [dependent for dependent, files in needed_files.items() if not files <= gate.installed]:
-        detail = f"the gate has files of another release for {format_first_names(outdated, 60)}"
+    if outdated_names := [dependent for dependent, files in needed_files.items() if not files <= gate.installed]:
+        detail = f"the gate has files of another release for {format_first_names(outdated_names, 60)}"
         yield DoctorFinding(name, "unknown", detail, REINSTALL_ADVICE)
 
 
@@ -57,10 +57,10 @@ def check_change_support(name: str, access: HostAccess, summary: str) -> Iterato
         yield DoctorFinding(name, "fault", KILLED_AT_LOGOUT, EXCLUDE_USER_ADVICE.format(user=access.killed_user))
     elif not access.missing_tools:
         if access.gate:
-            allowed = dict.fromkeys(rule.split()[0] for rule in access.gate.rules if rule != "read")
+            allowed_actions = dict.fromkeys(rule.split()[0] for rule in access.gate.rules if rule != "read")
         else:
-            allowed = {}
-        if allowed:
+            allowed_actions = {}
+        if allowed_actions:
             mode = "gate"
         elif access.gate:
             mode = "gate, read-only"
@@ -68,7 +68,7 @@ def check_change_support(name: str, access: HostAccess, summary: str) -> Iterato
             mode = "no SSH key"
         else:
             mode = "this key is root"
-        allowed_note = f" (allows {format_first_names(list(allowed), 8)})" if allowed else ""
+        allowed_note = f" (allows {format_first_names(list(allowed_actions), 8)})" if allowed_actions else ""
         detail = f"{mode}{allowed_note}; {summary}"
         yield DoctorFinding(name, "ok", f"{detail}\n{'; '.join(_list_notes(access))}", mode=mode)
 
@@ -76,8 +76,8 @@ def check_change_support(name: str, access: HostAccess, summary: str) -> Iterato
 def _list_notes(access: HostAccess) -> Iterator[str]:
     if access.gate and access.gate.privacy:
         yield f"limits: {', '.join(access.gate.privacy)}"
-    absent = ", ".join(tool for tool in OPTIONAL_TOOLS if tool not in access.tools)
-    optional_note = f" (optional and missing: {absent})" if absent else ""
+    missing_optional_tools = ", ".join(tool for tool in OPTIONAL_TOOLS if tool not in access.tools)
+    optional_note = f" (optional and missing: {missing_optional_tools})" if missing_optional_tools else ""
     yield f"all required tools are installed{optional_note}"
     if access.systemd is None:
         yield "no systemd"

@@ -132,26 +132,26 @@ def _describe_failure(
 
 
 async def _check_settings(installation: Installation) -> AsyncIterator[DoctorFinding]:
-    unreadable = installation.settings.unread
-    denied = installation.settings.denied if os.geteuid() else ()
-    if denied:
-        detail = f"{', '.join(denied)}: {get_username(os.geteuid())} may not read them"
+    errors_by_setting = installation.settings.unread
+    denied_settings = installation.settings.denied if os.geteuid() else ()
+    if denied_settings:
+        detail = f"{', '.join(denied_settings)}: {get_username(os.geteuid())} may not read them"
         advice = "the bot receives them from its systemd unit; to check them, run as root"
         yield DoctorFinding(
             "secrets", "unknown", detail, advice, format_command(installation.settings, "sudo netdiag doctor")
         )
-    for name, reason in unreadable.items():
-        if name not in denied:
+    for name, reason in errors_by_setting.items():
+        if name not in denied_settings:
             yield DoctorFinding("secrets", "fault", reason, "create the file, or remove the setting")
 
 
 async def _check_inventory(installation: Installation) -> AsyncIterator[DoctorFinding]:
     settings = installation.settings
     inventory = installation.inventory
-    paths = sum(map(len, read_expected_paths(inventory).values()))
-    expected = f", {format_count(paths, 'expected path')}" if inventory.expect else ""
+    path_count = sum(map(len, read_expected_paths(inventory).values()))
+    paths_note = f", {format_count(path_count, 'expected path')}" if inventory.expect else ""
     yield DoctorFinding(
-        "inventory", "ok", f"{format_count(len(inventory.hosts), 'host')}{expected} in {settings.inventory}"
+        "inventory", "ok", f"{format_count(len(inventory.hosts), 'host')}{paths_note} in {settings.inventory}"
     )
     if inventory.notes:
         detail = (
@@ -174,9 +174,9 @@ async def _check_playbooks(installation: Installation) -> AsyncIterator[DoctorFi
     playbooks = installation.playbooks.values()
     origins = Counter(describe_origin(Path(playbook.file), directories) for playbook in playbooks)
     details = [", ".join(f"{count} of {origin}" for origin, count in origins.items())]
-    shadowed = {name for playbook in playbooks for name in playbook.shadowed}
+    shadowed_names = {name for playbook in playbooks for name in playbook.shadowed}
     details += describe_packs(
-        [*(playbook.name for playbook in playbooks if playbook.replaces), *sorted(shadowed)],
+        [*(playbook.name for playbook in playbooks if playbook.replaces), *sorted(shadowed_names)],
         {name: value for playbook in playbooks for name, value in playbook.tuned.items()},
     )
     yield DoctorFinding("playbooks", "ok", "; ".join([*details, *read_layers(directories).notes()]))
@@ -228,9 +228,11 @@ async def _check_sweeps(installation: Installation) -> AsyncIterator[DoctorFindi
         advice = "to diagnose hosts on a schedule, create sweeps.yaml; see `netdiag manual sweeps`"
         yield DoctorFinding("sweeps", "skipped", "none configured", advice)
         return
-    without_channel = [name for name, sweep in config.sweeps.items() if not sweep.channel]
-    if without_channel:
-        channel_note = f", {len(without_channel)} of them without a channel ({', '.join(without_channel)})"
+    sweeps_without_channel = [name for name, sweep in config.sweeps.items() if not sweep.channel]
+    if sweeps_without_channel:
+        channel_note = (
+            f", {len(sweeps_without_channel)} of them without a channel ({', '.join(sweeps_without_channel)})"
+        )
     else:
         channel_note = ""
     yield DoctorFinding("sweeps", "ok", f"{len(config.sweeps)} in {installation.settings.own_files}{channel_note}")
@@ -263,11 +265,11 @@ async def _check_hosts(installation: Installation) -> AsyncIterator[DoctorFindin
 
 async def _check_slack(installation: Installation) -> AsyncIterator[DoctorFinding]:
     settings = installation.settings
-    missing = [name for name in ("slack_bot_token", "slack_app_token") if getattr(settings, name) is None]
-    if missing:
-        if missing[0] not in settings.unread:
+    missing_tokens = [name for name in ("slack_bot_token", "slack_app_token") if getattr(settings, name) is None]
+    if missing_tokens:
+        if missing_tokens[0] not in settings.unread:
             advice = "set it to use netdiag in Slack; see `netdiag manual setup`"
-            yield DoctorFinding("slack", "skipped", f"NETDIAG_{missing[0].upper()} is not set", advice)
+            yield DoctorFinding("slack", "skipped", f"NETDIAG_{missing_tokens[0].upper()} is not set", advice)
         return
     from bot.app.doctor_slack import check_slack  # noqa: PLC0415 - Slack's libraries load only when needed
 

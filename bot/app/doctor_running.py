@@ -68,14 +68,14 @@ async def check_bot(settings: Settings, *, compare: bool = False) -> AsyncIterat
             yield DoctorFinding("bot", "fault", "no bot has run with this store", "start it", START_COMMAND)
         return
     liveness = _describe_liveness(bot, heartbeat_at, now, is_shared=is_shared)
-    alive = liveness.state == "ok"
-    if compare and not alive:
+    is_alive = liveness.state == "ok"
+    if compare and not is_alive:
         liveness = replace(liveness, state="fault")
     yield liveness
-    if alive and compare:
+    if is_alive and compare:
         async for finding in compare_bot(bot, settings, now):
             yield finding
-    elif alive:
+    elif is_alive:
         for finding in report_rejected_files(bot, settings, now):
             yield finding
 
@@ -95,10 +95,10 @@ async def compare_bot(bot: RunningBot, settings: Settings, now: datetime) -> Asy
             "restart it",
             RESTART_COMMAND,
         )
-    if differing := find_differing_paths(bot, settings):
+    if differing_paths := find_differing_paths(bot, settings):
         local_paths = get_config_paths(settings)
         detail = "; ".join(
-            f"the bot uses {bot.places[name]}, but this command uses {local_paths[name]}" for name in differing
+            f"the bot uses {bot.places[name]}, but this command uses {local_paths[name]}" for name in differing_paths
         )
         options = f"--inventory {quote(bot.places['inventory'])} --config {quote(bot.places['own_files'])}"
         yield DoctorFinding(
@@ -127,7 +127,7 @@ def find_differing_paths(bot: RunningBot, settings: Settings) -> list[str]:
 async def _read_bot(settings: Settings) -> tuple[RunningBot | None, str, bool]:
     """The report of the bot with these settings, the last heartbeat or "", and whether another bot sent it."""
     async with await Store.open_read_only(settings.state, SystemClock(), url=settings.store) as store:
-        latest = await store.get_value(*RUNNING_KEY)
+        latest_report = await store.get_value(*RUNNING_KEY)
         heartbeat = await store.get_value(*HEARTBEAT_KEY) or {}
         recent_reports = await store.list_recent_values(
             value_kinds.RUNNING_BOTS, since=SystemClock().now() - timedelta(seconds=LEASE_SECONDS)
@@ -135,7 +135,7 @@ async def _read_bot(settings: Settings) -> tuple[RunningBot | None, str, bool]:
     hostname = socket.gethostname()
     listen_address = settings.http_listen or ""
     bot = max(
-        (RunningBot.model_validate(report) for report in (latest, *recent_reports) if report),
+        (RunningBot.model_validate(report) for report in (latest_report, *recent_reports) if report),
         key=lambda report: (
             not report.stopped,
             report.machine == hostname,
@@ -230,25 +230,25 @@ def _describe_readiness(components: Mapping[str, str]) -> DoctorFinding:
 
 
 def compare_files(bot: RunningBot, sources: Sequence[FileSource[Any]], now: datetime) -> Iterator[DoctorFinding]:
-    unchanged = []
+    unchanged_names = []
     for source in sources:
-        active = bot.files.get(source.name)
-        if active is None or (bot.version != __version__ and source.name in VERSION_DEPENDENT_FILES):
+        active_file = bot.files.get(source.name)
+        if active_file is None or (bot.version != __version__ and source.name in VERSION_DEPENDENT_FILES):
             continue
-        loaded = source.read()
-        source.activate(loaded)
+        load_result = source.read()
+        source.activate(load_result)
         subject = f"active {source.name}"
-        if active.refused:
-            if not active.error:
-                detail = active.refused
-            elif isinstance(loaded, ConfigError) and str(loaded) == active.error:
-                detail = active.consequence  # the file's own check reports the error
+        if active_file.refused:
+            if not active_file.error:
+                detail = active_file.refused
+            elif isinstance(load_result, ConfigError) and str(load_result) == active_file.error:
+                detail = active_file.consequence  # the file's own check reports the error
             else:
-                detail = f"{active.consequence} ({active.error})"
+                detail = f"{active_file.consequence} ({active_file.error})"
             yield DoctorFinding(subject, "fault", detail, "the bot reloads the corrected file automatically")
-        elif isinstance(loaded, ConfigError) or source.version() != active.version:
+        elif isinstance(load_result, ConfigError) or source.version() != active_file.version:
             is_overdue = now - find_last_modified(source) > MAX_RELOAD_DELAY
-            description = f"the version from {active.since or 'startup'} differs from the one on disk"
+            description = f"the version from {active_file.since or 'startup'} differs from the one on disk"
             if is_overdue:
                 yield DoctorFinding(
                     subject, "fault", f"{description}: the bot has not reloaded it", "reload the bot", RELOAD_COMMAND
@@ -258,33 +258,34 @@ def compare_files(bot: RunningBot, sources: Sequence[FileSource[Any]], now: date
                     subject, "unknown", f"{description}: it has just changed", "check again in a few seconds"
                 )
         else:
-            unchanged.append(source.name)
-    if unchanged:
-        yield DoctorFinding("active files", "ok", f"same as on disk: {', '.join(unchanged)}")
+            unchanged_names.append(source.name)
+    if unchanged_names:
+        yield DoctorFinding("active files", "ok", f"same as on disk: {', '.join(unchanged_names)}")
 
 
 def find_last_modified(source: FileSource[Any]) -> datetime:
-    times = []
+    mtimes = []
     for file in source.files():
         for path in (file, file.parent):
             with suppress(OSError):
-                times.append(path.stat().st_mtime)
-    return datetime.fromtimestamp(max(times, default=0), UTC)
+                mtimes.append(path.stat().st_mtime)
+    return datetime.fromtimestamp(max(mtimes, default=0), UTC)
 
 
 def compare_settings(bot: RunningBot, settings: Settings) -> Iterator[DoctorFinding]:
     hashes = hash_settings(settings, bot.owner)
     local_origins = set(get_setting_origins(settings, ()).values())
-    missing = [name for name in bot.settings if name not in hashes and name not in settings.unread]
+    missing_settings = [name for name in bot.settings if name not in hashes and name not in settings.unread]
     # in the bot's environment, this command sees the other variables of the bot, too
-    removed = [name for name in missing if local_origins & _list_related_origins(bot, name)]
-    changed = [name for name, digest in hashes.items() if bot.settings.get(name) != digest]
-    if changed or removed:
-        detail = f"{format_first_names([*changed, *removed], 12)}: changed since the bot started"
+    removed_settings = [name for name in missing_settings if local_origins & _list_related_origins(bot, name)]
+    changed_settings = [name for name, digest in hashes.items() if bot.settings.get(name) != digest]
+    if changed_settings or removed_settings:
+        detail = f"{format_first_names([*changed_settings, *removed_settings], 12)}: changed since the bot started"
         yield DoctorFinding("settings", "fault", detail, "restart the bot to apply them", RESTART_COMMAND)
-    if not_compared := [name for name in missing if name not in removed]:
+    if uncompared_settings := [name for name in missing_settings if name not in removed_settings]:
         detail = (
-            f"{format_first_names(not_compared, 12)}: not compared, because they are only set in the bot's environment"
+            f"{format_first_names(uncompared_settings, 12)}: not compared, "
+            "because they are only set in the bot's environment"
         )
         yield DoctorFinding("settings", "skipped", detail)
 

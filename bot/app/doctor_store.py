@@ -104,15 +104,15 @@ async def check_anchors(settings: Settings, text: str) -> Sequence[DoctorFinding
     if not checkpoints:
         return ()
     async with await Store.open_read_only(settings.state, SystemClock(), url=settings.store) as store:
-        same_epoch = [checkpoint for checkpoint in checkpoints if checkpoint.epoch == store.epoch]
-        if not same_epoch:
+        epoch_checkpoints = [checkpoint for checkpoint in checkpoints if checkpoint.epoch == store.epoch]
+        if not epoch_checkpoints:
             description = "the checkpoints in the audit channel are those of another log"
             return (
                 DoctorFinding("audit anchors", "unknown", description, "find out who replaced the store, and when"),
             )
-        verification = await store.verify(same_epoch)
+        verification = await store.verify(epoch_checkpoints)
     if verification.verdict is LogState.OK:
-        detail = f"the log agrees with {format_count(len(same_epoch), 'head')} in the audit channel"
+        detail = f"the log agrees with {format_count(len(epoch_checkpoints), 'head')} in the audit channel"
         return (DoctorFinding("audit anchors", "ok", detail),)
     return (replace(describe_log(verification, settings), about="audit anchors"),)
 
@@ -137,11 +137,11 @@ async def _check_database(settings: Settings, store: Store) -> list[DoctorFindin
         return [
             DoctorFinding("store", "ok", f"schema {store.schema}, readable; back it up with the database's own tools")
         ]
-    size = sum(file.stat().st_size for file in settings.state.glob(f"{DATABASE}*"))
-    free = shutil.disk_usage(settings.state).free
-    detail = f"{settings.state}: schema {store.schema}, {size / MEGA:.1f} MB, {free / GIGA:.1f} GB free"
+    size_bytes = sum(file.stat().st_size for file in settings.state.glob(f"{DATABASE}*"))
+    free_bytes = shutil.disk_usage(settings.state).free
+    detail = f"{settings.state}: schema {store.schema}, {size_bytes / MEGA:.1f} MB, {free_bytes / GIGA:.1f} GB free"
     store_finding = DoctorFinding("store", "ok", detail)
-    if free < MIN_FREE_BYTES:
+    if free_bytes < MIN_FREE_BYTES:
         advice = "free disk space: an upgrade copies the store, and a full disk stops every change"
         store_finding = replace(store_finding, state="fault", remedy=advice)
     last_backup = await store.get_value(*LAST_BACKUP_KEY)

@@ -104,8 +104,8 @@ def _choose_probes(settings: Settings, inventory: Inventory, request: RunRequest
         has_expectations = inventory.expect or any(host.expect for host in inventory.hosts.values())
         is_customized = has_expectations or request.playbooks or request.params
         is_default = directories.layers == (directories.packaged,) and not is_customized
-        if is_default and (default := probes.load_default_visit()):
-            return with_dependencies(default, default)
+        if is_default and (default_probes := probes.load_default_visit()):
+            return with_dependencies(default_probes, default_probes)
         # `expected_paths` runs in a separate visit.
         names = [name for name in _list_probes(directories, inventory, request) if name != "expected_paths"]
         return with_dependencies(names, probes.catalog())

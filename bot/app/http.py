@@ -66,7 +66,7 @@ async def _serve_routes(
         app.store,
         app.clock,
         checkpoint=app.store.head,
-        size=lambda: _store_size(settings),
+        size=lambda: _get_store_bytes(settings),
         queues={
             "slack": lambda: frontend.waiting,
             "slack_calls": lambda: frontend.unsent,
@@ -91,10 +91,10 @@ async def _serve_routes(
     with suppress(StoreUnavailable):  # `/readyz` reports it, and counters start from the first readable values
         await gauges.start()
     server = AsyncExitStack()
-    listen = settings.http_listen
+    listen_address = settings.http_listen
     async with server:
-        port = await retry.wait_for(lambda: server.enter_async_context(http.serve_http(listen, routes, meter)))
-        log.info("http.listening", listen=listen, port=port)
+        port = await retry.wait_for(lambda: server.enter_async_context(http.serve_http(listen_address, routes, meter)))
+        log.info("http.listening", listen=listen_address, port=port)
         await asyncio.Event().wait()
 
 
@@ -102,7 +102,7 @@ def reveal_secret(token: SecretStr | None) -> str | None:
     return token.get_secret_value() if token is not None else None
 
 
-def _store_size(settings: Settings) -> int | None:
+def _get_store_bytes(settings: Settings) -> int | None:
     if settings.store is not None:
         return None
     files = (settings.state / name for name in (DATABASE, f"{DATABASE}-wal"))

@@ -104,8 +104,8 @@ def _load_existing(path: Path, config_dir: Path) -> Inventory:
     inventory = load_inventory(path, config_dir)
     package = Path(bot.__file__).parent
     example_dirs = (package / "_manual/inventory", package.parent / "inventory")  # installed, or in a checkout
-    example = next(filter(Path.is_dir, example_dirs)) / FILES[0]
-    if any(Path(file).read_bytes() == example.read_bytes() for file in inventory.sources if Path(file).is_file()):
+    example_file = next(filter(Path.is_dir, example_dirs)) / FILES[0]
+    if any(Path(file).read_bytes() == example_file.read_bytes() for file in inventory.sources if Path(file).is_file()):
         raise RequestError(
             f"{path} contains the example hosts from the manual: run `netdiag init` in a folder of your own"
         )
@@ -121,11 +121,11 @@ def plan_hosts(
         return setup.existing, []
     key = choose_gate_key(setup.existing) if gate else ""
     if setup.existing.hosts:
-        before = file.read_bytes()
-        extra = {"user": user, "gate": True, "key": key} if gate else {}
-        text = YamlText.read(before, str(file), MAX_BYTES)
-        text = text.extend(("hosts",), {name: {**fields, **extra} for name, fields in hosts.items()})
-        change = FileChange(file, before, text.content)
+        old_content = file.read_bytes()
+        gate_fields = {"user": user, "gate": True, "key": key} if gate else {}
+        text = YamlText.read(old_content, str(file), MAX_BYTES)
+        text = text.extend(("hosts",), {name: {**fields, **gate_fields} for name, fields in hosts.items()})
+        change = FileChange(file, old_content, text.content)
     else:
         change = FileChange(file, None, write_hosts(hosts, user, gate=gate, key=key).encode())
     document = strict_yaml.load(change.after, str(file), max_bytes=MAX_BYTES, max_events=MAX_BYTES, opaque_tags=True)
@@ -149,8 +149,8 @@ def choose_gate_key(existing: Inventory) -> str:
 
 def ensure_gate_key(inventory: Inventory, *, requested: bool) -> Path | None:
     """Create the key if a host uses it, or will once its owner has edited the inventory. Raises ConfigError."""
-    used = any(_is_gate_key(host.key) for host in inventory.hosts.values())
-    if used or (requested and choose_gate_key(inventory) == GATE_KEY):
+    is_used = any(_is_gate_key(host.key) for host in inventory.hosts.values())
+    if is_used or (requested and choose_gate_key(inventory) == GATE_KEY):
         return create_gate_key()
     return None
 
@@ -213,14 +213,14 @@ async def read_host_keys(
 
 def trust_keys(inventory: Inventory, keys: Mapping[str, PresentedKey]) -> Inventory:
     """The inventory with confirmed keys, to log in to jump hosts before a file is written."""
-    trusted = {
+    trusted_hosts = {
         name: inventory.hosts[name].model_copy(
             update={"known_hosts": tuple(line.partition(" ")[2] for line in key.lines)}
         )
         for name, key in keys.items()
         if not any(line.startswith("@") for line in key.lines)
     }
-    return inventory.model_copy(update={"hosts": {**inventory.hosts, **trusted}})
+    return inventory.model_copy(update={"hosts": {**inventory.hosts, **trusted_hosts}})
 
 
 def _create_reader(settings: Settings, inventory: Inventory) -> HostKeyReader:
@@ -229,12 +229,12 @@ def _create_reader(settings: Settings, inventory: Inventory) -> HostKeyReader:
 
 def plan_known_hosts(setup: Setup, keys: Sequence[PresentedKey]) -> list[FileChange]:
     file = setup.known_hosts
-    before = file.read_bytes() if file.is_file() else None
+    old_content = file.read_bytes() if file.is_file() else None
     lines = dict.fromkeys(line for key in keys for line in key.lines)
     text = "".join(f"{line}\n" for line in lines)
-    separator = b"\n" if before and not before.endswith(b"\n") else b""
+    separator = b"\n" if old_content and not old_content.endswith(b"\n") else b""
     if text:
-        return [FileChange(file, before, (before or b"") + separator + text.encode())]
+        return [FileChange(file, old_content, (old_content or b"") + separator + text.encode())]
     return []
 
 
@@ -270,37 +270,39 @@ def plan_settings(setup: Setup, config: Path | None) -> list[FileChange]:
 
 def find_owner(setup: Setup) -> str:
     """The current user's name in the policy, otherwise its first user, or "" if it has none."""
-    rules = policy.load_policy(setup.config_dir)
-    return find_person(rules, terminal_actor()) or next(iter(rules.people), "")
+    access_policy = policy.load_policy(setup.config_dir)
+    return find_person(access_policy, terminal_actor()) or next(iter(access_policy.people), "")
 
 
 def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool, is_whole_inventory: bool = True) -> str:
     """The commands or Ansible plays that give netdiag access to the hosts; "" if none needs any."""
-    groups: dict[tuple[str, bool], list[LoginPlan]] = {}
+    plans_by_login: dict[tuple[str, bool], list[LoginPlan]] = {}
     for plan in plans:
         if plan.host.gate or (plan.host.sudo and plan.host.user != "root"):
-            groups.setdefault((plan.host.user, plan.host.gate), []).append(plan)
-    texts = []
-    for (user, gate), group_plans in groups.items():
+            plans_by_login.setdefault((plan.host.user, plan.host.gate), []).append(plan)
+    scripts = []
+    for (user, gate), group_plans in plans_by_login.items():
         if len(group_plans) < len(plans) or not is_whole_inventory:
             hosts = ",".join(plan.host.name for plan in group_plans)
         else:
             hosts = "all"
         key = find_public_key(group_plans[0])
         if gate:
-            texts.append(_format_gate_setup(user, group_plans[0].host, hosts, ansible=ansible))
+            scripts.append(_format_gate_setup(user, group_plans[0].host, hosts, ansible=ansible))
         else:
-            texts.append(_format_user_setup(user, key, hosts, ansible=ansible))
-    return "\n\n".join(texts)
+            scripts.append(_format_user_setup(user, key, hosts, ansible=ansible))
+    return "\n\n".join(scripts)
 
 
-def _format_gate_setup(user: str, example: Host, hosts: str, *, ansible: bool) -> str:
+def _format_gate_setup(user: str, example_host: Host, hosts: str, *, ansible: bool) -> str:
     user_option = "" if user == "netdiag" else f" --user {user}"
     script = f"netdiag gate script{user_option} > netdiag-gate.sh\n"
     if ansible:
         return f"{script}ansible '{hosts}' --become -m ansible.builtin.script -a netdiag-gate.sh"
-    port = f" -p {example.port}" if example.port != SSH_PORT else ""
-    return f"{script}ssh{port} {example.address} sudo sh < netdiag-gate.sh  # on each host, as your admin user"
+    port_option = f" -p {example_host.port}" if example_host.port != SSH_PORT else ""
+    return (
+        f"{script}ssh{port_option} {example_host.address} sudo sh < netdiag-gate.sh  # on each host, as your admin user"
+    )
 
 
 def _format_user_setup(user: str, key: str, hosts: str, *, ansible: bool) -> str:

@@ -113,12 +113,12 @@ async def find_old_backup(app: App) -> Sequence[MaintenanceTask]:
     last_backup = await app.store.get_value(*LAST_BACKUP_KEY)
     if last_backup is None and app.settings.store is not None:
         return ()
-    started = app.clock.now()
+    first_entry_at = app.clock.now()
     async for entry in app.store.entries():
-        started = parse_timestamp(entry.event().at)
+        first_entry_at = parse_timestamp(entry.event().at)
         break
     backed_up_at = parse_timestamp(str(last_backup["at"])) if last_backup else None
-    task = check_backup(backed_up_at, started, app.clock.now())
+    task = check_backup(backed_up_at, first_entry_at, app.clock.now())
     return [task] if task else ()
 
 

@@ -38,9 +38,9 @@ async def check_on_call(
                 advice = "until this is fixed, the rest of the group is notified"
                 yield SUBJECT, True, f"{group}: {source}: {result.reason}", advice
                 continue
-            names = resolve_people(result, policy, rules)
-            unknown_ids = ", ".join(key.rpartition(":")[2] for key, name in names.items() if not name)
-            known_names = ", ".join(filter(None, names.values())) or "nobody"
+            names_by_key = resolve_people(result, policy, rules)
+            unknown_ids = ", ".join(key.rpartition(":")[2] for key, name in names_by_key.items() if not name)
+            known_names = ", ".join(filter(None, names_by_key.values())) or "nobody"
             detail = f"{group}: {known_names} on call ({source})"
             if unknown_ids:
                 advice = "assign the ID to a user: Slack IDs in policy.yaml, PagerDuty IDs in oncall.yaml"

@@ -82,8 +82,8 @@ def get_setting_origins(settings: Settings, excluded: Collection[str] = EXCLUDED
 
 
 def get_config_paths(settings: Settings) -> Mapping[str, str]:
-    parts = [os.path.abspath(part.strip()) for part in str(settings.inventory).split(",")]
-    return {"inventory": ",".join(parts), "own_files": str(settings.own_files.absolute())}
+    inventory_paths = [os.path.abspath(part.strip()) for part in str(settings.inventory).split(",")]
+    return {"inventory": ",".join(inventory_paths), "own_files": str(settings.own_files.absolute())}
 
 
 def describe_source(source: FileSource[Any]) -> ActiveFile:
@@ -111,7 +111,7 @@ async def publish_bot_state(app: App, checks: Mapping[str, ReadinessCheck]) -> N
         settings=hash_settings(settings, owner),
         origins=get_setting_origins(settings),
     )
-    stored = None
+    published_state = None
     checked_at = -CHECK_INTERVAL_SECONDS
     renewed_at = 0.0
     try:
@@ -122,17 +122,17 @@ async def publish_bot_state(app: App, checks: Mapping[str, ReadinessCheck]) -> N
                 checked_at = time.monotonic()
             files = {source.name: describe_source(source) for source in app.file_watcher.sources}
             bot = bot.model_copy(update={"files": files})
-            if bot != stored or time.monotonic() - renewed_at >= RENEWAL_SECONDS:
+            if bot != published_state or time.monotonic() - renewed_at >= RENEWAL_SECONDS:
                 with suppress(StoreUnavailable):  # `/readyz` and the log report it, and the next pass retries
                     await app.store.put_value(*RUNNING_KEY, bot.model_dump())
                     await app.store.put_value(value_kinds.RUNNING_BOTS, owner, bot.model_dump())
-                    stored = bot
+                    published_state = bot
                     renewed_at = time.monotonic()
             await asyncio.sleep(PUBLISH_INTERVAL_SECONDS)
     finally:
         with suppress(StoreUnavailable):
             await app.store.put_value(value_kinds.RUNNING_BOTS, owner, {})
-            latest = await app.store.get_value(*RUNNING_KEY) or {}
-            if latest.get("owner") == owner:  # otherwise the next bot has already started
-                stopped = bot.model_copy(update={"stopped": format_timestamp(app.clock.now())})
-                await app.store.put_value(*RUNNING_KEY, stopped.model_dump())
+            latest_report = await app.store.get_value(*RUNNING_KEY) or {}
+            if latest_report.get("owner") == owner:  # otherwise the next bot has already started
+                stopped_state = bot.model_copy(update={"stopped": format_timestamp(app.clock.now())})
+                await app.store.put_value(*RUNNING_KEY, stopped_state.model_dump())

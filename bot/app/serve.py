@@ -102,7 +102,7 @@ async def _run_components(  # noqa: PLR0917 - as for `run_bot`
         return (*await app.read_status(), *http_status, *await describe_maintenance(maintenance))
 
     painter = ChartPainter()
-    parts = SlackServices(
+    services = SlackServices(
         silences=app.silence_service(),
         picture=lambda host: HistoryRenderer(
             app.store.history, painter, app.clock, measure_titles(app), chart_timezone(app)
@@ -142,7 +142,7 @@ async def _run_components(  # noqa: PLR0917 - as for `run_bot`
             {OnCallKind.SLACK: SlackUsergroups(api), **connect_pagerduty(settings)},
         ),
         bot=name,
-        parts=parts,
+        parts=services,
     )
     scheduler = Scheduler(app.create_sweep_context(frontend.notifier, painter))
     frontend.attach(sweeps=SweepCommands(scheduler.context, lambda: scheduler))
@@ -181,15 +181,15 @@ async def _run_components(  # noqa: PLR0917 - as for `run_bot`
         ]
         apply_task = tasks.create_task(app.change_service.apply_approved())
         workers.append(apply_task)
-        loops = [tasks.create_task(app.file_watcher.run(reload))]
-        loops.append(tasks.create_task(reconnect_store(app, store_retry)))
-        loops.append(tasks.create_task(publish_bot_state(app, {**checks, "http": find_http_error})))
-        loops += [*workers, tasks.create_task(cancel_on_stop(workers, stop))]
+        background_tasks = [tasks.create_task(app.file_watcher.run(reload))]
+        background_tasks.append(tasks.create_task(reconnect_store(app, store_retry)))
+        background_tasks.append(tasks.create_task(publish_bot_state(app, {**checks, "http": find_http_error})))
+        background_tasks += [*workers, tasks.create_task(cancel_on_stop(workers, stop))]
         await frontend.run(stop, ready)
-        for loop in loops:
+        for task in background_tasks:
             # Cancelling twice would interrupt the changes that are being applied.
-            if loop is not apply_task or not loop.cancelling():
-                loop.cancel()
+            if task is not apply_task or not task.cancelling():
+                task.cancel()
 
 
 def check_command(app: App, command: Command) -> None:
@@ -240,10 +240,10 @@ async def find_signing_error(app: App) -> str | None:
 
 async def find_alert_error(app: App, alert_worker: AlertWorker) -> str:
     if alert_worker.last_error:
-        paused = "alert processing is paused: see the log (alerts.paused)"
+        pause_message = "alert processing is paused: see the log (alerts.paused)"
     else:
-        paused = ""
-    return describe_file_error(app.alerts) or paused
+        pause_message = ""
+    return describe_file_error(app.alerts) or pause_message
 
 
 async def start_when_ready(

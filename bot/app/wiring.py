@@ -132,13 +132,13 @@ class App:
 
     async def read_diff(self, target: str, since: str, actor: Actor) -> ConfigDiff:
         """Read one host, and return its configuration changes. Raises RequestError, StoreUnavailable."""
-        host, *others = select_hosts(self.inventory, target)
-        if others:
+        host, *other_hosts = select_hosts(self.inventory, target)
+        if other_hosts:
             raise RequestError(
-                f"diff takes one host, and this target has {len(others) + 1}; use `timeline` for several"
+                f"diff takes one host, and this target has {len(other_hosts) + 1}; use `timeline` for several"
             )
-        configs = ConfigHistory(self.operations.observer, self.store.history, self.store)
-        return await configs.diff(host, parse_moment(since, self.clock.now()), actor)
+        config_history = ConfigHistory(self.operations.observer, self.store.history, self.store)
+        return await config_history.diff(host, parse_moment(since, self.clock.now()), actor)
 
     async def log_read(self, actor: Actor, subject: str) -> str:
         """Record a read of the audit log. Returns the reason that failed, or ""."""
@@ -194,12 +194,12 @@ async def reconnect_store(app: App, retry: RetryUntilAvailable) -> None:
     """Retry a store that was unavailable or read-only at startup. Raises ConfigError if it is incompatible."""
 
     async def reopen() -> None:
-        reopened = await _open_store(app.settings, app.clock, allow_unavailable=True)
-        reopen_reason = reopened.reopen_reason
+        new_store = await _open_store(app.settings, app.clock, allow_unavailable=True)
+        reopen_reason = new_store.reopen_reason
         if app.store.is_open and reopen_reason:
-            await reopened.close()
+            await new_store.close()
         else:
-            await app.store.replace_with(reopened)
+            await app.store.replace_with(new_store)
         if reopen_reason:
             raise Unavailable(reopen_reason)
 

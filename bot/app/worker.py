@@ -45,8 +45,8 @@ async def run_worker(settings: Settings, stop: asyncio.Event, reload: asyncio.Ev
     inventory_source, playbook_source = open_fleet_files(
         settings, catalog, LazyMapping(actions.catalog), is_service=True
     )
-    files = FileWatcher([inventory_source, playbook_source])
-    files.start()
+    file_watcher = FileWatcher([inventory_source, playbook_source])
+    file_watcher.start()
     inventory = inventory_source.live()
     playbooks = playbook_source.live()
     shell = HostShell(inventory, settings.ssh_config, trusts_inventory=False)
@@ -75,9 +75,11 @@ async def run_worker(settings: Settings, stop: asyncio.Event, reload: asyncio.Ev
 
     try:
         async with asyncio.TaskGroup() as tasks:
-            loops = [tasks.create_task(loop) for loop in (files.run(reload or asyncio.Event()), run_with_retries())]
+            background_tasks = [
+                tasks.create_task(loop) for loop in (file_watcher.run(reload or asyncio.Event()), run_with_retries())
+            ]
             await stop.wait()
-            for loop in loops:
+            for loop in background_tasks:
                 loop.cancel()
     finally:
         await shell.close()

@@ -83,12 +83,12 @@ def _check_blocks(blocks: object, pointer: str, limit: int) -> Iterator[Violatio
     for index, block in enumerate(blocks):
         yield from BLOCK(block, f"{pointer}/{index}")
     yield from _check_unique_ids(blocks, pointer)
-    tables = [
+    table_indexes = [
         index for index, block in enumerate(blocks) if isinstance(block, Mapping) and block.get("type") == "table"
     ]
-    if len(tables) > TABLES_MAX:
+    if len(table_indexes) > TABLES_MAX:
         message = "only one table is allowed in a message"
-        yield violated_constraint(f"{pointer}/{tables[1]}", "max_items", TABLES_MAX, message)
+        yield violated_constraint(f"{pointer}/{table_indexes[1]}", "max_items", TABLES_MAX, message)
 
 
 def _check_unique_ids(blocks: Sequence[object], pointer: str) -> Iterator[Violation]:
@@ -112,13 +112,13 @@ def _check_unique(items: Sequence[object], key: str, pointer: str, scope: str) -
 
 
 def _check_view(view: Mapping[str, Any]) -> Iterator[Violation]:
-    modal = view["type"] == "modal"
-    check_shape = MODAL if modal else HOME
+    is_modal = view["type"] == "modal"
+    check_shape = MODAL if is_modal else HOME
     yield from check_shape(view, "")
     blocks = view.get("blocks")
     if blocks is not None:
         yield from _check_blocks(blocks, "/blocks", MAX_VIEW_BLOCKS)
-    if modal and "submit" not in view and isinstance(blocks, list | tuple):
+    if is_modal and "submit" not in view and isinstance(blocks, list | tuple):
         for index, block in enumerate(blocks):
             if isinstance(block, Mapping) and block.get("type") == "input":
                 message = f"a modal with an input block (/blocks/{index}) needs submit"

@@ -45,17 +45,20 @@ MAX_TABLE_CHARACTERS = 10_000
 
 
 def _check_table_length(value: object, pointer: str) -> Iterator[Violation]:
-    def count(part: object) -> int:
+    def count_characters(part: object) -> int:
         if isinstance(part, Mapping):
-            return sum(len(x) if k == "text" and isinstance(x, str) else count(x) for k, x in part.items())
-        return sum(map(count, part)) if isinstance(part, list | tuple) else 0
+            return sum(
+                len(child) if key == "text" and isinstance(child, str) else count_characters(child)
+                for key, child in part.items()
+            )
+        return sum(map(count_characters, part)) if isinstance(part, list | tuple) else 0
 
-    size = count(value)
+    size = count_characters(value)
     if size > MAX_TABLE_CHARACTERS:
         yield violated_constraint(pointer, "max_length", MAX_TABLE_CHARACTERS, f"{size} characters in the table")
 
 
-_UNCHECKED = Shape(TYPE, BLOCK_ID, allow_extra=True)
+_UNCHECKED_BLOCK = Shape(TYPE, BLOCK_ID, allow_extra=True)
 """New blocks of 2026. Only their type and block_id are checked."""
 
 _BLOCKS: Mapping[str, Shape] = {
@@ -90,7 +93,7 @@ _BLOCKS: Mapping[str, Shape] = {
     ),
     "actions": Shape(TYPE | {"elements": array(variant(PICKERS), 25)}, BLOCK_ID),
     "context_actions": Shape(
-        TYPE | {"elements": array(variant({k: INTERACTIVE[k] for k in ("feedback_buttons", "icon_button")}), 5)},
+        TYPE | {"elements": array(variant({key: INTERACTIVE[key] for key in ("feedback_buttons", "icon_button")}), 5)},
         BLOCK_ID,
     ),
     "input": Shape(
@@ -122,7 +125,8 @@ _BLOCKS: Mapping[str, Shape] = {
         BLOCK_ID | {"level": enum("default", "info", "warning", "error", "success")},
     ),
     **dict.fromkeys(
-        ("card", "carousel", "container", "task_card", "plan", "data_table", "data_visualization", "call"), _UNCHECKED
+        ("card", "carousel", "container", "task_card", "plan", "data_table", "data_visualization", "call"),
+        _UNCHECKED_BLOCK,
     ),
 }
 

@@ -57,21 +57,21 @@ _FOCUS: dict[str, Rule] = {"focus_on_load": boolean}
 _SELECT = _ACTION_ID | _CONFIRM | _FOCUS | _PLACEHOLDER
 _MULTI: dict[str, Rule] = {"max_selected_items": integer(1, 100)}
 _DISPATCH: dict[str, Rule] = {"dispatch_action_config": Shape({}, {"trigger_actions_on": array(string(), 2)})}
-_ONE_SOURCE = (at_least_one("options", "option_groups"), at_most_one("options", "option_groups"))
+_ONE_OPTION_SOURCE = (at_least_one("options", "option_groups"), at_most_one("options", "option_groups"))
 
 _INPUT = _ACTION_ID | _FOCUS | _PLACEHOLDER | _DISPATCH
 
 
 def _picker_shapes(kind: str, initial: str) -> dict[str, Shape]:
     return {
-        f"{kind}_select": Shape(TYPE, _SELECT | {f"initial_{initial}": string(), **_RESPONSE}),
+        f"{kind}_select": Shape(TYPE, _SELECT | {f"initial_{initial}": string(), **_CONVERSATION_FIELDS}),
         f"multi_{kind}_select": Shape(
-            TYPE, _SELECT | _MULTI | {f"initial_{initial}s": array(string(), 100)} | _RESPONSE
+            TYPE, _SELECT | _MULTI | {f"initial_{initial}s": array(string(), 100)} | _CONVERSATION_FIELDS
         ),
     }
 
 
-_RESPONSE: dict[str, Rule] = {
+_CONVERSATION_FIELDS: dict[str, Rule] = {
     "response_url_enabled": boolean,
     "default_to_current_conversation": boolean,
     "filter": Shape({}, {}, allow_extra=True),
@@ -88,9 +88,9 @@ _CHOICES = _ACTION_ID | _CONFIRM | _FOCUS
 INTERACTIVE: Mapping[str, Shape] = {
     "button": Shape(TYPE | {"text": text_object(75)}, _ACTION_ID | _CONFIRM | _BUTTON),
     "overflow": Shape(TYPE | {"options": array(_OPTION, 5)}, _ACTION_ID | _CONFIRM),
-    "static_select": Shape(TYPE, _SELECT | _OPTIONS | {"initial_option": _OPTION}, _ONE_SOURCE),
+    "static_select": Shape(TYPE, _SELECT | _OPTIONS | {"initial_option": _OPTION}, _ONE_OPTION_SOURCE),
     "multi_static_select": Shape(
-        TYPE, _SELECT | _OPTIONS | _MULTI | {"initial_options": array(_OPTION, 100)}, _ONE_SOURCE
+        TYPE, _SELECT | _OPTIONS | _MULTI | {"initial_options": array(_OPTION, 100)}, _ONE_OPTION_SOURCE
     ),
     "external_select": Shape(TYPE, _SELECT | {"initial_option": _OPTION, "min_query_length": integer(0, 100)}),
     "multi_external_select": Shape(

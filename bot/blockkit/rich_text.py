@@ -29,9 +29,9 @@ _INLINE: Mapping[str, Shape] = {
         _STYLE | {"url": url(), "fallback": string(), "timezone": string()},
     ),
 }
-_inline = array(variant(_INLINE), None, 0)
-_literal = array(variant({kind: _INLINE[kind] for kind in ("text", "link")}), None, 0)
-_SECTION = Shape(TYPE | {"elements": _inline})
+_INLINE_ELEMENTS = array(variant(_INLINE), None, 0)
+_PREFORMATTED_ELEMENTS = array(variant({kind: _INLINE[kind] for kind in ("text", "link")}), None, 0)
+_SECTION = Shape(TYPE | {"elements": _INLINE_ELEMENTS})
 RICH_ELEMENTS: Mapping[str, Shape] = {
     "rich_text_section": _SECTION,
     "rich_text_list": Shape(
@@ -39,7 +39,9 @@ RICH_ELEMENTS: Mapping[str, Shape] = {
         | {"elements": array(variant({"rich_text_section": _SECTION}), None, 0), "style": enum("bullet", "ordered")},
         {"indent": integer(0, 8), "offset": integer(0, 100_000), "border": integer(0, 1)},
     ),
-    "rich_text_preformatted": Shape(TYPE | {"elements": _literal}, {"border": integer(0, 1), "language": string()}),
-    "rich_text_quote": Shape(TYPE | {"elements": _inline}, {"border": integer(0, 1)}),
+    "rich_text_preformatted": Shape(
+        TYPE | {"elements": _PREFORMATTED_ELEMENTS}, {"border": integer(0, 1), "language": string()}
+    ),
+    "rich_text_quote": Shape(TYPE | {"elements": _INLINE_ELEMENTS}, {"border": integer(0, 1)}),
 }
 RICH_TEXT = Shape(TYPE | {"elements": array(variant(RICH_ELEMENTS), None, 0)}, BLOCK_ID)

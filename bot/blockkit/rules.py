@@ -171,8 +171,8 @@ def at_least_one(*names: str) -> Rule:
 def at_most_one(*names: str) -> Rule:
     def check(value: object, pointer: str) -> Iterator[Violation]:
         assert isinstance(value, Mapping)
-        present = [name for name in names if value.get(name) is not None]
-        if len(present) > 1:
-            yield violated_constraint(pointer, "only_one", list(names), f"only one of: {', '.join(present)}")
+        present_fields = [name for name in names if value.get(name) is not None]
+        if len(present_fields) > 1:
+            yield violated_constraint(pointer, "only_one", list(names), f"only one of: {', '.join(present_fields)}")
 
     return check

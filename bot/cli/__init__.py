@@ -59,13 +59,13 @@ class _Commands(TyperGroup):
         """Suggest `diagnose` for a word that is not a command or a misspelling of one: it is probably a host."""
         words = [*SLACK_ALIASES.get(words[0], words[:1]), *words[1:]]
         if words[0] not in self.commands and not context.resilient_parsing and not words[0].startswith("-"):
-            close = get_close_matches(words[0], self.commands, n=1, cutoff=0.75)
-            suggestion = shlex.join([*close, *words[1:]])
-            run = shlex.join(["diagnose", *words])
-            if close:
+            close_matches = get_close_matches(words[0], self.commands, n=1, cutoff=0.75)
+            suggestion = shlex.join([*close_matches, *words[1:]])
+            diagnose_command = shlex.join(["diagnose", *words])
+            if close_matches:
                 hint = f"Did you mean: netdiag {suggestion}"
             else:
-                hint = f"To diagnose a host: netdiag {run}"
+                hint = f"To diagnose a host: netdiag {diagnose_command}"
             raise RequestError(f'no such command "{words[0]}". {hint}')
         return super().resolve_command(context, words)
 
@@ -104,9 +104,9 @@ def _set_metavars(parameters: list[Any]) -> list[Any]:
 
 def _make_config_option() -> Any:
     """Build the option through typer. Its value goes to `config_directory` instead of to the command."""
-    example = typer.Typer(add_completion=False)
+    template_app = typer.Typer(add_completion=False)
 
-    @example.command()
+    @template_app.command()
     def _(
         config: Path | None = typer.Option(  # noqa: B008 - typer's way
             None,
@@ -117,7 +117,7 @@ def _make_config_option() -> Any:
     ) -> None:
         del config
 
-    option: Any = typer.main.get_command(example).params[0]
+    option: Any = typer.main.get_command(template_app).params[0]
     option.expose_value = False
     option.callback = lambda _context, _option, value: config_directory.set(Path(value) if value else None)
     return option

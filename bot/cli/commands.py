@@ -5,14 +5,14 @@ from pkgutil import iter_modules
 
 from bot import cli
 
-_found = [
+_command_modules = [
     (directory, item.name)
     for directory in cli.COMMAND_PACKAGES
     for item in iter_modules(import_module(f"bot.cli.{directory}").__path__)
 ]
-__all__ = [name for _, name in _found]
+__all__ = [name for _, name in _command_modules]
 
-for directory, name in _found:
+for directory, name in _command_modules:
     import_module(f"bot.cli.{directory}.{name}")
 
 cli.cli.registered_commands.sort(  # `run` comes first, because it is the command that new users need

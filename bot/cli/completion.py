@@ -13,8 +13,8 @@ def complete_host(context: typer.Context, incomplete: str) -> Iterator[str]:
     from bot.settings import load_settings  # noqa: PLC0415
 
     with suppress(NetdiagError, OSError):
-        known = load_hosts(load_settings({"inventory": context.params.get("inventory") or None}))
-        yield from (name for name in (*known.hosts, *known.groups) if name.startswith(incomplete))
+        inventory = load_hosts(load_settings({"inventory": context.params.get("inventory") or None}))
+        yield from (name for name in (*inventory.hosts, *inventory.groups) if name.startswith(incomplete))
 
 
 def complete_action(incomplete: str) -> Iterator[tuple[str, str]]:
@@ -31,10 +31,10 @@ def complete_parameter(context: typer.Context, incomplete: str) -> Iterator[str]
     action = catalog().get(str(context.params.get("action")))
     if action is None:
         return
-    known = action.guide.known_values if action.guide else {}
-    words = [f"{key}=" for key in known.get("key", ())]
+    values_by_parameter = action.guide.known_values if action.guide else {}
+    words = [f"{key}=" for key in values_by_parameter.get("key", ())]
     for parameter in describe_parameters(action):
-        values = parameter.choices or known.get(parameter.name, ())
+        values = parameter.choices or values_by_parameter.get(parameter.name, ())
         if values:
             words += [f"{parameter.name}={value}" for value in values]
         else:

@@ -23,10 +23,10 @@ def show_changes(changes: Sequence[FileChange]) -> None:
 
 
 def write_changes(changes: Sequence[FileChange], *, yes: bool) -> None:
-    obstacles = [f"{change.path}: {reason}" for change in changes if (reason := explain_unwritable(change))]
-    if obstacles:
+    write_errors = [f"{change.path}: {reason}" for change in changes if (reason := explain_unwritable(change))]
+    if write_errors:
         advice = "nothing was changed: apply the patch above to the source of these files, for example with `patch -p1`"
-        terminal.print_error("\n".join([*obstacles, advice]))
+        terminal.print_error("\n".join([*write_errors, advice]))
         raise typer.Exit(EXIT_NOT_DONE)
     if not yes and not terminal.is_interactive():
         terminal.print_error("nothing was changed: cannot prompt without a terminal; add --yes to write these changes")

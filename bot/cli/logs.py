@@ -14,7 +14,7 @@ from bot.core.text import escape_lines, sanitize_text
 from bot.core.url_credentials import hide_credentials
 from bot.settings import Settings
 
-_MAX_LENGTH = 2000
+_MAX_VALUE_CHARS = 2000
 _QUIET_LIBRARIES = (
     "asyncssh", "sqlalchemy", "aiosqlite", "slack_sdk", "slack_bolt", "aiohttp", "apscheduler", "matplotlib",
     "procrastinate", "psycopg",
@@ -25,29 +25,29 @@ _QUIET_LIBRARIES = (
 def configure_logging(settings: Settings) -> None:
     """Set up logging as the settings say. A later call replaces an earlier one."""
     is_console = settings.log_format == "console"
-    shared: list[Processor] = [
+    shared_processors: list[Processor] = [
         structlog.contextvars.merge_contextvars,
         structlog.stdlib.add_log_level,
         structlog.processors.TimeStamper(fmt="iso", utc=True),
         _sanitize_event,
     ]
     structlog.configure(
-        processors=[*shared, structlog.stdlib.ProcessorFormatter.wrap_for_formatter],
+        processors=[*shared_processors, structlog.stdlib.ProcessorFormatter.wrap_for_formatter],
         wrapper_class=structlog.stdlib.BoundLogger,
         logger_factory=structlog.stdlib.LoggerFactory(),
         cache_logger_on_first_use=False,
     )
-    color = sys.stderr.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
-    last: list[Processor]
+    use_color = sys.stderr.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+    renderers: list[Processor]
     if is_console:
-        last = [structlog.dev.ConsoleRenderer(colors=color, exception_formatter=_write_traceback)]
+        renderers = [structlog.dev.ConsoleRenderer(colors=use_color, exception_formatter=_write_traceback)]
     else:
-        last = [structlog.processors.ExceptionRenderer(_format_traceback), structlog.processors.JSONRenderer()]
+        renderers = [structlog.processors.ExceptionRenderer(_format_traceback), structlog.processors.JSONRenderer()]
     handler = logging.StreamHandler(sys.stderr)
     handler.setFormatter(
         structlog.stdlib.ProcessorFormatter(
-            foreign_pre_chain=shared,
-            processors=[structlog.stdlib.ProcessorFormatter.remove_processors_meta, *last],
+            foreign_pre_chain=shared_processors,
+            processors=[structlog.stdlib.ProcessorFormatter.remove_processors_meta, *renderers],
         )
     )
     root = logging.getLogger()
@@ -69,14 +69,14 @@ def _format_traceback(exc_info: ExcInfo) -> str:
 def _sanitize_event(_logger: Any, _method: str, event: MutableMapping[str, Any]) -> MutableMapping[str, Any]:
     for key, value in event.items():
         if isinstance(value, str):
-            event[key] = sanitize_text(value, _MAX_LENGTH)
+            event[key] = sanitize_text(value, _MAX_VALUE_CHARS)
         elif key != "exc_info" and not key.startswith("_"):  # those are for the processors, and are not printed
-            event[key] = _hide_in_value(value)
+            event[key] = _redact_value(value)
     return event
 
 
-def _hide_in_value(value: object) -> object:
+def _redact_value(value: object) -> object:
     """The value itself, unless the `repr` that the log would print for it contains credentials."""
-    shown = repr(value)
-    hidden = hide_credentials(shown)
-    return value if hidden == shown else hidden
+    original_repr = repr(value)
+    redacted_repr = hide_credentials(original_repr)
+    return value if redacted_repr == original_repr else redacted_repr

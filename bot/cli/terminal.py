@@ -33,8 +33,8 @@ WIDTH_WHEN_PIPED = 10_000
 """Wider than any line, so that nothing is wrapped."""
 REFRESHES_PER_SECOND = 4
 """Kept low because a serial console carries only a few hundred characters per second."""
-MIN_LAST_COLUMN = 24
-MAX_CELL = 2_000
+MIN_LAST_COLUMN_WIDTH = 24
+MAX_CELL_CHARS = 2_000
 
 STATUS_STYLES: Mapping[str, tuple[str, str]] = {
     Status.CRITICAL: ("✖", "bold red"),
@@ -54,14 +54,14 @@ class PlainConsole(Console):
 
     def render(self, renderable: RenderableType, options: ConsoleOptions | None = None) -> Iterator[Segment]:
         """Render with control characters escaped and trailing spaces removed."""
-        shown = _escape_text(renderable) if isinstance(renderable, Text) else renderable
-        if isinstance(shown, Constrain) and self.width >= WIDTH_WHEN_PIPED:
-            shown = shown.renderable
-        yield from _trim_lines(map(_escape_segment, super().render(shown, options)))
+        safe_renderable = _escape_text(renderable) if isinstance(renderable, Text) else renderable
+        if isinstance(safe_renderable, Constrain) and self.width >= WIDTH_WHEN_PIPED:
+            safe_renderable = safe_renderable.renderable
+        yield from _trim_lines(map(_escape_segment, super().render(safe_renderable, options)))
 
     def status(self, status: RenderableType, **kwargs: Any) -> Spinner:
-        slow = {"refresh_per_second": REFRESHES_PER_SECOND} | kwargs
-        return super().status(self.render_str(status) if isinstance(status, str) else status, **slow)
+        spinner_options = {"refresh_per_second": REFRESHES_PER_SECOND} | kwargs
+        return super().status(self.render_str(status) if isinstance(status, str) else status, **spinner_options)
 
 
 def _make_safe(text: str) -> str:
@@ -69,13 +69,13 @@ def _make_safe(text: str) -> str:
 
 
 def _escape_segment(segment: Segment) -> Segment:
-    safe = segment.control or segment.text.isprintable()
-    return segment if safe else Segment(escape_lines(segment.text), segment.style)
+    is_safe = segment.control or segment.text.isprintable()
+    return segment if is_safe else Segment(escape_lines(segment.text), segment.style)
 
 
 def _trim_lines(segments: Iterable[Segment]) -> Iterator[Segment]:
     """Remove trailing spaces, which would end up in copied text."""
-    blanks: list[Segment] = []
+    pending_spaces: list[Segment] = []
     for segment in segments:
         if segment.control:
             yield segment
@@ -83,15 +83,15 @@ def _trim_lines(segments: Iterable[Segment]) -> Iterator[Segment]:
         for line in segment.text.splitlines(keepends=True):
             text = line.rstrip(" \n")
             if text:
-                yield from blanks
-                blanks.clear()
+                yield from pending_spaces
+                pending_spaces.clear()
                 yield Segment(text, segment.style)
             if line.endswith("\n"):
-                blanks.clear()
+                pending_spaces.clear()
                 yield Segment.line()
             elif len(text) < len(line):
-                blanks.append(Segment(line[len(text) :], segment.style))
-    yield from blanks
+                pending_spaces.append(Segment(line[len(text) :], segment.style))
+    yield from pending_spaces
 
 
 def _escape_text(text: Text) -> Text:
@@ -99,10 +99,12 @@ def _escape_text(text: Text) -> Text:
         return text
     pieces = [escape_lines(char) for char in text.plain]
     # Escaping lengthens the text, so each style span must move to its new offset.
-    at = list(accumulate(map(len, pieces), initial=0))
-    safe = text.blank_copy("".join(pieces))
-    safe.spans = [Span(at[span.start], at[min(span.end, len(pieces))], span.style) for span in text.spans]
-    return safe
+    new_offsets = list(accumulate(map(len, pieces), initial=0))
+    escaped_text = text.blank_copy("".join(pieces))
+    escaped_text.spans = [
+        Span(new_offsets[span.start], new_offsets[min(span.end, len(pieces))], span.style) for span in text.spans
+    ]
+    return escaped_text
 
 
 Cell = RenderableType | list[str] | tuple[str, ...] | None
@@ -125,17 +127,20 @@ class Table(RichTable):
         if not self.show_header:
             yield from super().__rich_console__(console, options)
             return
-        wide = options.update_width(WIDTH_WHEN_PIPED)
-        widths = [measure_renderables(console, wide, [column.header, *column.cells]).maximum for column in self.columns]
+        unwrapped_options = options.update_width(WIDTH_WHEN_PIPED)
+        widths = [
+            measure_renderables(console, unwrapped_options, [column.header, *column.cells]).maximum
+            for column in self.columns
+        ]
         widths = [width + self._horizontal_padding for width in widths]
-        if _fit(widths, options.max_width):
+        if _columns_fit(widths, options.max_width):
             for column in self.columns[:-1]:
                 column.no_wrap = True
             yield from super().__rich_console__(console, options)
             return
         headings = [column.header for column in self.columns]
         rows = [headings, *zip(*[column.cells for column in self.columns], strict=True)]
-        if _fit(widths[self.key_columns :], options.max_width - 2):
+        if _columns_fit(widths[self.key_columns :], options.max_width - 2):
             yield from self._stack_rows(rows, widths)
         else:
             yield from map(self._make_paragraph, rows[1:])
@@ -150,15 +155,15 @@ class Table(RichTable):
         for number, cells in enumerate(rows):
             names = Text("  ").join(map(_to_text, cells[: self.key_columns]))
             names.stylize("bold" if number else "dim")
-            below = RichTable.grid(padding=self.padding)
+            value_grid = RichTable.grid(padding=self.padding)
             for column, width in zip(self.columns[self.key_columns : -1], widths[self.key_columns :], strict=False):
-                below.add_column(width=width - self._horizontal_padding, no_wrap=True, justify=column.justify)
-            if widths[-1] <= MIN_LAST_COLUMN:
-                below.add_column(justify=self.columns[-1].justify, width=widths[-1] - self._horizontal_padding)
+                value_grid.add_column(width=width - self._horizontal_padding, no_wrap=True, justify=column.justify)
+            if widths[-1] <= MIN_LAST_COLUMN_WIDTH:
+                value_grid.add_column(justify=self.columns[-1].justify, width=widths[-1] - self._horizontal_padding)
             else:
-                below.add_column()
-            below.add_row(*cells[self.key_columns :], style="" if number else "dim")
-            yield Group(names, indent_lines(below))
+                value_grid.add_column()
+            value_grid.add_row(*cells[self.key_columns :], style="" if number else "dim")
+            yield Group(names, indent_lines(value_grid))
 
     def _make_paragraph(self, cells: Sequence[RenderableType]) -> RenderableType:
         """A row as `name`, and below it `heading: value · heading: value`. Empty values are left out."""
@@ -172,8 +177,8 @@ class Table(RichTable):
         return Group(first, indent_lines(Text(" · ", style="dim").join(fields)))
 
 
-def _fit(widths: Sequence[int], max_width: int) -> bool:
-    return sum(widths[:-1]) + min(widths[-1], MIN_LAST_COLUMN) <= max_width
+def _columns_fit(widths: Sequence[int], max_width: int) -> bool:
+    return sum(widths[:-1]) + min(widths[-1], MIN_LAST_COLUMN_WIDTH) <= max_width
 
 
 def _to_text(cell: RenderableType) -> Text:
@@ -182,9 +187,9 @@ def _to_text(cell: RenderableType) -> Text:
 
 def make_cell(cell: Cell) -> RenderableType | None:
     if isinstance(cell, str):
-        return Text(sanitize_text(cell, MAX_CELL))
+        return Text(sanitize_text(cell, MAX_CELL_CHARS))
     if isinstance(cell, list | tuple):
-        return Text("\n".join(sanitize_text(line, MAX_CELL) for line in cell))
+        return Text("\n".join(sanitize_text(line, MAX_CELL_CHARS) for line in cell))
     return cell
 
 

@@ -39,7 +39,7 @@ from bot.core.faults.fault import ENDED_STAGES, Fault
 from bot.core.playbook.params import bind_parameters
 from bot.core.playbook.playbook import FindingCheck, MeasureRule, Playbook, required_by_playbooks
 from bot.core.report.report import Finding, HostReport
-from bot.core.status.change import _EFFECTS, ACTIVE, Phase, find_phase
+from bot.core.status.change import _PHASE_BY_EFFECT, ACTIVE_PHASES, Phase, find_phase
 from bot.core.sweep.digest_input import DigestInput
 from bot.core.sweep.updates import FaultKey, is_covered_by_cause, is_reported
 from bot.core.text import sanitize_text
@@ -485,7 +485,7 @@ def drop_time(reason: str) -> str:
 # Status words from before `bot.core.status`
 
 _SYMBOLS = {Effect.NEEDS_FOLLOW_UP: "▲", Effect.PERSISTS: "▲", Effect.UNKNOWN: "?"}
-EFFECT_HEADLINES = {effect: (_SYMBOLS.get(effect, "✔"), phase.label) for effect, phase in _EFFECTS.items()}
+EFFECT_HEADLINES = {effect: (_SYMBOLS.get(effect, "✔"), phase.label) for effect, phase in _PHASE_BY_EFFECT.items()}
 _PHASES = {"claimed": Phase.APPROVED, "intent": Phase.RUNNING, "reverted": Phase.ROLLED_BACK}
 STATE_WORDS = {state: (_PHASES.get(state) or Phase(state)).label for state in ChangeState}
 
@@ -500,7 +500,7 @@ def state_headline(record: ChangeRecord, now: datetime) -> tuple[str, str]:
 
 
 def may_still_change(record: ChangeRecord, now: datetime) -> bool:
-    return find_phase(record, now) in ACTIVE
+    return find_phase(record, now) in ACTIVE_PHASES
 
 
 def rollout_lines(change: Change, others: Mapping[str, ChangeRecord]) -> Iterator[Text]:

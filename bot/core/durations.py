@@ -13,31 +13,31 @@ WEEK = 604_800
 MAX_DURATION_SECONDS = 36_500 * DAY
 """The longest accepted duration in seconds. Much longer ones would overflow a date."""
 
-_SECONDS = {"us": 1e-6, "ms": 1e-3, "s": 1, "m": MINUTE, "h": HOUR, "d": DAY, "w": WEEK}
+_SECONDS_PER_UNIT = {"us": 1e-6, "ms": 1e-3, "s": 1, "m": MINUTE, "h": HOUR, "d": DAY, "w": WEEK}
 _BARE_NUMBER = re.compile(r"\s*[0-9]+(\.[0-9]+)?\s*")
-_PART = re.compile(
+_AMOUNT_WITH_UNIT = re.compile(
     r"\s*([0-9]{1,12}(?:\.[0-9]{1,12})?)\s*"
     r"(?:(us|ms)|(s)(?:ec(?:ond)?s?)?|(m)(?:in(?:ute)?s?)?|(h)(?:(?:ou)?rs?)?|(d)(?:ays?)?|(w)(?:(?:ee)?ks?)?)(?![a-z])",
     re.IGNORECASE,
 )
-_UNITS: Sequence[tuple[int, str, float]] = (
+_DISPLAY_UNITS: Sequence[tuple[int, str, float]] = (
     (1, "s", 90),
     (MINUTE, "min", 90 * MINUTE),
     (HOUR, "h", 36 * HOUR),
     (DAY, "days", float("inf")),
 )
-_ROUNDED_FROM = 5
+_MIN_WITHOUT_DECIMAL = 5
 
 
 def parse_duration(text: str) -> float:
     """Parse `90s`, `5m`, `1h30m`, `2d`, `90 min`, `3 days` or `500ms` as seconds. Raises RequestError."""
     seconds = 0.0
     offset = 0
-    while (part := _PART.match(text, offset)) is not None:
-        amount, *unit_groups = part.groups()
+    while (match := _AMOUNT_WITH_UNIT.match(text, offset)) is not None:
+        amount, *unit_groups = match.groups()
         unit = next(unit for unit in unit_groups if unit).lower()
-        seconds += float(amount) * _SECONDS[unit]
-        offset = part.end()
+        seconds += float(amount) * _SECONDS_PER_UNIT[unit]
+        offset = match.end()
     if offset == 0 or text[offset:].strip():
         raise RequestError(f'"{sanitize_text(text, 40)}" is not a duration; use 90s, 30m, 1h30m or 2d')
     if seconds > MAX_DURATION_SECONDS:
@@ -52,19 +52,21 @@ def parse_seconds(text: str) -> float:
 
 def format_duration(seconds: float) -> str:
     """A measured duration, rounded: `40 s`, `25 min`, `1.5 h`, `2 days`."""
-    size, name = next((size, name) for size, name, upper_bound in _UNITS if seconds < upper_bound)
-    value = seconds / size
-    if value >= _ROUNDED_FROM:
-        return f"{round(value)} {name}"
+    unit_seconds, unit_name = next(
+        (unit_seconds, unit_name) for unit_seconds, unit_name, upper_bound in _DISPLAY_UNITS if seconds < upper_bound
+    )
+    value = seconds / unit_seconds
+    if value >= _MIN_WITHOUT_DECIMAL:
+        return f"{round(value)} {unit_name}"
     amount = f"{value:.1f}".removesuffix(".0")
-    return f"{amount} {name}"
+    return f"{amount} {unit_name}"
 
 
 def format_exact_duration(seconds: int) -> str:
     """A configured duration, exactly: `45 s`, `90 min`, `2 h`."""
-    for size, unit in ((HOUR, "h"), (MINUTE, "min")):
-        if seconds >= size and seconds % size == 0:
-            return f"{seconds // size} {unit}"
+    for unit_seconds, unit in ((HOUR, "h"), (MINUTE, "min")):
+        if seconds >= unit_seconds and seconds % unit_seconds == 0:
+            return f"{seconds // unit_seconds} {unit}"
     return f"{seconds} s"
 
 
@@ -72,11 +74,11 @@ def format_duration_range(soonest: float, latest: float | None) -> str:
     """A forecast range: `25 to 40 min`, `50 min to 3 h`, `about 2 h`, `2 h or more`."""
     if latest is None:
         return f"{format_duration(soonest)} or more"
-    first = format_duration(soonest)
-    last = format_duration(latest)
-    if first == last:
-        return f"about {last}"
-    amount, _, unit = first.rpartition(" ")
-    if last.endswith(f" {unit}"):
-        return f"{amount} to {last}"
-    return f"{first} to {last}"
+    soonest_text = format_duration(soonest)
+    latest_text = format_duration(latest)
+    if soonest_text == latest_text:
+        return f"about {latest_text}"
+    amount, _, unit = soonest_text.rpartition(" ")
+    if latest_text.endswith(f" {unit}"):
+        return f"{amount} to {latest_text}"
+    return f"{soonest_text} to {latest_text}"

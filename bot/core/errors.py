@@ -65,8 +65,8 @@ class Unavailable(ConfigError):
 def suggest_name(name: str, valid: Iterable[str]) -> str:
     """A hint for a misspelt name: `; did you mean "x"?`, or the valid names if they are few, or nothing."""
     names = sorted(set(valid))
-    close = closest_name(name, names)
-    return f'; did you mean "{close}"?' if close else format_valid_names(names)
+    suggestion = closest_name(name, names)
+    return f'; did you mean "{suggestion}"?' if suggestion else format_valid_names(names)
 
 
 def closest_name(name: str, valid: Iterable[str]) -> str:

@@ -16,23 +16,25 @@ def read_field_texts(model: type[BaseModel]) -> Mapping[str, str]:
     texts = {name: inspect.cleandoc(description) for name, description in descriptions.items() if description}
     for base in reversed(model.__mro__):
         if issubclass(base, BaseModel) and base is not BaseModel:
-            texts |= _read_module(base.__module__).get(base.__name__, {})
+            texts |= _read_module_docstrings(base.__module__).get(base.__name__, {})
     return texts
 
 
 @cache
-def _read_module(name: str) -> Mapping[str, Mapping[str, str]]:
+def _read_module_docstrings(name: str) -> Mapping[str, Mapping[str, str]]:
     try:
         source = inspect.getsource(sys.modules[name])
     except (OSError, TypeError):
         return {}
-    return {part.name: _read_class(part) for part in ast.parse(source).body if isinstance(part, ast.ClassDef)}
+    return {
+        node.name: _read_class_docstrings(node) for node in ast.parse(source).body if isinstance(node, ast.ClassDef)
+    }
 
 
-def _read_class(class_node: ast.ClassDef) -> Mapping[str, str]:
+def _read_class_docstrings(class_node: ast.ClassDef) -> Mapping[str, str]:
     docstrings: dict[str, str] = {}
-    for field, text in pairwise(class_node.body):
-        match field, text:
+    for statement, next_statement in pairwise(class_node.body):
+        match statement, next_statement:
             case ast.AnnAssign(target=ast.Name(id=name)), ast.Expr(value=ast.Constant(value=str(description))):
                 docstrings[name] = inspect.cleandoc(description)
     return docstrings

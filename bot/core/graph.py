@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterable
 
 
 def find_reachable(starts: Iterable[str], successors: Callable[[str], Iterable[str]]) -> set[str]:
-    reached = set[str]()
-    todo = list(starts)
-    while todo:
-        if (node := todo.pop()) not in reached:
-            reached.add(node)
-            todo.extend(successors(node))
-    return reached
+    reached_nodes = set[str]()
+    pending_nodes = list(starts)
+    while pending_nodes:
+        if (node := pending_nodes.pop()) not in reached_nodes:
+            reached_nodes.add(node)
+            pending_nodes.extend(successors(node))
+    return reached_nodes

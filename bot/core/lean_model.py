@@ -45,10 +45,10 @@ class ModelMethods:
 _ADAPTERS: dict[Any, TypeAdapter[Any]] = {}
 
 
-def _get_adapter(kind: Any) -> TypeAdapter[Any]:
-    if kind not in _ADAPTERS:
-        _ADAPTERS[kind] = TypeAdapter(kind)
-    return _ADAPTERS[kind]
+def _get_adapter(model_type: Any) -> TypeAdapter[Any]:
+    if model_type not in _ADAPTERS:
+        _ADAPTERS[model_type] = TypeAdapter(model_type)
+    return _ADAPTERS[model_type]
 
 
 def intern_value(value: _Value) -> _Value:

@@ -160,5 +160,5 @@ def list_recipients(policy: Policy, task: MaintenanceTask) -> Sequence[tuple[str
 
 def is_office_time(now: datetime, zone: str) -> bool:
     """None of these reminders is worth waking anyone."""
-    local = now.astimezone(ZoneInfo(zone))
-    return local.weekday() < SATURDAY and local.hour in OFFICE_HOURS
+    local_time = now.astimezone(ZoneInfo(zone))
+    return local_time.weekday() < SATURDAY and local_time.hour in OFFICE_HOURS

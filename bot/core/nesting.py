@@ -6,8 +6,12 @@ from typing import Any
 
 def is_nested_deeper(value: Any, limit: int) -> bool:
     """Whether `value` has more than `limit` levels of lists and mappings, counting itself."""
-    level = [value]
+    containers_at_depth = [value]
     for _ in range(limit):
-        containers = (container.values() if isinstance(container, Mapping) else container for container in level)
-        level = [item for items in containers for item in items if isinstance(item, Mapping | list | tuple)]
-    return bool(level)
+        containers = (
+            container.values() if isinstance(container, Mapping) else container for container in containers_at_depth
+        )
+        containers_at_depth = [
+            item for items in containers for item in items if isinstance(item, Mapping | list | tuple)
+        ]
+    return bool(containers_at_depth)

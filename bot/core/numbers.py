@@ -15,8 +15,11 @@ def format_number(value: float) -> str:
 
 def format_rate(rate: float) -> str:
     """A rate per second, in the first unit in which it is at least 1: 3.1 per minute is `3.1/min`."""
-    size, name = next(((size, name) for size, name in _RATE_UNITS if abs(rate) * size >= 1), _RATE_UNITS[-1])
-    return f"{format_number(rate * size)}/{name}"
+    unit_seconds, unit_name = next(
+        ((unit_seconds, unit_name) for unit_seconds, unit_name in _RATE_UNITS if abs(rate) * unit_seconds >= 1),
+        _RATE_UNITS[-1],
+    )
+    return f"{format_number(rate * unit_seconds)}/{unit_name}"
 
 
 _ROUND_STEPS = (1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 7, 8, 9, 10)
@@ -26,13 +29,13 @@ _THOUSAND = 1_000
 
 def format_approximate(number: float) -> str:
     """Round to a memorable figure: 496 becomes "about 500". Small integers are unchanged."""
-    size = abs(number)
-    if size < _MAX_EXACT and number == int(number):
+    magnitude = abs(number)
+    if magnitude < _MAX_EXACT and number == int(number):
         return str(int(number))
-    if size < 1:
+    if magnitude < 1:
         return "less than 1"
-    power = 10 ** int(math.log10(size))
-    steps = _ROUND_STEPS if size < _THOUSAND else [tenths / 10 for tenths in range(10, 101)]
-    nearest_step = min(steps, key=lambda step: abs(step * power - size))
-    rounded = round(math.copysign(nearest_step * power, number))
+    power_of_ten = 10 ** int(math.log10(magnitude))
+    steps = _ROUND_STEPS if magnitude < _THOUSAND else [tenths / 10 for tenths in range(10, 101)]
+    nearest_step = min(steps, key=lambda step: abs(step * power_of_ten - magnitude))
+    rounded = round(math.copysign(nearest_step * power_of_ten, number))
     return f"{rounded:,}" if rounded == number else f"about {rounded:,}"

@@ -46,12 +46,12 @@ def explain_unknown_person(name: str) -> str:
 
 
 def actor_of_key(key: str) -> Actor:
-    kind, _, ident = key.partition(":")
-    owner = ident.partition("/")[0] if kind == "assistant" else ""
-    return Actor(kind, ident, owner=owner)  # type: ignore[arg-type]  # a key begins with the kind
+    kind, _, actor_id = key.partition(":")
+    owner = actor_id.partition("/")[0] if kind == "assistant" else ""
+    return Actor(kind, actor_id, owner=owner)  # type: ignore[arg-type]  # a key begins with the kind
 
 
-_KINDS = {"slack": "Slack user ", "schedule": "sweep ", "alert": "alert route ", "terminal": ""}
+_LABEL_PREFIX_BY_KIND = {"slack": "Slack user ", "schedule": "sweep ", "alert": "alert route ", "terminal": ""}
 
 
 def is_automated(key: str) -> bool:
@@ -59,12 +59,12 @@ def is_automated(key: str) -> bool:
 
 
 def format_actor(key: str) -> str:
-    kind, _, ident = key.partition(":")
+    kind, _, actor_id = key.partition(":")
     if kind == "system":
         return "netdiag"
     if kind == "assistant":
-        person, _, program = ident.partition("/")
+        person, _, program = actor_id.partition("/")
         return f"{program}, an assistant of {person}"
-    if kind in _KINDS:
-        return f"{_KINDS[kind]}{ident.rpartition(':')[2]}"
+    if kind in _LABEL_PREFIX_BY_KIND:
+        return f"{_LABEL_PREFIX_BY_KIND[kind]}{actor_id.rpartition(':')[2]}"
     return key or "nobody"

@@ -18,7 +18,7 @@ from collections.abc import Sequence
 
 from bot.core.url_credentials import MAX_CREDENTIAL_LENGTH, hide_credentials
 
-_DANGEROUS = frozenset({"Cc", "Cf", "Cs", "Co", "Cn", "Zl", "Zp"})
+_UNSAFE_UNICODE_CATEGORIES = frozenset({"Cc", "Cf", "Cs", "Co", "Cn", "Zl", "Zp"})
 _OTHER_THAN_ASCII_AND_BREAKS = re.compile(r"[^\x20-\x7e\n]")
 _FALSE_BREAKS = re.compile("\r(?!\n)|[\x0b\x0c\x1c-\x1f\x85\xa0\u1680\u2000-\u200a\u2028\u2029\u202f\u205f\u3000]")
 """Characters that Python treats as line breaks or whitespace, but the tools on a host do not."""
@@ -40,17 +40,17 @@ def escape_line(text: str, limit: int) -> str:
     """
     if len(text) <= limit and text.isascii() and text.isprintable():
         return text
-    out: list[str] = []
+    pieces: list[str] = []
     size = 0
     for char in text[: limit * 4]:
         piece = " " if char in "\n\r\t" else _escape_character(char)
         size += len(piece)
         if size > limit:
-            return "".join(out)[: limit - 1] + "…"
-        out.append(piece)
+            return "".join(pieces)[: limit - 1] + "…"
+        pieces.append(piece)
     if len(text) > limit * 4:
-        out.append("…")
-    return "".join(out)
+        pieces.append("…")
+    return "".join(pieces)
 
 
 def escape_lines(text: str) -> str:
@@ -83,12 +83,12 @@ def escape_false_breaks(text: str) -> str:
 
 
 def format_escape(char: str) -> str:
-    code = ord(char)
-    if code <= 0xFF:  # noqa: PLR2004 - one byte
-        return f"\\x{code:02x}"
-    if code <= 0xFFFF:  # noqa: PLR2004 - two bytes
-        return f"\\u{code:04x}"
-    return f"\\U{code:08x}"
+    code_point = ord(char)
+    if code_point <= 0xFF:  # noqa: PLR2004 - one byte
+        return f"\\x{code_point:02x}"
+    if code_point <= 0xFFFF:  # noqa: PLR2004 - two bytes
+        return f"\\u{code_point:04x}"
+    return f"\\U{code_point:08x}"
 
 
 def _escape_character(char: str) -> str:
@@ -96,19 +96,19 @@ def _escape_character(char: str) -> str:
 
 
 def _is_dangerous(char: str) -> bool:
-    return unicodedata.category(char) in _DANGEROUS
+    return unicodedata.category(char) in _UNSAFE_UNICODE_CATEGORIES
 
 
 def format_first_names(names: Sequence[str], limit: int = 6) -> str:
-    listed = ", ".join(names[:limit])
-    return listed if len(names) <= limit else f"{listed} and {len(names) - limit} more"
+    joined_text = ", ".join(names[:limit])
+    return joined_text if len(names) <= limit else f"{joined_text} and {len(names) - limit} more"
 
 
 def format_first_reasons(reasons: Sequence[str], limit: int) -> str:
-    listed = "; ".join(reasons[:limit])
+    joined_text = "; ".join(reasons[:limit])
     if len(reasons) <= limit:
-        return listed
-    return f"{listed}; and {len(reasons) - limit} more"
+        return joined_text
+    return f"{joined_text}; and {len(reasons) - limit} more"
 
 
 def format_count(number: int, word: str) -> str:

@@ -4,7 +4,7 @@ import re
 from datetime import UTC, datetime
 
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-_STAMP = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
+_STORED_TIMESTAMP = re.compile(r"\b\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 
 
 def format_timestamp(moment: datetime) -> str:
@@ -19,8 +19,8 @@ def parse_timestamp(text: str) -> datetime:
 def format_utc(moment: datetime, now: datetime | None = None) -> str:
     """The terminal form: `2030-05-13 15:44 UTC`, or `15:44 UTC` on the day of `now`."""
     utc = moment.astimezone(UTC)
-    today = now is not None and now.astimezone(UTC).date() == utc.date()
-    return f"{utc:%H:%M} UTC" if today else f"{utc:%Y-%m-%d %H:%M} UTC"
+    is_today = now is not None and now.astimezone(UTC).date() == utc.date()
+    return f"{utc:%H:%M} UTC" if is_today else f"{utc:%Y-%m-%d %H:%M} UTC"
 
 
 def format_stored_time(text: str, now: datetime | None = None) -> str:
@@ -31,4 +31,4 @@ def format_stored_time(text: str, now: datetime | None = None) -> str:
 
 
 def humanize_timestamps(text: str, now: datetime | None = None) -> str:
-    return _STAMP.sub(lambda match: format_stored_time(match[0], now), text)
+    return _STORED_TIMESTAMP.sub(lambda match: format_stored_time(match[0], now), text)

@@ -11,33 +11,33 @@ HIDDEN = "***"
 MAX_CREDENTIAL_LENGTH = 1_024
 """The longest user name or password that is recognized. The limit keeps the search linear in the length of the text."""
 
-_LIMIT = f"{{0,{MAX_CREDENTIAL_LENGTH}}}"
+_UP_TO_MAX = f"{{0,{MAX_CREDENTIAL_LENGTH}}}"
 _NO_OTHER_URL = r"(?!://)"
 # People do not percent-encode passwords, so one may contain any character, and ends at the last "@".
 _LOGIN = re.compile(
     rf"""
     (?P<scheme>\b[a-z][\w+.-]{{0,31}})://
     (?P<login>
-        [^\s/:\[]{_LIMIT}+ :(?!//) (?:{_NO_OTHER_URL}\S){_LIMIT}
-      | [^\s/:\[]{_LIMIT}+ :(?!//|\s) (?![0-9]{{1,5}}\b) (?:{_NO_OTHER_URL}[^\n@]){_LIMIT} (?<!\s)  # not a port
-      | [^\s/]{_LIMIT}
+        [^\s/:\[]{_UP_TO_MAX}+ :(?!//) (?:{_NO_OTHER_URL}\S){_UP_TO_MAX}
+      | [^\s/:\[]{_UP_TO_MAX}+ :(?!//|\s) (?![0-9]{{1,5}}\b) (?:{_NO_OTHER_URL}[^\n@]){_UP_TO_MAX} (?<!\s)  # not a port
+      | [^\s/]{_UP_TO_MAX}
     )@
     """,
     re.IGNORECASE | re.VERBOSE,
 )
 _PROXY_WITHOUT_SCHEME = re.compile(
-    rf"(?<![^\s'\"(=])(?://)?[\w.%-]{_LIMIT}+:(?!//)\S{_LIMIT}@(?=[\w.-]+:[0-9]{{1,5}}\b)"
+    rf"(?<![^\s'\"(=])(?://)?[\w.%-]{_UP_TO_MAX}+:(?!//)\S{_UP_TO_MAX}@(?=[\w.-]+:[0-9]{{1,5}}\b)"
 )
 _SCHEMES_WITH_USERNAME = re.compile(r"postgres|ssh", re.IGNORECASE)
 """Schemes whose user name helps to find a mistake. In all others it may be a token."""
 
 # An unescaped "&" may be part of a password, so the rest of the query is hidden too.
 _NAME_AND_VALUE = r"[\w.-]{0,32}(?:password|passwd|pwd|secret|token|ticket|key|signature|sig)=)\S*[^\s'\"),;:]"
-_SECRET_PARAMETER = re.compile(rf"(\?(?:[^\s?]{_LIMIT}?&)??{_NAME_AND_VALUE}", re.IGNORECASE)
+_SECRET_PARAMETER = re.compile(rf"(\?(?:[^\s?]{_UP_TO_MAX}?&)??{_NAME_AND_VALUE}", re.IGNORECASE)
 _SECRET_OUTSIDE_QUERY = re.compile(rf"(&{_NAME_AND_VALUE}", re.IGNORECASE)
 _SLACK_WEBHOOK = re.compile(r"(://hooks\.slack(?:-gov)?\.com/\w+/)[\w/-]+")
 _AUTHORIZATION = re.compile(r"(authorization['\"]?[:,=] ?b?['\"]?(?:basic|bearer|token) )[^\s'\"]+", re.IGNORECASE)
-_BASIC_AUTH = re.compile(rf"(BasicAuth\()login=.{_LIMIT}?(?=, encoding=)")
+_BASIC_AUTH = re.compile(rf"(BasicAuth\()login=.{_UP_TO_MAX}?(?=, encoding=)")
 """How aiohttp prints the login that it took from a URL."""
 
 
@@ -64,11 +64,11 @@ def normalize_proxy_url(url: str) -> str:
     """
     scheme_match = re.match(r"[a-z][\w+.-]*://", url, re.IGNORECASE)
     scheme = scheme_match[0] if scheme_match else "http://"
-    login, at, address = url.removeprefix(scheme).rpartition("@")
-    if not at:
+    login, at_sign, address = url.removeprefix(scheme).rpartition("@")
+    if not at_sign:
         return url
-    encoded = ":".join(quote(part, safe="%", errors="surrogateescape") for part in login.split(":", 1))
-    return f"{scheme}{encoded}@{address}"
+    encoded_login = ":".join(quote(part, safe="%", errors="surrogateescape") for part in login.split(":", 1))
+    return f"{scheme}{encoded_login}@{address}"
 
 
 def _hide_login(match: re.Match[str]) -> str:

@@ -4,19 +4,19 @@ from contextlib import aclosing
 from datetime import datetime
 
 from bot.core.change.audit_rows import AuditActivity, AuditRow, build_audit_row
-from bot.core.status.change import ACTIVE
+from bot.core.status.change import ACTIVE_PHASES
 from bot.engine.ports.store import StorePort
 from bot.engine.status import read_change_status
 
-_OUTCOMES = frozenset(
+_OUTCOME_EVENT_KINDS = frozenset(
     {"ChangeDenied", "ChangeSettled", "ChangeSettledByHand", "OutcomeUnknown", "EffectObserved", "RolloutStopped"}
 )
 
 
 async def read_activity(store: StorePort, after: int, last: int, now: datetime) -> AuditActivity:
     """Steps and hosts that share an approval count as one change, once it has ended. Raises StoreUnavailable."""
-    changes: list[str] = []
-    reads = 0
+    change_ids: list[str] = []
+    host_read_count = 0
     async with aclosing(store.entries(first=after + 1)) as entries:  # type: ignore[type-var]
         async for entry in entries:
             if entry.seq > last:
@@ -26,17 +26,17 @@ async def read_activity(store: StorePort, after: int, last: int, now: datetime) 
             except (ValueError, KeyError):
                 continue  # `netdiag audit verify` reports damaged entries
             if event.kind == "HostsRead":
-                reads += 1
-            elif event.change and event.kind in _OUTCOMES:
-                changes.append(event.change)
+                host_read_count += 1
+            elif event.change and event.kind in _OUTCOME_EVENT_KINDS:
+                change_ids.append(event.change)
     rows: dict[str, AuditRow] = {}
-    for ident in dict.fromkeys(changes):
-        record = await store.get(ident)
+    for change_id in dict.fromkeys(change_ids):
+        record = await store.get(change_id)
         while record and record.change.follows:
             record = await store.get(record.change.follows)
         if record is None:
             continue
         status = await read_change_status(store, record, now)
-        if status.phase not in ACTIVE:
+        if status.phase not in ACTIVE_PHASES:
             rows[record.change.id] = build_audit_row(record, status.label)
-    return AuditActivity(tuple(rows.values()), reads)
+    return AuditActivity(tuple(rows.values()), host_read_count)

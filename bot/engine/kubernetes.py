@@ -18,7 +18,7 @@ from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.kubernetes import KubernetesApi
-from bot.probes.endpoints import MALFORMED, EndpointsFacts, match_endpoints, select_services
+from bot.probes.endpoints import MALFORMED_OBJECT_ERRORS, EndpointsFacts, match_endpoints, select_services
 from bot.probes.ipvs import IpvsFacts
 from bot.probes.kube_proxy import KubeProxyFacts
 
@@ -94,13 +94,13 @@ class Kubernetes:
             return result
 
     async def _read(self, cluster: Cluster, parse: Callable[..., T], *paths: str) -> T | Unknown:
-        lists = await asyncio.gather(*(self.api.list_objects(cluster, path) for path in paths))
-        for response in lists:
+        responses = await asyncio.gather(*(self.api.list_objects(cluster, path) for path in paths))
+        for response in responses:
             if isinstance(response, Unknown):
                 return response
         try:
-            return parse(*lists)
-        except MALFORMED as error:
+            return parse(*responses)
+        except MALFORMED_OBJECT_ERRORS as error:
             return Unknown(sanitize_text(f"the Kubernetes API returned an unexpected response: {error!r}", 200))
 
     async def resolve_target(self, target: str) -> str:
@@ -149,13 +149,13 @@ class Kubernetes:
         reasons = []
         names = list[str]()
         for selector, cluster in self.inventory.kubernetes.items():
-            pods = await self._read(cluster, _list_running, f"/api/v1/namespaces/{namespace}/pods")
+            pods = await self._read(cluster, _list_running_pods, f"/api/v1/namespaces/{namespace}/pods")
             if isinstance(pods, Unknown):
                 reasons.append(f"cannot look up pod {pod_ref}: {pods.reason}. Use its node instead")
                 continue
             names += [pod.name for pod in pods]
-            exact = [pod for pod in pods if name in (pod.name, POD_SUFFIX.sub("", pod.name))]
-            matches = exact or [pod for pod in pods if pod.name.startswith(name)]
+            exact_matches = [pod for pod in pods if name in (pod.name, POD_SUFFIX.sub("", pod.name))]
+            matches = exact_matches or [pod for pod in pods if pod.name.startswith(name)]
             if matches:
                 nodes = [host for host in self.inventory.hosts.values() if selector_includes(selector, host)]
                 return _find_pod_hosts(namespace, matches, nodes)
@@ -166,19 +166,19 @@ class Kubernetes:
 
 def _find_pod_hosts(namespace: str, pods: Sequence[_Pod], nodes: Iterable[Host]) -> Sequence[tuple[str, Host]]:
     hosts_by_key = {key: host for host in nodes for key in (host.address, host.name)}
-    placed = []
+    pod_hosts = []
     for pod in pods:
         short_name = pod.node.partition(".")[0]
         host = hosts_by_key.get(pod.node) or hosts_by_key.get(pod.node_address) or hosts_by_key.get(short_name)
         if host:
-            placed.append((f"{namespace}/{pod.name}", host))
-    if placed:
-        return placed
+            pod_hosts.append((f"{namespace}/{pod.name}", host))
+    if pod_hosts:
+        return pod_hosts
     location = f"{namespace}/{pods[0].name} runs on {pods[0].node} ({pods[0].node_address})"
     raise RequestError(f"{sanitize_text(location, 400)}, which is not in the inventory")
 
 
-def _list_running(pods: Objects) -> list[_Pod]:
+def _list_running_pods(pods: Objects) -> list[_Pod]:
     return [
         _Pod(str(pod["metadata"]["name"]), str(pod["spec"]["nodeName"]), str(pod["status"].get("hostIP")))
         for pod in pods
@@ -192,10 +192,10 @@ def _list_cluster_ips(services: Objects) -> dict[str, str]:
 
 def _has_suspects(ipvs: IpvsFacts, snapshot: Snapshot) -> bool:
     proxy = snapshot.facts("kube_proxy")
-    broken = isinstance(proxy, KubeProxyFacts) and (
+    has_broken_service = isinstance(proxy, KubeProxyFacts) and (
         proxy.empty or not all(endpoint.accepts for endpoint in proxy.endpoints)
     )
-    return bool(ipvs.suspects or broken)
+    return bool(ipvs.suspects or has_broken_service)
 
 
 def _not_queried(reason: str) -> EndpointsFacts:

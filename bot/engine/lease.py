@@ -10,7 +10,7 @@ from contextvars import ContextVar
 from datetime import datetime
 
 from bot.core.sweep.next_run import LEASE_SECONDS
-from bot.core.sweep.run import MAX_CLOCK_SKEW
+from bot.core.sweep.run import MAX_CLOCK_SKEW_SECONDS
 from bot.core.timestamps import parse_timestamp
 from bot.engine.ports.store import StoreUnavailable
 
@@ -53,7 +53,7 @@ def is_lease_expired(heartbeat: str, now: datetime) -> bool:
     if heartbeat == SHUTDOWN_HEARTBEAT:
         return True
     age_seconds = (now - parse_timestamp(heartbeat)).total_seconds()
-    return age_seconds < -MAX_CLOCK_SKEW or age_seconds > LEASE_SECONDS
+    return age_seconds < -MAX_CLOCK_SKEW_SECONDS or age_seconds > LEASE_SECONDS
 
 
 def is_lease_uncertain(confirmed_at: datetime, now: datetime) -> bool:

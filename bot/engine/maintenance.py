@@ -89,28 +89,31 @@ class MaintenanceService:
         policy = self.policy()
         tasks_by_user = dict[str, list[MaintenanceTask]]()
         for task in self.due:
-            delivered = 0
+            delivered_count = 0
             for person, user_id in maintenance.list_recipients(policy, task):
-                if self.clock.now() < first_seen[task.key] + GRACE_PERIODS[task.kind] + delivered * ESCALATE_AFTER:
+                if (
+                    self.clock.now()
+                    < first_seen[task.key] + GRACE_PERIODS[task.kind] + delivered_count * ESCALATE_AFTER
+                ):
                     break
                 reminder = await self.store.get_value(
                     value_kinds.MAINTENANCE_NOTIFIED, _reminder_key(task, first_seen, user_id)
                 )
                 if reminder and reminder["heard"]:
-                    delivered += 1
+                    delivered_count += 1
                 if reminder is None:
                     tasks_by_user.setdefault(user_id, []).append(task)
                     log.info("upkeep.due", need=task.kind, subject=task.subject, person=person)
                     break
         for user_id, tasks in tasks_by_user.items():
-            keys = {_reminder_key(task, first_seen, user_id): task for task in tasks}
-            claimed = [
+            tasks_by_key = {_reminder_key(task, first_seen, user_id): task for task in tasks}
+            claimed_keys = [
                 key
-                for key in keys
+                for key in tasks_by_key
                 if await self.store.put_if_absent(value_kinds.MAINTENANCE_NOTIFIED, key, {"heard": True})
             ]
-            if claimed and not await self.notify(user_id, [keys[key] for key in claimed]):
-                for key in claimed:  # they may have left: the next check notifies the next person
+            if claimed_keys and not await self.notify(user_id, [tasks_by_key[key] for key in claimed_keys]):
+                for key in claimed_keys:  # they may have left: the next check notifies the next person
                     await self.store.put_value(value_kinds.MAINTENANCE_NOTIFIED, key, {"heard": False})
 
     async def _check_store(self) -> list[MaintenanceTask]:
@@ -124,12 +127,12 @@ class MaintenanceService:
         pause = next((pause for pause in await self.history.pauses(now=now) if pause.sweep == sweep.name), None)
         silences = await self.history.silences(now=now)
         hosts = [host for host in self.inventory.hosts.values() if selector_includes(sweep.target, host)]
-        matching = [find_silence(silences, host, ANY_FINDING, now) for host in hosts if silences]
+        host_silences = [find_silence(silences, host, ANY_FINDING, now) for host in hosts if silences]
         runs = await self.history.list_runs(
             sweep.name, phases=(RunPhase.EVALUATED, RunPhase.POSTED), limit=1, whole=False
         )
         counts = runs[0].digest.hosts if runs and runs[0].digest else {}
-        silence_for_all = matching[0] if matching and all(matching) else None
+        silence_for_all = host_silences[0] if host_silences and all(host_silences) else None
         channel_problem = await self.check_channel(sweep.channel) if sweep.channel else ("", "")
         unhealthy_count = counts.get(Status.CRITICAL, 0) + counts.get(Status.WARNING, 0)
         return maintenance.check_sweep(sweep, pause, silence_for_all, channel_problem, unhealthy_count)

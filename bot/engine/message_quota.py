@@ -26,9 +26,9 @@ class MessageQuota:
 
     async def record(self, channel: str, key: str, now: datetime) -> None:
         """Count a message before posting it, so that a crash cannot exceed the cap. Raises StoreUnavailable."""
-        recent = await self._recent_messages(channel, now)
-        if key not in recent:
-            await self.store.put_value(value_kinds.POSTS, channel, {**recent, key: now.isoformat()})
+        posted_at_by_key = await self._recent_messages(channel, now)
+        if key not in posted_at_by_key:
+            await self.store.put_value(value_kinds.POSTS, channel, {**posted_at_by_key, key: now.isoformat()})
 
     async def _recent_messages(self, channel: str, now: datetime) -> dict[str, str]:
         stored = await self.store.get_value(value_kinds.POSTS, channel) or {}

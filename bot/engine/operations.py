@@ -23,7 +23,7 @@ from bot.core.path.answer import PathReport
 from bot.core.path.question import PathQuestion
 from bot.core.people import AccountStatus, Actor
 from bot.core.playbook.playbook import Playbook
-from bot.core.report.counts import MATCH, CountedThing, CountsReport, HostCounts
+from bot.core.report.counts import MATCH_PARAM, CountedThing, CountsReport, HostCounts
 from bot.core.report.pods import PodsReport
 from bot.core.report.pods_text import summarize_pods
 from bot.core.report.quoted_lines import add_quoted_lines
@@ -95,9 +95,11 @@ class OperationsService:
         run = request.run or new_run_id(self.clock)
         if request.watch_seconds:
             return await self._watch(replace(request, run=run), on_progress)
-        pinned = pin_files(self)
+        pinned_service = pin_files(self)
         node_request = replace(request, target=await self._resolve_target(request.target))
-        plan = plan_run(pinned.inventory, pinned.playbooks, node_request, run, request.started or self.clock.now())
+        plan = plan_run(
+            pinned_service.inventory, pinned_service.playbooks, node_request, run, request.started or self.clock.now()
+        )
         # The report names the target as it was typed, even if it is a pod.
         plan = replace(plan, request=request)
         hold_reason = await self._hold_reason(plan.hosts, request.actor)
@@ -105,7 +107,7 @@ class OperationsService:
         silences = await self._read_silences(now)
 
         history = self.fault_history.history if self.fault_history else None
-        paths = ExpectedPaths.of(pinned._path_service, self.store, history, plan)
+        paths = ExpectedPaths.of(pinned_service._path_service, self.store, history, plan)
         quotes: dict[str, Sequence[QuotedLine]] = {}
         visits: dict[str, Snapshot] = {}
         planning_probes = list_planning_probes(self.change_service)
@@ -131,7 +133,7 @@ class OperationsService:
             async with semaphore:
                 proposals = await propose_offers(
                     self.change_service,
-                    pinned.playbooks,
+                    pinned_service.playbooks,
                     host,
                     visits[host.name],
                     findings,
@@ -158,9 +160,11 @@ class OperationsService:
             await self.fault_history.record_result(plan, report)
             with suppress(StoreUnavailable):
                 still_open = await read_still_open(self.fault_history.history, self.store, hosts, checked_scope(plan))
-                with_events = await add_stored_events(self.fault_history.history, hosts, self.clock.now())
-                with_events = tuple(exclude_expected_findings(plan, with_events, silences, now))
-                report = build_report(plan, with_events, self.clock.now()).model_copy(update={"still_open": still_open})
+                reports_with_events = await add_stored_events(self.fault_history.history, hosts, self.clock.now())
+                reports_with_events = tuple(exclude_expected_findings(plan, reports_with_events, silences, now))
+                report = build_report(plan, reports_with_events, self.clock.now()).model_copy(
+                    update={"still_open": still_open}
+                )
         # Quoted lines are added last, so that nothing that is stored or posted has them.
         return add_quoted_lines(report, quotes) if request.quote_logs else report
 
@@ -211,12 +215,12 @@ class OperationsService:
             return f"could not be read: {counts.failure.reason}"
 
         quick_observer = replace(self.observer, window=QUICK_WINDOW_SECONDS)
-        match = request.params.get(MATCH, "")
+        match = request.params.get(MATCH_PARAM, "")
         if kind is CountedThing.SYSCTL:
             quick_observer = replace(quick_observer, probes={**quick_observer.probes, "sysctl_net": widen_probe(match)})
-        build = partial(count_host, kind, match=match)
+        build_table = partial(count_host, kind, match=match)
         fields, hosts = await self._tabulate(
-            request, on_progress, quick_observer, TABLE_SPECS[kind].probes, build, summarize
+            request, on_progress, quick_observer, TABLE_SPECS[kind].probes, build_table, summarize
         )
         report = CountsReport(**fields, schema_=f"netdiag.{kind}/1", thing=kind, hosts=hosts)
         await self._log_view(request.actor, report, kind)
@@ -228,7 +232,7 @@ class OperationsService:
         on_progress: Callable[[RunProgress], None],
         observer: Observer,
         probes: Sequence[str],
-        build: Callable[[Host, VisitResult], T],
+        build_table: Callable[[Host, VisitResult], T],
         summarize: Callable[[T], str],
     ) -> tuple[dict[str, Any], tuple[T, ...]]:
         hosts = select_hosts(self.inventory, await self._resolve_target(request.target))
@@ -238,7 +242,7 @@ class OperationsService:
         on_progress(RunProgress(run, 0, len(hosts), "reading " + shorten_names([host.name for host in hosts])))
 
         async def on_visit(host: Host, visit: VisitResult) -> None:
-            results[host.name] = build(host, visit)
+            results[host.name] = build_table(host, visit)
             on_progress(RunProgress(run, len(results), len(hosts), f"{host.name}: {summarize(results[host.name])}"))
 
         await visit_hosts(observer, hosts, probes, concurrency=self.concurrency, on_visit=on_visit)

@@ -29,7 +29,7 @@ YIELD_INTERVAL_SECONDS = 0.005
 class _Priority:
     """When a priority expires, and whether a user is watching for the result."""
 
-    expires: float
+    expires_at: float
     interactive: bool
 
 
@@ -66,21 +66,21 @@ async def yield_to_requests(max_seconds: float = MAX_BACKGROUND_WAIT_SECONDS) ->
         await asyncio.sleep(0)
     started = time.monotonic()
     own_request = _current_request.get()
-    waited = 0.0
-    while (remaining := _remaining_wait(started, max_seconds, own_request)) > 0:
-        since = time.monotonic()
+    waited_seconds = 0.0
+    while (remaining_seconds := _remaining_wait(started, max_seconds, own_request)) > 0:
+        wait_started = time.monotonic()
         is_interactive = any(
             priority.interactive for request, priority in _priorities.items() if request is not own_request
         )
         waiter = asyncio.get_running_loop().create_future()
         _waiters.add(waiter)
         try:
-            await asyncio.wait({waiter}, timeout=remaining)
+            await asyncio.wait({waiter}, timeout=remaining_seconds)
         finally:
             _waiters.discard(waiter)
         if is_interactive:
-            waited += time.monotonic() - since
-    return waited
+            waited_seconds += time.monotonic() - wait_started
+    return waited_seconds
 
 
 def _remaining_wait(started: float, max_seconds: float, own_request: object) -> float:
@@ -89,7 +89,7 @@ def _remaining_wait(started: float, max_seconds: float, own_request: object) -> 
         if request is own_request:
             continue
         wait_seconds = max_seconds if priority.interactive else min(max_seconds, MAX_BACKGROUND_WAIT_SECONDS)
-        deadlines.append(min(priority.expires, started + wait_seconds))
+        deadlines.append(min(priority.expires_at, started + wait_seconds))
     return max(deadlines, default=0.0) - time.monotonic()
 
 
@@ -103,22 +103,24 @@ class CpuWorkLock:
     def __init__(self) -> None:
         self._priority_lock = asyncio.Lock()
         self._background_lock = asyncio.Lock()
-        self._wait_budget = WAIT_BUDGET_SECONDS
-        self._budget_updated = time.monotonic()
-        self._next_yield = 0.0
+        self._wait_budget_seconds = WAIT_BUDGET_SECONDS
+        self._budget_updated_at = time.monotonic()
+        self._next_yield_at = 0.0
 
     @asynccontextmanager
     async def acquire(self) -> AsyncIterator[None]:
         lock = self._priority_lock if has_priority() else self._background_lock
         async with lock:
             now = time.monotonic()
-            self._wait_budget = min(WAIT_BUDGET_SECONDS, self._wait_budget + now - self._budget_updated)
-            self._budget_updated = now
+            self._wait_budget_seconds = min(
+                WAIT_BUDGET_SECONDS, self._wait_budget_seconds + now - self._budget_updated_at
+            )
+            self._budget_updated_at = now
             other_requests = _priorities.keys() - {_current_request.get()}
-            if now >= self._next_yield or other_requests:
-                waited = await yield_to_requests(self._wait_budget)
+            if now >= self._next_yield_at or other_requests:
+                waited_seconds = await yield_to_requests(self._wait_budget_seconds)
                 now = time.monotonic()
-                self._wait_budget = max(self._wait_budget - waited, 0)
-                self._budget_updated = now
-                self._next_yield = now + YIELD_INTERVAL_SECONDS
+                self._wait_budget_seconds = max(self._wait_budget_seconds - waited_seconds, 0)
+                self._budget_updated_at = now
+                self._next_yield_at = now + YIELD_INTERVAL_SECONDS
             yield

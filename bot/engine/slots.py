@@ -18,7 +18,7 @@ class Slots:
     def __init__(self, concurrency: int, slow_after: float) -> None:
         self._semaphore = asyncio.Semaphore(concurrency)
         self._overflow_capacity = concurrency * OVERFLOW_FACTOR
-        self._slow_after = slow_after
+        self._slow_after_seconds = slow_after
         self._timers: dict[object, asyncio.TimerHandle] = {}
 
     @property
@@ -40,7 +40,9 @@ class Slots:
                 self._overflow_capacity += 1
 
     def _schedule_release(self, holder: object) -> None:
-        self._timers[holder] = asyncio.get_running_loop().call_later(self._slow_after, self._release_slow_task, holder)
+        self._timers[holder] = asyncio.get_running_loop().call_later(
+            self._slow_after_seconds, self._release_slow_task, holder
+        )
 
     def _release_slow_task(self, holder: object) -> None:
         if not self._overflow_capacity:

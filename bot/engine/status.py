@@ -17,14 +17,14 @@ MAX_STILL_OPEN = 50
 
 
 async def read_related(store: StorePort, records: Iterable[ChangeRecord]) -> Records:
-    by_id = {record.change.id: record for record in records}
-    pending_ids = [change_id for record in by_id.values() for change_id in list_related(record)]
+    records_by_id = {record.change.id: record for record in records}
+    pending_ids = [change_id for record in records_by_id.values() for change_id in list_related(record)]
     # The list grows during the loop, so that related changes are followed transitively.
     for change_id in pending_ids:
-        if change_id not in by_id and (record := await store.get(change_id)):
-            by_id[change_id] = record
+        if change_id not in records_by_id and (record := await store.get(change_id)):
+            records_by_id[change_id] = record
             pending_ids += list_related(record)
-    return by_id
+    return records_by_id
 
 
 async def read_change_status(
@@ -38,13 +38,15 @@ async def read_findings(
 ) -> Sequence[FindingStatus]:
     """The status of the faults of these hosts, or of all. `since` includes the faults that ended after it."""
     faults = await history.faults(hosts=hosts, since=since)
-    applied: Sequence[ChangeRecord] = ()
+    applied_records: Sequence[ChangeRecord] = ()
     if faults and store is not None:
         host = hosts[0] if hosts and len(hosts) == 1 else None
-        applied = await store.list(states=(ChangeState.DONE, ChangeState.REVERTED), host=host, limit=MAX_CHANGES)
+        applied_records = await store.list(
+            states=(ChangeState.DONE, ChangeState.REVERTED), host=host, limit=MAX_CHANGES
+        )
     # applied changes no longer expire, so the time does not matter
     if faults:
-        fixes = follow_fixes({record.change.id: record for record in reversed(applied)}, faults[0].last)
+        fixes = follow_fixes({record.change.id: record for record in reversed(applied_records)}, faults[0].last)
     else:
         fixes = {}
     return [finding_status(fault, fixes.get((fault.host, fault.fingerprint), ())) for fault in faults]

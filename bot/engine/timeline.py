@@ -58,14 +58,14 @@ class TimelineReader:
         hosts_by_name = {host.name: host for host in hosts}
         findings = await read_findings(self.history, self.store, list(hosts_by_name), since)
         faults = [status.fault for status in findings if status.fault]
-        logged, log_start = await self._read_log(since, end)
+        audit_events, log_start = await self._read_log(since, end)
         groups = [
             AlertGroup.model_validate(stored)
             for stored in await self.store.list_recent_values(value_kinds.ALERT_GROUP, since=since)
         ]
         missed_runs = await self.history.list_runs(phases=NOT_RUN_PHASES, since=since, limit=MAX_RUNS)
-        stored = await self._read_changes(logged)
-        names = _name_changes(logged, stored, is_single_host=len(hosts_by_name) == 1)
+        stored = await self._read_changes(audit_events)
+        names = _name_changes(audit_events, stored, is_single_host=len(hosts_by_name) == 1)
         policy, policy_gaps = self._read_policy()
         names = replace(names, findings={fault.id: fault.title for fault in faults})
         fault_events = [event for fault in faults for event in timeline_events.list_fault_events(fault, since, end)]
@@ -82,19 +82,25 @@ class TimelineReader:
         relevant_runs = [run for run in missed_runs if self._sweep_covers(run.sweep, hosts)]
         events += timeline_events.list_gap_events(relevant_runs, end)
         events += timeline_events.list_audit_events(
-            logged, hosts_by_name, names, lambda key: _name_person(policy, key), fixes
+            audit_events, hosts_by_name, names, lambda key: _name_person(policy, key), fixes
         )
-        unread = _list_unread_hosts(hosts, logged)
-        missing = (*self._describe_retention_gaps(since, now, log_start), *_describe_unread(unread), *policy_gaps)
-        fixed = {
+        unread_hosts = _list_unread_hosts(hosts, audit_events)
+        data_gaps = (
+            *self._describe_retention_gaps(since, now, log_start),
+            *_describe_unread(unread_hosts),
+            *policy_gaps,
+        )
+        fixed_keys = {
             ((status.fault.host,), status.fault.fingerprint)
             for status in findings
             if status.fault and status.state is FindingState.FIXED and status.fixes[0].at <= end
         }
-        unfixed = [
-            event for event in timeline_events.list_open_faults(fault_events) if (event.hosts, event.key) not in fixed
+        unfixed_events = [
+            event
+            for event in timeline_events.list_open_faults(fault_events)
+            if (event.hosts, event.key) not in fixed_keys
         ]
-        still_open = timeline_events.merge_events(unfixed, hosts_by_name)
+        still_open = timeline_events.merge_events(unfixed_events, hosts_by_name)
         if end == now:
             current_state = [line async for line in self._describe_current_state(hosts_by_name, policy, names, now)]
         else:
@@ -106,7 +112,7 @@ class TimelineReader:
             timeline_events.merge_events(events, hosts_by_name),
             still_open,
             tuple(current_state),
-            missing,
+            data_gaps,
         )
 
     def _read_policy(self) -> tuple[Policy, Sequence[str]]:
@@ -143,9 +149,9 @@ class TimelineReader:
                 yield f"sweep {pause.sweep} is paused until {until} by {pause.by}: {pause.why}"
 
     async def _read_log(self, since: datetime, until: datetime) -> tuple[list[AuditEvent], datetime | None]:
-        first = await self._find_entry(since - MAX_LOGGING_DELAY)
+        first_seq = await self._find_entry(since - MAX_LOGGING_DELAY)
         events = []
-        async with aclosing(self.store.entries(first=first)) as entries:  # type: ignore[type-var]
+        async with aclosing(self.store.entries(first=first_seq)) as entries:  # type: ignore[type-var]
             async for entry in entries:
                 try:
                     event = entry.event()
@@ -156,25 +162,25 @@ class TimelineReader:
                     break
                 if since <= at <= until:
                     events.append(event)
-        return events, await self._time_of(1)
+        return events, await self._read_entry_time(1)
 
     async def _find_entry(self, since: datetime) -> int:
         """Binary search for the first entry logged at or after this time."""
         low = 1
         high = 2
-        while (at := await self._time_of(high)) is not None and at < since:
+        while (at := await self._read_entry_time(high)) is not None and at < since:
             low = high
             high = high * 2
         while low < high:
             middle = (low + high) // 2
-            at = await self._time_of(middle)
+            at = await self._read_entry_time(middle)
             if at is not None and at < since:
                 low = middle + 1
             else:
                 high = middle
         return low
 
-    async def _time_of(self, seq: int) -> datetime | None:
+    async def _read_entry_time(self, seq: int) -> datetime | None:
         async with aclosing(self.store.entries(first=seq)) as entries:  # type: ignore[type-var]
             async for entry in entries:
                 try:
@@ -183,9 +189,9 @@ class TimelineReader:
                     return None
         return None
 
-    async def _read_changes(self, logged: Sequence[AuditEvent]) -> list[Change]:
-        idents = dict.fromkeys(event.change for event in logged if event.change)
-        return [record.change for change_id in idents if (record := await self.store.get(change_id))]
+    async def _read_changes(self, audit_events: Sequence[AuditEvent]) -> list[Change]:
+        change_ids = dict.fromkeys(event.change for event in audit_events if event.change)
+        return [record.change for change_id in change_ids if (record := await self.store.get(change_id))]
 
     def _sweep_covers(self, sweep: str, hosts: Sequence[Host]) -> bool:
         config = self.sweep_config.get_config().sweeps.get(sweep)
@@ -205,11 +211,13 @@ class TimelineReader:
                 yield f"{subject} from before {format_utc(end)} are no longer stored"
 
 
-def _name_changes(logged: Sequence[AuditEvent], stored: Sequence[Change], *, is_single_host: bool) -> LogNames:
+def _name_changes(
+    audit_events: Sequence[AuditEvent], stored_changes: Sequence[Change], *, is_single_host: bool
+) -> LogNames:
     """The names from the log, plus those of earlier changes. With a single host, titles omit the host."""
-    names = collect_names(logged)
+    names = collect_names(audit_events)
     changes = dict(names.changes)
-    for change in stored:
+    for change in stored_changes:
         label = choose_label(change.plan.title or change.plan.summary, change.plan.done)
         changes[change.id] = format_change_name(label, "" if is_single_host else change.host)
     return LogNames(names.people, changes)

@@ -34,9 +34,9 @@ def catalog() -> "MappingProxyType[str, Probe[Any]]":
     builtin = _load_builtin()
     plugins, _ = _load_plugins(builtin)
     probes = {**builtin, **plugins}
-    shadowed = {name: probe.package for name, probe in plugins.items() if name in builtin}
-    if shadowed:
-        probes = {name: _detach(probe, shadowed) for name, probe in probes.items()}
+    package_by_shadowed_probe = {name: probe.package for name, probe in plugins.items() if name in builtin}
+    if package_by_shadowed_probe:
+        probes = {name: _detach_from_shadowed(probe, package_by_shadowed_probe) for name, probe in probes.items()}
     return MappingProxyType(probes)
 
 
@@ -44,7 +44,7 @@ def load_default_visit() -> Mapping[str, Probe[Any]]:
     """The probes of a default run's first visit, without importing the others. Empty if a plugin provides probes."""
     if has_plugins(PROBES_GROUP):
         return {}
-    return _load_builtin(skipped=ON_DEMAND | {"expected_paths"})
+    return _load_builtin(skipped_names=ON_DEMAND | {"expected_paths"})
 
 
 def list_shadowed() -> Sequence[str]:
@@ -59,12 +59,17 @@ def list_broken_packages() -> Sequence[str]:
     return errors
 
 
-def _detach(probe: Probe[Any], shadowed: Mapping[str, str]) -> Probe[Any]:
+def _detach_from_shadowed(probe: Probe[Any], package_by_shadowed_probe: Mapping[str, str]) -> Probe[Any]:
     """The probe without its links to shadowed ones, whose facts it would misread. If it needs one, it is unknown."""
-    needed = next((name for name in probe.after if name in shadowed), None)
-    if needed is None:
-        return replace(probe, optional_after=tuple(name for name in probe.optional_after if name not in shadowed))
-    parse = _failing_parser(f"it needs netdiag's probe {needed}, which {shadowed[needed]} replaces")
+    shadowed_dependency = next((name for name in probe.after if name in package_by_shadowed_probe), None)
+    if shadowed_dependency is None:
+        return replace(
+            probe, optional_after=tuple(name for name in probe.optional_after if name not in package_by_shadowed_probe)
+        )
+    parse = _failing_parser(
+        f"it needs netdiag's probe {shadowed_dependency}, "
+        f"which {package_by_shadowed_probe[shadowed_dependency]} replaces"
+    )
     return Probe(probe.name, probe.question, ":", parse, probe.facts, sampling=probe.sampling, package=probe.package)
 
 
@@ -76,10 +81,10 @@ def _failing_parser(reason: str) -> Callable[[Sequence[Reading], JoinedFacts], N
     return parse
 
 
-def _load_builtin(skipped: Container[str] = ()) -> Mapping[str, Probe[Any]]:
+def _load_builtin(skipped_names: Container[str] = ()) -> Mapping[str, Probe[Any]]:
     probes: dict[str, Probe[Any]] = {}
     for module in sorted(iter_modules(__path__), key=lambda m: m.name):
-        if module.name.startswith("_") or module.name in skipped:
+        if module.name.startswith("_") or module.name in skipped_names:
             continue
         probe = import_module(f"{__name__}.{module.name}").PROBE
         if probe.name != module.name:

@@ -16,7 +16,7 @@ from bot.probes._text import get_known_facts
 from bot.probes.listen_queues import ListenFacts
 from bot.probes.netns import NetnsFacts
 
-MAX_TARGETS = 40
+MAX_ENDPOINTS_EVALUATED = 40
 RuleKey = tuple[str, str, str]
 
 
@@ -66,45 +66,45 @@ def list_reachable_denials(ruleset: Ruleset, families: Sequence[str]) -> list[Ru
     return list(dict.fromkeys(rule_key(rule) for rule in reversed(rules) if rule))
 
 
-def list_neighbor_denials(ruleset: Ruleset, interfaces: Mapping[str, str]) -> list[RuleKey]:
+def list_neighbor_denials(ruleset: Ruleset, interface_by_address: Mapping[str, str]) -> list[RuleKey]:
     """Return the rules that certainly deny IPv6 neighbor discovery, unless they are meant to deny all of IPv6."""
     results = []
-    ipv6_addresses = [text for text in interfaces if ":" in text and not text.startswith("fe80:")]
-    for text in ipv6_addresses[:MAX_TARGETS]:
+    ipv6_addresses = [text for text in interface_by_address if ":" in text and not text.startswith("fe80:")]
+    for text in ipv6_addresses[:MAX_ENDPOINTS_EVALUATED]:
         address = ip_address(text)
-        any_tcp = Packet("ip6", "tcp", None, address, None, None, interfaces[text], state=None)
+        any_tcp = Packet("ip6", "tcp", None, address, None, None, interface_by_address[text], state=None)
         any_icmp = replace(any_tcp, protocol="icmpv6", state="untracked")
         routes = {address: Route("local", "lo")}
-        tcp = decide(PacketTraversal(ruleset, routes), any_tcp).request
-        neighbor = decide(PacketTraversal(ruleset, routes), any_icmp).request
-        if tcp.kind in ("accept", "unknown") and neighbor.kind != "unknown":
-            results += [rule_key(denial.rule) for denial in neighbor.denials if denial.rule]
+        tcp_verdict = decide(PacketTraversal(ruleset, routes), any_tcp).request
+        neighbor_verdict = decide(PacketTraversal(ruleset, routes), any_icmp).request
+        if tcp_verdict.kind in ("accept", "unknown") and neighbor_verdict.kind != "unknown":
+            results += [rule_key(denial.rule) for denial in neighbor_verdict.denials if denial.rule]
     return results
 
 
 def find_blocked_listeners(
     ruleset: Ruleset,
     counter_deltas: Mapping[RuleKey, int | None],
-    interfaces: Mapping[str, str],
+    interface_by_address: Mapping[str, str],
     recent_hits: Mapping[str, int],
     other_facts: JoinedFacts,
 ) -> list[BlockedListener]:
     """Find denials that were not meant for closed ports.
 
-    `counter_deltas` has the rules whose counter rose or that have none, `interfaces` the interface of each local
-    address, and `recent_hits` the hits of each client that a rate limit has just seen.
+    `counter_deltas` has the rules whose counter rose or that have none, `interface_by_address` the interface of each
+    local address, and `recent_hits` the hits of each client that a rate limit has just seen.
     """
     sockets = get_known_facts(other_facts, "listen_queues")
     netns_facts = get_known_facts(other_facts, "netns")
     if not counter_deltas or not isinstance(sockets, ListenFacts) or not isinstance(netns_facts, NetnsFacts):
         return []
     host_netns = {name for name, namespace in netns_facts.namespaces.items() if namespace.host}
-    targets = _list_targets(interfaces, sockets, host_netns)
-    routes = {ip_address(address): Route("local", "lo") for address in interfaces}
+    process_by_endpoint = _list_targets(interface_by_address, sockets, host_netns)
+    routes = {ip_address(address): Route("local", "lo") for address in interface_by_address}
     results: dict[tuple[Rule, int], BlockedListener] = {}
-    for (address, port), process in list(targets.items())[:MAX_TARGETS]:
+    for (address, port), process in list(process_by_endpoint.items())[:MAX_ENDPOINTS_EVALUATED]:
         packet = Packet(
-            "ip6" if ":" in address else "ip", "tcp", None, ip_address(address), port, iif=interfaces[address]
+            "ip6" if ":" in address else "ip", "tcp", None, ip_address(address), port, iif=interface_by_address[address]
         )
         decision = decide(PacketTraversal(ruleset, routes), packet)
         denials = _list_unintended_denials(decision, counter_deltas)
@@ -113,24 +113,25 @@ def find_blocked_listeners(
             clients = [
                 item for item, hits in recent_hits.items() if limit and lists_clients and hits >= (limit.count or 0)
             ]
-            private = [str(ip_address(client)) for client in clients if is_internal(client)]
+            private_clients = [str(ip_address(client)) for client in clients if is_internal(client)]
             table, chain, text = rule_key(rule)
-            blocked = BlockedListener(
+            blocked_listener = BlockedListener(
                 address=address, port=port, process=process, chain=f"{table} {chain}", rule=text,
                 owner=rule.owner, rejects=verdict == "reject", packets=counter_deltas[key], limited=limit is not None,
-                count=limit.count if limit else None, seconds=limit.seconds if limit else None, clients=private[:10],
-                strangers_only=lists_clients and not private,
+                count=limit.count if limit else None, seconds=limit.seconds if limit else None,
+                clients=private_clients[:10],
+                strangers_only=lists_clients and not private_clients,
             )  # fmt: skip
-            results.setdefault((rule, port), blocked)
+            results.setdefault((rule, port), blocked_listener)
     return list(results.values())
 
 
 def _list_targets(
-    interfaces: Mapping[str, str], sockets: ListenFacts, host_netns: set[str]
+    interface_by_address: Mapping[str, str], sockets: ListenFacts, host_netns: set[str]
 ) -> dict[tuple[str, int], str]:
     """The listening process for each local address and port."""
     process_by_endpoint = {}
-    for address in interfaces:
+    for address in interface_by_address:
         if address.startswith("fe80:"):
             continue
         wildcard = "::" if ":" in address else "0.0.0.0"  # noqa: S104

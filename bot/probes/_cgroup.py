@@ -85,25 +85,29 @@ def parse_mountinfo(lines: Iterable[str]) -> Membership:
 
 
 def _sort_paths(lines: Iterable[str]) -> list[str]:
-    ranked: list[tuple[int, str]] = []
+    ranked_paths: list[tuple[int, str]] = []
     for line in lines:
         parts = line.strip().split(":", 2)
         if len(parts) == 3:  # noqa: PLR2004 - id:controllers:path
             _, controllers, path = parts
             ranks = [rank for rank, name in enumerate(_PREFERRED_CONTROLLERS) if name in controllers.split(",")]
-            ranked.append((min(ranks, default=len(_PREFERRED_CONTROLLERS)), path))
-    return [path for _, path in sorted(ranked, key=lambda pair: pair[0])]
+            ranked_paths.append((min(ranks, default=len(_PREFERRED_CONTROLLERS)), path))
+    return [path for _, path in sorted(ranked_paths, key=lambda pair: pair[0])]
 
 
 def _parse_path(path: str) -> Membership:
-    managed, delegated = _split_at_delegation(path)
-    membership = _parse_managed_path(managed)
+    managed_path, delegated_path = _split_at_delegation(path)
+    membership = _parse_managed_path(managed_path)
     if membership != Membership():
         return membership
     # This may be a rootless container, or an imitation. A short id is a label, and matches no container of a pod.
-    inner = _parse_managed_path(delegated)
-    user = _USER_SLICE.match(path)
-    return Membership(inner.container[:SHORT_ID_LENGTH], inner.runtime, uid=user[1] if user else "")
+    delegated_membership = _parse_managed_path(delegated_path)
+    user_slice = _USER_SLICE.match(path)
+    return Membership(
+        delegated_membership.container[:SHORT_ID_LENGTH],
+        delegated_membership.runtime,
+        uid=user_slice[1] if user_slice else "",
+    )
 
 
 def _split_at_delegation(path: str) -> tuple[str, str]:

@@ -10,13 +10,13 @@ from bot.core.visit.probe import ParseError
 from bot.core.visit.scripts import read_script
 
 DEFAULT_PATH = "/etc/keepalived/keepalived.conf"
-MAX_DEPTH = 12
+MAX_INCLUDE_DEPTH = 12
 MAX_LINES = 50_000
-_LINE_LENGTH = 100
+_CHARACTERS_PER_BUDGET_LINE = 100
 """A longer line counts as several, because a file with one huge line can be included many times."""
-_LINE_WORDS = 8
+_WORDS_PER_BUDGET_LINE = 8
 """So does a line with more words, because each word is an object in memory."""
-_LINE_COMPARISONS = 10_000
+_COMPARISONS_PER_BUDGET_LINE = 10_000
 """An `include` with a wildcard costs one line of the budget per this many character comparisons."""
 _MAX_EXPANDED_LENGTH = 1024
 MAX_SERVERS = 100_000
@@ -58,14 +58,16 @@ class Statement(NamedTuple):
 
 
 @dataclass(slots=True)
-class Budget:
+class ParseBudget:
     """How much may still be parsed. All daemons of a host share one, because any user can start more of them."""
 
     lines: int = MAX_LINES
     servers: int = MAX_SERVERS
 
 
-def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, budget: Budget) -> Iterator[Statement]:
+def read_statements(
+    files: Mapping[str, Sequence[tuple[int, str]]], main_path: str, budget: ParseBudget
+) -> Iterator[Statement]:
     """Return the statements, with includes and variables expanded. Raises ParseError if there are too many files."""
     if len(files) > MAX_FILES:
         raise ParseError(f"{len(files)} configuration files, more than the limit of {MAX_FILES}")
@@ -80,11 +82,11 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
             split_files[name] = _split_at_braces(files.get(name, ()))
         return name, iter(split_files[name])
 
-    stack = [open_file(main)]
+    stack = [open_file(main_path)]
     while stack:
         path, lines = stack[-1]
         number, line = next(lines, (0, None))
-        budget.lines -= 1 + len(line or "") // _LINE_LENGTH
+        budget.lines -= 1 + len(line or "") // _CHARACTERS_PER_BUDGET_LINE
         if budget.lines < 0:
             yield Statement([UNRESOLVED], path, number)
             return
@@ -96,19 +98,21 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
             continue
         expanded = _expand_variables(line, variables)
         words = expanded.split()
-        budget.lines -= max(0, len(expanded) - len(line)) // _LINE_LENGTH + len(words) // _LINE_WORDS
+        budget.lines -= (
+            max(0, len(expanded) - len(line)) // _CHARACTERS_PER_BUDGET_LINE + len(words) // _WORDS_PER_BUDGET_LINE
+        )
         if words and words[0].startswith("@"):
             words = [UNRESOLVED]  # the host applies `@ID`, except in the value of a variable
         if not words:
             continue
-        if words[0].startswith("include") and len(words) > 1 and len(stack) < MAX_DEPTH:
+        if words[0].startswith("include") and len(words) > 1 and len(stack) < MAX_INCLUDE_DEPTH:
             includes_left -= 1
             if includes_left < 0:
                 raise ParseError(f"more than {MAX_FILES} `include` lines in the configuration")
             directory = re.sub(r"[*?[]", r"[\g<0>]", path.rpartition("/")[0])  # its name is not a pattern
             pattern = words[1] if words[1].startswith("/") else f"{directory}/{words[1]}"
             if "*" in pattern:
-                budget.lines -= len(pattern) * name_characters // _LINE_COMPARISONS
+                budget.lines -= len(pattern) * name_characters // _COMPARISONS_PER_BUDGET_LINE
             open_paths = {open_path for open_path, _ in stack}
             stack += [open_file(name) for name in names if name not in open_paths and fnmatchcase(name, pattern)]
             continue
@@ -117,10 +121,12 @@ def read_statements(files: Mapping[str, Sequence[tuple[int, str]]], main: str, b
 
 def _expand_variables(line: str, variables: Mapping[str, str]) -> str:
     """Return the line with the values of its variables, or `UNRESOLVED` if that would be too long."""
-    growth = sum(len(variables.get(use[1], "")) - len(use[0]) for use in _VARIABLE.finditer(line))
-    if len(line) + growth > _MAX_EXPANDED_LENGTH:
+    added_length = sum(
+        len(variables.get(reference[1], "")) - len(reference[0]) for reference in _VARIABLE.finditer(line)
+    )
+    if len(line) + added_length > _MAX_EXPANDED_LENGTH:
         return UNRESOLVED
-    return _VARIABLE.sub(lambda use: variables.get(use[1], ""), line)
+    return _VARIABLE.sub(lambda reference: variables.get(reference[1], ""), line)
 
 
 def _split_at_braces(lines: Iterable[tuple[int, str]]) -> list[tuple[int, str]]:

@@ -5,14 +5,14 @@ and the values that it parsed. That happens after the unprivileged read, because
 """
 
 from bot.core.visit.probe import NoEvidence, NotApplicable
-from bot.core.visit.quotes import QUOTE
+from bot.core.visit.quotes import QUOTED_LINE_KEYWORD
 from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED, split_not_read
 from bot.probes._text import LIST_DESCRIPTORS
 
 LOG_FUNCTIONS = UNPRIVILEGED + LIST_DESCRIPTORS + read_script(__name__, "_logs.read.sh")
 """Shell functions that read logs without privileges."""
-LOG_VALUES = read_script(__name__, "_logs.values.awk", QUOTE=QUOTE)
+LOG_VALUES = read_script(__name__, "_logs.values.awk", QUOTE=QUOTED_LINE_KEYWORD)
 """awk functions that validate addresses and print quoted lines."""
 
 

@@ -6,7 +6,7 @@ applies the search list, `ndots`, the TCP fallback and address selection itself.
 """
 
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import CANNOT_DROP, UNPRIVILEGED
+from bot.core.visit.unprivileged import CANNOT_DROP_PRIVILEGES, UNPRIVILEGED
 
 MAX_HOSTS_BYTES = 4 * 1024 * 1024
 MAX_CONF_BYTES = 65_536
@@ -15,7 +15,7 @@ MAX_CONF_BYTES = 65_536
 RESOLVE = UNPRIVILEGED + read_script(
     __name__,
     "_names.resolve.sh",
-    CANNOT_DROP=CANNOT_DROP,
+    CANNOT_DROP=CANNOT_DROP_PRIVILEGES,
     MAX_HOSTS_BYTES=MAX_HOSTS_BYTES,
     MAX_CONF_BYTES=MAX_CONF_BYTES,
     PICK_HOSTS=read_script(__name__, "_names.pick_hosts.awk"),

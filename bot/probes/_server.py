@@ -126,26 +126,30 @@ def split_server_configs(text: str) -> tuple[str, ServerConfigs]:
     """Take out the lines that `print_server_config` printed. Return the rest, and the statements."""
     text, reasons = split_not_read(text)
     configs: dict[int, list[Statement]] = {}
-    current: list[Statement] = []
+    current_statements: list[Statement] = []
     for pid, file, line, statement in _CONFIG_LINE.findall(text):
         if pid:
-            current = configs[int(pid)] = [Statement("", _NOT_READ_LINE, reason) for reason in reasons]
+            current_statements = configs[int(pid)] = [Statement("", _NOT_READ_LINE, reason) for reason in reasons]
         elif (file, statement) == ("", "incomplete"):
-            current.append(Statement("", _NOT_READ_LINE, _INCOMPLETE))
+            current_statements.append(Statement("", _NOT_READ_LINE, _INCOMPLETE))
         else:
-            current.append(Statement(file, int(line), statement))
+            current_statements.append(Statement(file, int(line), statement))
     return _CONFIG_LINE.sub("", text), configs
 
 
 def describe_server(
-    owner: Mapping[str, Any], local: str, namespace: Namespace | None, configs: ServerConfigs, other_facts: JoinedFacts
+    owner: Mapping[str, Any],
+    local_address: str,
+    namespace: Namespace | None,
+    configs: ServerConfigs,
+    other_facts: JoinedFacts,
 ) -> dict[str, Any]:
     """Add `server` to a listener's owner. If only systemd holds the socket, the activated service is the owner."""
     units = get_known_facts(other_facts, "units")
     pid = owner.get("pid", 0)
     on_host = namespace is not None and namespace.host
     if on_host and isinstance(units, UnitsFacts):
-        socket = find_socket_unit(units, local)
+        socket = find_socket_unit(units, local_address)
     else:
         socket = None
     fields = dict(owner)
@@ -158,7 +162,7 @@ def describe_server(
     if socket is not None and not software.listens_again:
         return fields | {"server": _describe_socket_unit(socket)}
     statements = configs.get(pid, ())
-    backlog, source = _find_backlog(software, statements, local)
+    backlog, source = _find_backlog(software, statements, local_address)
     server = Server(
         backlog=backlog,
         source=sanitize_text(source, 200),
@@ -175,10 +179,10 @@ def describe_server(
 
 def _describe_socket_unit(socket: SocketUnit) -> Server:
     # Without a Backlog= of its own, a service may still have shortened the queue by calling listen() again.
-    explicit = 0 < socket.backlog < UNLIMITED
+    has_explicit_backlog = 0 < socket.backlog < UNLIMITED
     return Server(
-        backlog=socket.backlog if explicit else None,
-        source=socket.name if explicit else "",
+        backlog=socket.backlog if has_explicit_backlog else None,
+        source=socket.name if has_explicit_backlog else "",
         setting=f"Backlog= in {socket.name}",
         socket_unit=socket.name,
         restart=socket.name,
@@ -196,28 +200,30 @@ def _dies_with_server(namespace: Namespace, pid: int, unit: str) -> bool:
     return belongs_to_server and not namespace.mounted
 
 
-def _find_backlog(software: _Software, statements: Sequence[Statement], local: str) -> tuple[int | None, str]:
+def _find_backlog(software: _Software, statements: Sequence[Statement], local_address: str) -> tuple[int | None, str]:
     """Return the backlog that the configuration sets for this socket, and where it is set."""
     for statement in statements:
         if not statement.file and (option := re.fullmatch(r"--backlog (\d{1,9})", statement.text)):
             return int(option[1]), "its command line"
     if Statement("", 0, "files") not in statements or len(statements) >= MAX_STATEMENTS:
         return None, ""
-    relevant = list(statements)
+    relevant_statements = list(statements)
     if software.listen:
         sections = _split_sections(software, statements)
         if software.has_defaults:
             sections = _inherit_defaults(sections)
-        relevant = [statement for section in sections if _listens_at(software, section, local) for statement in section]
-    if any(statement.text == _UNKNOWN_VALUE for statement in relevant):
+        relevant_statements = [
+            statement for section in sections if _listens_at(software, section, local_address) for statement in section
+        ]
+    if any(statement.text == _UNKNOWN_VALUE for statement in relevant_statements):
         return None, ""
     for pattern in software.backlog_patterns:
-        for statement in reversed(relevant):  # a later statement overrides an earlier one
+        for statement in reversed(relevant_statements):  # a later statement overrides an earlier one
             if match := re.match(pattern, statement.text):
                 value = int(match[1])
                 backlog = value if 0 <= value < UNLIMITED else UNLIMITED
                 return backlog, f"{statement.file}:{statement.line}"
-    if relevant and software.default:
+    if relevant_statements and software.default:
         return (software.default, "its default")
     return (None, "")
 
@@ -236,36 +242,38 @@ def _split_sections(software: _Software, statements: Sequence[Statement]) -> Ite
 def _inherit_defaults(sections: Iterable[Sequence[Statement]]) -> Iterator[Sequence[Statement]]:
     """Put before each section the statements that it inherits: from the `defaults` that it names, or the last one."""
     defaults_by_name: dict[str, Sequence[Statement]] = {}
-    latest: Sequence[Statement] = ()
+    latest_defaults: Sequence[Statement] = ()
     for section in filter(None, sections):
         kind, *words = section[0].text.split()
-        inherited: Sequence[Statement] = ()
+        inherited_statements: Sequence[Statement] = ()
         if words[-2:-1] == ["from"]:
-            inherited = defaults_by_name.get(words[-1], [Statement("", 0, _UNKNOWN_VALUE)])
+            inherited_statements = defaults_by_name.get(words[-1], [Statement("", 0, _UNKNOWN_VALUE)])
         elif kind in ("frontend", "listen"):
-            inherited = latest
-        combined = [*inherited, *section]
+            inherited_statements = latest_defaults
+        effective_statements = [*inherited_statements, *section]
         if kind == "defaults":
-            latest = combined
+            latest_defaults = effective_statements
             if words:
-                defaults_by_name[words[0]] = combined
-        yield combined
+                defaults_by_name[words[0]] = effective_statements
+        yield effective_statements
 
 
-def _listens_at(software: _Software, section: Sequence[Statement], local: str) -> bool:
+def _listens_at(software: _Software, section: Sequence[Statement], local_address: str) -> bool:
     matches = (re.match(software.listen, statement.text) for statement in section)
     addresses = [address for match in matches if match for address in match[1].split(",")]
     # In nginx, `listen 80` is IPv4 only. For Redis, a bare port covers both families.
-    return any(_is_same_socket(address, local, bare_is_ipv4=software.process == "nginx") for address in addresses)
+    return any(
+        _is_same_socket(address, local_address, bare_is_ipv4=software.process == "nginx") for address in addresses
+    )
 
 
-def _is_same_socket(configured: str, local: str, *, bare_is_ipv4: bool) -> bool:
-    if local.startswith("/"):
-        return configured.removeprefix("unix:").removeprefix("unix@") == local
-    host, _, port = configured.rpartition(":")
-    bound, _, bound_port = local.rpartition(":")
+def _is_same_socket(configured_address: str, local_address: str, *, bare_is_ipv4: bool) -> bool:
+    if local_address.startswith("/"):
+        return configured_address.removeprefix("unix:").removeprefix("unix@") == local_address
+    host, _, port = configured_address.rpartition(":")
+    bound_host, _, bound_port = local_address.rpartition(":")
     if port != bound_port:
         return False
     if host in ("", "*", "0.0.0.0"):  # noqa: S104 - compared, not bound
-        return not bare_is_ipv4 or bound == "0.0.0.0"  # noqa: S104
-    return host.strip("[]") == bound.strip("[]").replace("*", "::")
+        return not bare_is_ipv4 or bound_host == "0.0.0.0"  # noqa: S104
+    return host.strip("[]") == bound_host.strip("[]").replace("*", "::")

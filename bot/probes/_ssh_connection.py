@@ -60,9 +60,9 @@ _KINDS = frozenset({"process", "connection", "netns", "route"})
 
 def split_ssh_connection(text: str) -> tuple[SshConnection | None, str]:
     """Parse these lines (None in old recordings), and also return the rest of the section. Raises ParseError."""
-    head, *parts = f"\n{text}".split("\nway ")
+    leading_text, *parts = f"\n{text}".split("\nway ")
     rows = [part.partition("\n") for part in parts]
-    rest = head + "".join([separator + others for _, separator, others in rows])
+    rest = leading_text + "".join([separator + following_lines for _, separator, following_lines in rows])
     connection = _parse_lines([line for line, _, _ in rows]) if rows else None
     return connection, rest.removeprefix("\n")
 
@@ -100,5 +100,5 @@ def _parse_lines(lines: Sequence[str]) -> SshConnection:
 
 
 def _parse_process(line: str) -> SshProcess:
-    pid, command, started = parse_process_start(line)
-    return SshProcess(pid=pid, start_time=started, name=sanitize_text(command, 64))
+    pid, command, start_time = parse_process_start(line)
+    return SshProcess(pid=pid, start_time=start_time, name=sanitize_text(command, 64))

@@ -69,12 +69,12 @@ def split_inaccessible(text: str) -> tuple[str, list[str]]:
     return _INACCESSIBLE_LINE.sub("", text), list(dict.fromkeys(_INACCESSIBLE_LINE.findall(text)))
 
 
-_IDLE = re.compile(r"^idle (\d{1,20})\n", re.MULTILINE)
+_IDLE_LINE = re.compile(r"^idle (\d{1,20})\n", re.MULTILINE)
 
 
 def split_idle(text: str) -> tuple[str, list[str]]:
     """Remove the lines `idle NAMESPACE`, which mean "as in the first sample". Return the text and the ids."""
-    return _IDLE.sub("", text), _IDLE.findall(text)
+    return _IDLE_LINE.sub("", text), _IDLE_LINE.findall(text)
 
 
 def explain_inaccessible(subject: str, namespaces: Sequence[str], labels: Mapping[str, str]) -> list[str]:
@@ -85,7 +85,7 @@ def explain_inaccessible(subject: str, namespaces: Sequence[str], labels: Mappin
     return [f"{subject} of {names} cannot be read: {DENIED}"]
 
 
-_ROW = re.compile(r"(\d{1,20}) (\d{1,10})(?: \d{1,10})?")
+_NETNS_PID_ROW = re.compile(r"(\d{1,20}) (\d{1,10})(?: \d{1,10})?")
 
 
 def split_netns(text: str) -> tuple[Mapping[int, str], str]:
@@ -93,35 +93,35 @@ def split_netns(text: str) -> tuple[Mapping[int, str], str]:
 
     Return the namespace id by pid, and the remaining text. Raises ParseError when those lines are missing.
     """
-    head, separator, body = text.partition("\n\n")
-    rows = [_ROW.fullmatch(line) for line in head.splitlines()]
+    netns_rows, separator, body = text.partition("\n\n")
+    rows = [_NETNS_PID_ROW.fullmatch(line) for line in netns_rows.splitlines()]
     if not separator or not rows or not all(rows):
-        raise ParseError(f"expected lines of namespace and pid, got {head[:60]!r}")
+        raise ParseError(f"expected lines of namespace and pid, got {netns_rows[:60]!r}")
     return {int(row[2]): row[1] for row in rows if row}, body
 
 
 def split_by_namespace(text: str, expected: str) -> dict[str, str]:
     """Return the text after each `in NAMESPACE` line, by namespace id. Raises ParseError for text before the first."""
-    head, *parts = ("\n" + text.removesuffix("\n")).split("\nin ")
-    if head.strip():
-        first_line, _, _ = head.removeprefix("\n").partition("\n")
+    preamble, *parts = ("\n" + text.removesuffix("\n")).split("\nin ")
+    if preamble.strip():
+        first_line, _, _ = preamble.removeprefix("\n").partition("\n")
         raise ParseError(f"expected {expected}, got {first_line[:60]!r}")
     sections: dict[str, str] = {}
     for part in parts:
         netns, _, lines = part.partition("\n")
-        if not _NETNS.fullmatch(netns):
+        if not _NETNS_ID.fullmatch(netns):
             raise ParseError(f"expected {expected}, got {f'in {netns}'[:60]!r}")
         sections[netns] = f"{sections[netns]}\n{lines}" if sections.get(netns) else lines
     return sections
 
 
-_NETNS = re.compile(r"\d{1,20}")
-_PROC = re.compile(r"/proc/(\d{1,10})/([\w/.-]{1,60}):(.*)", re.DOTALL)
+_NETNS_ID = re.compile(r"\d{1,20}")
+_PROC_FILE_LINE = re.compile(r"/proc/(\d{1,10})/([\w/.-]{1,60}):(.*)", re.DOTALL)
 
 
 def parse_process_line(line: str) -> tuple[int, str, str]:
     """Split a line of `grep -H` into PID, path below /proc/PID, and content. Raises ParseError."""
-    match = _PROC.fullmatch(line)
+    match = _PROC_FILE_LINE.fullmatch(line)
     if match is None:
         raise ParseError(f"expected /proc/PID/FILE:LINE, got {line[:60]!r}")
     return int(match[1]), match[2], match[3]
@@ -201,8 +201,8 @@ def parse_address_row(line: str) -> tuple[str, str] | None:
 
 def parse_process_stat(line: str) -> tuple[int, str, list[str]]:
     """Split /proc/PID/stat into PID, command (which may contain `)`), and fields 3 onward. Raises ParseError."""
-    head, _, tail = line.rpartition(")")
-    pid, separator, command = head.partition(" (")
+    pid_and_command, _, tail = line.rpartition(")")
+    pid, separator, command = pid_and_command.partition(" (")
     fields = tail.split()
     if not separator or len(fields) < 20 or not pid.isdecimal():  # noqa: PLR2004 - starttime is the 20th from there
         raise ParseError(f"expected the fields of /proc/PID/stat, got {line[:60]!r}")
@@ -263,7 +263,7 @@ def elapsed_seconds(readings: Sequence[Reading]) -> float:
 
 def keep_complete(namespaces: Mapping[str, T], check: Callable[[T], None]) -> dict[str, T]:
     """Drop the namespaces whose process exited mid-read, for which `check` raises ParseError. Raise it if all do."""
-    complete: dict[str, T] = {}
+    complete_namespaces: dict[str, T] = {}
     error = None
     for inode, counts in namespaces.items():
         try:
@@ -271,10 +271,10 @@ def keep_complete(namespaces: Mapping[str, T], check: Callable[[T], None]) -> di
         except ParseError as reason:
             error = reason
         else:
-            complete[inode] = counts
-    if error is not None and not complete:
+            complete_namespaces[inode] = counts
+    if error is not None and not complete_namespaces:
         raise error
-    return complete
+    return complete_namespaces
 
 
 def require_keys(mapping: Mapping[str, object], *required: str) -> None:

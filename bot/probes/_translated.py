@@ -16,10 +16,10 @@ from bot.probes._sockets import parse_ip, parse_socket_address
 from bot.probes.container_engine.facts import ContainerEngineFacts
 from bot.probes.listen_queues import ListenFacts
 
-MAX_CLIENTS = 12
+MAX_RULE_SOURCES = 12
 """Rules that name more sources than this select their clients on purpose."""
 MAX_INGRESS_ADDRESSES = 4
-MAX_PORTS = 4
+MAX_PORTS_EVALUATED = 4
 _EXTERNAL_CLIENTS = {4: ip_address("203.0.113.255"), 6: ip_address("2001:db8:ffff::1")}
 _GUEST_BRIDGES = ("docker", "br-", "podman", "cni", "virbr", "lxdbr", "lxcbr", "veth")
 _ADDRESS_LINE = re.compile(r"holds (\d{1,10}) ([\d.]{7,15}|[\da-f]{32})")
@@ -77,8 +77,8 @@ def parse_guest_listeners(lines: Sequence[str]) -> set[Target]:
         listeners.append((pid, parse_socket_address(address_hex), int(port_hex, 16)))
     return {
         (address, port)
-        for (holder, address), (server, bound, port) in product(addresses, listeners)
-        if server == holder and (bound == address or bound.is_unspecified)
+        for (address_pid, address), (listener_pid, bound_address, port) in product(addresses, listeners)
+        if listener_pid == address_pid and (bound_address == address or bound_address.is_unspecified)
     }
 
 
@@ -96,51 +96,53 @@ def find_blocked_forwards(
     ruleset: Ruleset,
     counter_deltas: Mapping[RuleKey, int | None],
     networks: Mapping[Interface, str],
-    listening: Collection[Target],
+    listening_targets: Collection[Target],
 ) -> list[BlockedForward]:
     """`counter_deltas` has the rules whose counter rose or that have none; `networks` has each address's interface."""
-    if not counter_deltas or not listening or ruleset.unread:
+    if not counter_deltas or not listening_targets or ruleset.unread:
         return []
     host_addresses = {network.ip for network in networks}
     routes = {address: Route("local", "lo") for address in host_addresses}
-    for (address, _), (network, interface) in product(listening, networks.items()):
+    for (address, _), (network, interface) in product(listening_targets, networks.items()):
         if address in network.network:
             routes.setdefault(address, Route("unicast", interface))
-    guests = {route.interface for route in routes.values() if route.kind == "unicast"}
+    guest_interfaces = {route.interface for route in routes.values() if route.kind == "unicast"}
     guest_networks = [
-        network for network, name in networks.items() if name in guests or name.startswith(_GUEST_BRIDGES)
+        network for network, name in networks.items() if name in guest_interfaces or name.startswith(_GUEST_BRIDGES)
     ]
     outcomes_by_target: dict[Target, list[Outcome]] = {}
     translations: dict[Target, Outcome] = {}
     try:
-        for packet in _list_packets(ruleset, networks, guest_networks, _list_ports(ruleset, listening)):
+        for packet in _list_packets(ruleset, networks, guest_networks, _list_ports(ruleset, listening_targets)):
             if packet.source:
                 return_route = {packet.source: Route("unicast", packet.iif or "", packet.destination)}
             else:
                 return_route = {}
-            walk = PacketTraversal(ruleset, return_route | routes)
-            for outcome in walk.send(packet):
-                if target := _find_target(outcome, listening):
+            traversal = PacketTraversal(ruleset, return_route | routes)
+            for outcome in traversal.send(packet):
+                if target := _find_target(outcome, listening_targets):
                     outcomes_by_target.setdefault(target, []).append(outcome)
             translations |= {
-                target: outcome for outcome in walk.translated if (target := _find_target(outcome, listening))
+                target: outcome
+                for outcome in traversal.dnat_outcomes
+                if (target := _find_target(outcome, listening_targets))
             }
     except TooComplexError:
         return []
     results = []
     for (address, port), outcomes in outcomes_by_target.items():
-        nat = translations[address, port].rule
+        nat_rule = translations[address, port].rule
         active_denials = [
             (outcome.verdict, outcome.rule)
             for outcome in outcomes
             if outcome.rule and rule_key(outcome.rule) in counter_deltas
         ]
         denies_everyone = all(outcome.verdict in ("drop", "reject") for outcome in outcomes)
-        if active_denials and denies_everyone and nat and nat.packets != 0:
+        if active_denials and denies_everyone and nat_rule and nat_rule.packets != 0:
             verdict, rule = active_denials[0]
             table, chain, rule_text = rule_key(rule)
-            _, _, nat_text = rule_key(nat)
-            blocked = BlockedForward(
+            _, _, nat_text = rule_key(nat_rule)
+            blocked_forward = BlockedForward(
                 address=str(address),
                 port=port,
                 nat_rule=nat_text,
@@ -151,10 +153,10 @@ def find_blocked_forwards(
                 rejects=verdict == "reject",
                 forwarded=address not in host_addresses,
                 packets=counter_deltas[table, chain, rule_text],
-                owner=_find_owner(rule, nat),
+                owner=_find_owner(rule, nat_rule),
                 interface=routes[address].interface if address in routes else "",
             )
-            results.append(blocked)
+            results.append(blocked_forward)
     return results
 
 
@@ -166,32 +168,35 @@ def add_container(forward: BlockedForward, engines: ContainerEngineFacts) -> Blo
         has_address = any(forward.address in network.addresses for network in container.networks)
         ports = [port.port for port in container.ports if (port.target_port, port.protocol) == (forward.port, "tcp")]
         if has_address and ports:
-            names = {"container": container.label, "engine": container.engine, "published_port": ports[0]}
-            return forward.model_copy(update=names)
+            container_fields = {"container": container.label, "engine": container.engine, "published_port": ports[0]}
+            return forward.model_copy(update=container_fields)
     return forward
 
 
-def _find_owner(denial: Rule, nat: Rule) -> str:
+def _find_owner(denial: Rule, nat_rule: Rule) -> str:
     """Docker accepts what it translates ahead of the policy, so if the policy applies, Docker's own rules are gone."""
     is_policy = denial.text.startswith("policy") and denial.chain == "FORWARD"
-    if is_policy and (nat.owner, nat.tool) == ("Docker", denial.tool):
+    if is_policy and (nat_rule.owner, nat_rule.tool) == ("Docker", denial.tool):
         return "Docker"
     return denial.owner
 
 
-def _find_target(outcome: Outcome, listening: Collection[Target]) -> Target | None:
+def _find_target(outcome: Outcome, listening_targets: Collection[Target]) -> Target | None:
     address = outcome.packet.destination
     port = outcome.packet.port
     is_known = outcome.packet.dnat and address is not None and isinstance(port, int)
     if is_known:
-        return next((target for target in listening if target == (address, port)), None)
+        return next((target for target in listening_targets if target == (address, port)), None)
     return None
 
 
-def _list_ports(ruleset: Ruleset, listening: Collection[Target]) -> Sequence[int | None]:
+def _list_ports(ruleset: Ruleset, listening_targets: Collection[Target]) -> Sequence[int | None]:
     """None stands for any port, which is enough unless a NAT rule changes only the address."""
     dnat_targets = {step.target for step in _list_steps(ruleset) if isinstance(step, Action) and step.kind == "dnat"}
-    return [None, *sorted({port for address, port in listening if str(address) in dnat_targets})[:MAX_PORTS]]
+    return [
+        None,
+        *sorted({port for address, port in listening_targets if str(address) in dnat_targets})[:MAX_PORTS_EVALUATED],
+    ]
 
 
 def _list_steps(ruleset: Ruleset) -> Iterator[Step]:
@@ -211,7 +216,7 @@ def _list_packets(
         for client in _list_named_clients(ruleset)
         if not any(client in network.network for network in guest_networks)
     ]
-    if len(rule_clients) > MAX_CLIENTS or len(ingresses) > MAX_INGRESS_ADDRESSES:
+    if len(rule_clients) > MAX_RULE_SOURCES or len(ingresses) > MAX_INGRESS_ADDRESSES:
         return
     for ingress in ingresses:
         family = "ip" if isinstance(ingress, IPv4Interface) else "ip6"

@@ -73,16 +73,16 @@ SCRIPT = (
     )
 )
 
-_FROZEN = frozenset({"do_freezer_trap", "__refrigerator"})
+_FREEZER_WCHANS = frozenset({"do_freezer_trap", "__refrigerator"})
 _TASK = re.compile(r"task/(\d{1,10})/(stat|wchan)")
-_UNOWNED = re.compile(r"^unowned (\d{1,12})(?:\n|\Z)", re.MULTILINE)
+_UNOWNED_SOCKET_LINE = re.compile(r"^unowned (\d{1,12})(?:\n|\Z)", re.MULTILINE)
 
 
 @dataclass(slots=True)
 class _Process:
     name: str = ""
     fd_limit: int = 0
-    throttled: list[int] = field(default_factory=list)
+    throttled_period_counts: list[int] = field(default_factory=list)
 
 
 @dataclass(slots=True)
@@ -91,7 +91,7 @@ class _Thread:
     wchan: str = ""
 
     def is_stopped(self) -> bool:
-        return self.state in ("T", "t") or self.wchan in _FROZEN
+        return self.state in ("T", "t") or self.wchan in _FREEZER_WCHANS
 
     def add_file(self, name: str, content: str) -> None:
         if name == "stat":
@@ -104,8 +104,8 @@ class _Thread:
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFacts:
     """Parse the processes with the socket open, then the state of their threads. Raises ParseError."""
     text, unseen = split_not_read(readings[-1].text)
-    unseen += _explain_unowned(_UNOWNED.findall(text), _other_facts)
-    text = _UNOWNED.sub("", text)
+    unseen += _explain_unowned(_UNOWNED_SOCKET_LINE.findall(text), _other_facts)
+    text = _UNOWNED_SOCKET_LINE.sub("", text)
     if text.strip() == "none":
         return AcceptorsFacts(acceptors=[], unseen=unseen)
     holders: list[tuple[int, int, int]] = []
@@ -113,10 +113,10 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
     processes: defaultdict[int, _Process] = defaultdict(_Process)
     for line in text.splitlines():
         match line.split():
-            case ["holds", holder, inode, count]:
-                holders.append((parse_number(holder), parse_number(inode), parse_number(count)))
+            case ["holds", holder_pid, inode, descriptor_count]:
+                holders.append((parse_number(holder_pid), parse_number(inode), parse_number(descriptor_count)))
             case ["throttled", throttled_pid, periods]:
-                processes[parse_number(throttled_pid)].throttled.append(parse_number(periods))
+                processes[parse_number(throttled_pid)].throttled_period_counts.append(parse_number(periods))
             case ["look", _]:
                 samples.append({})
             case _ if line:
@@ -137,8 +137,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
         )
     return AcceptorsFacts(
         acceptors=[
-            _build_acceptor(pid, inode, count, processes[pid], [sample.get(pid, {}) for sample in samples])
-            for pid, inode, count in holders
+            _build_acceptor(pid, inode, descriptor_count, processes[pid], [sample.get(pid, {}) for sample in samples])
+            for pid, inode, descriptor_count in holders
             if any(pid in sample for sample in samples)
         ],
         unseen=unseen,
@@ -150,7 +150,7 @@ def _explain_unowned(inodes: Sequence[str], other_facts: JoinedFacts) -> list[st
         return []
     queues = other_facts.get("listen_queues")
     if isinstance(queues, ListenFacts):
-        addresses = {str(q.inode): q.local for q in queues.listeners}
+        addresses = {str(listener.inode): listener.local for listener in queues.listeners}
     else:
         addresses = {}
     names = format_first_names([addresses.get(inode, f"socket {inode}") for inode in sorted(inodes)], 3)
@@ -158,23 +158,27 @@ def _explain_unowned(inodes: Sequence[str], other_facts: JoinedFacts) -> list[st
 
 
 def _build_acceptor(
-    pid: int, inode: int, count: int, process: _Process, samples: Sequence[Mapping[str, _Thread]]
+    pid: int, inode: int, descriptor_count: int, process: _Process, samples: Sequence[Mapping[str, _Thread]]
 ) -> Acceptor:
     stable_threads = set.intersection(*(set(sample) for sample in samples))
-    blocked = [tid for tid in sorted(stable_threads, key=int) if all(sample[tid].state == "D" for sample in samples)]
-    stopped = [tid for tid in stable_threads if all(sample[tid].is_stopped() for sample in samples)]
-    wchans = (sanitize_text(samples[-1][tid].wchan, 64) for tid in blocked)
+    blocked_tids = [
+        tid for tid in sorted(stable_threads, key=int) if all(sample[tid].state == "D" for sample in samples)
+    ]
+    stopped_tids = [tid for tid in stable_threads if all(sample[tid].is_stopped() for sample in samples)]
+    wchans = (sanitize_text(samples[-1][tid].wchan, 64) for tid in blocked_tids)
     return Acceptor(
         inode=inode,
         pid=pid,
         process=process.name,
         threads=len(samples[-1]) or len(samples[0]),
-        blocked=len([tid for tid in blocked if tid not in stopped]),
+        blocked=len([tid for tid in blocked_tids if tid not in stopped_tids]),
         blocked_in=next((wchan for wchan in wchans if wchan not in ("", "0")), ""),
-        stopped=bool(stable_threads) and len(stopped) == len(stable_threads),
-        descriptors=count,
+        stopped=bool(stable_threads) and len(stopped_tids) == len(stable_threads),
+        descriptors=descriptor_count,
         fd_limit=process.fd_limit,
-        throttled=max(0, process.throttled[-1] - process.throttled[0]) if process.throttled else 0,
+        throttled=max(0, process.throttled_period_counts[-1] - process.throttled_period_counts[0])
+        if process.throttled_period_counts
+        else 0,
     )
 
 

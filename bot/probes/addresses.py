@@ -77,43 +77,45 @@ _MAX_NEIGHBORS = 200
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> AddressesFacts:
     """Parse the failed addresses, the default route, its ARP entry and its addresses. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    pids, body = split_netns(readings[-1].text)
-    flags, separator, rest = f"\n{body}".partition("\n\n")
+    netns_by_pid, body = split_netns(readings[-1].text)
+    if_inet6_text, separator, rest = f"\n{body}".partition("\n\n")
     if not separator:
         raise ParseError(f"expected the default route, got {body[:60]!r}")
     labels = label_namespaces(other_facts)
-    failed = []
-    rows = [row for row in flags.splitlines() if row]
+    failed_addresses = []
+    rows = [row for row in if_inet6_text.splitlines() if row]
     for pid, _, line in parse_process_lines(row for row in rows if not row.endswith("if_inet6:")):
         match = _IF_INET6_ROW.fullmatch(line.strip())
-        if match is None or pid not in pids:
+        if match is None or pid not in netns_by_pid:
             raise ParseError(f"expected a row of if_inet6, got {line[:60]!r}")
         address_hex, flags_hex, interface_name = match.groups()
         if int(flags_hex, 16) & _DAD_FAILED:
-            inode = pids[pid]
+            inode = netns_by_pid[pid]
             address = str(ipaddress.IPv6Address(int(address_hex, 16)))
             interface = sanitize_text(interface_name, 40)
-            failed.append(FailedAddress(netns=inode, netns_label=labels[inode], interface=interface, address=address))
-    head, _, rest = rest.partition("\n")
-    if not head.strip():
-        return AddressesFacts(gateway="", gateway_mac="", uplink=[], ipv6=bool(rows), failed=failed)
-    if (via := _GATEWAY_LINE.fullmatch(head)) is None:
-        raise ParseError(f"expected the default route, got {head[:60]!r}")
-    gateway = str(ipaddress.IPv4Address(bytes.fromhex(via[2])[::-1]))
-    neighbors, _, address_rows = f"\n{rest}".partition("\n\n")
-    macs = {}
-    for arp_row in neighbors.splitlines():
+            failed_addresses.append(
+                FailedAddress(netns=inode, netns_label=labels[inode], interface=interface, address=address)
+            )
+    gateway_line, _, rest = rest.partition("\n")
+    if not gateway_line.strip():
+        return AddressesFacts(gateway="", gateway_mac="", uplink=[], ipv6=bool(rows), failed=failed_addresses)
+    if (gateway_match := _GATEWAY_LINE.fullmatch(gateway_line)) is None:
+        raise ParseError(f"expected the default route, got {gateway_line[:60]!r}")
+    gateway = str(ipaddress.IPv4Address(bytes.fromhex(gateway_match[2])[::-1]))
+    arp_text, _, address_rows = f"\n{rest}".partition("\n\n")
+    mac_by_address = {}
+    for arp_row in arp_text.splitlines():
         match arp_row.split():
             case [neighbor_address, _, _, mac, _, *_] if mac.strip("0:"):  # an unresolved entry has only zeros
-                macs[neighbor_address] = sanitize_text(mac, 40)
+                mac_by_address[neighbor_address] = sanitize_text(mac, 40)
     return AddressesFacts(
         gateway=gateway,
-        gateway_mac=macs.get(gateway, ""),
-        mac=via[3] or "",
-        neighbours={sanitize_text(address, 40): mac for address, mac in list(macs.items())[:_MAX_NEIGHBORS]},
+        gateway_mac=mac_by_address.get(gateway, ""),
+        mac=gateway_match[3] or "",
+        neighbours={sanitize_text(address, 40): mac for address, mac in list(mac_by_address.items())[:_MAX_NEIGHBORS]},
         uplink=[_build_uplink_address(*row) for line in address_rows.splitlines() if (row := parse_address_row(line))],
         ipv6=bool(rows),
-        failed=failed,
+        failed=failed_addresses,
     )
 
 

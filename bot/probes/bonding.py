@@ -84,20 +84,20 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> BondingFacts
         return BondingFacts(bonds=[])
     require_evidence(other_facts, "netns")
     labels = label_namespaces(other_facts)
-    first = _parse_bonds(readings[0].text, labels)
-    last = _parse_bonds(readings[-1].text, labels)
-    before = {(bond.netns, bond.name, member.name): member for bond in first for member in bond.legs}
-    return BondingFacts(bonds=[_compare_bond(bond, before) for bond in last])
+    first_bonds = _parse_bonds(readings[0].text, labels)
+    last_bonds = _parse_bonds(readings[-1].text, labels)
+    previous_members = {(bond.netns, bond.name, member.name): member for bond in first_bonds for member in bond.legs}
+    return BondingFacts(bonds=[_compare_bond(bond, previous_members) for bond in last_bonds])
 
 
-def _compare_bond(bond: Bond, before: Mapping[tuple[str, str, str], BondLeg]) -> Bond:
+def _compare_bond(bond: Bond, previous_members: Mapping[tuple[str, str, str], BondLeg]) -> Bond:
     """Count each member's new failures. LACP takes a moment to synchronize, so both samples must be out of sync."""
     members = []
     for member in bond.legs:
-        previous = before.get((bond.netns, bond.name, member.name), member)
+        previous = previous_members.get((bond.netns, bond.name, member.name), member)
         failures = max(0, member.failures - previous.failures)
-        stuck = member.out_of_step and previous.out_of_step
-        members.append(member.model_copy(update={"failed_now": failures, "out_of_step": stuck}))
+        is_out_of_sync = member.out_of_step and previous.out_of_step
+        members.append(member.model_copy(update={"failed_now": failures, "out_of_step": is_out_of_sync}))
     out_of_sync = [
         member.name for member in members if member.up and member.out_of_step and member.name not in bond.apart
     ]
@@ -108,52 +108,54 @@ def _parse_bonds(text: str, labels: Mapping[str, str]) -> list[Bond]:
     if text.strip() == "none":
         return []
     netns_by_pid, body = split_netns(text)
-    files: dict[tuple[str, str], list[str]] = {}
+    lines_by_bond: dict[tuple[str, str], list[str]] = {}
     for line in body.splitlines():
         match = _LINE.fullmatch(line)
         if match is None or int(match[1]) not in netns_by_pid:
             raise ParseError(f"expected a line of a bond, got {line[:60]!r}")
         pid, bond_name, content = match.groups()
-        files.setdefault((netns_by_pid[int(pid)], bond_name), []).append(content)
-    if not files:
+        lines_by_bond.setdefault((netns_by_pid[int(pid)], bond_name), []).append(content)
+    if not lines_by_bond:
         raise ParseError(f"expected namespaces and bonds, got {text[:60]!r}")
     return [
-        parse_bond(lines, name=name, netns=netns, label=labels[netns]) for (netns, name), lines in sorted(files.items())
+        parse_bond(lines, name=name, netns=netns, label=labels[netns])
+        for (netns, name), lines in sorted(lines_by_bond.items())
     ]
 
 
 def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str = "") -> Bond:
     """Parse a file in /proc/net/bonding. Raises ParseError if the bond or a member has no state."""
-    parts: list[dict[str, str]] = [{}]
+    field_groups: list[dict[str, str]] = [{}]
     section = ""
     for line in lines:
         key, colon, value = line.strip().partition(":")
         if key == "Slave Interface":
-            parts.append({})
+            field_groups.append({})
         if key == "Slave Interface" or not line[:1].isspace():
             section = ""
         if key.startswith("details "):
             section = key  # the partner's LACP fields have the same names as the port's own
         if colon and (not section or key == "port state"):
-            parts[-1].setdefault(f"{section} {key}".strip(), value.strip())
-    head, *rows = parts
-    mode = head.get("Bonding Mode")
-    if mode is None or "MII Status" not in head:
+            field_groups[-1].setdefault(f"{section} {key}".strip(), value.strip())
+    bond_fields, *member_fields = field_groups
+    mode = bond_fields.get("Bonding Mode")
+    if mode is None or "MII Status" not in bond_fields:
         excerpt = lines[0][:40] if lines else ""
         raise ParseError(f"{sanitize_text(name, 40)}: no bonding mode and state in {excerpt!r}")
     lacp = "802.3ad" in mode
-    members = [_parse_member(row, lacp=lacp) for row in rows]
-    active = parse_optional_number(head.get("Aggregator ID"))
-    partner = head.get("Partner Mac Address", "") if lacp else ""
+    members = [_parse_member(row, lacp=lacp) for row in member_fields]
+    active_aggregator = parse_optional_number(bond_fields.get("Aggregator ID"))
+    partner = bond_fields.get("Partner Mac Address", "") if lacp else ""
     return Bond(
         name=sanitize_text(name, 40),
         netns=netns,
         netns_label=label,
         mode=sanitize_text(mode, 80),
         lacp=lacp,
-        up=head["MII Status"] == "up",
-        monitored=head.get("MII Polling Interval (ms)", "0") != "0" or "ARP Polling Interval (ms)" in head,
-        active=sanitize_text(head.get("Currently Active Slave", "").removeprefix("None"), 40),
+        up=bond_fields["MII Status"] == "up",
+        monitored=bond_fields.get("MII Polling Interval (ms)", "0") != "0"
+        or "ARP Polling Interval (ms)" in bond_fields,
+        active=sanitize_text(bond_fields.get("Currently Active Slave", "").removeprefix("None"), 40),
         partner=sanitize_text(partner, 40),
         partner_missing=partner == _ZERO_MAC,
         legs=members,
@@ -161,7 +163,7 @@ def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str =
         apart=[
             member.name
             for member in members
-            if lacp and active is not None and member.up and member.aggregator != active
+            if lacp and active_aggregator is not None and member.up and member.aggregator != active_aggregator
         ],
         out_of_step=[],
     )

@@ -59,7 +59,7 @@ SCRIPT = UNPRIVILEGED + read_script(__name__, "certificates.fetch.sh")
 
 _LISTENER = re.compile(r"listener (\d{1,5}) (\S{1,80})")
 _ANSWER = re.compile(r"(certificate|silent|none) (\d{1,5})((?: [A-Za-z0-9+/=]{1,80}){0,400})")
-_GARBLED = re.compile(r"certificate (\d{1,5}) ")
+_GARBLED_CERTIFICATE = re.compile(r"certificate (\d{1,5}) ")
 _UNREAD_REASONS = {
     "silent": "no response within 2 s",
     "none": "the server presents no certificate without SNI",
@@ -80,27 +80,29 @@ _SKIPPED_REASON = "skipped because another listener did not respond"
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> CertificatesFacts:
     """Match the certificates with their listeners. Raises ParseError."""
-    head, *lines = readings[-1].text.splitlines() or [""]
-    if not head.startswith("now "):
-        raise ParseError(f"expected the host's time, got {head[:60]!r}")
-    now = parse_number(head.removeprefix("now "))
-    addresses: dict[str, str] = {}
-    answers: dict[str, tuple[str, str]] = {}
+    time_line, *lines = readings[-1].text.splitlines() or [""]
+    if not time_line.startswith("now "):
+        raise ParseError(f"expected the host's time, got {time_line[:60]!r}")
+    now = parse_number(time_line.removeprefix("now "))
+    address_by_port: dict[str, str] = {}
+    answer_by_port: dict[str, tuple[str, str]] = {}
     lacks_openssl = "lacks openssl" in lines
     for line in lines:
         if listener := _LISTENER.fullmatch(line):
             port, local = listener.groups()
-            addresses[port] = sanitize_text(local, 80)
+            address_by_port[port] = sanitize_text(local, 80)
         elif answer := _ANSWER.fullmatch(line):
             kind, port, text = answer.groups()
-            answers[port] = (kind, text)
-        elif garbled := _GARBLED.match(line):  # one server's answer must not hide the other certificates
-            answers[garbled[1]] = "certificate", ""
+            answer_by_port[port] = (kind, text)
+        elif garbled_match := _GARBLED_CERTIFICATE.match(
+            line
+        ):  # one server's answer must not hide the other certificates
+            answer_by_port[garbled_match[1]] = "certificate", ""
         elif line != "lacks openssl":
             raise ParseError(f"expected a listener or its certificate, got {line[:60]!r}")
     listeners = []
-    for port, local in list(addresses.items())[:MAX_LISTENERS]:
-        kind, text = answers.get(port, ("unasked", ""))
+    for port, local in list(address_by_port.items())[:MAX_LISTENERS]:
+        kind, text = answer_by_port.get(port, ("unasked", ""))
         if kind == "certificate":
             certificate = read_certificate(text, now)
         else:

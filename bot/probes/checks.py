@@ -14,8 +14,8 @@ from bot.probes._text import require_tools
 
 MAX_OUTPUT_BYTES = 65_536
 MAX_METRICS = 100
-STATUSES = {"0": "ok", "1": "warning", "2": "critical"}
-_FAILURES = {
+STATUS_BY_EXIT_CODE = {"0": "ok", "1": "warning", "2": "critical"}
+_FAILURE_BY_EXIT_CODE = {
     "3": "it reported UNKNOWN",
     "126": "its user may not execute it",
     "127": "it, or a program that it needs, was not found",
@@ -72,41 +72,45 @@ class ChecksFacts(Facts):
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ChecksFacts:
     """Parse one line for each check. Raises ParseError, or NoEvidence if the declarations cannot be used."""
     results = {}
-    unknown = {}
+    unknown_reasons = {}
     for line in readings[-1].text.splitlines():
         if line.startswith("error "):
             raise NoEvidence(sanitize_text(line.removeprefix("error "), 400))
         if not (match := _RESULT.fullmatch(line)):
             raise ParseError(f"expected a check and its result, got {line[:60]!r}")
         name, code, text = match.groups()
-        first_line, _, data = text.partition("|")
+        first_line, _, performance_data = text.partition("|")
         output = sanitize_text(first_line.strip(" ;"), 300)
         if code == "refused":
-            unknown[name] = sanitize_text(text, 400)
+            unknown_reasons[name] = sanitize_text(text, 400)
         elif code.startswith("timeout:"):
             results[name] = _build_result("critical", f"timed out after {code.removeprefix('timeout:')} s", "")
-        elif code in STATUSES:
-            results[name] = _build_result(STATUSES[code], output, data)
+        elif code in STATUS_BY_EXIT_CODE:
+            results[name] = _build_result(STATUS_BY_EXIT_CODE[code], output, performance_data)
         else:
-            reason = _FAILURES.get(code, f"it exited with status {code}")
-            unknown[name] = f"{reason}: {output}" if output else reason
-    return ChecksFacts(results=results, unknown=unknown)
+            reason = _FAILURE_BY_EXIT_CODE.get(code, f"it exited with status {code}")
+            unknown_reasons[name] = f"{reason}: {output}" if output else reason
+    return ChecksFacts(results=results, unknown=unknown_reasons)
 
 
-def _build_result(status: str, output: str, data: str) -> CheckResult:
+def _build_result(status: str, output: str, performance_data: str) -> CheckResult:
     return CheckResult(
-        status=status, failing=status != "ok", critical=status == "critical", output=output, metrics=_read_metrics(data)
+        status=status,
+        failing=status != "ok",
+        critical=status == "critical",
+        output=output,
+        metrics=_read_metrics(performance_data),
     )
 
 
-def _read_metrics(data: str) -> dict[str, Metric]:
+def _read_metrics(performance_data: str) -> dict[str, Metric]:
     """Malformed items and the value "U" are left out, so an expression that needs them is unknown."""
     metrics = {}
-    for quoted, plain, number, unit, rest in _METRIC.findall(data)[:MAX_METRICS]:
+    for quoted_label, plain_label, number, unit, thresholds in _METRIC.findall(performance_data)[:MAX_METRICS]:
         # The padding supplies the trailing fields of ";WARN;CRIT;MIN;MAX", which are optional.
-        _, warning, critical, minimum, maximum, *_ = f"{rest};;;;".split(";")
+        _, warning, critical, minimum, maximum, *_ = f"{thresholds};;;;".split(";")
         if (value := _read_number(number)) is not None:
-            metrics[sanitize_text(plain or quoted.replace("''", "'"))] = Metric(
+            metrics[sanitize_text(plain_label or quoted_label.replace("''", "'"))] = Metric(
                 value=value,
                 unit=sanitize_text(unit),
                 warning=sanitize_text(warning),
@@ -124,7 +128,7 @@ def _read_number(text: str) -> float | None:
     return number if math.isfinite(number) else None
 
 
-_RUN = read_script(
+_RUN_CHECKS_SCRIPT = read_script(
     __name__,
     "checks.run.sh",
     SUPERVISE_CHECK=read_script(__name__, "checks.supervise.sh", MAX_OUTPUT=MAX_OUTPUT_BYTES),
@@ -133,7 +137,7 @@ _RUN = read_script(
 PROBE = Probe(
     name="checks",
     question="What do the checks that the host's owner has declared report?",
-    script=require_tools("setsid", "stat") + READ_DECLARATIONS + _RUN,
+    script=require_tools("setsid", "stat") + READ_DECLARATIONS + _RUN_CHECKS_SCRIPT,
     parse=parse,
     facts=ChecksFacts,
     root=True,

@@ -43,9 +43,15 @@ GATHER = Gather(("pid/stat",), awk=read_script(__name__, "clock.gather.awk"))
 
 SCRIPT = read_script(__name__, "clock.query_daemon.sh")
 
-_UNREPORTED: Mapping[str, object] = {"synchronized": None, "offset": None, "stratum": None, "source": "", "leap": ""}
+_EMPTY_DAEMON_FIELDS: Mapping[str, object] = {
+    "synchronized": None,
+    "offset": None,
+    "stratum": None,
+    "source": "",
+    "leap": "",
+}
 _CHRONY_TIME = re.compile(r"(\d{1,12}\.\d{1,12}) seconds (fast|slow)")
-_PEER = re.compile(
+_NTPQ_SELECTED_PEER = re.compile(
     r"[*o](\S{1,64}) +(\S{1,64}) +(\d{1,2}) +\S{1,4} +\S{1,8} +\S{1,8} +[0-7]{1,3} +"
     r"-?[\d.]{1,12} +([-+]?[\d.]{1,12}) +[\d.]{1,12}"
 )
@@ -53,27 +59,31 @@ _PEER = re.compile(
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ClockFacts:
     """Parse the clock source and the daemon's answer. Raises ParseError."""
-    text, ahead, margin = _compare_clocks(readings[-1])
-    head, _, output = text.partition("daemon ")
-    if head and not head.startswith("clocksource "):
-        raise ParseError(f"expected the clock source, got {head[:60]!r}")
+    text, seconds_ahead, margin = _compare_clocks(readings[-1])
+    clocksource_line, _, output = text.partition("daemon ")
+    if clocksource_line and not clocksource_line.startswith("clocksource "):
+        raise ParseError(f"expected the clock source, got {clocksource_line[:60]!r}")
     daemon, _, rest = output.partition("\n")
-    clocksource = sanitize_text(head.removeprefix("clocksource ").strip(), 40)
-    reader = {"chrony": parse_chrony, "ntp": parse_ntp, "timesyncd": parse_timesyncd}.get(daemon)
-    if reader is None and daemon != "none":
+    clocksource = sanitize_text(clocksource_line.removeprefix("clocksource ").strip(), 40)
+    daemon_parser = {"chrony": parse_chrony, "ntp": parse_ntp, "timesyncd": parse_timesyncd}.get(daemon)
+    if daemon_parser is None and daemon != "none":
         raise ParseError(f"expected the time daemon, got {output[:60]!r}")
-    reported = reader(rest.splitlines()) if reader else _UNREPORTED
+    daemon_fields = daemon_parser(rest.splitlines()) if daemon_parser else _EMPTY_DAEMON_FIELDS
     return ClockFacts(
-        daemon="" if daemon == "none" else daemon, ahead=ahead, within=margin, clocksource=clocksource, **reported
+        daemon="" if daemon == "none" else daemon,
+        ahead=seconds_ahead,
+        within=margin,
+        clocksource=clocksource,
+        **daemon_fields,
     )
 
 
 def _compare_clocks(reading: Reading) -> tuple[str, float | None, float | None]:
     """Return the rest of the text, the host's offset from the bot's clock, and the margin of error."""
-    now, _, rest = reading.text.partition("\n")
-    if not now.startswith("now "):
+    time_line, _, rest = reading.text.partition("\n")
+    if not time_line.startswith("now "):
         return reading.text, None, None  # an old recording, without the host's time
-    host_time = parse_number(now.removeprefix("now "))
+    host_time = parse_number(time_line.removeprefix("now "))
     if reading.asked is None:
         return rest, None, None
     earliest_bot_time, latest_bot_time = reading.asked
@@ -95,10 +105,10 @@ def parse_chrony(lines: Sequence[str]) -> dict[str, object]:
             f"chronyd did not answer on its loopback port (is `cmdport 0` set?): {output}".removesuffix(": ")
         )
     synchronized = fields["Leap status"] != "Not synchronised"
-    time = _CHRONY_TIME.match(fields.get("System time", ""))
-    if time is None:
+    offset_match = _CHRONY_TIME.match(fields.get("System time", ""))
+    if offset_match is None:
         raise ParseError(f"expected the System time of chronyc, got {fields.get('System time', '')[:60]!r}")
-    seconds, direction = time.groups()
+    seconds, direction = offset_match.groups()
     offset = float(seconds) if direction == "fast" else -float(seconds)
     return {
         "synchronized": synchronized,
@@ -113,9 +123,9 @@ def parse_ntp(lines: Sequence[str]) -> dict[str, object]:
     """Parse `ntpq -pn`. The peer marked with `*` or `o` is the current source. Raises ParseError for other output."""
     if not any(line.split()[:2] == ["remote", "refid"] for line in lines):
         raise ParseError(f"expected the peers of ntpd, got {' '.join(lines)[:60]!r}")
-    peer = next((match for line in lines if (match := _PEER.match(line.strip()))), None)
+    peer = next((match for line in lines if (match := _NTPQ_SELECTED_PEER.match(line.strip()))), None)
     if peer is None:
-        return {**_UNREPORTED, "synchronized": False}
+        return {**_EMPTY_DAEMON_FIELDS, "synchronized": False}
     source, _, stratum, offset_ms = peer.groups()
     try:
         # ntpq prints the peer's clock minus the host's, in milliseconds
@@ -137,9 +147,9 @@ def parse_timesyncd(lines: Sequence[str]) -> dict[str, object]:
     Before systemd 239, only plain `timedatectl` is available, without the server or offset. Raises ParseError.
     """
     fields = _parse_fields(lines)
-    reported = fields.get("System clock synchronized", fields.get("NTP synchronized"))
-    if reported in ("yes", "no"):
-        return {**_UNREPORTED, "synchronized": reported == "yes"}
+    sync_status = fields.get("System clock synchronized", fields.get("NTP synchronized"))
+    if sync_status in ("yes", "no"):
+        return {**_EMPTY_DAEMON_FIELDS, "synchronized": sync_status == "yes"}
     if "Server" not in fields:
         raise ParseError(f"expected the state of timesyncd, got {' '.join(lines)[:60]!r}")
     synchronized = "synchronized" in lines or "Offset" in fields

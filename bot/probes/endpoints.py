@@ -21,7 +21,7 @@ MAX_LIST_BYTES = 2_000_000
 MAX_ENDPOINTS = 200_000
 """Maximum number of endpoints across all Services. Addresses and ports multiply, so this bounds the work."""
 
-MALFORMED = (TypeError, AttributeError, KeyError, ValueError, OverflowError)
+MALFORMED_OBJECT_ERRORS = (TypeError, AttributeError, KeyError, ValueError, OverflowError)
 """The exceptions that a Kubernetes object of an unexpected shape can cause."""
 
 SCRIPT = read_script(__name__, "endpoints.query_api.sh", MAX_LIST_BYTES=MAX_LIST_BYTES)
@@ -44,17 +44,17 @@ class EndpointsFacts(Facts):
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> EndpointsFacts:
     """Match endpoints with services by service name and port name. Raises ParseError."""
-    head, _, rest = readings[-1].text.partition("\n")
-    if head.startswith("unasked "):
+    status_line, _, rest = readings[-1].text.partition("\n")
+    if status_line.startswith("unasked "):
         return EndpointsFacts(
-            asked=False, why=sanitize_text(head.removeprefix("unasked "), 300), source="", services={}
+            asked=False, why=sanitize_text(status_line.removeprefix("unasked "), 300), source="", services={}
         )
-    if not head.startswith("asked "):
-        raise ParseError(f"expected a line 'asked' or 'unasked', got {head[:60]!r}")
+    if not status_line.startswith("asked "):
+        raise ParseError(f"expected a line 'asked' or 'unasked', got {status_line[:60]!r}")
     services, _, slices = rest.partition("\n")
     try:
         cluster = match_endpoints(_parse_items(services, "ServiceList"), _parse_items(slices, "EndpointSliceList"))
-    except MALFORMED as error:
+    except MALFORMED_OBJECT_ERRORS as error:
         raise ParseError(f"expected services and endpoint slices: {error}"[:200]) from None
     ipvs = _other_facts.get("ipvs")
     if isinstance(ipvs, IpvsFacts):
@@ -62,7 +62,9 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> EndpointsFa
     else:
         local_services = []
     keys = [*local_services, *(key for key in cluster.services if not key.startswith(":"))]
-    return select_services(cluster, keys).model_copy(update={"source": sanitize_text(head.removeprefix("asked "), 120)})
+    return select_services(cluster, keys).model_copy(
+        update={"source": sanitize_text(status_line.removeprefix("asked "), 120)}
+    )
 
 
 def select_services(cluster: EndpointsFacts, services: Iterable[str]) -> EndpointsFacts:
@@ -98,7 +100,7 @@ _PortKey = tuple[str, str, str, str]
 
 
 def _index_slices(slices: Iterable[Mapping[str, Any]]) -> dict[_PortKey, set[str]]:
-    """The endpoints of each Service port. Raises one of `MALFORMED`."""
+    """The endpoints of each Service port. Raises one of `MALFORMED_OBJECT_ERRORS`."""
     endpoints_by_port: dict[_PortKey, set[str]] = {}
     endpoint_count = 0
     for endpoint_slice in slices:
@@ -117,11 +119,14 @@ def _index_slices(slices: Iterable[Mapping[str, Any]]) -> dict[_PortKey, set[str
 
 
 def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapping[str, Any]]) -> EndpointsFacts:
-    """Join Services and EndpointSlices. A NodePort has a key without an address. Raises one of `MALFORMED`."""
+    """Join Services and EndpointSlices.
+
+    A NodePort has a key without an address. Raises one of `MALFORMED_OBJECT_ERRORS`.
+    """
     endpoints_by_port = _index_slices(slices)
-    by_service: dict[str, list[str]] = {}
+    endpoints_by_service: dict[str, list[str]] = {}
     names: dict[str, str] = {}
-    service_budget = MAX_ENDPOINTS
+    endpoints_left = MAX_ENDPOINTS
     for service in services:
         metadata = service["metadata"]
         spec = service["spec"]
@@ -133,15 +138,15 @@ def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapp
                 backends = endpoints_by_port.get((metadata["namespace"], metadata["name"], name, protocol), set())
                 port_number = int(port["port"] if host else port["nodePort"])
                 key = f"{host}:{port_number}/{protocol}"
-                service_budget -= len(backends) + 1
-                if service_budget < 0:
+                endpoints_left -= len(backends) + 1
+                if endpoints_left < 0:
                     raise ValueError(f"more than {MAX_ENDPOINTS} endpoints over all services")
                 # An address gets only the backends of its own family. IPv6 addresses are in brackets.
-                by_service[key] = sorted(
+                endpoints_by_service[key] = sorted(
                     backend for backend in backends if not host or backend.startswith("[") == host.startswith("[")
                 )
                 names[key] = sanitize_text(f"{metadata['namespace']}/{metadata['name']}", 130)
-    return EndpointsFacts(asked=True, why="", source="the inventory", services=by_service, names=names)
+    return EndpointsFacts(asked=True, why="", source="the inventory", services=endpoints_by_service, names=names)
 
 
 def _get_port_name(port: Mapping[str, Any]) -> tuple[str, str]:

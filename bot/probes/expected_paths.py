@@ -21,7 +21,7 @@ ATTEMPTS = 4
 """Attempts per destination. Four detect that half of the backends are down with a probability of 94%."""
 MAX_CONCURRENT = 8
 """Number of destinations that a host tests in parallel."""
-UNRESOLVED = "the name does not resolve"
+UNRESOLVED_REASON = "the name does not resolve"
 
 
 class ExpectedPath(Facts):
@@ -53,7 +53,7 @@ class ExpectedPathsFacts(Facts):
 
 
 SCRIPT = flow_attempts.DEFINE_ATTEMPT + read_script(__name__, "expected_paths.connect.sh", AT_ONCE=MAX_CONCURRENT)
-_PATH = re.compile(r"^path (\S{1,300})\n", re.MULTILINE)
+_PATH_HEADER = re.compile(r"^path (\S{1,300})\n", re.MULTILINE)
 
 
 def with_destinations(probe: Probe[Any], destinations: Iterable[tuple[str, str, int, str]]) -> Probe[Any]:
@@ -67,7 +67,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ExpectedPath
     reading = readings[-1]
     if reading.text.strip() == "unasked":
         raise NotApplicable("no expected paths are configured")
-    preamble, *sections = _PATH.split(reading.text)
+    preamble, *sections = _PATH_HEADER.split(reading.text)
     if preamble.strip() or not sections:
         raise ParseError(f"expected the attempts for each path, got {reading.text[:60]!r}")
     paths = zip(sections[::2], sections[1::2], strict=True)
@@ -78,7 +78,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ExpectedPath
 
 def _parse_path(to: str, reading: Reading, other_facts: JoinedFacts) -> ExpectedPath:
     if reading.text.strip() == "unresolved":
-        return ExpectedPath(to=to, sent=1, reached=0, failed=1, late=0, milliseconds=None, why=UNRESOLVED)
+        return ExpectedPath(to=to, sent=1, reached=0, failed=1, late=0, milliseconds=None, why=UNRESOLVED_REASON)
     attempts = flow_attempts.parse([reading], other_facts).attempts
     durations = [attempt.milliseconds for attempt in attempts if attempt.outcome in REACHED_OUTCOMES]
     failures = [

@@ -40,15 +40,15 @@ _REPLY = re.compile(r"reply ([0-9a-f]{2}(?::[0-9a-f]{2}){5})")
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowArpFacts:
     """Parse the replies. Raises ParseError, NoEvidence without a tool, or NotApplicable if nothing was sent."""
-    first, *lines = readings[-1].text.strip().splitlines() or [""]
-    if first == "unasked":
+    status_line, *lines = readings[-1].text.strip().splitlines() or [""]
+    if status_line == "unasked":
         raise NotApplicable("no ARP request was asked for")
-    if first == "no link":
+    if status_line == "no link":
         raise NotApplicable("the address is not on an Ethernet link of this namespace")
-    if first == "no tool":
+    if status_line == "no tool":
         raise NoEvidence("sending an ARP request needs root, python3 and packet sockets on the host")
     replies = [_REPLY.fullmatch(line) for line in lines]
-    if first != "sent" or not all(replies):
+    if status_line != "sent" or not all(replies):
         raise ParseError(f"expected ARP replies, got {readings[-1].text[:60]!r}")
     return FlowArpFacts(replies=[reply[1] for reply in replies if reply])
 

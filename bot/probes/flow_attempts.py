@@ -145,9 +145,11 @@ DEFINE_ATTEMPT = f"attempt() {{\n{SCRIPT}}}\n"
 _OUTCOME = r"answered|connected|sent|closed|mute|refused|unreachable|silent|no-port|forbidden|E[A-Z0-9]{2,15}|\?"
 _TIME = r"\d{1,6}(?:\.\d+)?"
 _DETAIL = rf"(?P<wait>{_TIME})|(?P<closed_by>fin|declined)|-"
-_LINE = re.compile(rf"try (\d{{1,3}}) ({_OUTCOME}) ({_TIME}) (\S{{1,60}})(?: (\d{{1,5}}))?(?: (?:{_DETAIL}))?")
-_LARGE_RESULTS = {"passed": "passed", "too-big": "passed", "lost": "lost", "swallowed": "lost", "-": ""}
-_LARGE = re.compile(rf"^large (\d{{1,5}}) ({'|'.join(_LARGE_RESULTS)})(?:\nlearned (\d{{1,5}}))?\n?", re.MULTILINE)
+_ATTEMPT_LINE = re.compile(rf"try (\d{{1,3}}) ({_OUTCOME}) ({_TIME}) (\S{{1,60}})(?: (\d{{1,5}}))?(?: (?:{_DETAIL}))?")
+_LARGE_PACKET_RESULTS = {"passed": "passed", "too-big": "passed", "lost": "lost", "swallowed": "lost", "-": ""}
+_LARGE_PACKET_LINE = re.compile(
+    rf"^large (\d{{1,5}}) ({'|'.join(_LARGE_PACKET_RESULTS)})(?:\nlearned (\d{{1,5}}))?\n?", re.MULTILINE
+)
 
 
 def with_handshakes_only(probe: Probe[Any]) -> Probe[Any]:
@@ -162,16 +164,18 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowAttempt
         raise NotApplicable("no connection test was requested")
     if text.strip() == "no tool":
         raise NoEvidence("testing a connection needs python3, or bash and timeout, on the host")
-    large = _LARGE.search(text)
-    matches = [_LINE.fullmatch(line) for line in _LARGE.sub("", text).splitlines()]
+    large_packet_match = _LARGE_PACKET_LINE.search(text)
+    matches = [_ATTEMPT_LINE.fullmatch(line) for line in _LARGE_PACKET_LINE.sub("", text).splitlines()]
     if not matches or not all(matches):
         raise ParseError(f"expected the result of each attempt, got {text[:60]!r}")
     rows = sorted((row for row in matches if row), key=lambda row: int(row[1]))
-    largest_bytes, large_result, learned_mtu = large.groups(default="0") if large else ("0", "-", "0")
+    largest_bytes, large_result, learned_mtu = (
+        large_packet_match.groups(default="0") if large_packet_match else ("0", "-", "0")
+    )
     return FlowAttemptsFacts(
         attempts=[_build_attempt(row) for row in rows],
         largest=int(largest_bytes),
-        large=_LARGE_RESULTS[large_result],
+        large=_LARGE_PACKET_RESULTS[large_result],
         large_data_lost=large_result == "swallowed",
         too_big=large_result == "too-big",
         learned_mtu=int(learned_mtu),

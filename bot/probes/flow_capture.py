@@ -105,22 +105,26 @@ _FAILURE_REASONS = {
 _PACKET = re.compile(
     r"packet (\d{1,10}) (\d{1,20}) (\d) (\d{1,5}) (\d{1,5}) ([0-9a-f]{2,64}|-) ((?:[0-9a-f]{2}){1,256}) (\S{1,60})"
 )
-_END = re.compile(r"end (\d{1,10}) (\d{1,20}) (\d{1,20}) (\d{1,20}) (\d{1,10})")
+_CAPTURE_END_LINE = re.compile(r"end (\d{1,10}) (\d{1,20}) (\d{1,20}) (\d{1,20}) (\d{1,10})")
 
 
 def build_capture_probe(
     pids: Iterable[int], protocol: str, legs: Iterable[packet_filter.Leg], hops: Iterable[str]
 ) -> Probe[Any]:
     """The probe that captures these connections and next hops, in the network namespaces of `pids`."""
-    lists = {"pids": pids, "protocol": [protocol], "legs": chain(*legs), "hops": hops}
-    return with_parameters(PROBE, **{f"capture_{name}": " ".join(map(str, words)) for name, words in lists.items()})
+    words_by_parameter = {"pids": pids, "protocol": [protocol], "legs": chain(*legs), "hops": hops}
+    return with_parameters(
+        PROBE, **{f"capture_{name}": " ".join(map(str, words)) for name, words in words_by_parameter.items()}
+    )
 
 
 def with_filters(probe: Probe[Any], pids: Iterable[int], filters: Sequence[Sequence[Sequence[int]]]) -> Probe[Any]:
     """The probe with ready-made filters for all packets and for rare ones. The gate refuses it."""
-    all_packets, rare_packets = (" ".join(str(number) for item in code for number in item) for code in filters)
+    all_packets_filter, rare_packets_filter = (
+        " ".join(str(number) for item in code for number in item) for code in filters
+    )
     return with_parameters(
-        probe, capture_pids=" ".join(map(str, pids)), capture_filters=f"{all_packets};{rare_packets}"
+        probe, capture_pids=" ".join(map(str, pids)), capture_filters=f"{all_packets_filter};{rare_packets_filter}"
     )
 
 
@@ -139,9 +143,9 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowCapture
             raise NoEvidence(f"cannot open a packet socket: {sanitize_text(line.split(maxsplit=2)[-1], 80)}")
         if packet := _PACKET.fullmatch(line):
             packets.append(_parse_packet(packet))
-        elif end := _END.fullmatch(line):
-            pid, started, busy, ended, missed = map(int, end.groups())
-            spans.append(CaptureSpan(pid=pid, begun=started, busy=busy, ended=ended, missed=missed))
+        elif end_match := _CAPTURE_END_LINE.fullmatch(line):
+            pid, start_ns, narrowed_ns, end_ns, missed_packets = map(int, end_match.groups())
+            spans.append(CaptureSpan(pid=pid, begun=start_ns, busy=narrowed_ns, ended=end_ns, missed=missed_packets))
         elif line.startswith("clock "):
             clock = line.removeprefix("clock ")
         else:

@@ -148,7 +148,7 @@ SCRIPT = ENTER_FLOW + require_tools("ip") + RESOLVE + read_script(__name__, "flo
 _ROW_KINDS = frozenset(
     {"family", "link", "address", "route", "rule", "neighbor", "socket", "sysctl", "resolver", "unread", "read", "fdb"}
 )
-_DISCARDING = ("blackhole", "unreachable", "prohibit")
+_DISCARD_TYPES = ("blackhole", "unreachable", "prohibit")
 _ADDRESS = re.compile(r"\d+: (\S+) +inet6? (\S+)(?: peer \S+)? .*?scope global")
 _PLAIN_RULE = re.compile(r"\d+:\s+from \S+(?: to \S+)? (?:lookup \S+|blackhole|unreachable|prohibit)(?: proto \S+)?")
 
@@ -158,30 +158,32 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowConfigF
     text = readings[-1].text
     if text.strip() == "unasked":
         raise NotApplicable("no connection was specified")
-    rows: dict[str, list[str]] = defaultdict(list)
+    rows_by_kind: dict[str, list[str]] = defaultdict(list)
     for line in text.splitlines():
         word, _, rest = line.partition(" ")
         if word not in _ROW_KINDS or not rest.strip():
             raise ParseError(f"expected a link, address or route, got {line[:60]!r}")
-        rows[word].append(rest.strip())
-    if not rows["link"]:
+        rows_by_kind[word].append(rest.strip())
+    if not rows_by_kind["link"]:
         raise ParseError("the output contains no interface")
-    default = "::/0" if rows["family"] == ["6"] else "0.0.0.0/0"
-    addresses = _parse_addresses(rows["address"])
-    servers, search, _ = parse_resolv_conf(rows["resolver"])
-    sockets = (row.strip("[]").partition("%")[0] for row in rows["socket"])
-    settings = (sanitize_text(row, 120).rpartition(":") for row in rows["sysctl"])
+    default_prefix = "::/0" if rows_by_kind["family"] == ["6"] else "0.0.0.0/0"
+    addresses = _parse_addresses(rows_by_kind["address"])
+    servers, search, _ = parse_resolv_conf(rows_by_kind["resolver"])
+    sockets = (row.strip("[]").partition("%")[0] for row in rows_by_kind["socket"])
+    settings = (sanitize_text(row, 120).rpartition(":") for row in rows_by_kind["sysctl"])
     return FlowConfigFacts(
-        links=[_parse_link(row, addresses) for row in rows["link"]],
-        routes=[_parse_route(row.split(), default) for row in rows["route"]],
-        rules=[_parse_rule(row) for row in rows["rule"]],
-        neighbors=[_parse_neighbor(row.split()) for row in rows["neighbor"]],
+        links=[_parse_link(row, addresses) for row in rows_by_kind["link"]],
+        routes=[_parse_route(row.split(), default_prefix) for row in rows_by_kind["route"]],
+        rules=[_parse_rule(row) for row in rows_by_kind["rule"]],
+        neighbors=[_parse_neighbor(row.split()) for row in rows_by_kind["neighbor"]],
         socket_addresses=list(filter(is_address, sockets)),
         sysctls={path: value for path, _, value in settings},
-        dns_servers=None if rows["unread"] else list(filter(is_address, servers)),
+        dns_servers=None if rows_by_kind["unread"] else list(filter(is_address, servers)),
         search=search,
-        complete=all(len(rows[word]) < MAX_ROWS for word in ("link", "address", "route", "rule")),
-        fdb=list(map(_parse_fdb_entry, rows["fdb"])) if rows["read"] and len(rows["fdb"]) < MAX_ROWS else None,
+        complete=all(len(rows_by_kind[word]) < MAX_ROWS for word in ("link", "address", "route", "rule")),
+        fdb=list(map(_parse_fdb_entry, rows_by_kind["fdb"]))
+        if rows_by_kind["read"] and len(rows_by_kind["fdb"]) < MAX_ROWS
+        else None,
     )
 
 
@@ -210,29 +212,29 @@ def _parse_link(row: str, addresses: Mapping[str, list[str]]) -> ConfiguredLink:
         up="UP" in flags,
         carrier="UP" in flags and "NO-CARRIER" not in flags,
         kind=kind[1] if kind else "",
-        mtu=_pick_number(attributes.get("mtu", "")),
+        mtu=_parse_number_or_zero(attributes.get("mtu", "")),
         mac=sanitize_text(attributes.get("link/ether", ""), 20),
         master=sanitize_text(attributes.get("master", ""), 40),
         parent=sanitize_text(header["parent"] or "", 40),
-        tunnel_local=_pick_address(attributes.get("local", "")),
-        tunnel_remote=_pick_address(attributes.get("remote", "")),
+        tunnel_local=_address_or_empty(attributes.get("local", "")),
+        tunnel_remote=_address_or_empty(attributes.get("remote", "")),
         addresses=addresses.get(header["name"], []),
-        vni=_pick_number(vni[1]) if vni else 0,
-        tunnel_port=_pick_number(attributes.get("dstport", "")),
+        vni=_parse_number_or_zero(vni[1]) if vni else 0,
+        tunnel_port=_parse_number_or_zero(attributes.get("dstport", "")),
     )
 
 
-def _parse_route(words: Sequence[str], default: str) -> ConfiguredRoute:
-    has_type = words[0] in (*_DISCARDING, "throw")
+def _parse_route(words: Sequence[str], default_prefix: str) -> ConfiguredRoute:
+    has_type = words[0] in (*_DISCARD_TYPES, "throw")
     network = " ".join(words[1:2]) if has_type else words[0]
     attributes = dict(reversed(list(pairwise(words))))
     return ConfiguredRoute(
-        network=_parse_network(default if network == "default" else network),
+        network=_parse_network(default_prefix if network == "default" else network),
         kind=words[0] if has_type else "unicast",
         table=sanitize_text(attributes.get("table", "main"), 40),
         gateways=[value for key, value in pairwise(words) if key in ("via", "inet6") and is_address(value)],
         interface="" if has_type else sanitize_text(attributes.get("dev", ""), 40),
-        metric=_pick_number(attributes.get("metric", "")),
+        metric=_parse_number_or_zero(attributes.get("metric", "")),
         protocol=sanitize_text(attributes.get("proto", ""), 20),
     )
 
@@ -247,7 +249,7 @@ def _parse_rule(row: str) -> ConfiguredRule:
     return ConfiguredRule(
         text=sanitize_text(" ".join(words), 120),
         table=sanitize_text(attributes.get("lookup", ""), 40),
-        action=next((word for word in words if word in _DISCARDING), ""),
+        action=next((word for word in words if word in _DISCARD_TYPES), ""),
         source=prefixes.get("from", ""),
         destination=prefixes.get("to", ""),
         conditional=_PLAIN_RULE.fullmatch(row) is None,
@@ -275,12 +277,12 @@ def _parse_fdb_entry(row: str) -> FdbEntry:
     return FdbEntry(
         mac=sanitize_text(mac, 20),
         interface=sanitize_text(interface, 40),
-        remote=_pick_address(attributes.get("dst", "")),
+        remote=_address_or_empty(attributes.get("dst", "")),
         overrides="vni" in attributes or "port" in attributes,
     )
 
 
-def _pick_number(text: str) -> int:
+def _parse_number_or_zero(text: str) -> int:
     return int(text) if re.fullmatch(r"[0-9]{1,10}", text) else 0
 
 
@@ -291,7 +293,7 @@ def _parse_network(text: str) -> str:
         raise ParseError(f"expected a prefix, got {text[:60]!r}") from None
 
 
-def _pick_address(text: str) -> str:
+def _address_or_empty(text: str) -> str:
     return text if is_address(text) else ""
 
 

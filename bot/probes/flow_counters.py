@@ -91,15 +91,15 @@ _QUEUE = re.compile(
     re.MULTILINE,
 )
 _RATE = re.compile(r"\b(?:rate|ceil|bandwidth) ([0-9]{1,12}(?:\.[0-9]{1,6})?)([KMGT]?)bit\b")
-_MEGABITS = {"": 1e-6, "K": 1e-3, "M": 1.0, "G": 1e3, "T": 1e6}
+_MEGABITS_BY_PREFIX = {"": 1e-6, "K": 1e-3, "M": 1.0, "G": 1e3, "T": 1e6}
 _SOCKET = re.compile(r"^socket ([0-9]{1,5}) ([0-9]{1,12})$", re.MULTILINE)
-_TCP = re.compile(r"^Tcp: ([A-Za-z ]+)\nTcp: ([0-9 -]{1,400})$", re.MULTILINE)
+_TCP_COUNTER_LINES = re.compile(r"^Tcp: ([A-Za-z ]+)\nTcp: ([0-9 -]{1,400})$", re.MULTILINE)
 
 
 def with_interfaces(probe: Probe[Any], names: Iterable[str]) -> Probe[Any]:
     """The probe with the interfaces to read. A container chooses their names, so unusual ones are left out."""
-    usable = [name for name in dict.fromkeys(names) if re.fullmatch(NAME, name)]
-    return with_parameters(probe, counted_links=" ".join(usable) or "lo")
+    valid_names = [name for name in dict.fromkeys(names) if re.fullmatch(NAME, name)]
+    return with_parameters(probe, counted_links=" ".join(valid_names) or "lo")
 
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowCountersFacts:
@@ -107,10 +107,10 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowCounter
     text = readings[-1].text
     if text.strip() == "unasked":
         raise NotApplicable("no connection was given")
-    tcp = _TCP.search(text)
-    if tcp is None:
+    tcp_match = _TCP_COUNTER_LINES.search(text)
+    if tcp_match is None:
         raise ParseError(f"expected the TCP counters, got {text[:60]!r}")
-    counter_names, counter_values = tcp.groups()
+    counter_names, counter_values = tcp_match.groups()
     resets = dict(zip(counter_names.split(), counter_values.split(), strict=False)).get("OutRsts", "")
     return FlowCountersFacts(
         links=list(_parse_links(text)),
@@ -147,7 +147,7 @@ def _parse_queue(match: re.Match[str]) -> QueueCounters:
         handle=handle,
         root=match[0].startswith("qdisc") and options.startswith("root"),
         # a class may borrow up to its `ceil`
-        rate=max((float(number) * _MEGABITS[prefix] for number, prefix in _RATE.findall(options)), default=0),
+        rate=max((float(number) * _MEGABITS_BY_PREFIX[prefix] for number, prefix in _RATE.findall(options)), default=0),
         sent=int(sent),
         packets=int(packets),
         drops=int(drops),

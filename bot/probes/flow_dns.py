@@ -67,7 +67,7 @@ _ADDRESS_LENGTHS = {1: 4, 28: 16}
 """By record type: A and AAAA."""
 _MESSAGE_BYTES = 512
 _HEADER_BYTES = 12
-_POINTER = 0xC0
+_COMPRESSION_POINTER = 0xC0
 
 _Response = tuple[str, str, list[str]]
 """The name in the question, the response code and the addresses."""
@@ -78,33 +78,33 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowDnsFact
     text = readings[-1].text
     if text.strip() == "unasked":
         raise NotApplicable("no connection was specified")
-    rows: dict[str, list[str]] = defaultdict(list)
+    rows_by_kind: dict[str, list[str]] = defaultdict(list)
     for line in filter(None, text.splitlines()):
         word, _, rest = line.partition(" ")
         if word not in _ROW_KINDS:
             raise ParseError(f"expected a DNS setting or response, got {line[:60]!r}")
-        rows[word].append(rest)
-    if not rows["asked"]:
+        rows_by_kind[word].append(rest)
+    if not rows_by_kind["asked"]:
         raise ParseError("the output contains no name")
-    name = sanitize_text(rows["asked"][0], 253)
-    servers, search, options = parse_resolv_conf(rows["resolver"])
+    name = sanitize_text(rows_by_kind["asked"][0], 253)
+    servers, search, options = parse_resolv_conf(rows_by_kind["resolver"])
     candidates = _list_candidates(name, search, options)
     responses: dict[str, list[_Response]] = defaultdict(list)
-    for row in rows["response"]:
+    for row in rows_by_kind["response"]:
         server, _, message = row.partition(" ")
         responses[server] += _parse_response(message)
     answers = {}
-    for row in rows["server"]:
+    for row in rows_by_kind["server"]:
         server, _, outcome = row.partition(" ")
         answers[server] = _summarize(require_address(server), outcome, responses[server], candidates)
     return FlowDnsFacts(
         name=name,
-        hosts_entries=[sanitize_text(row.partition(" ")[0], 60) for row in rows["hosts"]],
+        hosts_entries=[sanitize_text(row.partition(" ")[0], 60) for row in rows_by_kind["hosts"]],
         listed_servers=servers,
         search=search,
         answers=[answers[server] for server in servers[:3] or ["127.0.0.1"] if server in answers],
-        upstreams=[answers[server] for server in rows["upstream"] if server in answers],
-        addresses=[require_address(row) for row in rows["name"]],
+        upstreams=[answers[server] for server in rows_by_kind["upstream"] if server in answers],
+        addresses=[require_address(row) for row in rows_by_kind["name"]],
     )
 
 
@@ -114,30 +114,30 @@ def _list_candidates(name: str, search: Sequence[str], options: Sequence[str]) -
     for option in options:
         if match := re.fullmatch(r"ndots:([0-9]{1,2})", option):
             ndots = int(match[1])
-    searched = [f"{name}.{domain}" for domain in search if not name.endswith(".")]
-    ordered = [name, *searched] if name.count(".") >= ndots else [*searched, name]
-    return [candidate.rstrip(".").lower() for candidate in ordered]
+    qualified_names = [f"{name}.{domain}" for domain in search if not name.endswith(".")]
+    ordered_names = [name, *qualified_names] if name.count(".") >= ndots else [*qualified_names, name]
+    return [candidate.rstrip(".").lower() for candidate in ordered_names]
 
 
 def _summarize(server: str, outcome: str, responses: Sequence[_Response], candidates: Sequence[str]) -> DnsAnswer:
     if outcome not in _OUTCOMES:
         raise ParseError(f"expected the result of a query, got {outcome[:60]!r}")
     for candidate in candidates:
-        resolved = [address for name, _, addresses in responses if name == candidate for address in addresses]
-        if resolved:
-            ipv4_first = sorted(dict.fromkeys(resolved), key=lambda address: ":" in address)
+        resolved_addresses = [address for name, _, addresses in responses if name == candidate for address in addresses]
+        if resolved_addresses:
+            ipv4_first = sorted(dict.fromkeys(resolved_addresses), key=lambda address: ":" in address)
             return DnsAnswer(
                 server=server, outcome="answered", rcode="NOERROR", names=[candidate], addresses=ipv4_first
             )
-    codes = {name: rcode for name, rcode, _ in responses}
-    answered = [candidate for candidate in candidates if candidate in codes]
+    rcode_by_name = {name: rcode for name, rcode, _ in responses}
+    answered_names = [candidate for candidate in candidates if candidate in rcode_by_name]
     # A server that knows the search domain answers for it at once, also while it cannot reach its upstream server.
-    if not answered or (outcome == "silent" and candidates[0] not in codes):
+    if not answered_names or (outcome == "silent" and candidates[0] not in rcode_by_name):
         if outcome == "answered":
             outcome = "silent"
-        return DnsAnswer(server=server, outcome=outcome, names=answered, addresses=[])
-    rcode = codes[answered[0]]
-    names = [candidate for candidate in answered if codes[candidate] == rcode]
+        return DnsAnswer(server=server, outcome=outcome, names=answered_names, addresses=[])
+    rcode = rcode_by_name[answered_names[0]]
+    names = [candidate for candidate in answered_names if rcode_by_name[candidate] == rcode]
     return DnsAnswer(server=server, outcome="answered", rcode=rcode, names=names, addresses=[])
 
 
@@ -152,10 +152,10 @@ def _parse_response(text: str) -> Iterator[_Response]:
         for _ in range(answer_count):
             _, offset = _read_labels(message, offset)
             # After the name: type (2 bytes), class (2), TTL (4), data length (2), and the data.
-            kind = int.from_bytes(message[offset : offset + 2])
+            record_type = int.from_bytes(message[offset : offset + 2])
             length = int.from_bytes(message[offset + 8 : offset + 10])
             offset += 10 + length
-            if _ADDRESS_LENGTHS.get(kind) == length:
+            if _ADDRESS_LENGTHS.get(record_type) == length:
                 addresses.append(str(ip_address(message[offset - length : offset])))
     except (ValueError, IndexError):
         return
@@ -166,7 +166,7 @@ def _parse_response(text: str) -> Iterator[_Response]:
 def _read_labels(message: bytes, offset: int) -> tuple[list[bytes], int]:
     """The labels of a name up to a compression pointer, and the offset after it. Raises IndexError."""
     labels = []
-    while 0 < (length := message[offset]) < _POINTER:
+    while 0 < (length := message[offset]) < _COMPRESSION_POINTER:
         labels.append(message[offset + 1 : offset + 1 + length])
         offset += 1 + length
     terminator_bytes = 2 if length else 1  # a compression pointer, or the empty root label

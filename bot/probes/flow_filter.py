@@ -171,38 +171,40 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFa
         raise NotApplicable("no connection was given")
     if text == "closed":
         raise NoEvidence("reading the firewall rules requires root")
-    head, *lines = text.splitlines() or [""]
-    counts = re.fullmatch(r"lost (-?\d{1,20}) (-?\d{1,20})", head)
+    loss_line, *lines = text.splitlines() or [""]
+    counts = re.fullmatch(r"lost (-?\d{1,20}) (-?\d{1,20})", loss_line)
     if counts is None:
-        raise ParseError(f"expected what the IP layer lost, got {head[:60]!r}")
-    if failed := next((line for line in lines if line.startswith("failed ")), ""):
-        tool = sanitize_text(failed.removeprefix("failed "), 40)
+        raise ParseError(f"expected what the IP layer lost, got {loss_line[:60]!r}")
+    if failure_line := next((line for line in lines if line.startswith("failed ")), ""):
+        tool = sanitize_text(failure_line.removeprefix("failed "), 40)
         raise NoEvidence(f"the rules of {tool} cannot be read")
-    lost = int(counts[1]) + int(counts[2])
+    lost_packets = int(counts[1]) + int(counts[2])
     if not lines:
-        return _build_facts(Decision(Verdict("accept"), Verdict("accept"), source_nat=""), lost)
+        return _build_facts(Decision(Verdict("accept"), Verdict("accept"), source_nat=""), lost_packets)
     if not lines[0].startswith("flow "):
-        return FlowFilterFacts(denials=[_parse_old_denial(line) for line in lines[:MAX_RULES]], sent=0, lost=lost)
+        return FlowFilterFacts(
+            denials=[_parse_old_denial(line) for line in lines[:MAX_RULES]], sent=0, lost=lost_packets
+        )
     try:
         routes = _parse_routes(lines)
         packet = _parse_packet(lines[0], routes)
     except ValueError:
         raise ParseError(f"expected a connection and its routes, got {lines[0][:60]!r}") from None
     ruleset = parse_ruleset([line for line in lines[1:] if not line.startswith("route ")])
-    walk = PacketTraversal(ruleset, routes, routes_by_mark="marks" in lines)
-    decision = decide(walk, packet)
-    facts = _build_facts(decision, lost)
+    traversal = PacketTraversal(ruleset, routes, routes_by_mark="marks" in lines)
+    decision = decide(traversal, packet)
+    facts = _build_facts(decision, lost_packets)
     if not facts.backends and (miss := find_near_miss(ruleset, packet, routes)):
         facts = facts.model_copy(update={"near_miss": _describe_near_miss(miss)})
     # A rule that only may match can still be proven by its counter, and then gets the same advice.
     if not decision.request.denials:
         return facts
-    request, reply = find_remaining_denials(walk, packet, decision.request.denials[-1])
-    remaining = {
-        "next_denial": _describe(request) if request else None,
-        "next_reply_denial": _describe(reply) if reply else None,
+    request_denial, reply_denial = find_remaining_denials(traversal, packet, decision.request.denials[-1])
+    remaining_denials = {
+        "next_denial": _build_denial(request_denial) if request_denial else None,
+        "next_reply_denial": _build_denial(reply_denial) if reply_denial else None,
     }
-    return facts.model_copy(update=remaining)
+    return facts.model_copy(update=remaining_denials)
 
 
 def _parse_routes(lines: Sequence[str]) -> dict[Address, Route]:
@@ -211,10 +213,10 @@ def _parse_routes(lines: Sequence[str]) -> dict[Address, Route]:
     for _, text, *words in (line.split() for line in lines if line.startswith("route ")):
         address = ip_address(text)
         attributes = dict(pairwise(words))
-        earlier = routes.setdefault(address, Route("unreachable"))
+        previous_route = routes.setdefault(address, Route("unreachable"))
         if words:
             kind = words[0] if words[0] in ("local", "broadcast", "multicast") else "unicast"
-            known_source = earlier.source if earlier.interface == attributes.get("dev") else None
+            known_source = previous_route.source if previous_route.interface == attributes.get("dev") else None
             source = ip_address(attributes["src"]) if "src" in attributes else known_source
             routes[address] = Route(kind, attributes.get("dev", ""), source)
     return routes
@@ -235,11 +237,11 @@ def _parse_packet(line: str, routes: dict[Address, Route]) -> Packet:
     return Packet("ip6" if ":" in to else "ip", protocol, source, destination, int(port) or None, iif=iif)
 
 
-def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
-    request = [_describe(denial) for denial in decision.request.denials[-MAX_RULES:]]
-    reply = [_describe(denial) for denial in decision.reply.denials[-MAX_RULES:]]
-    denied = decision.request.kind in ("drop", "reject")
-    reply_denied = decision.reply.kind in ("drop", "reject")
+def _build_facts(decision: Decision, lost_packets: int) -> FlowFilterFacts:
+    request_denials = [_build_denial(denial) for denial in decision.request.denials[-MAX_RULES:]]
+    reply_denials = [_build_denial(denial) for denial in decision.reply.denials[-MAX_RULES:]]
+    is_request_denied = decision.request.kind in ("drop", "reject")
+    is_reply_denied = decision.reply.kind in ("drop", "reject")
     backends = [
         FlowBackend(
             address=str(backend.packet.destination or ""),
@@ -250,22 +252,22 @@ def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
     ]
     limits = [
         FlowRateLimit(
-            **_describe(denial, rule, rule if limit.above else denial.rule).model_dump(),
+            **_build_denial(denial, rule, rule if limit.above else denial.rule).model_dump(),
             count=limit.count,
             seconds=limit.seconds,
         )
         for rule, limit, denial in decision.rate_limits
     ]
     return FlowFilterFacts(
-        denials=[*request, *(denial for denial in reply if denial not in request)][:MAX_RULES],
+        denials=[*request_denials, *(denial for denial in reply_denials if denial not in request_denials)][:MAX_RULES],
         sent=0,
-        lost=lost,
+        lost=lost_packets,
         verdict=decision.request.kind,
-        decided_by=request[-1] if denied else None,
-        candidates=[] if denied and len(request) == 1 else request,
+        decided_by=request_denials[-1] if is_request_denied else None,
+        candidates=[] if is_request_denied and len(request_denials) == 1 else request_denials,
         reply_verdict=decision.reply.kind,
-        reply_decided_by=reply[-1] if reply_denied else None,
-        reply_candidates=[] if reply_denied and len(reply) == 1 else reply,
+        reply_decided_by=reply_denials[-1] if is_reply_denied else None,
+        reply_candidates=[] if is_reply_denied and len(reply_denials) == 1 else reply_denials,
         backends=backends,
         source_nat=None if decision.source_nat is None else sanitize_text(decision.source_nat, 80),
         untracked=decision.untracked,
@@ -274,7 +276,7 @@ def _build_facts(decision: Decision, lost: int) -> FlowFilterFacts:
     )
 
 
-def _describe(outcome: Outcome, rule: Rule | None = None, counter_rule: Rule | None = None) -> FlowDenial:
+def _build_denial(outcome: Outcome, rule: Rule | None = None, counter_rule: Rule | None = None) -> FlowDenial:
     rule = rule or outcome.rule
     assert rule is not None  # only "accept" comes without a rule
     packets = (counter_rule or rule).packets
@@ -326,7 +328,7 @@ def _parse_old_denial(line: str) -> FlowDenial:
     count, tool, table, chain, text = match.groups()
     rule = Rule(tool, table, chain, text, (), None if count == "-" else int(count))
     verdict = "reject" if "reject" in text.lower().split() else "drop"
-    return _describe(Outcome(verdict, Packet("", "", None, None, None, iif=None, oif=None), rule))
+    return _build_denial(Outcome(verdict, Packet("", "", None, None, None, iif=None, oif=None), rule))
 
 
 def subtract_counters(before: FlowFilterFacts, after: FlowFilterFacts, sent: int) -> FlowFilterFacts:
@@ -350,11 +352,11 @@ def subtract_counters(before: FlowFilterFacts, after: FlowFilterFacts, sent: int
 
 def _number_rules(rules: Iterable[_Rule]) -> Iterable[tuple[tuple[object, ...], _Rule]]:
     """Yield each rule with a key. A chain may have the same rule twice."""
-    duplicates: Counter[tuple[str, ...]] = Counter()
+    occurrences: Counter[tuple[str, ...]] = Counter()
     for rule in rules:
         key = (rule.tool, rule.table, rule.chain, rule.rule)
-        duplicates[key] += 1
-        yield (*key, duplicates[key]), rule
+        occurrences[key] += 1
+        yield (*key, occurrences[key]), rule
 
 
 PROBE = Probe(

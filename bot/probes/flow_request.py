@@ -18,7 +18,7 @@ from bot.core.visit.probe import (
 from bot.core.visit.program import with_parameters
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Bytes, Milliseconds
-from bot.core.visit.unprivileged import CANNOT_DROP, MAX_KILOBYTES
+from bot.core.visit.unprivileged import CANNOT_DROP_PRIVILEGES, MAX_MEMORY_KILOBYTES
 from bot.probes._flow import ENTER_FLOW
 from bot.probes._names import RESOLVE
 
@@ -93,7 +93,7 @@ SCRIPT = (
         __name__,
         "flow_request.request.sh",
         CLIENT=read_script(__name__, "flow_request.client.py.txt"),
-        MAX_KILOBYTES=MAX_KILOBYTES,
+        MAX_KILOBYTES=MAX_MEMORY_KILOBYTES,
         LOOKUP_SECONDS=_LOOKUP_SECONDS,
         BUDGET_SECONDS=BUDGET_SECONDS,
         MAX_BODY=MAX_BODY_BYTES,
@@ -103,17 +103,17 @@ SCRIPT = (
 _FAILURE_REASONS = {
     "no tool": "requesting a URL needs python3 on the host",
     "no modules": "requesting a URL needs the Python modules ssl and http.client on the host",
-    "no drop": f"a response is only parsed without privileges: {CANNOT_DROP}",
+    "no drop": f"a response is only parsed without privileges: {CANNOT_DROP_PRIVILEGES}",
 }
 _OUTCOME = "complete|timeout|reset|closed|tls|unverified|malformed|refused|unreachable|forbidden|failed"
-_TIME = r"(?:connect|tls|first_byte|transfer|acknowledged)=[0-9]{1,6}(?:\.[0-9])?"
-_COUNT = r"(?:status|received|rtt_us|retransmitted|out_of_order|largest|source_port)=[0-9]{1,10}"
+_TIMING_FIELD = r"(?:connect|tls|first_byte|transfer|acknowledged)=[0-9]{1,6}(?:\.[0-9])?"
+_COUNT_FIELD = r"(?:status|received|rtt_us|retransmitted|out_of_order|largest|source_port)=[0-9]{1,10}"
 _FLAG = "streaming=1|matched=[01]"
 _REQUEST = re.compile(
     rf"request ({_OUTCOME}) (connect|tls|first_byte|transfer)"
-    rf"((?: (?:{_TIME}|{_COUNT}|{_FLAG}|tls_error=[A-Z0-9_]{{1,60}}))*)"
+    rf"((?: (?:{_TIMING_FIELD}|{_COUNT_FIELD}|{_FLAG}|tls_error=[A-Z0-9_]{{1,60}}))*)"
 )
-_NUMBER = re.compile(r"(dns|certificate|exit) (-?[0-9]{1,18})")
+_NUMERIC_RESULT_LINE = re.compile(r"(dns|certificate|exit) (-?[0-9]{1,18})")
 
 
 def with_url(
@@ -147,14 +147,16 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRequest
             raise NoEvidence(_FAILURE_REASONS[line])
         if match := _REQUEST.fullmatch(line):
             requests.append(_parse_request(*match.groups()))
-        elif match := _NUMBER.fullmatch(line):
+        elif match := _NUMERIC_RESULT_LINE.fullmatch(line):
             numbers[match[1]] = int(match[2])
         else:  # the line is not quoted, because the server might have chosen it
             raise ParseError("expected the result of a request, got other output")
     if numbers.get("exit") != 0 or not requests:
         raise ParseError(f"expected the HTTP client to finish, got exit status {numbers.get('exit', 'unknown')}")
-    dns = round(numbers["dns"] / 1000, 1) if numbers.get("dns", -1) >= 0 else None  # the clock may have been set back
-    return FlowRequestFacts(requests=requests, dns=dns, certificate_error=numbers.get("certificate", 0))
+    dns_ms = (
+        round(numbers["dns"] / 1000, 1) if numbers.get("dns", -1) >= 0 else None
+    )  # the clock may have been set back
+    return FlowRequestFacts(requests=requests, dns=dns_ms, certificate_error=numbers.get("certificate", 0))
 
 
 def _parse_request(outcome: str, phase: str, pairs: str) -> Request:

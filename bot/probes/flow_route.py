@@ -217,7 +217,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
     servers: list[FlowServer] = []
     routes: dict[str, dict[str, str]] = {}
     route_lines: dict[str, str] = {}
-    general: dict[str, str] = {}
+    namespace_lines: dict[str, str] = {}
     flow_fields: list[str] = []
     name_fields: list[str] = []
     for line in text.replace("\nvirtual", "").splitlines():
@@ -228,7 +228,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
             case "link" | "neighbour" | "matched" | "remote" | "port" | "routed" | "blackhole":
                 route_lines[word] = rest
             case "default" | "bridge_filter" | "gone" | "ignores_ra" | "dataplane":
-                general[word] = rest
+                namespace_lines[word] = rest
             case "asked":
                 flow_fields = rest.split()
             case "called":
@@ -245,9 +245,9 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
         raise ParseError("the output contains no route")
     to, port, protocol, source, interface, forwards, *rp_filters = flow_fields
     answers = {word: _parse_answer(route) for word, route in routes.items()}
-    default = dict(pairwise(general.get("default", "").split()))
-    dataplane, _, pid = general.get("dataplane", "").partition(" ")
-    gateway = default.get("via", "")
+    default_route = dict(pairwise(namespace_lines.get("default", "").split()))
+    dataplane, _, pid = namespace_lines.get("dataplane", "").partition(" ")
+    gateway = default_route.get("via", "")
     return FlowRouteFacts(
         to=require_address(to) if addresses else sanitize_text(to, 60),
         port=parse_number(port),
@@ -265,10 +265,10 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
         servers=servers,
         virtual="virtual" in text.splitlines(),
         gateway=gateway if is_address(gateway) else "",
-        gateway_interface=sanitize_text(default.get("dev", ""), 40),
-        bridge_filter=sanitize_text(general.get("bridge_filter", ""), 4),
-        lost_address=require_address(general["gone"]) if "gone" in general else "",
-        ignores_ra=sanitize_text(general.get("ignores_ra", ""), 40),
+        gateway_interface=sanitize_text(default_route.get("dev", ""), 40),
+        bridge_filter=sanitize_text(namespace_lines.get("bridge_filter", ""), 4),
+        lost_address=require_address(namespace_lines["gone"]) if "gone" in namespace_lines else "",
+        ignores_ra=sanitize_text(namespace_lines.get("ignores_ra", ""), 40),
         dataplane=sanitize_text(dataplane, 20),
         bypasses_firewall=pid == "0",
     )
@@ -288,7 +288,7 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
     words = output.split()
     neighbor_words = neighbor.split()
     route_attributes = dict(pairwise(words))
-    local = words[:1] == ["local"]
+    is_local = words[:1] == ["local"]
     next_hop = route_attributes.get("inet6") or route_attributes.get("via") or next(filter(is_address, words), "")
     # Reversed, so that the first occurrence of a keyword counts.
     attributes = dict(reversed(list(pairwise(link.split()))))
@@ -298,8 +298,8 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
     tunnel_port = attributes.get("dstport", "")
     header = LINK_HEADER.match(link)
     return RouteAnswer(
-        outcome="local" if local else "sent",
-        next_hop="" if local else require_address(next_hop),
+        outcome="local" if is_local else "sent",
+        next_hop="" if is_local else require_address(next_hop),
         interface=sanitize_text(route_attributes.get("dev", ""), 40),
         source=require_address(route_attributes["src"]) if "src" in route_attributes else "",
         mtu=parse_number(mtu) if mtu.isdecimal() else 0,
@@ -315,7 +315,7 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
     )
 
 
-def _parse_port(link: str, routed: str) -> LinkPort | None:
+def _parse_port(link: str, routed_interface: str) -> LinkPort | None:
     header = LINK_HEADER.match(link)
     if header is None:
         return None
@@ -326,7 +326,7 @@ def _parse_port(link: str, routed: str) -> LinkPort | None:
         up="UP" in header["flags"].split(",") and is_forwarding,
         master=sanitize_text(attributes.get("master", ""), 40),
         hairpin=attributes.get("hairpin") == "on",
-        routed_via=sanitize_text(routed, 40),
+        routed_via=sanitize_text(routed_interface, 40),
     )
 
 

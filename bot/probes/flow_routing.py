@@ -20,7 +20,7 @@ MAX_SESSIONS = 64
 QUERY_SECONDS = 2
 # Two routers that are not the designated one stay in 2-Way, and learn each other's routes through that one.
 _UP_STATES = ("Established", "Full", "2-Way")
-_MIN_WORDS = {
+_MIN_WORDS_BY_ROW_KIND = {
     **dict.fromkeys(("running", "process", "failed", "stopped", "no-device", "router-id", "announced"), 1),
     "known": 2,
     "as": 3,
@@ -111,35 +111,37 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouting
         raise NotApplicable("no connection was specified")
     if heading != "asked":
         raise ParseError(f"expected the routing daemons, got {heading[:60]!r}")
-    rows: dict[str, list[list[str]]] = defaultdict(list)
+    rows_by_kind: dict[str, list[list[str]]] = defaultdict(list)
     for line in body.splitlines():
         kind, *words = sanitize_text(line, 200).split() or [""]
-        if kind not in _MIN_WORDS or len(words) < _MIN_WORDS[kind]:
+        if kind not in _MIN_WORDS_BY_ROW_KIND or len(words) < _MIN_WORDS_BY_ROW_KIND[kind]:
             raise ParseError(f"expected a daemon, session or route, got {line[:60]!r}")
-        rows[kind].append(words)
-    first_words = {kind: [words[0] for words in rows[kind]] for kind in _MIN_WORDS}
-    running = [daemon for daemon in first_words["running"] if daemon not in first_words["failed"]]
+        rows_by_kind[kind].append(words)
+    first_words = {kind: [words[0] for words in rows_by_kind[kind]] for kind in _MIN_WORDS_BY_ROW_KIND}
+    running_daemons = [daemon for daemon in first_words["running"] if daemon not in first_words["failed"]]
     # A stale socket makes a query fail too, so only a daemon that has answered once or has a process counts.
-    unread = [
-        daemon for daemon in dict.fromkeys(first_words["process"] + first_words["running"]) if daemon not in running
+    unread_daemons = [
+        daemon
+        for daemon in dict.fromkeys(first_words["process"] + first_words["running"])
+        if daemon not in running_daemons
     ]
     as_numbers = {
         neighbor: (parse_number(local_as), parse_number(neighbor_as))
-        for neighbor, local_as, neighbor_as, *_ in rows["as"]
+        for neighbor, local_as, neighbor_as, *_ in rows_by_kind["as"]
     }
     return FlowRoutingFacts(
-        running=running,
+        running=running_daemons,
         stopped=[daemon for daemon in first_words["stopped"] if daemon not in first_words["running"]],
         sessions=[
             _parse_session(words, first_words["announced"], as_numbers)
-            for words in rows["session"]
-            if words[0] in running
+            for words in rows_by_kind["session"]
+            if words[0] in running_daemons
         ],
-        known={daemon: prefix for daemon, prefix, *_ in rows["known"] if daemon in running},
-        unread=unread,
+        known={daemon: prefix for daemon, prefix, *_ in rows_by_kind["known"] if daemon in running_daemons},
+        unread=unread_daemons,
         router_ids=first_words["router-id"],
-        ospf_interfaces=[_parse_interface(words) for words in rows["ospf"] if words[0] in running],
-        no_device_protocol=bool(rows["no-device"]),
+        ospf_interfaces=[_parse_interface(words) for words in rows_by_kind["ospf"] if words[0] in running_daemons],
+        no_device_protocol=bool(rows_by_kind["no-device"]),
         unseen=unseen,
     )
 
@@ -157,7 +159,7 @@ def _parse_interface(words: Sequence[str]) -> OspfInterface:
 
 
 def _parse_session(
-    words: Sequence[str], announced: Sequence[str], as_numbers: Mapping[str, tuple[int, int]]
+    words: Sequence[str], announced_neighbors: Sequence[str], as_numbers: Mapping[str, tuple[int, int]]
 ) -> RoutingSession:
     daemon, protocol, neighbor, state, *error = words
     local_as, neighbor_as = as_numbers.get(neighbor, (0, 0)) if protocol == "BGP" else (0, 0)
@@ -168,7 +170,7 @@ def _parse_session(
         state=state,
         up=state in _UP_STATES,
         error="" if state in _UP_STATES else " ".join(error),
-        announced=protocol == "BGP" and neighbor in announced,
+        announced=protocol == "BGP" and neighbor in announced_neighbors,
         local_as=local_as,
         neighbor_as=neighbor_as,
     )

@@ -159,43 +159,45 @@ _UDP_TTL = re.compile(r"(?:^|\s)udp\s+17\s+(\d{1,6}) ")
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowSeenFacts:
     """Parse the listeners and conntrack entries. Raises ParseError, or NotApplicable without a connection."""
-    text, not_read = split_not_read(readings[-1].text)
+    text, not_read_reasons = split_not_read(readings[-1].text)
     if text.strip() == "unasked":
         raise NotApplicable("no connection was specified")
-    rows: dict[str, list[str]] = {word: [] for word in _ROW_KINDS}
+    rows_by_kind: dict[str, list[str]] = {word: [] for word in _ROW_KINDS}
     for line in text.splitlines():
         word, _, rest = line.partition(" ")
-        if word not in rows or not rest.strip():
+        if word not in rows_by_kind or not rest.strip():
             raise ParseError(f"expected a listener or a flow, got {line[:60]!r}")
-        rows[word].append(rest)
-    entries, limit, timeout, buckets, memory = _parse_table(next(iter(rows["table"]), "0 0 0"))
-    groups = [parse_group(row.split()) for row in rows["group"]]
-    stalled = [
+        rows_by_kind[word].append(rest)
+    entry_count, limit, udp_timeout, buckets, available_kb = _parse_conntrack_stats(
+        next(iter(rows_by_kind["table"]), "0 0 0")
+    )
+    groups = [parse_group(row.split()) for row in rows_by_kind["group"]]
+    stalled_groups = [
         group for group in groups if group.kind == "stalled" and not group.inbound and group.seconds >= _STALLED_SECONDS
     ]
-    ipv4, _, ipv6 = next(iter(rows["working"]), "0 0").partition(" ")
+    ipv4_count, _, ipv6_count = next(iter(rows_by_kind["working"]), "0 0").partition(" ")
     interface_by_table = {}
-    for row in rows["other-table"]:
+    for row in rows_by_kind["other-table"]:
         table, _, interface = sanitize_text(row, 80).partition(" ")
         interface_by_table[table] = interface
     return FlowSeenFacts(
-        listeners=[_parse_listener(row) for row in rows["listen"]],
-        tracked=[_parse_conntrack_entry(row, timeout) for row in rows["tracked"]]
-        + [_parse_ipvs_connection(row.split()) for row in rows["balanced"]],
-        entries=entries,
+        listeners=[_parse_listener(row) for row in rows_by_kind["listen"]],
+        tracked=[_parse_conntrack_entry(row, udp_timeout) for row in rows_by_kind["tracked"]]
+        + [_parse_ipvs_connection(row.split()) for row in rows_by_kind["balanced"]],
+        entries=entry_count,
         limit=limit,
         buckets=buckets,
-        mem_available=memory * 1024,
-        why_untracked=sanitize_text("; ".join(rows["untracked"]), 120),
+        mem_available=available_kb * 1024,
+        why_untracked=sanitize_text("; ".join(rows_by_kind["untracked"]), 120),
         half_open=sum(group.size for group in groups if group.kind == "half-open"),
-        served=sum(map(parse_number, rows["served"])),
-        stalled=sum(group.size for group in stalled),
-        idle=min((group.idle for group in stalled), default=0.0),
-        names=[_parse_name(row) for row in rows["name"]],
-        wireguard=[_parse_peer(row) for row in rows["wireguard"]],
+        served=sum(map(parse_number, rows_by_kind["served"])),
+        stalled=sum(group.size for group in stalled_groups),
+        idle=min((group.idle for group in stalled_groups), default=0.0),
+        names=[_parse_name(row) for row in rows_by_kind["name"]],
+        wireguard=[_parse_peer(row) for row in rows_by_kind["wireguard"]],
         other_tables=interface_by_table,
-        only_ipv4_works=parse_number(ipv4) > 0 and parse_number(ipv6) == 0,
-        not_read="; ".join(not_read),
+        only_ipv4_works=parse_number(ipv4_count) > 0 and parse_number(ipv6_count) == 0,
+        not_read="; ".join(not_read_reasons),
     )
 
 
@@ -205,7 +207,7 @@ def _parse_name(row: str) -> ConfiguredName:
     return ConfiguredName(found_in=found_in, name=name, addresses=[parse_ip(item) for item in addresses.split()])
 
 
-def _parse_table(text: str) -> list[int]:
+def _parse_conntrack_stats(text: str) -> list[int]:
     """Conntrack's count, limit, UDP timeout and buckets, and available kB. Old recordings have only three."""
     words = text.split()
     if not 3 <= len(words) <= _TABLE_FIELD_COUNT:  # noqa: PLR2004
@@ -217,11 +219,14 @@ def _parse_table(text: str) -> list[int]:
 def _parse_peer(line: str) -> WireGuardPeer:
     try:
         interface, key, *ranges = line.split()
-        allowed = [str(ipaddress.ip_network(other, strict=False)) for other in ranges if other != "(none)"]
+        allowed_networks = [str(ipaddress.ip_network(cidr, strict=False)) for cidr in ranges if cidr != "(none)"]
     except ValueError:
         raise ParseError(f"expected a WireGuard peer, got {line[:60]!r}") from None
     return WireGuardPeer(
-        interface=sanitize_text(interface, 15), key=sanitize_text(key, 44), local=not ranges, allowed_ips=allowed
+        interface=sanitize_text(interface, 15),
+        key=sanitize_text(key, 44),
+        local=not ranges,
+        allowed_ips=allowed_networks,
     )
 
 
@@ -240,8 +245,8 @@ def _parse_listener(line: str) -> FlowListener:
     )
 
 
-def _parse_conntrack_entry(line: str, timeout: int) -> TrackedFlow:
-    """`timeout` is the conntrack timeout of an unreplied UDP flow."""
+def _parse_conntrack_entry(line: str, udp_timeout: int) -> TrackedFlow:
+    """`udp_timeout` is the conntrack timeout of an unreplied UDP flow."""
     match _TUPLES.findall(line):
         case [(source, _, source_port), (server, client, port)]:
             state = _STATE.search(line.partition("src=")[0])
@@ -255,7 +260,7 @@ def _parse_conntrack_entry(line: str, timeout: int) -> TrackedFlow:
                 server=parse_ip(server),
                 server_port=int(port),
                 client=parse_ip(client),
-                idle=max(0, timeout - int(ttl[1])) if ttl and not answered else 0,
+                idle=max(0, udp_timeout - int(ttl[1])) if ttl and not answered else 0,
             )
     raise ParseError(f"expected a conntrack entry, got {line[:60]!r}")
 

@@ -77,9 +77,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ForwardingFa
     """Parse `in NAMESPACE` lines, each followed by addresses and settings. Raises ParseError."""
     require_evidence(other_facts, "netns")
     require_evidence(other_facts, "routes")
-    text, inaccessible = split_inaccessible(readings[-1].text)
+    text, inaccessible_netns = split_inaccessible(readings[-1].text)
     _pids, body = split_netns(text)
-    if not body.strip() and not inaccessible:
+    if not body.strip() and not inaccessible_netns:
         return ForwardingFacts(routers={})
     labels = label_namespaces(other_facts)
     sections = split_by_namespace(body, "a namespace")
@@ -90,43 +90,53 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ForwardingFa
             for inode, lines in sections.items()
             if lines.strip()
         },
-        unseen=explain_inaccessible("the forwarding settings", inaccessible, labels),
+        unseen=explain_inaccessible("the forwarding settings", inaccessible_netns, labels),
     )
 
 
 def _build_router(inode: str, lines: str, labels: Mapping[str, str], other_facts: JoinedFacts) -> Router:
-    interfaces, forwards = _parse_namespace(inode, lines)
+    interface_by_address, forwarding_by_interface = _parse_namespace(inode, lines)
     label = labels[inode]
     routes = other_facts.get("routes")
     links = other_facts.get("links")
-    tables = routes.namespaces if isinstance(routes, RoutesFacts) else {}
-    others = {labels[other]: table for other, table in tables.items() if other != inode}
-    others.pop("host", None)  # the host is never a guest, even if a namespace has its gateway's address
+    routes_by_netns = routes.namespaces if isinstance(routes, RoutesFacts) else {}
+    guest_routes_by_label = {labels[other]: table for other, table in routes_by_netns.items() if other != inode}
+    guest_routes_by_label.pop("host", None)  # the host is never a guest, even if a namespace has its gateway's address
     if label == "host" and isinstance(links, LinksFacts) and not any(map(_may_lead_to_guest, links.links)):
-        others = {}  # anybody can name this host as the gateway of an isolated namespace
-    ip_forward = forwards["4", "all"]
-    closed = [name for (family, name), enabled in forwards.items() if family == "4" and ip_forward and not enabled]
-    gateways = [route.gateway for table in others.values() for route in (*table.default4, *table.default6)]
-    needed = {interfaces[gateway] for gateway in gateways if gateway in interfaces}
-    if inode in tables:
-        needed |= {route.interface for route in tables[inode].default4}
+        guest_routes_by_label = {}  # anybody can name this host as the gateway of an isolated namespace
+    ip_forward = forwarding_by_interface["4", "all"]
+    non_forwarding_interfaces = [
+        name
+        for (family, name), enabled in forwarding_by_interface.items()
+        if family == "4" and ip_forward and not enabled
+    ]
+    gateways = [
+        route.gateway for table in guest_routes_by_label.values() for route in (*table.default4, *table.default6)
+    ]
+    needed_interfaces = {interface_by_address[gateway] for gateway in gateways if gateway in interface_by_address}
+    if inode in routes_by_netns:
+        needed_interfaces |= {route.interface for route in routes_by_netns[inode].default4}
     if label == "host" and isinstance(links, LinksFacts):
-        needed |= {link.name for link in links.links if link.kind not in _NIC_KINDS}
-    gateway4_by_guest = {name: table.default4[0].gateway for name, table in others.items() if table.default4}
-    gateway6_by_guest = {name: table.default6[0].gateway for name, table in others.items() if table.default6}
+        needed_interfaces |= {link.name for link in links.links if link.kind not in _NIC_KINDS}
+    gateway4_by_guest = {
+        name: table.default4[0].gateway for name, table in guest_routes_by_label.items() if table.default4
+    }
+    gateway6_by_guest = {
+        name: table.default6[0].gateway for name, table in guest_routes_by_label.items() if table.default6
+    }
     guests4 = [
         name
         for name, gateway in gateway4_by_guest.items()
-        if gateway in interfaces or (label == "host" and gateway.startswith(LINK_LOCAL))
+        if gateway in interface_by_address or (label == "host" and gateway.startswith(LINK_LOCAL))
     ]
-    guests6 = [name for name, gateway in gateway6_by_guest.items() if gateway in interfaces]
+    guests6 = [name for name, gateway in gateway6_by_guest.items() if gateway in interface_by_address]
     return Router(
         netns_label=label,
         forwards4=ip_forward,
-        forwards6=forwards.get(("6", "all")),
-        closed=sorted(closed)[:MAX_LISTED],
-        in_the_way=sorted(needed.intersection(closed))[:MAX_LISTED],
-        addresses=[address for address, name in interfaces.items() if name != "lo"][:MAX_LISTED],
+        forwards6=forwarding_by_interface.get(("6", "all")),
+        closed=sorted(non_forwarding_interfaces)[:MAX_LISTED],
+        in_the_way=sorted(needed_interfaces.intersection(non_forwarding_interfaces))[:MAX_LISTED],
+        addresses=[address for address, name in interface_by_address.items() if name != "lo"][:MAX_LISTED],
         guests4=sorted(guests4)[:MAX_LISTED],
         guests6=sorted(guests6)[:MAX_LISTED],
     )
@@ -139,22 +149,22 @@ def _may_lead_to_guest(link: Link) -> bool:
 
 def _parse_namespace(inode: str, lines: str) -> tuple[dict[str, str], dict[tuple[str, str], bool]]:
     """Return the interface of each address, and whether packets are forwarded, by family and interface."""
-    interfaces: dict[str, str] = {}
-    forwards: dict[tuple[str, str], bool] = {}
+    interface_by_address: dict[str, str] = {}
+    forwarding_by_interface: dict[tuple[str, str], bool] = {}
     for line in filter(str.strip, lines.splitlines()):
         if setting := _SETTING.fullmatch(line):
             family, name, value = setting.groups()
             if name not in ("default", "lo"):
-                forwards[family, sanitize_text(name, 64)] = value != "0"
+                forwarding_by_interface[family, sanitize_text(name, 64)] = value != "0"
         elif row := parse_address_row(line):
             interface, cidr = row
             address, _, _ = cidr.partition("/")
-            interfaces[address] = sanitize_text(interface, 64)
+            interface_by_address[address] = sanitize_text(interface, 64)
         else:
             raise ParseError(f"expected an address or a setting, got {line[:60]!r}")
-    if ("4", "all") not in forwards:
+    if ("4", "all") not in forwarding_by_interface:
         raise ParseError(f"no ip_forward in namespace {inode}")
-    return interfaces, forwards
+    return interface_by_address, forwarding_by_interface
 
 
 PROBE = Probe(

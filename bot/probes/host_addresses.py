@@ -43,22 +43,22 @@ _IPV6_HEX_LENGTH = 32
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> HostAddressesFacts:
     """Parse the IP and MAC addresses. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    pids, body = split_netns(readings[-1].text)
+    netns_by_pid, body = split_netns(readings[-1].text)
     # The added newline makes the separator match even if there are no address rows.
-    rows, separator, interfaces = f"\n{body}".partition("\n\n")
+    rows, separator, interface_rows = f"\n{body}".partition("\n\n")
     if not separator:
         raise ParseError(f"expected addresses and interfaces, got {body[:60]!r}")
     namespaces = get_namespaces(other_facts)
     labels = label_namespaces(other_facts)
-    addresses: dict[str, dict[str, None]] = {inode: {} for inode in pids.values()}
+    addresses: dict[str, dict[str, None]] = {inode: {} for inode in netns_by_pid.values()}
     for pid, _, line in parse_process_lines(row for row in rows.splitlines() if row):
-        addresses[get_namespace_id(pids, pid)][_parse_address(line.strip())] = None
+        addresses[get_namespace_id(netns_by_pid, pid)][_parse_address(line.strip())] = None
     # The lowest pid can be that of rootless Podman's port forwarder, which does not see the container's files.
     container_pids = {
         (container.netns, container.label): container.pid for container in get_engines(other_facts).containers
     }
     addressed_namespaces = {}
-    for pid, inode in pids.items():
+    for pid, inode in netns_by_pid.items():
         is_host = inode in namespaces and namespaces[inode].host
         addressed_namespaces[inode] = AddressedNamespace(
             label=labels[inode],
@@ -66,7 +66,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> HostAddresse
             addresses=list(addresses[inode])[:_MAX_ADDRESSES],
         )
     mac_by_interface = {}
-    for line in interfaces.splitlines():
+    for line in interface_rows.splitlines():
         name, _, mac = line.partition(" ")
         if mac.strip("0:"):
             mac_by_interface[sanitize_text(name, 40)] = sanitize_text(mac, 60)

@@ -58,37 +58,37 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> IdentityFac
     """Parse `key=value` lines. Raises ParseError when a key that every Linux has is missing."""
     reading = readings[-1]
     values: dict[str, str] = {}
-    cpus = 0
+    cpu_count = 0
     for line in reading.text.splitlines():
         key, _, value = line.partition("=")
         if line.startswith("btime "):
             values["btime"] = line.removeprefix("btime ")
         elif _CPU.match(line):
-            cpus += 1
+            cpu_count += 1
         elif key in _KEYS:
             values[key] = value
         else:
             raise ParseError(f"expected key=value, got {line[:60]!r}")
     require_keys(values, "kernel", "boot_id", "hostname", "machine", "btime", "page_size", "uid")
     page_size = parse_number(values["page_size"])
-    if page_size <= 0 or cpus <= 0:
-        raise ParseError(f"expected a page size and CPUs, got page size {page_size} and {cpus} CPUs")
+    if page_size <= 0 or cpu_count <= 0:
+        raise ParseError(f"expected a page size and CPUs, got page size {page_size} and {cpu_count} CPUs")
 
-    def text(key: str) -> str:
+    def get_text(key: str) -> str:
         return sanitize_text(values.get(key, "").strip().strip("\"'"))
 
     return IdentityFacts(
-        kernel=text("kernel"),
-        boot_id=text("boot_id"),
-        os_id=text("ID"),
-        os_name=text("PRETTY_NAME"),
-        os_version=text("VERSION_ID"),
-        hostname=text("hostname"),
-        machine=text("machine"),
+        kernel=get_text("kernel"),
+        boot_id=get_text("boot_id"),
+        os_id=get_text("ID"),
+        os_name=get_text("PRETTY_NAME"),
+        os_version=get_text("VERSION_ID"),
+        hostname=get_text("hostname"),
+        machine=get_text("machine"),
         uptime=reading.uptime,
         epoch=parse_number(values["btime"]) + reading.uptime,
         page_size=page_size,
-        cpus=cpus,
+        cpus=cpu_count,
         uid=parse_number(values["uid"]),
     )
 

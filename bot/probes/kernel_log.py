@@ -58,7 +58,7 @@ class KernelLogFacts(Facts):
 
 _DEV = r"(?P<device>[^\s:,()]{1,32})"
 
-KINDS: Mapping[str, str] = {
+PATTERN_BY_KIND: Mapping[str, str] = {
     "tcp-out-of-memory": r"TCP: out of memory",
     "orphans": r"TCP: too many (?:of )?orphaned sockets",
     "tw-overflow": r"TCP: time wait bucket table overflow",
@@ -109,7 +109,7 @@ _DEVICE_NAME = re.compile(
     r"(?:^|[\s:])(?P<device>[A-Za-z][\w.@-]{0,31}):? +(?:NETDEV WATCHDOG|NIC Link|Link is|link |Detected|hw csum|"
     r"Found a Tx|tx_timeout|The number of lost|\(slave|IPv6 duplicate)"
 )
-_SLAVE = re.compile(r"\(slave (?P<device>[^()\s]{1,32})\)|for (?:active )?interface (?P<other>[^\s,]{1,32})")
+_BOND_MEMBER = re.compile(r"\(slave (?P<device>[^()\s]{1,32})\)|for (?:active )?interface (?P<other>[^\s,]{1,32})")
 _DRIVER = re.compile(r"^(?P<driver>[a-z][\w-]{1,20}) [\da-f]{4}:[\da-f]{2}:[\da-f]{2}\.\d ")
 
 
@@ -117,13 +117,13 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> KernelLogFa
     """Parse the source and its first line, then rows of count, first time, last time and text. Raises ParseError."""
     reading = readings[-1]
     require_logs(reading.text)
-    head, _, body = reading.text.partition("\n")
-    source, _, oldest = head.partition(" ")
+    source_line, _, body = reading.text.partition("\n")
+    source, _, oldest_line = source_line.partition(" ")
     if source == "container":
         raise NotApplicable("a container has no kernel log of its own")
     if source not in ("dmesg", "journal"):
-        raise ParseError(f"expected dmesg or journal and its first line, got {head[:60]!r}")
-    first_timestamp = _TIME.search(oldest[:200])
+        raise ParseError(f"expected dmesg or journal and its first line, got {source_line[:60]!r}")
+    first_timestamp = _TIME.search(oldest_line[:200])
     events: dict[tuple[object, ...], KernelEvent] = {}
     for line in body.splitlines():
         row = _ROW.fullmatch(line)
@@ -156,9 +156,9 @@ def _compute_age(reading: Reading, timestamp: str) -> float | None:
 
 
 def classify_line(text: str) -> KernelEvent | None:
-    """Return the event that a log line describes, with count 1 and no age; None when no pattern of `KINDS` matches."""
+    """Return the event that a log line describes, with count 1 and no age; None when no pattern matches."""
     text = text[:400]
-    for kind, pattern in KINDS.items():
+    for kind, pattern in PATTERN_BY_KIND.items():
         if match := re.search(pattern, text):
             return _build_event(kind, match.groupdict(), text)
     return None
@@ -166,7 +166,7 @@ def classify_line(text: str) -> KernelEvent | None:
 
 def _find_device(kind: str, text: str) -> str:
     """The interface that a message is about. For a bond's link messages, that is the member."""
-    if kind.startswith("link-") and (member := _SLAVE.search(text)):
+    if kind.startswith("link-") and (member := _BOND_MEMBER.search(text)):
         return member["device"] or member["other"]
     match = _DEVICE_NAME.search(text)
     return match["device"] if match else ""
@@ -177,21 +177,21 @@ def _find_driver(text: str) -> str:
     return match["driver"] if match else ""
 
 
-def _build_event(kind: str, parts: Mapping[str, str | None], text: str) -> KernelEvent:
-    device = parts.get("device") or _find_device(kind, text)
-    driver = parts.get("driver") or _find_driver(text)
+def _build_event(kind: str, match_groups: Mapping[str, str | None], text: str) -> KernelEvent:
+    device = match_groups.get("device") or _find_device(kind, text)
+    driver = match_groups.get("driver") or _find_driver(text)
     default_table = "arp_cache" if kind == "neighbour-overflow" else ""
-    table = parts.get("table") or default_table
-    netns = parts.get("netns")
-    queue = parts.get("queue")
+    table = match_groups.get("table") or default_table
+    netns = match_groups.get("netns")
+    queue = match_groups.get("queue")
     return KernelEvent(
         kind=kind,
         device=sanitize_text(device, 32),
         driver=sanitize_text(driver, 40),
         queue=int(queue) if queue else None,
         table=f"{table} in {netns}" if netns else table,
-        port=sanitize_text(parts.get("port") or "", 60),
-        subject=sanitize_text(parts.get("subject") or parts.get("other") or "", 100),
+        port=sanitize_text(match_groups.get("port") or "", 60),
+        subject=sanitize_text(match_groups.get("subject") or match_groups.get("other") or "", 100),
         count=1,
         first_seconds_ago=None,
         last_seconds_ago=None,

@@ -131,55 +131,59 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KernelTables
     first = readings[0]
     last = readings[-1]
     seconds = elapsed_seconds(readings)
-    text, idle = split_idle(last.text)
-    before = _parse_reading(first.text)
-    after = _parse_reading(text)
-    conntrack = {inode: f"{pid}/stat/nf_conntrack" for pid, inode in after.pids.items()}
+    text, idle_netns = split_idle(last.text)
+    first_tables = _parse_reading(first.text)
+    last_tables = _parse_reading(text)
+    conntrack_path_by_netns = {inode: f"{pid}/stat/nf_conntrack" for pid, inode in last_tables.netns_by_pid.items()}
     # An idle namespace is not read again, so its first rows still apply.
-    after.rows |= {path: before.rows[path] for path in map(conntrack.get, idle) if path and path in before.rows}
+    last_tables.rows |= {
+        path: first_tables.rows[path]
+        for path in map(conntrack_path_by_netns.get, idle_netns)
+        if path and path in first_tables.rows
+    }
     tables = {
-        path: compare_tables(parse_table(before.rows[path]), parse_table(rows), seconds)
-        for path, rows in after.rows.items()
-        if path in before.rows and not path.endswith("softnet_stat")
+        path: compare_tables(parse_table(first_tables.rows[path]), parse_table(rows), seconds)
+        for path, rows in last_tables.rows.items()
+        if path in first_tables.rows and not path.endswith("softnet_stat")
     }
     neighbor_paths = {"arp": "/stat/arp_cache", "ndisc": "/stat/ndisc_cache"}
-    conntrack_tables = {inode: tables[path] for inode, path in conntrack.items() if path in tables}
+    conntrack_tables = {inode: tables[path] for inode, path in conntrack_path_by_netns.items() if path in tables}
     if not conntrack_tables:
         conntrack_tables = count_tracked_connections(other_facts)
     backlogs = []
-    if after.machine and before.machine:
-        backlogs = compare_backlogs(before.rows["/softnet_stat"], after.rows["/softnet_stat"])
+    if last_tables.sees_machine_tables and first_tables.sees_machine_tables:
+        backlogs = compare_backlogs(first_tables.rows["/softnet_stat"], last_tables.rows["/softnet_stat"])
     return KernelTablesFacts(
         seconds=round(seconds, 2),
-        machine=after.machine,
-        files=after.files,
+        machine=last_tables.sees_machine_tables,
+        files=last_tables.files,
         conntrack=conntrack_tables,
         neighbours={name: tables[path] for name, path in neighbor_paths.items() if path in tables},
         cpus=backlogs,
-        mem_available=after.available,
+        mem_available=last_tables.available_bytes,
     )
 
 
 @dataclass(slots=True)
 class _TablesReading:
-    pids: Mapping[int, str]
-    machine: bool = False
+    netns_by_pid: Mapping[int, str]
+    sees_machine_tables: bool = False
     rows: dict[str, list[str]] = field(default_factory=dict)
-    available: int = 0
+    available_bytes: int = 0
     files: OpenFiles | None = None
 
 
 def _parse_reading(text: str) -> _TablesReading:
-    pids, body = split_netns(text)
-    head, *lines = body.splitlines() or [""]
-    if head not in ("machine yes", "machine "):
-        raise ParseError(f"expected a line 'machine', got {head[:60]!r}")
-    reading = _TablesReading(pids, machine=head == "machine yes")
+    netns_by_pid, body = split_netns(text)
+    machine_line, *lines = body.splitlines() or [""]
+    if machine_line not in ("machine yes", "machine "):
+        raise ParseError(f"expected a line 'machine', got {machine_line[:60]!r}")
+    reading = _TablesReading(netns_by_pid, sees_machine_tables=machine_line == "machine yes")
     for line in lines:
         path, colon, row = line.partition(":")
         if colon and path == "MemAvailable":
             kilobytes, *_ = row.split() or [""]
-            reading.available = parse_number(kilobytes) * 1024
+            reading.available_bytes = parse_number(kilobytes) * 1024
         elif colon and path == _FILE_NR:
             reading.files = parse_open_files(row)
         elif colon and (match := _TABLE.fullmatch(path)):
@@ -187,7 +191,7 @@ def _parse_reading(text: str) -> _TablesReading:
             reading.rows.setdefault(f"{pid}/{file_name}", []).append(row)
         else:
             raise ParseError(f"expected a row of a kernel table, got {line[:60]!r}")
-    if reading.machine:
+    if reading.sees_machine_tables:
         require_keys(reading.rows, "/softnet_stat", "/stat/arp_cache")
     return reading
 
@@ -208,10 +212,10 @@ def parse_table(lines: Iterable[str]) -> dict[str, int]:
     if names[:1] != ["entries"] or not rows:
         raise ParseError(f"expected entries and counters, got {' '.join(names)[:60]!r}")
     numbers = _parse_hexadecimals(rows, len(names))
-    size = len(names)
-    total = {name: sum(numbers[column::size]) for column, name in enumerate(names)}
-    total["entries"] = numbers[-size]
-    return total
+    column_count = len(names)
+    total_by_column = {name: sum(numbers[column::column_count]) for column, name in enumerate(names)}
+    total_by_column["entries"] = numbers[-column_count]
+    return total_by_column
 
 
 def compare_tables(before: dict[str, int], after: dict[str, int], seconds: float) -> Table:
@@ -254,23 +258,23 @@ def compare_backlogs(before: Sequence[str], after: Sequence[str]) -> list[Backlo
 def _parse_cpus(rows: Sequence[str]) -> dict[int, Sequence[int]]:
     if not rows:
         return {}
-    size = len(rows[0].split())
-    if size <= 8:  # noqa: PLR2004 - no kernel prints fewer than nine columns
+    column_count = len(rows[0].split())
+    if column_count <= 8:  # noqa: PLR2004 - no kernel prints fewer than nine columns
         raise ParseError(f"expected nine or more columns of softnet_stat, got {rows[0][:60]!r}")
-    numbers = _parse_hexadecimals(rows, size)
+    numbers = _parse_hexadecimals(rows, column_count)
     counters_by_cpu = {}
-    for row_number, offset in enumerate(range(0, len(numbers), size)):
+    for row_number, offset in enumerate(range(0, len(numbers), column_count)):
         # Kernels before 5.10 have no column with the CPU number.
-        cpu = numbers[offset + _CPU_COLUMN] if size > _CPU_COLUMN else row_number
+        cpu = numbers[offset + _CPU_COLUMN] if column_count > _CPU_COLUMN else row_number
         counters_by_cpu[cpu] = numbers[offset : offset + len(_BACKLOG_COLUMNS)]
     return counters_by_cpu
 
 
-def _parse_hexadecimals(rows: Sequence[str], size: int) -> Sequence[int]:
-    """Return the numbers of all rows as one list. Raises ParseError unless each row has `size` of them."""
+def _parse_hexadecimals(rows: Sequence[str], column_count: int) -> Sequence[int]:
+    """Return the numbers of all rows as one list. Raises ParseError unless each row has `column_count` of them."""
     for row in rows:
-        if (count := len(row.split())) != size:
-            raise ParseError(f"{count} values for {size} columns")
+        if (count := len(row.split())) != column_count:
+            raise ParseError(f"{count} values for {column_count} columns")
     return [parse_hexadecimal(word) for row in rows for word in row.split()]
 
 

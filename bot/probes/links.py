@@ -102,18 +102,18 @@ class LinksFacts(CounterFacts):
         for link in self.links:
             item = make_item_key(HOST_WIDE, link.index)
             growth = increase.items[item]
-            restated = {
+            field_updates = {
                 "delta": growth,
                 "rate": increase.compute_rates(item),
                 "carrier_flaps": growth.get("carrier_changes", 0),
                 "tx_timeouts_new": growth.get("tx_timeouts", 0),
             }
-            links.append(link.model_copy(update=restated))
+            links.append(link.model_copy(update=field_updates))
         return self.model_copy(update={"seconds": increase.seconds, "links": links})
 
 
 _SYSFS_NET = "/sys/class/net/"
-COUNTERS = tuple(
+RX_ERROR_FILES = tuple(
     f"{_SYSFS_NET}*/device/net/*/statistics/rx_{name}_errors" for name in ("missed", "over", "crc", "length")
 )
 """The counters that /proc/net/dev only reports as part of a sum."""
@@ -121,7 +121,7 @@ COUNTERS = tuple(
 GATHER = Gather(
     (
         "/proc/net/dev", f"{_SYSFS_NET}*/carrier_changes", f"{_SYSFS_NET}*/device/uevent",
-        *COUNTERS, f"{_SYSFS_NET}*/device/net/*/queues/tx-*/tx_timeout", f"{_SYSFS_NET}*/master/uevent",
+        *RX_ERROR_FILES, f"{_SYSFS_NET}*/device/net/*/queues/tx-*/tx_timeout", f"{_SYSFS_NET}*/master/uevent",
     ),
     first_sample_files=(
         f"{_SYSFS_NET}*/uevent", f"{_SYSFS_NET}*/operstate", f"{_SYSFS_NET}*/carrier",
@@ -135,7 +135,7 @@ GATHER = Gather(
 SCRIPT = FIND_RULE_SAVERS + read_script(__name__, "links.read_driver_counters.sh")
 
 _NET_DEV_PREFIX = "/proc/net/dev:"
-_CLAMP = {"mss clamped": True, "mss free": False}
+_MSS_CLAMPED_BY_LINE = {"mss clamped": True, "mss free": False}
 _FILE = re.compile(r"/sys/class/net/([^/\s]{1,60})/([\w/-]{1,60}):(.{0,200})")
 _SYMLINK = re.compile(
     r".{0,200}? /sys/class/net/([^/\s]{1,60})/(master|device/driver) -> (?:\S{0,400}/)?([^/\s]{1,60})"
@@ -152,23 +152,27 @@ _REQUIRED_FILES = ("IFINDEX", "operstate", "mtu", "flags")
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LinksFacts:
     """Compare the last reading with the first. Raises ParseError."""
     seconds = elapsed_seconds(readings)
-    before, files = _split_counters(readings[0].text)
-    after, last_files = _split_counters(readings[-1].text)
-    first = _parse_files(files)
-    last = _parse_files(last_files)
+    first_counters, first_sysfs_text = _split_counters(readings[0].text)
+    last_counters, last_sysfs_text = _split_counters(readings[-1].text)
+    first_sysfs = _parse_files(first_sysfs_text)
+    last_sysfs = _parse_files(last_sysfs_text)
     # An interface that was deleted during the visit is reported as it was in the first sample.
     links = []
-    for name, counters in before.items():
-        if not all(key in first[name].files for key in _REQUIRED_FILES):
+    for name, counters in first_counters.items():
+        if not all(key in first_sysfs[name].files for key in _REQUIRED_FILES):
             continue
-        latest_sysfs = last[name] if name in after else first[name]
-        links.append(_build_link(name, first[name], latest_sysfs, (counters, after.get(name, counters)), seconds))
+        latest_sysfs = last_sysfs[name] if name in last_counters else first_sysfs[name]
+        links.append(
+            _build_link(name, first_sysfs[name], latest_sysfs, (counters, last_counters.get(name, counters)), seconds)
+        )
     if not links:
         raise ParseError("expected at least one interface, got none")
     return LinksFacts(
         seconds=round(seconds, 2),
         links=sorted(links, key=lambda link: (not link.physical, link.index)),
-        mss_clamped=next((_CLAMP[line] for line in files.splitlines() if line in _CLAMP), None),
+        mss_clamped=next(
+            (_MSS_CLAMPED_BY_LINE[line] for line in first_sysfs_text.splitlines() if line in _MSS_CLAMPED_BY_LINE), None
+        ),
     )
 
 
@@ -193,19 +197,19 @@ def _split_counters(text: str) -> tuple[dict[str, dict[str, int]], str]:
 
 
 @dataclass(slots=True)
-class _Files:
+class _SysfsValues:
     counters: dict[str, int] = field(default_factory=dict)
     files: dict[str, str] = field(default_factory=dict)
 
 
-def _parse_files(text: str) -> defaultdict[str, _Files]:
-    by_interface: defaultdict[str, _Files] = defaultdict(_Files)
+def _parse_files(text: str) -> defaultdict[str, _SysfsValues]:
+    by_interface: defaultdict[str, _SysfsValues] = defaultdict(_SysfsValues)
     for line in text.splitlines():
         if " -> " in line and (symlink := _SYMLINK.fullmatch(line)):
             name, path, target = symlink.groups()
             by_interface[name].files[path] = target
             continue
-        if not line or line in _CLAMP:
+        if not line or line in _MSS_CLAMPED_BY_LINE:
             continue
         if (file := _FILE.fullmatch(line)) is None:
             raise ParseError(f"expected /sys/class/net/NAME/FILE:VALUE, got {line[:60]!r}")
@@ -219,36 +223,40 @@ def _parse_files(text: str) -> defaultdict[str, _Files]:
     return by_interface
 
 
-def _build_link(name: str, first: _Files, last: _Files, rows: Sequence[Mapping[str, int]], seconds: float) -> Link:
-    files = first.files
-    last_files = last.files
+def _build_link(
+    name: str, first_sysfs: _SysfsValues, last_sysfs: _SysfsValues, rows: Sequence[Mapping[str, int]], seconds: float
+) -> Link:
+    files = first_sysfs.files
+    last_files = last_sysfs.files
     flags = parse_hexadecimal(files["flags"])
-    merged = {**last_files, **files}  # recordings of 0.1.0 have driver and master in the last reading
+    merged_files = {**last_files, **files}  # recordings of 0.1.0 have driver and master in the last reading
     queues = [path for path in files if path.startswith("queues/tx-")]
     timeouts = _sum_timeouts(last_files)
     previous_timeouts = _sum_timeouts(files)
-    changes = _parse_if_present(last_files, "carrier_changes")
-    flaps = (changes or 0) - (_parse_if_present(files, "carrier_changes") or 0)
+    carrier_changes = _parse_if_present(last_files, "carrier_changes")
+    flaps = (carrier_changes or 0) - (_parse_if_present(files, "carrier_changes") or 0)
     speed = _parse_if_present(files, "speed")
     # /proc/net/dev sums several sysfs counters, and its values take precedence.
     # Unpacking its row twice also keeps its keys first.
     first_row, last_row = rows
-    previous = {**first.counters, **first_row}
-    value = {**last_row, **last.counters, **last_row}
+    previous_counters = {**first_sysfs.counters, **first_row}
+    counters = {**last_row, **last_sysfs.counters, **last_row}
     delta = {
-        key: current - previous[key] for key, current in value.items() if key in previous and current >= previous[key]
+        key: current - previous_counters[key]
+        for key, current in counters.items()
+        if key in previous_counters and current >= previous_counters[key]
     }
     return Link(
         name=sanitize_text(name, 40),
         index=parse_number(files["IFINDEX"]),
-        physical="device/driver" in merged or "speed" in files or bool(queues),
-        driver=sanitize_text(merged.get("device/driver", ""), 40),
+        physical="device/driver" in merged_files or "speed" in files or bool(queues),
+        driver=sanitize_text(merged_files.get("device/driver", ""), 40),
         kind=sanitize_text(files.get("DEVTYPE", ""), 40),
-        master=sanitize_text(merged.get("master", ""), 40),
+        master=sanitize_text(merged_files.get("master", ""), 40),
         admin_up=bool(flags & _IFF_UP),
         operstate=sanitize_text(files["operstate"], 40),
         carrier=files["carrier"] == "1" if "carrier" in files else None,
-        carrier_changes=changes,
+        carrier_changes=carrier_changes,
         carrier_flaps=max(0, flaps),
         mtu=parse_number(files["mtu"]),
         tx_queue_len=_parse_if_present(files, "tx_queue_len") or 0,
@@ -258,7 +266,7 @@ def _build_link(name: str, first: _Files, last: _Files, rows: Sequence[Mapping[s
         tx_queues=len(queues),
         tx_timeouts=timeouts,
         tx_timeouts_new=max(0, timeouts - previous_timeouts),
-        value=value,
+        value=counters,
         delta=delta,
         rate={key: round(growth / seconds, 3) for key, growth in delta.items()},
         carried_by=sanitize_text(files.get("carried_by", ""), 40),

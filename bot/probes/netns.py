@@ -107,83 +107,90 @@ _CAP_SYS_PTRACE = 1 << 19
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
     """Match each namespace with its owner. Namespaces that could not be read are `unseen`. Raises ParseError."""
-    head, _, rest = readings[-1].text.partition("\n")
-    unread, _, rest = rest.partition("\n")
-    if not head.startswith("total ") or not unread.startswith("unread"):
-        raise ParseError(f"expected the number of namespaces, got {head[:60]!r}")
-    pids, body = split_netns(rest)
+    total_line, _, rest = readings[-1].text.partition("\n")
+    unread_line, _, rest = rest.partition("\n")
+    if not total_line.startswith("total ") or not unread_line.startswith("unread"):
+        raise ParseError(f"expected the number of namespaces, got {total_line[:60]!r}")
+    netns_by_pid, body = split_netns(rest)
     unseen = []
-    total_text, _, own_text = head.removeprefix("total ").partition(" own")
-    own_netns, _, others = own_text.removeprefix(" ").partition(" ")
-    nameless = frozenset(others.split())
-    if (total := parse_number(total_text)) > len(pids):
-        unseen.append(f"{total - len(pids)} of {total} network namespaces are beyond the limit of {MAX_NETNS}")
-    counts = _count_processes(rest)
-    lines, _, logs = body.partition("\n\n")
+    total_text, _, own_text = total_line.removeprefix("total ").partition(" own")
+    own_netns, _, nameless_text = own_text.removeprefix(" ").partition(" ")
+    nameless_netns = frozenset(nameless_text.split())
+    if (total := parse_number(total_text)) > len(netns_by_pid):
+        unseen.append(f"{total - len(netns_by_pid)} of {total} network namespaces are beyond the limit of {MAX_NETNS}")
+    process_count_by_pid = _count_processes(rest)
+    lines, _, log_names = body.partition("\n\n")
     rows = lines.strip("\n").splitlines()
     self_rows = [row for row in rows if row.startswith(_SELF_PREFIXES)]
-    hidden_pids = list(_find_hidden_processes(self_rows))
-    unseen += hidden_pids
-    pinned = {mount[1] for row in self_rows if (mount := _NSFS.match(row.removeprefix(_MOUNTS)))}
+    hidden_process_reasons = list(_find_hidden_processes(self_rows))
+    unseen += hidden_process_reasons
+    mounted_netns = {mount[1] for row in self_rows if (mount := _NSFS.match(row.removeprefix(_MOUNTS)))}
     stats, cgroups, mounts = _parse_process_files(row for row in rows if not row.startswith(_SELF_PREFIXES))
-    unreadable, _, blank = unread.removeprefix("unread").partition(" hidden ")
-    hidden = [pid for pid in map(parse_number, unreadable.split()) if pid in stats and not _is_exiting(stats[pid][1])]
-    hidden += map(parse_number, blank.split())
-    if hidden:
-        unseen.append(f"the network namespace of {len(hidden)} process(es) cannot be read (pid {hidden[0]}): {DENIED}")
-    containers, pods = _parse_log_names(logs.splitlines())
+    unreadable_pids_text, _, hidden_pids_text = unread_line.removeprefix("unread").partition(" hidden ")
+    unreadable_pids = [
+        pid
+        for pid in map(parse_number, unreadable_pids_text.split())
+        if pid in stats and not _is_exiting(stats[pid][1])
+    ]
+    unreadable_pids += map(parse_number, hidden_pids_text.split())
+    if unreadable_pids:
+        unseen.append(
+            f"the network namespace of {len(unreadable_pids)} process(es) "
+            f"cannot be read (pid {unreadable_pids[0]}): {DENIED}"
+        )
+    containers, pods = _parse_log_names(log_names.splitlines())
     units = get_known_facts(other_facts, "units")
     unit_by_pid = units.of_pid if isinstance(units, UnitsFacts) else {}
     engines = get_engines(other_facts)
     labels = _index_labels(engines)
-    rootless = _index_rootless(engines)
-    standalone = [
+    rootless_memberships = _index_rootless(engines)
+    standalone_containers = [
         container
         for container in engines.containers
         if container.state == "running" and not container.find_orchestrator()
     ]
     namespaces = {}
-    for pid, inode in sorted(pids.items()):
+    for pid, inode in sorted(netns_by_pid.items()):
         if pid not in stats:
             continue  # the process exited mid-read; the next visit reads the namespace through another process
         command, fields = stats[pid]
         membership = _find_membership(cgroups.get(pid, ()), mounts.get(pid, ()))
-        host = inode == pids.get(1, own_netns)
-        if membership.uid and not membership.container and not host:
+        is_host = inode == netns_by_pid.get(1, own_netns)
+        if membership.uid and not membership.container and not is_host:
             # Rootless Podman starts its port forwarder in the namespace before the container.
-            membership = rootless.get((membership.uid, inode), membership)
-        fallback_names = (pods.get(membership.pod, membership.pod), _label(membership, labels))
+            membership = rootless_memberships.get((membership.uid, inode), membership)
+        fallback_names = (pods.get(membership.pod, membership.pod), _find_container_label(membership, labels))
         pod, container = containers.get(membership.container, fallback_names)
         unit = "" if membership.container else sanitize_text(unit_by_pid.get(str(pid), membership.unit), 128)
-        creator = None if host else _find_creator(inode, container, standalone)
-        fallback_label = f"{sanitize_text(command, 64)}[{pid}]" if inode in nameless else f"net:[{inode}]"
+        owning_container = None if is_host else _find_creator(inode, container, standalone_containers)
+        fallback_label = f"{sanitize_text(command, 64)}[{pid}]" if inode in nameless_netns else f"net:[{inode}]"
         namespaces[inode] = Namespace(
             id=inode,
-            host=host,
+            host=is_host,
             pid=pid,
             start_time=parse_start_time(fields),
             process=sanitize_text(command, 64),
-            processes=counts[pid],
+            processes=process_count_by_pid[pid],
             container=container,
             container_id=membership.container[:SHORT_ID_LENGTH],
             container_runtime=membership.runtime,
-            engine=creator.engine if creator else "",
-            compose_service=creator.service if creator else "",
+            engine=owning_container.engine if owning_container else "",
+            compose_service=owning_container.service if owning_container else "",
             pod=pod,
             unit=unit,
-            mounted=inode in pinned,
-            label="host" if host else (pod or container or unit or fallback_label),
+            mounted=inode in mounted_netns,
+            label="host" if is_host else (pod or container or unit or fallback_label),
         )
     if not namespaces:
         raise ParseError("no process with a network namespace")
     return NetnsFacts(
         namespaces=namespaces,
-        pinned=[] if nameless else sorted(pinned - namespaces.keys()),
-        nameless=sorted(nameless & namespaces.keys()),
-        hidden=hidden_pids,
+        pinned=[] if nameless_netns else sorted(mounted_netns - namespaces.keys()),
+        nameless=sorted(nameless_netns & namespaces.keys()),
+        hidden=hidden_process_reasons,
         pod_containers={container: list(names) for container, names in containers.items()},
         container_labels=labels,
-        container_engines={container.label: container.engine for container in standalone},
+        container_engines={container.label: container.engine for container in standalone_containers},
         unseen=unseen,
     )
 
@@ -225,10 +232,10 @@ def label_namespaces(other_facts: JoinedFacts) -> Mapping[str, str]:
 def label_container(membership: Membership, other_facts: JoinedFacts) -> str:
     """Return the display name of a process's container; empty if it has none."""
     facts = get_known_facts(other_facts, "netns")
-    return _label(membership, facts.container_labels if isinstance(facts, NetnsFacts) else {})
+    return _find_container_label(membership, facts.container_labels if isinstance(facts, NetnsFacts) else {})
 
 
-def _label(membership: Membership, labels: Mapping[str, str]) -> str:
+def _find_container_label(membership: Membership, labels: Mapping[str, str]) -> str:
     """Users name their own cgroups, so a process in a user's slice can only get a name from that user's engine."""
     if membership.uid:
         key = f"{membership.uid}/{membership.container}"

@@ -67,13 +67,13 @@ _ROUTE = re.compile(r"route (\S{2,50} \S{1,60}) (.{1,4000})")
 _HOP = re.compile(
     r"hop ([46]) (\S{2,50}) dev (\S{1,60})(?: .*?used (\d{1,12})/\d{1,12}/\d{1,12})?.* (FAILED|INCOMPLETE)"
 )
-_KINDS = ("unicast", "anycast", "multicast")
+_ROUTE_TYPES = ("unicast", "anycast", "multicast")
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NextHopsFacts:
     """Parse the silent next hops and the routes through them. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    text, inaccessible = split_inaccessible(readings[-1].text)
+    text, inaccessible_netns = split_inaccessible(readings[-1].text)
     _pids, body = split_netns(text)
     labels = label_namespaces(other_facts)
     hops = [
@@ -82,7 +82,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NextHopsFact
         for hop in _parse_hops(lines, inode, labels[inode])
     ]
     hops.sort(key=lambda hop: (not hop.default, hop.netns_label != "host", hop.netns_label, hop.address))
-    return NextHopsFacts(silent=hops[:MAX_LISTED], unseen=explain_inaccessible("the neighbours", inaccessible, labels))
+    return NextHopsFacts(
+        silent=hops[:MAX_LISTED], unseen=explain_inaccessible("the neighbours", inaccessible_netns, labels)
+    )
 
 
 def _parse_hops(lines: str, inode: str, label: str) -> Iterator[SilentHop]:
@@ -111,7 +113,7 @@ def _parse_hops(lines: str, inode: str, label: str) -> Iterator[SilentHop]:
 
 def _name_route(line: str) -> str:
     words = line.split()
-    destination = words[1] if words[0] in _KINDS and len(words) > 1 else words[0]
+    destination = words[1] if words[0] in _ROUTE_TYPES and len(words) > 1 else words[0]
     table = words[words.index("table") + 1] if "table" in words[:-1] else "main"
     return sanitize_text(destination if table == "main" else f"{destination} (table {table})", 80)
 

@@ -11,7 +11,7 @@ from bot.core.visit.probe import Facts, Gather, JoinedFacts, ParseError, Probe, 
 from bot.core.visit.scripts import read_script
 from bot.core.visit.units import Megabits
 from bot.probes._text import parse_optional_number
-from bot.probes.links import COUNTERS
+from bot.probes.links import RX_ERROR_FILES
 
 _SYSFS_NET = "/sys/class/net/"
 MIN_DROPS = 10
@@ -45,7 +45,7 @@ class NicsFacts(Facts):
 
 
 GATHER = Gather(
-    ("/proc/net/dev", "/proc/net/softnet_stat", *COUNTERS, f"{_SYSFS_NET}*/device/uevent"),
+    ("/proc/net/dev", "/proc/net/softnet_stat", *RX_ERROR_FILES, f"{_SYSFS_NET}*/device/uevent"),
     first_sample_files=(
         f"{_SYSFS_NET}*/device/net/*/speed",
         f"{_SYSFS_NET}*/device/net/*/duplex",
@@ -56,7 +56,7 @@ GATHER = Gather(
 
 SCRIPT = read_script(__name__, "nics.read_settings.sh")
 
-_MODE = re.compile(r"\b(\d{2,7})base\w{1,20}/(?:Full|Half)")
+_LINK_MODE = re.compile(r"\b(\d{2,7})base\w{1,20}/(?:Full|Half)")
 _FIELD = re.compile(r"\s*([A-Za-z][\w ()-]{0,60}):\s*(.{0,400})")
 _CPUS = re.compile(r"\d{1,5}(?:-\d{1,5})?(?:,\d{1,5}(?:-\d{1,5})?){0,200}")
 _MAX_CPUS = 1024
@@ -65,38 +65,38 @@ _MAX_CPUS = 1024
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> NicsFacts:
     """Parse the output of `ethtool` and the sysfs files for each NIC. Raises ParseError."""
     sections: dict[str, list[str]] = {}
-    current: list[str] | None = None
+    current_lines: list[str] | None = None
     for line in readings[-1].text.splitlines():
         if header := re.fullmatch(r"nic (\S{1,60})", line):
-            current = sections.setdefault(sanitize_text(header[1], 40), [])
-        elif current is not None:
-            current.append(line)
+            current_lines = sections.setdefault(sanitize_text(header[1], 40), [])
+        elif current_lines is not None:
+            current_lines.append(line)
         elif line:
             raise ParseError(f"expected a NIC, got {line[:60]!r}")
     return NicsFacts(nics={name: _build_nic(lines) for name, lines in sections.items()})
 
 
 def _build_nic(lines: Sequence[str]) -> Nic:
-    rings: list[str] = []
-    modes: dict[str, list[int]] = {}
+    ring_sizes: list[str] = []
+    speeds_by_heading: dict[str, list[int]] = {}
     heading = ""
-    cpus = [line.removeprefix("irq ") for line in lines if line.startswith("irq ")]
+    irq_cpu_lists = [line.removeprefix("irq ") for line in lines if line.startswith("irq ")]
     for line in lines:
         if row := _FIELD.fullmatch(line):
             heading, value = row.groups()
             if heading == "RX":
-                rings.append(value.strip())
-        modes.setdefault(heading, []).extend(int(mode[1]) for mode in _MODE.finditer(line[:400]))
+                ring_sizes.append(value.strip())
+        speeds_by_heading.setdefault(heading, []).extend(int(mode[1]) for mode in _LINK_MODE.finditer(line[:400]))
     # ethtool prints the maximum first.
-    max_ring = rings[0] if rings else ""
-    current_ring = rings[1] if len(rings) > 1 else ""
+    max_ring = ring_sizes[0] if ring_sizes else ""
+    current_ring = ring_sizes[1] if len(ring_sizes) > 1 else ""
     return Nic(
         rx_ring=parse_optional_number(current_ring) or None,
         rx_ring_max=parse_optional_number(max_ring) or None,
-        fastest=max(modes.get("Supported link modes", ()), default=None),
-        partner_fastest=max(modes.get("Link partner advertised link modes", ()), default=None),
-        interrupts=len(cpus),
-        interrupt_cpus=sorted({cpu for text in cpus for cpu in _list_cpus(text)}),
+        fastest=max(speeds_by_heading.get("Supported link modes", ()), default=None),
+        partner_fastest=max(speeds_by_heading.get("Link partner advertised link modes", ()), default=None),
+        interrupts=len(irq_cpu_lists),
+        interrupt_cpus=sorted({cpu for text in irq_cpu_lists for cpu in _list_cpus(text)}),
         rps=any(line.startswith("rps ") for line in lines),
     )
 

@@ -18,7 +18,7 @@ from typing import Self
 from pydantic import Field
 
 from bot.core.firewall.decision import parse_ruleset
-from bot.core.firewall.rules import UNKNOWN, Ruleset, find_owner, find_service, remove_unfamiliar
+from bot.core.firewall.rules import UNKNOWN_MATCH, Ruleset, find_owner, find_service, remove_unfamiliar
 from bot.core.path.internal import is_internal
 from bot.core.text import sanitize_text
 from bot.core.visit.counters import HOST_WIDE, CounterFacts, Increase, Totals, make_item_key
@@ -60,13 +60,13 @@ from bot.probes.routes import RoutesFacts
 from bot.probes.tcp_ext import TcpExtFacts
 
 MAX_LISTED = 30
-MIN_LOST = 2
+MIN_LOST_PACKETS = 2
 MIN_LOST_SINCE_BOOT = 10
 """The totals of the rules are read once this many packets have been lost since boot."""
-MAX_TOTALS = 200
+MAX_RULE_TOTALS = 200
 _SURGE_DIVISOR = 5
 """A packet per second or more is a surge if it adds a fifth to the rule's total."""
-_LOST = make_item_key(HOST_WIDE, "lost")
+_LOST_PACKETS_KEY = make_item_key(HOST_WIDE, "lost")
 
 
 class Denial(Facts):
@@ -116,8 +116,8 @@ class RuleTotal(Denial):
         return make_item_key(HOST_WIDE, self.tool, self.table, self.chain, self.rule)
 
     def restate(self, packets: int, seconds: float) -> Self:
-        before = self.packets - packets
-        surge = packets > before or (packets >= seconds and _SURGE_DIVISOR * packets > before)
+        previous_total = self.packets - packets
+        surge = packets > previous_total or (packets >= seconds and _SURGE_DIVISOR * packets > previous_total)
         return self.model_copy(update={"packets": packets, "surge": surge})
 
 
@@ -161,25 +161,25 @@ class PacketFilterFacts(CounterFacts, PartialFacts):
 
     def list_totals(self) -> Totals:
         lost = {} if self.lost_ever is None else {"packets": self.lost_ever}
-        return {_LOST: lost} | {rule.counter_key(): {"packets": rule.packets} for rule in self.totals}
+        return {_LOST_PACKETS_KEY: lost} | {rule.counter_key(): {"packets": rule.packets} for rule in self.totals}
 
     def with_increase(self, increase: Increase) -> Self:
-        lost = increase.items[_LOST].get("packets", 0)
+        lost = increase.items[_LOST_PACKETS_KEY].get("packets", 0)
         deltas = [(rule, increase.items[rule.counter_key()].get("packets", 0)) for rule in self.totals]
         # A rule that the earlier visit did not list seems to be new. It is not, if it denied more than was lost.
         denials = [rule.restate(packets, increase.seconds) for rule, packets in deltas if 0 < packets <= 2 * lost]
         denials.sort(key=lambda rule: -rule.packets)
-        restated = {"lost": lost, "seconds": increase.seconds, "denials": denials}
-        return self.model_copy(update={**restated, "blocked": [], "blocked_forwards": []})
+        field_updates = {"lost": lost, "seconds": increase.seconds, "denials": denials}
+        return self.model_copy(update={**field_updates, "blocked": [], "blocked_forwards": []})
 
 
-_BRIDGES = ("/proc/net/dev", "/sys/class/net/*/master/uevent")
+_BRIDGE_FILES = ("/proc/net/dev", "/sys/class/net/*/master/uevent")
 GATHER = Gather(
-    ("/proc/net/ip_tables_names", "/proc/net/ip6_tables_names", *_BRIDGES),
+    ("/proc/net/ip_tables_names", "/proc/net/ip6_tables_names", *_BRIDGE_FILES),
     awk=read_script(
         __name__,
         "packet_filter.gather.awk",
-        PACKET_FILTER_MIN_LOST=MIN_LOST,
+        PACKET_FILTER_MIN_LOST=MIN_LOST_PACKETS,
         PACKET_FILTER_MIN_EVER=MIN_LOST_SINCE_BOOT,
     ),
 )
@@ -196,82 +196,99 @@ SCRIPT = (
         LIST_SERVED=read_script(__name__, "packet_filter.list_served.awk", MAX_GUESTS=50),
         MAX_RULE_BYTES=150_000,
         MAX_TRACKED=5000,
-        MAX_TOTALS=MAX_TOTALS,
+        MAX_TOTALS=MAX_RULE_TOTALS,
     )
 )
 
 _DENIAL = re.compile(
     r"(?:deny|total)\t(-|\d{1,20})\t([\w-]{1,20})\t([^\t]{1,200})\t([^\t]{1,200})\t([a-z ]{0,2000})\t(.{1,4000})"
 )
-_STOPPED = re.compile(r"stopped (\d{1,20}) (tcp|udp) src=([\da-f.:]{7,39}) dst=([\da-f.:]{7,39}) sport=\d+ dport=\d+")
+_BLOCKED_FLOW_LINE = re.compile(
+    r"stopped (\d{1,20}) (tcp|udp) src=([\da-f.:]{7,39}) dst=([\da-f.:]{7,39}) sport=\d+ dport=\d+"
+)
 _SINGLE_SOURCE = re.compile(r"(?<!! )(?:-s|ip6? saddr) ([\da-f.:]+)(?:/32|/128)? ")
 _PORTS = re.compile(r"(?<!! )(?:--dports?|dport) (\d[\d,:-]*|\{[^}]*\})")
 _QUOTED = re.compile(r'"(?:[^"\\]|\\.)*+"')
-_DENYING = re.compile(r"\b(drop|reject)\b", re.IGNORECASE)
+_DENY_VERDICT = re.compile(r"\b(drop|reject)\b", re.IGNORECASE)
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilterFacts:
     """Parse what was lost, and the rules if they were read. Raises ParseError."""
     require_evidence(other_facts, "tcp_ext")
-    head, *lines = readings[-1].text.strip("\n").splitlines() or [""]
-    lost = re.fullmatch(r"lost (\d{1,20}) (\d{1,20})(?: (\S{1,64}))?", head)
-    if lost is None:
-        raise ParseError(f"expected what the IP layer lost, got {head[:60]!r}")
-    lost_count, unsent_count, lossy_bridge = lost.groups(default="")
+    loss_line, *lines = readings[-1].text.strip("\n").splitlines() or [""]
+    loss_match = re.fullmatch(r"lost (\d{1,20}) (\d{1,20})(?: (\S{1,64}))?", loss_line)
+    if loss_match is None:
+        raise ParseError(f"expected what the IP layer lost, got {loss_line[:60]!r}")
+    lost_count, unsent_count, lossy_bridge = loss_match.groups(default="")
     lost_ever, totals, lines = _split_totals(lines)
-    end = next((index for index, line in enumerate(lines) if line.startswith("rules ")), len(lines))
-    parsed = _parse_rules(lines[:end])
-    if lines and not any(line.startswith("tool ") for line in lines[:end]):
+    ruleset_start = next((index for index, line in enumerate(lines) if line.startswith("rules ")), len(lines))
+    parsed_rules = _parse_rules(lines[:ruleset_start])
+    if lines and not any(line.startswith("tool ") for line in lines[:ruleset_start]):
         raise NoEvidence("the firewall rules cannot be read: neither iptables-save nor nft is installed")
-    if parsed.unread and all(denial.packets is None for denial in parsed.denials):
-        raise NoEvidence(parsed.unread)
-    blocked: list[BlockedListener] = []
-    forwards: list[BlockedForward] = []
+    if parsed_rules.unread_reason and all(denial.packets is None for denial in parsed_rules.denials):
+        raise NoEvidence(parsed_rules.unread_reason)
+    blocked_listeners: list[BlockedListener] = []
+    blocked_forwards: list[BlockedForward] = []
     unseen: list[str] = []
-    if end < len(lines):
-        ruleset = parse_ruleset(lines[end + 1 :])
-        counter_deltas = {_denial_key(denial): denial.packets for denial in parsed.denials}
-        blocked = find_blocked_listeners(ruleset, counter_deltas, parsed.interfaces, parsed.recent, other_facts)
-        listening = parse_guest_listeners(lines[:end]) | list_host_listeners(parsed.networks, other_facts)
-        forwards = find_blocked_forwards(ruleset, counter_deltas, parsed.networks, listening)
+    if ruleset_start < len(lines):
+        ruleset = parse_ruleset(lines[ruleset_start + 1 :])
+        counter_deltas = {_denial_key(denial): denial.packets for denial in parsed_rules.denials}
+        blocked_listeners = find_blocked_listeners(
+            ruleset, counter_deltas, parsed_rules.interface_by_address, parsed_rules.recent_hits_by_client, other_facts
+        )
+        listening_targets = parse_guest_listeners(lines[:ruleset_start]) | list_host_listeners(
+            parsed_rules.networks, other_facts
+        )
+        blocked_forwards = find_blocked_forwards(ruleset, counter_deltas, parsed_rules.networks, listening_targets)
         if None in counter_deltas.values():
-            _, *families = lines[end].split()
-            parsed.denials = _drop_unreachable_denials(parsed.denials, ruleset, families)
-        neighbor_denials = list_neighbor_denials(ruleset, parsed.interfaces)
+            _, *families = lines[ruleset_start].split()
+            parsed_rules.denials = _drop_unreachable_denials(parsed_rules.denials, ruleset, families)
+        neighbor_denials = list_neighbor_denials(ruleset, parsed_rules.interface_by_address)
         if known_rules := remove_unfamiliar(ruleset):
-            parsed.denials = _mark_unfamiliar(parsed.denials, ruleset)
+            parsed_rules.denials = _mark_unfamiliar(parsed_rules.denials, ruleset)
             would_block = (
-                len(find_blocked_listeners(known_rules, counter_deltas, parsed.interfaces, parsed.recent, other_facts))
-                > len(blocked)
-                or len(find_blocked_forwards(known_rules, counter_deltas, parsed.networks, listening)) > len(forwards)
-                or len(list_neighbor_denials(known_rules, parsed.interfaces)) > len(neighbor_denials)
+                len(
+                    find_blocked_listeners(
+                        known_rules,
+                        counter_deltas,
+                        parsed_rules.interface_by_address,
+                        parsed_rules.recent_hits_by_client,
+                        other_facts,
+                    )
+                )
+                > len(blocked_listeners)
+                or len(find_blocked_forwards(known_rules, counter_deltas, parsed_rules.networks, listening_targets))
+                > len(blocked_forwards)
+                or len(list_neighbor_denials(known_rules, parsed_rules.interface_by_address)) > len(neighbor_denials)
             )
             if would_block:
                 unseen.append("traffic may be blocked, depending on rules that netdiag does not understand")
-        parsed.denials = [_mark_neighbor_discovery(denial, neighbor_denials) for denial in parsed.denials]
-    is_losing = bool(lossy_bridge) or int(lost_count) >= MIN_LOST
+        parsed_rules.denials = [_mark_neighbor_discovery(denial, neighbor_denials) for denial in parsed_rules.denials]
+    is_losing = bool(lossy_bridge) or int(lost_count) >= MIN_LOST_PACKETS
     if not is_losing:  # the rules were only read because IPv6 was receiving nothing
-        forwards = []
-        parsed.denials = [denial for denial in parsed.denials if denial.neighbor_discovery]
-    parsed.denials = [denial for denial in parsed.denials if _DENYING.search(denial.rule)]
-    parsed.denials.sort(key=lambda denial: (denial.packets is None, -(denial.packets or 0)))
-    guests = _find_guests(other_facts, parsed.interfaces)
-    unanswered, turned_away = _find_affected_guests(other_facts, parsed, guests)
+        blocked_forwards = []
+        parsed_rules.denials = [denial for denial in parsed_rules.denials if denial.neighbor_discovery]
+    parsed_rules.denials = [denial for denial in parsed_rules.denials if _DENY_VERDICT.search(denial.rule)]
+    parsed_rules.denials.sort(key=lambda denial: (denial.packets is None, -(denial.packets or 0)))
+    guests = _find_guests(other_facts, parsed_rules.interface_by_address)
+    unanswered_guests, rejected_guests = _find_affected_guests(other_facts, parsed_rules, guests)
     return PacketFilterFacts(
-        looked=bool(lines) and (is_losing or bool(parsed.denials)),
+        looked=bool(lines) and (is_losing or bool(parsed_rules.denials)),
         lost=parse_number(lost_count),
         unsent=parse_number(unsent_count),
-        seconds=parsed.seconds,
-        denials=parsed.denials[:MAX_LISTED],
-        accepts_answers=bool(parsed.stateful_families),
-        tracked=parsed.tracked,
+        seconds=parsed_rules.seconds,
+        denials=parsed_rules.denials[:MAX_LISTED],
+        accepts_answers=bool(parsed_rules.stateful_families),
+        tracked=parsed_rules.used_conntrack,
         guests=sorted(guests),
-        unanswered=sorted(unanswered)[:MAX_LISTED],
-        turned_away=sorted(turned_away)[:MAX_LISTED],
-        addresses=list(parsed.interfaces),
-        stateless=_list_stateless_families(parsed.stateful_families),
-        blocked=blocked,
-        blocked_forwards=[add_container(forward, get_engines(other_facts)) for forward in forwards[:MAX_LISTED]],
+        unanswered=sorted(unanswered_guests)[:MAX_LISTED],
+        turned_away=sorted(rejected_guests)[:MAX_LISTED],
+        addresses=list(parsed_rules.interface_by_address),
+        stateless=_list_stateless_families(parsed_rules.stateful_families),
+        blocked=blocked_listeners,
+        blocked_forwards=[
+            add_container(forward, get_engines(other_facts)) for forward in blocked_forwards[:MAX_LISTED]
+        ],
         lossy_bridge=sanitize_text(lossy_bridge, 40),
         lost_ever=lost_ever,
         totals=totals,
@@ -306,7 +323,7 @@ def _mark_neighbor_discovery(denial: Denial, neighbor_denials: Collection[RuleKe
 
 
 def _mark_unfamiliar(denials: Sequence[Denial], ruleset: Ruleset) -> list[Denial]:
-    keys = {rule_key(rule) for chain in ruleset.chains.values() for rule in chain.rules if UNKNOWN in rule.steps}
+    keys = {rule_key(rule) for chain in ruleset.chains.values() for rule in chain.rules if UNKNOWN_MATCH in rule.steps}
     return [denial.model_copy(update={"unfamiliar": _denial_key(denial) in keys}) for denial in denials]
 
 
@@ -316,11 +333,11 @@ def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], li
     rest = []
     totals: dict[str, RuleTotal] = {}
     for line in lines:
-        if ever := re.fullmatch(r"ever (\d{1,20})", line):
-            lost_ever = parse_number(ever[1])
+        if total_match := re.fullmatch(r"ever (\d{1,20})", line):
+            lost_ever = parse_number(total_match[1])
         elif not line.startswith("total\t"):
             rest.append(line)
-        elif (match := _DENIAL.fullmatch(line)) and match[1] != "-" and _DENYING.search(match[6]):
+        elif (match := _DENIAL.fullmatch(line)) and match[1] != "-" and _DENY_VERDICT.search(match[6]):
             rule = RuleTotal(**dict(_build_denial(match)))
             duplicate = totals.get(rule.counter_key())
             packets = rule.packets + (duplicate.packets if duplicate else 0)
@@ -334,51 +351,51 @@ def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], li
 class _Rules:
     """The script's output. `blocked_flows` has the namespace and protocol of each blocked connection."""
 
-    tracked: bool
+    used_conntrack: bool
     seconds: float = 0.0
     stateful_families: set[str] = field(default_factory=set)
     denials: list[Denial] = field(default_factory=list)
-    interfaces: dict[str, str] = field(default_factory=dict)
+    interface_by_address: dict[str, str] = field(default_factory=dict)
     networks: dict[Interface, str] = field(default_factory=dict)
     blocked_flows: set[tuple[str, str]] = field(default_factory=set)
-    recent: dict[str, int] = field(default_factory=dict)
-    unread: str = ""
+    recent_hits_by_client: dict[str, int] = field(default_factory=dict)
+    unread_reason: str = ""
 
 
 def _parse_rules(lines: Sequence[str]) -> _Rules:
-    parsed = _Rules(tracked="tracked" in lines)
+    parsed_rules = _Rules(used_conntrack="tracked" in lines)
     for line in lines:
         word, _, rest = line.partition(" ")
         if word == "failed":
             raise NoEvidence(f"the rules of {sanitize_text(rest, 40)} cannot be read")
         if denial := _DENIAL.fullmatch(line):
-            parsed.denials.append(_build_denial(denial))
+            parsed_rules.denials.append(_build_denial(denial))
         elif row := parse_address_row(line):
-            _add_address(parsed, *row)
+            _add_address(parsed_rules, *row)
         elif hits := re.fullmatch(r"recent ([\da-f.:]{2,39}) (\d{1,5})", line):
-            parsed.recent[hits[1]] = int(hits[2])
+            parsed_rules.recent_hits_by_client[hits[1]] = int(hits[2])
         elif word == "unread":
-            parsed.unread = sanitize_text(rest)
-        elif flow := _STOPPED.fullmatch(line):
+            parsed_rules.unread_reason = sanitize_text(rest)
+        elif flow := _BLOCKED_FLOW_LINE.fullmatch(line):
             # Traffic within one subnet is not routed by the host, which may only be bridging it.
             netns, protocol, source, destination = flow.groups()
             if _guess_subnet(source) != _guess_subnet(destination):
-                host_addresses = {ip_address(address).exploded for address in parsed.interfaces}
+                host_addresses = {ip_address(address).exploded for address in parsed_rules.interface_by_address}
                 if destination not in host_addresses:
-                    parsed.blocked_flows.add((netns, protocol))
+                    parsed_rules.blocked_flows.add((netns, protocol))
         elif word == "seconds" and re.fullmatch(r"\d{1,6}(\.\d{1,6})?", rest):
-            parsed.seconds = float(rest)
+            parsed_rules.seconds = float(rest)
         elif (fields := line.split("\t"))[0] == "answers":
-            parsed.stateful_families.add(_find_family(" ".join(fields[1:])))
+            parsed_rules.stateful_families.add(_find_family(" ".join(fields[1:])))
         elif line.strip() and word not in ("tool", "tracked", "holds", "serves"):
             raise ParseError(f"expected a firewall rule, got {line[:60]!r}")
-    return parsed
+    return parsed_rules
 
 
 def _add_address(rules: _Rules, interface: str, cidr: str) -> None:
     if interface != "lo":
         address, _, _ = cidr.partition("/")
-        rules.interfaces[address] = interface
+        rules.interface_by_address[address] = interface
         rules.networks[ip_interface(cidr)] = interface
 
 
@@ -415,27 +432,27 @@ def _find_guests(other_facts: JoinedFacts, addresses: Collection[str]) -> dict[s
 
 
 def _find_affected_guests(
-    other_facts: JoinedFacts, parsed: _Rules, guests: Mapping[str, str]
+    other_facts: JoinedFacts, parsed_rules: _Rules, guests: Mapping[str, str]
 ) -> tuple[set[str], set[str]]:
     """Return the names of the guests that get no reply, and of those that get ICMP unreachable errors."""
-    unanswered = set[str]()
-    turned_away = set[str]()
+    unanswered_guests = set[str]()
+    rejected_guests = set[str]()
     counters = other_facts.get("tcp_ext")
     if not isinstance(counters, TcpExtFacts):
-        return unanswered, turned_away
+        return unanswered_guests, rejected_guests
     for inode in guests.keys() & counters.namespaces.keys():
         deltas = Counter(counters.namespaces[inode].delta)
         if deltas["IcmpInDestUnreachs"] or deltas["Icmp6InDestUnreachs"]:
-            turned_away.add(guests[inode])
+            rejected_guests.add(guests[inode])
         # An idle UDP socket has no conntrack entry either, so the namespace must be sending and receiving nothing.
         no_replies = any(
             deltas[f"{udp}OutDatagrams"] > 1 and not deltas[f"{udp}InDatagrams"] for udp in ("Udp", "Udp6")
         )
-        may_block_tcp = not parsed.tracked or (inode, "tcp") in parsed.blocked_flows
-        may_block_udp = not parsed.tracked or (inode, "udp") in parsed.blocked_flows
+        may_block_tcp = not parsed_rules.used_conntrack or (inode, "tcp") in parsed_rules.blocked_flows
+        may_block_udp = not parsed_rules.used_conntrack or (inode, "udp") in parsed_rules.blocked_flows
         if (may_block_tcp and deltas["TCPSynRetrans"]) or (may_block_udp and no_replies):
-            unanswered.add(guests[inode])
-    return unanswered, turned_away
+            unanswered_guests.add(guests[inode])
+    return unanswered_guests, rejected_guests
 
 
 def _build_denial(match: "re.Match[str]") -> Denial:

@@ -100,7 +100,7 @@ class PortsFacts(PartialFacts):
     """Local addresses that are using at least half of the range, the highest usage first; null if not read."""
 
 
-_USABLE = read_script(__name__, "ports.usable_range.awk")
+_USABLE_RANGE_AWK = read_script(__name__, "ports.usable_range.awk")
 
 _SYSCTL_DIR = "/proc/sys/net/ipv4/"
 
@@ -114,13 +114,13 @@ GATHER = Gather(
     awk=read_script(
         __name__, "ports.gather.awk", PORTS_MIN_SOCKETS_INSIDE=MIN_NAMESPACE_SOCKETS, PORTS_MIN_SOCKETS=MIN_HOST_SOCKETS
     )
-    + _USABLE,
+    + _USABLE_RANGE_AWK,
 )
 
 SCRIPT = (
     require_tools("grep", "awk", "cat")
     + REPORT_INACCESSIBLE
-    + read_script(__name__, "ports.count_used.sh", USABLE_RANGE=_USABLE)
+    + read_script(__name__, "ports.count_used.sh", USABLE_RANGE=_USABLE_RANGE_AWK)
 )
 
 _WORD_COUNTS = {"range": (7,), "group": (6, 8), "source": (6,)}
@@ -132,16 +132,16 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PortsFacts:
     """Parse port ranges and connection groups. Raises ParseError."""
     require_evidence(other_facts, "netns")
     text, denied_pids = split_inaccessible(readings[-1].text)
-    ids, body = split_netns(text)
+    netns_by_pid, body = split_netns(text)
     labels = label_namespaces(other_facts)
     ranges: dict[str, PortRange] = {}
     groups: list[PortGroup] = []
     sources: list[SourceAddress] = []
     for line in body.splitlines():
         kind, *words = line.split(" ")
-        if len(words) not in _WORD_COUNTS.get(kind, ()) or parse_number(words[0]) not in ids:
+        if len(words) not in _WORD_COUNTS.get(kind, ()) or parse_number(words[0]) not in netns_by_pid:
             raise ParseError(f"expected a port range or a connection group, got {line[:60]!r}")
-        inode = ids[parse_number(words[0])]
+        inode = netns_by_pid[parse_number(words[0])]
         if kind == "range":
             low, high, usable, tw_reuse, timestamps, sockets = map(parse_number, words[1:])
             ranges[inode] = PortRange(
@@ -159,24 +159,24 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PortsFacts:
             groups.append(_build_group(inode, ranges[inode], words[1:]))
         else:
             sources.append(_build_source(inode, ranges[inode], words[1:]))
-    inaccessible = [ids[parse_number(pid)] for pid in denied_pids if parse_number(pid) in ids]
+    inaccessible_netns = [netns_by_pid[parse_number(pid)] for pid in denied_pids if parse_number(pid) in netns_by_pid]
     return PortsFacts(
         namespaces=ranges,
         groups=sorted(groups, key=lambda group: -group.blocked)[:MAX_LISTED],
         sources=sorted(sources, key=lambda source: -source.taken)[:MAX_LISTED],
-        unseen=explain_inaccessible("the port ranges", inaccessible, labels),
+        unseen=explain_inaccessible("the port ranges", inaccessible_netns, labels),
     )
 
 
-def _build_group(inode: str, limits: PortRange, words: Sequence[str]) -> PortGroup:
+def _build_group(inode: str, port_range: PortRange, words: Sequence[str]) -> PortGroup:
     remote, port = decode_socket(words[1])
     used, established, time_wait, *newer_counts = map(parse_number, words[2:])
     close_wait, opening = newer_counts or (0, 0)  # recordings of netdiag 0.1 lack these
-    allows_reuse = limits.tw_reuse == 1 or (limits.tw_reuse == _TW_REUSE_LOOPBACK and remote.is_loopback)
-    reusable = allows_reuse and limits.timestamps != 0
+    allows_reuse = port_range.tw_reuse == 1 or (port_range.tw_reuse == _TW_REUSE_LOOPBACK and remote.is_loopback)
+    can_reuse_time_wait = allows_reuse and port_range.timestamps != 0
     return PortGroup(
         netns=inode,
-        netns_label=limits.netns_label,
+        netns_label=port_range.netns_label,
         local=parse_address(words[0]),
         remote=format_socket(remote, port),
         used=used,
@@ -184,22 +184,22 @@ def _build_group(inode: str, limits: PortRange, words: Sequence[str]) -> PortGro
         time_wait=time_wait,
         close_wait=close_wait,
         opening=opening,
-        blocked=used - time_wait if reusable else used,
-        usable=limits.usable,
+        blocked=used - time_wait if can_reuse_time_wait else used,
+        usable=port_range.usable,
     )
 
 
-def _build_source(inode: str, limits: PortRange, words: Sequence[str]) -> SourceAddress:
+def _build_source(inode: str, port_range: PortRange, words: Sequence[str]) -> SourceAddress:
     taken, connections, destinations, time_wait = map(parse_number, words[1:])
     return SourceAddress(
         netns=inode,
-        netns_label=limits.netns_label,
+        netns_label=port_range.netns_label,
         local=parse_address(words[0]),
         taken=taken,
         connections=connections,
         destinations=destinations,
         time_wait=time_wait,
-        usable=limits.usable,
+        usable=port_range.usable,
     )
 
 

@@ -72,30 +72,30 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ProgramsFact
     """Parse one line per program, and merge those of the same unit or container. Raises ParseError."""
     require_evidence(other_facts, "netns")
     reading = readings[-1]
-    head, _, body = reading.text.partition("\n")
-    if not re.fullmatch(r"programs [1-9]\d{0,9}", head):
-        raise ParseError(f"expected the number of programs, got {head[:60]!r}")
+    count_line, _, body = reading.text.partition("\n")
+    if not re.fullmatch(r"programs [1-9]\d{0,9}", count_line):
+        raise ParseError(f"expected the number of programs, got {count_line[:60]!r}")
     rows: list[re.Match[str]] = []
-    users: dict[str, str] = {}
-    links: dict[tuple[str, str], str] = {}
+    user_by_uid: dict[str, str] = {}
+    symlink_targets: dict[tuple[str, str], str] = {}
     for line in body.split("\n"):
         if row := _PROGRAM_ROW.fullmatch(line):
             rows.append(row)
         elif user_match := _USER.fullmatch(line):
             uid, user_name = user_match.groups()
-            users[uid] = sanitize_text(user_name, 64)
+            user_by_uid[uid] = sanitize_text(user_name, 64)
         elif link := _LINK.fullmatch(line):
             pid, link_name, target = link.groups(default="")
-            links[pid, link_name] = target
+            symlink_targets[pid, link_name] = target
         elif line:
             raise ParseError(f"expected a program, got {line[:60]!r}")
     netns_facts = get_known_facts(other_facts, "netns")
     programs: dict[tuple[str, ...], Program] = {}
     for row in rows:
         process_count, pid, oldest_start, newest_start, file_limit, uid, cgroup, comm = row.groups()
-        owner = _find_owner(pid, cgroup, links, other_facts)
-        name = _complete_name(comm, links.get((pid, "exe"), ""))
-        user = uid if owner["container"] else users.get(uid, uid)
+        owner = _find_owner(pid, cgroup, symlink_targets, other_facts)
+        name = _complete_name(comm, symlink_targets.get((pid, "exe"), ""))
+        user = uid if owner["container"] else user_by_uid.get(uid, uid)
         program = Program(
             name=name,
             user=user,
@@ -108,10 +108,10 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ProgramsFact
         )
         key = (name, user, *owner.values())
         programs[key] = _join_programs(programs[key], program) if key in programs else program
-    skipped = parse_number(head.removeprefix("programs ")) - len(rows)
+    skipped_count = parse_number(count_line.removeprefix("programs ")) - len(rows)
     unseen = list(netns_facts.hidden) if isinstance(netns_facts, NetnsFacts) else []
-    if skipped > 0:
-        unseen.append(f"{skipped} programs were skipped, because the limit is {MAX_LISTED}")
+    if skipped_count > 0:
+        unseen.append(f"{skipped_count} programs were skipped, because the limit is {MAX_LISTED}")
     return ProgramsFacts(
         running=sorted(programs.values(), key=lambda program: (program.container != "", program.name, program.pid)),
         unseen=unseen,
@@ -119,22 +119,24 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ProgramsFact
 
 
 def _find_owner(
-    pid: str, cgroup: str, links: Mapping[tuple[str, str], str], other_facts: JoinedFacts
+    pid: str, cgroup: str, symlink_targets: Mapping[tuple[str, str], str], other_facts: JoinedFacts
 ) -> dict[str, str]:
     membership = parse_cgroup([cgroup])
     units = get_known_facts(other_facts, "units")
     if not membership.container and not membership.pod:
         unit = units.of_pid.get(pid, "") if isinstance(units, UnitsFacts) else ""
         return {"unit": sanitize_text(unit or membership.unit, 128), "container": "", "pod": ""}
-    inode = links.get((pid, "ns/net"), "").removeprefix("net:[").removesuffix("]")
+    inode = symlink_targets.get((pid, "ns/net"), "").removeprefix("net:[").removesuffix("]")
     names = describe_workload(inode, membership, "", other_facts)
     return {"unit": "", "container": names["container"] or "?", "pod": names["pod"]}
 
 
 def _complete_name(name: str, file: str) -> str:
     """Return the executable's name if the process name is a truncation of it."""
-    base = file.removesuffix(" (deleted)").rpartition("/")[2]
-    return sanitize_text(base if len(name) >= _COMM_LENGTH and base.startswith(name) else name, 64)
+    executable_name = file.removesuffix(" (deleted)").rpartition("/")[2]
+    return sanitize_text(
+        executable_name if len(name) >= _COMM_LENGTH and executable_name.startswith(name) else name, 64
+    )
 
 
 def _compute_age(reading: Reading, ticks: str) -> float:

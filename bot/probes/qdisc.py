@@ -26,7 +26,7 @@ from bot.probes._text import (
 from bot.probes.links import Link, LinksFacts
 from bot.probes.netns import get_namespaces, label_namespaces
 
-_NO_QUEUE = frozenset({"noqueue", "noop", "clsact", "ingress", "mq", "mqprio", "multiq"})
+_KINDS_WITHOUT_QUEUE = frozenset({"noqueue", "noop", "clsact", "ingress", "mq", "mqprio", "multiq"})
 """Kinds that hold no packets themselves. mq and similar ones repeat the sums of their children."""
 _MAX_DEPTH = 8
 """The kernel's limit for nested qdiscs. It also ends a loop of parents in hostile output."""
@@ -108,7 +108,7 @@ class QdiscFacts(CounterFacts):
 
 SCRIPT = RECORD_FUNCTIONS + read_script(__name__, "qdisc.show.sh")
 
-_HEAD = re.compile(
+_QDISC_HEADER = re.compile(
     r"qdisc (?P<kind>[\w-]{1,32}) (?P<handle>[0-9a-f]{1,8}:)(?: \[\w{1,20}\])? dev (?P<device>\S{1,60}) "
     r"(?:(?P<root>root)|parent (?P<parent>[0-9a-f:]{1,12}))?(?P<rest>.{0,600})"
 )
@@ -118,8 +118,8 @@ _SENT = re.compile(
 )
 _BACKLOG = re.compile(r"\s*backlog (?P<backlog>\d{1,20}[KMGT]?b) (?P<qlen>\d{1,12})p requeues \d{1,20}\s*")
 _LIMIT = re.compile(r"\blimit (\d{1,12})p\b")
-_DEFAULT = re.compile(r"^default_qdisc ([\w-]{1,32})$", re.MULTILINE)
-_NOISE = re.compile(r"^(?: refcnt \d{1,10})?(?: bands \d.*)?")
+_DEFAULT_QDISC_LINE = re.compile(r"^default_qdisc ([\w-]{1,32})$", re.MULTILINE)
+_IGNORED_OPTIONS = re.compile(r"^(?: refcnt \d{1,10})?(?: bands \d.*)?")
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> QdiscFacts:
@@ -128,27 +128,30 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> QdiscFacts:
     first = readings[0]
     last = readings[-1]
     seconds = elapsed_seconds(readings)
-    before = parse_qdiscs(first.text)
-    after = parse_qdiscs(last.text)
+    first_qdiscs = parse_qdiscs(first.text)
+    last_qdiscs = parse_qdiscs(last.text)
     links = get_known_facts(other_facts, "links")
     if isinstance(links, LinksFacts):
-        by_name = {link.name: link for link in links.links}
+        link_by_name = {link.name: link for link in links.links}
     else:
-        by_name = {}
+        link_by_name = {}
     qdiscs = []
-    for netns, leaves in after.items():
+    for netns, leaves in last_qdiscs.items():
         namespace = get_namespaces(other_facts).get(netns)
-        host = namespace.host if namespace is not None else netns == next(iter(after))
+        is_host = namespace.host if namespace is not None else netns == next(iter(last_qdiscs))
         label = label_namespaces(other_facts)[netns]
         for key, row in leaves.items():
-            previous = before.get(netns, {}).get(key)
+            previous = first_qdiscs.get(netns, {}).get(key)
             if previous is not None:
-                link = by_name.get(row["device"]) if host else None
-                qdiscs.append(_build_qdisc(row, previous, netns=netns, label=label, host=host, link=link))
+                link = link_by_name.get(row["device"]) if is_host else None
+                qdiscs.append(_build_qdisc(row, previous, netns=netns, label=label, is_host=is_host, link=link))
     qdiscs.sort(key=lambda queue: (-queue.qlen, queue.netns, queue.device))
-    default = _DEFAULT.search(last.text)
+    default_match = _DEFAULT_QDISC_LINE.search(last.text)
     return QdiscFacts(
-        seconds=round(seconds, 2), entered=list(after), queues=qdiscs, default_kind=default[1] if default else ""
+        seconds=round(seconds, 2),
+        entered=list(last_qdiscs),
+        queues=qdiscs,
+        default_kind=default_match[1] if default_match else "",
     )
 
 
@@ -163,15 +166,15 @@ def parse_qdiscs(text: str) -> dict[str, dict[tuple[str, str, str], Mapping[str,
 def _parse_disciplines(lines: str) -> list[dict[str, str]]:
     qdiscs: list[dict[str, str]] = []
     for line in lines.splitlines():
-        if head := _HEAD.match(line):
-            qdiscs.append(head.groupdict(""))
+        if header := _QDISC_HEADER.match(line):
+            qdiscs.append(header.groupdict(""))
         elif not qdiscs:
             if line.strip():
                 raise ParseError(f"expected a qdisc, got {line[:60]!r}")
-        elif sent := _SENT.fullmatch(line):
-            qdiscs[-1] |= sent.groupdict()
-        elif queued := _BACKLOG.fullmatch(line):
-            qdiscs[-1] |= queued.groupdict()
+        elif sent_match := _SENT.fullmatch(line):
+            qdiscs[-1] |= sent_match.groupdict()
+        elif backlog_match := _BACKLOG.fullmatch(line):
+            qdiscs[-1] |= backlog_match.groupdict()
         # other lines are statistics of one kind of qdisc
     if any("packets" not in row or "qlen" not in row for row in qdiscs):
         raise NoEvidence("tc prints no statistics on this host and may be the busybox version; install iproute2")
@@ -184,7 +187,7 @@ def _select_leaves(disciplines: Sequence[Mapping[str, str]]) -> dict[tuple[str, 
     leaves: dict[tuple[str, str, str], Mapping[str, str]] = {}
     for row in disciplines:
         has_children = row["handle"] != "0:" and (row["device"], row["handle"]) in parents
-        if row["kind"] not in _NO_QUEUE and not has_children:
+        if row["kind"] not in _KINDS_WITHOUT_QUEUE and not has_children:
             key = (row["device"], row["parent"] or "root", row["handle"])
             leaves[key] = {**row, "ancestors": _name_ancestors(row, qdisc_by_handle)}
     return leaves
@@ -208,7 +211,7 @@ def _name_ancestors(row: Mapping[str, str], qdisc_by_handle: Mapping[tuple[str, 
 
 
 def _build_qdisc(
-    row: Mapping[str, str], previous: Mapping[str, str], *, netns: str, label: str, host: bool, link: Link | None
+    row: Mapping[str, str], previous: Mapping[str, str], *, netns: str, label: str, is_host: bool, link: Link | None
 ) -> Qdisc:
     def delta(key: str) -> int:
         return max(0, parse_number(row[key]) - parse_number(previous[key]))
@@ -217,12 +220,12 @@ def _build_qdisc(
     return Qdisc(
         netns=netns,
         netns_label=label,
-        host=host,
+        host=is_host,
         device=sanitize_text(row["device"], 40),
         kind=row["kind"],
         handle=row["handle"],
         parent=row["parent"] or "root",
-        spec=sanitize_text(_NOISE.sub("", row["rest"]).strip(), 200),
+        spec=sanitize_text(_IGNORED_OPTIONS.sub("", row["rest"]).strip(), 200),
         qlen=parse_number(row["qlen"]),
         qlen_before=parse_number(previous["qlen"]),
         backlog=row["backlog"],

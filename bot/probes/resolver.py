@@ -110,44 +110,46 @@ _MAX_WORDS = 32
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ResolverFacts:
     """Parse the configuration and the responses. Raises ParseError, or NoEvidence if the host has no query tool."""
-    text, not_read = split_not_read(readings[-1].text)
+    text, not_read_reasons = split_not_read(readings[-1].text)
     if text.strip() == "conf absent":
         return ResolverFacts(configured=False, unnamed=False, servers=[], behind=[], search=[], options=[])
-    head, separator, answers = text.partition("---\n")
-    if not head.startswith("conf\n") or not separator:
+    resolv_conf, separator, answers = text.partition("---\n")
+    if not resolv_conf.startswith("conf\n") or not separator:
         raise ParseError(f"expected resolv.conf and answers, got {text[:60]!r}")
-    addresses, search, options = parse_resolv_conf(head.splitlines()[1:])
+    addresses, search, options = parse_resolv_conf(resolv_conf.splitlines()[1:])
     lines = answers.split("\n")
     if "no tool" in lines:
         raise NoEvidence("cannot query the DNS servers: the host needs nslookup, or bash with od and timeout")
     results: dict[str, re.Match[str]] = {}
-    codes: dict[tuple[str, str], int] = {}
-    upstreams: dict[str, bool] = {}
+    rcode_by_query: dict[tuple[str, str], int] = {}
+    answered_by_upstream: dict[str, bool] = {}
     for line in filter(None, lines):
         if query_match := _QUERY_LINE.fullmatch(line):
             results[query_match[1]] = query_match
         elif query_match := _EXTRA_QUERY_LINE.fullmatch(line):
             query_kind, address, flags_hex = query_match.groups()
-            codes[query_kind, address] = int(flags_hex, 16) & _RCODE_MASK
+            rcode_by_query[query_kind, address] = int(flags_hex, 16) & _RCODE_MASK
         elif query_match := _UPSTREAM_LINE.fullmatch(line):
             address, outcome = query_match.groups()
-            upstreams[sanitize_text(address, 60)] = outcome == "answered"
+            answered_by_upstream[sanitize_text(address, 60)] = outcome == "answered"
         else:
             raise ParseError(f"expected the result of each query, got {answers[:60]!r}")
-    unnamed = not addresses and bool(results)
-    servers = [_build_server(address, results.get(address), codes) for address in addresses or results]
+    lists_no_server = not addresses and bool(results)
+    servers = [_build_server(address, results.get(address), rcode_by_query) for address in addresses or results]
     valid_addresses = {address for address in addresses if _SERVER.fullmatch(address)}
     if len(results) < min(3, len(valid_addresses)):
         raise ParseError(f"expected a result for each queried server, got {len(results)} for {len(addresses)} servers")
-    forwarders = [Forwarder(address=address, answered=answered) for address, answered in sorted(upstreams.items())]
+    forwarders = [
+        Forwarder(address=address, answered=answered) for address, answered in sorted(answered_by_upstream.items())
+    ]
     return ResolverFacts(
         configured=True,
-        unnamed=unnamed,
+        unnamed=lists_no_server,
         servers=servers,
         behind=forwarders,
         search=search,
         options=options,
-        not_read="; ".join(not_read),
+        not_read="; ".join(not_read_reasons),
     )
 
 
@@ -174,7 +176,7 @@ def parse_resolv_conf(lines: Sequence[str]) -> tuple[list[str], list[str], list[
 
 
 def _build_server(
-    address: str, query_match: "re.Match[str] | None", codes: Mapping[tuple[str, str], int]
+    address: str, query_match: "re.Match[str] | None", rcode_by_query: Mapping[tuple[str, str], int]
 ) -> NameServer:
     if query_match is None:
         return NameServer(
@@ -182,7 +184,7 @@ def _build_server(
         )
     _, state, milliseconds, tries, flags_hex = query_match.groups()
     answered = milliseconds is not None
-    has_local_answer = ("cached", address) in codes or ("own", address) in codes
+    has_local_answer = ("cached", address) in rcode_by_query or ("own", address) in rcode_by_query
     if answered:
         state = "answered"
     elif state == "silent" and has_local_answer:
@@ -195,7 +197,7 @@ def _build_server(
         milliseconds=parse_number(milliseconds) if answered else None,
         tries=parse_number(tries) if answered else 0,
         rcode=int(flags_hex, 16) & _RCODE_MASK if answered and flags_hex != "-" else None,
-        own=codes.get(("own", address)) in _RESOLVED_RCODES,
+        own=rcode_by_query.get(("own", address)) in _RESOLVED_RCODES,
     )
 
 

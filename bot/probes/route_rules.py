@@ -55,19 +55,23 @@ _TABLE = re.compile(r"(\S{1,60}) (\d{1,9})")
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> RouteRulesFacts:
     """Parse the rules, table sizes and addresses of each address family. Raises ParseError."""
-    ipv4, _, ipv6 = readings[-1].text.strip("\n").partition("\nipv6\n")
-    if ipv4 == "one network":
+    ipv4_text, _, ipv6_text = readings[-1].text.strip("\n").partition("\nipv6\n")
+    if ipv4_text == "one network":
         return RouteRulesFacts(read=False, rules=[])
-    if not ipv4:
+    if not ipv4_text:
         raise ParseError("no rules")
-    return RouteRulesFacts(read=True, rules=[*_parse_rules(ipv4, "ipv4"), *_parse_rules(ipv6, "ipv6")][:MAX_LISTED])
+    return RouteRulesFacts(
+        read=True, rules=[*_parse_rules(ipv4_text, "ipv4"), *_parse_rules(ipv6_text, "ipv6")][:MAX_LISTED]
+    )
 
 
 def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
     rules, _, rest = text.partition("\n\n")
-    tables = {match[1]: parse_number(match[2]) for line in rest.splitlines() if (match := _TABLE.fullmatch(line))}
+    route_count_by_table = {
+        match[1]: parse_number(match[2]) for line in rest.splitlines() if (match := _TABLE.fullmatch(line))
+    }
     address_rows = filter(None, map(parse_address_row, rest.splitlines()))
-    interfaces = {cidr.partition("/")[0]: interface for interface, cidr in address_rows}
+    interface_by_address = {cidr.partition("/")[0]: interface for interface, cidr in address_rows}
     default_count = None if "incomplete" in rest.splitlines() else 0
     for line in rules.splitlines():
         if (match := _RULE.fullmatch(line)) is None:
@@ -81,13 +85,13 @@ def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
                 priority=parse_number(priority),
                 selector=sanitize_text(selector, 200),
                 table=sanitize_text(table, 60),
-                routes=tables.get(table, default_count),
-                interface=sanitize_text(_find_interface(selector, interfaces), 60),
+                routes=route_count_by_table.get(table, default_count),
+                interface=sanitize_text(_find_interface(selector, interface_by_address), 60),
                 family=family,
             )
 
 
-def _find_interface(selector: str, interfaces: dict[str, str]) -> str:
+def _find_interface(selector: str, interface_by_address: dict[str, str]) -> str:
     source = re.match(r"from (?!all\b)(\S+)", selector)  # a negated rule starts with "not"
     if source is None:
         return ""
@@ -95,7 +99,9 @@ def _find_interface(selector: str, interfaces: dict[str, str]) -> str:
         network = ip_network(source[1], strict=False)
     except ValueError:
         raise ParseError(f"expected a network, got {source[1][:60]!r}") from None
-    return next((name for address, name in interfaces.items() if name != "lo" and ip_address(address) in network), "")
+    return next(
+        (name for address, name in interface_by_address.items() if name != "lo" and ip_address(address) in network), ""
+    )
 
 
 PROBE = Probe(

@@ -69,33 +69,33 @@ _IPV6_COLUMNS = 4  # interface, gateway, metric, flags
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
     """Parse the routes of both address families. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    pids, body = split_netns(readings[-1].text)
+    netns_by_pid, body = split_netns(readings[-1].text)
     default4 = defaultdict[str, list[Route]](list)
     default6 = defaultdict[str, list[Route]](list)
-    refused = defaultdict[str, list[str]](list)
+    reject_routes = defaultdict[str, list[str]](list)
     interfaces = defaultdict[str, list[str]](list)
     interfaces6 = defaultdict[str, list[str]](list)
     for pid, file, line in map(parse_process_line, body.splitlines()):
-        inode = get_namespace_id(pids, pid)
+        inode = get_namespace_id(netns_by_pid, pid)
         words = line.split()
-        ipv6 = file.endswith("ipv6_route")
-        if len(words) not in (1, _IPV6_COLUMNS if ipv6 else _IPV4_COLUMNS):
+        is_ipv6 = file.endswith("ipv6_route")
+        if len(words) not in (1, _IPV6_COLUMNS if is_ipv6 else _IPV4_COLUMNS):
             raise ParseError(f"expected a route, got {line[:60]!r}")
         has_interface = words[0] not in ("Iface", "lo", "*")
         # The entry is created even without an interface: it shows that the namespace's table was read.
-        routed_interfaces = interfaces6[inode] if ipv6 else interfaces[inode]
+        routed_interfaces = interfaces6[inode] if is_ipv6 else interfaces[inode]
         if has_interface:
             routed_interfaces.append(sanitize_text(words[0], 32))
         if len(words) == 1:
             continue
         # A blackhole route has no interface, or loopback if it uses a nexthop object.
         if has_interface and not parse_hexadecimal(words[3]) & _RTF_REJECT:
-            default_routes = default6[inode] if ipv6 else default4[inode]
-            default_routes.append(_parse_route(words, ipv6=ipv6))
-        elif not ipv6:
+            default_routes = default6[inode] if is_ipv6 else default4[inode]
+            default_routes.append(_parse_route(words, is_ipv6=is_ipv6))
+        elif not is_ipv6:
             destination = _parse_address(words[1])
             prefix_length = int(_parse_address(words[5])).bit_count()
-            refused[inode].append(f"{destination}/{prefix_length}")
+            reject_routes[inode].append(f"{destination}/{prefix_length}")
     if not interfaces:
         raise ParseError("no routing table")
     return RoutesFacts(
@@ -103,7 +103,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RoutesFacts:
             inode: Routing(
                 default4=sorted(default4[inode], key=lambda route: route.metric),
                 default6=sorted(default6[inode], key=lambda route: route.metric),
-                refused=refused[inode][:20],
+                refused=reject_routes[inode][:20],
                 interfaces=list(dict.fromkeys(names))[:50],
                 interfaces6=list(dict.fromkeys(interfaces6[inode]))[:50],
             )
@@ -121,8 +121,8 @@ def _parse_address(word: str) -> IPv4Address | IPv6Address:
     return IPv6Address(int(word, 16))
 
 
-def _parse_route(words: Sequence[str], *, ipv6: bool) -> Route:
-    if ipv6:
+def _parse_route(words: Sequence[str], *, is_ipv6: bool) -> Route:
+    if is_ipv6:
         interface, gateway_hex, metric, _ = words
         mtu = "0"  # /proc does not show it
     else:
@@ -131,7 +131,7 @@ def _parse_route(words: Sequence[str], *, ipv6: bool) -> Route:
     return Route(
         interface=sanitize_text(interface, 32),
         gateway="" if gateway.is_unspecified else str(gateway),
-        metric=parse_hexadecimal(metric) if ipv6 else parse_number(metric),
+        metric=parse_hexadecimal(metric) if is_ipv6 else parse_number(metric),
         mtu=parse_number(mtu),
     )
 

@@ -42,14 +42,14 @@ GATHER = Gather(("/proc/sys/net/ipv4/conf/*/rp_filter",), awk=read_script(__name
 
 SCRIPT = require_tools("grep") + read_script(__name__, "rp_filter.read_namespaces.sh")
 
-_EXPECTED = "INTERFACE/rp_filter:VALUE in a namespace"
+_EXPECTED_FORMAT = "INTERFACE/rp_filter:VALUE in a namespace"
 _ROW = re.compile(r"([^/]{1,64})/rp_filter:(\d{1,3})")
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RpFilterFacts:
     """Parse `in NAMESPACE` lines, each followed by `INTERFACE/rp_filter:VALUE` lines. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    sections = split_by_namespace(readings[-1].text, _EXPECTED)
+    sections = split_by_namespace(readings[-1].text, _EXPECTED_FORMAT)
     if not sections:
         raise ParseError("no reverse path filters")
     # A namespace without values was deleted during the visit.
@@ -64,15 +64,15 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> RpFilterFact
 
 
 def _add_uplinks(filters: ReversePathFilter, table: Routing | None) -> ReversePathFilter:
-    defaults = table.default4 if table else []
-    return filters.model_copy(update={"uplinks": [route.interface for route in defaults]})
+    default_routes = table.default4 if table else []
+    return filters.model_copy(update={"uplinks": [route.interface for route in default_routes]})
 
 
 def _parse_filters(lines: str) -> ReversePathFilter:
     values = {}
     for line in lines.split("\n"):
         if (row := _ROW.fullmatch(line)) is None:
-            raise ParseError(f"expected {_EXPECTED}, got {line[:60]!r}")
+            raise ParseError(f"expected {_EXPECTED_FORMAT}, got {line[:60]!r}")
         interface, mode = row.groups()
         values[interface] = int(mode)
     return compute_effective_filters(values)
@@ -82,13 +82,15 @@ def compute_effective_filters(values: dict[str, int]) -> ReversePathFilter:
     """Compute which filter is in effect on each interface. Raises ParseError when `all` is missing."""
     if "all" not in values:
         raise ParseError(f"no rp_filter value for all among {', '.join(list(values)[:8])}")
-    configured = {sanitize_text(name, 64): value for name, value in values.items() if name not in ("all", "default")}
-    effective = {name: max(values["all"], value) for name, value in configured.items() if name != "lo"}
+    configured_modes = {
+        sanitize_text(name, 64): value for name, value in values.items() if name not in ("all", "default")
+    }
+    effective_modes = {name: max(values["all"], value) for name, value in configured_modes.items() if name != "lo"}
     return ReversePathFilter(
         all=values["all"],
-        interfaces=configured,
-        strict=sorted(name for name, value in effective.items() if value == STRICT),
-        loose=sorted(name for name, value in effective.items() if value > STRICT),
+        interfaces=configured_modes,
+        strict=sorted(name for name, value in effective_modes.items() if value == STRICT),
+        loose=sorted(name for name, value in effective_modes.items() if value > STRICT),
     )
 
 

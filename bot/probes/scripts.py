@@ -62,27 +62,27 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ScriptsFact
         if section is None or not _LINE.fullmatch(line):
             raise ParseError(f"expected a script's declaration, got {line[:60]!r}")
         section[key].append(value)
-    return ScriptsFacts(declared={name: _build_script(name, lines) for name, lines in sections.items()})
+    return ScriptsFacts(declared={name: _build_script(name, values_by_key) for name, values_by_key in sections.items()})
 
 
-def _build_script(name: str, lines: defaultdict[str, list[str]]) -> Script:
-    digests = dict(line.split() for line in lines["sha256"])
-    needed = {"command", "declaration"}
-    if lines["rollback"]:
-        needed.add("rollback")
-    is_declared = all(lines[key] for key in ("description", "risk", "user", "timeout", "command"))
-    if not is_declared or not (lines["refused"] or digests.keys() == needed):
+def _build_script(name: str, values_by_key: defaultdict[str, list[str]]) -> Script:
+    digests = dict(line.split() for line in values_by_key["sha256"])
+    required_digests = {"command", "declaration"}
+    if values_by_key["rollback"]:
+        required_digests.add("rollback")
+    is_declared = all(values_by_key[key] for key in ("description", "risk", "user", "timeout", "command"))
+    if not is_declared or not (values_by_key["refused"] or digests.keys() == required_digests):
         raise ParseError(f"the declaration of script {name[:40]} is incomplete")
     return Script(
-        description=sanitize_text(lines["description"][0]),
-        risk=lines["risk"][0],
-        user=sanitize_text(lines["user"][0]),
-        timeout=min(int(lines["timeout"][0]), MAX_SCRIPT_SECONDS),
-        parameters=dict(line.split(" ", 1) for line in lines["parameter"]),
-        command=lines["command"],
-        rollback=lines["rollback"],
+        description=sanitize_text(values_by_key["description"][0]),
+        risk=values_by_key["risk"][0],
+        user=sanitize_text(values_by_key["user"][0]),
+        timeout=min(int(values_by_key["timeout"][0]), MAX_SCRIPT_SECONDS),
+        parameters=dict(line.split(" ", 1) for line in values_by_key["parameter"]),
+        command=values_by_key["command"],
+        rollback=values_by_key["rollback"],
         sha256=digests,
-        refused=sanitize_text("".join(lines["refused"]), 400),
+        refused=sanitize_text("".join(values_by_key["refused"]), 400),
     )
 
 

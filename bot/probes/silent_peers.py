@@ -65,7 +65,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SilentPeersF
     """Parse one line for each peer. Raises ParseError."""
     labels = label_namespaces(other_facts)
     peers: list[SilentPeer] = []
-    inaccessible: list[str] = []
+    inaccessible_netns: list[str] = []
     counts: dict[str, int] = {}
     for line in readings[-1].text.splitlines():
         if row := _PEER.fullmatch(line):
@@ -75,13 +75,13 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SilentPeersF
             case ["read" | "more" as name, number]:
                 counts[name] = parse_number(number)
             case ["barred", netns]:
-                inaccessible.append(netns)
+                inaccessible_netns.append(netns)
             case _:
                 raise ParseError(f"expected a peer, got {line[:60]!r}")
     if not counts.get("read"):
         raise ParseError("no network namespace could be read")
     peers.sort(key=lambda peer: (peer.client, -peer.seconds, peer.netns, peer.address, peer.port))
-    unseen = explain_inaccessible("the connections", inaccessible, labels)
+    unseen = explain_inaccessible("the connections", inaccessible_netns, labels)
     return SilentPeersFacts(peers=peers, more=counts.get("more", 0), unseen=unseen)
 
 

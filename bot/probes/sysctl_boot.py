@@ -10,7 +10,7 @@ from bot.probes._text import require_tools
 
 DIRECTORIES = ("/etc/sysctl.d", "/run/sysctl.d", "/usr/local/lib/sysctl.d", "/usr/lib/sysctl.d", "/lib/sysctl.d")
 """In order of precedence: a file masks the files of the same name in later directories."""
-MODULES = {"net.netfilter.": "nf_conntrack", "net.ipv4.vs.": "ip_vs"}
+MODULE_BY_KEY_PREFIX = {"net.netfilter.": "nf_conntrack", "net.ipv4.vs.": "ip_vs"}
 """The kernel modules that create the keys with these prefixes."""
 
 
@@ -60,7 +60,7 @@ SCRIPT = require_tools("grep", "readlink") + read_script(
     __name__,
     "sysctl_boot.read_files.sh",
     DIRECTORIES=" ".join(DIRECTORIES),
-    MODULES=" ".join(MODULES.values()),
+    MODULES=" ".join(MODULE_BY_KEY_PREFIX.values()),
 )
 
 _FILE = re.compile(
@@ -91,25 +91,25 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> SysctlBootF
     if flags[-1:] != ["end"]:
         raise ParseError(f"expected the sysctl files and `end`, got {text[-60:]!r}")
     drop_ins: dict[str, SysctlFile] = {}
-    others: dict[str, SysctlFile] = {}
-    for role, path, target, lines, rows in _FILE.findall(text):
+    file_by_role: dict[str, SysctlFile] = {}
+    for role, path, target, line_count, rows in _FILE.findall(text):
         file = SysctlFile(
             path=sanitize_text(path),
             target=sanitize_text(target or path),
             assignments=[assignment for row in rows.split("\n")[:-1] if (assignment := _parse_assignment(row))],
-            lines=int(lines or 0),
+            lines=int(line_count or 0),
         )
         if role == "drop-in":
             drop_ins.setdefault(path.rpartition("/")[2], file)
         else:
-            others[role] = file
+            file_by_role[role] = file
     return SysctlBootFacts(
         systemd="systemd" in flags,
         drop_ins=[drop_ins[name] for name in sorted(drop_ins)],
-        sysctl_conf=others.get("conf"),
-        ufw=others.get("ufw"),
+        sysctl_conf=file_by_role.get("conf"),
+        ufw=file_by_role.get("ufw"),
         writable="writable" in flags,
-        late_modules=[module for module in MODULES.values() if f"late {module}" in flags],
+        late_modules=[module for module in MODULE_BY_KEY_PREFIX.values() if f"late {module}" in flags],
     )
 
 

@@ -14,7 +14,7 @@ from bot.probes._text import require_evidence, require_tools, split_by_namespace
 from bot.probes.sysctl_net import EXPECTED_FORMAT, SYSCTL_ROOT, parse_setting
 
 FILE_MAX = "fs.file-max"
-KEY = re.compile(rf"net(\.[A-Za-z0-9_-]{{1,64}}){{2,8}}|{re.escape(FILE_MAX)}")
+ALLOWED_KEY_PATTERN = re.compile(rf"net(\.[A-Za-z0-9_-]{{1,64}}){{2,8}}|{re.escape(FILE_MAX)}")
 """The keys that netdiag may read and set, unless they are secret."""
 
 
@@ -31,7 +31,9 @@ def is_secret(key: str) -> bool:
 
 def build_sysctl_probe(keys: Iterable[str], namespaces: Iterable[str]) -> Probe[SysctlKeysFacts]:
     """Return a probe that reads these keys in the host's namespace, and in the namespaces with these ids."""
-    paths = (SYSCTL_ROOT + key.replace(".", "/") for key in keys if KEY.fullmatch(key) and not is_secret(key))
+    paths = (
+        SYSCTL_ROOT + key.replace(".", "/") for key in keys if ALLOWED_KEY_PATTERN.fullmatch(key) and not is_secret(key)
+    )
     ids = (netns for netns in namespaces if netns.isascii() and netns.isdecimal())
     return with_parameters(PROBE, sysctl_paths=" ".join(dict.fromkeys(paths)), sysctl_namespaces=" ".join(ids))
 

@@ -23,7 +23,7 @@ from bot.probes._text import (
 )
 
 _GAUGES = frozenset({"RtoAlgorithm", "RtoMin", "RtoMax", "MaxConn", "CurrEstab", "IpForwarding", "IpDefaultTTL"})
-_PREFIXED = ("Ip", "Icmp", "Udp")
+_PREFIXED_GROUPS = ("Ip", "Icmp", "Udp")
 IPV6_COUNTERS = (
     "Ip6InReceives", "Ip6OutRequests", "Ip6InNoRoutes", "Ip6OutNoRoutes", "Ip6InAddrErrors", "Ip6InTooBigErrors",
     "Ip6OutDiscards", "Ip6ReasmReqds", "Ip6ReasmFails", "Ip6ReasmTimeout", "Ip6FragFails", "Ip6OutForwDatagrams",
@@ -81,14 +81,16 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> TcpExtFacts:
     last = readings[-1]
     seconds = elapsed_seconds(readings)
     headers: dict[str, tuple[str, ...]] = {}
-    text, idle = split_idle(last.text)
-    before = _parse_rows(first.text, headers)
-    after = _parse_rows(text, headers)
-    after |= {inode: before[inode] for inode in idle if inode in before}
+    text, idle_netns = split_idle(last.text)
+    first_counters = _parse_rows(first.text, headers)
+    last_counters = _parse_rows(text, headers)
+    last_counters |= {inode: first_counters[inode] for inode in idle_netns if inode in first_counters}
     return TcpExtFacts(
         seconds=round(seconds, 2),
         namespaces={
-            inode: compare_counters(before[inode], after[inode], seconds) for inode in after if inode in before
+            inode: compare_counters(first_counters[inode], last_counters[inode], seconds)
+            for inode in last_counters
+            if inode in first_counters
         },
     )
 
@@ -116,12 +118,12 @@ _LINE = re.compile(r"^(?:/proc/(\d{1,10})/[\w/.-]{1,60}:)?(\w{0,20}:)(.*)$", re.
 
 def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, dict[str, int]]:
     """Return the counters of each namespace. `headers` are those that were printed so far, by group."""
-    pids, body = split_netns(text)
+    netns_by_pid, body = split_netns(text)
     lines = _LINE.findall(body)
     raw_lines = body.splitlines()
     if len(lines) != len(raw_lines):
-        invalid = next(line for line in raw_lines if not _LINE.fullmatch(line))
-        raise ParseError(f"expected counters, got {invalid[:60]!r}")
+        invalid_line = next(line for line in raw_lines if not _LINE.fullmatch(line))
+        raise ParseError(f"expected counters, got {invalid_line[:60]!r}")
     by_namespace: dict[str, dict[str, int]] = {}
     for pid, group, row in lines:
         if not pid:
@@ -130,7 +132,7 @@ def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, dic
         names = headers.get(group, ())
         if group not in headers or row.count(" ") != len(names):
             raise ParseError(f"{group} {len(row.split())} values for {len(names)} columns")
-        counters = by_namespace.setdefault(get_namespace_id(pids, int(pid)), {})
+        counters = by_namespace.setdefault(get_namespace_id(netns_by_pid, int(pid)), {})
         counters.update(zip(names, parse_number_row(row[1:]), strict=True))
     if not by_namespace:
         raise ParseError("no counters")
@@ -139,7 +141,7 @@ def _parse_rows(text: str, headers: dict[str, tuple[str, ...]]) -> dict[str, dic
 
 def _parse_header(row: str, group: str) -> tuple[str, ...]:
     group_name = group.removesuffix(":")
-    prefix = group_name if group_name in _PREFIXED else ""
+    prefix = group_name if group_name in _PREFIXED_GROUPS else ""
     return tuple(prefix + name for name in row.split())
 
 

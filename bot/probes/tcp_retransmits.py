@@ -97,8 +97,8 @@ _ROW = re.compile(
     r"row (\d{1,20}) ([A-Z0-9-]{1,20}) (\d{1,12}) (\S{3,90}) (\S{3,90}) (\d{1,6}) (\d{1,12}) (\d{1,6}) (\d{1,9})"
     r"(?: (\d{1,9}))?(?: ([01]))?"
 )
-_ECHO = re.compile(r"echo (\d{1,20}) ([0-9A-Fa-f:.]{3,50}(?:%\S{1,32})?) (\d{1,9}) (\d{1,3})")
-_MORE = re.compile(r"more (\d{1,20}) (\d{1,12})")
+_PING_LINE = re.compile(r"echo (\d{1,20}) ([0-9A-Fa-f:.]{3,50}(?:%\S{1,32})?) (\d{1,9}) (\d{1,3})")
+_OMITTED_COUNT_LINE = re.compile(r"more (\d{1,20}) (\d{1,12})")
 _SMALL_PING_BYTES = 84
 _PING_STATUS = {"0": True, "1": False}
 """Meaning of ping's exit status for the path. Any other status is an error of ping itself."""
@@ -113,21 +113,21 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> TcpRetransmi
     require_evidence(other_facts, "netns")
     if len(readings) < 2:  # noqa: PLR2004 - the first reading only notes the counters
         raise ParseError("expected two readings, got one")
-    text, inaccessible = split_inaccessible(readings[-1].text)
+    text, inaccessible_netns = split_inaccessible(readings[-1].text)
     _pids, body = split_netns(text)
     labels = label_namespaces(other_facts)
     connections: list[Retransmitting] = []
     pings: PingResults = {}
-    more = 0
+    omitted_count = 0
     for line in filter(str.strip, body.splitlines()):
         if row := _ROW.fullmatch(line):
             connections.append(_build_connection(row, labels))
-        elif echo := _ECHO.fullmatch(line):
+        elif echo := _PING_LINE.fullmatch(line):
             netns, address, size, exit_status = echo.groups()
             answered_by_size = pings.setdefault((netns, sanitize_text(address, 60)), {})
             answered_by_size[parse_number(size)] = _PING_STATUS.get(exit_status)
-        elif omitted := _MORE.fullmatch(line):
-            more += parse_number(omitted[2])
+        elif omitted_match := _OMITTED_COUNT_LINE.fullmatch(line):
+            omitted_count += parse_number(omitted_match[2])
         else:
             raise ParseError(f"expected a connection or a ping result, got {line[:60]!r}")
     for connection in connections:
@@ -136,19 +136,19 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> TcpRetransmi
         if is_stalled and has_full_segment:
             pings.setdefault((connection.netns, connection.peer_address), {connection.pmtu: None})
     connections.sort(
-        key=lambda retransmitting: (
-            -retransmitting.tries,
-            -retransmitting.resent,
-            retransmitting.netns,
-            retransmitting.peer,
-            retransmitting.local,
+        key=lambda item: (
+            -item.tries,
+            -item.resent,
+            item.netns,
+            item.peer,
+            item.local,
         )
     )
     return TcpRetransmitsFacts(
         connections=connections[:MAX_LISTED],
-        more=more + max(0, len(connections) - MAX_LISTED),
+        more=omitted_count + max(0, len(connections) - MAX_LISTED),
         paths=_build_paths(pings, labels),
-        unseen=explain_inaccessible("the retransmitting connections", inaccessible, labels),
+        unseen=explain_inaccessible("the retransmitting connections", inaccessible_netns, labels),
     )
 
 

@@ -68,8 +68,8 @@ SCRIPT = (
     + read_script(__name__, "udp_sockets.find_drops.sh", STAT_LINES=STAT_LINES)
 )
 
-_HOLDS = re.compile(r"^holds ([0-9]{1,20}) (\S+)$", re.MULTILINE)
-_PORT = re.compile(r"([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
+_SOCKET_OWNER_LINE = re.compile(r"^holds ([0-9]{1,20}) (\S+)$", re.MULTILINE)
+_HEX_ENDPOINT = re.compile(r"([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UdpSocketsFacts:
@@ -78,18 +78,20 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UdpSocketsFa
     first = readings[0]
     last = readings[-1]
     seconds = elapsed_seconds(readings)
-    before, _ = _parse_sockets(first.text)
-    after, rest = _parse_sockets(last.text)
-    owners = {inode: int(pid) for pid, inode in reversed(_HOLDS.findall(rest))}  # the first owner counts
-    processes, cgroups = parse_process_files(filter(None, _HOLDS.sub("", rest).splitlines()))
+    first_sockets, _ = _parse_sockets(first.text)
+    last_sockets, rest = _parse_sockets(last.text)
+    pid_by_inode = {
+        inode: int(pid) for pid, inode in reversed(_SOCKET_OWNER_LINE.findall(rest))
+    }  # the first owner counts
+    processes, cgroups = parse_process_files(filter(None, _SOCKET_OWNER_LINE.sub("", rest).splitlines()))
     sockets = []
-    for (netns, inode), words in after.items():
-        old = before.get((netns, inode))
-        drops_before = parse_number(old[-1]) if old else 0
+    for (netns, inode), words in last_sockets.items():
+        first_row = first_sockets.get((netns, inode))
+        drops_before = parse_number(first_row[-1]) if first_row else 0
         new_drops = parse_number(words[-1]) - drops_before
         if new_drops <= 0:
             continue
-        pid = owners.get(inode, 0)
+        pid = pid_by_inode.get(inode, 0)
         process_name, _ = processes.get(pid, ("", 0))
         membership = parse_cgroup(cgroups.get(pid, ()))
         local, port = parse_address(words[1])
@@ -112,30 +114,30 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UdpSocketsFa
 
 
 def _parse_sockets(text: str) -> tuple[dict[tuple[str, str], list[str]], str]:
-    pids, body = split_netns(text)
+    netns_by_pid, body = split_netns(text)
     rows, _, rest = body.partition("\n\n")
     sockets: dict[tuple[str, str], list[str]] = {}
     for pid, _, line in parse_process_lines(row for row in rows.splitlines() if row):
         words = split_row(line)
         inode = words[9]
-        sockets[get_namespace_id(pids, pid), inode] = words
+        sockets[get_namespace_id(netns_by_pid, pid), inode] = words
     return sockets, rest
 
 
 def split_row(line: str) -> list[str]:
     """Split a row of /proc/net/udp (slot, addresses, state, queues, …, inode, …, drops). Raises ParseError."""
     words = line.split()
-    if len(words) != 13 or not _PORT.fullmatch(words[1]) or not words[9].isdecimal():  # noqa: PLR2004 - its columns
+    if len(words) != 13 or not _HEX_ENDPOINT.fullmatch(words[1]) or not words[9].isdecimal():  # noqa: PLR2004 - its columns
         raise ParseError(f"expected a row of /proc/net/udp, got {line[:60]!r}")
     parse_number(words[-1])  # only to reject a malformed drop count
     return words
 
 
 def parse_queued_bytes(words: Sequence[str]) -> int:
-    _, _, received = words[4].partition(":")
-    if not re.fullmatch(r"[0-9A-F]{8}", received):
+    _, _, receive_queue_hex = words[4].partition(":")
+    if not re.fullmatch(r"[0-9A-F]{8}", receive_queue_hex):
         raise ParseError(f"expected two queues, got {words[4][:40]!r}")
-    return int(received, 16)
+    return int(receive_queue_hex, 16)
 
 
 def parse_address(word: str) -> tuple[str, int]:

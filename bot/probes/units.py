@@ -71,24 +71,26 @@ class UnitsFacts(PartialFacts):
     """Active socket units by name; empty without systemd."""
 
 
-_MANAGER = read_script(__name__, "units.find_manager.sh")
+_FIND_MANAGER_SCRIPT = read_script(__name__, "units.find_manager.sh")
 
-GATHER = Gather((), extra_script=_MANAGER, awk=FIND_SSH_CONNECTION + read_script(__name__, "units.gather.awk"))
+GATHER = Gather(
+    (), extra_script=_FIND_MANAGER_SCRIPT, awk=FIND_SSH_CONNECTION + read_script(__name__, "units.gather.awk")
+)
 
 SCRIPT = FOLLOW_SSH_CONNECTION + LIST_PROCESSES + LIST_PID_FILES + read_script(__name__, "units.list.sh")
 
 _MAX_PROCESS_TREE_DEPTH = 64
 _NAME = re.compile(r"[A-Za-z0-9:_.\\@-]{1,255}")
 # Old versions of systemd print the first form.
-_STREAM = re.compile(r"^ListenStream=(.+)$|^Listen=(.+) \(Stream\)$", re.MULTILINE)
+_LISTEN_STREAM_LINE = re.compile(r"^ListenStream=(.+)$|^Listen=(.+) \(Stream\)$", re.MULTILINE)
 
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> UnitsFacts:
     """Parse the SSH connection, the services and the processes. Raises ParseError."""
     ssh_connection, text = split_ssh_connection(readings[-1].text)
-    text, not_read = split_not_read(text)
+    text, not_read_reasons = split_not_read(text)
     facts = _parse_services(text)
-    return facts.model_copy(update={"way_in": ssh_connection, "unseen": [*facts.unseen, *not_read]})
+    return facts.model_copy(update={"way_in": ssh_connection, "unseen": [*facts.unseen, *not_read_reasons]})
 
 
 def find_socket_unit(facts: UnitsFacts, local: str) -> SocketUnit | None:
@@ -106,13 +108,13 @@ def survives_restart(facts: Facts | None, name: str, pid: int) -> bool:
 
 
 def _parse_services(text: str) -> UnitsFacts:
-    head, _, rest = text.partition("\n")
-    manager = head.removeprefix("manager ")
+    manager_line, _, rest = text.partition("\n")
+    manager = manager_line.removeprefix("manager ")
     if manager == "none":
         return UnitsFacts(manager="none", units={}, of_pid={})
     listing, separator, processes = rest.partition("---\n")
     if not separator or manager not in ("systemd", "sysv", "openrc"):
-        raise ParseError(f"expected a service manager, its units and the processes, got {head[:60]!r}")
+        raise ParseError(f"expected a service manager, its units and the processes, got {manager_line[:60]!r}")
     if manager == "systemd":
         return _parse_systemd(listing, processes.splitlines())
     return _parse_pid_files(manager, listing.splitlines(), processes.splitlines())
@@ -120,18 +122,18 @@ def _parse_services(text: str) -> UnitsFacts:
 
 def _parse_systemd(listing: str, cgroups: Sequence[str]) -> UnitsFacts:
     units = [_parse_unit(block) for block in listing.split("\n\n")]
-    groups: dict[str, str] = {}
+    cgroup_by_pid: dict[str, str] = {}
     for line in cgroups:
         file, _, group = line.partition(":")
         pid = file[len("/proc/") : -len("/cgroup")]
         if not (pid.isdecimal() and pid.isascii() and line.startswith(f"/proc/{pid}/cgroup:")):
             raise ParseError(f"expected /proc/PID/cgroup:LINE, got {line[:60]!r}")
-        groups[pid] = f"{groups[pid]}\n{group}" if pid in groups else group
+        cgroup_by_pid[pid] = f"{cgroup_by_pid[pid]}\n{group}" if pid in cgroup_by_pid else group
     return UnitsFacts(
         manager="systemd",
         units={unit.name: unit for unit in units if isinstance(unit, Unit)},
         sockets={unit.name: unit for unit in units if isinstance(unit, SocketUnit)},
-        of_pid={pid: name for pid, group in groups.items() if (name := parse_cgroup([group]).unit)},
+        of_pid={pid: name for pid, group in cgroup_by_pid.items() if (name := parse_cgroup([group]).unit)},
         unseen=["systemctl did not list all services"] if "\nunread\n" in f"\n{listing}" else [],
     )
 
@@ -149,7 +151,7 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
         service = "" if values.get("Accept") == "yes" else values.get("Triggers", "")
         socket = SocketUnit(
             name=name,
-            listens=[sanitize_text(old or new, 120) for old, new in _STREAM.findall(block)],
+            listens=[sanitize_text(old or new, 120) for old, new in _LISTEN_STREAM_LINE.findall(block)],
             service=service if _NAME.fullmatch(service) else "",
             backlog=parse_number(values.get("Backlog") or "0"),
             started=started,
@@ -169,44 +171,44 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
 
 
 def _parse_pid_files(manager: str, listing: Sequence[str], processes: Sequence[str]) -> UnitsFacts:
-    parent: dict[int, int] = {}
-    started: dict[int, int] = {}
+    parent_by_pid: dict[int, int] = {}
+    start_time_by_pid: dict[int, int] = {}
     for line in processes:
         words = line.split()
         if len(words) != 3:  # noqa: PLR2004 - pid, parent, start time
             raise ParseError(f"expected pid, parent and start time, got {line[:60]!r}")
         pid, parent_pid, start_time = map(parse_number, words)
-        parent[pid] = parent_pid
-        started[pid] = start_time
+        parent_by_pid[pid] = parent_pid
+        start_time_by_pid[pid] = start_time
     units: dict[str, Unit] = {}
     for line in listing:
         name, _, word = line.partition(" ")
         if not _NAME.fullmatch(name) or not word.strip().isdecimal():
             continue  # a pid file may contain anything; only a number is a pid
         pid = parse_number(word.strip())
-        alive = pid in started
-        if name not in units or alive:
+        is_alive = pid in start_time_by_pid
+        if name not in units or is_alive:
             units[name] = Unit(
                 name=name,
-                active=alive,
-                main_pid=pid if alive else 0,
-                invocation=f"{pid}:{started[pid]}" if alive else "",
+                active=is_alive,
+                main_pid=pid if is_alive else 0,
+                invocation=f"{pid}:{start_time_by_pid[pid]}" if is_alive else "",
             )
-    return UnitsFacts(manager=manager, units=units, of_pid=_assign_descendants(units, parent))
+    return UnitsFacts(manager=manager, units=units, of_pid=_assign_descendants(units, parent_by_pid))
 
 
-def _assign_descendants(units: Mapping[str, Unit], parent: Mapping[int, int]) -> dict[str, str]:
+def _assign_descendants(units: Mapping[str, Unit], parent_by_pid: Mapping[int, int]) -> dict[str, str]:
     unit_by_pid = {unit.main_pid: unit.name for unit in units.values() if unit.main_pid}
-    for pid in parent:
+    for pid in parent_by_pid:
         ancestors: list[int] = []
-        current = pid
-        while current in parent and current not in unit_by_pid:
-            if current in ancestors or len(ancestors) >= _MAX_PROCESS_TREE_DEPTH:
+        current_pid = pid
+        while current_pid in parent_by_pid and current_pid not in unit_by_pid:
+            if current_pid in ancestors or len(ancestors) >= _MAX_PROCESS_TREE_DEPTH:
                 break
-            ancestors.append(current)
-            current = parent[current]
-        if current in unit_by_pid:
-            unit_by_pid.update(dict.fromkeys(ancestors, unit_by_pid[current]))
+            ancestors.append(current_pid)
+            current_pid = parent_by_pid[current_pid]
+        if current_pid in unit_by_pid:
+            unit_by_pid.update(dict.fromkeys(ancestors, unit_by_pid[current_pid]))
     return {str(pid): name for pid, name in sorted(unit_by_pid.items())}
 
 

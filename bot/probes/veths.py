@@ -68,23 +68,23 @@ GATHER = Gather(
 SCRIPT = FIND_IP + read_script(__name__, "veths.list.sh")
 
 _LINK = re.compile(r"\d{1,9}: (?P<name>[^\s:@]{1,60})(?:@\S{1,80})?: <(?P<flags>[A-Z_,-]{0,200})>(?P<rest>.{0,600})")
-_PINNED = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] (?:/\S{0,200})?/netns/(\S{1,120}) ")
+_NETNS_MOUNT = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] (?:/\S{0,200})?/netns/(\S{1,120}) ")
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> VethsFacts:
     """Compare the peers' namespaces with those that have a process. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    pids, body = split_netns(readings[-1].text)
+    netns_by_pid, body = split_netns(readings[-1].text)
     links, separator, mounts = f"\n{body}".partition("\n\n")
     if not separator:
         raise ParseError(f"expected interfaces and mounts, got {body[:60]!r}")
     if mounts.strip() == "nameless":
         raise NotApplicable("iproute2 before 4.18 does not show the name of a veth peer's namespace")
-    alive = set(pids.values())
-    pinned = {}
-    for mount in filter(None, map(_PINNED.match, mounts.splitlines())):
+    netns_with_process = set(netns_by_pid.values())
+    netns_by_name = {}
+    for mount in filter(None, map(_NETNS_MOUNT.match, mounts.splitlines())):
         inode, name = mount.groups()
-        pinned[name] = inode
+        netns_by_name[name] = inode
     rows = links.strip("\n").splitlines()
     orphans: list[Veth] = []
     for line in rows:
@@ -93,12 +93,12 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> VethsFacts:
             raise ParseError(f"expected an interface, got {line[:60]!r}")
         fields = dict(pairwise(link["rest"].replace("\\", " ").split()))
         name = fields.get("link-netns", "")
-        if name in pinned and pinned[name] not in alive:
+        if name in netns_by_name and netns_by_name[name] not in netns_with_process:
             orphans.append(
                 Veth(
                     name=sanitize_text(link["name"], 60),
                     namespace=sanitize_text(name, 120),
-                    netns=pinned[name],
+                    netns=netns_by_name[name],
                     by_runtime=name.startswith(RUNTIME_PREFIXES),
                     bridge=sanitize_text(fields.get("master", ""), 60),
                     state=sanitize_text(fields.get("state", "").lower(), 20),

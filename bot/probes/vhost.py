@@ -67,14 +67,14 @@ SCRIPT = (
     + read_script(__name__, "vhost.read_machines.sh", PICK_OPTIONS=read_script(__name__, "vhost.pick_options.awk"))
 )
 
-_TAPS = frozenset({"tap", "bridge"})
+_TAP_BACKEND_TYPES = frozenset({"tap", "bridge"})
 
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> VhostFacts:
     """Match each NIC with its backend. Raises ParseError."""
-    text, not_read = split_not_read(readings[-1].text)
-    if not_read:
-        raise NoEvidence(not_read[0])
+    text, not_read_reasons = split_not_read(readings[-1].text)
+    if not_read_reasons:
+        raise NoEvidence(not_read_reasons[0])
     lines = text.splitlines()
     if lines == ["absent"]:
         return VhostFacts(device=False, loaded=None, machines=[])
@@ -82,20 +82,20 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> VhostFacts:
     vhost_fds: dict[int, int] = {}
     denied_pids: list[int] = []
     module = ""
-    current: list[tuple[str, str]] | None = None
+    current_options: list[tuple[str, str]] | None = None
     for line in lines:
         word, _, rest = line.partition(" ")
         if word == "module" and rest in STATES:
             module = rest
         elif word == "machine":
-            current = options_by_pid.setdefault(parse_number(rest), [])
+            current_options = options_by_pid.setdefault(parse_number(rest), [])
         elif word == "closed":
             denied_pids.append(parse_number(rest))
         elif word == "opened":
-            owner, _, count = rest.partition(" ")
-            vhost_fds[parse_number(owner)] = parse_number(count)
-        elif word.startswith("-") and current is not None:
-            current.append((word.lstrip("-"), rest))
+            owner_pid, _, count = rest.partition(" ")
+            vhost_fds[parse_number(owner_pid)] = parse_number(count)
+        elif word.startswith("-") and current_options is not None:
+            current_options.append((word.lstrip("-"), rest))
         elif line not in ("device", "loaded"):
             raise ParseError(f"expected a virtual machine and its NICs, got {line[:60]!r}")
     if not options_by_pid and not denied_pids:
@@ -122,21 +122,25 @@ def _build_machine(pid: int, options: Sequence[tuple[str, str]], vhost_fds: int)
                 models[device["netdev"]] = device.get("driver", device.get("", ""))
         elif option == "nic":
             nic = parse_option(value)
-            if nic.get("") in _TAPS:
+            if nic.get("") in _TAP_BACKEND_TYPES:
                 key = nic.get("id", f"nic{len(backends)}")
                 backends[key] = {**nic, "type": nic[""]}
                 models[key] = nic.get("model", "virtio-net")
-    taps = {key: backend for key, backend in backends.items() if (backend.get("type") or backend.get("", "")) in _TAPS}
-    virtio = {key: backend for key, backend in taps.items() if models.get(key, "").startswith("virtio")}
-    requested = {key for key, backend in virtio.items() if _uses_vhost(backend)}
+    taps = {
+        key: backend
+        for key, backend in backends.items()
+        if (backend.get("type") or backend.get("", "")) in _TAP_BACKEND_TYPES
+    }
+    virtio_backends = {key: backend for key, backend in taps.items() if models.get(key, "").startswith("virtio")}
+    vhost_requested_ids = {key for key, backend in virtio_backends.items() if _uses_vhost(backend)}
     # vhost was requested but no descriptor is open: qemu continued without it
-    without = [key for key in virtio if key not in requested or not vhost_fds]
+    nics_without_vhost = [key for key in virtio_backends if key not in vhost_requested_ids or not vhost_fds]
     return Machine(
         pid=pid,
         name=sanitize_text(parse_option(name).get("guest", parse_option(name).get("", "")), 64),
-        virtio=len(virtio),
-        without=[sanitize_text(key, 40) for key in without],
-        emulated=sum(1 for key in taps if key in models and key not in virtio),
+        virtio=len(virtio_backends),
+        without=[sanitize_text(key, 40) for key in nics_without_vhost],
+        emulated=sum(1 for key in taps if key in models and key not in virtio_backends),
         vhost_open=vhost_fds,
     )
 

@@ -12,9 +12,9 @@ from pathlib import Path
 def find_hierarchy() -> Path | None:
     """Return the mount point of the cgroup v2 hierarchy, or None."""
     for line in Path("/proc/self/mountinfo").read_text().splitlines():
-        before, _, after = line.partition(" - ")
-        if after.startswith("cgroup2 "):
-            return Path(before.split()[4])
+        mount_fields, _, filesystem_fields = line.partition(" - ")
+        if filesystem_fields.startswith("cgroup2 "):
+            return Path(mount_fields.split()[4])
     return None
 
 

@@ -37,9 +37,9 @@ def list_running_fleets() -> list[RunningFleet]:
     """Return every fleet on this machine whose owner is alive."""
     fleets = []
     for instance in list_instances():
-        note = read_metadata(instance)
-        if note and start_time(note["owner"]) is not None and (REGISTRY / str(instance) / SOCKET).exists():
-            fleets.append(RunningFleet(instance, Path(note["directory"]), note["owner"]))
+        metadata = read_metadata(instance)
+        if metadata and start_time(metadata["owner"]) is not None and (REGISTRY / str(instance) / SOCKET).exists():
+            fleets.append(RunningFleet(instance, Path(metadata["directory"]), metadata["owner"]))
     return fleets
 
 

@@ -12,17 +12,17 @@ from typing import Final
 from netdiag_demo.fleet import cgroups
 from netdiag_demo.fleet.machine import FleetError, run_command
 
-QUOTA: Final = 5_000
-PERIOD: Final = 1_000_000
+QUOTA_US: Final = 5_000
+PERIOD_US: Final = 1_000_000
 """All processes of the group together may run QUOTA microseconds in each PERIOD. keepalived needs a tenth of it."""
-REALTIME: Final = 50_000
+REALTIME_RUNTIME_US: Final = 50_000
 """Microseconds per second for real-time processes of the group, if the kernel limits these by group."""
 
-TRIES: Final = 100
+MAX_MOVE_PASSES: Final = 100
 """Maximum number of passes for moving the processes of a group. Each pass moves those started since the last one."""
 
 QUOTA_GROUP: Final = "rationed"
-REST_GROUP: Final = "rest"
+UNLIMITED_GROUP: Final = "rest"
 
 
 def find_cpu_hierarchy() -> tuple[str, Path] | None:
@@ -30,10 +30,10 @@ def find_cpu_hierarchy() -> tuple[str, Path] | None:
     names = [line.split(":")[1] for line in Path("/proc/self/cgroup").read_text().splitlines()]
     name = next((name for name in names if "cpu" in name.split(",")), None)
     for line in Path("/proc/self/mountinfo").read_text().splitlines():
-        before, _, after = line.partition(" - ")
-        kind, _, options = after.split(maxsplit=2)
+        mount_fields, _, filesystem_fields = line.partition(" - ")
+        kind, _, options = filesystem_fields.split(maxsplit=2)
         if name and kind == "cgroup" and "cpu" in options.split(","):
-            return name, Path(before.split()[4])
+            return name, Path(mount_fields.split()[4])
     return None
 
 
@@ -43,17 +43,17 @@ def quota_unavailable_reason() -> str | None:
     try:
         if hierarchy is not None:
             _, mount_point = hierarchy
-            trial = mount_point / f"netdiag-trial-{os.getpid()}"
-            trial.mkdir()
+            test_group = mount_point / f"netdiag-trial-{os.getpid()}"
+            test_group.mkdir()
             try:
-                (trial / "cpu.cfs_quota_us").write_text(str(QUOTA))
+                (test_group / "cpu.cfs_quota_us").write_text(str(QUOTA_US))
             finally:
-                trial.rmdir()
+                test_group.rmdir()
             return None
-        tree = cgroups.find_hierarchy()
-        if tree is None or "cpu" not in (tree / "cgroup.controllers").read_text().split():
+        v2_root = cgroups.find_hierarchy()
+        if v2_root is None or "cpu" not in (v2_root / "cgroup.controllers").read_text().split():
             return "no control group hierarchy on this machine has the cpu controller"
-        (tree / "cgroup.subtree_control").write_text("+cpu")
+        (v2_root / "cgroup.subtree_control").write_text("+cpu")
     except OSError as error:
         return f"cannot create a control group with a CPU quota: {error}"
     return None
@@ -70,26 +70,27 @@ def create_quota_group(instance: int, host: str, pid: int, host_group: Path | No
             name, root = hierarchy
             group = root / _group_name(instance, host)
             group.mkdir(exist_ok=True)
-            (group / "cpu.cfs_period_us").write_text(str(PERIOD))
-            (group / "cpu.cfs_quota_us").write_text(str(QUOTA))
+            (group / "cpu.cfs_period_us").write_text(str(PERIOD_US))
+            (group / "cpu.cfs_quota_us").write_text(str(QUOTA_US))
             if (group / "cpu.rt_runtime_us").exists():
-                (group / "cpu.rt_runtime_us").write_text(str(REALTIME))
-            inside = f"/sys/fs/cgroup/{name}"
+                (group / "cpu.rt_runtime_us").write_text(str(REALTIME_RUNTIME_US))
+            host_mount_point = f"/sys/fs/cgroup/{name}"
             mount_script = (
-                f"mountpoint -q {inside} || {{ mkdir -p {inside} && mount -t cgroup -o {name} cgroup {inside}; }}"
+                f"mountpoint -q {host_mount_point} || "
+                f"{{ mkdir -p {host_mount_point} && mount -t cgroup -o {name} cgroup {host_mount_point}; }}"
             )
-            group_path = f"{inside}/{group.name}"
+            group_path = f"{host_mount_point}/{group.name}"
         elif host_group is not None:
-            tree = cgroups.find_hierarchy()
-            assert tree is not None
-            for ancestor in (tree, host_group.parent):
+            v2_root = cgroups.find_hierarchy()
+            assert v2_root is not None
+            for ancestor in (v2_root, host_group.parent):
                 (ancestor / "cgroup.subtree_control").write_text("+cpu")
-            (host_group / REST_GROUP).mkdir(exist_ok=True)
+            (host_group / UNLIMITED_GROUP).mkdir(exist_ok=True)
             # A group that enables a controller for its children must have no processes itself.
-            move_processes(host_group, host_group / REST_GROUP)
+            move_processes(host_group, host_group / UNLIMITED_GROUP)
             (host_group / "cgroup.subtree_control").write_text("+cpu")
             (host_group / QUOTA_GROUP).mkdir(exist_ok=True)
-            (host_group / QUOTA_GROUP / "cpu.max").write_text(f"{QUOTA} {PERIOD}")
+            (host_group / QUOTA_GROUP / "cpu.max").write_text(f"{QUOTA_US} {PERIOD_US}")
             mount_script = ":"
             group_path = f"/sys/fs/cgroup/{QUOTA_GROUP}"
         else:
@@ -99,7 +100,7 @@ def create_quota_group(instance: int, host: str, pid: int, host_group: Path | No
     script = (
         f'set -e; {mount_script}; [ -d "$1" ] || {{ echo "$1 is not to be seen" >&2; exit 1; }}; echo "$1" >/run/ration'
     )
-    run_command(["nsenter", "-t", str(pid), "-m", "-C", "sh", "-c", script, "ration", group_path])
+    run_command(["nsenter", "-t", str(pid), "-m", "-C", "sh", "-c", script, "sh", group_path])
 
 
 def remove_quota_group(instance: int, host: str, host_group: Path | None) -> None:
@@ -113,9 +114,9 @@ def remove_quota_group(instance: int, host: str, host_group: Path | None) -> Non
         _, mount_point = hierarchy
         removed = _empty_and_remove(mount_point / _group_name(instance, host), mount_point)
     elif host_group is not None and (host_group / QUOTA_GROUP).is_dir():
-        removed = _empty_and_remove(host_group / QUOTA_GROUP, host_group / REST_GROUP)
+        removed = _empty_and_remove(host_group / QUOTA_GROUP, host_group / UNLIMITED_GROUP)
         (host_group / "cgroup.subtree_control").write_text("-cpu")
-        removed = _empty_and_remove(host_group / REST_GROUP, host_group) and removed
+        removed = _empty_and_remove(host_group / UNLIMITED_GROUP, host_group) and removed
     if not removed:
         raise FleetError(f"cannot remove the control group with a CPU quota of {host}")
 
@@ -131,7 +132,7 @@ def remove_quota_leftovers(instance: int) -> None:
 
 def move_processes(group: Path, target: Path) -> None:
     """Move every process of a group to another one, including those started meanwhile."""
-    for _ in range(TRIES):
+    for _ in range(MAX_MOVE_PASSES):
         pids = (group / "cgroup.procs").read_text().split()
         if not pids:
             return

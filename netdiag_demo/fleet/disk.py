@@ -18,14 +18,14 @@ from netdiag_demo.fleet.machine import CLEAN_ENVIRONMENT, MODULES, find_tool, ru
 from netdiag_demo.fleet.plan import FleetHost, FleetLayout, HostService
 
 HERE: Final = Path(__file__).parent
-LIBRARY: Final = "etc/netdiag-demo"
-GATE_DIRECTORY: Final = f"/{LIBRARY}/gate"  # not below /usr, which may be read-only
+SCRIPT_DIRECTORY: Final = "etc/netdiag-demo"
+GATE_DIRECTORY: Final = f"/{SCRIPT_DIRECTORY}/gate"  # not below /usr, which may be read-only
 LOGIN: Final = "netdiag"
 # Hosts see these directories empty, not with the machine's contents.
 EMPTY_DIRECTORIES: Final = (
     *("etc/ssh", "etc/init.d", "root", "home", "tmp", "var/tmp", "var/log", "var/lib", "var/spool", "mnt", "media"),
 )
-SSHD: Final = """\
+SSHD_CONFIG: Final = """\
 Port 22
 HostKey /etc/ssh/ssh_host_ed25519_key
 AuthorizedKeysFile /etc/ssh/authorized_keys/%u
@@ -77,25 +77,25 @@ def create_disk(disk: Path, node: FleetHost, fleet: FleetLayout, keys: Mapping[s
     etc = upper / "etc"
     write_file(etc / "hostname", f"{node.name}\n")
     write_file(etc / "machine-id", f"{secrets.token_hex(16)}\n", 0o444)
-    names = "".join(f"{other.address}\t{other.name}\n" for other in fleet.nodes)
-    write_file(etc / "hosts", f"127.0.0.1\tlocalhost\n::1\tlocalhost\n{names}")
+    hosts_lines = "".join(f"{other.address}\t{other.name}\n" for other in fleet.nodes)
+    write_file(etc / "hosts", f"127.0.0.1\tlocalhost\n::1\tlocalhost\n{hosts_lines}")
     write_file(etc / "resolv.conf", "# every name of the fleet is in /etc/hosts\n")
     add_login(upper)
     write_file(etc / "sudoers", SUDOERS, 0o440)
     write_file(etc / "sudoers.d" / LOGIN, SUDO_RULE, 0o440)
     write_file(etc / "pam.d/sudo", SUDO_PAM)
-    write_file(etc / "ssh/sshd_config", SSHD + _penalty_option())
+    write_file(etc / "ssh/sshd_config", SSHD_CONFIG + _penalty_option())
     write_file(etc / "ssh/ssh_host_ed25519_key", keys["host"], 0o600)
     write_file(etc / "ssh/ssh_host_ed25519_key.pub", keys["host.pub"])
     for login in (LOGIN, "root"):
         write_file(etc / f"ssh/authorized_keys/{login}", keys["client.pub"])
     for path in [*(HERE / "host").glob("*.sh"), *(HERE / "programs").glob("*.py")]:
-        write_file(upper / LIBRARY / path.name, path.read_text())
+        write_file(upper / SCRIPT_DIRECTORY / path.name, path.read_text())
     role = node.role
-    write_file(upper / LIBRARY / "network", network.format_host_network(fleet, node))
+    write_file(upper / SCRIPT_DIRECTORY / "network", network.format_host_network(fleet, node))
     sysctls = ("net.core.somaxconn=4096", f"net.ipv4.ip_forward={1 if role.routes else 0}", *role.sysctls)
-    write_file(upper / LIBRARY / "sysctl", "".join(f"{line}\n" for line in sysctls))
-    write_file(upper / LIBRARY / "start", fleet.fill(role.start))
+    write_file(upper / SCRIPT_DIRECTORY / "sysctl", "".join(f"{line}\n" for line in sysctls))
+    write_file(upper / SCRIPT_DIRECTORY / "start", fleet.fill(role.start))
     variables = {
         "PATH": CLEAN_ENVIRONMENT["PATH"],
         "SERVICES": " ".join(service.name for service in role.services),
@@ -103,7 +103,7 @@ def create_disk(disk: Path, node: FleetHost, fleet: FleetLayout, keys: Mapping[s
         "SSHD": find_tool("sshd"),
         "PYTHON": find_python(),
     }
-    write_file(upper / LIBRARY / "env", "".join(f"{name}='{word}'\n" for name, word in variables.items()))
+    write_file(upper / SCRIPT_DIRECTORY / "env", "".join(f"{name}='{value}'\n" for name, value in variables.items()))
     for service in role.services:
         write_file(etc / "init.d" / service.name, (HERE / "host/service.sh").read_text(), 0o755)
         write_file(etc / "default" / service.name, fleet.fill(_format_settings(service)))
@@ -145,19 +145,23 @@ def add_login(upper: Path) -> None:
     groups = Path("/etc/group").read_text()
     account_lines = [*users.splitlines(), *groups.splitlines()]
     used_ids = {int(line.split(":")[2]) for line in account_lines if line.count(":") > 1}
-    number = next(number for number in range(900, 60000) if number not in used_ids)
-    write_file(etc / "passwd", f"{users}{LOGIN}:x:{number}:{number}:netdiag:/home/{LOGIN}:/bin/sh\n")
-    write_file(etc / "group", f"{groups}{LOGIN}:x:{number}:\n")
+    free_id = next(free_id for free_id in range(900, 60000) if free_id not in used_ids)
+    write_file(etc / "passwd", f"{users}{LOGIN}:x:{free_id}:{free_id}:netdiag:/home/{LOGIN}:/bin/sh\n")
+    write_file(etc / "group", f"{groups}{LOGIN}:x:{free_id}:\n")
     write_file(etc / "shadow", f"root:*:20000::::::\n{LOGIN}:*:20000:0:99999:7:::\n", 0o640)
     home = upper / "home" / LOGIN
     home.mkdir(mode=0o755)
-    os.chown(home, number, number)
+    os.chown(home, free_id, free_id)
 
 
 def _format_settings(service: HostService) -> str:
-    first, *rest = service.words
-    program = (find_python(), "-I", "-S", f"/{LIBRARY}/{first}") if first.endswith(".py") else (first,)
-    command = " ".join((*program, *rest))
+    executable, *arguments = service.words
+    program = (
+        (find_python(), "-I", "-S", f"/{SCRIPT_DIRECTORY}/{executable}")
+        if executable.endswith(".py")
+        else (executable,)
+    )
+    command = " ".join((*program, *arguments))
     return "".join(f"{key}='{value}'\n" for key, value in {"COMMAND": command, **service.settings}.items())
 
 

@@ -60,9 +60,9 @@ ipvsadm -a -t {VIP}:8080 -r 10.77.0.4:80 -m
 )
 WEB: Final = HostService("web", ("api.py", "80"))
 CACHE: Final = HostService("cache", ("api.py", "6379"))
-LOOSE_FILTER: Final = ("net.ipv4.conf.all.rp_filter=0", "net.ipv4.conf.eth1.rp_filter=0")
-REAL_SERVER: Final = HostRole({"role": "web"}, (WEB,), back=True, links=BACK_ROUTES, sysctls=LOOSE_FILTER)
-CACHE_SERVER: Final = HostRole({"role": "web"}, (WEB, CACHE), back=True, links=BACK_ROUTES, sysctls=LOOSE_FILTER)
+RP_FILTER_OFF: Final = ("net.ipv4.conf.all.rp_filter=0", "net.ipv4.conf.eth1.rp_filter=0")
+REAL_SERVER: Final = HostRole({"role": "web"}, (WEB,), back=True, links=BACK_ROUTES, sysctls=RP_FILTER_OFF)
+CACHE_SERVER: Final = HostRole({"role": "web"}, (WEB, CACHE), back=True, links=BACK_ROUTES, sysctls=RP_FILTER_OFF)
 # Requests reach this server through a tunnel, and answers leave by the back network. This asymmetric routing works as
 # long as no strict reverse path filter is active.
 TUNNELED_SERVER: Final = HostRole(
@@ -77,7 +77,7 @@ TUNNELED_SERVER: Final = HostRole(
         "rule add from 10.77.0.0/24 lookup 100",
         "route add 10.77.0.0/24 dev vx0 table 100",
     ),
-    sysctls=(*LOOSE_FILTER, "net.ipv4.conf.vx0.rp_filter=2"),
+    sysctls=(*RP_FILTER_OFF, "net.ipv4.conf.vx0.rp_filter=2"),
 )
 CLIENT: Final = HostRole({"role": "client"}, sysctls=("net.ipv4.tcp_tw_reuse=0",))
 
@@ -193,7 +193,7 @@ PARTS: Final[Mapping[str, Sequence[HostSpec]]] = MappingProxyType(
 FULL_DEMO_PARTS: Final = ("ipvs", "vrrp")
 """The parts that `netdiag demo --full` adds."""
 
-TOOLS: Final[Mapping[str, Mapping[str, str]]] = MappingProxyType(
+TOOLS_BY_PART: Final[Mapping[str, Mapping[str, str]]] = MappingProxyType(
     {"ipvs": {"ipvsadm": "ipvsadm"}, "vrrp": {"keepalived": "keepalived"}}
 )
 """Additional tools that a part needs on the machine, with their packages."""
@@ -204,17 +204,19 @@ def fleet_unavailable_reason(names: Sequence[str] = ()) -> str | None:
     reason = machine.host_unavailable_reason()
     if reason is not None:
         return reason
-    needed = {tool: package for name in names for tool, package in TOOLS.get(name, {}).items()}
-    missing = {tool: package for tool, package in needed.items() if shutil.which(tool, path=machine.PATH) is None}
-    if missing:
-        return f"{', '.join(missing)} missing; install: {' '.join(sorted(set(missing.values())))}"
-    guests = any(role.memory for _, _, role in get_part_hosts(names))
-    return machine.guest_unavailable_reason() if guests else None
+    required_tools = {tool: package for name in names for tool, package in TOOLS_BY_PART.get(name, {}).items()}
+    missing_tools = {
+        tool: package for tool, package in required_tools.items() if shutil.which(tool, path=machine.PATH) is None
+    }
+    if missing_tools:
+        return f"{', '.join(missing_tools)} missing; install: {' '.join(sorted(set(missing_tools.values())))}"
+    has_guests = any(role.memory for _, _, role in get_part_hosts(names))
+    return machine.guest_unavailable_reason() if has_guests else None
 
 
 def get_part_hosts(names: Sequence[str]) -> tuple[HostSpec, ...]:
     """Return the hosts of the given parts. Raises ValueError for an unknown part."""
-    unknown = [name for name in names if name not in PARTS]
-    if unknown:
-        raise ValueError(f"unknown part {unknown[0]!r}; known: {', '.join(PARTS)}")
+    unknown_parts = [name for name in names if name not in PARTS]
+    if unknown_parts:
+        raise ValueError(f"unknown part {unknown_parts[0]!r}; known: {', '.join(PARTS)}")
     return tuple(spec for name in dict.fromkeys(names) for spec in PARTS[name])

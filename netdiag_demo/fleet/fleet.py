@@ -56,7 +56,7 @@ class Fleet:
     _pids: dict[str, int]
     _supervisor: asyncio.subprocess.Process
     _serials: Mapping[str, SerialLine] = field(default_factory=dict)
-    _switch: int = 0
+    _switch_pid: int = 0
     broken: set[str] = field(default_factory=set)
     """Names of the active faults, see `netdiag_demo.fleet.faults`."""
     _lock: asyncio.Lock = field(default_factory=asyncio.Lock)
@@ -112,19 +112,19 @@ class Fleet:
         if reason is not None:
             raise FleetError(reason)
         inventory_dir = await asyncio.to_thread(Path(directory).resolve)
-        files = list_gate_files() if gate else None
+        gate_files = list_gate_files() if gate else None
         supervisor = await supervisor_client.start_supervisor(
             inventory_dir, hosts, parts, "overlay" if overlay else "bind"
         )
         try:
             reply = await supervisor_client.send_command(
-                supervisor, {"do": "up", "owner": os.getpid(), "directory": str(inventory_dir), "gate": files}
+                supervisor, {"do": "up", "owner": os.getpid(), "directory": str(inventory_dir), "gate": gate_files}
             )
-            fleet = plan_fleet(reply["instance"], hosts, get_part_hosts(parts))
+            layout = plan_fleet(reply["instance"], hosts, get_part_hosts(parts))
             await asyncio.to_thread(
                 inventory_files.write_inventory,
                 inventory_dir,
-                fleet,
+                layout,
                 reply["keys"],
                 people or {},
                 self_approval,
@@ -133,11 +133,11 @@ class Fleet:
         except BaseException:
             await supervisor_client.stop_supervisor(supervisor)
             raise
-        nodes = {node.name: node for node in fleet.nodes}
+        nodes = {node.name: node for node in layout.nodes}
         serials = {name: SerialLine(Path(reply["room"]), name) for name, node in nodes.items() if node.is_guest}
         limitations = tuple(reply["weak"])
         pids = dict(reply["pids"])
-        return cls(inventory_dir, nodes, fleet.instance, limitations, pids, supervisor, serials, reply["switch"])
+        return cls(inventory_dir, nodes, layout.instance, limitations, pids, supervisor, serials, reply["switch"])
 
     async def down(self) -> None:
         """Stop the fleet. Only its inventory remains on the machine. Safe to call twice."""
@@ -169,7 +169,7 @@ class Fleet:
 
     async def on_switch(self, argv: Sequence[str], *, within: float = 30.0) -> subprocess.CompletedProcess[str]:
         """Run a command in the namespaces of the switch. The hosts' links end there, and clients connect from there."""
-        return await supervisor_client.run_in_namespaces(self._switch, argv, "", within)
+        return await supervisor_client.run_in_namespaces(self._switch_pid, argv, "", within)
 
     async def console(self, host: str) -> str:
         """Return the last lines of a guest's console, which include its kernel messages."""
@@ -179,8 +179,8 @@ class Fleet:
         self, host: str, name: str, argv: Sequence[str], *, stdin: str = "", within: float = 30.0
     ) -> subprocess.CompletedProcess[str]:
         """Run a command in the container of a service, for example `nginx` on `node-3`."""
-        inner = f'exec nsenter -t "$(cat /run/{shlex.quote(name)}.pid)" -n -u -i -m -p -C -- "$@"'
-        return await self.exec(host, ["sh", "-c", inner, "enter", *argv], stdin=stdin, within=within)
+        nsenter_script = f'exec nsenter -t "$(cat /run/{shlex.quote(name)}.pid)" -n -u -i -m -p -C -- "$@"'
+        return await self.exec(host, ["sh", "-c", nsenter_script, "enter", *argv], stdin=stdin, within=within)
 
     # --- faults ---
 

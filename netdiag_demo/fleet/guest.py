@@ -12,7 +12,7 @@ from typing import IO
 from netdiag_demo.fleet.disk import HERE
 from netdiag_demo.fleet.machine import CLEAN_ENVIRONMENT, FleetError, list_process_tree, start_time
 
-READY = "netdiag guest ready"
+READY_MARKER = "netdiag guest ready"
 CONSOLE_LINES = 400  # console lines that are kept
 
 
@@ -39,14 +39,25 @@ class Guest:
         The serial line uses the named pipes `NAME.in` and `NAME.out` in the fleet's directory.
         """
         directory = Path(args[5])
-        for end in ("in", "out"):
+        for direction in ("in", "out"):
             with contextlib.suppress(FileExistsError):
-                os.mkfifo(directory / f"{name}.{end}", 0o600)
-        inside = ["setpriv", "--pdeathsig", "KILL", "taskset", "-c", str(processor), "nsenter", "-t", str(switch), "-n"]
-        inside += ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--propagation", "private"]
-        inside += ["sh", str(HERE / "host/uml.sh"), *args]
-        enter = 'echo 0 >"$1/cgroup.procs" || exit 1; shift; exec "$@"'
-        argv = inside if group is None else ["sh", "-c", enter, "enter", str(group), *inside]
+                os.mkfifo(directory / f"{name}.{direction}", 0o600)
+        guest_command = [
+            "setpriv",
+            "--pdeathsig",
+            "KILL",
+            "taskset",
+            "-c",
+            str(processor),
+            "nsenter",
+            "-t",
+            str(switch),
+            "-n",
+        ]
+        guest_command += ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--propagation", "private"]
+        guest_command += ["sh", str(HERE / "host/uml.sh"), *args]
+        join_cgroup_script = 'echo 0 >"$1/cgroup.procs" || exit 1; shift; exec "$@"'
+        argv = guest_command if group is None else ["sh", "-c", join_cgroup_script, "enter", str(group), *guest_command]
         pipe = subprocess.PIPE
         return cls(
             name,
@@ -62,7 +73,7 @@ class Guest:
             if line.startswith("weak "):
                 self.limitations.append(line.removeprefix("weak "))
             self.console.append(line)
-            if line.endswith(READY):
+            if line.endswith(READY_MARKER):
                 self._booted_or_exited.set()
             if "Kernel panic" in line:
                 break
@@ -76,8 +87,8 @@ class Guest:
         self._booted_or_exited.wait(max(0.0, deadline - time.monotonic()))
         if not self._booted_or_exited.is_set() or self._exited.is_set():
             reason = "ended" if self._exited.is_set() else "did not start in time"
-            last = "\n".join(list(self.console)[-15:]) or "(no output)"
-            raise FleetError(f"{self.name}: the guest {reason}; last console lines:\n{last}")
+            console_tail = "\n".join(list(self.console)[-15:]) or "(no output)"
+            raise FleetError(f"{self.name}: the guest {reason}; last console lines:\n{console_tail}")
 
     def signal_network_ready(self) -> None:
         """Do nothing: the network of a guest exists before it starts."""

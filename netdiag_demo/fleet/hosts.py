@@ -8,7 +8,7 @@ import time
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from netdiag_demo.fleet.machine import CLEAN_ENVIRONMENT, NAMESPACES, FleetError, start_time
+from netdiag_demo.fleet.machine import CLEAN_ENVIRONMENT, UNSHARE_OPTIONS, FleetError, start_time
 
 
 class LineReader:
@@ -72,7 +72,7 @@ class RunningHost:
 
     def kill(self, seconds: float = 10.0) -> None:
         """Kill PID 1, which ends every process in its namespaces."""
-        started = start_time(self.pid) if self.pid else None
+        start_ticks = start_time(self.pid) if self.pid else None
         self.process.kill()
         self.process.wait()
         for pipe in (self.process.stdin, self.process.stdout):
@@ -80,7 +80,7 @@ class RunningHost:
                 with contextlib.suppress(OSError):
                     pipe.close()
         deadline = time.monotonic() + seconds
-        while started is not None and start_time(self.pid) == started and time.monotonic() < deadline:
+        while start_ticks is not None and start_time(self.pid) == start_ticks and time.monotonic() < deadline:
             time.sleep(0.005)
 
 
@@ -89,9 +89,9 @@ def start_host(name: str, script: list[str], group: Path | None) -> RunningHost:
 
     A chain of parent death signals ends it when the calling process ends, even if that is killed.
     """
-    inside = ["setpriv", "--pdeathsig", "KILL", "unshare", *NAMESPACES, "--cgroup", "sh", *script]
-    enter = 'echo 0 >"$1/cgroup.procs" || exit 1; shift; exec "$@"'
-    argv = inside if group is None else ["sh", "-c", enter, "enter", str(group), *inside]
+    unshare_command = ["setpriv", "--pdeathsig", "KILL", "unshare", *UNSHARE_OPTIONS, "--cgroup", "sh", *script]
+    join_cgroup_script = 'echo 0 >"$1/cgroup.procs" || exit 1; shift; exec "$@"'
+    argv = unshare_command if group is None else ["sh", "-c", join_cgroup_script, "enter", str(group), *unshare_command]
     pipe = subprocess.PIPE
     process = subprocess.Popen(argv, stdin=pipe, stdout=pipe, stderr=subprocess.STDOUT, env=CLEAN_ENVIRONMENT)
     assert process.stdout is not None

@@ -18,10 +18,10 @@ from typing import Any
 
 from netdiag_demo.fleet import cgroups, cpu_quota
 from netdiag_demo.fleet.machine import FleetError, run_command, start_time
-from netdiag_demo.fleet.plan import INSTANCES, FleetLayout, plan_fleet
+from netdiag_demo.fleet.plan import MAX_INSTANCES, FleetLayout, plan_fleet
 
 REGISTRY = Path("/run/netdiag-demo")
-OWN_NETWORK = Path("/proc/self/ns/net")
+OWN_NETNS = Path("/proc/self/ns/net")
 """Names the network namespace that this process is in."""
 
 
@@ -40,7 +40,7 @@ class InstanceClaim:
     def write_metadata(self, **facts: Any) -> None:
         """Write the metadata: what a later fleet must know to clean up after this one."""
         self.directory.mkdir(exist_ok=True)
-        (self.directory / "note.new").write_text(json.dumps(facts | {"network": os.readlink(OWN_NETWORK)}))
+        (self.directory / "note.new").write_text(json.dumps(facts | {"network": os.readlink(OWN_NETNS)}))
         (self.directory / "note.new").replace(self.directory / "note.json")
 
     def release(self) -> None:
@@ -90,11 +90,11 @@ def list_instances() -> Iterator[int]:
 
 def is_in_other_netns(instance: int) -> bool:
     """Whether a fleet has its link and its route in another network namespace: only a fleet there can remove them."""
-    network = read_metadata(instance).get("network")
-    return network not in (None, os.readlink(OWN_NETWORK)) and network in _list_networks()
+    netns = read_metadata(instance).get("network")
+    return netns not in (None, os.readlink(OWN_NETNS)) and netns in _list_network_namespaces()
 
 
-def _list_networks() -> Iterator[str]:
+def _list_network_namespaces() -> Iterator[str]:
     """Yield the network namespace of each process."""
     for process in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):  # it has just ended
@@ -103,8 +103,8 @@ def _list_networks() -> Iterator[str]:
 
 def remove_leftovers(claim: InstanceClaim) -> None:
     """Remove the processes, links, routes and control groups that a killed fleet left behind."""
-    for pid, started in read_metadata(claim.instance).get("processes", {}).items():
-        if start_time(int(pid)) == started:
+    for pid, start_ticks in read_metadata(claim.instance).get("processes", {}).items():
+        if start_time(int(pid)) == start_ticks:
             with contextlib.suppress(ProcessLookupError):
                 os.kill(int(pid), signal.SIGKILL)
     group = cgroups.get_fleet_group(claim.instance)
@@ -156,7 +156,7 @@ def claim_instance() -> InstanceClaim:
                 os.close(stale_claim.lock)
             else:
                 stale_claim.release()
-    for instance in range(INSTANCES):
+    for instance in range(MAX_INSTANCES):
         if is_in_other_netns(instance):
             continue
         claim = lock_instance(instance)

@@ -18,17 +18,17 @@ PolicyPeople = Mapping[str, Mapping[str, str]]
 
 def build_policy(people: PolicyPeople, self_approval: str) -> dict[str, Any]:
     """Return the policy that `netdiag init` writes for `people`, with their identities and this `self_approval`."""
-    written = yaml.safe_load(initial_config.write_policy([initial_config.InitialUser(name) for name in people]))
+    initial_policy = yaml.safe_load(initial_config.write_policy([initial_config.InitialUser(name) for name in people]))
     identities = {name: dict(identity) for name, identity in people.items()}
-    return {**written, "people": identities, "self_approval": self_approval}
+    return {**initial_policy, "people": identities, "self_approval": self_approval}
 
 
 def build_groups(fleet: FleetLayout) -> dict[str, Any]:
     """Return one group of hosts per role."""
-    by_role: dict[str, list[str]] = {}
+    hosts_by_role: dict[str, list[str]] = {}
     for node in fleet.nodes:
-        by_role.setdefault(node.role.labels["role"], []).append(node.name)
-    return {name: {"hosts": hosts} for name, hosts in by_role.items()}
+        hosts_by_role.setdefault(node.role.labels["role"], []).append(node.name)
+    return {name: {"hosts": hosts} for name, hosts in hosts_by_role.items()}
 
 
 def build_expected_services(fleet: FleetLayout) -> dict[str, list[str]]:
@@ -51,8 +51,8 @@ def write_inventory(
 ) -> None:
     """Write hosts.yaml, known_hosts, the client's key pair and, if there are people, policy.yaml."""
     directory.mkdir(parents=True, exist_ok=True)
-    client = directory / "id_ed25519"
-    key_files = {"client": client}
+    client_key_file = directory / "id_ed25519"
+    key_files = {"client": client_key_file}
     if gate:
         key_files["admin"] = directory / ADMIN_KEY
     for name, file in key_files.items():
@@ -68,15 +68,15 @@ def write_inventory(
             "port": 22,
             "gate" if gate else "sudo": True,
             "known_hosts": "known_hosts",  # relative to the inventory, so that it can be moved
-            "key": client.name,
+            "key": client_key_file.name,
         },
         "hosts": {
             node.name: {"address": node.address, "labels": {**node.role.labels, "dc": "demo"}} for node in fleet.nodes
         },
         "groups": build_groups(fleet),
     }
-    if expected := build_expected_services(fleet):
-        hosts["expect"] = {"ipvs": expected}
+    if expected_services := build_expected_services(fleet):
+        hosts["expect"] = {"ipvs": expected_services}
     write_yaml(directory / "hosts.yaml", hosts)
     write_policy(directory, people, self_approval)
 
@@ -107,5 +107,5 @@ def write_yaml(path: Path, value: Mapping[str, Any]) -> None:
     path.write_text(yaml.safe_dump(json.loads(json.dumps(value)), sort_keys=False, allow_unicode=True))
 
 
-def _strip_comment(public: str) -> str:
-    return " ".join(public.split()[:2])
+def _strip_comment(public_key: str) -> str:
+    return " ".join(public_key.split()[:2])

@@ -19,7 +19,7 @@ CLEAN_ENVIRONMENT: Final[Mapping[str, str]] = {
     "HOME": "/",
 }  # keeps the caller's environment from hosts
 
-TOOLS: Final[Mapping[str, str]] = {
+PACKAGE_BY_TOOL: Final[Mapping[str, str]] = {
     "unshare": "util-linux",
     "nsenter": "util-linux",
     "setpriv": "util-linux",
@@ -43,11 +43,11 @@ UML: Final = "linux.uml"
 MODULES: Final = Path("/usr/lib/uml/modules")
 
 # Tries everything that a fleet needs from the kernel, in temporary namespaces.
-TRIAL: Final = (
+FEATURE_TEST_SCRIPT: Final = (
     "ip link add v0 type veth peer name v1 && ip link add b0 type bridge && ip link set v0 master b0"
     " && mount -t tmpfs tmpfs /mnt && mount -t proc proc /proc"
 )
-NAMESPACES: Final = (
+UNSHARE_OPTIONS: Final = (
     "--net",
     "--uts",
     "--ipc",
@@ -83,20 +83,22 @@ def run_command(argv: Sequence[str], *, stdin: str = "", timeout: float = 30.0, 
 
 def find_tool(name: str) -> str:
     """Return the full path of a tool. If it is missing, raises FleetError with the package to install."""
-    found = shutil.which(name, path=PATH)
-    if found is None:
-        raise FleetError(f"{name} is missing; install the package {TOOLS.get(name, name)}")
-    return found
+    path = shutil.which(name, path=PATH)
+    if path is None:
+        raise FleetError(f"{name} is missing; install the package {PACKAGE_BY_TOOL.get(name, name)}")
+    return path
 
 
 def host_unavailable_reason() -> str | None:
     """Return why this machine cannot run hosts in namespaces, with advice, or None if it can."""
     if os.geteuid() != 0:
         return "creating network namespaces requires root; run as root, or in a container started with --privileged"
-    missing = {name: package for name, package in TOOLS.items() if shutil.which(name, path=PATH) is None}
-    if missing:
-        packages = " ".join(sorted(set(missing.values())))
-        return f"{', '.join(missing)} missing; install: {packages}"
+    missing_tools = {
+        name: package for name, package in PACKAGE_BY_TOOL.items() if shutil.which(name, path=PATH) is None
+    }
+    if missing_tools:
+        packages = " ".join(sorted(set(missing_tools.values())))
+        return f"{', '.join(missing_tools)} missing; install: {packages}"
     return _namespace_refusal()
 
 
@@ -104,7 +106,7 @@ def host_unavailable_reason() -> str | None:
 def _namespace_refusal() -> str | None:
     """Return why the kernel refuses something that a fleet needs, or None."""
     try:
-        run_command(["unshare", *NAMESPACES, "--cgroup", "sh", "-c", TRIAL])
+        run_command(["unshare", *UNSHARE_OPTIONS, "--cgroup", "sh", "-c", FEATURE_TEST_SCRIPT])
     except FleetError as error:
         return f"the kernel or the container refuses namespaces, veth links or mounts ({str(error)[-200:]})"
     return None
@@ -132,38 +134,38 @@ def _guest_start_error(kernel: str) -> str | None:
     except FleetError as error:
         return f"guests need tap links, which cannot be created (does /dev/net/tun exist?): {str(error)[-200:]}"
     argv = [kernel, "mem=64M", "con=null", "con0=null,fd:1", "ssl=null"]
-    last = ""
+    last_line = ""
     with tempfile.TemporaryDirectory() as directory, subprocess.Popen(
         [*argv, f"uml_dir={directory}/"], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
         text=True, errors="replace", env=CLEAN_ENVIRONMENT, process_group=0,
-    ) as trial:  # fmt: skip
-        assert trial.stdout is not None
-        timer = threading.Timer(60.0, os.killpg, (trial.pid, signal.SIGKILL))
+    ) as guest_process:  # fmt: skip
+        assert guest_process.stdout is not None
+        timer = threading.Timer(60.0, os.killpg, (guest_process.pid, signal.SIGKILL))
         timer.start()
         try:
-            for line in trial.stdout:
+            for line in guest_process.stdout:
                 if line.startswith("Linux version"):
                     return None
-                last = line.strip() or last
+                last_line = line.strip() or last_line
         finally:
             timer.cancel()
             with contextlib.suppress(ProcessLookupError):
-                os.killpg(trial.pid, signal.SIGKILL)
-    return f"User-Mode Linux does not start (is ptrace allowed?): {last[-200:] or 'no output'}"
+                os.killpg(guest_process.pid, signal.SIGKILL)
+    return f"User-Mode Linux does not start (is ptrace allowed?): {last_line[-200:] or 'no output'}"
 
 
 def list_process_tree(pid: int) -> list[int]:
     """Return the PIDs of a process and all its descendants, parents first."""
-    parents: dict[int, list[int]] = {}
+    children_by_pid: dict[int, list[int]] = {}
     for path in Path("/proc").glob("[0-9]*/stat"):
         with contextlib.suppress(OSError):
             child, rest = path.read_text().split(" ", 1)
             # The command name may contain spaces and parentheses, so fields are counted from its end.
             parent_pid = int(rest.rpartition(")")[2].split()[1])
-            parents.setdefault(parent_pid, []).append(int(child))
+            children_by_pid.setdefault(parent_pid, []).append(int(child))
     pids = [pid]
-    for each in pids:  # also visits the PIDs that it appends
-        pids += parents.get(each, [])
+    for ancestor_pid in pids:  # also visits the PIDs that it appends
+        pids += children_by_pid.get(ancestor_pid, [])
     return pids
 
 

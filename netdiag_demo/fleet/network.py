@@ -14,8 +14,8 @@ from netdiag_demo.fleet.plan import ROUTE_METRIC, FleetHost, FleetLayout
 
 def run_ip_batch(lines: Iterable[str], pid: int | None = None) -> None:
     """Run `ip` commands in the network namespace of process `pid`, or in this one. Raises FleetError on failure."""
-    inside = [] if pid is None else ["nsenter", "-t", str(pid), "-n"]
-    run_command([*inside, "ip", "-batch", "-"], stdin="\n".join(lines) + "\n")
+    nsenter_prefix = [] if pid is None else ["nsenter", "-t", str(pid), "-n"]
+    run_command([*nsenter_prefix, "ip", "-batch", "-"], stdin="\n".join(lines) + "\n")
 
 
 def build_switch(fleet: FleetLayout, switch: int, machine: int) -> None:
@@ -38,8 +38,8 @@ def build_switch(fleet: FleetLayout, switch: int, machine: int) -> None:
     # Bridged packets must not pass the machine's firewall rules.
     bypass_firewall = "for f in /proc/sys/net/bridge/bridge-nf-call-*; do [ ! -e $f ] || echo 0 >$f; done"
     # The simulated clients connect hundreds of times a second and would search long for a free port.
-    reuse = "echo 1 >/proc/sys/net/ipv4/tcp_tw_reuse || :"
-    run_command(["nsenter", "-t", str(switch), "-n", "sh", "-c", f"{bypass_firewall}; {reuse}"])
+    enable_tw_reuse = "echo 1 >/proc/sys/net/ipv4/tcp_tw_reuse || :"
+    run_command(["nsenter", "-t", str(switch), "-n", "sh", "-c", f"{bypass_firewall}; {enable_tw_reuse}"])
     disable_ipv6 = Path(f"/proc/sys/net/ipv6/conf/{fleet.machine_interface}/disable_ipv6")
     if disable_ipv6.exists():
         disable_ipv6.write_text("1")

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Final
 
-INSTANCES: Final = 255
+MAX_INSTANCES: Final = 255
 MAX_HOSTS: Final = 200
 ROUTE_METRIC: Final = 1_000_000  # of the unreachable route, which is only used if the fleet's link is gone
 
@@ -209,22 +209,22 @@ def plan_fleet(instance: int, hosts: int, extra_hosts: Sequence[tuple[str, int, 
     """
     if not 0 <= hosts <= MAX_HOSTS or not (hosts or extra_hosts):
         raise ValueError(f"a demo fleet has 1 to {MAX_HOSTS} hosts, not {hosts}")
-    numbered = []
+    numbered_hosts = []
     for number in range(1, hosts + 1):
         role = ROLES[number - 1] if number <= len(ROLES) else IDLE
-        numbered.append((f"node-{number}", 10 + number, role))
-    return FleetLayout(instance, tuple(_plan_host(instance, *spec) for spec in (*numbered, *extra_hosts)))
+        numbered_hosts.append((f"node-{number}", 10 + number, role))
+    return FleetLayout(instance, tuple(_plan_host(instance, *spec) for spec in (*numbered_hosts, *extra_hosts)))
 
 
-def _plan_host(instance: int, name: str, number: int, role: HostRole) -> FleetHost:
+def _plan_host(instance: int, name: str, last_octet: int, role: HostRole) -> FleetHost:
     nets = ("198.18", "198.19") if role.back else ("198.18",)
     links = (
         HostLink(
             name=f"eth{index}",
-            address=f"{net}.{instance}.{number}",
-            mac=f"02:6e:64:{instance:02x}:{index:02x}:{number:02x}",
+            address=f"{net}.{instance}.{last_octet}",
+            mac=f"02:6e:64:{instance:02x}:{index:02x}:{last_octet:02x}",
             bridge=f"br{index}",
-            port=f"port{number}" if index == 0 else f"port{number}.{index}",
+            port=f"port{last_octet}" if index == 0 else f"port{last_octet}.{index}",
         )
         for index, net in enumerate(nets)
     )

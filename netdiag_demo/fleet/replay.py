@@ -22,7 +22,7 @@ from netdiag_demo.fleet.machine import FleetError
 
 RECORDINGS: Final = HERE / "recordings"
 PREFIX: Final = "recorded-"
-_SECRET: Final = b"demo hosts"
+_REDACTION_SECRET: Final = b"demo hosts"
 """Shared by all hosts, so that an address is redacted to the same value in every recording."""
 
 
@@ -73,17 +73,19 @@ async def record_hosts(
         output = await shell.run(host, program, deadline=deadline, max_bytes=max_bytes)
         if isinstance(output, HostFailure):
             raise FleetError(f"{host.name}: {output.reason}")
-        taken = started.strftime("%Y-%m-%dT%H:%M:%SZ")
-        recording = make_recording(output.stdout, all_probes, nonce, host=host.name, taken=taken, root=output.root)
-        recordings[host.name] = redact_recording(recording, name=PREFIX + host.name, secret=_SECRET)
+        recorded_at = started.strftime("%Y-%m-%dT%H:%M:%SZ")
+        recording = make_recording(
+            output.stdout, all_probes, nonce, host=host.name, taken=recorded_at, root=output.root
+        )
+        recordings[host.name] = redact_recording(recording, name=PREFIX + host.name, secret=_REDACTION_SECRET)
     return recordings
 
 
-_BUILD = re.compile(r"(?m)^(\s*(?:kernel=|dmesg .*Linux version )\d+\.\d+\.\d+)[- ].+$")
+_KERNEL_BUILD_NAME = re.compile(r"(?m)^(\s*(?:kernel=|dmesg .*Linux version )\d+\.\d+\.\d+)[- ].+$")
 
 
 def write_recordings(recordings: Mapping[str, Recording], directory: Path = RECORDINGS) -> None:
     """Write recordings to files. The kernel version is kept without its build name."""
     directory.mkdir(parents=True, exist_ok=True)
     for name, recording in recordings.items():
-        (directory / f"{name}.yaml").write_text(_BUILD.sub(r"\1", dump_recording(recording)))
+        (directory / f"{name}.yaml").write_text(_KERNEL_BUILD_NAME.sub(r"\1", dump_recording(recording)))

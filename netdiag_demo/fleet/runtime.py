@@ -15,6 +15,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from bot.compat import RENAMED
 from netdiag_demo.fleet import cgroups, cpu_quota, network
 from netdiag_demo.fleet.client_counts import locate_counts
 from netdiag_demo.fleet.disk import HERE, add_gate, create_disk, create_key_pair, find_python
@@ -31,12 +32,15 @@ RECURRING_SECONDS = 600.0  # seconds after which a recurring fault ends
 
 @dataclass(slots=True)
 class RecurringFault:
-    """A recurring fault: active for `on` seconds, then inactive for `off` seconds. Times are monotonic seconds."""
+    """A recurring fault: active for `active_seconds` seconds, then inactive for `inactive_seconds` seconds.
 
-    on: float
-    off: float
-    end: float
-    next: float = 0.0
+    Times are monotonic seconds.
+    """
+
+    active_seconds: float
+    inactive_seconds: float
+    ends_at: float
+    next_toggle_at: float = 0.0
     active: bool = False
 
 
@@ -83,8 +87,8 @@ class FleetRuntime:
         guests = [node for node in self.plan.nodes if node.is_guest]
         for node in namespace_hosts:
             self.running[node.name] = self.start(node)
-        for each in (self.switch, *self.running.values()):
-            each.wait_until_started(deadline)
+        for running_host in (self.switch, *self.running.values()):
+            running_host.wait_until_started(deadline)
         self.write_metadata(owner, directory)
         network.build_switch(self.plan, self.switch.pid, os.getpid())
         # A guest's kernel needs its links to boot.
@@ -93,14 +97,14 @@ class FleetRuntime:
             self.running[node.name] = self.start(node)
         self.write_metadata(owner, directory)
         network.attach_hosts([(node, self.running[node.name].pid) for node in namespace_hosts], self.switch.pid)
-        for each in (self.switch, *self.running.values()):
-            each.signal_network_ready()
+        for running_host in (self.switch, *self.running.values()):
+            running_host.signal_network_ready()
         for node in guests:
             self.running[node.name].wait_until_started(deadline)
-        outputs = [self.start_clients(node, self.switch.pid) for node in self.plan.nodes if node.role.crowd]
+        client_outputs = [self.start_clients(node, self.switch.pid) for node in self.plan.nodes if node.role.crowd]
         for node in self.plan.nodes:
             wait_for_sshd(node, deadline)
-        for lines in outputs:
+        for lines in client_outputs:
             lines.read_line(deadline)
         return {
             "instance": self.claim.instance,
@@ -114,11 +118,11 @@ class FleetRuntime:
     def write_metadata(self, owner: int, directory: str) -> None:
         """Update the metadata that a later fleet needs to clean up after this one."""
         pids = [os.getpid()]
-        for each in (self.switch, *self.running.values()):
-            if each is not None:
-                pids.append(each.process.pid)
-                if each.pid:
-                    pids.append(each.pid)
+        for running_host in (self.switch, *self.running.values()):
+            if running_host is not None:
+                pids.append(running_host.process.pid)
+                if running_host.pid:
+                    pids.append(running_host.pid)
         self.claim.write_metadata(
             directory=directory, owner=owner, processes={str(pid): start_time(pid) for pid in pids}
         )
@@ -137,7 +141,7 @@ class FleetRuntime:
         python = find_python()
         if node.is_guest:
             assert self.switch is not None
-            links = [word for link in node.legs for word in (link.port, link.mac)]
+            links = [flood_setting for link in node.legs for flood_setting in (link.port, link.mac)]
             args = [node.name, str(disk), python, sys.base_prefix, self.mode, str(self.claim.directory)]
             args += [str(node.role.memory), *links]
             return Guest.boot(node.name, args, self.switch.pid, group, self.processor_of(node))
@@ -175,9 +179,9 @@ class FleetRuntime:
         remove_network(self.plan)
         if self.group is not None:
             cgroups.kill_group(self.group)
-        for each in (*self.running.values(), self.switch):
-            if each is not None:
-                each.kill()
+        for running_host in (*self.running.values(), self.switch):
+            if running_host is not None:
+                running_host.kill()
         for client in self.clients:
             client.kill()
             client.wait()
@@ -237,8 +241,8 @@ class FleetRuntime:
         for command in ("heal", "thaw"):
             self.fault_deadlines.pop((command, host), None)
         self.recurring_faults = {
-            (fault_host, kind): recurring
-            for (fault_host, kind), recurring in self.recurring_faults.items()
+            (fault_host, kind): fault
+            for (fault_host, kind), fault in self.recurring_faults.items()
             if fault_host != host
         }
         self.remove_cpu_quota(host)
@@ -274,22 +278,34 @@ class FleetRuntime:
     def toggle_due_faults(self) -> float | None:
         """Switch the recurring faults that are due. Returns the seconds until the next one, or None."""
         now = time.monotonic()
-        for (host, kind), recurring in list(self.recurring_faults.items()):
-            if recurring.end <= now:
+        for (host, kind), fault in list(self.recurring_faults.items()):
+            if fault.ends_at <= now:
                 self.stop_recurring_fault(host, kind)
-            elif recurring.next <= now:
-                recurring.active = not recurring.active
-                recurring.next = now + (recurring.on if recurring.active else recurring.off)
-                RECURRING_KINDS[kind](self, host, recurring.active)
-        return min((recurring.next - now for recurring in self.recurring_faults.values()), default=None)
+            elif fault.next_toggle_at <= now:
+                fault.active = not fault.active
+                fault.next_toggle_at = now + (fault.active_seconds if fault.active else fault.inactive_seconds)
+                RECURRING_KINDS[kind](self, host, fault.active)
+        return min((fault.next_toggle_at - now for fault in self.recurring_faults.values()), default=None)
 
     def block_multicast(self, host: str, deaf: bool) -> dict[str, Any]:
         """Block or allow multicast packets to a host. Packets that it sends are not affected."""
         assert self.switch is not None
-        word = "off" if deaf else "on"
+        flood_setting = "off" if deaf else "on"
         port = self.nodes[host].port
         run_command(
-            ["nsenter", "-t", str(self.switch.pid), "-n", "bridge", "link", "set", "dev", port, "mcast_flood", word]
+            [
+                "nsenter",
+                "-t",
+                str(self.switch.pid),
+                "-n",
+                "bridge",
+                "link",
+                "set",
+                "dev",
+                port,
+                "mcast_flood",
+                flood_setting,
+            ]
         )
         return {}
 
@@ -327,11 +343,11 @@ class FleetRuntime:
         for (command, host), end in list(self.fault_deadlines.items()):
             if end <= now:
                 COMMANDS[command](self, host=host)
-        times = [end - now for end in self.fault_deadlines.values()]
+        delays = [end - now for end in self.fault_deadlines.values()]
         next_toggle = self.toggle_due_faults()
         if next_toggle is not None:
-            times.append(next_toggle)
-        return min(times, default=None)
+            delays.append(next_toggle)
+        return min(delays, default=None)
 
 
 COMMANDS: dict[str, Callable[..., dict[str, Any]]] = {
@@ -342,12 +358,14 @@ COMMANDS: dict[str, Callable[..., dict[str, Any]]] = {
     "thaw": FleetRuntime.thaw,
     "reboot": FleetRuntime.reboot,
     "console": FleetRuntime.read_console,
-    "pulse": FleetRuntime.start_recurring_fault,
-    "still": FleetRuntime.stop_recurring_fault,
-    "deafen": FleetRuntime.block_multicast,
-    "ration": FleetRuntime.add_cpu_quota,
-    "unration": FleetRuntime.remove_cpu_quota,
+    "start_recurring_fault": FleetRuntime.start_recurring_fault,
+    "stop_recurring_fault": FleetRuntime.stop_recurring_fault,
+    "block_multicast": FleetRuntime.block_multicast,
+    "add_cpu_quota": FleetRuntime.add_cpu_quota,
+    "remove_cpu_quota": FleetRuntime.remove_cpu_quota,
 }
+# A fault that was written for an earlier release names a command by the old name of its method.
+COMMANDS |= {old: COMMANDS[new] for old, new in RENAMED[__name__]["FleetRuntime"].new_names.items() if new in COMMANDS}
 RECURRING_KINDS: dict[str, Callable[[FleetRuntime, str, bool], Any]] = {
     "freeze": lambda runtime, host, active: runtime.set_frozen(host, frozen=active),
     "deaf": FleetRuntime.block_multicast,

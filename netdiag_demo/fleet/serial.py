@@ -14,7 +14,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-GRACE = 5.0  # seconds for the transfer, in addition to the command's timeout
+TRANSFER_GRACE_SECONDS = 5.0  # seconds for the transfer, in addition to the command's timeout
 CHUNK_CHARS = 1000  # characters, well below the terminal buffer of 4096
 
 
@@ -30,7 +30,7 @@ class SerialLine:
         self._pending_acks: dict[int, asyncio.Future[dict[str, Any]]] = {}
         self._buffer = b""
         self._loop: asyncio.AbstractEventLoop | None = None
-        self._sending = asyncio.Lock()
+        self._send_lock = asyncio.Lock()
 
     def close(self) -> None:
         """Close the line. Safe to call twice."""
@@ -51,15 +51,15 @@ class SerialLine:
             with contextlib.suppress(ValueError):
                 answer = json.loads(line)
                 pending = self._pending_acks if "read" in answer else self._pending_answers
-                waiting = pending.pop(answer.get("id", -1), None)
-                if waiting is not None and not waiting.done():
-                    waiting.set_result(answer)
+                future = pending.pop(answer.get("id", -1), None)
+                if future is not None and not future.done():
+                    future.set_result(answer)
 
     async def _send_request(self, request_id: int, request: dict[str, Any]) -> None:
         """Send a command in pieces, each after the previous one was read. Otherwise the line would lose data."""
         text = json.dumps(request)
         pieces = [text[start : start + CHUNK_CHARS] for start in range(0, len(text), CHUNK_CHARS)]
-        async with self._sending:
+        async with self._send_lock:
             for number, piece in enumerate(pieces, start=1):
                 ack = asyncio.get_running_loop().create_future()
                 self._pending_acks[request_id] = ack
@@ -77,12 +77,12 @@ class SerialLine:
             loop.add_reader(self._output_fd, self._read_answers)
             self._loop = loop
         request_id = next(self._request_ids)
-        waiting = loop.create_future()
-        self._pending_answers[request_id] = waiting
+        future = loop.create_future()
+        self._pending_answers[request_id] = future
         try:
-            async with asyncio.timeout(within + GRACE):
+            async with asyncio.timeout(within + TRANSFER_GRACE_SECONDS):
                 await self._send_request(request_id, {"argv": list(argv), "stdin": stdin, "within": within})
-                answer = await waiting
+                answer = await future
         finally:
             self._pending_answers.pop(request_id, None)
             self._pending_acks.pop(request_id, None)
@@ -90,5 +90,5 @@ class SerialLine:
             if answer["error"] == "timeout":
                 raise TimeoutError
             return subprocess.CompletedProcess(list(argv), 127, "", answer["error"])
-        out, err = (base64.b64decode(answer[end]).decode(errors="replace") for end in ("out", "err"))
+        out, err = (base64.b64decode(answer[stream]).decode(errors="replace") for stream in ("out", "err"))
         return subprocess.CompletedProcess(list(argv), answer["code"], out, err)

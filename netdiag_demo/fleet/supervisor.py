@@ -22,27 +22,27 @@ from netdiag_demo.fleet.runtime import COMMANDS, FleetRuntime
 LOCK_TIMEOUT = 5.0  # seconds to wait for the directory while the fleet of a killed owner is still stopping
 
 
-def read_commands(owner: int, wait: Callable[[], float | None]) -> Iterator[dict[str, Any]]:
+def read_commands(owner_pid: int, run_timers: Callable[[], float | None]) -> Iterator[dict[str, Any]]:
     """Yield the owner's commands until the pipe closes or the owner ends.
 
-    `wait` is called before each wait for input. It returns the seconds until it must be called again, or None.
+    `run_timers` is called before each wait for input. It returns the seconds until it must be called again, or None.
     """
     poll = select.poll()
     buffer = b""
-    owner_pidfd = os.pidfd_open(owner)
+    owner_pidfd = os.pidfd_open(owner_pid)
     poll.register(0, select.POLLIN)
     poll.register(owner_pidfd, select.POLLIN)
     while True:
-        seconds = wait()
+        seconds = run_timers()
         timeout_ms = None if seconds is None else max(0.0, seconds) * 1000
-        ready = dict(poll.poll(timeout_ms))
-        if 0 in ready:
+        ready_fds = dict(poll.poll(timeout_ms))
+        if 0 in ready_fds:
             chunk = os.read(0, 65536)
             if not chunk:
                 return
             *lines, buffer = (buffer + chunk).split(b"\n")
             yield from (json.loads(line) for line in lines)
-        elif owner_pidfd in ready:
+        elif owner_pidfd in ready_fds:
             return
 
 
@@ -58,19 +58,19 @@ def main() -> None:
     signal.signal(signal.SIGHUP, signal.SIG_IGN)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     os.umask(0o022)  # sshd refuses directories that are writable by a group
-    owner = int(sys.argv[1])
+    owner_pid = int(sys.argv[1])
     directory = sys.argv[2]
-    hosts = int(sys.argv[3])
+    host_count = int(sys.argv[3])
     parts = sys.argv[4].split()
     mode = sys.argv[5]
     try:
         lock_fd = lock_directory(Path(directory), timeout=LOCK_TIMEOUT)
-        runtime = FleetRuntime(claim_instance(), hosts, parts, mode)
+        runtime = FleetRuntime(claim_instance(), host_count, parts, mode)
     except (FleetError, OSError, ValueError) as error:
         send_answer({"error": str(error)})
         return
     try:
-        for command in read_commands(owner, runtime.end_faults):
+        for command in read_commands(owner_pid, runtime.end_faults):
             if command["do"] == "down":
                 break
             try:

@@ -42,7 +42,7 @@ async def send_command(supervisor: asyncio.subprocess.Process, command: dict[str
     async with asyncio.timeout(COMMAND_TIMEOUT):
         line = await supervisor.stdout.readline()
     if not line:
-        raise FleetError("the fleet has stopped because its guardian process exited")
+        raise FleetError("the fleet has stopped because its supervisor process exited")
     answer: dict[str, Any] = json.loads(line)
     if "error" in answer:
         raise FleetError(answer["error"])

@@ -60,11 +60,11 @@ async def list_faults(request: web.Request) -> web.Response:
     state = request.app[STATE_KEY]
     if not _is_admin(request):
         return web.json_response({"ok": False, "error": "not_authed"}, status=403)
-    known = {**KINDS, **{name: description for name, (description, _) in IMMEDIATE_FAULTS.items()}}
+    description_by_fault = {**KINDS, **{name: description for name, (description, _) in IMMEDIATE_FAULTS.items()}}
     return web.json_response(
         {
             "ok": True,
-            "known": known,
+            "known": description_by_fault,
             "armed": [asdict(fault) for fault in state.faults.armed],
             "struck": [asdict(fault) for fault in state.faults.triggered],
         }

@@ -92,11 +92,11 @@ def normalize_blocks(blocks: Sequence[Json], new_id: Callable[[], str]) -> tuple
 
 
 def _normalize_block(block: Json, new_id: Callable[[], str]) -> Json:
-    out = {key: _normalize_value(value, new_id) for key, value in block.items()}
-    out.setdefault("block_id", new_id())
-    if out["type"] == "input":
-        out = {"optional": False, "dispatch_action": False, **out}
-    return out
+    normalized = {key: _normalize_value(value, new_id) for key, value in block.items()}
+    normalized.setdefault("block_id", new_id())
+    if normalized["type"] == "input":
+        normalized = {"optional": False, "dispatch_action": False, **normalized}
+    return normalized
 
 
 def _normalize_value(value: Any, new_id: Callable[[], str]) -> Any:
@@ -104,38 +104,38 @@ def _normalize_value(value: Any, new_id: Callable[[], str]) -> Any:
         return [_normalize_value(item, new_id) for item in value]
     if not isinstance(value, dict):
         return value
-    out = {key: _normalize_value(item, new_id) for key, item in value.items()}
-    kind = out.get("type")
+    normalized = {key: _normalize_value(item, new_id) for key, item in value.items()}
+    kind = normalized.get("type")
     if kind == "plain_text":
-        out.setdefault("emoji", True)
+        normalized.setdefault("emoji", True)
     elif kind == "mrkdwn":
-        out.setdefault("verbatim", False)
+        normalized.setdefault("verbatim", False)
     elif kind in INTERACTIVE_TYPES:
-        out.setdefault("action_id", new_id())
-    return out
+        normalized.setdefault("action_id", new_id())
+    return normalized
 
 
 def build_state(blocks: Sequence[Json], inputs: Mapping[str, Mapping[str, Json]] | None = None) -> Json:
     """Return `state.values` of a surface: the value of each stateful element, from `inputs` or its initial value."""
     values: dict[str, Json] = {}
     for block, element in find_elements(blocks):
-        known = STATE_KEYS.get(element["type"])
-        if known is None:
+        state_keys = STATE_KEYS.get(element["type"])
+        if state_keys is None:
             continue
-        key, initial = known
+        key, initial_key = state_keys
         # A plural key, such as `selected_options`, holds a list.
         empty: Any = [] if key.endswith("s") else None
-        entry = {"type": element["type"], key: element.get(initial, empty)}
-        entered = (inputs or {}).get(block["block_id"], {}).get(element["action_id"])
-        if entered is not None:
-            entry = {"type": element["type"], key: _parse_state_value(element, key, entered)}
+        entry = {"type": element["type"], key: element.get(initial_key, empty)}
+        user_input = (inputs or {}).get(block["block_id"], {}).get(element["action_id"])
+        if user_input is not None:
+            entry = {"type": element["type"], key: _parse_state_value(element, key, user_input)}
         values.setdefault(block["block_id"], {})[element["action_id"]] = entry
     return values
 
 
-def _parse_state_value(element: Json, key: str, entered: Any) -> Any:
+def _parse_state_value(element: Json, key: str, user_input: Any) -> Any:
     """Return the value of a state entry, given the entry itself or a plain value (a text, or an option's value)."""
-    value = entered[key] if isinstance(entered, dict) and key in entered else entered
+    value = user_input[key] if isinstance(user_input, dict) and key in user_input else user_input
     if key == "selected_option" and isinstance(value, str):
         return find_option(element, value)
     if key == "selected_options" and isinstance(value, list | tuple):
@@ -156,8 +156,8 @@ def find_option(element: Json, value: str) -> Json:
             return item
     if "external" in element["type"]:
         return {"text": {"type": "plain_text", "text": value, "emoji": True}, "value": value}
-    known = ", ".join(str(item.get("value")) for item in list_options(element))
-    raise LookupError(f"{element['type']} {element.get('action_id')!r} has no option {value!r}; it has: {known}")
+    known_values = ", ".join(str(item.get("value")) for item in list_options(element))
+    raise LookupError(f"{element['type']} {element.get('action_id')!r} has no option {value!r}; it has: {known_values}")
 
 
 def find_input_errors(blocks: Sequence[Json], values: Mapping[str, Mapping[str, Json]]) -> dict[str, str]:
@@ -172,12 +172,12 @@ def find_input_errors(blocks: Sequence[Json], values: Mapping[str, Mapping[str, 
             if not block.get("optional"):
                 errors[block["block_id"]] = "Please complete this required field."
         elif element["type"] == "plain_text_input":
-            shortest = element.get("min_length", 0)
-            longest = element.get("max_length", 3000)
-            if len(value) < shortest:
-                errors[block["block_id"]] = f"Must be at least {shortest} characters."
-            elif len(value) > longest:
-                errors[block["block_id"]] = f"Must be less than {longest + 1} characters."
+            min_length = element.get("min_length", 0)
+            max_length = element.get("max_length", 3000)
+            if len(value) < min_length:
+                errors[block["block_id"]] = f"Must be at least {min_length} characters."
+            elif len(value) > max_length:
+                errors[block["block_id"]] = f"Must be less than {max_length + 1} characters."
     return errors
 
 
@@ -188,14 +188,14 @@ def build_action(control: InteractiveElement, chosen: Json, ts: str) -> Json:
     """
     block, element = control
     kind = element["type"]
-    out: Json = {"action_id": element["action_id"], "block_id": block["block_id"]}
+    action: Json = {"action_id": element["action_id"], "block_id": block["block_id"]}
     for key in ("text", "value", "style", "confirm", "placeholder"):
         if key in element and (key != "value" or kind == "button"):
-            out[key] = element[key]
+            action[key] = element[key]
     state_key, _ = STATE_KEYS.get(kind, ("selected_option", ""))
     if kind == "overflow" or kind in STATE_KEYS:
-        picked = chosen.get(state_key, chosen.get("value"))
-        if picked is None and kind == "overflow" and len(element["options"]) == 1:
-            picked = element["options"][0]  # a menu sends an option or nothing at all
-        out[state_key] = _parse_state_value(element, state_key, picked)
-    return {**out, "type": kind, "action_ts": ts}
+        selection = chosen.get(state_key, chosen.get("value"))
+        if selection is None and kind == "overflow" and len(element["options"]) == 1:
+            selection = element["options"][0]  # a menu sends an option or nothing at all
+        action[state_key] = _parse_state_value(element, state_key, selection)
+    return {**action, "type": kind, "action_ts": ts}

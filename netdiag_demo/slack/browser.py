@@ -44,8 +44,8 @@ def build_snapshot(state: WorkspaceState, person: Person) -> Json:
         "channels": [_format_channel(state, channel.id) for channel in channels],
         "messages": {
             channel.id: [
-                json_shapes.message_json(each, workspace, app)
-                for each in workspace.messages.get(channel.id, ())[-MESSAGES_SHOWN:]
+                json_shapes.message_json(message, workspace, app)
+                for message in workspace.messages.get(channel.id, ())[-MESSAGES_SHOWN:]
             ]
             for channel in channels
         },
@@ -76,20 +76,20 @@ async def stream_events(request: web.Request) -> web.StreamResponse:
     state.im(person.id)
     stream = web.StreamResponse(headers={"Content-Type": "text/event-stream"})
     await stream.prepare(request)
-    with state.listening(person.id) as update, suppress(ConnectionError):  # the page was closed
+    with state.listening(person.id) as update_queue, suppress(ConnectionError):  # the page was closed
         await _send_event(stream, "state", build_snapshot(state, person))
         while not request.app[STOPPING].is_set():
-            await _write_next_update(state, person, stream, update)
+            await _write_next_update(state, person, stream, update_queue)
     return stream
 
 
 async def _write_next_update(
-    state: WorkspaceState, person: Person, stream: web.StreamResponse, update: asyncio.Queue[PageUpdate]
+    state: WorkspaceState, person: Person, stream: web.StreamResponse, update_queue: asyncio.Queue[PageUpdate]
 ) -> None:
     """Write the next update, or a keep-alive comment."""
     try:
         async with asyncio.timeout(HEARTBEAT):
-            page_update = await update.get()
+            page_update = await update_queue.get()
     except TimeoutError:
         await stream.write(b": still here\n\n")
         return
@@ -202,8 +202,10 @@ async def perform_action(request: web.Request) -> web.Response:
         person = state.person(str(body["as"]))
         if body["act"] == "suggest":
             surface = find_surface(state, person, body)
-            names = {"block_id": str(body["block_id"]), "action_id": str(body["action_id"])}
-            options = await interactions.request_options(state, person, surface, typed=str(body["value"]), **names)
+            element_ids = {"block_id": str(body["block_id"]), "action_id": str(body["action_id"])}
+            options = await interactions.request_options(
+                state, person, surface, typed=str(body["value"]), **element_ids
+            )
             return web.json_response({"ok": True, "options": options})
         outcome = await PAGE_ACTIONS[body["act"]](state, person, body)
     except LookupError as error:

@@ -47,22 +47,22 @@ def compose_message(typed: str, workspace: Workspace, block_id: str) -> tuple[st
 
 def _parse_elements(typed: str, workspace: Workspace) -> Iterator[tuple[str, Json]]:
     """Yield pairs of mrkdwn and rich text element. Adjacent plain text is one pair."""
-    plain = ""
+    plain_text = ""
     end = 0
     for match in _TOKEN.finditer(typed):
-        plain += typed[end : match.start()]
+        plain_text += typed[end : match.start()]
         end = match.end()
-        piece = _convert_token(match, workspace)
-        if piece is None:
-            plain += match.group()
+        converted_token = _convert_token(match, workspace)
+        if converted_token is None:
+            plain_text += match.group()
             continue
-        if plain:
-            yield escape_text(plain), {"type": "text", "text": plain}
-            plain = ""
-        yield piece
-    plain += typed[end:]
-    if plain:
-        yield escape_text(plain), {"type": "text", "text": plain}
+        if plain_text:
+            yield escape_text(plain_text), {"type": "text", "text": plain_text}
+            plain_text = ""
+        yield converted_token
+    plain_text += typed[end:]
+    if plain_text:
+        yield escape_text(plain_text), {"type": "text", "text": plain_text}
 
 
 def _convert_token(match: re.Match[str], workspace: Workspace) -> tuple[str, Json] | None:

@@ -26,8 +26,8 @@ async def click_element(
     blocks = _collect_blocks(surface)
     control = block_kit.find_element(blocks, action_id, block_id)
     if control is None:
-        known = ", ".join(element.element["action_id"] for element in block_kit.find_elements(blocks)) or "none"
-        raise LookupError(f"no control with action_id {action_id!r}; known: {known}")
+        known_ids = ", ".join(element.element["action_id"] for element in block_kit.find_elements(blocks)) or "none"
+        raise LookupError(f"no control with action_id {action_id!r}; known: {known_ids}")
     actions = [block_kit.build_action(control, chosen or {}, workspace_state.ids.ts())]
     inputs: Json = {block: dict(entries) for block, entries in (values or {}).items()}
     if control.element["type"] in block_kit.STATE_KEYS:
@@ -108,10 +108,12 @@ def _create_response_urls(workspace_state: WorkspaceState, person: Person, view:
     urls = []
     for block in view.blocks:
         element = block.get("element") or {}
-        chosen = state.get(block["block_id"], {}).get(element.get("action_id", ""), {}).get("selected_conversation")
-        if element.get("response_url_enabled") and chosen:
-            where = {"block_id": block["block_id"], "action_id": element["action_id"], "channel_id": chosen}
-            urls.append(where | {"response_url": workspace_state.create_response_url("actions", person.id, chosen)})
+        channel_id = state.get(block["block_id"], {}).get(element.get("action_id", ""), {}).get("selected_conversation")
+        if element.get("response_url_enabled") and channel_id:
+            element_ids = {"block_id": block["block_id"], "action_id": element["action_id"], "channel_id": channel_id}
+            urls.append(
+                element_ids | {"response_url": workspace_state.create_response_url("actions", person.id, channel_id)}
+            )
     return urls
 
 
@@ -120,8 +122,8 @@ def _apply_response(state: WorkspaceState, view: View, answer: Json) -> Outcome:
     stack = state.workspace.modals.get(view.user, ())
     match answer.get("response_action"):
         case "errors":
-            known = {block["block_id"] for block in view.blocks}
-            errors = {str(key): str(value) for key, value in (answer.get("errors") or {}).items() if key in known}
+            known_ids = {block["block_id"] for block in view.blocks}
+            errors = {str(key): str(value) for key, value in (answer.get("errors") or {}).items() if key in known_ids}
             return Outcome(False, "" if errors else "We had some trouble connecting. Try again?", errors)
         case "update":
             views.show_view(
@@ -135,7 +137,7 @@ def _apply_response(state: WorkspaceState, view: View, answer: Json) -> Outcome:
         case "clear":
             state.show_modals(view.user, ())
         case _:
-            state.show_modals(view.user, tuple(other for other in stack if other.id != view.id))
+            state.show_modals(view.user, tuple(modal for modal in stack if modal.id != view.id))
     return Outcome()
 
 
@@ -144,11 +146,11 @@ async def close_modal(
 ) -> Outcome:
     """Close a modal (Cancel) or the whole stack (the X button)."""
     stack = workspace_state.workspace.modals.get(person.id, ())
-    closed = stack if everything or view.body.get("clear_on_close") else (view,)
-    workspace_state.show_modals(person.id, tuple(other for other in stack if other not in closed))
-    for other in closed:
-        if other.body.get("notify_on_close"):
-            payload = payloads.view_closed(workspace_state.action_context(person), other, cleared=everything)
+    closed_views = stack if everything or view.body.get("clear_on_close") else (view,)
+    workspace_state.show_modals(person.id, tuple(modal for modal in stack if modal not in closed_views))
+    for modal in closed_views:
+        if modal.body.get("notify_on_close"):
+            payload = payloads.view_closed(workspace_state.action_context(person), modal, cleared=everything)
             workspace_state.background.spawn(_send_without_answer(workspace_state, payload))
     return Outcome()
 

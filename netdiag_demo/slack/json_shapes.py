@@ -74,7 +74,7 @@ def pick_color(user: str) -> str:
 
 def channel_json(channel: Conversation, workspace: Workspace, app: AppIdentity) -> Json:
     """Return a `conversation` object, as the bot sees it."""
-    shared = {
+    common_fields = {
         "id": channel.id,
         "created": 0,
         "is_archived": channel.archived,
@@ -82,16 +82,16 @@ def channel_json(channel: Conversation, workspace: Workspace, app: AppIdentity) 
         "context_team_id": workspace.team_id,
     }
     if channel.kind is ConversationKind.IM:
-        other = next((member for member in sorted(channel.members) if member != app.user_id), app.user_id)
+        peer_id = next((member for member in sorted(channel.members) if member != app.user_id), app.user_id)
         return {
-            **shared,
+            **common_fields,
             "is_im": True,
-            "user": other,
-            "is_user_deleted": workspace.people[other].deleted,
+            "user": peer_id,
+            "is_user_deleted": workspace.people[peer_id].deleted,
             "priority": 0,
         }
     return {
-        **shared,
+        **common_fields,
         "name": channel.name,
         "name_normalized": channel.name,
         "is_channel": channel.kind is ConversationKind.PUBLIC,
@@ -114,7 +114,7 @@ def channel_json(channel: Conversation, workspace: Workspace, app: AppIdentity) 
 
 def message_json(message: StoredMessage, workspace: Workspace, app: AppIdentity, *, metadata: bool = False) -> Json:
     """Return a `message` object with its reactions, files and thread summary."""
-    out: Json = {
+    fields: Json = {
         "type": "message",
         "user": message.user,
         "ts": message.ts,
@@ -122,40 +122,41 @@ def message_json(message: StoredMessage, workspace: Workspace, app: AppIdentity,
         "team": workspace.team_id,
     }
     if message.user == app.user_id:
-        out |= {"bot_id": app.bot_id, "app_id": app.app_id}
-        out["bot_profile"] = {"id": app.bot_id, "app_id": app.app_id, "name": app.name, "deleted": False}
+        fields |= {"bot_id": app.bot_id, "app_id": app.app_id}
+        fields["bot_profile"] = {"id": app.bot_id, "app_id": app.app_id, "name": app.name, "deleted": False}
     if message.client_msg_id is not None:
-        out["client_msg_id"] = message.client_msg_id
+        fields["client_msg_id"] = message.client_msg_id
     if message.blocks:
-        out["blocks"] = list(message.blocks)
+        fields["blocks"] = list(message.blocks)
     if message.attachments:
-        out["attachments"] = [{"id": index, **attachment} for index, attachment in enumerate(message.attachments, 1)]
+        fields["attachments"] = [{"id": index, **attachment} for index, attachment in enumerate(message.attachments, 1)]
     if message.files:
-        out["files"] = [file_json(workspace.files[name], app) for name in message.files if name in workspace.files]
+        fields["files"] = [file_json(workspace.files[name], app) for name in message.files if name in workspace.files]
     if message.reactions:
-        out["reactions"] = [
-            {"name": each.name, "users": list(each.users), "count": len(each.users)} for each in message.reactions
+        fields["reactions"] = [
+            {"name": reaction.name, "users": list(reaction.users), "count": len(reaction.users)}
+            for reaction in message.reactions
         ]
     if message.edited is not None:
-        out["edited"] = {"user": message.user, "ts": message.edited}
+        fields["edited"] = {"user": message.user, "ts": message.edited}
     if metadata and message.metadata is not None:
-        out["metadata"] = message.metadata
+        fields["metadata"] = message.metadata
     if message.recipient is not None:
-        out["is_ephemeral"] = True
+        fields["is_ephemeral"] = True
     if not message.mrkdwn:
-        out["mrkdwn"] = False
-    return out | _thread_fields(message, workspace)
+        fields["mrkdwn"] = False
+    return fields | _thread_fields(message, workspace)
 
 
 def _thread_fields(message: StoredMessage, workspace: Workspace) -> Json:
     if message.is_reply:
         parent = workspace.message(message.channel, message.thread_ts or "")
-        out: Json = {"thread_ts": message.thread_ts}
+        fields: Json = {"thread_ts": message.thread_ts}
         if parent is not None:
-            out["parent_user_id"] = parent.user
+            fields["parent_user_id"] = parent.user
         if message.broadcast:
-            out["subtype"] = "thread_broadcast"
-        return out
+            fields["subtype"] = "thread_broadcast"
+        return fields
     if message.recipient is None:
         replies = workspace.replies(message.channel, message.ts)
     else:
@@ -179,7 +180,7 @@ def file_json(file: StoredFile, app: AppIdentity) -> Json:
     shares: dict[str, list[Json]] = {}
     for channel, ts in file.shares:
         shares.setdefault(channel, []).append({"ts": ts})
-    address = f"{app.origin}/files/{file.id}"
+    url = f"{app.origin}/files/{file.id}"
     return {
         "id": file.id,
         "created": file.created,
@@ -195,9 +196,9 @@ def file_json(file: StoredFile, app: AppIdentity) -> Json:
         "is_external": False,
         "is_public": True,
         "alt_txt": file.alt,
-        "url_private": address,
-        "url_private_download": f"{address}?download=1",
-        "permalink": address,
+        "url_private": url,
+        "url_private_download": f"{url}?download=1",
+        "permalink": url,
         "channels": sorted({channel for channel, _ in file.shares}),
         "shares": {"public": shares},
     }
@@ -206,7 +207,7 @@ def file_json(file: StoredFile, app: AppIdentity) -> Json:
 def view_json(view: View, workspace: Workspace, app: AppIdentity, values: Json | None = None) -> Json:
     """Return a `view` object. `values` is its `state.values`."""
     body = view.body
-    out: Json = {
+    fields: Json = {
         "id": view.id,
         "team_id": workspace.team_id,
         "type": body["type"],
@@ -227,4 +228,4 @@ def view_json(view: View, workspace: Workspace, app: AppIdentity, values: Json |
         "app_installed_team_id": workspace.team_id,
         "bot_id": app.bot_id,
     }
-    return out
+    return fields

@@ -170,16 +170,16 @@ class Workspace:
 
     def view(self, view_id: str) -> View | None:
         """Return the open modal or Home tab with this id, or None."""
-        stacks = (view for stack in self.modals.values() for view in stack)
-        return next((view for view in (*stacks, *self.homes.values()) if view.id == view_id), None)
+        open_modals = (view for stack in self.modals.values() for view in stack)
+        return next((view for view in (*open_modals, *self.homes.values()) if view.id == view_id), None)
 
     def visible_channels(self, user: str) -> tuple[Conversation, ...]:
         """Return the conversations that a person sees: their own, and all public channels unless they are a guest."""
-        guest = self.people[user].is_restricted
+        is_guest = self.people[user].is_restricted
         return tuple(
             channel
             for channel in self.channels.values()
-            if user in channel.members or (channel.kind is ConversationKind.PUBLIC and not guest)
+            if user in channel.members or (channel.kind is ConversationKind.PUBLIC and not is_guest)
         )
 
 
@@ -190,8 +190,8 @@ def with_entry(mapping: Mapping[str, T], key: str, value: T, limit: int | None =
     """Return the mapping with one entry set. If there are more than `limit` entries, the oldest are dropped."""
     merged = {**mapping, key: value}
     surplus = len(merged) - limit if limit is not None else 0
-    for old in list(merged)[: max(surplus, 0)]:
-        del merged[old]
+    for old_key in list(merged)[: max(surplus, 0)]:
+        del merged[old_key]
     return MappingProxyType(merged)
 
 

@@ -29,29 +29,29 @@ class Organization:
     def shape_reply(self, method: str, reply: Json) -> Json:
         """Return a Web API reply with the fields of an organization."""
         if method == "auth.test":
-            installed = {"team_id": self.id, "team": self.name} if self.org_wide_install else {}
-            return reply | installed | {"enterprise_id": self.id, "is_enterprise_install": self.org_wide_install}
+            team_fields = {"team_id": self.id, "team": self.name} if self.org_wide_install else {}
+            return reply | team_fields | {"enterprise_id": self.id, "is_enterprise_install": self.org_wide_install}
         if method == "users.info" and "user" in reply:
             return reply | {"user": self._shape_person(reply["user"])}
         return reply
 
     def _shape_person(self, person: Json) -> Json:
         user = person["id"]
-        home = person["team_id"]
-        team = self.teams.get(user, home)
+        workspace_team_id = person["team_id"]
+        team = self.teams.get(user, workspace_team_id)
         if user in self.external_users:
             return person | {"team_id": team, "is_stranger": False}
-        teams = [team for team in dict.fromkeys((team, home)) if team.startswith("T")]
+        teams = [team for team in dict.fromkeys((team, workspace_team_id)) if team.startswith("T")]
         if user in self.other_workspace_users:
-            teams.remove(home)
+            teams.remove(workspace_team_id)
         account = {"id": user, "enterprise_id": self.id, "enterprise_name": self.name, "teams": teams}
         return person | {"team_id": team, "enterprise_user": account | {"is_admin": False, "is_owner": False}}
 
     def shape_payload(self, kind: str, payload: Json) -> Json:
         """Return a payload of Socket Mode with the fields of an organization."""
         if kind == "slash_commands":
-            installed = str(self.org_wide_install).lower()
-            extra = {"enterprise_id": self.id, "enterprise_name": self.name, "is_enterprise_install": installed}
+            org_wide_flag = str(self.org_wide_install).lower()
+            extra = {"enterprise_id": self.id, "enterprise_name": self.name, "is_enterprise_install": org_wide_flag}
             return payload | extra
         if kind == "interactive":
             team = payload["team"] | {"enterprise_id": self.id, "enterprise_name": self.name}

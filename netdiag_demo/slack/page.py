@@ -72,9 +72,9 @@ async def serve_index(request: web.Request) -> web.StreamResponse:
     """Serve the page. The token is moved from the URL to a cookie that scripts cannot read."""
     token = request.query.get("token")
     if token is not None and hmac.compare_digest(token.encode(), request.app[STATE_KEY].tokens.page.encode()):
-        answer = web.Response(status=303, headers={"Location": "/"})
-        answer.set_cookie(cookie_name(request), token, httponly=True, samesite="Strict", path="/")
-        return answer
+        redirect = web.Response(status=303, headers={"Location": "/"})
+        redirect.set_cookie(cookie_name(request), token, httponly=True, samesite="Strict", path="/")
+        return redirect
     if not has_page_token(request):
         return web.Response(
             status=403, text="Open the address that was printed at the start: it carries this run's token."
@@ -84,10 +84,10 @@ async def serve_index(request: web.Request) -> web.StreamResponse:
 
 async def redirect_permalink(request: web.Request) -> web.Response:
     """Redirect a permalink to its channel or thread on the page."""
-    thread = request.query.get("thread_ts")
+    thread_ts = request.query.get("thread_ts")
     location = f"/#/c/{quote(request.match_info['channel'])}"
-    if thread:
-        location += f"/{quote(thread)}"
+    if thread_ts:
+        location += f"/{quote(thread_ts)}"
     return web.Response(status=303, headers={"Location": location})
 
 
@@ -103,8 +103,8 @@ async def serve_file(request: web.Request) -> web.Response:
         return web.Response(status=404, text="file_not_found")
     inline = file.mimetype in INLINE_TYPES and "download" not in request.query
     disposition = f"{'inline' if inline else 'attachment'}; filename*=UTF-8''{quote(file.name)}"
-    kind = file.mimetype if inline else "application/octet-stream"
-    return web.Response(body=file.content, content_type=kind, headers={"Content-Disposition": disposition})
+    content_type = file.mimetype if inline else "application/octet-stream"
+    return web.Response(body=file.content, content_type=content_type, headers={"Content-Disposition": disposition})
 
 
 ROUTES = (

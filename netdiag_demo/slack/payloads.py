@@ -79,7 +79,7 @@ def message_action(
     elif context.workspace.replies(message.channel, message.ts):
         container["thread_ts"] = message.ts
     message_json = json_shapes.message_json(message, context.workspace, context.app)
-    out = _build_interaction("block_actions", context) | {
+    payload = _build_interaction("block_actions", context) | {
         "container": container,
         "trigger_id": trigger,
         "channel": {
@@ -91,7 +91,7 @@ def message_action(
         "actions": actions,
     }
     # For an ephemeral message, Slack does not include the message itself.
-    return out if message.recipient is not None else out | {"message": message_json}
+    return payload if message.recipient is not None else payload | {"message": message_json}
 
 
 def view_action(context: ActionContext, view: View, actions: list[Json], values: Json, *, trigger: str) -> Json:
@@ -127,18 +127,18 @@ def block_suggestion(
     context: ActionContext, surface: StoredMessage | View, block_id: str, action_id: str, value: str
 ) -> Json:
     """Return the payload with which an external select requests options for the typed text."""
-    out = _build_interaction("block_suggestion", context) | {
+    payload = _build_interaction("block_suggestion", context) | {
         "action_id": action_id,
         "block_id": block_id,
         "value": value,
     }
     if isinstance(surface, View):
-        return out | {
+        return payload | {
             "container": {"type": "view", "view_id": surface.id},
             "view": json_shapes.view_json(surface, context.workspace, context.app),
         }
     conversation = context.workspace.channels[surface.channel]
-    return out | {
+    return payload | {
         "container": {
             "type": "message",
             "message_ts": surface.ts,
@@ -201,7 +201,7 @@ def event_callback(workspace: Workspace, app: AppIdentity, inner: Json, *, event
 
 def message_event(workspace: Workspace, message: StoredMessage, kind: str) -> Json:
     """Return the event of a person's message: `message`, or `app_mention`, which has no channel_type."""
-    out: Json = {
+    payload: Json = {
         "type": kind,
         "user": message.user,
         "ts": message.ts,
@@ -214,10 +214,10 @@ def message_event(workspace: Workspace, message: StoredMessage, kind: str) -> Js
     }
     if message.is_reply:
         parent = workspace.message(message.channel, message.thread_ts or "")
-        out |= {"thread_ts": message.thread_ts, "parent_user_id": parent.user if parent else ""}
+        payload |= {"thread_ts": message.thread_ts, "parent_user_id": parent.user if parent else ""}
     if kind == "message":
-        out["channel_type"] = workspace.channels[message.channel].kind.value
-    return out
+        payload["channel_type"] = workspace.channels[message.channel].kind.value
+    return payload
 
 
 def reaction_event(kind: str, user: str, name: str, message: StoredMessage, ts: str) -> Json:
@@ -234,8 +234,8 @@ def reaction_event(kind: str, user: str, name: str, message: StoredMessage, ts: 
 
 def home_opened_event(context: ActionContext, channel: str, tab: str, ts: str) -> Json:
     """Return the event of a person opening the app's Home or Messages tab."""
-    out: Json = {"type": "app_home_opened", "user": context.user.id, "channel": channel, "tab": tab, "event_ts": ts}
+    payload: Json = {"type": "app_home_opened", "user": context.user.id, "channel": channel, "tab": tab, "event_ts": ts}
     home = context.workspace.homes.get(context.user.id)
     if home is not None:
-        return out | {"view": json_shapes.view_json(home, context.workspace, context.app)}
-    return out
+        return payload | {"view": json_shapes.view_json(home, context.workspace, context.app)}
+    return payload

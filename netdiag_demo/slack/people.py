@@ -20,7 +20,7 @@ async def post_message(
     accepts_direct_messages = state.manifest.messages_tab and not state.manifest.messages_read_only
     if conversation.kind is ConversationKind.IM and not accepts_direct_messages:
         return Outcome(False, "Sending messages to this app has been turned off.")
-    text, rich = compose_message(typed.strip(), state.workspace, state.ids.short_id())
+    text, rich_text_blocks = compose_message(typed.strip(), state.workspace, state.ids.short_id())
     if not text:
         return Outcome(False, "The message is empty.")
     message = StoredMessage(
@@ -28,7 +28,7 @@ async def post_message(
         channel=conversation.id,
         user=person.id,
         text=text,
-        blocks=tuple(rich),
+        blocks=tuple(rich_text_blocks),
         thread_ts=thread_ts,
         client_msg_id=state.ids.secret(32),
     )
@@ -39,22 +39,22 @@ async def post_message(
 
 def _emit_message_events(state: WorkspaceState, conversation: Conversation, message: StoredMessage) -> None:
     """Send the events of a message. As on Slack, a mention causes a second event in addition to the message's own."""
-    mentioned = f"<@{state.app.user_id}>" in message.text
+    mentions_bot = f"<@{state.app.user_id}>" in message.text
     if state.app.user_id not in conversation.members:
-        if mentioned:
+        if mentions_bot:
             bot = state.app
             notice = (
                 f"You mentioned <@{bot.user_id}>, but they're not in this channel. `/invite @{bot.name}` adds them."
             )
             state.post_notice(message.user, conversation.id, notice, message.thread_ts)
         return
-    family = {
+    subscription_by_kind = {
         ConversationKind.PUBLIC: "message.channels",
         ConversationKind.PRIVATE: "message.groups",
         ConversationKind.IM: "message.im",
     }
-    state.emit(family[conversation.kind], payloads.message_event(state.workspace, message, "message"))
-    if mentioned and conversation.kind is not ConversationKind.IM:
+    state.emit(subscription_by_kind[conversation.kind], payloads.message_event(state.workspace, message, "message"))
+    if mentions_bot and conversation.kind is not ConversationKind.IM:
         state.emit("app_mention", payloads.message_event(state.workspace, message, "app_mention"))
 
 

@@ -40,8 +40,8 @@ class RateLimits:
             return 0
         limits = TIERS[tier]
         key = (method, channel if tier == "message" else "")
-        tokens, since = self._buckets.get(key, (limits.burst, now))
-        tokens = min(limits.burst, tokens + max(now - since, 0) * limits.rate)
+        tokens, refilled_at = self._buckets.get(key, (limits.burst, now))
+        tokens = min(limits.burst, tokens + max(now - refilled_at, 0) * limits.rate)
         if tokens < 1:
             self._buckets[key] = (tokens, now)
             return ceil((1 - tokens) / limits.rate)

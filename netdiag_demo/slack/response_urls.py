@@ -46,17 +46,17 @@ def _apply_response(state: WorkspaceState, response_url: ResponseUrl, call: ApiC
     if not fields:
         raise ApiError("no_text")
     if response_url.target is not None and call.flag("replace_original"):
-        bare = {"text": "", "blocks": (), "attachments": ()}
-        state.edit(replace(_find_target(state, response_url), **(bare | fields)))
+        empty_fields = {"text": "", "blocks": (), "attachments": ()}
+        state.edit(replace(_find_target(state, response_url), **(empty_fields | fields)))
         return
-    public = call.text("response_type") == "in_channel"
+    is_public = call.text("response_type") == "in_channel"
     state.post(
         StoredMessage(
             ts=state.ids.ts(),
             channel=response_url.channel,
             user=state.app.user_id,
             thread_ts=call.text("thread_ts") or None,
-            recipient=None if public else response_url.user,
+            recipient=None if is_public else response_url.user,
             **fields,
         )
     )

@@ -40,8 +40,15 @@ def check_token(state: WorkspaceState, method: ApiMethod, token: str) -> None:
     """Raise ApiError with Slack's error code if the token is missing, wrong, revoked or of the wrong type."""
     if not token:
         raise ApiError("not_authed")
-    kinds = {state.tokens.bot: "bot", state.tokens.app: "app"}
-    kind = next((kind for known, kind in kinds.items() if hmac.compare_digest(known.encode(), token.encode())), None)
+    kind_by_token = {state.tokens.bot: "bot", state.tokens.app: "app"}
+    kind = next(
+        (
+            kind
+            for valid_token, kind in kind_by_token.items()
+            if hmac.compare_digest(valid_token.encode(), token.encode())
+        ),
+        None,
+    )
     if kind is None:
         raise ApiError("invalid_auth")
     if kind == "bot" and state.tokens.revoked:
@@ -61,8 +68,8 @@ def run_call(state: WorkspaceState, name: str, token: str, call: ApiCall) -> tup
     try:
         method = _find_method(name)
         check_token(state, method, token)
-        if wait := _get_retry_after(state, method, call):
-            return 429, {"ok": False, "error": "ratelimited"}, {"Retry-After": str(wait)}
+        if retry_after := _get_retry_after(state, method, call):
+            return 429, {"ok": False, "error": "ratelimited"}, {"Retry-After": str(retry_after)}
         check_scopes(state, method, call)
         _raise_armed_error(state, name)
         # Slack lists the scopes of the token in each reply.
@@ -90,19 +97,19 @@ def _find_method(name: str) -> ApiMethod:
 
 def _get_retry_after(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> int:
     """Return the seconds for Retry-After, from an armed fault or the method's tier, or 0 if the call may proceed."""
-    armed = state.faults.take("rate_limit", method.name)
-    if armed is not None:
-        return int(armed.with_.get("retry_after", 1))
+    fault = state.faults.take("rate_limit", method.name)
+    if fault is not None:
+        return int(fault.with_.get("retry_after", 1))
     return state.rates.try_acquire(method.name, method.tier, call.text("channel"), state.ids.now())
 
 
 def _raise_armed_error(state: WorkspaceState, name: str) -> None:
-    armed = state.faults.take("error", name)
-    if armed is None:
+    fault = state.faults.take("error", name)
+    if fault is None:
         return
-    messages = armed.with_.get("messages")
+    messages = fault.with_.get("messages")
     extra = {"response_metadata": {"messages": messages}} if messages else {}
-    raise ApiError(armed.with_.get("error", "internal_error"), **extra)
+    raise ApiError(fault.with_.get("error", "internal_error"), **extra)
 
 
 def _build_error_page(fault: ArmedFault) -> web.Response:
@@ -126,8 +133,8 @@ async def handle_api_call(request: web.Request) -> web.StreamResponse:
     if (fault := state.faults.take("status", name)) is not None:
         state.calls.append(RecordedCall(name, args, fault.with_.get("status", 503), {}))
         return _build_error_page(fault)
-    if (slow := state.faults.take("slow", name)) is not None:
-        await asyncio.sleep(slow.with_.get("seconds", 1.0))
+    if (slow_fault := state.faults.take("slow", name)) is not None:
+        await asyncio.sleep(slow_fault.with_.get("seconds", 1.0))
     status, reply, headers = run_call(state, name, token, ApiCall(args))
     state.calls.append(RecordedCall(name, args, status, reply))
     if state.faults.take("lost_reply", name) is not None and request.transport is not None:
@@ -145,8 +152,8 @@ async def handle_upload(request: web.Request) -> web.Response:
     if request.content_type == "multipart/form-data":
         parts = [part for part in (await request.post()).values() if isinstance(part, web.FileField)]
         content = parts[0].file.read() if parts else b""
-    binary = file.mimetype.startswith("text/") and b"\0" in content
-    kind = "application/octet-stream" if binary else file.mimetype
+    is_binary = file.mimetype.startswith("text/") and b"\0" in content
+    kind = "application/octet-stream" if is_binary else file.mimetype
     state.uploads[request.match_info["ticket"]] = replace(file, content=content, mimetype=kind)
     return web.Response(text=f"OK - {len(content)}")
 

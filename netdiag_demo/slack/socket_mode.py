@@ -63,7 +63,7 @@ class SocketModeServer:
         self._app_id = app_id
         self._tickets: dict[str, bool] = {}
         self._sockets: dict[web.WebSocketResponse, web.Request] = {}
-        self._waiting: dict[str, asyncio.Future[Json]] = {}
+        self._pending_acks: dict[str, asyncio.Future[Json]] = {}
         self._next_socket = 0
 
     @property
@@ -75,16 +75,16 @@ class SocketModeServer:
         """Create the query string of a URL for one handshake."""
         ticket = self._ids.secret()
         self._tickets[ticket] = self._faults.take("burned_ticket", "apps.connections.open") is None
-        for old in list(self._tickets)[:-1_000]:
-            del self._tickets[old]
+        for old_ticket in list(self._tickets)[:-1_000]:
+            del self._tickets[old_ticket]
         return f"ticket={ticket}&app_id={self._app_id}"
 
     async def serve(self, request: web.Request) -> web.StreamResponse:
         """Handle one socket, from handshake to close."""
         ticket = request.query.get("ticket", "")
-        fresh = self._tickets.get(ticket, False)
+        is_ticket_unused = self._tickets.get(ticket, False)
         self._tickets[ticket] = False
-        if not fresh or self._faults.take("refuse_socket", "*") is not None:
+        if not is_ticket_unused or self._faults.take("refuse_socket", "*") is not None:
             return web.json_response({"ok": False, "error": "invalid_ticket"}, status=401)
         socket = web.WebSocketResponse(max_msg_size=FRAME_MAX, heartbeat=30)
         await socket.prepare(request)
@@ -120,9 +120,9 @@ class SocketModeServer:
             return
         if not isinstance(frame, dict):
             return
-        waiting = self._waiting.get(frame.get("envelope_id", ""))
-        if waiting is not None and not waiting.done():
-            waiting.set_result(frame.get("payload") or {})
+        ack = self._pending_acks.get(frame.get("envelope_id", ""))
+        if ack is not None and not ack.done():
+            ack.set_result(frame.get("payload") or {})
 
     async def request(
         self, kind: str, payload: Json, *, accepts: bool = True, extra: Mapping[str, Any] | None = None
@@ -135,24 +135,24 @@ class SocketModeServer:
             "accepts_response_payload": accepts,
             **(extra or {}),
         }
-        waiting: asyncio.Future[Json] = asyncio.get_running_loop().create_future()
-        self._waiting[envelope["envelope_id"]] = waiting
+        ack: asyncio.Future[Json] = asyncio.get_running_loop().create_future()
+        self._pending_acks[envelope["envelope_id"]] = ack
         status: Literal["acked", "timeout", "no_socket"] = "timeout"
         answer = None
-        delay = self._faults.take("delay", kind)
-        if delay is not None:
-            await asyncio.sleep(delay.with_.get("seconds", 1.0))
+        delay_fault = self._faults.take("delay", kind)
+        if delay_fault is not None:
+            await asyncio.sleep(delay_fault.with_.get("seconds", 1.0))
         try:
             async with asyncio.timeout(self.timing.ack):
                 if not await self._send_envelope(kind, envelope):
                     status = "no_socket"
                     raise NotAcknowledged("dispatch_failed")
-                answer = await waiting
+                answer = await ack
             status = "acked"
         except TimeoutError:
             raise NotAcknowledged("operation_timeout") from None
         finally:
-            del self._waiting[envelope["envelope_id"]]
+            del self._pending_acks[envelope["envelope_id"]]
             self.sent.append(SentEnvelope(envelope, status, answer))
             self.on_change()
         return answer
@@ -163,15 +163,15 @@ class SocketModeServer:
             return True
         copies = 2 if self._faults.take("duplicate", kind) is not None else 1
         for _ in range(copies):
-            live = [socket for socket in self._sockets if not socket.closed]
-            if not live:
+            open_sockets = [socket for socket in self._sockets if not socket.closed]
+            if not open_sockets:
                 return False
             index = self._next_socket
             self._next_socket = self._next_socket + 1
             try:
-                await live[index % len(live)].send_json(envelope)
+                await open_sockets[index % len(open_sockets)].send_json(envelope)
             except ConnectionError:
-                if len(live) == 1:
+                if len(open_sockets) == 1:
                     return False
                 return await self._send_envelope(kind, envelope)
         return True

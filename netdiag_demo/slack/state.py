@@ -86,14 +86,14 @@ class WorkspaceState:
     organization: Organization | None = None
     calls: deque[RecordedCall] = field(default_factory=lambda: deque(maxlen=2_000))
     uploads: dict[str, StoredFile] = field(default_factory=dict)
-    _listeners: dict[asyncio.Queue[PageUpdate], str] = field(default_factory=dict)
+    _user_by_queue: dict[asyncio.Queue[PageUpdate], str] = field(default_factory=dict)
     _changed: asyncio.Condition = field(default_factory=asyncio.Condition)
 
     def commit(self, workspace: Workspace, *updates: PageUpdate) -> None:
         """Replace the current workspace and send the updates to the pages that may see them."""
         self.workspace = workspace
         for update in updates:
-            for queue, user in self._listeners.items():
+            for queue, user in self._user_by_queue.items():
                 if self._is_visible(user, update):
                     _enqueue_update(queue, update)
         self.notify_waiters()
@@ -117,15 +117,15 @@ class WorkspaceState:
     def listening(self, user: str) -> Iterator[asyncio.Queue[PageUpdate]]:
         """Provide a queue of updates for this person's page while the `with` block runs."""
         queue: asyncio.Queue[PageUpdate] = asyncio.Queue(UPDATES_MAX)
-        self._listeners[queue] = user
+        self._user_by_queue[queue] = user
         try:
             yield queue
         finally:
-            del self._listeners[queue]
+            del self._user_by_queue[queue]
 
     def close_pages(self) -> None:
         """End the event stream of every open page."""
-        for queue in self._listeners:
+        for queue in self._user_by_queue:
             _enqueue_update(queue, PageUpdate("stop", {}))
 
     async def wait_until(self, condition: Callable[[], object], seconds: float) -> None:
@@ -251,8 +251,8 @@ class WorkspaceState:
     def show_modals(self, user: str, stack: tuple[View, ...]) -> None:
         """Show exactly these modals to the person. The last one is on top."""
         workspace = model.set_modals(self.workspace, user, stack)
-        shown = [json_shapes.view_json(view, workspace, self.app) for view in stack]
-        self.commit(workspace, PageUpdate("modals", {"stack": shown}, user=user))
+        view_payloads = [json_shapes.view_json(view, workspace, self.app) for view in stack]
+        self.commit(workspace, PageUpdate("modals", {"stack": view_payloads}, user=user))
 
     def publish(self, view: View) -> None:
         """Set a person's Home tab."""

@@ -58,15 +58,15 @@ class TicketStore:
 
     def use_trigger(self, id_: str) -> TriggerId | str:
         """Use a trigger id. Returns the trigger, or the Web API's error code."""
-        entry = self._triggers.get(id_)
-        if entry is None:
+        trigger = self._triggers.get(id_)
+        if trigger is None:
             return "invalid_trigger_id"
-        if entry.used:
+        if trigger.used:
             return "exchanged_trigger_id"
-        if self._now() - entry.created_at > self._trigger_seconds:
+        if self._now() - trigger.created_at > self._trigger_seconds:
             return "expired_trigger_id"
-        self._triggers[id_] = replace(entry, used=True)
-        return entry
+        self._triggers[id_] = replace(trigger, used=True)
+        return trigger
 
     def hook(self, hook: ResponseUrl) -> ResponseUrl:
         """Register a response URL."""
@@ -76,13 +76,13 @@ class TicketStore:
 
     def use_response_url(self, id_: str) -> ResponseUrl | str:
         """Use a response URL once. Returns its record, or the error code."""
-        entry = self._response_urls.get(id_)
-        if entry is None or self._now() - entry.created_at > RESPONSE_URL_SECONDS:
+        response_url = self._response_urls.get(id_)
+        if response_url is None or self._now() - response_url.created_at > RESPONSE_URL_SECONDS:
             return "expired_url"
-        if entry.uses >= RESPONSE_URL_MAX_USES:
+        if response_url.uses >= RESPONSE_URL_MAX_USES:
             return "used_url"
-        self._response_urls[id_] = replace(entry, uses=entry.uses + 1)
-        return entry
+        self._response_urls[id_] = replace(response_url, uses=response_url.uses + 1)
+        return response_url
 
     def expire_triggers(self) -> None:
         """Fault: expire every trigger id created so far."""
@@ -103,5 +103,5 @@ class TicketStore:
 
 
 def _drop_oldest(entries: dict[str, TriggerId] | dict[str, ResponseUrl]) -> None:
-    for old in list(entries)[: max(len(entries) - TICKETS_MAX, 0)]:
-        del entries[old]
+    for old_id in list(entries)[: max(len(entries) - TICKETS_MAX, 0)]:
+        del entries[old_id]

@@ -27,9 +27,9 @@ MAX_VIEW_BYTES = 250_000
 MAX_TABLE_ROWS = 100
 MAX_TABLE_COLUMNS = 20
 MAX_TABLE_CHARACTERS = 10_000
-MAX_SECTION_FIELD = 2_000
+MAX_SECTION_FIELD_CHARS = 2_000
 MAX_ACCESSIBILITY_LABEL = 75
-CHILDREN = ("accessory", "element", "elements", "fields", "rows", "text", "title", "label", "hint", "placeholder")
+CHILD_KEYS = ("accessory", "element", "elements", "fields", "rows", "text", "title", "label", "hint", "placeholder")
 """The keys that hold objects with a `type`."""
 UNTYPED_CHILDREN: Mapping[str, type[JsonObject]] = {
     "confirm": ConfirmObject,
@@ -42,7 +42,7 @@ TABLE_CELLS: Mapping[str, type[JsonObject]] = {"raw_text": RawTextObject, "raw_n
 PLAIN_TEXT_ONLY = frozenset({"header", "button"})
 NEEDS_TEXT = frozenset({"plain_text", "mrkdwn", "text"})
 NEEDS_ELEMENTS = frozenset({"actions", "context"})
-MALFORMED = (SlackObjectFormationError, TypeError, KeyError, AttributeError, ValueError)
+MODEL_ERRORS = (SlackObjectFormationError, TypeError, KeyError, AttributeError, ValueError)
 """What slack_sdk's models raise for JSON that does not fit them."""
 
 
@@ -131,7 +131,7 @@ def _check_object(value: Json, pointer: str, parse: Callable[[Json], JsonObject 
 
 
 def _check_children(value: Json, pointer: str) -> Iterator[Problem]:
-    for key in CHILDREN:
+    for key in CHILD_KEYS:
         for child, child_pointer in _list_objects(value.get(key), f"{pointer}/{key}"):
             yield from _check_object(child, child_pointer, _parse_element)
     for key, model in UNTYPED_CHILDREN.items():
@@ -164,7 +164,7 @@ def _check_model(build: Callable[[], JsonObject | None], value: Json, pointer: s
             yield Problem(f"{pointer}/type", f"unsupported type: {value.get('type')}")
             return
         model.validate_json()
-    except MALFORMED as error:
+    except MODEL_ERRORS as error:
         yield Problem(pointer, str(error))
         return
     for key in sorted(value.keys() - _list_fields(type(model)) - model.attributes - {"type"}):
@@ -186,8 +186,8 @@ def _check_documented_limits(value: Json) -> Iterator[str]:
         yield "text must be a plain_text object"
     if kind in ("static_select", "multi_static_select") and not (value.get("options") or value.get("option_groups")):
         yield "must provide options or option_groups"
-    if any(_count_characters(field) > MAX_SECTION_FIELD for field in value.get("fields") or ()):
-        yield f"a field must not exceed {MAX_SECTION_FIELD} characters"
+    if any(_count_characters(field) > MAX_SECTION_FIELD_CHARS for field in value.get("fields") or ()):
+        yield f"a field must not exceed {MAX_SECTION_FIELD_CHARS} characters"
     if len(value.get("accessibility_label") or "") > MAX_ACCESSIBILITY_LABEL:
         yield f"accessibility_label must not exceed {MAX_ACCESSIBILITY_LABEL} characters"
     if kind == "image" and ("image_url" in value) == ("slack_file" in value):
@@ -208,7 +208,7 @@ def _check_table(rows: list[list[Json]]) -> Iterator[str]:
 
 
 def _check_unique(objects: list[Json], key: str, pointer: str) -> Iterator[Problem]:
-    for name, count in Counter(str(other[key]) for other in objects if key in other).items():
+    for name, count in Counter(str(item[key]) for item in objects if key in item).items():
         if count > 1:
             yield Problem(pointer, f'{key} "{name}" already exists')
 

@@ -55,7 +55,7 @@ def main() -> int:
         print("\n".join(sorted(fault.name for fault in faults)))
         return 0
     trials = []
-    for trial in load_trials(arguments.load, arguments.fault) if arguments.load else measure(arguments):
+    for trial in load_trials(arguments.load, arguments.fault) if arguments.load else run_campaign(arguments):
         trials.append(trial)
         print(format_line(trial), flush=True)
         if arguments.show and not trial.skipped:
@@ -73,15 +73,19 @@ def load_trials(file: Path, patterns: list[str]) -> list[Trial]:
     return [trial for trial in trials if any(fnmatchcase(trial.fault.name, pattern) for pattern in patterns)]
 
 
-def measure(arguments: argparse.Namespace) -> Iterator[Trial]:
-    saved = load_trials(arguments.save, arguments.fault) if arguments.save and arguments.save.exists() else []
-    yield from saved
-    leave_network()
+def run_campaign(arguments: argparse.Namespace) -> Iterator[Trial]:
+    saved_trials = load_trials(arguments.save, arguments.fault) if arguments.save and arguments.save.exists() else []
+    yield from saved_trials
+    unshare_network()
     description = load_description(arguments.site)
-    done = {trial.fault.name for trial in saved}
-    faults = [fault for fault in select_faults(description, arguments.fault, arguments.seed) if fault.name not in done]
+    saved_fault_names = {trial.fault.name for trial in saved_trials}
+    faults = [
+        fault
+        for fault in select_faults(description, arguments.fault, arguments.seed)
+        if fault.name not in saved_fault_names
+    ]
     print(f"{len(faults)} candidate faults", file=sys.stderr)
-    count = arguments.count - sum(not trial.skipped for trial in saved) if arguments.count else len(faults)
+    count = arguments.count - sum(not trial.skipped for trial in saved_trials) if arguments.count else len(faults)
     plan = Plan(description, MODES[arguments.history], COMMANDS[arguments.command], arguments.show)
     for trial in run_trials(plan, faults, count, arguments.jobs):
         if arguments.save:
@@ -90,7 +94,7 @@ def measure(arguments: argparse.Namespace) -> Iterator[Trial]:
         yield trial
 
 
-def leave_network() -> None:
+def unshare_network() -> None:
     """The site's addresses may exist in this machine's network too, so netdiag gets no network at all."""
     if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNET):
         raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))

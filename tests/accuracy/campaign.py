@@ -8,7 +8,7 @@ from itertools import islice
 
 from tests.accuracy.description import Description
 from tests.accuracy.faults import Fault, list_faults
-from tests.accuracy.screening import screen
+from tests.accuracy.screening import screen_faults
 from tests.accuracy.site import build_site
 from tests.accuracy.trial import Plan, Trial, run_trial
 
@@ -22,12 +22,12 @@ def select_faults(description: Description, patterns: Sequence[str], seed: int) 
 
 def run_trials(plan: Plan, faults: Sequence[Fault], count: int, jobs: int) -> Iterator[Trial]:
     """Start faults in their order, until `count` of them had an impact."""
-    waiting = screen(plan.description, faults, count, jobs)
+    pending_faults = screen_faults(plan.description, faults, count, jobs)
     running: set[Future[Trial]] = set()
     with ThreadPoolExecutor(jobs) as pool:
         while count > 0:
             free_slots = min(count, jobs) - len(running)
-            running |= {pool.submit(run_trial, plan, fault) for fault in islice(waiting, free_slots)}
+            running |= {pool.submit(run_trial, plan, fault) for fault in islice(pending_faults, free_slots)}
             if not running:
                 return
             finished, running = wait(running, return_when=FIRST_COMPLETED)

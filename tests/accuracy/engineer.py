@@ -20,7 +20,7 @@ from tests.accuracy.site import Namespace, Site
 
 INHERITED_VARIABLES = ("PYTHON", "LC_", "LANG", "TZ", "LD_")
 """Prefixes of the environment variables that configure Python itself."""
-COMMAND_SECONDS = 600
+COMMAND_TIMEOUT_SECONDS = 600
 POLICY = {
     "people": {"oncall": {"terminal": "root"}},
     "groups": {"approvers": ["oncall"]},
@@ -52,14 +52,14 @@ class Engineer:
                 "hosts": {name: {"address": host.address} for name, host in hosts.items()},
             },
         )
-        consoles = (
+        ssh_host_blocks = (
             (
                 f"Host {host.address}\n  ProxyCommand "
                 f"{shlex.join([*site.enter(Namespace(name)), find_tool('sshd'), '-i'])}\n"
             )
             for name, host in hosts.items()
         )
-        write_file(home / "ssh_config", "".join(consoles))
+        write_file(home / "ssh_config", "".join(ssh_host_blocks))
         return cls(home)
 
     def run_json(self, *args: str) -> Document:
@@ -88,6 +88,6 @@ class Engineer:
             stdin=subprocess.DEVNULL,
             capture_output=True,
             text=True,
-            timeout=COMMAND_SECONDS,
+            timeout=COMMAND_TIMEOUT_SECONDS,
             check=False,
         )

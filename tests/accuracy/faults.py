@@ -11,12 +11,12 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from tests.accuracy.site import SWITCH, Namespace, Site, name_port
+from tests.accuracy.site import SWITCH, Namespace, Site, get_switch_port
 
 WRONG_MAC = "52:54:00:ba:dd:00"
 SMALL_MTU = 1280
 # The other net.* sysctls include some that apply to the whole machine.
-SYSCTLS = {4: "net/ipv4 net/core/somaxconn", 6: "net/ipv6"}
+SYSCTL_PATHS_BY_IP_VERSION = {4: "net/ipv4 net/core/somaxconn", 6: "net/ipv6"}
 LIST_SYSCTLS = "cd /proc/sys; find {} -type f -perm -600 -exec grep -s '' {{}} + || :"
 IP_ADDRESS = re.compile(r"\b(?:\d+\.){3}\d+\b(?!/)")
 
@@ -47,11 +47,19 @@ class Fault:
 
 def list_faults(site: Site) -> list[Fault]:
     faults: list[Fault] = []
-    for place in site.namespaces:
-        for find in (_links, _addresses, _routes, _neighbors, _routing_rules, _firewall, _sysctls):
-            faults += find(site, place)
-        if not place.container:
-            faults += [*_resolver(site, place), *_daemons(site, place)]
+    for namespace in site.namespaces:
+        for find in (
+            _list_link_faults,
+            _list_address_faults,
+            _list_route_faults,
+            _list_neighbor_faults,
+            _list_rule_faults,
+            _list_firewall_faults,
+            _list_sysctl_faults,
+        ):
+            faults += find(site, namespace)
+        if not namespace.container:
+            faults += [*_list_resolver_faults(site, namespace), *_list_daemon_faults(site, namespace)]
     return faults
 
 
@@ -59,13 +67,13 @@ def _query_ip(site: Site, place: Namespace, command: str) -> list[dict[str, Any]
     return json.loads(site.run(place, f"ip -json -details {command}"))
 
 
-def _find_unused(address: str) -> str:
+def _find_unused_address(address: str) -> str:
     """Another address in the same /24 or /120. Sites must leave it free."""
     parsed = ipaddress.ip_address(address)
     return str(type(parsed)(int(parsed) ^ 0x80))
 
 
-def _links(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_link_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     host = site.description.hosts[place.host]
     for link in _query_ip(site, place, "link show up"):
         name = link["ifname"]
@@ -77,13 +85,13 @@ def _links(site: Site, place: Namespace) -> Iterator[Fault]:
             changes["detach"] = f"ip link set {name} nomaster"
         terms = {"interface": name}
         if remote := details.get("info_data", {}).get("remote"):
-            terms["wrong"] = _find_unused(remote)
+            terms["wrong"] = _find_unused_address(remote)
             changes["remote"] = f"ip link set {name} type {details['info_kind']} remote {terms['wrong']}"
         peers = tuple(container for container in host.containers if name == f"veth-{container}")
         for change, script in changes.items():
             yield Fault(place, "link", name, change, script, terms, peers)
         if name in host.nics and not place.container:
-            unplug = f"ip link set {name_port(site.description, place.host, name)} down"
+            unplug = f"ip link set {get_switch_port(site.description, place.host, name)} down"
             yield Fault(place, "link", name, "unplug", unplug, terms, on_switch=True)
 
 
@@ -96,15 +104,15 @@ def _list_addresses(
                 yield link["ifname"], ipaddress.ip_interface(f"{address['local']}/{address['prefixlen']}")
 
 
-def _addresses(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_address_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     for interface, address in _list_addresses(site, place):
         ip = str(address.ip)
         length = address.network.prefixlen
-        terms = {"interface": interface, "address": ip, "wrong": _find_unused(ip)}
+        terms = {"interface": interface, "address": ip, "wrong": _find_unused_address(ip)}
         delete = f"ip address delete {address} dev {interface}"
         yield Fault(place, "address", ip, "delete", delete, terms)
         replacements = {
-            ("address", "alter"): f"{_find_unused(ip)}/{length}",
+            ("address", "alter"): f"{_find_unused_address(ip)}/{length}",
             ("prefix", "longer"): f"{ip}/{address.max_prefixlen - 2}",
             ("prefix", "shorter"): f"{ip}/{max(8, length - 16)}",
         }
@@ -117,7 +125,7 @@ def _addresses(site: Site, place: Namespace) -> Iterator[Fault]:
             yield Fault(place, kind, ip, change, script, {**terms, "length": replacement.partition("/")[2]})
 
 
-def _routes(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_route_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     for version, default in ((4, "0.0.0.0/0"), (6, "::/0")):
         for route in _query_ip(site, place, f"-{version} route show table all"):
             network = default if route["dst"] == "default" else route["dst"]
@@ -129,14 +137,14 @@ def _routes(site: Site, place: Namespace) -> Iterator[Fault]:
             terms = {"network": network}
             changes = {"delete": delete, "blackhole": f"{delete}\nip route add blackhole {selector}"}
             if "gateway" in route:
-                terms["wrong"] = _find_unused(route["gateway"])
+                terms["wrong"] = _find_unused_address(route["gateway"])
                 changes["gateway"] = f"ip route replace {selector} via {terms['wrong']} dev {route['dev']}"
             item = network if table == "main" else f"{network}@{table}"
             for change, script in changes.items():
                 yield Fault(place, "route", item, change, script, terms)
 
 
-def _neighbors(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_neighbor_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     for neighbor in _query_ip(site, place, "neighbor show"):
         address = neighbor["dst"]
         interface = neighbor["dev"]
@@ -149,7 +157,7 @@ def _neighbors(site: Site, place: Namespace) -> Iterator[Fault]:
             yield Fault(place, "neighbor", address, "delete", f"ip neighbor delete {address} dev {interface}", terms)
 
 
-def _routing_rules(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_rule_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     for version in sorted({address.version for _, address in _list_addresses(site, place)}):
         for rule in _query_ip(site, place, f"-{version} rule show"):
             delete = f"ip -{version} rule delete priority {rule['priority']}"
@@ -158,7 +166,7 @@ def _routing_rules(site: Site, place: Namespace) -> Iterator[Fault]:
             )
 
 
-def _firewall(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_firewall_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     """nft also lists the rules of iptables, which uses nftables on Debian."""
     table = chain = ""
     position = 0
@@ -181,9 +189,9 @@ def _firewall(site: Site, place: Namespace) -> Iterator[Fault]:
             yield Fault(place, kind, item, "delete", f"nft delete rule {selector}", {"chain": chain})
 
 
-def _sysctls(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_sysctl_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     for version in sorted({address.version for _, address in _list_addresses(site, place)}):
-        for line in site.run(place, LIST_SYSCTLS.format(SYSCTLS[version])).splitlines():
+        for line in site.run(place, LIST_SYSCTLS.format(SYSCTL_PATHS_BY_IP_VERSION[version])).splitlines():
             path, _, value = line.partition(":")
             if not re.fullmatch(r"[-\d\s]+", value):
                 continue
@@ -202,23 +210,23 @@ def _edit_lines(site: Site, place: Namespace, path: str) -> Iterator[tuple[int, 
     """Each line's number and text, a change, and its script. The file keeps its inode, as mounts of it need."""
     lines = site.run(place, f"cat {path}").splitlines(keepends=True)
     for index, line in enumerate(lines):
-        edits = {"delete": "", "alter": IP_ADDRESS.sub(lambda match: _find_unused(match[0]), line)}
+        edits = {"delete": "", "alter": IP_ADDRESS.sub(lambda match: _find_unused_address(match[0]), line)}
         for change, edited in edits.items():
             if edited != line:
                 text = "".join([*lines[:index], edited, *lines[index + 1 :]])
                 yield index + 1, line.strip(), change, f"printf %s {shlex.quote(text)} >{path}"
 
 
-def _resolver(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_resolver_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     containers = tuple(site.description.hosts[place.host].containers)
     for kind, path in (("resolver", "/etc/resolv.conf"), ("hosts", "/etc/hosts")):
         for number, line, change, script in _edit_lines(site, place, path):
             keyword = line.partition(" ")[0]
-            terms = {"keyword": keyword, "wrong": next(map(_find_unused, IP_ADDRESS.findall(line)), "")}
+            terms = {"keyword": keyword, "wrong": next(map(_find_unused_address, IP_ADDRESS.findall(line)), "")}
             yield Fault(place, kind, f"{number}.{keyword}", change, script, terms, containers)
 
 
-def _daemons(site: Site, place: Namespace) -> Iterator[Fault]:
+def _list_daemon_faults(site: Site, place: Namespace) -> Iterator[Fault]:
     host = site.description.hosts[place.host]
     for name in site.run(place, "ls /etc/init.d").split():
         service = f"/etc/init.d/{name}"

@@ -46,8 +46,8 @@ def grade_answer(fault: Fault, document: Document) -> Grade:
     if "error" in document:
         return Grade.UNKNOWN
     status = document["summary"]["status"] if "hosts" in document else document["status"]
-    without_claims = Grade.HEALTHY if status == "ok" else Grade.UNKNOWN
-    return combine([without_claims, *(grade_claim(fault, claim) for claim in list_claims(document))])
+    default_grade = Grade.HEALTHY if status == "ok" else Grade.UNKNOWN
+    return combine([default_grade, *(grade_claim(fault, claim) for claim in list_claims(document))])
 
 
 def grade_claim(fault: Fault, claim: Claim) -> Grade:
@@ -65,7 +65,7 @@ def list_claims(document: Document) -> list[Claim]:
 def _read_path(path: Document) -> Iterator[Claim]:
     for hop in path["hops"]:
         host = hop["host"]
-        container = _name_container(hop["namespace"])
+        container = _parse_container_name(hop["namespace"])
         if host == path["broken_at"] and path["cause"]["id"] in hop["findings"]:
             # The headline repeats the question, whose names must not count as part of the answer.
             yield Claim(path["cause"]["id"], host, container, path["summary"].partition(": ")[2])
@@ -88,14 +88,14 @@ def _read_report(report: Document) -> Iterator[Claim]:
             if location := evidence.get("broken_at"):
                 host, _, namespace = location.partition("/")
                 # The text describes the failing traffic, and then the result of tracing it, beginning with the place.
-                traced = re.split(rf"[:.] (?={re.escape(location)} )", text, maxsplit=1)[-1]
-                yield Claim(evidence["path_finding"], host, _name_container(namespace), traced)
+                trace_text = re.split(rf"[:.] (?={re.escape(location)} )", text, maxsplit=1)[-1]
+                yield Claim(evidence["path_finding"], host, _parse_container_name(namespace), trace_text)
             else:
                 label = CONTAINER_LABEL.search(text) if "netns" in finding["scope"] else None
-                yield Claim(finding["id"], host_report["host"], _name_container(label[1] if label else ""), text)
+                yield Claim(finding["id"], host_report["host"], _parse_container_name(label[1] if label else ""), text)
 
 
-def _name_container(namespace: str) -> str:
+def _parse_container_name(namespace: str) -> str:
     return "" if namespace == "host" else namespace.rpartition("/")[2]
 
 
@@ -122,12 +122,14 @@ def _matches(fault: Fault, pattern: str, text: str) -> bool:
 
 
 def _mentions_network(network: str, text: str) -> bool:
-    wanted = ipaddress.ip_network(network)
-    if wanted.prefixlen == 0 and "default" in text:
+    fault_network = ipaddress.ip_network(network)
+    if fault_network.prefixlen == 0 and "default" in text:
         return True
     for word in re.findall(r"[\da-f:.]*[\da-f](?:/\d+)?", text):
         with suppress(ValueError):
             mentioned = ipaddress.ip_network(word, strict=False)
-            if mentioned == wanted or (mentioned.num_addresses == 1 and mentioned.network_address in wanted):
+            if mentioned == fault_network or (
+                mentioned.num_addresses == 1 and mentioned.network_address in fault_network
+            ):
                 return True
     return False

@@ -43,17 +43,21 @@ def format_details(trial: Trial) -> Iterator[str]:
 
 
 def format_totals(trials: Sequence[Trial]) -> str:
-    counted = [trial for trial in trials if not trial.skipped]
-    skipped = Counter(trial.skipped for trial in trials if trial.skipped)
-    reasons = ", ".join(f"{number} {reason}" for reason, number in skipped.most_common()) or "none"
-    heading = f"{len(counted)} faults with an impact. Skipped: {reasons}."
-    if not counted:
+    counted_trials = [trial for trial in trials if not trial.skipped]
+    skip_counts = Counter(trial.skipped for trial in trials if trial.skipped)
+    reasons = ", ".join(f"{number} {reason}" for reason, number in skip_counts.most_common()) or "none"
+    heading = f"{len(counted_trials)} faults with an impact. Skipped: {reasons}."
+    if not counted_trials:
         return heading
-    fixes = [fix for trial in counted for fix in trial.fixes]
-    cured = sum(fix.cured for fix in fixes)
-    tables = (_tabulate_commands(counted), _tabulate_kinds(counted), _tabulate_false_causes(counted))
+    fixes = [fix for trial in counted_trials for fix in trial.fixes]
+    cured_count = sum(fix.cured for fix in fixes)
+    tables = (
+        _tabulate_commands(counted_trials),
+        _tabulate_kinds(counted_trials),
+        _tabulate_false_causes(counted_trials),
+    )
     parts = [table_as_markdown(table).strip() for table in tables if table.rows]
-    return "\n\n".join([heading, parts[0], f"Proposed fixes: {len(fixes)}, of which {cured} cured.", *parts[1:]])
+    return "\n\n".join([heading, parts[0], f"Proposed fixes: {len(fixes)}, of which {cured_count} cured.", *parts[1:]])
 
 
 def _tabulate_commands(trials: Sequence[Trial]) -> Table:

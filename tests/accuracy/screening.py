@@ -18,7 +18,7 @@ CANDIDATES_PER_TRIAL = 30
 """Each batch needs new sites for all places, so it should be about as large as the sample needs."""
 
 
-def screen(description: Description, faults: Sequence[Fault], count: int, jobs: int) -> Iterator[Fault]:
+def screen_faults(description: Description, faults: Sequence[Fault], count: int, jobs: int) -> Iterator[Fault]:
     """The faults in their order, without the sysctls that have no impact. `count` is the size of the sample."""
     size = max(MIN_BATCH, count * CANDIDATES_PER_TRIAL)
     for start in range(0, len(faults), size):
@@ -26,7 +26,11 @@ def screen(description: Description, faults: Sequence[Fault], count: int, jobs: 
         sysctls = sorted((fault for fault in batch if fault.undo), key=_group_key)
         groups = [list(group) for _, group in groupby(sysctls, _group_key)]
         with ThreadPoolExecutor(jobs) as pool:
-            suspects = {fault.name for found in pool.map(partial(_bisect, description), groups) for fault in found}
+            suspects = {
+                fault.name
+                for group_suspects in pool.map(partial(_bisect, description), groups)
+                for fault in group_suspects
+            }
         yield from (fault for fault in batch if not fault.undo or fault.name in suspects)
 
 
@@ -37,10 +41,10 @@ def _bisect(description: Description, faults: list[Fault]) -> list[Fault]:
     groups = [faults]
     while groups:
         with build_site(description) as site:
-            usable = True
-            while groups and usable:
+            is_site_usable = True
+            while groups and is_site_usable:
                 group = groups.pop()
-                has_impact, usable = _try_together(site, group)
+                has_impact, is_site_usable = _try_together(site, group)
                 if has_impact and len(group) == 1:
                     suspects += group
                 elif has_impact:

@@ -33,7 +33,7 @@ from netdiag_demo.fleet.network import run_ip_batch
 from netdiag_demo.fleet.plan import FleetHost, FleetLayout, HostRole, HostService
 from tests.accuracy.description import Client, Description, Host
 
-PACKAGES = {
+PACKAGE_BY_TOOL = {
     "bird": "bird2",
     "dnsmasq": "dnsmasq-base",
     "busybox": "busybox-static",
@@ -44,7 +44,7 @@ START_SECONDS = 90
 REQUEST_SECONDS = 2
 PAGE = "x" * 65536  # many full-size packets, so that a wrong MTU has an impact
 # A new namespace inherits IPv4 settings from the machine, and results must not depend on those.
-DEFAULTS = "sysctl -qw net.ipv4.ip_forward=0 net.ipv4.conf.all.rp_filter=2"
+SET_DEFAULT_SYSCTLS = "sysctl -qw net.ipv4.ip_forward=0 net.ipv4.conf.all.rp_filter=2"
 DROPPED_CAPABILITIES = "--bounding-set=-sys_module,-sys_rawio,-sys_boot,-sys_time,-mknod"
 
 
@@ -52,17 +52,17 @@ def unavailable_reason() -> str | None:
     """Why this machine cannot run a site, or None."""
     if reason := host_unavailable_reason():
         return reason
-    if missing := [package for tool, package in PACKAGES.items() if not shutil.which(tool, path=PATH)]:
+    if missing := [package for tool, package in PACKAGE_BY_TOOL.items() if not shutil.which(tool, path=PATH)]:
         return f"install {' '.join(missing)}"
-    return _find_kernel_limit()
+    return _find_missing_kernel_feature()
 
 
 @cache
-def _find_kernel_limit() -> str | None:
-    trial = "ip link add vx0 type vxlan id 1 dstport 4789 && iptables-nft -t nat -A POSTROUTING -j MASQUERADE"
+def _find_missing_kernel_feature() -> str | None:
+    check_script = "ip link add vx0 type vxlan id 1 dstport 4789 && iptables-nft -t nat -A POSTROUTING -j MASQUERADE"
     try:
-        run_command(["unshare", "--net", "sh", "-c", trial])
-        with _create_group():
+        run_command(["unshare", "--net", "sh", "-c", check_script])
+        with _create_cgroup():
             return None
     except FleetError as error:
         return f"a site needs VXLAN, nftables NAT and a writable cgroup v2 hierarchy ({error})"
@@ -155,7 +155,7 @@ def _format_request(client: Client) -> str:
     return f"timeout {REQUEST_SECONDS} busybox wget -q -O /dev/null {shlex.quote(client.url)}"
 
 
-def name_port(description: Description, host: str, nic: str) -> str:
+def get_switch_port(description: Description, host: str, nic: str) -> str:
     """The switch port that a NIC is plugged into."""
     return f"port{list(description.hosts).index(host)}.{list(description.hosts[host].nics).index(nic)}"
 
@@ -179,7 +179,7 @@ def build_site(description: Description) -> Iterator[Site]:
     with ExitStack() as stack:
         # The upper layer of an overlay on / must be on another file system.
         directory = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="netdiag-site-", dir="/dev/shm")))
-        site = Site(description, directory, stack.enter_context(_create_group()), _create_keys())
+        site = Site(description, directory, stack.enter_context(_create_cgroup()), _create_keys())
         scripts = {SWITCH.host: [str(HERE / "host/switch.sh")]}
         for name, host in description.hosts.items():
             _write_disk(site, name, host)
@@ -191,7 +191,7 @@ def build_site(description: Description) -> Iterator[Site]:
             stack.callback(site.running[name].kill)
         for running in site.running.values():
             running.wait_until_started(time.monotonic() + START_SECONDS)
-        _plug_in(site)
+        _connect_to_switch(site)
         for name, host in description.hosts.items():
             site.run(Namespace(name), _format_setup(host))
         for running in site.running.values():
@@ -202,7 +202,7 @@ def build_site(description: Description) -> Iterator[Site]:
 
 
 @contextmanager
-def _create_group() -> Iterator[Path]:
+def _create_cgroup() -> Iterator[Path]:
     """A control group for one site. netdiag recognizes containers by their control groups."""
     hierarchy = cgroups.find_hierarchy()
     if hierarchy is None:
@@ -250,13 +250,13 @@ def _write_disk(site: Site, name: str, host: Host) -> None:
         write_file(disk / "upper" / path.lstrip("/"), text)
 
 
-def _plug_in(site: Site) -> None:
+def _connect_to_switch(site: Site) -> None:
     hosts = site.description.hosts
     networks = sorted({nic.network for host in hosts.values() for nic in host.nics.values()})
     lines = [f"link add name {network} up type bridge forward_delay 0 mcast_snooping 0" for network in networks]
     for host_number, (name, host) in enumerate(hosts.items()):
         for nic_number, (nic, spec) in enumerate(host.nics.items()):
-            port = name_port(site.description, name, nic)
+            port = get_switch_port(site.description, name, nic)
             mac = f"52:54:00:00:{host_number:02x}:{nic_number:02x}"
             lines.append(f"link add {port} type veth peer name {nic} address {mac} netns {site.running[name].pid}")
             lines.append(f"link set {port} master {spec.network} up")
@@ -268,7 +268,7 @@ def _plug_in(site: Site) -> None:
 
 
 def _format_setup(host: Host) -> str:
-    lines = [DEFAULTS, f"sh /etc/netdiag-demo/nic.sh {' '.join(host.nics)}", "ip link set lo up"]
+    lines = [SET_DEFAULT_SYSCTLS, f"sh /etc/netdiag-demo/nic.sh {' '.join(host.nics)}", "ip link set lo up"]
     for nic, spec in host.nics.items():
         lines += [f"ip address add {address} dev {nic}" for address in spec.addresses]
         lines.append(f"ip link set {nic} up")

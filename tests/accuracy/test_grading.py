@@ -16,20 +16,20 @@ CASES = yaml.safe_load(Path(__file__).with_name("grading_cases.yaml").read_text(
 PLAYBOOKS = Path(__file__).parents[2] / "playbooks"
 
 
-def make_fault(given: dict[str, Any]) -> Fault:
-    return Fault(**{**given, "place": Namespace(*given["place"].split("/")), "item": "item"})
+def make_fault(spec: dict[str, Any]) -> Fault:
+    return Fault(**{**spec, "place": Namespace(*spec["place"].split("/")), "item": "item"})
 
 
-def make_path(given: str | list[list[str]]) -> Document:
-    if isinstance(given, str):
-        return {"status": given, "broken_at": None, "hops": []}
+def make_path(spec: str | list[list[str]]) -> Document:
+    if isinstance(spec, str):
+        return {"status": spec, "broken_at": None, "hops": []}
     hops = []
-    for place, finding, text in given:
-        host, _, namespace = place.partition("/")
+    for location, finding, text in spec:
+        host, _, namespace = location.partition("/")
         hop = {"host": host, "namespace": namespace or "host", "state": "bad"}
         hops.append({**hop, "findings": [finding], "summary": text})
-    place, finding, text = given[0]
-    summary = f"client-1 cannot reach shop:80: {place} {text}"
+    location, finding, text = spec[0]
+    summary = f"client-1 cannot reach shop:80: {location} {text}"
     return {
         "status": "broken",
         "summary": summary,
@@ -39,11 +39,13 @@ def make_path(given: str | list[list[str]]) -> Document:
     }
 
 
-def make_report(given: str | list[list[Any]]) -> Document:
-    if isinstance(given, str):
-        return {"summary": {"status": given, "causes": []}, "hosts": []}
-    usual = {"severity": "warning", "explained_by": None, "scope": {}, "evidence": {}}
-    findings = [(host, {**usual, "id": name, "summary": text, **dict(*more)}) for host, name, text, *more in given]
+def make_report(spec: str | list[list[Any]]) -> Document:
+    if isinstance(spec, str):
+        return {"summary": {"status": spec, "causes": []}, "hosts": []}
+    defaults = {"severity": "warning", "explained_by": None, "scope": {}, "evidence": {}}
+    findings = [
+        (host, {**defaults, "id": name, "summary": text, **dict(*overrides)}) for host, name, text, *overrides in spec
+    ]
     status = "warning" if any(finding["severity"] == "warning" for _, finding in findings) else "ok"
     return {
         "summary": {"status": status, "causes": [{"id": finding["id"], "hosts": [host]} for host, finding in findings]},

@@ -9,30 +9,30 @@ from tests.accuracy.engineer import Document, Engineer
 from tests.accuracy.site import START_SECONDS, Namespace, build_site, unavailable_reason
 
 NODES = (1, 2, 3)
-CLEAR = "ip route flush root 10.244.0.0/16 proto boot; ip link del flannel.1 || :"
+CLEAR_OVERLAY_SCRIPT = "ip route flush root 10.244.0.0/16 proto boot; ip link del flannel.1 || :"
 # The default gateway is outside the inventory, as in a cloud, and does not route the containers' networks.
 SETUP = "sysctl -qw net.ipv4.ip_forward=1; ip route add default via 10.9.0.1"
 
 
 def format_vxlan(node: int, vni: int = 1) -> str:
     lines = [
-        CLEAR,
+        CLEAR_OVERLAY_SCRIPT,
         f"ip link add flannel.1 type vxlan id {vni} local 10.9.0.1{node} dstport 8472 nolearning",
         f"ip link set flannel.1 address 5e:00:00:00:01:0{node} up",
         f"ip address add 10.244.{node}.0/32 dev flannel.1",
     ]
-    for other in set(NODES) - {node}:
+    for peer in set(NODES) - {node}:
         lines += [
-            f"ip neighbor add 10.244.{other}.0 lladdr 5e:00:00:00:01:0{other} dev flannel.1 nud permanent",
-            f"bridge fdb add 5e:00:00:00:01:0{other} dev flannel.1 dst 10.9.0.1{other} self permanent",
-            f"ip route add 10.244.{other}.0/24 via 10.244.{other}.0 dev flannel.1 onlink",
+            f"ip neighbor add 10.244.{peer}.0 lladdr 5e:00:00:00:01:0{peer} dev flannel.1 nud permanent",
+            f"bridge fdb add 5e:00:00:00:01:0{peer} dev flannel.1 dst 10.9.0.1{peer} self permanent",
+            f"ip route add 10.244.{peer}.0/24 via 10.244.{peer}.0 dev flannel.1 onlink",
         ]
     return "\n".join(lines)
 
 
 def format_direct(node: int) -> str:
-    routes = (f"ip route add 10.244.{other}.0/24 via 10.9.0.1{other}" for other in set(NODES) - {node})
-    return "\n".join([CLEAR, *routes])
+    routes = (f"ip route add 10.244.{peer}.0/24 via 10.9.0.1{peer}" for peer in set(NODES) - {node})
+    return "\n".join([CLEAR_OVERLAY_SCRIPT, *routes])
 
 
 NETWORKS = {"VXLAN": format_vxlan, "direct": format_direct}
@@ -79,7 +79,7 @@ FAULTS = {
 }
 
 
-def describe_site() -> Description:
+def make_site_description() -> Description:
     def describe_node(node: int) -> dict[str, object]:
         pod = {"address": f"10.244.{node}.2", "gateway": f"10.244.{node}.1", "command": "busybox httpd -f -h /srv/www"}
         firewall = "iptables -A INPUT -p udp --dport 8472 -j DROP" if node == NODES[-1] else ""
@@ -99,8 +99,8 @@ def describe_site() -> Description:
 def answers() -> dict[str, Document]:
     if reason := unavailable_reason():
         pytest.skip(reason)
-    description = describe_site()
-    found = {}
+    description = make_site_description()
+    answer_by_fault = {}
     with build_site(description) as site:
         engineer = Engineer.install(site, "overlays")
         for name, fault in FAULTS.items():
@@ -108,8 +108,8 @@ def answers() -> dict[str, Document]:
                 site.run(Namespace(f"node-{node}"), NETWORKS[fault.network](node))
             assert site.wait_for_clients(description.clients, START_SECONDS) == [], name
             site.run(Namespace(f"node-{fault.node}"), fault.script)
-            found[name] = engineer.run_json("path", "node-1/pod", "10.244.2.2:80")
-    return found
+            answer_by_fault[name] = engineer.run_json("path", "node-1/pod", "10.244.2.2:80")
+    return answer_by_fault
 
 
 @pytest.mark.timeout(600)  # the first case builds the site and asks all questions

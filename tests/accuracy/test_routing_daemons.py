@@ -95,34 +95,36 @@ WAIT_FOR_SESSION = "until birdc show protocols dc | grep -q Established; do slee
 
 def edit_bird(old: str, new: str, summary: str, *, connects: bool = True) -> Fault:
     # A new filter applies only to routes that are sent again, and FRR may suppress those as duplicates.
-    change = "sed -i 's/{}/{}/' /etc/bird/bird.conf; /etc/init.d/bird restart"
-    return Fault("gw-1", change.format(old, new), change.format(new, old), summary, connects)
+    command_template = "sed -i 's/{}/{}/' /etc/bird/bird.conf; /etc/init.d/bird restart"
+    return Fault("gw-1", command_template.format(old, new), command_template.format(new, old), summary, connects)
 
 
 def edit_frr(line: str, undo: str, summary: str) -> Fault:
-    change = "vtysh -c configure -c 'router bgp' -c '{}'"
-    return Fault("gw-2", change.format(line), change.format(undo), summary)
+    command_template = "vtysh -c configure -c 'router bgp' -c '{}'"
+    return Fault("gw-2", command_template.format(line), command_template.format(undo), summary)
 
 
-def stop(host: str, daemon: str, summary: str) -> Fault:
+def make_stop_fault(host: str, daemon: str, summary: str) -> Fault:
     return Fault(host, f"/etc/init.d/{daemon} stop", f"/etc/init.d/{daemon} start", summary)
 
 
 def edit_ospfd(section: str, line: str, undo: str, summary: str) -> Fault:
-    change = f"vtysh -c configure -c '{section}' -c '{{}}'"
-    return Fault("gw-2", change.format(line), change.format(undo), summary)
+    command_template = f"vtysh -c configure -c '{section}' -c '{{}}'"
+    return Fault("gw-2", command_template.format(line), command_template.format(undo), summary)
 
 
-def at_either_end(fault: Fault) -> Fault:
+def as_session_fault(fault: Fault) -> Fault:
     return fault._replace(cause="path-routing-session", reported_at="gw-1")
 
 
 BGP_FAULTS = {
-    "BIRD is stopped": stop("gw-1", "bird", "gw-1 has no route to 10.2.0.1: its routing daemon bird is not running"),
-    "the neighbor's bgpd is stopped": stop(
+    "BIRD is stopped": make_stop_fault(
+        "gw-1", "bird", "gw-1 has no route to 10.2.0.1: its routing daemon bird is not running"
+    ),
+    "the neighbor's bgpd is stopped": make_stop_fault(
         "gw-2", "bgpd", "gw-2 is not announcing 10.2.0.0/24 to gw-1: its routing daemon bgpd is not running"
     ),
-    "the AS numbers differ": at_either_end(
+    "the AS numbers differ": as_session_fault(
         edit_bird("as 65002", "as 65003", "gw-1 expects AS 65003, but gw-2 uses AS 65002", connects=False)
     ),
     "BIRD has the wrong neighbor": edit_bird(
@@ -138,13 +140,13 @@ BGP_FAULTS = {
     "BIRD does not announce the prefix": edit_bird(
         "export all", "export none", "gw-1 is not announcing 10.1.0.0/24, and there is no static route for it"
     )._replace(cause="path-routing-session", reported_at="gw-2"),
-    "FRR does not announce the prefix": at_either_end(
+    "FRR does not announce the prefix": as_session_fault(
         edit_frr("no network 10.2.0.0/24", "network 10.2.0.0/24", "gw-2 is not announcing 10.2.0.0/24, and there is no")
     ),
 }
 # OSPF is slow to converge, so each fault directly replaces the previous one. None of the later ones needs an adjacency.
 OSPF_FAULTS = {
-    "FRR does not announce the prefix in OSPF": at_either_end(
+    "FRR does not announce the prefix in OSPF": as_session_fault(
         edit_ospfd(
             "router ospf",
             "no network 10.2.0.0/24 area 0",
@@ -155,15 +157,15 @@ OSPF_FAULTS = {
     "BIRD's OSPF interface is a stub": edit_bird(
         "type ptp;", "stub on;", "bird has eth1 configured as a passive OSPF interface", connects=False
     ),
-    "the hello intervals differ": at_either_end(
+    "the hello intervals differ": as_session_fault(
         edit_bird("hello 1", "hello 2", "the hello interval is 2 s on gw-1 and 1 s on gw-2", connects=False)
     ),
     "FRR's OSPF interface is passive": edit_ospfd(
         "interface eth0", "ip ospf passive", "no ip ospf passive", "ospfd has eth0 configured as a passive"
     ),
-    "the neighbor's ospfd is stopped": stop("gw-2", "ospfd", "its routing daemon ospfd is not running")._replace(
-        undo=""
-    ),
+    "the neighbor's ospfd is stopped": make_stop_fault(
+        "gw-2", "ospfd", "its routing daemon ospfd is not running"
+    )._replace(undo=""),
     "BIRD is not responding": Fault(
         "gw-1",
         "kill -STOP $(cat /run/bird.pid)",
@@ -193,7 +195,7 @@ def wait_for_impact(site: Site, name: str) -> None:
 
 def diagnose_bgp_faults() -> dict[str, Document]:
     description = Description.model_validate(yaml.safe_load(SITE))
-    found = {}
+    answer_by_fault = {}
     with build_site(description) as site:
         engineer = Engineer.install(site, "routing")
         for name, fault in BGP_FAULTS.items():
@@ -201,24 +203,26 @@ def diagnose_bgp_faults() -> dict[str, Document]:
             wait_for_impact(site, name)
             if fault.waits_for_session:
                 site.run(Namespace("gw-1"), WAIT_FOR_SESSION)
-            found[name] = engineer.run_json("path", "client-1", "10.2.0.1:80")
+            answer_by_fault[name] = engineer.run_json("path", "client-1", "10.2.0.1:80")
             site.run(Namespace(fault.host), fault.undo)
             assert site.wait_for_clients(description.clients, START_SECONDS) == [], name
-    return found
+    return answer_by_fault
 
 
 def diagnose_ospf_faults() -> dict[str, Document]:
-    found = {}
+    answer_by_fault = {}
     with build_site(describe_ospf_site()) as site:
         engineer = Engineer.install(site, "routing")
         for name, fault in OSPF_FAULTS.items():
             site.run(Namespace(fault.host), fault.script)
             wait_for_impact(site, name)
-            if found and fault.host == "gw-2":  # otherwise the adjacency would last until the dead interval ends
+            if (
+                answer_by_fault and fault.host == "gw-2"
+            ):  # otherwise the adjacency would last until the dead interval ends
                 site.run(Namespace("gw-1"), "birdc restart ospf1")
-            found[name] = engineer.run_json("path", "client-1", "10.2.0.1:80")
+            answer_by_fault[name] = engineer.run_json("path", "client-1", "10.2.0.1:80")
             site.run(Namespace(fault.host), fault.undo)
-    return found
+    return answer_by_fault
 
 
 @pytest.fixture(scope="module")
@@ -247,10 +251,10 @@ def test_a_routing_peer_is_blamed_only_with_evidence(name: str, answers: dict[st
 def test_a_removed_static_route_is_not_blamed_on_the_neighbor() -> None:
     site = yaml.safe_load(SITE.replace("network 10.2.0.0/24", ""))
     site["hosts"]["gw-1"]["setup"] += "; ip route add 10.2.0.0/24 via 10.0.12.2"
-    with build_site(Description.model_validate(site)) as built:
-        engineer = Engineer.install(built, "routing")
+    with build_site(Description.model_validate(site)) as running_site:
+        engineer = Engineer.install(running_site, "routing")
         engineer.run_json("run", "all")
-        built.run(Namespace("gw-1"), "ip route del 10.2.0.0/24")
+        running_site.run(Namespace("gw-1"), "ip route del 10.2.0.0/24")
         answer = engineer.run_json("path", "client-1", "10.2.0.1:80")
     assert (answer["broken_at"], answer["cause"]["id"]) == ("gw-1", "path-recent-change"), answer["summary"]
     assert [hop["host"] for hop in answer["hops"] if hop["state"] == "bad"] == ["gw-1"]

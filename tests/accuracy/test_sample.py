@@ -11,14 +11,14 @@ from tests.accuracy.trial import PATH, WITH_HISTORY, WITHOUT_HISTORY, Plan, Tria
 
 pytestmark = pytest.mark.timeout(900)  # it is mostly computation, so a busy machine stretches it
 SEED = 1
-COUNT = 2
-NAMED = (
+SAMPLE_SIZE = 2
+IDENTIFIABLE_FAULTS = (
     "web-1:daemon:nginx:stop",
     "web-1:firewall:ip.filter.INPUT.5:delete",
     "gw-2:firewall:ip.filter.FORWARD.6:delete",
 )
 """Faults whose cause `path` names. The sample is drawn from these."""
-FIXED = "node-1:sysctl:net.ipv4.ip_forward:0"
+FIXABLE_FAULT = "node-1:sysctl:net.ipv4.ip_forward:0"
 
 
 @pytest.fixture(autouse=True)
@@ -27,7 +27,7 @@ def _require_site() -> None:
         pytest.skip(reason)
 
 
-def assert_named(trials: list[Trial], count: int) -> None:
+def assert_cause_identified(trials: list[Trial], count: int) -> None:
     assert [trial.skipped for trial in trials] == [""] * count
     for trial in trials:
         assert grade_answer(trial.fault, trial.answers[0].document) is Grade.NAMED, "\n".join(format_details(trial))
@@ -37,12 +37,12 @@ def test_sampled_faults_are_identified_and_the_fix_resolves_its_fault() -> None:
     office = load_description("office")
     clients = tuple(client for client in office.clients if client.host == "client-1")
     plan = Plan(office.model_copy(update={"clients": clients}), [WITHOUT_HISTORY], [PATH])
-    faults = select_faults(plan.description, [*NAMED, FIXED], SEED)
-    fixed = next(fault for fault in faults if fault.name == FIXED)
-    sample = [fixed, *[fault for fault in faults if fault != fixed][:COUNT]]
+    faults = select_faults(plan.description, [*IDENTIFIABLE_FAULTS, FIXABLE_FAULT], SEED)
+    fixable_fault = next(fault for fault in faults if fault.name == FIXABLE_FAULT)
+    sample = [fixable_fault, *[fault for fault in faults if fault != fixable_fault][:SAMPLE_SIZE]]
     trials = list(run_trials(plan, sample, len(sample), jobs=len(sample)))
-    assert_named(trials, len(sample))
-    assert [(trial.fault.name, fix.cured) for trial in trials for fix in trial.fixes] == [(FIXED, True)]
+    assert_cause_identified(trials, len(sample))
+    assert [(trial.fault.name, fix.cured) for trial in trials for fix in trial.fixes] == [(FIXABLE_FAULT, True)]
 
 
 @pytest.mark.slow
@@ -60,4 +60,4 @@ def test_sampled_faults_are_identified_and_the_fix_resolves_its_fault() -> None:
 )
 def test_a_fault_on_the_campus_site_is_identified(mode: str, fault: str) -> None:
     plan = Plan(load_description("campus"), [mode], [PATH])
-    assert_named(list(run_trials(plan, select_faults(plan.description, [fault], SEED), 1, jobs=1)), 1)
+    assert_cause_identified(list(run_trials(plan, select_faults(plan.description, [fault], SEED), 1, jobs=1)), 1)

@@ -75,11 +75,11 @@ def run_trial(plan: Plan, fault: Fault) -> Trial:
             fault.inject(site)
         except FleetError:
             return Trial(fault, skipped="rejected")
-        affected = site.wait_for_clients(plan.description.clients, IMPACT_SECONDS)
-        if not affected:
+        affected_clients = site.wait_for_clients(plan.description.clients, IMPACT_SECONDS)
+        if not affected_clients:
             return Trial(fault, skipped="no impact")
-        site.start_traffic(affected)
-        client = random.Random(fault.name).choice(affected)
+        site.start_traffic(affected_clients)
+        client = random.Random(fault.name).choice(affected_clients)
         trial = Trial(fault, client=str(client))
         for mode, engineer in engineers.items():
             for command in plan.commands:
@@ -92,16 +92,18 @@ def run_trial(plan: Plan, fault: Fault) -> Trial:
         site.expire_caches()
         if not site.find_failing([client]):
             return Trial(fault, skipped="transient")
-        proposed = {key: (answer, fix) for answer in trial.answers for key, fix in _list_proposals(answer.document)}
-        if proposed:
-            answer, proposal = proposed.pop(next(iter(proposed)))
+        proposals_by_key = {
+            key: (answer, fix) for answer in trial.answers for key, fix in _list_proposals(answer.document)
+        }
+        if proposals_by_key:
+            answer, proposal = proposals_by_key.pop(next(iter(proposals_by_key)))
             trial.fixes.append(_apply(site, engineers[answer.mode], proposal))
-    for key, (answer, proposal) in proposed.items():
+    for key, (answer, proposal) in proposals_by_key.items():
         # A change is planned for one site, so netdiag has to propose it again on the next.
         with build_site(plan.description) as site:
             engineer = _install(site, [answer.mode])[answer.mode]
             fault.inject(site)
-            site.start_traffic(site.wait_for_clients(affected, IMPACT_SECONDS))
+            site.start_traffic(site.wait_for_clients(affected_clients, IMPACT_SECONDS))
             proposals = dict(_list_proposals(engineer.run_json(*_build_argv(answer.command, client))))
             if key in proposals:
                 trial.fixes.append(_apply(site, engineer, proposals[key]))
@@ -126,7 +128,11 @@ def _build_argv(command: str, client: Client) -> list[str]:
 def _list_proposals(document: Document) -> Iterator[tuple[str, Document]]:
     """The fixes that can be approved, each with a key that is equal for equal fixes."""
     if "hosts" in document:
-        proposals = [(_find_target(part, item), item) for part in document["hosts"] for item in part["proposals"]]
+        proposals = [
+            (_find_target(host_report, item), item)
+            for host_report in document["hosts"]
+            for item in host_report["proposals"]
+        ]
     else:
         proposals = [(document["broken_at"], item) for item in document.get("proposals", ())]
     for host, proposal in proposals:
@@ -136,10 +142,10 @@ def _list_proposals(document: Document) -> Iterator[tuple[str, Document]]:
             yield f"{host} {commands}", {**proposal, "host": host}
 
 
-def _find_target(part: Document, proposal: Document) -> str:
+def _find_target(host_report: Document, proposal: Document) -> str:
     """The host that a fix changes. A finding about failing connections can propose one for another host."""
-    finding = next((item for item in part["findings"] if item["fingerprint"] == proposal["fingerprint"]), None)
-    location = (finding and finding["evidence"].get("broken_at")) or part["host"]
+    finding = next((item for item in host_report["findings"] if item["fingerprint"] == proposal["fingerprint"]), None)
+    location = (finding and finding["evidence"].get("broken_at")) or host_report["host"]
     return location.partition("/")[0]
 
 

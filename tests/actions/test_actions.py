@@ -45,7 +45,7 @@ from tests.fakes.host import SHELLS
 
 CATALOG = actions.catalog()
 PROBES = probes.catalog()
-FILES = sorted((Path(__file__).parent / "cases").glob("*/*.yaml"))
+CASE_FILES = sorted((Path(__file__).parent / "cases").glob("*/*.yaml"))
 
 
 @cache
@@ -53,14 +53,14 @@ def read_case(path: Path) -> Any:
     return yaml.load(path.read_text(), yaml.CSafeLoader)
 
 
-def files_with(key: str) -> list[Path]:
+def list_cases_with(key: str) -> list[Path]:
     """The cases in which this key is not empty, found without parsing: every test process imports this module."""
-    return [path for path in FILES if re.search(rf"^ *{key}:(?! *\[\])", path.read_text(), re.MULTILINE)]
+    return [path for path in CASE_FILES if re.search(rf"^ *{key}:(?! *\[\])", path.read_text(), re.MULTILINE)]
 
 
-def make_namespace(ident: str, pid: int, label: str, *, host: bool = False) -> Namespace:
+def make_namespace(netns_id: str, pid: int, label: str, *, host: bool = False) -> Namespace:
     return Namespace(
-        id=ident,
+        id=netns_id,
         host=host,
         pid=pid,
         start_time=987654,
@@ -74,7 +74,7 @@ def make_namespace(ident: str, pid: int, label: str, *, host: bool = False) -> N
     )
 
 
-HOST_VALUES = {
+HOST_SYSCTLS = {
     "net.core.somaxconn": "4096",
     "net.ipv4.tcp_mem": "188319\t251092\t376638",
     "net.ipv4.tcp_timestamps": "1",
@@ -83,14 +83,14 @@ HOST_VALUES = {
     "net.ipv4.neigh.default.gc_thresh3": "1024",
     "net.netfilter.nf_conntrack_max": "262144",
 }
-SPACES = NetnsFacts(
+NETNS_FACTS = NetnsFacts(
     namespaces={
         "4026531840": make_namespace("4026531840", 1, "host", host=True),
         "4026532414": make_namespace("4026532414", 4711, "shop"),
     },
     pinned=[],
 )
-VALUES = SysctlFacts(namespaces={"4026531840": HOST_VALUES, "4026532414": {"net.core.somaxconn": "128"}})
+SYSCTL_FACTS = SysctlFacts(namespaces={"4026531840": HOST_SYSCTLS, "4026532414": {"net.core.somaxconn": "128"}})
 
 
 LIMITS = Limits(
@@ -105,16 +105,18 @@ SOCKETS = SockstatFacts(
 
 def make_blank_facts(model: type[Facts], **fields: Any) -> Any:
     """Facts for plans that only use a few fields; the others are empty."""
-    empty = {"str": "", "int": 0, "bool": False, "float": 0.0}
+    empty_by_type = {"str": "", "int": 0, "bool": False, "float": 0.0}
     hints = {name: str(field.annotation) for name, field in model.model_fields.items() if field.is_required()}
-    rest = {
-        name: next((value for word, value in empty.items() if f"'{word}'" in hint), {} if "dict" in hint else [])
+    blank_fields = {
+        name: next(
+            (value for word, value in empty_by_type.items() if f"'{word}'" in hint), {} if "dict" in hint else []
+        )
         for name, hint in hints.items()
     }
-    return model.model_validate(rest | {name: None for name, hint in hints.items() if "None" in hint} | fields)
+    return model.model_validate(blank_fields | {name: None for name, hint in hints.items() if "None" in hint} | fields)
 
 
-QUEUES = QdiscFacts(
+QDISC_FACTS = QdiscFacts(
     seconds=3.0,
     entered=["4026531840"],
     queues=[
@@ -133,7 +135,7 @@ QUEUES = QdiscFacts(
     ],
 )  # fmt: skip
 LINKS = LinksFacts(seconds=3.0, links=[make_blank_facts(Link, name="eth0", index=2, tx_queue_len=1000)])
-HOLDERS = SocketFdsFacts(
+SOCKET_FDS_FACTS = SocketFdsFacts(
     processes=[
         make_blank_facts(ProcessSockets, pid=4711, process="legacy-api", start_time=987654, netns_label="host"),
         make_blank_facts(ProcessSockets, pid=812, process="nginx", start_time=5, unit="nginx.service"),
@@ -146,7 +148,7 @@ HOLDERS = SocketFdsFacts(
 
 
 def server(**overrides: Any) -> RealServer:
-    usual: dict[str, Any] = {
+    defaults: dict[str, Any] = {
         "netns": "4026531840",
         "netns_label": "host",
         "service": "10.9.0.1:6379/tcp",
@@ -172,7 +174,7 @@ def server(**overrides: Any) -> RealServer:
         "appeared": False,
         "left_alone": False,
     }
-    return RealServer(**{**usual, **overrides})
+    return RealServer(**{**defaults, **overrides})
 
 
 SERVERS = [
@@ -205,7 +207,7 @@ KUBERNETES = EndpointsFacts(
 
 
 def table(owner: str, **overrides: Any) -> Table:
-    usual: dict[str, Any] = {
+    defaults: dict[str, Any] = {
         "netns_label": "host",
         "owner": owner,
         "services": 2,
@@ -220,7 +222,7 @@ def table(owner: str, **overrides: Any) -> Table:
         "unread": "",
         "sysctls": {},
     }
-    return Table(**{**usual, **overrides})
+    return Table(**{**defaults, **overrides})
 
 
 def make_ipvs_facts(owner: str, **overrides: Any) -> IpvsFacts:
@@ -240,14 +242,16 @@ def make_ipvs_facts(owner: str, **overrides: Any) -> IpvsFacts:
     )
 
 
-FILTERS = RpFilterFacts(namespaces={"4026531840": compute_effective_filters({"all": 0, "default": 0, "eth1": 1})})
+RP_FILTER_FACTS = RpFilterFacts(
+    namespaces={"4026531840": compute_effective_filters({"all": 0, "default": 0, "eth1": 1})}
+)
 
-PARTS = {
+CONFIG_SECTIONS = {
     "link": {"eth0": "device", "eth0 mtu": "1500", "eth1": "device", "eth1 mtu": "1400", "eth1 state": "up"},
     "ipv4 route": {"10.0.0.0/24": "dev eth0 proto kernel scope link", "10.2.0.0/24": "via 10.1.0.2 dev eth1"},
     "ipv4 rule": {"100": "from 10.5.0.0/24 lookup 100", "32766": "from all lookup main"},
 }
-CONFIG = NetConfigFacts(namespaces={"4026531840": PARTS, "4026532414": PARTS})
+CONFIG = NetConfigFacts(namespaces={"4026531840": CONFIG_SECTIONS, "4026532414": CONFIG_SECTIONS})
 
 FORWARDING = ForwardingFacts(
     routers={
@@ -258,8 +262,8 @@ FORWARDING = ForwardingFacts(
 
 
 def make_vrrp_instance(pid: int, policy: str, **overrides: Any) -> VrrpInstance:
-    named = {"name": "VI_1", "vrid": 51, "netns_label": "host", "config": "/etc/keepalived/keepalived.conf"}
-    return make_blank_facts(VrrpInstance, pid=pid, start_time=pid * 100, policy=policy, **named, **overrides)
+    defaults = {"name": "VI_1", "vrid": 51, "netns_label": "host", "config": "/etc/keepalived/keepalived.conf"}
+    return make_blank_facts(VrrpInstance, pid=pid, start_time=pid * 100, policy=policy, **defaults, **overrides)
 
 
 KEEPALIVED = KeepalivedFacts(
@@ -281,12 +285,12 @@ KEEPALIVED = KeepalivedFacts(
 )
 
 
-SYSTEMD = {
+PID_BY_UNIT = {
     "nginx": 812, "ssh": 40, "sshd@3-10.0.0.1:2222-10.0.0.9:50000": 41, "docker": 42, "containerd": 43, "dbus": 44,
     "systemd-networkd": 45, "NetworkManager": 46, "systemd-logind": 47, "firewalld": 48, "tailscaled": 49,
     "wg-quick@wg0": 50, "wg-quick@office": 51, "bastion": 52, "ifup@eth0": 53, "systemd-resolved": 54,
 }  # fmt: skip
-WAY_IN = SshConnection(
+SSH_CONNECTION = SshConnection(
     processes=[
         SshProcess(pid=5000, start_time=9, name="sh"),
         SshProcess(pid=4999, start_time=8, name="gatekeeper"),
@@ -299,36 +303,37 @@ WAY_IN = SshConnection(
 )  # fmt: skip
 
 
-def units(manager: str, access_path: dict[str, Any] | None) -> UnitsFacts:
+def make_units_facts(manager: str, access_path: dict[str, Any] | None) -> UnitsFacts:
     """The services, and the visit that came in through port 2222, unless the case says otherwise."""
     if manager == "systemd":
-        found = [
-            Unit(name=f"{name}.service", active=True, main_pid=pid, invocation="5c3e") for name, pid in SYSTEMD.items()
+        unit_list = [
+            Unit(name=f"{name}.service", active=True, main_pid=pid, invocation="5c3e")
+            for name, pid in PID_BY_UNIT.items()
         ]
-        found.append(Unit(name="down.service", active=False, main_pid=0, invocation=""))
+        unit_list.append(Unit(name="down.service", active=False, main_pid=0, invocation=""))
     else:
-        found = [Unit(name="shop", active=True, main_pid=99, invocation="99:1234")]
+        unit_list = [Unit(name="shop", active=True, main_pid=99, invocation="99:1234")]
     return UnitsFacts(
         manager=manager,
-        units={unit.name: unit for unit in found},
+        units={unit.name: unit for unit in unit_list},
         of_pid={"4999": "bastion.service"},
-        way_in=None if access_path is None else WAY_IN.model_copy(update=access_path),
+        way_in=None if access_path is None else SSH_CONNECTION.model_copy(update=access_path),
     )
 
 
 def make_snapshot(case: dict[str, Any]) -> Snapshot:
     facts: dict[str, Facts] = {
-        "netns": SPACES,
-        "sysctl_net": VALUES,
-        "units": units(case.get("manager", "systemd"), case.get("way_in", {})),
+        "netns": NETNS_FACTS,
+        "sysctl_net": SYSCTL_FACTS,
+        "units": make_units_facts(case.get("manager", "systemd"), case.get("way_in", {})),
         "sockstat": SOCKETS,
-        "qdisc": QUEUES,
+        "qdisc": QDISC_FACTS,
         "links": LINKS,
-        "socket_fds": HOLDERS,
+        "socket_fds": SOCKET_FDS_FACTS,
         "identity": make_blank_facts(IdentityFacts, uid=case.get("uid", 0)),
         "ipvs": make_ipvs_facts(case.get("owner", ""), **case.get("table", {})),
         "endpoints": KUBERNETES,
-        "rp_filter": FILTERS,
+        "rp_filter": RP_FILTER_FACTS,
         "forwarding": FORWARDING,
         "keepalived": KEEPALIVED,
         "net_config_full": CONFIG,
@@ -342,57 +347,57 @@ def make_snapshot(case: dict[str, Any]) -> Snapshot:
     return Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "SHA256:abc", outcomes, case.get("inventory", {}))
 
 
-@pytest.mark.parametrize("path", FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.parametrize("path", CASE_FILES, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_action_returns_the_expected_plan_or_refusal(path: Path) -> None:
     case = read_case(path)
     action = CATALOG[path.parent.name]
-    planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
+    plan = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
     if "refused" in case:
-        assert isinstance(planned, Refused), planned
-        assert case["refused"] in planned.reason
+        assert isinstance(plan, Refused), plan
+        assert case["refused"] in plan.reason
         return
-    assert not isinstance(planned, Refused), planned.reason
-    whole = planned.model_dump(mode="json")
+    assert not isinstance(plan, Refused), plan.reason
+    plan_json = plan.model_dump(mode="json")
     for name, expected in case["plan"].items():
-        found = whole[name]
+        actual = plan_json[name]
         if name in ("precondition", "verify"):
-            found = [[check["argv"], check["compare"], check["expect"]] for check in found]
-        assert found == expected, name
+            actual = [[check["argv"], check["compare"], check["expect"]] for check in actual]
+        assert actual == expected, name
     # The executor holds its claim for that much longer. The last argument of a waiting step is its time in seconds.
-    waits = [argv for argv in planned.steps if any("sleep" in word for word in argv)]
-    assert planned.takes == sum(int(argv[-1]) for argv in waits)
-    assert bool(planned.undo) == bool(planned.inverse)
-    if planned.undo:  # the card of a revert is made of its words: those of the change itself would say the opposite
-        assert planned.undo.summary not in ("", planned.summary)
-        assert planned.undo.impact not in ("", planned.impact)
+    waits = [argv for argv in plan.steps if any("sleep" in word for word in argv)]
+    assert plan.takes == sum(int(argv[-1]) for argv in waits)
+    assert bool(plan.undo) == bool(plan.inverse)
+    if plan.undo:  # the card of a revert is made of its words: those of the change itself would say the opposite
+        assert plan.undo.summary not in ("", plan.summary)
+        assert plan.undo.impact not in ("", plan.impact)
 
 
-def format_card_text(planned: Plan) -> str:
+def format_card_text(plan: Plan) -> str:
     """What a plan says about the change and its undo, without the commands and checks."""
-    return "\n".join([*_list_words(planned, planned.risk), *_list_undo_words(planned), ""])
+    return "\n".join([*_list_card_lines(plan, plan.risk), *_list_undo_lines(plan), ""])
 
 
-def _list_words(words: Plan | Undo, risk: Risk) -> Iterator[str]:
-    lines = [("Does", line) for line in getattr(words, "told", ())]
-    limits = [("Risk", risk), ("Impact", words.impact), ("Does not fix", words.not_fixed)]
-    yield from (words.title, words.does)
-    after = [("To keep it", getattr(words, "keep", "")), ("Result", words.done)]
-    for name, text in (("Change", words.summary), *lines, *limits, *after):
+def _list_card_lines(plan: Plan | Undo, risk: Risk) -> Iterator[str]:
+    lines = [("Does", line) for line in getattr(plan, "told", ())]
+    limits = [("Risk", risk), ("Impact", plan.impact), ("Does not fix", plan.not_fixed)]
+    yield from (plan.title, plan.does)
+    closing_lines = [("To keep it", getattr(plan, "keep", "")), ("Result", plan.done)]
+    for name, text in (("Change", plan.summary), *lines, *limits, *closing_lines):
         if text:
             yield f"- {name}: {text}"
 
 
-def _list_undo_words(planned: Plan) -> Iterator[str]:
-    if planned.undo is None:
+def _list_undo_lines(plan: Plan) -> Iterator[str]:
+    if plan.undo is None:
         yield "There is no undo."
         return
-    first, *rest = _list_words(planned.undo, planned.undo.risk or planned.risk)
+    first, *rest = _list_card_lines(plan.undo, plan.undo.risk or plan.risk)
     yield from (f"Undo: {first}", *rest)
 
 
-def make_owned_namespace(ident: str, *, pod: str = "", unit: str = "") -> Namespace:
-    made = make_namespace(ident, 7, pod or unit)
-    return made.model_copy(update={"pod": pod, "unit": unit})
+def make_owned_namespace(netns_id: str, *, pod: str = "", unit: str = "") -> Namespace:
+    namespace = make_namespace(netns_id, 7, pod or unit)
+    return namespace.model_copy(update={"pod": pod, "unit": unit})
 
 
 @pytest.mark.parametrize(
@@ -411,7 +416,7 @@ def make_owned_namespace(ident: str, *, pod: str = "", unit: str = "") -> Namesp
         ),
         (make_owned_namespace("1", pod="web/shop-0"), [], "shop-0"),
         (make_owned_namespace("1", unit="nginx.service"), [], "nginx"),
-        (SPACES.namespaces["4026531840"], [], ""),
+        (NETNS_FACTS.namespaces["4026531840"], [], ""),
     ],
     ids=[
         "a pod",
@@ -426,34 +431,34 @@ def test_namespace_owner_is_named_by_its_pod_or_unit(
     here: Namespace, others: list[Namespace], named: str | None
 ) -> None:
     """In full, if two on the host have the same name."""
-    spaces = NetnsFacts(namespaces={space.id: space for space in (here, *others)}, pinned=[])
-    snapshot = replace(make_snapshot({}), outcomes={"netns": (spaces,)})
+    netns_facts = NetnsFacts(namespaces={namespace.id: namespace for namespace in (here, *others)}, pinned=[])
+    snapshot = replace(make_snapshot({}), outcomes={"netns": (netns_facts,)})
     assert format_owner(here, snapshot) == (here.label if named is None else named)
 
 
-PLANNED = files_with("plan")
+CASES_WITH_PLAN = list_cases_with("plan")
 
 
-@pytest.mark.parametrize("path", PLANNED, ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.parametrize("path", CASES_WITH_PLAN, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_a_plan_says_what_the_change_and_its_undo_do(path: Path) -> None:
     """`card` is what an approver reads. The card of the revert consists of the words after "Undo"."""
     case = read_case(path)
     action = CATALOG[path.parent.name]
-    planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
-    assert not isinstance(planned, Refused), planned.reason
-    snapshots.check_entry(path, ["card"], case.get("card", ""), format_card_text(planned))
-    assert len(planned.told) in {0, len(planned.steps)}, "one sentence for each step, or none"
-    assert planned.done, "a result must not read like an instruction"
-    for words in filter(None, (planned, planned.undo)):
-        assert words.title[:1].islower(), "it follows the host's name: node-3: restart nginx?"
-        assert words.title[-1] != "."
-        sentences = [line for line in planned.told if tuple(line.split()) not in planned.steps]
-        assert all(line[:1].isupper() or line[:1].isdigit() for line in (words.does, *sentences))
+    plan = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
+    assert not isinstance(plan, Refused), plan.reason
+    snapshots.check_entry(path, ["card"], case.get("card", ""), format_card_text(plan))
+    assert len(plan.told) in {0, len(plan.steps)}, "one sentence for each step, or none"
+    assert plan.done, "a result must not read like an instruction"
+    for plan_or_undo in filter(None, (plan, plan.undo)):
+        assert plan_or_undo.title[:1].islower(), "it follows the host's name: node-3: restart nginx?"
+        assert plan_or_undo.title[-1] != "."
+        sentences = [line for line in plan.told if tuple(line.split()) not in plan.steps]
+        assert all(line[:1].isupper() or line[:1].isdigit() for line in (plan_or_undo.does, *sentences))
 
 
 @pytest.mark.parametrize("name", CATALOG)
 def test_every_action_has_a_case_that_plans_and_one_that_refuses(name: str) -> None:
-    cases = [read_case(path) for path in FILES if path.parent.name == name]
+    cases = [read_case(path) for path in CASE_FILES if path.parent.name == name]
     assert any("plan" in case for case in cases)
     assert any("refused" in case for case in cases)
 
@@ -463,13 +468,13 @@ def test_action_uses_existing_probes_and_refuses_if_they_did_not_run(name: str) 
     action = CATALOG[name]
     assert set(action.reads) <= set(PROBES)
     empty_snapshot = Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "k", {})
-    case = next(case for path in FILES if path.parent.name == name and "plan" in (case := read_case(path)))
-    planned = action.plan(action.params.model_validate(case["with"]), empty_snapshot)
-    assert isinstance(planned, Refused)
-    assert "was not run" in planned.reason
+    case = next(case for path in CASE_FILES if path.parent.name == name and "plan" in (case := read_case(path)))
+    plan = action.plan(action.params.model_validate(case["with"]), empty_snapshot)
+    assert isinstance(plan, Refused)
+    assert "was not run" in plan.reason
 
 
-LISTS = """#!/bin/sh
+FAKE_IPVSADM = """#!/bin/sh
 echo "  -> 10.0.2.2:80  Masq 1 $ACTIVE 0"
 """
 
@@ -489,13 +494,13 @@ def test_ipvs_wait_script_checks_once_with_a_zero_timeout(
 ) -> None:
     """Without any time left, each script still checks once and reports the current state."""
     tool = tmp_path / "ipvsadm"
-    tool.write_text(LISTS)
+    tool.write_text(FAKE_IPVSADM)
     tool.chmod(0o755)
     env = {"PATH": f"{tmp_path}:/usr/bin:/bin", "ACTIVE": active}
     argv = [*shell, "-c", script, "sh", "-t", "10.9.0.1:6379", server, "0"]
-    done = subprocess.run(argv, env=env, capture_output=True, text=True, timeout=30, check=False)
-    assert (done.returncode, done.stderr) == (int(bool(says)), "")
-    assert says in done.stdout
+    result = subprocess.run(argv, env=env, capture_output=True, text=True, timeout=30, check=False)
+    assert (result.returncode, result.stderr) == (int(bool(says)), "")
+    assert says in result.stdout
 
 
 CONNECTIONS = """IPVS connection entries
@@ -519,12 +524,12 @@ def test_the_drain_of_a_silent_server_waits_only_for_established_connections(
 ) -> None:
     script = "ipvsadm() { cat; }; " + ipvs_prune.WAIT_FOR_ESTABLISHED
     argv = [*shell, "-c", script, "sh", "-t", "10.9.0.1:6379", server, "0"]
-    done = subprocess.run(argv, input=table, capture_output=True, text=True, timeout=30, check=False)
-    assert done.returncode == (1 if error else 0)
-    assert error in done.stdout
+    result = subprocess.run(argv, input=table, capture_output=True, text=True, timeout=30, check=False)
+    assert result.returncode == (1 if error else 0)
+    assert error in result.stdout
 
 
-SLEEPS = 'n=0; sleep() { n=$((n + ${GROWS:-0})); [ -z "$GROWS" ] || echo "1 $n 1" >"$FILE"; }; '
+FAKE_SLEEP = 'n=0; sleep() { n=$((n + ${GROWS:-0})); [ -z "$GROWS" ] || echo "1 $n 1" >"$FILE"; }; '
 """Replaces sleep: while the script sleeps, the process waits this many nanoseconds for a CPU."""
 
 
@@ -537,11 +542,11 @@ SLEEPS = 'n=0; sleep() { n=$((n + ${GROWS:-0})); [ -z "$GROWS" ] || echo "1 $n 1
 def test_cpu_wait_check_fails_if_the_process_is_still_starved(
     tmp_path: Path, shell: list[str], grows: str, says: str
 ) -> None:
-    script = SLEEPS + process_realtime.WATCH_CPU_WAIT.replace("/proc/$1/schedstat", "$FILE")
+    script = FAKE_SLEEP + process_realtime.WATCH_CPU_WAIT.replace("/proc/$1/schedstat", "$FILE")
     env = {"PATH": "/usr/bin:/bin", "GROWS": grows, "FILE": str(tmp_path / "schedstat")}
     argv = [*shell, "-c", script, "sh", "25", "40"]
-    done = subprocess.run(argv, env=env, capture_output=True, text=True, timeout=30, check=False)
-    assert (done.returncode, done.stderr.strip()) == (int(bool(says)), says)
+    result = subprocess.run(argv, env=env, capture_output=True, text=True, timeout=30, check=False)
+    assert (result.returncode, result.stderr.strip()) == (int(bool(says)), says)
 
 
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
@@ -563,8 +568,12 @@ def test_a_module_is_not_unloaded_with_interfaces_that_are_in_use(  # noqa: PLR0
         (tmp_path / "state").write_text(text)
     script = module_load.UNLOAD_UNUSED[module].replace(file, str(tmp_path / "state"))
     argv = [*shell, "-c", f"rmmod() {{ echo unloaded; }}; {script}"]
-    done = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=False)
-    assert (done.returncode, done.stderr.strip(), done.stdout) == (int(bool(says)), says, "" if says else "unloaded\n")
+    result = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=False)
+    assert (result.returncode, result.stderr.strip(), result.stdout) == (
+        int(bool(says)),
+        says,
+        "" if says else "unloaded\n",
+    )
 
 
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
@@ -580,8 +589,8 @@ def test_persist_scripts_do_not_touch_a_file_written_by_someone_else(
     file = tmp_path / "90-netdiag-a.conf"
 
     def run(script: str) -> tuple[int, str | None]:
-        done = subprocess.run([*shell, "-c", script, "sh", str(file), "a = 8"], timeout=30, check=False)
-        return done.returncode, file.read_text().strip() if file.exists() else None
+        result = subprocess.run([*shell, "-c", script, "sh", str(file), "a = 8"], timeout=30, check=False)
+        return result.returncode, file.read_text().strip() if file.exists() else None
 
     if before is not None:
         file.write_text(f"{before}\n")
@@ -590,10 +599,10 @@ def test_persist_scripts_do_not_touch_a_file_written_by_someone_else(
     assert run(_sysctl_persist.REMOVE_FILE) == (0, removed)
 
 
-UNDONE = files_with("inverse")
+CASES_WITH_ROLLBACK = list_cases_with("inverse")
 
 
-@pytest.mark.parametrize("path", UNDONE, ids=lambda path: f"{path.parent.name}-{path.stem}")
+@pytest.mark.parametrize("path", CASES_WITH_ROLLBACK, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_every_precondition_is_checked_again_after_the_change(path: Path) -> None:
     """Each precondition is either the same before and after the change, or is restored by the rollback.
 
@@ -601,16 +610,16 @@ def test_every_precondition_is_checked_again_after_the_change(path: Path) -> Non
     """
     case = read_case(path)
     action = CATALOG[path.parent.name]
-    planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
-    assert not isinstance(planned, Refused)
-    after = {check.argv for check in planned.verify}
-    after |= {check.argv for check in planned.lasts}
-    for check in planned.precondition:
-        assert check.argv in after, f"{check.about} is not read back"
+    plan = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
+    assert not isinstance(plan, Refused)
+    verified_commands = {check.argv for check in plan.verify}
+    verified_commands |= {check.argv for check in plan.lasts}
+    for check in plan.precondition:
+        assert check.argv in verified_commands, f"{check.about} is not read back"
         assert collapse_blanks(check.expect) == check.expect
 
 
-LEFT_ALONE = {
+PROTECTED_UNITS = {
     "ssh": "SSH logins depend on it",
     "sshd@3-10.0.0.1:2222-10.0.0.9:50000": "SSH logins depend on it",
     "docker": "the host's containers",
@@ -627,7 +636,7 @@ LEFT_ALONE = {
 
 
 @pytest.mark.parametrize("name", ["service.restart", "service.reload"])
-@pytest.mark.parametrize(("unit", "reason"), LEFT_ALONE.items(), ids=LEFT_ALONE.keys())
+@pytest.mark.parametrize(("unit", "reason"), PROTECTED_UNITS.items(), ids=PROTECTED_UNITS.keys())
 def test_action_on_a_service_that_could_cut_ssh_access_is_refused(name: str, unit: str, reason: str) -> None:
     action = CATALOG[name]
     refused = action.plan(action.params.model_validate({"unit": f"{unit}.service"}), make_snapshot({}))
@@ -666,7 +675,7 @@ def plan_sysctl_set(key: str, old: str, new: str) -> Any:
     )
 
 
-HARMFUL = [
+UNSAFE_SYSCTL_CASES = [
     ("net.ipv4.tcp_mem", "188319 251092 376638", "1 1 1", "at least 32768 pages (134 MB)"),
     ("net.ipv4.udp_mem", "376638 502184 753276", "1 502184 753276", "at least 32768 pages (134 MB)"),
     ("net.ipv4.tcp_mem", "188319 251092 376638", "0x1 0x1 0x1", "without leading zeros"),
@@ -694,14 +703,16 @@ HARMFUL = [
 ]
 
 
-@pytest.mark.parametrize(("key", "old", "new", "reason"), HARMFUL, ids=[f"{key}={new}" for key, _, new, _ in HARMFUL])
+@pytest.mark.parametrize(
+    ("key", "old", "new", "reason"), UNSAFE_SYSCTL_CASES, ids=[f"{key}={new}" for key, _, new, _ in UNSAFE_SYSCTL_CASES]
+)
 def test_sysctl_value_that_is_unsafe_for_the_host_is_refused(key: str, old: str, new: str, reason: str) -> None:
     refused = plan_sysctl_set(key, old, new)
     assert isinstance(refused, Refused), refused
     assert reason in refused.reason
 
 
-WEIGHED = [
+SYSCTL_RISK_CASES = [
     (
         "net.ipv4.tcp_mem",
         "188319 251092 376638",
@@ -721,11 +732,13 @@ WEIGHED = [
 ]
 
 
-@pytest.mark.parametrize(("key", "old", "new", "risk", "words"), WEIGHED, ids=[f"{row[0]}={row[2]}" for row in WEIGHED])
+@pytest.mark.parametrize(
+    ("key", "old", "new", "risk", "words"), SYSCTL_RISK_CASES, ids=[f"{row[0]}={row[2]}" for row in SYSCTL_RISK_CASES]
+)
 def test_sysctl_risk_depends_on_the_value_and_the_host(key: str, old: str, new: str, *, risk: str, words: str) -> None:
-    planned = plan_sysctl_set(key, old, new)
-    assert not isinstance(planned, Refused), planned.reason
-    assert (planned.risk, words in planned.impact) == (risk, True), planned.impact
+    plan = plan_sysctl_set(key, old, new)
+    assert not isinstance(plan, Refused), plan.reason
+    assert (plan.risk, words in plan.impact) == (risk, True), plan.impact
 
 
 @pytest.mark.parametrize(
@@ -739,9 +752,9 @@ def test_sysctl_risk_depends_on_the_value_and_the_host(key: str, old: str, new: 
 )
 def test_an_undo_to_a_value_below_the_floor_has_high_risk(key: str, old: str, new: str) -> None:
     """The host gets back what it had, but two people look at it first."""
-    planned = plan_sysctl_set(key, old, new)
-    assert not isinstance(planned, Refused), planned.reason
-    assert planned.undo.risk == "high"
+    plan = plan_sysctl_set(key, old, new)
+    assert not isinstance(plan, Refused), plan.reason
+    assert plan.undo.risk == "high"
 
 
 @pytest.mark.parametrize("key", KEYS)
@@ -758,14 +771,14 @@ def test_rollback_to_a_forbidden_sysctl_value_is_refused() -> None:
         ("net.ipv4.conf.eth1.rp_filter", "1", "2", True),
         ("net.netfilter.nf_conntrack_max", "262144", "524288", True),
     ):
-        asked = params.model_validate({"netns": "host", "key": key, "value": new})
-        assert (evaluate(asked, plan_sysctl_set(key, old, new)) is None) == allowed, key
+        request_params = params.model_validate({"netns": "host", "key": key, "value": new})
+        assert (evaluate(request_params, plan_sysctl_set(key, old, new)) is None) == allowed, key
 
 
 @pytest.mark.parametrize("pod", ["web/shop-0", ""])
 def test_only_a_node_with_pods_is_advised_to_set_the_conntrack_limit_in_kube_proxy(pod: str) -> None:
     host = make_owned_namespace("1").model_copy(update={"host": True})
-    spaces = NetnsFacts.model_construct(namespaces={"1": host, "2": make_owned_namespace("2", pod=pod)})
-    snapshot = Snapshot("node", datetime.now(UTC), 0.0, "", {"netns": (spaces,)})
+    netns_facts = NetnsFacts.model_construct(namespaces={"1": host, "2": make_owned_namespace("2", pod=pod)})
+    snapshot = Snapshot("node", datetime.now(UTC), 0.0, "", {"netns": (netns_facts,)})
     advice = _sysctl_persist.describe_reset("net.netfilter.nf_conntrack_max", "524288", host, "", snapshot)
     assert ("conntrack.maxPerCore" in advice) == bool(pod)

@@ -19,12 +19,12 @@ pytestmark = pytest.mark.skipif(
     os.geteuid() != 0 or not all(map(shutil.which, ("service", "nginx", "haproxy"))),
     reason="needs root, service, nginx and haproxy",
 )
-SITE = "/run/conf/site.cfg"
+SITE_CONFIG_PATH = "/run/conf/site.cfg"
 NGINX = "nginx -e stderr -c /run/nginx.conf"
 HAPROXY = "haproxy -D -f /run/haproxy.cfg -f /run/conf -p /run/shop.pid"
-BOOT = f"""
+BOOT_SCRIPT = f"""
 mount -t tmpfs -o mode=755 run /run; mount -t tmpfs -o mode=755 init /etc/init.d
-umask 022; mkdir /run/conf; echo '# a site' >{SITE}
+umask 022; mkdir /run/conf; echo '# a site' >{SITE_CONFIG_PATH}
 echo 'pid /run/shop.pid; error_log stderr; events {{}} include conf/*.cfg;' >/run/nginx.conf
 printf 'global\\n maxconn 10\\nlisten shop\\n bind /run/shop.socket\\n' >/run/haproxy.cfg
 cat >/etc/init.d/shop <<END
@@ -40,16 +40,16 @@ echo ready; read -r _ || kill "$(cat /run/shop.pid)"
 
 @pytest.fixture
 def host(request: pytest.FixtureRequest) -> Iterator[Host]:
-    boot = ["unshare", "--mount", "sh", "-ec", BOOT, "sh", getattr(request, "param", NGINX)]
-    with subprocess.Popen(boot, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
-        assert holder.stdout
-        assert holder.stdout.readline() == b"ready\n"
-        yield Host(("nsenter", "-t", str(holder.pid), "-m"))
+    boot = ["unshare", "--mount", "sh", "-ec", BOOT_SCRIPT, "sh", getattr(request, "param", NGINX)]
+    with subprocess.Popen(boot, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as namespace_process:
+        assert namespace_process.stdout
+        assert namespace_process.stdout.readline() == b"ready\n"
+        yield Host(("nsenter", "-t", str(namespace_process.pid), "-m"))
 
 
 def plan_restart(host: Host) -> Plan:
-    printed = host.run(f"unit_names=shop\n{unit_details.PROBE.script}")
-    return host.plan_restart(unit_details=unit_details.parse([Reading(printed)], {}))
+    probe_output = host.run(f"unit_names=shop\n{unit_details.PROBE.script}")
+    return host.plan_restart(unit_details=unit_details.parse([Reading(probe_output)], {}))
 
 
 @pytest.mark.parametrize("host", [NGINX, HAPROXY], indirect=True, ids=["nginx", "haproxy"])
@@ -57,42 +57,45 @@ def test_config_error_aborts_the_restart_and_leaves_the_server_running(
     host: Host, apply: Callable[[Plan], HostResponse]
 ) -> None:
     plan = plan_restart(host)
-    before = host.run(f"echo 'unfinished;' >{SITE}; cat /run/shop.pid")
-    failed = apply(plan)
-    assert isinstance(failed, FailedOnHost)
-    assert "the configuration test found an error" in failed.step_output
-    assert "unfinished" not in failed.step_output
-    assert host.run('kill -0 "$(cat /run/shop.pid)" && cat /run/shop.pid') == before
+    old_pid = host.run(f"echo 'unfinished;' >{SITE_CONFIG_PATH}; cat /run/shop.pid")
+    response = apply(plan)
+    assert isinstance(response, FailedOnHost)
+    assert "the configuration test found an error" in response.step_output
+    assert "unfinished" not in response.step_output
+    assert host.run('kill -0 "$(cat /run/shop.pid)" && cat /run/shop.pid') == old_pid
 
 
-def test_a_valid_configuration_is_restarted(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
+def test_service_with_a_valid_config_is_restarted(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
     plan = plan_restart(host)
-    before = host.run("cat /run/shop.pid")
+    old_pid = host.run("cat /run/shop.pid")
     assert plan.steps[0] == (TEST_CONFIG_COMMAND, "shop")
     assert isinstance(apply(plan), Applied)
-    assert host.run("cat /run/shop.pid") != before
+    assert host.run("cat /run/shop.pid") != old_pid
 
 
 def test_config_file_chowned_to_a_user_after_planning_is_not_loaded(
     host: Host, apply: Callable[[Plan], HostResponse]
 ) -> None:
     plan = plan_restart(host)
-    host.run(f"echo 'error_log /run/chosen;' >{SITE}; chown 4242 {SITE}")
-    failed = apply(plan)
-    assert isinstance(failed, FailedOnHost)
-    assert "could not be tested" in failed.step_output
+    host.run(f"echo 'error_log /run/chosen;' >{SITE_CONFIG_PATH}; chown 4242 {SITE_CONFIG_PATH}")
+    response = apply(plan)
+    assert isinstance(response, FailedOnHost)
+    assert "could not be tested" in response.step_output
     host.run("test ! -e /run/chosen")
 
 
 @pytest.mark.parametrize(
     ("edit", "reason"),
     [
-        (f"chown 4242 {SITE}", "another user can modify"),
+        (f"chown 4242 {SITE_CONFIG_PATH}", "another user can modify"),
         ("chmod g+w /run/conf", "another user can modify"),
         ("install -d -o 4242 /run/app; ln -s ../app/a /run/conf/link.cfg", "another user can modify"),
-        (f"install -d -o 4242 /run/app; echo 'load_module /run/app/a.so;' >{SITE}", "another user can modify"),
-        (f"echo 'init_by_lua_file /run/a.lua;' >{SITE}", "it loads scripts"),
-        (f"echo 'include {SITE};' >{SITE}", "could not all be identified"),
+        (
+            f"install -d -o 4242 /run/app; echo 'load_module /run/app/a.so;' >{SITE_CONFIG_PATH}",
+            "another user can modify",
+        ),
+        (f"echo 'init_by_lua_file /run/a.lua;' >{SITE_CONFIG_PATH}", "it loads scripts"),
+        (f"echo 'include {SITE_CONFIG_PATH};' >{SITE_CONFIG_PATH}", "could not all be identified"),
     ],
     ids=["owner", "directory", "symlink", "module", "script", "loop"],
 )

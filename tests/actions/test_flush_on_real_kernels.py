@@ -21,7 +21,7 @@ from bot.probes import qdisc
 from bot.probes.links import Link, LinksFacts
 from bot.probes.netns import NetnsFacts
 from tests.actions.test_actions import make_blank_facts, make_namespace
-from tests.actions.test_on_real_kernels import make_plan, snapshot
+from tests.actions.test_on_real_kernels import make_plan, make_snapshot
 from tests.fakes.host import FileHost
 
 pytestmark = pytest.mark.skipif(
@@ -45,7 +45,7 @@ ip address add 198.18.0.1/24 dev tap0
 ip neighbour add 198.18.0.2 lladdr 02:00:00:00:00:02 dev tap0
 ip route add 198.19.0.0/24 via 198.18.0.2
 """
-SEND = """
+SEND_SCRIPT = """
 import socket
 for port in range(1000, 2000):
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sender:
@@ -72,17 +72,19 @@ class Tap:
     def fill(self, setup: str) -> None:
         """Add the qdiscs and classes of `setup`, then send until packets are queued."""
         for line in filter(None, setup.split("; ")):
-            what, options = ("class", line.removeprefix("class ")) if line.startswith("class ") else ("qdisc", line)
-            added = subprocess.run(
-                [*self.enter, "tc", what, "add", "dev", "tap0", *options.split()],
+            tc_object, options = (
+                ("class", line.removeprefix("class ")) if line.startswith("class ") else ("qdisc", line)
+            )
+            result = subprocess.run(
+                [*self.enter, "tc", tc_object, "add", "dev", "tap0", *options.split()],
                 capture_output=True,
                 text=True,
                 check=False,
             )
-            if "qdisc kind is unknown" in added.stderr:
+            if "qdisc kind is unknown" in result.stderr:
                 pytest.skip(f"this kernel lacks the qdisc of `{line}`")
-            assert added.returncode == 0, added.stderr
-        subprocess.run([*self.enter, sys.executable, "-I", "-S", "-c", SEND], check=True)
+            assert result.returncode == 0, result.stderr
+        subprocess.run([*self.enter, sys.executable, "-I", "-S", "-c", SEND_SCRIPT], check=True)
 
     def sockets(self) -> int:
         return int(self.sh("cat /proc/net/sockstat").split()[2])
@@ -96,18 +98,22 @@ class Tap:
         return sorted(re.sub(r" refcnt \d+| direct_packets_stat \d+|(?<= )(0|1|8\w{3})?:", "", text).splitlines())
 
     def plan(self, default_kind: str | None = None) -> Plan:
-        ident = os.readlink(f"/proc/{self.pid}/ns/net").strip("net:[]")
-        spaces = NetnsFacts(namespaces={ident: make_namespace(ident, self.pid, "host", host=True)}, pinned=[])
-        text = self.sh(f"NETNS_SELF={ident}; {qdisc.SCRIPT}")
-        queues = qdisc.parse([Reading(text, uptime=1.0), Reading(text, uptime=2.0)], {"netns": spaces})
+        netns_id = os.readlink(f"/proc/{self.pid}/ns/net").strip("net:[]")
+        netns_facts = NetnsFacts(
+            namespaces={netns_id: make_namespace(netns_id, self.pid, "host", host=True)}, pinned=[]
+        )
+        text = self.sh(f"NETNS_SELF={netns_id}; {qdisc.SCRIPT}")
+        queues = qdisc.parse([Reading(text, uptime=1.0), Reading(text, uptime=2.0)], {"netns": netns_facts})
         if default_kind is None:  # only the initial namespace has the sysctl, but a new interface shows its value
-            new = "ip tuntap add new0 mode tap; ip link set new0 up; tc qdisc show dev new0; ip link delete new0"
-            default_kind = self.sh(new).split()[1]
+            show_default_script = (
+                "ip tuntap add new0 mode tap; ip link set new0 up; tc qdisc show dev new0; ip link delete new0"
+            )
+            default_kind = self.sh(show_default_script).split()[1]
         link = make_blank_facts(
             Link, name="tap0", index=int(self.sh("cat /sys/class/net/tap0/ifindex")), tx_queue_len=300
         )
-        visit = snapshot(
-            netns=spaces,
+        visit = make_snapshot(
+            netns=netns_facts,
             qdisc=queues.model_copy(update={"default_kind": default_kind}),
             links=LinksFacts(seconds=1.0, links=[link]),
         )
@@ -121,7 +127,7 @@ class Tap:
 
 @pytest.fixture
 def create_tap() -> Iterator[Callable[[int], Tap]]:
-    holders: list[subprocess.Popen[str]] = []
+    tap_processes: list[subprocess.Popen[str]] = []
 
     def create(queues: int) -> Tap:
         script = 'mount -t sysfs sysfs /sys && exec "$@"'
@@ -140,18 +146,18 @@ def create_tap() -> Iterator[Callable[[int], Tap]]:
             HOLD_TAP,
             str(queues),
         ]
-        holder = subprocess.Popen(argv, stdout=subprocess.PIPE, text=True)
-        holders.append(holder)
-        mode = holder.stdout.readline().strip()
+        tap_process = subprocess.Popen(argv, stdout=subprocess.PIPE, text=True)
+        tap_processes.append(tap_process)
+        mode = tap_process.stdout.readline().strip()
         assert mode, "the tap interface was not created"
-        tap = Tap(holder.pid, driver_stops=mode == "stops")
+        tap = Tap(tap_process.pid, driver_stops=mode == "stops")
         tap.sh(CONFIGURE)
         return tap
 
     yield create
-    for holder in holders:
-        holder.kill()
-        holder.communicate()
+    for tap_process in tap_processes:
+        tap_process.kill()
+        tap_process.communicate()
 
 
 @pytest.mark.parametrize(
@@ -183,13 +189,13 @@ def test_a_flush_frees_the_sockets_and_keeps_the_settings(
     if "8bit" not in setup and not tap.driver_stops:
         pytest.skip("the tap driver of this kernel never stops its queue")
     tap.fill(setup)
-    before = tap.settings()
-    held = tap.sockets()
-    assert held > 150
-    answer = tap.apply(tap.plan(default_kind), tmp_path)
-    assert isinstance(answer, Applied), answer
+    old_settings = tap.settings()
+    socket_count = tap.sockets()
+    assert socket_count > 150
+    response = tap.apply(tap.plan(default_kind), tmp_path)
+    assert isinstance(response, Applied), response
     assert tap.sockets() < 30
-    assert tap.settings() == before
+    assert tap.settings() == old_settings
     tap.fill("")
     assert tap.sockets() > 150, "the queue accepts packets again"
 
@@ -197,8 +203,8 @@ def test_a_flush_frees_the_sockets_and_keeps_the_settings(
 def test_a_flush_that_leaves_the_backlog_fails(create_tap: Callable[[int], Tap], tmp_path: Path) -> None:
     tap = create_tap(1)
     tap.fill(STALLED_TBF)
-    answer = tap.apply(tap.plan().model_copy(update={"steps": (("true",),)}), tmp_path)
-    assert isinstance(answer, FailedOnHost), answer
+    response = tap.apply(tap.plan().model_copy(update={"steps": (("true",),)}), tmp_path)
+    assert isinstance(response, FailedOnHost), response
 
 
 def test_a_qdisc_that_changed_since_the_diagnosis_is_left_alone(

@@ -9,7 +9,7 @@ from bot.actions.container_restart import READ_STATE
 from tests.fakes.host import SHELLS
 
 
-def run(shell: str, script: str, *arguments: str) -> str:
+def run_script(shell: str, script: str, *arguments: str) -> str:
     argv = [*SHELLS[shell], "-c", script, "sh", *arguments]
     return subprocess.run(argv, capture_output=True, text=True, check=False).stdout.strip()
 
@@ -27,10 +27,10 @@ def run(shell: str, script: str, *arguments: str) -> str:
 def test_a_cgroup_that_a_user_or_container_named_is_not_a_container(
     tmp_path: Path, shell: str, parent: str, state: str
 ) -> None:
-    earlier = "a" * 64
-    stopped = "b" * 64
-    (tmp_path / f"web-{earlier}.log").touch()
+    old_container_id = "a" * 64
+    stopped_container_id = "b" * 64
+    (tmp_path / f"web-{old_container_id}.log").touch()
     (tmp_path / "7").mkdir()
-    (tmp_path / "7/cgroup").write_text(f"0::/{parent}/cri-containerd-{earlier}.scope\n")
+    (tmp_path / "7/cgroup").write_text(f"0::/{parent}/cri-containerd-{old_container_id}.scope\n")
     script = READ_STATE.replace("/var/log/containers/", f"{tmp_path}/").replace("/proc/", f"{tmp_path}/")
-    assert run(shell, script, "web", stopped) == state
+    assert run_script(shell, script, "web", stopped_container_id) == state

@@ -31,7 +31,7 @@ from tests.fakes.host import FileHost, wait_until
 
 CATALOG = actions.catalog()
 KEY = "net.core.somaxconn"
-BY_CONSOLE = SshConnection(processes=[], netns="", port=0, peer="", device="")
+NO_SSH_CONNECTION = SshConnection(processes=[], netns="", port=0, peer="", device="")
 """No connection that these changes could cut."""
 
 pytestmark = pytest.mark.skipif(
@@ -39,7 +39,7 @@ pytestmark = pytest.mark.skipif(
 )
 
 
-def start_time(pid: int) -> int:
+def read_start_time(pid: int) -> int:
     return int(Path(f"/proc/{pid}/stat").read_text().rpartition(") ")[2].split()[19])
 
 
@@ -50,20 +50,20 @@ def space() -> Iterator[Namespace]:
 
 def open_namespace() -> Iterator[Namespace]:
     """A new network namespace with one process in it."""
-    mine = os.readlink("/proc/self/ns/net")
+    host_netns = os.readlink("/proc/self/ns/net")
     process = subprocess.Popen(["unshare", "-n", "sleep", "600"])
-    wait_until(lambda: os.readlink(f"/proc/{process.pid}/ns/net") != mine, "the namespace")
-    ident = os.readlink(f"/proc/{process.pid}/ns/net").strip("net:[]")
+    wait_until(lambda: os.readlink(f"/proc/{process.pid}/ns/net") != host_netns, "the namespace")
+    netns_id = os.readlink(f"/proc/{process.pid}/ns/net").strip("net:[]")
     yield Namespace(
-        id=ident, host=False, pid=process.pid, start_time=start_time(process.pid), process="sleep", processes=1,
+        id=netns_id, host=False, pid=process.pid, start_time=read_start_time(process.pid), process="sleep", processes=1,
         container="", container_runtime="", pod="", unit="", label="shop",
     )  # fmt: skip
     process.kill()
     process.wait()
 
 
-def snapshot(**facts: Any) -> Snapshot:
-    outcomes = {name: (value,) for name, value in facts.items()}
+def make_snapshot(**facts: Any) -> Snapshot:
+    outcomes = {name: (read_somaxconn,) for name, read_somaxconn in facts.items()}
     return Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "SHA256:abc", outcomes)
 
 
@@ -75,40 +75,40 @@ def make_plan(name: str, params: dict[str, Any], visit: Snapshot) -> Plan:
 
 
 def plan_sysctl_increase(space: Namespace, old: str, new: str = "4321") -> Plan:
-    visit = snapshot(
+    visit = make_snapshot(
         netns=NetnsFacts(namespaces={space.id: space}, pinned=[]),
         sysctl_net=SysctlFacts(namespaces={space.id: {KEY: old}}),
     )
     return make_plan("sysctl.set", {"netns": space.id, "key": KEY, "value": new}, visit)
 
 
-def value(space: Namespace) -> str:
+def read_somaxconn(space: Namespace) -> str:
     argv = ["nsenter", "-t", str(space.pid), "-n", "sysctl", "-n", KEY]
     return subprocess.run(argv, capture_output=True, check=True, text=True).stdout.strip()
 
 
 def test_confirmed_sysctl_change_applies_only_to_its_namespace(tmp_path: Path, space: Namespace) -> None:
     host = FileHost(tmp_path)
-    mine = Path("/proc/sys/net/core/somaxconn").read_text()
-    old = value(space)
+    host_value = Path("/proc/sys/net/core/somaxconn").read_text()
+    old = read_somaxconn(space)
     change = host.change(plan_sysctl_increase(space, old), confirm_within=20)
     applied = host.apply(change)
     assert isinstance(applied, Applied)
     assert [check.output for check in applied.check_results] == [f"net:[{space.id}]", str(space.start_time), "4321"]
     assert isinstance(host.confirm(change), Confirmed)
     host.wait_until_idle(change)
-    assert value(space) == "4321"
-    assert Path("/proc/sys/net/core/somaxconn").read_text() == mine
+    assert read_somaxconn(space) == "4321"
+    assert Path("/proc/sys/net/core/somaxconn").read_text() == host_value
 
 
 def test_unconfirmed_sysctl_change_is_rolled_back_automatically(tmp_path: Path, space: Namespace) -> None:
     host = FileHost(tmp_path)
-    old = value(space)
+    old = read_somaxconn(space)
     change = host.change(plan_sysctl_increase(space, old))
     assert isinstance(host.apply(change), Applied)
-    assert value(space) == "4321"
+    assert read_somaxconn(space) == "4321"
     wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
-    assert value(space) == old
+    assert read_somaxconn(space) == old
 
 
 def test_a_sysctl_that_somebody_else_changed_is_stale(tmp_path: Path, space: Namespace) -> None:
@@ -120,32 +120,32 @@ def test_a_sysctl_that_somebody_else_changed_is_stale(tmp_path: Path, space: Nam
 def test_reused_pid_does_not_change_the_wrong_namespace(tmp_path: Path, space: Namespace) -> None:
     """The pid was reused: same pid, other start time, other namespace."""
     host = FileHost(tmp_path)
-    here = Path("/proc/sys/net/core/somaxconn")
-    mine = here.read_text()
-    other = space.model_copy(update={"pid": os.getpid()})
-    stale = host.apply(host.change(plan_sysctl_increase(other, mine.strip())))
+    sysctl_path = Path("/proc/sys/net/core/somaxconn")
+    host_value = sysctl_path.read_text()
+    reused_pid_namespace = space.model_copy(update={"pid": os.getpid()})
+    stale = host.apply(host.change(plan_sysctl_increase(reused_pid_namespace, host_value.strip())))
     assert isinstance(stale, Stale)
     assert {check.subject: check.passed for check in stale.check_results} == {
         "network namespace of shop": False,
         f"start time of process {os.getpid()}": False,
         f"{KEY} in shop": False,  # it is not even read in the wrong namespace
     }
-    assert here.read_text() == mine
+    assert sysctl_path.read_text() == host_value
 
 
 def test_sysctl_value_rejected_by_the_kernel_fails_and_keeps_the_old_value(tmp_path: Path, space: Namespace) -> None:
     host = FileHost(tmp_path)
-    old = value(space)
+    old = read_somaxconn(space)
     plan = plan_sysctl_increase(space, old)
     step = (*plan.steps[0][:-1], f"{KEY}=-1")
     failed = host.apply(host.change(plan.model_copy(update={"steps": (step,)})))
     assert isinstance(failed, FailedOnHost)
     assert failed.restored
     assert "Invalid argument" in failed.step_output
-    assert value(space) == old
+    assert read_somaxconn(space) == old
 
 
-SHAPERS = [
+TBF_OPTIONS = [
     "rate 8bit burst 1600 limit 480000",
     "rate 1kbit burst 1540 latency 100ms",
     "rate 1500bit burst 1kb latency 33ms",
@@ -155,7 +155,7 @@ SHAPERS = [
 ]
 
 
-@pytest.mark.parametrize("options", SHAPERS)
+@pytest.mark.parametrize("options", TBF_OPTIONS)
 def test_rollback_restores_a_tbf_qdisc_despite_tc_rounding(tmp_path: Path, space: Namespace, options: str) -> None:
     enter = ["nsenter", "-t", str(space.pid), "-n"]
     add = ["tc", "qdisc", "add", "dev", "v0", "root", "tbf", *options.split()]
@@ -163,10 +163,12 @@ def test_rollback_restores_a_tbf_qdisc_despite_tc_rounding(tmp_path: Path, space
         subprocess.run([*enter, *argv], check=True)
     show = [*enter, "tc", "-s", "qdisc", "show"]
     text = f"in {space.id}\n{subprocess.run(show, check=True, capture_output=True, text=True).stdout}"
-    spaces = NetnsFacts(namespaces={space.id: space}, pinned=[])
-    queues = qdisc.parse([Reading(text, uptime=1.0), Reading(text, uptime=2.0)], {"netns": spaces})
+    netns_facts = NetnsFacts(namespaces={space.id: space}, pinned=[])
+    queues = qdisc.parse([Reading(text, uptime=1.0), Reading(text, uptime=2.0)], {"netns": netns_facts})
     plan = make_plan(
-        "qdisc.reset", {"netns": space.id, "device": "v0", "how": "default"}, snapshot(netns=spaces, qdisc=queues)
+        "qdisc.reset",
+        {"netns": space.id, "device": "v0", "how": "default"},
+        make_snapshot(netns=netns_facts, qdisc=queues),
     )
 
     host = FileHost(tmp_path)
@@ -174,7 +176,7 @@ def test_rollback_restores_a_tbf_qdisc_despite_tc_rounding(tmp_path: Path, space
     assert isinstance(host.apply(change), Applied)
     wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
 
-    other = [
+    manual_change = [
         *enter,
         "tc",
         "qdisc",
@@ -190,11 +192,11 @@ def test_rollback_restores_a_tbf_qdisc_despite_tc_rounding(tmp_path: Path, space
         "limit",
         "1mb",
     ]
-    subprocess.run(other, check=True)
+    subprocess.run(manual_change, check=True)
     assert isinstance(host.apply(host.change(plan, id="again")), Stale), "somebody has changed it"
 
 
-LEAK = """
+CLOSE_WAIT_SCRIPT = """
 import socket, signal
 server = socket.create_server(("127.0.0.1", 9000), backlog=50)
 kept = []
@@ -213,7 +215,9 @@ def close_wait_namespace(space: Namespace) -> Iterator[Namespace]:
     """Twenty connections on port 9000 that their peers have closed, and one that is open."""
     enter = ["nsenter", "-t", str(space.pid), "-n"]
     subprocess.run([*enter, "ip", "link", "set", "lo", "up"], check=True)
-    process = subprocess.Popen([*enter, sys.executable, "-I", "-S", "-c", LEAK], stdout=subprocess.PIPE, text=True)
+    process = subprocess.Popen(
+        [*enter, sys.executable, "-I", "-S", "-c", CLOSE_WAIT_SCRIPT], stdout=subprocess.PIPE, text=True
+    )
     assert process.stdout is not None
     assert process.stdout.readline() == "ready\n"
     yield space
@@ -234,7 +238,7 @@ def test_close_wait_sockets_are_killed_and_established_ones_remain(
         count_connections(close_wait_namespace, "established"),
     ) == (20, 1)
     host = FileHost(tmp_path)
-    visit = snapshot(netns=NetnsFacts(namespaces={close_wait_namespace.id: close_wait_namespace}, pinned=[]))
+    visit = make_snapshot(netns=NetnsFacts(namespaces={close_wait_namespace.id: close_wait_namespace}, pinned=[]))
     plan = make_plan("sockets.kill", {"netns": close_wait_namespace.id, "state": "close-wait", "port": 9000}, visit)
     applied = host.apply(host.change(plan))
     if isinstance(applied, FailedOnHost):
@@ -253,12 +257,14 @@ def test_terminate_signals_only_the_planned_process_and_only_once(tmp_path: Path
     process = subprocess.Popen(["sleep", "600"])
     try:
         fields = dict.fromkeys(ProcessSockets.model_fields, 0) | {
-            "pid": process.pid, "start_time": start_time(process.pid), "process": "leaky", "by_state": {},
+            "pid": process.pid, "start_time": read_start_time(process.pid), "process": "leaky", "by_state": {},
             **dict.fromkeys(("netns", "netns_label", "container", "container_id", "engine", "pod", "unit"), ""),
         }  # fmt: skip
-        holders = SocketFdsFacts(processes=[ProcessSockets(**fields)], total=1, unwalked=0, listeners={})
-        visit = snapshot(socket_fds=holders, units=UnitsFacts(manager="none", units={}, of_pid={}, way_in=BY_CONSOLE))
-        params = {"pid": process.pid, "start_time": start_time(process.pid)}
+        socket_fds = SocketFdsFacts(processes=[ProcessSockets(**fields)], total=1, unwalked=0, listeners={})
+        visit = make_snapshot(
+            socket_fds=socket_fds, units=UnitsFacts(manager="none", units={}, of_pid={}, way_in=NO_SSH_CONNECTION)
+        )
+        params = {"pid": process.pid, "start_time": read_start_time(process.pid)}
         change = host.change(make_plan("process.terminate", params, visit))
         assert isinstance(host.apply(change), Applied)
         assert process.wait(timeout=30) == -signal.SIGTERM
@@ -295,17 +301,17 @@ def plan_realtime(pid: int, start: int, policy: str = "other") -> Plan:
     facts = KeepalivedFacts(
         running=True, seconds=3.0, steal=0.0, cpu_pressure=0.0, instances=[VrrpInstance.model_validate(router)]
     )
-    plan = make_plan("process.realtime", {"pid": pid, "start_time": start}, snapshot(keepalived=facts))
+    plan = make_plan("process.realtime", {"pid": pid, "start_time": start}, make_snapshot(keepalived=facts))
     chrt, watch = plan.steps
     return plan.model_copy(update={"steps": (chrt, (*watch[:-1], "2")), "takes": 2})
 
 
-def may_be_realtime() -> bool:
-    tried = ["chrt", "--reset-on-fork", "--rr", "50", "true"]
-    return bool(shutil.which("chrt")) and not subprocess.run(tried, capture_output=True, check=False).returncode
+def can_use_realtime() -> bool:
+    argv = ["chrt", "--reset-on-fork", "--rr", "50", "true"]
+    return bool(shutil.which("chrt")) and not subprocess.run(argv, capture_output=True, check=False).returncode
 
 
-needs_realtime = pytest.mark.skipif(not may_be_realtime(), reason="nothing may be real-time in this control group")
+needs_realtime = pytest.mark.skipif(not can_use_realtime(), reason="nothing may be real-time in this control group")
 
 
 @needs_realtime
@@ -314,7 +320,7 @@ def test_realtime_scheduling_is_applied_and_rolled_back(tmp_path: Path, daemon: 
     pid = daemon.pid
     nice = os.getpriority(os.PRIO_PROCESS, pid)
     assert read_scheduling(pid) == ["0", "0"]
-    change = host.change(plan_realtime(pid, start_time(pid)), confirm_within=5)
+    change = host.change(plan_realtime(pid, read_start_time(pid)), confirm_within=5)
     applied = host.apply(change)
     assert isinstance(applied, Applied), applied
     assert read_scheduling(pid) == ["2", "50"]
@@ -329,7 +335,7 @@ def test_realtime_scheduling_is_applied_and_rolled_back(tmp_path: Path, daemon: 
 def test_a_process_that_somebody_else_made_real_time_is_stale(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
     host = FileHost(tmp_path)
     pid = daemon.pid
-    change = host.change(plan_realtime(pid, start_time(pid)))
+    change = host.change(plan_realtime(pid, read_start_time(pid)))
     subprocess.run(["chrt", "--fifo", "--pid", "7", str(pid)], check=True)
     assert isinstance(host.apply(change), Stale)
     assert read_scheduling(pid) == ["1", "7"]
@@ -338,7 +344,7 @@ def test_a_process_that_somebody_else_made_real_time_is_stale(tmp_path: Path, da
 def test_realtime_change_is_stale_if_the_pid_was_reused(tmp_path: Path, daemon: subprocess.Popen[bytes]) -> None:
     host = FileHost(tmp_path)
     pid = daemon.pid
-    assert isinstance(host.apply(host.change(plan_realtime(pid, start_time(pid) + 1))), Stale)
+    assert isinstance(host.apply(host.change(plan_realtime(pid, read_start_time(pid) + 1))), Stale)
     assert read_scheduling(pid) == ["0", "0"]
 
 
@@ -348,7 +354,7 @@ def test_realtime_change_denied_by_the_kernel_fails_without_effect(
     (cgroup_without_rt / "cgroup.procs").write_text(str(daemon.pid))
     host = FileHost(tmp_path)
     pid = daemon.pid
-    failed = host.apply(host.change(plan_realtime(pid, start_time(pid))))
+    failed = host.apply(host.change(plan_realtime(pid, read_start_time(pid))))
     assert isinstance(failed, FailedOnHost), failed
     assert "Operation not permitted" in failed.step_output
     assert failed.restored
@@ -376,7 +382,7 @@ trap 'echo reloaded >>"$1/reloads"' HUP
 while :; do sleep 0.1; done
 """
 
-INIT = """#!/bin/sh
+INIT_SCRIPT = """#!/bin/sh
 case $1 in
   start) setsid {root}/daemon {root} </dev/null >/dev/null 2>&1 & echo $! >/run/netdiag-test-shop.pid ;;
   stop) kill -9 "$(cat /run/netdiag-test-shop.pid)" ;;
@@ -385,7 +391,7 @@ case $1 in
 esac
 """
 
-SYSTEMCTL = """#!/bin/sh
+FAKE_SYSTEMCTL = """#!/bin/sh
 . {root}/unit
 case $1 in
   show) case $3 in
@@ -406,7 +412,7 @@ def sysv_host(tmp_path: Path) -> Iterator[FileHost]:
     if not shutil.which("service") or not script.parent.is_dir():
         pytest.skip("this machine has no init scripts")
     host = FileHost(tmp_path)
-    for path, text in ((script, INIT.format(root=tmp_path)), (tmp_path / "daemon", DAEMON)):
+    for path, text in ((script, INIT_SCRIPT.format(root=tmp_path)), (tmp_path / "daemon", DAEMON)):
         path.write_text(text)
         path.chmod(0o755)
     subprocess.run([str(script), "start"], check=True)
@@ -417,38 +423,40 @@ def sysv_host(tmp_path: Path) -> Iterator[FileHost]:
 
 
 def plan_service_action(manager: str, name: str, unit: Unit, action: str) -> Plan:
-    facts = UnitsFacts(manager=manager, units={name: unit}, of_pid={}, way_in=BY_CONSOLE)
-    return make_plan(action, {"unit": name}, snapshot(units=facts))
+    facts = UnitsFacts(manager=manager, units={name: unit}, of_pid={}, way_in=NO_SSH_CONNECTION)
+    return make_plan(action, {"unit": name}, make_snapshot(units=facts))
 
 
-def shop_unit() -> Unit:
+def read_shop_unit() -> Unit:
     pid = int(Path("/run/netdiag-test-shop.pid").read_text())
-    return Unit(name="netdiag-test-shop", active=True, main_pid=pid, invocation=f"{pid}:{start_time(pid)}")
+    return Unit(name="netdiag-test-shop", active=True, main_pid=pid, invocation=f"{pid}:{read_start_time(pid)}")
 
 
 def test_sysv_reload_keeps_the_same_process(sysv_host: FileHost) -> None:
-    before = shop_unit()
-    change = sysv_host.change(plan_service_action("sysv", before.name, before, "service.reload"))
+    old_unit = read_shop_unit()
+    change = sysv_host.change(plan_service_action("sysv", old_unit.name, old_unit, "service.reload"))
     assert isinstance(sysv_host.apply(change), Applied)
-    assert shop_unit() == before
+    assert read_shop_unit() == old_unit
     wait_until((sysv_host.root / "reloads").exists, "the daemon hears of it")
     assert isinstance(sysv_host.confirm(change), Confirmed)
 
 
 def test_sysv_restart_starts_a_new_process(sysv_host: FileHost) -> None:
-    before = shop_unit()
-    change = sysv_host.change(plan_service_action("sysv", before.name, before, "service.restart"))
+    old_unit = read_shop_unit()
+    change = sysv_host.change(plan_service_action("sysv", old_unit.name, old_unit, "service.restart"))
     applied = sysv_host.apply(change)
     assert isinstance(applied, Applied)
-    assert shop_unit().invocation != before.invocation
+    assert read_shop_unit().invocation != old_unit.invocation
     assert isinstance(sysv_host.confirm(change), Confirmed)
 
 
 def test_a_service_that_was_restarted_meanwhile_is_stale(sysv_host: FileHost) -> None:
-    before = shop_unit()
+    old_unit = read_shop_unit()
     subprocess.run(["/etc/init.d/netdiag-test-shop", "restart"], check=True)
     for action in ("service.reload", "service.restart"):
-        change = sysv_host.change(plan_service_action("sysv", before.name, before, action), id=action.replace(".", "-"))
+        change = sysv_host.change(
+            plan_service_action("sysv", old_unit.name, old_unit, action), id=action.replace(".", "-")
+        )
         assert isinstance(sysv_host.apply(change), Stale)
 
 
@@ -458,7 +466,7 @@ def systemd_host(tmp_path: Path) -> FileHost:
     host = FileHost(tmp_path)
     (tmp_path / "bin").mkdir()
     tool = tmp_path / "bin" / "systemctl"
-    tool.write_text(SYSTEMCTL.format(root=tmp_path))
+    tool.write_text(FAKE_SYSTEMCTL.format(root=tmp_path))
     tool.chmod(0o755)
     (tmp_path / "unit").write_text("pid=812 id=5c3e can=yes\n")
     host.layout = replace(host.layout, path=f"{tmp_path / 'bin'}:/usr/sbin:/usr/bin:/sbin:/bin")

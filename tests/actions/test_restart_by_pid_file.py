@@ -15,7 +15,7 @@ from bot.core.change.host_response import Applied, HostResponse, Stale, parse_re
 from bot.core.gate.change_requests import format_change_request
 from bot.core.visit.probe import Facts, Reading
 from bot.probes import units
-from tests.actions.test_on_real_kernels import BY_CONSOLE, CATALOG, make_plan, snapshot
+from tests.actions.test_on_real_kernels import CATALOG, NO_SSH_CONNECTION, make_plan, make_snapshot
 from tests.fakes.gate import SYSTEMS, GateHost, make_change
 from tests.fakes.host import NONCE, SHELLS, FileHost
 
@@ -23,14 +23,14 @@ pytestmark = pytest.mark.skipif(
     os.geteuid() != 0 or not all(map(shutil.which, ("service", "setpriv"))), reason="needs root, service and setpriv"
 )
 PID_FILE = "/run/shop/15-main.pid"
-INIT = f"""#!/bin/sh
+INIT_SCRIPT = f"""#!/bin/sh
 [ "$1" = start ] || kill "$(cat /run/daemon)"
 setpriv --reuid 4242 sleep 600 </dev/null >/dev/null 2>&1 &
 until grep -q '^Uid:.4242' /proc/$!/status; do sleep 0.01; done
 echo $! >/run/daemon
 install -o 4242 -m 600 /run/daemon {PID_FILE}
 """
-BOOT = """
+BOOT_SCRIPT = """
 mount -t tmpfs -o mode=755 run /run; mount -t tmpfs init /etc/init.d
 printf %s "$1" >/etc/init.d/shop; chmod 755 /etc/init.d/shop; install -d -o 4242 -m 700 /run/shop
 /etc/init.d/shop start; echo ready; read -r _ || kill "$(cat /run/daemon)"
@@ -46,26 +46,26 @@ class Host:
 
     def plan_restart(self, **more: Facts) -> Plan:
         facts = units.parse([Reading(self.run(f"echo manager sysv; PLAN=sysv\n{units.SCRIPT}"))], {})
-        facts = facts.model_copy(update={"way_in": BY_CONSOLE})
-        return make_plan("service.restart", {"unit": "shop"}, snapshot(units=facts, **more))
+        facts = facts.model_copy(update={"way_in": NO_SSH_CONNECTION})
+        return make_plan("service.restart", {"unit": "shop"}, make_snapshot(units=facts, **more))
 
 
 @pytest.fixture
 def host() -> Iterator[Host]:
-    boot = ["unshare", "--mount", "sh", "-ec", BOOT, "sh", INIT]
-    with subprocess.Popen(boot, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
-        assert holder.stdout
-        assert holder.stdout.readline() == b"ready\n"
-        yield Host(("nsenter", "-t", str(holder.pid), "-m"))
+    boot = ["unshare", "--mount", "sh", "-ec", BOOT_SCRIPT, "sh", INIT_SCRIPT]
+    with subprocess.Popen(boot, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as namespace_process:
+        assert namespace_process.stdout
+        assert namespace_process.stdout.readline() == b"ready\n"
+        yield Host(("nsenter", "-t", str(namespace_process.pid), "-m"))
 
 
 @pytest.fixture(params=[f"{mode} {system}" for mode in ("root", "gate") for system in SYSTEMS])
 def apply(request: pytest.FixtureRequest, host: Host, tmp_path: Path) -> Iterator[Callable[[Plan], HostResponse]]:
     mode, system = request.param.split()
     if mode == "root":
-        root = FileHost(tmp_path, SHELLS[system])
-        root.shell = (*host.enter, *root.shell)
-        yield lambda plan: root.apply(root.change(plan))
+        root_host = FileHost(tmp_path, SHELLS[system])
+        root_host.shell = (*host.enter, *root_host.shell)
+        yield lambda plan: root_host.apply(root_host.change(plan))
         return
     with GateHost(tmp_path, system).serve(host.enter) as gate:
         gate.allow("allow read", "allow service.restart host shop")
@@ -80,15 +80,15 @@ def apply(request: pytest.FixtureRequest, host: Host, tmp_path: Path) -> Iterato
 
 
 def test_the_restart_is_verified(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
-    before = host.run("cat /run/daemon")
+    old_pid = host.run("cat /run/daemon")
     plan = host.plan_restart()
     assert [check.argv for check in plan.verify] == [("netdiag-main-process", "shop")]
     assert isinstance(apply(plan), Applied)
-    assert host.run("cat /run/daemon") != before
+    assert host.run("cat /run/daemon") != old_pid
 
 
 def test_the_pid_file_is_not_read_as_root(host: Host, apply: Callable[[Plan], HostResponse]) -> None:
     plan = host.plan_restart()
-    before = host.run(f"chown 0 {PID_FILE}; cat /run/daemon")
+    old_pid = host.run(f"chown 0 {PID_FILE}; cat /run/daemon")
     assert isinstance(apply(plan), Stale)
-    assert host.run("cat /run/daemon") == before
+    assert host.run("cat /run/daemon") == old_pid

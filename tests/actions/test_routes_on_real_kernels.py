@@ -19,7 +19,7 @@ from bot.probes.net_config import NetConfigFacts
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.sysctl_net import SysctlFacts
 from bot.probes.units import UnitsFacts
-from tests.actions.test_on_real_kernels import BY_CONSOLE, CATALOG, snapshot, space
+from tests.actions.test_on_real_kernels import CATALOG, NO_SSH_CONNECTION, make_snapshot, space
 from tests.fakes.host import FileHost, wait_until
 
 __all__ = ["space"]
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.skipif(
     os.geteuid() != 0 or not shutil.which("ethtool"), reason="namespaces are made and entered as root"
 )
 
-NETWORK = """link add br0 type bridge
+NETWORK_SETUP = """link add br0 type bridge
 link add name va type veth peer name vb
 link add name vc type veth peer name vd
 link set va master br0 up
@@ -51,11 +51,11 @@ rule add priority 70 from 10.1.0.1 lookup 101
 
 
 def run_in_netns(space: Namespace, *argv: str, **options: Any) -> str:
-    entered = ["nsenter", "-t", str(space.pid), "-n", *argv]
-    return str(subprocess.run(entered, check=True, capture_output=True, text=True, **options).stdout)
+    nsenter_argv = ["nsenter", "-t", str(space.pid), "-n", *argv]
+    return str(subprocess.run(nsenter_argv, check=True, capture_output=True, text=True, **options).stdout)
 
 
-def read(space: Namespace) -> NetConfigFacts:
+def read_net_config(space: Namespace) -> NetConfigFacts:
     probe = net_config_full.PROBE
     env = {**os.environ, "NETNS_SELF": space.id, "NETNS": ""}
     return probe.parse([Reading(run_in_netns(space, "sh", "-c", probe.script, env=env))], {})
@@ -65,13 +65,13 @@ def read_logins(space: Namespace) -> logins.LoginsFacts:
     return logins.parse([Reading(run_in_netns(space, "sh", "-c", logins.SCRIPT))], {})
 
 
-def plan(space: Namespace, line: str, access_path: SshConnection = BY_CONSOLE) -> Plan | Refused:
+def plan_action(space: Namespace, line: str, access_path: SshConnection = NO_SSH_CONNECTION) -> Plan | Refused:
     name, *words = line.split()
-    visit = snapshot(
+    visit = make_snapshot(
         netns=NetnsFacts(namespaces={space.id: space}, pinned=[]),
         units=UnitsFacts(manager="", units={}, of_pid={}, way_in=access_path),
         sysctl_net=SysctlFacts(namespaces={}),
-        net_config_full=read(space),
+        net_config_full=read_net_config(space),
         logins=read_logins(space),
     )
     params = {"netns": space.id, **dict(word.split("=") for word in words)}
@@ -80,7 +80,7 @@ def plan(space: Namespace, line: str, access_path: SshConnection = BY_CONSOLE) -
 
 @pytest.fixture
 def network(space: Namespace) -> Namespace:
-    run_in_netns(space, "ip", "-batch", "-", input=NETWORK)
+    run_in_netns(space, "ip", "-batch", "-", input=NETWORK_SETUP)
     return space
 
 
@@ -112,31 +112,31 @@ def test_the_inverse_restores_the_whole_configuration(network: Namespace, line: 
     def run(argv: tuple[str, ...]) -> str:
         return " ".join(subprocess.run(argv, check=True, capture_output=True, text=True).stdout.split())
 
-    before = read(network)
-    planned = plan(network, line)
+    old_config = read_net_config(network)
+    planned = plan_action(network, line)
     assert isinstance(planned, Plan), planned
     steps = [argv for argv in planned.steps if TRAFFIC_COMMAND not in argv]
     for (command,), checks in ((steps, planned.verify), (planned.inverse, planned.precondition)):
         assert run(checks[-1].argv) != checks[-1].expect
         run(command)
         assert run(checks[-1].argv) == checks[-1].expect
-    assert read(network) == before
+    assert read_net_config(network) == old_config
 
 
 def test_an_unconfirmed_change_is_rolled_back_by_the_host(tmp_path: Path, network: Namespace) -> None:
     host = FileHost(tmp_path)
-    before = read(network)
-    planned = plan(network, "route.delete to=default")
+    old_config = read_net_config(network)
+    planned = plan_action(network, "route.delete to=default")
     assert isinstance(planned, Plan)
     change = host.change(planned)
     assert isinstance(host.apply(change), Applied)
     wait_until(lambda: host.state(change) == "reverted", "the automatic rollback")
-    assert read(network) == before
+    assert read_net_config(network) == old_config
 
 
 def test_a_route_that_the_kernel_rejects_leaves_the_old_state(tmp_path: Path, network: Namespace) -> None:
     host = FileHost(tmp_path)
-    planned = plan(network, "route.add to=10.7.0.0/24 via=10.99.0.1 dev=vb")
+    planned = plan_action(network, "route.add to=10.7.0.0/24 via=10.99.0.1 dev=vb")
     assert isinstance(planned, Plan)
     failed = host.apply(host.change(planned))
     assert isinstance(failed, FailedOnHost)
@@ -146,7 +146,7 @@ def test_a_route_that_the_kernel_rejects_leaves_the_old_state(tmp_path: Path, ne
 
 def test_a_route_that_changed_since_the_approval_is_left_alone(tmp_path: Path, network: Namespace) -> None:
     host = FileHost(tmp_path)
-    planned = plan(network, "route.delete to=default")
+    planned = plan_action(network, "route.delete to=default")
     assert isinstance(planned, Plan)
     run_in_netns(network, "ip", "route", "replace", "default", "via", "10.1.0.9")
     assert isinstance(host.apply(host.change(planned)), Stale)
@@ -155,35 +155,35 @@ def test_a_route_that_changed_since_the_approval_is_left_alone(tmp_path: Path, n
 def test_changes_are_refused_only_if_unsafe(network: Namespace) -> None:
     """netdiag connects from 10.200.0.9, through the default route on vb."""
     access_path = SshConnection(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="vb")
-    cut = "own connection"
+    lockout_reason = "own connection"
     for line, reason in {
-        "route.delete to=default": cut,
-        "route.delete to=default table=101": cut,
+        "route.delete to=default": lockout_reason,
+        "route.delete to=default table=101": lockout_reason,
         "route.delete to=default table=102": "",
-        "route.replace to=default via=10.1.0.3 dev=vb": cut,
-        "route.add to=10.200.0.0/16 type=blackhole": cut,
-        "route.add to=10.200.0.0/16 via=10.5.0.2 dev=vc": cut,
+        "route.replace to=default via=10.1.0.3 dev=vb": lockout_reason,
+        "route.add to=10.200.0.0/16 type=blackhole": lockout_reason,
+        "route.add to=10.200.0.0/16 via=10.5.0.2 dev=vc": lockout_reason,
         "route.add to=10.201.0.0/16 via=10.5.0.2 dev=vc": "",
         "route.delete to=10.3.0.0/24": "could not restore",
         "route.add to=10.7.0.0/24 via=fd00::2 dev=vb": "same address family",
-        "rule.add priority=10 table=102": cut,
-        "rule.add priority=10 src=10.1.0.0/24 type=prohibit": cut,
+        "rule.add priority=10 table=102": lockout_reason,
+        "rule.add priority=10 src=10.1.0.0/24 type=prohibit": lockout_reason,
         "rule.add priority=10 src=10.66.0.0/24 table=102": "",
         "rule.add priority=10 table=100": "",
         "rule.add priority=70 table=101": "could not distinguish",
-        "rule.delete priority=70 src=10.1.0.1 table=101": cut,
-        "link.set dev=vb attribute=state value=down": cut,
+        "rule.delete priority=70 src=10.1.0.1 table=101": lockout_reason,
+        "link.set dev=vb attribute=state value=down": lockout_reason,
         "link.set dev=vb attribute=mtu value=576": "1280 to",
         "link.set dev=vb attribute=hairpin value=on": "not a bridge port",
         "sysctl.set key=net.ipv4.tcp_retries2 value=1": "without the facts of sysctl_keys",
     }.items():
-        planned = plan(network, line, access_path)
+        planned = plan_action(network, line, access_path)
         assert (isinstance(planned, Refused) and reason in planned.reason) if reason else isinstance(planned, Plan), (
             line
         )
-    lost = plan(network, "link.set dev=vb attribute=state value=down")
-    assert isinstance(lost, Refused)
-    assert "would lose the ipv4 route" in lost.reason
+    refusal = plan_action(network, "link.set dev=vb attribute=state value=down")
+    assert isinstance(refusal, Refused)
+    assert "would lose the ipv4 route" in refusal.reason
 
 
 @pytest.mark.parametrize("setting", ["state value=down", "isolated value=on", "flood value=off"])
@@ -191,9 +191,9 @@ def test_link_set_refuses_to_cut_the_bridge_port_under_the_ssh_connection(networ
     """va is a port of br0. The kernel lists a bond's member in the same way, with the bond as its `master`."""
     request = f"link.set dev=va attribute={setting}"
     over_bridge = SshConnection(processes=[], netns=network.id, port=22, peer="10.200.0.9", device="br0")
-    refused = plan(network, request, over_bridge)
+    refused = plan_action(network, request, over_bridge)
     assert isinstance(refused, Refused)
     assert "own connection" in refused.reason
 
     over_other_interface = over_bridge.model_copy(update={"device": "vc"})
-    assert isinstance(plan(network, request, over_other_interface), Plan)
+    assert isinstance(plan_action(network, request, over_other_interface), Plan)

@@ -1,6 +1,6 @@
 """Which line sets a sysctl at boot: the probe's script reads real files, and `sysctl.set` plans from its facts.
 
-tests/machines/test_host_side.py compares the same rules with a real boot.
+tests/machines/test_host_requirements.py compares the same rules with a real boot.
 """
 
 import re
@@ -20,13 +20,13 @@ from tests.actions.test_actions import make_snapshot
 from tests.fakes.host import SHELLS
 
 KEY = "net.core.somaxconn"
-OWN = f"/etc/sysctl.d/zz-netdiag-{KEY}.conf"
+NETDIAG_DROP_IN = f"/etc/sysctl.d/zz-netdiag-{KEY}.conf"
 SYSTEMD = {"/run/systemd/system/unit": ""}
 CONF = {"/etc/sysctl.conf": f"# tuning\n\n{KEY} = 128\n"}
 DEBIAN_12 = {**SYSTEMD, **CONF, "/etc/sysctl.d/99-sysctl.conf": Path("../sysctl.conf")}
 UFW = {"/etc/default/ufw": 'IPT_SYSCTL="/etc/ufw/sysctl.conf"\n', "/etc/ufw/sysctl.conf": "net/core/somaxconn=64\n"}
 UFW_ON = {**UFW, "/etc/ufw/ufw.conf": "ENABLED=yes\n"}
-UNSET = "No sysctl file sets it at boot. To keep it, request the change with persist=true."
+NOT_SET_AT_BOOT = "No sysctl file sets it at boot. To keep it, request the change with persist=true."
 
 Files = Mapping[str, str | Path]
 """The text of each file, or the target of a symlink."""
@@ -37,7 +37,7 @@ def run_probe(root: Path, shell: str) -> str:
     return subprocess.run([*SHELLS[shell], "-c", script], capture_output=True, check=True).stdout.decode()
 
 
-def plan(root: Path, files: Files, shell: str = "dash", **params: object) -> Plan | Refused:
+def plan_sysctl_set(root: Path, files: Files, shell: str = "dash", **params: object) -> Plan | Refused:
     """Plan somaxconn 4096 → 8192 for a host whose files are below `root`."""
     (root / "etc/sysctl.d").mkdir(parents=True, exist_ok=True)
     for name, content in files.items():
@@ -57,7 +57,7 @@ def drop_in(text: str, name: str = "/etc/sysctl.d/50-a.conf") -> Files:
     return {**SYSTEMD, name: text}
 
 
-RESETS: Mapping[str, tuple[Files, str]] = {
+BOOT_RESET_CASES: Mapping[str, tuple[Files, str]] = {
     "no file": (SYSTEMD, ""),
     "Debian 12 links to sysctl.conf": (DEBIAN_12, "/etc/sysctl.conf:3 sets 128"),
     "Debian 13 does not read sysctl.conf": ({**SYSTEMD, **CONF}, ""),
@@ -89,82 +89,86 @@ RESETS: Mapping[str, tuple[Files, str]] = {
 }
 
 
-@pytest.mark.parametrize(("files", "source"), RESETS.values(), ids=RESETS.keys())
+@pytest.mark.parametrize(("files", "source"), BOOT_RESET_CASES.values(), ids=BOOT_RESET_CASES.keys())
 def test_a_change_names_the_line_that_resets_it_at_boot(tmp_path: Path, files: Files, source: str) -> None:
-    planned = plan(tmp_path, files)
+    planned = plan_sysctl_set(tmp_path, files)
     assert isinstance(planned, Plan)
-    assert planned.keep == (f"{source} at boot." if source else UNSET)
+    assert planned.keep == (f"{source} at boot." if source else NOT_SET_AT_BOOT)
 
 
 @pytest.mark.parametrize("shell", SHELLS)
 def test_a_value_that_is_set_at_boot_needs_no_warning(tmp_path: Path, shell: str) -> None:
-    planned = plan(tmp_path, {**DEBIAN_12, **UFW_ON}, shell, value="8192")
+    planned = plan_sysctl_set(tmp_path, {**DEBIAN_12, **UFW_ON}, shell, value="8192")
     assert isinstance(planned, Plan)
     assert planned.keep
-    planned = plan(tmp_path, {"/etc/ufw/sysctl.conf": f"{KEY}=8192"}, shell)
+    planned = plan_sysctl_set(tmp_path, {"/etc/ufw/sysctl.conf": f"{KEY}=8192"}, shell)
     assert isinstance(planned, Plan)
     assert not planned.keep
 
 
 def test_probe_omits_secret_sysctls_written_as_globs(tmp_path: Path) -> None:
     lines = ("net.ipv6.conf.*.stable_secret = 2001:db8::5ec", "net.ipv6.conf.all.stable* = ::5ec", "net.*.somax* = 3")
-    plan(tmp_path, drop_in("\n".join(lines)))
-    sent = run_probe(tmp_path, "dash")
-    assert ("5ec" in sent.replace(str(tmp_path), ""), "somax* = 3" in sent) == (False, True)
+    plan_sysctl_set(tmp_path, drop_in("\n".join(lines)))
+    probe_output = run_probe(tmp_path, "dash")
+    assert ("5ec" in probe_output.replace(str(tmp_path), ""), "somax* = 3" in probe_output) == (False, True)
 
 
-OBSTACLES: Mapping[str, tuple[Files, str]] = {
+PERSIST_REFUSAL_CASES: Mapping[str, tuple[Files, str]] = {
     "a later drop-in": (drop_in(f"{KEY}=1", "/etc/sysctl.d/zzz.conf"), "/etc/sysctl.d/zzz.conf:1 sets 1 at boot"),
     "sysctl.conf without systemd": (CONF, "/etc/sysctl.conf:3 sets 128 at boot"),
     "ufw": ({**SYSTEMD, **UFW_ON}, "/etc/ufw/sysctl.conf:1 sets 64 at boot"),
-    "an edited file": (drop_in(f"# ours\n{KEY} = 4096\n", OWN), f"{OWN} has been edited"),
+    "an edited file": (drop_in(f"# ours\n{KEY} = 4096\n", NETDIAG_DROP_IN), f"{NETDIAG_DROP_IN} has been edited"),
 }
 
 
-@pytest.mark.parametrize(("files", "reason"), OBSTACLES.values(), ids=OBSTACLES.keys())
+@pytest.mark.parametrize(("files", "reason"), PERSIST_REFUSAL_CASES.values(), ids=PERSIST_REFUSAL_CASES.keys())
 def test_persist_is_refused_if_it_would_not_take_effect_at_boot(tmp_path: Path, files: Files, reason: str) -> None:
-    refused = plan(tmp_path, files, persist=True)
+    refused = plan_sysctl_set(tmp_path, files, persist=True)
     assert isinstance(refused, Refused)
     assert reason in refused.reason
 
 
 def test_persist_wins_against_sysctl_conf_and_the_file_of_an_older_release(tmp_path: Path) -> None:
-    planned = plan(tmp_path, {**DEBIAN_12, f"/etc/sysctl.d/90-netdiag-{KEY}.conf": f"{KEY} = 4096\n"}, persist=True)
+    planned = plan_sysctl_set(
+        tmp_path, {**DEBIAN_12, f"/etc/sysctl.d/90-netdiag-{KEY}.conf": f"{KEY} = 4096\n"}, persist=True
+    )
     assert isinstance(planned, Plan)
-    assert (planned.lasts[0].about, planned.keep) == (OWN, "")
+    assert (planned.lasts[0].about, planned.keep) == (NETDIAG_DROP_IN, "")
     assert "/etc/sysctl.conf:3 sets 128 if someone runs `sysctl -p`" in planned.not_fixed
 
 
 def test_the_rollback_of_a_persistent_change_does_not_depend_on_this_boot(tmp_path: Path) -> None:
-    planned = plan(tmp_path, SYSTEMD, persist=True)
+    planned = plan_sysctl_set(tmp_path, SYSTEMD, persist=True)
     assert isinstance(planned, Plan)
     assert not [check for check in (*planned.precondition, *planned.verify) if check.expect.startswith("net:[")]
 
 
 def test_a_conntrack_key_is_persistent_only_if_the_module_is_loaded_first(tmp_path: Path) -> None:
     params = {"key": "net.netfilter.nf_conntrack_max", "value": "524288", "persist": True}
-    refused = plan(tmp_path, {**SYSTEMD, "/sys/module/nf_conntrack/initstate": "live"}, "dash", **params)
+    refused = plan_sysctl_set(tmp_path, {**SYSTEMD, "/sys/module/nf_conntrack/initstate": "live"}, "dash", **params)
     assert isinstance(refused, Refused)
     assert "Add nf_conntrack to /etc/modules-load.d" in refused.reason
-    assert isinstance(plan(tmp_path, {"/etc/modules-load.d/a.conf": "nf_conntrack\n"}, "dash", **params), Plan)
+    assert isinstance(
+        plan_sysctl_set(tmp_path, {"/etc/modules-load.d/a.conf": "nf_conntrack\n"}, "dash", **params), Plan
+    )
 
 
 def test_a_second_persist_replaces_the_line_and_its_rollback_restores_it(tmp_path: Path) -> None:
-    planned = plan(tmp_path, drop_in(f"{KEY} = 4096\n", OWN), persist=True)
+    planned = plan_sysctl_set(tmp_path, drop_in(f"{KEY} = 4096\n", NETDIAG_DROP_IN), persist=True)
     assert isinstance(planned, Plan)
     assert planned.precondition[-1].expect == f"{KEY} = 4096"
-    file = tmp_path / OWN.lstrip("/")
+    file = tmp_path / NETDIAG_DROP_IN.lstrip("/")
     for argv, value in ((planned.lasting[0], 8192), (planned.inverse[-1], 4096)):
         for _ in range(2):  # both may run more than once
-            subprocess.run([str(file) if word == OWN else word for word in argv], check=True)
+            subprocess.run([str(file) if word == NETDIAG_DROP_IN else word for word in argv], check=True)
             assert file.read_text() == f"{KEY} = {value}\n"
 
 
 def test_the_current_value_can_be_made_persistent_once(tmp_path: Path) -> None:
-    planned = plan(tmp_path, DEBIAN_12, value="4096", persist=True)
+    planned = plan_sysctl_set(tmp_path, DEBIAN_12, value="4096", persist=True)
     assert isinstance(planned, Plan)
     assert planned.title == "persist somaxconn 4096"
-    refused = plan(tmp_path, {OWN: f"{KEY} = 4096\n"}, value="4096", persist=True)
+    refused = plan_sysctl_set(tmp_path, {NETDIAG_DROP_IN: f"{KEY} = 4096\n"}, value="4096", persist=True)
     assert refused == Refused(f"nothing to do: {KEY} is already 4096 on the host, and is set at boot")
 
 

@@ -14,8 +14,8 @@ from bot.core.change.action import Refused
 from bot.core.change.change import Plan
 from bot.core.change.host_response import Applied, FailedOnHost, HostResponse
 from bot.probes.netns import Namespace
-from tests.actions.test_on_real_kernels import BY_CONSOLE, open_namespace, space
-from tests.actions.test_routes_on_real_kernels import plan, read, read_logins, run_in_netns
+from tests.actions.test_on_real_kernels import NO_SSH_CONNECTION, open_namespace, space
+from tests.actions.test_routes_on_real_kernels import plan_action, read_logins, read_net_config, run_in_netns
 from tests.fakes.host import SHELLS, FileHost, wait_until
 
 __all__ = ["space"]
@@ -60,9 +60,9 @@ def start(space: Namespace, peer: Namespace) -> Iterator[Start]:
     """Connects the two namespaces, and starts programs in them."""
     run_in_netns(space, "ip", "-batch", "-", input=NETWORK.format(peer=peer.pid))
     run_in_netns(peer, "ip", "-batch", "-", input=PEER_NETWORK)
-    started: list[subprocess.Popen[bytes]] = []
-    yield lambda where, *argv: started.append(subprocess.Popen(["nsenter", "-t", str(where.pid), "-n", *argv]))
-    for process in reversed(started):
+    processes: list[subprocess.Popen[bytes]] = []
+    yield lambda where, *argv: processes.append(subprocess.Popen(["nsenter", "-t", str(where.pid), "-n", *argv]))
+    for process in reversed(processes):
         process.terminate()
         process.wait()
 
@@ -77,17 +77,17 @@ def sending_namespace(space: Namespace, peer: Namespace, start: Start) -> Namesp
 
 
 def apply_and_wait_for_rollback(host: FileHost, space: Namespace, line: str) -> HostResponse:
-    before = read(space)
-    planned = plan(space, line)
+    old_config = read_net_config(space)
+    planned = plan_action(space, line)
     assert isinstance(planned, Plan), planned
     change = host.change(planned)
-    answer = host.apply(change)
-    assert isinstance(answer, Applied | FailedOnHost), answer
+    response = host.apply(change)
+    assert isinstance(response, Applied | FailedOnHost), response
     wait_until(lambda: host.state(change) in ("reverted", "failed"), "the rollback")
-    after = read(space)
+    new_config = read_net_config(space)
     for part in ("link", "ipv4 route", "ipv4 rule"):
-        assert after.namespaces[space.id][part] == before.namespaces[space.id][part]
-    return answer
+        assert new_config.namespaces[space.id][part] == old_config.namespaces[space.id][part]
+    return response
 
 
 @pytest.mark.parametrize("shell", ["dash", "bash"])  # Debian's BusyBox ash runs its own ip instead of iproute2's
@@ -130,15 +130,15 @@ def test_an_administrators_session_is_not_cut_off(
     key = str(tmp_path / "key")
     subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", key], check=True)
     Path("/run/sshd").mkdir(exist_ok=True)
-    server = (f"-oAuthorizedKeysFile={key}.pub", "-oStrictModes=no", "-oPidFile=none")
-    start(space, str(shutil.which("sshd")), "-D", "-f", "/dev/null", "-h", key, *server)
+    sshd_options = (f"-oAuthorizedKeysFile={key}.pub", "-oStrictModes=no", "-oPidFile=none")
+    start(space, str(shutil.which("sshd")), "-D", "-f", "/dev/null", "-h", key, *sshd_options)
     wait_until(lambda: run_in_netns(space, "ss", "-Htl"), "sshd")
-    client = ("-oStrictHostKeyChecking=no", "-oUserKnownHostsFile=/dev/null")
-    start(peer, "ssh", "-qN", "-F", "none", "-i", key, "-b", "10.9.0.9", *client, "root@10.1.0.1")
-    way = BY_CONSOLE.model_copy(update={"netns": space.id})
+    ssh_options = ("-oStrictHostKeyChecking=no", "-oUserKnownHostsFile=/dev/null")
+    start(peer, "ssh", "-qN", "-F", "none", "-i", key, "-b", "10.9.0.9", *ssh_options, "root@10.1.0.1")
+    ssh_connection = NO_SSH_CONNECTION.model_copy(update={"netns": space.id})
 
     def is_refused(line: str) -> bool:
-        planned = plan(space, line, way)
+        planned = plan_action(space, line, ssh_connection)
         return isinstance(planned, Refused) and "an administrator's SSH session from 10.9.0.9" in planned.reason
 
     wait_until(lambda: any(login.via == "10.1.0.2" for login in read_logins(space).logins), "the login")
@@ -150,4 +150,4 @@ def test_an_administrators_session_is_not_cut_off(
         "link.set dev=eth0 attribute=state value=down",
     ):
         wait_until(partial(is_refused, line), f"the refusal of {line}")
-    assert isinstance(plan(space, "route.add to=10.8.0.0/24 via=10.5.0.2 dev=eth1", way), Plan)
+    assert isinstance(plan_action(space, "route.add to=10.8.0.0/24 via=10.5.0.2 dev=eth1", ssh_connection), Plan)

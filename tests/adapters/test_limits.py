@@ -18,7 +18,7 @@ from bot.adapters.files.inventory import ansible_groups, lenient_yaml, load_inve
 from bot.adapters.files.limited import parse_toml
 from bot.adapters.files.policy import load_policy
 from bot.adapters.http import Metrics, api_routes, serve_http
-from bot.adapters.mcp.stdio import MAX_LINE
+from bot.adapters.mcp.stdio import MAX_LINE_BYTES
 from bot.adapters.slack.inbound.inbox import RUNS_PER_MINUTE, Inbox, Job
 from bot.adapters.store import Store
 from bot.core.change.policy import AssistantRules
@@ -27,83 +27,91 @@ from bot.engine.assistant.operations import OPERATIONS
 from bot.engine.assistant.service import RateLimitExceeded, parse_arguments
 from bot.settings import load_settings
 from tests.adapters.http.test_api import RULES, post
-from tests.adapters.store.databases import KINDS, open_new
-from tests.engine.assistant.test_service import ALICE, service
+from tests.adapters.store.databases import DATABASE_KINDS, open_empty_store
+from tests.engine.assistant.test_service import ALICE, make_service
 from tests.fakes.clock import FakeClock
 from tests.fakes.fleet import FakeFleet
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", DATABASE_KINDS)
 async def test_the_hourly_limit_holds_for_parallel_requests_to_two_bots(
     kind: str, tmp_path: Path, request: pytest.FixtureRequest
 ) -> None:
     url = request.getfixturevalue("postgresql") if kind == "postgresql" else None
     fleet = FakeFleet(hosts=1)
-    served = service(fleet, AssistantRules(requests_per_hour=5))
-    async with await open_new(tmp_path, url) as store, await Store.open(tmp_path, fleet.clock, url=url) as other:
-        bots = [replace(served, operations=replace(served.operations, store=store)) for store in (store, other)]
-        found = await asyncio.gather(*(bot.call(ALICE, "playbooks", {}) for bot in bots * 20), return_exceptions=True)
-        assert sum(isinstance(answer, RateLimitExceeded) for answer in found) == 35
+    assistant_service = make_service(fleet, AssistantRules(requests_per_hour=5))
+    async with (
+        await open_empty_store(tmp_path, url) as store,
+        await Store.open(tmp_path, fleet.clock, url=url) as other_store,
+    ):
+        bots = [
+            replace(assistant_service, operations=replace(assistant_service.operations, store=store))
+            for store in (store, other_store)
+        ]
+        results = await asyncio.gather(*(bot.call(ALICE, "playbooks", {}) for bot in bots * 20), return_exceptions=True)
+        assert sum(isinstance(answer, RateLimitExceeded) for answer in results) == 35
         assert [entry.event().kind async for entry in store.entries()].count("AssistantAsked") == 5
 
 
 async def test_the_limit_on_diagnoses_holds_for_parallel_commands_to_two_bots(tmp_path: Path) -> None:
     clock = FakeClock()
-    async with await open_new(tmp_path, None) as store, await Store.open(tmp_path, clock) as other:
-        bots = [Inbox(store, {}, frozenset(), clock=clock) for store in (store, other)]
+    async with await open_empty_store(tmp_path, None) as store, await Store.open(tmp_path, clock) as other_store:
+        bots = [Inbox(store, {}, frozenset(), clock=clock) for store in (store, other_store)]
         jobs = [Job("run", str(number), {"where": {"user": "U0DAVE"}}) for number in range(RUNS_PER_MINUTE + 4)]
-        found = await asyncio.gather(*(bot.apply_rate_limit(job) for bot, job in zip(cycle(bots), jobs)))
-        admitted = [job for job in found if job.kind == "run"]
+        results = await asyncio.gather(*(bot.apply_rate_limit(job) for bot, job in zip(cycle(bots), jobs)))
+        admitted = [job for job in results if job.kind == "run"]
         assert len(admitted) == RUNS_PER_MINUTE
         assert [await bot.apply_rate_limit(admitted[0]) for bot in bots] == [admitted[0]] * 2, (
             "a redelivery counts once"
         )
 
 
-def _propose(levels: int) -> str:
+def _make_nested_request(levels: int) -> str:
     value = "[" * (levels - 2) + "]" * (levels - 2)
     return f'{{"host": "node-1", "action": "sysctl.set", "reason": "x", "with": {{"value": {value}}}}}'
 
 
 def test_a_request_may_be_nested_eight_levels_deep() -> None:
-    parse_arguments(OPERATIONS["propose"], json.loads(_propose(8)))
+    parse_arguments(OPERATIONS["propose"], json.loads(_make_nested_request(8)))
     with pytest.raises(RequestError, match="8 levels"):
-        parse_arguments(OPERATIONS["propose"], json.loads(_propose(9)))
+        parse_arguments(OPERATIONS["propose"], json.loads(_make_nested_request(9)))
 
 
 @pytest.mark.parametrize(
     ("name", "body", "status", "error"),
     [
         ("hosts", "{}".ljust(64_000), 200, ""),
-        ("propose", _propose(400), 400, "8 levels"),
-        ("propose", _propose(30_000), 400, "8 levels"),
-        ("propose", _propose(3).replace("[]", '"\\ud800"'), 400, "surrogate"),
+        ("propose", _make_nested_request(400), 400, "8 levels"),
+        ("propose", _make_nested_request(30_000), 400, "8 levels"),
+        ("propose", _make_nested_request(3).replace("[]", '"\\ud800"'), 400, "surrogate"),
     ],
     ids=["largest", "deep", "deeper than the parser goes", "surrogate"],
 )
 async def test_the_api_never_answers_with_500(name: str, body: str, status: int, error: str) -> None:
-    served = service(FakeFleet(hosts=1), RULES)
-    async with serve_http("127.0.0.1:0", api_routes(served.find_caller, served.call_as_json), Metrics()) as port:
-        found, answer = await post(f"http://127.0.0.1:{port}", name, body)
-    assert found == status
+    assistant_service = make_service(FakeFleet(hosts=1), RULES)
+    async with serve_http(
+        "127.0.0.1:0", api_routes(assistant_service.find_caller, assistant_service.call_as_json), Metrics()
+    ) as port:
+        actual_status, answer = await post(f"http://127.0.0.1:{port}", name, body)
+    assert actual_status == status
     assert error in answer.get("error", "")
 
 
 def test_an_oversized_mcp_line_gets_an_error_with_its_id_and_the_session_continues() -> None:
     program = "import asyncio; from bot.adapters.mcp import serve_stdio; asyncio.run(serve_stdio(None))"
     ping: dict[str, Any] = {"jsonrpc": "2.0", "method": "ping"}
-    huge = {"params": {"id": 0, "text": "x" * 5 * MAX_LINE}}
+    huge = {"params": {"id": 0, "text": "x" * 5 * MAX_LINE_BYTES}}
     lines = [{"id": 1, **ping, **huge}, {**huge, "id": "two", **ping}, {"id": 3, **ping}]
     answers = []
     with subprocess.Popen([sys.executable, "-c", program], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
         assert server.stdin
         assert server.stdout
         for line in lines:
-            server.stdin.write(f"{json.dumps(line).ljust(MAX_LINE)}\n".encode())
+            server.stdin.write(f"{json.dumps(line).ljust(MAX_LINE_BYTES)}\n".encode())
             server.stdin.flush()
             answers.append(json.loads(server.stdout.readline()))
     assert [(answer["id"], "error" in answer) for answer in answers] == [(1, True), ("two", True), (3, False)]
-    assert str(MAX_LINE) in answers[0]["error"]["message"]
+    assert str(MAX_LINE_BYTES) in answers[0]["error"]["message"]
 
 
 @pytest.mark.parametrize(
@@ -195,6 +203,6 @@ def test_a_small_inventory_that_expands_without_bound_is_refused(
 
 
 def test_each_error_of_a_file_is_one_line() -> None:
-    with pytest.raises(ConfigError) as refused:
+    with pytest.raises(ConfigError) as raised:
         read_alerts(b"routes:\n- {name: a, match: {alertname: }}\n- {name: b, match: {x: []}}\n", "alerts.yaml", "")
-    assert [line.split(": ")[0] for line in refused.value.lines] == ["alerts.yaml:2", "alerts.yaml:3"]
+    assert [line.split(": ")[0] for line in raised.value.lines] == ["alerts.yaml:2", "alerts.yaml:3"]

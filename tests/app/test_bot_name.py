@@ -14,18 +14,18 @@ def test_bot_name_is_reused_after_it_is_released(tmp_path: Path) -> None:
     with hold_bot_name(tmp_path) as first:
         with hold_bot_name(tmp_path) as second:
             assert first != second
-        with hold_bot_name(tmp_path) as again:
-            assert again == second
-    with hold_bot_name(tmp_path) as again:
-        assert again == first
+        with hold_bot_name(tmp_path) as reused_name:
+            assert reused_name == second
+    with hold_bot_name(tmp_path) as reused_name:
+        assert reused_name == first
 
 
 def test_lock_file_with_a_different_mtime_gives_a_different_name(tmp_path: Path) -> None:
-    with hold_bot_name(tmp_path) as here:
+    with hold_bot_name(tmp_path) as original_name:
         pass
     os.utime(tmp_path / "bot-1.lock", ns=(1, 1))
-    with hold_bot_name(tmp_path) as there:
-        assert there != here
+    with hold_bot_name(tmp_path) as new_name:
+        assert new_name != original_name
 
 
 def test_names_are_unique_if_the_directory_is_missing(tmp_path: Path) -> None:

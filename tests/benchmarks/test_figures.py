@@ -26,15 +26,15 @@ TABLE = Table("Costs", ("who", "ms"), (("loop", "120 (110-130)"), ("visit", "9.5
 @pytest.fixture
 def fake_benchmarks(monkeypatch: pytest.MonkeyPatch) -> dict[str, SimpleNamespace]:
     """Two trivial benchmarks instead of the real ones."""
-    made = {
+    modules = {
         "fine": SimpleNamespace(
             TITLE="fine", missing=lambda: None, measure=lambda effort, say: Result((TABLE,), {"n": effort.rounds(7)})
         ),
         "rootless": SimpleNamespace(TITLE="rootless", missing=lambda: "needs root", measure=None),
     }
-    monkeypatch.setattr(entry, "list_benchmarks", lambda: tuple(made))
-    monkeypatch.setattr(entry, "import_module", lambda name: made[name.removeprefix("benchmarks.")])
-    return made
+    monkeypatch.setattr(entry, "list_benchmarks", lambda: tuple(modules))
+    monkeypatch.setattr(entry, "import_module", lambda name: modules[name.removeprefix("benchmarks.")])
+    return modules
 
 
 def test_every_benchmark_module_has_the_required_interface() -> None:
@@ -52,8 +52,8 @@ def test_unknown_benchmark_is_rejected_with_a_suggestion(capsys: pytest.CaptureF
     stderr = capsys.readouterr().err
     assert "no benchmark 'stroy'; did you mean \"story\"?" in stderr
     assert entry.main(["--list"]) == 0
-    listed = [line.split()[0] for line in capsys.readouterr().out.splitlines()]
-    assert listed == [
+    listed_names = [line.split()[0] for line in capsys.readouterr().out.splitlines()]
+    assert listed_names == [
         "answers",
         "fanout",
         "fleet",
@@ -93,19 +93,19 @@ def test_exit_status_is_1_if_every_benchmark_is_skipped(fake_benchmarks) -> None
     assert entry.main(["rootless"]) == 1
 
 
-def test_tables_go_into_the_page_between_their_marks(fake_benchmarks, tmp_path: Path) -> None:
+def test_tables_are_inserted_between_the_page_markers(fake_benchmarks, tmp_path: Path) -> None:
     page = tmp_path / "page.md"
     page.write_text("before\n<!-- figures: fine -->\nold\n<!-- /figures -->\nafter\n")
     assert entry.main(["fine", "--update", str(page)]) == 0
-    stdout = page.read_text()
-    assert stdout.startswith("before\n")
-    assert stdout.endswith("<!-- /figures -->\nafter\n")
-    assert "old" not in stdout
-    assert "| visit | 9.5 (9.0-9.9) |" in stdout
+    page_text = page.read_text()
+    assert page_text.startswith("before\n")
+    assert page_text.endswith("<!-- /figures -->\nafter\n")
+    assert "old" not in page_text
+    assert "| visit | 9.5 (9.0-9.9) |" in page_text
     assert entry.main(["fine", "--update", str(page)]) == 0, "the marks are still there"
 
 
-def test_a_page_without_marks_is_an_error() -> None:
+def test_page_without_markers_is_an_error() -> None:
     with pytest.raises(ValueError, match="are missing; add them"):
         replace_tables("text", "story", (TABLE,), "")
 
@@ -132,24 +132,24 @@ def test_ratios_are_taken_pair_by_pair() -> None:
 
 
 async def test_relay_counts_round_trips() -> None:
-    async def host(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def echo(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         while line := await reader.readline():
             writer.write(line.upper())
             writer.write(b"and more\n")
         writer.close()
 
-    server = await asyncio.start_server(host, "127.0.0.1", 0)
+    server = await asyncio.start_server(echo, "127.0.0.1", 0)
     async with server, Relay("127.0.0.1", server.sockets[0].getsockname()[1]).listening() as relay:
         reader, writer = await asyncio.open_connection("127.0.0.1", relay.port)
         for word in (b"one\n", b"two\n"):
             writer.write(word)
             await reader.readline()
             await reader.readline()
-        assert relay.counts == TrafficCount(logins=1, round_trips=2, sent=8, received=26)
-        before = relay.counts
+        assert relay.counts == TrafficCount(logins=1, round_trips=2, bytes_sent=8, bytes_received=26)
+        earlier_counts = relay.counts
         writer.write(b"three\n")
         await reader.readline()
-        assert relay.counts.since(before).round_trips == 1
+        assert relay.counts.since(earlier_counts).round_trips == 1
         relay.abort_connections()  # otherwise the read below would never end
         while await reader.read(100):
             pass

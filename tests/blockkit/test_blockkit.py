@@ -10,10 +10,10 @@ from hypothesis import strategies as st
 
 from bot.blockkit import TEXT_BUDGET, find_violations, text_length
 
-SHARED = Path(__file__).parents[3] / "shared" / "contract" / "slack"
+CONTRACT_DIR = Path(__file__).parents[3] / "shared" / "contract" / "slack"
 TITLE = {"type": "plain_text", "text": "Title"}
 # Fields in views that Slack sends, but does not accept.
-FROM_SLACK = {
+RESPONSE_ONLY_FIELDS = {
     "id",
     "team_id",
     "hash",
@@ -36,16 +36,16 @@ def section(text: str) -> dict[str, Any]:
     return {"type": "section", "text": plain(text)}
 
 
-def button(**more: Any) -> dict[str, Any]:
-    return {"type": "button", "text": plain("Go"), "action_id": "go", **more}
+def button(**overrides: Any) -> dict[str, Any]:
+    return {"type": "button", "text": plain("Go"), "action_id": "go", **overrides}
 
 
 def actions(*elements: dict[str, Any]) -> dict[str, Any]:
     return {"type": "actions", "elements": list(elements)}
 
 
-def modal(*blocks: dict[str, Any], **more: Any) -> dict[str, Any]:
-    return {"type": "modal", "title": TITLE, "blocks": list(blocks), **more}
+def modal(*blocks: dict[str, Any], **overrides: Any) -> dict[str, Any]:
+    return {"type": "modal", "title": TITLE, "blocks": list(blocks), **overrides}
 
 
 def option(value: str = "v", text: str = "t") -> dict[str, Any]:
@@ -63,7 +63,7 @@ def rich(*elements: dict[str, Any]) -> dict[str, Any]:
 CONFIRM = {"title": plain("Sure?"), "text": plain("x"), "confirm": plain("Yes"), "deny": plain("No")}
 FIELD = {"type": "plain_text_input", "action_id": "a"}
 
-ACCEPTED: dict[str, Any] = {
+VALID_PAYLOADS: dict[str, Any] = {
     "section of 3000": [section("x" * 3000)],
     "fifty blocks": [{"type": "divider"}] * 50,
     "ten fields": [{"type": "section", "fields": [plain("x")] * 10}],
@@ -77,7 +77,7 @@ ACCEPTED: dict[str, Any] = {
     "null optional field": [{"type": "section", "text": plain("x"), "accessory": None}],
 }
 
-REFUSED: dict[str, tuple[Any, str, str]] = {
+INVALID_PAYLOADS: dict[str, tuple[Any, str, str]] = {
     "51 blocks": ([{"type": "divider"}] * 51, "", "max_items"),
     "section of 3001": ([section("x" * 3001)], "/0/text/text", "max_length"),
     "empty section": ([section("")], "/0/text/text", "min_length"),
@@ -152,31 +152,33 @@ REFUSED: dict[str, tuple[Any, str, str]] = {
     "blocks that are a string": ({"text": "x", "blocks": "[]"}, "/blocks", "type"),
 }
 
-CODED: dict[str, tuple[Any, str]] = {
+ERROR_CODE_CASES: dict[str, tuple[Any, str]] = {
     "too much text over all blocks": ([section("x" * 3000)] * 4 + [section("y")], "msg_blocks_too_long"),
     "a message of nothing": ({}, "no_text"),
     "a view of 250 kB": (modal(*[section("é" * 3000)] * 50), "view_too_large"),
 }
 
 
-@pytest.mark.parametrize("value", ACCEPTED.values(), ids=ACCEPTED)
+@pytest.mark.parametrize("value", VALID_PAYLOADS.values(), ids=VALID_PAYLOADS)
 def test_valid_payload_has_no_violations(value: Any) -> None:
     assert find_violations(value) == []
 
 
-@pytest.mark.parametrize(("value", "pointer", "kind"), REFUSED.values(), ids=REFUSED)
+@pytest.mark.parametrize(("value", "pointer", "kind"), INVALID_PAYLOADS.values(), ids=INVALID_PAYLOADS)
 def test_violation_has_a_pointer_and_a_constraint(value: Any, pointer: str, kind: str) -> None:
-    assert (pointer, kind) in [(fault.pointer, fault.constraint["type"]) for fault in find_violations(value)]
+    assert (pointer, kind) in [
+        (violation.pointer, violation.constraint["type"]) for violation in find_violations(value)
+    ]
 
 
-@pytest.mark.parametrize(("value", "code"), CODED.values(), ids=CODED)
+@pytest.mark.parametrize(("value", "code"), ERROR_CODE_CASES.values(), ids=ERROR_CODE_CASES)
 def test_whole_message_limits_use_slack_error_codes(value: Any, code: str) -> None:
-    assert code in [fault.code for fault in find_violations(value)]
+    assert code in [violation.code for violation in find_violations(value)]
 
 
 def test_violation_is_serialized_in_the_blocks_validate_format() -> None:
-    [fault] = find_violations([{"type": "section", "text": {"type": "invalid", "text": "Hello"}}])
-    assert fault.document() == {
+    [violation] = find_violations([{"type": "section", "text": {"type": "invalid", "text": "Hello"}}])
+    assert violation.document() == {
         "code": "failed_constraint",
         "message": "unsupported type: invalid",
         "pointer": "/0/text/type",
@@ -206,18 +208,18 @@ JSON = st.recursive(
 
 @given(st.lists(JSON, max_size=4) | st.dictionaries(st.sampled_from(["type", "text", "blocks", "attachments"]), JSON))
 def test_validator_handles_arbitrary_json(value: Any) -> None:
-    assert all(fault.pointer.startswith("/") or not fault.pointer for fault in find_violations(value))
+    assert all(violation.pointer.startswith("/") or not violation.pointer for violation in find_violations(value))
 
 
-@pytest.mark.skipif(not SHARED.exists(), reason="the Slack contract data is not beside this checkout")
+@pytest.mark.skipif(not CONTRACT_DIR.exists(), reason="the Slack contract data is not beside this checkout")
 @pytest.mark.parametrize("directory", ["views", "blocks"])
 def test_every_sample_of_the_contract_is_accepted(directory: str) -> None:
-    samples = [path for path in sorted((SHARED / directory).glob("*.json")) if "changed" not in path.name]
+    samples = [path for path in sorted((CONTRACT_DIR / directory).glob("*.json")) if "changed" not in path.name]
     assert samples
     for path in samples:
         document = json.loads(path.read_text())
         if document.get("type") in ("modal", "home"):  # Slack adds fields to its views that it does not accept
-            document = {key: part for key, part in document.items() if key not in FROM_SLACK}
+            document = {key: part for key, part in document.items() if key not in RESPONSE_ONLY_FIELDS}
         elif "blocks" not in document:
             document = [document]
         assert find_violations(document) == [], path.name

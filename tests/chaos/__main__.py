@@ -18,14 +18,14 @@ from tests.chaos.campaign import EXCLUDED, NOT_TRIED, POINTS, VIOLATIONS, Campai
 from tests.chaos.disturbances import DISTURBANCES
 from tests.chaos.moments import MOMENTS
 
-HOSTS = 40
+DEFAULT_HOST_COUNT = 40
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.chaos", description=__doc__)
     parser.add_argument("--seed", type=int, default=random.randrange(10**6))
     parser.add_argument("--point", action="append", default=[], help="MOMENT/DISTURBANCE, or only one of them")
-    parser.add_argument("--hosts", type=int, default=HOSTS, help="points tried at the same time")
+    parser.add_argument("--hosts", type=int, default=DEFAULT_HOST_COUNT, help="points tried at the same time")
     args = parser.parse_args()
     if reason := fleet_unavailable_reason():
         print(f"this machine cannot run the campaign: {reason}", file=sys.stderr)
@@ -72,17 +72,27 @@ def format_table(results: Sequence[Result]) -> str:
         + ("!" if result.violations else "")
         for result in results
     }
-    names = [other.name for other in MOMENTS if any(moment == other.name for _, moment in outcomes)]
-    tried = [disturbance.name for disturbance in DISTURBANCES if any(name == disturbance.name for name, _ in outcomes)]
-    rows = [["", *names], *([name, *(outcomes.get((name, at), "-") for at in names)] for name in tried)]
+    moment_names = [other.name for other in MOMENTS if any(moment == other.name for _, moment in outcomes)]
+    disturbance_names = [
+        disturbance.name for disturbance in DISTURBANCES if any(name == disturbance.name for name, _ in outcomes)
+    ]
+    rows = [
+        ["", *moment_names],
+        *(
+            [name, *(outcomes.get((name, moment_name), "-") for moment_name in moment_names)]
+            for name in disturbance_names
+        ),
+    ]
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     lines = ["  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip() for row in rows]
-    return "\n".join(["", *lines, "", *(f"- {name}: {EXCLUDED[name][1]}" for name in tried if name in EXCLUDED), ""])
+    return "\n".join(
+        ["", *lines, "", *(f"- {name}: {EXCLUDED[name][1]}" for name in disturbance_names if name in EXCLUDED), ""]
+    )
 
 
 def format_totals(results: Sequence[Result], seed: int) -> str:
-    counted = Counter(kind for result in results for kind, _ in result.violations)
-    lines = [f"{len(results)} points tried", *(f"{counted[kind]} {kind}" for kind in (*VIOLATIONS, NOT_TRIED))]
+    violation_counts = Counter(kind for result in results for kind, _ in result.violations)
+    lines = [f"{len(results)} points tried", *(f"{violation_counts[kind]} {kind}" for kind in (*VIOLATIONS, NOT_TRIED))]
     for result in results:
         lines += [f"\n{result.point.name}: {kind}: {reason}" for kind, reason in result.violations]
         if result.violations:

@@ -19,11 +19,11 @@ from bot.engine.ports.store import Admit, Decide, StoreUnavailable
 from tests.chaos.host import ACTION
 from tests.chaos.moments import STAGE_AFTER_PROGRAM, STAGE_OF_EVENT, Stage
 
-CONFIRM_WITHIN = 10
+CONFIRM_WITHIN_SECONDS = 10
 """Seconds until a host undoes what nobody confirms. Half of the usual time: many trials wait for it."""
 
 
-class Clock(SystemClock):
+class SkewedClock(SystemClock):
     """The machine's clock, some seconds off."""
 
     def __init__(self) -> None:
@@ -53,7 +53,7 @@ class Bot:
     """A process that can be killed: from then on it reaches neither its store nor a host, and nothing ends in order."""
 
     def __init__(
-        self, store: Store, clock: Clock, policy: FilePolicy, inventory: Inventory, listener: StageListener
+        self, store: Store, clock: SkewedClock, policy: FilePolicy, inventory: Inventory, listener: StageListener
     ) -> None:
         self.store = store
         self.listener = listener
@@ -74,12 +74,12 @@ class Bot:
             actions={ACTION.name: ACTION},
             playbooks={},
             observer=None,  # type: ignore[arg-type]  # without the playbook, the effect is noted as unknown
-            confirm_within=CONFIRM_WITHIN,
+            confirm_within=CONFIRM_WITHIN_SECONDS,
         )
 
     @classmethod
     async def start(
-        cls, state: Path, clock: Clock, policy: FilePolicy, inventory: Inventory, listener: StageListener
+        cls, state: Path, clock: SkewedClock, policy: FilePolicy, inventory: Inventory, listener: StageListener
     ) -> "Bot":
         return cls(await Store.open(state, clock), clock, policy, inventory, listener)
 
@@ -126,12 +126,12 @@ class TappedStore:
     def _call(self, name: str) -> Callable[..., Awaitable[Any]]:
         call = getattr(self._bot.store, name)
 
-        async def unless_killed(*values: Any, **named: Any) -> Any:
+        async def unless_killed(*args: Any, **kwargs: Any) -> Any:
             if self._bot.killed:
                 raise StoreUnavailable("the process was killed")
             self._bot.pending_calls += 1
             try:
-                return await call(*values, **named)
+                return await call(*args, **kwargs)
             finally:
                 self._bot.pending_calls -= 1
 
@@ -143,8 +143,8 @@ class TappedStore:
 
     async def admit(self, host: str, decide: Admit) -> Admission:
         admission: Admission = await self._call("admit")(host, decide)
-        for move in admission.transitions:
-            self._bot.listener.on_stored(move.record)
+        for transition in admission.transitions:
+            self._bot.listener.on_stored(transition.record)
         return admission
 
     async def transact(self, change: str, decide: Decide) -> Decision:
@@ -170,12 +170,18 @@ class TappedShell:
         bot = self._bot
         await bot.block_if_killed()
         call = bot.shell.run(host, program, deadline=deadline, max_bytes=max_bytes, fresh=fresh, silence=silence)
-        before = bot.latest
-        gate = bot.listener.gate(before[1]) if before and before[0] is Stage.INTENT else None
-        output = await (call if gate is None or before is None else self._run_to_gate(call, gate, before[1]))
+        previous_stage = bot.latest
+        gate = bot.listener.gate(previous_stage[1]) if previous_stage and previous_stage[0] is Stage.INTENT else None
+        output = await (
+            call if gate is None or previous_stage is None else self._run_to_gate(call, gate, previous_stage[1])
+        )
         await bot.block_if_killed()
-        if before is not None and (after := STAGE_AFTER_PROGRAM.get(before[0])) and bot.latest == before:
-            await bot.on_stage(after, before[1])
+        if (
+            previous_stage is not None
+            and (next_stage := STAGE_AFTER_PROGRAM.get(previous_stage[0]))
+            and bot.latest == previous_stage
+        ):
+            await bot.on_stage(next_stage, previous_stage[1])
         return output
 
     async def _run_to_gate(
@@ -185,10 +191,10 @@ class TappedShell:
         arrived = asyncio.Event()
         await listener.close_gate(gate)
         async with asyncio.TaskGroup() as tasks:
-            stop = tasks.create_task(listener.stop_at_gate(gate, record, arrived.set))
+            gate_task = tasks.create_task(listener.stop_at_gate(gate, record, arrived.set))
             output = await call
             if not arrived.is_set():
-                stop.cancel()
+                gate_task.cancel()
         return output
 
     async def close(self) -> None:

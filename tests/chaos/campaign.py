@@ -15,7 +15,7 @@ from netdiag_demo import Fleet
 from tests.chaos.disturbances import DISTURBANCES, HOUR, Disturbance
 from tests.chaos.host import KEY, ChaosHost
 from tests.chaos.moments import MOMENTS, Moment, Stage
-from tests.chaos.trial import LONG, SHORT, Trial, choose_values, is_closed
+from tests.chaos.trial import LONG_SECONDS, SHORT_SECONDS, Trial, choose_values, is_closed
 
 LOADED_HOSTS = ("node-1", "node-2", "node-3", "node-4")
 """They are there for the demo, with clients that keep two cores busy."""
@@ -103,32 +103,32 @@ class Campaign:
 
     async def run(self, points: Sequence[Point]) -> AsyncIterator[Result]:
         """Try every point, as many at a time as there are hosts. Results come as they are known."""
-        done: asyncio.Queue[Result] = asyncio.Queue()
+        results: asyncio.Queue[Result] = asyncio.Queue()
 
         async def work(point: Point) -> None:
             host = await self.free.get()
-            done.put_nowait(await self.try_point(point, host))
+            results.put_nowait(await self.try_point(point, host))
             self.free.put_nowait(host)
 
         async with asyncio.TaskGroup() as tasks:
             for point in points:
                 tasks.create_task(work(point))
             for _ in points:
-                yield await done.get()
+                yield await results.get()
 
     async def try_point(self, point: Point, host: ChaosHost) -> Result:
         """Try one point. What breaks the trial itself is a result too."""
         result = Result(point)
-        began = time.monotonic()
+        started = time.monotonic()
         directory = self.directory / point.name.replace("/", "-")
         directory.mkdir()
         try:
-            entry = load_inventory(self.fleet.inventory_dir).hosts[host.name]
+            inventory_host = load_inventory(self.fleet.inventory_dir).hosts[host.name]
             await host.prepare()
             async with asyncio.TaskGroup() as tasks:
                 values = choose_values(f"{self.seed}/{point.name}")
                 trial = Trial(
-                    moment=point.moment, act=point.disturbance.inject, host=host, entry=entry,
+                    moment=point.moment, act=point.disturbance.inject, host=host, entry=inventory_host,
                     room=directory, tasks=tasks,
                     **values,
                 )  # fmt: skip
@@ -141,7 +141,7 @@ class Campaign:
             result.violations.append((NOT_TRIED, _describe_error(error)))
         if result.violations:
             await self.fleet.reboot(host.name)  # nothing of this trial is left for the next one
-        result.seconds = time.monotonic() - began
+        result.seconds = time.monotonic() - started
         return result
 
 
@@ -169,14 +169,14 @@ async def _run_trial(trial: Trial, point: Point, result: Result) -> None:
         await trial.happened.wait()
 
     heal_last = disturbance.forbids or disturbance.permanent
-    closed = await trial.wait_until_closed(SHORT if disturbance.forbids else trial.lasts)
-    if not closed and not disturbance.forbids and trial.lasts == LONG:
+    is_closed_in_time = await trial.wait_until_closed(SHORT_SECONDS if disturbance.forbids else trial.lasts)
+    if not is_closed_in_time and not disturbance.forbids and trial.lasts == LONG_SECONDS:
         await _evaluate_undo(trial, result)
     if not heal_last:
         await disturbance.heal(trial)
-    if not closed and not disturbance.forbids:
-        closed = await trial.wait_until_closed(CLOSE_TIMEOUT)
-    if not closed:
+    if not is_closed_in_time and not disturbance.forbids:
+        is_closed_in_time = await trial.wait_until_closed(CLOSE_TIMEOUT)
+    if not is_closed_in_time:
         await _close_manually(trial, result)
     await _evaluate(trial, point, result)
     if heal_last:
@@ -218,42 +218,45 @@ async def _evaluate_undo(trial: Trial, result: Result) -> None:
     """A change that nobody could confirm is not in force: the host has undone it by itself."""
     record = trial.record
     if await trial.host.value() == _target_value(record) and await trial.host.ledger(trial.change) != "confirmed":
-        result.violations.append((VIOLATIONS[3], f"nobody confirmed it for {LONG:.0f} s, and it is still in force"))
+        result.violations.append(
+            (VIOLATIONS[3], f"nobody confirmed it for {LONG_SECONDS:.0f} s, and it is still in force")
+        )
 
 
 async def _evaluate(trial: Trial, point: Point, result: Result) -> None:
     record = trial.record
     records = [*trial.records.values()]
-    runs = await trial.host.runs(trial.mark)
+    executions = await trial.host.runs(trial.mark)
     value = await trial.host.value()
     result.final_state = str(record.state)
 
     # A change runs its steps once; its undo may need several attempts.
     pattern = "".join(
-        "(back(set)*)?" if record.change.reverts and not _sets(record, trial) else "(set(back)*)?" for record in records
+        "(back(set)*)?" if record.change.reverts and not _sets_new_value(record, trial) else "(set(back)*)?"
+        for record in records
     )
-    if not re.fullmatch(pattern, "".join(runs)):
-        result.violations.append((VIOLATIONS[0], f"the host executed: {' '.join(runs)}"))
+    if not re.fullmatch(pattern, "".join(executions)):
+        result.violations.append((VIOLATIONS[0], f"the host executed: {' '.join(executions)}"))
 
-    forbidden = point.disturbance.forbids and point.moment.stage < Stage.INTENT
+    is_forbidden = point.disturbance.forbids and point.moment.stage < Stage.INTENT
     if point.disturbance.name == "denied":
-        forbidden = record.state is ChangeState.DENIED
-    if forbidden and len(runs) > trial.runs_before:
-        result.violations.append((VIOLATIONS[1], f"the host executed: {' '.join(runs)}"))
+        is_forbidden = record.state is ChangeState.DENIED
+    if is_forbidden and len(executions) > trial.runs_before:
+        result.violations.append((VIOLATIONS[1], f"the host executed: {' '.join(executions)}"))
 
-    applied = [record for record in records if record.state is ChangeState.DONE or record.reverted_by]
-    expected = _target_value(applied[-1]) if applied else trial.old
-    moved = point.disturbance.changes_value and value in {None, trial.by_hand}
-    if record.state is ChangeState.DONE and moved and point.moment.stage < Stage.CONFIRMED:
+    applied_records = [record for record in records if record.state is ChangeState.DONE or record.reverted_by]
+    expected = _target_value(applied_records[-1]) if applied_records else trial.old
+    changed_externally = point.disturbance.changes_value and value in {None, trial.by_hand}
+    if record.state is ChangeState.DONE and changed_externally and point.moment.stage < Stage.CONFIRMED:
         result.violations.append((VIOLATIONS[2], f"it is done, and the value was {value} before it was confirmed"))
-    elif value != expected and not moved:
+    elif value != expected and not changed_externally:
         kind = VIOLATIONS[2] if record.state is ChangeState.DONE else VIOLATIONS[3]
         result.violations.append(
             (kind, f"it is {record.state} ({record.reason}), and the value is {value}, not {expected}")
         )
 
 
-def _sets(record: ChangeRecord, trial: Trial) -> bool:
+def _sets_new_value(record: ChangeRecord, trial: Trial) -> bool:
     return _target_value(record) == trial.new
 
 

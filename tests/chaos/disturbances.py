@@ -10,7 +10,7 @@ TrialStep = Callable[[Trial], Awaitable[None]]
 HOUR = 3600
 
 
-async def nothing(_trial: Trial) -> None:
+async def do_nothing(_trial: Trial) -> None:
     """Nothing has to be done."""
 
 
@@ -25,11 +25,11 @@ class Disturbance:
 
     name: str
     inject: TrialStep
-    heal: TrialStep = nothing
+    heal: TrialStep = do_nothing
     forbids: bool = False
     changes_value: bool = False
     permanent: bool = False
-    prepare: TrialStep = nothing
+    prepare: TrialStep = do_nothing
 
 
 def on_host(script: str) -> TrialStep:
@@ -41,14 +41,14 @@ def on_host(script: str) -> TrialStep:
     return run
 
 
-def policy(*, without: str = "", never: bool = False, frozen: bool = False) -> TrialStep:
+def set_policy(*, without: str = "", never: bool = False, frozen: bool = False) -> TrialStep:
     async def write(trial: Trial) -> None:
         trial.write_policy(without=without, never=never, frozen=frozen)
 
     return write
 
 
-def clocks(*, bot: int = 0, host: int = 0) -> TrialStep:
+def skew_clocks(*, bot: int = 0, host: int = 0) -> TrialStep:
     """The clock of the bot and that of the host jump by so many seconds."""
 
     async def jump(trial: Trial) -> None:
@@ -98,7 +98,7 @@ async def reconnect(trial: Trial) -> None:
     await trial.host.fleet.reconnect(trial.host.name)
 
 
-async def approve_too(trial: Trial) -> None:
+async def add_second_approval(trial: Trial) -> None:
     await trial.approve(trial.change, "carol")
 
 
@@ -112,8 +112,8 @@ async def restart_bot(trial: Trial) -> None:
 
 async def revert_again(trial: Trial) -> None:
     """Revert the change that is a revert, while the bot still notes that it is done."""
-    again = await trial.bot.change_service.revert(trial.change, await trial.account("alice"))
-    await trial.approve(again.change.id)
+    second_rollback = await trial.bot.change_service.revert(trial.change, await trial.account("alice"))
+    await trial.approve(second_rollback.change.id)
 
 
 async def halt(trial: Trial) -> None:
@@ -128,26 +128,26 @@ SMALL_VAR = """
 mkdir -p /chaos/var && mount -t tmpfs -o size=1m,mode=755 tmpfs /chaos/var
 cp -a /var/lib/. /chaos/var/ && mount --move /chaos/var /var/lib
 """
-FILL = "dd if=/dev/zero of={0}/filler bs=4k 2>/dev/null; ! echo room 2>/dev/null >{0}/room"
+FILL_DISK = "dd if=/dev/zero of={0}/filler bs=4k 2>/dev/null; ! echo room 2>/dev/null >{0}/room"
 READ_ONLY = "mount --bind {0} {0} && mount -o remount,bind,ro {0} && ! touch {0}/room 2>/dev/null"
-HIDE = "mount -t tmpfs -o mode=755 tmpfs {0}"
+HIDE_DIRECTORY = "mount -t tmpfs -o mode=755 tmpfs {0}"
 UNMOUNT = "umount -l {0}"
 
-EVERYWHERE = ("/etc", "/home", "/root", "/tmp", "/usr", "/var", "/run")
+WRITABLE_DIRS = ("/etc", "/home", "/root", "/tmp", "/usr", "/var", "/run")
 """`/` itself has nothing but directories, and cannot be made read-only while logs are open."""
 
 DISTURBANCES = (
-    Disturbance("policy-never", policy(never=True), policy(), forbids=True),
-    Disturbance("approver-left", policy(without="bob"), policy(), forbids=True),
-    Disturbance("freeze", policy(frozen=True), policy(), forbids=True),
+    Disturbance("policy-never", set_policy(never=True), set_policy(), forbids=True),
+    Disturbance("approver-left", set_policy(without="bob"), set_policy(), forbids=True),
+    Disturbance("freeze", set_policy(frozen=True), set_policy(), forbids=True),
     Disturbance("kill-switch", halt, resume, forbids=True),
     Disturbance("denied", deny, forbids=True),
-    Disturbance("expired", clocks(bot=HOUR, host=HOUR), clocks(), forbids=True),
-    Disturbance("second-vote", approve_too),
-    Disturbance("bot-clock-ahead", clocks(bot=HOUR), clocks()),
-    Disturbance("bot-clock-behind", clocks(bot=-HOUR), clocks()),
-    Disturbance("host-clock-ahead", clocks(host=HOUR), clocks()),
-    Disturbance("host-clock-behind", clocks(host=-HOUR), clocks()),
+    Disturbance("expired", skew_clocks(bot=HOUR, host=HOUR), skew_clocks(), forbids=True),
+    Disturbance("second-vote", add_second_approval),
+    Disturbance("bot-clock-ahead", skew_clocks(bot=HOUR), skew_clocks()),
+    Disturbance("bot-clock-behind", skew_clocks(bot=-HOUR), skew_clocks()),
+    Disturbance("host-clock-ahead", skew_clocks(host=HOUR), skew_clocks()),
+    Disturbance("host-clock-behind", skew_clocks(host=-HOUR), skew_clocks()),
     Disturbance("bot-killed", restart_bot),
     Disturbance("not-in-inventory", leave_inventory, return_to_inventory, permanent=True),
     Disturbance("host-key", change_key, accept_key, permanent=True),
@@ -158,19 +158,19 @@ DISTURBANCES = (
     Disturbance("sshd-gone", on_host("mv /run/sshd /run/sshd.gone"), on_host("mv /run/sshd.gone /run/sshd")),
     Disturbance(
         "var-full",
-        on_host(FILL.format("/var/lib")),
+        on_host(FILL_DISK.format("/var/lib")),
         on_host("rm /var/lib/filler /var/lib/room"),
         prepare=on_host(SMALL_VAR),
     ),
     Disturbance("var-read-only", on_host(READ_ONLY.format("/var")), on_host(UNMOUNT.format("/var"))),
-    Disturbance("var-gone", on_host(HIDE.format("/var")), on_host(UNMOUNT.format("/var"))),
-    Disturbance("run-full", on_host(FILL.format("/run")), on_host("rm /run/filler /run/room")),
+    Disturbance("var-gone", on_host(HIDE_DIRECTORY.format("/var")), on_host(UNMOUNT.format("/var"))),
+    Disturbance("run-full", on_host(FILL_DISK.format("/run")), on_host("rm /run/filler /run/room")),
     Disturbance("run-read-only", on_host(READ_ONLY.format("/run")), on_host(UNMOUNT.format("/run"))),
-    Disturbance("run-gone", on_host(HIDE.format("/run")), on_host(UNMOUNT.format("/run"))),
+    Disturbance("run-gone", on_host(HIDE_DIRECTORY.format("/run")), on_host(UNMOUNT.format("/run"))),
     Disturbance(
         "all-read-only",
-        on_host(" && ".join(READ_ONLY.format(at) for at in EVERYWHERE)),
-        on_host(" && ".join(UNMOUNT.format(at) for at in EVERYWHERE)),
+        on_host(" && ".join(READ_ONLY.format(directory) for directory in WRITABLE_DIRS)),
+        on_host(" && ".join(UNMOUNT.format(directory) for directory in WRITABLE_DIRS)),
     ),
     Disturbance("revert-reverted", revert_again),
 )

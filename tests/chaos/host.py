@@ -19,7 +19,7 @@ KEY = "net.core.somaxconn"
 WORK_DIR = "/chaos"
 """What the campaign needs on a host. It stays writable whatever happens to the host's other directories."""
 
-PREPARE = """
+PREPARE_SCRIPT = """
 mkdir -p /chaos && mount --bind /chaos /chaos
 [ -p /chaos/at ] || mkfifo /chaos/at /chaos/go
 rm -f /chaos/hold-* /chaos/runs /chaos/skew
@@ -113,7 +113,7 @@ class ChaosHost:
 
     async def prepare(self) -> None:
         """Install what the campaign needs. Again after a reboot."""
-        await self.sh(PREPARE)
+        await self.sh(PREPARE_SCRIPT)
 
     async def start_container(self, value: int) -> None:
         """Start a container whose setting has this value."""

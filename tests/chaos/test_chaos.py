@@ -7,7 +7,7 @@ import pytest
 from netdiag_demo import fleet_unavailable_reason
 from tests.chaos.campaign import POINTS, Campaign
 
-QUICK = (
+QUICK_POINTS = (
     "claimed/approver-left",
     "contacted/policy-never",
     "contacted/kill-switch",
@@ -22,10 +22,12 @@ QUICK = (
 async def test_changes_stay_correct_under_injected_failures(tmp_path: Path) -> None:
     if reason := fleet_unavailable_reason():
         pytest.skip(reason)
-    points = [point for point in POINTS if point.name in QUICK]
-    assert len(points) == len(QUICK)
+    points = [point for point in POINTS if point.name in QUICK_POINTS]
+    assert len(points) == len(QUICK_POINTS)
     async with Campaign.open(tmp_path, seed=1, hosts=len(points)) as campaign:
-        found = [
-            f"{result.point.name}: {fault}" async for result in campaign.run(points) for fault in result.violations
+        violations = [
+            f"{result.point.name}: {violation}"
+            async for result in campaign.run(points)
+            for violation in result.violations
         ]
-    assert not found, "\n".join(found)
+    assert not violations, "\n".join(violations)

@@ -22,7 +22,7 @@ from bot.core.report.report import Finding, Offer, Severity
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.change.kill_switch import clear_kill_switch, set_kill_switch
 from netdiag_demo.fleet.inventory_files import build_policy, write_yaml
-from tests.chaos.bot import Bot, Clock
+from tests.chaos.bot import Bot, SkewedClock
 from tests.chaos.host import ChaosHost
 from tests.chaos.moments import GATES, Moment, Stage
 
@@ -33,9 +33,9 @@ FINDING: Mapping[str, Any] = {
     "severity": Severity.WARNING, "scope": {}, "summary": "a value", "cause": "chance", "evidence": {}
 }  # fmt: skip
 
-VALUES = range(1000, 4000)
+SOMAXCONN_VALUES = range(1000, 4000)
 
-SHORT, LONG = 5.0, 35.0
+SHORT_SECONDS, LONG_SECONDS = 5.0, 35.0
 """Seconds that a disturbance lasts. The long time is enough for a host that cannot be confirmed to undo its change."""
 
 GRACE_PERIOD = timedelta(seconds=30)
@@ -57,7 +57,7 @@ class Trial:
     new: int
     by_hand: int
     lasts: float
-    clock: Clock = field(default_factory=Clock)
+    clock: SkewedClock = field(default_factory=SkewedClock)
     listed: bool = True
     change: str = ""
     records: dict[str, ChangeRecord] = field(default_factory=dict)
@@ -179,8 +179,8 @@ class Trial:
 
     def _is_due(self, record: ChangeRecord) -> bool:
         same_direction = self.moment.of_revert == (record.change.reverts is not None)
-        settled_otherwise = record.state in FINAL_STATES and record.state is not ChangeState.DONE
-        return not self.begun and record.change.id == self.change and same_direction and not settled_otherwise
+        ended_without_success = record.state in FINAL_STATES and record.state is not ChangeState.DONE
+        return not self.begun and record.change.id == self.change and same_direction and not ended_without_success
 
     async def _disturb(self) -> None:
         self.begun = True
@@ -228,5 +228,5 @@ def is_closed(record: ChangeRecord) -> bool:
 def choose_values(seed: str) -> Mapping[str, Any]:
     """Three different values and a duration, always the same for a seed."""
     rng = random.Random(seed)
-    old, new, manual = rng.sample(VALUES, 3)
-    return {"old": old, "new": new, "by_hand": manual, "lasts": rng.choice((SHORT, LONG, LONG))}
+    old, new, manual = rng.sample(SOMAXCONN_VALUES, 3)
+    return {"old": old, "new": new, "by_hand": manual, "lasts": rng.choice((SHORT_SECONDS, LONG_SECONDS, LONG_SECONDS))}

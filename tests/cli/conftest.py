@@ -28,10 +28,10 @@ def _logs(restored_logs: None) -> None:
 def initialized_state(tmp_path: Path) -> Path:
     """The state directory of `netdiag`, with a store that was begun: a command that looks for one makes none."""
 
-    async def begin() -> None:
+    async def create_store() -> None:
         await (await Store.open(tmp_path / "state", SystemClock())).close()
 
-    asyncio.run(begin())
+    asyncio.run(create_store())
     return tmp_path / "state"
 
 

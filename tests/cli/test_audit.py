@@ -29,26 +29,26 @@ def state(tmp_path: Path) -> Path:
     return write_log(tmp_path / "state")
 
 
-async def append_entries(place: Path) -> None:
-    store = await Store.open(place, FakeClock())
+async def append_entries(state_dir: Path) -> None:
+    store = await Store.open(state_dir, FakeClock())
     for number in range(5):
-        what = {"what": f"entry {number}\u2028\x85\x0b{{"}
-        await store.append([AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z", data=what)])
+        data = {"what": f"entry {number}\u2028\x85\x0b{{"}
+        await store.append([AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z", data=data)])
     await store.close()
 
 
 copy_log = fill_once(append_entries)
 
 
-def write_log(place: Path) -> Path:
+def write_log(state_dir: Path) -> Path:
     """Add five entries, and begin the log if there is none."""
-    asyncio.run(append_entries(place) if place.exists() else copy_log(place))
-    return place
+    asyncio.run(append_entries(state_dir) if state_dir.exists() else copy_log(state_dir))
+    return state_dir
 
 
 def test_intact_log_verifies(netdiag: Netdiag, state: Path) -> None:
-    done = netdiag("audit", "verify")
-    assert (done.exit_code, done.stdout) == (0, "ok: 6 entries in order\n")
+    result = netdiag("audit", "verify")
+    assert (result.exit_code, result.stdout) == (0, "ok: 6 entries in order\n")
 
 
 def test_verifying_an_export_needs_a_key_or_checkpoints(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
@@ -65,52 +65,52 @@ def test_edited_export_is_reported_as_tampered_at_the_edited_entry(
     log = tmp_path / "log.jsonl"
     netdiag("audit", "export", "--to", log)
     log.write_text(log.read_text().replace("entry 2", "entry 7"))
-    done = netdiag("audit", "verify", "--file", log, "--key", state / "audit.pub")
-    assert done.exit_code == 1
-    assert done.stdout.startswith("tampered at entry 4")
+    result = netdiag("audit", "verify", "--file", log, "--key", state / "audit.pub")
+    assert result.exit_code == 1
+    assert result.stdout.startswith("tampered at entry 4")
 
 
-def test_a_part_of_a_whole_export_can_be_verified(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
+def test_export_can_be_verified_from_a_given_entry(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     log = tmp_path / "log.jsonl"
     netdiag("audit", "export", "--to", log)
-    done = netdiag("audit", "verify", "--file", log, "--key", state / "audit.pub", "--from", "4")
-    assert (done.exit_code, done.stdout) == (0, "ok: 4 entries in order\n")
+    result = netdiag("audit", "verify", "--file", log, "--key", state / "audit.pub", "--from", "4")
+    assert (result.exit_code, result.stdout) == (0, "ok: 4 entries in order\n")
 
 
 def test_store_is_verified_against_an_external_public_key(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     other = tmp_path / "other"
     asyncio.run(append_entries(other))
     assert netdiag("audit", "verify", "--key", state / "audit.pub").exit_code == 0
-    done = netdiag("audit", "verify", "--key", other / "audit.pub")
-    assert done.exit_code == 1
-    assert phrases.WRONG_SIGNATURE in done.stdout
+    result = netdiag("audit", "verify", "--key", other / "audit.pub")
+    assert result.exit_code == 1
+    assert phrases.WRONG_SIGNATURE in result.stdout
 
 
-def test_a_log_whose_end_was_cut_off_can_still_be_read(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
+def test_truncated_log_can_still_be_read(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     """An old backup was restored: nothing can be written, and exactly then somebody must be able to read the log."""
-    kept = (state / "netdiag.db").read_bytes()
+    old_database = (state / "netdiag.db").read_bytes()
     write_log(state)
-    (state / "netdiag.db").write_bytes(kept)
+    (state / "netdiag.db").write_bytes(old_database)
     assert netdiag("audit", "verify").exit_code == 1
-    for words in (("list",), ("show", "6"), ("export", "--to", tmp_path / "log.jsonl")):
-        done = netdiag("audit", *words)
-        assert done.exit_code == 0, words
-        assert "not recorded in the audit log" in done.stderr
+    for args in (("list",), ("show", "6"), ("export", "--to", tmp_path / "log.jsonl")):
+        result = netdiag("audit", *args)
+        assert result.exit_code == 0, args
+        assert "not recorded in the audit log" in result.stderr
     assert (tmp_path / "log.jsonl").read_text().count("entry 4") == 1
 
 
 def test_an_error_in_another_file_does_not_hide_the_log(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text("people: {alice: {terminal: alice}}\nrulez: []\n")
-    for words, expected in ((("changes", "list"), True), (("timeline", "here"), True), (("history", "here"), False)):
-        done = netdiag(*words)
-        assert (done.exit_code, 'policy.yaml:2: unknown key "rulez"' in done.output) == (0, expected), words
+    for args, expected in ((("changes", "list"), True), (("timeline", "here"), True), (("history", "here"), False)):
+        result = netdiag(*args)
+        assert (result.exit_code, 'policy.yaml:2: unknown key "rulez"' in result.output) == (0, expected), args
     (tmp_path / "inventory" / "hosts.yaml").write_text("hosts: [\n")
-    done = netdiag("audit", "list")
-    assert done.exit_code == 0
-    assert "entry 4" in done.stdout
-    assert 'policy.yaml:2: unknown key "rulez"; did you mean "rules"?' in done.stderr
-    for words in (("show", "2"), ("export", "--to", tmp_path / "log.jsonl")):
-        assert netdiag("audit", *words).exit_code == 0, words
+    result = netdiag("audit", "list")
+    assert result.exit_code == 0
+    assert "entry 4" in result.stdout
+    assert 'policy.yaml:2: unknown key "rulez"; did you mean "rules"?' in result.stderr
+    for args in (("show", "2"), ("export", "--to", tmp_path / "log.jsonl")):
+        assert netdiag("audit", *args).exit_code == 0, args
 
 
 # --- the story of a change -----------------------------------------------------------------------------------------
@@ -118,11 +118,11 @@ def test_an_error_in_another_file_does_not_hide_the_log(netdiag: Netdiag, state:
 
 @fill_once
 async def copy_change(state: Path) -> str:
-    world = ChangeHarness(state.with_name("host"))
-    world.policy.current = replace(POLICY, text="# the policy of that day\n")
-    store = await Store.open(state, world.clock)
-    bot = world.bot(store=store)
-    change = (await world.propose(bot)).change
+    harness = ChangeHarness(state.with_name("host"))
+    harness.policy.current = replace(POLICY, text="# the policy of that day\n")
+    store = await Store.open(state, harness.clock)
+    bot = harness.bot(store=store)
+    change = (await harness.propose(bot)).change
     await bot.approve(change, make_slack_account(ALICE), "INC-4711: the shop is down")
     await bot.apply_one(change)
     await bot.revert(change, make_slack_account(ALICE))
@@ -136,7 +136,7 @@ def applied_change_id(tmp_path: Path) -> str:
     return asyncio.run(copy_change(tmp_path / "state"))
 
 
-STORY = (
+EXPECTED_CHANGE_LINES = (
     "requested by dave",
     'observed "it serves old"',
     "cause it is wrong",
@@ -156,14 +156,16 @@ STORY = (
 def test_show_reconstructs_a_change_from_the_audit_log_alone(
     netdiag: Netdiag, applied_change_id: str, tmp_path: Path
 ) -> None:
-    done = netdiag("audit", "show", applied_change_id)
-    lines = [" ".join(line.split()) for line in done.stdout.splitlines()]
-    places = [next(at for at, line in enumerate(lines) if line.startswith(words)) for words in STORY]
-    assert places == sorted(places)
+    result = netdiag("audit", "show", applied_change_id)
+    lines = [" ".join(line.split()) for line in result.stdout.splitlines()]
+    positions = [
+        next(index for index, line in enumerate(lines) if line.startswith(prefix)) for prefix in EXPECTED_CHANGE_LINES
+    ]
+    assert positions == sorted(positions)
     netdiag("audit", "export", "--to", tmp_path / "log.jsonl")
     shutil.rmtree(tmp_path / "state")
     shutil.rmtree(tmp_path / "inventory")
-    assert netdiag("audit", "show", applied_change_id, "--file", tmp_path / "log.jsonl").stdout == done.stdout
+    assert netdiag("audit", "show", applied_change_id, "--file", tmp_path / "log.jsonl").stdout == result.stdout
     assert (
         "# the policy of that day"
         in netdiag("audit", "show", "2", "--format", "text", "--file", tmp_path / "log.jsonl").stdout
@@ -182,13 +184,13 @@ def test_list_last_describes_changes_without_reading_the_whole_log(
     netdiag: Netdiag, applied_change_id: str, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     netdiag("audit", "export", "--to", tmp_path / "log.jsonl")
-    whole = netdiag("audit", "list", "--file", tmp_path / "log.jsonl", "--change", "c0").stdout
+    exported_listing = netdiag("audit", "list", "--file", tmp_path / "log.jsonl", "--change", "c0").stdout
     monkeypatch.delattr(Store, "entries")
-    listed = netdiag("audit", "list", "--change", "c0").stdout
-    assert listed == whole
-    assert len(listed.splitlines()) == 8
+    listing = netdiag("audit", "list", "--change", "c0").stdout
+    assert listing == exported_listing
+    assert len(listing.splitlines()) == 8
     last = netdiag("audit", "list", "--change", "c0", "--last", "2").stdout.splitlines()[-2:]
-    assert last == whole.splitlines()[-2:]
+    assert last == exported_listing.splitlines()[-2:]
     assert all("on node-3" in line for line in last)
     assert [entry["seq"] for entry in json.loads(netdiag("audit", "list", "--last", "1", "--format", "json").stdout)]
 
@@ -213,35 +215,37 @@ def test_list_show_and_verify_select_the_requested_entries(
         return json.loads(netdiag("audit", *args, *source, "--format", "json").stdout)
 
     assert [entry["seq"] for entry in read("list", "--last", "2")] == [6, 7]
-    listed = read("list", "--from", "3")
-    assert (listed[0]["seq"], listed[0]["hash"]) == (3, listed[1]["prev"])
-    assert read("show", "4") == listed[1]
+    listing = read("list", "--from", "3")
+    assert (listing[0]["seq"], listing[0]["hash"]) == (3, listing[1]["prev"])
+    assert read("show", "4") == listing[1]
     (tmp_path / "anchors").write_text(ChainHead(EPOCH, 5, "0" * 64).format_line())
-    found = read("verify", "--from", "3", "--anchors", str(tmp_path / "anchors"))
-    assert (found["verdict"], found["seq"], found["checked"]) == ("tampered", 5, 2)
+    verification = read("verify", "--from", "3", "--anchors", str(tmp_path / "anchors"))
+    assert (verification["verdict"], verification["seq"], verification["checked"]) == ("tampered", 5, 2)
 
 
 ROW = AuditRow("2030-05-13T09:00:00Z", "node-3", "restart nginx " * 60, "alice", "bob", "", "fixed", "", "c1")
-POSTS = {
-    "earlier release": lambda head: fixed_width_answer(f"Audit log checkpoint {head.seq}", [head.format_line()]),
-    "routine": lambda head: build_checkpoint_message(head, AuditActivity()),
-    "changes": lambda head: build_checkpoint_message(head, AuditActivity((ROW,) * 30)),
+CHECKPOINT_POSTS = {
+    "earlier release": lambda checkpoint: fixed_width_answer(
+        f"Audit log checkpoint {checkpoint.seq}", [checkpoint.format_line()]
+    ),
+    "routine": lambda checkpoint: build_checkpoint_message(checkpoint, AuditActivity()),
+    "changes": lambda checkpoint: build_checkpoint_message(checkpoint, AuditActivity((ROW,) * 30)),
 }
 
 
 @pytest.mark.parametrize(("part", "slash"), [("text", "/"), ("blocks", "\\/")])
-@pytest.mark.parametrize("post", POSTS)
+@pytest.mark.parametrize("post", CHECKPOINT_POSTS)
 def test_a_post_in_the_audit_channel_reveals_a_truncated_log(
     netdiag: Netdiag, state: Path, post: str, part: str, slash: str
 ) -> None:
-    head = find_anchors((state / "heads.log").read_text())[-1]
+    checkpoint = find_anchors((state / "heads.log").read_text())[-1]
     channel = state.with_name("channel.json")
     log = state.with_name("log.jsonl")
-    channel.write_text(json.dumps([{part: POSTS[post](head).body()[part]}]).replace("/", slash))
+    channel.write_text(json.dumps([{part: CHECKPOINT_POSTS[post](checkpoint).body()[part]}]).replace("/", slash))
     netdiag("audit", "export", "--to", log)
     intact = netdiag("audit", "verify", "--file", log, "--anchors", channel, "--format", "json")
-    assert (intact.exit_code, json.loads(intact.stdout)["anchored"]) == (0, head.seq)
-    log.write_bytes(b"".join(log.read_bytes().splitlines(keepends=True)[: head.seq - 1]))
+    assert (intact.exit_code, json.loads(intact.stdout)["anchored"]) == (0, checkpoint.seq)
+    log.write_bytes(b"".join(log.read_bytes().splitlines(keepends=True)[: checkpoint.seq - 1]))
     assert netdiag("audit", "verify", "--file", log, "--anchors", channel).exit_code == 1
 
 
@@ -273,5 +277,5 @@ def test_entries_are_filtered_by_host_person_and_time(
     log = state.with_name("log.jsonl")
     netdiag("audit", "export", "--to", log)
     for source in ((), ("--file", log)):
-        listed = netdiag("audit", "list", *filters.split(), *source, "--format", "json")
-        assert [entry["seq"] for entry in json.loads(listed.stdout)] == expected
+        listing = netdiag("audit", "list", *filters.split(), *source, "--format", "json")
+        assert [entry["seq"] for entry in json.loads(listing.stdout)] == expected

@@ -18,17 +18,17 @@ def logged_kinds(netdiag: Netdiag) -> list[str]:
 
 @pytest.mark.usefixtures("initialized_state")
 def test_a_backup_is_restored_and_the_log_verifies(netdiag: Netdiag, tmp_path: Path) -> None:
-    done = netdiag("backup", tmp_path / "b.tar")
-    assert done.exit_code == 0
-    assert f"schema {SCHEMA}, 1 log entries, without audit.key: back that up separately" in done.stdout
-    done = netdiag("restore", tmp_path / "b.tar")
-    assert done.exit_code == 0, done.exception
-    assert "restored, 1 log entries verified; the previous store is in" in done.stdout
+    result = netdiag("backup", tmp_path / "b.tar")
+    assert result.exit_code == 0
+    assert f"schema {SCHEMA}, 1 log entries, without audit.key: back that up separately" in result.stdout
+    result = netdiag("restore", tmp_path / "b.tar")
+    assert result.exit_code == 0, result.exception
+    assert "restored, 1 log entries verified; the previous store is in" in result.stdout
     assert netdiag("audit", "verify").exit_code == 0
     assert logged_kinds(netdiag)[:2] == ["LogOpened", "StoreRestored"]
-    refused = netdiag("restore", tmp_path / "b.tar")
-    assert isinstance(refused.exception, ConfigError)
-    assert "the backup lacks: LogRead (1); --force replaces it" in str(refused.exception)
+    failed_result = netdiag("restore", tmp_path / "b.tar")
+    assert isinstance(failed_result.exception, ConfigError)
+    assert "the backup lacks: LogRead (1); --force replaces it" in str(failed_result.exception)
 
 
 @pytest.mark.usefixtures("initialized_state")
@@ -43,18 +43,18 @@ def test_doctor_reports_store_size_free_space_and_last_backup(netdiag: Netdiag, 
 
 def test_a_backup_before_an_upgrade_upgrades_nothing(netdiag: Netdiag, tmp_path: Path) -> None:
     make_old_store(tmp_path / "state")
-    done = netdiag("backup", tmp_path / "b.tar")
-    assert done.exit_code == 0
-    assert "not recorded in the audit log: the store has schema 1" in done.stderr
+    result = netdiag("backup", tmp_path / "b.tar")
+    assert result.exit_code == 0
+    assert "not recorded in the audit log: the store has schema 1" in result.stderr
     assert summarize_store(tmp_path / "state" / "netdiag.db").schema == 1
 
 
 def test_a_store_that_cannot_be_upgraded_is_read_and_doctor_says_why(netdiag: Netdiag, tmp_path: Path) -> None:
     make_old_store(tmp_path / "state")
     (tmp_path / "state" / "netdiag.db.schema-1").mkdir()
-    listed = netdiag("changes", "list")
-    assert listed.exit_code == 0
-    assert "c0ffee01" in listed.stdout
+    list_result = netdiag("changes", "list")
+    assert list_result.exit_code == 0
+    assert "c0ffee01" in list_result.stdout
     assert netdiag("audit", "list").exit_code == 0
     output = netdiag("doctor", "none")
     assert output.exit_code == 1
@@ -67,8 +67,8 @@ def test_unreachable_database_is_reported_without_its_password(
 ) -> None:
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("NETDIAG_STORE", f"postgresql+asyncpg://bot:hunter2@/netdiag?host={tmp_path}/nowhere")
-    refused = netdiag(*words)
-    assert isinstance(refused.exception, ConfigError)
-    assert "No such file" in str(refused.exception)
-    assert "hunter2" not in str(refused.exception)
+    failed_result = netdiag(*words)
+    assert isinstance(failed_result.exception, ConfigError)
+    assert "No such file" in str(failed_result.exception)
+    assert "hunter2" not in str(failed_result.exception)
     assert not Path("b.tar").exists()

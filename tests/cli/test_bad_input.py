@@ -26,15 +26,15 @@ def append_text(project: Path, file: str, text: str) -> None:
     path.write_text(path.read_text() + text if path.exists() else text)
 
 
-FAULTS: dict[str, tuple[Callable[[Path], None], tuple[str, ...], str]] = {
+BAD_INPUT_CASES: dict[str, tuple[Callable[[Path], None], tuple[str, ...], str]] = {
     "no YAML in a playbook": (
-        lambda at: append_text(at, "playbooks/own.yaml", "name: own\n  bad: ["),
+        lambda root: append_text(root, "playbooks/own.yaml", "name: own\n  bad: ["),
         ("run", "recorded"),
         r"playbooks/own\.yaml:2: ",
     ),
     "an unknown probe in a playbook": (
-        lambda at: append_text(
-            at,
+        lambda root: append_text(
+            root,
             "playbooks/own.yaml",
             "name: own\ntitle: t\nabout: a?\nprobes: [listen_queue]\nfindings:\n"
             '  - {id: f, when: "true", severity: info, say: s, because: b}\n',
@@ -43,50 +43,50 @@ FAULTS: dict[str, tuple[Callable[[Path], None], tuple[str, ...], str]] = {
         r"playbooks/own\.yaml:4: .*listen_queue.*listen_queues",
     ),
     "a duplicate key in the inventory": (
-        lambda at: append_text(at, "inventory/hosts.yaml", "\nhosts: {}\n"),
+        lambda root: append_text(root, "inventory/hosts.yaml", "\nhosts: {}\n"),
         ("run", "all"),
         r"inventory/hosts\.yaml:\d+: .*hosts",
     ),
     "a tag in the inventory": (
-        lambda at: append_text(at, "inventory/hosts.yaml", "\nextra: !!python/object:os.system {}\n"),
+        lambda root: append_text(root, "inventory/hosts.yaml", "\nextra: !!python/object:os.system {}\n"),
         ("inventory", "list"),
         r"inventory/hosts\.yaml:\d+: ",
     ),
     "an unknown key in the policy": (
-        lambda at: append_text(at, "inventory/policy.yaml", "\nself_aproval: low\n"),
+        lambda root: append_text(root, "inventory/policy.yaml", "\nself_aproval: low\n"),
         ("run", "all"),
         r"inventory/policy\.yaml:\d+: .*self_aproval.*self_approval",
     ),
     "a file in the place of a folder": (
-        lambda at: None,
+        lambda root: None,
         ("audit", "export", "--to", "inventory/hosts.yaml/log.jsonl"),
         r"log\.jsonl: cannot be written \(",
     ),
-    "an unknown host": (lambda at: None, ("run", "nobody-here"), r"nobody-here"),
-    "an unknown playbook": (lambda at: None, ("run", "all", "listen-queues"), r"listen-queues.*listen-queue"),
-    "an unknown parameter": (lambda at: None, ("run", "all", "listen-queue", "--param", "prt=80"), r"prt.*port"),
+    "an unknown host": (lambda root: None, ("run", "nobody-here"), r"nobody-here"),
+    "an unknown playbook": (lambda root: None, ("run", "all", "listen-queues"), r"listen-queues.*listen-queue"),
+    "an unknown parameter": (lambda root: None, ("run", "all", "listen-queue", "--param", "prt=80"), r"prt.*port"),
     "a parameter of another type": (
-        lambda at: None,
+        lambda root: None,
         ("run", "all", "listen-queue", "--param", "port=http"),
         r"port.*http",
     ),
 }
 
 
-@pytest.mark.parametrize("name", FAULTS)
+@pytest.mark.parametrize("name", BAD_INPUT_CASES)
 def test_bad_input_exits_2_with_its_location_and_cause(
     name: str, project: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    breaking, words, expected = FAULTS[name]
-    breaking(project)
+    break_project, args, expected = BAD_INPUT_CASES[name]
+    break_project(project)
     for part in ("state", "inventory", "playbooks"):
         monkeypatch.setenv(f"NETDIAG_{part.upper()}", str(project / part))
     monkeypatch.setenv("COLUMNS", "400")
-    monkeypatch.setattr(sys, "argv", ["netdiag", *words])
-    with pytest.raises(SystemExit) as left:
+    monkeypatch.setattr(sys, "argv", ["netdiag", *args])
+    with pytest.raises(SystemExit) as raised:
         main()
-    printed = capsys.readouterr()
-    assert left.value.code == 2, printed
-    assert printed.out == "", "standard output is for results"
-    flat = " ".join(printed.err.split())
-    assert re.search(expected, flat), flat
+    captured = capsys.readouterr()
+    assert raised.value.code == 2, captured
+    assert captured.out == "", "standard output is for results"
+    stderr = " ".join(captured.err.split())
+    assert re.search(expected, stderr), stderr

@@ -19,11 +19,11 @@ from tests import phrases
 from tests.cli.conftest import Netdiag
 from tests.fakes.approval import ALICE, HOST, build_change, make_conditions, make_pending_record, make_slack_account
 
-ID = "c0ffee01"
+CHANGE_ID = "c0ffee01"
 TTL = timedelta(minutes=15)
-ME = getpass.getuser()
+CURRENT_USER = getpass.getuser()
 POLICY = f"""\
-people: {{alice: {{slack: U0ALICE}}, me: {{terminal: {ME}}}, dave: {{slack: U0DAVE}}}}
+people: {{alice: {{slack: U0ALICE}}, me: {{terminal: {CURRENT_USER}}}, dave: {{slack: U0DAVE}}}}
 groups: {{net-oncall: [NAMES]}}
 rules: [{{hosts: all, risk: [low, medium, high], approve: {{people: 1, from: [net-oncall], ttl: 30m}}}}]
 """
@@ -32,11 +32,13 @@ rules: [{{hosts: all, risk: [low, medium, high], approve: {{people: 1, from: [ne
 @pytest.fixture(autouse=True)
 def orphaned_change(netdiag: Netdiag, tmp_path: Path) -> None:
     """A change whose owner died an hour ago, after the intent. Its host is no longer in the inventory."""
-    at = make_conditions(datetime.now(UTC) - timedelta(hours=1), host=HOST.model_copy(update={"name": "gone"}))
-    record = make_pending_record(build_change(host="gone", now=at.now), conditions=at)
-    record = approval.approve_change(record, make_slack_account(ALICE), at).record
-    record = approval.claim_change(record, {f"slack:{ALICE}": make_slack_account(ALICE)}, at, owner="bot-dead").record
-    decision = approval.record_intent(record, at, fence=1, deadline=at.now + timedelta(seconds=60))
+    conditions = make_conditions(datetime.now(UTC) - timedelta(hours=1), host=HOST.model_copy(update={"name": "gone"}))
+    record = make_pending_record(build_change(host="gone", now=conditions.now), conditions=conditions)
+    record = approval.approve_change(record, make_slack_account(ALICE), conditions).record
+    record = approval.claim_change(
+        record, {f"slack:{ALICE}": make_slack_account(ALICE)}, conditions, owner="bot-dead"
+    ).record
+    decision = approval.record_intent(record, conditions, fence=1, deadline=conditions.now + timedelta(seconds=60))
     assert decision.record.state is approval.ChangeState.INTENT
 
     async def store() -> None:
@@ -49,44 +51,44 @@ def orphaned_change(netdiag: Netdiag, tmp_path: Path) -> None:
 
 
 def test_listing_changes_marks_an_orphaned_change_as_unknown(netdiag: Netdiag) -> None:
-    done = netdiag("changes", "list", "--format", "json")
-    assert done.exit_code == 0, done.output
-    (listed,) = json.loads(done.stdout)
-    assert (listed["change"], listed["state"]) == (ID, "unknown")
-    assert f"gone is {phrases.HOST_REMOVED}" in listed["reason"]
-    shown = " ".join(netdiag("changes", "show", ID).stdout.split())
-    assert f"netdiag changes settle {ID} --as done|failed|reverted" in shown
+    result = netdiag("changes", "list", "--format", "json")
+    assert result.exit_code == 0, result.output
+    (listed_change,) = json.loads(result.stdout)
+    assert (listed_change["change"], listed_change["state"]) == (CHANGE_ID, "unknown")
+    assert f"gone is {phrases.HOST_REMOVED}" in listed_change["reason"]
+    show_output = " ".join(netdiag("changes", "show", CHANGE_ID).stdout.split())
+    assert f"netdiag changes settle {CHANGE_ID} --as done|failed|reverted" in show_output
 
 
 @pytest.mark.parametrize("outcome", ["done", "failed", "reverted"])
 def test_approver_can_settle_an_unknown_outcome(netdiag: Netdiag, outcome: str) -> None:
-    done = netdiag(
-        "changes", "settle", ID[:6], "--as", outcome, "--reason", "the host\x1b was replaced", "--format", "json"
+    result = netdiag(
+        "changes", "settle", CHANGE_ID[:6], "--as", outcome, "--reason", "the host\x1b was replaced", "--format", "json"
     )
-    assert done.exit_code == 0, done.output
-    output = json.loads(done.stdout)
+    assert result.exit_code == 0, result.output
+    output = json.loads(result.stdout)
     assert (output["state"], output["refused"]) == (outcome, None)
     assert output["reason"].startswith("settled by me: the host")
-    again = netdiag("changes", "settle", ID, "--as", "done", "--reason", "x")
-    assert again.exit_code == 1
-    assert f"{outcome}, {output['reason']}".replace("\x1b", "\\x1b") in again.stdout
-    logged = json.loads(netdiag("audit", "list", "--format", "json").stdout)
-    assert {"ChangeSettledByHand", "SettlementRefused"} <= {entry["kind"] for entry in logged}
+    second_result = netdiag("changes", "settle", CHANGE_ID, "--as", "done", "--reason", "x")
+    assert second_result.exit_code == 1
+    assert f"{outcome}, {output['reason']}".replace("\x1b", "\\x1b") in second_result.stdout
+    audit_entries = json.loads(netdiag("audit", "list", "--format", "json").stdout)
+    assert {"ChangeSettledByHand", "SettlementRefused"} <= {entry["kind"] for entry in audit_entries}
 
 
 def test_non_approver_cannot_settle_a_change(netdiag: Netdiag, tmp_path: Path) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("NAMES", "alice"))
-    done = netdiag("changes", "settle", ID, "--as", "done", "--reason", "x")
-    assert done.exit_code == 1
-    assert "me is not in net-oncall" in done.stdout
+    result = netdiag("changes", "settle", CHANGE_ID, "--as", "done", "--reason", "x")
+    assert result.exit_code == 1
+    assert "me is not in net-oncall" in result.stdout
 
 
 @pytest.fixture
 def high_risk_change_id(orphaned_change: None, tmp_path: Path) -> str:
     """A change that two people must approve, so that the first approval runs nothing."""
     now = datetime.now(UTC)
-    made = build_change(Risk.HIGH, id="c0ffee02", host="here", now=now, expires=format_timestamp(now + TTL))
-    record = make_pending_record(made, conditions=make_conditions(now, host=HOST.model_copy(update={"name": "here"})))
+    change = build_change(Risk.HIGH, id="c0ffee02", host="here", now=now, expires=format_timestamp(now + TTL))
+    record = make_pending_record(change, conditions=make_conditions(now, host=HOST.model_copy(update={"name": "here"})))
 
     async def store() -> None:
         store = await Store.open(tmp_path / "state", SystemClock())
@@ -100,30 +102,30 @@ def high_risk_change_id(orphaned_change: None, tmp_path: Path) -> str:
 def test_interactive_approve_shows_the_commands_and_prompts(
     netdiag: Netdiag, high_risk_change_id: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    asked: list[str] = []
+    prompts: list[str] = []
     monkeypatch.setattr(terminal, "is_interactive", lambda: True)
-    monkeypatch.setattr(terminal, "confirm", lambda question: bool(asked.append(question)))
-    done = netdiag("approve", high_risk_change_id)
-    assert done.exit_code == 1
-    assert asked == ["It will run after 1 more approval. Approve?"]
-    assert "sysctl -w net.core.somaxconn=4096" in done.stderr
-    assert "not approved, nothing was changed" in done.stderr
+    monkeypatch.setattr(terminal, "confirm", lambda question: bool(prompts.append(question)))
+    result = netdiag("approve", high_risk_change_id)
+    assert result.exit_code == 1
+    assert prompts == ["It will run after 1 more approval. Approve?"]
+    assert "sysctl -w net.core.somaxconn=4096" in result.stderr
+    assert "not approved, nothing was changed" in result.stderr
     monkeypatch.setattr(terminal, "confirm", lambda _question: True)
     assert netdiag("approve", high_risk_change_id).exit_code == 0
-    asked.clear()
-    again = netdiag("approve", high_risk_change_id)
-    assert (again.exit_code, asked) == (1, []), "what would be refused is not asked"
-    assert "me has already approved" in again.stdout
+    prompts.clear()
+    second_result = netdiag("approve", high_risk_change_id)
+    assert (second_result.exit_code, prompts) == (1, []), "what would be refused is not asked"
+    assert "me has already approved" in second_result.stdout
 
 
 @pytest.mark.parametrize(("words", "expected"), [((), True), (("--yes",), True), (("--format", "json"), False)])
 def test_non_interactive_approve_does_not_prompt(
     netdiag: Netdiag, high_risk_change_id: str, words: tuple[str, ...], expected: bool
 ) -> None:
-    done = netdiag("approve", high_risk_change_id, *words)
-    assert done.exit_code == 0, done.output
-    assert ("sysctl -w net.core.somaxconn=4096" in done.stderr) is expected
-    assert "1 of 2 approvals" in done.stdout
+    result = netdiag("approve", high_risk_change_id, *words)
+    assert result.exit_code == 0, result.output
+    assert ("sysctl -w net.core.somaxconn=4096" in result.stderr) is expected
+    assert "1 of 2 approvals" in result.stdout
 
 
 @pytest.mark.parametrize(
@@ -135,6 +137,6 @@ def test_non_interactive_approve_does_not_prompt(
     ],
 )
 def test_settle_names_a_missing_or_invalid_option(netdiag: Netdiag, words: tuple[str, ...], expected: str) -> None:
-    done = netdiag("changes", "settle", ID, *words)
-    assert done.exit_code == 2
-    assert expected in done.output
+    result = netdiag("changes", "settle", CHANGE_ID, *words)
+    assert result.exit_code == 2
+    assert expected in result.output

@@ -16,8 +16,7 @@ from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch
 from bot.core.people import explain_unknown_person
 from bot.engine.maintenance import DUE_TASKS_KEY
 from tests import phrases
-from tests.adapters.store.test_store_failures import TAMPERING
-from tests.adapters.store.test_store_failures import edit as edit_database
+from tests.adapters.store.test_store_failures import TAMPERING, edit_database
 from tests.cli.conftest import Netdiag
 from tests.cli.test_audit import write_log
 from tests.fakes.clock import FakeClock
@@ -52,9 +51,9 @@ def test_active_kill_switch_is_reported(netdiag: Netdiag, tmp_path: Path) -> Non
 def test_rule_that_matches_no_host_is_reported_with_its_line(netdiag: Netdiag, tmp_path: Path) -> None:
     policy = tmp_path / "inventory" / "policy.yaml"
     policy.write_text(POLICY)
-    done = netdiag("doctor", "none")
-    assert done.exit_code == 1
-    assert "policy.yaml:4: no host matches 'db-*'" in " ".join(done.stdout.split())
+    result = netdiag("doctor", "none")
+    assert result.exit_code == 1
+    assert "policy.yaml:4: no host matches 'db-*'" in " ".join(result.stdout.split())
     policy.write_text(POLICY.replace("db-*", "here"))
     assert netdiag("doctor", "none").exit_code == 0
 
@@ -62,11 +61,11 @@ def test_rule_that_matches_no_host_is_reported_with_its_line(netdiag: Netdiag, t
 def test_expected_paths_are_counted_and_a_misspelled_section_is_reported(netdiag: Netdiag, tmp_path: Path) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
     hosts = tmp_path / "inventory" / "hosts.yaml"
-    before = hosts.read_text()
-    hosts.write_text(before + 'expect: {reach: [{from: here, to: "here:22"}]}\n')
+    original_content = hosts.read_text()
+    hosts.write_text(original_content + 'expect: {reach: [{from: here, to: "here:22"}]}\n')
     status, output = run_doctor(netdiag)
     assert (status, "1 expected path in" in output) == (0, True)
-    hosts.write_text(before + 'expect: {raech: [{from: here, to: "here:22"}]}\n')
+    hosts.write_text(original_content + 'expect: {raech: [{from: here, to: "here:22"}]}\n')
     status, output = run_doctor(netdiag)
     assert status == 1
     assert f'hosts.yaml:2: {phrases.UNUSED_EXPECTATION} expect.raech → write "reach"' in output, output
@@ -80,8 +79,8 @@ routes:
 
 
 def run_doctor(netdiag: Netdiag) -> tuple[int, str]:
-    done = netdiag("doctor", "none")
-    return done.exit_code, " ".join(done.stdout.split())
+    result = netdiag("doctor", "none")
+    return result.exit_code, " ".join(result.stdout.split())
 
 
 def test_alerts_are_checked_only_if_http_is_enabled(netdiag: Netdiag, tmp_path: Path) -> None:
@@ -124,8 +123,8 @@ def test_alert_misconfiguration_is_reported_with_advice(  # noqa: PLR0917 - fixt
         (inventory / "alerts.yaml").write_text(alerts)
     for name, value in env.items():
         monkeypatch.setenv(f"NETDIAG_{name}", value)
-    status, words = run_doctor(netdiag)
-    assert expected in words
+    status, output = run_doctor(netdiag)
+    assert expected in output
     assert status == 1
 
 
@@ -135,21 +134,19 @@ def test_token_without_alerts_yaml_is_not_an_error(
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
     monkeypatch.setenv("NETDIAG_ALERTS_TOKEN", "s3cret-of-alertmanager")
     monkeypatch.setenv("NETDIAG_HTTP_LISTEN", "127.0.0.1:9180")
-    status, words = run_doctor(netdiag)
-    assert "- alerts no alerts.yaml" in words
+    status, output = run_doctor(netdiag)
+    assert "- alerts no alerts.yaml" in output
     assert status == 0
 
 
-def test_alerts_that_are_well_configured_are_fine(
-    netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_valid_alert_configuration_passes(netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
     (tmp_path / "inventory" / "alerts.yaml").write_text(ALERTS)
     monkeypatch.setenv("NETDIAG_HTTP_LISTEN", "[::1]:9180")
     monkeypatch.setenv("NETDIAG_ALERTS_TOKEN", "s3cret-of-alertmanager")
-    status, words = run_doctor(netdiag)
+    status, output = run_doctor(netdiag)
     assert status == 0
-    assert "alerts 1 route" in words
+    assert "alerts 1 route" in output
 
 
 def test_on_call_status_and_config_errors_are_reported(netdiag: Netdiag, tmp_path: Path) -> None:
@@ -169,34 +166,34 @@ def test_on_call_status_and_config_errors_are_reported(netdiag: Netdiag, tmp_pat
 # --- broken installations, each as somebody finds it at night ---------------------------------------------------------
 
 
-def create_store(place: Path) -> None:
+def create_store(root: Path) -> None:
     """A store with a log of some entries."""
-    write_log(place / "state")
+    write_log(root / "state")
 
 
 def edit_log(statement: str) -> Callable[[Path], None]:
     """Change the log in the database, as nobody should."""
 
-    def edit(place: Path) -> None:
-        create_store(place)
-        edit_database(place / "state", statement)
+    def edit(root: Path) -> None:
+        create_store(root)
+        edit_database(root / "state", statement)
 
     return edit
 
 
-def restore_old_database(place: Path) -> None:
+def restore_old_database(root: Path) -> None:
     """`heads.log` knows a later end than the database: an old backup was put back by hand."""
-    create_store(place)
-    kept = (place / "state" / "netdiag.db").read_bytes()
-    create_store(place)
-    (place / "state" / "netdiag.db").write_bytes(kept)
+    create_store(root)
+    old_database = (root / "state" / "netdiag.db").read_bytes()
+    create_store(root)
+    (root / "state" / "netdiag.db").write_bytes(old_database)
 
 
-def halt_by_switch(place: Path) -> None:
+def set_kill_switch(root: Path) -> None:
     """Alice stopped all changes."""
 
     async def halt() -> None:
-        store = await Store.open(place / "state", FakeClock())
+        store = await Store.open(root / "state", FakeClock())
         switch = KillSwitch(by="alice", at="2030-05-13T09:00:00Z", why="bad rollout")
         await store.put_value(*KILL_SWITCH_KEY, switch.model_dump())
         await store.close()
@@ -204,38 +201,38 @@ def halt_by_switch(place: Path) -> None:
     asyncio.run(halt())
 
 
-def neglect(place: Path) -> None:
+def add_overdue_maintenance(root: Path) -> None:
     """The last backup is old, and the bot found a sweep that nobody hears of."""
 
-    async def neglect() -> None:
-        store = await Store.open(place / "state", FakeClock())
+    async def add_overdue_maintenance() -> None:
+        store = await Store.open(root / "state", FakeClock())
         await store.put_value(*LAST_BACKUP_KEY, {"at": "2020-05-13T09:00:00Z", "file": "/backup/netdiag.tar"})
-        chore = ["sweep", "Sweep nightly is not notifying anyone: its channel is archived.", "Unarchive it."]
-        await store.put_value(*DUE_TASKS_KEY, {"chores": [chore, ["halt", "Told by its own check.", ""]]})
+        task = ["sweep", "Sweep nightly is not notifying anyone: its channel is archived.", "Unarchive it."]
+        await store.put_value(*DUE_TASKS_KEY, {"chores": [task, ["halt", "Told by its own check.", ""]]})
         await store.close()
 
-    asyncio.run(neglect())
+    asyncio.run(add_overdue_maintenance())
 
 
-def write(file: str, text: str) -> Callable[[Path], None]:
+def make_file_writer(file: str, text: str) -> Callable[[Path], None]:
     """A file beside the inventory."""
-    return lambda place: (place / "inventory" / file).write_text(text) and None
+    return lambda root: (root / "inventory" / file).write_text(text) and None
 
 
-def damage_store(place: Path) -> None:
-    create_store(place)
-    (place / "state" / "netdiag.db").write_bytes(b"x" * 9_000)
+def damage_store(root: Path) -> None:
+    create_store(root)
+    (root / "state" / "netdiag.db").write_bytes(b"x" * 9_000)
 
 
-def lose_key(place: Path) -> None:
-    create_store(place)
-    (place / "state" / "audit.key").unlink()
+def lose_key(root: Path) -> None:
+    create_store(root)
+    (root / "state" / "audit.key").unlink()
 
 
-BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple[str, ...]]] = {
+BROKEN_INSTALLATIONS: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple[str, ...]]] = {
     "nothing runs yet": (lambda _: None, {}, 0, ("- store", phrases.STORE_MISSING, "✔ No problems.")),
     "a bot that nobody looks after": (
-        neglect,
+        add_overdue_maintenance,
         {},
         1,
         (
@@ -245,19 +242,19 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
     ),
     "a mistyped state": (create_store, {"STATE": "PLACE/stat"}, 0, (f"- store PLACE/stat: {phrases.STORE_MISSING}",)),
     "the state of another machine": (
-        lambda place: shutil.copytree(write_log(place / "old"), place / "state", ignore=lambda *_: ["netdiag.db"]),
+        lambda root: shutil.copytree(write_log(root / "old"), root / "state", ignore=lambda *_: ["netdiag.db"]),
         {},
         1,
         (f"✖ store PLACE/state: {phrases.STORE_MISSING}, only its signed checkpoints",),
     ),
     "stopped changes": (
-        halt_by_switch,
+        set_kill_switch,
         {},
         1,
         ("halted: bad rollout (alice, 2030-05-13 09:00 UTC) → resuming needs 2 more: alice: netdiag resume",),
     ),
     "a broken inventory": (
-        write("hosts.yaml", "hosts:\n  a: {adress: b}\n"),
+        make_file_writer("hosts.yaml", "hosts:\n  a: {adress: b}\n"),
         {},
         1,
         (
@@ -266,7 +263,7 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
         ),
     ),
     "an unknown approver": (
-        write("policy.yaml", POLICY.replace("[alice]", "[alica]")),
+        make_file_writer("policy.yaml", POLICY.replace("[alice]", "[alica]")),
         {},
         1,
         (explain_unknown_person("alica"), "✖ 1 problem: policy"),
@@ -285,7 +282,7 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
     ),
     "a lost signing key": (lose_key, {}, 1, ("✖ signing key PLACE/state/audit.key: the signing key", "→ restore it")),
     "a policy that everybody may write": (
-        lambda place: (place / "inventory" / "policy.yaml").chmod(0o666),
+        lambda root: (root / "inventory" / "policy.yaml").chmod(0o666),
         {},
         1,
         (f"✖ policy PLACE/inventory/policy.yaml: {phrases.WORLD_WRITABLE}", "run chmod o-w"),
@@ -299,25 +296,25 @@ BROKEN: Mapping[str, tuple[Callable[[Path], None], Mapping[str, str], int, tuple
 }
 
 
-def read_tree(place: Path) -> Mapping[str, bytes]:
-    return {str(file.relative_to(place)): file.read_bytes() if file.is_file() else b"" for file in place.rglob("*")}
+def read_tree(root: Path) -> Mapping[str, bytes]:
+    return {str(file.relative_to(root)): file.read_bytes() if file.is_file() else b"" for file in root.rglob("*")}
 
 
-@pytest.mark.parametrize("name", BROKEN)
+@pytest.mark.parametrize("name", BROKEN_INSTALLATIONS)
 def test_a_broken_installation_is_explained_and_left_as_it_is(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, name: str
 ) -> None:
-    prepare, env, status, expected = BROKEN[name]
+    prepare, env, status, expected = BROKEN_INSTALLATIONS[name]
     (tmp_path / "inventory" / "policy.yaml").write_text(POLICY.replace("db-*", "here"))
     prepare(tmp_path)
     for key, value in env.items():
         monkeypatch.setenv(f"NETDIAG_{key}", value.replace("PLACE", str(tmp_path)))
-    before = read_tree(tmp_path)
-    found, output = run_doctor(netdiag)
-    assert [words for words in expected if words.replace("PLACE", str(tmp_path)) not in output] == [], output
-    assert found == status
+    original_content = read_tree(tmp_path)
+    actual_status, output = run_doctor(netdiag)
+    assert [phrase for phrase in expected if phrase.replace("PLACE", str(tmp_path)) not in output] == [], output
+    assert actual_status == status
     assert "1234" not in output
-    assert read_tree(tmp_path) == before
+    assert read_tree(tmp_path) == original_content
 
 
 @pytest.mark.parametrize(
@@ -328,12 +325,12 @@ def test_doctor_and_audit_verify_agree_on_a_tampered_log(
 ) -> None:
     tamper(tmp_path)
     output = netdiag("audit", "verify").stdout.strip()
-    [found] = [
+    [audit_finding] = [
         item
         for item in json.loads(netdiag("doctor", "none", "--format", "json").stdout)
         if item["about"] == "audit log"
     ]
-    assert (found["state"], found["detail"]) == ("fault", output)
+    assert (audit_finding["state"], audit_finding["detail"]) == ("fault", output)
     assert output.startswith("tampered at entry")
 
 
@@ -366,9 +363,9 @@ def test_unreadable_state_names_its_owner_and_other_checks_still_run(
             status, output = run_doctor(netdiag)
     finally:
         (tmp_path / "state").chmod(0o700)
-    owner = "" if os.geteuid() else "sudo netdiag doctor --state "
-    assert status == (3 if owner else 1), output
-    assert f"? store {tmp_path / 'state'}: only root can access this store" in output or not owner
-    assert ("? secrets slack_bot_token: nobody may not read them" in output) is bool(owner)
+    sudo_hint = "" if os.geteuid() else "sudo netdiag doctor --state "
+    assert status == (3 if sudo_hint else 1), output
+    assert f"? store {tmp_path / 'state'}: only root can access this store" in output or not sudo_hint
+    assert ("? secrets slack_bot_token: nobody may not read them" in output) is bool(sudo_hint)
     assert "✔ policy people: 1" in output
-    assert owner in output
+    assert sudo_hint in output

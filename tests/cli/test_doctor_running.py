@@ -33,7 +33,7 @@ from bot.engine.change.worker import HEARTBEAT_KEY
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack
 from tests import phrases
-from tests.adapters.http.test_serving import running
+from tests.adapters.http.test_serving import start_bot
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
 
@@ -46,61 +46,61 @@ async def run_bot_checks(settings: Settings) -> Mapping[str, DoctorFinding]:
 
 async def test_config_files_are_compared_with_the_running_bot(tmp_path: Path, unused_tcp_port: int) -> None:
     async with await LocalSlack.start(rates=False) as slack:
-        async with running(tmp_path, slack, unused_tcp_port) as bot:
+        async with start_bot(tmp_path, slack, unused_tcp_port) as bot:
             settings = bot.app.settings
-            seen = await wait_for(settings, "ready", "ok")
-            assert (seen["bot"].state, seen["active files"].state) == ("ok", "ok")
-            assert seen["ready"].detail.startswith("ready: slack, store")
+            findings = await wait_for(settings, "ready", "ok")
+            assert (findings["bot"].state, findings["active files"].state) == ("ok", "ok")
+            assert findings["ready"].detail.startswith("ready: slack, store")
             hosts = bot.inventory / "hosts.yaml"
             hosts.write_text("hosts:\n  there: {adress: localhost}\n")
             bot.reload.set()
-            seen = await wait_for(settings, "active inventory", "fault")
-            assert f"stays active {phrases.UNTIL_CORRECTED}" in seen["active inventory"].detail
-            assert "adress" not in seen["active inventory"].detail, "the check of the file has told it"
+            findings = await wait_for(settings, "active inventory", "fault")
+            assert f"stays active {phrases.UNTIL_CORRECTED}" in findings["active inventory"].detail
+            assert "adress" not in findings["active inventory"].detail, "the check of the file has told it"
 
-            plain = {item.about for item in await run_checks(settings, "none") if item.state == "fault"}
-            assert "active inventory" in plain, "only the bot may be unable to use a file"
+            default_faults = {item.about for item in await run_checks(settings, "none") if item.state == "fault"}
+            assert "active inventory" in default_faults, "only the bot may be unable to use a file"
 
-            unseen = settings.model_copy(update={"window": 7.0, "http_listen": None})
-            assert (await run_bot_checks(unseen))["settings"].detail.startswith(
+            changed_settings = settings.model_copy(update={"window": 7.0, "http_listen": None})
+            assert (await run_bot_checks(changed_settings))["settings"].detail.startswith(
                 "http_listen, window: changed since the bot started"
             )
-            known = await bot.app.store.get_value(*RUNNING_KEY)
-            assert known is not None
-            assert slack.bot_token not in str(known)
-            elsewhere = settings.model_copy(update={"inventory": tmp_path})
-            seen = await run_bot_checks(elsewhere)
-            assert f"--inventory {bot.inventory}" in seen["files"].command
-        seen = await run_bot_checks(settings)
-        assert (seen["bot"].state, seen["bot"].command) == ("fault", "systemctl start netdiag")
-        assert "was stopped at" in seen["bot"].detail
+            bot_state = await bot.app.store.get_value(*RUNNING_KEY)
+            assert bot_state is not None
+            assert slack.bot_token not in str(bot_state)
+            other_inventory_settings = settings.model_copy(update={"inventory": tmp_path})
+            findings = await run_bot_checks(other_inventory_settings)
+            assert f"--inventory {bot.inventory}" in findings["files"].command
+        findings = await run_bot_checks(settings)
+        assert (findings["bot"].state, findings["bot"].command) == ("fault", "systemctl start netdiag")
+        assert "was stopped at" in findings["bot"].detail
 
 
 ENVIRONMENT = {"NETDIAG_WINDOW": "5", "NETDIAG_CONCURRENCY": "9"}
-FILE = "retention.raw = 8\nfindings_url = 'https://x'\n"
-REMOVED: Mapping[str, tuple[Mapping[str, str], str, str]] = {
+SETTINGS_TOML = "retention.raw = 8\nfindings_url = 'https://x'\n"
+REMOVED_SETTING_CASES: Mapping[str, tuple[Mapping[str, str], str, str]] = {
     # the variables and the file that a command finds, and what it says of a setting that only the bot has
-    "a variable": ({"NETDIAG_WINDOW": "5"}, FILE, "fault concurrency"),
+    "a variable": ({"NETDIAG_WINDOW": "5"}, SETTINGS_TOML, "fault concurrency"),
     "a line of the file": (ENVIRONMENT, "retention.raw = 8\n", "fault findings_url"),
     "all that it compares of the file": (ENVIRONMENT, "state = '/srv'\n", "fault findings_url, retention_raw"),
-    "a variable that only the bot has": ({}, FILE, "skipped concurrency, window"),
-    "nothing": (ENVIRONMENT, FILE, ""),
+    "a variable that only the bot has": ({}, SETTINGS_TOML, "skipped concurrency, window"),
+    "nothing": (ENVIRONMENT, SETTINGS_TOML, ""),
 }
 
 
-@pytest.mark.parametrize("what", REMOVED)
+@pytest.mark.parametrize("what", REMOVED_SETTING_CASES)
 def test_setting_removed_since_startup_is_reported(tmp_path: Path, what: str) -> None:
     def load(environ: Mapping[str, str], file: str) -> Settings:
         (tmp_path / "netdiag.toml").write_text(file)
         return load_settings(environ={**environ, "HOME": str(tmp_path), "NETDIAG_CONFIG": str(tmp_path)})
 
-    then = load(ENVIRONMENT, FILE)
-    marks = hash_settings(then, "bot-1")
-    origins = get_setting_origins(then)
-    bot = RunningBot(owner="bot-1", started="2030-05-13T09:00:00Z", settings=marks, origins=origins)
-    environ, file, expected = REMOVED[what]
-    found = [f"{item.state} {item.detail.partition(':')[0]}" for item in compare_settings(bot, load(environ, file))]
-    assert found == ([expected] if expected else [])
+    startup_settings = load(ENVIRONMENT, SETTINGS_TOML)
+    setting_hashes = hash_settings(startup_settings, "bot-1")
+    origins = get_setting_origins(startup_settings)
+    bot = RunningBot(owner="bot-1", started="2030-05-13T09:00:00Z", settings=setting_hashes, origins=origins)
+    environ, file, expected = REMOVED_SETTING_CASES[what]
+    findings = [f"{item.state} {item.detail.partition(':')[0]}" for item in compare_settings(bot, load(environ, file))]
+    assert findings == ([expected] if expected else [])
 
 
 async def test_readiness_comes_from_the_store_if_there_is_no_http_address() -> None:
@@ -113,15 +113,15 @@ async def test_readiness_comes_from_the_store_if_there_is_no_http_address() -> N
 async def test_address_that_the_bot_failed_to_bind_is_not_queried() -> None:
     """Whoever has it may be another netdiag, which is ready."""
     checks = {"slack": "", "http": "127.0.0.1:1 is taken"}
-    here = socket.gethostname()
-    bot = RunningBot(owner="bot-1", started="2030-05-13T09:00:00Z", machine=here, http="127.0.0.1:1", checks=checks)
+    hostname = socket.gethostname()
+    bot = RunningBot(owner="bot-1", started="2030-05-13T09:00:00Z", machine=hostname, http="127.0.0.1:1", checks=checks)
     assert (await check_readiness(bot)).detail == "http: 127.0.0.1:1 is taken"
 
 
 async def test_bot_is_queried_over_http_if_the_store_is_unavailable() -> None:
     """Nobody listens at port 1, neither a database nor a bot."""
 
-    async def find_trouble() -> str:
+    async def check_store() -> str:
         return "the database refuses the password"
 
     def make_settings(port: int) -> Settings:
@@ -129,14 +129,18 @@ async def test_bot_is_queried_over_http_if_the_store_is_unavailable() -> None:
         listen = f"127.0.0.1:{port}"
         return load_settings({"store": store, "http_listen": listen}, environ={"HOME": "/"})
 
-    _, ready = health_handlers({"store": find_trouble})
+    _, ready = health_handlers({"store": check_store})
     async with serve_http("127.0.0.1:0", {("GET", "/readyz"): ready}, Metrics()) as port:
-        found = {item.about: item async for item in check_bot(make_settings(port), compare=True)}
-    assert {name: item.state for name, item in found.items()} == {"bot": "ok", "ready": "fault", "files": "unknown"}
-    assert found["ready"].detail == "store: the database refuses the password"
+        findings = {item.about: item async for item in check_bot(make_settings(port), compare=True)}
+    assert {name: item.state for name, item in findings.items()} == {"bot": "ok", "ready": "fault", "files": "unknown"}
+    assert findings["ready"].detail == "store: the database refuses the password"
 
-    (silent,) = [item async for item in check_bot(make_settings(1), compare=True)]
-    assert (silent.about, silent.state, silent.command) == ("bot", "unknown", "systemctl status netdiag")
+    (no_response_finding,) = [item async for item in check_bot(make_settings(1), compare=True)]
+    assert (no_response_finding.about, no_response_finding.state, no_response_finding.command) == (
+        "bot",
+        "unknown",
+        "systemctl status netdiag",
+    )
     with pytest.raises(Unavailable):
         _ = [item async for item in check_bot(make_settings(1))]
 
@@ -154,13 +158,13 @@ async def test_bot_records_its_shutdown_unless_a_successor_has_started(tmp_path:
             file_watcher=SimpleNamespace(sources=()),
         )
         async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-            report = tasks.create_task(publish_bot_state(app, {}))
-            while (known := dict(await store.get_value(*RUNNING_KEY) or {})).get("stopped", "-"):
+            publish_task = tasks.create_task(publish_bot_state(app, {}))
+            while (bot_state := dict(await store.get_value(*RUNNING_KEY) or {})).get("stopped", "-"):
                 await asyncio.sleep(0)
-            await store.put_value(*RUNNING_KEY, known | {"owner": successor or "bot-1"})
-            report.cancel()
-        known = dict(await store.get_value(*RUNNING_KEY) or {})
-        assert (known["owner"], bool(known["stopped"])) == (successor or "bot-1", not successor)
+            await store.put_value(*RUNNING_KEY, bot_state | {"owner": successor or "bot-1"})
+            publish_task.cancel()
+        bot_state = dict(await store.get_value(*RUNNING_KEY) or {})
+        assert (bot_state["owner"], bool(bot_state["stopped"])) == (successor or "bot-1", not successor)
 
 
 async def test_several_bots_may_share_a_store(tmp_path: Path) -> None:
@@ -171,10 +175,10 @@ async def test_several_bots_may_share_a_store(tmp_path: Path) -> None:
     started = format_timestamp(clock.now() - timedelta(hours=1))
     await store.put_value(*HEARTBEAT_KEY, {"owner": "bot-1", "at": format_timestamp(clock.now())})
     for stopped, states in (("", {"bot": "ok"}), (started, {"bot": "ok", "files": "unknown"})):
-        last = RunningBot(owner="bot-2", started=started, stopped=stopped)
-        await store.put_value(*RUNNING_KEY, last.model_dump())
-        found = {item.about: item.state async for item in check_bot(settings, compare=bool(stopped))}
-        assert found == states
+        newest_bot = RunningBot(owner="bot-2", started=started, stopped=stopped)
+        await store.put_value(*RUNNING_KEY, newest_bot.model_dump())
+        findings = {item.about: item.state async for item in check_bot(settings, compare=bool(stopped))}
+        assert findings == states
     await store.close()
 
 
@@ -187,10 +191,10 @@ def test_error_in_a_file_with_a_non_utf8_path_can_be_serialized(tmp_path: Path) 
     assert "alerts.yaml:1" in describe_source(source).model_dump_json()
 
 
-async def wait_for(settings: Settings, about: str, state: str) -> Mapping[str, DoctorFinding]:
+async def wait_for(settings: Settings, subject: str, state: str) -> Mapping[str, DoctorFinding]:
     async with asyncio.timeout(60):
         while True:
-            seen = await run_bot_checks(settings)
-            if about in seen and seen[about].state == state:
-                return seen
+            findings = await run_bot_checks(settings)
+            if subject in findings and findings[subject].state == state:
+                return findings
             await asyncio.sleep(0.2)

@@ -20,7 +20,7 @@ from netdiag_demo.slack.seed import PEOPLE
 from tests import phrases
 from tests.fakes.clock import FakeClock
 
-LEFT = (
+INELIGIBLE_USERS = (
     Person("U0GONE", "grace", "Grace", deleted=True),
     Person("U0GUEST", "guest", "Guest", is_restricted=True),
     Person("U0ROBOT", "robot", "Robot", is_bot=True),
@@ -58,12 +58,12 @@ PEOPLE_CASES = {
 }
 
 
-async def run_slack_checks(slack: LocalSlack, place: Path, **given: object) -> Sequence[DoctorFinding]:
+async def run_slack_checks(slack: LocalSlack, directory: Path, **overrides: object) -> Sequence[DoctorFinding]:
     """What doctor says about Slack, in a folder with this policy."""
-    (place / "hosts.yaml").write_text("hosts: {here: {transport: local}}\n")
-    (place / "policy.yaml").write_text(POLICY)
+    (directory / "hosts.yaml").write_text("hosts: {here: {transport: local}}\n")
+    (directory / "policy.yaml").write_text(POLICY)
     tokens = {"slack_bot_token": slack.bot_token, "slack_app_token": slack.app_token, "slack_api_url": slack.api_url}
-    settings = load_settings({"state": place / "state", "inventory": place, **tokens, **given}, environ={})
+    settings = load_settings({"state": directory / "state", "inventory": directory, **tokens, **overrides}, environ={})
     return [item for item in await run_checks(settings, "none") if item.check == "slack"]
 
 
@@ -72,15 +72,16 @@ async def test_departed_users_and_a_replaced_audit_log_are_reported(tmp_path: Pa
     groups = (UserGroup("S0NET", "net-oncall", "Network on call", ("U0BOB",)),)
     store = await Store.open(tmp_path / "state", FakeClock())
     async with await LocalSlack.start(
-        rates=False, people=(*PEOPLE, *LEFT), organization=acme, usergroups=groups
+        rates=False, people=(*PEOPLE, *INELIGIBLE_USERS), organization=acme, usergroups=groups
     ) as slack:
-        found = await run_slack_checks(slack, tmp_path)
+        slack_findings = await run_slack_checks(slack, tmp_path)
         findings = {
-            (finding.state, finding.detail.replace(str(tmp_path / "policy.yaml"), "POLICY")) for finding in found
+            (finding.state, finding.detail.replace(str(tmp_path / "policy.yaml"), "POLICY"))
+            for finding in slack_findings
         }
         assert {item for item in findings if item[1].split()[0] != "both"} >= PEOPLE_CASES
-        looked_up = [call.args.get("user") for call in slack.calls if call.method == "users.info"]
-        assert len(looked_up) == len(set(looked_up)) == 7
+        queried_users = [call.args.get("user") for call in slack.calls if call.method == "users.info"]
+        assert len(queried_users) == len(set(queried_users)) == 7
 
         with clean_environment(slack.api_url):
             api = SlackApi(slack.bot_token, slack.app_token, slack.api_url)
@@ -88,52 +89,60 @@ async def test_departed_users_and_a_replaced_audit_log_are_reported(tmp_path: Pa
             assert await AuditAnchor(api, store.head, slack.channels["netdiag-audit"]).post()
             await api.close()
         await store.close()
-        [seen] = [
+        [matching_finding] = [
             finding
             for finding in await run_slack_checks(slack, tmp_path, slack_audit_channel="C0AUDIT")
             if "anchors" in finding.about
         ]
-        assert (seen.state, seen.detail) == ("ok", "the log agrees with 1 head in the audit channel")
+        assert (matching_finding.state, matching_finding.detail) == (
+            "ok",
+            "the log agrees with 1 head in the audit channel",
+        )
         shutil.rmtree(tmp_path / "state")
         await (await Store.open(tmp_path / "state", FakeClock())).close()
-        [seen] = [
+        [matching_finding] = [
             finding
             for finding in await run_slack_checks(slack, tmp_path, slack_audit_channel="C0AUDIT")
             if "anchors" in finding.about
         ]
-        assert (seen.state, seen.detail) == ("unknown", "the checkpoints in the audit channel are those of another log")
+        assert (matching_finding.state, matching_finding.detail) == (
+            "unknown",
+            "the checkpoints in the audit channel are those of another log",
+        )
 
         slack.faults.arm("error", "users.info", error="internal_error", times=1)
-        [seen] = [finding for finding in await run_slack_checks(slack, tmp_path) if finding.state == "unknown"]
-        assert seen.detail.endswith("could not be looked up: internal_error")
+        [matching_finding] = [
+            finding for finding in await run_slack_checks(slack, tmp_path) if finding.state == "unknown"
+        ]
+        assert matching_finding.detail.endswith("could not be looked up: internal_error")
         assert slack.failures == ()
 
 
 SECRET = "1234-abcdEFGH"
-BOT = f"xoxb-{SECRET}"
-APP = f"xapp-{SECRET}"
-WRONG: dict[str, tuple[str, str, str]] = {
-    "swapped": (APP, BOT, phrases.TOKENS_SWAPPED),
-    "swapped, in quotes": (f'"{APP}"', f"'{BOT}'", phrases.TOKENS_SWAPPED),
-    "the same twice": (APP, APP, "slack_bot_token has the app-level token (xapp-…)"),
-    "that of a user": (f"xoxp-{SECRET}", APP, "slack_bot_token has a user token (xoxp-…)"),
-    "one that expires": (f"xoxe.{BOT}", APP, "token rotation is enabled"),
+BOT_TOKEN = f"xoxb-{SECRET}"
+APP_TOKEN = f"xapp-{SECRET}"
+INVALID_TOKENS: dict[str, tuple[str, str, str]] = {
+    "swapped": (APP_TOKEN, BOT_TOKEN, phrases.TOKENS_SWAPPED),
+    "swapped, in quotes": (f'"{APP_TOKEN}"', f"'{BOT_TOKEN}'", phrases.TOKENS_SWAPPED),
+    "the same twice": (APP_TOKEN, APP_TOKEN, "slack_bot_token has the app-level token (xapp-…)"),
+    "that of a user": (f"xoxp-{SECRET}", APP_TOKEN, "slack_bot_token has a user token (xoxp-…)"),
+    "one that expires": (f"xoxe.{BOT_TOKEN}", APP_TOKEN, "token rotation is enabled"),
     "a signing secret": (
         "8f742231b10e8888abcd99yyyzzz85a5".translate(str.maketrans("yz", "ab")),
-        APP,
+        APP_TOKEN,
         "signing secret",
     ),
-    "in quotes": (BOT, f'"{APP}"', "slack_app_token has quotation marks around the token"),
-    "with a line break": (f"{BOT}\n", APP, "slack_bot_token has a space, a line break"),
-    "a path": (BOT, f"/run/secrets/{SECRET}", "slack_app_token has a path: prefix it with file:"),
-    "something else": (SECRET, APP, "slack_bot_token has no token"),
+    "in quotes": (BOT_TOKEN, f'"{APP_TOKEN}"', "slack_app_token has quotation marks around the token"),
+    "with a line break": (f"{BOT_TOKEN}\n", APP_TOKEN, "slack_bot_token has a space, a line break"),
+    "a path": (BOT_TOKEN, f"/run/secrets/{SECRET}", "slack_app_token has a path: prefix it with file:"),
+    "something else": (SECRET, APP_TOKEN, "slack_bot_token has no token"),
 }
 
 
-@pytest.mark.parametrize("name", WRONG)
+@pytest.mark.parametrize("name", INVALID_TOKENS)
 def test_malformed_token_is_detected_by_format_and_never_shown(name: str) -> None:
-    bot, app, expected = WRONG[name]
-    found = "; ".join(map(str, find_token_problems(bot, app)))
-    assert expected in found
-    assert SECRET not in found
-    assert not find_token_problems(BOT, APP)
+    bot_token, app_token, expected = INVALID_TOKENS[name]
+    problems = "; ".join(map(str, find_token_problems(bot_token, app_token)))
+    assert expected in problems
+    assert SECRET not in problems
+    assert not find_token_problems(BOT_TOKEN, APP_TOKEN)

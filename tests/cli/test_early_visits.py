@@ -27,20 +27,20 @@ def events(netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> list[str
     recording = RECORDINGS / "node-1.yaml"
     hosts = f"hosts: {{web: {{address: 198.18.1.11, transport: replay, recording: {recording}}}}}\n"
     (tmp_path / "inventory" / "hosts.yaml").write_text(hosts)
-    seen: list[str] = []
+    recorded_events: list[str] = []
 
     def record(owner: type, method: str, event: str) -> None:
-        real = getattr(owner, method)
+        original = getattr(owner, method)
 
         async def call(*args: Any, **kwargs: Any) -> Any:
-            seen.append(event)
-            return await real(*args, **kwargs)
+            recorded_events.append(event)
+            return await original(*args, **kwargs)
 
         monkeypatch.setattr(owner, method, call)
 
     record(HostShell, "run", "visit")
     record(Store, "open", "store")
-    return seen
+    return recorded_events
 
 
 @pytest.mark.parametrize("playbooks", [(), ("listen-queue",)])
@@ -60,22 +60,22 @@ def test_a_failed_login_is_not_repeated(netdiag, tmp_path: Path) -> None:
     key = asyncssh.generate_private_key("ssh-ed25519")
     key.write_private_key(tmp_path / "id")
     (tmp_path / "known_hosts").write_bytes(b"* " + key.export_public_key())
-    with socketserver.TCPServer(("127.0.0.1", 0), lambda _socket, peer, _server: peers.append(peer)) as hangs_up:
-        threading.Thread(target=hangs_up.serve_forever, daemon=True).start()
-        host = f"address: 127.0.0.1, port: {hangs_up.server_address[1]}, key: {tmp_path}/id"
+    with socketserver.TCPServer(("127.0.0.1", 0), lambda _socket, peer, _server: peers.append(peer)) as closing_server:
+        threading.Thread(target=closing_server.serve_forever, daemon=True).start()
+        host = f"address: 127.0.0.1, port: {closing_server.server_address[1]}, key: {tmp_path}/id"
         (tmp_path / "inventory" / "hosts.yaml").write_text(
             f"hosts: {{web: {{{host}, known_hosts: {tmp_path}/known_hosts}}}}\n"
         )
         result = netdiag("run", "web")
-        hangs_up.shutdown()
+        closing_server.shutdown()
     assert (result.exit_code, len(peers)) == (3, 1)
 
 
 def test_on_demand_lists_the_probes_that_no_default_playbook_uses() -> None:
     catalog = probes.catalog()
-    default = select_playbooks(load_playbooks(CHECKED_OUT_PLAYBOOKS, catalog, actions.catalog()), ())
-    used = {probe.name for probe in with_dependencies(list_visit_probes(default), catalog)}
-    assert catalog.keys() - used == probes.ON_DEMAND, "update bot.probes.ON_DEMAND"
+    default_playbooks = select_playbooks(load_playbooks(CHECKED_OUT_PLAYBOOKS, catalog, actions.catalog()), ())
+    used_probes = {probe.name for probe in with_dependencies(list_visit_probes(default_playbooks), catalog)}
+    assert catalog.keys() - used_probes == probes.ON_DEMAND, "update bot.probes.ON_DEMAND"
 
 
 def test_starting_a_visit_imports_neither_the_store_nor_the_playbooks() -> None:
@@ -83,5 +83,5 @@ def test_starting_a_visit_imports_neither_the_store_nor_the_playbooks() -> None:
         "import sys, bot.cli.diagnosis.run, bot.app.early_visits; bot.probes.load_default_visit(); print(*sys.modules)"
     )
     modules = subprocess.check_output([sys.executable, "-c", code], text=True).split()
-    later = {"sqlalchemy", "structlog", "rich", "bot.app.wiring", "bot.core.playbook.playbook"}
-    assert not {*later, "bot.core.report.report"} & set(modules)
+    deferred_modules = {"sqlalchemy", "structlog", "rich", "bot.app.wiring", "bot.core.playbook.playbook"}
+    assert not {*deferred_modules, "bot.core.report.report"} & set(modules)

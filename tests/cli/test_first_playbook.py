@@ -7,7 +7,7 @@ import pytest
 from tests import phrases
 from tests.cli.conftest import Netdiag
 
-BOOK = """
+PLAYBOOK = """
 name: settings
 title: Settings
 about: Has the host the settings that it should have?
@@ -29,30 +29,30 @@ HOSTS = "hosts: {here: {address: localhost, transport: local}}\n"
 def test_each_authoring_command_suggests_the_next_step(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    books = tmp_path / "books"
+    playbook_dir = tmp_path / "books"
     hosts = tmp_path / "inventory" / "hosts.yaml"
-    cases = books / "cases" / "settings"
-    books.mkdir()
-    monkeypatch.setenv("NETDIAG_PLAYBOOKS", str(books))
-    (books / "settings.yaml").write_text(BOOK)
+    cases = playbook_dir / "cases" / "settings"
+    playbook_dir.mkdir()
+    monkeypatch.setenv("NETDIAG_PLAYBOOKS", str(playbook_dir))
+    (playbook_dir / "settings.yaml").write_text(PLAYBOOK)
 
-    done = netdiag("record", "here", "--to", cases / "here.yaml")
-    assert "write `recording: here.yaml`" in done.stderr
-    output = netdiag("playbooks", "test", books).stdout
+    result = netdiag("record", "here", "--to", cases / "here.yaml")
+    assert "write `recording: here.yaml`" in result.stderr
+    output = netdiag("playbooks", "test", playbook_dir).stdout
     assert f"settings {phrases.NO_CASE} {cases}; refer to here.yaml in a case: `recording: here.yaml`" in output
     (cases / "differs.yaml").write_text(CASE)
-    output = netdiag("playbooks", "test", books).stdout
+    output = netdiag("playbooks", "test", playbook_dir).stdout
     assert (
         "setting-wrong does not apply: it needs expect.settings in the inventory; this case does not set settings"
         in output
     )
     (cases / "differs.yaml").write_text(f"inventory: {{settings: {{net.core.somaxconn: '1'}}}}\n{CASE}")
-    assert "1 passed, 0 failed" in netdiag("playbooks", "test", books).stdout
+    assert "1 passed, 0 failed" in netdiag("playbooks", "test", playbook_dir).stdout
 
     hosts.write_text(f"{HOSTS}labels: {{role=cahce: {{expect: {{settings: {{}}}}}}}}\n")
-    done = netdiag("run", "here", "settings")
-    assert done.stdout == "· here  nothing to check for settings: it needs expect.settings in the inventory\n"
-    assert phrases.unknown_target("role=cahce") in done.stderr
+    result = netdiag("run", "here", "settings")
+    assert result.stdout == "· here  nothing to check for settings: it needs expect.settings in the inventory\n"
+    assert phrases.unknown_target("role=cahce") in result.stderr
     hosts.write_text(f"{HOSTS}expect: {{settings: {{net.core.somaxcon: '1'}}}}\n")
     output = netdiag("run", "here", "settings").stdout
     assert f'did you mean "net.core.somaxconn"? ({hosts}:2)' in output
@@ -60,5 +60,5 @@ def test_each_authoring_command_suggests_the_next_step(
 
 
 def test_unwritable_output_file_is_reported_before_the_visit(netdiag: Netdiag, tmp_path: Path) -> None:
-    done = netdiag("record", "nobody", "--to", tmp_path)
-    assert str(done.exception) == f"{tmp_path}: cannot be written (it is a directory); choose another file"
+    result = netdiag("record", "nobody", "--to", tmp_path)
+    assert str(result.exception) == f"{tmp_path}: cannot be written (it is a directory); choose another file"

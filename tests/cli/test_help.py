@@ -16,40 +16,42 @@ from bot.cli import COMMAND_PACKAGES, cli, commands
 from tests.cli.conftest import Netdiag
 
 assert commands.__all__, "importing them registers them"
-ROOT: Any = get_command(cli)
+ROOT_COMMAND: Any = get_command(cli)
 
 
-def list_commands(group: Any, above: str = "") -> Iterator[tuple[str, Any]]:
+def list_commands(group: Any, prefix: str = "") -> Iterator[tuple[str, Any]]:
     for name, command in group.commands.items():
         if hasattr(command, "commands"):
             yield from list_commands(command, f"{name} ")
         elif not command.hidden:
-            yield f"{above}{name}", command
+            yield f"{prefix}{name}", command
 
 
-@pytest.mark.parametrize(("name", "command"), [pytest.param(*item, id=item[0]) for item in list_commands(ROOT)])
+@pytest.mark.parametrize(("name", "command"), [pytest.param(*item, id=item[0]) for item in list_commands(ROOT_COMMAND)])
 def test_every_help_example_parses(name: str, command: Any) -> None:
     examples = re.findall(r"^(?: {2}|Example: )netdiag (.+)$", command.help, re.MULTILINE)
     assert examples
     for example in examples:
-        words = shlex.split(example.partition(" > ")[0])[len(name.split()) :]
+        args = shlex.split(example.partition(" > ")[0])[len(name.split()) :]
         assert example.startswith(name)
-        command.make_context(name, words)
+        command.make_context(name, args)
 
 
 def test_help_text_has_no_hard_line_breaks() -> None:
-    assert [name for name, command in list_commands(ROOT) if re.search(r"\S\n\S", command.help)] == []
+    assert [name for name, command in list_commands(ROOT_COMMAND) if re.search(r"\S\n\S", command.help)] == []
 
 
 @pytest.mark.parametrize("directory", COMMAND_PACKAGES)
 def test_the_help_lists_the_commands_of_a_folder_as_a_group(directory: str) -> None:
     files = {module.name for module in iter_modules(import_module(f"bot.cli.{directory}").__path__)}
-    listed = {name for name, command in ROOT.commands.items() if command.rich_help_panel == directory.capitalize()}
-    assert listed
-    assert listed & set(commands.__all__) <= files
+    panel_commands = {
+        name for name, command in ROOT_COMMAND.commands.items() if command.rich_help_panel == directory.capitalize()
+    }
+    assert panel_commands
+    assert panel_commands & set(commands.__all__) <= files
 
 
-def test_the_manual_says_what_each_page_is_about(netdiag: Netdiag) -> None:
+def test_manual_index_describes_each_page(netdiag: Netdiag) -> None:
     rows = [line.split(maxsplit=1) for line in netdiag("manual").stdout.splitlines()]
     assert dict(rows)["install.sh"].startswith("Installs ")
     assert [row for row in rows if len(row) < 2 or not row[1][0].isalnum()] == []
@@ -57,13 +59,13 @@ def test_the_manual_says_what_each_page_is_about(netdiag: Netdiag) -> None:
 
 @pytest.mark.parametrize("command", ["", "audit", "run", "people add", "deny"])
 def test_the_help_shows_no_python_types(netdiag: Netdiag, command: str) -> None:
-    shown = netdiag(*command.split(), "--help").stdout
-    assert "Usage" in shown
-    assert re.findall(r"<[a-z].*>", shown) == []
+    help_text = netdiag(*command.split(), "--help").stdout
+    assert "Usage" in help_text
+    assert re.findall(r"<[a-z].*>", help_text) == []
 
 
 def test_every_argument_is_described() -> None:
-    assert [name for name, command in list_commands(ROOT) if ": None" in command.help] == []
+    assert [name for name, command in list_commands(ROOT_COMMAND) if ": None" in command.help] == []
 
 
 @pytest.mark.parametrize(
@@ -75,8 +77,10 @@ def test_an_unknown_command_gets_a_suggestion(netdiag: Netdiag, typed: str, sugg
 
 @pytest.mark.parametrize("command", ["queues", "sockets"])
 def test_a_command_whose_module_moved_starts_in_a_new_process(command: str) -> None:
-    ran = subprocess.run([sys.executable, "-m", "bot", command, "--help"], capture_output=True, text=True, check=False)
-    assert ran.returncode == 0, ran.stderr
+    result = subprocess.run(
+        [sys.executable, "-m", "bot", command, "--help"], capture_output=True, text=True, check=False
+    )
+    assert result.returncode == 0, result.stderr
 
 
 @pytest.mark.parametrize(

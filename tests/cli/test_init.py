@@ -63,12 +63,12 @@ def two_servers(tmp_path: Path) -> Iterator[tuple[Sshd, Sshd]]:
     if unavailable_reason():
         pytest.skip(unavailable_reason())
     (tmp_path / ".ssh").mkdir(exist_ok=True)
-    with sshd(tmp_path / "one") as one, sshd(tmp_path / "two") as two_servers:
-        two_servers.authorize(one.key)
+    with sshd(tmp_path / "one") as first_server, sshd(tmp_path / "two") as two_servers:
+        two_servers.authorize(first_server.key)
         for name in ("id", "id.pub"):
-            (tmp_path / ".ssh" / f"id_ed25519{name[2:]}").write_bytes((one.directory / name).read_bytes())
+            (tmp_path / ".ssh" / f"id_ed25519{name[2:]}").write_bytes((first_server.directory / name).read_bytes())
         (tmp_path / ".ssh/id_ed25519").chmod(0o600)
-        yield one, two_servers
+        yield first_server, two_servers
 
 
 @pytest.fixture
@@ -79,82 +79,91 @@ def doctor_targets(monkeypatch: pytest.MonkeyPatch) -> list[str]:
     return targets
 
 
-def write_known_hosts(place: Path, *hosts: tuple[int, Path]) -> None:
-    (place / ".ssh/known_hosts").write_text("".join(f"[127.0.0.1]:{port} {public_key(key)}\n" for port, key in hosts))
+def write_known_hosts(home: Path, *hosts: tuple[int, Path]) -> None:
+    (home / ".ssh/known_hosts").write_text("".join(f"[127.0.0.1]:{port} {public_key(key)}\n" for port, key in hosts))
 
 
 def test_init_sets_up_only_hosts_with_a_confirmed_host_key(
     fresh_netdiag: Netdiag, two_servers: tuple[Sshd, Sshd], tmp_path: Path, doctor_targets: list[str]
 ) -> None:
     """One key is known, one is new, one changed, and one host is dead. Then the new one is confirmed."""
-    one, new = two_servers
-    with closed_port() as dead, sshd(tmp_path / "other") as changed:
-        write_known_hosts(tmp_path, (one.port, one.host_key), (changed.port, one.host_key))
-        hosts = [f"{CURRENT_USER}@127.0.0.1:{port}" for port in (one.port, new.port, changed.port, dead)]
-        names = ["127.0.0.1", *(f"127.0.0.1-{port}" for port in (new.port, changed.port, dead))]
-        done = fresh_netdiag(
+    first_server, new_server = two_servers
+    with closed_port() as dead_port, sshd(tmp_path / "other") as changed_key_server:
+        write_known_hosts(
+            tmp_path, (first_server.port, first_server.host_key), (changed_key_server.port, first_server.host_key)
+        )
+        hosts = [
+            f"{CURRENT_USER}@127.0.0.1:{port}"
+            for port in (first_server.port, new_server.port, changed_key_server.port, dead_port)
+        ]
+        names = ["127.0.0.1", *(f"127.0.0.1-{port}" for port in (new_server.port, changed_key_server.port, dead_port))]
+        result = fresh_netdiag(
             "init", *hosts, "--yes", "--people", "ann U0ANN, bob U0BOB, cid U0CID", "--channel", "C0OPS"
         )
-    assert done.exit_code == 3, done.output
-    assert re.search(r"1 host key as in \S+known_hosts: 127\.0\.0\.1\n", done.stdout)
-    assert re.search(rf"{re.escape(fingerprint(new.host_key))} +ED25519 +{names[1]}\n", done.stdout)
-    assert f"THE HOST KEY OF {names[2]}" in done.stdout
-    assert re.search(rf"unreachable +{names[3]}\n.*\n +→ {phrases.CHECK_SSHD}", done.stdout)
-    assert "1 host key not confirmed" in done.stderr
-    keys = Path("inventory/known_hosts")
-    assert keys.read_text() == f"[127.0.0.1]:{one.port} {public_key(one.host_key)}\n"
+    assert result.exit_code == 3, result.output
+    assert re.search(r"1 host key as in \S+known_hosts: 127\.0\.0\.1\n", result.stdout)
+    assert re.search(rf"{re.escape(fingerprint(new_server.host_key))} +ED25519 +{names[1]}\n", result.stdout)
+    assert f"THE HOST KEY OF {names[2]}" in result.stdout
+    assert re.search(rf"unreachable +{names[3]}\n.*\n +→ {phrases.CHECK_SSHD}", result.stdout)
+    assert "1 host key not confirmed" in result.stderr
+    known_hosts = Path("inventory/known_hosts")
+    assert known_hosts.read_text() == f"[127.0.0.1]:{first_server.port} {public_key(first_server.host_key)}\n"
     assert list(load_inventory(Path("inventory")).hosts) == names
     assert load_policy(Path("inventory")).people["ann"] == {"slack:U0ANN", f"terminal:{CURRENT_USER}"}
 
-    before = {file.name: file.read_text() for file in Path("inventory").iterdir() if file != keys}
+    original_files = {file.name: file.read_text() for file in Path("inventory").iterdir() if file != known_hosts}
     with (tmp_path / ".ssh/known_hosts").open("a") as file:
-        file.write(f"@revoked [127.0.0.1]:{new.port} {public_key(new.host_key)}\n")
-    assert f"{names[1]} ([127.0.0.1]:{new.port}) presented a revoked key" in fresh_netdiag(
+        file.write(f"@revoked [127.0.0.1]:{new_server.port} {public_key(new_server.host_key)}\n")
+    assert f"{names[1]} ([127.0.0.1]:{new_server.port}) presented a revoked key" in fresh_netdiag(
         "init", "--yes", "--accept-new-host-keys"
     ).stdout.replace("\n", " ")
-    assert public_key(new.host_key) not in keys.read_text()
-    write_known_hosts(tmp_path, (one.port, one.host_key))
+    assert public_key(new_server.host_key) not in known_hosts.read_text()
+    write_known_hosts(tmp_path, (first_server.port, first_server.host_key))
     doctor_targets.pop()
-    console = f"256 {fingerprint(new.host_key)} root@two (ED25519)"
-    Path("seen").write_text(f"{names[2]} {console}\n")
+    fingerprint_line = f"256 {fingerprint(new_server.host_key)} root@two (ED25519)"
+    Path("seen").write_text(f"{names[2]} {fingerprint_line}\n")
     output = fresh_netdiag("init", "--yes", "--fingerprints", "seen").stderr
     assert f"{names[1]} presented the key that seen lists for {names[2]}" in output
-    assert public_key(new.host_key) not in keys.read_text()
+    assert public_key(new_server.host_key) not in known_hosts.read_text()
     doctor_targets.pop()
-    Path("seen").write_text(f"{console}\n")
+    Path("seen").write_text(f"{fingerprint_line}\n")
     assert fresh_netdiag("init", "--yes", "--fingerprints", "seen").exit_code == 3, "others are still missing"
-    assert keys.read_text().splitlines()[1:] == [f"[127.0.0.1]:{new.port} {public_key(new.host_key)}"]
-    assert before == {file.name: file.read_text() for file in Path("inventory").iterdir() if file != keys}
+    assert known_hosts.read_text().splitlines()[1:] == [
+        f"[127.0.0.1]:{new_server.port} {public_key(new_server.host_key)}"
+    ]
+    assert original_files == {
+        file.name: file.read_text() for file in Path("inventory").iterdir() if file != known_hosts
+    }
     assert doctor_targets == [names[0], ",".join(names[:2])]
-    (read,) = json.loads(fresh_netdiag("inventory", "check", names[1], "--format", "json").stdout)
-    assert read["host_key"] == fingerprint(new.host_key)
+    (check_result,) = json.loads(fresh_netdiag("inventory", "check", names[1], "--format", "json").stdout)
+    assert check_result["host_key"] == fingerprint(new_server.host_key)
 
 
-A = f"SHA256:{'a' * 43}"
-B = f"SHA256:{'b' * 43}"
+FINGERPRINT_A = f"SHA256:{'a' * 43}"
+FINGERPRINT_B = f"SHA256:{'b' * 43}"
 
 
 @pytest.mark.parametrize(
     ("line", "host"),
     [
-        (A, ""),
-        (f"256 {A} root@web-1 (ED25519)", ""),
-        (f"ED25519 key fingerprint is {A}.", ""),
-        (f"web-1 {A}", "web-1"),
-        (f"web-1: 256 {A} root@web-1 (ED25519)", "web-1"),
-        (f"  [10.0.0.1]:2222\t{A}", "[10.0.0.1]:2222"),
-        (f"10 256 {A}", "10"),
-        (f"2001:db8::1 {A}\r", "2001:db8::1"),
-        (f"\ufeffweb-1 {A}", "web-1"),
-        (f"ec2: 256 {A} root@ip-10-0-0-1 (ED25519)", ""),
+        (FINGERPRINT_A, ""),
+        (f"256 {FINGERPRINT_A} root@web-1 (ED25519)", ""),
+        (f"ED25519 key fingerprint is {FINGERPRINT_A}.", ""),
+        (f"web-1 {FINGERPRINT_A}", "web-1"),
+        (f"web-1: 256 {FINGERPRINT_A} root@web-1 (ED25519)", "web-1"),
+        (f"  [10.0.0.1]:2222\t{FINGERPRINT_A}", "[10.0.0.1]:2222"),
+        (f"10 256 {FINGERPRINT_A}", "10"),
+        (f"2001:db8::1 {FINGERPRINT_A}\r", "2001:db8::1"),
+        (f"\ufeffweb-1 {FINGERPRINT_A}", "web-1"),
+        (f"ec2: 256 {FINGERPRINT_A} root@ip-10-0-0-1 (ED25519)", ""),
     ],
 )
-def test_a_fingerprint_after_the_name_of_a_host_is_for_that_host_alone(tmp_path: Path, line: str, host: str) -> None:
-    (tmp_path / "seen").write_text(f"{line}\nweb-2 {B}\n")
-    seen = read_fingerprints(tmp_path / "seen")
-    assert seen.confirm((host or "any",), A)
-    assert seen.confirm(("web-2",), A) == (not host)
-    assert not seen.confirm((host or "any",), B)
+def test_fingerprint_after_a_host_name_applies_only_to_that_host(tmp_path: Path, line: str, host: str) -> None:
+    (tmp_path / "seen").write_text(f"{line}\nweb-2 {FINGERPRINT_B}\n")
+    fingerprints = read_fingerprints(tmp_path / "seen")
+    assert fingerprints.confirm((host or "any",), FINGERPRINT_A)
+    assert fingerprints.confirm(("web-2",), FINGERPRINT_A) == (not host)
+    assert not fingerprints.confirm((host or "any",), FINGERPRINT_B)
 
 
 def test_host_behind_a_jump_host_is_checked_once_both_keys_are_confirmed(
@@ -171,8 +180,8 @@ hosts:
     answers = ["", "none", "gate", "yes"]
     monkeypatch.setattr(terminal, "is_interactive", lambda: True)
     monkeypatch.setattr(terminal, "prompt", lambda _: answers.pop(0))
-    done = fresh_netdiag("init")
-    assert (answers, doctor_targets) == ([], ["all"]), done.output
+    result = fresh_netdiag("init")
+    assert (answers, doctor_targets) == ([], ["all"]), result.output
     keys = Path("inventory/known_hosts").read_text()
     assert public_key(jump_server.host_key) in keys
     assert public_key(inner.host_key) in keys
@@ -180,8 +189,8 @@ hosts:
 
 def test_non_interactive_init_names_the_missing_option(fresh_netdiag: Netdiag) -> None:
     with closed_port() as port:
-        for words, option in ((["init"], "netdiag init web-1"), (["init", f"127.0.0.1:{port}"], "--user LOGIN")):
-            assert option in str(fresh_netdiag(*words).exception)
+        for args, option in ((["init"], "netdiag init web-1"), (["init", f"127.0.0.1:{port}"], "--user LOGIN")):
+            assert option in str(fresh_netdiag(*args).exception)
     assert not list(Path().iterdir())
 
 
@@ -197,10 +206,10 @@ def test_init_suggests_ssh_keygen_if_there_is_no_key(fresh_netdiag: Netdiag) -> 
 def test_init_does_not_copy_or_edit_an_ansible_inventory(fresh_netdiag: Netdiag) -> None:
     Path("ansible.cfg").write_text("[defaults]\ninventory = production\n")
     Path("production").write_text("here ansible_connection=local\n")
-    done = fresh_netdiag("init", "--yes")
+    result = fresh_netdiag("init", "--yes")
     assert {str(path) for path in Path().rglob("*") if path.is_file()} == {
         "ansible.cfg", "production", "netdiag.toml", "netdiag/policy.yaml", "netdiag/sweeps.yaml"
-    }, done.output  # fmt: skip
+    }, result.output  # fmt: skip
     assert CURRENT_USER in fresh_netdiag("people", "list").stdout, "other commands find the files"
     assert "does not edit Ansible inventories" in str(fresh_netdiag("init", "localhost", "--yes").exception)
 
@@ -234,22 +243,24 @@ def test_init_refuses_the_shipped_example_inventory() -> None:
 def test_generated_policy_has_a_reachable_quorum_for_any_team_size(size: int) -> None:
     people = [InitialUser(name, (f"U0{name.upper()}",)) for name in ("ann", "bob", "cid")[:size]]
     policy = read_policy(write_policy(people).encode(), "policy.yaml", "1")
-    others = size - 1 or 1
-    assert all(rule.approve is not None and rule.approve.quorum <= others for rule in policy.rules)
+    max_quorum = size - 1 or 1
+    assert all(rule.approve is not None and rule.approve.quorum <= max_quorum for rule in policy.rules)
     assert (policy.self_approval is None) == (size > 1)
     assert policy.resume_quorum <= size
-    high = {rule.actions: rule.approve.quorum for rule in policy.rules if rule.approve and Risk.HIGH in rule.risks}
-    assert high == {("service.reload", "service.restart"): 1, (): 1 + (size > 2)}
+    high_risk_quorums = {
+        rule.actions: rule.approve.quorum for rule in policy.rules if rule.approve and Risk.HIGH in rule.risks
+    }
+    assert high_risk_quorums == {("service.reload", "service.restart"): 1, (): 1 + (size > 2)}
 
 
 def test_generated_files_are_valid_and_match_the_examples(tmp_path: Path) -> None:
     hosts = write_hosts({"web-1": {}, "db": {"address": "fd00::1", "port": 2222}}, "netdiag")
-    written = {
+    generated_files = {
         "hosts.yaml": hosts,
         "policy.yaml": write_policy([InitialUser("no", terminal="no")]),
         "sweeps.yaml": write_sweeps("no", "C0OPS"),
     }
-    for name, text in written.items():
+    for name, text in generated_files.items():
         (tmp_path / name).write_text(text)
         example = " ".join((ROOT / "inventory" / name).read_text().replace("#", "").split())
         for comment in re.findall(r"\S {2,}# (.*)", text):
@@ -281,8 +292,8 @@ def test_invalid_host_is_rejected(text: str) -> None:
 
 
 def test_users_are_parsed_with_slack_ids_and_the_first_gets_the_local_login() -> None:
-    found = parse_people("@alice U024BE7LH, bob U061F7AUR W0BOB dave", "al")
-    output = [(person.name, person.slack, person.terminal) for person in found]
+    people = parse_people("@alice U024BE7LH, bob U061F7AUR W0BOB dave", "al")
+    output = [(person.name, person.slack, person.terminal) for person in people]
     assert output == [("alice", ("U024BE7LH",), "al"), ("bob", ("U061F7AUR", "W0BOB"), ""), ("dave", (), "dave")]
     for text in ("U024BE7LH alice", "alice, alice", "a/b"):
         with pytest.raises(RequestError):
@@ -299,16 +310,16 @@ def test_the_gate_is_the_default_answer_and_its_installer_the_next_step(
     write_known_hosts(tmp_path, (two_servers[0].port, two_servers[0].host_key))
     monkeypatch.setattr(terminal, "is_interactive", lambda: True)
     monkeypatch.setattr(terminal, "prompt", lambda _: "")
-    done = fresh_netdiag("init", f"127.0.0.1:{two_servers[0].port}")
+    result = fresh_netdiag("init", f"127.0.0.1:{two_servers[0].port}")
     (host,) = load_inventory(Path("inventory")).hosts.values()
-    assert (host.user, host.gate, done.exit_code, doctor_targets) == ("netdiag", True, 3, [])
-    assert "netdiag gate script" in done.stdout.partition("Next step")[2]
-    assert "✖" not in done.output
+    assert (host.user, host.gate, result.exit_code, doctor_targets) == ("netdiag", True, 3, [])
+    assert "netdiag gate script" in result.stdout.partition("Next step")[2]
+    assert "✖" not in result.output
     installer = fresh_netdiag("gate", "script").stdout
     key = tmp_path / ".ssh/id_netdiag"
     assert (host.key, key.stat().st_mode & 0o777) == (str(key), 0o600)
-    derived = subprocess.check_output(["ssh-keygen", "-y", "-f", key], text=True).strip()
-    assert f'restrict,command="sudo -n /usr/libexec/netdiag/gate" {derived}' in installer
+    derived_public_key = subprocess.check_output(["ssh-keygen", "-y", "-f", key], text=True).strip()
+    assert f'restrict,command="sudo -n /usr/libexec/netdiag/gate" {derived_public_key}' in installer
     assert public_key(two_servers[0].key) not in installer
     assert installer == fresh_netdiag("gate", "script", "--key", f"{key}.pub").stdout
 
@@ -324,15 +335,19 @@ def test_a_new_gate_host_gets_a_dedicated_key_and_the_others_keep_theirs(
     Path("inventory").mkdir()
     with closed_port() as port:
         Path("inventory/hosts.yaml").write_text(f"defaults: {{port: {port}}}\nhosts:\n  127.0.0.2: {old}\n")
-        (before,) = load_inventory(Path("inventory")).hosts.values()
+        (original_host,) = load_inventory(Path("inventory")).hosts.values()
         fresh_netdiag("init", "127.0.0.1", "--gate", "--yes")
         first = fresh_netdiag("gate", "script")
         fresh_netdiag("init", "--gate", "--yes")
-    kept, new = load_inventory(Path("inventory")).hosts.values()
-    assert (kept.key, kept.gate, Path(str(new.key)).name) == (before.key, before.gate, name)
+    existing_host, new_host = load_inventory(Path("inventory")).hosts.values()
+    assert (existing_host.key, existing_host.gate, Path(str(new_host.key)).name) == (
+        original_host.key,
+        original_host.gate,
+        name,
+    )
     assert fresh_netdiag("gate", "script").stdout == first.stdout
-    own = Path("~/.ssh/id_ed25519.pub").expanduser().read_text().split()[1]
-    assert (own in first.stdout) == ("looks like your own key" in first.stderr) == ("id_ed25519" in old)
+    personal_key = Path("~/.ssh/id_ed25519.pub").expanduser().read_text().split()[1]
+    assert (personal_key in first.stdout) == ("looks like your own key" in first.stderr) == ("id_ed25519" in old)
 
 
 @pytest.mark.parametrize(

@@ -22,8 +22,8 @@ def bare_netdiag(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netdi
 
 
 def test_localhost_is_diagnosed_without_any_file(bare_netdiag: Netdiag) -> None:
-    done = bare_netdiag("run", "localhost", "clock", "--window", "0.2", "--format", "json")
-    (host,) = json.loads(done.stdout)["hosts"]
+    result = bare_netdiag("run", "localhost", "clock", "--window", "0.2", "--format", "json")
+    (host,) = json.loads(result.stdout)["hosts"]
     assert (host["host"], host["failure"]) == ("localhost", None)
     assert not os.listdir()
 
@@ -31,16 +31,16 @@ def test_localhost_is_diagnosed_without_any_file(bare_netdiag: Netdiag) -> None:
 def test_host_alias_is_resolved_from_ssh_config(bare_netdiag: Netdiag, tmp_path: Path) -> None:
     (tmp_path / ".ssh").mkdir()
     (tmp_path / ".ssh/config").write_text("Host shop\n  HostName 127.0.0.1\n  Port 9\n  User ann\n")
-    done = bare_netdiag("inventory", "show", "shop", "--format", "json")
+    result = bare_netdiag("inventory", "show", "shop", "--format", "json")
     assert {"127.0.0.1", "9", "ann"} <= set(
-        json.dumps(json.loads(done.stdout)).replace('"', " ").replace(",", " ").split()
+        json.dumps(json.loads(result.stdout)).replace('"', " ").replace(",", " ").split()
     )
 
 
 def test_missing_inventory_is_reported_with_advice(bare_netdiag: Netdiag) -> None:
-    for words in (("run", "all"), ("inventory", "list")):
-        done = bare_netdiag(*words)
-        assert "/inventory: no such file or directory; change to the directory where you ran" in str(done.exception)
+    for args in (("run", "all"), ("inventory", "list")):
+        result = bare_netdiag(*args)
+        assert "/inventory: no such file or directory; change to the directory where you ran" in str(result.exception)
 
 
 def test_invalid_inventory_directory_does_not_block_ad_hoc_hosts(bare_netdiag: Netdiag) -> None:
@@ -54,10 +54,10 @@ def test_an_ansible_project_is_used_as_it_is(bare_netdiag: Netdiag) -> None:
     Path("ansible.cfg").write_text("[defaults]\ninventory = production, more\nremote_user = ops\n")
     Path("production").write_text("[web]\nweb1\nsw1 ansible_connection=network_cli\n")
     Path("more").write_text("db1 ansible_user=root\n")
-    done = bare_netdiag("inventory", "list", "--format", "json")
-    assert [(host["name"], host["user"]) for host in json.loads(done.stdout)] == [("web1", "ops"), ("db1", "root")]
-    assert "parsed by netdiag: " in done.stderr
-    assert f"production:3: sw1 was skipped: {phrases.NOT_LINUX}" in done.stderr
+    result = bare_netdiag("inventory", "list", "--format", "json")
+    assert [(host["name"], host["user"]) for host in json.loads(result.stdout)] == [("web1", "ops"), ("db1", "root")]
+    assert "parsed by netdiag: " in result.stderr
+    assert f"production:3: sw1 was skipped: {phrases.NOT_LINUX}" in result.stderr
 
 
 def test_config_directory_can_be_separate_from_the_inventory(bare_netdiag: Netdiag) -> None:
@@ -66,16 +66,16 @@ def test_config_directory_can_be_separate_from_the_inventory(bare_netdiag: Netdi
     Path("own").mkdir()
     Path("own/known_hosts").write_text("")
     Path("own/sweeps.yaml").write_text("sweeps: {nightly: {every: 1h, target: db1}}\n")
-    for words in (("--config", "own"), ()):
-        done = bare_netdiag("sweep", "-i", "hosts", "-i", "more.yaml", *words)
-        assert ("nightly" in done.stdout) == bool(words)
-    done = bare_netdiag(
+    for args in (("--config", "own"), ()):
+        result = bare_netdiag("sweep", "-i", "hosts", "-i", "more.yaml", *args)
+        assert ("nightly" in result.stdout) == bool(args)
+    result = bare_netdiag(
         "inventory", "list", "db1", "-i", "hosts", "-i", "more.yaml", "--config", "own", "--format", "json"
     )
-    assert json.loads(done.stdout)[0]["known_hosts"] == str(Path("own/known_hosts").absolute())
+    assert json.loads(result.stdout)[0]["known_hosts"] == str(Path("own/known_hosts").absolute())
 
 
-OWN = """\
+CUSTOM_PLAYBOOK = """\
 name: workers
 title: Workers
 about: Do enough workers run?
@@ -102,7 +102,7 @@ def test_playbook_can_read_inventory_labels_and_expectations(
     hosts = tmp_path / "inventory" / "hosts.yaml"
     hosts.write_text(f"hosts:\n  here: {{transport: local, labels: {{role: web}}}}\nexpect: {{{expect}}}\n")
     (tmp_path / "own").mkdir()
-    (tmp_path / "own" / "workers.yaml").write_text(OWN)
-    shown = netdiag("run", "here", "--window", "0.2", "--playbooks", tmp_path / "own")
-    assert expected in " ".join(shown.output.split())
-    assert shown.exit_code == status
+    (tmp_path / "own" / "workers.yaml").write_text(CUSTOM_PLAYBOOK)
+    result = netdiag("run", "here", "--window", "0.2", "--playbooks", tmp_path / "own")
+    assert expected in " ".join(result.output.split())
+    assert result.exit_code == status

@@ -12,19 +12,19 @@ from tests import phrases
 from tests.cli.conftest import Netdiag
 from tests.fakes.permissions import make_world_readable
 
-NEEDY = [
+STORE_COMMANDS = [
     "backup b.tar", "changes list", "changes show c0ffee", "approve c0ffee", "deny c0ffee --reason x", "revert c0ffee",
     "audit list", "audit export", "audit verify", "history here", "timeline here", "learn", "halt --reason x", "resume",
     "silence list", "silence add all --for 2h --reason x", "silence end s1",
 ]  # fmt: skip
 
 
-@pytest.mark.parametrize("words", NEEDY)
+@pytest.mark.parametrize("words", STORE_COMMANDS)
 def test_command_that_needs_a_store_does_not_create_one(netdiag: Netdiag, tmp_path: Path, words: str) -> None:
-    done = netdiag(*words.split())
-    assert isinstance(done.exception, NoStore)
-    assert str(done.exception).startswith(f"{tmp_path / 'state'}: {phrases.STORE_MISSING}")
-    assert done.stdout == ""
+    result = netdiag(*words.split())
+    assert isinstance(result.exception, NoStore)
+    assert str(result.exception).startswith(f"{tmp_path / 'state'}: {phrases.STORE_MISSING}")
+    assert result.stdout == ""
     assert not (tmp_path / "state").exists()
 
 
@@ -33,7 +33,7 @@ def test_halt_creates_a_store_only_where_asked_and_if_there_is_no_other(
 ) -> None:
     new = tmp_path / "new"
     typo = tmp_path / "typo"
-    monkeypatch.setattr(find, "PROCESSES", tmp_path)
+    monkeypatch.setattr(find, "PROC_DIRECTORY", tmp_path)
     monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (new,))
     assert "NOT halted" in netdiag("halt", "--reason", "before the first start", "--state", str(new)).stderr
     assert find.has_store(new)
@@ -41,26 +41,26 @@ def test_halt_creates_a_store_only_where_asked_and_if_there_is_no_other(
     assert not typo.exists()
 
 
-def test_the_message_says_where_a_store_is(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_missing_store_message_points_to_an_existing_store(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A running bot has it open, or it is in a usual place, or in another database."""
-    usual, busy, asked = (tmp_path / name for name in ("usual", "busy", "asked"))
-    for place in (usual, busy):
-        place.mkdir()
-        (place / "netdiag.db").write_text("x")
+    default_dir, in_use_dir, requested_dir = (tmp_path / name for name in ("usual", "busy", "asked"))
+    for directory in (default_dir, in_use_dir):
+        directory.mkdir()
+        (directory / "netdiag.db").write_text("x")
     for number, name in (("7", "netdiag"), ("8", "sqlite3")):
         (tmp_path / "proc" / number / "fd").mkdir(parents=True)
         (tmp_path / "proc" / number / "comm").write_text(f"{name}\n")
-    (tmp_path / "proc" / "7" / "fd" / "9").symlink_to(busy / "netdiag.db")
-    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (asked, usual))
-    monkeypatch.setattr(find, "PROCESSES", tmp_path / "proc")
-    assert f"but there is one in {busy}: add --state {busy}" in find.explain_missing_store(asked)
-    monkeypatch.setattr(find, "PROCESSES", tmp_path)
-    assert f"but there is one in {usual}: add --state {usual}" in find.explain_missing_store(asked)
+    (tmp_path / "proc" / "7" / "fd" / "9").symlink_to(in_use_dir / "netdiag.db")
+    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (requested_dir, default_dir))
+    monkeypatch.setattr(find, "PROC_DIRECTORY", tmp_path / "proc")
+    assert f"but there is one in {in_use_dir}: add --state {in_use_dir}" in find.explain_missing_store(requested_dir)
+    monkeypatch.setattr(find, "PROC_DIRECTORY", tmp_path)
+    assert f"but there is one in {default_dir}: add --state {default_dir}" in find.explain_missing_store(requested_dir)
     monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", ())
-    assert "pass --state or set NETDIAG_STATE" in find.explain_missing_store(asked)
-    asked.mkdir()
-    (asked / "heads.log").touch()
-    assert "the store is in another database, so set NETDIAG_STORE" in find.explain_missing_store(asked)
+    assert "pass --state or set NETDIAG_STATE" in find.explain_missing_store(requested_dir)
+    requested_dir.mkdir()
+    (requested_dir / "heads.log").touch()
+    assert "the store is in another database, so set NETDIAG_STORE" in find.explain_missing_store(requested_dir)
 
 
 @pytest.mark.usefixtures("initialized_state")
@@ -69,19 +69,19 @@ def test_unused_default_store_is_rejected_if_another_store_exists(
 ) -> None:
     """An earlier netdiag left one in the home directory of whoever looked for changes there."""
     home = tmp_path / "home" / "netdiag"
-    usual = tmp_path / "usual"
+    default_dir = tmp_path / "usual"
     home.parent.mkdir()
     (tmp_path / "state").rename(home)
     monkeypatch.setenv("XDG_STATE_HOME", str(home.parent))
     monkeypatch.delenv("NETDIAG_STATE")
-    monkeypatch.setattr(find, "PROCESSES", tmp_path)
-    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (usual,))
+    monkeypatch.setattr(find, "PROC_DIRECTORY", tmp_path)
+    monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", (default_dir,))
     assert netdiag("changes", "list").exit_code == 0  # there is no other
-    usual.mkdir()
-    (usual / "netdiag.db").write_text("x")
-    for words in (("changes", "list"), ("audit", "verify"), ("backup", "b.tar")):
-        assert f"the store in this directory has never been used, but there is one in {usual}" in str(
-            netdiag(*words).exception
+    default_dir.mkdir()
+    (default_dir / "netdiag.db").write_text("x")
+    for args in (("changes", "list"), ("audit", "verify"), ("backup", "b.tar")):
+        assert f"the store in this directory has never been used, but there is one in {default_dir}" in str(
+            netdiag(*args).exception
         )
     assert netdiag("changes", "list", "--state", str(home)).exit_code == 0
 

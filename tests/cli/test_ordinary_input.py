@@ -26,9 +26,9 @@ def test_settings_may_have_a_byte_order_mark_capitals_and_a_tilde(encoding: str,
 @pytest.mark.parametrize("line", ['log_level = "loud"', "state = 5", "playbooks = [1]", 'alerts_token = "secret"'])
 def test_an_invalid_setting_is_reported_with_file_and_line(line: str, tmp_path: Path) -> None:
     (tmp_path / "netdiag.toml").write_text(f"# settings\n{line}\n")
-    with pytest.raises(ConfigError, match=rf"netdiag\.toml:2: setting {line.partition(' ')[0]}: ") as refused:
+    with pytest.raises(ConfigError, match=rf"netdiag\.toml:2: setting {line.partition(' ')[0]}: ") as raised:
         load_settings({"config": tmp_path}, {})
-    assert "secret" not in str(refused.value)
+    assert "secret" not in str(raised.value)
 
 
 def test_ports_and_booleans_may_be_quoted(tmp_path: Path) -> None:
@@ -43,14 +43,18 @@ def test_an_exported_inventory_may_have_an_upper_case_suffix_and_a_float_port(tm
 
 
 def test_json_numbers_and_booleans_are_accepted_as_parameters() -> None:
-    asked: Any = parse_arguments(OPERATIONS["diagnose"], {"target": "all", "params": {"port": 80, "a": 0.5, "b": True}})
-    assert asked.params == {"port": "80", "a": "0.5", "b": "true"}
-    given = {"key": "net.core.somaxconn", "value": 5000.0, "persist": True}
-    asked = parse_arguments(OPERATIONS["propose"], {"host": "a", "action": "sysctl.set", "reason": "x", "with": given})
-    action, typed = parse_change_request(
-        catalog(), DirectChangeRequest(asked.host, asked.action, asked.with_, asked.reason)
+    request: Any = parse_arguments(
+        OPERATIONS["diagnose"], {"target": "all", "params": {"port": 80, "a": 0.5, "b": True}}
     )
-    params = action.params.model_validate(typed)
+    assert request.params == {"port": "80", "a": "0.5", "b": "true"}
+    raw_params = {"key": "net.core.somaxconn", "value": 5000.0, "persist": True}
+    request = parse_arguments(
+        OPERATIONS["propose"], {"host": "a", "action": "sysctl.set", "reason": "x", "with": raw_params}
+    )
+    action, typed_params = parse_change_request(
+        catalog(), DirectChangeRequest(request.host, request.action, request.with_, request.reason)
+    )
+    params = action.params.model_validate(typed_params)
     assert (params.value, params.persist) == ("5000", True)
 
 

@@ -39,5 +39,5 @@ def test_a_shell_completes_probes() -> None:
 
 
 def test_both_schemas_are_printed(netdiag: Netdiag) -> None:
-    titles = [json.loads(netdiag("playbooks", "schema", *more).stdout)["title"] for more in ((), ("--cases",))]
+    titles = [json.loads(netdiag("playbooks", "schema", *options).stdout)["title"] for options in ((), ("--cases",))]
     assert titles == ["netdiag playbook", "netdiag test case"]

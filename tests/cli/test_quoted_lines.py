@@ -15,7 +15,7 @@ from netdiag_demo.fleet.replay import RECORDINGS
 from tests.cli.conftest import Netdiag
 
 MESSAGE = "connect ... refused (10.0.0.2:80)"
-QUOTING = (
+PROBE_LINES = (
     f"quoted-line /var/log/a.log {MESSAGE}\tconnect to 10.0.0.2:80 refused, key=s3cret",
     f"erring /var/log/a.log 9 {MESSAGE}",
     f"erring /var/log/b.log 9 {MESSAGE}",
@@ -24,30 +24,30 @@ QUOTING = (
 
 def set_output(directory: Path, *lines: str) -> None:
     """Make `web` a host whose `failing_flows` probe also prints these lines."""
-    head = "      read 1\n"
+    marker = "      read 1\n"
     before, title, rest = (RECORDINGS / "node-1.yaml").read_text().partition("\n  failing_flows:\n")
-    rest = rest.replace(head, head + "".join(f"      {line}\n" for line in lines), 1)
+    rest = rest.replace(marker, marker + "".join(f"      {line}\n" for line in lines), 1)
     (directory / "web.yaml").write_text(before + title + rest)
     hosts = f"hosts: {{web: {{address: 198.18.1.11, transport: replay, recording: {directory / 'web.yaml'}}}}}\n"
     (directory / "inventory/hosts.yaml").write_text(hosts)
 
 
 def test_the_terminal_shows_the_line_with_its_finding_and_nothing_stores_it(netdiag: Netdiag, tmp_path: Path) -> None:
-    set_output(tmp_path, *QUOTING)
+    set_output(tmp_path, *PROBE_LINES)
     assert "key=s3cret" in netdiag("run", "web", "traffic").stdout
     findings = json.loads(netdiag("run", "web", "traffic", "--format", "json").stdout)["hosts"][0]["findings"]
     assert {finding["scope"]["log"]: finding["evidence"].get("quoted_lines") for finding in findings} == {
         "/var/log/a.log": ["connect to 10.0.0.2:80 refused, key=s3cret"],
         "/var/log/b.log": None,
     }
-    stored = b"".join(path.read_bytes() for path in (tmp_path / "state").rglob("*") if path.is_file())
-    assert MESSAGE.encode() in stored
-    assert b"s3cret" not in stored
+    stored_bytes = b"".join(path.read_bytes() for path in (tmp_path / "state").rglob("*") if path.is_file())
+    assert MESSAGE.encode() in stored_bytes
+    assert b"s3cret" not in stored_bytes
 
 
 @pytest.mark.parametrize("options", [(), ("--raw",)])
 def test_a_recording_does_not_have_the_line(netdiag: Netdiag, tmp_path: Path, options: tuple[str, ...]) -> None:
-    set_output(tmp_path, *QUOTING)
+    set_output(tmp_path, *PROBE_LINES)
     recording = netdiag("record", "web", "traffic", *options).stdout
     assert "erring /var/log/a.log" in recording
     assert "s3cret" not in recording
@@ -62,7 +62,7 @@ def test_the_report_for_another_front_end_does_not_have_the_line(tmp_path: Path,
                 RunRequest(Actor(kind, "a"), "web", ("traffic",)), lambda _progress: None
             )
 
-    set_output(tmp_path, *QUOTING)
+    set_output(tmp_path, *PROBE_LINES)
     report = repr(asyncio.run(diagnose()))
     assert MESSAGE in report
     assert "s3cret" not in report

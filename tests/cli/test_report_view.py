@@ -25,9 +25,9 @@ from tests.adapters.slack.fake_slack import host, make_faulty_host, make_finding
 from tests.fakes.hostile_text import HOSTILE_TEXTS
 
 
-def render_text(made: Report, *, crop: bool = True, whole: bool = False) -> str:
+def render_text(report: Report, *, crop: bool = True, verbose: bool = False) -> str:
     out = StringIO()
-    PlainConsole(file=out, width=120, highlight=False).print(verdict.render_report(made, verbose=whole), crop=crop)
+    PlainConsole(file=out, width=120, highlight=False).print(verdict.render_report(report, verbose=verbose), crop=crop)
     return out.getvalue()
 
 
@@ -41,25 +41,25 @@ def make_proposal(for_: Finding, **fields: object) -> Proposal:
     return Proposal.model_validate(values | fields)
 
 
-TWENTY = tuple(f"book-{n}" for n in range(20))
-SIXTY = tuple(f"check-{n}" for n in range(60))
+PLAYBOOK_NAMES = tuple(f"book-{n}" for n in range(20))
+CHECK_IDS = tuple(f"check-{n}" for n in range(60))
 
 
 def test_healthy_host_is_summarized_and_the_full_view_lists_playbooks() -> None:
-    made = make_report(host(healthy=SIXTY), playbooks=TWENTY)
-    line, covered, offer = render_text(made).splitlines()
-    assert covered == "  No problems now; there is no earlier check."
+    report = make_report(host(healthy=CHECK_IDS), playbooks=PLAYBOOK_NAMES)
+    line, coverage_line, offer = render_text(report).splitlines()
+    assert coverage_line == "  No problems now; there is no earlier check."
     assert offer.endswith("netdiag diagnose node-3 --for 2m")
     assert line.split() == ["✔", "ok", "node-3", "60", "checks,", "all", "passed,", "1.9", "s"]
-    assert render_text(made, whole=True).splitlines()[1].strip().startswith("checked: book-0, book-1")
+    assert render_text(report, verbose=True).splitlines()[1].strip().startswith("checked: book-0, book-1")
 
 
 def test_disabled_tuned_and_overridden_checks_are_listed() -> None:
     tuned = {"vrrp-moved": "off", "conntrack-full": "info", "conntrack.filled": 0.95}
-    made = make_report(host(healthy=SIXTY)).model_copy(
+    report = make_report(host(healthy=CHECK_IDS)).model_copy(
         update={"tuned": tuned, "replaced": {"dns": "playbooks/dns.yaml"}}
     )
-    assert render_text(made).splitlines()[2:-1] == [
+    assert render_text(report).splitlines()[2:-1] == [
         f"· {phrases.SWITCHED_OFF}: vrrp-moved",
         "· tuned: conntrack-full info, conntrack.filled 0.95",
         "· overridden by your playbooks: dns",
@@ -67,8 +67,8 @@ def test_disabled_tuned_and_overridden_checks_are_listed() -> None:
 
 
 def test_healthy_fleet_fits_in_a_few_lines() -> None:
-    made = make_report(*(host(f"node-{n}", healthy=SIXTY) for n in range(14)), playbooks=TWENTY)
-    output = render_text(made)
+    report = make_report(*(host(f"node-{n}", healthy=CHECK_IDS) for n in range(14)), playbooks=PLAYBOOK_NAMES)
+    output = render_text(report)
     assert "✔ ok  14 hosts: node-0" in output
     assert len(output.splitlines()) <= 7
 
@@ -79,14 +79,16 @@ def make_three_cause_host() -> HostReport:
         make_finding(name, fingerprint=name, harm=name, summary=f"cause {name}", severity=severity)
         for name, severity in zip(names, (Severity.WARNING, Severity.CRITICAL, Severity.WARNING), strict=True)
     ]
-    folded = [
+    symptoms = [
         make_finding(f"s{n}", fingerprint=f"s{n}", explained_by=names[n % 3], summary=f"sym{n}") for n in range(6)
     ]
-    return host(status=Status.CRITICAL, findings=(*folded, *roots), healthy=SIXTY, proposals=(make_proposal(roots[1]),))
+    return host(
+        status=Status.CRITICAL, findings=(*symptoms, *roots), healthy=CHECK_IDS, proposals=(make_proposal(roots[1]),)
+    )
 
 
 def test_causes_are_listed_by_severity_before_any_detail() -> None:
-    lines = render_text(make_report(make_three_cause_host(), playbooks=TWENTY)).splitlines()
+    lines = render_text(make_report(make_three_cause_host(), playbooks=PLAYBOOK_NAMES)).splitlines()
     assert "✖ critical" in lines[0]
     assert "3 causes, 6 symptoms explained, 1 fix proposed" in lines[0]
     assert [line.split()[1] for line in lines[1:4]] == ["close-wait-leak", "accept-queue-overflow", "vrrp-flapping"]
@@ -99,9 +101,9 @@ def test_symptoms_are_folded_under_the_cause_that_explains_them() -> None:
     assert "sym1" not in output
 
 
-def test_evidence_is_compact_and_what_is_empty_is_left_out() -> None:
-    made = make_finding(evidence={"recv_q": 129, "rate": 41.26, "pod": "", "names": ["a", "b"], "none": None})
-    output = render_text(make_report(host(status=Status.CRITICAL, findings=(made,))))
+def test_evidence_is_compact_and_omits_empty_values() -> None:
+    finding = make_finding(evidence={"recv_q": 129, "rate": 41.26, "pod": "", "names": ["a", "b"], "none": None})
+    output = render_text(make_report(host(status=Status.CRITICAL, findings=(finding,))))
     assert "recv_q: 129 · rate: 41.3 · names: a, b" in [line.strip() for line in output.splitlines()]
 
 
@@ -116,14 +118,14 @@ COMMAND = "nsenter -t 4711 -n ss -tnp" + " | sort" * 20
 
 
 def test_finding_shows_impact_cause_steps_and_evidence_in_order() -> None:
-    made = make_finding(
+    finding = make_finding(
         harm="shop drops about 500 connections a second",
         short="The accept queue on :80 is full (128/128).",
         evidence={"pids": [4711], "waiting": 1, "other": 3, "alive": False, "filled": 0.934, "lost": 27461.25},
         units=UNITS,
         by_hand=(ManualStep(say="See " + "what it waits for " * 6, run=COMMAND), ManualStep(say="Ask", on="gw-2")),
     )
-    lines = render_text(make_report(host(status=Status.CRITICAL, findings=(made,))), crop=False).splitlines()
+    lines = render_text(make_report(host(status=Status.CRITICAL, findings=(finding,))), crop=False).splitlines()
     assert lines[1].strip() == "✖ shop drops about 500 connections a second  accept-queue-overflow"
     assert lines[2].strip() == "The accept queue on :80 is full (128/128)."
     output = " ".join(" ".join(lines).split())
@@ -138,11 +140,11 @@ def test_finding_shows_impact_cause_steps_and_evidence_in_order() -> None:
 
 def test_fix_shows_its_risk_and_limitations_before_its_command() -> None:
     output = render_text(make_report(make_three_cause_host()))
-    places = [
-        output.index(words)
-        for words in ("high risk: drops", "cannot be rolled back", "does not fix: the leak", "$ systemctl")
+    positions = [
+        output.index(phrase)
+        for phrase in ("high risk: drops", "cannot be rolled back", "does not fix: the leak", "$ systemctl")
     ]
-    assert places == sorted(places)
+    assert positions == sorted(positions)
 
 
 def test_fix_shared_by_two_findings_is_referenced_by_the_second() -> None:
@@ -167,9 +169,9 @@ def test_the_same_cause_on_many_hosts_is_one_line() -> None:
 
 def test_undecided_checks_are_grouped_under_their_shared_reason() -> None:
     undecided = tuple(UndecidedFinding(id=f"c{n}", playbook="p", reason="tcp_ext: needs root") for n in range(30))
-    lost = (ProbeCoverage(probe="tcp_ext", state="unknown", reason="needs root"),)
-    made = make_report(host(status=Status.UNKNOWN, healthy=(), undecided=undecided, coverage=lost))
-    output = render_text(made)
+    failed_probes = (ProbeCoverage(probe="tcp_ext", state="unknown", reason="needs root"),)
+    report = make_report(host(status=Status.UNKNOWN, healthy=(), undecided=undecided, coverage=failed_probes))
+    output = render_text(report)
     assert output.count("needs root") == 1
     assert "? 30 checks and probe tcp_ext" in output
     assert "c0, c1" in output
@@ -178,34 +180,34 @@ def test_undecided_checks_are_grouped_under_their_shared_reason() -> None:
 
 
 def test_repeated_finding_is_detailed_for_only_three_locations() -> None:
-    places = tuple(make_finding(fingerprint=f"f{n}", summary=f"queue of pod-{n:02} full") for n in range(30))
-    output = render_text(make_report(host(status=Status.CRITICAL, findings=places)))
+    findings = tuple(make_finding(fingerprint=f"f{n}", summary=f"queue of pod-{n:02} full") for n in range(30))
+    output = render_text(make_report(host(status=Status.CRITICAL, findings=findings)))
     assert "also in 27 more places:" in output
     assert "and 15 more: --format json" in output
 
 
 def test_json_report_includes_the_summary() -> None:
-    made = make_report(*(make_faulty_host(f"node-{n}") for n in range(3)), make_unreachable_host(), host("well"))
-    made = made.model_copy(update={"summary": outline.summarize_report(made)})
-    short = json.loads(made.document())["summary"]
-    assert short["hosts"] == {"critical": 3, "warning": 0, "unknown": 1, "ok": 1}
-    [cause] = short["causes"]
+    report = make_report(*(make_faulty_host(f"node-{n}") for n in range(3)), make_unreachable_host(), host("well"))
+    report = report.model_copy(update={"summary": outline.summarize_report(report)})
+    summary = json.loads(report.document())["summary"]
+    assert summary["hosts"] == {"critical": 3, "warning": 0, "unknown": 1, "ok": 1}
+    [cause] = summary["causes"]
     assert (cause["id"], cause["hosts"], cause["explains"]) == (
         "accept-queue-overflow", ["node-0", "node-1", "node-2"], ["syn-retransmits"],
     )  # fmt: skip
-    reasons = {doubt["reason"]: doubt for doubt in short["unknown"]}
+    reasons = {unknown_entry["reason"]: unknown_entry for unknown_entry in summary["unknown"]}
     assert reasons["timed out after 5 s"]["probes"] == ["socket_fds"]
     assert reasons["could not be read: no route to host"]["hosts"] == ["node-9"]
-    assert Report.model_validate_json(made.document()) == made
+    assert Report.model_validate_json(report.document()) == report
 
 
 def test_nothing_that_a_host_prints_reaches_the_terminal_raw() -> None:
     for text in (*HOSTILE_TEXTS, "\x1b[31mred", "[bold]x[/]"):
         root = make_finding(summary=text, cause=text, evidence={text: text, "n": [text]})
-        part = host(
+        host_report = host(
             status=Status.CRITICAL, findings=(root,), proposals=(make_proposal(root, summary=text, impact=text),)
         )
-        output = render_text(make_report(part, make_unreachable_host(), undecided(text)))
+        output = render_text(make_report(host_report, make_unreachable_host(), undecided(text)))
         assert "\x1b" not in output
         assert "\u202e" not in output
 

@@ -16,7 +16,7 @@ from bot.adapters.files.playbooks.fact_examples import read_fact_examples
 from bot.app.doctor_finding import DoctorFinding
 from bot.cli import terminal
 from bot.cli.diagnosis.timeline import render_timeline
-from bot.cli.encoding import PLAIN
+from bot.cli.encoding import ERROR_HANDLER_NAME
 from bot.cli.terminal import WIDTH_WHEN_PIPED, PlainConsole
 from bot.cli.views.change import render_changes, render_plan
 from bot.cli.views.doctor import render_findings
@@ -50,9 +50,9 @@ SCREENS = Path(__file__).parent / "screens"
 NAMESPACE = "web/shop-6d4cf56db6-x7k2p (net:[4026533643])"
 
 
-def make_titled_change(ident: str, minutes: int, **fields: object) -> Change:
+def make_titled_change(change_id: str, minutes: int, **fields: object) -> Change:
     """A change whose action words it for people."""
-    before = build_change(Risk(str(fields.pop("risk", "low"))), now=START - timedelta(minutes=minutes))
+    base_change = build_change(Risk(str(fields.pop("risk", "low"))), now=START - timedelta(minutes=minutes))
     undo = Undo(summary="4096 -> 128", impact="connections are dropped again", title="lower the queue limit again")
     texts = {
         "title": "raise the queue limit of shop",
@@ -62,20 +62,20 @@ def make_titled_change(ident: str, minutes: int, **fields: object) -> Change:
         "steps": (("nsenter", "--net=/proc/4711/ns/net", "sysctl", "-w", "net.core.somaxconn=4096", "net.ipv4.x=1 2"),),
         "undo": undo,
     }
-    made = before.plan.model_copy(update=texts)
-    output = {"because": "shop drops connections", "say": "Helps if the server asks for a longer queue."}
-    return before.model_copy(update={"id": ident, "plan": made, **output, **fields})
+    plan = base_change.plan.model_copy(update=texts)
+    explanation = {"because": "shop drops connections", "say": "Helps if the server asks for a longer queue."}
+    return base_change.model_copy(update={"id": change_id, "plan": plan, **explanation, **fields})
 
 
-def make_legacy_change(ident: str) -> Change:
+def make_legacy_change(change_id: str) -> Change:
     """A change of 0.1.0: only its summary says what it does."""
     summary = f"net.core.somaxconn 128 -> 4096 in {NAMESPACE}"
-    return build_change(id=ident, plan=make_plan().model_copy(update={"summary": summary}))
+    return build_change(id=change_id, plan=make_plan().model_copy(update={"summary": summary}))
 
 
-def changes() -> list[ChangeRecord]:
+def make_records() -> list[ChangeRecord]:
     risky = make_titled_change("c2a2b3c4d5e6", 9, risk="high", step=1, steps=2, expires="2030-05-13T09:06:00Z")
-    two = approval.approve_change(make_pending_record(risky), make_slack_account(BOB), make_conditions())
+    partly_approved = approval.approve_change(make_pending_record(risky), make_slack_account(BOB), make_conditions())
     denied = approval.deny_change(
         make_pending_record(make_titled_change("c3a2b3c4d5e6", 20)),
         make_slack_account(ALICE),
@@ -84,7 +84,7 @@ def changes() -> list[ChangeRecord]:
     )
     return [
         make_pending_record(make_titled_change("c1a2b3c4d5e6", 5)),
-        two.record,
+        partly_approved.record,
         denied.record,
         make_pending_record(
             make_titled_change("c4a2b3c4d5e6", 60 * 24), conditions=make_conditions(START - timedelta(days=1))
@@ -99,16 +99,16 @@ def render_unhealthy_host() -> RenderableType:
         "waiting": EvidenceUnit(label="Waiting", unit="connections"),
         **{f"more{number}": EvidenceUnit(label=f"Number {number}") for number in range(6)},
     }
-    made = make_finding(
+    finding = make_finding(
         harm="shop drops about 500 connections a second",
         short="The accept queue on :80 is full (128/128).",
         evidence={"lost": 496.2, "waiting": 129, **{f"more{number}": number for number in range(6)}},
         units=units,
     )
-    record = changes()[0]
+    record = make_records()[0]
     texts = {"title": record.change.plan.title, "does": record.change.plan.does, "following": ("reload shop",)}
-    fix = proposal_of_record(record).model_copy(update={"fingerprint": made.fingerprint, **texts})
-    return render_report(make_report(host(status=Status.CRITICAL, findings=(made,), proposals=(fix,))))
+    fix = proposal_of_record(record).model_copy(update={"fingerprint": finding.fingerprint, **texts})
+    return render_report(make_report(host(status=Status.CRITICAL, findings=(finding,), proposals=(fix,))))
 
 
 def render_handover() -> RenderableType:
@@ -127,11 +127,14 @@ def render_handover() -> RenderableType:
         (29, EventKind.FAULT, "resolved", "shop accepts every connection again", queue),
         (20, EventKind.GAP, "missed", "the sweep fleet did not run", {"times": 3, "last": START}),
     )
-    events = [TimelineEvent(START - timedelta(minutes=ago), *fields, node, **more) for ago, *fields, more in lines]
-    missing = ("the audit log starts at 2030-05-12 09:00 UTC; there is no earlier data",)
-    now = ("'restart shop' on node-4 waits for approval until 09:20 UTC (change c2a2b3c4d5e6)",)
+    events = [
+        TimelineEvent(START - timedelta(minutes=minutes_ago), *fields, node, **extra_fields)
+        for minutes_ago, *fields, extra_fields in lines
+    ]
+    data_gaps = ("the audit log starts at 2030-05-12 09:00 UTC; there is no earlier data",)
+    pending_lines = ("'restart shop' on node-4 waits for approval until 09:20 UTC (change c2a2b3c4d5e6)",)
     since = START - timedelta(days=1)
-    return render_timeline(Timeline((*node, *other), since, START, (leak, *events), (leak,), now, missing))
+    return render_timeline(Timeline((*node, *other), since, START, (leak, *events), (leak,), pending_lines, data_gaps))
 
 
 def render_clock_facts() -> RenderableType:
@@ -170,21 +173,21 @@ def render_doctor_errors() -> RenderableType:
     )
 
 
-SHOWN: Mapping[str, Callable[[], RenderableType]] = {
+RENDERERS: Mapping[str, Callable[[], RenderableType]] = {
     "run": render_unhealthy_host,
-    "changes-list": lambda: render_changes(changes(), POLICY, START, START),
+    "changes-list": lambda: render_changes(make_records(), POLICY, START, START),
     "timeline": render_handover,
-    "approve": lambda: render_plan(changes()[1], START),
+    "approve": lambda: render_plan(make_records()[1], START),
     "facts": render_clock_facts,
     "doctor": render_doctor_errors,
 }
 
 
 @pytest.mark.parametrize("width", [80, WIDTH_WHEN_PIPED])
-@pytest.mark.parametrize("name", SHOWN)
+@pytest.mark.parametrize("name", RENDERERS)
 def test_a_screen_matches_its_snapshot(name: str, width: int) -> None:
     out = StringIO()
-    PlainConsole(file=out, width=width, highlight=False).print(SHOWN[name](), crop=False)
+    PlainConsole(file=out, width=width, highlight=False).print(RENDERERS[name](), crop=False)
     file = SCREENS / f"{name}.{'piped' if width == WIDTH_WHEN_PIPED else width}.txt"
     snapshots.check_file(file, out.getvalue())
 
@@ -193,17 +196,17 @@ def test_a_table_that_is_too_wide_becomes_paragraphs_with_whole_names() -> None:
     table = terminal.create_table("host", "address", "labels")
     name = "web-12.example.org"
     table.add_row(name, f"{name}:22", "role=web " * 3)
-    shown = {}
+    lines_by_width = {}
     for width in (80, 40):
         out = StringIO()
         PlainConsole(file=out, width=width).print(table)
-        shown[width] = out.getvalue().splitlines()
-    assert shown[80][0].split() == ["host", "address", "labels"]
-    assert shown[40][:2] == [name, f"  address: {name}:22 ·"]
+        lines_by_width[width] = out.getvalue().splitlines()
+    assert lines_by_width[80][0].split() == ["host", "address", "labels"]
+    assert lines_by_width[40][:2] == [name, f"  address: {name}:22 ·"]
 
 
 def test_a_terminal_without_unicode_gets_similar_characters_and_no_error() -> None:
-    screen = TextIOWrapper(BytesIO(), encoding="ascii", errors=PLAIN)
+    screen = TextIOWrapper(BytesIO(), encoding="ascii", errors=ERROR_HANDLER_NAME)
     screen.write("✖ critical… é ▁█ ⠋")
     screen.seek(0)
     assert screen.read() == "x critical~ \\xe9 _# *"

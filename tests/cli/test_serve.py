@@ -12,7 +12,7 @@ from bot.core.errors import ConfigError
 from tests import phrases
 from tests.cli.conftest import Netdiag
 
-BOOTED = """\
+HEALTHY_PLAYBOOK = """\
 name: booted
 title: Boot
 about: Has the host booted?
@@ -31,7 +31,7 @@ findings:
 def test_config_error_propagates_only_during_startup(
     netdiag: Netdiag, monkeypatch: pytest.MonkeyPatch, worked_before: bool
 ) -> None:
-    async def fail(_app: Any, *, ready: asyncio.Event, **_how: Any) -> None:
+    async def fail(_app: Any, *, ready: asyncio.Event, **_options: Any) -> None:
         if worked_before:
             ready.set()
         raise ConfigError("policy.yaml:1: not YAML")
@@ -39,10 +39,10 @@ def test_config_error_propagates_only_during_startup(
     monkeypatch.setattr(serve, "run_bot", fail)
     for kind, token in (("BOT", "xoxb-1"), ("APP", "xapp-1")):
         monkeypatch.setenv(f"NETDIAG_SLACK_{kind}_TOKEN", token)
-    done = netdiag("serve")
-    assert isinstance(done.exception, SystemExit if worked_before else ConfigError)
-    assert done.exit_code == 1
-    assert "policy.yaml:1: not YAML" in (done.output if worked_before else str(done.exception))
+    result = netdiag("serve")
+    assert isinstance(result.exception, SystemExit if worked_before else ConfigError)
+    assert result.exit_code == 1
+    assert "policy.yaml:1: not YAML" in (result.output if worked_before else str(result.exception))
 
 
 def test_host_can_be_diagnosed_while_the_database_is_unavailable(
@@ -51,15 +51,15 @@ def test_host_can_be_diagnosed_while_the_database_is_unavailable(
     """It may be away because of the very fault that somebody looks for."""
     pytest.importorskip("asyncpg")
     monkeypatch.setenv("NETDIAG_WINDOW", "0.2")
-    books = tmp_path / "playbooks"
-    books.mkdir()
-    (books / "booted.yaml").write_text(BOOTED)
-    monkeypatch.setenv("NETDIAG_PLAYBOOKS", str(books))
+    playbook_dir = tmp_path / "playbooks"
+    playbook_dir.mkdir()
+    (playbook_dir / "booted.yaml").write_text(HEALTHY_PLAYBOOK)
+    monkeypatch.setenv("NETDIAG_PLAYBOOKS", str(playbook_dir))
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))  # without `listen`, it refuses
         store = f"postgresql+asyncpg://netdiag@127.0.0.1:{closed.getsockname()[1]}/netdiag"
         monkeypatch.setenv("NETDIAG_STORE", store)
-        done = netdiag("run", "here", "booted")
-        assert (done.exit_code, "✔ ok  here" in done.output) == (0, True), done.output
-        assert done.output.count(phrases.STORE_UNAVAILABLE) == 1, done.output
+        result = netdiag("run", "here", "booted")
+        assert (result.exit_code, "✔ ok  here" in result.output) == (0, True), result.output
+        assert result.output.count(phrases.STORE_UNAVAILABLE) == 1, result.output
         assert phrases.STORE_UNAVAILABLE in str(netdiag("changes", "list").exception)

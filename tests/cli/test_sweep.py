@@ -27,7 +27,7 @@ from tests import phrases
 from tests.cli.conftest import Netdiag
 
 ROOT = Path(__file__).parents[2]
-PLAN = """\
+SWEEPS_YAML = """\
 sweeps:
   fleet: {title: The whole fleet, every: 1h, target: all, owner: me, zone: Europe/Berlin}
   well: {every: 10s, target: recorded-node-1}
@@ -38,31 +38,31 @@ sweeps:
 @pytest.fixture
 def inventory_dir(tmp_path: Path, netdiag: Netdiag, monkeypatch: pytest.MonkeyPatch) -> Path:
     """An inventory of recorded hosts with three sweeps. Its policy knows the user who runs the test."""
-    where = write_recorded_inventory(tmp_path / "replayed", {"me": {"terminal": [terminal_actor().id]}})
-    (where / "sweeps.yaml").write_text(PLAN)
-    monkeypatch.setenv("NETDIAG_INVENTORY", str(where))
+    directory = write_recorded_inventory(tmp_path / "replayed", {"me": {"terminal": [terminal_actor().id]}})
+    (directory / "sweeps.yaml").write_text(SWEEPS_YAML)
+    monkeypatch.setenv("NETDIAG_INVENTORY", str(directory))
     monkeypatch.setenv("NETDIAG_WINDOW", "0.2")
-    return where
+    return directory
 
 
 @pytest.mark.usefixtures("inventory_dir")
-def test_the_list_without_a_store_says_so_and_makes_none(netdiag: Netdiag, tmp_path: Path) -> None:
-    shown = netdiag("sweep")
-    assert "The whole fleet" in shown.stdout
-    assert f"no run history is available: {tmp_path / 'state'}: {phrases.STORE_MISSING}" in shown.stderr
+def test_list_reports_a_missing_store_without_creating_one(netdiag: Netdiag, tmp_path: Path) -> None:
+    result = netdiag("sweep")
+    assert "The whole fleet" in result.stdout
+    assert f"no run history is available: {tmp_path / 'state'}: {phrases.STORE_MISSING}" in result.stderr
     assert not (tmp_path / "state").exists()
 
 
 @pytest.mark.usefixtures("inventory_dir", "initialized_state")
 def test_the_list_shows_schedule_next_run_and_owner(netdiag: Netdiag) -> None:
-    shown = netdiag("sweep")
-    assert shown.exit_code == 0
-    for words in ("fleet", "The whole fleet", "every 1 h", " UTC", "mon-fri 07:00 UTC", "disabled"):
-        assert words in shown.stdout
-    listed = json.loads(netdiag("sweep", "--format", "json").stdout)
-    assert listed["schema"] == "netdiag.sweeps/1"
-    assert [line["name"] for line in listed["sweeps"]] == ["fleet", "well", "off"]
-    assert [line["next"] is None for line in listed["sweeps"]] == [False, False, True]
+    result = netdiag("sweep")
+    assert result.exit_code == 0
+    for phrase in ("fleet", "The whole fleet", "every 1 h", " UTC", "mon-fri 07:00 UTC", "disabled"):
+        assert phrase in result.stdout
+    listing = json.loads(netdiag("sweep", "--format", "json").stdout)
+    assert listing["schema"] == "netdiag.sweeps/1"
+    assert [line["name"] for line in listing["sweeps"]] == ["fleet", "well", "off"]
+    assert [line["next"] is None for line in listing["sweeps"]] == [False, False, True]
 
 
 @pytest.mark.usefixtures("inventory_dir")
@@ -75,34 +75,34 @@ def test_sweep_once_reports_a_finding_as_new_and_then_as_still_open(netdiag: Net
     assert second.exit_code == 1
     assert "nothing new" in second.stdout
     assert second.stdout.index("Still open") < second.stdout.index("accept-queue-overflow")
-    listed = json.loads(netdiag("sweep", "--format", "json").stdout)
-    assert listed["sweeps"][0]["last"]["phase"] == "told"
-    assert listed["sweeps"][0]["last"]["hosts"]["critical"] == 1
+    listing = json.loads(netdiag("sweep", "--format", "json").stdout)
+    assert listing["sweeps"][0]["last"]["phase"] == "told"
+    assert listing["sweeps"][0]["last"]["hosts"]["critical"] == 1
 
 
 @pytest.mark.usefixtures("inventory_dir")
 def test_json_is_one_document_and_a_healthy_host_exits_0(netdiag: Netdiag) -> None:
-    shown = netdiag("sweep", "well", "--once", "--format", "json")
-    assert shown.exit_code == 0, shown.output
-    digest = Digest.model_validate_json(shown.stdout)
+    result = netdiag("sweep", "well", "--once", "--format", "json")
+    assert result.exit_code == 0, result.output
+    digest = Digest.model_validate_json(result.stdout)
     assert (digest.sweep, digest.hosts[Status.OK]) == ("well", 1)
 
 
 def test_a_host_that_cannot_be_read_exits_3(netdiag: Netdiag, inventory_dir: Path) -> None:
     (inventory_dir / "recordings" / "node-1.yaml").unlink()
-    shown = netdiag("sweep", "well", "--once")
-    assert shown.exit_code == 3, shown.output
-    assert "recorded-node-1" in shown.stdout
+    result = netdiag("sweep", "well", "--once")
+    assert result.exit_code == 3, result.output
+    assert "recorded-node-1" in result.stdout
 
 
 @pytest.mark.usefixtures("inventory_dir", "initialized_state")
 def test_pause_needs_a_reason_and_can_be_listed_and_resumed(netdiag: Netdiag) -> None:
     assert "needs a reason" in str(netdiag("sweep", "fleet", "--pause", "2h").exception)
-    paused = netdiag("sweep", "fleet", "--pause", "2h", "--reason", "switches are exchanged")
-    assert paused.exit_code == 0, paused.output
-    shown = netdiag("sweep").stdout
-    assert "paused until" in shown
-    assert "by me: switches are exchanged" in shown
+    pause_result = netdiag("sweep", "fleet", "--pause", "2h", "--reason", "switches are exchanged")
+    assert pause_result.exit_code == 0, pause_result.output
+    stdout = netdiag("sweep").stdout
+    assert "paused until" in stdout
+    assert "by me: switches are exchanged" in stdout
     assert netdiag("sweep", "fleet", "--resume").exit_code == 0
     assert "paused until" not in netdiag("sweep").stdout
     kinds = [entry["kind"] for entry in json.loads(netdiag("audit", "list", "--format", "json").stdout)]
@@ -132,15 +132,21 @@ def test_invalid_file_is_reported_one_error_per_line(netdiag: Netdiag, inventory
 
 
 def test_foreground_sweep_repeats_until_interrupted(inventory_dir: Path, tmp_path: Path) -> None:
-    own = {"NETDIAG_STATE": str(tmp_path / "state"), "NETDIAG_INVENTORY": str(inventory_dir), "NETDIAG_WINDOW": "0.2"}
+    extra_env = {
+        "NETDIAG_STATE": str(tmp_path / "state"),
+        "NETDIAG_INVENTORY": str(inventory_dir),
+        "NETDIAG_WINDOW": "0.2",
+    }
     command = [sys.executable, "-m", "bot", "sweep", "well", "--format", "json"]
-    with subprocess.Popen(command, cwd=ROOT, env={**os.environ, **own}, stdout=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(
+        command, cwd=ROOT, env={**os.environ, **extra_env}, stdout=subprocess.PIPE, text=True
+    ) as process:
         assert process.stdout is not None
-        dues = [Digest.model_validate_json(process.stdout.readline()).due for _ in range(2)]
+        due_times = [Digest.model_validate_json(process.stdout.readline()).due for _ in range(2)]
         process.send_signal(signal.SIGINT)
         assert process.wait(60) == 0
-    assert [due.timestamp() % 10 for due in dues] == [0, 0]
-    assert dues[0] < dues[1]
+    assert [due.timestamp() % 10 for due in due_times] == [0, 0]
+    assert due_times[0] < due_times[1]
 
 
 async def mark_as_served(state: Path) -> None:
@@ -158,11 +164,15 @@ def test_foreground_sweep_is_refused_while_a_bot_is_running(
     assert netdiag("sweep", "well", "--once").exit_code == 0, "--once is still allowed"
 
 
-def test_sweeping_at_the_terminal_ends_when_a_bot_begins_to_serve(inventory_dir: Path, tmp_path: Path) -> None:
-    own = {"NETDIAG_STATE": str(tmp_path / "state"), "NETDIAG_INVENTORY": str(inventory_dir), "NETDIAG_WINDOW": "0.2"}
+def test_foreground_sweep_exits_when_a_bot_starts(inventory_dir: Path, tmp_path: Path) -> None:
+    extra_env = {
+        "NETDIAG_STATE": str(tmp_path / "state"),
+        "NETDIAG_INVENTORY": str(inventory_dir),
+        "NETDIAG_WINDOW": "0.2",
+    }
     command = [sys.executable, "-m", "bot", "sweep", "well", "--format", "json"]
     with subprocess.Popen(
-        command, cwd=ROOT, env={**os.environ, **own}, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
+        command, cwd=ROOT, env={**os.environ, **extra_env}, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
     ) as process:
         assert process.stdout is not None
         assert process.stdout.readline()
@@ -177,7 +187,7 @@ HOSTILE = "node\x1b[31m-\u202eevil"
 
 
 def test_digest_orders_its_sections_and_escapes_host_text() -> None:
-    places = tuple(
+    affected_hosts = tuple(
         AffectedHost(
             host=f"node-{n}", fingerprint=f"f{n}", summary=f"{HOSTILE} {n}", since=NOW, severity=Severity.CRITICAL
         )
@@ -193,9 +203,9 @@ def test_digest_orders_its_sections_and_escapes_host_text() -> None:
         hosts={Status.CRITICAL: 14, Status.OK: 186},
         before={Status.OK: 200},
         items=(
-            DigestItem(news=UpdateKind.NEW, places=places, **common),
-            DigestItem(news=UpdateKind.RESOLVED, places=places[:1], **common),
-            DigestItem(news=UpdateKind.REMOVED, places=places[1:2], **common),
+            DigestItem(news=UpdateKind.NEW, places=affected_hosts, **common),
+            DigestItem(news=UpdateKind.RESOLVED, places=affected_hosts[:1], **common),
+            DigestItem(news=UpdateKind.REMOVED, places=affected_hosts[1:2], **common),
         ),
         open=(
             OpenCause(
@@ -225,10 +235,11 @@ def test_digest_orders_its_sections_and_escapes_host_text() -> None:
         "Unknown",
         "Changed measures",
     ]
-    found = [
-        text.index(words) for words in (*order, "Suppressed", "disabled and not checked: vrrp-moved", "The last 2 runs")
+    positions = [
+        text.index(phrase)
+        for phrase in (*order, "Suppressed", "disabled and not checked: vrrp-moved", "The last 2 runs")
     ]
-    assert found == sorted(found)
+    assert positions == sorted(positions)
     assert "12,345 of 20,000 sockets" in text
     assert "- Strict  node-1, last known critical, open for " in text
     assert "\x1b" not in text
@@ -237,20 +248,20 @@ def test_digest_orders_its_sections_and_escapes_host_text() -> None:
 
 
 def test_doctor_reports_errors_in_the_sweeps_file(netdiag: Netdiag, inventory_dir: Path) -> None:
-    found = json.loads(netdiag("doctor", "none", "--format", "json").stdout)
-    (well,) = [item for item in found if item["about"] == "sweeps"]
-    assert (well["state"], "3 in" in well["detail"]) == ("ok", True)
+    findings = json.loads(netdiag("doctor", "none", "--format", "json").stdout)
+    (ok_finding,) = [item for item in findings if item["about"] == "sweeps"]
+    assert (ok_finding["state"], "3 in" in ok_finding["detail"]) == ("ok", True)
     (inventory_dir / "sweeps.yaml").write_text("sweeps:\n  fleet: {every: soon, target: all}\n")
-    found = json.loads(netdiag("doctor", "none", "--format", "json").stdout)
-    (broken,) = [item for item in found if item["about"] == "sweeps"]
-    assert (broken["state"], "sweeps.yaml:2: every" in broken["detail"]) == ("fault", True)
+    findings = json.loads(netdiag("doctor", "none", "--format", "json").stdout)
+    (error_finding,) = [item for item in findings if item["about"] == "sweeps"]
+    assert (error_finding["state"], "sweeps.yaml:2: every" in error_finding["detail"]) == ("fault", True)
 
 
-def test_one_wrong_entry_stops_no_other_sweep_at_the_terminal(netdiag: Netdiag, inventory_dir: Path) -> None:
-    (inventory_dir / "sweeps.yaml").write_text(PLAN.replace("owner: me", "owner: gone"))
-    shown = netdiag("sweep")
-    assert (shown.exit_code, "the sweep fleet does not run" in " ".join(shown.stdout.split())) == (2, True)
-    assert "well" in shown.stdout
+def test_invalid_entry_does_not_block_other_sweeps(netdiag: Netdiag, inventory_dir: Path) -> None:
+    (inventory_dir / "sweeps.yaml").write_text(SWEEPS_YAML.replace("owner: me", "owner: gone"))
+    result = netdiag("sweep")
+    assert (result.exit_code, "the sweep fleet does not run" in " ".join(result.stdout.split())) == (2, True)
+    assert "well" in result.stdout
     assert netdiag("sweep", "well", "--once").exit_code in (0, 1)
-    refused = netdiag("sweep", "fleet", "--once")
-    assert 'no person "gone"' in str(refused.exception)
+    failed_result = netdiag("sweep", "fleet", "--once")
+    assert 'no person "gone"' in str(failed_result.exception)

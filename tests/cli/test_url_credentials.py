@@ -50,7 +50,7 @@ def encode_login(login: str) -> str:
     return base64.b64encode(unquote(login).encode()).decode()
 
 
-async def start_netdiag(home: Path, proxy_url: str, *words: str, **settings: str) -> asyncio.subprocess.Process:
+async def start_netdiag(home: Path, proxy_url: str, *args: str, **settings: str) -> asyncio.subprocess.Process:
     (home / "inventory").mkdir(exist_ok=True)
     (home / "inventory/hosts.yaml").write_text("hosts: {}\n")
     settings = {
@@ -63,7 +63,7 @@ async def start_netdiag(home: Path, proxy_url: str, *words: str, **settings: str
     environment = {f"NETDIAG_{name.upper()}": value for name, value in settings.items()}
     environment |= {"PATH": os.environ["PATH"], "HOME": str(home), "HTTPS_PROXY": proxy_url}
     return await asyncio.create_subprocess_exec(
-        *(sys.executable, "-m", "bot", *words),
+        *(sys.executable, "-m", "bot", *args),
         env=environment,
         cwd=home,
         stdout=asyncio.subprocess.PIPE,
@@ -71,8 +71,8 @@ async def start_netdiag(home: Path, proxy_url: str, *words: str, **settings: str
     )
 
 
-async def run_netdiag(home: Path, proxy_url: str, *words: str, **settings: str) -> str:
-    process = await start_netdiag(home, proxy_url, *words, **settings)
+async def run_netdiag(home: Path, proxy_url: str, *args: str, **settings: str) -> str:
+    process = await start_netdiag(home, proxy_url, *args, **settings)
     return (await process.communicate())[0].decode()
 
 
@@ -81,8 +81,8 @@ async def wait_for_refusal(url: str) -> str:
         while True:
             await asyncio.sleep(0.1)
             try:
-                async with session.get(url) as answer:
-                    if "403" in (text := await answer.text()):
+                async with session.get(url) as response:
+                    if "403" in (text := await response.text()):
                         return text
             except aiohttp.ClientConnectionError:
                 continue
@@ -101,9 +101,9 @@ async def test_a_running_bot_hides_the_password(tmp_path: Path, proxy: Proxy, un
     for text in (readiness, log):
         assert f"http://***@{proxy.address}" in text
         assert SECRET not in text
-    stored = b"".join(file.read_bytes() for file in (tmp_path / "state").iterdir() if file.is_file())
-    assert stored
-    assert SECRET.encode() not in stored
+    stored_bytes = b"".join(file.read_bytes() for file in (tmp_path / "state").iterdir() if file.is_file())
+    assert stored_bytes
+    assert SECRET.encode() not in stored_bytes
 
 
 @pytest.mark.parametrize(
@@ -118,38 +118,38 @@ async def test_a_running_bot_hides_the_password(tmp_path: Path, proxy: Proxy, un
     ],
 )
 async def test_doctor_hides_the_password(tmp_path: Path, proxy: Proxy, start: str) -> None:
-    shown = await run_netdiag(tmp_path, f"{start}@{proxy.address}", "doctor", "--format", "json")
-    assert f"***@{proxy.address}" in shown
-    assert SECRET not in shown
+    output = await run_netdiag(tmp_path, f"{start}@{proxy.address}", "doctor", "--format", "json")
+    assert f"***@{proxy.address}" in output
+    assert SECRET not in output
 
 
 async def test_settings_hide_the_password(tmp_path: Path, proxy: Proxy) -> None:
     url = f"https://user:{SECRET}@upstream.invalid/"
-    shown = await run_netdiag(tmp_path, f"http://{proxy.address}", "settings", "--format", "json", slack_api_url=url)
-    assert json.loads(shown)["slack_api_url"]["value"] == "https://***@upstream.invalid/"
+    output = await run_netdiag(tmp_path, f"http://{proxy.address}", "settings", "--format", "json", slack_api_url=url)
+    assert json.loads(output)["slack_api_url"]["value"] == "https://***@upstream.invalid/"
 
 
 async def test_a_failing_inventory_program_hides_the_password(tmp_path: Path, proxy: Proxy) -> None:
     program = tmp_path / "cmdb"
     program.write_text('#!/bin/sh\necho "cannot connect to $HTTPS_PROXY" >&2; exit 1\n')
     program.chmod(0o755)
-    shown = await run_netdiag(tmp_path, f"http://user:{SECRET}@{proxy.address}", "doctor", inventory=str(program))
-    assert f"cannot connect to http://***@{proxy.address}" in shown
+    output = await run_netdiag(tmp_path, f"http://user:{SECRET}@{proxy.address}", "doctor", inventory=str(program))
+    assert f"cannot connect to http://***@{proxy.address}" in output
 
 
 async def test_a_git_pack_hides_its_token(tmp_path: Path, proxy: Proxy, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("https_proxy", f"http://user:{SECRET}@{proxy.address}")
     pack = GitPackSpec(git=f"https://{SECRET}@upstream.invalid/packs.git", commit="a" * 40)
-    with pytest.raises(ConfigError, match="403") as refused:
+    with pytest.raises(ConfigError, match="403") as raised:
         await asyncio.to_thread(fetch_pack, pack, tmp_path, tmp_path / "packs")
-    assert SECRET not in str(refused.value)
+    assert SECRET not in str(raised.value)
     with pytest.raises(ConfigError, match=r"https://\*\*\*@upstream.invalid/packs.git has not been fetched"):
         find_pack_directory(pack, tmp_path / "packs")
 
 
 @pytest.mark.usefixtures("restored_logs")
 @pytest.mark.parametrize("log_format", ["console", "json"])
-async def test_the_log_hides_it_in_tracebacks_values_and_other_loggers(
+async def test_log_hides_the_password_in_tracebacks_values_and_other_loggers(
     tmp_path: Path, proxy: Proxy, log_format: str, capsys: pytest.CaptureFixture[str]
 ) -> None:
     configure_logging(load_settings({"log_format": log_format}, environ={"HOME": str(tmp_path)}))

@@ -5,7 +5,7 @@ from typing import Any
 
 from tests.machines.controller import Netdiag
 
-LIMITS = "/etc/netdiag/limits"
+LIMITS_FILE = "/etc/netdiag/limits"
 Report = dict[str, Any]
 
 

@@ -9,13 +9,15 @@ import signal
 import sys
 from pathlib import Path
 
-NEW_USER = 0x10000000
-NEW_OTHERS = 0x20000 | 0x2000000 | 0x4000000 | 0x8000000 | 0x20000000 | 0x40000000  # mount, cgroup, UTS, IPC, PID, net
+CLONE_NEWUSER = 0x10000000
+OTHER_NAMESPACE_FLAGS = (
+    0x20000 | 0x2000000 | 0x4000000 | 0x8000000 | 0x20000000 | 0x40000000
+)  # mount, cgroup, UTS, IPC, PID, net
 PR_SET_DUMPABLE = 4
 REBOOT_STATUS = 133
 
 # The engines mount overlays, which cannot be stacked on the root's overlay, so their data is mounted from outside it.
-INIT = """
+INIT_SCRIPT = """
 cd "$1"; mount --rbind root root; cd root
 mount -t proc proc proc; mount -t sysfs sysfs sys; mount -t cgroup2 cgroup2 sys/fs/cgroup
 mount -t tmpfs -o mode=755 tmpfs dev; mkdir -p dev/pts dev/net old
@@ -38,28 +40,28 @@ def unshare(flags: int) -> None:
 
 def enter_user_namespace(id_map: str) -> None:
     """Become root of a new user namespace. Only a process outside it may write its maps."""
-    unshared, announce = os.pipe()
-    if not (writer := os.fork()):
-        os.close(announce)
-        os.read(unshared, 1)
+    read_fd, write_fd = os.pipe()
+    if not (writer_pid := os.fork()):
+        os.close(write_fd)
+        os.read(read_fd, 1)
         for name in ("uid_map", "gid_map"):
             Path(f"/proc/{os.getppid()}/{name}").write_text(id_map)
         os._exit(0)
-    unshare(NEW_USER)
-    os.close(announce)
-    os.waitpid(writer, 0)
+    unshare(CLONE_NEWUSER)
+    os.close(write_fd)
+    os.waitpid(writer_pid, 0)
     os.setgroups([])
     os.setresgid(0, 0, 0)
     os.setresuid(0, 0, 0)
     LIBC.prctl(PR_SET_DUMPABLE, 1)
 
 
-def boot(directory: str, first_id: str, ids: str) -> int:
-    enter_user_namespace(f"0 {first_id} {ids}")
-    unshare(NEW_OTHERS)  # after the maps, so that /proc/net belongs to the machine's root
-    if not (init := os.fork()):
-        os.execv("/bin/sh", ["sh", "-ec", INIT, "sh", directory])
-    status = os.waitstatus_to_exitcode(os.waitpid(init, 0)[1])
+def boot(directory: str, first_id: str, id_count: str) -> int:
+    enter_user_namespace(f"0 {first_id} {id_count}")
+    unshare(OTHER_NAMESPACE_FLAGS)  # after the maps, so that /proc/net belongs to the machine's root
+    if not (init_pid := os.fork()):
+        os.execv("/bin/sh", ["sh", "-ec", INIT_SCRIPT, "sh", directory])
+    status = os.waitstatus_to_exitcode(os.waitpid(init_pid, 0)[1])
     return REBOOT_STATUS if status == -signal.SIGHUP else abs(status)  # the kernel reports a reboot as SIGHUP
 
 

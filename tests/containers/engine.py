@@ -12,7 +12,7 @@ from tests.containers.machine import EngineMachine
 from tests.machines.machine import Result
 from tests.machines.network import wait_for
 
-KINDS = ("docker", "podman", "rootless")
+ENGINE_KINDS = ("docker", "podman", "rootless")
 ROOTLESS_USER = "dev"
 VOLUMES = ("/usr:/usr:ro", "/srv:/srv:ro")
 """The image has only /etc. With the machine's /usr, a container has Python, nginx and glibc's resolver."""
@@ -24,7 +24,7 @@ PODMAN_SETTINGS = """
 pids_limit = 0  # the machine's cgroups may have no controllers
 log_driver = "k8s-file"  # the rootless user may not read the journal
 """
-START = {
+START_SCRIPTS = {
     "docker": "systemctl enable --now docker",
     "podman": ":",
     "rootless": f"""
@@ -51,7 +51,7 @@ class Engine:
         self.user = ROOTLESS_USER if kind == "rootless" else "root"
         machine.write("/srv/workload.py", Path(__file__).with_name("workload.py").read_text())
         machine.write("/etc/containers/containers.conf", PODMAN_SETTINGS)
-        machine.sh(START[kind])
+        machine.sh(START_SCRIPTS[kind])
         self.sh(IMPORT_IMAGE.format(program=self.program))
 
     def run(self, script: str) -> Result:
@@ -77,8 +77,8 @@ class Engine:
 
     def compose(self, project: str, services: dict[str, dict[str, Any]], **top_level: Any) -> None:
         """Write the Compose file and run `docker compose up`. Each service gets the image and its volumes."""
-        complete = {name: {"image": "app", "volumes": VOLUMES, **service} for name, service in services.items()}
-        self.machine.write(COMPOSE_FILE, json.dumps({"name": project, "services": complete, **top_level}))
+        full_services = {name: {"image": "app", "volumes": VOLUMES, **service} for name, service in services.items()}
+        self.machine.write(COMPOSE_FILE, json.dumps({"name": project, "services": full_services, **top_level}))
         self.cli(f"compose -f {COMPOSE_FILE} up -d")
 
     def follow_compose_step(self, step: dict[str, Any]) -> None:
@@ -97,15 +97,15 @@ class Engine:
         return self.cli(f"inspect -f '{template}' {container}")
 
     def wait_for_listener(self, container: str, port: int) -> None:
-        listening = f"{self.program} exec {container} ss -Hltn sport = :{port} | grep ."
-        wait_for(lambda: self.run(listening).status == 0, f"{container} to listen on port {port}")
+        check_command = f"{self.program} exec {container} ss -Hltn sport = :{port} | grep ."
+        wait_for(lambda: self.run(check_command).status == 0, f"{container} to listen on port {port}")
 
     def wait_for_requests(self, container: str, outcome: str) -> None:
         """Wait until five new requests in a row of a `get` container have this outcome: `ok` or `failed`."""
-        earlier = len(self.cli(f"logs {container}").splitlines())
+        initial_line_count = len(self.cli(f"logs {container}").splitlines())
 
         def has_outcome() -> bool:
-            latest = self.cli(f"logs {container}").splitlines()[earlier:][-5:]
+            latest = self.cli(f"logs {container}").splitlines()[initial_line_count:][-5:]
             return sum(line.startswith(outcome) for line in latest) == 5
 
         wait_for(has_outcome, f"five requests of {container} that are {outcome}", within=60)

@@ -6,11 +6,11 @@ import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.containers.root import FIRST_ID, IDS, engine_root
+from tests.containers.root import FIRST_ID, ID_COUNT, engine_root
 from tests.machines.machine import Machine
 from tests.machines.network import DNS_SERVER, GATEWAY, Network, wait_for
 
-PREPARE = """
+PREPARE_SCRIPT = """
 mkdir -p {place}; cd {place}; mkdir upper work root data; chown {owner} upper data
 mount -t overlay -o lowerdir={lower},upperdir=upper,workdir=work overlay root
 cd root/etc
@@ -36,7 +36,7 @@ class EngineMachine(Machine):
 
     def __enter__(self) -> "EngineMachine":
         values = {"place": self._directory, "lower": shlex.quote(str(engine_root())), "owner": f"{FIRST_ID}:{FIRST_ID}"}
-        self.network.sh(PREPARE.format(**values, name=self.name, address=self.address, dns=DNS_SERVER))
+        self.network.sh(PREPARE_SCRIPT.format(**values, name=self.name, address=self.address, dns=DNS_SERVER))
         self._boot()
         return self
 
@@ -53,17 +53,17 @@ class EngineMachine(Machine):
         return ["sh", "-ec", join, "sh", "nsenter", f"--target={self._init_pid()}", "--all", "-r", "-w", *argv]
 
     def _boot(self) -> None:
-        group = self._cgroup()
-        group.mkdir(parents=True)
+        cgroup = self._cgroup()
+        cgroup.mkdir(parents=True)
         boot = [
             sys.executable,
             "-I",
             str(Path(__file__).with_name("boot.py")),
             self._directory,
             str(FIRST_ID),
-            str(IDS),
+            str(ID_COUNT),
         ]
-        script = f"chown -R {FIRST_ID}:{FIRST_ID} {group}; echo 0 >{group}/cgroup.procs; exec {shlex.join(boot)}"
+        script = f"chown -R {FIRST_ID}:{FIRST_ID} {cgroup}; echo 0 >{cgroup}/cgroup.procs; exec {shlex.join(boot)}"
         argv = [*self.network.enter(), "sh", "-ec", f"exec >{self._directory}/console 2>&1; {script}"]
         self._supervisor = subprocess.Popen(argv, stdin=subprocess.DEVNULL)
         wait_for(self._is_up, f"{self.name} to boot")
@@ -72,13 +72,13 @@ class EngineMachine(Machine):
 
     def _is_up(self) -> bool:
         assert self._supervisor.poll() is None, self.network.sh(f"tail -n 20 {self._directory}/console")
-        state = "systemctl is-system-running --wait | grep -qxE 'running|degraded'"
-        return bool(self._init_pid()) and self.run(state).status == 0
+        state_command = "systemctl is-system-running --wait | grep -qxE 'running|degraded'"
+        return bool(self._init_pid()) and self.run(state_command).status == 0
 
     def _connect(self) -> None:
         # The neighbors may still have the MAC address of an earlier machine with this IP address.
         mac = "02:00:" + ":".join(f"{int(part):02x}" for part in self.address.split("."))
-        pair = f"ip link add eth0 address {mac} type veth peer name vb-{self.name} netns {self._supervisor.pid}"
-        subprocess.run(["nsenter", f"--target={self._init_pid()}", "--net", *pair.split()], check=True)
+        veth_command = f"ip link add eth0 address {mac} type veth peer name vb-{self.name} netns {self._supervisor.pid}"
+        subprocess.run(["nsenter", f"--target={self._init_pid()}", "--net", *veth_command.split()], check=True)
         self.network.sh(f"ip link set vb-{self.name} master br0 up")
         self.sh(f"ip address add {self.address}/24 dev eth0; ip link set eth0 up; ip route add default via {GATEWAY}")

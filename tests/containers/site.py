@@ -9,11 +9,11 @@ from tests.machines.controller import open_controller
 from tests.machines.machine import Machine
 from tests.machines.network import DNS_SERVER, open_network
 
-API = "api.example.org"
+API_HOSTNAME = "api.example.org"
 SET_UP = f"""
 systemctl stop dns
 systemd-run --unit=site-dns dnsmasq -k -C /dev/null --no-resolv --no-hosts --bind-interfaces -a {DNS_SERVER} \\
-    --local=/#/ --host-record={API},{DNS_SERVER}
+    --local=/#/ --host-record={API_HOSTNAME},{DNS_SERVER}
 systemctl start nginx
 """
 

@@ -4,7 +4,7 @@ import pytest
 
 from tests.containers.advice import Report, find_step, only_cause, quoted_code
 from tests.containers.engine import WORKLOAD, Engine
-from tests.containers.site import API, only
+from tests.containers.site import API_HOSTNAME, only
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
 from tests.machines.network import DNS_SERVER, wait_for
@@ -132,9 +132,9 @@ def test_a_fallback_dns_server_is_replaced_as_advised(engine: Engine, netdiag: N
         systemd-run -u dnsmasq dnsmasq -k --no-resolv --listen-address=127.0.0.1 --bind-interfaces
         echo nameserver 127.0.0.1 >/etc/resolv.conf
     """)
-    engine.start("worker", f"get {API} 80")
+    engine.start("worker", f"get {API_HOSTNAME} 80")
     for _ in range(8):  # each client waits 5 s for a response, so they start in turn
-        engine.cli(f"exec -d worker {WORKLOAD} get {API} 80; sleep 0.6")
+        engine.cli(f"exec -d worker {WORKLOAD} get {API_HOSTNAME} 80; sleep 0.6")
     finding = only_cause(netdiag.diagnose(engine.machine))
     assert (finding["id"], finding["harm"]) == ("container-dns-server-silent", "worker cannot resolve names")
     step = find_step(finding, "/etc/docker/daemon.json")

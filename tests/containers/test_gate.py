@@ -1,15 +1,15 @@
 """A socket leak and an accept queue overflow in a container are named and cured, through the gate."""
 
-from tests.containers.advice import LIMITS, Report, approve, find_step, only_cause, quoted_code
+from tests.containers.advice import LIMITS_FILE, Report, approve, find_step, only_cause, quoted_code
 from tests.containers.engine import ROOTLESS_USER, VOLUMES, WORKLOAD, Engine
 from tests.containers.site import only
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
 
-LEAKED = 300
-CLOSE = f"""
+LEAKED_SOCKETS = 300
+CLOSING_CLIENT_SCRIPT = f"""
 import socket
-for _ in range({LEAKED}):
+for _ in range({LEAKED_SOCKETS}):
     with socket.create_connection(("127.0.0.1", 80)) as client:
         client.sendall(b"GET / HTTP/1.0\\r\\n\\r\\n")
         client.recv(100)
@@ -19,8 +19,8 @@ SHORT_QUEUE = "net.core.somaxconn=128"
 
 def leak(engine: Engine, name: str) -> None:
     engine.wait_for_listener(name, 80)
-    engine.machine.sh(f"nsenter -t {engine.inspect(name, '{{.State.Pid}}')} -n python3 -", stdin=CLOSE)
-    assert count_leaked(engine, name) == LEAKED
+    engine.machine.sh(f"nsenter -t {engine.inspect(name, '{{.State.Pid}}')} -n python3 -", stdin=CLOSING_CLIENT_SCRIPT)
+    assert count_leaked(engine, name) == LEAKED_SOCKETS
 
 
 def count_leaked(engine: Engine, name: str) -> int:
@@ -28,12 +28,12 @@ def count_leaked(engine: Engine, name: str) -> int:
 
 
 def allow(engine: Engine, *rules: str) -> None:
-    engine.machine.write(LIMITS, "".join(f"allow {rule}\n" for rule in ("read", *rules)))
+    engine.machine.write(LIMITS_FILE, "".join(f"allow {rule}\n" for rule in ("read", *rules)))
 
 
 def request_restart(netdiag: Netdiag, container: str) -> Report:
-    asked = netdiag.cli("propose", "box", "container.restart", f"container={container}", "--reason=test")
-    assert asked.status == 0, asked.text
+    result = netdiag.cli("propose", "box", "container.restart", f"container={container}", "--reason=test")
+    assert result.status == 0, result.text
     return approve(netdiag, netdiag.pending()[0]["change"])
 
 
@@ -72,10 +72,10 @@ def test_a_quadlet_container_is_restarted_through_its_unit(engine: Engine, netdi
     engine.machine.write(f"/etc/containers/systemd/{directory}api.container", unit)
     engine.machine.sh("systemd-run -p Wants=network-online.target -r true")  # Quadlet waits for it
     engine.sh(f"systemctl {manager} daemon-reload; systemctl {manager} start api")
-    before = engine.inspect("api", "{{.Id}}")
+    old_container_id = engine.inspect("api", "{{.Id}}")
     allow(engine, "container.restart host")
     assert request_restart(netdiag, engine.label("api"))["state"] == "done"
-    assert engine.inspect("api", "{{.Id}}") != before
+    assert engine.inspect("api", "{{.Id}}") != old_container_id
     assert_served(engine, 8080)
 
 
@@ -137,13 +137,13 @@ def diagnose_overflow(engine: Engine, netdiag: Netdiag, label: str) -> Report:
 
 
 def assert_no_overflow(engine: Engine, name: str) -> None:
-    count = f"exec {name} nstat -asz TcpExtListenOverflows"
-    before = engine.cli(count)
+    counter_command = f"exec {name} nstat -asz TcpExtListenOverflows"
+    initial_overflows = engine.cli(counter_command)
     assert_served(engine, 8080, rate=150)
-    assert engine.cli(count) == before
+    assert engine.cli(counter_command) == initial_overflows
 
 
-def test_an_overflow_is_cured_by_the_advised_option(engine: Engine, netdiag: Netdiag) -> None:
+def test_overflow_is_fixed_by_the_advised_option(engine: Engine, netdiag: Netdiag) -> None:
     allow(engine, "container.restart host", "sysctl.set anywhere")
     engine.start("web", "stall 80", f"--sysctl {SHORT_QUEUE} -p 8080:80")
     engine.wait_for_listener("web", 80)
@@ -156,7 +156,7 @@ def test_an_overflow_is_cured_by_the_advised_option(engine: Engine, netdiag: Net
 
 
 @only("docker")
-def test_an_overflow_is_cured_by_the_advised_line_of_the_compose_file(engine: Engine, netdiag: Netdiag) -> None:
+def test_overflow_is_fixed_by_the_advised_compose_setting(engine: Engine, netdiag: Netdiag) -> None:
     allow(engine, "container.restart host", "sysctl.set anywhere")
     engine.compose("shop", {"web": {"command": f"{WORKLOAD} stall 80", "ports": ["8080:80"], "sysctls": [SHORT_QUEUE]}})
     engine.wait_for_listener("shop-web-1", 80)
@@ -167,7 +167,7 @@ def test_an_overflow_is_cured_by_the_advised_line_of_the_compose_file(engine: En
     assert_no_overflow(engine, "shop-web-1")
 
 
-def test_an_overflow_in_the_hosts_namespace_is_cured_by_one_approval(engine: Engine, netdiag: Netdiag) -> None:
+def test_overflow_in_the_host_namespace_is_fixed_with_one_approval(engine: Engine, netdiag: Netdiag) -> None:
     allow(engine, f"container.restart host {engine.label('web')}", "sysctl.set host net.core.somaxconn")
     engine.machine.sh(f"sysctl -w {SHORT_QUEUE}")
     engine.start("web", "stall 8080", "--network host")

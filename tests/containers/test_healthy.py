@@ -1,7 +1,7 @@
 """A healthy container host raises no false alarm."""
 
 from tests.containers.engine import Engine
-from tests.containers.site import API
+from tests.containers.site import API_HOSTNAME
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
 
@@ -10,7 +10,7 @@ def test_a_host_with_networks_and_published_ports_is_healthy(engine: Engine, net
     engine.cli("network create shop")
     engine.start("storefront", "serve 80", "--network shop -p 8080:80")
     engine.start("checkout", "get storefront 80", "--network shop")
-    engine.start("mailer", f"get {API} 80")
+    engine.start("mailer", f"get {API_HOSTNAME} 80")
     for client in ("checkout", "mailer"):
         engine.wait_for_requests(client, "ok")
     with clients(engine.machine, 8080, rate=20) as load:

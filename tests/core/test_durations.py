@@ -14,7 +14,7 @@ from bot.core.durations import (
 )
 from bot.core.errors import RequestError
 
-READ = {
+VALID_DURATIONS = {
     "90s": 90,
     "5m": 300,
     "1h30m": 5_400,
@@ -30,7 +30,7 @@ READ = {
     "500ms": 0.5,
     "0m": 0,
 }
-REFUSED = (
+INVALID_DURATIONS = (
     "",
     "soon",
     "5",
@@ -45,21 +45,21 @@ REFUSED = (
 )
 
 
-@pytest.mark.parametrize(("text", "seconds"), READ.items(), ids=READ)
+@pytest.mark.parametrize(("text", "seconds"), VALID_DURATIONS.items(), ids=VALID_DURATIONS)
 def test_common_duration_formats_are_parsed(text: str, seconds: float) -> None:
     assert parse_duration(text) == parse_duration(f"  {text} ") == seconds
 
 
-@pytest.mark.parametrize("text", REFUSED, ids=repr)
+@pytest.mark.parametrize("text", INVALID_DURATIONS, ids=repr)
 def test_invalid_duration_is_rejected_with_an_example(text: str) -> None:
     with pytest.raises(RequestError, match=r"use 90s, |exceeds the limit"):
         parse_duration(text)
 
 
 def test_the_error_quotes_the_text() -> None:
-    with pytest.raises(RequestError) as caught:
+    with pytest.raises(RequestError) as exc_info:
         parse_duration("soon")
-    assert str(caught.value) == '"soon" is not a duration; use 90s, 30m, 1h30m or 2d'
+    assert str(exc_info.value) == '"soon" is not a duration; use 90s, 30m, 1h30m or 2d'
 
 
 def test_parse_seconds_accepts_a_bare_number() -> None:

@@ -13,15 +13,15 @@ class _Seen(BaseModel):
     scope: Annotated[dict[str, Any], INTERNED]
 
 
-def make(host: str) -> _Seen:
+def make_model(host: str) -> _Seen:
     return _Seen(host=host, healthy=tuple("ab"), scope={"pid": 1})
 
 
 def test_equal_field_values_share_one_object() -> None:
-    seen, other = (make(host) for host in ("node-1", "node-2"))
-    assert seen.healthy is other.healthy
-    assert seen.scope is other.scope
-    assert _Seen.model_validate_json(other.model_dump_json()) == other
+    first, second = (make_model(host) for host in ("node-1", "node-2"))
+    assert first.healthy is second.healthy
+    assert first.scope is second.scope
+    assert _Seen.model_validate_json(second.model_dump_json()) == second
 
 
 def test_equal_values_of_different_types_are_not_shared() -> None:
@@ -30,7 +30,7 @@ def test_equal_values_of_different_types_are_not_shared() -> None:
 
 
 def test_value_containing_a_list_is_not_shared() -> None:
-    one = intern_value({"hosts": ["node-1"]})
-    other = intern_value({"hosts": ["node-1"]})
-    assert one == other
-    assert one is not other
+    first = intern_value({"hosts": ["node-1"]})
+    second = intern_value({"hosts": ["node-1"]})
+    assert first == second
+    assert first is not second

@@ -39,17 +39,17 @@ def test_the_newest_evidence_wins(story: str, state: FindingState, status: Statu
     for minute, event in enumerate(story.split()):
         at = START + timedelta(minutes=minute)
         if event in ("seen", "absent"):
-            read = (
+            fault_update = (
                 {"last": at, "stage": FaultStage.OPEN}
                 if event == "seen"
                 else {"cleared": at, "stage": FaultStage.RESOLVING}
             )
-            fault = fault.model_copy(update=read)
+            fault = fault.model_copy(update=fault_update)
             visit = HostState(Status.CRITICAL if event == "seen" else Status.OK, at)
             continue
-        made = build_change(id=event, host="h", fingerprint="f", reverts="fix" if records else None)
-        done = {"state": ChangeState.DONE, "effect": Effect.RESOLVED, "measured_at": format_timestamp(at)}
+        change = build_change(id=event, host="h", fingerprint="f", reverts="fix" if records else None)
+        record_fields = {"state": ChangeState.DONE, "effect": Effect.RESOLVED, "measured_at": format_timestamp(at)}
         records = {key: record.model_copy(update={"reverted_by": event}) for key, record in records.items()}
-        records[event] = ChangeRecord(change=made, digest=made.digest, **done)
-    found = finding_status(fault, follow_fixes(records, START).get(("h", "f"), ()), reported_at=START)
-    assert (found.state, host_status(visit, [found]).status) == (state, status)
+        records[event] = ChangeRecord(change=change, digest=change.digest, **record_fields)
+    actual_status = finding_status(fault, follow_fixes(records, START).get(("h", "f"), ()), reported_at=START)
+    assert (actual_status.state, host_status(visit, [actual_status]).status) == (state, status)

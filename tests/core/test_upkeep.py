@@ -19,16 +19,16 @@ from tests.fakes.clock import START
 
 DAY = timedelta(days=1)
 SWEEP = Sweep("nightly", IntervalSchedule(900), "all", channel="C0NETOPS", owner="carol")
-MUTE = Sweep("nightly", IntervalSchedule(900), "all")
-OFF = Sweep("nightly", IntervalSchedule(900), "all", enabled=False)
+SWEEP_WITHOUT_CHANNEL = Sweep("nightly", IntervalSchedule(900), "all")
+DISABLED_SWEEP = Sweep("nightly", IntervalSchedule(900), "all", enabled=False)
 PAUSE = Pause("nightly", "bob", "replacing switches", START + 20 * DAY)
 SILENCE = Silence("s1", "all", "*", "slack:U0BOB", "the move", START, START + 20 * DAY)
-SWITCH = KillSwitch(by="alice", at="2030-05-12T09:00:00Z", why="bad rollout")
-WELL = ("", "")
+KILL_SWITCH = KillSwitch(by="alice", at="2030-05-12T09:00:00Z", why="bad rollout")
+NO_CHANNEL_PROBLEM = ("", "")
 
 
-def chore_text(chore: MaintenanceTask | None) -> str:
-    return f"{chore.message} {chore.advice}" if chore else ""
+def format_task(task: MaintenanceTask | None) -> str:
+    return f"{task.message} {task.advice}" if task else ""
 
 
 @pytest.mark.parametrize(
@@ -36,23 +36,26 @@ def chore_text(chore: MaintenanceTask | None) -> str:
     [
         (check_halt("", None), ""),
         (
-            check_halt(SWITCH.description, SWITCH),
+            check_halt(KILL_SWITCH.description, KILL_SWITCH),
             "All changes are still stopped: bad rollout (alice). Run /netdiag resume if the stop is no longer needed.",
         ),
         (
             check_halt("a test (/state/halt)", None),
             "stopped: a test (/state/halt). Delete the file if the stop is no longer needed.",
         ),
-        (check_sweep(SWEEP, None, None, WELL, 3), ""),
-        (check_sweep(OFF, None, None, WELL, 3), ""),  # on purpose, where everybody can see it
-        (check_sweep(MUTE, None, None, WELL, 0), ""),  # it only gathers measures
-        (check_sweep(MUTE, None, None, WELL, 1), "it has findings on 1 host, but no channel. Set one in sweeps.yaml."),
+        (check_sweep(SWEEP, None, None, NO_CHANNEL_PROBLEM, 3), ""),
+        (check_sweep(DISABLED_SWEEP, None, None, NO_CHANNEL_PROBLEM, 3), ""),  # on purpose, where everybody can see it
+        (check_sweep(SWEEP_WITHOUT_CHANNEL, None, None, NO_CHANNEL_PROBLEM, 0), ""),  # it only gathers measures
         (
-            check_sweep(SWEEP, PAUSE, None, WELL, 0),
+            check_sweep(SWEEP_WITHOUT_CHANNEL, None, None, NO_CHANNEL_PROBLEM, 1),
+            "it has findings on 1 host, but no channel. Set one in sweeps.yaml.",
+        ),
+        (
+            check_sweep(SWEEP, PAUSE, None, NO_CHANNEL_PROBLEM, 0),
             "Sweep nightly is not notifying anyone: it is paused: replacing switches (bob). Run /netdiag sweep ",
         ),
         (check_sweep(SWEEP, None, None, ("is archived", "Unarchive it."), 0), "its channel is archived. Unarchive it."),
-        (check_sweep(SWEEP, None, SILENCE, WELL, 0), "silenced: the move. Run netdiag silence end s1."),
+        (check_sweep(SWEEP, None, SILENCE, NO_CHANNEL_PROBLEM, 0), "silenced: the move. Run netdiag silence end s1."),
         (check_backup(START - 6 * DAY, START - 99 * DAY, START), ""),
         (check_backup(START - 8 * DAY, START - 99 * DAY, START), "netdiag's store was last backed up on May 05."),
         (check_backup(None, START - DAY, START), ""),  # a new store
@@ -64,7 +67,7 @@ def chore_text(chore: MaintenanceTask | None) -> str:
     ],
 )
 def test_upkeep_problem_is_reported_with_advice(chore: MaintenanceTask | None, expected: str) -> None:
-    assert (expected in chore_text(chore)) if expected else chore is None
+    assert (expected in format_task(chore)) if expected else chore is None
 
 
 def test_office_time_excludes_nights_and_weekends() -> None:

@@ -37,9 +37,14 @@ class Demo:
 
     def netdiag(self, *args: str, user: str | None = None) -> subprocess.CompletedProcess[str]:
         """The command line, as this user or as another one of the machine."""
-        become = ["setpriv", f"--reuid={user}", f"--regid={user}", "--clear-groups"] if user else []
+        setpriv_prefix = ["setpriv", f"--reuid={user}", f"--regid={user}", "--clear-groups"] if user else []
         return subprocess.run(
-            [*become, *NETDIAG, *args], env=self.environment, capture_output=True, text=True, timeout=120, check=False
+            [*setpriv_prefix, *NETDIAG, *args],
+            env=self.environment,
+            capture_output=True,
+            text=True,
+            timeout=120,
+            check=False,
         )
 
     def ssh(self, host: str, command: str) -> str:
@@ -120,9 +125,9 @@ def demo(tmp_path: Path) -> Iterator[Demo]:
     reason = fleet_unavailable_reason() or (None if shutil.which("ssh") else "no ssh client")
     if reason:
         pytest.skip(reason)
-    process, running = start_demo(tmp_path)
+    process, instance = start_demo(tmp_path)
     try:
-        yield running
+        yield instance
     finally:
         status = stop_demo(process)
     assert status == 0, (tmp_path / "demo.log").read_text(errors="replace")
@@ -143,10 +148,10 @@ async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet
 @pytest_asyncio.fixture(loop_scope="module")
 async def deployment(fleet: Fleet, tmp_path: Path) -> AsyncIterator[Deployment]:
     """An application over the fleet, in this process."""
-    async with open_deployment(fleet, tmp_path) as running:
-        yield running
+    async with open_deployment(fleet, tmp_path) as instance:
+        yield instance
 
 
-def rows(text: str, keys: Sequence[str]) -> list[dict[str, str]]:
+def select_json_keys(text: str, keys: Sequence[str]) -> list[dict[str, str]]:
     """Chosen keys of each object of a JSON list."""
     return [{key: row[key] for key in keys} for row in json.loads(text)]

@@ -23,9 +23,9 @@ from netdiag_demo.fleet.disk import find_python
 PLAYBOOKS = Path(__file__).parents[2] / "playbooks"
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}, "carol": {"terminal": "nobody"}}
 ALICE = Actor("terminal", "root", "root")
-SOMAXCONN = ["cat", "/proc/sys/net/core/somaxconn"]
+READ_SOMAXCONN = ["cat", "/proc/sys/net/core/somaxconn"]
 
-RESTORE = """
+RESTORE_SCRIPT = """
 inside() { nsenter -t "$(cat /run/nginx.pid)" -n "$@"; }
 inside sysctl -qw net.core.somaxconn=128
 inside ss -Hltn "sport = :80" | grep -q " 128 " || service nginx restart
@@ -50,9 +50,9 @@ class Deployment:
 
     async def proposal(self) -> Proposal:
         """The change that is proposed for node-3's container."""
-        found = (await self.diagnose("node-3", "listen-queue"))["node-3"]
-        assert [p.refused for p in found.proposals] == [None], found
-        return found.proposals[0]
+        host_report = (await self.diagnose("node-3", "listen-queue"))["node-3"]
+        assert [p.refused for p in host_report.proposals] == [None], host_report
+        return host_report.proposals[0]
 
     async def approve(self, change: str, user: str) -> Transitioned | Declined:
         """As an operating-system user."""
@@ -60,17 +60,17 @@ class Deployment:
 
     async def record(self, change: str) -> ChangeRecord:
         """The journal's word."""
-        found = await self.app.store.get(change)
-        assert found is not None
-        return found
+        change_record = await self.app.store.get(change)
+        assert change_record is not None
+        return change_record
 
     async def read_somaxconn(self) -> int:
         """The container's somaxconn, from its kernel."""
-        return int((await self.fleet.exec_in_container("node-3", "nginx", SOMAXCONN)).stdout)
+        return int((await self.fleet.exec_in_container("node-3", "nginx", READ_SOMAXCONN)).stdout)
 
     async def wait_for_somaxconn(self, value: int) -> None:
         """Wait until the container's somaxconn has this value, and hear of it within milliseconds."""
-        wait = f"import time\nwhile int(open('{SOMAXCONN[1]}').read()) != {value}: time.sleep(0.002)"
+        wait = f"import time\nwhile int(open('{READ_SOMAXCONN[1]}').read()) != {value}: time.sleep(0.002)"
         result = await self.fleet.exec_in_container(
             "node-3", "nginx", [find_python(), "-I", "-S", "-c", wait], within=60.0
         )
@@ -93,7 +93,7 @@ async def wait_until(
 @asynccontextmanager
 async def open_deployment(fleet: Fleet, directory: Path) -> AsyncIterator[Deployment]:
     """A new application with an inventory of its own, over hosts as they were at the start."""
-    await fleet.sh("node-3", RESTORE)
+    await fleet.sh("node-3", RESTORE_SCRIPT)
     shutil.copytree(fleet.inventory_dir, directory / "inventory")
     settings = Settings(
         state=directory / "state", inventory=directory / "inventory", playbooks=PLAYBOOKS, window=1.5, concurrency=8

@@ -31,12 +31,12 @@ PR_SET_PDEATHSIG = 1
 
 def enter_namespaces() -> None:
     """Go on in a network, file system and process tree of its own, as `unshare` does, but without a new Python."""
-    kernel = ctypes.CDLL(None, use_errno=True)
-    if kernel.unshare(NEW_NAMESPACES):
+    libc = ctypes.CDLL(None, use_errno=True)
+    if libc.unshare(NEW_NAMESPACES):
         raise OSError(ctypes.get_errno(), "unshare")
-    if inside := os.fork():
-        sys.exit(os.waitstatus_to_exitcode(os.waitpid(inside, 0)[1]))
-    kernel.prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
+    if child_pid := os.fork():
+        sys.exit(os.waitstatus_to_exitcode(os.waitpid(child_pid, 0)[1]))
+    libc.prctl(PR_SET_PDEATHSIG, signal.SIGKILL)
     subprocess.run(["mount", "--make-rprivate", "/"], check=True)
     subprocess.run(["mount", "-t", "proc", "proc", "/proc"], check=True)
 
@@ -71,7 +71,7 @@ def install_host(directory: Path, name: str) -> "subprocess.Popen[bytes]":
     return server
 
 
-class Chat:
+class ThreadedSlack:
     """A local Slack with these people, by name. It runs beside the commands, which are waited for."""
 
     def __init__(self, people: Mapping[str, str]) -> None:
@@ -86,9 +86,9 @@ class Chat:
     def type(self, person: str, command: str) -> None:
         """Type a command in #netops, and wait until that channel has a new message."""
         print(f"{person}: {command}", flush=True)
-        before = len(self.slack.messages("#netops"))
+        message_count = len(self.slack.messages("#netops"))
         self._wait_for(self.slack.command(person, "#netops", command))
-        self._wait_for(self.slack.wait_until(lambda: len(self.slack.messages("#netops")) > before, TIMEOUT))
+        self._wait_for(self.slack.wait_until(lambda: len(self.slack.messages("#netops")) > message_count, TIMEOUT))
 
     def start_outage(self) -> None:
         """Begin an outage."""
@@ -103,8 +103,8 @@ class Chat:
 def running_bot(netdiag: Sequence[str]) -> Iterator[None]:
     """The bot from one start of the machine to its end, as the unit runs it."""
     unit = (ROOT / "deploy/netdiag.service").read_text()
-    (words,) = re.findall(r"^ExecStart=\S+ (.+)$", unit, re.MULTILINE)
-    with Path("bot.log").open("ab") as log, subprocess.Popen([*netdiag, *words.split()], stderr=log) as bot:
+    (arguments,) = re.findall(r"^ExecStart=\S+ (.+)$", unit, re.MULTILINE)
+    with Path("bot.log").open("ab") as log, subprocess.Popen([*netdiag, *arguments.split()], stderr=log) as bot:
         try:
             yield
         finally:

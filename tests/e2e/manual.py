@@ -32,20 +32,20 @@ def type_command(argv: Sequence[str | Path], answers: Sequence[str]) -> tuple[in
 
     Returns its exit status, what was on the screen, and how many characters of the answers it did not ask for.
     """
-    screen, terminal = os.openpty()
-    mode = termios.tcgetattr(terminal)
+    master_fd, tty_fd = os.openpty()
+    mode = termios.tcgetattr(tty_fd)
     mode[3] &= ~termios.ECHO  # the screen has what netdiag said
-    termios.tcsetattr(terminal, termios.TCSANOW, mode)
-    os.write(screen, "".join(f"{answer}\n" for answer in answers).encode() + END_OF_INPUT.encode())
+    termios.tcsetattr(tty_fd, termios.TCSANOW, mode)
+    os.write(master_fd, "".join(f"{answer}\n" for answer in answers).encode() + END_OF_INPUT.encode())
     output = b""
-    with subprocess.Popen(argv, stdin=terminal, stdout=terminal, stderr=terminal, start_new_session=True) as program:
-        ended = os.pidfd_open(program.pid)
-        while (ready := select.select([screen, ended], [], [])[0]) != [ended]:
-            output += os.read(screen, 1 << 16) if screen in ready else b""
-    unread = int.from_bytes(fcntl.ioctl(terminal, termios.FIONREAD, bytes(4)), sys.byteorder)
-    for number in (screen, terminal, ended):
-        os.close(number)
-    return program.returncode, output.decode().replace("\r\n", "\n"), unread
+    with subprocess.Popen(argv, stdin=tty_fd, stdout=tty_fd, stderr=tty_fd, start_new_session=True) as program:
+        exit_fd = os.pidfd_open(program.pid)
+        while (ready := select.select([master_fd, exit_fd], [], [])[0]) != [exit_fd]:
+            output += os.read(master_fd, 1 << 16) if master_fd in ready else b""
+    unread_count = int.from_bytes(fcntl.ioctl(tty_fd, termios.FIONREAD, bytes(4)), sys.byteorder)
+    for fd in (master_fd, tty_fd, exit_fd):
+        os.close(fd)
+    return program.returncode, output.decode().replace("\r\n", "\n"), unread_count
 
 
 @dataclass(frozen=True)
@@ -65,7 +65,7 @@ class Operator:
         if not command.startswith("netdiag "):
             subprocess.run(["bash", "-ec", command], check=True)
             return ""
-        code, output, unread = type_command([*self.netdiag, *shlex.split(command)[1:]], answers)
-        if code not in status or unread or expect not in " ".join(output.split()):
-            sys.exit(f"exit status {code}, characters not asked for: {unread}, expected: {expect!r}\n{output}")
+        code, output, unread_count = type_command([*self.netdiag, *shlex.split(command)[1:]], answers)
+        if code not in status or unread_count or expect not in " ".join(output.split()):
+            sys.exit(f"exit status {code}, characters not asked for: {unread_count}, expected: {expect!r}\n{output}")
         return output

@@ -31,14 +31,14 @@ def check_policy_and_sweep(demo: Demo) -> None:
     """The policy is the one that `netdiag init` writes, and the sweep is due when the demo says: within minutes."""
     policy = yaml.safe_load(Path(demo.info["inventory"], "policy.yaml").read_text())
     team = [
-        InitialUser(name, (given["slack"],) if "slack" in given else (), given.get("terminal", ""))
-        for name, given in policy["people"].items()
+        InitialUser(name, (identities["slack"],) if "slack" in identities else (), identities.get("terminal", ""))
+        for name, identities in policy["people"].items()
     ]
     assert policy == yaml.safe_load(write_policy(team))
-    announced = datetime.fromisoformat(demo.info["first_sweep"])
-    assert announced - datetime.now(UTC) <= timedelta(minutes=3)
+    first_sweep_at = datetime.fromisoformat(demo.info["first_sweep"])
+    assert first_sweep_at - datetime.now(UTC) <= timedelta(minutes=3)
     [sweep] = json.loads(demo.netdiag("sweep", "--format", "json").stdout)["sweeps"]
-    assert datetime.fromisoformat(sweep["next"]) == announced
+    assert datetime.fromisoformat(sweep["next"]) == first_sweep_at
 
 
 def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
@@ -48,15 +48,19 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
     assert demo.somaxconn() == 128
     os.kill(first.pid, signal.SIGKILL)
     first.wait()
-    second, again = start_demo(tmp_path)
+    second, restarted_demo = start_demo(tmp_path)
     try:
-        assert again.somaxconn() == 128
-        check_policy_and_sweep(again)
+        assert restarted_demo.somaxconn() == 128
+        check_policy_and_sweep(restarted_demo)
         output = (tmp_path / "demo.log").read_text()
         assert "node-3 is broken: try /netdiag node-3" in output
-        (shown,) = re.findall(r"^  (.* diagnose) node-3$", output, re.MULTILINE)  # as printed, from any folder
-        done = subprocess.run(f"{shown} node-1 --window 0.5", shell=True, cwd="/", check=False, capture_output=True)
-        assert done.returncode == 0, done.stdout.decode()
+        (printed_command,) = re.findall(
+            r"^  (.* diagnose) node-3$", output, re.MULTILINE
+        )  # as printed, from any folder
+        result = subprocess.run(
+            f"{printed_command} node-1 --window 0.5", shell=True, cwd="/", check=False, capture_output=True
+        )
+        assert result.returncode == 0, result.stdout.decode()
     finally:
         assert stop_demo(second) == 0
     assert not (tmp_path / "demo.json").exists()
@@ -70,12 +74,12 @@ def test_demo_falls_back_to_recorded_hosts_without_namespace_privileges(tmp_path
         output = (tmp_path / "demo.log").read_text()
         assert "ecorded" in output
         assert "approve" not in output.lower(), "a recording has no fix to approve"
-        printed = re.findall(r"^  (.*/netdiag \w+ recorded-node-3)$", output, re.MULTILINE)
-        ran = [subprocess.run(line, shell=True, capture_output=True, check=False) for line in printed]
-        assert [item.returncode for item in ran] == [1, 0, 0], ran
-        found = demo.netdiag("run", "all", "--format", "json")
-        assert found.returncode == 1, found.stderr
-        hosts = {host["host"]: host for host in json.loads(found.stdout)["hosts"]}
+        printed_commands = re.findall(r"^  (.*/netdiag \w+ recorded-node-3)$", output, re.MULTILINE)
+        results = [subprocess.run(line, shell=True, capture_output=True, check=False) for line in printed_commands]
+        assert [item.returncode for item in results] == [1, 0, 0], results
+        run_result = demo.netdiag("run", "all", "--format", "json")
+        assert run_result.returncode == 1, run_result.stderr
+        hosts = {host["host"]: host for host in json.loads(run_result.stdout)["hosts"]}
         assert all(name.startswith("recorded-") for name in hosts)
         assert hosts["recorded-node-3"]["status"] == "critical"
         assert all(p["refused"] for host in hosts.values() for p in host["proposals"]), "a recording cannot be changed"

@@ -22,7 +22,7 @@ import pytest
 from netdiag_demo.slack import LocalSlack
 
 ROOT = Path(__file__).parents[2]
-NOBODY = 64_123
+ANONYMOUS_UID = 64_123
 SANDBOX = """
 set -eu
 mount --make-rprivate /
@@ -48,8 +48,8 @@ def locked_dependencies() -> Iterator[Distribution]:
 @pytest.fixture(scope="module")
 def place() -> Iterator[Path]:
     """A directory that others may enter. Not pytest's own: each pytest that starts shuts others out of all of them."""
-    with tempfile.TemporaryDirectory(prefix="netdiag-wheel-") as made:
-        path = Path(made)
+    with tempfile.TemporaryDirectory(prefix="netdiag-wheel-") as directory:
+        path = Path(directory)
         path.chmod(0o755)
         yield path
 
@@ -61,8 +61,8 @@ def python(place: Path) -> Path:
     subprocess.run([sys.executable, "-m", "venv", "--without-pip", "--copies", place / "venv"], check=True)
     (site,) = (place / "venv" / "lib").glob("python3*/site-packages")
     (wheel,) = place.glob("*.whl")
-    with zipfile.ZipFile(wheel) as packed:
-        packed.extractall(site)
+    with zipfile.ZipFile(wheel) as archive:
+        archive.extractall(site)
     packages = (site / "bot", site / "netdiag_demo")
     subprocess.run([sys.executable, "-m", "compileall", "-q", *packages], check=True)  # as an installation does
     for library in locked_dependencies():
@@ -84,14 +84,19 @@ def sandbox(python: Path, place: Path) -> dict[str, str]:
         shutil.rmtree(path, ignore_errors=True)
         path.mkdir()
     for path in (state, scratch):
-        os.chown(path, NOBODY, NOBODY)
+        os.chown(path, ANONYMOUS_UID, ANONYMOUS_UID)
     (inventory / "hosts.yaml").write_text("hosts: {here: {address: localhost, transport: local, sudo: false}}\n")
-    given = {"STATE": str(state), "SCRATCH": str(scratch), "NOBODY": str(NOBODY), "PATH": os.environ["PATH"]}
+    sandbox_variables = {
+        "STATE": str(state),
+        "SCRATCH": str(scratch),
+        "NOBODY": str(ANONYMOUS_UID),
+        "PATH": os.environ["PATH"],
+    }
     image = re.search(r"ENV (.*?)\nVOLUME", (ROOT / "Dockerfile").read_text(), re.DOTALL)
     assert image
     assert "MPLCONFIGDIR=/tmp/matplotlib" in image[1]
     return {
-        **given,
+        **sandbox_variables,
         "HOME": "/nonexistent",
         "TMPDIR": str(scratch),
         "MPLCONFIGDIR": str(scratch / "matplotlib"),
@@ -112,20 +117,20 @@ def run(python: Path, env: dict[str, str], *words: str) -> "subprocess.Completed
 
 
 def test_sandbox_blocks_writes_outside_its_writable_directories(python: Path, sandbox: dict[str, str]) -> None:
-    say = "import os, sys; print(os.getuid()); open(sys.argv[1], 'w')"
-    for place in ("/x", "/tmp/x", "/var/tmp/x", "/dev/shm/x", str(python.parent / "x"), str(ROOT / "x")):
-        done = run(python, sandbox, "-c", say, place)
-        assert done.stdout.split() == [str(NOBODY)], done.stderr
-        assert done.returncode == 1, place
-        assert not Path(place).exists()
-    assert run(python, sandbox, "-c", say, f"{sandbox['STATE']}/x").returncode == 0
+    write_script = "import os, sys; print(os.getuid()); open(sys.argv[1], 'w')"
+    for path in ("/x", "/tmp/x", "/var/tmp/x", "/dev/shm/x", str(python.parent / "x"), str(ROOT / "x")):
+        result = run(python, sandbox, "-c", write_script, path)
+        assert result.stdout.split() == [str(ANONYMOUS_UID)], result.stderr
+        assert result.returncode == 1, path
+        assert not Path(path).exists()
+    assert run(python, sandbox, "-c", write_script, f"{sandbox['STATE']}/x").returncode == 0
 
 
 def test_run_command_works_on_a_read_only_root(python: Path, sandbox: dict[str, str]) -> None:
-    done = run(python, sandbox, "-m", "bot", "run", "here", "clock", "--format", "json")
-    assert done.returncode in (0, 1, 3), done.stderr
-    assert '"schema": "netdiag.report/1"' in done.stdout
-    assert "still writable" not in done.stderr
+    result = run(python, sandbox, "-m", "bot", "run", "here", "clock", "--format", "json")
+    assert result.returncode in (0, 1, 3), result.stderr
+    assert '"schema": "netdiag.report/1"' in result.stdout
+    assert "still writable" not in result.stderr
 
 
 def test_package_includes_the_manual_examples_and_schemas(python: Path) -> None:
@@ -134,7 +139,7 @@ def test_package_includes_the_manual_examples_and_schemas(python: Path) -> None:
         "for words in sys.argv[1:]: print(CliRunner().invoke(cli, words.split()).output)"
     )
     words = ("manual", "manual slack", "manual policy.yaml", "manual slack-manifest.yaml", "playbooks schema")
-    done = subprocess.run([python, "-I", "-c", script, *words], cwd="/", check=True, capture_output=True, text=True)
+    result = subprocess.run([python, "-I", "-c", script, *words], cwd="/", check=True, capture_output=True, text=True)
     for part in (
         "accept-queue-overflow",
         "\n# Slack commands",
@@ -142,7 +147,7 @@ def test_package_includes_the_manual_examples_and_schemas(python: Path) -> None:
         "display_information:",
         '"$defs"',
     ):
-        assert part in done.stdout, part
+        assert part in result.stdout, part
 
 
 def test_the_demo_comes_with_the_package(python: Path) -> None:
@@ -151,19 +156,19 @@ def test_the_demo_comes_with_the_package(python: Path) -> None:
         "files = disk.HERE / 'host/boot.sh', replay.RECORDINGS / 'node-3.yaml', page.STATIC / 'index.html'\n"
         "print(*filter(lambda file: file.is_file(), (*files, *manifest.MANIFEST_PATHS)), sep='\\n')"
     )
-    found = subprocess.check_output([python, "-I", "-c", code], text=True).splitlines()
-    assert [Path(file).name for file in found] == ["boot.sh", "node-3.yaml", "index.html", "slack-manifest.yaml"]
-    assert all(Path(file).is_relative_to(python.parents[1]) for file in found)
+    files = subprocess.check_output([python, "-I", "-c", code], text=True).splitlines()
+    assert [Path(file).name for file in files] == ["boot.sh", "node-3.yaml", "index.html", "slack-manifest.yaml"]
+    assert all(Path(file).is_relative_to(python.parents[1]) for file in files)
 
 
 def test_charts_render_on_a_read_only_root(python: Path, sandbox: dict[str, str]) -> None:
-    draw = (
+    chart_script = (
         "import io; from matplotlib.backends.backend_agg import FigureCanvasAgg; from matplotlib.figure import Figure\n"
         "figure = Figure(); figure.subplots().set_title('x'); out = io.BytesIO()\n"
         "FigureCanvasAgg(figure).print_png(out); print(out.getvalue()[1:4])"
     )
-    done = run(python, sandbox, "-c", draw)
-    assert done.stdout.strip() == "b'PNG'", done.stderr
+    result = run(python, sandbox, "-c", chart_script)
+    assert result.stdout.strip() == "b'PNG'", result.stderr
 
 
 async def test_bot_serves_and_stops_cleanly_on_a_read_only_root(

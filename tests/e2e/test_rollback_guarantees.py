@@ -20,14 +20,14 @@ async def test_host_cut_off_after_the_write_rolls_back_automatically(
 ) -> None:
     proposal = await deployment.proposal()
     await deployment.approve(proposal.change, "daemon")
-    driving = asyncio.ensure_future(deployment.app.change_service.apply_one(proposal.change))  # noqa: TID251 - awaited below
+    apply_task = asyncio.ensure_future(deployment.app.change_service.apply_one(proposal.change))  # noqa: TID251 - awaited below
     await deployment.wait_for_somaxconn(4096)
     await deployment.fleet.disconnect("node-3")
     await deployment.wait_for_somaxconn(128)  # nobody could reach it: it did that itself
     await deployment.fleet.reconnect("node-3")
-    await driving
+    await apply_task
     _advance_past_leases(deployment, monkeypatch)
-    await wait_until(lambda: _settled(deployment, proposal.change), every=0.5)
+    await wait_until(lambda: _is_settled(deployment, proposal.change), every=0.5)
     record = await deployment.record(proposal.change)
     assert record.state is ChangeState.REVERTED, (record.state, record.reason)
     assert (await deployment.events(proposal.change)).count("IntentWritten") == 1
@@ -49,48 +49,48 @@ async def test_change_of_a_killed_bot_is_settled_from_the_host_and_not_resent(
         "    async with open_app(load_settings()) as app: await app.change_service.apply_one(sys.argv[1])\n"
         "asyncio.run(main())"
     )
-    ours = await _list_logins(deployment)
+    own_logins = await _list_logins(deployment)
     bot = await asyncio.create_subprocess_exec(
         sys.executable, "-c", code, proposal.change, env=environment, stdout=subprocess.DEVNULL
     )
-    await wait_until(lambda: _state(deployment, proposal.change, ChangeState.INTENT), every=0.01)
+    await wait_until(lambda: _has_state(deployment, proposal.change, ChangeState.INTENT), every=0.01)
     bot.send_signal(signal.SIGKILL)
     await bot.wait()
-    await wait_until(lambda: _has_no_other_logins(deployment, ours), every=0.1)
+    await wait_until(lambda: _has_no_other_logins(deployment, own_logins), every=0.1)
     # The next bot: it finds the intent, waits until the host itself would refuse, and asks the host what happened.
     _advance_past_leases(deployment, monkeypatch)
-    await wait_until(lambda: _settled(deployment, proposal.change), every=0.5)
+    await wait_until(lambda: _is_settled(deployment, proposal.change), every=0.5)
     record = await deployment.record(proposal.change)
-    truth = await deployment.read_somaxconn()
+    actual_somaxconn = await deployment.read_somaxconn()
     assert record.state in {ChangeState.DONE, ChangeState.FAILED, ChangeState.REVERTED}, (record.state, record.reason)
-    assert truth == (4096 if record.state is ChangeState.DONE else 128), record.reason
+    assert actual_somaxconn == (4096 if record.state is ChangeState.DONE else 128), record.reason
     events = await deployment.events(proposal.change)
     assert events.count("IntentWritten") == 1, events
     ledger = await deployment.fleet.exec("node-3", ["sh", "-c", "ls /var/lib/netdiag/changes"])
     assert len(ledger.stdout.split()) <= 1, ledger.stdout
 
 
-async def _list_logins(context: Deployment) -> set[str]:
+async def _list_logins(deployment: Deployment) -> set[str]:
     """The processes on node-3 through which bots are at work."""
-    return set((await context.fleet.sh("node-3", "pgrep -u netdiag; pgrep -x sudo; :")).split())
+    return set((await deployment.fleet.sh("node-3", "pgrep -u netdiag; pgrep -x sudo; :")).split())
 
 
-async def _has_no_other_logins(context: Deployment, ours: set[str]) -> bool:
-    return await _list_logins(context) <= ours
+async def _has_no_other_logins(deployment: Deployment, own_logins: set[str]) -> bool:
+    return await _list_logins(deployment) <= own_logins
 
 
-def _advance_past_leases(context: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
+def _advance_past_leases(deployment: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
     """Let so much time pass for the bot that no other one can be at work, and the host start nothing of it any more."""
-    monkeypatch.setattr(context.app.clock, "now", lambda: datetime.now(UTC) + timedelta(minutes=3))
+    monkeypatch.setattr(deployment.app.clock, "now", lambda: datetime.now(UTC) + timedelta(minutes=3))
 
 
-async def _state(context: Deployment, change: str, state: ChangeState) -> bool:
-    return (await context.record(change)).state is state
+async def _has_state(deployment: Deployment, change: str, state: ChangeState) -> bool:
+    return (await deployment.record(change)).state is state
 
 
-async def _settled(context: Deployment, change: str) -> bool:
-    await context.app.change_service.reconcile()
-    return (await context.record(change)).state in {
+async def _is_settled(deployment: Deployment, change: str) -> bool:
+    await deployment.app.change_service.reconcile()
+    return (await deployment.record(change)).state in {
         ChangeState.DONE,
         ChangeState.FAILED,
         ChangeState.STALE,

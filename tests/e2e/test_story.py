@@ -12,50 +12,50 @@ from playwright.sync_api import Browser, Locator, Page, ViewportSize, expect, sy
 
 from netdiag_demo.fleet.disk import find_python
 from tests import phrases
-from tests.conftest import CHROMIUM, find_chromium
+from tests.conftest import CHROMIUM_ARGS, find_chromium
 from tests.e2e.conftest import Demo
 
-SLOW = 120_000  # milliseconds: a visit takes its window, a change its confirmation, and the machine may be busy
+TIMEOUT_MS = 120_000  # milliseconds: a visit takes its window, a change its confirmation, and the machine may be busy
 VIEWPORT: ViewportSize = {"width": 1440, "height": 1000}
 PHONE: ViewportSize = {"width": 390, "height": 844}
 
 
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
-    with sync_playwright() as play:
-        running = play.chromium.launch(executable_path=find_chromium(), args=CHROMIUM)
-        yield running
-        running.close()
+    with sync_playwright() as playwright:
+        chromium = playwright.chromium.launch(executable_path=find_chromium(), args=CHROMIUM_ARGS)
+        yield chromium
+        chromium.close()
 
 
 @pytest.fixture
 def page(browser: Browser, demo: Demo, screenshot_dir: Path | None) -> Iterator[Page]:
     context = browser.new_context(viewport=VIEWPORT, device_scale_factor=2 if screenshot_dir else 1)
-    opened = context.new_page()
-    opened.goto(demo.info["url"])
+    new_page = context.new_page()
+    new_page.goto(demo.info["url"])
     try:
-        expect(opened.get_by_role("radio", name="Alice Moreau")).to_be_visible(timeout=SLOW / 3)
+        expect(new_page.get_by_role("radio", name="Alice Moreau")).to_be_visible(timeout=TIMEOUT_MS / 3)
     except AssertionError:  # see tests/demo/slack/test_page.py
-        opened.reload()
-    yield opened
+        new_page.reload()
+    yield new_page
     context.close()
 
 
-def see_on_phone(page: Page, shots: Path | None, name: str, *together: Locator) -> None:
+def assert_fits_on_phone(page: Page, screenshot_dir: Path | None, name: str, *locators: Locator) -> None:
     """Check that these parts fit on one phone screen, and take a screenshot if one is wanted."""
     page.set_viewport_size(PHONE)
     page.mouse.move(0, 0)
-    for part in (*reversed(together), together[-1]):
+    for locator in (*reversed(locators), locators[-1]):
         # Playwright's own scrolling fails if an edit redraws the message while it waits for the element to be stable
-        part.evaluate("element => element.scrollIntoViewIfNeeded()")
-    for part in together:
-        expect(part).to_be_in_viewport(ratio=0.99)
-    if shots:
-        page.screenshot(path=shots / f"{name}.png")
+        locator.evaluate("element => element.scrollIntoViewIfNeeded()")
+    for locator in locators:
+        expect(locator).to_be_in_viewport(ratio=0.99)
+    if screenshot_dir:
+        page.screenshot(path=screenshot_dir / f"{name}.png")
     page.set_viewport_size(VIEWPORT)
 
 
-def shoot_thread(page: Page, last: Locator, path: Path) -> None:
+def screenshot_thread(page: Page, last: Locator, path: Path) -> None:
     """Take a picture of the thread, from its first message to the end of `last`."""
     page.set_viewport_size({"width": 620, "height": 1300})  # so narrow that the thread fills the page
     page.mouse.move(0, 0)
@@ -72,7 +72,7 @@ def act_as(page: Page, name: str) -> None:
     expect(page.get_by_role("radio", name=name)).to_have_attribute("aria-checked", "true")
 
 
-def ask(page: Page, words: str) -> None:
+def send_command(page: Page, words: str) -> None:
     composer = page.get_by_role("textbox", name="Message #netops")
     composer.fill(words)
     composer.press("Escape")
@@ -91,12 +91,12 @@ def open_thread(page: Page) -> None:
 
 def open_card(page: Page) -> Locator:
     """The card that waits for a decision. It stays the same message for all its life."""
-    waiting = thread(page).locator("[data-ts]").filter(has=page.get_by_role("button", name="Approve this fix"))
-    expect(waiting).to_have_count(1, timeout=SLOW)
-    return thread(page).locator(f"[data-ts='{waiting.get_attribute('data-ts')}']")
+    pending_card = thread(page).locator("[data-ts]").filter(has=page.get_by_role("button", name="Approve this fix"))
+    expect(pending_card).to_have_count(1, timeout=TIMEOUT_MS)
+    return thread(page).locator(f"[data-ts='{pending_card.get_attribute('data-ts')}']")
 
 
-def press(page: Page, on: Locator, name: str) -> None:
+def click_and_confirm(page: Page, on: Locator, name: str) -> None:
     on.get_by_role("button", name=name).click()
     dialog = page.get_by_role("alertdialog")
     expect(dialog).to_be_visible()
@@ -106,7 +106,7 @@ def press(page: Page, on: Locator, name: str) -> None:
 
 def await_clients(demo: Demo, *, failing: bool) -> None:
     """Wait until the demo's terminal reports that nginx's clients are failing, or are all being served."""
-    deadline = time.monotonic() + SLOW / 1000
+    deadline = time.monotonic() + TIMEOUT_MS / 1000
     while True:
         log = (demo.directory / "demo.log").read_text()
         counts = re.findall(r"([\d,]+) requests served, ([\d,]+) failed", log)
@@ -116,7 +116,7 @@ def await_clients(demo: Demo, *, failing: bool) -> None:
         time.sleep(0.2)
 
 
-def read_details(page: Page, card: Locator) -> None:
+def check_details_modal(page: Page, card: Locator) -> None:
     card.get_by_role("button", name="Details").click()
     details = page.get_by_role("dialog", name="Details")
     in_order = re.compile("Step 1.*somaxconn=4096.*Step 2.*service nginx restart", re.DOTALL)
@@ -133,33 +133,33 @@ def read_details(page: Page, card: Locator) -> None:
     details.get_by_role("button", name="Back").click()
 
 
-def read_what_happened(page: Page) -> None:
+def check_timeline_and_history(page: Page) -> None:
     log = page.get_by_role("log", name="Messages in").locator("[data-ts]")
-    ask(page, "/netdiag timeline node-3")
+    send_command(page, "/netdiag timeline node-3")
     timeline = log.filter(has_text="Only visible to you").filter(has_text="Events").last.inner_text()
     facts = ("nginx is dropping", "bob approved", "fixed the problem")
     assert [timeline.count(fact) for fact in facts] == [1, 1, 1], timeline
-    ask(page, "/netdiag history node-3 somaxconn")
+    send_command(page, "/netdiag history node-3 somaxconn")
     expect(log.filter(has_text="History of somaxconn")).to_contain_text("128 → 4096")
-    ask(page, "/netdiag history node-3 oom")
+    send_command(page, "/netdiag history node-3 oom")
     expect(log.filter(has_text="History of oom")).to_contain_text("None have been proposed")
     page.get_by_role("link", name="netdiag-audit").click()
     expect(log).to_have_text([re.compile("restart nginx.*approved by bob · fixed.*checkpoint")])
 
 
-def read_audit_log_and_request_rollback(page: Page, demo: Demo, shots: Path | None) -> None:
+def read_audit_log_and_request_rollback(page: Page, demo: Demo, screenshot_dir: Path | None) -> None:
     thread(page).get_by_role("button", name="Close").click()
     log = page.get_by_role("log", name="Messages in").locator("[data-ts]")
-    ask(page, "/netdiag audit node-3")
+    send_command(page, "/netdiag audit node-3")
     expect(log.last).to_contain_text(
         re.compile("node-3 somaxconn 128 → 4096 in the shop pod, restart nginx.*by alice, approved by bob · fixed")
     )
     expect(log.last).to_contain_text("1 change")
-    see_on_phone(page, shots, "4-audit-log", log.last)
-    ask(page, "/netdiag rollback node-3")
+    assert_fits_on_phone(page, screenshot_dir, "4-audit-log", log.last)
+    send_command(page, "/netdiag rollback node-3")
     page.get_by_role("button", name="Request a rollback on node-3").click()
-    expect(log.last).to_contain_text(re.compile("Rollback requested.*4096 → 128.*View request"), timeout=SLOW)
-    see_on_phone(page, shots, "5-undo", log.last)
+    expect(log.last).to_contain_text(re.compile("Rollback requested.*4096 → 128.*View request"), timeout=TIMEOUT_MS)
+    assert_fits_on_phone(page, screenshot_dir, "5-undo", log.last)
     assert demo.somaxconn() == 4096, "a rollback waits for its own approval"
 
 
@@ -170,38 +170,38 @@ def test_diagnosis_leads_to_an_approved_and_verified_fix(page: Page, demo: Demo,
     act_as(page, "Alice Moreau")
     expect(page.get_by_role("main")).to_contain_text("node-3 is broken: try /netdiag node-3")
     await_clients(demo, failing=True)
-    ask(page, "/netdiag node-3")
+    send_command(page, "/netdiag node-3")
     parent = page.get_by_role("log", name="Messages in").locator("[data-ts]").filter(has_text="node-3").last
-    expect(parent.get_by_role("heading")).to_contain_text("node-3: nginx", timeout=SLOW)
+    expect(parent.get_by_role("heading")).to_contain_text("node-3: nginx", timeout=TIMEOUT_MS)
     expect(parent).to_contain_text("128")
     expect(parent).to_contain_text("thread")
     parent = page.get_by_role("log", name="Messages in").locator(f"[data-ts='{parent.get_attribute('data-ts')}']")
-    expect(parent).to_contain_text("bob or carol", timeout=SLOW)
-    see_on_phone(page, screenshot_dir, "1-diagnosis", parent)
+    expect(parent).to_contain_text("bob or carol", timeout=TIMEOUT_MS)
+    assert_fits_on_phone(page, screenshot_dir, "1-diagnosis", parent)
 
     open_thread(page)
     card = open_card(page)
-    read_details(page, card)
+    check_details_modal(page, card)
 
-    press(page, card, "Approve")
-    expect(thread(page)).to_contain_text(f"{phrases.OWN_CHANGE}, so", timeout=SLOW)
+    click_and_confirm(page, card, "Approve")
+    expect(thread(page)).to_contain_text(f"{phrases.OWN_CHANGE}, so", timeout=TIMEOUT_MS)
     assert demo.somaxconn() == 128, "the asker's own click must change nothing"
 
     act_as(page, "Bob Okafor")
     open_thread(page)
-    see_on_phone(
+    assert_fits_on_phone(
         page, screenshot_dir, "2-approval", card.get_by_role("heading"), card.get_by_role("button", name="Deny")
     )
     if screenshot_dir:
-        shoot_thread(page, card, screenshot_dir / "approval.png")
-    press(page, card, "Approve")
-    expect(card).to_contain_text("verified", timeout=SLOW)
+        screenshot_thread(page, card, screenshot_dir / "approval.png")
+    click_and_confirm(page, card, "Approve")
+    expect(card).to_contain_text("verified", timeout=TIMEOUT_MS)
     expect(card.get_by_role("button", name="Approve")).to_have_count(0)
-    expect(parent.get_by_role("heading")).to_contain_text("fixed", timeout=SLOW)
+    expect(parent.get_by_role("heading")).to_contain_text("fixed", timeout=TIMEOUT_MS)
     expect(parent).to_contain_text(re.compile("128 → 4096.*nginx restarted.*bob"))
     expect(page.get_by_role("button", name="Approve this fix")).to_have_count(0)
-    expect(thread(page)).to_contain_text("worked", timeout=SLOW)
-    see_on_phone(page, screenshot_dir, "3-result", card, thread(page).locator("[data-ts]").last)
+    expect(thread(page)).to_contain_text("worked", timeout=TIMEOUT_MS)
+    assert_fits_on_phone(page, screenshot_dir, "3-result", card, thread(page).locator("[data-ts]").last)
     screen = thread(page).inner_text()
     assert [screen.count(fact) for fact in ("fixed", "128 → 4096", "pproved by")] == [1, 1, 1], screen
     assert (demo.somaxconn(), demo.listener()[1]) == (4096, 4096)
@@ -212,11 +212,11 @@ def test_diagnosis_leads_to_an_approved_and_verified_fix(page: Page, demo: Demo,
     assert demo.overflows() == before, "the longer queue takes every client"
 
     read_audit_log_and_request_rollback(page, demo, screenshot_dir)
-    read_what_happened(page)
+    check_timeline_and_history(page)
     verdict = demo.netdiag("audit", "verify")
     assert verdict.returncode == 0, verdict.stdout + verdict.stderr
-    again = demo.netdiag("run", "node-3", "listen-queue")
-    assert again.returncode == 0, again.stdout + again.stderr
+    rerun = demo.netdiag("run", "node-3", "listen-queue")
+    assert rerun.returncode == 0, rerun.stdout + rerun.stderr
 
 
 def test_an_approver_fixes_the_host_from_the_direct_message(
@@ -224,26 +224,26 @@ def test_an_approver_fixes_the_host_from_the_direct_message(
 ) -> None:
     act_as(page, "Alice Moreau")
     await_clients(demo, failing=True)
-    ask(page, "/netdiag node-3 listen-queue")
-    expect(page.get_by_role("log", name="Messages in")).to_contain_text("bob or carol", timeout=SLOW)
+    send_command(page, "/netdiag node-3 listen-queue")
+    expect(page.get_by_role("log", name="Messages in")).to_contain_text("bob or carol", timeout=TIMEOUT_MS)
 
     act_as(page, "Bob Okafor")
     page.get_by_role("link", name=re.compile("^netdiag(,|$)")).click()
     page.get_by_role("tab", name="Messages").click()
     card = page.get_by_role("main").locator("[data-ts]").last
-    expect(card).to_contain_text("alice is asking you or carol", timeout=SLOW)
+    expect(card).to_contain_text("alice is asking you or carol", timeout=TIMEOUT_MS)
     expect(card).to_contain_text("service nginx restart")
-    see_on_phone(
+    assert_fits_on_phone(
         page, screenshot_dir, "dm-approval", card.get_by_role("heading"), card.get_by_role("button", name="Deny")
     )
-    press(page, card, "Approve")
-    expect(card).to_contain_text("verified", timeout=SLOW)
+    click_and_confirm(page, card, "Approve")
+    expect(card).to_contain_text("verified", timeout=TIMEOUT_MS)
     expect(card.get_by_role("button", name="Approve")).to_have_count(0)
-    see_on_phone(page, screenshot_dir, "dm-result", card)
+    assert_fits_on_phone(page, screenshot_dir, "dm-result", card)
     assert demo.somaxconn() == 4096
 
 
-STALL = """
+STALL_SCRIPT = """
 import os, signal, socket, time
 server = int(open("/run/api.pid").read())
 os.kill(server, signal.SIGSTOP)
@@ -265,25 +265,25 @@ def test_past_stall_is_explained_and_recorded_in_the_history(
 ) -> None:
     log = page.get_by_role("log", name="Messages in").locator("[data-ts]")
     act_as(page, "Alice Moreau")
-    ask(page, "/netdiag node-2")
-    expect(log.filter(has_text="node-2 is healthy")).to_be_visible(timeout=SLOW)
-    demo.ssh("node-2", f"sudo -n sh -c {shlex.quote(shlex.join([find_python(), '-I', '-S', '-c', STALL]))}")
+    send_command(page, "/netdiag node-2")
+    expect(log.filter(has_text="node-2 is healthy")).to_be_visible(timeout=TIMEOUT_MS)
+    demo.ssh("node-2", f"sudo -n sh -c {shlex.quote(shlex.join([find_python(), '-I', '-S', '-c', STALL_SCRIPT]))}")
 
     # The demo's sweep may find the event first. It is then shown beside the verdict.
-    ask(page, "/netdiag node-2")
-    dropped = re.compile(r"api dropped \d+ packets at a full accept queue on 0.0.0.0:8080 \(limit 511\)")
-    answer = log.filter(has_text=dropped).filter(has_text="Requested by").last
-    expect(answer).to_be_visible(timeout=SLOW)
-    see_on_phone(page, screenshot_dir, "6-event", answer)
+    send_command(page, "/netdiag node-2")
+    drop_pattern = re.compile(r"api dropped \d+ packets at a full accept queue on 0.0.0.0:8080 \(limit 511\)")
+    answer = log.filter(has_text=drop_pattern).filter(has_text="Requested by").last
+    expect(answer).to_be_visible(timeout=TIMEOUT_MS)
+    assert_fits_on_phone(page, screenshot_dir, "6-event", answer)
 
-    ask(page, "/netdiag node-2")
+    send_command(page, "/netdiag node-2")
     earlier = log.filter(has_text="No new problems now, or since the last check").last
-    expect(earlier).to_contain_text(dropped, timeout=SLOW)
-    see_on_phone(page, screenshot_dir, "7-earlier-event", earlier)
+    expect(earlier).to_contain_text(drop_pattern, timeout=TIMEOUT_MS)
+    assert_fits_on_phone(page, screenshot_dir, "7-earlier-event", earlier)
 
-    ask(page, "/netdiag history node-2")
-    expect(log.filter(has_text="Diagnoses").last).to_contain_text(dropped, timeout=SLOW)
-    expect(log.last.get_by_role("img", name="node-2")).to_be_visible(timeout=SLOW)
+    send_command(page, "/netdiag history node-2")
+    expect(log.filter(has_text="Diagnoses").last).to_contain_text(drop_pattern, timeout=TIMEOUT_MS)
+    expect(log.last.get_by_role("img", name="node-2")).to_be_visible(timeout=TIMEOUT_MS)
     if screenshot_dir:
         page.screenshot(path=screenshot_dir / "8-history.png")
     history = json.loads(demo.netdiag("history", "node-2", "--measure", "listen-overflows", "--format", "json").stdout)
@@ -295,11 +295,11 @@ def test_a_sweep_posts_a_digest_with_a_fix_that_includes_the_restart(
     page: Page, demo: Demo, screenshot_dir: Path | None
 ) -> None:
     await_clients(demo, failing=True)
-    ask(page, "/netdiag sweep fleet now")
+    send_command(page, "/netdiag sweep fleet now")
     digest = page.get_by_role("log", name="Messages in").locator("[data-ts]").filter(has_text="Next run").first
-    expect(digest).to_contain_text("restart nginx", timeout=2 * SLOW)
+    expect(digest).to_contain_text("restart nginx", timeout=2 * TIMEOUT_MS)
     digest.get_by_role("button", name="view thread").click()
-    expect(thread(page)).to_contain_text("service nginx restart", timeout=SLOW)
-    see_on_phone(page, screenshot_dir, "digest", thread(page).locator("[data-ts]").first)
+    expect(thread(page)).to_contain_text("service nginx restart", timeout=TIMEOUT_MS)
+    assert_fits_on_phone(page, screenshot_dir, "digest", thread(page).locator("[data-ts]").first)
     if screenshot_dir:
-        shoot_thread(page, thread(page).locator("[data-ts]").first, screenshot_dir / "sweep.png")
+        screenshot_thread(page, thread(page).locator("[data-ts]").first, screenshot_dir / "sweep.png")

@@ -23,8 +23,8 @@ from netdiag_demo.slack import LocalSlack
 from netdiag_demo.slack.model import StoredMessage
 
 ROOT = Path(__file__).parents[2]
-HOSTS = "hosts: {here: {address: localhost, transport: local, sudo: false}}\n"
-PLAN = """\
+HOSTS_YAML = "hosts: {here: {address: localhost, transport: local, sudo: false}}\n"
+SWEEPS_YAML = """\
 defaults: {{owner: alice, channel: {channel}, quiet: digest}}
 sweeps:
   fleet: {{title: The whole fleet, {when}, target: all, playbooks: [clock]}}
@@ -33,26 +33,26 @@ sweeps:
 
 @pytest.fixture
 async def slack() -> AsyncIterator[LocalSlack]:
-    async with await LocalSlack.start(rates=False) as running:
-        yield running
-        assert running.failures == ()
+    async with await LocalSlack.start(rates=False) as local_slack:
+        yield local_slack
+        assert local_slack.failures == ()
 
 
-def inventory(place: Path, slack: LocalSlack, when: str) -> Path:
-    place.mkdir(exist_ok=True)
-    (place / "hosts.yaml").write_text(HOSTS)
-    (place / "policy.yaml").write_text(f"people: {{alice: {{slack: {slack.people['alice']}}}}}\n")
-    (place / "sweeps.yaml").write_text(PLAN.format(channel=slack.channels["netops"], when=when))
-    (place / "playbooks").mkdir(exist_ok=True)
-    shutil.copy(ROOT / "playbooks/clock.yaml", place / "playbooks")
-    return place
+def write_inventory(directory: Path, slack: LocalSlack, when: str) -> Path:
+    directory.mkdir(exist_ok=True)
+    (directory / "hosts.yaml").write_text(HOSTS_YAML)
+    (directory / "policy.yaml").write_text(f"people: {{alice: {{slack: {slack.people['alice']}}}}}\n")
+    (directory / "sweeps.yaml").write_text(SWEEPS_YAML.format(channel=slack.channels["netops"], when=when))
+    (directory / "playbooks").mkdir(exist_ok=True)
+    shutil.copy(ROOT / "playbooks/clock.yaml", directory / "playbooks")
+    return directory
 
 
 @asynccontextmanager
 async def run_server(slack: LocalSlack, directory: Path, window: float) -> AsyncIterator[asyncio.subprocess.Process]:
     """`netdiag serve`, once Slack has greeted it."""
-    before = slack.connections
-    own = {
+    connection_count = slack.connections
+    variables = {
         "NETDIAG_STATE": str(directory / "state"),
         "NETDIAG_INVENTORY": str(directory / "inventory"),
         "NETDIAG_PLAYBOOKS": str(directory / "inventory/playbooks"),
@@ -62,10 +62,10 @@ async def run_server(slack: LocalSlack, directory: Path, window: float) -> Async
         "NETDIAG_SLACK_API_URL": slack.api_url,
     }
     process = await asyncio.create_subprocess_exec(
-        sys.executable, "-m", "bot", "serve", cwd=ROOT, env={**os.environ, **own}
+        sys.executable, "-m", "bot", "serve", cwd=ROOT, env={**os.environ, **variables}
     )
     try:
-        await slack.wait_until(lambda: slack.connections > before, 60)
+        await slack.wait_until(lambda: slack.connections > connection_count, 60)
         yield process
     finally:
         if process.returncode is None:
@@ -87,7 +87,7 @@ async def read_sweep_run(directory: Path) -> SweepRun:
         await store.close()
 
 
-async def command_done(directory: Path) -> None:
+async def wait_for_command(directory: Path) -> None:
     """Wait until the bot has recorded the command as done. Otherwise, the next process would run it again."""
     store = await Store.open(directory / "state", SystemClock())
     try:
@@ -112,13 +112,13 @@ async def expire_lease(directory: Path) -> None:
 async def test_interrupted_sweep_resumes_in_the_same_message_after_a_restart(
     slack: LocalSlack, tmp_path: Path, end: signal.Signals
 ) -> None:
-    inventory(tmp_path / "inventory", slack, "cron: '0 0 1 jan *'")
+    write_inventory(tmp_path / "inventory", slack, "cron: '0 0 1 jan *'")
     async with run_server(slack, tmp_path, window=20) as process:
         await slack.command("alice", "netops", "/netdiag sweep fleet now")
         await slack.wait_until(lambda: channel_messages(slack), 30)
-        (started,) = channel_messages(slack)
-        assert "checked so far" in started.text
-        await command_done(tmp_path)
+        (progress_message,) = channel_messages(slack)
+        assert "checked so far" in progress_message.text
+        await wait_for_command(tmp_path)
         process.send_signal(end)
         await process.wait()
     if end is signal.SIGKILL:
@@ -128,14 +128,14 @@ async def test_interrupted_sweep_resumes_in_the_same_message_after_a_restart(
             while (sweep_run := await read_sweep_run(tmp_path)).phase is not RunPhase.POSTED:
                 await asyncio.sleep(0.5)
     (message,) = channel_messages(slack)
-    assert message.ts == started.ts
+    assert message.ts == progress_message.ts
     assert "The whole fleet" in str(message.blocks)
     assert "checked so far" not in message.text
     assert sweep_run.attempt == 2
 
 
 async def test_sweep_runs_on_schedule_and_can_be_paused_by_command(slack: LocalSlack, tmp_path: Path) -> None:
-    inventory(tmp_path / "inventory", slack, "every: 10s")
+    write_inventory(tmp_path / "inventory", slack, "every: 10s")
     async with run_server(slack, tmp_path, window=0.2):
         await slack.wait_until(
             lambda: len([message for message in channel_messages(slack) if "checked so far" not in message.text]) > 1,

@@ -50,34 +50,34 @@ class Deployment:
 
     async def netdiag(self, *words: str, user: str = "") -> subprocess.CompletedProcess[str]:
         """The command as root or another user of this machine would run it."""
-        own = {"NETDIAG_STATE": str(self.state), "NETDIAG_INVENTORY": str(self.fleet.inventory_dir)}
+        variables = {"NETDIAG_STATE": str(self.state), "NETDIAG_INVENTORY": str(self.fleet.inventory_dir)}
         start = ["-c", AS_USER, user] if user else ["-m", "bot"]
         return await asyncio.to_thread(
             subprocess.run,
             [sys.executable, *start, *words],
-            env={**os.environ, **own}, cwd=ROOT, capture_output=True, text=True, timeout=120, check=False,
+            env={**os.environ, **variables}, cwd=ROOT, capture_output=True, text=True, timeout=120, check=False,
         )  # fmt: skip
 
     async def json(self, *words: str, user: str = "", status: int = 0) -> Any:
         """The document on standard output."""
-        done = await self.netdiag(*words, "--format", "json", user=user)
-        assert done.returncode == status, done.stdout + done.stderr
-        return json.loads(done.stdout)
+        result = await self.netdiag(*words, "--format", "json", user=user)
+        assert result.returncode == status, result.stdout + result.stderr
+        return json.loads(result.stdout)
 
 
 @pytest.fixture
 def shared() -> Iterator[Path]:
     """A directory as docs/operations.md has it for approvals by several people at the terminal."""
-    place = Path(tempfile.mkdtemp(prefix="netdiag-"))  # tmp_path is root's alone
-    place.chmod(0o755)
+    directory = Path(tempfile.mkdtemp(prefix="netdiag-"))  # tmp_path is root's alone
+    directory.chmod(0o755)
     try:
-        state = place / "state"
+        state = directory / "state"
         state.mkdir()
         os.chown(state, 0, grp.getgrnam("daemon").gr_gid)
         state.chmod(0o2770)
-        yield place
+        yield directory
     finally:
-        shutil.rmtree(place)
+        shutil.rmtree(directory)
 
 
 @pytest.fixture
@@ -94,7 +94,7 @@ async def deployment(shared: Path) -> AsyncIterator[Deployment]:
             bot.cancel()
 
 
-async def container(fleet: Fleet, *command: str) -> str:
+async def run_in_container(fleet: Fleet, *command: str) -> str:
     return (await fleet.exec_in_container("node-3", "nginx", list(command))).stdout
 
 
@@ -105,18 +105,18 @@ async def test_diagnose_approve_and_verify_from_the_terminal(deployment: Deploym
     assert host["findings"][0]["id"] == "accept-queue-overflow"
     (proposal,) = host["proposals"]
     assert (proposal["action"], proposal["for"]) == ("sysctl.set", "accept-queue-overflow")
-    assert await container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "128\n"
+    assert await run_in_container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "128\n"
 
     refused = await deployment.netdiag("approve", proposal["change"])
     assert refused.returncode == 1
     assert "someone else" in refused.stdout
-    assert await container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "128\n"
+    assert await run_in_container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "128\n"
 
-    cured = await deployment.json("approve", proposal["change"], user="daemon")
-    assert (cured["state"], cured["effect"]) == ("done", "resolved")
-    assert [step["action"] for step in cured["later"]] == ["service.restart"]
-    assert await container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "4096\n"
-    assert (await container(deployment.fleet, "ss", "-Hltn", "sport = :80")).split()[2] == "4096"
+    approved_change = await deployment.json("approve", proposal["change"], user="daemon")
+    assert (approved_change["state"], approved_change["effect"]) == ("done", "resolved")
+    assert [step["action"] for step in approved_change["later"]] == ["service.restart"]
+    assert await run_in_container(deployment.fleet, "cat", "/proc/sys/net/core/somaxconn") == "4096\n"
+    assert (await run_in_container(deployment.fleet, "ss", "-Hltn", "sport = :80")).split()[2] == "4096"
 
     assert (await deployment.json("run", "node-3", "listen-queue"))["hosts"][0]["findings"] == []
     assert (await deployment.netdiag("audit", "verify")).returncode == 0

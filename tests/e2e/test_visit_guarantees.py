@@ -18,84 +18,90 @@ from tests.e2e.deployment import Deployment
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 
-BROKEN = {"node-3": "slow", "node-4": "flood", "node-5": "garbage"}
+FAILURE_MODE_BY_HOST = {"node-3": "slow", "node-4": "flood", "node-5": "garbage"}
 
 
 async def test_only_broken_hosts_have_findings(deployment: Deployment) -> None:
-    found = await deployment.diagnose("all")
-    sick = {name: report.status for name, report in found.items() if report.status is not Status.OK}
-    assert sick == {"node-3": Status.CRITICAL, "node-4": Status.WARNING}
-    assert found["node-1"].findings == found["node-2"].findings == ()
-    roots = {finding.id for finding in found["node-3"].findings if finding.explained_by is None}
+    reports = await deployment.diagnose("all")
+    unhealthy = {name: report.status for name, report in reports.items() if report.status is not Status.OK}
+    assert unhealthy == {"node-3": Status.CRITICAL, "node-4": Status.WARNING}
+    assert reports["node-1"].findings == reports["node-2"].findings == ()
+    roots = {finding.id for finding in reports["node-3"].findings if finding.explained_by is None}
     assert roots == {"accept-queue-overflow"}
-    assert {finding.id for finding in found["node-4"].findings} == {"close-wait-leak", "tcp-socket-leak"}
+    assert {finding.id for finding in reports["node-4"].findings} == {"close-wait-leak", "tcp-socket-leak"}
 
 
 async def test_host_without_sudo_gives_partial_results_and_is_never_ok(deployment: Deployment) -> None:
     for host in ("node-2", "node-3"):
         await deployment.fleet.set_sudo(host, False)
     try:
-        found = await deployment.diagnose("node-1,node-2,node-3")
+        reports = await deployment.diagnose("node-1,node-2,node-3")
     finally:
         for host in ("node-2", "node-3"):
             await deployment.fleet.set_sudo(host, True)
-    assert found["node-1"].status is Status.OK
-    assert found["node-2"].status is Status.UNKNOWN, "a healthy host of which a part was not seen"
-    assert {item.id for item in found["node-3"].findings} >= {"accept-queue-bursts"}, "by the counters of the pod"
+    assert reports["node-1"].status is Status.OK
+    assert reports["node-2"].status is Status.UNKNOWN, "a healthy host of which a part was not seen"
+    assert {item.id for item in reports["node-3"].findings} >= {"accept-queue-bursts"}, "by the counters of the pod"
     for host in ("node-2", "node-3"):
-        assert "close-wait-leak" in {item.id for item in found[host].undecided}
-        assert "sudo" in found[host].not_root
+        assert "close-wait-leak" in {item.id for item in reports[host].undecided}
+        assert "sudo" in reports[host].not_root
 
 
 PROBES = catalog()
-NEED_SS = frozenset(
-    name for name in PROBES if any(re.search(r"\bss -", joined.script) for joined in with_dependencies([name], PROBES))
+PROBES_USING_SS = frozenset(
+    name
+    for name in PROBES
+    if any(re.search(r"\bss -", dependency.script) for dependency in with_dependencies([name], PROBES))
 )
 """Probes that run ss, or that are joined with one that does."""
 
 
-def forget_limits() -> None:
+def clear_limit_caches() -> None:
     caches = (
         program.compose_probe_file,
         program._compose_cached_part,
         program._compute_limits,
         program._compute_idle_timeout,
     )
-    for kept in caches:
-        kept.cache_clear()
+    for cached_function in caches:
+        cached_function.cache_clear()
 
 
 @pytest.fixture
 def short_limits(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
     """Let probes that run ss take eight seconds. The others have all their time: only they must answer here."""
-    usual = program.section_seconds
-    forget_limits()
+    real_section_seconds = program.section_seconds
+    clear_limit_caches()
     for module in (program, output):
-        monkeypatch.setattr(module, "section_seconds", lambda probe: "8" if probe.name in NEED_SS else usual(probe))
+        monkeypatch.setattr(
+            module,
+            "section_seconds",
+            lambda probe: "8" if probe.name in PROBES_USING_SS else real_section_seconds(probe),
+        )
     yield
-    forget_limits()
+    clear_limit_caches()
 
 
 async def test_a_broken_tool_makes_only_what_needs_it_unknown(short_limits: None, deployment: Deployment) -> None:
     """One host for each way in which `ss` can fail, and a healthy one beside them, in one run."""
     try:
         await deployment.fleet.hide_tool("node-1", "ss")
-        for host, way in BROKEN.items():
-            await deployment.fleet.break_tool(host, "ss", way)
-        found = await deployment.diagnose("all")
+        for host, failure_mode in FAILURE_MODE_BY_HOST.items():
+            await deployment.fleet.break_tool(host, "ss", failure_mode)
+        reports = await deployment.diagnose("all")
     finally:
-        for host in ("node-1", *BROKEN):
+        for host in ("node-1", *FAILURE_MODE_BY_HOST):
             await deployment.fleet.restore_tool(host, "ss")
-    assert found["node-2"].status is Status.OK
-    for host in ("node-1", *BROKEN):
-        sick = found[host]
-        assert sick.status in {Status.UNKNOWN, Status.WARNING, Status.CRITICAL}
-        lost = {item.probe: item.reason for item in sick.coverage if item.state == "unknown"}
+    assert reports["node-2"].status is Status.OK
+    for host in ("node-1", *FAILURE_MODE_BY_HOST):
+        report = reports[host]
+        assert report.status in {Status.UNKNOWN, Status.WARNING, Status.CRITICAL}
+        unknown_probes = {item.probe: item.reason for item in report.coverage if item.state == "unknown"}
         # socket_fds, for one, reads connections with ss where there is one, and from /proc where there is none
-        assert {"listen_queues"} <= set(lost) <= NEED_SS, (host, lost)
-        assert all(lost.values()), "each with its reason"
-        assert "accept-queue-overflow" in {item.id for item in sick.undecided}
-        decided = {finding.id for finding in sick.findings} | set(sick.healthy)
+        assert {"listen_queues"} <= set(unknown_probes) <= PROBES_USING_SS, (host, unknown_probes)
+        assert all(unknown_probes.values()), "each with its reason"
+        assert "accept-queue-overflow" in {item.id for item in report.undecided}
+        decided = {finding.id for finding in report.findings} | set(report.healthy)
         assert "listen-drops" in decided, "what does not need ss is decided all the same"
 
 
@@ -107,26 +113,26 @@ async def test_connection_failure_affects_only_its_own_host(deployment: Deployme
     keys = {line.split()[0]: line.split(None, 1)[1] for line in lines}
     names = list(keys)
     keys[names[0]], keys[names[1]] = keys[names[1]], keys[names[0]]
-    nobody = socket.socket()  # a port of its own, on which nothing listens
-    nobody.bind(("127.0.0.1", 0))
-    port = nobody.getsockname()[1]
+    closed_socket = socket.socket()  # a port of its own, on which nothing listens
+    closed_socket.bind(("127.0.0.1", 0))
+    port = closed_socket.getsockname()[1]
     (deployment.settings.inventory / "known_hosts").write_text(
         "".join(f"{name} {key}\n" for name, key in keys.items()) + f"[127.0.0.1]:{port} {keys[names[2]]}\n"
     )
     hosts.write_text(text.replace("hosts:\n", f"hosts:\n  ghost:\n    address: 127.0.0.1\n    port: {port}\n", 1))
-    done = await asyncio.create_subprocess_exec(
+    process = await asyncio.create_subprocess_exec(
         sys.executable, "-m", "bot", "run", "all", "--format", "json", "--window", "0.5",
         "--state", str(deployment.settings.state), "--inventory", str(deployment.settings.inventory),
         stdout=subprocess.PIPE,
     )  # fmt: skip
-    output, _ = await done.communicate()
-    nobody.close()
+    output, _ = await process.communicate()
+    closed_socket.close()
     host_reports = {host["host"]: host for host in json.loads(output)["hosts"]}
     causes = {name: host["failure"]["cause"] for name, host in host_reports.items() if host["failure"]}
     assert causes == {"node-1": "host-key-changed", "node-2": "host-key-changed", "ghost": "unreachable"}
     assert all(host["failure"]["remedy"] for host in host_reports.values() if host["failure"])
     assert host_reports["node-3"]["findings"], "its faults are found as if it were alone"
-    assert done.returncode == 1
+    assert process.returncode == 1
     logged = [json.loads(entry.body) async for entry in deployment.app.store.entries()]
     refused = [event["data"]["hosts"] for event in logged if event["kind"] == "HostKeyRefused"]
     assert [sorted(hosts) for hosts in refused] == [["node-1", "node-2"]]

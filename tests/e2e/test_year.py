@@ -11,5 +11,5 @@ from tests.e2e import year
 def test_manual_commands_work_through_a_simulated_year_of_operations(tmp_path: Path) -> None:
     if reason := year.unavailable_reason():
         pytest.skip(reason)
-    done = year.start(tmp_path, capture_output=True, text=True)
-    assert done.returncode == 0, done.stdout + done.stderr
+    result = year.start(tmp_path, capture_output=True, text=True)
+    assert result.returncode == 0, result.stdout + result.stderr

@@ -22,7 +22,16 @@ from bot.adapters.store.tables import SCHEMA
 from tests.adapters.ssh import servers
 from tests.adapters.store import databases
 from tests.adapters.store.old_schemas import make_old_store
-from tests.e2e.machine import HOSTS, LISTEN, Chat, await_readiness, enter_namespaces, install_host, running_bot, set_up
+from tests.e2e.machine import (
+    HOSTS,
+    LISTEN,
+    ThreadedSlack,
+    await_readiness,
+    enter_namespaces,
+    install_host,
+    running_bot,
+    set_up,
+)
 from tests.e2e.manual import CHECKOUT_COMMAND, ROOT, Operator, find_command
 
 INSTALL = {
@@ -39,7 +48,7 @@ bot_token = "file:{secrets}/slack-bot-token"
 app_token = "file:{secrets}/slack-app-token"
 api_url = "{slack}"
 """
-MIXED_UP = "slack_bot_token has the app-level token"
+SWAPPED_TOKEN_ERROR = "slack_bot_token has the app-level token"
 DIAGNOSIS_STATUSES = (0, 1, 3)
 """Exit statuses of a diagnosis. What it finds on the machine of the tests is not the question here."""
 
@@ -52,7 +61,7 @@ class Year:
         self.netdiag = netdiag
         self.follow = Operator(netdiag).follow
         self.hosts = {name: install_host(directory, name) for name in HOSTS}
-        self.chat = Chat(PEOPLE)
+        self.chat = ThreadedSlack(PEOPLE)
         self.secrets = directory / "secrets"
         self.settings = Path("netdiag.toml")
         self.state = Path.home() / ".local/state/netdiag"
@@ -92,7 +101,7 @@ class Year:
     def token_rotated(self) -> None:
         """Before, somebody mixes up the two."""
         (self.secrets / "slack-bot-token").write_text(self.chat.slack.app_token)
-        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect=MIXED_UP)
+        self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect=SWAPPED_TOKEN_ERROR)
         Path("new-token").write_text(self.chat.slack.bot_token)
         self.follow("maintenance.md", "install -m 0400 new-token", **{"/etc/netdiag/secrets": str(self.secrets)})
         self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect="both are valid")
@@ -114,10 +123,10 @@ class Year:
 
     def reboot_before_postgresql(self) -> None:
         """The store has moved there, and the database is up after the bot."""
-        if reason := databases.missing():
+        if reason := databases.explain_missing_postgresql():
             print(f"left out: {reason}")
             return
-        before = self.settings.read_text()
+        original_settings = self.settings.read_text()
         socket = self.directory / "postgresql"
         with databases.cluster() as url:
             server = url.rpartition("=")[2]
@@ -125,13 +134,13 @@ class Year:
             example = find_command("scale.md", "netdiag migrate postgresql").split()[-1]
             store_url = url.replace(server, str(socket))
             self.follow("scale.md", "netdiag migrate postgresql", **{example: store_url})
-            self.settings.write_text(f'store = "{store_url}"\n{before}')
+            self.settings.write_text(f'store = "{store_url}"\n{original_settings}')
             socket.unlink()
             with running_bot(self.netdiag):
                 self._assert_not_ready("store", "the store cannot be opened")
                 socket.symlink_to(server)
                 self._assert_ready()
-        self.settings.write_text(before)
+        self.settings.write_text(original_settings)
 
     def new_version(self) -> None:
         """It meets the store of 0.1.0, and the old one is wanted back."""
@@ -191,10 +200,10 @@ def start(
     inherited = {
         name: value for name, value in os.environ.items() if not name.startswith(("NETDIAG_", "SLACK_", "XDG_"))
     }
-    begin = "import sys; from tests.e2e.year import walk; walk(tuple(sys.argv[1:]))"
+    script = "import sys; from tests.e2e.year import walk; walk(tuple(sys.argv[1:]))"
     environment = inherited | {"PYTHONPATH": str(ROOT), "TERM": "dumb"}
     return subprocess.run(
-        [sys.executable, "-c", begin, *netdiag], cwd=directory, env=environment, check=False, **options
+        [sys.executable, "-c", script, *netdiag], cwd=directory, env=environment, check=False, **options
     )
 
 
@@ -204,12 +213,12 @@ def install(method: str, directory: Path) -> str:
     (directory / "opt").mkdir()
     environment = {name: value for name, value in os.environ.items() if not name.startswith(("PIPX_", "PYTHON"))}
     environment |= {"HOME": str(directory / "home"), "PREFIX": str(directory / "opt/netdiag")}
-    for page, begin in INSTALL[method]:
-        command = find_command(page, begin).removeprefix("sudo ")
+    for page, command_prefix in INSTALL[method]:
+        command = find_command(page, command_prefix).removeprefix("sudo ")
         print(f"$ {command}", flush=True)
         subprocess.run(["bash", "-ec", command], cwd=ROOT, env=environment, check=True)
-    (found,) = filter(Path.exists, (directory / "home/.local/bin/netdiag", directory / "opt/netdiag/bin/netdiag"))
-    return str(found)
+    (executable,) = filter(Path.exists, (directory / "home/.local/bin/netdiag", directory / "opt/netdiag/bin/netdiag"))
+    return str(executable)
 
 
 def main() -> int:

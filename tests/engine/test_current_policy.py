@@ -10,7 +10,7 @@ from tests.fakes.store import MemoryStore
 FIRST, SECOND = (Policy(version=digit * 64, text=f"rules: []  # {digit}\n") for digit in "12")
 
 
-class Source:
+class EditablePolicySource:
     """A policy file that a test edits."""
 
     def __init__(self, now: Policy) -> None:
@@ -27,7 +27,7 @@ def logged_versions(store: MemoryStore) -> list[tuple[str, str]]:
 async def test_text_of_each_policy_version_is_logged_once() -> None:
     clock = FakeClock()
     store = MemoryStore(clock)
-    source = Source(FIRST)
+    source = EditablePolicySource(FIRST)
     for source.now in (FIRST, FIRST, SECOND, FIRST):
         assert await current_policy(source, store, clock) == source.now
     assert logged_versions(store) == [
@@ -45,7 +45,7 @@ async def test_legacy_version_gets_its_text_logged_without_a_change_event() -> N
     store = MemoryStore(clock)
     await store.put_value("policy", "version", {"version": FIRST.version})
     for _ in range(2):
-        await current_policy(Source(FIRST), store, clock)
+        await current_policy(EditablePolicySource(FIRST), store, clock)
     assert logged_versions(store) == [("PolicyText", FIRST.version)]
 
 
@@ -53,5 +53,5 @@ async def test_no_policy_text_is_logged_without_a_file() -> None:
     clock = FakeClock()
     store = MemoryStore(clock)
     for _ in range(2):
-        await current_policy(Source(replace(FIRST, version="none", text="")), store, clock)
+        await current_policy(EditablePolicySource(replace(FIRST, version="none", text="")), store, clock)
     assert logged_versions(store) == [("PolicyChanged", "none")]

@@ -31,7 +31,7 @@ from bot.probes.kube_proxy import KubeProxyFacts
 from bot.probes.netns import Namespace, NetnsFacts
 from tests.playbooks.shipped import PROBES, load_shipped
 
-OVERFLOW = "playbooks/cases/kubernetes/recordings/overflow.yaml"
+OVERFLOW_RECORDING = "playbooks/cases/kubernetes/recordings/overflow.yaml"
 NOW = datetime(2030, 1, 1, tzinfo=UTC)
 NODE = Host(name="node-1", address="10.0.0.1")
 HOSTS = {"node-1": NODE, "other": Host(name="other", address="10.0.0.2")}
@@ -45,7 +45,7 @@ REDIS = {
     "metadata": {"namespace": "shop", "name": "redis"},
     "spec": {"clusterIP": "10.96.0.7", "ports": [{"port": 6379, "nodePort": 30079}]},
 }
-LISTS = {
+OBJECTS_BY_PATH = {
     SERVICES_PATH: [REDIS],
     "/api/v1/namespaces/shop/services": [REDIS],
     ENDPOINT_SLICES_PATH: [
@@ -63,17 +63,17 @@ LISTS = {
 }
 
 
-class Api:
+class FakeApi:
     def __init__(self, failure: str = "") -> None:
         self.failure = failure
         self.asked = []
 
     async def list_objects(self, cluster: Cluster, path: str) -> Any:
         self.asked.append(path)
-        return Unknown(self.failure) if self.failure else LISTS[path]
+        return Unknown(self.failure) if self.failure else OBJECTS_BY_PATH[path]
 
 
-def connect(api: Api, hosts: str = "all") -> Kubernetes:
+def connect(api: FakeApi, hosts: str = "all") -> Kubernetes:
     inventory = Inventory(hosts=HOSTS, kubernetes={hosts: Cluster()})
     return Kubernetes(inventory, api, SimpleNamespace(now=lambda: NOW + timedelta(seconds=3)))
 
@@ -97,7 +97,7 @@ def visit(*, suspect: bool = True, servers: tuple[str, ...] = (), **outcomes: An
 
 
 async def test_cluster_ip_and_node_port_get_their_endpoints_from_one_shared_answer() -> None:
-    api = Api()
+    api = FakeApi()
     kubernetes = connect(api)
     snapshot, _ = await asyncio.gather(*(kubernetes.add_endpoints(host, visit()) for host in HOSTS.values()))
     facts = snapshot.facts("endpoints")
@@ -108,14 +108,14 @@ async def test_cluster_ip_and_node_port_get_their_endpoints_from_one_shared_answ
 
 
 async def test_api_is_not_asked_about_a_healthy_table_or_a_host_outside_the_cluster() -> None:
-    api = Api()
+    api = FakeApi()
     await connect(api).add_endpoints(NODE, visit(suspect=False))
     outside = await connect(api, "other").add_endpoints(NODE, visit(), always=True)
     assert (api.asked, outside.facts("endpoints").asked) == ([], False)
 
 
 async def test_failing_api_leaves_the_rest_of_the_visit() -> None:
-    snapshot = await connect(Api("HTTP 403")).add_endpoints(NODE, visit())
+    snapshot = await connect(FakeApi("HTTP 403")).add_endpoints(NODE, visit())
     assert (snapshot.facts("endpoints").asked, snapshot.facts("endpoints").why) == (False, "HTTP 403")
     assert isinstance(snapshot.facts("ipvs"), IpvsFacts)
 
@@ -124,7 +124,7 @@ async def test_failing_api_leaves_the_rest_of_the_visit() -> None:
     ("typed", "hosts"), [("shop/web", "node-1"), ("shop/web-a", "other"), ("shop/w,db", "node-1,other,db")]
 )
 async def test_pod_target_resolves_to_its_node(typed: str, hosts: str) -> None:
-    assert await connect(Api()).resolve_target(typed) == hosts
+    assert await connect(FakeApi()).resolve_target(typed) == hosts
 
 
 @pytest.mark.parametrize(
@@ -132,11 +132,11 @@ async def test_pod_target_resolves_to_its_node(typed: str, hosts: str) -> None:
 )
 async def test_pod_without_a_known_node_is_an_error(typed: str, cause: str) -> None:
     with pytest.raises(RequestError, match=cause):
-        await connect(Api()).resolve_target(typed)
+        await connect(FakeApi()).resolve_target(typed)
 
 
 async def test_path_gets_the_node_and_the_cluster_ip() -> None:
-    question = await connect(Api()).resolve_question(parse_question("shop/web", "shop/redis:6379"))
+    question = await connect(FakeApi()).resolve_question(parse_question("shop/web", "shop/redis:6379"))
     assert (question.source, question.address) == ("node-1/shop/web-7dc8fb9486-bfr85", "10.96.0.7")
 
 
@@ -232,11 +232,11 @@ async def test_token_file_may_end_in_a_line_break(served: Cluster, tmp_path: Pat
 
 
 def test_retransmissions_of_a_client_pod_are_symptoms_of_the_overflow() -> None:
-    recording = load_recording((Path(__file__).parents[2] / OVERFLOW).read_text())
+    recording = load_recording((Path(__file__).parents[2] / OVERFLOW_RECORDING).read_text())
     probes = [PROBES[name] for name in recording.probes]
     nonce = "0" * 20
-    printed = replay_recording(recording, compose_program(probes, nonce=nonce))
-    visit = Snapshot("node-1", NOW, 3, "", parse_output(printed, probes, nonce=nonce, root=True))
+    stdout = replay_recording(recording, compose_program(probes, nonce=nonce))
+    visit = Snapshot("node-1", NOW, 3, "", parse_output(stdout, probes, nonce=nonce, root=True))
     findings = diagnose_snapshot([load_shipped()[name] for name in ("listen-queue", "retransmits")], visit, {}).findings
     (cause,) = (finding for finding in findings if finding.explained_by is None)
     assert (cause.id, cause.offers[0].then.action) == ("accept-queue-overflow", "container.restart")

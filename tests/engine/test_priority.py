@@ -14,18 +14,18 @@ async def test_interactive_work_runs_before_sweep_computation(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(priority, "MAX_BACKGROUND_WAIT_SECONDS", 60)
-    turn = CpuWorkLock()
+    cpu_lock = CpuWorkLock()
     computed = list[str]()
 
-    async def compute(who: str) -> None:
-        async with turn.acquire():
-            computed.append(who)
+    async def compute(name: str) -> None:
+        async with cpu_lock.acquire():
+            computed.append(name)
 
     async with asyncio.TaskGroup() as tasks:
         tasks.create_task(compute("sweep"))
         with prioritized():
-            own = tasks.create_task(compute("the asker's run"))
-            await own
+            interactive_task = tasks.create_task(compute("the asker's run"))
+            await interactive_task
             assert computed == ["the asker's run"]
     assert computed == ["the asker's run", "sweep"]
 
@@ -35,13 +35,13 @@ async def test_sweep_delay_is_capped_at_half_of_the_time(
 ) -> None:
     now = 0.0
     monkeypatch.setattr(priority, "time", SimpleNamespace(monotonic=lambda: now))
-    turn, sweep = CpuWorkLock(), copy_context()
+    cpu_lock, sweep = CpuWorkLock(), copy_context()
 
     async def compute() -> None:
-        async with turn.acquire():
+        async with cpu_lock.acquire():
             pass
 
-    async def waits(seconds: float) -> bool:
+    async def is_sweep_delayed(seconds: float) -> bool:
         """Whether the sweep waits for somebody who watches for so long."""
         nonlocal now
         async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
@@ -54,9 +54,9 @@ async def test_sweep_delay_is_capped_at_half_of_the_time(
         return waited
 
     monkeypatch.setattr(priority, "MAX_PRIORITY_SECONDS", 60)
-    assert [await waits(seconds) for seconds in (2, 2, 1, 1)] == [True, True, False, True]
+    assert [await is_sweep_delayed(seconds) for seconds in (2, 2, 1, 1)] == [True, True, False, True]
     now += 2 * priority.WAIT_BUDGET_SECONDS
-    assert await waits(2)
+    assert await is_sweep_delayed(2)
 
 
 @pytest.mark.parametrize("limit", ["MAX_BACKGROUND_WAIT_SECONDS", "MAX_PRIORITY_SECONDS"])
@@ -75,19 +75,19 @@ async def test_sweep_proceeds_after_the_priority_time_limit(monkeypatch: pytest.
 
 
 async def test_manually_started_sweep_does_not_block_later_interactive_work() -> None:
-    turn = CpuWorkLock()
+    cpu_lock = CpuWorkLock()
     computing = asyncio.Event()
-    over = asyncio.Event()
+    release = asyncio.Event()
 
     async def sweep() -> None:
-        async with turn.acquire():
+        async with cpu_lock.acquire():
             computing.set()
-            await over.wait()
+            await release.wait()
 
     async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
         with prioritized():
             tasks.create_task(sweep())
         await computing.wait()
         with prioritized():
-            async with turn.acquire():
-                over.set()
+            async with cpu_lock.acquire():
+                release.set()

@@ -7,7 +7,7 @@ from bot.engine.slots import OVERFLOW_FACTOR, Slots
 
 async def test_hanging_tasks_release_their_slots_up_to_a_limit() -> None:
     slots = Slots(2, slow_after=0.01)
-    end = asyncio.Event()
+    release = asyncio.Event()
     started: list[str] = []
 
     async def work(name: str, until: asyncio.Event | None = None) -> None:
@@ -17,15 +17,15 @@ async def test_hanging_tasks_release_their_slots_up_to_a_limit() -> None:
                 await until.wait()
 
     async with asyncio.TaskGroup() as tasks:
-        hung = [tasks.create_task(work("hung", end)) for _ in range(2 * OVERFLOW_FACTOR)]
+        hung = [tasks.create_task(work("hung", release)) for _ in range(2 * OVERFLOW_FACTOR)]
         await asyncio.gather(*(work("fast") for _ in range(9)))
         assert started == ["hung"] * len(hung) + ["fast"] * 9
-        more = [tasks.create_task(work("more", end)) for _ in range(3)]
+        extra_tasks = [tasks.create_task(work("more", release)) for _ in range(3)]
         waiting = tasks.create_task(work("last"))
         await asyncio.sleep(0.1)  # many times as long as it takes to be late
         assert (started.count("more"), slots.is_full, waiting.done()) == (2, True, False)
-        end.set()
-        await asyncio.gather(*hung, *more, waiting)
+        release.set()
+        await asyncio.gather(*hung, *extra_tasks, waiting)
     assert not slots.is_full
     await asyncio.gather(*(work("again") for _ in range(9)))
     assert started[-10:] == ["last", *["again"] * 9]

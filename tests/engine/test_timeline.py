@@ -31,22 +31,28 @@ async def test_a_timeline_is_put_together_from_log_faults_alerts_and_sweeps() ->
     await store.append(old)
     alice = "slack:T0TEAM:U0ALICE"
     sweep = "schedule:fleet"
-    await store.append([_read(alice, "node-3", 30), _read(alice, "node-4", 29), _read(sweep, "node-3", 20)])
+    await store.append(
+        [
+            _make_read_event(alice, "node-3", 30),
+            _make_read_event(alice, "node-4", 29),
+            _make_read_event(sweep, "node-3", 20),
+        ]
+    )
     record = make_pending_record(
         build_change(now=START - timedelta(minutes=28)), conditions=make_conditions(START - timedelta(minutes=28))
     )
-    done = approval.approve_change(
+    decision = approval.approve_change(
         record, make_slack_account(BOB), make_conditions(START - timedelta(minutes=20)), "INC-1"
     )
-    await store.create(done.record, [*_proposal(record), *done.events])
+    await store.create(decision.record, [*_make_proposal_events(record), *decision.events])
     for host, selector in (("node-3", "role=ingress"), ("node-4", "node-4")):
         data = {"hosts": selector, "findings": "*", "until": "2030-05-13T11:00:00Z", "why": host}
         await store.append([AuditEvent("SilenceAdded", "slack:U0BOB", "2030-05-13T08:50:00Z", None, data)])
-    known = Fault(
+    fault = Fault(
         host="node-3", fingerprint="f", id="queue-full", playbook="p", severity=Severity.CRITICAL, harm="shop is slow",
         stage=FaultStage.OPEN, first=START, since=START, last=START, changes=(START - timedelta(minutes=30),),
     )  # fmt: skip
-    await history.save_results(VisitResults(START, "r1", [HostReport(host="node-3", status=Status.CRITICAL)], [known]))
+    await history.save_results(VisitResults(START, "r1", [HostReport(host="node-3", status=Status.CRITICAL)], [fault]))
     alert = AlertState(
         key="a", name="Errors", summary="5xx", where="", firing=True, starts=START - HOUR / 2, hosts=("node-3",)
     )
@@ -58,9 +64,9 @@ async def test_a_timeline_is_put_together_from_log_faults_alerts_and_sweeps() ->
     plans = FakePlans([SWEEP])
     reader = TimelineReader(store, history, plans, plans, clock, Retention(faults=DAY))
 
-    found = await reader.read([HOST], START - HOUR)
+    timeline = await reader.read([HOST], START - HOUR)
 
-    assert [f"{event.at:%H:%M} {event.text}" for event in found.events] == [
+    assert [f"{event.at:%H:%M} {event.text}" for event in timeline.events] == [
         "08:30 shop is slow",
         "08:30 alert Errors fired: 5xx",
         "08:30 alice diagnosed node-3: ok",
@@ -69,39 +75,39 @@ async def test_a_timeline_is_put_together_from_log_faults_alerts_and_sweeps() ->
         '08:50 bob silenced every finding on role=ingress until 2030-05-13 11:00 UTC: "node-3"',
         "08:55 sweep fleet did not run: no bot was running",
     ]
-    assert [event.text for event in found.open_faults] == ["shop is slow"]
-    assert found.current_state == (
+    assert [event.text for event in timeline.open_faults] == ["shop is slow"]
+    assert timeline.current_state == (
         (
             "'net.core.somaxconn 128 → 4096' on node-3 is approved, not started yet; "
             "it expires at 09:02 UTC (change c0ffee01)"
         ),
     )
-    assert found.data_gaps == ()
+    assert timeline.data_gaps == ()
 
     after = format_timestamp(START - timedelta(minutes=1))
     effect = AuditEvent("EffectObserved", "system:b", after, "c0ffee01", {"host": "node-3", "effect": "resolved"})
     fixed = {"state": approval.ChangeState.DONE, "effect": approval.Effect.RESOLVED, "measured_at": after}
     store._put(store.records["c0ffee01"].model_copy(update=fixed), [effect])
-    history.stored_faults["node-3", "f"] = known.model_copy(
+    history.stored_faults["node-3", "f"] = fault.model_copy(
         update={"last": START - timedelta(minutes=2), "fingerprint": "f1"}
     )
-    cured = await reader.read([HOST], START - HOUR)
-    assert cured.events[-1].text == "'net.core.somaxconn 128 -> 4096' fixed the problem"
-    assert cured.open_faults == ()
+    after_fix = await reader.read([HOST], START - HOUR)
+    assert after_fix.events[-1].text == "'net.core.somaxconn 128 -> 4096' fixed the problem"
+    assert after_fix.open_faults == ()
 
-    late = await reader.read([HOST, Host(name="node-9", address="")], START - 50 * HOUR)
-    assert late.data_gaps == (
+    long_timeline = await reader.read([HOST, Host(name="node-9", address="")], START - 50 * HOUR)
+    assert long_timeline.data_gaps == (
         "the audit log starts at 2030-05-11 17:00 UTC; there is no earlier data",
         "resolved faults from before 2030-05-12 09:00 UTC are no longer stored",
         "netdiag did not read node-9 in this period, so faults may be missing",
     )
 
 
-def _read(actor: str, host: str, minutes: int) -> AuditEvent:
+def _make_read_event(actor: str, host: str, minutes: int) -> AuditEvent:
     data = {"run": "r1", "target": host, "hosts": {host: {"status": "ok", "findings": []}}}
     return AuditEvent("HostsRead", actor, format_timestamp(START - timedelta(minutes=minutes)), None, data)
 
 
-def _proposal(record: approval.ChangeRecord) -> tuple[AuditEvent, ...]:
+def _make_proposal_events(record: approval.ChangeRecord) -> tuple[AuditEvent, ...]:
     data = {"host": record.change.host, "change": record.change.model_dump(mode="json", by_alias=True)}
     return (AuditEvent("ChangeProposed", record.asker, record.change.created, record.change.id, data),)

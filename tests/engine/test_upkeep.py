@@ -16,7 +16,7 @@ from tests.fakes.store import MemoryStore
 DAY = 86_400
 
 
-class World:
+class MaintenanceHarness:
     """A team of four, whose alice has left. `sent` is what each was told."""
 
     def __init__(self) -> None:
@@ -30,11 +30,11 @@ class World:
         self.upkeep = self.start(SweepConfig(sweeps))
 
     def start(self, plan: SweepConfig) -> MaintenanceService:
-        class Files:
+        class FakeSweepConfig:
             def get_config(self) -> SweepConfig:
                 return plan
 
-        async def others() -> Sequence[MaintenanceTask]:
+        async def list_extra_tasks() -> Sequence[MaintenanceTask]:
             return self.more
 
         async def channel(ident: str) -> tuple[str, str]:
@@ -43,14 +43,23 @@ class World:
         async def reachable() -> bool:
             return True
 
-        async def notify(ident: str, chores: Sequence[MaintenanceTask]) -> bool:
-            self.sent.append((ident, [chore.kind.value for chore in chores]))
+        async def notify(ident: str, tasks: Sequence[MaintenanceTask]) -> bool:
+            self.sent.append((ident, [task.kind.value for task in tasks]))
             return ident != "U0ALICE"
 
         hosts = Inventory(hosts={"node-3": Host(name="node-3", address="192.0.2.13")})
-        files: Any = Files()
+        files: Any = FakeSweepConfig()
         return MaintenanceService(
-            self.store, self.history, files, lambda: POLICY, hosts, self.clock, others, channel, reachable, notify
+            self.store,
+            self.history,
+            files,
+            lambda: POLICY,
+            hosts,
+            self.clock,
+            list_extra_tasks,
+            channel,
+            reachable,
+            notify,
         )
 
     async def pass_days(self, days: float) -> list[tuple[str, list[str]]]:
@@ -63,41 +72,44 @@ class World:
 
 
 async def test_reminders_rotate_through_users_until_the_problem_is_fixed() -> None:
-    world = World()
+    harness = MaintenanceHarness()
     halt = {"by": "bob", "at": "2030-05-13T09:00:00Z", "why": "bad rollout", "clearing": []}
-    await world.store.put_value(*KILL_SWITCH_KEY, halt)
-    await world.upkeep.poll()
-    assert await world.pass_days(0.75) == []  # it may still be on purpose
-    assert await world.pass_days(5) == [("U0BOB", ["halt"])]  # who set it
-    assert await world.pass_days(2) == [("U0DAVE", ["sweep"])]  # its owner
-    assert [chore.kind for chore in world.upkeep.due] == [MaintenanceKind.HALT, MaintenanceKind.SWEEP]
-    assert [(need, advice) for need, _, advice in await read_due_tasks(world.store)] == [
+    await harness.store.put_value(*KILL_SWITCH_KEY, halt)
+    await harness.upkeep.poll()
+    assert await harness.pass_days(0.75) == []  # it may still be on purpose
+    assert await harness.pass_days(5) == [("U0BOB", ["halt"])]  # who set it
+    assert await harness.pass_days(2) == [("U0DAVE", ["sweep"])]  # its owner
+    assert [task.kind for task in harness.upkeep.due] == [MaintenanceKind.HALT, MaintenanceKind.SWEEP]
+    assert [(kind, advice) for kind, _, advice in await read_due_tasks(harness.store)] == [
         (MaintenanceKind.HALT, "Run /netdiag resume if the stop is no longer needed."),
         (MaintenanceKind.SWEEP, "Unarchive it."),
     ]
-    assert await world.pass_days(1) == [("U0ALICE", ["halt"]), ("U0CAROL", ["halt"])]  # alice does not get it any more
-    world.upkeep = world.start(world.upkeep.sweep_config.get_config())  # a restart repeats nothing
-    assert await world.pass_days(1) == []
-    world.trouble.clear()
-    await world.store.put_value(*KILL_SWITCH_KEY, {})
-    assert await world.pass_days(30) == []
-    assert world.upkeep.due == ()
-    await world.store.put_value(*KILL_SWITCH_KEY, halt)
-    assert await world.pass_days(1.5) == [("U0BOB", ["halt"])]  # another time
+    assert await harness.pass_days(1) == [
+        ("U0ALICE", ["halt"]),
+        ("U0CAROL", ["halt"]),
+    ]  # alice does not get it any more
+    harness.upkeep = harness.start(harness.upkeep.sweep_config.get_config())  # a restart repeats nothing
+    assert await harness.pass_days(1) == []
+    harness.trouble.clear()
+    await harness.store.put_value(*KILL_SWITCH_KEY, {})
+    assert await harness.pass_days(30) == []
+    assert harness.upkeep.due == ()
+    await harness.store.put_value(*KILL_SWITCH_KEY, halt)
+    assert await harness.pass_days(1.5) == [("U0BOB", ["halt"])]  # another time
 
 
 async def test_backup_reminder_is_sent_to_one_user_once() -> None:
-    world = World()
-    world.trouble.clear()
-    world.more = [MaintenanceTask(MaintenanceKind.BACKUP, "", "There is none.", "Make one.", "bob")]
-    assert await world.pass_days(60) == [("U0BOB", ["backup"])]
+    harness = MaintenanceHarness()
+    harness.trouble.clear()
+    harness.more = [MaintenanceTask(MaintenanceKind.BACKUP, "", "There is none.", "Make one.", "bob")]
+    assert await harness.pass_days(60) == [("U0BOB", ["backup"])]
 
 
 async def test_several_reminders_are_combined_in_one_message() -> None:
-    world = World()
-    world.more = [
-        MaintenanceTask(need, "x", "Wrong.", "Mend it.", "carol")
-        for need in (MaintenanceKind.BACKUP, MaintenanceKind.CERTIFICATE)
+    harness = MaintenanceHarness()
+    harness.more = [
+        MaintenanceTask(kind, "x", "Wrong.", "Mend it.", "carol")
+        for kind in (MaintenanceKind.BACKUP, MaintenanceKind.CERTIFICATE)
     ]
-    await world.upkeep.poll()
-    assert await world.pass_days(1) == [("U0CAROL", ["backup", "certificate"])]
+    await harness.upkeep.poll()
+    assert await harness.pass_days(1) == [("U0CAROL", ["backup", "certificate"])]

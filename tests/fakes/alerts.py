@@ -7,7 +7,7 @@ from typing import Any
 from bot.core.alert.alert import Alert, Delivery
 
 # The fields and their order are those of Alertmanager's own documentation of its webhook, version 4.
-ALERTS = """\
+SAMPLE_WEBHOOK_BODY = """\
 {"receiver": "netdiag", "status": "firing", "alerts": [{"status": "firing",
    "labels": {"alertname": "NodeConntrackNearlyFull", "instance": "node-3:9100", "job": "node", "severity": "warning"},
    "annotations": {"summary": "conntrack table of node-3 is 92% full"},
@@ -21,7 +21,7 @@ STARTS_AT = datetime(2030, 5, 13, 8, 0, tzinfo=UTC)
 ENDS_AT = datetime(2030, 5, 13, 8, 30, tzinfo=UTC)
 
 
-def make_body(*alerts: dict[str, Any], group: str = "{}:{}", **top: Any) -> bytes:
+def make_body(*alerts: dict[str, Any], group: str = "{}:{}", **overrides: Any) -> bytes:
     """A webhook body with these alerts. Fields that are left out get valid values."""
     defaults = {"status": "firing", "labels": {}, "annotations": {}, "startsAt": STARTS_AT.isoformat()}
     document = {
@@ -30,7 +30,7 @@ def make_body(*alerts: dict[str, Any], group: str = "{}:{}", **top: Any) -> byte
         "receiver": "netdiag",
         "alerts": [{**defaults, **alert} for alert in alerts],
     }
-    return json.dumps({**document, **top}).encode()
+    return json.dumps({**document, **overrides}).encode()
 
 
 def make_raw_alert(status: str = "firing", starts: datetime = STARTS_AT, **labels: str) -> dict[str, Any]:

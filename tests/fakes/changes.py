@@ -22,7 +22,7 @@ from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.service import ChangeService
 from bot.engine.ports.hosts import ProgramOutput
 from tests.fakes.approval import DAVE, POLICY
-from tests.fakes.host import WRITE, FileHost
+from tests.fakes.host import WRITE_SCRIPT, FileHost
 from tests.fakes.store import MemoryStore
 
 HOST_KEY = "SHA256:abc"
@@ -106,7 +106,7 @@ class LocalShell:
         cut_point = self.cut.get(purpose, "")
         if cut_point == "before":
             return CONNECTION_FAILURE
-        running = await asyncio.create_subprocess_exec(
+        process = await asyncio.create_subprocess_exec(
             *self.host.shell,
             stdin=asyncio.subprocess.PIPE,
             stdout=asyncio.subprocess.PIPE,
@@ -114,22 +114,22 @@ class LocalShell:
             start_new_session=True,
         )
         if cut_point == "during":
-            assert running.stdin is not None
-            running.stdin.write(program.encode())
-            running.stdin.close()
-            self.orphans.append(running)
+            assert process.stdin is not None
+            process.stdin.write(program.encode())
+            process.stdin.close()
+            self.orphans.append(process)
             return self._output(b"", None)
-        out, _ = await running.communicate(program.encode())
+        out, _ = await process.communicate(program.encode())
         if cut_point == "after":
             return self._output(out[: len(out) // 2], None)
-        return self._output(out, running.returncode)
+        return self._output(out, process.returncode)
 
     def _output(self, out: bytes, status: int | None) -> ProgramOutput:
         return ProgramOutput(stdout=out, status=status, root=True, root_reason="", host_key=self.host_key)
 
     async def close(self) -> None:
-        for running in self.orphans:
-            await running.wait()
+        for process in self.orphans:
+            await process.wait()
 
 
 # --- the playbook and the action -----------------------------------------------------------------------------------
@@ -182,16 +182,16 @@ findings:
 """
 
 
-VALUES: Probe[Any] = Probe(
+VALUES_PROBE: Probe[Any] = Probe(
     name="values", question="?", script="true", parse=lambda *_: ValueFacts(rows=[]), facts=ValueFacts
 )
 _PLAYBOOK_CACHE: dict[str, Playbook] = {}
 
 
-def read_values(text: str, actions: Mapping[str, Action[Any]]) -> Playbook:
+def load_values_playbook(text: str, actions: Mapping[str, Action[Any]]) -> Playbook:
     """A playbook about values, checked once: that takes longer than most tests. It has the actions' names alone."""
     if text not in _PLAYBOOK_CACHE:
-        _PLAYBOOK_CACHE[text] = read_playbook(text, "values.yaml", {"values": VALUES}, actions)
+        _PLAYBOOK_CACHE[text] = read_playbook(text, "values.yaml", {"values": VALUES_PROBE}, actions)
     return _PLAYBOOK_CACHE[text]
 
 
@@ -216,7 +216,7 @@ class ChangeHarness:
         self.shell = LocalShell(self.host)
         self.visit_result: Callable[[], VisitResult] = self.snapshot
         self.actions = self._actions()
-        self.playbook = read_values(PLAYBOOK, self.actions)
+        self.playbook = load_values_playbook(PLAYBOOK, self.actions)
 
     def bot(self, **ports: Any) -> ChangeService:
         """A bot process. It shares only the journal and the host with the others."""
@@ -295,7 +295,7 @@ class ChangeHarness:
         def serve(_params: Nothing, visit_result: Snapshot) -> Plan | Refused:
             read = HostCheck(about="what is served", argv=("cat", str(self.served)), expect="old")
             return Plan(
-                steps=(("sh", "-c", WRITE, "sh", "new", str(self.served)),),
+                steps=(("sh", "-c", WRITE_SCRIPT, "sh", "new", str(self.served)),),
                 precondition=(read,),
                 verify=(read.model_copy(update={"expect": "new"}),),
                 risk=Risk.LOW,

@@ -25,7 +25,7 @@ from tests.fakes.notifier import FakeNotifier
 from tests.fakes.playbooks import Queue, make_playbook, make_queue_samples, make_snapshot
 from tests.fakes.store import MemoryStore
 
-QUEUES = make_playbook(
+QUEUE_PLAYBOOK = make_playbook(
     """
   - id: queue-full
     title: Accept queue full
@@ -96,9 +96,11 @@ class FakeFleet:
         self.notifier = FakeNotifier()
         self.plans = FakeSweepConfig(plan or SweepConfig())
         self.observer = FakeObserver(self.clock)
-        self.playbooks = playbooks or {"test": QUEUES}
+        self.playbooks = playbooks or {"test": QUEUE_PLAYBOOK}
         addresses = {f"node-{number}": f"192.0.2.{number % 250}" for number in range(1, hosts + 1)}
-        self.inventory = Inventory(hosts={name: Host(name=name, address=at) for name, at in addresses.items()})
+        self.inventory = Inventory(
+            hosts={name: Host(name=name, address=address) for name, address in addresses.items()}
+        )
         self.policy = FakePolicySource()
         self.policy.current = POLICY
         self.sweeper = self.make_sweeper()

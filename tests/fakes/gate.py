@@ -10,7 +10,7 @@ from pathlib import Path
 from bot.adapters.ssh.installer import list_files
 from bot.core.change.change import Change, Plan
 from bot.core.change.host_program import HostLayout
-from bot.core.gate.requests import PROTOCOL, read_refusal
+from bot.core.gate.requests import PROTOCOL_VERSION, read_refusal
 
 SYSTEMS = {
     name: (shell, awk)
@@ -26,7 +26,7 @@ def make_change(action: str, plan: Plan, change_id: str = "c0ffee01") -> Change:
     return Change.model_validate({**texts, "id": change_id, "action": action, "with": {}, "plan": plan})
 
 
-def frame(request: str, protocol: int = PROTOCOL) -> bytes:
+def frame(request: str, protocol: int = PROTOCOL_VERSION) -> bytes:
     return f"f00d\t{protocol}\t{request}\n".encode()
 
 
@@ -79,7 +79,7 @@ class GateHost:
         with subprocess.Popen([*prefix, *self.argv], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as self.process:
             yield self
 
-    def send(self, request: str, protocol: int = PROTOCOL) -> GateResponse:
+    def send(self, request: str, protocol: int = PROTOCOL_VERSION) -> GateResponse:
         stdin = self.process.stdin
         stdout = self.process.stdout
         assert stdin

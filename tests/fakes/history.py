@@ -34,7 +34,7 @@ from bot.core.trends.retention import (
     is_workload,
     visit_points,
 )
-from bot.core.visit.totals import MAX_TOTALS, SWEEP_KEY, TOTALS_RETENTION, PackedTotals
+from bot.core.visit.totals import MAX_TOTALS_PER_HOST, SWEEP_KEY_PREFIX, TOTALS_RETENTION, PackedTotals
 from bot.engine.ports.store import StoreUnavailable, VisitResults
 from tests.fakes.store import MemoryStore
 
@@ -76,10 +76,10 @@ class MemoryHistory:
     async def claim(self, sweep_run: SweepRun, *, lease: float) -> SweepRun | None:
         self._require_up()
         key = (sweep_run.sweep, sweep_run.due)
-        now = resolve_claim(self.runs.get(key), sweep_run, lease)
-        if now is not None:
-            self.runs[key] = _round_trip(now)
-        return now
+        claimed_run = resolve_claim(self.runs.get(key), sweep_run, lease)
+        if claimed_run is not None:
+            self.runs[key] = _round_trip(claimed_run)
+        return claimed_run
 
     async def record_skipped_runs(self, sweep_runs: Sequence[SweepRun]) -> Sequence[SweepRun]:
         self._require_up()
@@ -113,8 +113,10 @@ class MemoryHistory:
         stored = self._find_owned_run(sweep_run)
         if stored is None:
             return False
-        moved = replace(stored, phase=sweep_run.phase, why=sweep_run.why, ended=sweep_run.ended, told=sweep_run.told)
-        self.runs[sweep_run.sweep, sweep_run.due] = _round_trip(moved)
+        updated_run = replace(
+            stored, phase=sweep_run.phase, why=sweep_run.why, ended=sweep_run.ended, told=sweep_run.told
+        )
+        self.runs[sweep_run.sweep, sweep_run.due] = _round_trip(updated_run)
         return True
 
     def _find_owned_run(self, sweep_run: SweepRun) -> SweepRun | None:
@@ -153,11 +155,11 @@ class MemoryHistory:
         self._store(results, merge_notifications=True)
         self._store_measures(results)
 
-    def _store(self, visited: VisitResults, *, merge_notifications: bool) -> None:
-        at = _utc(visited.at)
-        for host in visited.hosts:
+    def _store(self, results: VisitResults, *, merge_notifications: bool) -> None:
+        at = _utc(results.at)
+        for host in results.hosts:
             reason = host.failure.reason if host.failure else ""
-            self.visits[visited.sweep, at, visited.run, host.host] = (host.status.value, reason)
+            self.visits[results.sweep, at, results.run, host.host] = (host.status.value, reason)
             if host.totals:
                 self._keep_totals(host.host, host.totals, at)
             for period, event in list_events_to_keep(host):
@@ -165,17 +167,17 @@ class MemoryHistory:
                 _drop(
                     self.stored_events, sorted(key for key in self.stored_events if key[1] == host.host)[:-MAX_EVENTS]
                 )
-        self._record(visited.hosts, at, MAX_STORE_DELAY, visited.settings_compared)
+        self._record(results.hosts, at, MAX_STORE_DELAY, results.settings_compared)
         self.stored_faults.update(
             {
                 (fault.host, fault.fingerprint): self._round_trip_fault(fault, merge_notifications=merge_notifications)
-                for fault in visited.faults
+                for fault in results.faults
             }
         )
 
-    def _store_measures(self, visited: VisitResults) -> None:
-        at = _utc(visited.at)
-        for host in visited.hosts:
+    def _store_measures(self, results: VisitResults) -> None:
+        at = _utc(results.at)
+        for host in results.hosts:
             for key, point in visit_points(host, at).items():
                 self.points.setdefault((host.host, key), {})[0, at] = point
 
@@ -309,8 +311,8 @@ class MemoryHistory:
     def _keep_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
         self.counters[host, totals.key] = at, totals
         host_keys = [key for key in self.counters if key[0] == host]
-        host_keys.sort(key=lambda key: (key[1].startswith(SWEEP_KEY), self.counters[key][0]))
-        _drop(self.counters, host_keys[:-MAX_TOTALS])
+        host_keys.sort(key=lambda key: (key[1].startswith(SWEEP_KEY_PREFIX), self.counters[key][0]))
+        _drop(self.counters, host_keys[:-MAX_TOTALS_PER_HOST])
 
     async def events(self, hosts: Sequence[str], *, since: datetime) -> Mapping[str, Sequence[Finding]]:
         self._require_up()
@@ -356,7 +358,7 @@ class MemoryHistory:
     async def prune(self, now: datetime) -> Mapping[str, int]:
         self._require_up()
         retention = self.retention
-        year = now - _seconds(retention.fires)
+        run_cutoff = now - _seconds(retention.fires)
         deleted = {"measures": self._thin_points(now)}
 
         def drop(name: str, table: dict[Any, Any], old: Callable[[Any, Any], bool]) -> None:
@@ -367,15 +369,15 @@ class MemoryHistory:
 
         drop("visits", self.visits, lambda key, _: key[1] < now - _seconds(retention.visits))
         drop("faults", self.stored_faults, is_expired)
-        drop("fires", self.runs, lambda key, _: key[1] < year)
-        drop("silences", self.stored_silences, lambda _, silence: silence.until < year)
-        drop("pauses", self.paused, lambda _, pause: pause.until < year)
+        drop("fires", self.runs, lambda key, _: key[1] < run_cutoff)
+        drop("silences", self.stored_silences, lambda _, silence: silence.until < run_cutoff)
+        drop("pauses", self.paused, lambda _, pause: pause.until < run_cutoff)
         drop("norms", self.stored_baselines, lambda _, baseline: baseline.learnt < now - _seconds(retention.daily))
         drop("counters", self.counters, lambda _, entry: entry[0] < now - TOTALS_RETENTION)
         deleted["counters"] += _drop(
             self.stored_events, [key for key in self.stored_events if key[0] < now - _seconds(retention.visits)]
         )
-        drop("settings", self.last_read, lambda _, at: at < year)
+        drop("settings", self.last_read, lambda _, at: at < run_cutoff)
         _drop(self.stored_settings, [key for key in self.stored_settings if key not in self.last_read])
         deleted["settings"] += _drop(
             self.stored_changes,
@@ -387,7 +389,7 @@ class MemoryHistory:
             if sweep_run.digest and key[1] < now - _seconds(retention.visits)
         ]
         self.runs.update({key: replace(self.runs[key], digest=None) for key in old})
-        return {**deleted, "digests": len(old), "memory": self.store.expire_values(year) if self.store else 0}
+        return {**deleted, "digests": len(old), "memory": self.store.expire_values(run_cutoff) if self.store else 0}
 
     def _thin_points(self, now: datetime) -> int:
         retention = self.retention

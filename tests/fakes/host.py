@@ -37,7 +37,7 @@ TOOLS = (
 )
 """What the programs need, and what they lock with."""
 
-WRITE = 'printf "%s\\n" "$1" >"$2" && printf "%s\\n" "$1" >>"$2.log"'
+WRITE_SCRIPT = 'printf "%s\\n" "$1" >"$2" && printf "%s\\n" "$1" >>"$2.log"'
 
 
 def wait_until(condition: Callable[[], object], description: str, seconds: float = 30.0) -> None:
@@ -79,7 +79,7 @@ class FileHost:
 
     def write(self, value: str) -> Argv:
         """A step that sets the value."""
-        return ("sh", "-c", WRITE, "sh", value, str(self.value))
+        return ("sh", "-c", WRITE_SCRIPT, "sh", value, str(self.value))
 
     def make_check(self, value: str, compare: CompareMode = CompareMode.EQUALS) -> HostCheck:
         """A check of the value."""
@@ -128,9 +128,9 @@ class FileHost:
             )
 
     def run(self, program: str, plan: Plan) -> HostResponse:
-        running = self.start(program)
-        out, _ = running.communicate(timeout=60)
-        return parse_response(out, running.returncode, NONCE, plan)
+        process = self.start(program)
+        out, _ = process.communicate(timeout=60)
+        return parse_response(out, process.returncode, NONCE, plan)
 
     def apply(self, change: Change, now: int | None = None) -> HostResponse:
         return self.run(self.program(change, now), change.plan)
@@ -193,8 +193,8 @@ class FileHost:
 
     def restrict_tools(self, *without: str) -> None:
         """A system with only the tools that the change program and the change's own steps need."""
-        home = self.root / "bin"
-        home.mkdir()
+        bin_directory = self.root / "bin"
+        bin_directory.mkdir()
         for tool in {*TOOLS, "sh", "sysctl"} - {*without}:
-            (home / tool).symlink_to(str(shutil.which(tool)))
-        self.layout = replace(self.layout, path=str(home))
+            (bin_directory / tool).symlink_to(str(shutil.which(tool)))
+        self.layout = replace(self.layout, path=str(bin_directory))

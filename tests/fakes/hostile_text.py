@@ -93,8 +93,8 @@ def join_runs(part: Any) -> Any:
     if not isinstance(part, list | tuple):
         return part
     joined: list[Any] = []
-    for is_run, same in groupby(part, _is_run):
-        runs = list(same)
+    for is_run, group in groupby(part, _is_run):
+        runs = list(group)
         joined += [{"type": "text", "text": "".join(run["text"] for run in runs)}] if is_run else map(join_runs, runs)
     return joined
 

@@ -65,7 +65,7 @@ class Episode:
 
 
 @dataclass
-class Script:
+class FaultScript:
     """What happens to the hosts. Where episodes meet, the first one counts."""
 
     episodes: list[Episode] = field(default_factory=list)
@@ -93,7 +93,7 @@ class ReplayShell:
 class ReplayObserver:
     """An observer of scripted hosts. A recording is replayed and parsed once for each question."""
 
-    def __init__(self, clock: FakeClock, script: Script) -> None:
+    def __init__(self, clock: FakeClock, script: FaultScript) -> None:
         self.clock = clock
         self.script = script
         self.states = states()

@@ -68,10 +68,10 @@ class MemoryStore:
             on_host = [record for record in self.records.values() if record.change.host == host]
             admission = decide([record for record in on_host if record.state in OPEN_STATES])
             ended = self.records.keys() - {record.change.id for record in on_host if record.state in OPEN_STATES}
-            for move in admission.transitions:
-                if move.record.change.id in ended:
-                    raise StoreUnavailable(f"change {move.record.change.id} exists")
-                self._put(move.record, move.events)
+            for transition in admission.transitions:
+                if transition.record.change.id in ended:
+                    raise StoreUnavailable(f"change {transition.record.change.id} exists")
+                self._put(transition.record, transition.events)
             return admission
 
     async def transact(self, change: str, decide: Decide) -> Decision:
@@ -182,8 +182,8 @@ class MemoryStore:
 
     async def update_kill_switch(self, decide: Callable[[KillSwitch | None], KillSwitchDecision]) -> KillSwitchDecision:
         stored = self.memory.get(KILL_SWITCH_KEY)
-        switched = decide(KillSwitch.model_validate(stored) if stored else None)
-        self._write(switched.events)
-        if switched.changed:
-            self.memory[KILL_SWITCH_KEY] = switched.switch.model_dump() if switched.switch else {}
-        return switched
+        decision = decide(KillSwitch.model_validate(stored) if stored else None)
+        self._write(decision.events)
+        if decision.changed:
+            self.memory[KILL_SWITCH_KEY] = decision.switch.model_dump() if decision.switch else {}
+        return decision

@@ -51,8 +51,10 @@ FINDING_TEXTS = {
 """The impact and the cause of each finding."""
 
 
-def _item(news: UpdateKind, finding_id: str, title: str, worst: Severity, summaries: dict[str, str]) -> DigestItem:
-    hours = {UpdateKind.WORSE: 1.0, UpdateKind.FLAPPING: 9.0, UpdateKind.RESOLVED: 2.2}.get(news, 0.3)
+def _item(
+    update_kind: UpdateKind, finding_id: str, title: str, severity: Severity, summaries: dict[str, str]
+) -> DigestItem:
+    hours = {UpdateKind.WORSE: 1.0, UpdateKind.FLAPPING: 9.0, UpdateKind.RESOLVED: 2.2}.get(update_kind, 0.3)
     since = NOW - timedelta(hours=hours)
     impact, short = FINDING_TEXTS.get(finding_id, ("", ""))
     affected = tuple(
@@ -61,19 +63,21 @@ def _item(news: UpdateKind, finding_id: str, title: str, worst: Severity, summar
             fingerprint=f"{finding_id}-{host}",
             summary=summary,
             since=since,
-            severity=worst,
+            severity=severity,
             harm=impact,
             short=short,
         )
         for host, summary in summaries.items()
     )
-    return DigestItem(news=news, id=finding_id, playbook="p", title=title, severity=worst, places=affected)
+    return DigestItem(news=update_kind, id=finding_id, playbook="p", title=title, severity=severity, places=affected)
 
 
-QUEUE = "nginx on 0.0.0.0:80: accept queue full, 129/128, +41.0/s dropped"
-TABLE = "connection table at 91% (238,551 of 262,144), +1,200/min"
-POINTS = tuple((NOW - timedelta(hours=47 - n), 900.0 + 46 * n + 60 * sin(n)) for n in range(48))
-MEMORY = tuple((NOW - timedelta(hours=47 - n), 2.0**30 * (1.1 + 0.01 * n + 0.05 * sin(n / 3))) for n in range(48))
+QUEUE_SUMMARY = "nginx on 0.0.0.0:80: accept queue full, 129/128, +41.0/s dropped"
+CONNTRACK_SUMMARY = "connection table at 91% (238,551 of 262,144), +1,200/min"
+SOCKET_POINTS = tuple((NOW - timedelta(hours=47 - n), 900.0 + 46 * n + 60 * sin(n)) for n in range(48))
+MEMORY_POINTS = tuple(
+    (NOW - timedelta(hours=47 - n), 2.0**30 * (1.1 + 0.01 * n + 0.05 * sin(n / 3))) for n in range(48)
+)
 
 DIGEST = Digest(
     sweep="fleet",
@@ -85,9 +89,9 @@ DIGEST = Digest(
     before={C: 0, W: 5, U: 1, O: 194},
     items=(
         _item(UpdateKind.NEW, "conntrack-full", "Conntrack table is nearly full", Severity.WARNING,
-              {"node-42": TABLE, "node-43": TABLE}),
+              {"node-42": CONNTRACK_SUMMARY, "node-43": CONNTRACK_SUMMARY}),
         _item(UpdateKind.WORSE, "accept-queue-overflow", "Accept queue overflows",
-            Severity.CRITICAL, {"node-3": QUEUE}),
+            Severity.CRITICAL, {"node-3": QUEUE_SUMMARY}),
         _item(UpdateKind.FLAPPING, "vrrp-flapping", "VRRP address is flapping", Severity.CRITICAL,
               {"node-117": "VI_1 changed 6 times in 24 h"}),
         _item(UpdateKind.FORECAST, "limit-forecast", "Approaching a limit", Severity.WARNING,
@@ -106,11 +110,12 @@ DIGEST = Digest(
     held=(Suppressed(why="silenced by bob until 14:00: rack 4 kernel upgrade", count=4, worst=Severity.WARNING),),
     moved=(
         MovedMeasure(host="node-3", key="tcp-sockets", title="TCP sockets in use", unit="sockets", before=906,
-              now=POINTS[-1][1], limit=4096, points=POINTS,
-              outlook=Outlook(until=NOW + timedelta(hours=30), low=POINTS[-1][1] + 1_000, high=POINTS[-1][1] + 1_700,
+              now=SOCKET_POINTS[-1][1], limit=4096, points=SOCKET_POINTS,
+              outlook=Outlook(until=NOW + timedelta(hours=30), low=SOCKET_POINTS[-1][1] + 1_000,
+                  high=SOCKET_POINTS[-1][1] + 1_700,
                               soonest=NOW + timedelta(hours=17), latest=NOW + timedelta(hours=24))),
-        MovedMeasure(host="node-42", key="tcp-memory", title="TCP memory", unit="bytes", before=MEMORY[0][1],
-              now=MEMORY[-1][1], limit=3 * 2**30, points=MEMORY),
+        MovedMeasure(host="node-42", key="tcp-memory", title="TCP memory", unit="bytes", before=MEMORY_POINTS[0][1],
+              now=MEMORY_POINTS[-1][1], limit=3 * 2**30, points=MEMORY_POINTS),
     ),
     grid=GRID,
 )  # fmt: skip

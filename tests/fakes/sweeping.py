@@ -79,10 +79,10 @@ class FakeSweepRunner:
         now = self.clock.now()
         digest = Digest(sweep=sweep.name, due=sweep_run.due, run="r1", begun=now, seconds=1.0, hosts={Status.OK: 1})
         evaluated = replace(sweep_run, phase=RunPhase.EVALUATED, digest=digest)
-        visited = VisitResults(
+        results = VisitResults(
             now, f"r{now.timestamp()}", [HostReport(host="node-3", status=Status.OK)], (), sweep.name
         )
-        if not await self.history.save_evaluation(evaluated, visited):
+        if not await self.history.save_evaluation(evaluated, results):
             return sweep_run
         return await self.repost_digest(sweep, evaluated)
 
@@ -91,9 +91,9 @@ class FakeSweepRunner:
             return sweep_run
         assert sweep_run.digest is not None
         self.messages.setdefault((sweep.name, sweep_run.due), []).append(sweep_run.digest.run)
-        done = replace(sweep_run, phase=RunPhase.POSTED, ended=self.clock.now())
-        await self.history.update_run(done)
-        return done
+        posted_run = replace(sweep_run, phase=RunPhase.POSTED, ended=self.clock.now())
+        await self.history.update_run(posted_run)
+        return posted_run
 
 
 class Crash(BaseException):
@@ -131,14 +131,14 @@ class CrashingStore:
         if name not in self.WRITES:
             return real
 
-        async def call(*args: Any, **named: Any) -> Any:
+        async def call(*args: Any, **kwargs: Any) -> Any:
             self._count[0] += 1
             if self._count[0] > self._at or (self._count[0] == self._at and not self._after):
                 raise Crash(name)
-            done = await real(*args, **named)
+            result = await real(*args, **kwargs)
             if self._count[0] == self._at:
                 raise Crash(name)
-            return done
+            return result
 
         return call
 
@@ -162,7 +162,7 @@ class SchedulerHarness:
             await self.scheduler.poll()
 
 
-OWNERS = iter(range(1_000_000))
+BOT_NUMBERS = iter(range(1_000_000))
 
 
 def make_scheduler(
@@ -176,7 +176,7 @@ def make_scheduler(
     """Make a process with its parts. With the journal of another process it continues after that one."""
     store = store or MemoryStore(clock)
     plans = FakePlans(sweeps)
-    messages = notifier or FakeNotifier()
+    chosen_notifier = notifier or FakeNotifier()
     runner = runs or FakeSweepRunner(history, clock)
-    context = SweepContext(plans, history, runner, store, plans, clock, f"bot-{next(OWNERS)}", messages)
-    return SchedulerHarness(history, store, clock, plans, runner, context, Scheduler(context), messages)  # type: ignore[arg-type]
+    context = SweepContext(plans, history, runner, store, plans, clock, f"bot-{next(BOT_NUMBERS)}", chosen_notifier)
+    return SchedulerHarness(history, store, clock, plans, runner, context, Scheduler(context), chosen_notifier)  # type: ignore[arg-type]

@@ -14,7 +14,7 @@ from typing import Any
 
 from tests.kubernetes import node_files
 from tests.kubernetes.roots import NODE_ROOT_ID, node_root, programs
-from tests.machines.network import GATEWAY, SUBNET, SWITCH, UNSHARE, wait_for
+from tests.machines.network import BRIDGE_SCRIPT, GATEWAY, SUBNET, UNSHARE, wait_for
 from tests.machines.roots import remove_tree
 
 HERE = Path(__file__).parent
@@ -33,7 +33,7 @@ POLICY = {
 }
 
 
-def unavailable() -> str:
+def unavailable_reason() -> str:
     """Why a cluster cannot run here, or "" if it can."""
     if os.geteuid() != 0 or platform.machine() != "x86_64":
         return "a cluster needs root on x86_64"
@@ -41,10 +41,16 @@ def unavailable() -> str:
         return f"a cluster needs these programs: {' '.join(missing)}"
     if not os.access(_find_cgroups() or "/nonexistent", os.W_OK):
         return "the kubelet needs a writable cgroup v2 hierarchy"
-    needs = (
+    requirements_script = (
         "unshare --user --map-root-user --net true; test -e /proc/sys/net/bridge; grep -qw overlay /proc/filesystems"
     )
-    result = subprocess.run([*UNSHARE, "sh", "-ec", SWITCH + needs], input="", capture_output=True, text=True)  # noqa: PLW1510
+    result = subprocess.run(
+        [*UNSHARE, "sh", "-ec", BRIDGE_SCRIPT + requirements_script],
+        input="",
+        capture_output=True,
+        text=True,
+        check=False,
+    )
     return f"a node needs user namespaces, br_netfilter and overlayfs. {result.stderr}" if result.returncode else ""
 
 
@@ -164,12 +170,13 @@ class Cluster:
         self.run("chown", "-R", f"{NODE_ROOT_ID}:{NODE_ROOT_ID}", self.cgroup)
         # The ids are mapped before the network namespace exists. Otherwise root could not read all of /proc/net.
         self.start("users", "unshare", "--user", "sleep", "1000d")
-        users = self._wait_for_process("^sleep 1000d")
+        userns_pid = self._wait_for_process("^sleep 1000d")
         for kind in ("uid", "gid"):
-            self.run("tee", f"/proc/{users}/{kind}_map", stdin=f"0 {NODE_ROOT_ID} 65536\n")
+            self.run("tee", f"/proc/{userns_pid}/{kind}_map", stdin=f"0 {NODE_ROOT_ID} 65536\n")
         self.start(
             "node-1", "sh", "-c", f'echo 0 >{self.cgroup}/cgroup.procs && exec "$@"', "sh",
-            "nsenter", f"--user=/proc/{users}/ns/user", "unshare", "--net", "--mount", "--pid", "--fork", "--cgroup",
+            "nsenter", f"--user=/proc/{userns_pid}/ns/user", "unshare", "--net", "--mount",
+            "--pid", "--fork", "--cgroup",
             "--uts", "--ipc", "/bin/sh", root / "boot_node.sh", root, ADDRESSES["node-1"], GATEWAY,
         )  # fmt: skip
         self.node_init = self._wait_for_process("^/bin/sh .*boot_node.sh")
@@ -235,11 +242,11 @@ class Cluster:
         self.nodes.append(node)
 
     def stop_proxy(self, node: str) -> None:
-        inside = "for pid in $(pidof kube-proxy); do kill -KILL $pid; done"
+        kill_script = "for pid in $(pidof kube-proxy); do kill -KILL $pid; done"
         if node == "node-1":  # its own root may not signal a kube-proxy outside the user namespace
-            self.run("nsenter", "-t", self.node_init, "-m", "-p", "sh", "-c", inside)
+            self.run("nsenter", "-t", self.node_init, "-m", "-p", "sh", "-c", kill_script)
         else:
-            self.run_on(node, inside)
+            self.run_on(node, kill_script)
 
     def start_proxy(self, node: str, mode: str) -> None:
         """Replace the node's kube-proxy and its rules, and wait for the first sync."""
@@ -278,15 +285,17 @@ class Cluster:
         self.stop_proxy(node)
         if mode != "ipvs":
             # The rules of the hostPort plugin are in the same tables as kube-proxy's, and have to stay.
-            clean = "iptables-save | grep -v KUBE- | iptables-restore; nft delete table ip kube-proxy || true"
-            self.run("nsenter", "-t", self.node_init, "-n", "-m", "-p", "sh", "-c", clean)
+            cleanup_script = "iptables-save | grep -v KUBE- | iptables-restore; nft delete table ip kube-proxy || true"
+            self.run("nsenter", "-t", self.node_init, "-n", "-m", "-p", "sh", "-c", cleanup_script)
         self.run_on(node, "cat >/etc/kubernetes/proxy.yaml", stdin=node_files.configure_proxy(mode, node))
 
     def wait_for_sync(self, node: str) -> None:
-        synced = (
+        sync_check = (
             "curl -s 127.0.0.1:10249/metrics | grep '^kubeproxy_sync_proxy_rules_duration_seconds_count.*4.* [1-9]'"
         )
-        self.run_on(node, f"for _ in $(seq 600); do {synced} && exit; sleep 1; done; tail /tmp/kube-proxy.log; exit 1")
+        self.run_on(
+            node, f"for _ in $(seq 600); do {sync_check} && exit; sleep 1; done; tail /tmp/kube-proxy.log; exit 1"
+        )
 
 
 @contextlib.contextmanager
@@ -298,7 +307,9 @@ def open_cluster() -> Iterator[Cluster]:
     cgroup = Path(_find_cgroups(), directory.name)
     cgroup.mkdir()
     # This shell is PID 1 of everything else. When its input closes, the kernel ends the whole cluster.
-    holder = subprocess.Popen([*UNSHARE, "sh", "-ec", SWITCH], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
+    holder = subprocess.Popen(
+        [*UNSHARE, "sh", "-ec", BRIDGE_SCRIPT], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
+    )
     assert holder.stdout is not None
     assert holder.stdout.readline() == "ready\n"
     cluster = Cluster(directory, holder.pid, cgroup)

@@ -4,19 +4,19 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.kubernetes.cluster import Cluster, open_cluster, unavailable
+from tests.kubernetes.cluster import Cluster, open_cluster, unavailable_reason
 from tests.kubernetes.shop import HEALTHY, Shop
 
 
 @pytest.fixture(scope="session")
 def cluster() -> Iterator[Cluster]:
-    if reason := unavailable():
+    if reason := unavailable_reason():
         pytest.skip(reason)
-    with open_cluster() as opened:
-        opened.start_proxy("node-1", "iptables")
-        opened.kubectl("create", "namespace", "shop")
-        Shop(opened).apply(*HEALTHY)
-        yield opened
+    with open_cluster() as running_cluster:
+        running_cluster.start_proxy("node-1", "iptables")
+        running_cluster.kubectl("create", "namespace", "shop")
+        Shop(running_cluster).apply(*HEALTHY)
+        yield running_cluster
 
 
 @pytest.fixture

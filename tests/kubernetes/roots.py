@@ -10,7 +10,7 @@ import subprocess
 import tarfile
 from pathlib import Path
 
-from tests.machines.roots import cached
+from tests.machines.roots import build_cached
 
 VERSION = "1.34"
 PROGRAMS = (*(f"kubernetes-{part}={VERSION}" for part in ("server", "node", "client")), "etcd")
@@ -37,7 +37,7 @@ def programs() -> Path:
     def build(target: Path) -> None:
         subprocess.run(["micromamba", "create", "-qy", "-p", target, "-c", "conda-forge", *PROGRAMS], check=True)
 
-    return cached("kubernetes", " ".join(PROGRAMS), build) / "bin"
+    return build_cached("kubernetes", " ".join(PROGRAMS), build) / "bin"
 
 
 def node_root() -> Path:
@@ -51,7 +51,7 @@ def node_root() -> Path:
         (target / "root/image.tar").write_bytes(_build_image((target / "usr/bin/busybox").read_bytes()))
         _shift_owners(target)
 
-    return cached("kubernetes-node", " ".join((*OPTIONS, *PROGRAMS)), build)
+    return build_cached("kubernetes-node", " ".join((*OPTIONS, *PROGRAMS)), build)
 
 
 def _build_image(busybox: bytes) -> bytes:
@@ -69,8 +69,8 @@ def _build_image(busybox: bytes) -> bytes:
 
 
 def _pack(files: dict[str, bytes], links: dict[str, str]) -> bytes:
-    packed = io.BytesIO()
-    with tarfile.open(fileobj=packed, mode="w") as archive:
+    buffer = io.BytesIO()
+    with tarfile.open(fileobj=buffer, mode="w") as archive:
         for name, content in files.items():
             entry = tarfile.TarInfo(name)
             entry.size = len(content)
@@ -81,16 +81,16 @@ def _pack(files: dict[str, bytes], links: dict[str, str]) -> bytes:
             entry.type = tarfile.SYMTYPE
             entry.linkname = target
             archive.addfile(entry)
-    return packed.getvalue()
+    return buffer.getvalue()
 
 
 def _shift_owners(root: Path) -> None:
-    inside = (
+    descendants = (
         Path(directory, name) for directory, directories, files in os.walk(root) for name in (*directories, *files)
     )
-    for path in (root, *inside):
-        before = path.lstat()
-        if before.st_uid < NODE_ROOT_ID:  # a hard link may have been shifted already
-            os.lchown(path, before.st_uid + NODE_ROOT_ID, before.st_gid + NODE_ROOT_ID)
+    for path in (root, *descendants):
+        original_stat = path.lstat()
+        if original_stat.st_uid < NODE_ROOT_ID:  # a hard link may have been shifted already
+            os.lchown(path, original_stat.st_uid + NODE_ROOT_ID, original_stat.st_gid + NODE_ROOT_ID)
             if not path.is_symlink():
-                path.chmod(stat.S_IMODE(before.st_mode))  # chown clears sudo's setuid bit
+                path.chmod(stat.S_IMODE(original_stat.st_mode))  # chown clears sudo's setuid bit

@@ -34,10 +34,10 @@ def add_suggested_rules(cluster: Cluster) -> list[str]:
 
 
 def wait_for_recovery(shop: Shop, client: str) -> None:
-    wait_for(lambda: (seen := shop.watch_client(client, 4))[0] and not seen[1], "every request to be answered", 60)
+    wait_for(lambda: (counts := shop.watch_client(client, 4))[0] and not counts[1], "every request to be answered", 60)
 
 
-def test_a_container_restart_cures_a_leak(cluster: Cluster, shop: Shop) -> None:
+def test_container_restart_fixes_a_leak(cluster: Cluster, shop: Shop) -> None:
     shop.apply(*workloads.LEAK, workloads.client("viewers", workloads.LIVE, per_second=1))
     wait_for(lambda: shop.watch_client("viewers", 1)[0], "the Service to answer")
     cluster.run_on("node-1", f"python3 /usr/local/bin/workload.py hang_up {workloads.LIVE} 80 300")
@@ -51,7 +51,7 @@ def test_a_container_restart_cures_a_leak(cluster: Cluster, shop: Shop) -> None:
     wait_for_recovery(shop, "viewers")
 
 
-def test_a_sysctl_in_a_pod_and_a_restart_cure_an_overflow(cluster: Cluster, shop: Shop) -> None:
+def test_pod_sysctl_and_restart_fix_an_overflow(cluster: Cluster, shop: Shop) -> None:
     shop.apply(*workloads.OVERFLOW, workloads.client("visitors", workloads.IMAGES, per_second=60))
     assert shop.watch_client("visitors")[1] > 0
     rules = ("sysctl.set anywhere net.core.somaxconn 1024..65535", "container.restart host images-*_shop_nginx")

@@ -33,10 +33,10 @@ def test_healthy_table_raises_no_alarm(cluster: Cluster, shop: Shop) -> None:
 def test_listed_endpoint_is_never_pruned(cluster: Cluster, shop: Shop, service: str) -> None:
     connect_to_api(cluster, "node-2")
     server = f"{shop.pods('web')[0]['status']['podIP']}:8080"
-    done = cluster.netdiag(
+    result = cluster.netdiag(
         "propose", "node-2", "ipvs.prune", f"service={service}", f"real_server={server}", "--reason=x"
     )
-    assert f"Kubernetes lists {server}" in done.stdout + done.stderr
+    assert f"Kubernetes lists {server}" in result.stdout + result.stderr
 
 
 @pytest.mark.parametrize(
@@ -54,9 +54,9 @@ def test_path_follows_the_table(cluster: Cluster, shop: Shop, to: str, cause: st
 
 
 def test_stale_server_of_a_stopped_kube_proxy_is_pruned(cluster: Cluster, shop: Shop) -> None:
-    stale = f"{shop.pods('web')[0]['status']['podIP']}:80"
-    cluster.run_on("node-2", f"kill -STOP $(pidof kube-proxy); ipvsadm -a -t {WEB} -r {stale} -m")
-    assert f"-t {WEB} -r {stale} " in cluster.run_on("node-2", "ipvsadm -Sn")
+    stale_server = f"{shop.pods('web')[0]['status']['podIP']}:80"
+    cluster.run_on("node-2", f"kill -STOP $(pidof kube-proxy); ipvsadm -a -t {WEB} -r {stale_server} -m")
+    assert f"-t {WEB} -r {stale_server} " in cluster.run_on("node-2", "ipvsadm -Sn")
     cluster.write_inventory("node-2")
     record(cluster, "stale-ipvs", "node-2")
     (unconfirmed,) = diagnose(cluster, "node-2", "ipvs")["proposals"]
@@ -70,4 +70,4 @@ def test_stale_server_of_a_stopped_kube_proxy_is_pruned(cluster: Cluster, shop: 
     result = approve(cluster, host["proposals"][0])
     assert (result["state"], result["effect"]) == ("done", "resolved")
     assert "the watch proves nothing" in result["effect_note"]
-    assert f"-t {WEB} -r {stale} " not in cluster.run_on("node-2", "ipvsadm -Sn")
+    assert f"-t {WEB} -r {stale_server} " not in cluster.run_on("node-2", "ipvsadm -Sn")

@@ -13,10 +13,10 @@ pytestmark = pytest.mark.usefixtures("mode")
 
 def test_rolling_update_raises_no_alarm(cluster: Cluster, shop: Shop, mode: str) -> None:
     record(cluster, f"healthy-{mode}")
-    old = {pod["metadata"]["name"] for pod in shop.pods("web")}
+    old_pods = {pod["metadata"]["name"] for pod in shop.pods("web")}
     shop.kubectl("rollout", "restart", "deployment/web")
     visits = [diagnose(cluster)]
-    while old & {pod["metadata"]["name"] for pod in shop.pods("web")}:
+    while old_pods & {pod["metadata"]["name"] for pod in shop.pods("web")}:
         visits.append(diagnose(cluster))
     assert [cause for host in visits for cause in list_causes(host)] == []
 
@@ -62,7 +62,7 @@ def test_overflow_is_one_cause_and_its_fix_serves_every_client(cluster: Cluster,
     (fix,) = host["proposals"]
     assert "allowedUnsafeSysctls" in fix["keep"]
     assert approve(cluster, fix)["state"] == "done"
-    wait_for(lambda: (seen := shop.watch_client("visitors"))[0] and not seen[1], "every request to be answered", 60)
+    wait_for(lambda: (counts := shop.watch_client("visitors"))[0] and not counts[1], "every request to be answered", 60)
     (after,) = shop.pods("images")
     assert after["status"]["podIP"] == before["status"]["podIP"]
     assert {item["name"]: item["restartCount"] for item in after["status"]["containerStatuses"]} == {
@@ -71,7 +71,7 @@ def test_overflow_is_one_cause_and_its_fix_serves_every_client(cluster: Cluster,
     }
 
 
-def test_leak_in_pid_1_is_cured_by_a_container_restart(cluster: Cluster, shop: Shop) -> None:
+def test_leak_in_pid_1_is_fixed_by_a_container_restart(cluster: Cluster, shop: Shop) -> None:
     shop.apply(*workloads.LEAK, workloads.client("viewers", workloads.LIVE, per_second=1))
     wait_for(lambda: shop.watch_client("viewers", 1)[0], "the Service to answer")
     cluster.run_on("node-1", f"python3 /usr/local/bin/workload.py hang_up {workloads.LIVE} 80 300")
@@ -85,7 +85,9 @@ def test_leak_in_pid_1_is_cured_by_a_container_restart(cluster: Cluster, shop: S
     (fix,) = host["proposals"]
     result = approve(cluster, fix)
     assert (fix["action"], result["state"], result["effect"]) == ("container.restart", "done", "resolved")
-    wait_for(lambda: (seen := shop.watch_client("viewers", 4))[0] and not seen[1], "every request to be answered", 60)
+    wait_for(
+        lambda: (counts := shop.watch_client("viewers", 4))[0] and not counts[1], "every request to be answered", 60
+    )
 
 
 def test_kube_proxy_without_the_api_server_is_reported(cluster: Cluster, shop: Shop, mode: str) -> None:

@@ -15,7 +15,7 @@ import time
 from collections import Counter
 from pathlib import Path
 
-LIFETIME = 1800
+LIFETIME_SECONDS = 1800
 """Seconds after which a client stops, even if a test has forgotten it."""
 
 
@@ -41,7 +41,7 @@ def client(address: str, port: str, per_second: str) -> None:
 
     async def send() -> None:
         async with asyncio.TaskGroup() as tasks:
-            for _ in range(LIFETIME):
+            for _ in range(LIFETIME_SECONDS):
                 for _ in range(int(per_second)):
                     tasks.create_task(request())
                     await asyncio.sleep(1 / int(per_second))
@@ -77,11 +77,11 @@ def hang_up(address: str, port: str, count: str) -> None:
 
 def stall() -> None:
     """Stop the pod's nginx worker for two seconds at a time, as slow storage would."""
-    for number, seconds in itertools.cycle(((signal.SIGSTOP, 2), (signal.SIGCONT, 0.3))):
+    for signal_number, seconds in itertools.cycle(((signal.SIGSTOP, 2), (signal.SIGCONT, 0.3))):
         for command in Path("/proc").glob("[0-9]*/cmdline"):
             with contextlib.suppress(OSError):
                 if command.read_bytes().startswith(b"nginx: worker"):
-                    os.kill(int(command.parent.name), number)
+                    os.kill(int(command.parent.name), signal_number)
         time.sleep(seconds)
 
 

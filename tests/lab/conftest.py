@@ -8,15 +8,15 @@ import pytest_asyncio
 from netdiag_demo import Fleet, fleet_unavailable_reason
 from netdiag_demo.fleet.faults import heal_all_faults
 
-REPEATS = "--incident-repeats"
+REPEATS_OPTION = "--incident-repeats"
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption(REPEATS, type=int, default=1, help="how often to run each incident test")
+    parser.addoption(REPEATS_OPTION, type=int, default=1, help="how often to run each incident test")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", f"incident: causes, diagnoses and fixes a real incident, see {REPEATS}")
+    config.addinivalue_line("markers", f"incident: causes, diagnoses and fixes a real incident, see {REPEATS_OPTION}")
     config.addinivalue_line("markers", "parts(NAME, ...): skipped if this machine cannot run a fleet with these parts")
 
 
@@ -36,12 +36,14 @@ def skip_unless_available(parts: Sequence[str] = ()) -> None:
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     """Repeat each incident test as often as requested. Each repeat is a separate test with its own number."""
-    times = metafunc.config.getoption(
-        REPEATS, 1
+    repeat_count = metafunc.config.getoption(
+        REPEATS_OPTION, 1
     )  # the option is unknown if pytest was started without the path of this folder
-    if times > 1 and metafunc.definition.get_closest_marker("incident"):
+    if repeat_count > 1 and metafunc.definition.get_closest_marker("incident"):
         metafunc.fixturenames.append("_turn")
-        metafunc.parametrize("_turn", range(1, times + 1), ids=lambda turn: f"turn-{turn}-of-{times}", indirect=True)
+        metafunc.parametrize(
+            "_turn", range(1, repeat_count + 1), ids=lambda repeat: f"turn-{repeat}-of-{repeat_count}", indirect=True
+        )
 
 
 @pytest.fixture
@@ -58,7 +60,7 @@ async def lab(tmp_path_factory: pytest.TempPathFactory, parts: Sequence[str]) ->
         yield fleet
 
 
-def fixture(part: str):
+def make_lab_fixture(part: str):
     async def up(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
         async for fleet in lab(tmp_path_factory, [part]):
             yield fleet
@@ -66,11 +68,11 @@ def fixture(part: str):
     return pytest_asyncio.fixture(scope="module", loop_scope="module", name=f"{part}_lab")(up)
 
 
-ipvs_lab = fixture("ipvs")
-vrrp_lab = fixture("vrrp")
-queue_lab = fixture("queue")
-memory_lab = fixture("memory")
-kernel_lab = fixture("kernel")
+ipvs_lab = make_lab_fixture("ipvs")
+vrrp_lab = make_lab_fixture("vrrp")
+queue_lab = make_lab_fixture("queue")
+memory_lab = make_lab_fixture("memory")
+kernel_lab = make_lab_fixture("kernel")
 
 
 @pytest_asyncio.fixture(loop_scope="module")

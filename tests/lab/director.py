@@ -4,7 +4,7 @@ from collections import Counter
 
 from netdiag_demo import Fleet
 
-CALL = """\
+CLIENT_SCRIPT = """\
 import socket, sys
 for _ in range(int(sys.argv[3])):
     try:
@@ -17,7 +17,7 @@ for _ in range(int(sys.argv[3])):
 async def count_responses(fleet: Fleet, port: int, count: int = 8) -> Counter[str]:
     """Return what a client of the service receives on each connection."""
     fields = fleet.fill("@NET@.220"), str(port), str(count)
-    output = await fleet.sh("client-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@"', CALL, *fields)
+    output = await fleet.sh("client-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@"', CLIENT_SCRIPT, *fields)
     return Counter(output.split())
 
 

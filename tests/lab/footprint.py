@@ -7,7 +7,7 @@ from netdiag_demo import Fleet
 from tests.lab.playbooks import load_shipped
 
 # The state of a host without anything that changes by itself, such as counters, clocks and neighbours.
-STATE = r"""
+DUMP_STATE_SCRIPT = r"""
 of_namespace() {
   $1 ip -o -d link show | sed 's/^/link /'
   $1 ip -o addr show | sed 's/ valid_lft.*//; s/^/address /'
@@ -39,7 +39,7 @@ echo whole
 
 
 # A new address of IPv6 becomes valid a second or two after its link came up, and gets its routes then.
-SETTLE = r"""
+WAIT_FOR_IPV6_SCRIPT = r"""
 . /etc/netdiag-demo/load.sh
 tentative() {
   for pid in 1 $(cat /run/nginx.pid 2>/dev/null); do nsenter -t $pid -n ip -6 address show tentative; done
@@ -49,7 +49,7 @@ becomes '[ -z "$(tentative)" ]'
 
 
 async def read_state(fleet: Fleet, host: str) -> list[str]:
-    *lines, last = (await fleet.sh(host, STATE, within=120)).splitlines()
+    *lines, last = (await fleet.sh(host, DUMP_STATE_SCRIPT, within=120)).splitlines()
     assert last == "whole", "truncated output would hide changes at the end"
     return lines
 
@@ -57,7 +57,7 @@ async def read_state(fleet: Fleet, host: str) -> list[str]:
 async def check_that_playbooks_change_nothing(fleet: Fleet, observer: Observer, host: Host) -> None:
     """Run all playbooks on a host, and compare its state before and after."""
     playbooks = tuple(load_shipped().values())
-    await fleet.sh(host.name, SETTLE)
+    await fleet.sh(host.name, WAIT_FOR_IPV6_SCRIPT)
     # the first login leaves traces itself
     await observer.shell.run(host, "true\n", deadline=60, max_bytes=4096)
     before = await read_state(fleet, host.name)

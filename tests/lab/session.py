@@ -40,10 +40,10 @@ class LabSession:
 
     async def apply_fix(self, report: HostReport, finding: str) -> ChangeRecord:
         """Approve the proposal for a finding as bob, and as carol if its risk is high, and apply it."""
-        proposed = get_proposal(report, finding)
-        change = proposed.change
+        proposal = get_proposal(report, finding)
+        change = proposal.change
         await self.app.operations.approve(change, AccountStatus(BOB))
-        if proposed.risk is Risk.HIGH:
+        if proposal.risk is Risk.HIGH:
             await self.app.operations.approve(change, AccountStatus(CAROL))
         return await self.app.change_service.wait_until_settled(change)
 
@@ -57,8 +57,8 @@ def get_proposal(report: HostReport, finding: str) -> Proposal:
 
 def get_finding(report: HostReport, name: str) -> Finding:
     """Return the only finding with this id."""
-    finding, *more = [finding for finding in report.findings if finding.id == name]
-    assert not more
+    finding, *duplicates = [finding for finding in report.findings if finding.id == name]
+    assert not duplicates
     return finding
 
 

@@ -12,11 +12,11 @@ from bot.core.timeline.events import EventKind
 from bot.core.trends.config_changes import ConfigChange
 from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
-from tests.lab.test_common_faults import PEER
+from tests.lab.test_common_faults import SHELL_HELPERS
 
 pytestmark = [pytest.mark.parts(), pytest.mark.asyncio(loop_scope="module")]
 HOST = "node-1"
-WIRES = """
+NETWORK_SETUP = """
 peer far
 ip link add vfar type veth peer name eth0 netns $(cat far.pid); ip link set vfar up
 ip addr add 10.77.0.1/24 dev vfar; ip route add 10.78.0.0/24 via 10.77.0.2 proto static
@@ -28,15 +28,15 @@ at far sh -c 'ip link set eth0 up; ip addr add 10.77.0.2/24 dev eth0'
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     async with (
         Fleet.up(tmp_path_factory.mktemp("fleet"), hosts=1, people=PEOPLE) as fleet,
-        open_lab_app(fleet, tmp_path_factory.mktemp("state")) as opened,
+        open_lab_app(fleet, tmp_path_factory.mktemp("state")) as lab_app,
     ):
-        await sh(opened, WIRES)
-        await opened.diagnose(HOST)
-        yield opened
+        await sh(lab_app, NETWORK_SETUP)
+        await lab_app.diagnose(HOST)
+        yield lab_app
 
 
-async def sh(lab: LabApp, script: str, *words: str) -> str:
-    return await lab.fleet.sh(HOST, f"{PEER}\n{script}", *words, within=60)
+async def sh(lab: LabApp, script: str, *args: str) -> str:
+    return await lab.fleet.sh(HOST, f"{SHELL_HELPERS}\n{script}", *args, within=60)
 
 
 async def diff(lab: LabApp) -> list[ConfigChange]:
@@ -45,10 +45,10 @@ async def diff(lab: LabApp) -> list[ConfigChange]:
 
 async def request(lab: LabApp, action: str, **params: str) -> ChangeRecord:
     account = await lab.app.directory.get_account(REQUESTER.key)
-    asked = await lab.app.operations.request_change(
+    record = await lab.app.operations.request_change(
         DirectChangeRequest(HOST, action, params, "test"), account, lambda _: None
     )
-    return await lab.finish(asked.change.id)
+    return await lab.finish(record.change.id)
 
 
 async def test_an_unchanged_host_shows_no_differences(here: LabApp) -> None:
@@ -79,15 +79,15 @@ async def test_a_second_run_records_what_changed_since_the_first(here: LabApp) -
 
 
 async def test_netdiags_own_changes_are_applied_and_marked(here: LabApp) -> None:
-    known = len(await diff(here))
-    made = [
+    previous_count = len(await diff(here))
+    records = [
         await request(here, "route.add", to="10.80.0.0/24", via="10.77.0.2", dev="vfar"),
         await request(here, "link.set", dev="vfar", attribute="mtu", value="1450"),
         await request(here, "rule.add", priority="70", src="10.81.0.0/24", table="7"),
         await request(here, "sysctl.set", key="net.ipv4.conf.vfar.route_localnet", value="1"),
     ]
-    assert {record.state for record in made} == {ChangeState.DONE}
-    assert {change.by for change in (await diff(here))[known:]} == {record.change.id for record in made}
+    assert {record.state for record in records} == {ChangeState.DONE}
+    assert {change.by for change in (await diff(here))[previous_count:]} == {record.change.id for record in records}
     with pytest.raises(NotProposed, match="own connection"):
         await request(here, "link.set", dev="eth0", attribute="state", value="down")
 
@@ -113,8 +113,10 @@ async def test_route_change_that_broke_a_client_is_reverted(here: LabApp) -> Non
     )
     await here.diagnose(HOST)
     await sh(here, 'ip route replace 10.81.0.0/24 via 10.82.0.77; run client $PYTHON -c "$1"; sleep 3', CLIENT)
-    done = await here.approve_and_apply(get_proposal(await here.diagnose(HOST), "connections-failing", "route.replace"))
-    assert done.effect is Effect.RESOLVED, done.effect_note
+    record = await here.approve_and_apply(
+        get_proposal(await here.diagnose(HOST), "connections-failing", "route.replace")
+    )
+    assert record.effect is Effect.RESOLVED, record.effect_note
 
 
 async def test_diff_lists_a_default_route_among_too_many_routes_and_says_what_it_skipped(here: LabApp) -> None:
@@ -126,11 +128,11 @@ async def test_diff_lists_a_default_route_among_too_many_routes_and_says_what_it
     )
     await diff(here)
     await sh(here, "ip route del default table 9; peer newcomer")
-    found = await here.app.read_diff(HOST, "1h", REQUESTER)
+    config_diff = await here.app.read_diff(HOST, "1h", REQUESTER)
     await sh(here, "ip route flush table 9")
-    assert [change.after for change in found.changes if change.key == "0.0.0.0/0 table 9"] == [
+    assert [change.after for change in config_diff.changes if change.key == "0.0.0.0/0 table 9"] == [
         "via 10.77.0.2 dev vfar",
         None,
     ]
-    assert any("ipv4 routes other than the default routes" in line for line in found.missing)
-    assert any("no snapshot from the start" in line for line in found.missing)
+    assert any("ipv4 routes other than the default routes" in line for line in config_diff.missing)
+    assert any("no snapshot from the start" in line for line in config_diff.missing)

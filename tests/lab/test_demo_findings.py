@@ -35,7 +35,7 @@ class RealClock:
         return secrets.token_hex(bits // 8)
 
 
-async def reports(inventory: Inventory) -> Mapping[str, HostReport]:
+async def diagnose_all(inventory: Inventory) -> Mapping[str, HostReport]:
     """Diagnose the hosts one after the other with all shipped playbooks."""
     shell = HostShell(inventory)
     playbooks = select_playbooks(load_shipped(), ())
@@ -49,11 +49,11 @@ async def reports(inventory: Inventory) -> Mapping[str, HostReport]:
         await shell.close()
 
 
-def output_of(path: str) -> str:
+def read_text(path: str) -> str:
     return Path(path).read_text().strip()
 
 
-def findings(report: HostReport, *severities: Severity) -> set[str]:
+def finding_ids(report: HostReport, *severities: Severity) -> set[str]:
     return {finding.id for finding in report.findings if finding.severity in severities}
 
 
@@ -61,20 +61,23 @@ def findings(report: HostReport, *severities: Severity) -> set[str]:
 async def live(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Mapping[str, HostReport]]:
     skip_unless_available()
     async with Fleet.up(tmp_path_factory.mktemp("fleet")) as fleet:
-        yield await reports(load_inventory(fleet.inventory_dir))
+        yield await diagnose_all(load_inventory(fleet.inventory_dir))
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def recorded(tmp_path_factory: pytest.TempPathFactory) -> Mapping[str, HostReport]:
-    place = tmp_path_factory.mktemp("recorded")
-    write_recorded_inventory(place, PEOPLE)
-    return {name.removeprefix("recorded-"): report for name, report in (await reports(load_inventory(place))).items()}
+    inventory_dir = tmp_path_factory.mktemp("recorded")
+    write_recorded_inventory(inventory_dir, PEOPLE)
+    return {
+        name.removeprefix("recorded-"): report
+        for name, report in (await diagnose_all(load_inventory(inventory_dir))).items()
+    }
 
 
 @pytest.fixture(params=["live", "recorded"])
 def host_reports(request: pytest.FixtureRequest) -> Mapping[str, HostReport]:
-    found: Mapping[str, HostReport] = request.getfixturevalue(request.param)
-    return found
+    reports_by_host: Mapping[str, HostReport] = request.getfixturevalue(request.param)
+    return reports_by_host
 
 
 async def test_every_probe_has_its_evidence_on_every_host(host_reports: Mapping[str, HostReport]) -> None:
@@ -91,17 +94,17 @@ async def test_the_healthy_hosts_are_green(host_reports: Mapping[str, HostReport
 
 async def test_nginx_overflows_and_its_fix_has_two_steps(host_reports: Mapping[str, HostReport]) -> None:
     report = host_reports["node-3"]
-    assert findings(report, Severity.CRITICAL) == {"accept-queue-overflow"}
-    found = next(finding for finding in report.findings if finding.id == "accept-queue-overflow")
-    assert found.evidence["pod"] == "web/shop-6d4cf56db6-x7k2p"
-    assert [offer.action for offer in found.offers] == ["sysctl.set"]
-    assert found.offers[0].then is not None
-    assert found.offers[0].then.action == "service.restart"
+    assert finding_ids(report, Severity.CRITICAL) == {"accept-queue-overflow"}
+    overflow = next(finding for finding in report.findings if finding.id == "accept-queue-overflow")
+    assert overflow.evidence["pod"] == "web/shop-6d4cf56db6-x7k2p"
+    assert [offer.action for offer in overflow.offers] == ["sysctl.set"]
+    assert overflow.offers[0].then is not None
+    assert overflow.offers[0].then.action == "service.restart"
 
 
 async def test_legacy_server_has_both_kinds_of_socket_leak(host_reports: Mapping[str, HostReport]) -> None:
-    found = findings(host_reports["node-4"], Severity.CRITICAL, Severity.WARNING)
-    assert {"close-wait-leak", "tcp-socket-leak"} <= found
+    reported_ids = finding_ids(host_reports["node-4"], Severity.CRITICAL, Severity.WARNING)
+    assert {"close-wait-leak", "tcp-socket-leak"} <= reported_ids
     assert "service.restart" in {
         offer.action for finding in host_reports["node-4"].findings for offer in finding.offers
     }
@@ -128,8 +131,8 @@ async def test_without_people_there_is_no_policy(tmp_path: Path) -> None:
 
 async def test_shipped_recordings_contain_no_details_of_the_build_machine() -> None:
     texts = {
-        name: output_of(f"{ROOT}/netdiag_demo/fleet/recordings/{name}.yaml")
+        name: read_text(f"{ROOT}/netdiag_demo/fleet/recordings/{name}.yaml")
         for name in ("node-1", "node-2", "node-3", "node-4")
     }
-    own = {os.uname().release, "/root", "/home", "boot_id=" + output_of("/proc/sys/kernel/random/boot_id")}
-    assert not {(name, word) for name, text in texts.items() for word in own if word in text}
+    machine_details = {os.uname().release, "/root", "/home", "boot_id=" + read_text("/proc/sys/kernel/random/boot_id")}
+    assert not {(name, word) for name, text in texts.items() for word in machine_details if word in text}

@@ -20,7 +20,7 @@ from netdiag_demo.fleet.cgroups import get_fleet_group
 from netdiag_demo.fleet.instance_number import REGISTRY, read_metadata
 from netdiag_demo.fleet.machine import start_time
 from netdiag_demo.fleet.plan import plan_fleet
-from tests.lab.nginx_pod import RECREATE_POD, clients_fail, clients_recover
+from tests.lab.nginx_pod import RECREATE_POD, wait_for_client_failures, wait_for_client_recovery
 
 pytestmark = [
     pytest.mark.parts(),
@@ -38,11 +38,22 @@ async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet
 
 async def ssh(fleet: Fleet, host: str, command: str) -> subprocess.CompletedProcess[str]:
     """Run a command with the real SSH client, which trusts only known_hosts."""
-    here = fleet.inventory_dir
-    options = [f"UserKnownHostsFile={here}/known_hosts", "GlobalKnownHostsFile=/dev/null", "StrictHostKeyChecking=yes"]
+    inventory_dir = fleet.inventory_dir
+    options = [
+        f"UserKnownHostsFile={inventory_dir}/known_hosts",
+        "GlobalKnownHostsFile=/dev/null",
+        "StrictHostKeyChecking=yes",
+    ]
     options += ["BatchMode=yes", "ConnectTimeout=5", "IdentitiesOnly=yes"]
     options += ["KexAlgorithms=curve25519-sha256"]  # the usual one costs a tenth of a second of processor time
-    argv = ["ssh", "-F", "none", "-i", f"{here}/id_ed25519", *(word for option in options for word in ("-o", option))]
+    argv = [
+        "ssh",
+        "-F",
+        "none",
+        "-i",
+        f"{inventory_dir}/id_ed25519",
+        *(word for option in options for word in ("-o", option)),
+    ]
     argv += [f"netdiag@{fleet.hosts[host].address}", command]
     return await asyncio.to_thread(subprocess.run, argv, capture_output=True, text=True, timeout=60, check=False)
 
@@ -52,15 +63,15 @@ def exists_locally(path: str) -> bool:
 
 
 async def run_script(fleet: Fleet, host: str, script: str) -> str:
-    done = await fleet.exec(host, ["sh", "-c", script])
-    assert done.returncode == 0, done.stderr
-    return done.stdout.strip()
+    result = await fleet.exec(host, ["sh", "-c", script])
+    assert result.returncode == 0, result.stderr
+    return result.stdout.strip()
 
 
 async def in_shop(fleet: Fleet, script: str) -> str:
-    done = await fleet.exec_in_container("node-3", "nginx", ["sh", "-c", script])
-    assert done.returncode == 0, done.stderr
-    return done.stdout.strip()
+    result = await fleet.exec_in_container("node-3", "nginx", ["sh", "-c", script])
+    assert result.returncode == 0, result.stderr
+    return result.stdout.strip()
 
 
 def counter(netstat: str, name: str) -> int:
@@ -98,8 +109,8 @@ async def test_every_host_accepts_openssh_with_strict_host_key_checking(fleet: F
 
 
 async def test_no_two_hosts_have_the_same_key(fleet: Fleet) -> None:
-    known = (fleet.inventory_dir / "known_hosts").read_text().splitlines()
-    assert len({line.split()[2] for line in known}) == len(known) == len(fleet.hosts)
+    known_hosts = (fleet.inventory_dir / "known_hosts").read_text().splitlines()
+    assert len({line.split()[2] for line in known_hosts}) == len(known_hosts) == len(fleet.hosts)
 
 
 async def test_a_host_shows_its_own_processes_and_nobody_elses(fleet: Fleet) -> None:
@@ -124,9 +135,9 @@ async def test_file_writes_are_isolated_per_host(fleet: Fleet) -> None:
 
 
 async def test_host_cannot_set_machine_wide_sysctls(fleet: Fleet) -> None:
-    done = await fleet.exec("node-1", ["sysctl", "-w", "kernel.panic=0"])
-    assert done.returncode != 0
-    assert "ermission denied" in done.stderr or "Read-only" in done.stderr
+    result = await fleet.exec("node-1", ["sysctl", "-w", "kernel.panic=0"])
+    assert result.returncode != 0
+    assert "ermission denied" in result.stderr or "Read-only" in result.stderr
     assert "net.core.somaxconn = 4096" in await run_script(fleet, "node-1", "sysctl -w net.core.somaxconn=4096")
 
 
@@ -161,20 +172,20 @@ async def test_node_2_is_busy_without_overflows(fleet: Fleet) -> None:
 async def test_the_queue_of_the_shop_is_capped_by_its_namespace_and_not_by_the_node(fleet: Fleet) -> None:
     assert await in_shop(fleet, "sysctl -n net.core.somaxconn") == "128"
     assert await run_script(fleet, "node-3", "sysctl -n net.core.somaxconn") == "4096"
-    seen = []
+    samples = []
     for _ in range(20):
-        seen.append(await shop_queue(fleet))
+        samples.append(await shop_queue(fleet))
         await asyncio.sleep(0.2)
-    assert {limit for _, limit in seen} == {128}
-    assert sum(waiting == 129 for waiting, _ in seen) >= 10, "the queue is full most of the time"
+    assert {limit for _, limit in samples} == {128}
+    assert sum(waiting == 129 for waiting, _ in samples) >= 10, "the queue is full most of the time"
 
 
 async def test_the_shop_drops_clients_in_its_own_namespace_only(fleet: Fleet) -> None:
-    inside = await shop_overflows(fleet)
-    node = await overflows(fleet, "node-3")
+    pod_overflows = await shop_overflows(fleet)
+    node_overflows = await overflows(fleet, "node-3")
     await asyncio.sleep(3)
-    assert await shop_overflows(fleet) > inside + 50
-    assert await overflows(fleet, "node-3") == node == 0
+    assert await shop_overflows(fleet) > pod_overflows + 50
+    assert await overflows(fleet, "node-3") == node_overflows == 0
 
 
 async def test_shop_pod_is_identifiable_without_a_container_runtime(fleet: Fleet) -> None:
@@ -182,13 +193,13 @@ async def test_shop_pod_is_identifiable_without_a_container_runtime(fleet: Fleet
     assert log.startswith("shop-6d4cf56db6-x7k2p_web_nginx-")
     if get_fleet_group(fleet.instance) is None or fleet.weak:
         pytest.skip(f"no container id in the process's control group here: {fleet.weak}")
-    identity = log.removeprefix("shop-6d4cf56db6-x7k2p_web_nginx-").removesuffix(".log")
-    assert f"/cri-containerd-{identity}.scope" in await run_script(
+    container_id = log.removeprefix("shop-6d4cf56db6-x7k2p_web_nginx-").removesuffix(".log")
+    assert f"/cri-containerd-{container_id}.scope" in await run_script(
         fleet, "node-3", "cat /proc/$(cat /run/nginx.pid)/cgroup"
     )
 
 
-DETACHED = """
+COUNT_DETACHED_SOCKETS = """
 pid=$(cat /run/legacy-api.pid)
 ls -l /proc/$pid/fd | sed -n 's/.*socket:\\[\\([0-9]*\\)\\]$/\\1/p' | sort >/tmp/held
 cat /proc/$pid/net/tcp /proc/$pid/net/tcp6 | awk '{print $10}' | sort >/tmp/known
@@ -198,7 +209,7 @@ comm -23 /tmp/held /tmp/known | wc -l
 
 async def test_node_4_leaks_sockets_of_both_kinds(fleet: Fleet) -> None:
     assert 300 <= int(await run_script(fleet, "node-4", "ss -Htan state close-wait | wc -l")) <= 360
-    assert 300 <= int(await run_script(fleet, "node-4", DETACHED)) <= 360
+    assert 300 <= int(await run_script(fleet, "node-4", COUNT_DETACHED_SOCKETS)) <= 360
 
 
 # --- fixes -----------------------------------------------------------------------------------------------------------
@@ -210,20 +221,20 @@ until [ "$(pgrep -n -P $master)" -gt "$1" ]; do sleep 0.1; done
 
 
 async def test_clients_of_nginx_recover_after_a_higher_limit_and_a_restart_but_not_after_a_reload(fleet: Fleet) -> None:
-    set_it = "sudo -n nsenter -t $(cat /run/nginx.pid) -n sysctl -w net.core.somaxconn=4096"
+    raise_somaxconn = "sudo -n nsenter -t $(cat /run/nginx.pid) -n sysctl -w net.core.somaxconn=4096"
     worker = await run_script(fleet, "node-3", "pgrep -P $(cat /run/nginx.pid)")
-    assert (await ssh(fleet, "node-3", f"{set_it} && sudo -n service nginx reload")).returncode == 0
+    assert (await ssh(fleet, "node-3", f"{raise_somaxconn} && sudo -n service nginx reload")).returncode == 0
     await fleet.sh("node-3", AWAIT_NEW_WORKER, worker)
     assert (await shop_queue(fleet))[1] == 128
-    await clients_fail(fleet.instance)
+    await wait_for_client_failures(fleet.instance)
 
     container = await run_script(fleet, "node-3", "ls /var/log/containers")
-    counted = await shop_overflows(fleet)
+    overflows_before = await shop_overflows(fleet)
     assert (await ssh(fleet, "node-3", "sudo -n service nginx restart")).returncode == 0
     assert await run_script(fleet, "node-3", "ls /var/log/containers") != container
-    assert await shop_overflows(fleet) >= counted > 0, "the pod keeps its network namespace"
+    assert await shop_overflows(fleet) >= overflows_before > 0, "the pod keeps its network namespace"
     assert (await shop_queue(fleet))[1] == 4096
-    await clients_recover(fleet.instance)
+    await wait_for_client_recovery(fleet.instance)
 
 
 async def test_a_recreated_pod_has_the_old_limit_again(fleet: Fleet) -> None:
@@ -237,7 +248,7 @@ async def test_a_restart_ends_the_leak_and_it_stays_small(fleet: Fleet) -> None:
     assert (await ssh(fleet, "node-4", "sudo -n service legacy-api restart")).returncode == 0
     await asyncio.sleep(3)
     assert int(await run_script(fleet, "node-4", "ss -Htan state close-wait | wc -l")) < 10
-    assert int(await run_script(fleet, "node-4", DETACHED)) < 10
+    assert int(await run_script(fleet, "node-4", COUNT_DETACHED_SOCKETS)) < 10
 
 
 @pytest.mark.parametrize(("service", "host"), [("nginx", "node-3"), ("legacy-api", "node-4"), ("api", "node-2")])
@@ -281,13 +292,15 @@ async def test_a_frozen_host_does_nothing_until_it_is_thawed(fleet: Fleet) -> No
 
 async def test_a_reboot_keeps_the_disk_and_the_key_and_nothing_else(fleet: Fleet) -> None:
     await run_script(fleet, "node-1", "echo kept >/var/lib/kept; echo lost >/run/lost; sysctl -w net.core.somaxconn=77")
-    born = "awk '{ sub(/.*\\) /, \"\"); print $20 }' /proc/1/stat"  # an inode number can be reused, a start time cannot
-    before = await run_script(fleet, "node-1", born)
+    read_start_time = (
+        "awk '{ sub(/.*\\) /, \"\"); print $20 }' /proc/1/stat"  # an inode number can be reused, a start time cannot
+    )
+    before = await run_script(fleet, "node-1", read_start_time)
     await fleet.reboot("node-1")
     assert await run_script(fleet, "node-1", "cat /var/lib/kept; ls /run/lost 2>&1; sysctl -n net.core.somaxconn") == (
         "kept\nls: cannot access '/run/lost': No such file or directory\n4096"
     )
-    assert await run_script(fleet, "node-1", born) != before
+    assert await run_script(fleet, "node-1", read_start_time) != before
     assert (await ssh(fleet, "node-1", "hostname")).stdout == "node-1\n"
 
 
@@ -337,37 +350,37 @@ class Footprint:
         """Record the processes in the fleet's namespaces, including those of its containers."""
         names = {os.readlink(f"/proc/{pid}/ns/mnt") for pid in fleet._pids.values()}
         names.add(os.readlink(f"/proc/{fleet._supervisor.pid}/ns/mnt"))
-        pids = {pid for pid in list_pids() if namespace(pid, "mnt") in names or inside(fleet.instance, pid)}
-        spaces = frozenset(namespace(pid, "net") for pid in pids) - {os.readlink("/proc/self/ns/net"), ""}
-        assert len(spaces) >= len(fleet.hosts) + 1  # plus the switch, and the container if control groups are available
-        return cls(fleet.instance, {pid: start_time(pid) for pid in pids}, spaces)
+        pids = {pid for pid in list_pids() if namespace(pid, "mnt") in names or is_in_fleet_cgroup(fleet.instance, pid)}
+        netns_ids = frozenset(namespace(pid, "net") for pid in pids) - {os.readlink("/proc/self/ns/net"), ""}
+        assert (
+            len(netns_ids) >= len(fleet.hosts) + 1
+        )  # plus the switch, and the container if control groups are available
+        return cls(fleet.instance, {pid: start_time(pid) for pid in pids}, netns_ids)
 
     def left(self) -> list[str]:
         """Return everything that still exists."""
-        found = [
-            f"process {pid}"
-            for pid, start_python in self.processes.items()
-            if start_python and start_time(pid) == start_python
+        leftovers = [
+            f"process {pid}" for pid, started in self.processes.items() if started and start_time(pid) == started
         ]
-        found += [f"namespace of {pid}" for pid in list_pids() if self.began(pid) and self.holds(pid)]
+        leftovers += [f"namespace of {pid}" for pid in list_pids() if self.began(pid) and self.holds(pid)]
         if self.passed_on():
-            return found
+            return leftovers
         others = list(self.left_with_its_number())
-        return found if self.passed_on() else found + others  # it may have been passed on just now
+        return leftovers if self.passed_on() else leftovers + others  # it may have been passed on just now
 
     def left_with_its_number(self) -> Iterator[str]:
         """Return what the next fleet with this number would have, too."""
         fleet = plan_fleet(self.instance, 1)
         group = get_fleet_group(self.instance)
-        found = ["link"] if Path(f"/sys/class/net/{fleet.machine_interface}").exists() else []
+        leftovers = ["link"] if Path(f"/sys/class/net/{fleet.machine_interface}").exists() else []
         if output("ip", "route", "show", "root", fleet.cidr):
-            found.append("route")
+            leftovers.append("route")
         if fleet.machine_address.removesuffix(".1") + "." in output("ip", "neighbour"):
-            found.append("neighbour")
+            leftovers.append("neighbour")
         if group is not None and group.exists():
-            found.append("control group")
-        found += [line for line in Path("/proc/self/mountinfo").read_text().splitlines() if "netdiag-demo" in line]
-        yield from (*found, *(str(path) for path in REGISTRY.glob("*") if path.stem == str(self.instance)))
+            leftovers.append("control group")
+        leftovers += [line for line in Path("/proc/self/mountinfo").read_text().splitlines() if "netdiag-demo" in line]
+        yield from (*leftovers, *(str(path) for path in REGISTRY.glob("*") if path.stem == str(self.instance)))
 
     def passed_on(self) -> bool:
         """Return whether another fleet, for example of a parallel test, now has the number and its names."""
@@ -384,8 +397,8 @@ class Footprint:
 
     def began(self, pid: int) -> bool:
         """Return whether a process started with the fleet. The kernel reuses the numbers of namespaces."""
-        start_python = start_time(pid)
-        return start_python is not None and start_python <= max(filter(None, self.processes.values()))
+        started = start_time(pid)
+        return started is not None and started <= max(filter(None, self.processes.values()))
 
 
 def list_pids() -> list[int]:
@@ -398,7 +411,7 @@ def namespace(pid: int, kind: str) -> str:
     return ""
 
 
-def inside(instance: int, pid: int) -> bool:
+def is_in_fleet_cgroup(instance: int, pid: int) -> bool:
     with contextlib.suppress(OSError):
         return f"/netdiag-demo-{instance}/" in Path(f"/proc/{pid}/cgroup").read_text()
     return False
@@ -408,22 +421,22 @@ def output(*argv: str) -> str:
     return subprocess.run(argv, capture_output=True, text=True, timeout=30, check=True).stdout.strip()
 
 
-async def until_gone(trace: Footprint) -> list[str]:
+async def wait_for_cleanup(footprint: Footprint) -> list[str]:
     """Wait up to 30 seconds for a fleet to disappear, and return what is left."""
     for _ in range(300):
-        if not trace.left():
+        if not footprint.left():
             return []
         await asyncio.sleep(0.1)
-    return trace.left()
+    return footprint.left()
 
 
 async def test_repeated_start_and_stop_leaves_nothing_behind(tmp_path: Path) -> None:
     for _ in range(2):
         async with Fleet.up(tmp_path) as fleet:
-            trace = await Footprint.of(fleet)
-            assert len(trace.left()) > 10, "the trace must detect a running fleet"
+            footprint = await Footprint.of(fleet)
+            assert len(footprint.left()) > 10, "the trace must detect a running fleet"
             assert (await shop_queue(fleet))[1] == 128
-        assert trace.left() == []
+        assert footprint.left() == []
 
 
 @pytest.mark.parametrize("umask", [0o002, 0o077], ids=["002", "077"])
@@ -439,13 +452,13 @@ async def test_a_fleet_comes_up_under_any_umask(umask: int, tmp_path: Path) -> N
 
 async def test_frozen_and_disconnected_fleet_shuts_down_cleanly(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=1) as fleet:
-        trace = await Footprint.of(fleet)
+        footprint = await Footprint.of(fleet)
         await fleet.freeze("node-1")
         await fleet.disconnect("node-1")
-    assert trace.left() == []
+    assert footprint.left() == []
 
 
-OWNER = """
+OWNER_SCRIPT = """
 import asyncio, sys
 from netdiag_demo import Fleet
 async def main():
@@ -461,15 +474,15 @@ def start_python(program: str, *words: str) -> subprocess.Popen[str]:
 
 
 @contextlib.asynccontextmanager
-async def owner(directory: Path) -> AsyncIterator[tuple[subprocess.Popen[str], int, Footprint]]:
+async def start_owner_process(directory: Path) -> AsyncIterator[tuple[subprocess.Popen[str], int, Footprint]]:
     """Start a fleet in another process. Yields the process, the guardian's PID and a trace of the fleet."""
-    process = start_python(OWNER, str(directory))
+    process = start_python(OWNER_SCRIPT, str(directory))
     try:
         assert process.stdout is not None
-        instance, guardian, *hosts = map(int, (await asyncio.to_thread(process.stdout.readline)).split())
-        pids = {pid for pid in list_pids() if inside(instance, pid)} | {guardian, *hosts}
-        spaces = frozenset(namespace(pid, "net") for pid in pids) - {os.readlink("/proc/self/ns/net"), ""}
-        yield process, guardian, Footprint(instance, {pid: start_time(pid) for pid in pids}, spaces)
+        instance, supervisor_pid, *hosts = map(int, (await asyncio.to_thread(process.stdout.readline)).split())
+        pids = {pid for pid in list_pids() if is_in_fleet_cgroup(instance, pid)} | {supervisor_pid, *hosts}
+        netns_ids = frozenset(namespace(pid, "net") for pid in pids) - {os.readlink("/proc/self/ns/net"), ""}
+        yield process, supervisor_pid, Footprint(instance, {pid: start_time(pid) for pid in pids}, netns_ids)
     finally:
         process.kill()
         process.wait()
@@ -477,33 +490,33 @@ async def owner(directory: Path) -> AsyncIterator[tuple[subprocess.Popen[str], i
 
 
 async def test_a_fleet_ends_with_its_killed_owner(tmp_path: Path) -> None:
-    async with owner(tmp_path) as (process, _, trace):
+    async with start_owner_process(tmp_path) as (process, _, footprint):
         process.kill()
-        assert await until_gone(trace) == []
+        assert await wait_for_cleanup(footprint) == []
 
 
 async def test_the_next_fleet_in_the_directory_of_a_killed_owner_comes_up(tmp_path: Path) -> None:
-    async with owner(tmp_path) as (process, _, trace):
+    async with start_owner_process(tmp_path) as (process, _, footprint):
         process.kill()
         async with Fleet.up(tmp_path, hosts=1) as fleet:
             assert (await ssh(fleet, "node-1", "hostname")).stdout == "node-1\n"
-    assert trace.left() == []
+    assert footprint.left() == []
 
 
-async def test_next_fleet_cleans_up_after_a_killed_guardian(tmp_path: Path) -> None:
-    async with owner(tmp_path / "killed") as (process, guardian, trace):
-        os.kill(guardian, signal.SIGKILL)
+async def test_next_fleet_cleans_up_after_a_killed_supervisor(tmp_path: Path) -> None:
+    async with start_owner_process(tmp_path / "killed") as (process, supervisor_pid, footprint):
+        os.kill(supervisor_pid, signal.SIGKILL)
         process.kill()
         process.wait()
-        assert "unreachable" in output("ip", "route", "show", "root", plan_fleet(trace.instance, 1).cidr)
+        assert "unreachable" in output("ip", "route", "show", "root", plan_fleet(footprint.instance, 1).cidr)
         claim = "from netdiag_demo.fleet.instance_number import claim_instance as claim; claim().release()"
         output("unshare", "--net", sys.executable, "-c", claim)  # as a fleet does that cannot remove the route
         async with Fleet.up(tmp_path / "next", hosts=1):
-            assert not [word for word in trace.left() if word.startswith(("process", "namespace"))]
-    assert trace.left() == []
+            assert not [word for word in footprint.left() if word.startswith(("process", "namespace"))]
+    assert footprint.left() == []
 
 
-async def test_command_fails_with_an_error_if_the_guardian_died(tmp_path: Path) -> None:
+async def test_command_fails_if_the_supervisor_died(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=1) as fleet:
         os.kill(fleet._supervisor.pid, signal.SIGKILL)
         with pytest.raises(FleetError, match="guardian process exited"):
@@ -530,14 +543,14 @@ async def test_out_of_range_host_count_is_rejected(tmp_path: Path) -> None:
 
 async def test_hosts_fall_back_to_bind_mounts_without_overlayfs(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=3, overlay=False) as fleet:
-        trace = await Footprint.of(fleet)
+        footprint = await Footprint.of(fleet)
         assert any("bind mounts" in word for word in fleet.weak)
         assert (await ssh(fleet, "node-3", "hostname; sudo -n id -u")).stdout == "node-3\n0\n"
         assert (await shop_queue(fleet))[1] == 128
-    assert trace.left() == []
+    assert footprint.left() == []
 
 
-INNER = """
+NESTED_FLEET_SCRIPT = """
 import asyncio, json
 from netdiag_demo import Fleet
 async def main():
@@ -564,12 +577,12 @@ async def test_fleet_works_in_a_container_without_cgroups(tmp_path: Path) -> Non
         if (await fleet.exec("node-1", ["test", "-e", str(ROOT / "bot"), "-a", "-e", sys.executable])).returncode:
             pytest.skip(f"a host does not see {ROOT} and {sys.executable}, so no fleet can be started inside of it")
         await fleet.exec("node-1", ["umount", "/sys/fs/cgroup"])
-        argv = ["env", f"PYTHONPATH={ROOT}", sys.executable, "-c", INNER]
-        done = await fleet.exec("node-1", argv, within=120)
-        assert done.returncode == 0, done.stderr
-        found = json.loads(done.stdout)
-        assert "control groups are not writable" in " ".join(found["weak"])
-        assert found["stood"]
-        assert found["went"]
-        assert (found["queue"][0], found["queue"][2]) == ("LISTEN", "128")
+        argv = ["env", f"PYTHONPATH={ROOT}", sys.executable, "-c", NESTED_FLEET_SCRIPT]
+        result = await fleet.exec("node-1", argv, within=120)
+        assert result.returncode == 0, result.stderr
+        report = json.loads(result.stdout)
+        assert "control groups are not writable" in " ".join(report["weak"])
+        assert report["stood"]
+        assert report["went"]
+        assert (report["queue"][0], report["queue"][2]) == ("LISTEN", "128")
         assert "netdiag0" not in await run_script(fleet, "node-1", "ip -br link")

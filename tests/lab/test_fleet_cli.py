@@ -18,9 +18,9 @@ ROOT = Path(__file__).resolve().parents[2]
 needs_hosts = pytest.mark.parts("queue")
 
 
-def demo(*words: str, stdin: str = "") -> "subprocess.CompletedProcess[str]":
+def demo(*args: str, stdin: str = "") -> "subprocess.CompletedProcess[str]":
     return subprocess.run(
-        [sys.executable, "-m", "netdiag_demo", *words],
+        [sys.executable, "-m", "netdiag_demo", *args],
         input=stdin, capture_output=True, text=True, timeout=120, check=False, cwd=ROOT,
         env={**os.environ, "PYTHONPATH": str(ROOT)},
     )  # fmt: skip
@@ -34,28 +34,28 @@ def place(tmp_path: Path) -> Iterator[Path]:
 
 @needs_hosts
 def test_up_break_exec_heal_and_down_commands_work(place: Path) -> None:
-    where = ("--in", str(place))
+    directory_option = ("--in", str(place))
     up = demo("up", str(place), "--hosts", "0", "--parts", "queue", "--detach")
     assert "queue-1" in up.stdout, up.stderr
-    assert "already" in (again := demo("up", str(place)).stdout) or "running in" in again
-    assert "thousands of sockets" in demo("break", "stuck-queue", *where).stdout
-    assert "active faults: stuck-queue" in demo("list", *where).stdout
-    assert "tbf" in demo("exec", *where, "queue-1", "--", "tc", "qdisc", "show", "dev", "eth1").stdout
-    assert demo("heal", *where).returncode == 0
-    assert "active faults: none" in demo("list", *where).stdout
-    assert demo("exec", *where, "queue-1", "--", "sh", "-c", "cat; exit 7", stdin="given").stdout == "given"
-    assert demo("exec", *where, "queue-1", "--", "sh", "-c", "exit 7").returncode == 7
-    assert demo("down", *where).returncode == 0
-    assert not [each for each in list_running_fleets() if each.directory == place.resolve()]
-    assert demo("down", *where).returncode == 0, "down is down"
+    assert "already" in (second_output := demo("up", str(place)).stdout) or "running in" in second_output
+    assert "thousands of sockets" in demo("break", "stuck-queue", *directory_option).stdout
+    assert "active faults: stuck-queue" in demo("list", *directory_option).stdout
+    assert "tbf" in demo("exec", *directory_option, "queue-1", "--", "tc", "qdisc", "show", "dev", "eth1").stdout
+    assert demo("heal", *directory_option).returncode == 0
+    assert "active faults: none" in demo("list", *directory_option).stdout
+    assert demo("exec", *directory_option, "queue-1", "--", "sh", "-c", "cat; exit 7", stdin="given").stdout == "given"
+    assert demo("exec", *directory_option, "queue-1", "--", "sh", "-c", "exit 7").returncode == 7
+    assert demo("down", *directory_option).returncode == 0
+    assert not [fleet for fleet in list_running_fleets() if fleet.directory == place.resolve()]
+    assert demo("down", *directory_option).returncode == 0, "down is down"
 
 
 @needs_hosts
 def test_up_cleans_up_after_a_killed_owner(place: Path) -> None:
-    words = ("up", str(place), "--hosts", "1", "--detach")
-    assert demo(*words).returncode == 0
+    args = ("up", str(place), "--hosts", "1", "--detach")
+    assert demo(*args).returncode == 0
     os.kill(select_fleet(place).owner, signal.SIGKILL)
-    up = demo(*words)
+    up = demo(*args)
     assert "node-1" in up.stdout, up.stderr
 
 

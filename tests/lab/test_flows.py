@@ -16,7 +16,7 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Finding
 from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
-from tests.lab.test_common_faults import PEER
+from tests.lab.test_common_faults import SHELL_HELPERS
 
 pytestmark = [
     pytest.mark.parts(),
@@ -29,13 +29,13 @@ HOST = "node-1"
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     async with (
         Fleet.up(tmp_path_factory.mktemp("fleet"), hosts=1, people=PEOPLE, gate=True) as fleet,
-        open_lab_app(fleet, tmp_path_factory.mktemp("state")) as opened,
+        open_lab_app(fleet, tmp_path_factory.mktemp("state")) as lab_app,
     ):
-        yield opened
+        yield lab_app
 
 
-async def sh(lab: LabApp, script: str, *words: str) -> str:
-    return await lab.fleet.sh(HOST, f"{PEER}\n{script}", *words, within=60)
+async def sh(lab: LabApp, script: str, *args: str) -> str:
+    return await lab.fleet.sh(HOST, f"{SHELL_HELPERS}\n{script}", *args, within=60)
 
 
 async def findings(lab: LabApp, *playbooks: str) -> dict[str, Finding]:
@@ -44,7 +44,7 @@ async def findings(lab: LabApp, *playbooks: str) -> dict[str, Finding]:
 
 # --- a service whose backend moves --------------------------------------------------------------------------------
 
-ANSWER = """
+UDP_SERVER = """
 import select, socket, sys
 open = []
 for address in ("10.244.1.37", "10.244.1.38"):
@@ -54,7 +54,7 @@ while True:
     for s in select.select(open, [], [])[0]:
         s.sendto(b"answer", s.recvfrom(600)[1])
 """
-ASK = """
+UDP_CLIENT = """
 import socket, time
 s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 s.bind(("", 21667))
@@ -67,11 +67,11 @@ while True:
         pass
     time.sleep(0.1)
 """
-SERVICE = """
+SERVICE_FUNCTIONS = """
 service() { iptables -t nat -$1 PREROUTING -d 10.96.0.10/32 -p udp --dport 53 -j DNAT --to-destination $2:53; }
 answers() { before=$(wc -l <ask.out); sleep 1; [ "$(wc -l <ask.out)" -gt "$before" ] && echo yes || echo no; }
 """
-WIRES = """
+NETWORK_SETUP = """
 peer pod; peer far; sysctl -qw net.ipv4.ip_forward=1
 for end in pod far; do
   ip link add v$end type veth peer name eth0 netns $(cat $end.pid); ip link set v$end up
@@ -83,25 +83,29 @@ ip addr add 198.51.100.1/24 dev vfar; at far ip addr add 198.51.100.2/24 dev eth
 at far ip route add default via 198.51.100.1; ip route add 10.244.1.0/24 via 198.51.100.2
 for last in 37 38; do at far ip addr add 10.244.1.$last/32 dev lo; done
 """
-NODE = f"""{SERVICE}
-{WIRES}
-run answer nsenter -t $(cat far.pid) -n $PYTHON -c '{ANSWER}'
+UDP_SERVICE_SETUP = f"""{SERVICE_FUNCTIONS}
+{NETWORK_SETUP}
+run answer nsenter -t $(cat far.pid) -n $PYTHON -c '{UDP_SERVER}'
 service A 10.244.1.37; sleep 0.5
-run ask nsenter -t $(cat pod.pid) -n $PYTHON -c '{ASK}'
+run ask nsenter -t $(cat pod.pid) -n $PYTHON -c '{UDP_CLIENT}'
 """
 
 
 @pytest.mark.skipif(shutil.which("conntrack") is None, reason="no conntrack (Debian: apt-get install conntrack)")
 async def test_udp_client_recovers_when_its_stale_conntrack_entry_is_deleted(here: LabApp) -> None:
     try:
-        await sh(here, NODE)
-        assert await sh(here, f"{SERVICE}\nanswers") == "yes"
+        await sh(here, UDP_SERVICE_SETUP)
+        assert await sh(here, f"{SERVICE_FUNCTIONS}\nanswers") == "yes"
         assert "udp-flow-stale" not in await findings(here, "flows")
         # the service moves, and the old server goes
         await sh(
-            here, f"{SERVICE}\nservice D 10.244.1.37; service A 10.244.1.38; at far ip addr del 10.244.1.37/32 dev lo"
+            here,
+            (
+                f"{SERVICE_FUNCTIONS}\nservice D 10.244.1.37; service A 10.244.1.38; "
+                "at far ip addr del 10.244.1.37/32 dev lo"
+            ),
         )
-        assert await sh(here, f"{SERVICE}\nanswers") == "no"
+        assert await sh(here, f"{SERVICE_FUNCTIONS}\nanswers") == "no"
         report = await here.diagnose(HOST, "flows")
         stale = next(finding for finding in report.findings if finding.id == "udp-flow-stale")
         assert stale.scope == {"service": "10.96.0.10:53", "backend": "10.244.1.37:53"}
@@ -109,7 +113,7 @@ async def test_udp_client_recovers_when_its_stale_conntrack_entry_is_deleted(her
         record = await here.approve_and_apply(get_proposal(report, "udp-flow-stale", "flow.delete"))
         assert record.state is ChangeState.DONE, record.reason
         assert record.effect is Effect.RESOLVED, record.effect_note
-        assert await sh(here, f"{SERVICE}\nanswers") == "yes"
+        assert await sh(here, f"{SERVICE_FUNCTIONS}\nanswers") == "yes"
         assert "udp-flow-stale" not in await findings(here, "flows")
     finally:
         await sh(here, "end ask answer pod far; iptables -t nat -F PREROUTING")
@@ -121,22 +125,24 @@ async def test_conntrack_entry_that_predates_its_nat_rule_is_deleted(here: LabAp
         # Without a server the service has no rule, and its datagrams leave as they are. Another rule starts tracking.
         # A flow that the same client had before would still be translated.
         await sh(here, "iptables -t nat -A POSTROUTING -s 203.0.113.0/24 -j MASQUERADE; conntrack -F 2>/dev/null")
-        await sh(here, NODE.replace("service A 10.244.1.37", "ip route add 10.96.0.10/32 via 198.51.100.2"))
-        assert await sh(here, f"{SERVICE}\nanswers") == "no"
+        await sh(
+            here, UDP_SERVICE_SETUP.replace("service A 10.244.1.37", "ip route add 10.96.0.10/32 via 198.51.100.2")
+        )
+        assert await sh(here, f"{SERVICE_FUNCTIONS}\nanswers") == "no"
         assert "udp-flow-stale" not in await findings(here, "flows")
-        await sh(here, f"{SERVICE}\nservice A 10.244.1.38")
-        assert await sh(here, f"{SERVICE}\nanswers") == "no"
+        await sh(here, f"{SERVICE_FUNCTIONS}\nservice A 10.244.1.38")
+        assert await sh(here, f"{SERVICE_FUNCTIONS}\nanswers") == "no"
         report = await here.diagnose(HOST, "flows")
         record = await here.approve_and_apply(get_proposal(report, "udp-flow-stale", "flow.delete"))
         assert record.effect is Effect.RESOLVED, record.effect_note
-        assert await sh(here, f"{SERVICE}\nanswers") == "yes"
+        assert await sh(here, f"{SERVICE_FUNCTIONS}\nanswers") == "yes"
     finally:
         await sh(here, "end ask answer pod far; iptables -t nat -F PREROUTING; iptables -t nat -F POSTROUTING")
 
 
 # --- packets outside the window -----------------------------------------------------------------------------------
 
-TALK = """
+TCP_CLIENT = """
 import socket, time
 s = socket.create_connection(("10.96.0.10", 80), timeout=5)
 s.settimeout(1)
@@ -147,7 +153,7 @@ while True:
 """
 # It answers each byte, and now and then the kernel's answer comes again, from far outside the window: as a switch or a
 # card does that kept a segment for long.
-ECHO = """
+OUT_OF_WINDOW_SERVER = """
 import socket, struct, threading, time
 def folded(data):
     total = sum(struct.unpack("!%dH" % (len(data) // 2), data))
@@ -186,12 +192,12 @@ while True:
 
 async def test_resets_from_out_of_window_packets_are_detected_and_fixed(here: LabApp) -> None:
     try:
-        await sh(here, WIRES)
+        await sh(here, NETWORK_SETUP)
         await sh(
             here,
-            f"run echo nsenter -t $(cat far.pid) -n $PYTHON -c '{ECHO}'\n"
+            f"run echo nsenter -t $(cat far.pid) -n $PYTHON -c '{OUT_OF_WINDOW_SERVER}'\n"
             "iptables -t nat -A PREROUTING -d 10.96.0.10/32 -p tcp --dport 80 -j DNAT --to-destination 10.244.1.38\n"
-            f"run talk nsenter -t $(cat pod.pid) -n sh -c 'while :; do \"$0\" -c \"$1\"; done' $PYTHON '{TALK}'\n"
+            f"run talk nsenter -t $(cat pod.pid) -n sh -c 'while :; do \"$0\" -c \"$1\"; done' $PYTHON '{TCP_CLIENT}'\n"
             "sleep 1",
         )
         report = await here.diagnose(HOST, "flows")
@@ -227,7 +233,7 @@ time.sleep(600)
 async def test_port_exhaustion_is_reported_only_for_bind_before_connect(
     here: LabApp, how: str, found: set[str]
 ) -> None:
-    usual = await sh(here, "sysctl -n net.ipv4.ip_local_port_range")
+    original_range = await sh(here, "sysctl -n net.ipv4.ip_local_port_range")
     try:
         await sh(
             here,
@@ -241,7 +247,7 @@ async def test_port_exhaustion_is_reported_only_for_bind_before_connect(
             record = await here.approve_and_apply(get_proposal(report, "ports-bound-before-connect", "sysctl.set"))
             assert record.effect is Effect.RESOLVED, record.effect_note
     finally:
-        await sh(here, f"end proxy; sysctl -qw net.ipv4.ip_local_port_range='{usual}'")
+        await sh(here, f"end proxy; sysctl -qw net.ipv4.ip_local_port_range='{original_range}'")
 
 
 async def test_ports_of_a_pod_are_counted_by_its_own_range(here: LabApp) -> None:
@@ -260,7 +266,7 @@ async def test_ports_of_a_pod_are_counted_by_its_own_range(here: LabApp) -> None
 
 # --- certificates -------------------------------------------------------------------------------------------------
 
-SERVE = """
+START_TLS_SERVERS = """
 run old openssl s_server -accept 8443 -key old.pem -cert old.pem -quiet
 run new openssl s_server -accept 9443 -key new.pem -cert new.pem -quiet
 run plain $PYTHON -m http.server 7443
@@ -273,10 +279,12 @@ def make_certificate(name: str, days: int) -> str:
     key = ec.generate_private_key(ec.SECP256R1())
     now = datetime.now(UTC)
     subject, issuer = (x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, text)]) for text in (name, "Example CA"))
-    made = x509.CertificateBuilder(issuer, subject, key.public_key(), x509.random_serial_number())
-    made = made.not_valid_before(now + timedelta(days=days - 90)).not_valid_after(now + timedelta(days=days, hours=1))
-    plain = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
-    return (plain + made.sign(key, hashes.SHA256()).public_bytes(Encoding.PEM)).decode()
+    builder = x509.CertificateBuilder(issuer, subject, key.public_key(), x509.random_serial_number())
+    builder = builder.not_valid_before(now + timedelta(days=days - 90)).not_valid_after(
+        now + timedelta(days=days, hours=1)
+    )
+    key_pem = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
+    return (key_pem + builder.sign(key, hashes.SHA256()).public_bytes(Encoding.PEM)).decode()
 
 
 @pytest.mark.skipif(shutil.which("openssl") is None, reason="no openssl")
@@ -284,11 +292,15 @@ async def test_only_the_certificate_that_expires_soon_is_reported(here: LabApp) 
     try:
         for name, days in (("old", 3), ("new", 80)):
             await sh(here, 'echo "$1" >$2.pem', make_certificate(f"{name}.example", days), name)
-        await sh(here, SERVE)
+        await sh(here, START_TLS_SERVERS)
         report = await here.diagnose(HOST, "certificates")
-        (ends,) = report.findings
-        assert (ends.id, ends.severity, ends.evidence["name"]) == ("certificate-ends", "warning", "old.example")
-        assert 3 < ends.evidence["days_left"] < 3.1
+        (finding,) = report.findings
+        assert (finding.id, finding.severity, finding.evidence["name"]) == (
+            "certificate-ends",
+            "warning",
+            "old.example",
+        )
+        assert 3 < finding.evidence["days_left"] < 3.1
         # what speaks no TLS makes nothing unknown
         assert not report.undecided
     finally:

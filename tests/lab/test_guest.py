@@ -28,8 +28,8 @@ async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet
 @needs_guests
 async def test_a_guest_has_a_kernel_of_its_own(fleet: Fleet) -> None:
     assert await fleet.sh("mem-1", "hostname; uname -r") != f"mem-1\n{os.uname().release}"
-    boots = [await fleet.sh(host, "cat /proc/sys/kernel/random/boot_id") for host in ("node-1", "mem-1")]
-    assert boots[0] != boots[1]
+    boot_ids = [await fleet.sh(host, "cat /proc/sys/kernel/random/boot_id") for host in ("node-1", "mem-1")]
+    assert boot_ids[0] != boot_ids[1]
 
 
 @needs_guests
@@ -46,10 +46,10 @@ async def test_the_bot_logs_in_to_a_guest_with_strict_host_keys(fleet: Fleet) ->
 
 @needs_guests
 async def test_serial_exec_passes_stdin_stdout_stderr_and_exit_status(fleet: Fleet) -> None:
-    done = await fleet.exec(
+    result = await fleet.exec(
         "mem-1", ["sh", "-c", 'cat; echo "$1" >&2; exit 7', "sh", "two words\n"], stdin="hé\0llo" * 500
     )
-    assert (done.returncode, done.stdout, done.stderr) == (7, "hé\0llo" * 500, "two words\n\n")
+    assert (result.returncode, result.stdout, result.stderr) == (7, "hé\0llo" * 500, "two words\n\n")
 
 
 @needs_guests
@@ -99,12 +99,12 @@ async def test_boot_failure_is_reported_and_a_reboot_keeps_the_host_key(fleet: F
     before = await fleet.sh("mem-1", "cat /proc/sys/kernel/random/boot_id /etc/ssh/ssh_host_ed25519_key.pub")
     # Replaces the first program of the guest by one that ends at once.
     disk = f"/proc/{fleet._supervisor.pid}/root/run/netdiag-demo/{fleet.instance}/disk/mem-1/upper"
-    first = Path(f"{disk}/etc/netdiag-demo/guest.sh")
-    program = await asyncio.to_thread(first.read_text)
-    await asyncio.to_thread(first.write_text, "echo told you so\nexit 1\n")
+    init_script = Path(f"{disk}/etc/netdiag-demo/guest.sh")
+    program = await asyncio.to_thread(init_script.read_text)
+    await asyncio.to_thread(init_script.write_text, "echo told you so\nexit 1\n")
     with pytest.raises(FleetError, match=r"mem-1: the guest ended(?s:.*)told you so"):
         await fleet.reboot("mem-1")
-    await asyncio.to_thread(first.write_text, program)
+    await asyncio.to_thread(init_script.write_text, program)
     await fleet.reboot("mem-1")
     after = await fleet.sh("mem-1", "cat /proc/sys/kernel/random/boot_id /etc/ssh/ssh_host_ed25519_key.pub")
     assert before.splitlines()[0] != after.splitlines()[0]
@@ -141,6 +141,6 @@ async def test_no_two_hosts_of_all_parts_share_a_name_an_address_or_a_port() -> 
     nodes = plan_fleet(7, 200, get_part_hosts(list(PARTS))).nodes
     legs = [leg for node in nodes for leg in node.legs]
     assert len({node.name for node in nodes}) == len(nodes)
-    for each in ({leg.address for leg in legs}, {leg.mac for leg in legs}, {leg.port for leg in legs}):
-        assert len(each) == len(legs)
+    for unique_values in ({leg.address for leg in legs}, {leg.mac for leg in legs}, {leg.port for leg in legs}):
+        assert len(unique_values) == len(legs)
     assert all(len(leg.port) < 16 for leg in legs), "the kernel's limit for interface names"

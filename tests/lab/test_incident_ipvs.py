@@ -37,7 +37,7 @@ pytestmark = [
 ]
 
 # A connection that stays open, and is checked at the end.
-HOLD = """\
+HOLD_CONNECTION = """\
 import os, socket, sys, time
 held = socket.create_connection((sys.argv[1], int(sys.argv[2])), timeout=5)
 print(held.recv(64).decode().strip(), flush=True)
@@ -50,35 +50,35 @@ print("answered" if held.recv(64) else "closed", flush=True)
 
 async def collect_two_outcomes(fleet: Fleet, port: int) -> set[str]:
     """Call until clients receive two different things, and return them. Traffic of a fault is balanced, too."""
-    heard: Counter[str] = Counter()
-    while len(heard) < 2 and heard.total() < 40:
-        heard += await count_responses(fleet, port, 4)
-    return {*heard}
+    responses: Counter[str] = Counter()
+    while len(responses) < 2 and responses.total() < 40:
+        responses += await count_responses(fleet, port, 4)
+    return {*responses}
 
 
 @asynccontextmanager
-async def held_open(fleet: Fleet, port: int) -> AsyncIterator[list[str]]:
+async def hold_connection(fleet: Fleet, port: int) -> AsyncIterator[list[str]]:
     """Keep a connection open while the `with` block runs. What it received is available afterwards."""
-    heard: list[str] = []
-    words = fleet.fill("@NET@.220"), str(port)
-    start = 'rm -f /run/held.*; . /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@" >/run/held.out 2>&1 &'
-    await fleet.sh("client-1", f"{start} echo $! >/run/held.pid", HOLD, *words)
+    responses: list[str] = []
+    script_args = fleet.fill("@NET@.220"), str(port)
+    start_script = 'rm -f /run/held.*; . /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@" >/run/held.out 2>&1 &'
+    await fleet.sh("client-1", f"{start_script} echo $! >/run/held.pid", HOLD_CONNECTION, *script_args)
     await fleet.sh("client-1", ". /etc/netdiag-demo/load.sh; becomes 'grep -q hello /run/held.out'")
-    yield heard
+    yield responses
     await fleet.sh(
         "client-1", ". /etc/netdiag-demo/load.sh; touch /run/held.ask; becomes '! kill -0 $(cat /run/held.pid)'"
     )
-    heard += (await fleet.sh("client-1", "cat /run/held.out")).splitlines()
+    responses += (await fleet.sh("client-1", "cat /run/held.out")).splitlines()
 
 
 async def roll_back(netdiag: LabSession, change: str) -> bool:
     """Revert a change by another one, which another person approves."""
-    back = await netdiag.app.operations.revert(change, AccountStatus(BOB))
-    await netdiag.app.operations.approve(back.change.id, AccountStatus(ALICE))
-    return (await netdiag.app.change_service.wait_until_settled(back.change.id)).state is ChangeState.DONE
+    rollback = await netdiag.app.operations.revert(change, AccountStatus(BOB))
+    await netdiag.app.operations.approve(rollback.change.id, AccountStatus(ALICE))
+    return (await netdiag.app.change_service.wait_until_settled(rollback.change.id)).state is ChangeState.DONE
 
 
-async def states(fleet: Fleet) -> Counter[str]:
+async def count_connection_states(fleet: Fleet) -> Counter[str]:
     """Return the number of connections in the director's table by state."""
     table = await fleet.sh("lb-1", "cat /proc/net/ip_vs_conn")
     return Counter(line.split()[7] for line in table.splitlines()[1:])
@@ -91,8 +91,8 @@ async def count_rp_filter_drops(fleet: Fleet) -> int:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def netdiag(ipvs_lab: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabSession]:
-    async with open_session(ipvs_lab, tmp_path_factory.mktemp("state")) as doctor:
-        yield doctor
+    async with open_session(ipvs_lab, tmp_path_factory.mktemp("state")) as session:
+        yield session
 
 
 @pytest.mark.parametrize("port", [80, 6379, 8080])
@@ -103,25 +103,25 @@ async def test_every_service_answers_every_client(ipvs_lab: Fleet, port: int) ->
 async def test_connections_are_balanced_across_two_real_servers(ipvs_lab: Fleet) -> None:
     await count_responses(ipvs_lab, 80, 10)
     table = await ipvs_lab.sh("lb-1", f"ipvsadm -Ln -t {ipvs_lab.fill('@NET@.220')}:80")
-    shares = [int(line.split()[-1]) for line in table.splitlines() if "->" in line and "Remote" not in line]
-    assert len(shares) == 2
-    assert abs(shares[0] - shares[1]) <= 1
+    connection_counts = [int(line.split()[-1]) for line in table.splitlines() if "->" in line and "Remote" not in line]
+    assert len(connection_counts) == 2
+    assert abs(connection_counts[0] - connection_counts[1]) <= 1
 
 
 @pytest.mark.incident
 async def test_stale_real_server_is_removed_without_breaking_connections(ipvs_lab: Fleet, netdiag: LabSession) -> None:
-    stale = ipvs_lab.fill("@BACK@.223:8000")
+    stale_server = ipvs_lab.fill("@BACK@.223:8000")
     service = ipvs_lab.fill("@NET@.220:6379/tcp")
-    before = await read_real_servers(ipvs_lab, 6379)
-    async with held_open(ipvs_lab, 6379) as held:
+    servers_before = await read_real_servers(ipvs_lab, 6379)
+    async with hold_connection(ipvs_lab, 6379) as held_responses:
         await faults.inject_fault(ipvs_lab, "stale-real-server")
         assert await collect_two_outcomes(ipvs_lab, 6379) == {"hello", "ConnectionRefusedError"}
-        was = (await read_real_servers(ipvs_lab, 6379))[stale]
+        stale_settings = (await read_real_servers(ipvs_lab, 6379))[stale_server]
 
         report = await netdiag.diagnose("lb-1", "ipvs")
         finding = get_finding(report, "ipvs-stale-real-server")
         assert report.status is Status.CRITICAL
-        assert (finding.scope["service"], finding.scope["real_server"]) == (service, stale)
+        assert (finding.scope["service"], finding.scope["real_server"]) == (service, stale_server)
         assert finding.evidence["refused_by_director"] == 2
         assert finding.evidence["another_server_accepts"] is True
         assert {finding.id for finding in report.findings} == {"ipvs-stale-real-server", "ipvs-real-server-refuses"}
@@ -130,11 +130,11 @@ async def test_stale_real_server_is_removed_without_breaking_connections(ipvs_la
         record = await netdiag.apply_fix(report, "ipvs-stale-real-server")
         assert record.state is ChangeState.DONE, record.reason
         assert record.effect is Effect.RESOLVED, record.effect_note
-        assert await read_real_servers(ipvs_lab, 6379) == before, "a table in which nothing is wrong, see below"
+        assert await read_real_servers(ipvs_lab, 6379) == servers_before, "a table in which nothing is wrong, see below"
         assert await count_responses(ipvs_lab, 6379) == {"hello": 8}
         assert await roll_back(netdiag, record.change.id)
-        assert (await read_real_servers(ipvs_lab, 6379))[stale] == was
-    assert held == ["hello", "answered"], "the connection through the right server did not survive"
+        assert (await read_real_servers(ipvs_lab, 6379))[stale_server] == stale_settings
+    assert held_responses == ["hello", "answered"], "the connection through the right server did not survive"
 
 
 @pytest.mark.slow
@@ -142,9 +142,9 @@ async def test_prune_is_proposed_only_if_the_service_has_another_real_server(
     ipvs_lab: Fleet, netdiag: LabSession
 ) -> None:
     """A server that nobody has is a hole and stale. The only one of a service refuses, and is never called stale."""
-    dead, service, only = map(ipvs_lab.fill, ("@BACK@.240:6379", "@NET@.220:444", "@BACK@.223:8000"))
+    dead_server, service, sole_server = map(ipvs_lab.fill, ("@BACK@.240:6379", "@NET@.220:444", "@BACK@.223:8000"))
     await faults.inject_fault(ipvs_lab, "dead-real-server")
-    await ipvs_lab.sh("lb-1", f"ipvsadm -A -t {service} -s rr && ipvsadm -a -t {service} -r {only} -m")
+    await ipvs_lab.sh("lb-1", f"ipvsadm -A -t {service} -s rr && ipvsadm -a -t {service} -r {sole_server} -m")
     try:
         assert await collect_two_outcomes(ipvs_lab, 6379) in (
             {"hello", "TimeoutError"},
@@ -157,14 +157,14 @@ async def test_prune_is_proposed_only_if_the_service_has_another_real_server(
             if any(finding.id == "ipvs-blackhole-real-server" for finding in report.findings):
                 break
         assert {(finding.id, finding.scope["real_server"]) for finding in report.findings} == {
-            ("ipvs-blackhole-real-server", dead),
-            ("ipvs-stale-real-server", dead),
-            ("ipvs-real-server-refuses", only),
+            ("ipvs-blackhole-real-server", dead_server),
+            ("ipvs-stale-real-server", dead_server),
+            ("ipvs-real-server-refuses", sole_server),
         }
-        hole = get_finding(report, "ipvs-blackhole-real-server")
-        assert hole.evidence["syn_recv"] >= 5
-        assert hole.evidence["unanswered_to_director"] == 2
-        assert hole.explained_by == get_finding(report, "ipvs-stale-real-server").fingerprint
+        blackhole_finding = get_finding(report, "ipvs-blackhole-real-server")
+        assert blackhole_finding.evidence["syn_recv"] >= 5
+        assert blackhole_finding.evidence["unanswered_to_director"] == 2
+        assert blackhole_finding.explained_by == get_finding(report, "ipvs-stale-real-server").fingerprint
         assert {proposal.for_ for proposal in report.proposals} == {"ipvs-stale-real-server"}
     finally:
         await ipvs_lab.sh("lb-1", f"ipvsadm -D -t {service}")
@@ -194,10 +194,16 @@ async def test_ipv6_services_are_diagnosed_and_the_manual_steps_work(ipvs_lab: F
     await ipvs_lab.sh("lb-1", IPV6_TABLE, IPV6_SERVER)
     try:
         report = await netdiag.diagnose("lb-1", "ipvs")
-        stale, drained = get_finding(report, "ipvs-stale-real-server"), get_finding(report, "ipvs-no-weight")
-        assert (stale.scope["service"], stale.scope["real_server"]) == ("[fd00:9::1]:80/tcp", "[fd00:2::3]:7001")
+        stale_finding, drained_finding = (
+            get_finding(report, "ipvs-stale-real-server"),
+            get_finding(report, "ipvs-no-weight"),
+        )
+        assert (stale_finding.scope["service"], stale_finding.scope["real_server"]) == (
+            "[fd00:9::1]:80/tcp",
+            "[fd00:2::3]:7001",
+        )
         assert get_finding(report, "ipvs-address-not-local").scope["service"] == "[fd00:9::2]:80/tcp"
-        for step in (*stale.by_hand, *drained.by_hand):
+        for step in (*stale_finding.by_hand, *drained_finding.by_hand):
             await ipvs_lab.sh("lb-1", step.run)
         table = await ipvs_lab.sh("lb-1", "ipvsadm -Sn")
         assert ":7001" not in table
@@ -207,43 +213,43 @@ async def test_ipv6_services_are_diagnosed_and_the_manual_steps_work(ipvs_lab: F
 
 
 @pytest.mark.incident
-async def test_a_long_fin_timeout_is_named_and_shortened(ipvs_lab: Fleet, netdiag: LabSession) -> None:
+async def test_long_fin_timeout_is_detected_and_shortened(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     await faults.inject_fault(ipvs_lab, "long-fin-timeout")
     report = await netdiag.diagnose("lb-1", "ipvs", "ports")
-    long = get_finding(report, "ipvs-tcpfin-timeout-long")
-    assert long.evidence["tcpfin_timeout"] == 900
-    assert long.evidence["fin_wait"] >= 500
+    timeout_finding = get_finding(report, "ipvs-tcpfin-timeout-long")
+    assert timeout_finding.evidence["tcpfin_timeout"] == 900
+    assert timeout_finding.evidence["fin_wait"] >= 500
     record = await netdiag.apply_fix(report, "ipvs-tcpfin-timeout-long")
     assert record.state is ChangeState.DONE, record.reason
     assert record.effect is Effect.RESOLVED, record.effect_note
     assert "900 30 300" in await ipvs_lab.sh("lb-1", "ipvsadm -Ln --timeout")
     await faults.heal_fault(ipvs_lab, "long-fin-timeout")
-    assert (await states(ipvs_lab))["FIN_WAIT"] == 0
+    assert (await count_connection_states(ipvs_lab))["FIN_WAIT"] == 0
     assert "900 120 300" in await ipvs_lab.sh("lb-1", "ipvsadm -L --timeout")
 
 
-HARMLESS = {"drained-real-server": r"223:80\s+Masq\s+0 ", "two-ports": "220:443 "}
+PATTERN_BY_HARMLESS_FAULT = {"drained-real-server": r"223:80\s+Masq\s+0 ", "two-ports": "220:443 "}
 """States that somebody set on purpose, and how `ipvsadm -Ln` shows them."""
 
 
 @pytest.mark.slow
 async def test_intentional_ipvs_configurations_are_not_reported(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     """A drained server, a service of two ports, connections in TIME_WAIT by the thousand, and a steady UDP client."""
-    async with AsyncExitStack() as active:
-        for harmless in (*HARMLESS, "time-wait-heavy"):
-            await active.enter_async_context(faults.active_fault(ipvs_lab, harmless))
-        await active.enter_async_context(steady_client(ipvs_lab))
+    async with AsyncExitStack() as stack:
+        for fault_name in (*PATTERN_BY_HARMLESS_FAULT, "time-wait-heavy"):
+            await stack.enter_async_context(faults.active_fault(ipvs_lab, fault_name))
+        await stack.enter_async_context(steady_client(ipvs_lab))
         assert [await count_responses(ipvs_lab, port) for port in (80, 443)] == [{"hello": 8}] * 2
         table = await ipvs_lab.sh("lb-1", "ipvsadm -Ln")
-        assert all(re.search(shown, table) for shown in HARMLESS.values()), table
+        assert all(re.search(pattern, table) for pattern in PATTERN_BY_HARMLESS_FAULT.values()), table
         report = await netdiag.diagnose("lb-1", "ipvs", "ports", "flows")
         assert report.status is Status.OK, [finding.summary for finding in report.findings]
         assert [finding.id for finding in report.findings] == ["time-wait-heavy"]
         assert get_finding(report, "time-wait-heavy").evidence["ipvs_entries_in_time_wait"] >= 1000
         assert not report.proposals
     table = await ipvs_lab.sh("lb-1", "ipvsadm -Ln")
-    assert not any(re.search(shown, table) for shown in HARMLESS.values()), table
-    assert (await states(ipvs_lab))["TIME_WAIT"] == 0
+    assert not any(re.search(pattern, table) for pattern in PATTERN_BY_HARMLESS_FAULT.values()), table
+    assert (await count_connection_states(ipvs_lab))["TIME_WAIT"] == 0
 
 
 @pytest.mark.incident
@@ -258,36 +264,36 @@ async def test_strict_rp_filter_is_detected_and_set_to_loose(
     ipvs_lab: Fleet, netdiag: LabSession, fault: str, key: str
 ) -> None:
     await faults.inject_fault(ipvs_lab, fault)
-    before = await count_rp_filter_drops(ipvs_lab)
+    drops_before = await count_rp_filter_drops(ipvs_lab)
     assert await collect_two_outcomes(ipvs_lab, 8080) == {"hello", "TimeoutError"}
-    assert await count_rp_filter_drops(ipvs_lab) > before
+    assert await count_rp_filter_drops(ipvs_lab) > drops_before
     report = await netdiag.diagnose("web-3", "rp-filter")
-    drops = get_finding(report, "rp-filter-drops")
-    assert "vx0" in drops.evidence["strict_interfaces"]
+    drop_finding = get_finding(report, "rp-filter-drops")
+    assert "vx0" in drop_finding.evidence["strict_interfaces"]
     record = await netdiag.apply_fix(report, "rp-filter-drops")
     assert record.state is ChangeState.DONE, record.reason
     assert record.effect is Effect.RESOLVED, record.effect_note
-    assert record.change.with_ == {"netns": drops.scope["netns"], "key": key, "value": "2"}
+    assert record.change.with_ == {"netns": drop_finding.scope["netns"], "key": key, "value": "2"}
     assert await count_responses(ipvs_lab, 8080) == {"hello": 8}
     assert (await netdiag.diagnose("web-3", "rp-filter")).status is Status.OK
 
 
 async def test_strict_rp_filter_overridden_by_loose_all_is_not_reported(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     async with faults.active_fault(ipvs_lab, "loose-rp-filter"):
-        before = await count_rp_filter_drops(ipvs_lab)
+        drops_before = await count_rp_filter_drops(ipvs_lab)
         assert await count_responses(ipvs_lab, 8080) == {"hello": 8}
-        assert await count_rp_filter_drops(ipvs_lab) == before
+        assert await count_rp_filter_drops(ipvs_lab) == drops_before
         report = await netdiag.diagnose("web-3", "rp-filter")
         assert report.status is Status.OK
         assert not report.findings
 
 
 async def test_tunnel_mtu_fault_is_injected_and_healed(ipvs_lab: Fleet) -> None:
-    sizes = "cat /sys/class/net/vx0/mtu /sys/class/net/eth1/mtu"
-    assert await ipvs_lab.sh("web-3", sizes) == "1450\n1500"
+    read_mtus = "cat /sys/class/net/vx0/mtu /sys/class/net/eth1/mtu"
+    assert await ipvs_lab.sh("web-3", read_mtus) == "1450\n1500"
     async with faults.active_fault(ipvs_lab, "tunnel-mtu"):
-        assert await ipvs_lab.sh("web-3", sizes) == "1450\n1450"
-    assert await ipvs_lab.sh("web-3", sizes) == "1450\n1500"
+        assert await ipvs_lab.sh("web-3", read_mtus) == "1450\n1450"
+    assert await ipvs_lab.sh("web-3", read_mtus) == "1450\n1500"
 
 
 @pytest.mark.parametrize(
@@ -304,17 +310,17 @@ async def test_path_through_the_director_identifies_the_blocking_host_until_fixe
     """One of the paths is traced again once it is `mended`: the one that also leads through a tunnel."""
     question = parse_question("client-1", ipvs_lab.fill(f"@NET@.220:{port}"))
     async with faults.active_fault(ipvs_lab, fault):
-        found = await netdiag.app.operations.trace_path(question, ALICE, lambda _: None)
-    assert found.cause is not None, found
-    fixes = [proposal.action for proposal in found.proposals if proposal.refused is None]
-    assert (found.broken_at, found.cause.id, *fixes) == blamed, found.document()
+        report = await netdiag.app.operations.trace_path(question, ALICE, lambda _: None)
+    assert report.cause is not None, report
+    fixes = [proposal.action for proposal in report.proposals if proposal.refused is None]
+    assert (report.broken_at, report.cause.id, *fixes) == blamed, report.document()
     if mended:
-        later = await netdiag.app.operations.trace_path(question, ALICE, lambda _: None)
-        assert later.status == "ok", later.document()
+        report_after = await netdiag.app.operations.trace_path(question, ALICE, lambda _: None)
+        assert report_after.status == "ok", report_after.document()
 
 
 # Each datagram from a port of its own becomes a connection of the director.
-DATAGRAMS = """
+SEND_DATAGRAMS = """
 import socket, sys, time
 for number in range(3000):
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as client:
@@ -330,28 +336,30 @@ async def test_oversized_connection_table_is_sampled(ipvs_lab: Fleet, netdiag: L
     """The limit is lower here than in a release, so that the table need not be as large."""
     service, server = (ipvs_lab.fill(text) for text in ("@NET@.220:5300", "@BACK@.222:5300"))
     observer = netdiag.app.change_service.observer
-    book = load_shipped()["ipvs"]
+    playbook = load_shipped()["ipvs"]
     host = netdiag.app.change_service.host("lb-1")
     # The gate would not run a modified probe.
     host = host.model_copy(update={"gate": False, "user": "root", "key": str(ipvs_lab.inventory_dir / ADMIN_KEY)})
-    brief = replace(observer.probes["ipvs"], script=build_script(connections=1000))
+    limited_probe = replace(observer.probes["ipvs"], script=build_script(connections=1000))
     await ipvs_lab.sh("lb-1", f"ipvsadm -A -u {service} -s rr; ipvsadm -a -u {service} -r {server} -m")
     try:
         vip = service.partition(":")[0]
-        await ipvs_lab.sh("client-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@"', DATAGRAMS, vip, within=120)
-        visit = await replace(observer, probes={**observer.probes, "ipvs": brief}).observe(host, [book])
-        report = diagnose_host(host, visit, [book], {})
+        await ipvs_lab.sh(
+            "client-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$@"', SEND_DATAGRAMS, vip, within=120
+        )
+        visit = await replace(observer, probes={**observer.probes, "ipvs": limited_probe}).observe(host, [playbook])
+        report = diagnose_host(host, visit, [playbook], {})
         assert report.status is Status.OK, (report.findings, report.undecided)
-        table = get_finding(report, "ipvs-table-sampled")
-        assert table.evidence["entries_read"] == 1000
-        assert 1500 < table.evidence["entries_not_read"] < 2500
+        finding = get_finding(report, "ipvs-table-sampled")
+        assert finding.evidence["entries_read"] == 1000
+        assert 1500 < finding.evidence["entries_not_read"] < 2500
     finally:
         await ipvs_lab.sh("lb-1", f"ipvsadm -D -u {service}\n{EMPTY_CONNECTION_TABLE}")
 
 
 # --- datagrams ----------------------------------------------------------------------------------------------------
 
-STEADY = """
+STEADY_UDP_CLIENT = """
 import os, socket, sys, time
 s = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 s.bind(("", 21667))
@@ -369,7 +377,7 @@ for _ in range(600):
 async def steady_client(fleet: Fleet) -> AsyncIterator[tuple[str, str]]:
     """Balance datagrams to one server, and send some from one port. Returns the service and the server."""
     service, server = (fleet.fill(text) for text in ("@NET@.220:514", "@BACK@.222:514"))
-    start = """\
+    start_script = """\
 . /etc/netdiag-demo/load.sh
 rm -f /run/steady.sent
 setsid "$PYTHON" -c "$1" "$2" </dev/null >/dev/null 2>&1 &
@@ -378,7 +386,7 @@ becomes '[ -e /run/steady.sent ]'
 """
     try:
         await fleet.sh("lb-1", f"ipvsadm -A -u {service} -s rr; ipvsadm -a -u {service} -r {server} -m")
-        await fleet.sh("client-1", start, STEADY, fleet.fill("@NET@.220"))
+        await fleet.sh("client-1", start_script, STEADY_UDP_CLIENT, fleet.fill("@NET@.220"))
         yield service, server
     finally:
         await fleet.sh("client-1", "kill $(cat /run/steady.pid)")
@@ -389,26 +397,26 @@ becomes '[ -e /run/steady.sent ]'
 async def test_a_steady_udp_client_stays_at_a_drained_server_until_it_is_removed(
     ipvs_lab: Fleet, netdiag: LabSession
 ) -> None:
-    async def kept() -> list[Finding]:
+    async def find_pinned_flows() -> list[Finding]:
         report = await netdiag.diagnose("lb-1", "flows")
         assert report.status is not Status.UNKNOWN, report.undecided
         return [finding for finding in report.findings if finding.id == "ipvs-udp-flow-kept"]
 
     async with steady_client(ipvs_lab) as (service, server):
         await ipvs_lab.sh("lb-1", f"ipvsadm -e -u {service} -r {server} -m -w 0")
-        (found, *_) = await kept()
-        assert (found.severity, found.scope["real_server"]) == ("warning", server)
-        assert [offer.params["key"] for offer in found.offers] == ["net.ipv4.vs.expire_nodest_conn"]
+        (pinned_flow, *_) = await find_pinned_flows()
+        assert (pinned_flow.severity, pinned_flow.scope["real_server"]) == ("warning", server)
+        assert [offer.params["key"] for offer in pinned_flow.offers] == ["net.ipv4.vs.expire_nodest_conn"]
         # removed, its entry still swallows what the client sends; with the setting, the next datagram ends it
         await ipvs_lab.sh("lb-1", f"ipvsadm -d -u {service} -r {server}")
-        assert (await kept())[0].severity == "info"
-        ended = """\
+        assert (await find_pinned_flows())[0].severity == "info"
+        expire_script = """\
 . /etc/netdiag-demo/load.sh
 entry() { grep -q '^UDP .* 0202 ' /proc/net/ip_vs_conn; }
 entry && sysctl -qw net.ipv4.vs.expire_nodest_conn=1 && becomes '! entry'
 """
         try:
-            await ipvs_lab.sh("lb-1", ended)
+            await ipvs_lab.sh("lb-1", expire_script)
         finally:
             await ipvs_lab.sh("lb-1", "sysctl -qw net.ipv4.vs.expire_nodest_conn=0")
 
@@ -418,22 +426,22 @@ entry && sysctl -qw net.ipv4.vs.expire_nodest_conn=1 && becomes '! entry'
 
 async def test_requested_sysctl_is_applied_to_two_hosts_and_rolled_back(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     hosts = ("client-1", "web-3")
-    read = "sysctl -n net.ipv4.tcp_fin_timeout"
-    before = [await ipvs_lab.sh(host, read) for host in hosts]
+    read_command = "sysctl -n net.ipv4.tcp_fin_timeout"
+    values_before = [await ipvs_lab.sh(host, read_command) for host in hosts]
     change_request = DirectChangeRequest(",".join(hosts), "sysctl.set", {"net.ipv4.tcp_fin_timeout": "30"}, "INC-4711")
-    asked = (
+    change_id = (
         await netdiag.app.operations.request_change(change_request, AccountStatus(ALICE), lambda _: None)
     ).change.id
-    assert isinstance(await netdiag.app.operations.approve(asked, AccountStatus(ALICE)), Declined), "it is her own"
-    await netdiag.app.operations.approve(asked, AccountStatus(BOB))
-    record = await netdiag.app.change_service.wait_until_settled(asked)
+    assert isinstance(await netdiag.app.operations.approve(change_id, AccountStatus(ALICE)), Declined), "it is her own"
+    await netdiag.app.operations.approve(change_id, AccountStatus(BOB))
+    record = await netdiag.app.change_service.wait_until_settled(change_id)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED), record
-    assert [await ipvs_lab.sh(host, read) for host in hosts] == ["30", "30"]
-    for change in (*(other.change for other in record.change.others), asked):
+    assert [await ipvs_lab.sh(host, read_command) for host in hosts] == ["30", "30"]
+    for change in (*(other.change for other in record.change.others), change_id):
         assert await roll_back(netdiag, change)
-    assert [await ipvs_lab.sh(host, read) for host in hosts] == before
+    assert [await ipvs_lab.sh(host, read_command) for host in hosts] == values_before
 
 
-async def test_all_playbooks_leave_a_director_as_it_was(ipvs_lab: Fleet, netdiag: LabSession) -> None:
+async def test_playbooks_do_not_modify_a_director(ipvs_lab: Fleet, netdiag: LabSession) -> None:
     change_service = netdiag.app.change_service
     await check_that_playbooks_change_nothing(ipvs_lab, change_service.observer, change_service.host("lb-1"))

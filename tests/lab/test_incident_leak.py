@@ -16,7 +16,7 @@ from netdiag_demo import Fleet, fleet_unavailable_reason
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
-BOOK = "socket-fds"
+PLAYBOOK = "socket-fds"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -24,16 +24,19 @@ async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp
     reason = fleet_unavailable_reason()
     if reason is not None:
         pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
-    place = tmp_path_factory.mktemp("leak")
-    async with Fleet.up(place / "fleet", people=PEOPLE) as fleet, open_lab_app(fleet, Path(place / "state")) as opened:
-        yield opened
+    directory = tmp_path_factory.mktemp("leak")
+    async with (
+        Fleet.up(directory / "fleet", people=PEOPLE) as fleet,
+        open_lab_app(fleet, Path(directory / "state")) as lab_app,
+    ):
+        yield lab_app
 
 
 async def count_close_wait(fleet: Fleet) -> int:
     return int(await fleet.sh("node-4", "ss -Htan state close-wait | wc -l"))
 
 
-PEERS = """
+DISCONNECTING_CLIENTS = """
 import socket, struct, sys
 for n in range(300):
     for linger in (None, struct.pack("ii", 1, 0)):
@@ -48,13 +51,15 @@ async def restart_and_leak(fleet: Fleet) -> None:
     """Restart a service that leaks sockets, then let 300 clients close and 300 reset their connections."""
     await fleet.sh("node-4", "service legacy-api restart; until ss -Hltn sport = :9000 | grep -q .; do sleep 0.1; done")
     address = fleet.hosts["node-4"].address
-    await fleet.sh("node-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$1" "$2"', PEERS, address, within=60)
+    await fleet.sh(
+        "node-1", '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$1" "$2"', DISCONNECTING_CLIENTS, address, within=60
+    )
     await fleet.sh("node-4", "until [ $(ss -Htan state close-wait | wc -l) -ge 300 ]; do sleep 0.1; done")
 
 
-async def test_a_busy_server_with_many_sockets_is_no_leak(here: LabApp) -> None:
+async def test_busy_server_with_many_sockets_is_not_reported_as_a_leak(here: LabApp) -> None:
     assert int(await here.fleet.sh("node-2", "ss -Htan state established | wc -l")) > 700
-    report = await here.diagnose("node-2", BOOK)
+    report = await here.diagnose("node-2", PLAYBOOK)
     assert report.status is Status.OK, report.findings
 
 
@@ -63,24 +68,24 @@ async def test_leak_is_detected_fixed_by_a_restart_and_verified(here: LabApp) ->
     await restart_and_leak(here.fleet)
     assert await count_close_wait(here.fleet) > 200
 
-    report = await here.diagnose("node-4", BOOK)
-    found = {finding.id: finding for finding in report.findings}
-    assert set(found) == {"close-wait-leak", "tcp-socket-leak"}
-    for finding in found.values():
+    report = await here.diagnose("node-4", PLAYBOOK)
+    findings_by_id = {finding.id: finding for finding in report.findings}
+    assert set(findings_by_id) == {"close-wait-leak", "tcp-socket-leak"}
+    for finding in findings_by_id.values():
         assert finding.scope["process"] == "legacy-api"
         assert finding.evidence["unit"] == "legacy-api"
         assert finding.evidence["gathered_per_hour"] > 0
-    assert found["close-wait-leak"].evidence["close_wait"] > 200
-    assert found["tcp-socket-leak"].evidence["detached"] > 200
+    assert findings_by_id["close-wait-leak"].evidence["close_wait"] > 200
+    assert findings_by_id["tcp-socket-leak"].evidence["detached"] > 200
 
     record = await here.approve_and_apply(get_proposal(report, "close-wait-leak", "service.restart"))
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
     assert await count_close_wait(here.fleet) < 10
-    again = await here.diagnose("node-4", BOOK)
-    assert again.status is Status.OK, again.findings
+    report_after = await here.diagnose("node-4", PLAYBOOK)
+    assert report_after.status is Status.OK, report_after.findings
 
 
-STRAY = """
+UNMANAGED_LEAKER = """
 import os, socket, signal, struct
 server = socket.create_server(("127.0.0.1", 0), backlog=100)
 kept = []
@@ -95,18 +100,18 @@ print("ready", flush=True); signal.pause()
 async def test_leaking_process_without_a_service_is_terminated_alone(here: LabApp) -> None:
     script = f"""\
 . /etc/netdiag-demo/env
-setsid "$PYTHON" -I -S -c '{STRAY}' </dev/null >/run/stray.out 2>&1 &
+setsid "$PYTHON" -I -S -c '{UNMANAGED_LEAKER}' </dev/null >/run/stray.out 2>&1 &
 echo $! >/run/stray.pid
 for _ in $(seq 100); do grep -q ready /run/stray.out && exit; sleep 0.1; done
 exit 1
 """
     await here.fleet.sh("node-1", script)
     pid = int(await here.fleet.sh("node-1", "cat /run/stray.pid"))
-    others = await here.fleet.sh("node-1", "pgrep -x sshd | head -n 1")
-    report = await here.diagnose("node-1", BOOK)
+    sshd_pid = await here.fleet.sh("node-1", "pgrep -x sshd | head -n 1")
+    report = await here.diagnose("node-1", PLAYBOOK)
     (leak,) = report.findings
     assert (leak.id, leak.scope["process"], leak.scope["pid"]) == ("close-wait-leak", "stray", pid)
     record = await here.approve_and_apply(get_proposal(report, "close-wait-leak", "process.terminate"))
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
     assert (await here.fleet.exec("node-1", ["test", "-e", f"/proc/{pid}/stat"])).returncode == 1
-    assert await here.fleet.sh("node-1", "pgrep -x sshd | head -n 1") == others
+    assert await here.fleet.sh("node-1", "pgrep -x sshd | head -n 1") == sshd_pid

@@ -17,7 +17,7 @@ from netdiag_demo.fleet import faults
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module")]
-BOOK = "tcp-memory"
+PLAYBOOK = "tcp-memory"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -25,17 +25,17 @@ async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp
     reason = fleet_unavailable_reason(["memory"])
     if reason is not None:
         pytest.skip(f"no guest with a small memory on this machine: {reason}")
-    place = tmp_path_factory.mktemp("memory")
-    up = Fleet.up(place / "fleet", hosts=0, parts=["memory"], people=PEOPLE)
-    async with up as fleet, open_lab_app(fleet, Path(place / "state"), window=4.0) as opened:
-        yield opened
+    directory = tmp_path_factory.mktemp("memory")
+    fleet_context = Fleet.up(directory / "fleet", hosts=0, parts=["memory"], people=PEOPLE)
+    async with fleet_context as fleet, open_lab_app(fleet, Path(directory / "state"), window=4.0) as lab_app:
+        yield lab_app
 
 
-async def pages(fleet: Fleet) -> int:
+async def read_tcp_pages(fleet: Fleet) -> int:
     return int(re.search(r"TCP: .* mem (\d+)", await fleet.sh("mem-1", "cat /proc/net/sockstat"))[1])
 
 
-async def limits(fleet: Fleet) -> list[int]:
+async def read_tcp_mem(fleet: Fleet) -> list[int]:
     return [int(word) for word in (await fleet.sh("mem-1", "cat /proc/sys/net/ipv4/tcp_mem")).split()]
 
 
@@ -44,16 +44,16 @@ async def count_oom_messages(fleet: Fleet) -> int:
     return int(await fleet.sh("mem-1", "dmesg | grep -c 'TCP: out of memory' || :"))
 
 
-async def diagnose(lab: LabApp, *more: str) -> HostReport:
+async def diagnose(lab: LabApp, *extra_playbooks: str) -> HostReport:
     """Diagnose the guest. Repeats the run if a visit was interrupted, because SSH needs the exhausted memory too."""
     for _ in range(4):
-        report = await lab.diagnose("mem-1", BOOK, *more)
+        report = await lab.diagnose("mem-1", PLAYBOOK, *extra_playbooks)
         if report.status is not Status.UNKNOWN:
             break
     return report
 
 
-BOTH = """
+DUAL_STACK_SOCKETS = """
 import resource, signal, socket
 resource.setrlimit(resource.RLIMIT_NOFILE, (4096, 4096))
 kept = []
@@ -69,34 +69,34 @@ print("ready", flush=True); signal.pause()
 
 async def test_idle_guest_with_ipv4_and_ipv6_sockets_is_healthy(here: LabApp) -> None:
     """`alloc` counts sockets of IPv4 and IPv6, `inuse` of one family. So `alloc` must be compared with their sum."""
-    start = f"""\
+    start_script = f"""\
 . /etc/netdiag-demo/env
 rm -f /run/both.out
-setsid "$PYTHON" -I -S -c '{BOTH.replace("'", '"')}' </dev/null >/run/both.out 2>&1 &
+setsid "$PYTHON" -I -S -c '{DUAL_STACK_SOCKETS.replace("'", '"')}' </dev/null >/run/both.out 2>&1 &
 echo $! >/run/both.pid
 for _ in $(seq 300); do grep -q ready /run/both.out && exit; sleep 0.1; done
 cat /run/both.out >&2; exit 1
 """
-    await here.fleet.sh("mem-1", start, within=60)
+    await here.fleet.sh("mem-1", start_script, within=60)
     try:
-        count = "awk '/^TCP6?:/ { print $3 }' /proc/net/sockstat /proc/net/sockstat6"
-        four, six = map(int, (await here.fleet.sh("mem-1", count)).split())
-        allocated = int(await here.fleet.sh("mem-1", "awk '/^TCP:/ { print $9 }' /proc/net/sockstat"))
-        assert min(four, six) >= 400
-        assert allocated >= 2 * 400
+        count_command = "awk '/^TCP6?:/ { print $3 }' /proc/net/sockstat /proc/net/sockstat6"
+        ipv4_sockets, ipv6_sockets = map(int, (await here.fleet.sh("mem-1", count_command)).split())
+        allocated_sockets = int(await here.fleet.sh("mem-1", "awk '/^TCP:/ { print $9 }' /proc/net/sockstat"))
+        assert min(ipv4_sockets, ipv6_sockets) >= 400
+        assert allocated_sockets >= 2 * 400
         report = await diagnose(here, "socket-fds")
         assert not report.findings, report.findings
-        unknown = {item.probe: item.reason for item in report.coverage if item.state != "ok"}
-        assert not unknown
+        reason_by_failed_probe = {item.probe: item.reason for item in report.coverage if item.state != "ok"}
+        assert not reason_by_failed_probe
     finally:
         await here.fleet.sh("mem-1", "kill -9 $(cat /run/both.pid)")
 
 
 async def test_memory_pressure_is_reported_and_tcp_mem_is_raised(here: LabApp) -> None:
-    low, pressure, most = await limits(here.fleet)
-    assert await pages(here.fleet) < pressure
+    min_pages, pressure_pages, max_pages = await read_tcp_mem(here.fleet)
+    assert await read_tcp_pages(here.fleet) < pressure_pages
     async with faults.active_fault(here.fleet, "tcp-memory-pressure"):
-        assert pressure < await pages(here.fleet) < most
+        assert pressure_pages < await read_tcp_pages(here.fleet) < max_pages
         assert await count_oom_messages(here.fleet) == 0
         report = await diagnose(here)
         (finding,) = report.findings
@@ -106,49 +106,49 @@ async def test_memory_pressure_is_reported_and_tcp_mem_is_raised(here: LabApp) -
         # the clients keep sending, so the pressure may return at once; the change says that it is a temporary fix
         assert record.state is ChangeState.DONE, record
         # SSH needs that memory too: an interrupted visit reports "unknown" with the reason
-        looked = record.effect in (Effect.RESOLVED, Effect.PERSISTS)
-        assert looked or (record.effect is Effect.UNKNOWN and "ended early" in record.effect_note), record
-        assert (await limits(here.fleet))[2] > most
-    assert await pages(here.fleet) < pressure
-    await here.fleet.sh("mem-1", f'sysctl -w net.ipv4.tcp_mem="{low} {pressure} {most}"')
+        was_verified = record.effect in (Effect.RESOLVED, Effect.PERSISTS)
+        assert was_verified or (record.effect is Effect.UNKNOWN and "ended early" in record.effect_note), record
+        assert (await read_tcp_mem(here.fleet))[2] > max_pages
+    assert await read_tcp_pages(here.fleet) < pressure_pages
+    await here.fleet.sh("mem-1", f'sysctl -w net.ipv4.tcp_mem="{min_pages} {pressure_pages} {max_pages}"')
 
 
-async def log_in(fleet: Fleet) -> None:
+async def assert_login_works(fleet: Fleet) -> None:
     """A host whose TCP memory is gone lets the bot in, over a new connection."""
     inventory = load_inventory(fleet.inventory_dir)
     shell = HostShell(inventory)
     try:
-        seen = await shell.run(
+        result = await shell.run(
             inventory.hosts["mem-1"], "cat /proc/net/sockstat\n", deadline=30, max_bytes=1 << 16, fresh=True
         )
     finally:
         await shell.close()
-    assert not isinstance(seen, HostFailure), seen
-    assert b"TCP: inuse" in seen.stdout
+    assert not isinstance(result, HostFailure), result
+    assert b"TCP: inuse" in result.stdout
 
 
 @pytest.mark.incident
 async def test_exhausted_memory_is_traced_to_its_process_and_freed(here: LabApp) -> None:
-    *_, most = await limits(here.fleet)
+    *_, max_pages = await read_tcp_mem(here.fleet)
     async with faults.active_fault(here.fleet, "tcp-memory-exhausted"):
-        assert await pages(here.fleet) > most
+        assert await read_tcp_pages(here.fleet) > max_pages
         assert await count_oom_messages(here.fleet)
-        await log_in(here.fleet)
+        await assert_login_works(here.fleet)
         report = await diagnose(here)
-        found = {finding.id: finding for finding in report.findings}
-        assert "tcp-memory-exhausted" in found, (report.findings, report.undecided)
-        exhausted = found["tcp-memory-exhausted"]
-        assert exhausted.explained_by is None
-        assert exhausted.evidence["pages_allowed"] == most
-        assert exhausted.evidence["holders"].startswith("hoard[")
-        assert "hoard[" in exhausted.summary
+        findings_by_id = {finding.id: finding for finding in report.findings}
+        assert "tcp-memory-exhausted" in findings_by_id, (report.findings, report.undecided)
+        exhaustion_finding = findings_by_id["tcp-memory-exhausted"]
+        assert exhaustion_finding.explained_by is None
+        assert exhaustion_finding.evidence["pages_allowed"] == max_pages
+        assert exhaustion_finding.evidence["holders"].startswith("hoard[")
+        assert "hoard[" in exhaustion_finding.summary
 
-        stopgap = get_proposal(report, "tcp-memory-exhausted", "sysctl.set")
-        assert "may reach the new limit too" in stopgap.not_fixed
-        assert int(stopgap.with_["value"].split()[2]) <= 2 * most
+        sysctl_proposal = get_proposal(report, "tcp-memory-exhausted", "sysctl.set")
+        assert "may reach the new limit too" in sysctl_proposal.not_fixed
+        assert int(sysctl_proposal.with_["value"].split()[2]) <= 2 * max_pages
 
         # the load that causes the kernel message keeps connecting to the server and would fill the memory again
         await here.fleet.sh("mem-1", ". /etc/netdiag-demo/load.sh; unload tcp-memory")
         record = await here.approve_and_apply(get_proposal(report, "tcp-memory-exhausted", "service.restart"))
         assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
-        assert await pages(here.fleet) < most / 2
+        assert await read_tcp_pages(here.fleet) < max_pages / 2

@@ -14,7 +14,7 @@ from netdiag_demo.fleet import faults
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
-BOOK = "tx-queue"
+PLAYBOOK = "tx-queue"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -22,10 +22,10 @@ async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp
     reason = fleet_unavailable_reason(["queue"])
     if reason is not None:
         pytest.skip(f"no second leg to break on this machine: {reason}")
-    place = tmp_path_factory.mktemp("queue")
-    up = Fleet.up(place / "fleet", hosts=0, parts=["queue"], people=PEOPLE, gate=True)
-    async with up as fleet, open_lab_app(fleet, Path(place / "state")) as opened:
-        yield opened
+    directory = tmp_path_factory.mktemp("queue")
+    fleet_context = Fleet.up(directory / "fleet", hosts=0, parts=["queue"], people=PEOPLE, gate=True)
+    async with fleet_context as fleet, open_lab_app(fleet, Path(directory / "state")) as lab_app:
+        yield lab_app
 
 
 async def count_sockets(fleet: Fleet) -> int:
@@ -51,56 +51,56 @@ async def stop_program(fleet: Fleet) -> None:
 
 @pytest.mark.incident
 async def test_stuck_queue_is_detected_reset_and_verified(here: LabApp) -> None:
-    before = await count_sockets(here.fleet)
-    assert (await here.diagnose("queue-1", BOOK)).status is Status.OK
+    sockets_before = await count_sockets(here.fleet)
+    assert (await here.diagnose("queue-1", PLAYBOOK)).status is Status.OK
     async with faults.active_fault(here.fleet, "stuck-queue"):
-        assert await count_sockets(here.fleet) > before + 2000
+        assert await count_sockets(here.fleet) > sockets_before + 2000
 
-        report = await here.diagnose("queue-1", BOOK)
+        report = await here.diagnose("queue-1", PLAYBOOK)
         assert report.status is Status.CRITICAL
-        found = {finding.id: finding for finding in report.findings}
-        assert set(found) == {"tx-queue-stuck", "sockets-held-by-kernel"}
-        stuck = found["tx-queue-stuck"]
-        held = found["sockets-held-by-kernel"]
-        assert (stuck.scope["device"], stuck.scope["queue"]) == ("eth1", "root")
-        assert stuck.evidence["packets_sent"] == 0
-        assert stuck.evidence["packets_waiting"] > 2000
-        assert held.explained_by == stuck.fingerprint
-        assert held.evidence["sockets_held"] > 2000
+        findings_by_id = {finding.id: finding for finding in report.findings}
+        assert set(findings_by_id) == {"tx-queue-stuck", "sockets-held-by-kernel"}
+        stuck_finding = findings_by_id["tx-queue-stuck"]
+        held_sockets_finding = findings_by_id["sockets-held-by-kernel"]
+        assert (stuck_finding.scope["device"], stuck_finding.scope["queue"]) == ("eth1", "root")
+        assert stuck_finding.evidence["packets_sent"] == 0
+        assert stuck_finding.evidence["packets_waiting"] > 2000
+        assert held_sockets_finding.explained_by == stuck_finding.fingerprint
+        assert held_sockets_finding.evidence["sockets_held"] > 2000
 
         record = await here.approve_and_apply(get_proposal(report, "tx-queue-stuck", "qdisc.reset"))
         assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
-        assert await count_sockets(here.fleet) < before + 100
+        assert await count_sockets(here.fleet) < sockets_before + 100
         assert "tbf" not in await here.fleet.sh("queue-1", "tc qdisc show dev eth1")
 
-        again = await here.diagnose("queue-1", BOOK)
-        assert again.status is Status.OK, again.findings
-        assert {"tx-queue-stuck", "sockets-held-by-kernel"} <= set(again.healthy)
+        report_after = await here.diagnose("queue-1", PLAYBOOK)
+        assert report_after.status is Status.OK, report_after.findings
+        assert {"tx-queue-stuck", "sockets-held-by-kernel"} <= set(report_after.healthy)
 
 
 async def test_rollback_restores_the_removed_qdisc(here: LabApp) -> None:
     async with faults.active_fault(here.fleet, "stuck-queue"):
-        shaper = await here.fleet.sh("queue-1", "tc qdisc show dev eth1")
+        qdisc_text = await here.fleet.sh("queue-1", "tc qdisc show dev eth1")
         record = await here.approve_and_apply(
-            get_proposal(await here.diagnose("queue-1", BOOK), "tx-queue-stuck", "qdisc.reset")
+            get_proposal(await here.diagnose("queue-1", PLAYBOOK), "tx-queue-stuck", "qdisc.reset")
         )
         for argv in record.change.plan.inverse:
-            done = await here.fleet.exec("queue-1", list(argv))
-            assert done.returncode == 0, done.stderr
-        assert words(await here.fleet.sh("queue-1", "tc qdisc show dev eth1")) == words(shaper)
+            result = await here.fleet.exec("queue-1", list(argv))
+            assert result.returncode == 0, result.stderr
+        assert normalize_qdisc(await here.fleet.sh("queue-1", "tc qdisc show dev eth1")) == normalize_qdisc(qdisc_text)
 
 
-def words(shaper: str) -> list[str]:
-    return re.sub(r" refcnt \d+", "", shaper).split()
+def normalize_qdisc(qdisc_text: str) -> list[str]:
+    return re.sub(r" refcnt \d+", "", qdisc_text).split()
 
 
 async def test_a_slow_queue_that_moves_is_not_stuck(here: LabApp) -> None:
     async with faults.active_fault(here.fleet, "slow-queue"):
-        report = await here.diagnose("queue-1", BOOK)
+        report = await here.diagnose("queue-1", PLAYBOOK)
     assert not {"tx-queue-stuck", "sockets-held-by-kernel"} & {finding.id for finding in report.findings}
 
 
-BUSY = """
+BUSY_PROGRAM = """
 import resource, socket, signal
 resource.setrlimit(resource.RLIMIT_NOFILE, (4096, 4096))
 kept = [socket.socketpair() for n in range(600)]
@@ -109,7 +109,7 @@ for n in range(600):
 print("ready", flush=True); signal.pause()
 """
 
-LEAKING = """
+LEAKING_PROGRAM = """
 import resource, socket, signal, struct
 resource.setrlimit(resource.RLIMIT_NOFILE, (4096, 4096))
 server = socket.create_server(("127.0.0.1", 0), backlog=100)
@@ -122,7 +122,7 @@ for n in range(600):
 print("ready", flush=True); signal.pause()
 """
 
-WAITING = """
+UNACCEPTED_CONNECTIONS = """
 import resource, socket, signal
 resource.setrlimit(resource.RLIMIT_NOFILE, (4096, 4096))
 server = socket.create_server(("127.0.0.1", 0), backlog=600)
@@ -133,15 +133,15 @@ print("ready", flush=True); signal.pause()
 
 @pytest.mark.parametrize(
     "text",
-    [BUSY, LEAKING, WAITING],
+    [BUSY_PROGRAM, LEAKING_PROGRAM, UNACCEPTED_CONNECTIONS],
     ids=["a busy process with many sockets", "a leak that holds its sockets", "an accept queue of ownerless sockets"],
 )
 async def test_accounted_sockets_are_not_reported_as_held_by_the_kernel(here: LabApp, text: str) -> None:
-    before = await count_sockets(here.fleet)
+    sockets_before = await count_sockets(here.fleet)
     await start_program(here.fleet, text.replace("'", '"'))
     try:
-        assert await count_sockets(here.fleet) > before + 500
-        report = await here.diagnose("queue-1", BOOK)
+        assert await count_sockets(here.fleet) > sockets_before + 500
+        report = await here.diagnose("queue-1", PLAYBOOK)
         assert report.status is Status.OK, report.findings
     finally:
         await stop_program(here.fleet)

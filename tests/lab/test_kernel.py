@@ -19,7 +19,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module"), pytest
 
 # Counters that rise while the fault is active: a name as in nstat, or a file with the row and column of a hex number.
 # The tests read whole files, because starting a program takes a guest long.
-RISING = {
+COUNTER_BY_FAULT = {
     "conntrack-full": ("/proc/net/stat/nf_conntrack", 1, 10),
     "neighbour-overflow": ("/proc/net/stat/arp_cache", 1, 12),
     "time-wait-overflow": "TcpExtTCPTimeWaitOverflow",
@@ -32,13 +32,13 @@ RISING = {
     "no-default-route": "IpOutNoRoutes",
 }
 # Values that change while the fault is active and return afterwards.
-OTHER = {
+INDICATOR_COMMAND_BY_FAULT = {
     "bond-degraded": "grep -c 'MII Status: down' /proc/net/bonding/bond1 || :",
     "dead-resolver": "getent ahostsv4 example.org | wc -l",
     "ephemeral-ports-gone": "sysctl -n net.ipv4.ip_local_port_range | cut -f1",
 }
 # The kernel logs the first message once per listener, and not at all while other messages fill the log.
-LOGGED = {
+LOG_MESSAGE_BY_FAULT = {
     "syn-flood": "Possible SYN flooding on port",
     "conntrack-full": "table full, dropping packet",
     "neighbour-overflow": "neighbor table overflow",
@@ -47,29 +47,31 @@ LOGGED = {
 
 
 async def read_indicator(fleet: Fleet, fault: str) -> int:
-    """Return the value that shows a fault of `OTHER`."""
-    words = (await fleet.sh(FAULTS[fault].host, OTHER[fault], within=60)).split()
+    """Return the value that shows a fault of `INDICATOR_COMMAND_BY_FAULT`."""
+    words = (await fleet.sh(FAULTS[fault].host, INDICATOR_COMMAND_BY_FAULT[fault], within=60)).split()
     return int(words[0]) if words else 0
 
 
 async def read_counter(fleet: Fleet, host: str, counter: str | tuple[str, int, int]) -> int:
-    """Return a counter of `RISING`. A file is missing while its module is not loaded."""
+    """Return a counter of `COUNTER_BY_FAULT`. A file is missing while its module is not loaded."""
     files = ("/proc/net/snmp", "/proc/net/netstat") if isinstance(counter, str) else counter[:1]
     rows = [line.split() for line in (await fleet.exec(host, ["cat", *files], within=60)).stdout.splitlines()]
     if not isinstance(counter, str):
         return int(rows[counter[1]][counter[2]], 16) if rows else 0
     tables = [zip(names, values, strict=True) for names, values in zip(rows[::2], rows[1::2], strict=True)]
-    [found] = [int(value) for (kind, _), *table in tables for name, value in table if kind[:-1] + name == counter]
-    return found
+    [counter_value] = [
+        int(value) for (kind, _), *table in tables for name, value in table if kind[:-1] + name == counter
+    ]
+    return counter_value
 
 
-async def rises(fleet: Fleet, fault: str, seconds: float = 20.0) -> bool:
+async def counter_rises(fleet: Fleet, fault: str, seconds: float = 20.0) -> bool:
     """Return whether the fault's counter rises in time."""
     host = FAULTS[fault].host
-    counter = RISING[fault]
-    before = await read_counter(fleet, host, counter)
+    counter = COUNTER_BY_FAULT[fault]
+    value_before = await read_counter(fleet, host, counter)
     for _ in range(int(seconds * 2)):
-        if await read_counter(fleet, host, counter) > before:
+        if await read_counter(fleet, host, counter) > value_before:
             return True
         await asyncio.sleep(0.5)
     return False
@@ -78,21 +80,21 @@ async def rises(fleet: Fleet, fault: str, seconds: float = 20.0) -> bool:
 @asynccontextmanager
 async def verified_fault(fleet: Fleet, fault: str) -> AsyncIterator[None]:
     """Cause a fault while the `with` block runs. Its counter rises meanwhile and not after, and its message comes."""
-    if fault in LOGGED:
+    if fault in LOG_MESSAGE_BY_FAULT:
         await fleet.sh("lab-1", "dmesg -C")
     async with faults.active_fault(fleet, fault):
-        assert await rises(fleet, fault)
-        if fault in LOGGED:
-            assert LOGGED[fault] in await logged(fleet, fault)
+        assert await counter_rises(fleet, fault)
+        if fault in LOG_MESSAGE_BY_FAULT:
+            assert LOG_MESSAGE_BY_FAULT[fault] in await wait_for_kernel_message(fleet, fault)
         yield
     assert await stops_rising(fleet, fault), "the counter still rises"
 
 
-async def logged(fleet: Fleet, fault: str) -> str:
+async def wait_for_kernel_message(fleet: Fleet, fault: str) -> str:
     """Wait for the kernel's message about a fault, and return the log."""
     for _ in range(40):
         log = await fleet.sh("lab-1", "dmesg")
-        if LOGGED[fault] in log:
+        if LOG_MESSAGE_BY_FAULT[fault] in log:
             break
         await asyncio.sleep(0.5)
     return log
@@ -101,55 +103,57 @@ async def logged(fleet: Fleet, fault: str) -> str:
 async def stops_rising(fleet: Fleet, fault: str) -> bool:
     """Return whether the counter stops rising for two seconds. Packets in transit may still arrive at first."""
     host = FAULTS[fault].host
-    counter = RISING[fault]
+    counter = COUNTER_BY_FAULT[fault]
     for _ in range(5):
-        before = await read_counter(fleet, host, counter)
+        value_before = await read_counter(fleet, host, counter)
         await asyncio.sleep(2)
-        if await read_counter(fleet, host, counter) <= before:
+        if await read_counter(fleet, host, counter) <= value_before:
             return True
     return False
 
 
-@pytest.mark.parametrize("fault", list(OTHER))
+@pytest.mark.parametrize("fault", list(INDICATOR_COMMAND_BY_FAULT))
 async def test_kernel_value_changes_only_while_the_fault_is_active(kernel_lab: Fleet, fault: str) -> None:
-    before = await read_indicator(kernel_lab, fault)
+    value_before = await read_indicator(kernel_lab, fault)
     await faults.inject_fault(kernel_lab, fault)
-    assert await read_indicator(kernel_lab, fault) != before
+    assert await read_indicator(kernel_lab, fault) != value_before
     await faults.heal_fault(kernel_lab, fault)
-    assert await read_indicator(kernel_lab, fault) == before
+    assert await read_indicator(kernel_lab, fault) == value_before
 
 
-NAMED = {"neighbour-overflow", "conntrack-full", "softnet-drops"}
+DIAGNOSED_FAULTS = {"neighbour-overflow", "conntrack-full", "softnet-drops"}
 """Those that netdiag names here, in tests of their own."""
 
 
-@pytest.mark.parametrize("fault", [fault for fault in RISING if fault not in NAMED | {"syn-queue-drops"}])
+@pytest.mark.parametrize(
+    "fault", [fault for fault in COUNTER_BY_FAULT if fault not in DIAGNOSED_FAULTS | {"syn-queue-drops"}]
+)
 async def test_a_counter_rises_while_the_fault_lasts_and_not_after(kernel_lab: Fleet, fault: str) -> None:
     async with verified_fault(kernel_lab, fault):
         pass
 
 
-async def test_syn_queue_drops_are_no_accept_queue_overflows(kernel_lab: Fleet) -> None:
-    before = await read_counter(kernel_lab, "lab-1", "TcpExtListenOverflows")
+async def test_syn_queue_drops_do_not_count_as_accept_queue_overflows(kernel_lab: Fleet) -> None:
+    value_before = await read_counter(kernel_lab, "lab-1", "TcpExtListenOverflows")
     async with verified_fault(kernel_lab, "syn-queue-drops"):
-        assert await read_counter(kernel_lab, "lab-1", "TcpExtListenOverflows") == before
+        assert await read_counter(kernel_lab, "lab-1", "TcpExtListenOverflows") == value_before
 
 
 async def test_orphan_fault_appears_in_the_kernel_log(kernel_lab: Fleet) -> None:
     await kernel_lab.sh("lab-1", "dmesg -C")
     async with faults.active_fault(kernel_lab, "orphans"):
-        assert LOGGED["orphans"] in await logged(kernel_lab, "orphans")
+        assert LOG_MESSAGE_BY_FAULT["orphans"] in await wait_for_kernel_message(kernel_lab, "orphans")
 
 
 async def test_ephemeral_port_exhaustion_fails_new_connections(kernel_lab: Fleet) -> None:
-    call = f"socket.create_connection(({kernel_lab.hosts['lab-1'].address!r}, 80))"
+    connect_code = f"socket.create_connection(({kernel_lab.hosts['lab-1'].address!r}, 80))"
     script = '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "import socket; $1" 2>&1 || :'
     async with faults.active_fault(kernel_lab, "ephemeral-ports-gone"):
-        assert "Cannot assign requested address" in await kernel_lab.sh("client-2", script, call)
-    assert await kernel_lab.sh("client-2", script, call) == ""
+        assert "Cannot assign requested address" in await kernel_lab.sh("client-2", script, connect_code)
+    assert await kernel_lab.sh("client-2", script, connect_code) == ""
 
 
-CLAIMANTS = """
+ARP_PROBE = """
 import socket, struct, sys
 line = socket.socket(socket.AF_PACKET, socket.SOCK_RAW, socket.htons(0x0806))
 line.bind((sys.argv[1], 0))
@@ -167,11 +171,11 @@ except TimeoutError:
 
 async def test_duplicate_address_fault_makes_another_host_claim_the_address(kernel_lab: Fleet) -> None:
     script = '. /etc/netdiag-demo/env; "$PYTHON" -I -S -c "$1" eth1 "$2"'
-    words = (CLAIMANTS, kernel_lab.fill("@BACK@.237"))
-    assert await kernel_lab.sh("lab-1", script, *words) == "ours"
+    script_args = (ARP_PROBE, kernel_lab.fill("@BACK@.237"))
+    assert await kernel_lab.sh("lab-1", script, *script_args) == "ours"
     async with faults.active_fault(kernel_lab, "duplicate-address"):
-        assert await kernel_lab.sh("lab-1", script, *words) == "taken"
-    assert await kernel_lab.sh("lab-1", script, *words) == "ours"
+        assert await kernel_lab.sh("lab-1", script, *script_args) == "taken"
+    assert await kernel_lab.sh("lab-1", script, *script_args) == "ours"
 
 
 # --- what netdiag says of settings that the whole kernel shares ---------------------------------------------------
@@ -179,18 +183,18 @@ async def test_duplicate_address_fault_makes_another_host_claim_the_address(kern
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def netdiag(kernel_lab: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabSession]:
-    async with open_session(kernel_lab, tmp_path_factory.mktemp("state")) as doctor:
-        yield doctor
+    async with open_session(kernel_lab, tmp_path_factory.mktemp("state")) as session:
+        yield session
 
 
-async def test_a_neighbour_table_that_is_too_small_is_named_and_a_larger_one_offered(
+async def test_neighbor_table_overflow_is_detected_and_a_higher_limit_proposed(
     kernel_lab: Fleet, netdiag: LabSession
 ) -> None:
     """The next test makes a table of the kernel larger in the same way."""
     async with verified_fault(kernel_lab, "neighbour-overflow"):
         report = await netdiag.diagnose("lab-1", "neighbours")
-        full = get_finding(report, "neighbour-table-overflow")
-        assert (full.scope["family"], full.evidence["gc_thresh3"]) == ("ipv4", 8)
+        finding = get_finding(report, "neighbour-table-overflow")
+        assert (finding.scope["family"], finding.evidence["gc_thresh3"]) == ("ipv4", 8)
         offer = get_proposal(report, "neighbour-table-overflow")
         assert (offer.with_["key"], offer.with_["value"]) == ("net.ipv4.neigh.default.gc_thresh3", "32")
         assert "filling the table" in offer.not_fixed
@@ -204,9 +208,9 @@ async def test_full_conntrack_table_is_detected_and_its_limit_raised(kernel_lab:
             assert (await reader.readline()).startswith(b"SSH-")
         writer.close()
         report = await netdiag.diagnose("lab-1", "conntrack")
-        full = get_finding(report, "conntrack-full")
-        assert full.evidence["limit"] == 64
-        assert full.evidence["dropped_per_second"] + full.evidence["early_dropped_per_second"] > 0
+        finding = get_finding(report, "conntrack-full")
+        assert finding.evidence["limit"] == 64
+        assert finding.evidence["dropped_per_second"] + finding.evidence["early_dropped_per_second"] > 0
         record = await netdiag.apply_fix(report, "conntrack-full")
         assert record.state is ChangeState.DONE, record.reason
         assert await kernel_lab.sh("lab-1", "sysctl -n net.netfilter.nf_conntrack_max") == "128"
@@ -217,19 +221,19 @@ async def test_full_conntrack_table_is_detected_and_its_limit_raised(kernel_lab:
 
 async def test_netdev_backlog_of_one_is_reported_as_softnet_drops(kernel_lab: Fleet, netdiag: LabSession) -> None:
     async with verified_fault(kernel_lab, "softnet-drops"):
-        dropping = get_finding(await netdiag.diagnose("lab-1", "softnet"), "softnet-drops")
-        assert dropping.evidence["netdev_max_backlog"] == 1
+        finding = get_finding(await netdiag.diagnose("lab-1", "softnet"), "softnet-drops")
+        assert finding.evidence["netdev_max_backlog"] == 1
 
 
 async def test_unsynchronized_clock_is_compared_with_the_bot_clock(kernel_lab: Fleet, netdiag: LabSession) -> None:
     async with faults.active_fault(kernel_lab, "clock-off"):
-        off = get_finding(await netdiag.diagnose("lab-1", "clock"), "clock-differs")
-        assert off.severity == "critical"
-        assert off.evidence["within_seconds"] < 60, "the visit records when the clock was read"
-        assert abs(off.evidence["ahead_seconds"] - 300) <= 10 + off.evidence["within_seconds"]
+        finding = get_finding(await netdiag.diagnose("lab-1", "clock"), "clock-differs")
+        assert finding.severity == "critical"
+        assert finding.evidence["within_seconds"] < 60, "the visit records when the clock was read"
+        assert abs(finding.evidence["ahead_seconds"] - 300) <= 10 + finding.evidence["within_seconds"]
 
 
-HOLDER = """
+FILE_HOLDER = """
 import os, resource, signal
 resource.setrlimit(resource.RLIMIT_NOFILE, (9000, 9000))
 kept = [os.open("/dev/null", os.O_RDONLY) for _ in range(4000)]
@@ -246,14 +250,14 @@ sysctl -qw fs.file-max=4400
 
 
 async def test_open_files_near_file_max_are_reported(kernel_lab: Fleet, netdiag: LabSession) -> None:
-    kept = await kernel_lab.sh("lab-1", "sysctl -n fs.file-max")
+    original_file_max = await kernel_lab.sh("lab-1", "sysctl -n fs.file-max")
     try:
-        await kernel_lab.sh("lab-1", HOLD_FILES, HOLDER)  # the limit leaves some files for logins
-        full = get_finding(await netdiag.diagnose("lab-1", "files"), "file-table-near-full")
-        assert full.evidence["file_max"] == 4400
-        assert full.evidence["allocated"] > 3900
+        await kernel_lab.sh("lab-1", HOLD_FILES, FILE_HOLDER)  # the limit leaves some files for logins
+        finding = get_finding(await netdiag.diagnose("lab-1", "files"), "file-table-near-full")
+        assert finding.evidence["file_max"] == 4400
+        assert finding.evidence["allocated"] > 3900
     finally:
-        await kernel_lab.sh("lab-1", f"kill -9 $(cat /run/holder.pid); sysctl -qw fs.file-max={kept}")
+        await kernel_lab.sh("lab-1", f"kill -9 $(cat /run/holder.pid); sysctl -qw fs.file-max={original_file_max}")
 
 
 async def test_host_is_healthy_after_all_faults_are_healed(kernel_lab: Fleet, netdiag: LabSession) -> None:

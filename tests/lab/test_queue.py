@@ -14,7 +14,7 @@ async def count_sockets(fleet: Fleet) -> int:
     return int(re.search(r"sockets: used (\d+)", await fleet.sh("queue-1", "cat /proc/net/sockstat"))[1])
 
 
-async def backlog(fleet: Fleet) -> tuple[int, int]:
+async def read_qdisc_counters(fleet: Fleet) -> tuple[int, int]:
     """Return the number of packets that the queue has sent, and of those that wait in it."""
     text = await fleet.sh("queue-1", "tc -s qdisc show dev eth1")
     return int(re.search(r"(\d+) pkt", text)[1]), int(re.search(r"backlog \S+ (\d+)p", text)[1])
@@ -25,18 +25,18 @@ async def count_owned_sockets(fleet: Fleet) -> int:
 
 
 async def test_a_stuck_queue_pins_sockets_that_no_process_owns(queue_lab: Fleet) -> None:
-    before = await count_sockets(queue_lab)
+    count_before = await count_sockets(queue_lab)
     await faults.inject_fault(queue_lab, "stuck-queue")
-    assert await count_sockets(queue_lab) > before + 2000
+    assert await count_sockets(queue_lab) > count_before + 2000
     assert await count_owned_sockets(queue_lab) < 50
-    sent, waiting = await backlog(queue_lab)
-    assert waiting > 2000
-    later = await backlog(queue_lab)
-    assert later[0] == sent, "the queue sends no packets"
-    assert later[1] >= waiting, "further packets of the host may be added"
+    sent_packets, queued_packets = await read_qdisc_counters(queue_lab)
+    assert queued_packets > 2000
+    counters_after = await read_qdisc_counters(queue_lab)
+    assert counters_after[0] == sent_packets, "the queue sends no packets"
+    assert counters_after[1] >= queued_packets, "further packets of the host may be added"
     await faults.heal_fault(queue_lab, "stuck-queue")
-    assert await count_sockets(queue_lab) < before + 50
-    assert (await backlog(queue_lab))[1] == 0
+    assert await count_sockets(queue_lab) < count_before + 50
+    assert (await read_qdisc_counters(queue_lab))[1] == 0
 
 
 async def test_stuck_queue_fault_spares_the_ssh_interface(queue_lab: Fleet) -> None:
@@ -46,11 +46,11 @@ async def test_stuck_queue_fault_spares_the_ssh_interface(queue_lab: Fleet) -> N
 
 async def test_slow_queue_keeps_sending(queue_lab: Fleet) -> None:
     async with faults.active_fault(queue_lab, "slow-queue"):
-        sent, _ = await backlog(queue_lab)
+        sent_packets, _ = await read_qdisc_counters(queue_lab)
         await queue_lab.sh("queue-1", "sleep 2")
-        later, waiting = await backlog(queue_lab)
-        assert later > sent
-        assert waiting > 0
+        sent_after, queued_packets = await read_qdisc_counters(queue_lab)
+        assert sent_after > sent_packets
+        assert queued_packets > 0
 
 
 async def test_injecting_and_healing_a_fault_is_idempotent(queue_lab: Fleet) -> None:
@@ -63,17 +63,17 @@ async def test_injecting_and_healing_a_fault_is_idempotent(queue_lab: Fleet) -> 
 
 
 async def test_link_flap_fault_changes_the_carrier_until_healed(queue_lab: Fleet) -> None:
-    async def changes() -> int:
+    async def count_carrier_changes() -> int:
         return int(await queue_lab.sh("queue-1", "cat /sys/class/net/eth1/carrier_changes"))
 
-    before = await changes()
+    count_before = await count_carrier_changes()
     async with faults.active_fault(queue_lab, "link-flaps"):
         for _ in range(60):
-            if await changes() >= before + 4:
+            if await count_carrier_changes() >= count_before + 4:
                 break
             await queue_lab.sh("queue-1", "sleep 0.2")
-        assert await changes() >= before + 4
-    rest = await changes()
+        assert await count_carrier_changes() >= count_before + 4
+    count_after_healing = await count_carrier_changes()
     await queue_lab.sh("queue-1", "sleep 2")
-    assert await changes() == rest
+    assert await count_carrier_changes() == count_after_healing
     assert await queue_lab.sh("queue-1", "cat /sys/class/net/eth1/carrier") == "1"

@@ -27,7 +27,7 @@ async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet
 
 # a busy host, one with a container, and one that leaks; test_incident_ipvs.py has one with a kernel of its own
 @pytest.mark.parametrize("name", ["node-2", "node-3", "node-4"])
-async def test_all_playbooks_leave_a_host_as_it_was(fleet: Fleet, name: str) -> None:
+async def test_playbooks_do_not_modify_a_host(fleet: Fleet, name: str) -> None:
     inventory = load_inventory(fleet.inventory_dir)
     shell = HostShell(inventory)
     try:
@@ -39,14 +39,16 @@ async def test_all_playbooks_leave_a_host_as_it_was(fleet: Fleet, name: str) -> 
 
 async def test_state_comparison_detects_each_kind_of_change(fleet: Fleet) -> None:
     """The comparison detects each kind of change."""
-    before = await read_state(fleet, "node-1")
-    kinds = {
+    state_before = await read_state(fleet, "node-1")
+    marker_by_command = {
         "ip link set eth0 promisc on": "promiscuity 1",
         "sysctl -qw net.ipv4.tcp_fin_timeout=59": "/ipv4/tcp_fin_timeout:59",
         "tc qdisc add dev eth0 root pfifo limit 77": "qdisc pfifo",
         "echo x >/etc/trace": "/etc/trace",
         "echo x >/run/trace": "/run/trace",
     }
-    await fleet.sh("node-1", "; ".join(kinds))
-    changed = set(await read_state(fleet, "node-1")) - set(before)
-    assert {kind for kind in kinds.values() if any(kind in line for line in changed)} == {*kinds.values()}, changed
+    await fleet.sh("node-1", "; ".join(marker_by_command))
+    changed_lines = set(await read_state(fleet, "node-1")) - set(state_before)
+    assert {marker for marker in marker_by_command.values() if any(marker in line for line in changed_lines)} == {
+        *marker_by_command.values()
+    }, changed_lines

@@ -17,10 +17,10 @@ from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 HOST = "node-1"
-TRIES = 5
+MAX_DIAGNOSES = 5
 """On a busy machine, the clients can be too slow to fill the queue during a visit."""
 
-BURSTS = """
+BURST_CLIENTS = """
 import select, socket, sys, time
 
 def stall_redis():
@@ -59,7 +59,7 @@ class Server:
     playbook: str
 
 
-def describe(name: str) -> Server:
+def get_server_spec(name: str) -> Server:
     if name == "redis":
         if not shutil.which("redis-server"):
             pytest.skip("needs Debian's redis-server")
@@ -81,19 +81,19 @@ def copy_init_script(service: str) -> str:
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
     if reason := fleet_unavailable_reason():
         pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
-    place = tmp_path_factory.mktemp("servers")
+    directory = tmp_path_factory.mktemp("servers")
     async with (
-        Fleet.up(place / "fleet", hosts=1, people=PEOPLE) as fleet,
-        open_lab_app(fleet, place / "state") as opened,
+        Fleet.up(directory / "fleet", hosts=1, people=PEOPLE) as fleet,
+        open_lab_app(fleet, directory / "state") as lab_app,
     ):
-        yield opened
+        yield lab_app
 
 
 async def count_failures(fleet: Fleet) -> int:
     """How many clients fail in the next burst that starts."""
-    done = len((await fleet.sh(HOST, "cat /run/bursts")).split())
+    completed_bursts = len((await fleet.sh(HOST, "cat /run/bursts")).split())
     async with asyncio.timeout(60):
-        while len(counts := (await fleet.sh(HOST, "cat /run/bursts")).split()) < done + 2:
+        while len(counts := (await fleet.sh(HOST, "cat /run/bursts")).split()) < completed_bursts + 2:
             await asyncio.sleep(0.5)
     return int(counts[-1])
 
@@ -101,22 +101,22 @@ async def count_failures(fleet: Fleet) -> int:
 @pytest.mark.incident
 @pytest.mark.parametrize("name", ["redis", "php-fpm"])
 async def test_one_approval_ends_the_overflow(here: LabApp, name: str) -> None:
-    server = describe(name)
+    server = get_server_spec(name)
     fleet = here.fleet
     await fleet.sh(HOST, copy_init_script(server.service))
     await fleet.sh(HOST, f"{server.set_up}; sysctl -qw net.core.somaxconn=128; service {server.service} start")
-    clients = shlex.join([find_python(), "-c", BURSTS, server.target])
-    await fleet.sh(HOST, f"setsid {clients} </dev/null >/run/bursts 2>/run/bursts.err & echo $! >/run/bursts.id")
+    client_command = shlex.join([find_python(), "-c", BURST_CLIENTS, server.target])
+    await fleet.sh(HOST, f"setsid {client_command} </dev/null >/run/bursts 2>/run/bursts.err & echo $! >/run/bursts.id")
     try:
         assert any([await count_failures(fleet) for _ in range(2)])
-        for _ in range(TRIES):
+        for _ in range(MAX_DIAGNOSES):
             report = await here.diagnose(HOST, server.playbook)
             if report.proposals:
                 break
         fix = get_proposal(report, server.finding, "sysctl.set")
         assert fix.commands[-1] == ("service", server.service, "restart")
-        done = await here.approve_and_apply(fix)
-        assert (done.state, done.effect, len(done.votes)) == (ChangeState.DONE, Effect.RESOLVED, 1), done
+        record = await here.approve_and_apply(fix)
+        assert (record.state, record.effect, len(record.votes)) == (ChangeState.DONE, Effect.RESOLVED, 1), record
         assert await count_failures(fleet) == 0
     finally:
         await fleet.sh(HOST, f"kill $(cat /run/bursts.id); service {server.service} stop")

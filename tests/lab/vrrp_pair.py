@@ -13,19 +13,19 @@ from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, open_lab_app
 
-Hosts = Mapping[str, Mapping[str, Any]]
+ReportsByHost = Mapping[str, Mapping[str, Any]]
 
 
 @contextlib.asynccontextmanager
 async def open_pair(directory: Path) -> AsyncIterator[LabApp]:
     """Start the application on a pair of hosts."""
-    up = Fleet.up(directory / "fleet", hosts=0, parts=["vrrp"], people=PEOPLE)
-    async with up as fleet, open_lab_app(fleet, directory / "state", window=3.0) as lab:
+    fleet_context = Fleet.up(directory / "fleet", hosts=0, parts=["vrrp"], people=PEOPLE)
+    async with fleet_context as fleet, open_lab_app(fleet, directory / "state", window=3.0) as lab:
         yield lab
 
 
 @contextlib.asynccontextmanager
-async def restarted(lab: LabApp) -> AsyncIterator[LabApp]:
+async def restarted_pair(lab: LabApp) -> AsyncIterator[LabApp]:
     """Start both keepalived anew with gw-1 as master, and with empty logs: old takeovers would count.
 
     It is done over SSH, so that the daemons belong to their hosts' control groups, and freeze with them.
@@ -37,15 +37,15 @@ async def restarted(lab: LabApp) -> AsyncIterator[LabApp]:
     runs = [shell.run(change_service.host(name), restart, deadline=30, max_bytes=4096) for name in ("gw-1", "gw-2")]
     assert not [failure for failure in await asyncio.gather(*runs) if isinstance(failure, HostFailure)]
 
-    async def settled() -> bool:
-        return await masters(lab.fleet) == {"gw-1"}
+    async def is_gw1_sole_master() -> bool:
+        return await list_masters(lab.fleet) == {"gw-1"}
 
-    assert await wait_until(settled)
+    assert await wait_until(is_gw1_sole_master)
     yield lab
     await faults.heal_all_faults(lab.fleet)
 
 
-async def masters(fleet: Fleet) -> set[str]:
+async def list_masters(fleet: Fleet) -> set[str]:
     """Return the hosts that have the shared address."""
     vip = fleet.fill("@NET@.230/")
     return {host for host in ("gw-1", "gw-2") if vip in await fleet.sh(host, "ip address show dev eth0")}
@@ -60,17 +60,17 @@ async def wait_until(condition: Callable[[], Awaitable[Any]], seconds: float = 9
     return answer
 
 
-async def run(lab: LabApp, target: str = "gw-*") -> Hosts:
+async def diagnose_vrrp(lab: LabApp, target: str = "gw-*") -> ReportsByHost:
     """Return the findings of `netdiag run TARGET vrrp`. Runs in this process, because starting another one is slow."""
     report = await lab.app.operations.diagnose(RunRequest(REQUESTER, target, ("vrrp",)), lambda _progress: None)
     return {host.host: host.model_dump(mode="json") for host in report.hosts}
 
 
-def finding(hosts: Hosts, host: str, name: str) -> Mapping[str, Any] | None:
+def find_finding(hosts: ReportsByHost, host: str, name: str) -> Mapping[str, Any] | None:
     return next((candidate for candidate in hosts[host]["findings"] if candidate["id"] == name), None)
 
 
-def list_findings(hosts: Hosts) -> set[tuple[str, str]]:
+def list_findings(hosts: ReportsByHost) -> set[tuple[str, str]]:
     return {(name, item["id"]) for name, host in hosts.items() for item in host["findings"]}
 
 
@@ -79,25 +79,25 @@ async def count_transitions(fleet: Fleet, host: str) -> int:
     return int(await fleet.sh(host, "grep -cE 'Entering [A-Z]+ STATE$' /var/log/syslog || :"))
 
 
-async def wait_for_findings(lab: LabApp, *wanted: tuple[str, str]) -> Hosts:
+async def wait_for_findings(lab: LabApp, *expected_findings: tuple[str, str]) -> ReportsByHost:
     """Repeat runs until all of these findings are present. What takes several moves is not looked for before them."""
 
-    async def moved() -> bool:
+    async def has_flapped() -> bool:
         return await count_transitions(lab.fleet, "gw-2") >= 3
 
-    async def poll() -> Hosts | None:
-        hosts = await run(lab)
-        return hosts if list_findings(hosts) >= set(wanted) else None
+    async def poll() -> ReportsByHost | None:
+        hosts = await diagnose_vrrp(lab)
+        return hosts if list_findings(hosts) >= set(expected_findings) else None
 
-    if {name for _, name in wanted} & {"vrrp-flapping", "vrrp-adverts-late"}:
-        assert await wait_until(moved)
+    if {name for _, name in expected_findings} & {"vrrp-flapping", "vrrp-adverts-late"}:
+        assert await wait_until(has_flapped)
     hosts = await wait_until(poll)
-    assert hosts, f"never seen together: {wanted}"
+    assert hosts, f"never seen together: {expected_findings}"
     return hosts  # type: ignore[no-any-return]
 
 
 async def is_healthy(lab: LabApp) -> bool:
-    hosts = await run(lab)
+    hosts = await diagnose_vrrp(lab)
     return {host["status"] for host in hosts.values()} == {"ok"}
 
 

@@ -18,11 +18,11 @@ if TYPE_CHECKING:
     from tests.machines.machine import Machine
 
 MAX_IN_FLIGHT = 900
-SLOW_CONNECT = 0.9
+SLOW_CONNECT_SECONDS = 0.9
 """A dropped SYN is retransmitted after one second, so a connect that takes this long has lost one."""
 
 
-def http(path: str = "/") -> str:
+def http_request(path: str = "/") -> str:
     return f"GET {path} HTTP/1.0\r\n\r\n"
 
 
@@ -61,7 +61,7 @@ def clients(
     port: int,
     *,
     rate: float,
-    send: str = http(),
+    send: str = http_request(),
     expect: str = " 200 ",
     address: str = "",
     timeout: float = 10,
@@ -86,11 +86,11 @@ class _Load:
     at_most: float
 
     async def request(self) -> str:
-        began = time.monotonic()
+        started_at = time.monotonic()
         try:
             async with asyncio.timeout(self.patience):
                 reader, writer = await asyncio.open_connection(self.address, self.port)
-                slow = time.monotonic() - began > SLOW_CONNECT
+                was_slow = time.monotonic() - started_at > SLOW_CONNECT_SECONDS
                 with contextlib.closing(writer):
                     writer.write(self.send.encode())
                     answer = (await reader.read(65536)).partition(b"\n")[0].decode(errors="replace")
@@ -98,15 +98,15 @@ class _Load:
             return type(error).__name__
         if self.expect not in answer:
             return answer.strip()[:40] or "no answer"
-        return "slow connect" if slow else "ok"
+        return "slow connect" if was_slow else "ok"
 
     async def generate(self, group: asyncio.TaskGroup, started: list[asyncio.Task[str]]) -> None:
         in_flight: set[asyncio.Task[str]] = set()
-        due = time.monotonic()
+        next_request_at = time.monotonic()
         while True:
             # After a stall of this process, a burst to catch up would itself overflow the server's queue.
-            due = max(due + 1 / self.rate, time.monotonic() - 0.1)
-            await asyncio.sleep(due - time.monotonic())
+            next_request_at = max(next_request_at + 1 / self.rate, time.monotonic() - 0.1)
+            await asyncio.sleep(next_request_at - time.monotonic())
             if len(in_flight) < MAX_IN_FLIGHT:
                 task = group.create_task(self.request())
                 in_flight.add(task)
@@ -116,14 +116,14 @@ class _Load:
     async def serve(self) -> None:
         commands = asyncio.StreamReader()
         await asyncio.get_running_loop().connect_read_pipe(lambda: asyncio.StreamReaderProtocol(commands), sys.stdin)
-        started: list[asyncio.Task[str]] = []
+        request_tasks: list[asyncio.Task[str]] = []
         with contextlib.suppress(TimeoutError):
             async with asyncio.timeout(self.at_most) as limit, asyncio.TaskGroup() as group:
-                group.create_task(self.generate(group, started))
+                group.create_task(self.generate(group, request_tasks))
                 async for seconds in commands:
-                    started.clear()
+                    request_tasks.clear()
                     await asyncio.sleep(float(seconds))
-                    print(json.dumps(collections.Counter(await asyncio.gather(*started))), flush=True)
+                    print(json.dumps(collections.Counter(await asyncio.gather(*request_tasks))), flush=True)
                 limit.reschedule(0)
 
 

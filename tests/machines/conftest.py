@@ -7,22 +7,22 @@ import pytest
 
 from tests.machines.controller import Netdiag, open_controller
 from tests.machines.machine import Machine
-from tests.machines.network import Network, open_network, unavailable
+from tests.machines.network import Network, open_network, unavailable_reason
 from tests.machines.roots import RELEASES
 
 
 @pytest.fixture(scope="session")
 def network() -> Iterator[Network]:
-    if reason := unavailable():
+    if reason := unavailable_reason():
         pytest.skip(reason)
-    with open_network() as opened:
-        yield opened
+    with open_network() as isolated_network:
+        yield isolated_network
 
 
 @pytest.fixture(scope="session")
 def controller(network: Network) -> Iterator[Machine]:
-    with open_controller(network) as booted:
-        yield booted
+    with open_controller(network) as booted_machine:
+        yield booted_machine
 
 
 @pytest.fixture(scope="module", params=RELEASES)

@@ -14,10 +14,10 @@ from packaging.requirements import Requirement
 
 from tests.machines.machine import Machine, Result
 from tests.machines.network import DNS_SERVER, Network
-from tests.machines.roots import cached
+from tests.machines.roots import build_cached
 
 CHECKOUT = Path(__file__).parents[2]
-LOCK = CHECKOUT / "requirements.lock"
+LOCK_FILE = CHECKOUT / "requirements.lock"
 PEOPLE = ("alice", "bob", "carol")
 
 SET_UP = f"""
@@ -47,20 +47,20 @@ def pip(command: str, python: str, *args: str | Path, stdin: str = "") -> None:
 
 def pip_locked(command: str, python: str, *args: str | Path) -> None:
     """The same for requirements.lock. pip would evaluate its markers for the Python that it runs on."""
-    target = {"python_version": python, "python_full_version": f"{python}.0"}
-    chosen = []
-    for entry in LOCK.read_text().replace("\\\n", " ").splitlines():
+    marker_environment = {"python_version": python, "python_full_version": f"{python}.0"}
+    requirement_lines = []
+    for entry in LOCK_FILE.read_text().replace("\\\n", " ").splitlines():
         text, _, hashes = entry.partition("--hash")
-        wanted = Requirement(text.strip())
-        if wanted.marker is None or wanted.marker.evaluate(target):
-            chosen.append(f"{wanted.name}{wanted.specifier} --hash{hashes}")
-    pip(command, python, "--no-deps", "--require-hashes", "-r", "/dev/stdin", *args, stdin="\n".join(chosen))
+        requirement = Requirement(text.strip())
+        if requirement.marker is None or requirement.marker.evaluate(marker_environment):
+            requirement_lines.append(f"{requirement.name}{requirement.specifier} --hash{hashes}")
+    pip(command, python, "--no-deps", "--require-hashes", "-r", "/dev/stdin", *args, stdin="\n".join(requirement_lines))
 
 
 @contextlib.contextmanager
 def open_controller(network: Network) -> Iterator[Machine]:
-    libraries = cached(
-        "libraries", LOCK.read_text(), lambda directory: pip_locked("install", "3.11", "--target", directory)
+    libraries = build_cached(
+        "libraries", LOCK_FILE.read_text(), lambda directory: pip_locked("install", "3.11", "--target", directory)
     )
     compileall.compile_dir(CHECKOUT / "bot", quiet=1)  # the mount is read-only, so each command would compile it again
     mounts = [f"--bind-ro={CHECKOUT}:/opt/checkout", f"--bind-ro={libraries}:/opt/libraries"]
@@ -87,8 +87,8 @@ class Netdiag:
                 self.install_gate(machine)
             else:
                 machine.sh(CREATE_LOGIN, stdin=keys)
-            others = f"$(grep -v ' {machine.name}$' /etc/hosts)"
-            self.controller.sh(f'echo "{others}\n{machine.address} {machine.name}" >/etc/hosts')
+            other_hosts_lines = f"$(grep -v ' {machine.name}$' /etc/hosts)"
+            self.controller.sh(f'echo "{other_hosts_lines}\n{machine.address} {machine.name}" >/etc/hosts')
         names = [machine.name for machine in machines]
         options = ["--user=netdiag", f"--people={','.join(self.people)}", "--accept-new-host-keys", "--yes"]
         result = self.cli("init", *names, *options, *["--gate"] * gate)

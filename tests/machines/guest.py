@@ -10,12 +10,12 @@ from tests.machines.machine import Machine
 from tests.machines.network import DNS_SERVER, GATEWAY, wait_for
 
 MODULES = Path("/usr/lib/uml/modules")
-MASKED = (
+MASKED_UNITS = (
     "getty.target timers.target e2scrub_reap.service user@.service modprobe@.service systemd-networkd.service"
     " systemd-udevd.service systemd-udev-trigger.service ifupdown-pre.service"
 )
 """Starting a process is slow in User-Mode Linux, and these units take most of the boot time."""
-PREPARE = """
+PREPARE_SCRIPT = """
 cd {place}
 cp -aT {modules} root/usr/lib/modules
 echo ipv6 >root/etc/modules-load.d/ipv6.conf
@@ -53,15 +53,15 @@ class Guest(Machine):
 
     def _boot(self) -> None:
         tap = f"tap-{self.name}"
-        values = {"place": self._directory, "modules": MODULES, "masked": MASKED, "tap": tap}
-        self.network.sh(PREPARE.format(**values, address=self.address, gateway=GATEWAY, dns=DNS_SERVER))
-        kernel = [
+        values = {"place": self._directory, "modules": MODULES, "masked": MASKED_UNITS, "tap": tap}
+        self.network.sh(PREPARE_SCRIPT.format(**values, address=self.address, gateway=GATEWAY, dns=DNS_SERVER))
+        kernel_command = [
             "taskset", "-c", str(max(os.sched_getaffinity(0))), "env", "TMPDIR=/dev/shm", "linux.uml", "mem=512M",
             f"uml_dir={self._directory}", "rootfstype=hostfs", f"rootflags={self._directory}/root", "rw", "quiet",
             "init=/lib/systemd/systemd", "initcall_blacklist=raid6_select_algo", "con=null", "con0=null,fd:1",
             "ssl=null", f"vec0:transport=tap,ifname={tap},depth=128", "systemd.default_timeout_start_sec=600",
         ]  # fmt: skip
-        script = f"exec setsid -w {shlex.join(kernel)} >{self._directory}/console 2>&1"
+        script = f"exec setsid -w {shlex.join(kernel_command)} >{self._directory}/console 2>&1"
         self._kernel = subprocess.Popen([*self.network.enter(), "sh", "-ec", script], stdin=subprocess.DEVNULL)
         wait_for(self._is_up, f"{self.name} to boot", 600)
 

@@ -10,16 +10,16 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from tests.machines.network import DNS_SERVER, GATEWAY, Network, remove_cgroup, wait_for
-from tests.machines.roots import root_of
+from tests.machines.roots import get_root_filesystem
 
 REBOOT_STATUS = 133
 ENVIRONMENT = ("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin", "HOME=/root", "LANG=C.UTF-8")
-CONFINE = ("setpriv", "--bounding-set=-sys_module,-sys_time,-sys_rawio,-syslog")
+DROP_CAPABILITIES = ("setpriv", "--bounding-set=-sys_module,-sys_time,-sys_rawio,-syslog")
 """nsenter keeps the capabilities that nspawn drops, such as setting this computer's clock."""
 SERVERS = "nginx haproxy php*-fpm postgresql redis-server keepalived ipvsadm fail2ban"
 """These units are installed but disabled, so that a test pays only for the servers that it starts."""
 
-OVERLAY = """
+MOUNT_OVERLAY = """
 mkdir -p {place}/upper {place}/work {place}/root
 mount -t overlay -o lowerdir={lower},upperdir={place}/upper,workdir={place}/work,metacopy=on overlay {place}/root
 cd {place}/root/etc
@@ -30,7 +30,7 @@ ln -sf ../run/systemd/resolve/stub-resolv.conf resolv.conf
 rm ssh/ssh_host_*
 chroot .. sh -c 'ssh-keygen -q -t ed25519 -N "" -f /etc/ssh/ssh_host_ed25519_key'
 """
-UNITS = """
+CONFIGURE_UNITS = """
 printf '[Match]\\nName=host0\\n[Network]\\nAddress={address}/24\\nGateway={gateway}\\nDNS={dns}\\n' \\
     >systemd/network/10-lan.network
 cd systemd/system/multi-user.target.wants
@@ -68,9 +68,13 @@ class Machine:
         self._directory = f"/run/machines/{name}"
 
     def __enter__(self) -> "Machine":
-        values = {"place": self._directory, "lower": shlex.quote(str(root_of(self.release))), "name": self.name}
+        values = {
+            "place": self._directory,
+            "lower": shlex.quote(str(get_root_filesystem(self.release))),
+            "name": self.name,
+        }
         values |= {"address": self.address, "gateway": GATEWAY, "dns": DNS_SERVER, "servers": SERVERS}
-        self.network.sh((OVERLAY + UNITS).format(**values))
+        self.network.sh((MOUNT_OVERLAY + CONFIGURE_UNITS).format(**values))
         self._boot()
         return self
 
@@ -82,8 +86,8 @@ class Machine:
 
     def run(self, script: str, *, user: str = "root", stdin: str = "", within: float = 120) -> Result:
         """Run a script with `bash -e`, without SSH. Start background processes with `systemd-run`."""
-        become = [] if user == "root" else ["runuser", "-u", user, "--"]
-        argv = self._enter(["env", "-i", *ENVIRONMENT, *become, "bash", "-ec", textwrap.dedent(script)])
+        runuser_prefix = [] if user == "root" else ["runuser", "-u", user, "--"]
+        argv = self._enter(["env", "-i", *ENVIRONMENT, *runuser_prefix, "bash", "-ec", textwrap.dedent(script)])
         result = subprocess.run(argv, input=stdin, capture_output=True, text=True, timeout=within, check=False)
         return Result(result.returncode, result.stdout, result.stderr)
 
@@ -113,29 +117,47 @@ class Machine:
         """The command that runs `argv` on the machine as root."""
         pid = self._init_pid()
         assert pid, f"{self.name} is not running"
-        users = ["--user"] if any(option.startswith("--private-users") for option in self._options) else []
-        return ["nsenter", *users, f"--target={pid}", "-m", "-u", "-i", "-n", "-p", "-C", "-r", "-w", *CONFINE, *argv]
+        user_namespace_option = (
+            ["--user"] if any(option.startswith("--private-users") for option in self._options) else []
+        )
+        return [
+            "nsenter",
+            *user_namespace_option,
+            f"--target={pid}",
+            "-m",
+            "-u",
+            "-i",
+            "-n",
+            "-p",
+            "-C",
+            "-r",
+            "-w",
+            *DROP_CAPABILITIES,
+            *argv,
+        ]
 
     def _boot(self) -> None:
         groups = self.network.cgroups(self.name)
         for group in groups:
             group.mkdir(parents=True)
         # With --keep-unit, nspawn needs no systemd outside, and creates its cgroups below the one that it starts in.
-        join = "".join(f"echo 0 >{group}/cgroup.procs; " for group in groups)
+        join_cgroups = "".join(f"echo 0 >{group}/cgroup.procs; " for group in groups)
         nspawn = [
             "systemd-nspawn", "--boot", f"--directory={self._directory}/root",
             f"--machine={self.name}", "--register=no",
             "--keep-unit", "--network-bridge=br0", "--resolv-conf=off", "--link-journal=no", "--console=read-only",
             *self._options,
         ]  # fmt: skip
-        script = f"{join}exec {shlex.join(nspawn)} >{self._directory}/console 2>&1"
+        script = f"{join_cgroups}exec {shlex.join(nspawn)} >{self._directory}/console 2>&1"
         self._supervisor = subprocess.Popen([*self.network.enter(), "sh", "-ec", script], stdin=subprocess.DEVNULL)
         wait_for(self._is_up, f"{self.name} to boot")
 
     def _is_up(self) -> bool:
         assert self._supervisor.poll() is None, self.network.sh(f"tail -n 20 {self._directory}/console")
-        state = "systemctl is-system-running --wait | grep -qxE 'running|degraded'; ip route | grep -q default"
-        return bool(self._init_pid()) and self.run(state).status == 0
+        readiness_script = (
+            "systemctl is-system-running --wait | grep -qxE 'running|degraded'; ip route | grep -q default"
+        )
+        return bool(self._init_pid()) and self.run(readiness_script).status == 0
 
     def _wait_for_exit(self) -> int:
         status = self._supervisor.wait(120)
@@ -149,9 +171,9 @@ class Machine:
         return self.network.cgroups(self.name)[0] / "payload/init.scope"
 
     def _init_pid(self) -> int | None:
-        members = self._init_scope() / "cgroup.procs"
+        procs_file = self._init_scope() / "cgroup.procs"
         try:
-            pids = members.read_text().split()
+            pids = procs_file.read_text().split()
             return next((int(pid) for pid in pids if _is_init(pid)), None)
         except (FileNotFoundError, ProcessLookupError):
             return None

@@ -17,12 +17,17 @@ GATEWAY = f"{SUBNET}.1"
 DNS_SERVER = f"{SUBNET}.2"
 CGROUPS = Path("/sys/fs/cgroup")
 GROUP_PREFIX = "netdiag-machines-"
-TOOLS = {"mmdebstrap": "mmdebstrap", "systemd-nspawn": "systemd-container", "ip": "iproute2", "nsenter": "util-linux"}
+PACKAGE_BY_TOOL = {
+    "mmdebstrap": "mmdebstrap",
+    "systemd-nspawn": "systemd-container",
+    "ip": "iproute2",
+    "nsenter": "util-linux",
+}
 UNSHARE = ("unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc")
 
 # This shell is PID 1 of everything in the network and exits when its input closes. The kernel then kills the machines
 # and frees their files, even if the test process was killed.
-SWITCH = f"""
+BRIDGE_SCRIPT = f"""
 mount -t tmpfs machines /run
 ip link set lo up
 ip link add br0 address 02:00:00:91:00:01 type bridge
@@ -33,16 +38,16 @@ read -r _ || true
 """
 
 
-def unavailable() -> str:
+def unavailable_reason() -> str:
     """Why machines cannot boot here, or "" if they can."""
     if os.geteuid() != 0:
         return "booting machines needs root"
-    if missing := [package for tool, package in TOOLS.items() if not shutil.which(tool)]:
-        return f"booting machines needs these Debian packages: {' '.join(missing)}"
+    if missing_packages := [package for tool, package in PACKAGE_BY_TOOL.items() if not shutil.which(tool)]:
+        return f"booting machines needs these Debian packages: {' '.join(missing_packages)}"
     if not _hierarchies() or not all(os.access(path, os.W_OK) for path in _hierarchies()):
         return f"systemd needs a writable cgroup hierarchy in {CGROUPS}"
     overlay = "mkdir /run/l /run/u /run/w; mount -t overlay -o lowerdir=/run/l,upperdir=/run/u,workdir=/run/w x /run/l"
-    result = subprocess.run([*UNSHARE, "sh", "-ec", SWITCH + overlay], input="", capture_output=True, text=True)  # noqa: PLW1510
+    result = subprocess.run([*UNSHARE, "sh", "-ec", BRIDGE_SCRIPT + overlay], input="", capture_output=True, text=True)  # noqa: PLW1510
     return f"namespaces, bridges or overlayfs are unavailable: {result.stderr.strip()}" if result.returncode else ""
 
 
@@ -89,7 +94,9 @@ class Network:
 @contextlib.contextmanager
 def open_network() -> Iterator[Network]:
     try:
-        with subprocess.Popen([*UNSHARE, "sh", "-ec", SWITCH], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as holder:
+        with subprocess.Popen(
+            [*UNSHARE, "sh", "-ec", BRIDGE_SCRIPT], stdin=subprocess.PIPE, stdout=subprocess.PIPE
+        ) as holder:
             assert holder.stdout
             assert holder.stdout.readline() == b"ready\n", "the bridge could not be created"
             yield Network(holder.pid)

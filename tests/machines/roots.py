@@ -9,16 +9,16 @@ from pathlib import Path
 
 CACHE = Path(os.environ.get("MACHINES_CACHE", "/var/cache/netdiag-machines"))
 RELEASES = {"debian12": "bookworm", "debian13": "trixie"}
-BASE = (
+BASE_PACKAGES = (
     "systemd", "systemd-sysv", "systemd-resolved", "dbus", "libpam-systemd", "openssh-server", "iproute2", "procps",
     "curl", "nginx",
 )  # fmt: skip
 PACKAGES = (
-    *BASE, "sudo", "openssl", "python3-venv", "locales", "zsh", "fish", "tcsh", "dnsmasq-base",
+    *BASE_PACKAGES, "sudo", "openssl", "python3-venv", "locales", "zsh", "fish", "tcsh", "dnsmasq-base",
     "haproxy", "php-fpm", "gunicorn", "postgresql", "redis-server",
     "keepalived", "ipvsadm", "conntrack", "iptables", "ethtool", "ufw", "fail2ban", "python3-systemd",
 )  # fmt: skip
-OPTIONS = (
+MMDEBSTRAP_OPTIONS = (
     "--mode=root",
     "--variant=important",
     "--dpkgopt=force-unsafe-io",
@@ -27,8 +27,8 @@ OPTIONS = (
 )
 RECIPES = {
     **{release: (suite, PACKAGES) for release, suite in RELEASES.items()},
-    "debian13-firewalld": ("trixie", (*BASE, "sudo", "firewalld", "nftables")),
-    "debian13-rust": ("trixie", (*BASE, "sudo", "rust-coreutils", "sudo-rs")),
+    "debian13-firewalld": ("trixie", (*BASE_PACKAGES, "sudo", "firewalld", "nftables")),
+    "debian13-rust": ("trixie", (*BASE_PACKAGES, "sudo", "rust-coreutils", "sudo-rs")),
 }
 """The suite and the packages of each root."""
 
@@ -39,35 +39,35 @@ for tool in usr/lib/cargo/bin/coreutils/* usr/lib/cargo/bin/sudo usr/lib/cargo/b
 done
 """
 """Links the usual names to uutils and sudo-rs, as Ubuntu does since 25.10."""
-FINISH = {"debian13-rust": USE_RUST_TOOLS}
+POST_BUILD_SCRIPTS = {"debian13-rust": USE_RUST_TOOLS}
 """Scripts that are run on this computer with the new root as their argument."""
 
 
-def cached(name: str, recipe: str, build: Callable[[Path], object]) -> Path:
+def build_cached(name: str, recipe: str, build: Callable[[Path], object]) -> Path:
     """The directory that `build` fills for this recipe. A concurrent run waits for it; a failed build leaves none."""
     directory = CACHE / f"{name}-{hashlib.sha256(recipe.encode()).hexdigest()[:12]}"
     CACHE.mkdir(parents=True, exist_ok=True)
     with directory.with_suffix(".lock").open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not directory.exists():
-            partial = directory.with_suffix(".partial")
-            remove_tree(partial)
-            build(partial)
-            partial.rename(directory)
+            partial_directory = directory.with_suffix(".partial")
+            remove_tree(partial_directory)
+            build(partial_directory)
+            partial_directory.rename(directory)
     return directory
 
 
-def root_of(release: str) -> Path:
+def get_root_filesystem(release: str) -> Path:
     """The root of a name in `RECIPES`. Machines mount it as the read-only layer of an overlay."""
     suite, packages = RECIPES[release]
-    options = (*OPTIONS, f"--include={','.join(sorted(packages))}")
-    finish = FINISH.get(release, "")
+    options = (*MMDEBSTRAP_OPTIONS, f"--include={','.join(sorted(packages))}")
+    post_build_script = POST_BUILD_SCRIPTS.get(release, "")
 
     def build(target: Path) -> None:
         subprocess.run(["mmdebstrap", *options, suite, target], check=True)
-        subprocess.run(["sh", "-ec", finish, "sh", target], check=True)
+        subprocess.run(["sh", "-ec", post_build_script, "sh", target], check=True)
 
-    return cached(release, " ".join(options) + finish, build)
+    return build_cached(release, " ".join(options) + post_build_script, build)
 
 
 def remove_tree(path: Path) -> None:

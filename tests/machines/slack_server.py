@@ -17,11 +17,11 @@ from netdiag_demo.slack import LocalSlack
 async def main() -> None:
     async with await LocalSlack.start() as slack:
         os.mkfifo("typed")
-        typed = os.fdopen(os.open("typed", os.O_RDONLY | os.O_NONBLOCK))
+        command_pipe = os.fdopen(os.open("typed", os.O_RDONLY | os.O_NONBLOCK))
         connection = {"url": slack.api_url, "bot": slack.bot_token, "app": slack.app_token}
         save("slack.json", connection | {"people": dict(slack.people), "channel": slack.channels["netops"]})
         while True:
-            for line in typed.readlines():
+            for line in command_pipe.readlines():
                 match line.split():
                     case ["click", person, ts, action]:
                         await slack.click(person, "netops", ts, action)

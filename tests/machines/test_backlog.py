@@ -8,7 +8,7 @@ from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 
-STALL = """#!/bin/sh
+STALL_SCRIPT = """#!/bin/sh
 # Stands in for slow storage: the unit's processes stop for 2 s out of every 3.
 while :; do
     pids=$(cat "$(find /sys/fs/cgroup -path "*/$UNIT/cgroup.procs" | head -n 1)")
@@ -23,7 +23,7 @@ def app(environ, start):
     start("200 OK", [("Content-Length", "2")])
     return [b"ok"]
 """
-ACTIVATED = """
+SOCKET_ACTIVATED_APP = """
 import socket
 listener = socket.socket(fileno=3)
 while True:
@@ -35,7 +35,7 @@ while True:
         except OSError:
             continue
 """
-SOCKET = "printf '[Socket]\\nListenStream=8080\\n' >/etc/systemd/system/app.socket"
+WRITE_SOCKET_UNIT = "printf '[Socket]\\nListenStream=8080\\n' >/etc/systemd/system/app.socket"
 FPM = "$(basename /lib/systemd/system/php*-fpm.service)"
 NGINX_TO_FPM = """
 echo '<?php echo "ok";' >/srv/page.php
@@ -47,7 +47,7 @@ systemctl start nginx
 """
 
 
-def service(command: str) -> str:
+def write_service_command(command: str) -> str:
     return f"printf '[Service]\\nWorkingDirectory=/srv\\nExecStart={command}\\n' >/etc/systemd/system/app.service"
 
 
@@ -79,7 +79,9 @@ SERVERS = {
         range(4096, 4097),
     ),
     "php-fpm": Server(NGINX_TO_FPM, FPM, "php-fpm", range(4096, 4097), queue="-x src /run/php/pool.sock"),
-    "gunicorn": Server(service("/usr/bin/gunicorn -b :8080 app:app"), "app.service", "gunicorn", range(2048, 2049)),
+    "gunicorn": Server(
+        write_service_command("/usr/bin/gunicorn -b :8080 app:app"), "app.service", "gunicorn", range(2048, 2049)
+    ),
     "postgresql": Server(
         """cd /etc/postgresql/*/main; printf "listen_addresses = '*'\\nport = 8080\\n" >>postgresql.conf""",
         "postgresql@$(ls /etc/postgresql)-main.service",
@@ -97,7 +99,7 @@ SERVERS = {
         client={"send": "PING\r\n", "expect": "PONG"},
     ),
     "socket unit": Server(
-        f"{SOCKET}; {service('/usr/bin/python3 activated.py')}",
+        f"{WRITE_SOCKET_UNIT}; {write_service_command('/usr/bin/python3 activated.py')}",
         "app.service",
         "python3",
         range(4096, 4097),
@@ -105,7 +107,7 @@ SERVERS = {
         restarts="app.socket",
     ),
     "gunicorn behind a socket unit": Server(
-        f"{SOCKET}; {service('/usr/bin/gunicorn app:app')}",
+        f"{WRITE_SOCKET_UNIT}; {write_service_command('/usr/bin/gunicorn app:app')}",
         "app.service",
         "gunicorn",
         range(2048, 2049),
@@ -117,8 +119,8 @@ SERVERS = {
 def start_stalling(machine: Machine, server: Server) -> str:
     """Start the server with somaxconn at 128, and return the name of its unit."""
     machine.write("/srv/app.py", APP)
-    machine.write("/srv/activated.py", ACTIVATED)
-    machine.write("/srv/stall.sh", STALL)
+    machine.write("/srv/activated.py", SOCKET_ACTIVATED_APP)
+    machine.write("/srv/stall.sh", STALL_SCRIPT)
     machine.sh(server.set_up)
     unit = machine.sh(f"echo {server.unit}")
     machine.sh(f"sysctl -w net.core.somaxconn=128; systemctl daemon-reload; systemctl start {server.start or unit}")
@@ -130,8 +132,8 @@ def start_stalling(machine: Machine, server: Server) -> str:
 
 
 def read_backlog(machine: Machine, server: Server) -> int:
-    words = machine.sh(f"ss -Hln {server.queue}").split()
-    return int(words[words.index("LISTEN") + 2])
+    columns = machine.sh(f"ss -Hln {server.queue}").split()
+    return int(columns[columns.index("LISTEN") + 2])
 
 
 def find_cause(report: dict) -> dict:
@@ -166,12 +168,12 @@ def test_a_rollback_lowers_somaxconn_and_leaves_the_server_running(machine: Mach
         load.measure(2)
         (fix,) = netdiag.diagnose(machine, "listen-queue")["proposals"]
         netdiag.approve(fix["change"])
-    started = machine.sh("systemctl show -p InvocationID nginx")
+    invocation_id = machine.sh("systemctl show -p InvocationID nginx")
     assert netdiag.cli("revert", fix["change"]).status == 0
     (rollback,) = netdiag.pending()
     assert netdiag.approve(rollback["change"])["state"] == "done"
     assert machine.sh("sysctl -n net.core.somaxconn") == "128"
-    assert (read_backlog(machine, server), machine.sh("systemctl show -p InvocationID nginx")) == (4096, started)
+    assert (read_backlog(machine, server), machine.sh("systemctl show -p InvocationID nginx")) == (4096, invocation_id)
 
 
 def test_a_server_that_started_before_somaxconn_was_raised_is_only_restarted(
@@ -180,8 +182,8 @@ def test_a_server_that_started_before_somaxconn_was_raised_is_only_restarted(
     server = SERVERS["redis"]
     start_stalling(machine, server)
     machine.sh("sysctl -w net.core.somaxconn=4096")
-    refused = netdiag.cli("propose", "web", "service.reload", "unit=redis-server", "--reason=test")
-    assert "CanReload=no" in refused.text
+    refusal = netdiag.cli("propose", "web", "service.reload", "unit=redis-server", "--reason=test")
+    assert "CanReload=no" in refusal.text
     with clients(machine, 8080, rate=server.rate, **server.client) as load:
         assert load.measure(4).failed
         (fix,) = netdiag.diagnose(machine, "listen-queue")["proposals"]
@@ -190,7 +192,7 @@ def test_a_server_that_started_before_somaxconn_was_raised_is_only_restarted(
         assert set(load.measure(4).outcomes) == {"ok"}
 
 
-OWN_LIMITS = {
+BACKLOG_SETTINGS = {
     "nginx": ("sed -i s/4096/128/ /etc/nginx/conf.d/app.conf", "backlog=", "/etc/nginx/conf.d/app.conf:1"),
     "haproxy": ("echo ' backlog 128' >>/etc/haproxy/haproxy.cfg", "backlog in", "/etc/haproxy/haproxy.cfg:"),
     "php-fpm": ("sed -i 's/= 4096/= 128/' /etc/php/*/fpm/pool.d/www.conf", "listen.backlog", "pool.d/www.conf:"),
@@ -200,11 +202,11 @@ OWN_LIMITS = {
 }
 
 
-@pytest.mark.parametrize("name", OWN_LIMITS)
+@pytest.mark.parametrize("name", BACKLOG_SETTINGS)
 def test_nothing_is_proposed_when_the_server_itself_asks_for_no_more_than_somaxconn(
     machine: Machine, netdiag: Netdiag, name: str
 ) -> None:
-    edit, setting, source = OWN_LIMITS[name]
+    edit, setting, source = BACKLOG_SETTINGS[name]
     server = replace(SERVERS[name], set_up=f"{SERVERS[name].set_up}\n{edit}")
     start_stalling(machine, server)
     with clients(machine, 8080, rate=server.rate, **server.client) as load:

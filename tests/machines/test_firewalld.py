@@ -29,13 +29,13 @@ def test_path_names_the_rule_that_rejects_a_closed_port(
 ) -> None:
     netdiag = Netdiag(controller)
     netdiag.add(machine, boot("client"))
-    blocked = netdiag.json("path", "client", f"{machine.address}:80")
-    assert (blocked["status"], blocked["broken_at"]) == ("broken", "web"), blocked["summary"]
-    assert LAST_RULE in json.dumps([hop for hop in blocked["hops"] if hop["state"] == "bad"])
+    blocked_report = netdiag.json("path", "client", f"{machine.address}:80")
+    assert (blocked_report["status"], blocked_report["broken_at"]) == ("broken", "web"), blocked_report["summary"]
+    assert LAST_RULE in json.dumps([hop for hop in blocked_report["hops"] if hop["state"] == "bad"])
 
     machine.sh("firewall-cmd --add-service=http")
-    opened = netdiag.cli("path", "client", f"{machine.address}:80")
-    assert opened.status == 0, opened.text
+    open_result = netdiag.cli("path", "client", f"{machine.address}:80")
+    assert open_result.status == 0, open_result.text
 
 
 def test_a_diagnosis_names_the_rule_only_while_it_rejects_clients(machine: Machine, netdiag: Netdiag) -> None:

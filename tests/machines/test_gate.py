@@ -10,11 +10,19 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.gate.requests import PROTOCOL
+from bot.core.gate.requests import PROTOCOL_VERSION
 from tests.core.gate.test_refusals import make_apply_request, set_sysctl
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
-from tests.machines.test_leak_fixes import FIND_LEAKER, PORT, approve, count_leaked, leak, outside_a_service, request
+from tests.machines.test_leak_fixes import (
+    FIND_LEAKER,
+    PORT,
+    approve,
+    count_leaked,
+    propose_and_approve,
+    start_leaking_server,
+    unmanaged_start_command,
+)
 
 OPTIONS = "-o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null"
 SSH = f"ssh {OPTIONS}"
@@ -39,9 +47,9 @@ allow process.realtime host keepalived
 
 @pytest.fixture(scope="module")
 def machine(controller: Machine, release: str) -> Iterator[Machine]:
-    with Machine(controller.network, "web", release) as booted:
-        booted.sh("systemctl start nginx")
-        yield booted
+    with Machine(controller.network, "web", release) as booted_machine:
+        booted_machine.sh("systemctl start nginx")
+        yield booted_machine
 
 
 @pytest.fixture(scope="module")
@@ -62,19 +70,19 @@ def _limits(machine: Machine, netdiag: Netdiag) -> None:
 
 
 def roll_back(netdiag: Netdiag, change: str) -> None:
-    asked = netdiag.cli("revert", change)
-    assert asked.status == 0, asked.text
+    result = netdiag.cli("revert", change)
+    assert result.status == 0, result.text
     assert approve(netdiag, netdiag.pending()[0]["change"])["state"] == "done"
 
 
 @pytest.mark.parametrize("shell", ["dash", "bash", "busybox"])
 def test_the_key_gets_no_shell_terminal_forwarding_or_sftp(machine: Machine, netdiag: Netdiag, shell: str) -> None:
     if shell == "busybox":
-        place = f"/proc/{machine._init_pid()}/root/usr/bin"
-        shutil.copy(Path(str(shutil.which("busybox"))), place)
+        bin_directory = f"/proc/{machine._init_pid()}/root/usr/bin"
+        shutil.copy(Path(str(shutil.which("busybox"))), bin_directory)
     machine.sh(f"ln -sf {shell} /usr/bin/sh")
     try:
-        attempts = {
+        refusal_by_command = {
             f"echo 'touch /tmp/in' | {SSH} netdiag@web": "only reaches the netdiag gate",
             f"echo 'touch /tmp/in' | {SSH} netdiag@web sudo -n sh": "only reaches the netdiag gate",
             f"{SSH} netdiag@web touch /tmp/in </dev/null": "",
@@ -83,7 +91,7 @@ def test_the_key_gets_no_shell_terminal_forwarding_or_sftp(machine: Machine, net
             f"{SSH} -o ExitOnForwardFailure=yes -R 8099:127.0.0.1:22 -N netdiag@web": "forwarding failed",
             f"echo 'put /etc/hostname /tmp/in' | timeout 5 sftp {OPTIONS} -b - netdiag@web || echo denied": "denied",
         }
-        for command, refusal in attempts.items():
+        for command, refusal in refusal_by_command.items():
             assert refusal in netdiag.controller.run(command, user="alice", within=60).text, command
         assert machine.run("test -e /tmp/in").status == 1
         assert machine.run("sudo -n sh -c true", user="netdiag").status == 1
@@ -99,24 +107,26 @@ def test_both_modes_have_the_same_findings(machine: Machine, netdiag: Netdiag) -
     netdiag.controller.sh(f"cd {netdiag.directory}; cp -a inventory root-mode; {edit}")
     keys = netdiag.controller.sh("cat /home/alice/.ssh/id_ed25519.pub")
     machine.write("/root/.ssh/authorized_keys", keys + "\n")
-    leak(machine, outside_a_service("0"))
+    start_leaking_server(machine, unmanaged_start_command("0"))
     try:
-        gate, root = netdiag.diagnose(machine), netdiag.diagnose(machine, "--inventory=root-mode")
+        gate_report, root_report = netdiag.diagnose(machine), netdiag.diagnose(machine, "--inventory=root-mode")
     finally:
         machine.sh(f"kill -KILL $({FIND_LEAKER}); rm /root/.ssh/authorized_keys")
-    found = [sorted(finding["fingerprint"] for finding in report["findings"]) for report in (gate, root)]
-    assert found[0] == found[1] != []
-    assert gate["coverage"] == root["coverage"]
-    assert gate["healthy"] == root["healthy"]
+    fingerprints = [
+        sorted(finding["fingerprint"] for finding in report["findings"]) for report in (gate_report, root_report)
+    ]
+    assert fingerprints[0] == fingerprints[1] != []
+    assert gate_report["coverage"] == root_report["coverage"]
+    assert gate_report["healthy"] == root_report["healthy"]
 
 
 def test_a_change_outside_the_limits_is_not_proposed(machine: Machine, netdiag: Netdiag) -> None:
-    refused = netdiag.cli("propose", "web", "sysctl.set", "net.ipv4.tcp_fin_timeout=30", "--reason=test")
+    refusal = netdiag.cli("propose", "web", "sysctl.set", "net.ipv4.tcp_fin_timeout=30", "--reason=test")
     rule = "allow sysctl.set host net.ipv4.tcp_fin_timeout 30"
-    assert refused.status == 1
-    assert rule in refused.text
+    assert refusal.status == 1
+    assert rule in refusal.text
     machine.sh(f"echo {rule} >>{LIMITS}")
-    change = request(netdiag, "sysctl.set", "net.ipv4.tcp_fin_timeout=30")
+    change = propose_and_approve(netdiag, "sysctl.set", "net.ipv4.tcp_fin_timeout=30")
     assert change["state"] == "done"
     log = machine.sh("journalctl -t netdiag-gate -o cat")
     assert "\nvisit: probes: " in log
@@ -124,19 +134,19 @@ def test_a_change_outside_the_limits_is_not_proposed(machine: Machine, netdiag: 
     assert f"apply {change['change']}: sysctl.set pid=0 net.ipv4.tcp_fin_timeout 30" in log
 
 
-LINK = """
+RESET_LINK = """
 ip link del v0 2>/dev/null || :; while ip rule del priority 100 2>/dev/null; do :; done
 ip link add v0 type veth peer name v1; ip link set v0 up; ip link set v1 up; ip address add 198.18.0.1/24 dev v0
 sysctl -qw net.core.somaxconn=128
 """
 ROUTE = "ip route add 198.51.100.0/24 via 198.18.0.2"
 RULE = "priority=100 src=198.18.0.0/24 table=100"
-STUCK = """
+STALL_QDISC = """
 tc qdisc add dev v0 root handle 1: tbf rate 8bit burst 1600 limit 100000
 ip neigh add 198.18.0.2 lladdr 02:00:00:00:00:02 dev v0
 for n in $(seq 300); do echo $n >/dev/udp/198.18.0.2/9; done
 """
-REVERSIBLE = {
+REVERSIBLE_CHANGES = {
     "sysctl.set net.core.somaxconn=4096 persist=true": ("", "sysctl net.core.somaxconn; ls /etc/sysctl.d"),
     "link.set dev=v0 attribute=mtu value=1400": ("", "cat /sys/class/net/v0/mtu"),
     "link.set dev=v0 attribute=tso value=off": ("", "ethtool -k v0"),
@@ -145,26 +155,28 @@ REVERSIBLE = {
     "route.delete to=198.51.100.0/24": (ROUTE, "ip route"),
     f"rule.add {RULE}": ("", "ip rule"),
     f"rule.delete {RULE}": ("ip rule add priority 100 from 198.18.0.0/24 table 100", "ip rule"),
-    "qdisc.reset device=v0 how=default": (STUCK, "tc qdisc show dev v0 | cut -d ' ' -f 2"),
+    "qdisc.reset device=v0 how=default": (STALL_QDISC, "tc qdisc show dev v0 | cut -d ' ' -f 2"),
 }
 
 
-@pytest.mark.parametrize("words", REVERSIBLE)
+@pytest.mark.parametrize("words", REVERSIBLE_CHANGES)
 def test_a_change_is_applied_and_rolled_back(machine: Machine, netdiag: Netdiag, words: str) -> None:
-    set_up, read = REVERSIBLE[words]
-    machine.sh(LINK + set_up)
-    before = machine.sh(read)
-    change = request(netdiag, *words.split())
+    set_up, read_command = REVERSIBLE_CHANGES[words]
+    machine.sh(RESET_LINK + set_up)
+    state_before = machine.sh(read_command)
+    change = propose_and_approve(netdiag, *words.split())
     assert change["state"] == "done", change
-    assert machine.sh(read) != before
+    assert machine.sh(read_command) != state_before
     roll_back(netdiag, change["change"])
-    assert machine.sh(read) == before
+    assert machine.sh(read_command) == state_before
 
 
 def test_an_unconfirmed_change_is_rolled_back_and_logged(machine: Machine, netdiag: Netdiag) -> None:
-    machine.sh(LINK)
+    machine.sh(RESET_LINK)
     change = set_sysctl().model_copy(update={"confirm_within": 5})
-    netdiag.controller.sh(f"{SSH} netdiag@web", user="alice", stdin=f"f00d\t{PROTOCOL}\t{make_apply_request(change)}\n")
+    netdiag.controller.sh(
+        f"{SSH} netdiag@web", user="alice", stdin=f"f00d\t{PROTOCOL_VERSION}\t{make_apply_request(change)}\n"
+    )
     machine.wait_until(f"journalctl -t netdiag-gate -o cat | grep -x 'change {change.id}: rolled back'")
     assert machine.sh("sysctl -n net.core.somaxconn") == "128"
 
@@ -172,11 +184,11 @@ def test_an_unconfirmed_change_is_rolled_back_and_logged(machine: Machine, netdi
 def test_keepalived_is_made_real_time_and_rolled_back(machine: Machine, netdiag: Netdiag) -> None:
     instance = "vrrp_instance a {\n interface v0\n virtual_router_id 7\n virtual_ipaddress {\n 198.18.0.9\n }\n}\n"
     machine.write("/etc/keepalived/keepalived.conf", instance)
-    machine.sh(f"{LINK}systemctl start keepalived")
+    machine.sh(f"{RESET_LINK}systemctl start keepalived")
     try:
         machine.wait_until("ip address | grep -F 198.18.0.9")
         pid = machine.sh("pgrep -n keepalived")
-        change = request(netdiag, "process.realtime", f"pid={pid}")
+        change = propose_and_approve(netdiag, "process.realtime", f"pid={pid}")
         assert (change["state"], "SCHED_RR" in machine.sh(f"chrt -p {pid}")) == ("done", True), change
         roll_back(netdiag, change["change"])
         assert "SCHED_OTHER" in machine.sh(f"chrt -p {pid}")
@@ -186,32 +198,32 @@ def test_keepalived_is_made_real_time_and_rolled_back(machine: Machine, netdiag:
 
 def test_irreversible_actions_work_through_the_gate(machine: Machine, netdiag: Netdiag) -> None:
     for action in ("service.reload", "service.restart"):
-        before = machine.sh("pgrep nginx")
-        assert request(netdiag, action, "unit=nginx")["state"] == "done"
-        assert machine.sh("pgrep nginx") != before
-    pid = leak(machine, outside_a_service("0"))
-    assert request(netdiag, "sockets.kill", "state=close-wait", f"port={PORT}")["state"] == "done"
+        state_before = machine.sh("pgrep nginx")
+        assert propose_and_approve(netdiag, action, "unit=nginx")["state"] == "done"
+        assert machine.sh("pgrep nginx") != state_before
+    pid = start_leaking_server(machine, unmanaged_start_command("0"))
+    assert propose_and_approve(netdiag, "sockets.kill", "state=close-wait", f"port={PORT}")["state"] == "done"
     assert count_leaked(machine) == 0
-    assert request(netdiag, "process.terminate", f"pid={pid}")["state"] == "done"
+    assert propose_and_approve(netdiag, "process.terminate", f"pid={pid}")["state"] == "done"
     assert machine.run(FIND_LEAKER).status == 1
 
 
 def test_path_connects_and_captures_where_the_limits_allow(machine: Machine, netdiag: Netdiag) -> None:
-    to = f"{netdiag.controller.address}:22"
-    assert f"allow connect host {netdiag.controller.address} 22 tcp" in netdiag.cli("path", "web", to).text
+    destination = f"{netdiag.controller.address}:22"
+    assert f"allow connect host {netdiag.controller.address} 22 tcp" in netdiag.cli("path", "web", destination).text
     machine.sh(f"printf 'allow connect host {netdiag.controller.address}/24 22\\nallow capture host\\n' >>{LIMITS}")
-    answer = netdiag.json("path", "web", to, "--capture")
-    assert answer["capture"]["packets"] > 0, answer
-    assert netdiag.cli("path", "web", to).status == 0
+    report = netdiag.json("path", "web", destination, "--capture")
+    assert report["capture"]["packets"] > 0, report
+    assert netdiag.cli("path", "web", destination).status == 0
 
 
 def test_doctor_reports_old_files_and_a_key_that_also_opens_a_shell(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh("rm /usr/libexec/netdiag/current/probes/bonding.*")
     machine.sh("sed -i 's/^.* ssh-/ssh-/' ~netdiag/.ssh/authorized_keys")
-    done = netdiag.cli("doctor")
-    assert done.status == 1
-    assert "this key also opens a shell" in done.text
-    assert "another release for bonding" in done.text
+    result = netdiag.cli("doctor")
+    assert result.status == 1
+    assert "this key also opens a shell" in result.text
+    assert "another release for bonding" in result.text
     assert netdiag.install_gate(machine) == "netdiag gate: changed"
     assert netdiag.cli("doctor").status == 0
 

@@ -10,11 +10,11 @@ from tests.machines.controller import Netdiag
 from tests.machines.guest import Guest
 from tests.machines.machine import Machine
 from tests.machines.network import DNS_SERVER, SUBNET
-from tests.machines.test_gate import LIMITS, LINK, STUCK, roll_back
-from tests.machines.test_leak_fixes import request
+from tests.machines.test_gate import LIMITS, RESET_LINK, STALL_QDISC, roll_back
+from tests.machines.test_leak_fixes import propose_and_approve
 
 VIP = f"{SUBNET}.200"
-GONE = f"{SUBNET}.250"
+UNUSED_ADDRESS = f"{SUBNET}.250"
 RULES = f"""
 allow read
 allow ipvs.prune host {VIP}:80
@@ -23,7 +23,7 @@ allow module.load host tcp_bbr
 allow flow.delete host 10.96.0.10 53
 allow qdisc.reset host v0
 """
-RESOLVE = """
+DNS_CLIENT = """
 import socket, time
 client = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 client.settimeout(1)
@@ -43,8 +43,8 @@ for _ in range(1800):
 def machine(controller: Machine, release: str) -> Iterator[Machine]:
     if not shutil.which("linux.uml"):
         pytest.skip("these tests need the Debian package user-mode-linux")
-    with Guest(controller.network, "web", release) as booted:
-        yield booted
+    with Guest(controller.network, "web", release) as booted_machine:
+        yield booted_machine
 
 
 @pytest.fixture(scope="module")
@@ -70,26 +70,26 @@ def director(machine: Machine) -> Iterator[Machine]:
 
 
 def test_a_pruned_real_server_gets_no_clients_until_the_rollback(director: Machine, netdiag: Netdiag) -> None:
-    before = director.sh("ipvsadm -Sn | sort")
+    table_before = director.sh("ipvsadm -Sn | sort")
     with clients(director, 80, address=VIP, rate=1, at_most=1500) as load:
         assert load.measure(6).failed > 0
-        change = request(netdiag, "ipvs.prune", f"service={VIP}:80", f"real_server={director.address}:81")
+        change = propose_and_approve(netdiag, "ipvs.prune", f"service={VIP}:80", f"real_server={director.address}:81")
         assert change["state"] == "done", change
         assert load.measure(6).outcomes.keys() == {"ok"}
         roll_back(netdiag, change["change"])
         assert load.measure(6).failed > 0
-    assert director.sh("ipvsadm -Sn | sort") == before
+    assert director.sh("ipvsadm -Sn | sort") == table_before
 
 
 def test_ipvs_timeouts_are_set_and_rolled_back(director: Machine, netdiag: Netdiag) -> None:
-    change = request(netdiag, "ipvs.timeouts", "tcpfin=30")
+    change = propose_and_approve(netdiag, "ipvs.timeouts", "tcpfin=30")
     assert director.sh("ipvsadm -Ln --timeout").endswith("900 30 300"), change
     roll_back(netdiag, change["change"])
     assert director.sh("ipvsadm -Ln --timeout").endswith("900 120 300")
 
 
 def test_a_module_is_loaded_and_unloaded(machine: Machine, netdiag: Netdiag) -> None:
-    change = request(netdiag, "module.load", "module=tcp_bbr")
+    change = propose_and_approve(netdiag, "module.load", "module=tcp_bbr")
     assert "bbr" in machine.sh("sysctl -n net.ipv4.tcp_available_congestion_control"), change
     roll_back(netdiag, change["change"])
     assert "tcp_bbr" not in machine.sh("lsmod")
@@ -97,12 +97,14 @@ def test_a_module_is_loaded_and_unloaded(machine: Machine, netdiag: Netdiag) -> 
 
 def test_a_dns_client_recovers_when_its_stale_flow_is_deleted(machine: Machine, netdiag: Netdiag) -> None:
     rule = "-d 10.96.0.10 -p udp --dport 53 -j DNAT --to-destination"
-    machine.write("/opt/resolve.py", RESOLVE)
-    machine.sh(f"iptables -t nat -A OUTPUT {rule} {GONE}:53; systemd-run --unit=resolve python3 /opt/resolve.py")
+    machine.write("/opt/resolve.py", DNS_CLIENT)
+    machine.sh(
+        f"iptables -t nat -A OUTPUT {rule} {UNUSED_ADDRESS}:53; systemd-run --unit=resolve python3 /opt/resolve.py"
+    )
     try:
-        machine.wait_until(f"conntrack -L -p udp | grep -F src={GONE}")
+        machine.wait_until(f"conntrack -L -p udp | grep -F src={UNUSED_ADDRESS}")
         machine.sh(f"iptables -t nat -R OUTPUT 1 {rule} {DNS_SERVER}:53; sleep 3; test ! -e /run/answered")
-        change = request(netdiag, "flow.delete", "service=10.96.0.10:53", f"backend={GONE}:53")
+        change = propose_and_approve(netdiag, "flow.delete", "service=10.96.0.10:53", f"backend={UNUSED_ADDRESS}:53")
         assert change["state"] == "done", change
         machine.wait_until("test -e /run/answered")
     finally:
@@ -110,12 +112,12 @@ def test_a_dns_client_recovers_when_its_stale_flow_is_deleted(machine: Machine, 
 
 
 def test_a_stuck_qdisc_is_flushed_or_replaced_and_restored(machine: Machine, netdiag: Netdiag) -> None:
-    show = "tc -s qdisc show dev v0"
-    machine.sh(LINK + STUCK)
-    change = request(netdiag, "qdisc.reset", "device=v0", "how=default")
-    assert "tbf" not in machine.sh(show), change
+    show_qdisc = "tc -s qdisc show dev v0"
+    machine.sh(RESET_LINK + STALL_QDISC)
+    change = propose_and_approve(netdiag, "qdisc.reset", "device=v0", "how=default")
+    assert "tbf" not in machine.sh(show_qdisc), change
     roll_back(netdiag, change["change"])
-    machine.sh(STUCK.splitlines()[-1])
-    assert "backlog 0b" not in machine.sh(show)
-    change = request(netdiag, "qdisc.reset", "device=v0", "how=flush")
-    assert ("tbf" in machine.sh(show), "backlog 0b" in machine.sh(show)) == (True, True), change
+    machine.sh(STALL_QDISC.splitlines()[-1])
+    assert "backlog 0b" not in machine.sh(show_qdisc)
+    change = propose_and_approve(netdiag, "qdisc.reset", "device=v0", "how=flush")
+    assert ("tbf" in machine.sh(show_qdisc), "backlog 0b" in machine.sh(show_qdisc)) == (True, True), change

@@ -13,8 +13,8 @@ SHOP = "ExecStart=/usr/bin/python3 -m http.server 8080 -d /srv"
 
 @pytest.fixture(scope="module")
 def machine(controller: Machine, release: str) -> Iterator[Machine]:
-    with Machine(controller.network, "web", release) as booted:
-        yield booted
+    with Machine(controller.network, "web", release) as booted_machine:
+        yield booted_machine
 
 
 @pytest.fixture(scope="module")
@@ -30,13 +30,13 @@ def add_unit(machine: Machine, name: str, service: str, unit: str = "") -> None:
     machine.sh("systemctl daemon-reload")
 
 
-def request(netdiag: Netdiag, unit: str) -> Result:
+def propose_restart(netdiag: Netdiag, unit: str) -> Result:
     return netdiag.cli("propose", "web", "service.restart", f"unit={unit}", "--reason=test")
 
 
 def restart(netdiag: Netdiag, unit: str) -> dict[str, Any]:
-    asked = request(netdiag, unit)
-    assert asked.status == 0, asked.text
+    result = propose_restart(netdiag, unit)
+    assert result.status == 0, result.text
     return netdiag.approve(netdiag.pending()[0]["change"])
 
 
@@ -73,7 +73,7 @@ def test_a_unit_that_crashes_again_is_a_failed_change(machine: Machine, netdiag:
 
 def test_change_is_stale_if_the_unit_was_started_before_approval(machine: Machine, netdiag: Netdiag) -> None:
     add_unit(machine, "queue", "ExecStart=/bin/sleep infinity")
-    assert request(netdiag, "queue").status == 0
+    assert propose_restart(netdiag, "queue").status == 0
     machine.sh("systemctl start queue")
     assert netdiag.approve(netdiag.pending()[0]["change"])["state"] == "stale"
 
@@ -83,11 +83,11 @@ def test_change_is_stale_if_the_unit_was_started_before_approval(machine: Machin
     [("systemd-poweroff", "shutting down"), ("apt-daily", "one-shot"), ("ufw", "firewall"), ("nope", "no service")],
 )
 def test_ineligible_stopped_units_are_refused_with_a_reason(netdiag: Netdiag, unit: str, reason: str) -> None:
-    assert reason in request(netdiag, unit).text
+    assert reason in propose_restart(netdiag, unit).text
 
 
 SFTP = "ExecStart=/usr/sbin/sshd -D -f /etc/ssh/sftp_config $OPTIONS\nEnvironment='OPTIONS=-p 2222 -o PidFile=none'"
-SERVERS = {
+CONFIG_FILE_BY_SERVER = {
     "nginx": "/etc/nginx/sites-available/default",
     "haproxy": "/etc/haproxy/haproxy.cfg",
     "php-fpm": "$(echo /etc/php/*/fpm/pool.d/www.conf)",
@@ -99,40 +99,42 @@ def main_pid(machine: Machine, unit: str) -> str:
     return machine.sh(f"systemctl is-active -q {unit}; systemctl show -P MainPID {unit}")
 
 
-@pytest.mark.parametrize("server", SERVERS)
+@pytest.mark.parametrize("server", CONFIG_FILE_BY_SERVER)
 def test_a_broken_configuration_stops_the_restart(machine: Machine, netdiag: Netdiag, server: str) -> None:
     machine.sh("cp /etc/ssh/sshd_config /etc/ssh/sftp_config")
     add_unit(machine, "sftp", SFTP)
     unit = machine.sh("basename /lib/systemd/system/php*-fpm.service") if server == "php-fpm" else server
     machine.sh(f"systemctl start {unit}")
     machine.wait_until("ss -Htln sport = :2222 | grep ." if server == "sftp" else "true")
-    machine.sh(f"echo unfinished >>{SERVERS[server]}")
-    before = main_pid(machine, unit)
+    machine.sh(f"echo unfinished >>{CONFIG_FILE_BY_SERVER[server]}")
+    pid_before = main_pid(machine, unit)
     result = restart(netdiag, unit)
     assert result["state"] == "failed"
     assert "the configuration test found an error" in result["reason"]
     assert "unfinished" not in str(result)
-    assert main_pid(machine, unit) == before
-    machine.sh(f"test -s /var/lib/netdiag/changes/{result['change']}/step-0.out; sed -i '$d' {SERVERS[server]}")
+    assert main_pid(machine, unit) == pid_before
+    machine.sh(
+        f"test -s /var/lib/netdiag/changes/{result['change']}/step-0.out; sed -i '$d' {CONFIG_FILE_BY_SERVER[server]}"
+    )
     assert restart(netdiag, unit)["state"] == "done"
-    assert main_pid(machine, unit) != before
+    assert main_pid(machine, unit) != pid_before
 
 
 def test_a_broken_configuration_stops_a_reload_that_would_end_php_fpm(machine: Machine, netdiag: Netdiag) -> None:
     unit = machine.sh("basename /lib/systemd/system/php*-fpm.service")
     machine.sh(f"echo allow service.reload host {unit} >>/etc/netdiag/limits")
-    machine.sh(f"systemctl start {unit}; echo unfinished >>{SERVERS['php-fpm']}")
+    machine.sh(f"systemctl start {unit}; echo unfinished >>{CONFIG_FILE_BY_SERVER['php-fpm']}")
     assert netdiag.cli("propose", "web", "service.reload", f"unit={unit}", "--reason=test").status == 0
     assert netdiag.approve(netdiag.pending()[0]["change"])["state"] == "failed"
-    machine.sh(f"systemctl is-active {unit}; sed -i '$d' {SERVERS['php-fpm']}")
+    machine.sh(f"systemctl is-active {unit}; sed -i '$d' {CONFIG_FILE_BY_SERVER['php-fpm']}")
 
 
 def test_root_does_not_test_a_file_that_a_user_can_modify(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh("systemctl start nginx; touch /etc/nginx/conf.d/team.conf")
-    assert "netdiag-test-config" in request(netdiag, "nginx").text
+    assert "netdiag-test-config" in propose_restart(netdiag, "nginx").text
     machine.sh("echo 'error_log /root/chosen;' >/etc/nginx/conf.d/team.conf; chown nobody /etc/nginx/conf.d/team.conf")
     assert "could not be tested" in netdiag.approve(netdiag.pending()[0]["change"])["reason"]
-    assert "another user can modify" in " ".join(request(netdiag, "nginx").text.split())
+    assert "another user can modify" in " ".join(propose_restart(netdiag, "nginx").text.split())
     machine.sh("rm /etc/nginx/conf.d/team.conf; test ! -e /root/chosen")
 
 
@@ -153,10 +155,10 @@ def test_the_card_names_the_units_that_restart_with_it(machine: Machine, netdiag
         add_unit(machine, name, "ExecStart=/bin/sleep infinity", dependency)
     add_unit(machine, "idle", "ExecStart=/bin/sleep infinity", "Requires=db.service")
     machine.sh(f"systemctl start {' '.join(units)}")
-    before = {name: main_pid(machine, name) for name in units}
-    assert "also restarts api.service, jobs.service;" in " ".join(request(netdiag, "db").text.split())
+    pids_before = {name: main_pid(machine, name) for name in units}
+    assert "also restarts api.service, jobs.service;" in " ".join(propose_restart(netdiag, "db").text.split())
     assert netdiag.approve(netdiag.pending()[0]["change"])["state"] == "done"
-    assert [name for name in units if main_pid(machine, name) != before[name]] == ["db", "api", "jobs"]
+    assert [name for name in units if main_pid(machine, name) != pids_before[name]] == ["db", "api", "jobs"]
 
 
 @pytest.mark.parametrize(("settings", "kept"), [("", True), ('save ""', False), ('save ""\nappendonly yes', True)])
@@ -166,7 +168,7 @@ def test_the_card_warns_if_redis_will_lose_its_data(
     machine.write("/etc/redis/local.conf", f"{settings}\n")
     machine.sh("grep -q ^include /etc/redis/redis.conf || echo include /etc/redis/local.conf >>/etc/redis/redis.conf")
     machine.sh("systemctl stop redis-server; rm -rf /var/lib/redis/*; systemctl start redis-server; redis-cli set a b")
-    card = " ".join(request(netdiag, "redis-server").text.split())
+    card = " ".join(propose_restart(netdiag, "redis-server").text.split())
     assert ("loses all its data" in card, "persistence is off" in card) == (not kept, not kept)
     assert netdiag.approve(netdiag.pending()[0]["change"])["state"] == "done"
     assert machine.sh("redis-cli dbsize") == str(int(kept))

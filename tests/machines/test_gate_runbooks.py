@@ -13,7 +13,7 @@ import yaml
 from tests.machines.controller import CHECKOUT, Netdiag
 from tests.machines.machine import Machine
 from tests.machines.network import wait_for
-from tests.machines.roots import RELEASES, cached
+from tests.machines.roots import RELEASES, build_cached
 
 PYTHON = "env PYTHONPATH=/opt/checkout:/opt/libraries python3"
 TUTORIAL = (CHECKOUT / "docs/playbooks.md").read_text()
@@ -39,17 +39,17 @@ def plugins_for(release: str) -> Path:
         options = ("--mode=root", "--variant=extract", "--include=monitoring-plugins-basic")
         subprocess.run(["mmdebstrap", *options, RELEASES[release], target], check=True)
 
-    return cached(f"plugins-{release}", "monitoring-plugins-basic", unpack) / "usr/lib/nagios"
+    return build_cached(f"plugins-{release}", "monitoring-plugins-basic", unpack) / "usr/lib/nagios"
 
 
 @pytest.fixture(scope="module")
 def machine(controller: Machine, release: str) -> Iterator[Machine]:
     options = [f"--bind-ro={plugins_for(release)}:/usr/lib/nagios"]
-    with Machine(controller.network, "web", release, options=options) as booted:
-        booted.write("/etc/nginx/conf.d/cache.conf", SITE)
-        booted.sh(f"mkdir {CACHE}; mount -t tmpfs -o size=4200k,mode=755,uid=www-data cache {CACHE}")
-        booted.sh("systemctl start nginx")
-        yield booted
+    with Machine(controller.network, "web", release, options=options) as booted_machine:
+        booted_machine.write("/etc/nginx/conf.d/cache.conf", SITE)
+        booted_machine.sh(f"mkdir {CACHE}; mount -t tmpfs -o size=4200k,mode=755,uid=www-data cache {CACHE}")
+        booted_machine.sh("systemctl start nginx")
+        yield booted_machine
 
 
 @pytest.fixture(scope="module")
@@ -84,8 +84,15 @@ class Slack:
         """Wait for a message that has all of these texts."""
 
         def search() -> dict[str, Any] | None:
-            shown = ((message, json.dumps(message, ensure_ascii=False)) for message in self.read())
-            return next((message for message, whole in shown if all(text in whole for text in texts)), None)
+            serialized_messages = ((message, json.dumps(message, ensure_ascii=False)) for message in self.read())
+            return next(
+                (
+                    message
+                    for message, message_json in serialized_messages
+                    if all(text in message_json for text in texts)
+                ),
+                None,
+            )
 
         try:
             return wait_for(search, f"a message with {texts}", 90)
@@ -104,20 +111,24 @@ def slack(controller: Machine, netdiag: Netdiag) -> Iterator[Slack]:
     server = f"{PYTHON} /opt/checkout/tests/machines/slack_server.py"
     controller.sh(f"systemd-run --collect --unit=slack --working-directory={directory} {server}")
     controller.wait_until(f"test -e {directory}/messages.json")
-    known = json.loads(controller.sh(f"cat {directory}/slack.json"))
-    people = {person: {"slack": known["people"][person], "terminal": person} for person in netdiag.people}
+    slack_info = json.loads(controller.sh(f"cat {directory}/slack.json"))
+    people = {person: {"slack": slack_info["people"][person], "terminal": person} for person in netdiag.people}
     rules = [
-        {"risk": risks, "approve": {"people": needed, "from": ["net-oncall"], "ttl": "30m"}}
-        for risks, needed in ((["low", "medium"], 1), (["high"], 2))
+        {"risk": risks, "approve": {"people": approvals, "from": ["net-oncall"], "ttl": "30m"}}
+        for risks, approvals in ((["low", "medium"], 1), (["high"], 2))
     ]
     (restart_rule,) = map(yaml.safe_load, re.findall(r"(?m)^ +- (\{risk: \[high\], actions.*)", TUTORIAL))
     policy = {"people": people, "groups": {"net-oncall": list(people)}, "rules": [restart_rule, *rules]}
     controller.write(f"{netdiag.directory}/inventory/policy.yaml", json.dumps(policy))
-    settings = {"SLACK_API_URL": known["url"], "SLACK_BOT_TOKEN": known["bot"], "SLACK_APP_TOKEN": known["app"]}
+    settings = {
+        "SLACK_API_URL": slack_info["url"],
+        "SLACK_BOT_TOKEN": slack_info["bot"],
+        "SLACK_APP_TOKEN": slack_info["app"],
+    }
     settings |= {"STATE": f"{netdiag.directory}/state", "HTTP_LISTEN": "127.0.0.1:9180"}
     environment = " ".join(f"--setenv=NETDIAG_{name}={value}" for name, value in settings.items())
-    place = f"--uid=alice --working-directory={netdiag.directory}"
-    controller.sh(f"systemd-run --collect --unit=bot {place} {environment} netdiag serve")
+    unit_options = f"--uid=alice --working-directory={netdiag.directory}"
+    controller.sh(f"systemd-run --collect --unit=bot {unit_options} {environment} netdiag serve")
     try:
         controller.wait_until("curl -fs http://127.0.0.1:9180/readyz")
         yield Slack(controller, directory)
@@ -181,12 +192,12 @@ def test_a_ban_is_lifted_on_request_and_rolled_back(machine: Machine, netdiag: N
     slack.find("Output of ", "banned 203.0.113.9 in sshd again")
     assert list_banned() == "203.0.113.9"
 
-    asked = netdiag.cli(
+    proposal_result = netdiag.cli(
         "propose", "web", "script.run", "script=unban", "jail=sshd", "address=203.0.113.7", "--reason=x"
     )
-    assert "/usr/local/sbin/unban lift sshd 203.0.113.7" in asked.text
-    failed = netdiag.cli("approve", netdiag.pending()[0]["change"], "--yes", user="bob")
-    assert (failed.status, "203.0.113.7 is not banned in sshd" in failed.text) == (1, True)
+    assert "/usr/local/sbin/unban lift sshd 203.0.113.7" in proposal_result.text
+    approval_result = netdiag.cli("approve", netdiag.pending()[0]["change"], "--yes", user="bob")
+    assert (approval_result.status, "203.0.113.7 is not banned in sshd" in approval_result.text) == (1, True)
     assert list_banned() == "203.0.113.9"
     slack.find("the change failed")
 
@@ -199,10 +210,10 @@ def read_tutorial_file(name: str) -> str:
 def test_a_sweep_finds_a_failing_endpoint_and_one_approval_restarts_the_crashed_unit(
     controller: Machine, machine: Machine, netdiag: Netdiag, slack: Slack
 ) -> None:
-    health = "curl -fs http://127.0.0.1:8080/health"
+    health_command = "curl -fs http://127.0.0.1:8080/health"
     machine.write("/srv/shop/health", "ok\n")
     machine.sh("systemd-run --unit=shop python3 -m http.server 8080 --bind 127.0.0.1 --directory /srv/shop")
-    machine.wait_until(health)
+    machine.wait_until(health_command)
     machine.sh("cat >>/etc/netdiag/limits", stdin="".join(re.findall(r"(?m)^ +(allow .*\n)", TUTORIAL)))
 
     hosts_file = f"{netdiag.directory}/inventory/hosts.yaml"
@@ -220,10 +231,10 @@ def test_a_sweep_finds_a_failing_endpoint_and_one_approval_restarts_the_crashed_
     controller.write(f"{netdiag.directory}/inventory/sweeps.yaml", json.dumps({"sweeps": {"health": sweep}}))
     slack.find("the shop is down: connection refused")
     card = slack.find("change.approve", "systemctl restart shop.service")
-    assert machine.run(health).status != 0
+    assert machine.run(health_command).status != 0
 
     slack.approve(card, "bob")
     slack.find(card["ts"], "change applied and verified")
-    assert machine.sh(health) == "ok"
+    assert machine.sh(health_command) == "ok"
     assert machine.sh("journalctl -u shop -o cat | grep -c ^Started") == "2"
     assert netdiag.cli("audit", "verify").status == 0

@@ -7,12 +7,12 @@ from collections.abc import Callable
 
 from tests.machines.controller import CHECKOUT, Netdiag, pip
 from tests.machines.machine import Machine
-from tests.machines.roots import cached
+from tests.machines.roots import build_cached
 from tests.machines.test_gate import LIMITS, SSH, roll_back
-from tests.machines.test_leak_fixes import request
+from tests.machines.test_leak_fixes import propose_and_approve
 
 ANSIBLE = "ansible-core>=2.16"
-ADMIN = """
+CREATE_ADMIN = """
 useradd --create-home --password '*' admin
 install -d -o admin /home/admin/.ssh
 cat >/home/admin/.ssh/authorized_keys
@@ -43,42 +43,44 @@ def list_blocks(page: str, language: str, containing: str) -> list[str]:
 def test_a_new_user_sets_up_two_hosts_and_applies_the_tutorials_fix(
     controller: Machine, boot: Callable[..., Machine]
 ) -> None:
-    def enter(commands: str, answers: str = "") -> str:
+    def run_in_terminal(commands: str, answers: str = "") -> str:
         controller.write("/run/commands", f"mkdir -p ~/netdiag; cd ~/netdiag\n{commands}")
-        done = controller.run("script -qc 'bash /run/commands' /dev/null", user="alice", stdin=answers, within=900)
-        return " ".join(re.sub(r"\x1b\[[0-9;?]*[a-zA-Z]", "", done.stdout).split())
+        result = controller.run("script -qc 'bash /run/commands' /dev/null", user="alice", stdin=answers, within=900)
+        return " ".join(re.sub(r"\x1b\[[0-9;?]*[a-zA-Z]", "", result.stdout).split())
 
     hosts = [boot("web-1"), boot("web-2")]
     for host in hosts:
-        host.sh(ADMIN, stdin=controller.sh("cat /home/alice/.ssh/id_ed25519.pub"))
+        host.sh(CREATE_ADMIN, stdin=controller.sh("cat /home/alice/.ssh/id_ed25519.pub"))
         controller.sh(f'echo "$(grep -v " {host.name}$" /etc/hosts)\n{host.address} {host.name}" >/etc/hosts')
     controller.sh("rm -rf ~alice/netdiag")
-    assert "netdiag gate script > netdiag-gate.sh" in enter("netdiag init", "web-1, web-2\n\n\n\nyes\n")
+    assert "netdiag gate script > netdiag-gate.sh" in run_in_terminal("netdiag init", "web-1, web-2\n\n\n\nyes\n")
     (install,) = list_blocks("setup.md", "sh", "gate script")
     for host in hosts:
         ssh = "ssh -o UserKnownHostsFile=inventory/known_hosts "
-        assert "netdiag gate: changed" in enter(install.replace("web-1", host.name).replace("ssh ", ssh))
-    assert "gate, read-only" in enter("netdiag doctor; netdiag run all")
+        assert "netdiag gate: changed" in run_in_terminal(install.replace("web-1", host.name).replace("ssh ", ssh))
+    assert "gate, read-only" in run_in_terminal("netdiag doctor; netdiag run all")
 
     playbook = "".join(list_blocks("playbook-sysctl.md", "yaml", "# playbooks/keepalive.yaml"))
     controller.sh("mkdir ~alice/netdiag/playbooks; cat >~alice/netdiag/playbooks/keepalive.yaml", stdin=playbook)
     rule = "allow sysctl.set host net.ipv4.tcp_keepalive_time 300"
-    assert rule in enter("netdiag run all keepalive")
+    assert rule in run_in_terminal("netdiag run all keepalive")
     hosts[0].sh(f"echo {rule} >>{LIMITS}")
-    (change,) = set(re.findall(r"netdiag approve (\w+)", enter("netdiag run all keepalive")))
-    enter(f"netdiag approve {change}; netdiag doctor", "y\n")
+    (change,) = set(re.findall(r"netdiag approve (\w+)", run_in_terminal("netdiag run all keepalive")))
+    run_in_terminal(f"netdiag approve {change}; netdiag doctor", "y\n")
     assert [host.sh("sysctl -n net.ipv4.tcp_keepalive_time") for host in hosts] == ["300", "7200"]
 
 
 def test_the_ansible_task_reports_a_change_only_once(controller: Machine, machine: Machine) -> None:
     python = "{}.{}".format(*sys.version_info)
-    place = cached("ansible", ANSIBLE + python, lambda target: pip("install", python, "--target", target, ANSIBLE))
+    ansible_directory = build_cached(
+        "ansible", ANSIBLE + python, lambda target: pip("install", python, "--target", target, ANSIBLE)
+    )
     netdiag = Netdiag(controller)
     network = controller.network
     key = network.sh(
         "rm -rf /run/play; mkdir /run/play; cd /run/play; ssh-keygen -q -t ed25519 -N '' -f key; cat key.pub"
     )
-    machine.sh(ADMIN, stdin=key)
+    machine.sh(CREATE_ADMIN, stdin=key)
     (task,) = list_blocks("gate.md", "yaml", "ansible.builtin.script")
     files = {
         "netdiag-gate.sh": netdiag.write_installer(),
@@ -89,7 +91,8 @@ def test_the_ansible_task_reports_a_change_only_once(controller: Machine, machin
     for name, text in files.items():
         network.sh(f"cat >/run/play/{name}", stdin=text)
     play = (
-        f"cd /run/play; HOME=$PWD LC_ALL=C.UTF-8 PYTHONPATH={place} {sys.executable} -m ansible playbook play.yaml"
+        f"cd /run/play; HOME=$PWD LC_ALL=C.UTF-8 PYTHONPATH={ansible_directory} "
+        f"{sys.executable} -m ansible playbook play.yaml"
         f" -i {machine.address}, -u admin --private-key key --ssh-common-args=-oUserKnownHostsFile=known_hosts 2>&1"
         " -e ansible_control_path_dir=/run/play | cat"
     )
@@ -106,32 +109,35 @@ def test_two_releases_work_side_by_side_until_the_old_one_is_pruned(controller: 
         assert len(report["healthy"]) > 10, report
         return {item["playbook"] for item in report["undecided"] if "netdiag gate script" in item["reason"]}
 
-    old = Netdiag(controller)
-    new = Netdiag(controller)
-    old.add(machine, gate=True)
+    old_release = Netdiag(controller)
+    new_release = Netdiag(controller)
+    old_release.add(machine, gate=True)
     controller.sh(NEXT_RELEASE)
-    new.directory = old.directory
-    new.program = "PYTHONPATH=/opt/next:/opt/libraries python3 -m bot"
+    new_release.directory = old_release.directory
+    new_release.program = "PYTHONPATH=/opt/next:/opt/libraries python3 -m bot"
     controller.sh("python3 -m compileall -q /opt/next/bot")
-    assert "99.0.0" in new.cli("--version").text
+    assert "99.0.0" in new_release.cli("--version").text
 
-    assert list_outdated(new) == {"bonding"}
-    assert "process.terminate" in new.cli("doctor").text
+    assert list_outdated(new_release) == {"bonding"}
+    assert "process.terminate" in new_release.cli("doctor").text
     machine.sh(f"echo allow sysctl.set host net.core.somaxconn >>{LIMITS}")
-    assert request(new, "sysctl.set", "net.core.somaxconn=8192")["state"] == "done"
+    assert propose_and_approve(new_release, "sysctl.set", "net.core.somaxconn=8192")["state"] == "done"
 
-    truncated = new.write_installer()[:-1000]
-    assert machine.run("sh", stdin=truncated).status != 0
+    truncated_installer = new_release.write_installer()[:-1000]
+    assert machine.run("sh", stdin=truncated_installer).status != 0
     assert machine.sh("ls /usr/libexec/netdiag").split() == ["current", "gate"]
 
-    assert [new.install_gate(machine) for _ in range(2)] == ["netdiag gate: changed", "netdiag gate: up to date"]
-    assert (list_outdated(old), list_outdated(new)) == (set(), set())
-
-    assert [new.install_gate(machine, "prune") for _ in range(2)] == [
+    assert [new_release.install_gate(machine) for _ in range(2)] == [
         "netdiag gate: changed",
         "netdiag gate: up to date",
     ]
-    assert (list_outdated(old), list_outdated(new)) == ({"bonding"}, set())
+    assert (list_outdated(old_release), list_outdated(new_release)) == (set(), set())
+
+    assert [new_release.install_gate(machine, "prune") for _ in range(2)] == [
+        "netdiag gate: changed",
+        "netdiag gate: up to date",
+    ]
+    assert (list_outdated(old_release), list_outdated(new_release)) == ({"bonding"}, set())
 
 
 def test_a_plugin_works_once_the_installer_has_run_again(controller: Machine, machine: Machine) -> None:
@@ -148,7 +154,7 @@ def test_a_plugin_works_once_the_installer_has_run_again(controller: Machine, ma
     machine.sh(f"sysctl -w net.ipv4.ip_default_ttl=8; echo allow ttl.restore host 64 >>{LIMITS}")
     assert "netdiag gate script" in netdiag.cli("propose", "web", "ttl.restore", "--reason=test").text
     netdiag.install_gate(machine)
-    change = request(netdiag, "ttl.restore")
+    change = propose_and_approve(netdiag, "ttl.restore")
     assert machine.sh("sysctl -n net.ipv4.ip_default_ttl") == "64", change
     roll_back(netdiag, change["change"])
     assert machine.sh("sysctl -n net.ipv4.ip_default_ttl") == "8"

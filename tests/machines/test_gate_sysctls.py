@@ -9,7 +9,7 @@ from tests.machines.controller import Netdiag
 from tests.machines.guest import Guest
 from tests.machines.machine import Machine, Result
 
-PORTS = "net.ipv4.ip_local_reserved_ports"
+RESERVED_PORTS_KEY = "net.ipv4.ip_local_reserved_ports"
 
 
 @pytest.fixture(scope="module")
@@ -17,8 +17,8 @@ def machine(controller: Machine, release: str) -> Iterator[Machine]:
     if not shutil.which("linux.uml"):
         pytest.skip("these tests need the Debian package user-mode-linux")
     # fs.file-max belongs to the kernel, so a machine that shares ours must never run these tests.
-    with Guest(controller.network, "web", release) as booted:
-        yield booted
+    with Guest(controller.network, "web", release) as booted_machine:
+        yield booted_machine
 
 
 @pytest.fixture(scope="module")
@@ -26,17 +26,17 @@ def netdiag(controller: Machine, machine: Machine) -> Netdiag:
     installation = Netdiag(controller)
     installation.add(machine, gate=True)
     machine.write("/etc/netdiag/limits", "allow read\nallow sysctl.set anywhere net.*,fs.file-max\n")
-    allowed = f'["net.ipv4.tcp_*congestion_control", {PORTS}, fs.file-max]'
-    controller.sh(f"echo 'other_sysctls: {allowed}' >>{installation.directory}/inventory/policy.yaml")
+    allowed_keys = f'["net.ipv4.tcp_*congestion_control", {RESERVED_PORTS_KEY}, fs.file-max]'
+    controller.sh(f"echo 'other_sysctls: {allowed_keys}' >>{installation.directory}/inventory/policy.yaml")
     return installation
 
 
-def request(netdiag: Netdiag, *words: str) -> Result:
-    return netdiag.cli("propose", "web", "sysctl.set", *words, "--reason=test")
+def propose_sysctl(netdiag: Netdiag, *args: str) -> Result:
+    return netdiag.cli("propose", "web", "sysctl.set", *args, "--reason=test")
 
 
-def approve(netdiag: Netdiag, asked: Result) -> str:
-    assert asked.status == 0, asked.text
+def approve(netdiag: Netdiag, proposal_result: Result) -> str:
+    assert proposal_result.status == 0, proposal_result.text
     change = netdiag.pending()[0]["change"]
     netdiag.cli("approve", change, "--yes", user="carol")
     assert netdiag.approve(change)["state"] == "done"
@@ -47,15 +47,15 @@ def approve(netdiag: Netdiag, asked: Result) -> str:
     ("key", "old", "new"),
     [
         ("net.ipv4.tcp_congestion_control", "cubic", "reno"),
-        (PORTS, "", "8080,9000-9010"),
+        (RESERVED_PORTS_KEY, "", "8080,9000-9010"),
         ("fs.file-max", "50000", "100000"),
     ],
 )
 def test_a_listed_key_is_set_and_rolled_back(machine: Machine, netdiag: Netdiag, key: str, old: str, new: str) -> None:
     machine.sh(f"echo {old} >/proc/sys/{key.replace('.', '/')}")
-    asked = request(netdiag, f"{key}={new}")
-    assert "high" in asked.text.lower()
-    change = approve(netdiag, asked)
+    proposal_result = propose_sysctl(netdiag, f"{key}={new}")
+    assert "high" in proposal_result.text.lower()
+    change = approve(netdiag, proposal_result)
     assert machine.sh(f"sysctl -n {key}").strip() == new
     approve(netdiag, netdiag.cli("revert", change))
     assert machine.sh(f"sysctl -n {key}").strip() == old
@@ -71,11 +71,11 @@ def test_a_listed_key_is_set_and_rolled_back(machine: Machine, netdiag: Netdiag,
     ],
 )
 def test_disallowed_sysctl_is_refused_with_a_reason(netdiag: Netdiag, setting: str, reason: str) -> None:
-    asked = request(netdiag, setting)
-    assert asked.status != 0
-    assert reason in " ".join(asked.text.split())
+    proposal_result = propose_sysctl(netdiag, setting)
+    assert proposal_result.status != 0
+    assert reason in " ".join(proposal_result.text.split())
 
 
 def test_a_file_that_would_override_the_key_is_named(machine: Machine, netdiag: Netdiag) -> None:
-    machine.write("/etc/sysctl.d/zzz.conf", f"{PORTS} = 7000\n")
-    assert "zzz.conf:1" in request(netdiag, f"{PORTS}=7001", "persist=true").text
+    machine.write("/etc/sysctl.d/zzz.conf", f"{RESERVED_PORTS_KEY} = 7000\n")
+    assert "zzz.conf:1" in propose_sysctl(netdiag, f"{RESERVED_PORTS_KEY}=7001", "persist=true").text

@@ -22,8 +22,8 @@ def test_clients_count_failures_and_the_gateway_has_no_route_out(machine: Machin
 
 
 def test_a_change_that_alice_requests_and_bob_approves_is_applied(machine: Machine, netdiag: Netdiag) -> None:
-    asked = netdiag.cli("propose", "web", "sysctl.set", "key=net.core.somaxconn", "value=8192", "--reason=test")
-    assert asked.status == 0, asked.text
+    result = netdiag.cli("propose", "web", "sysctl.set", "key=net.core.somaxconn", "value=8192", "--reason=test")
+    assert result.status == 0, result.text
     (change,) = netdiag.pending()
     assert netdiag.approve(change["change"], user="alice")["refused"]
     assert netdiag.approve(change["change"])["state"] == "done"

@@ -3,7 +3,7 @@
 import contextlib
 from collections.abc import Callable
 
-from tests.machines.clients import clients, http
+from tests.machines.clients import clients, http_request
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 from tests.machines.web_server import PAGES, start_web_server
@@ -14,10 +14,10 @@ RUNS = 10
 def test_ten_diagnoses_of_a_loaded_server_exit_0(machine: Machine, netdiag: Netdiag) -> None:
     start_web_server(machine)
     with contextlib.ExitStack() as stack:
-        loads = [stack.enter_context(clients(machine, 80, rate=50, send=http(page))) for page in PAGES]
+        loads = [stack.enter_context(clients(machine, 80, rate=50, send=http_request(page))) for page in PAGES]
         runs = [netdiag.cli("run", "web") for _ in range(RUNS)]
-        tallies = [load.measure(2) for load in loads]
-    assert all(tally.ok and not tally.failed for tally in tallies), tallies
+        request_counts = [load.measure(2) for load in loads]
+    assert all(counts.ok and not counts.failed for counts in request_counts), request_counts
     assert [run.stdout + run.stderr for run in runs if run.status] == []
     assert netdiag.pending() == []
 
@@ -36,5 +36,5 @@ def test_an_unprivileged_container_is_healthy(boot: Callable[..., Machine], cont
     start_web_server(machine)
     netdiag = Netdiag(controller)
     netdiag.add(machine)
-    done = netdiag.cli("run", "web")
-    assert done.status == 0, done.stdout + done.stderr
+    result = netdiag.cli("run", "web")
+    assert result.status == 0, result.stdout + result.stderr

@@ -24,23 +24,23 @@ systemctl start nginx haproxy
 """
 
 
-def warnings(netdiag: Netdiag, machine: Machine) -> dict[str, str]:
-    found = netdiag.diagnose(machine)["findings"]
-    return {item["id"]: item["summary"] for item in found if item["severity"] != "info"}
+def read_warnings(netdiag: Netdiag, machine: Machine) -> dict[str, str]:
+    findings = netdiag.diagnose(machine)["findings"]
+    return {finding["id"]: finding["summary"] for finding in findings if finding["severity"] != "info"}
 
 
 def test_a_limit_in_the_journal_is_reported(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh(NGINX)  # it proxies to itself, until it has no connections left
     with clients(machine, 8080, rate=5) as load:
         assert load.measure(2).ok == 0
-        summary = warnings(netdiag, machine)["limit-logged"]
+        summary = read_warnings(netdiag, machine)["limit-logged"]
         assert "journal" in summary
         assert "worker_connections are not enough" in summary
         machine.sh("sed -i 's/proxy_pass [^;]*/return 200/' /etc/nginx/conf.d/app.conf; systemctl reload nginx")
         assert load.measure(65).ok > 0  # consecutive searches of a log overlap by a minute
         # The messages between the previous diagnosis and the fix are reported once more, as an event.
-        assert all("most recently" in summary for summary in warnings(netdiag, machine).values())
-        assert warnings(netdiag, machine) == {}
+        assert all("most recently" in summary for summary in read_warnings(netdiag, machine).values())
+        assert read_warnings(netdiag, machine) == {}
 
 
 def test_an_old_message_explains_why_a_proxy_closes_its_connections(machine: Machine, netdiag: Netdiag) -> None:
@@ -48,8 +48,8 @@ def test_an_old_message_explains_why_a_proxy_closes_its_connections(machine: Mac
     time.sleep(15)
     with clients(machine, 8080, rate=5) as load:
         assert load.measure(2).ok == 0
-        assert "Layer7 wrong status" in warnings(netdiag, machine)["server-closes-connections"]
+        assert "Layer7 wrong status" in read_warnings(netdiag, machine)["server-closes-connections"]
         machine.sh("sed -i s,/missing,/, /etc/haproxy/haproxy.cfg; systemctl restart haproxy")
         assert load.measure(5).ok > 0
-        assert "server-closes-connections" not in warnings(netdiag, machine)
-        assert warnings(netdiag, machine) == {}
+        assert "server-closes-connections" not in read_warnings(netdiag, machine)
+        assert read_warnings(netdiag, machine) == {}

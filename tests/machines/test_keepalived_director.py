@@ -22,8 +22,8 @@ from tests.lab.session import LabSession, get_finding, get_proposal, open_sessio
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 
-MAIN = "/etc/keepalived/keepalived.conf"
-INCLUDED = "/etc/keepalived/conf.d/cache.conf"
+MAIN_CONFIG = "/etc/keepalived/keepalived.conf"
+INCLUDED_CONFIG = "/etc/keepalived/conf.d/cache.conf"
 GLOBALS = "global_defs {\n    script_user root\n%s\n}\ninclude conf.d/*.conf\n"
 SERVICE = """\
 # The block of the stale server starts on line 9.
@@ -37,7 +37,7 @@ virtual_server @NET@.220 7000 {
 %s
 }
 """
-STALE = "real_server @BACK@.223 8000 {\n%s\n}"
+STALE_SERVER_BLOCK = "real_server @BACK@.223 8000 {\n%s\n}"
 CHECK = 'MISC_CHECK {\n misc_path "/usr/bin/test -e /run/healthy"\n}'
 STOP = """\
 [ ! -e /run/keepalived.pid ] || { kill "$(cat /run/keepalived.pid)"; becomes '! pgrep -x keepalived -r R,S,D'; }
@@ -59,7 +59,7 @@ class Director:
         return await self.fleet.sh("lb-1", ". /etc/netdiag-demo/load.sh\n" + self.fleet.fill(script), *words)
 
     async def start(self, server: str = "", setting: str = "") -> None:
-        write = f'mkdir -p /etc/keepalived/conf.d; printf %s "$1" >{MAIN}; printf %s "$2" >{INCLUDED}\n'
+        write = f'mkdir -p /etc/keepalived/conf.d; printf %s "$1" >{MAIN_CONFIG}; printf %s "$2" >{INCLUDED_CONFIG}\n'
         await self.sh(write + START, GLOBALS % setting, self.fleet.fill(SERVICE % server))
 
     async def stale_weight(self) -> str | None:
@@ -78,25 +78,25 @@ class Director:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
-    async for running in lab(tmp_path_factory, ["ipvs"]):
-        yield running
+    async for running_fleet in lab(tmp_path_factory, ["ipvs"]):
+        yield running_fleet
 
 
 @pytest_asyncio.fixture(loop_scope="module")
 async def director(fleet: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Director]:
     async with open_session(fleet, tmp_path_factory.mktemp("state")) as netdiag:
-        here = Director(fleet, netdiag)
-        yield here
-        await here.sh(STOP)
+        lab_director = Director(fleet, netdiag)
+        yield lab_director
+        await lab_director.sh(STOP)
         await faults.heal_all_faults(fleet)
 
 
 async def test_a_configured_server_returns_on_restart_until_its_block_is_deleted(director: Director) -> None:
-    await director.start(STALE % "")
+    await director.start(STALE_SERVER_BLOCK % "")
     assert not await director.serves_everyone()
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    card = get_proposal(report, "ipvs-stale-real-server")
-    assert card.not_fixed == f"keepalived manages this server ({INCLUDED}:9) and puts it back on restart"
+    proposal = get_proposal(report, "ipvs-stale-real-server")
+    assert proposal.not_fixed == f"keepalived manages this server ({INCLUDED_CONFIG}:9) and puts it back on restart"
     record = await director.netdiag.apply_fix(report, "ipvs-stale-real-server")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     await director.sh(RELOAD)
@@ -105,29 +105,31 @@ async def test_a_configured_server_returns_on_restart_until_its_block_is_deleted
     await director.becomes("1")
 
     (step,) = (await director.finding("ipvs-stale-real-server")).by_hand
-    assert f"{INCLUDED}:9" in step.say
-    await director.sh(f"sed -i 9,11d {INCLUDED}; {step.run}; becomes '! ipvsadm -Sn | grep -q :8000'")
+    assert f"{INCLUDED_CONFIG}:9" in step.say
+    await director.sh(f"sed -i 9,11d {INCLUDED_CONFIG}; {step.run}; becomes '! ipvsadm -Sn | grep -q :8000'")
     await director.sh(STOP + START)
     assert await director.serves_everyone()
 
 
 async def test_a_removal_is_not_reported_as_a_fix_if_the_health_check_puts_the_server_back(director: Director) -> None:
-    await director.start(STALE % CHECK)
+    await director.start(STALE_SERVER_BLOCK % CHECK)
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    assert f"its health check ({INCLUDED}:10) recovers" in get_proposal(report, "ipvs-stale-real-server").not_fixed
+    assert (
+        f"its health check ({INCLUDED_CONFIG}:10) recovers" in get_proposal(report, "ipvs-stale-real-server").not_fixed
+    )
     async with asyncio.TaskGroup() as tasks:
-        applying = tasks.create_task(director.netdiag.apply_fix(report, "ipvs-stale-real-server"))
-        while await director.stale_weight() and not applying.done():
+        apply_task = tasks.create_task(director.netdiag.apply_fix(report, "ipvs-stale-real-server"))
+        while await director.stale_weight() and not apply_task.done():
             await asyncio.sleep(1)
         await director.sh("rm /run/healthy; sleep 5; touch /run/healthy")
-    record = applying.result()
+    record = apply_task.result()
     assert record.state is not ChangeState.DONE
     assert "back into service" in record.reason
     assert await director.stale_weight() == "1"
 
 
 async def test_a_server_with_inhibit_on_failure_is_drained_and_left_to_keepalived(director: Director) -> None:
-    await director.start(STALE % f"inhibit_on_failure\n{CHECK}")
+    await director.start(STALE_SERVER_BLOCK % f"inhibit_on_failure\n{CHECK}")
     report = await director.netdiag.diagnose("lb-1", "ipvs")
     record = await director.netdiag.apply_fix(report, "ipvs-stale-real-server")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
@@ -141,7 +143,7 @@ async def test_the_printed_commands_remove_a_server_that_keepalived_does_not_kno
     await director.start()
     await director.sh("ipvsadm -a -t @NET@.220:7000 -r @BACK@.223:8000 -m")
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    assert f"it is not in {MAIN} or its includes" in get_proposal(report, "ipvs-stale-real-server").not_fixed
+    assert f"it is not in {MAIN_CONFIG} or its includes" in get_proposal(report, "ipvs-stale-real-server").not_fixed
     drain, delete = get_finding(report, "ipvs-stale-real-server").by_hand
     assert drain.run in [step.run for step in get_finding(report, "ipvs-real-server-refuses").by_hand]
     await director.sh(drain.run)
@@ -162,7 +164,10 @@ async def test_the_printed_command_restores_a_drained_service(director: Director
 
 @pytest.mark.parametrize(
     ("setting", "place", "after_reload"),
-    [("lvs_timeouts tcpfin 900", f"{MAIN}:3", "900 900 300"), ("", f"global_defs in {MAIN}", "900 30 300")],
+    [
+        ("lvs_timeouts tcpfin 900", f"{MAIN_CONFIG}:3", "900 900 300"),
+        ("", f"global_defs in {MAIN_CONFIG}", "900 30 300"),
+    ],
 )
 async def test_advised_config_line_makes_the_ipvs_timeout_persistent(
     director: Director, setting: str, place: str, after_reload: str
@@ -178,7 +183,7 @@ async def test_advised_config_line_makes_the_ipvs_timeout_persistent(
 
     assert place in plan.keep
     (line,) = re.findall(r'"(.*)"', plan.keep)
-    await director.sh(f"sed -i '3c {line}' {MAIN}\n{STOP}ipvsadm --set 900 120 300\n{START}")
+    await director.sh(f"sed -i '3c {line}' {MAIN_CONFIG}\n{STOP}ipvsadm --set 900 120 300\n{START}")
     assert (await director.sh("ipvsadm -Ln --timeout")).endswith("900 30 300")
 
 
@@ -186,7 +191,9 @@ async def test_the_printed_commands_show_the_source_that_rp_filter_drops(directo
     """web-3 shares this machine's kernel. The guest's kernel cannot log martians (no CONFIG_IP_ROUTE_VERBOSE)."""
     fleet = director.fleet
     await faults.inject_fault(fleet, "strict-rp-filter")
-    start, read, stop, _ = get_finding(await director.netdiag.diagnose("web-3", "rp-filter"), "rp-filter-drops").by_hand
-    logged = await fleet.sh("web-3", f"{start.run}; sleep 8; {read.run}; {stop.run}")
-    assert fleet.fill("@NET@.225") in logged
+    start_step, read_step, stop_step, _ = get_finding(
+        await director.netdiag.diagnose("web-3", "rp-filter"), "rp-filter-drops"
+    ).by_hand
+    log_output = await fleet.sh("web-3", f"{start_step.run}; sleep 8; {read_step.run}; {stop_step.run}")
+    assert fleet.fill("@NET@.225") in log_output
     assert await fleet.sh("web-3", "sysctl -n net.ipv4.conf.all.log_martians") == "0"

@@ -14,7 +14,7 @@ from tests.machines.network import GATEWAY, wait_for
 CONFIG = "/etc/keepalived/keepalived.conf"
 ADDRESS = f"{GATEWAY.rpartition('.')[0]}.230"
 # The script makes `keepalived -t` fail with a security warning, as many production configurations do.
-ROUTER = """
+ROUTER_CONFIG = """
 global_defs {{
 }}
 vrrp_script healthy {{
@@ -42,11 +42,11 @@ nft add rule inet test vrrp ip protocol 112 drop
 """
 STALL = 'pid=$(cat /run/vrrp.pid); kill -STOP "$pid"; sleep 5; kill -CONT "$pid"; sleep 2'
 RELOAD = "systemctl reload keepalived; sleep 2"
-HOLDS = f"ip -o address show to {ADDRESS} | grep -q ."
+HAS_VIP = f"ip -o address show to {ADDRESS} | grep -q ."
 
 
-def start(router: Machine, priority: int) -> None:
-    router.write(CONFIG, ROUTER.format(priority=priority, address=ADDRESS))
+def start_keepalived(router: Machine, priority: int) -> None:
+    router.write(CONFIG, ROUTER_CONFIG.format(priority=priority, address=ADDRESS))
     router.sh("systemctl start keepalived")
 
 
@@ -59,7 +59,7 @@ class Pair:
         self.netdiag = netdiag
 
     def holders(self) -> list[Machine]:
-        return [router for router in (self.master, self.backup) if router.run(HOLDS).status == 0]
+        return [router for router in (self.master, self.backup) if router.run(HAS_VIP).status == 0]
 
     def stays_on(self, router: Machine) -> bool:
         """Waits for longer than keepalived needs to take the address over."""
@@ -84,43 +84,43 @@ class Pair:
 def pair(machine: Machine, boot: Callable[..., Machine], netdiag: Netdiag) -> Pair:
     routers = Pair(machine, boot("standby"), netdiag)
     netdiag.add(routers.backup)
-    start(routers.master, 150)
-    routers.master.wait_until(HOLDS)
-    start(routers.backup, 100)
+    start_keepalived(routers.master, 150)
+    routers.master.wait_until(HAS_VIP)
+    start_keepalived(routers.backup, 100)
     return routers
 
 
 def test_realtime_priority_survives_a_reload_and_needs_the_named_line_for_a_restart(
     machine: Machine, netdiag: Netdiag
 ) -> None:
-    scheduling = 'ps -o cls=,rtprio= -p "$(cat /run/vrrp.pid)" | xargs'
-    start(machine, 150)
-    machine.wait_until(HOLDS)
+    read_scheduling = 'ps -o cls=,rtprio= -p "$(cat /run/vrrp.pid)" | xargs'
+    start_keepalived(machine, 150)
+    machine.wait_until(HAS_VIP)
     pid = machine.sh("cat /run/vrrp.pid")
-    proposed = netdiag.cli("propose", machine.name, "process.realtime", f"pid={pid}", "--reason=test")
-    assert proposed.status == 0, proposed.text
+    result = netdiag.cli("propose", machine.name, "process.realtime", f"pid={pid}", "--reason=test")
+    assert result.status == 0, result.text
     (pending,) = netdiag.pending()
     card = netdiag.cli("changes", "show", pending["change"]).text
     assert netdiag.approve(pending["change"])["state"] == "done"
-    assert machine.sh(f"{RELOAD}; {HOLDS}; {scheduling}") == "RR 50"
-    assert machine.sh(f"systemctl restart keepalived; {scheduling}") == "TS -"
+    assert machine.sh(f"{RELOAD}; {HAS_VIP}; {read_scheduling}") == "RR 50"
+    assert machine.sh(f"systemctl restart keepalived; {read_scheduling}") == "TS -"
 
     ((line, path),) = re.findall(r'add "(.+?)" to global_defs in (\S+)\.', card)
-    assert machine.sh(f"sed -i '/^global_defs/a {line}' {path}; {RELOAD}; {scheduling}") == "RR 50"
+    assert machine.sh(f"sed -i '/^global_defs/a {line}' {path}; {RELOAD}; {read_scheduling}") == "RR 50"
     machine.sh("systemctl restart keepalived")
-    machine.wait_until(f'[ "$({scheduling})" = "RR 50" ]')
+    machine.wait_until(f'[ "$({read_scheduling})" = "RR 50" ]')
 
 
 def test_the_last_step_ends_a_split_brain(pair: Pair) -> None:
     pair.backup.sh(DROP_VRRP % "input")
-    pair.backup.wait_until(HOLDS)
+    pair.backup.wait_until(HAS_VIP)
     pair.follow(pair.steps("vrrp-split-brain")[-1])
     assert pair.stays_on(pair.master)
 
 
 def test_the_steps_for_a_killed_keepalived_remove_the_address_or_start_it(pair: Pair) -> None:
     pair.master.sh("systemctl kill --signal=STOP keepalived; systemctl kill --signal=KILL keepalived")
-    pair.backup.wait_until(HOLDS)
+    pair.backup.wait_until(HAS_VIP)
     assert pair.master.run("keepalived -t").status != 0
     restart, _check, remove = pair.steps("vrrp-daemon-gone")
     pair.follow(remove)
@@ -131,35 +131,35 @@ def test_the_steps_for_a_killed_keepalived_remove_the_address_or_start_it(pair: 
 
 def test_the_steps_for_a_silent_master_resume_it_or_show_the_rule(pair: Pair) -> None:
     pair.master.sh('kill -STOP "$(cat /run/vrrp.pid)"')
-    pair.backup.wait_until(HOLDS)
+    pair.backup.wait_until(HAS_VIP)
     pair.follow(pair.steps("vrrp-sender-silent")[0])
     assert pair.stays_on(pair.master)
     pair.master.sh(DROP_VRRP % "output")
-    pair.backup.wait_until(HOLDS)
+    pair.backup.wait_until(HAS_VIP)
     assert re.search(r"protocol (vrrp|112) drop", pair.follow(pair.steps("vrrp-sender-silent")[0]))
 
 
 def test_a_longer_advert_interval_outlasts_the_stalls(pair: Pair) -> None:
     pair.master.sh("; ".join([STALL] * 3))
-    log, *_, stopgap = pair.steps("vrrp-flapping")
-    assert "timer expired" in pair.follow(log)
-    assert "raise advert_int" in stopgap["say"]
+    log_step, *_, workaround_step = pair.steps("vrrp-flapping")
+    assert "timer expired" in pair.follow(log_step)
+    assert "raise advert_int" in workaround_step["say"]
     for router in (pair.master, pair.backup):
         router.sh(f"sed -i 's/advert_int 1/advert_int 3/' {CONFIG}; systemctl reload keepalived")
     assert pair.stays_on(pair.master)
-    before = pair.failovers()
+    failovers_before = pair.failovers()
     pair.master.sh(STALL)
-    assert pair.failovers() == before
+    assert pair.failovers() == failovers_before
 
 
 def test_a_preempt_delay_keeps_the_address_away_from_a_flapping_check(pair: Pair) -> None:
-    flap = f"touch /run/unhealthy; while {HOLDS}; do sleep 0.5; done; sleep 2; rm /run/unhealthy"
+    flap = f"touch /run/unhealthy; while {HAS_VIP}; do sleep 0.5; done; sleep 2; rm /run/unhealthy"
     for _ in range(2):
         pair.master.sh(flap)
-        pair.master.wait_until(HOLDS)
-    log, *_, stopgap = pair.steps("vrrp-flapping")
-    assert "VRRP_Script(healthy) failed" in pair.follow(log)
-    (line,) = re.findall(r"preempt_delay \d+", stopgap["say"])
+        pair.master.wait_until(HAS_VIP)
+    log_step, *_, workaround_step = pair.steps("vrrp-flapping")
+    assert "VRRP_Script(healthy) failed" in pair.follow(log_step)
+    (line,) = re.findall(r"preempt_delay \d+", workaround_step["say"])
     for router in (pair.master, pair.backup):
         router.sh(f"sed -i '/state BACKUP/a {line}' {CONFIG}; {RELOAD}")
     pair.master.sh(flap)

@@ -9,7 +9,7 @@ from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 
 PORT = 9000
-LEAKED = 300
+LEAKED_SOCKETS = 300
 LEAKER = f"""
 import signal, socket, sys, time
 if sys.argv[1] == "ignore":
@@ -21,13 +21,13 @@ while True:
     kept.append(server.accept()[0])
 """
 """A server that never reads or closes a connection. Its argument is how many seconds it takes to stop, or "ignore"."""
-CLOSE = f"""
+CLOSING_CLIENTS = f"""
 import socket
-for _ in range({LEAKED}):
+for _ in range({LEAKED_SOCKETS}):
     with socket.create_connection(("127.0.0.1", {PORT})) as client:
         client.sendall(bytes(20000))
 """
-SEND = """
+SEND_DATAGRAMS = """
 import socket
 for port in range(1000, 1500):
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as sender:
@@ -39,8 +39,8 @@ FIND_LEAKER = "pgrep -f '^[^ ]*python3 /opt/leaker.py'"
 @pytest.fixture(scope="module")
 def machine(controller: Machine, release: str) -> Iterator[Machine]:
     """These tests share one machine, because each only starts transient units."""
-    with Machine(controller.network, "web", release) as booted:
-        yield booted
+    with Machine(controller.network, "web", release) as booted_machine:
+        yield booted_machine
 
 
 @pytest.fixture(scope="module")
@@ -58,18 +58,18 @@ def _stop_units(machine: Machine) -> Iterator[None]:
     machine.wait_until(f"! {FIND_LEAKER}")
 
 
-def leak(machine: Machine, start: str) -> str:
+def start_leaking_server(machine: Machine, start: str) -> str:
     """Start the leaking server with this command, make it leak, and return its pid."""
     machine.write("/opt/leaker.py", LEAKER)
     machine.sh(start)
     machine.wait_until(f"nsenter -t $({FIND_LEAKER}) -n ss -ltn | grep :{PORT}")
     pid = machine.sh(FIND_LEAKER)
-    machine.sh(f"nsenter -t {pid} -n python3 -", stdin=CLOSE)
+    machine.sh(f"nsenter -t {pid} -n python3 -", stdin=CLOSING_CLIENTS)
     return pid
 
 
-def outside_a_service(stop: str) -> str:
-    return f"systemd-run --scope setsid -f python3 /opt/leaker.py {stop} </dev/null >/dev/null 2>&1"
+def unmanaged_start_command(stop_behavior: str) -> str:
+    return f"systemd-run --scope setsid -f python3 /opt/leaker.py {stop_behavior} </dev/null >/dev/null 2>&1"
 
 
 def count_leaked(machine: Machine) -> int:
@@ -81,15 +81,15 @@ def approve(netdiag: Netdiag, change: str) -> dict[str, Any]:
     return netdiag.approve(change, "carol") if result["state"] == "pending" else result
 
 
-def request(netdiag: Netdiag, *words: str) -> dict[str, Any]:
-    asked = netdiag.cli("propose", "web", *words, "--reason=test")
-    assert asked.status == 0, asked.text
+def propose_and_approve(netdiag: Netdiag, *args: str) -> dict[str, Any]:
+    proposal_result = netdiag.cli("propose", "web", *args, "--reason=test")
+    assert proposal_result.status == 0, proposal_result.text
     return approve(netdiag, netdiag.pending()[0]["change"])
 
 
-def manual_step(report: dict[str, Any], finding: str, says: str) -> str:
-    (found,) = [item for item in report["findings"] if item["id"] == finding]
-    (step,) = [step for step in found["by_hand"] if says in step["say"]]
+def manual_step(report: dict[str, Any], finding: str, step_text: str) -> str:
+    (matching_finding,) = [item for item in report["findings"] if item["id"] == finding]
+    (step,) = [step for step in matching_finding["by_hand"] if step_text in step["say"]]
     return step["run"]
 
 
@@ -107,13 +107,13 @@ def manual_step(report: dict[str, Any], finding: str, says: str) -> str:
             "process.terminate",
             id="job of a unit like cron",
         ),
-        pytest.param(outside_a_service("12"), "process.terminate", id="slow stop"),
-        pytest.param(outside_a_service("ignore"), "process.terminate", id="ignores SIGTERM"),
+        pytest.param(unmanaged_start_command("12"), "process.terminate", id="slow stop"),
+        pytest.param(unmanaged_start_command("ignore"), "process.terminate", id="ignores SIGTERM"),
     ],
 )
 def test_the_offered_fix_frees_the_leaked_sockets(machine: Machine, netdiag: Netdiag, start: str, action: str) -> None:
-    leak(machine, start)
-    assert count_leaked(machine) == LEAKED
+    start_leaking_server(machine, start)
+    assert count_leaked(machine) == LEAKED_SOCKETS
     (proposal,) = netdiag.diagnose(machine, "socket-fds")["proposals"]
     assert proposal["action"] == action
     result = approve(netdiag, proposal["change"])
@@ -122,43 +122,45 @@ def test_the_offered_fix_frees_the_leaked_sockets(machine: Machine, netdiag: Net
 
 
 def test_a_stopped_process_handles_its_sigterm(machine: Machine, netdiag: Netdiag) -> None:
-    pid = leak(machine, outside_a_service("0"))
+    pid = start_leaking_server(machine, unmanaged_start_command("0"))
     machine.sh(f"kill -STOP {pid}")
-    assert request(netdiag, "process.terminate", f"pid={pid}")["state"] == "done"
+    assert propose_and_approve(netdiag, "process.terminate", f"pid={pid}")["state"] == "done"
     assert count_leaked(machine) == 0
 
 
 def test_a_restart_that_does_not_bring_the_service_back_is_not_done(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh("systemctl start nginx; echo 'not a directive' >>/etc/nginx/nginx.conf")
-    result = request(netdiag, "service.restart", "unit=nginx")
+    result = propose_and_approve(netdiag, "service.restart", "unit=nginx")
     assert result["state"] == "failed"
     assert "ActiveState=failed" in result["reason"]
 
     crash = "[ -e /run/started ] && { sleep 2; exit 1; }; touch /run/started; exec sleep 900"
     machine.sh(f"systemd-run --unit=crashing -p Restart=always sh -c '{crash}'")
-    result = request(netdiag, "service.restart", "unit=crashing")
+    result = propose_and_approve(netdiag, "service.restart", "unit=crashing")
     assert result["state"] == "failed"
     assert "crashing.service exited within 5 s" in result["reason"]
 
     machine.sh("systemd-run --unit=guarded -p RefuseManualStop=yes sleep 900")
-    asked = netdiag.cli("propose", "web", "service.restart", "unit=guarded", "--reason=test")
-    assert "systemd refuses to restart guarded.service" in asked.text
-    assert asked.status != 0
+    proposal_result = netdiag.cli("propose", "web", "service.restart", "unit=guarded", "--reason=test")
+    assert "systemd refuses to restart guarded.service" in proposal_result.text
+    assert proposal_result.status != 0
 
 
 def test_killed_connections_are_gone_although_their_client_reconnects(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh("systemctl start redis-server; systemd-run -p Restart=always redis-cli -r 3000 -i 0.1 ping")
-    connected = "ss -Htn state established sport = :6379 | awk '{ print $4 }' | grep ."
-    machine.wait_until(connected)
-    before = machine.sh(connected)
-    result = request(netdiag, "sockets.kill", "state=established", "port=6379")
+    list_peers = "ss -Htn state established sport = :6379 | awk '{ print $4 }' | grep ."
+    machine.wait_until(list_peers)
+    peers_before = machine.sh(list_peers)
+    result = propose_and_approve(netdiag, "sockets.kill", "state=established", "port=6379")
     assert result["state"] == "done", result
-    machine.wait_until(connected)
-    assert machine.sh(connected) != before
+    machine.wait_until(list_peers)
+    assert machine.sh(list_peers) != peers_before
 
 
 def test_the_manual_steps_for_a_leak_work_as_printed(machine: Machine, netdiag: Netdiag) -> None:
-    pid = leak(machine, "systemd-run -p PrivateNetwork=yes -p LimitNOFILE=320:4096 python3 /opt/leaker.py 0")
+    pid = start_leaking_server(
+        machine, "systemd-run -p PrivateNetwork=yes -p LimitNOFILE=320:4096 python3 /opt/leaker.py 0"
+    )
     report = netdiag.diagnose(machine, "socket-fds")
     assert machine.sh(manual_step(report, "close-wait-leak", "peers")).count(f"pid={pid},") == 10
     assert machine.sh(manual_step(report, "fd-near-limit", "Count")).endswith("socket")
@@ -175,7 +177,7 @@ def test_the_manual_steps_for_a_stalled_htb_class_work_as_printed(machine: Machi
         tc class add dev v0 parent 1: classid 1:7 htb rate 8bit quantum 1500
         tc qdisc add dev v0 parent 1:7 pfifo limit 1000
     """)
-    machine.sh("python3 -", stdin=SEND)
+    machine.sh("python3 -", stdin=SEND_DATAGRAMS)
     report = netdiag.diagnose(machine, "tx-queue")
     assert not report["proposals"], "a flush cannot fix the rate, and a rollback could not restore the classes"
     assert " v0 " in machine.sh(manual_step(report, "sockets-held-by-kernel", "Find the qdisc"))

@@ -7,7 +7,7 @@ import pytest
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 
-HARMLESS = {
+HARDENING_SCRIPTS = {
     "sudo I/O logs": "echo 'Defaults use_pty,log_input,log_output' >/etc/sudoers.d/security",
     "hidepid, noexec /tmp": "mount -o remount,hidepid=2 /proc; mount -o remount,noexec /tmp",
     "zsh": "usermod -s /usr/bin/zsh netdiag",
@@ -26,14 +26,16 @@ ADVICE = re.compile(r"this line (?:to|into) (\S+) there: (.+)")
 
 
 def assert_healthy(netdiag: Netdiag, after: str = "") -> None:
-    done = netdiag.cli("run", "web")
-    assert done.status == 0, f"{after}\n{done.stdout}{done.stderr}"
-    assert "without root" not in done.text, after
+    result = netdiag.cli("run", "web")
+    assert result.status == 0, f"{after}\n{result.stdout}{result.stderr}"
+    assert "without root" not in result.text, after
 
 
 def assert_can_change(netdiag: Netdiag, machine: Machine) -> None:
-    asked = netdiag.cli("propose", "web", "sysctl.set", "key=net.core.somaxconn", "value=8192", "--reason=test")
-    assert asked.status == 0, asked.text
+    proposal_result = netdiag.cli(
+        "propose", "web", "sysctl.set", "key=net.core.somaxconn", "value=8192", "--reason=test"
+    )
+    assert proposal_result.status == 0, proposal_result.text
     (change,) = netdiag.pending()
     result = netdiag.approve(change["change"])
     assert result["state"] == "done", result
@@ -45,12 +47,12 @@ def find_doctor_advice(netdiag: Netdiag) -> re.Match[str] | None:
     return ADVICE.search(row["remedy"] or "")
 
 
-def follow(advice: re.Match[str], machine: Machine) -> None:
+def apply_advice(advice: re.Match[str], machine: Machine) -> None:
     machine.sh(f"cat >>{advice[1]}; chmod 0440 {advice[1]}; visudo -cf {advice[1]}", stdin=advice[2] + "\n")
 
 
 def test_common_hardening_works_without_extra_configuration(machine: Machine, netdiag: Netdiag) -> None:
-    for name, script in HARMLESS.items():
+    for name, script in HARDENING_SCRIPTS.items():
         machine.sh(script)
         assert_healthy(netdiag, name)
     assert_can_change(netdiag, machine)
@@ -62,7 +64,7 @@ def test_advice_for_a_sudoers_option_restores_root_access(option: str, machine: 
     advice = ADVICE.search(netdiag.diagnose(machine)["not_root"])
     assert advice
     assert f"!{option}" in advice[2]
-    follow(advice, machine)
+    apply_advice(advice, machine)
     assert_healthy(netdiag)
     assert_can_change(netdiag, machine)
 
@@ -72,7 +74,7 @@ def test_following_doctor_advice_fixes_all_sudo_obstacles(machine: Machine, netd
     machine.write("/etc/sudoers.d/security", "Defaults requiretty, noexec, log_subcmds\n")
     for _ in range(4):  # sudo reveals one obstacle at a time
         if advice := find_doctor_advice(netdiag):
-            follow(advice, machine)
+            apply_advice(advice, machine)
     assert netdiag.cli("doctor").status == 0
     assert_healthy(netdiag)
 

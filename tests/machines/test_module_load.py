@@ -16,22 +16,22 @@ from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 
 HOST = "lb-1"
-in_one_loop = pytest.mark.asyncio(loop_scope="module")
+module_event_loop = pytest.mark.asyncio(loop_scope="module")
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
-    async for running in lab(tmp_path_factory, ["ipvs"]):
-        yield running
+    async for running_fleet in lab(tmp_path_factory, ["ipvs"]):
+        yield running_fleet
 
 
 @pytest_asyncio.fixture(loop_scope="module")
 async def bot(fleet: Fleet, tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabSession]:
-    async with open_session(fleet, tmp_path_factory.mktemp("state")) as opened:
-        yield opened
+    async with open_session(fleet, tmp_path_factory.mktemp("state")) as session:
+        yield session
 
 
-async def request(bot: LabSession, module: str) -> str:
+async def request_module_load(bot: LabSession, module: str) -> str:
     change_request = DirectChangeRequest(HOST, "module.load", {"module": module}, "test")
     return (await bot.app.operations.request_change(change_request, AccountStatus(ALICE), lambda _: None)).change.id
 
@@ -43,19 +43,19 @@ async def apply(bot: LabSession, change: str) -> None:
     assert record.state is ChangeState.DONE, record.reason
 
 
-@in_one_loop
+@module_event_loop
 @pytest.mark.parametrize("module", ["br_netfilter", "tcp_bbr", "sch_fq", "8021q", "bonding"])
 async def test_a_module_is_loaded_once_and_unloaded_by_the_rollback(fleet: Fleet, bot: LabSession, module: str) -> None:
-    change = await request(bot, module)
+    change = await request_module_load(bot, module)
     await apply(bot, change)
     assert module in (await fleet.sh(HOST, "cut -d ' ' -f 1 /proc/modules")).split()
     with pytest.raises(NetdiagError, match="already loaded"):
-        await request(bot, module)
+        await request_module_load(bot, module)
     await apply(bot, (await bot.app.operations.revert(change, AccountStatus(ALICE))).change.id)
     assert module not in (await fleet.sh(HOST, "cut -d ' ' -f 1 /proc/modules")).split()
 
 
-@in_one_loop
+@module_event_loop
 @pytest.mark.parametrize(
     ("module", "setup", "reason"),
     [
@@ -69,10 +69,10 @@ async def test_a_module_that_cannot_load_is_refused_before_approval(
 ) -> None:
     await fleet.sh(HOST, f"{setup}; modprobe {module} || :; [ ! -d /sys/module/{module} ]")
     with pytest.raises(NetdiagError, match=reason):
-        await request(bot, module)
+        await request_module_load(bot, module)
 
 
 def test_a_container_is_refused_before_approval(machine: Machine, netdiag: Netdiag) -> None:
-    refused = netdiag.cli("propose", machine.name, "module.load", "module=tcp_bbr", "--reason=test")
-    assert refused.status == 1
-    assert "cannot load modules" in refused.text or "nothing to do" in refused.text
+    refusal = netdiag.cli("propose", machine.name, "module.load", "module=tcp_bbr", "--reason=test")
+    assert refusal.status == 1
+    assert "cannot load modules" in refusal.text or "nothing to do" in refusal.text

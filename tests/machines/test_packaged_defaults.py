@@ -14,12 +14,12 @@ from tests.machines.guest import Guest
 from tests.machines.machine import Machine
 from tests.machines.network import SUBNET
 from tests.machines.test_backlog import Server, find_cause, read_backlog, start_stalling
-from tests.machines.test_keepalived_routers import CONFIG, DROP_VRRP, HOLDS, Pair, pair  # noqa: F401 - a fixture
+from tests.machines.test_keepalived_routers import CONFIG, DROP_VRRP, HAS_VIP, Pair, pair  # noqa: F401 - a fixture
 from tests.machines.test_leak_fixes import approve
 
 VIP = f"{SUBNET}.201"
-GONE = f"{SUBNET}.250"
-DIRECTOR = """
+UNUSED_ADDRESS = f"{SUBNET}.250"
+DIRECTOR_CONFIG = """
 virtual_server {vip} 80 {{
     lb_algo rr
     lb_kind NAT
@@ -53,9 +53,9 @@ def test_lost_adverts_are_not_blamed_on_restarts(pair: Pair) -> None:  # noqa: F
     assert pair.stays_on(pair.master)
     for _ in range(3):
         pair.backup.sh(DROP_VRRP % "input")
-        pair.backup.wait_until(HOLDS)
+        pair.backup.wait_until(HAS_VIP)
         pair.backup.sh("nft delete table inet test")
-        pair.backup.wait_until(f"! {HOLDS}")
+        pair.backup.wait_until(f"! {HAS_VIP}")
     findings = read_backup_findings(pair)
     assert "vrrp-adverts-late" in findings, findings
     assert "stopping and starting" not in " ".join(findings.values())
@@ -65,9 +65,9 @@ def test_restarts_of_the_master_are_not_blamed_on_the_network(pair: Pair) -> Non
     assert pair.stays_on(pair.master)
     for _ in range(3):
         pair.master.sh("systemctl stop keepalived")
-        pair.backup.wait_until(HOLDS)
+        pair.backup.wait_until(HAS_VIP)
         pair.master.sh("systemctl start keepalived")
-        pair.backup.wait_until(f"! {HOLDS}")
+        pair.backup.wait_until(f"! {HAS_VIP}")
     findings = read_backup_findings(pair)
     assert "vrrp-flapping" in findings, findings
     assert "vrrp-adverts-late" not in findings
@@ -77,21 +77,21 @@ def test_restarts_of_the_master_are_not_blamed_on_the_network(pair: Pair) -> Non
 def director(controller: Machine, release: str) -> Iterator[Machine]:
     if not shutil.which("linux.uml"):
         pytest.skip("this test needs the Debian package user-mode-linux")
-    with Guest(controller.network, "web", release) as booted:
-        booted.write(CONFIG, DIRECTOR.format(vip=VIP, address=booted.address))
-        booted.sh(f"ip address add {VIP}/32 dev lo; systemctl start nginx keepalived")
-        booted.wait_until("ipvsadm -Sn | grep -q -- ' -r '")
-        yield booted
+    with Guest(controller.network, "web", release) as booted_machine:
+        booted_machine.write(CONFIG, DIRECTOR_CONFIG.format(vip=VIP, address=booted_machine.address))
+        booted_machine.sh(f"ip address add {VIP}/32 dev lo; systemctl start nginx keepalived")
+        booted_machine.wait_until("ipvsadm -Sn | grep -q -- ' -r '")
+        yield booted_machine
 
 
 def test_a_stale_real_server_beside_keepaliveds_own_is_removed(controller: Machine, director: Machine) -> None:
     netdiag = Netdiag(controller)
     netdiag.add(director)
-    configured = director.sh("ipvsadm -Sn")
+    configured_table = director.sh("ipvsadm -Sn")
     # Without the expected table, a dead real server is reported as not answering, since it may be meant to be there.
     expected = f'expect: {{ipvs: {{"{VIP}:80/tcp": ["{director.address}:80"]}}}}'
     controller.sh(f"cat >>{netdiag.directory}/inventory/hosts.yaml", stdin=expected + "\n")
-    director.sh(f"ipvsadm -a -t {VIP}:80 -r {GONE}:8000 -m")
+    director.sh(f"ipvsadm -a -t {VIP}:80 -r {UNUSED_ADDRESS}:8000 -m")
     with clients(director, 80, address=VIP, rate=2, timeout=4, at_most=1500) as load:
         assert load.measure(6).failed
         report = netdiag.diagnose(director, "ipvs")
@@ -100,4 +100,4 @@ def test_a_stale_real_server_beside_keepaliveds_own_is_removed(controller: Machi
         result = approve(netdiag, fix["change"])
         assert result["state"] == "done", result
         assert set(load.measure(6).outcomes) == {"ok"}
-    assert director.sh("ipvsadm -Sn") == configured
+    assert director.sh("ipvsadm -Sn") == configured_table

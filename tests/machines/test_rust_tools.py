@@ -2,14 +2,14 @@
 
 import pytest
 
-from bot.core.change.config_test import TIME_LIMIT
+from bot.core.change.config_test import TIME_LIMIT_SCRIPT
 from tests.machines.clients import clients
 from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 from tests.machines.test_backlog import SERVERS, read_backlog, start_stalling
 from tests.machines.test_gate import LIMITS, RULES, roll_back
 
-HANG = "#!/bin/sh\nsleep 600\n"
+HANGING_SCRIPT = "#!/bin/sh\nsleep 600\n"
 
 
 @pytest.fixture(scope="module")
@@ -53,7 +53,7 @@ def test_an_overflow_is_fixed_and_rolled_back(machine: Machine, netdiag: Netdiag
 
 
 def test_a_hanging_tool_affects_only_the_checks_that_need_it(machine: Machine, netdiag: Netdiag) -> None:
-    machine.write("/usr/sbin/tc", HANG)
+    machine.write("/usr/sbin/tc", HANGING_SCRIPT)
     machine.sh("chmod +x /usr/sbin/tc")
     host = netdiag.diagnose(machine, "tx-queue", "routes")
     assert [part["probe"] for part in host["coverage"] if part["state"] != "ok"] == ["qdisc"]
@@ -63,8 +63,10 @@ def test_a_hanging_tool_affects_only_the_checks_that_need_it(machine: Machine, n
 @pytest.mark.parametrize("session", ["", "setsid"])
 def test_the_time_limit_of_a_step_kills_its_children_with_status_137(machine: Machine, session: str) -> None:
     def run(command: str) -> str:
-        limited = f"NEW_SESSION={session}; echo input | (exec_with_limit 2 sh -c '{command}') 2>/dev/null; echo $?"
-        return machine.sh("sh", stdin=TIME_LIMIT + limited, within=30)
+        limited_command = (
+            f"NEW_SESSION={session}; echo input | (exec_with_limit 2 sh -c '{command}') 2>/dev/null; echo $?"
+        )
+        return machine.sh("sh", stdin=TIME_LIMIT_SCRIPT + limited_command, within=30)
 
     assert run("sleep 600 & sleep 600") == "137"
     machine.wait_until("! pgrep -f '^sleep 600'", within=10)

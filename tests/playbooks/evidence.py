@@ -32,7 +32,7 @@ from bot.core.visit.snapshot import Snapshot
 from tests.fakes.missing import without_each_file
 from tests.playbooks.shipped import PROBES, load_shipped, read_cases
 
-ANSWERS = ("healthy", "undecided", "not applicable", "found")
+VERDICTS = ("healthy", "undecided", "not applicable", "found")
 """What can be said of a finding, the worst first."""
 
 
@@ -53,52 +53,58 @@ class Row:
 
 def make_table(playbook: Playbook) -> Sequence[Row]:
     """Every finding of a playbook without each evidence that it rests on. Of several cases the worst answer counts."""
-    worst: dict[tuple[str, str], Row] = {}
+    worst_rows: dict[tuple[str, str], Row] = {}
     for check in playbook.checks:
         single_check = replace(playbook, checks=(check,), measures=())
         for file, case in read_cases(playbook.name).items():
-            if all(found.id != check.id for found in case.expect.findings):
+            if all(finding.id != check.id for finding in case.expect.findings):
                 continue
-            original = cases.replay_visit(case, file, playbook, PROBES)
-            for removed, other, snapshot in _remove_evidence(check, case, file, playbook, original):
-                verdict, reason = _evaluate(single_check, check, other, file, snapshot)
+            original_snapshot = cases.replay_visit(case, file, playbook, PROBES)
+            for removed, reduced_case, snapshot in _remove_evidence(check, case, file, playbook, original_snapshot):
+                verdict, reason = _evaluate(single_check, check, reduced_case, file, snapshot)
                 row = Row(playbook.name, check.id, removed, verdict, file.stem, reason)
-                previous = worst.setdefault((check.id, removed), row)
-                if ANSWERS.index(verdict) < ANSWERS.index(previous.verdict):
-                    worst[check.id, removed] = row
-    return list(worst.values())
+                previous = worst_rows.setdefault((check.id, removed), row)
+                if VERDICTS.index(verdict) < VERDICTS.index(previous.verdict):
+                    worst_rows[check.id, removed] = row
+    return list(worst_rows.values())
 
 
 def _evaluate(
     playbook: Playbook, check: FindingCheck, case: PlaybookCase, file: Path, snapshot: Snapshot
 ) -> tuple[str, str]:
     report = cases.diagnose_case_snapshot(snapshot, case, file, playbook, PROBES)
-    if any(found.id == check.id for found in report.findings):
+    if any(finding.id == check.id for finding in report.findings):
         return "found", ""
     if report.undecided:
         return "undecided", report.undecided[0].reason
     return ("not applicable", "") if check.id in report.not_applicable else ("healthy", "")
 
 
-Visit = tuple[str, PlaybookCase, Snapshot]
+ReducedVisit = tuple[str, PlaybookCase, Snapshot]
 
 
 def _remove_evidence(
-    check: FindingCheck, case: PlaybookCase, file: Path, playbook: Playbook, original: Snapshot
-) -> Iterator[Visit]:
+    check: FindingCheck, case: PlaybookCase, file: Path, playbook: Playbook, original_snapshot: Snapshot
+) -> Iterator[ReducedVisit]:
     for probe in sorted(check.required_probes):
-        outcome = original.outcomes[probe]
+        outcome = original_snapshot.outcomes[probe]
         if isinstance(outcome, Unknown):
             continue
         for removed, remaining in _reduce_facts(check, probe, outcome):
-            yield f"{probe}{removed}", case, replace(original, outcomes={**original.outcomes, probe: remaining})
+            yield (
+                f"{probe}{removed}",
+                case,
+                replace(original_snapshot, outcomes={**original_snapshot.outcomes, probe: remaining}),
+            )
     for removed, readings in _missing_files(check, case, file):
-        reduced = case.model_copy(update={"readings": {**case.readings, **readings}})
-        yield removed, reduced, cases.replay_visit(reduced, file, playbook, PROBES)
+        reduced_case = case.model_copy(update={"readings": {**case.readings, **readings}})
+        yield removed, reduced_case, cases.replay_visit(reduced_case, file, playbook, PROBES)
     if check.across:
-        unread = tuple(other.model_copy(update={"facts": {}, "unknown": "no answer"}) for other in case.others)
-        yield "the other hosts do not answer", case.model_copy(update={"others": unread}), original
-        yield "no other host was asked", case.model_copy(update={"others": ()}), original
+        unreachable_hosts = tuple(
+            other.model_copy(update={"facts": {}, "unknown": "no answer"}) for other in case.others
+        )
+        yield "the other hosts do not answer", case.model_copy(update={"others": unreachable_hosts}), original_snapshot
+        yield "no other host was asked", case.model_copy(update={"others": ()}), original_snapshot
 
 
 def _reduce_facts(
@@ -109,27 +115,27 @@ def _reduce_facts(
         yield " in part", tuple(facts.model_copy(update={"unseen": ["taken away"]}) for facts in outcome)
     if probe in check.momentary_probes:
         yield ", one sample", outcome[:1]
-    read = _list_references(check)
-    found = dict.fromkeys(chain.from_iterable(_list_evidence(facts) for facts in outcome))
-    for removed in found:
-        is_iterated = removed.empties and check.each and ".".join((probe, *removed.path)) in check.each.source
-        if removed.read_by(*read) and not is_iterated:
+    references = _list_references(check)
+    all_evidence = dict.fromkeys(chain.from_iterable(_list_evidence(facts) for facts in outcome))
+    for evidence in all_evidence:
+        is_iterated = evidence.empties and check.each and ".".join((probe, *evidence.path)) in check.each.source
+        if evidence.read_by(*references) and not is_iterated:
             yield (
-                f" {removed}",
-                tuple(type(facts).model_validate(removed.remove_from(facts.model_dump())) for facts in outcome),
+                f" {evidence}",
+                tuple(type(facts).model_validate(evidence.remove_from(facts.model_dump())) for facts in outcome),
             )
 
 
-_TEXT = re.compile(r'"([^"]*)"|\'([^\']*)\'')
+_STRING_LITERAL = re.compile(r'"([^"]*)"|\'([^\']*)\'')
 
 
 def _list_references(check: FindingCheck) -> tuple[frozenset[str], frozenset[str]]:
     """The names and the texts in the expressions that decide a check."""
     conditions = (check.where, check.when)
-    deciding = [check.each, *check.lets.values(), *(found.expression for found in conditions if found)]
-    source = " ".join(expression.source for expression in deciding if expression)
-    texts = frozenset("".join(found) for found in _TEXT.findall(source))
-    return frozenset(re.findall(r"\.(\w+)", _TEXT.sub("", source))), texts
+    expressions = [check.each, *check.lets.values(), *(item.expression for item in conditions if item)]
+    source = " ".join(expression.source for expression in expressions if expression)
+    texts = frozenset("".join(item) for item in _STRING_LITERAL.findall(source))
+    return frozenset(re.findall(r"\.(\w+)", _STRING_LITERAL.sub("", source))), texts
 
 
 @dataclass(frozen=True, slots=True)
@@ -174,7 +180,7 @@ def _walk(node: Any, parents: Sequence[str]) -> Iterator[dict[str, Any]]:
             yield from _walk(item, parents[1:])
 
 
-_COUNTED = ("value", "delta", "rate")
+_COUNTER_FIELDS = ("value", "delta", "rate")
 
 
 def _list_evidence(node: Any, parents: tuple[str, ...] = ()) -> Iterator[Evidence]:
@@ -194,11 +200,11 @@ def _list_evidence(node: Any, parents: tuple[str, ...] = ()) -> Iterator[Evidenc
 
 def _list_fields(facts: BaseModel, parents: tuple[str, ...]) -> Iterator[Evidence]:
     fields = dict(type(facts).model_fields)
-    if all(name in fields for name in _COUNTED):
-        for name in {**getattr(facts, _COUNTED[0]), **getattr(facts, _COUNTED[1])}:
-            yield Evidence((*parents, name), _COUNTED)
-            yield Evidence((*parents, name), _COUNTED[1:], " since it began anew")
-        fields = {name: field for name, field in fields.items() if name not in _COUNTED}
+    if all(name in fields for name in _COUNTER_FIELDS):
+        for name in {**getattr(facts, _COUNTER_FIELDS[0]), **getattr(facts, _COUNTER_FIELDS[1])}:
+            yield Evidence((*parents, name), _COUNTER_FIELDS)
+            yield Evidence((*parents, name), _COUNTER_FIELDS[1:], " since it began anew")
+        fields = {name: field for name, field in fields.items() if name not in _COUNTER_FIELDS}
     for name, field in fields.items():
         value = getattr(facts, name)
         if value is None or NULL_MEANS_ABSENT in field.metadata:
@@ -214,8 +220,8 @@ def _missing_files(
     check: FindingCheck, case: PlaybookCase, file: Path
 ) -> Iterator[tuple[str, Mapping[str, tuple[Reading, ...]]]]:
     """The readings of a recorded case that change when the host lacks a file."""
-    recorded = load_recording((file.parent / case.recording).read_text()).probes if case.recording else {}
-    readings = {**recorded, **case.readings}
+    recorded_readings = load_recording((file.parent / case.recording).read_text()).probes if case.recording else {}
+    readings = {**recorded_readings, **case.readings}
     for probe in sorted(check.required_probes & readings.keys() - case.facts.keys()):
         for name, remaining in without_each_file(PROBES[probe], readings[probe]):
             yield f"{probe} without {name}", {probe: remaining}
@@ -224,11 +230,11 @@ def _missing_files(
 def main(words: Sequence[str]) -> None:
     """Print the rows that have all of these words, and how many there are of each answer."""
     rows = [row for playbook in load_shipped().values() for row in make_table(playbook)]
-    chosen = [row for row in rows if all(word in str(row) for word in words)]
-    for row in chosen:
+    matching_rows = [row for row in rows if all(word in str(row) for word in words)]
+    for row in matching_rows:
         print(row)
-    counts = Counter(row.verdict for row in chosen)
-    print(f"{len(chosen)} rows:", ", ".join(f"{counts[answer]} {answer}" for answer in ANSWERS))
+    counts = Counter(row.verdict for row in matching_rows)
+    print(f"{len(matching_rows)} rows:", ", ".join(f"{counts[verdict]} {verdict}" for verdict in VERDICTS))
 
 
 if __name__ == "__main__":

@@ -19,10 +19,10 @@ from bot.cli import cli, commands
 assert commands.__all__, "importing them registers them"
 
 CHANGE_ID = re.compile(r"\bc[0-9a-f]{12}\b")
-VARIES = re.compile(rf"\s*…\s*|{CHANGE_ID.pattern}")
+VARIABLE_OUTPUT = re.compile(rf"\s*…\s*|{CHANGE_ID.pattern}")
 
 
-class Screen(io.StringIO):
+class FakeTerminal(io.StringIO):
     """A terminal. With TERM=dumb it has 80 columns and no colours."""
 
     def isatty(self) -> bool:
@@ -40,10 +40,10 @@ def write_file(text: str) -> None:
 
 def run_netdiag(args: list[str]) -> str:
     """Everything that a command prints on a terminal."""
-    start: Any = cli
-    with redirect_stdout(Screen()) as printed, redirect_stderr(io.StringIO()) as stderr:
-        start(args, standalone_mode=False)
-    return printed.getvalue() + stderr.getvalue()
+    run_cli: Any = cli
+    with redirect_stdout(FakeTerminal()) as output, redirect_stderr(io.StringIO()) as stderr:
+        run_cli(args, standalone_mode=False)
+    return output.getvalue() + stderr.getvalue()
 
 
 def check_session(text: str, change: str) -> str:
@@ -51,10 +51,12 @@ def check_session(text: str, change: str) -> str:
     for step in re.split(r"^\$ ", text, flags=re.MULTILINE)[1:]:
         command, _, expected = step.partition("\n")
         program, *args = shlex.split(CHANGE_ID.sub(change, command))
-        printed = run_netdiag(args) if program == "netdiag" else subprocess.check_output([program, *args], text=True)
-        if not re.fullmatch(".*".join(map(re.escape, VARIES.split(expected.strip()))), printed.strip(), re.DOTALL):
-            sys.exit(f"$ {command}\n{printed}\n\nThe page shows:\n{expected}")
-        change = [change, *CHANGE_ID.findall(printed)][-1]
+        output = run_netdiag(args) if program == "netdiag" else subprocess.check_output([program, *args], text=True)
+        if not re.fullmatch(
+            ".*".join(map(re.escape, VARIABLE_OUTPUT.split(expected.strip()))), output.strip(), re.DOTALL
+        ):
+            sys.exit(f"$ {command}\n{output}\n\nThe page shows:\n{expected}")
+        change = [change, *CHANGE_ID.findall(output)][-1]
     return change
 
 

@@ -29,15 +29,15 @@ from bot.engine.diagnosis.run import PlannedRun, read_hosts
 from tests.fakes.clock import FakeClock
 from tests.playbooks.shipped import DIRECTORY, PROBES, SPECS, load_shipped
 
-COMPARING = [spec.name for spec in SPECS.values() if any(finding.across for finding in spec.findings)]
-FLEET = DIRECTORY.parent / "netdiag_demo" / "fleet" / "recordings"
+CROSS_HOST_PLAYBOOKS = [spec.name for spec in SPECS.values() if any(finding.across for finding in spec.findings)]
+RECORDINGS = DIRECTORY.parent / "netdiag_demo" / "fleet" / "recordings"
 NONCE = "n" * 24
-CROWD = 200
+HEALTHY_HOST_COUNT = 200
 
 
 def list_comparisons() -> Sequence[Path]:
     """The cases with other hosts."""
-    directories = [DIRECTORY / "cases" / name for name in COMPARING]
+    directories = [DIRECTORY / "cases" / name for name in CROSS_HOST_PLAYBOOKS]
     return [file for directory in directories for file in list_case_files(directory) if "\nothers:" in file.read_text()]
 
 
@@ -45,10 +45,13 @@ def read_fleet(file: Path) -> tuple[PlaybookCase, Playbook, Sequence[tuple[Host,
     """A case with its playbook, and its hosts with their visits, its own first."""
     case = read_case(file)
     playbook = load_shipped()[file.parent.name]
-    here = replay_visit(case, file, playbook, PROBES)
-    visits: list[tuple[Any, str, VisitResult]] = [(case, here.host, here)]
+    own_visit = replay_visit(case, file, playbook, PROBES)
+    visits: list[tuple[Any, str, VisitResult]] = [(case, own_visit.host, own_visit)]
     visits += [(other, other.host, build_other_visit(other, file, PROBES)) for other in case.others]
-    hosts = [(Host(name=name, address=name, labels=of.labels, groups=of.groups), visit) for of, name, visit in visits]
+    hosts = [
+        (Host(name=name, address=name, labels=host_spec.labels, groups=host_spec.groups), visit)
+        for host_spec, name, visit in visits
+    ]
     return case, playbook, hosts
 
 
@@ -63,13 +66,13 @@ class SlowReader:
     async def visit(self, host: Host, _names: Sequence[str]) -> VisitResult:
         """The visit of the case, as if it were made now."""
         self.reading += 1
-        began = self.clock.now()
+        started_at = self.clock.now()
         await asyncio.sleep(0)
         self.reading -= 1
         if not self.reading:
             self.clock.tick(14)
         visit = self.visits[host.name]
-        return replace(visit, taken=began, seconds=4) if isinstance(visit, Snapshot) else visit
+        return replace(visit, taken=started_at, seconds=4) if isinstance(visit, Snapshot) else visit
 
 
 @pytest.mark.parametrize("file", list_comparisons(), ids=lambda file: f"{file.parent.name}-{file.stem}")
@@ -77,22 +80,22 @@ async def test_sequential_visits_give_the_same_cross_host_findings(file: Path) -
     case, playbook, fleet = read_fleet(file)
     reader = SlowReader({host.name: visit for host, visit in fleet})
     request = RunRequest(Actor("terminal", "grace"), "all", (), case.params, "")
-    task = PlannedRun("r1", request, tuple(host for host, _ in fleet), (playbook,), reader.clock.now())
+    planned_run = PlannedRun("r1", request, tuple(host for host, _ in fleet), (playbook,), reader.clock.now())
 
-    async def each(_host: Host, _visit: VisitResult, report: HostReport) -> HostReport:
+    async def on_report(_host: Host, _visit: VisitResult, report: HostReport) -> HostReport:
         return report
 
-    reports = await read_hosts(reader, task, lambda _step: None, concurrency=1, on_report=each)
+    reports = await read_hosts(reader, planned_run, lambda _step: None, concurrency=1, on_report=on_report)
     assert find_differences(reports[0], case.expect) == []
 
 
 @cache
 def read_ordinary_host(playbook: str) -> RetainedVisit:
     """What a healthy host of the demo has for the comparisons of a playbook."""
-    recording = load_recording((FLEET / "node-1.yaml").read_text(), "node-1.yaml")
-    asked = with_dependencies(load_shipped()[playbook].probes, PROBES)
-    printed = replay_recording(recording, compose_program(asked, nonce=NONCE))
-    outcomes = parse_output(printed, asked, nonce=NONCE, root=True)
+    recording = load_recording((RECORDINGS / "node-1.yaml").read_text(), "node-1.yaml")
+    probes = with_dependencies(load_shipped()[playbook].probes, PROBES)
+    output = replay_recording(recording, compose_program(probes, nonce=NONCE))
+    outcomes = parse_output(output, probes, nonce=NONCE, root=True)
     visit = Snapshot("node", FakeClock().now(), 4, "", outcomes)
     return retain_visit(
         Host(name="node", address="node"), visit, probes_to_keep([load_shipped()[playbook]]), visit.taken
@@ -100,30 +103,34 @@ def read_ordinary_host(playbook: str) -> RetainedVisit:
 
 
 @cache
-def make_crowd(playbook: str) -> Sequence[RetainedVisit]:
+def make_healthy_visits(playbook: str) -> Sequence[RetainedVisit]:
     """Many such hosts, each with addresses of its own."""
     host = read_ordinary_host(playbook)
     text = json.dumps(host.facts.by_probe, default=lambda unknown: {"unknown": unknown.reason})  # type: ignore[union-attr]
-    crowd = []
-    for number in range(CROWD):
-        own = re.sub(r"\b\d+\.\d+\.\d+\.(\d+)\b", rf"10.{number // 250}.{number % 250}.\1", text)
-        own = re.sub(r"\b(?:[0-9a-f]{2}:){5}", f"02:00:00:{number // 250:02x}:{number % 250:02x}:", own)
-        plain = {name: tuple(found) for name, found in json.loads(own).items() if isinstance(found, list)}
-        seen = replace(host.facts, by_probe={**host.facts.by_probe, **plain}, host=f"crowd-{number}")  # type: ignore[type-var,union-attr]
-        crowd.append(replace(host, host=f"crowd-{number}", facts=seen))
-    return crowd
+    visits = []
+    for number in range(HEALTHY_HOST_COUNT):
+        readdressed_json = re.sub(r"\b\d+\.\d+\.\d+\.(\d+)\b", rf"10.{number // 250}.{number % 250}.\1", text)
+        readdressed_json = re.sub(
+            r"\b(?:[0-9a-f]{2}:){5}", f"02:00:00:{number // 250:02x}:{number % 250:02x}:", readdressed_json
+        )
+        facts_by_probe = {
+            name: tuple(samples) for name, samples in json.loads(readdressed_json).items() if isinstance(samples, list)
+        }
+        facts = replace(host.facts, by_probe={**host.facts.by_probe, **facts_by_probe}, host=f"crowd-{number}")  # type: ignore[type-var,union-attr]
+        visits.append(replace(host, host=f"crowd-{number}", facts=facts))
+    return visits
 
 
 @pytest.mark.parametrize("file", list_comparisons(), ids=lambda file: f"{file.parent.name}-{file.stem}")
 def test_adding_many_healthy_hosts_does_not_change_findings(file: Path) -> None:
     case, playbook, fleet = read_fleet(file)
-    keep = probes_to_keep([playbook])
+    retained_probes = probes_to_keep([playbook])
     now = FakeClock().now()
     visits = [
-        retain_visit(host, replace(visit, taken=now) if isinstance(visit, Snapshot) else visit, keep, now)
+        retain_visit(host, replace(visit, taken=now) if isinstance(visit, Snapshot) else visit, retained_probes, now)
         for host, visit in fleet
     ]
-    index = index_visits([playbook], [*make_crowd(playbook.name), *visits], case.params)
-    alone = diagnose_snapshot([playbook], fleet[0][1], case.params)
-    report = add_cross_host_findings([playbook], alone, visits[0], index, case.params)
+    index = index_visits([playbook], [*make_healthy_visits(playbook.name), *visits], case.params)
+    single_host_report = diagnose_snapshot([playbook], fleet[0][1], case.params)
+    report = add_cross_host_findings([playbook], single_host_report, visits[0], index, case.params)
     assert find_differences(report, case.expect) == []

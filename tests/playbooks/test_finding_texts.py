@@ -15,15 +15,15 @@ from tests.adapters.slack.rendered import report_message
 from tests.fakes.notifications import notification_problems
 from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
 
-FINDINGS = [finding for book in SPECS.values() for finding in book.findings]
-MAX_COMMAND = 110
+FINDINGS = [finding for spec in SPECS.values() for finding in spec.findings]
+MAX_COMMAND_CHARS = 110
 """A command of this length still fits into two lines of a terminal."""
 
 
 def has_all_texts(finding: FindingSpec) -> bool:
     """Return whether a finding has all its words."""
-    words = (finding.harm, finding.relief, finding.short, finding.looks_like, finding.sources)
-    return all(words) and {*finding.units} == {*finding.evidence} and bool(finding.offer or finding.by_hand)
+    texts = (finding.harm, finding.relief, finding.short, finding.looks_like, finding.sources)
+    return all(texts) and {*finding.units} == {*finding.evidence} and bool(finding.offer or finding.by_hand)
 
 
 def test_every_shipped_finding_has_all_its_text_fields() -> None:
@@ -38,7 +38,7 @@ def diagnose_cases(playbook: str) -> Sequence[tuple[str, HostReport]]:
     ]
 
 
-@pytest.mark.parametrize("playbook", [name for name, book in SPECS.items() if book.findings])
+@pytest.mark.parametrize("playbook", [name for name, spec in SPECS.items() if spec.findings])
 def test_finding_text_is_well_formed_in_every_case(playbook: str) -> None:
     hosts = diagnose_cases(playbook)
     for case, host in hosts:
@@ -46,21 +46,21 @@ def test_finding_text_is_well_formed_in_every_case(playbook: str) -> None:
             Report(run="r1", started="2030-05-13T09:00:00Z", seconds=1, target=host.host, hosts=(host,))
         )
         assert (notification_problems(message), find_violations(message.body())) == ([], []), case
-    found = [(case, finding) for case, host in hosts for finding in host.findings]
-    assert found
-    incomplete = {file.stem for file, case in read_cases(playbook).items() if case.expect.unknown}
-    for case, finding in found:
+    case_findings = [(case, finding) for case, host in hosts for finding in host.findings]
+    assert case_findings
+    incomplete_cases = {file.stem for file, case in read_cases(playbook).items() if case.expect.unknown}
+    for case, finding in case_findings:
         impact = finding.harm
-        where = f"{case}: {finding.id}"
-        assert 0 < len(impact) <= MAX_IMPACT_LENGTH, f"{where}: {len(impact)} characters: {impact}"
+        location = f"{case}: {finding.id}"
+        assert 0 < len(impact) <= MAX_IMPACT_LENGTH, f"{location}: {len(impact)} characters: {impact}"
         texts = (impact, finding.relief, finding.short, *(step.say for step in finding.by_hand))
         # A cause may say that a part of it is unknown, if the probe for that part failed.
-        certain = [text for text in texts if text != finding.short or case not in incomplete]
-        assert not any(re.search(r"\bunknown\b", text) for text in certain), f"{where}: {texts}"
-        assert not re.search(r"[a-z]_[a-z]", impact), f"{where} names a field: {impact}"
-        assert not impact.endswith("."), f"{where}: {impact}"
-        assert all(text.strip() == text and "  " not in text for text in texts), f"{where}: {texts}"
-        assert all(len(step.run) <= MAX_COMMAND for step in finding.by_hand), where
+        definite_texts = [text for text in texts if text != finding.short or case not in incomplete_cases]
+        assert not any(re.search(r"\bunknown\b", text) for text in definite_texts), f"{location}: {texts}"
+        assert not re.search(r"[a-z]_[a-z]", impact), f"{location} names a field: {impact}"
+        assert not impact.endswith("."), f"{location}: {impact}"
+        assert all(text.strip() == text and "  " not in text for text in texts), f"{location}: {texts}"
+        assert all(len(step.run) <= MAX_COMMAND_CHARS for step in finding.by_hand), location
         # a value in braces becomes one quoted word, so that a whole command in them would not run
-        assert all(" " not in shlex.split(step.run)[0] for step in finding.by_hand if step.run), where
-        assert finding.by_hand or finding.offers, where
+        assert all(" " not in shlex.split(step.run)[0] for step in finding.by_hand if step.run), location
+        assert finding.by_hand or finding.offers, location

@@ -11,10 +11,10 @@ from bot.core.visit.snapshot import Snapshot
 from bot.probes.netns import NetnsFacts
 from tests.playbooks.shipped import PROBES, SPECS, load_shipped, read_cases
 
-DIAGNOSED = [name for name, spec in SPECS.items() if not (spec.on_path and spec.on_request)]
+HOST_PLAYBOOKS = [name for name, spec in SPECS.items() if not (spec.on_path and spec.on_request)]
 WITHOUT_COMMAND = {"logs-not-searched", "expected-path-unanswered"}
 """The first has nothing to show, and no standard tool tests an arbitrary UDP service."""
-NAMESPACED = re.compile(r"(?:ss|nstat|tc|ipvsadm|conntrack) ")
+NAMESPACED_COMMAND = re.compile(r"(?:ss|nstat|tc|ipvsadm|conntrack) ")
 
 
 def list_findings(name: str) -> Iterator[tuple[Snapshot, Finding]]:
@@ -29,13 +29,13 @@ def test_every_finding_has_keywords() -> None:
     assert [finding.id for spec in SPECS.values() for finding in spec.findings if not finding.keywords] == []
 
 
-@pytest.mark.parametrize("name", DIAGNOSED)
+@pytest.mark.parametrize("name", HOST_PLAYBOOKS)
 def test_every_finding_has_a_command(name: str) -> None:
     findings = SPECS[name].findings
     assert {finding.id for finding in findings if not finding.inspect} <= WITHOUT_COMMAND
 
 
-@pytest.mark.parametrize("name", DIAGNOSED)
+@pytest.mark.parametrize("name", HOST_PLAYBOOKS)
 def test_commands_enter_the_namespace_of_their_finding(name: str) -> None:
     for visit, finding in list_findings(name):
         facts = visit.facts("netns")
@@ -48,4 +48,4 @@ def test_commands_enter_the_namespace_of_their_finding(name: str) -> None:
             elif command.startswith("nsenter"):
                 assert command.startswith(f"nsenter -t {namespace.pid} -n "), finding.id
             else:
-                assert not NAMESPACED.match(command), finding.id
+                assert not NAMESPACED_COMMAND.match(command), finding.id

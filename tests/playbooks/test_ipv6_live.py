@@ -39,8 +39,8 @@ IPV6_ONLY = "ip -4 addr flush dev eth0"
 
 @pytest.fixture
 def lab() -> Iterator[Lab]:
-    with build_lab() as built:
-        yield built
+    with build_lab() as built_lab:
+        yield built_lab
 
 
 def visit(lab: Lab, host: str, playbook: str, traffic: Callable[[], object] = tuple, window: float = 0.3) -> Snapshot:
@@ -57,7 +57,7 @@ def visit(lab: Lab, host: str, playbook: str, traffic: Callable[[], object] = tu
     return Snapshot(host, datetime.now(UTC), window, "local", outcomes)
 
 
-def find(snapshot: Snapshot, playbook: str) -> dict[str, Finding]:
+def get_findings(snapshot: Snapshot, playbook: str) -> dict[str, Finding]:
     report = diagnose_snapshot([load_shipped()[playbook]], snapshot, {})
     return {finding.id: finding for finding in report.findings}
 
@@ -73,9 +73,9 @@ def start_connection(lab: Lab, host: str) -> None:
     time.sleep(0.1)
 
 
-def diagnose_datagrams(lab: Lab, host: str, playbook: str, to: str) -> dict[str, Finding]:
-    client = open_udp(lab, "client", socket.AF_INET6 if ":" in to else socket.AF_INET)
-    return find(visit(lab, host, playbook, lambda: client.sendto(b"x", (to, 9))), playbook)
+def diagnose_datagrams(lab: Lab, host: str, playbook: str, destination: str) -> dict[str, Finding]:
+    client = open_udp(lab, "client", socket.AF_INET6 if ":" in destination else socket.AF_INET)
+    return get_findings(visit(lab, host, playbook, lambda: client.sendto(b"x", (destination, 9))), playbook)
 
 
 def test_disabled_ipv6_forwarding_is_detected(lab: Lab) -> None:
@@ -101,7 +101,7 @@ def test_an_ipv6_only_host_needs_only_its_ipv6_default_route(lab: Lab) -> None:
 def test_bridge_mtu_above_an_ipv6_only_uplink_is_detected(lab: Lab) -> None:
     bridge = "ip link add docker0 up type bridge; ip link add c0 up master docker0 type veth peer name c1"
     lab.run("client", f"{IPV6_ONLY}; ip link set eth0 mtu 1400; {bridge}")
-    finding = find(visit(lab, "client", "interfaces"), "interfaces")["container-mtu-above-uplink"]
+    finding = get_findings(visit(lab, "client", "interfaces"), "interfaces")["container-mtu-above-uplink"]
     assert finding.evidence["way_out"] == ["eth0 1400"]
 
 
@@ -109,7 +109,7 @@ def test_bad_udp_checksums_over_ipv6_are_detected(lab: Lab) -> None:
     with lab.open_socket("client", socket.AF_INET6, socket.SOCK_RAW, socket.IPPROTO_UDP) as raw:
         datagram = struct.pack("!HHHH", 5000, 9, 8, 0xBAD)
         snapshot = visit(lab, "server", "network-cards", lambda: [raw.sendto(datagram, (SERVER, 0)) for _ in range(9)])
-    assert find(snapshot, "network-cards")["checksums-wrong"].evidence["wrong_datagrams"] >= 5
+    assert get_findings(snapshot, "network-cards")["checksums-wrong"].evidence["wrong_datagrams"] >= 5
 
 
 def test_routing_rules_are_read_as_the_kernel_applies_them(lab: Lab) -> None:
@@ -141,7 +141,7 @@ def test_firewall_blocking_ipv6_replies_is_detected_and_the_advice_works(lab: La
         start_connection(lab, "client")
 
     snapshot = visit(lab, "client", "packet-filter", connect_during_a_scan, window=2.0)
-    lab.run("client", find(snapshot, "packet-filter")["answers-filtered"].by_hand[0].run)
+    lab.run("client", get_findings(snapshot, "packet-filter")["answers-filtered"].by_hand[0].run)
     assert lab.connect("client", SERVER, 80) == "accept"
 
 
@@ -170,14 +170,14 @@ def test_a_stale_ipv6_conntrack_entry_is_found_and_deleted(lab: Lab, rule: str, 
         client.sendto(b"query", ("fd07:96::a", 53))
 
     lab.run("firewall", rule.format("fd07:2::20"))
-    assert find(visit(lab, "firewall", "flows", send), "flows") == {}
+    assert get_findings(visit(lab, "firewall", "flows", send), "flows") == {}
     lab.run("firewall", rule.format(SERVER))
     for port in range(other_flows):
         client.sendto(b"x", ("fd07:1::1", 10_000 + port))
     if other_flows:  # a large table is only read while the router is reporting unreachable destinations
         lab.run("firewall", "sysctl -qw net.ipv6.neigh.wan.retrans_time_ms=20; ip -6 neigh flush nud incomplete")
     snapshot = visit(lab, "firewall", "flows", send)
-    scope = find(snapshot, "flows")["udp-flow-stale"].scope
+    scope = get_findings(snapshot, "flows")["udp-flow-stale"].scope
     assert scope == {"service": "[fd07:96::a]:53", "backend": "[fd07:2::20]:53"}
     plan = flow_delete.plan(flow_delete.FlowDelete(**scope), snapshot)
     assert isinstance(plan, Plan)
@@ -222,7 +222,7 @@ def test_certificates_are_read_however_the_server_is_bound(
 def test_unresponsive_ipv6_gateway_and_dns_server_are_detected(lab: Lab, tmp_path: Path) -> None:
     (tmp_path / "resolv.conf").write_text(f"nameserver {SERVER}\n")
     lab.run("client", f"mount --bind {tmp_path}/resolv.conf /etc/resolv.conf")
-    assert find(visit(lab, "client", "dns"), "dns")["dns-server-silent"].evidence["state"] == "refused"
+    assert get_findings(visit(lab, "client", "dns"), "dns")["dns-server-silent"].evidence["state"] == "refused"
     lab.run("client", "sysctl -qw net.ipv6.neigh.eth0.retrans_time_ms=20; ip -6 route replace default via fd07:1::9")
     assert diagnose_datagrams(lab, "client", "gateway", SERVER)["gateway-silent"].scope["gateway"] == "fd07:1::9"
 
@@ -237,4 +237,4 @@ def test_a_blocked_ipv6_client_is_matched_with_the_ipv6_rule(lab: Lab) -> None:
         start_connection(lab, "server")
 
     snapshot = visit(lab, "server", "packet-filter", connect_during_a_scan, window=2.0)
-    assert "--dport 80" in find(snapshot, "packet-filter")["listener-filtered"].evidence["rule"]
+    assert "--dport 80" in get_findings(snapshot, "packet-filter")["listener-filtered"].evidence["rule"]

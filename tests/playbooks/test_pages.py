@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from bot.adapters.files.playbooks.finding_pages import build_finding_pages, write_pages
-from bot.core.docs.finding_page import GENERATED_NOTICE, INDEX, split_alternatives, template_to_sentence
+from bot.core.docs.finding_page import GENERATED_NOTICE, INDEX_FILE, split_alternatives, template_to_sentence
 from bot.core.playbook.template import split_template
 from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS, build_pages
 
@@ -35,13 +35,13 @@ def test_finding_page_has_its_title_example_and_cross_links(pages: Mapping[str, 
         for name in finding.explains:
             assert f"]({name}.md)" in page
             assert f"]({finding.id}.md)" in pages[f"{name}.md"], "and the symptom's page names its cause"
-        assert f"]({finding.id}.md)" in pages[INDEX]
+        assert f"]({finding.id}.md)" in pages[INDEX_FILE]
 
 
 def test_a_page_lists_the_steps_of_a_fix_with_their_planned_risk(pages: Mapping[str, str]) -> None:
     page = pages["accept-queue-overflow.md"]
-    places = [page.index(part) for part in ("`sysctl.set`", "Risk: low", "`service.restart`", "Risk: high")]
-    assert places == sorted(places)
+    positions = [page.index(part) for part in ("`sysctl.set`", "Risk: low", "`service.restart`", "Risk: high")]
+    assert positions == sorted(positions)
     assert "ps -L -p PID " in page
 
 
@@ -51,8 +51,8 @@ def test_pages_show_example_sentences_instead_of_templates(pages: Mapping[str, s
             prose = pages[f"{finding.id}.md"].partition("## Notes and limitations")[0]
             texts = (finding.short, finding.because, *(step.say for step in (*finding.by_hand, *finding.offer)))
             expressions = [part for text in texts for part, is_code in split_template(text) if is_code]
-            raw = [code for code in expressions if not code.isidentifier() and f"`{code}`" in prose]
-            assert not raw, finding.id
+            raw_expressions = [code for code in expressions if not code.isidentifier() and f"`{code}`" in prose]
+            assert not raw_expressions, finding.id
             assert not re.search(r"\([^()]* \| [^()]*\)", re.sub(r"`[^`]*`", "", prose)), finding.id
 
 
@@ -88,7 +88,7 @@ def test_writing_pages_is_idempotent_and_removes_stale_ones(pages: Mapping[str, 
     assert (tmp_path / "own.md").read_text() == "written by hand"
 
 
-OWN = """name: own
+CUSTOM_PLAYBOOK = """name: own
 title: Own
 about: Is it so?
 probes: [units]
@@ -102,14 +102,16 @@ findings:
 
 
 def test_custom_playbook_gets_a_page_without_test_cases(tmp_path: Path) -> None:
-    (tmp_path / "own.yaml").write_text(OWN)
+    (tmp_path / "own.yaml").write_text(CUSTOM_PLAYBOOK)
     page = build_finding_pages(tmp_path, PROBES, ACTIONS)["own-fault.md"]
     assert "(`service.restart`). It helps." in page
     assert "Example" not in page
 
 
 def test_the_pages_in_the_repository_are_current(pages: Mapping[str, str]) -> None:
-    place = DIRECTORY.parent / "docs" / "findings"
-    kept = {path.name: path.read_text() for path in place.glob("*.md") if path.read_text().startswith(GENERATED_NOTICE)}
-    wrong = sorted(name for name in {*kept, *pages} if kept.get(name) != pages.get(name))
-    assert not wrong, "run `make docs`"
+    directory = DIRECTORY.parent / "docs" / "findings"
+    committed_pages = {
+        path.name: path.read_text() for path in directory.glob("*.md") if path.read_text().startswith(GENERATED_NOTICE)
+    }
+    outdated_pages = sorted(name for name in {*committed_pages, *pages} if committed_pages.get(name) != pages.get(name))
+    assert not outdated_pages, "run `make docs`"

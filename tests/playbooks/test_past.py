@@ -34,9 +34,11 @@ def reads_counter(finding: FindingSpec) -> bool:
 
 def test_counter_finding_declares_past_or_present_only() -> None:
     findings = [finding for spec in SPECS.values() if not spec.on_request for finding in spec.findings]
-    counting = [finding for finding in findings if reads_counter(finding)]
-    assert {finding.id for finding in findings if finding.past} <= {finding.id for finding in counting}
-    assert [spec.id for spec in counting if not (spec.past or spec.present_only)] == [], "add `past` or `present_only`"
+    counter_findings = [finding for finding in findings if reads_counter(finding)]
+    assert {finding.id for finding in findings if finding.past} <= {finding.id for finding in counter_findings}
+    assert [spec.id for spec in counter_findings if not (spec.past or spec.present_only)] == [], (
+        "add `past` or `present_only`"
+    )
 
 
 def list_events(name: str) -> Iterator[Finding]:
@@ -52,8 +54,8 @@ def list_events(name: str) -> Iterator[Finding]:
             past = HostPast(
                 totals, PlainFacts.from_snapshot(visit), PastFacts(PlainFacts.from_snapshot(visit), period, totals), ()
             )
-            found = past.find_events([replace(playbook, checks=checks)], case.params)
-            yield from (item for item in found if isinstance(item, Finding))
+            events = past.find_events([replace(playbook, checks=checks)], case.params)
+            yield from (item for item in events if isinstance(item, Finding))
 
 
 @pytest.mark.parametrize(
@@ -70,13 +72,13 @@ def test_every_past_section_yields_a_readable_event_in_some_case(name: str) -> N
 def diagnose_conntrack(now: Sequence[str], before: Sequence[str]) -> HostReport:
     """Diagnose a nearly empty table whose counters are all 0. Each visit read only the named counters."""
 
-    def table(counters: Sequence[str]) -> dict[str, object]:
+    def make_facts(counters: Sequence[str]) -> dict[str, object]:
         zeros = dict.fromkeys(counters, 0)
-        counted = {"entries": 20, "entries_before": 20, "value": zeros, "delta": zeros, "rate": zeros}
-        return {"kernel_tables": {"conntrack": {"1": counted}}}
+        table_facts = {"entries": 20, "entries_before": 20, "value": zeros, "delta": zeros, "rate": zeros}
+        return {"kernel_tables": {"conntrack": {"1": table_facts}}}
 
     file, case = next(item for item in read_cases("conntrack").items() if item[0].stem == "was-full-between-visits")
-    case = case.model_copy(update={"facts": {**case.facts, **table(now)}, "previous_facts": table(before)})
+    case = case.model_copy(update={"facts": {**case.facts, **make_facts(now)}, "previous_facts": make_facts(before)})
     return diagnose_case(case, file, load_shipped()["conntrack"], PROBES)
 
 
@@ -88,9 +90,9 @@ def test_kernel_without_the_counters_skips_the_between_visits_check() -> None:
 
 
 def test_a_counter_is_missing_evidence_only_if_this_visit_lacks_it() -> None:
-    some = ("drop", "early_drop")
-    every = ("drop", "early_drop", "insert_failed")
-    assert diagnose_conntrack(now=every, before=some).undecided == ()
-    report = diagnose_conntrack(now=some, before=every)
+    partial_counters = ("drop", "early_drop")
+    all_counters = ("drop", "early_drop", "insert_failed")
+    assert diagnose_conntrack(now=all_counters, before=partial_counters).undecided == ()
+    report = diagnose_conntrack(now=partial_counters, before=all_counters)
     assert (report.status, [part.id for part in report.undecided]) == (Status.UNKNOWN, ["conntrack-full"])
     assert "conntrack-full" not in report.healthy

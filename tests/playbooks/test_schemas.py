@@ -27,7 +27,7 @@ def cases() -> Draft202012Validator:
     return Draft202012Validator(case_schema(PROBES, ACTIONS))
 
 
-def read(file: Path) -> Any:
+def read_yaml(file: Path) -> Any:
     return load(file.read_bytes(), str(file), max_bytes=MAX_CASE_BYTES, max_events=MAX_CASE_BYTES).value
 
 
@@ -38,8 +38,10 @@ def list_errors(schema: Draft202012Validator, document: Any) -> list[str]:
 def test_every_shipped_playbook_and_case_is_accepted(
     playbooks: Draft202012Validator, cases: Draft202012Validator
 ) -> None:
-    assert not {name: errors for name in SPECS if (errors := list_errors(playbooks, read(DIRECTORY / f"{name}.yaml")))}
-    assert not {file: errors for file in list_all_cases(DIRECTORY) if (errors := list_errors(cases, read(file)))}
+    assert not {
+        name: errors for name in SPECS if (errors := list_errors(playbooks, read_yaml(DIRECTORY / f"{name}.yaml")))
+    }
+    assert not {file: errors for file in list_all_cases(DIRECTORY) if (errors := list_errors(cases, read_yaml(file)))}
 
 
 PLAYBOOK = """
@@ -113,24 +115,28 @@ def test_schema_rejects_an_invalid_test_case(cases: Draft202012Validator, right:
     assert list_errors(cases, yaml.safe_load(CASE.replace(right, wrong)))
 
 
-def list_keys(part: Any, at: str = "") -> Iterator[tuple[str, Mapping[str, Any]]]:
+def list_keys(part: Any, path: str = "") -> Iterator[tuple[str, Mapping[str, Any]]]:
     """Every key that a file can have, with its schema."""
     if isinstance(part, list):
         for number, item in enumerate(part):
-            yield from list_keys(item, f"{at}.{number}")
+            yield from list_keys(item, f"{path}.{number}")
     elif isinstance(part, dict):
         for name, item in part.items():
             if name == "properties":
-                yield from ((f"{at}.{key}", schema) for key, schema in item.items())
+                yield from ((f"{path}.{key}", schema) for key, schema in item.items())
             if name != "if":
-                yield from list_keys(item, f"{at}.{name}")
+                yield from list_keys(item, f"{path}.{name}")
 
 
 def test_every_key_has_help(playbooks: Draft202012Validator, cases: Draft202012Validator) -> None:
     keys = [*list_keys(playbooks.schema), *list_keys(cases.schema)]
     assert len(keys) > 500
-    known = re.compile(r"\.(anyOf|allOf)\..*|.*(\.Reading\..*|\.then\.(with|unknown))")  # others explain these
-    assert [key for key, schema in keys if not schema.get("description") and not known.fullmatch(key)] == []
+    documented_elsewhere = re.compile(
+        r"\.(anyOf|allOf)\..*|.*(\.Reading\..*|\.then\.(with|unknown))"
+    )  # others explain these
+    assert [
+        key for key, schema in keys if not schema.get("description") and not documented_elsewhere.fullmatch(key)
+    ] == []
 
 
 def test_schema_has_completions_and_descriptions_for_facts(playbooks: Draft202012Validator) -> None:
@@ -138,11 +144,11 @@ def test_schema_has_completions_and_descriptions_for_facts(playbooks: Draft20201
     names = schema["allOf"][0]["properties"]["probes"]["items"]["allOf"]
     (help_,) = [name["then"]["markdownDescription"] for name in names if name["if"] == {"const": "listen_queues"}]
     assert "`listen_queues.listeners[].recv_q` (integer): Connections waiting" in help_
-    lists = {item["label"] for item in schema["$defs"]["FindingSpec"]["properties"]["each"]["defaultSnippets"]}
-    assert {"listen_queues.listeners", "netns.namespaces"} <= lists
-    offered = {item["label"]: item["body"] for item in schema["$defs"]["Expression"]["defaultSnippets"]}
-    assert offered["listen_queues.listeners[].recv_q"] == "${1:x}.recv_q"
-    assert offered["clock.offset"] == "clock.offset"
+    list_snippets = {item["label"] for item in schema["$defs"]["FindingSpec"]["properties"]["each"]["defaultSnippets"]}
+    assert {"listen_queues.listeners", "netns.namespaces"} <= list_snippets
+    snippet_by_label = {item["label"]: item["body"] for item in schema["$defs"]["Expression"]["defaultSnippets"]}
+    assert snippet_by_label["listen_queues.listeners[].recv_q"] == "${1:x}.recv_q"
+    assert snippet_by_label["clock.offset"] == "clock.offset"
 
 
 def test_schema_can_be_built_from_probe_and_action_names_alone() -> None:
@@ -165,6 +171,6 @@ class Disk(Params):
 def test_an_action_of_another_package_may_have_parameters_of_its_own_types() -> None:
     check = Action(name="disk.check", title="Check a disk", params=Disk, reads=(), plan=lambda *_: Refused(""))
     schema = Draft202012Validator(playbook_schema(PROBES, {"disk.check": check}))
-    offered = re.sub(r"action: .*\n.*with: .*", "action: disk.check\n        with: {level: low}", PLAYBOOK)
-    assert list_errors(schema, yaml.safe_load(offered)) == []
-    assert list_errors(schema, yaml.safe_load(offered.replace("low", "high")))
+    playbook_text = re.sub(r"action: .*\n.*with: .*", "action: disk.check\n        with: {level: low}", PLAYBOOK)
+    assert list_errors(schema, yaml.safe_load(playbook_text)) == []
+    assert list_errors(schema, yaml.safe_load(playbook_text.replace("low", "high")))

@@ -37,18 +37,18 @@ def test_shipped_playbooks_pass_lint() -> None:
 def test_every_finding_has_a_positive_and_an_undecided_case(name: str) -> None:
     expected = [case.expect for case in read_cases(name).values()]
     findings = {check.id for check in SPECS[name].findings}
-    assert not findings - {found.id for case in expected for found in case.findings}
+    assert not findings - {finding.id for case in expected for finding in case.findings}
     assert not findings - {undecided for case in expected for undecided in case.undecided}
 
 
 @pytest.mark.parametrize(("name", "measure"), MEASURES)
 def test_every_measure_has_a_case_with_and_without_a_value(name: str, measure: str) -> None:
     cases = [case.expect for case in read_cases(name).values()]
-    wanted = [
+    expected_measures = [
         expected_measure for case in cases for expected_measure in case.measures if expected_measure.id == measure
     ]
-    assert any(expected_measure.value is not None for expected_measure in wanted)
-    assert any(expected_measure.absent for expected_measure in wanted)
+    assert any(expected_measure.value is not None for expected_measure in expected_measures)
+    assert any(expected_measure.absent for expected_measure in expected_measures)
 
 
 @pytest.mark.parametrize("name", SPECS)
@@ -58,9 +58,9 @@ def test_every_playbook_has_a_recorded_case_and_a_healthy_one(name: str) -> None
     assert any(case.expect.status == "ok" for case in cases)
 
 
-def test_the_promised_findings_exist() -> None:
-    promised = {"accept-queue-overflow", "backlog-capped", "listen-drops", "tcp-socket-leak", "close-wait-leak"}
-    assert promised <= {finding for _name, finding in CHECKS}
+def test_core_finding_ids_exist() -> None:
+    required_ids = {"accept-queue-overflow", "backlog-capped", "listen-drops", "tcp-socket-leak", "close-wait-leak"}
+    assert required_ids <= {finding for _name, finding in CHECKS}
 
 
 GUIDE = "".join(
@@ -75,28 +75,35 @@ def test_example_pack_in_the_guide_has_valid_tuning() -> None:
 
 
 def test_the_guide_names_every_function_and_every_key() -> None:
-    named = {function.name for function in FUNCTIONS} | set(ParamSpec.model_fields)
+    names = {function.name for function in FUNCTIONS} | set(ParamSpec.model_fields)
     for model in (PlaybookSpec, FindingSpec, OfferSpec, PlaybookCase):
-        named |= {field.alias or name for name, field in model.model_fields.items()}
-    missing = {name for name in named if not any(word in GUIDE for word in (f"`{name}`", f"`{name}(", f".{name}("))}
-    assert missing == set()
+        names |= {field.alias or name for name, field in model.model_fields.items()}
+    undocumented_names = {
+        name for name in names if not any(word in GUIDE for word in (f"`{name}`", f"`{name}(", f".{name}("))
+    }
+    assert undocumented_names == set()
 
 
-def forget_types(value: Any) -> Any:
+def strip_types(value: Any) -> Any:
     """The value without the types of its expressions, which only the lint needs."""
     if isinstance(value, Expression):
         return (value.source, value.names, value.calls, value.path)
     if is_dataclass(value):
-        return {field.name: forget_types(getattr(value, field.name)) for field in fields(value)}
+        return {field.name: strip_types(getattr(value, field.name)) for field in fields(value)}
     if isinstance(value, Mapping):
-        return {key: forget_types(item) for key, item in value.items()}
-    return [forget_types(item) for item in value] if isinstance(value, list | tuple) else value
+        return {key: strip_types(item) for key, item in value.items()}
+    return [strip_types(item) for item in value] if isinstance(value, list | tuple) else value
 
 
 def test_shipped_playbooks_load_identically_without_type_checking() -> None:
     """To check their expressions takes three quarters of the time to load them."""
     for spec in SPECS.values():
-        known = load_shipped()[spec.name]
-        checked = compile_playbook(spec, "1", PROBES, ACTIONS, prevalidated=False)[0]
-        of_directory = {"file": known.file, "revision": known.revision, "expect_keys": known.expect_keys, "notes": ()}
-        assert forget_types(known) == forget_types(replace(checked, **of_directory))
+        shipped_playbook = load_shipped()[spec.name]
+        type_checked_playbook = compile_playbook(spec, "1", PROBES, ACTIONS, prevalidated=False)[0]
+        loader_fields = {
+            "file": shipped_playbook.file,
+            "revision": shipped_playbook.revision,
+            "expect_keys": shipped_playbook.expect_keys,
+            "notes": (),
+        }
+        assert strip_types(shipped_playbook) == strip_types(replace(type_checked_playbook, **loader_fields))

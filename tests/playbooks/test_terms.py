@@ -22,7 +22,7 @@ from tests.playbooks.shipped import DIRECTORY, PROBES, load_shipped
 from tests.playbooks.test_thresholds import describe_finding, load_check
 
 PATH = Path(__file__).with_name("terms.yaml")
-TABLES = yaml.load(PATH.read_text(), yaml.CSafeLoader)
+CASES_BY_FINDING = yaml.load(PATH.read_text(), yaml.CSafeLoader)
 
 
 @cache
@@ -42,26 +42,26 @@ def with_value(tree: Any, path: Sequence[str], value: Any) -> Any:
     if isinstance(tree, tuple):
         return tuple(with_value(sample, path, value) for sample in tree)
     key = int(path[0]) if isinstance(tree, list) else path[0]
-    changed = tree.copy()
-    changed[key] = with_value(tree[key], path[1:], value)
-    return changed
+    tree_copy = tree.copy()
+    tree_copy[key] = with_value(tree[key], path[1:], value)
+    return tree_copy
 
 
 def describe_result(check: FindingCheck, case: str, changes: Mapping[str, Any]) -> str:
     facts, params = load_facts(check.playbook, case)
-    plain = dict(facts.by_probe)
+    facts_by_probe = dict(facts.by_probe)
     for path, value in changes.items():
-        plain = with_value(plain, path.split("|"), value)
-    outcome = evaluate_check(check, replace(facts, by_probe=plain), params)
+        facts_by_probe = with_value(facts_by_probe, path.split("|"), value)
+    outcome = evaluate_check(check, replace(facts, by_probe=facts_by_probe), params)
     results = [", ".join(describe_finding(row)) for row in outcome.matches.values()]
     if outcome.unknown:
         results.append("undecided")
     return "; ".join(results) or ("not applicable" if outcome.inapplicable else "healthy")
 
 
-@pytest.mark.parametrize("finding", TABLES)
+@pytest.mark.parametrize("finding", CASES_BY_FINDING)
 def test_each_term_decides_its_case(finding: str) -> None:
     check, _ = load_check(finding)
-    for name, entry in TABLES[finding].items():
+    for name, entry in CASES_BY_FINDING[finding].items():
         actual = describe_result(check, entry["case"], entry.get("set", {}))
         snapshots.check_entry(PATH, [finding, name, "result"], entry["result"], actual)

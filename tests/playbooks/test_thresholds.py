@@ -21,11 +21,11 @@ from bot.core.playbook.playbook import FindingCheck, OfferRule
 from bot.core.visit.probe import Unknown
 from tests.playbooks.shipped import SPECS, load_shipped
 
-TABLES = yaml.load(Path(__file__).with_name("thresholds.yaml").read_text(), yaml.CSafeLoader)
-FINDINGS = {finding.id: name for name, spec in SPECS.items() for finding in spec.findings}
+CASES_BY_FINDING = yaml.load(Path(__file__).with_name("thresholds.yaml").read_text(), yaml.CSafeLoader)
+PLAYBOOK_BY_FINDING = {finding.id: name for name, spec in SPECS.items() for finding in spec.findings}
 
 NETNS = "ns"
-FUNCTIONS = {
+FACT_PATH_BY_FUNCTION = {
     "counter": ("tcp_ext", "namespaces", NETNS, "value"),
     "delta": ("tcp_ext", "namespaces", NETNS, "delta"),
     "rate": ("tcp_ext", "namespaces", NETNS, "rate"),
@@ -45,7 +45,7 @@ NUMBER = re.compile(
 
 def load_check(finding: str) -> tuple[FindingCheck, Mapping[str, Any]]:
     """Return a check, and the defaults of its playbook's parameters."""
-    playbook = load_shipped()[FINDINGS[finding]]
+    playbook = load_shipped()[PLAYBOOK_BY_FINDING[finding]]
     return next(check for check in playbook.checks if check.id == finding), bind_parameters(playbook, {})
 
 
@@ -59,15 +59,15 @@ def substitute(value: Any, number: float) -> Any:
     return number if value == "X" else value
 
 
-def build_variables(given: Mapping[str, Any], number: float) -> dict[str, Any]:
+def build_variables(inputs: Mapping[str, Any], number: float) -> dict[str, Any]:
     variables: dict[str, Any] = {"id": NETNS, "host": {"log_seconds": 0.0}}
-    for key, value in given.items():
+    for key, value in inputs.items():
         function, _, name = key.removesuffix(")").partition("(")
-        *parents, last = (*FUNCTIONS[function], name) if name else key.split(".")
-        place = variables
+        *parents, leaf_key = (*FACT_PATH_BY_FUNCTION[function], name) if name else key.split(".")
+        node = variables
         for parent in parents:
-            place = place.setdefault(parent, {})
-        place[last] = substitute(value, number)
+            node = node.setdefault(parent, {})
+        node[leaf_key] = substitute(value, number)
     return variables
 
 
@@ -105,26 +105,28 @@ def evaluate(check: FindingCheck, variables: Mapping[str, Any]) -> list[str]:
 
 
 def find_failures(check: FindingCheck, params: Mapping[str, Any]) -> Iterator[str]:
-    table = TABLES.get(check.id, {})
+    table = CASES_BY_FINDING.get(check.id, {})
     for pair in table.get("pairs", ()):
-        given = {key: value for key, value in pair.items() if isinstance(key, str)}
-        sides = {key: value for key, value in pair.items() if key not in given}
-        assert len(sides) == len(set(sides.values())) == 2, f"expected two numbers with different results: {pair}"
-        for number, expected in sides.items():
-            variables = build_variables({**table.get("given", {}), **given}, number)
+        inputs = {key: value for key, value in pair.items() if isinstance(key, str)}
+        result_by_number = {key: value for key, value in pair.items() if key not in inputs}
+        assert len(result_by_number) == len(set(result_by_number.values())) == 2, (
+            f"expected two numbers with different results: {pair}"
+        )
+        for number, expected in result_by_number.items():
+            variables = build_variables({**table.get("given", {}), **inputs}, number)
             if expected not in (results := evaluate(check, {**variables, "params": params})):
-                yield f"{given} with X = {number}: expected {expected}, got {results}"
+                yield f"{inputs} with X = {number}: expected {expected}, got {results}"
 
 
 def list_deciding_expressions(check: FindingCheck) -> list[Expression]:
     """Return the conditions of a check, and every `let` that they use."""
     offers = (step.when for offer in check.offers for step in list_steps(offer))
     conditions = (check.where, check.when, *(condition for _, condition in check.severity_rules), *offers)
-    found = [condition.expression for condition in conditions if condition] + ([check.each] if check.each else [])
+    expressions = [condition.expression for condition in conditions if condition] + ([check.each] if check.each else [])
     for name, let in reversed(list(check.lets.items())):  # a `let` can only use earlier ones
-        if any(name in expression.names for expression in found):
-            found.append(let)
-    return found
+        if any(name in expression.names for expression in expressions):
+            expressions.append(let)
+    return expressions
 
 
 def replace_source(value: Any, old: Expression, source: str) -> Any:
@@ -140,8 +142,8 @@ def replace_source(value: Any, old: Expression, source: str) -> Any:
         for name in ("lets", "where", "when", "severity_rules", "offers", "then", "expression")
         if hasattr(value, name)
     ]
-    changed = {name: replace_source(getattr(value, name), old, source) for name in parts}
-    return replace(value, **changed) if changed else value
+    new_fields = {name: replace_source(getattr(value, name), old, source) for name in parts}
+    return replace(value, **new_fields) if new_fields else value
 
 
 def list_neighbors(number: float) -> tuple[float, float]:
@@ -153,43 +155,43 @@ def move_thresholds(
 ) -> Iterator[tuple[str, FindingCheck, Mapping[str, Any]]]:
     """Yield the check with each threshold moved down and up: an integer by 1, any other number by 1%."""
     expressions = list_deciding_expressions(check)
-    exempt = TABLES.get(check.id, {}).get("exempt", {})
+    exemptions = CASES_BY_FINDING.get(check.id, {}).get("exempt", {})
     for expression in expressions:
         source = " ".join(expression.source.split())
-        spans = [range(*found.span()) for text in exempt for found in re.finditer(re.escape(text), source)]
-        for found in NUMBER.finditer(source):
-            number = yaml.safe_load(found["number"] or "0")
-            if number and not any(found.start() in span for span in spans):
-                before = source[: found.start()]
-                after = source[found.end() :]
-                for moved in list_neighbors(number):
-                    label = f"{before[-40:]}[{number} → {moved:g}]{after[:20]}"
-                    yield label, replace_source(check, expression, f"{before}{moved}{after}"), params
-    used = {name for expression in expressions for name in re.findall(r"\bparams\.(\w+)", expression.source)}
-    for name in sorted(used):
+        spans = [range(*match.span()) for text in exemptions for match in re.finditer(re.escape(text), source)]
+        for match in NUMBER.finditer(source):
+            number = yaml.safe_load(match["number"] or "0")
+            if number and not any(match.start() in span for span in spans):
+                prefix = source[: match.start()]
+                suffix = source[match.end() :]
+                for new_threshold in list_neighbors(number):
+                    label = f"{prefix[-40:]}[{number} → {new_threshold:g}]{suffix[:20]}"
+                    yield label, replace_source(check, expression, f"{prefix}{new_threshold}{suffix}"), params
+    used_params = {name for expression in expressions for name in re.findall(r"\bparams\.(\w+)", expression.source)}
+    for name in sorted(used_params):
         if type(params[name]) in (int, float):
-            for moved in list_neighbors(params[name]):
-                yield f"params.{name} [{params[name]} → {moved:g}]", check, {**params, name: moved}
+            for new_threshold in list_neighbors(params[name]):
+                yield f"params.{name} [{params[name]} → {new_threshold:g}]", check, {**params, name: new_threshold}
 
 
-@pytest.mark.parametrize("finding", TABLES)
+@pytest.mark.parametrize("finding", CASES_BY_FINDING)
 def test_the_result_changes_at_each_threshold(finding: str) -> None:
     assert list(find_failures(*load_check(finding))) == []
 
 
 @pytest.mark.parametrize("playbook", SPECS)
 def test_moving_any_threshold_fails_a_pair(playbook: str) -> None:
-    unnoticed = [
+    untested_thresholds = [
         f"{finding.id}: {label}"
         for finding in SPECS[playbook].findings
         for label, check, params in move_thresholds(*load_check(finding.id))
         if not any(find_failures(check, params))
     ]
-    assert not unnoticed, "add a pair to thresholds.yaml for:\n" + "\n".join(unnoticed)
+    assert not untested_thresholds, "add a pair to thresholds.yaml for:\n" + "\n".join(untested_thresholds)
 
 
 def test_every_exemption_matches_an_expression() -> None:
-    for finding, table in TABLES.items():
+    for finding, table in CASES_BY_FINDING.items():
         sources = [
             " ".join(expression.source.split()) for expression in list_deciding_expressions(load_check(finding)[0])
         ]

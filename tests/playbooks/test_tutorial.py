@@ -12,17 +12,17 @@ import pytest
 
 ROOT = Path(__file__).parents[2]
 TUTORIAL = (ROOT / "docs" / "playbook-sysctl.md").read_text("utf-8")
-(_, ENTER), *STEPS = re.findall(r"^```(\w*)\n(.*?)^```", TUTORIAL, re.DOTALL | re.MULTILINE)
+(_, SANDBOX_COMMAND), *STEPS = re.findall(r"^```(\w*)\n(.*?)^```", TUTORIAL, re.DOTALL | re.MULTILINE)
 """The command that starts the sandbox, and the steps inside it."""
 
 
 def test_the_tutorial_leads_from_nothing_to_an_approved_fix(tmp_path: Path) -> None:
-    *own_network, shell = shlex.split(ENTER)
+    *unshare_prefix, shell = shlex.split(SANDBOX_COMMAND)
     assert shell == "bash"
-    if subprocess.run([*own_network, "true"], capture_output=True, check=False).returncode:
+    if subprocess.run([*unshare_prefix, "true"], capture_output=True, check=False).returncode:
         pytest.skip("this machine does not allow user namespaces")
-    done = subprocess.run(
-        [*own_network, sys.executable, "-m", "tests.playbooks.reader"],
+    result = subprocess.run(
+        [*unshare_prefix, sys.executable, "-m", "tests.playbooks.reader"],
         input=json.dumps(STEPS),
         cwd=tmp_path,
         env=os.environ
@@ -31,4 +31,4 @@ def test_the_tutorial_leads_from_nothing_to_an_approved_fix(tmp_path: Path) -> N
         text=True,
         check=False,
     )
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert result.returncode == 0, result.stdout + result.stderr

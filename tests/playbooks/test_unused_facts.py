@@ -6,17 +6,17 @@ from pathlib import Path
 import pytest
 
 from bot.probes import catalog
-from bot.probes.kernel_log import KINDS
-from bot.probes.links import COUNTERS
+from bot.probes.kernel_log import PATTERN_BY_KIND
+from bot.probes.links import RX_ERROR_FILES
 from bot.probes.tcp_ext import IPV6_COUNTERS
 
 ROOT = Path(__file__).parents[2]
 PROBES = catalog()
 PLAYBOOKS = "\n".join(path.read_text() for path in sorted((ROOT / "playbooks").glob("*.yaml")))
 CODE = "\n".join(path.read_text() for path in sorted((ROOT / "bot").rglob("*.py")))
-USED = frozenset(re.findall(r"\.([a-z_][a-z_0-9]*)\b", PLAYBOOKS + CODE))
+USED_FIELDS = frozenset(re.findall(r"\.([a-z_][a-z_0-9]*)\b", PLAYBOOKS + CODE))
 
-DESCRIBED = {
+DESCRIPTIVE_FIELDS = {
     "IdentityFacts": {"os_id", "os_name", "os_version"},
     "Container": {"restart_policy", "shares_network_of"},
     "Namespace": {"container_runtime"},
@@ -26,7 +26,7 @@ DESCRIBED = {
 }
 """Fields that say what something is, for readers of `netdiag run --format json`. There is nothing to judge in them."""
 
-RELEASED = {
+RELEASED_FIELDS = {
     "MemoryHolder": {"unsent"},
     "ProcessSockets": {"close_wait_port"},
     "Retransmitting": {"mss", "pmtu"},
@@ -36,7 +36,7 @@ RELEASED = {
 """Fields of 0.1.0 that come with numbers that are judged, and that playbooks of others may use."""
 
 
-TOTALS = {
+INFORMATIONAL_COUNTERS = {
     "Ip6InReceives", "Ip6OutRequests", "Ip6OutDiscards", "Icmp6InPktTooBigs",
     "Udp6InDatagrams", "Udp6NoPorts", "Udp6InErrors", "Udp6SndbufErrors",
 }  # fmt: skip
@@ -48,21 +48,25 @@ def test_every_field_of_the_facts_is_used(probe: str) -> None:
     schema = PROBES[probe].facts.model_json_schema()
     models = {model["title"]: set(model["properties"]) for model in (schema, *schema.get("$defs", {}).values())}
     for model, fields in models.items():
-        unused = fields - USED - DESCRIBED.get(model, set()) - RELEASED.get(model, set())
+        unused = fields - USED_FIELDS - DESCRIPTIVE_FIELDS.get(model, set()) - RELEASED_FIELDS.get(model, set())
         assert not unused, f"{model}: judge it in a playbook, or do not read it"
 
 
-@pytest.mark.parametrize("kind", [kind for kind in KINDS if kind != "link-up"])  # of 0.1.0, for playbooks of others
+@pytest.mark.parametrize(
+    "kind", [kind for kind in PATTERN_BY_KIND if kind != "link-up"]
+)  # of 0.1.0, for playbooks of others
 def test_every_kernel_log_event_kind_is_used_by_a_playbook(kind: str) -> None:
     assert f'"{kind}"' in PLAYBOOKS
 
 
-@pytest.mark.parametrize("counter", [path.rpartition("/")[2] for path in COUNTERS])
+@pytest.mark.parametrize("counter", [path.rpartition("/")[2] for path in RX_ERROR_FILES])
 def test_every_nic_counter_is_used_by_a_playbook(counter: str) -> None:
     assert f'"{counter}"' in PLAYBOOKS
 
 
 # packet_filter uses the two that are left out.
-@pytest.mark.parametrize("counter", sorted(set(IPV6_COUNTERS) - TOTALS - {"Icmp6InDestUnreachs", "Udp6OutDatagrams"}))
+@pytest.mark.parametrize(
+    "counter", sorted(set(IPV6_COUNTERS) - INFORMATIONAL_COUNTERS - {"Icmp6InDestUnreachs", "Udp6OutDatagrams"})
+)
 def test_every_ipv6_counter_is_used_by_a_playbook(counter: str) -> None:
     assert f'"{counter}"' in PLAYBOOKS

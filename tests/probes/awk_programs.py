@@ -15,12 +15,12 @@ from bot.probes import catalog
 BOT = Path(bot.__file__).parent
 GATE = BOT / "core/gate"
 """The gate reads no counters. tests/core/gate runs it under each awk."""
-_PIECE = r"""'[^']*'|"(?:\\.|[^"\\])*"|\$\w+|\\'"""
-_WORD = rf"(?:{_PIECE})+"
+_SHELL_WORD_PART = r"""'[^']*'|"(?:\\.|[^"\\])*"|\$\w+|\\'"""
+_WORD = rf"(?:{_SHELL_WORD_PART})+"
 _OPTION = r"""-F\S+|-v \w+=(?:"\$\(.*?\)"|"[^"]*"|\S+)"""
 _CALL = re.compile(r"""(?<![\w$.-])awk (?=[-'"$])""")
 _ARGUMENTS = re.compile(rf"(?:(?:{_OPTION})[\s\\]+)*({_WORD})", re.DOTALL)
-_RUNS_THE_GATHERS = ('"$AWK"', '"$program END')
+_GATHER_PREFIXES = ('"$AWK"', '"$program END')
 
 
 @cache
@@ -40,7 +40,7 @@ def programs_in(script: str) -> Iterator[str]:
     for call in _CALL.finditer(script):
         arguments = _ARGUMENTS.match(script, call.end())
         assert arguments, f"cannot find the awk program in {script[call.start() :][:80]!r}"
-        if not arguments[1].startswith(_RUNS_THE_GATHERS):
+        if not arguments[1].startswith(_GATHER_PREFIXES):
             yield from _expand(arguments[1])
 
 
@@ -60,15 +60,15 @@ def _programs_in_module(path: Path) -> Iterator[str]:
 def _expand(word: str) -> list[str]:
     """Return the values of a shell word. There are several if probes assign different values to one variable."""
     values = [""]
-    for piece in re.findall(_PIECE, word, re.DOTALL):
+    for piece in re.findall(_SHELL_WORD_PART, word, re.DOTALL):
         if piece.startswith("'"):
             values = [value + piece[1:-1] for value in values]
             continue
         for part in re.findall(r"\\.|\$\w+|[^\\$]+|\$", piece.removeprefix('"').removesuffix('"'), re.DOTALL):
-            endings = (
+            suffixes = (
                 _values_of(part[1:]) if re.fullmatch(r"\$\w+", part) else [re.sub(r"""^\\([$"'\\])""", r"\1", part)]
             )
-            values = [value + ending for value in values for ending in endings]
+            values = [value + suffix for value in values for suffix in suffixes]
     return values
 
 

@@ -15,7 +15,7 @@ needs_container = pytest.mark.skipif(os.geteuid() != 0 or not BUSYBOX, reason="n
 
 # The container is one process with its own root, and its own mount, network and UTS namespaces. It is also its own DNS
 # server, on 127.0.0.53 and ::1. It takes the name and the arguments of the program that it stands for.
-_CONTAINER = r"""
+_CONTAINER_PROGRAM = r"""
 import json, os, select, socket, subprocess, sys
 import encodings.idna
 root, name, records = sys.argv[1], sys.argv[2], json.loads(sys.argv[3])
@@ -40,7 +40,7 @@ while True:
     server.sendto(head + query[12 : at + 5] + answer, client)
 """
 
-_HOST = r"""
+_HOST_PROGRAM = r"""
 import json, os, subprocess, sys
 container, shell, path, scripts = json.load(sys.stdin)
 subprocess.run(["mount", "--make-rshared", "/"], check=True)  # as systemd does, so that a leaked mount would show
@@ -76,7 +76,7 @@ def install_busybox(directory: Path) -> str:
     return str(directory)
 
 
-def run_beside(
+def run_beside_container(
     root: Path,
     scripts: Sequence[str],
     *,
@@ -87,8 +87,10 @@ def run_beside(
 ) -> list["subprocess.CompletedProcess[str]"]:
     """Run scripts on the container's host, where `$container` is its pid. `records` are its DNS server's addresses."""
     python = [sys.executable, "-I", "-S", "-c"]
-    container = [*python, _CONTAINER, str(root), program[0], json.dumps(records or {}), *program[1:]]
+    container = [*python, _CONTAINER_PROGRAM, str(root), program[0], json.dumps(records or {}), *program[1:]]
     unshare = ["unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc"]
     request = json.dumps([container, list(shell), path, list(scripts)])
-    result = subprocess.run([*unshare, *python, _HOST], input=request, stdout=subprocess.PIPE, text=True, check=True)
+    result = subprocess.run(
+        [*unshare, *python, _HOST_PROGRAM], input=request, stdout=subprocess.PIPE, text=True, check=True
+    )
     return [subprocess.CompletedProcess(*item) for item in json.loads(result.stdout)]

@@ -11,7 +11,7 @@ from typing import Any
 import yaml
 from pydantic import BaseModel
 
-from bot.core.playbook.facts_catalog import COUNTERS, make_catalog
+from bot.core.playbook.facts_catalog import COUNTERS_FACT_PATH, make_catalog
 from bot.core.visit.output import parse_output
 from bot.core.visit.probe import Facts, Reading, Unknown
 from bot.core.visit.program import compose_program
@@ -40,13 +40,17 @@ def take_examples() -> Mapping[str, Any]:
     records: dict[str, list[Record]] = {}
     for name, facts in (*_read_visits(), *_read_probe_cases(), *_read_comparisons(), *_read_http_checks()):
         _collect(name, facts, records)
-    by_path = {
-        f"{path}.{field}": value for path, examples in records.items() for field, value in _choose(examples).items()
+    value_by_path = {
+        f"{path}.{field}": value
+        for path, examples in records.items()
+        for field, value in _choose_example(examples).items()
     }
     paths = [fact.path for probe in make_catalog(PROBES, {}).probes for fact in probe.facts]
-    examples = {path: _shorten(by_path[path]) for path in paths if path in by_path}
-    parent, _, name = COUNTERS.rpartition(".")
-    examples[COUNTERS] = max((record[name] for record in records[parent]), key=len)  # the kernel that has most of them
+    examples = {path: _shorten(value_by_path[path]) for path in paths if path in value_by_path}
+    parent, _, name = COUNTERS_FACT_PATH.rpartition(".")
+    examples[COUNTERS_FACT_PATH] = max(
+        (record[name] for record in records[parent]), key=len
+    )  # the kernel that has most of them
     return {
         path: value for path, value in examples.items() if value not in EMPTY_VALUES and not isinstance(value, bool)
     }
@@ -57,8 +61,8 @@ def _read_visits() -> Iterator[tuple[str, Facts]]:
     for file in sorted(PLAYBOOKS.glob("cases/*/recordings/*.yaml")):
         recording = load_recording(file.read_text(), str(file))
         probes = [PROBES[name] for name in recording.probes if name in PROBES]
-        printed = replay_recording(recording, compose_program(probes, nonce=NONCE))
-        for name, outcome in parse_output(printed, probes, nonce=NONCE, root=recording.root).items():
+        output = replay_recording(recording, compose_program(probes, nonce=NONCE))
+        for name, outcome in parse_output(output, probes, nonce=NONCE, root=recording.root).items():
             if not isinstance(outcome, Unknown):
                 yield name, outcome[-1]
 
@@ -79,8 +83,8 @@ def _read_comparisons() -> Iterator[tuple[str, Facts]]:
     """No host prints the facts that netdiag adds on a path, so their examples come from the playbook's cases."""
     for file in sorted(PLAYBOOKS.glob("cases/path/*.yaml")):
         case_facts = yaml.safe_load(file.read_text()).get("facts", {}).get("flow_attempts", {})
-        if added := {name: case_facts[name] for name in ("compared", "bottlenecks") if name in case_facts}:
-            facts = {"attempts": [], "largest": 0, "large": "", **added}
+        if added_facts := {name: case_facts[name] for name in ("compared", "bottlenecks") if name in case_facts}:
+            facts = {"attempts": [], "largest": 0, "large": "", **added_facts}
             yield "flow_attempts", PROBES["flow_attempts"].facts.model_validate(facts)
         for defect in yaml.safe_load(file.read_text()).get("facts", {}).get("flow_route", {}).get("defects", ()):
             yield "flow_route.defects[]", Defect.model_validate(defect)
@@ -111,12 +115,12 @@ def _collect(path: str, value: Any, records: dict[str, list[Record]]) -> Any:
     return value
 
 
-def _choose(examples: list[Record]) -> Record:
+def _choose_example(examples: list[Record]) -> Record:
     """The record that tells most, and what it lacks from the others."""
-    chosen: Record = {}
+    best_values: Record = {}
     for record in sorted(examples, key=lambda record: -sum(map(bool, record.values()))):
-        chosen |= {name: value for name, value in record.items() if value and not chosen.get(name)}
-    return {name: chosen.get(name, examples[0][name]) for name in examples[0]}
+        best_values |= {name: value for name, value in record.items() if value and not best_values.get(name)}
+    return {name: best_values.get(name, examples[0][name]) for name in examples[0]}
 
 
 def _shorten(value: Any) -> Any:

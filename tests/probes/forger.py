@@ -11,7 +11,7 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.probe import Unknown
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import AWAY, NONCE
+from tests.probes.test_live import NONCE, UNSHARE
 
 _HELPERS = r"""
 import ctypes, json, os, socket, subprocess, sys, time, traceback
@@ -73,12 +73,12 @@ class Visit:
 
 def visit(setup: str, probes: Sequence[str], shell: Sequence[str] = ("sh",)) -> Visit:
     """Run the Python code `setup`, then the probes. Fails if one of them is unknown."""
-    needed = with_dependencies(probes, catalog())
-    program = compose_program(needed, nonce=NONCE, window=0.2).encode()
-    argv = [*AWAY, sys.executable, "-c", _HELPERS + setup + _VISIT, *shell]
+    required_probes = with_dependencies(probes, catalog())
+    program = compose_program(required_probes, nonce=NONCE, window=0.2).encode()
+    argv = [*UNSHARE, sys.executable, "-c", _HELPERS + setup + _VISIT, *shell]
     result = subprocess.run(argv, input=program, stdout=subprocess.PIPE, timeout=100, check=True)
     created, stdout = json.loads(result.stdout)
-    outcomes = parse_output(stdout.encode("latin-1"), needed, nonce=NONCE, root=True)
+    outcomes = parse_output(stdout.encode("latin-1"), required_probes, nonce=NONCE, root=True)
     facts = {name: outcome[-1] for name, outcome in outcomes.items() if not isinstance(outcome, Unknown)}
     assert {name: outcomes[name] for name in probes if name not in facts} == {}
     return Visit(created, facts, stdout)

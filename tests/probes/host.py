@@ -15,15 +15,15 @@ from pathlib import Path
 
 CLONE_NEWNET = 0x40000000
 TCP_FIN_WAIT2 = 5
-CLOSE_WAIT, RESET, WAITING, FOREIGN_SOCKETS = (
+CLOSE_WAIT, RESET_SOCKETS, WAITING_CLIENTS, FOREIGN_SOCKETS = (
     70,
     50,
     6,
     80,
 )  # more than a hundred sockets in one process: the states of fewer are not read
-QUEUED = 13
-BUSY = 20
-HANGING = 3
+QUEUED_CLIENTS = 13
+BUSY_CLIENTS = 20
+HANGING_CONNECTIONS = 3
 DEAD_SERVER = "198.51.100.9"
 
 # A process may have nearly any name of 15 bytes: here with line breaks, markup, escape codes, and what looks like the
@@ -31,7 +31,7 @@ DEAD_SERVER = "198.51.100.9"
 ACCEPTOR = "python\n[/]x"
 LEAKER = "[/]x\n) S 1 1 1 "
 FOREIGN_NAME = "a\u2028b\r\x1b[31m"
-CALM = "x) S 1 1 \n\ny"
+HEALTHY_NAME = "x) S 1 1 \n\ny"
 
 
 def rename(name: str) -> None:
@@ -42,68 +42,68 @@ def rename(name: str) -> None:
 def main() -> None:
     rename(ACCEPTOR)
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
-    queue, clients = overflowing()
+    listener, clients = create_overflowing_listener()
     read_fd, write_fd = os.pipe()
     if os.fork() == 0:
-        for sock in (queue, *clients):
+        for sock in (listener, *clients):
             sock.close()
-        leaking(write_fd)
-    inside = json.loads(os.read(read_fd, 1000))
+        leak_sockets(write_fd)
+    leaker_info = json.loads(os.read(read_fd, 1000))
     if os.fork() == 0:
-        for sock in (queue, *clients):
+        for sock in (listener, *clients):
             sock.close()
-        hanging(write_fd)
+        hang_connections(write_fd)
     hanging_netns = int(os.read(read_fd, 1000))
     if os.fork() == 0:
-        for sock in (queue, *clients):
+        for sock in (listener, *clients):
             sock.close()
-        hold_foreign_sockets(write_fd, inside["pid"])
+        hold_foreign_sockets(write_fd, leaker_info["pid"])
     foreign_pid = int(os.read(read_fd, 1000))
     if os.fork() == 0:
-        for sock in (queue, *clients):
+        for sock in (listener, *clients):
             sock.close()
         serve_healthy(write_fd, 2)
-    calm_netns = int(os.read(read_fd, 1000))
+    healthy_netns = int(os.read(read_fd, 1000))
     if os.fork() == 0:
-        for sock in (queue, *clients):
+        for sock in (listener, *clients):
             sock.close()
-        serve_healthy(write_fd, BUSY)
+        serve_healthy(write_fd, BUSY_CLIENTS)
     busy_netns = int(os.read(read_fd, 1000))
-    before = sysctls()
+    sysctls_before = read_sysctls()
     program = Path(sys.argv[1]).read_bytes()
     # a client keeps connecting during the visit
-    address = queue.getsockname()
+    address = listener.getsockname()
     pid = os.fork()
     if pid == 0:
-        queue.close()  # one process owns the queue, and this one does not grow into the largest of the host
+        listener.close()  # one process owns the queue, and this one does not grow into the largest of the host
         while True:
             clients = [*clients[-20:], dial(address)]
             time.sleep(0.1)
-    done = subprocess.run(sys.argv[2:], input=program, capture_output=True, timeout=100, check=False)
+    result = subprocess.run(sys.argv[2:], input=program, capture_output=True, timeout=100, check=False)
     os.kill(pid, 9)
     created = {
-        "queue": {"inode": os.fstat(queue.fileno()).st_ino, "port": queue.getsockname()[1], "pid": os.getpid()},
+        "queue": {"inode": os.fstat(listener.fileno()).st_ino, "port": listener.getsockname()[1], "pid": os.getpid()},
         "netns": os.stat("/proc/self/ns/net").st_ino,
-        "inside": inside,
+        "inside": leaker_info,
         "estranged": foreign_pid,
-        "calm": calm_netns,
+        "calm": healthy_netns,
         "hanging": hanging_netns,
         "busy": busy_netns,
-        "stdout": done.stdout.decode("latin-1"),
-        "stderr": done.stderr.decode("latin-1"),
-        "overflows": overflows("self"),
+        "stdout": result.stdout.decode("latin-1"),
+        "stderr": result.stderr.decode("latin-1"),
+        "overflows": read_overflows("self"),
         "sockstat": Path("/proc/net/sockstat").read_text(),
-        "inside_sockstat": Path(f"/proc/{inside['pid']}/net/sockstat").read_text(),
-        "sysctls_before": before,
-        "sysctls_after": sysctls(),
+        "inside_sockstat": Path(f"/proc/{leaker_info['pid']}/net/sockstat").read_text(),
+        "sysctls_before": sysctls_before,
+        "sysctls_after": read_sysctls(),
     }
     print(json.dumps(created))
 
 
-def overflowing() -> tuple[socket.socket, list[socket.socket]]:
+def create_overflowing_listener() -> tuple[socket.socket, list[socket.socket]]:
     """A listener that never accepts, and more clients than its queue can hold."""
     server = socket.create_server(("127.0.0.1", 0), backlog=3)
-    clients = [dial(server.getsockname()) for _ in range(WAITING)]
+    clients = [dial(server.getsockname()) for _ in range(WAITING_CLIENTS)]
     time.sleep(0.2)
     return server, clients
 
@@ -115,7 +115,7 @@ def dial(address: tuple[str, int]) -> socket.socket:
     return client
 
 
-def leaking(write_fd: int) -> None:
+def leak_sockets(write_fd: int) -> None:
     """In its own namespace: connections that the peers have closed, and some that the peers have reset."""
     rename(LEAKER)
     ctypes.CDLL(None).unshare(CLONE_NEWNET)
@@ -123,7 +123,8 @@ def leaking(write_fd: int) -> None:
     subprocess.run(["sysctl", "-qw", "net.core.somaxconn=77"], check=True)
     server = socket.create_server(("::1", 0), family=socket.AF_INET6, backlog=500)
     connections = [
-        (socket.create_connection(server.getsockname()[:2]), server.accept()[0]) for _ in range(CLOSE_WAIT + RESET)
+        (socket.create_connection(server.getsockname()[:2]), server.accept()[0])
+        for _ in range(CLOSE_WAIT + RESET_SOCKETS)
     ]
     clients = [client for client, _ in connections]
     for client in clients[:CLOSE_WAIT]:
@@ -136,24 +137,24 @@ def leaking(write_fd: int) -> None:
     for client in clients[CLOSE_WAIT:]:
         client.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
         client.close()
-    slow = socket.create_server(("127.0.0.1", 0), backlog=500)
-    waiting = [socket.create_connection(slow.getsockname()) for _ in range(QUEUED)]
-    names = {"pid": os.getpid(), "netns": os.stat("/proc/self/ns/net").st_ino, "port": server.getsockname()[1]}
-    os.write(write_fd, json.dumps(names).encode())
+    slow_listener = socket.create_server(("127.0.0.1", 0), backlog=500)
+    waiting_clients = [socket.create_connection(slow_listener.getsockname()) for _ in range(QUEUED_CLIENTS)]
+    leaker_info = {"pid": os.getpid(), "netns": os.stat("/proc/self/ns/net").st_ino, "port": server.getsockname()[1]}
+    os.write(write_fd, json.dumps(leaker_info).encode())
     time.sleep(120)
-    del waiting
+    del waiting_clients
 
 
-def hold_foreign_sockets(write_fd: int, other: int) -> None:
+def hold_foreign_sockets(write_fd: int, other_pid: int) -> None:
     """A process whose sockets belong to another namespace, so its own namespace does not list them."""
     rename(FOREIGN_NAME)
     libc = ctypes.CDLL(None)
-    with open("/proc/self/ns/net") as home, open(f"/proc/{other}/ns/net") as other_netns:
+    with open("/proc/self/ns/net") as own_netns, open(f"/proc/{other_pid}/ns/net") as other_netns:
         assert libc.setns(other_netns.fileno(), CLONE_NEWNET) == 0
         server = socket.create_server(("127.0.0.1", 0), backlog=500)
         connections = [(dial(server.getsockname()), server.accept()[0]) for _ in range(FOREIGN_SOCKETS)]
         server.close()
-        assert libc.setns(home.fileno(), CLONE_NEWNET) == 0
+        assert libc.setns(own_netns.fileno(), CLONE_NEWNET) == 0
     os.write(write_fd, str(os.getpid()).encode())
     time.sleep(120)
     del connections
@@ -161,7 +162,7 @@ def hold_foreign_sockets(write_fd: int, other: int) -> None:
 
 def serve_healthy(write_fd: int, clients: int) -> None:
     """In its own namespace: a listener that accepts every connection and never dropped one."""
-    rename(CALM)
+    rename(HEALTHY_NAME)
     ctypes.CDLL(None).unshare(CLONE_NEWNET)
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     server = socket.create_server(("127.0.0.1", 0))
@@ -171,7 +172,7 @@ def serve_healthy(write_fd: int, clients: int) -> None:
     del connections
 
 
-def hanging(write_fd: int) -> None:
+def hang_connections(write_fd: int) -> None:
     """In its own namespace: connections whose server vanishes, with data on the way, and an idle one."""
     ctypes.CDLL(None).unshare(CLONE_NEWNET)
     for command in (
@@ -182,33 +183,34 @@ def hanging(write_fd: int) -> None:
     server = socket.create_server((DEAD_SERVER, 2049))
     source = ("198.51.100.1", 0)
     connections = [
-        (socket.create_connection((DEAD_SERVER, 2049), None, source), server.accept()[0]) for _ in range(HANGING)
+        (socket.create_connection((DEAD_SERVER, 2049), None, source), server.accept()[0])
+        for _ in range(HANGING_CONNECTIONS)
     ]
     idle = (socket.create_connection((DEAD_SERVER, 2049), None, source), server.accept()[0])
-    nobody = f"neigh add {DEAD_SERVER} lladdr 02:00:00:00:00:09 dev nowhere"
-    for command in (f"addr del {DEAD_SERVER}/32 dev lo", f"route add {DEAD_SERVER}/32 dev nowhere", nobody):
+    add_dead_neighbor = f"neigh add {DEAD_SERVER} lladdr 02:00:00:00:00:09 dev nowhere"
+    for command in (f"addr del {DEAD_SERVER}/32 dev lo", f"route add {DEAD_SERVER}/32 dev nowhere", add_dead_neighbor):
         subprocess.run(["ip", *command.split()], check=True)
     for client, _ in connections:
         client.send(b"x" * 1000)
-    while counter("self", "TCPTimeouts") < HANGING:
+    while read_counter("self", "TCPTimeouts") < HANGING_CONNECTIONS:
         time.sleep(0.01)
     os.write(write_fd, str(os.stat("/proc/self/ns/net").st_ino).encode())
     time.sleep(120)
     del idle
 
 
-def overflows(pid: str) -> int:
-    return counter(pid, "ListenOverflows")
+def read_overflows(pid: str) -> int:
+    return read_counter(pid, "ListenOverflows")
 
 
-def counter(pid: str, name: str) -> int:
+def read_counter(pid: str, name: str) -> int:
     header, values = [
         line.split() for line in Path(f"/proc/{pid}/net/netstat").read_text().splitlines() if line.startswith("TcpExt")
     ]
     return int(values[header.index(name)])
 
 
-def sysctls() -> dict[str, str]:
+def read_sysctls() -> dict[str, str]:
     """All readable files under /proc/sys/net, and the mounts."""
     values = {"mounts": Path("/proc/mounts").read_text()}
     for file in Path("/proc/sys/net").rglob("*"):

@@ -14,8 +14,8 @@ from collections.abc import Callable
 from pathlib import Path
 
 CLONE_NEWNET = 0x40000000
-SIX = socket.AF_INET6
-KEEP_ALIVE: list[object] = []
+IPV6 = socket.AF_INET6
+OPEN_RESOURCES: list[object] = []
 
 
 def run(command: str) -> str:
@@ -50,39 +50,41 @@ def repeat(step: Callable[[], object]) -> None:
 
 
 def dial(address: str, port: int, source: str = "") -> None:
-    client = socket.socket(SIX if ":" in address else socket.AF_INET)
+    client = socket.socket(IPV6 if ":" in address else socket.AF_INET)
     client.setblocking(False)
     if source:
         client.bind((source, 0))
     client.connect_ex((address, port))
-    KEEP_ALIVE.append(client)
+    OPEN_RESOURCES.append(client)
 
 
 def listen(address: str, port: int, backlog: int, *, dual: bool = False) -> socket.socket:
-    KEEP_ALIVE.append(server := socket.create_server((address, port), family=SIX, backlog=backlog, dualstack_ipv6=dual))
+    OPEN_RESOURCES.append(
+        server := socket.create_server((address, port), family=IPV6, backlog=backlog, dualstack_ipv6=dual)
+    )
     return server
 
 
-def overflow(bound: str, to: str, *, dual: bool = False) -> None:
+def overflow(listen_address: str, destination: str, *, dual: bool = False) -> None:
     run("sysctl -qw net.core.somaxconn=16")
-    listen(bound, 80, 500, dual=dual)
+    listen(listen_address, 80, 500, dual=dual)
     for _ in range(20):
-        dial(to, 80)
-    repeat(lambda: dial(to, 80))
+        dial(destination, 80)
+    repeat(lambda: dial(destination, 80))
 
 
 def leak() -> None:
     server = listen("::1", 80, 10)
     for _ in range(150):
         socket.create_connection(("::1", 80)).close()
-        KEEP_ALIVE.append(server.accept()[0])
+        OPEN_RESOURCES.append(server.accept()[0])
 
 
 def drop_datagrams(address: str) -> None:
-    KEEP_ALIVE.append(server := socket.socket(SIX, socket.SOCK_DGRAM))
+    OPEN_RESOURCES.append(server := socket.socket(IPV6, socket.SOCK_DGRAM))
     server.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 1)
     server.bind((address, 53))
-    client = socket.socket(SIX, socket.SOCK_DGRAM)
+    client = socket.socket(IPV6, socket.SOCK_DGRAM)
     repeat(lambda: [client.sendto(b"x" * 1000, (address, 53)) for _ in range(5)])
 
 
@@ -99,18 +101,18 @@ def use_up_ports() -> None:
     for n in range(90):
         dial("::1", 81)
         dial("127.0.0.1" if n % 2 else "::ffff:127.0.0.1", 82)
-        KEEP_ALIVE.extend(server.accept()[0] for server in servers)
+        OPEN_RESOURCES.extend(server.accept()[0] for server in servers)
 
 
-def bind_first() -> None:
+def bind_before_connect() -> None:
     run("sysctl -qw net.ipv4.ip_local_port_range='40000 40099'; ip address add fd00::9/128 dev lo nodad")
     servers = [listen("::1", port, 1000) for port in (81, 82, 83)]
     for n in range(90):
         dial("::1", 81 + n % 3, "fd00::9")
-        KEEP_ALIVE.append(servers[n % 3].accept()[0])
+        OPEN_RESOURCES.append(servers[n % 3].accept()[0])
 
 
-def sockets() -> None:
+def create_socket_faults() -> None:
     in_new_namespace("v6only", lambda: overflow("::", "::1"))
     in_new_namespace("dual", lambda: overflow("::", "127.0.0.1", dual=True))
     in_new_namespace("mapped", lambda: overflow("::ffff:127.0.0.1", "127.0.0.1", dual=True))
@@ -137,18 +139,18 @@ vrrp_instance {name} {{
 """
 
 
-def routers() -> None:
+def start_routers() -> None:
     """Start three VRRPv3 instances with the same link-local address. One of them has no carrier."""
-    names = {"healthy": 51, "vmac": 52, "unplugged": 53}
+    vrid_by_name = {"healthy": 51, "vmac": 52, "unplugged": 53}
     config = "global_defs {\n  vrrp_version 3\n}\n"
-    for name, vrid in names.items():
+    for name, vrid in vrid_by_name.items():
         config += ROUTER.format(name=name, vrid=vrid, priority=255, more="use_vmac" if name == "vmac" else "")
         run(f"ip link add {name} type veth peer name {name}-peer; ip link set {name} up")
         run(f"ip address add fd00:{vrid}::2/64 dev {name} nodad; ip address add fe80::2/64 dev {name} nodad")
         run(f"[ {name} = unplugged ] || ip link set {name}-peer up")
     run("mount -t tmpfs none /run")
     Path("/run/keepalived.conf").write_text(config)
-    KEEP_ALIVE.append(subprocess.Popen(["keepalived", "-nPf", "/run/keepalived.conf"], stderr=subprocess.DEVNULL))
+    OPEN_RESOURCES.append(subprocess.Popen(["keepalived", "-nPf", "/run/keepalived.conf"], stderr=subprocess.DEVNULL))
     for _ in range(300):
         if run("ip -6 address").count("::1/64") >= 4:
             return
@@ -156,8 +158,8 @@ def routers() -> None:
     raise TimeoutError(run("ip -6 address"))
 
 
-def muted_routers() -> None:
-    routers()
+def start_firewalled_routers() -> None:
+    start_routers()
     run("nft 'add table ip6 t; add chain ip6 t out { type filter hook output priority 0; policy drop; }'")
 
 
@@ -171,7 +173,7 @@ def claim_a_used_address() -> None:
     raise TimeoutError(run("ip -6 address"))
 
 
-def duplicates() -> None:
+def create_duplicate_addresses() -> None:
     """Two of them, because the first namespace in the list is always read."""
     in_new_namespace("first", claim_a_used_address)
     in_new_namespace("healthy", lambda: None)
@@ -179,15 +181,15 @@ def duplicates() -> None:
 
 
 SCENARIOS = {
-    "sockets": sockets,
-    "bind": bind_first,
-    "routers": routers,
-    "muted": muted_routers,
-    "duplicates": duplicates,
+    "sockets": create_socket_faults,
+    "bind": bind_before_connect,
+    "routers": start_routers,
+    "muted": start_firewalled_routers,
+    "duplicates": create_duplicate_addresses,
 }
 
 if __name__ == "__main__":
     run("ip link set lo up")
     SCENARIOS[sys.argv[1]]()
-    done = subprocess.run(["sh"], input=Path(sys.argv[2]).read_bytes(), capture_output=True, check=False)
-    sys.stdout.buffer.write(done.stdout)
+    result = subprocess.run(["sh"], input=Path(sys.argv[2]).read_bytes(), capture_output=True, check=False)
+    sys.stdout.buffer.write(result.stdout)

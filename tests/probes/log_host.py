@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-TOOLS = {"dash": "mawk", "bash": "gawk", "busybox": "busybox"}
+AWK_BY_SHELL = {"dash": "mawk", "bash": "gawk", "busybox": "busybox"}
 """The awk that is used with each shell."""
 
 _PREPARE = r"""
@@ -44,7 +44,11 @@ class LogHost:
         """Run `setup` in bash as root, and return the output of `script`. It gets the variable `pid` of the setup."""
         program = f'{_PREPARE}{setup}\npid=${{pid:-}} PATH=/run/bin:$PATH /run/bin/sh -c "$1" | cat'
         namespaces = ["unshare", "--mount", "--net", "--pid", "--fork", "--kill-child", "--mount-proc"]
-        variables = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "HOST_SHELL": self.shell, "HOST_AWK": TOOLS[self.shell]}
+        variables = {
+            "PATH": "/usr/sbin:/usr/bin:/sbin:/bin",
+            "HOST_SHELL": self.shell,
+            "HOST_AWK": AWK_BY_SHELL[self.shell],
+        }
         argv = [*namespaces, "bash", "-ec", program, "bash", script]
         result = subprocess.run(argv, env=variables, capture_output=True, text=True, timeout=120, check=False)
         assert result.returncode == 0, result.stderr
@@ -52,7 +56,7 @@ class LogHost:
 
 
 def make_host(shell: str) -> LogHost:
-    needed = (shell, TOOLS[shell], "setpriv", "/usr/bin/python3")
-    if os.geteuid() != 0 or not all(map(shutil.which, needed)) or not Path("/srv").is_dir():
-        pytest.skip(f"needs root, /srv and {', '.join(needed)}")
+    required_tools = (shell, AWK_BY_SHELL[shell], "setpriv", "/usr/bin/python3")
+    if os.geteuid() != 0 or not all(map(shutil.which, required_tools)) or not Path("/srv").is_dir():
+        pytest.skip(f"needs root, /srv and {', '.join(required_tools)}")
     return LogHost(shell)

@@ -34,11 +34,19 @@ def _read_recording(name: str) -> Recording:
 def load_input(probe: str, name: str) -> tuple[list[Reading], JoinedFacts]:
     """Return a parser's arguments. A name with a slash is a recording in playbooks/cases, any other a probe case."""
     if "/" in name:
-        recorded = _read_recording(name).probes
-        others = (other for other in (*PROBES[probe].after, *PROBES[probe].optional_after) if other in recorded)
-        return list(recorded[probe]), {other: _parse_dependency(other, name) for other in others}
+        recorded_readings = _read_recording(name).probes
+        dependency_names = (
+            dependency
+            for dependency in (*PROBES[probe].after, *PROBES[probe].optional_after)
+            if dependency in recorded_readings
+        )
+        return list(recorded_readings[probe]), {
+            dependency: _parse_dependency(dependency, name) for dependency in dependency_names
+        }
     case = yaml.load((DIRECTORY / "cases" / probe / f"{name}.yaml").read_text(), yaml.CSafeLoader)
-    dependencies = {other: PROBES[other].facts.model_validate(facts) for other, facts in case.get("seen", {}).items()}
+    dependencies = {
+        dependency: PROBES[dependency].facts.model_validate(facts) for dependency, facts in case.get("seen", {}).items()
+    }
     return readings(case), dependencies
 
 
@@ -52,14 +60,14 @@ def _parse_dependency(probe: str, name: str) -> Any:
 def apply_edit(inputs: list[Reading], edit: Mapping[str, Any]) -> list[Reading]:
     """Replace the first `old` with `new`, in one reading or in all. Across `copies`, <n> counts from 100."""
     new = "".join(edit["new"].replace("<n>", str(100 + number)) for number in range(edit.get("copies", 1)))
-    edited = [
+    edited_readings = [
         replace(reading, text=reading.text.replace(edit["old"], new, 1))
         if edit.get("reading", index) == index
         else reading
         for index, reading in enumerate(inputs)
     ]
-    assert edited != inputs, f"this edit no longer changes its case: {edit}"
-    return edited
+    assert edited_readings != inputs, f"this edit no longer changes its case: {edit}"
+    return edited_readings
 
 
 def flatten(value: Any, path: str = "") -> Iterator[tuple[str, Any]]:

@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from bot.compat.retired import parse_header_value_pairs
-from bot.core.visit.file_reads import AWK, GATHER_ALONE, SKIP_NOTHING
+from bot.core.visit.file_reads import AWK_LIBRARY, GATHER_ALONE, SKIP_NOTHING
 from bot.core.visit.probe import Gather, ParseError, Reading
 from bot.probes import (
     bonding,
@@ -36,10 +36,12 @@ from bot.probes._cgroup import Membership, parse_cgroup, parse_mountinfo
 from bot.probes.ipvs import tables as _ipvs
 from bot.probes.keepalived_log.events import parse_events
 from tests.probes.test_samples import SAMPLES
-from tests.probes.test_samples_ipvs import table
+from tests.probes.test_samples_ipvs import parse_ipvs_table
 
-TABLE: dict[str, dict[str, Any]] = yaml.load((Path(__file__).parent / "samples.yaml").read_text(), yaml.CSafeLoader)
-READ = {kind: entry for kind, entry in TABLE.items() if "files" in entry}
+SAMPLES_BY_KIND: dict[str, dict[str, Any]] = yaml.load(
+    (Path(__file__).parent / "samples.yaml").read_text(), yaml.CSafeLoader
+)
+PARSED_KINDS = {kind: entry for kind, entry in SAMPLES_BY_KIND.items() if "files" in entry}
 pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
 NOW = 1795273350.0
 
@@ -58,14 +60,14 @@ kernel 5.4.0
 """
 
 
-def host_counts(lines: Sequence[str]) -> list[int]:
+def read_sockstat(lines: Sequence[str]) -> list[int]:
     """Run the whole probe. An empty or wrong file must be refused, not read as a host without sockets."""
-    head = "4026531840 1 3\n\n"
-    text = head + "".join(f"/proc/1/net/sockstat:{line}\n" for line in lines) + LIMITS
+    header = "4026531840 1 3\n\n"
+    text = header + "".join(f"/proc/1/net/sockstat:{line}\n" for line in lines) + LIMITS
     facts = sockstat.parse([Reading(text=text, uptime=1.0), Reading(text=text, uptime=4.0)], {})
-    here = facts.namespaces["4026531840"]
-    tcp = [here.tcp_inuse, facts.tcp_orphan, here.tcp_tw, facts.tcp_alloc, facts.tcp_mem_pages]
-    return [here.used or 0, *tcp, here.udp_inuse, facts.udp_mem_pages]
+    namespace = facts.namespaces["4026531840"]
+    tcp = [namespace.tcp_inuse, facts.tcp_orphan, namespace.tcp_tw, facts.tcp_alloc, facts.tcp_mem_pages]
+    return [namespace.used or 0, *tcp, namespace.udp_inuse, facts.udp_mem_pages]
 
 
 def read_sockstat6(lines: Sequence[str]) -> list[int]:
@@ -73,47 +75,51 @@ def read_sockstat6(lines: Sequence[str]) -> list[int]:
     return [rows["TCP6"]["inuse"], rows["UDP6"]["inuse"]]
 
 
-def counters(group: str, *names: str) -> Callable[[Sequence[str]], list[int]]:
+def make_counter_reader(group: str, *names: str) -> Callable[[Sequence[str]], list[int]]:
     def read(lines: Sequence[str]) -> list[int]:
-        found = parse_header_value_pairs(non_blank(lines))
-        return [len(found[group]), *(found[group][name] for name in names)]
+        parsed = parse_header_value_pairs(non_blank(lines))
+        return [len(parsed[group]), *(parsed[group][name] for name in names)]
 
     return read
 
 
-def softnet(lines: Sequence[str]) -> list[list[int]]:
+def read_softnet(lines: Sequence[str]) -> list[list[int]]:
     rows = [line.split() for line in non_blank(lines)]
-    zero = [" ".join(["0" * 8] * min(12, len(row)) + row[12:]) for row in rows]
-    found = kernel_tables.compare_backlogs(zero, non_blank(lines))
-    return [[backlog.cpu, backlog.processed, backlog.dropped, backlog.squeezed] for backlog in found]
+    zero_rows = [" ".join(["0" * 8] * min(12, len(row)) + row[12:]) for row in rows]
+    parsed = kernel_tables.compare_backlogs(zero_rows, non_blank(lines))
+    return [[backlog.cpu, backlog.processed, backlog.dropped, backlog.squeezed] for backlog in parsed]
 
 
-def statistics(lines: Sequence[str]) -> list[int]:
-    found = kernel_tables.parse_table(lines)
-    return [len(found), found["entries"], found.get("table_fulls", found.get("drop", found.get("in_martian_src", -1)))]
+def read_table_stats(lines: Sequence[str]) -> list[int]:
+    parsed = kernel_tables.parse_table(lines)
+    return [
+        len(parsed),
+        parsed["entries"],
+        parsed.get("table_fulls", parsed.get("drop", parsed.get("in_martian_src", -1))),
+    ]
 
 
-def devices(lines: Sequence[str]) -> dict[str, list[int]]:
+def read_devices(lines: Sequence[str]) -> dict[str, list[int]]:
     rows = map(links.parse_counters, lines[2:])
-    return {name: [found["rx_packets"], found["tx_packets"], found["rx_dropped"]] for name, found in rows}
+    return {name: [parsed["rx_packets"], parsed["tx_packets"], parsed["rx_dropped"]] for name, parsed in rows}
 
 
-def queues(lines: Sequence[str]) -> dict[str, list[Any]]:
-    found = qdisc.parse_qdiscs("in 1\n" + "\n".join(lines))["1"]
+def read_qdiscs(lines: Sequence[str]) -> dict[str, list[Any]]:
+    parsed = qdisc.parse_qdiscs("in 1\n" + "\n".join(lines))["1"]
     return {
         f"{row['device']} {row['handle']}": [row["kind"], int(row["packets"]), int(row["qlen"])]
-        for row in found.values()
+        for row in parsed.values()
     }
 
 
-def listeners(lines: Sequence[str]) -> list[list[Any]]:
+def read_listeners(lines: Sequence[str]) -> list[list[Any]]:
     rows = map(listen_queues.parse_listener, listen_queues.join_wrapped_rows(lines))
     return [[row.local, row.recv_q, row.send_q] for row in rows]
 
 
-def bond(lines: Sequence[str]) -> list[Any]:
-    found = bonding.parse_bond(lines, name="bond0")
-    return [found.lacp, [leg.name for leg in found.legs], found.down]
+def read_bond(lines: Sequence[str]) -> list[Any]:
+    parsed = bonding.parse_bond(lines, name="bond0")
+    return [parsed.lacp, [leg.name for leg in parsed.legs], parsed.down]
 
 
 def read_time_daemon(lines: Sequence[str]) -> list[Any]:
@@ -129,29 +135,29 @@ def read_time_daemon(lines: Sequence[str]) -> list[Any]:
     raise ParseError(reason)
 
 
-def udp(lines: Sequence[str]) -> list[list[Any]]:
+def read_udp_sockets(lines: Sequence[str]) -> list[list[Any]]:
     rows = map(udp_sockets.split_row, lines[1:])
     return [[udp_sockets.parse_address(words[1])[0], udp_sockets.parse_queued_bytes(words)] for words in rows]
 
 
-def named(member: Membership) -> list[str]:
+def list_membership_fields(member: Membership) -> list[str]:
     return [member.container[:12], member.runtime, member.pod, member.unit]
 
 
-def limits(lines: Sequence[str]) -> list[int]:
+def read_file_limits(lines: Sequence[str]) -> list[int]:
     return [socket_fds.parse_open_file_limit(line) for line in lines if line.startswith("Max open files")]
 
 
-def director(lines: Sequence[str]) -> dict[str, list[str]]:
+def read_ipvsadm(lines: Sequence[str]) -> dict[str, list[str]]:
     if any("timeouts" in line or "Timeout" in line or "initialize" in line for line in lines[:2]):
         return {"timeouts": [str(value) for value in _ipvs.parse_timeouts("\n".join(lines))]}
     return {
         name: [f"{server.endpoint} {server.forward} {server.weight}" for server in servers]
-        for name, servers in table(list(lines)).items()
+        for name, servers in parse_ipvs_table(list(lines)).items()
     }
 
 
-def connections(lines: Sequence[str]) -> list[int]:
+def count_ipvs_connections(lines: Sequence[str]) -> list[int]:
     """Return the number of connections, and of those in ESTABLISHED. The addresses of each row must be valid."""
     rows = [line.split() for line in lines[1:]]
     for row in rows:
@@ -160,31 +166,31 @@ def connections(lines: Sequence[str]) -> list[int]:
     return [len(rows), sum(row[7] == "ESTABLISHED" for row in rows)]
 
 
-def totals(lines: Sequence[str]) -> int:
+def read_ipvs_total(lines: Sequence[str]) -> int:
     return _ipvs.parse_connection_total(lines[2].split())
 
 
-def filters(lines: Sequence[str]) -> list[int]:
+def read_rp_filters(lines: Sequence[str]) -> list[int]:
     """Return rp_filter of `all`, and the numbers of strict and loose interfaces, from a dump of sysctls."""
-    found = {}
+    mode_by_interface = {}
     for line in lines:
         key, _, value = line.partition(" = ")
         if key.startswith("net.ipv4.conf.") and key.endswith(".rp_filter"):
-            found[key.removeprefix("net.ipv4.conf.").removesuffix(".rp_filter")] = int(value)
-    held = rp_filter.compute_effective_filters(found)
-    return [held.all, len(held.strict), len(held.loose)]
+            mode_by_interface[key.removeprefix("net.ipv4.conf.").removesuffix(".rp_filter")] = int(value)
+    effective_filters = rp_filter.compute_effective_filters(mode_by_interface)
+    return [effective_filters.all, len(effective_filters.strict), len(effective_filters.loose)]
 
 
 def read_kernel_events(lines: Sequence[str]) -> list[list[Any]]:
     """Run the probe's shell program on the capture instead of dmesg's output, then its parser on the result."""
     log = "\n".join(lines)
     # this is an error message of dmesg: it could not read the log
-    says = "echo >&2; return 1" if log.startswith("dmesg: ") else "cat"
-    program = f"dmesg() {{ [ $# = 0 ] || return 1; {says}; }}\njournalctl() {{ return 1; }}\n{kernel_log.SCRIPT}"
-    done = subprocess.run(
+    dmesg_body = "echo >&2; return 1" if log.startswith("dmesg: ") else "cat"
+    program = f"dmesg() {{ [ $# = 0 ] || return 1; {dmesg_body}; }}\njournalctl() {{ return 1; }}\n{kernel_log.SCRIPT}"
+    result = subprocess.run(
         ["sh", "-c", program], input=log + "\n", capture_output=True, text=True, timeout=30, check=False
     )
-    facts = kernel_log.parse([Reading(text=done.stdout, uptime=2_000_000.0)], {})
+    facts = kernel_log.parse([Reading(text=result.stdout, uptime=2_000_000.0)], {})
     return [
         [event.kind, event.device or event.table or event.subject or event.port, event.count] for event in facts.events
     ]
@@ -193,22 +199,24 @@ def read_kernel_events(lines: Sequence[str]) -> list[list[Any]]:
 def gather_from_fake_proc(gather: Gather, name: str, files: dict[str, Sequence[str]]) -> str:
     """Return what a probe gathers when it runs alone and /proc/1/net has these files."""
     with tempfile.TemporaryDirectory() as root:
-        place = Path(root) / "proc/1/net"
-        place.mkdir(parents=True)
+        net_directory = Path(root) / "proc/1/net"
+        net_directory.mkdir(parents=True)
         for file, lines in files.items():
-            (place / file).write_text("".join(f"{line}\n" for line in lines))
-        awk = f"{AWK}{gather.awk} END {{ start(); {name}(); alone() }}".replace('"/proc/" PID', f'"{root}/proc/" PID')
+            (net_directory / file).write_text("".join(f"{line}\n" for line in lines))
+        awk = f"{AWK_LIBRARY}{gather.awk} END {{ start(); {name}(); alone() }}".replace(
+            '"/proc/" PID', f'"{root}/proc/" PID'
+        )
         variables = {
             "FILES": " ".join(gather.files),
             "SKIPS": gather.skip_pattern or SKIP_NOTHING,
             "MORE": gather.extra_script,
             "AWK": awk,
         }
-        done = subprocess.run(
+        result = subprocess.run(
             ["sh", "-c", GATHER_ALONE.replace("/proc/", f"{root}/proc/")], capture_output=True, text=True, timeout=30,
             check=True, env={**os.environ, **variables, "NETNS": "4026531840 1 3", "SAMPLE": "1", "CARRY": ""},
         )  # fmt: skip
-        return done.stdout.replace(root, "")
+        return result.stdout.replace(root, "")
 
 
 SNMP = [f"{group}: {words}" for group in ("Ip", "Icmp", "Udp") for words in ("InErrors", "0")]
@@ -229,27 +237,27 @@ def read_vrrp_events(lines: Sequence[str]) -> list[list[str]]:
 
 
 READERS: dict[str, Callable[[Sequence[str]], Any]] = {
-    "sockstat": host_counts,
+    "sockstat": read_sockstat,
     "sockstat6": read_sockstat6,
-    "proc_net_netstat": counters("TcpExt", "ListenOverflows", "ListenDrops", "TCPTimeouts", "TW"),
-    "proc_net_snmp": counters("Tcp", "ActiveOpens", "PassiveOpens", "OutSegs", "RetransSegs"),
-    "softnet_stat": softnet,
+    "proc_net_netstat": make_counter_reader("TcpExt", "ListenOverflows", "ListenDrops", "TCPTimeouts", "TW"),
+    "proc_net_snmp": make_counter_reader("Tcp", "ActiveOpens", "PassiveOpens", "OutSegs", "RetransSegs"),
+    "softnet_stat": read_softnet,
     "proc_net_snmp6": read_snmp6,
-    "proc_net_stat": statistics,
-    "proc_net_dev": devices,
-    "tc_qdisc": queues,
-    "ss": listeners,
-    "bonding": bond,
+    "proc_net_stat": read_table_stats,
+    "proc_net_dev": read_devices,
+    "tc_qdisc": read_qdiscs,
+    "ss": read_listeners,
+    "bonding": read_bond,
     "time": read_time_daemon,
-    "proc_net_udp": udp,
+    "proc_net_udp": read_udp_sockets,
     "dns": lambda lines: list(resolver.parse_resolv_conf(lines)),
-    "proc_pid_cgroup": lambda lines: named(parse_cgroup(lines)),
-    "proc_pid_mountinfo": lambda lines: named(parse_mountinfo(lines)),
-    "limits": limits,
-    "ipvsadm": director,
-    "proc_net_ip_vs_conn": connections,
-    "proc_net_ip_vs_stats": totals,
-    "sysctl": filters,
+    "proc_pid_cgroup": lambda lines: list_membership_fields(parse_cgroup(lines)),
+    "proc_pid_mountinfo": lambda lines: list_membership_fields(parse_mountinfo(lines)),
+    "limits": read_file_limits,
+    "ipvsadm": read_ipvsadm,
+    "proc_net_ip_vs_conn": count_ipvs_connections,
+    "proc_net_ip_vs_stats": read_ipvs_total,
+    "sysctl": read_rp_filters,
     "dmesg": read_kernel_events,
     "syslog": read_kernel_events,
     "keepalived_log": read_vrrp_events,
@@ -257,28 +265,30 @@ READERS: dict[str, Callable[[Sequence[str]], Any]] = {
 
 
 def test_every_sample_kind_has_a_reader_or_a_reason() -> None:
-    there = {path.name for path in SAMPLES.iterdir() if path.is_dir()}
-    assert there <= set(TABLE)
-    assert set(READ) == set(READERS)
-    assert all(entry.get("unread") for kind, entry in TABLE.items() if kind not in READ)
+    sample_kinds = {path.name for path in SAMPLES.iterdir() if path.is_dir()}
+    assert sample_kinds <= set(SAMPLES_BY_KIND)
+    assert set(PARSED_KINDS) == set(READERS)
+    assert all(entry.get("unread") for kind, entry in SAMPLES_BY_KIND.items() if kind not in PARSED_KINDS)
 
 
-@pytest.mark.parametrize("kind", READ)
+@pytest.mark.parametrize("kind", PARSED_KINDS)
 def test_every_capture_of_a_kind_is_in_the_table(kind: str) -> None:
-    assert {path.name for path in (SAMPLES / kind).iterdir()} == set(READ[kind]["files"])
+    assert {path.name for path in (SAMPLES / kind).iterdir()} == set(PARSED_KINDS[kind]["files"])
 
 
 @pytest.mark.parametrize(
-    ("kind", "name"), [(kind, name) for kind, entry in READ.items() for name in entry["files"]], ids=lambda word: word
+    ("kind", "name"),
+    [(kind, name) for kind, entry in PARSED_KINDS.items() for name in entry["files"]],
+    ids=lambda word: word,
 )
 def test_a_capture_is_read_right_or_refused_with_a_reason(kind: str, name: str) -> None:
     if kind in ("dmesg", "syslog") and shutil.which("awk") is None:
         pytest.skip("no awk")
     lines = (SAMPLES / kind / name).read_text(errors="replace").splitlines()
-    expected = READ[kind]["files"][name]
+    expected = PARSED_KINDS[kind]["files"][name]
     if isinstance(expected, dict) and "refused" in expected:
         with pytest.raises(ParseError, match=expected["refused"]):
             READERS[kind](lines)
         return
-    found = READERS[kind](lines)
-    assert yaml.load(yaml.safe_dump(found), yaml.CSafeLoader) == expected
+    parsed = READERS[kind](lines)
+    assert yaml.load(yaml.safe_dump(parsed), yaml.CSafeLoader) == expected

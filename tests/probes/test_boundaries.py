@@ -22,11 +22,11 @@ from bot.probes.sysctl_net import SysctlFacts
 from bot.probes.tcp_ext import measure_growth
 from bot.probes.tracked_flows.rules import _parse_ports
 
-WORD = 1 << 32
-NEAR = 1 << 28
+UINT32_RANGE = 1 << 32
+WRAP_MARGIN = 1 << 28
 
 
-def read(text: str) -> list[Reading]:
+def make_readings(text: str) -> list[Reading]:
     return [Reading(text=text, uptime=1.0)]
 
 
@@ -35,17 +35,19 @@ def read(text: str) -> list[Reading]:
     [
         (5, 5, 0),
         (5, 4, None),
-        (WORD - 1, 0, 1),
-        (WORD, 0, None),
-        (WORD - NEAR, 0, NEAR),
-        (WORD - NEAR - 1, 0, None),
-        (WORD - 1, NEAR - 1, NEAR),
-        (WORD - 1, NEAR, None),
+        (UINT32_RANGE - 1, 0, 1),
+        (UINT32_RANGE, 0, None),
+        (UINT32_RANGE - WRAP_MARGIN, 0, WRAP_MARGIN),
+        (UINT32_RANGE - WRAP_MARGIN - 1, 0, None),
+        (UINT32_RANGE - 1, WRAP_MARGIN - 1, WRAP_MARGIN),
+        (UINT32_RANGE - 1, WRAP_MARGIN, None),
     ],
 )
 def test_a_counter_that_fell_was_reset_unless_it_wrapped(before: int, after: int, grown: int | None) -> None:
-    found = measure_growth({"drops": before}, {"drops": after, "new": 1}, 2.0)
-    assert (found["delta"], found["rate"]) == (({}, {}) if grown is None else ({"drops": grown}, {"drops": grown / 2}))
+    growth = measure_growth({"drops": before}, {"drops": after, "new": 1}, 2.0)
+    assert (growth["delta"], growth["rate"]) == (
+        ({}, {}) if grown is None else ({"drops": grown}, {"drops": grown / 2})
+    )
 
 
 @pytest.mark.parametrize(("columns", "cpu"), [(9, 0), (12, 0), (13, 5)])
@@ -53,9 +55,9 @@ def test_softnet_counters_wrap_and_column_13_names_the_cpu(columns: int, cpu: in
     def rows(*counters: int) -> list[str]:
         return [" ".join(f"{value:08x}" for value in (*counters, *[5] * (columns - 3)))]
 
-    (found,) = kernel_tables.compare_backlogs(rows(WORD - 1, 0, 0), rows(WORD // 2 - 2, 2, 3))
-    assert (found.cpu, found.processed, found.dropped, found.squeezed) == (cpu, WORD // 2 - 1, 2, 3)
-    assert kernel_tables.compare_backlogs(rows(0, 0, 0), rows(0, WORD // 2, 0)) == []
+    (growth,) = kernel_tables.compare_backlogs(rows(UINT32_RANGE - 1, 0, 0), rows(UINT32_RANGE // 2 - 2, 2, 3))
+    assert (growth.cpu, growth.processed, growth.dropped, growth.squeezed) == (cpu, UINT32_RANGE // 2 - 1, 2, 3)
+    assert kernel_tables.compare_backlogs(rows(0, 0, 0), rows(0, UINT32_RANGE // 2, 0)) == []
 
 
 def test_softnet_stat_has_at_least_nine_columns() -> None:
@@ -89,7 +91,7 @@ def test_a_conntrack_limit_without_a_count_is_no_evidence() -> None:
     ],
 )
 def test_link_fields_are_derived_from_sysfs(files: dict[str, str], field: str, value: Any) -> None:
-    sysfs = links._Files()
+    sysfs = links._SysfsValues()
     sysfs.files.update(flags="0x1", IFINDEX="2", operstate="up", mtu="1500", **files)
     counters = [{"same": 1, "grown": 1, "reset": 1}, {"same": 1, "grown": 3, "reset": 0, "new": 1}]
     assert getattr(links._build_link("eth0", sysfs, sysfs, counters, 1.0), field) == value
@@ -125,7 +127,7 @@ def test_a_socket_unit_is_found_by_its_address(accept: str, service: str, addres
 )
 def test_kube_proxy_is_stalled_once_a_change_waits_over_a_minute(metrics: str, stalled: bool, synced_ago: Any) -> None:
     text = "now 1000\nmode iptables\nprocess S\n" + "".join(f"metric {item}\n" for item in metrics.split(","))
-    facts = kube_proxy.parse(read(text), {})
+    facts = kube_proxy.parse(make_readings(text), {})
     assert (bool(facts.stalled), facts.synced_ago) == (stalled, synced_ago)
 
 

@@ -19,17 +19,17 @@ from tests.probes.outcomes import PROBES, readings
 CASES = sorted((Path(__file__).parent / "cases").glob("*/*.yaml"))
 
 
-def at(facts: Any, path: str) -> Any:
+def get_by_path(facts: Any, path: str) -> Any:
     """Return the value at a dotted path, whose keys may contain dots themselves; "absent" when there is none."""
     if not path:
         return facts
     if isinstance(facts, Mapping):
         for key in sorted(facts, key=len, reverse=True):
             if path == key or path.startswith(f"{key}."):
-                return at(facts[key], path[len(key) + 1 :])
+                return get_by_path(facts[key], path[len(key) + 1 :])
         return "absent"
     head, _, rest = path.partition(".")
-    return at(facts[int(head)], rest) if isinstance(facts, Sequence) else "absent"
+    return get_by_path(facts[int(head)], rest) if isinstance(facts, Sequence) else "absent"
 
 
 @pytest.mark.parametrize("path", CASES, ids=lambda path: f"{path.parent.name}-{path.stem}")
@@ -40,19 +40,21 @@ def test_probe_parses_each_recorded_case(path: Path) -> None:
         with pytest.raises(ParseError, match=case["unknown"]):
             probe.parse(readings(case), {})
         return
-    seen = {name: PROBES[name].facts.model_validate(facts) for name, facts in case.get("seen", {}).items()}
-    facts = probe.parse(readings(case), seen)
-    found = facts.model_dump(mode="json")
-    assert {key: at(found, key) for key in case.get("facts", {})} == case.get("facts", {})
-    unseen = "; ".join(found.get("unseen", ()))
+    dependencies = {name: PROBES[name].facts.model_validate(facts) for name, facts in case.get("seen", {}).items()}
+    facts = probe.parse(readings(case), dependencies)
+    dumped_facts = facts.model_dump(mode="json")
+    assert {key: get_by_path(dumped_facts, key) for key in case.get("facts", {})} == case.get("facts", {})
+    unseen = "; ".join(dumped_facts.get("unseen", ()))
     assert re.search(case["unseen"], unseen) if "unseen" in case else not unseen
-    checked = type(facts).model_validate_json(facts.model_dump_json())
-    assert (checked, repr(checked)) == (facts, repr(facts))  # 1 equals 1.0
+    round_tripped = type(facts).model_validate_json(facts.model_dump_json())
+    assert (round_tripped, repr(round_tripped)) == (facts, repr(facts))  # 1 equals 1.0
 
 
 def test_every_probe_has_a_parse_error_case() -> None:
-    refused = {path.parent.name for path in CASES if "unknown" in yaml.load(path.read_text(), yaml.CSafeLoader)}
-    assert refused == set(PROBES)
+    probes_with_error_case = {
+        path.parent.name for path in CASES if "unknown" in yaml.load(path.read_text(), yaml.CSafeLoader)
+    }
+    assert probes_with_error_case == set(PROBES)
 
 
 def _facts_models(kind: type[Facts] = Facts) -> Iterator[type[Facts]]:
@@ -83,12 +85,12 @@ def _mutations(texts: Sequence[str]) -> st.SearchStrategy[str]:
         st.builds(lambda a, n, j: a[:n] + j + a[n:], st.sampled_from(lines), st.integers(0, 80), junk),
         junk,
     )
-    return st.one_of(junk, st.lists(line, max_size=12).map("\n".join), _prefix(texts, line))
+    return st.one_of(junk, st.lists(line, max_size=12).map("\n".join), _with_inserted_line(texts, line))
 
 
-def _prefix(texts: Sequence[str], line: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
+def _with_inserted_line(texts: Sequence[str], line: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     return st.builds(
-        lambda text, n, more: "\n".join([*text.splitlines()[:n], more, *text.splitlines()[n:]]),
+        lambda text, n, extra_line: "\n".join([*text.splitlines()[:n], extra_line, *text.splitlines()[n:]]),
         st.sampled_from(list(texts)),
         st.integers(0, 30),
         line,
@@ -131,22 +133,22 @@ def test_parser_handles_very_large_output_quickly(name: str) -> None:
 
 def _repeat_body(text: str, times: int) -> str:
     """Repeat the body of a section, with different numbers (of three or more digits) each time."""
-    head, gap, body = text.partition("\n\n")
-    head, body = (head + gap, body) if gap else ("", text)
-    other = re.compile(r"(?<![\w.])\d{3,9}(?![\w.:])")
-    return head + "".join(other.sub(lambda m: str(int(m[0]) + turn), f"{body}\n") for turn in range(times))  # noqa: B023
+    head, separator, body = text.partition("\n\n")
+    head, body = (head + separator, body) if separator else ("", text)
+    number_pattern = re.compile(r"(?<![\w.])\d{3,9}(?![\w.:])")
+    return head + "".join(number_pattern.sub(lambda m: str(int(m[0]) + offset), f"{body}\n") for offset in range(times))  # noqa: B023
 
 
-GROWING = {
+INPUT_MULTIPLIERS = {
     "all of it again": lambda text, times: text * times,
     "every line again": lambda text, times: "\n".join(line for line in text.splitlines() for _ in range(times)),
     "its body with other numbers": _repeat_body,
 }
-ALLOWED = {("keepalived", "every line again"): 1_500_000}
+EXTRA_STEPS_ALLOWED = {("keepalived", "every line again"): 1_500_000}
 """Additional steps that are allowed. A file that is included repeatedly counts as one, up to a number of lines."""
 
 
-def _count_executed_lines(probe: Any, given: Sequence[Reading]) -> int:
+def _count_executed_lines(probe: Any, inputs: Sequence[Reading]) -> int:
     """Count the lines of Python that a parser executes, loop iterations included."""
     count = 0
 
@@ -155,27 +157,30 @@ def _count_executed_lines(probe: Any, given: Sequence[Reading]) -> int:
         count += 1
         return trace
 
-    before = sys.gettrace()
+    previous_tracer = sys.gettrace()
     sys.settrace(trace)
     try:
         with contextlib.suppress(ParseError):
-            probe.parse(given, {})
+            probe.parse(inputs, {})
     finally:
-        sys.settrace(before)
+        sys.settrace(previous_tracer)
     return count
 
 
-@pytest.mark.parametrize("how", GROWING)
+@pytest.mark.parametrize("how", INPUT_MULTIPLIERS)
 @pytest.mark.parametrize("name", PROBES)
 def test_parser_steps_grow_linearly_with_the_input(name: str, how: str) -> None:
     cases = [yaml.load(path.read_text(), yaml.CSafeLoader) for path in CASES if path.parent.name == name]
-    given = [readings(case) for case in cases if "unknown" not in case]
-    for several in sorted(given, key=lambda each: -len(each[0].text))[:2]:
-        once, twice = (
+    inputs = [readings(case) for case in cases if "unknown" not in case]
+    for case_readings in sorted(inputs, key=lambda candidate: -len(candidate[0].text))[:2]:
+        small_input_steps, large_input_steps = (
             _count_executed_lines(
                 PROBES[name],
-                [Reading(text=GROWING[how](reading.text, times), uptime=reading.uptime) for reading in several],
+                [
+                    Reading(text=INPUT_MULTIPLIERS[how](reading.text, times), uptime=reading.uptime)
+                    for reading in case_readings
+                ],
             )
             for times in (15, 30)
         )
-        assert twice <= 2.3 * once + ALLOWED.get((name, how), 500)
+        assert large_input_steps <= 2.3 * small_input_steps + EXTRA_STEPS_ALLOWED.get((name, how), 500)

@@ -22,10 +22,10 @@ def make_certificate() -> bytes:
 
 
 def test_a_certificate_of_an_unknown_version_is_reported_as_unreadable() -> None:
-    valid = make_certificate()
-    assert read_certificate(b64encode(valid).decode(), 0)["name"] == "shop"
-    found = read_certificate(b64encode(valid.replace(VERSION_3, NO_SUCH_VERSION)).decode(), 0)
-    assert "cannot be read" in found["unread"]
+    valid_certificate = make_certificate()
+    assert read_certificate(b64encode(valid_certificate).decode(), 0)["name"] == "shop"
+    parsed = read_certificate(b64encode(valid_certificate.replace(VERSION_3, NO_SUCH_VERSION)).decode(), 0)
+    assert "cannot be read" in parsed["unread"]
 
 
 def test_a_certificate_of_an_unknown_version_is_left_out_of_a_recording() -> None:

@@ -13,7 +13,7 @@ from bot.probes import keepalived
 from bot.probes._keepalived_files import define_readers
 from bot.probes.ipvs.keepalived import FILTER
 from bot.probes.ipvs.script import _READ_OWNERS, _READ_SETTINGS
-from tests.probes.container import install_busybox, needs_container, run_beside, write_files
+from tests.probes.container import install_busybox, needs_container, run_beside_container, write_files
 
 pytestmark = needs_container
 
@@ -34,7 +34,7 @@ def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read
     host: dict[str, Any], tmp_path: Path
 ) -> None:
     write_files(tmp_path, {"outside/file": "host", "run/file": "host"})
-    readable = {
+    readable_files = {
         "etc/plain": "inside",
         "etc/relative": "-> ../run/file",
         "etc/absolute": "-> /run/file",
@@ -43,7 +43,7 @@ def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read
         "etc/parent-of-the-target": "-> deep/../../file",
         "etc/a b*": "-> /var/run//file",
     }
-    refused = {
+    refused_files = {
         "etc/host-file": f"-> {tmp_path}/outside/file",
         "etc/climbs": "-> ../../outside/file",
         "etc/through-a-directory": "-> host-directory/file",
@@ -56,7 +56,7 @@ def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read
         "etc/to-device": "-> /zero",
         "etc/directory": "-> /run",
     }
-    others = {
+    support_files = {
         "run/file": "inside",
         "run/a/b/empty": "",
         "var/run": "-> /run",
@@ -65,17 +65,19 @@ def test_symlinks_work_inside_the_root_and_nothing_but_its_regular_files_is_read
         "etc/up": "-> ../..",
         "huge": "",
     }
-    root = write_files(tmp_path / "root", readable | refused | others)
+    root = write_files(tmp_path / "root", readable_files | refused_files | support_files)
     os.mkfifo(root / "fifo")
     os.mknod(root / "zero", stat.S_IFCHR | 0o600, os.makedev(1, 5))
     os.truncate(root / "huge", 2**36)
     (root / "proc").mkdir()
-    expected = dict.fromkeys(readable, "inside") | dict.fromkeys(refused) | {"huge": "?" * 10}
+    expected = dict.fromkeys(readable_files, "inside") | dict.fromkeys(refused_files) | {"huge": "?" * 10}
     reads = [read_inside(f"/{name}") for name in expected]
-    mounted, *done = run_beside(root, [f"nsenter -t $container -m mount -t proc proc {root}/proc", *reads], **host)
-    assert mounted.returncode == 0, mounted.stderr
+    mount_result, *results = run_beside_container(
+        root, [f"nsenter -t $container -m mount -t proc proc {root}/proc", *reads], **host
+    )
+    assert mount_result.returncode == 0, mount_result.stderr
     assert {
-        name: None if item.returncode else item.stdout for name, item in zip(expected, done, strict=True)
+        name: None if result.returncode else result.stdout for name, result in zip(expected, results, strict=True)
     } == expected
 
 
@@ -89,18 +91,26 @@ def test_a_symlink_that_is_swapped_in_after_the_check_is_not_followed(
         directory.chmod(0o777)
     # The container wins the race: the swap happens right after the test for a symlink.
     swap = f"mv {root}/{swapped} {root}/old; ln -s {public_path}/{target} {root}/{swapped}"
-    late = f'{{ [ -L "$entry" ] || {{ [ "$part" != {Path(swapped).name} ] || {{ {swap}; }}; false; }}; }}'
-    (done,) = run_beside(root, [read_inside("/etc/file", UNPRIVILEGED.replace('[ -L "$entry" ]', late))], **host)
+    racing_check = f'{{ [ -L "$entry" ] || {{ [ "$part" != {Path(swapped).name} ] || {{ {swap}; }}; false; }}; }}'
+    (result,) = run_beside_container(
+        root, [read_inside("/etc/file", UNPRIVILEGED.replace('[ -L "$entry" ]', racing_check))], **host
+    )
     assert (root / swapped).is_symlink()
-    assert (done.returncode, done.stdout) == (1, "")
+    assert (result.returncode, result.stdout) == (1, "")
 
 
 def test_a_file_that_only_the_containers_root_may_read_is_denied(host: dict[str, Any], tmp_path: Path) -> None:
     root = write_files(tmp_path / "root", {"file": "private", "directory/file": "private"})
     (root / "file").chmod(0o600)
     (root / "directory").chmod(0o700)
-    done = run_beside(root, [read_inside(path) for path in ("/file", "/directory/file", "/missing")], **host)
-    assert [(item.returncode, item.stdout) for item in done] == [(DENIED_STATUS, ""), (DENIED_STATUS, ""), (1, "")]
+    results = run_beside_container(
+        root, [read_inside(path) for path in ("/file", "/directory/file", "/missing")], **host
+    )
+    assert [(result.returncode, result.stdout) for result in results] == [
+        (DENIED_STATUS, ""),
+        (DENIED_STATUS, ""),
+        (1, ""),
+    ]
 
 
 VIRTUAL_SERVER = "virtual_server 10.0.0.1 80 {\n}\n"
@@ -118,8 +128,8 @@ def test_the_configuration_of_keepalived_comes_from_its_container_only(host: dic
         "host-directory": f"-> {tmp_path}/outside",
     }
     script = f'PLAN="keepalived $container" SAMPLE=1\n{keepalived.PROBE.script}'
-    (done,) = run_beside(write_files(tmp_path / "root", files), [script], program=["keepalived"], **host)
-    assert re.findall(r"vrrp_instance (\w+)", done.stdout) == ["LINKED", "OWN"]
+    (result,) = run_beside_container(write_files(tmp_path / "root", files), [script], program=["keepalived"], **host)
+    assert re.findall(r"vrrp_instance (\w+)", result.stdout) == ["LINKED", "OWN"]
 
 
 @pytest.mark.parametrize(
@@ -139,8 +149,8 @@ def test_the_configuration_of_an_ipvs_owner_comes_from_its_container_only(
     # Without nsenter the script does not run ipvsadm, which would load ip_vs into this machine's kernel.
     functions = UNPRIVILEGED + define_readers(FILTER, 100_000) + _READ_OWNERS
     script = f"nsenter() {{ :; }}; tables=$container SAMPLE=1\n{functions}{_READ_SETTINGS}"
-    (done,) = run_beside(root, [script], program=program)
-    assert bool(re.search(rf"^(owner|excluded) \d+ {line}$", done.stdout, re.MULTILINE)) is inside
+    (result,) = run_beside_container(root, [script], program=program)
+    assert bool(re.search(rf"^(owner|excluded) \d+ {line}$", result.stdout, re.MULTILINE)) is inside
 
 
 def test_processes_of_one_ipvs_table_do_not_hide_the_owner_of_another(tmp_path: Path) -> None:
@@ -155,8 +165,8 @@ def test_processes_of_one_ipvs_table_do_not_hide_the_owner_of_another(tmp_path: 
         until grep -qx ldirectord /proc/$!/comm; do sleep 0.1; done
         tables="$other $$"; print_owners | grep -c "^owner $$ ldirectord"
     """
-    (done,) = run_beside(root, [script])
-    assert done.stdout == "1\n"
+    (result,) = run_beside_container(root, [script])
+    assert result.stdout == "1\n"
 
 
 @pytest.mark.parametrize("closed", ["conf.d", "conf.d/own.conf"])
@@ -165,5 +175,5 @@ def test_a_configuration_with_an_unreadable_include_is_not_printed_in_part(close
     root = write_files(tmp_path / "root", files)
     script = f"{UNPRIVILEGED}{define_readers(FILTER, 100_000)}print_running_configuration $container"
     scripts = [script, f"chmod 700 {root}/{closed}\n{script}"]
-    whole, partial = run_beside(root, scripts, program=["keepalived", "-f", "/main.conf"])
-    assert ("virtual_server" in whole.stdout, partial.stdout) == (True, "")
+    full_result, partial_result = run_beside_container(root, scripts, program=["keepalived", "-f", "/main.conf"])
+    assert ("virtual_server" in full_result.stdout, partial_result.stdout) == (True, "")

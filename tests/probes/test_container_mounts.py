@@ -8,9 +8,9 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import AWAY, NONCE, SHELLS, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, SHELLS, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 
-HOST = """
+HOST_SCRIPT = """
 mkfifo ready
 unshare --net --mount sh -c 'mount --bind containers/*/hosts /etc/hosts; echo >ready; exec sleep 60' >/dev/null 2>&1 &
 read -r _ <ready
@@ -25,7 +25,7 @@ def test_the_id_comes_from_the_mount_over_etc_hosts(shell: tuple[str, ...], tmp_
     (container / "hosts").touch()
     probes = with_dependencies(["netns"], catalog())
     program = compose_program(probes, nonce=NONCE).encode()
-    argv = [*AWAY, "--cgroup", "sh", "-c", HOST, "sh", *shell]
-    done = subprocess.run(argv, input=program, cwd=tmp_path, capture_output=True, timeout=60, check=True)
-    (facts,) = parse_output(done.stdout, probes, nonce=NONCE, root=True)["netns"]
-    assert [space.container for space in facts.namespaces.values() if not space.host] == ["ab" * 6]
+    argv = [*UNSHARE, "--cgroup", "sh", "-c", HOST_SCRIPT, "sh", *shell]
+    result = subprocess.run(argv, input=program, cwd=tmp_path, capture_output=True, timeout=60, check=True)
+    (facts,) = parse_output(result.stdout, probes, nonce=NONCE, root=True)["netns"]
+    assert [namespace.container for namespace in facts.namespaces.values() if not namespace.host] == ["ab" * 6]

@@ -20,12 +20,12 @@ def compare(*lines: str, user: str = "", **network: Any) -> ContainerNetworkFact
     container |= {"ports": [{"port": 8080, "target_port": 80}]}
     bridge = owner | {"name": "bridge", "bridge": "docker0", "subnets": [{"subnet": "172.17.0.0/16"}]} | network
     engines = ContainerEngineFacts.model_validate({"engines": [owner], "containers": [container], "networks": [bridge]})
-    space = Namespace(
+    namespace = Namespace(
         id="7", host=False, pid=700, start_time=1, process="nginx", processes=1, container="other",
         container_runtime="docker", pod="", unit="", label="other",
     )  # fmt: skip
-    seen = {"container_engine": engines, "netns": NetnsFacts(namespaces={"7": space}, pinned=[])}
-    return parse([Reading("\n".join(lines))], seen)
+    dependencies = {"container_engine": engines, "netns": NetnsFacts(namespaces={"7": namespace}, pinned=[])}
+    return parse([Reading("\n".join(lines))], dependencies)
 
 
 @pytest.mark.parametrize(

@@ -23,8 +23,8 @@ from tests.adapters.ssh.servers import closed_port
 CASE = yaml.load((Path(__file__).parent / "cases/endpoints/services-and-slices.yaml").read_text(), yaml.CSafeLoader)
 _, SERVICES, SLICES = CASE["text"].splitlines()
 VERSION = json.dumps({"major": "1", "minor": "32", "gitVersion": "v1.32.4"})  # some wrappers of kubectl request it
-LISTS = {"/api/v1/services": SERVICES, "/apis/discovery.k8s.io/v1/endpointslices": SLICES}
-STAND_IN = """\
+RESPONSE_BY_PATH = {"/api/v1/services": SERVICES, "/apis/discovery.k8s.io/v1/endpointslices": SLICES}
+FAKE_KUBECTL = """\
 #!{python}
 import sys, urllib.request, urllib.error
 config = open(sys.argv[sys.argv.index("--kubeconfig") + 1]).read()
@@ -47,16 +47,16 @@ class Api:
 
 @pytest.fixture
 def api() -> Iterator[Api]:
-    found = Api()
+    fake_api = Api()
 
     class Handler(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             if self.path.partition("?")[0] == "/version":
                 return self.answer(200, VERSION)
-            found.asked.append(self.path)
+            fake_api.asked.append(self.path)
             status = {"kind": "Status", "apiVersion": "v1", "status": "Failure", "reason": "Forbidden", "code": 403}
-            text = LISTS[self.path.partition("?")[0]] if found.status == 200 else json.dumps(status)
-            return self.answer(found.status, text)
+            text = RESPONSE_BY_PATH[self.path.partition("?")[0]] if fake_api.status == 200 else json.dumps(status)
+            return self.answer(fake_api.status, text)
 
         def answer(self, status: int, text: str) -> None:
             self.send_response(status)
@@ -67,10 +67,10 @@ def api() -> Iterator[Api]:
         def log_message(self, *_: Any) -> None: ...
 
     server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
-    found.url = f"http://127.0.0.1:{server.server_port}"
+    fake_api.url = f"http://127.0.0.1:{server.server_port}"
     thread = threading.Thread(target=server.serve_forever)
     thread.start()
-    yield found
+    yield fake_api
     server.shutdown()
     thread.join()
     server.server_close()
@@ -111,11 +111,11 @@ users:
         home.mkdir()
         path = f"{self.client}:/usr/sbin:/usr/bin:/sbin:/bin"
         env = {"PATH": path, "HOME": str(home), "CARRY": carry, "LC_ALL": "C"}
-        done = subprocess.run(
+        result = subprocess.run(
             ["sh", "-c", script], env=env, cwd=home, capture_output=True, text=True, timeout=60, check=False
         )
         assert list(home.rglob("*")) == [], "reading leaves nothing behind"
-        return parse([Reading(text=done.stdout)], {})
+        return parse([Reading(text=result.stdout)], {})
 
 
 @pytest.fixture(params=["kubectl", "stand-in"])
@@ -123,9 +123,9 @@ def node(request: pytest.FixtureRequest, tmp_path: Path) -> Node:
     client = tmp_path / "bin"
     client.mkdir()
     if request.param == "stand-in":
-        stand_in = client / "kubectl"
-        stand_in.write_text(STAND_IN.format(python=sys.executable))
-        os.chmod(stand_in, 0o755)
+        fake_kubectl = client / "kubectl"
+        fake_kubectl.write_text(FAKE_KUBECTL.format(python=sys.executable))
+        os.chmod(fake_kubectl, 0o755)
     elif shutil.which("kubectl") is None:
         pytest.skip("no kubectl on this machine")
     return Node(tmp_path, client)
@@ -136,7 +136,7 @@ def test_only_services_and_endpoint_slices_are_requested(node: Node, api: Api) -
     facts = node.ask()
     assert facts.asked, facts.why
     assert facts.services == CASE["facts"]["services"]
-    assert sorted(path.partition("?")[0] for path in api.asked) == sorted(LISTS)
+    assert sorted(path.partition("?")[0] for path in api.asked) == sorted(RESPONSE_BY_PATH)
     assert all("resourceVersion=0" in path for path in api.asked), "from the server's cache"
 
 

@@ -12,13 +12,15 @@ def test_examples_file_is_up_to_date() -> None:
 
 def test_nearly_every_fact_has_an_example() -> None:
     facts = [fact for probe in make_catalog(examples.PROBES, read_fact_examples()).probes for fact in probe.facts]
-    plain = [fact for fact in facts if fact.kind not in {"list", "map", "object", "object or null"}]
+    scalar_facts = [fact for fact in facts if fact.kind not in {"list", "map", "object", "object or null"}]
     # The type of a boolean already names its values.
-    missing = [fact for fact in plain if fact.example is None and not fact.kind.startswith("boolean")]
-    assert len(missing) < 0.05 * len(plain)
+    facts_without_example = [
+        fact for fact in scalar_facts if fact.example is None and not fact.kind.startswith("boolean")
+    ]
+    assert len(facts_without_example) < 0.05 * len(scalar_facts)
 
 
 def test_the_page_of_facts_is_current() -> None:
     page = examples.ROOT / "docs" / "facts.md"
-    known = make_catalog(examples.PROBES, read_fact_examples())
-    assert page.read_text() == render_facts_page(known), "`make docs` writes it anew"
+    fact_catalog = make_catalog(examples.PROBES, read_fact_examples())
+    assert page.read_text() == render_facts_page(fact_catalog), "`make docs` writes it anew"

@@ -47,7 +47,7 @@ print(json.dumps([texts, card, open("/proc/net/packet").readlines()[1:]]))
 """
 
 
-def spell_filter(protocol: Protocol, address: str, *, rare: bool) -> str:
+def format_filter(protocol: Protocol, address: str, *, rare: bool) -> str:
     code = build_filter(protocol, [Leg(address, address, PORT)], rare=rare)
     return " ".join(str(number) for item in code for number in item)
 
@@ -55,12 +55,14 @@ def spell_filter(protocol: Protocol, address: str, *, rare: bool) -> str:
 @pytest.fixture(scope="module")
 def captured() -> Mapping[tuple[str, str], FlowCaptureFacts]:
     """What was captured of each connection, once nothing is left of the captures."""
-    filters = [[spell_filter(*case, rare=rare) for rare in (False, True)] for case in CASES]
+    filters = [[format_filter(*case, rare=rare) for rare in (False, True)] for case in CASES]
     commands = [["-I", "-S", "-c", CAPTURE, "0", "3", "1", "1000", *texts] for texts in (*filters, filters[0])]
-    words = ["unshare", "-n", sys.executable, "-c", TRAFFIC, json.dumps([commands, CASES, MARKER, [PORT, OTHER_PORT]])]
-    texts, card, left = json.loads(subprocess.run(words, stdout=subprocess.PIPE, check=True, timeout=60).stdout)
-    assert "promiscuity 0 " in card
-    assert left == []
+    argv = ["unshare", "-n", sys.executable, "-c", TRAFFIC, json.dumps([commands, CASES, MARKER, [PORT, OTHER_PORT]])]
+    texts, link_details, remaining_sockets = json.loads(
+        subprocess.run(argv, stdout=subprocess.PIPE, check=True, timeout=60).stdout
+    )
+    assert "promiscuity 0 " in link_details
+    assert remaining_sockets == []
     return {case: parse([Reading(f"{text}clock 0")], {}) for case, text in zip(CASES, texts, strict=True)}
 
 
@@ -70,7 +72,7 @@ def test_headers_are_captured_and_no_payload(
 ) -> None:
     protocol, address = case
     legs = [Leg(address, address, PORT)]
-    found = set()
+    labels = set()
     for captured_headers in captured[case].packets:
         headers: Any = bytes.fromhex(captured_headers.headers)
         assert MARKER.encode()[:4] not in headers
@@ -83,9 +85,9 @@ def test_headers_are_captured_and_no_payload(
             b"",
             headers,
         )
-        meaning = read_packet(packet, legs)
-        assert meaning is not None, "of another connection"
-        found.add(meaning.label)
-        if meaning.label == "data":
-            assert len(meaning.data) == 40 * len(MARKER)
-    assert found >= ({"SYN", "SYN-ACK", "data", "RST"} if protocol is Protocol.TCP else {"a datagram", "an error"})
+        packet_kind = read_packet(packet, legs)
+        assert packet_kind is not None, "of another connection"
+        labels.add(packet_kind.label)
+        if packet_kind.label == "data":
+            assert len(packet_kind.data) == 40 * len(MARKER)
+    assert labels >= ({"SYN", "SYN-ACK", "data", "RST"} if protocol is Protocol.TCP else {"a datagram", "an error"})

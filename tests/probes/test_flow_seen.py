@@ -37,14 +37,14 @@ print(json.dumps([subprocess.run(words, stdout=subprocess.PIPE, text=True, check
 
 
 def test_only_listeners_for_the_flow_are_found() -> None:
-    shells = [words for words in (["sh"], ["busybox", "sh"]) if shutil.which(words[0])]
-    asked = [(protocol, ss, shell) for protocol in ("tcp", "udp") for ss in ("", OLD_SS) for shell in shells]
+    shells = [command for command in (["sh"], ["busybox", "sh"]) if shutil.which(command[0])]
+    variants = [(protocol, ss, shell) for protocol in ("tcp", "udp") for ss in ("", OLD_SS) for shell in shells]
     scripts = [
         [*shell, "-c", ss + bind_flow(PROBE, Flow(to="127.0.0.1", port=7001, protocol=protocol)).script]
-        for protocol, ss, shell in asked
+        for protocol, ss, shell in variants
     ]
-    words = ["unshare", "-n", sys.executable, "-c", SERVERS]
-    output = json.loads(subprocess.check_output(words, input=json.dumps(scripts), text=True, timeout=60))
+    command = ["unshare", "-n", sys.executable, "-c", SERVERS]
+    output = json.loads(subprocess.check_output(command, input=json.dumps(scripts), text=True, timeout=60))
     expected = {
         "tcp": [
             FlowListener(address="127.0.0.1", waiting=1, limit=5),
@@ -52,12 +52,12 @@ def test_only_listeners_for_the_flow_are_found() -> None:
         ],
         "udp": [FlowListener(address="0.0.0.0", waiting=0, limit=0)],
     }
-    for (protocol, _, _), text in zip(asked, output, strict=True):
-        found = parse([Reading(text)], {}).listeners
-        assert sorted(found, key=lambda listener: listener.limit) == expected[protocol]
+    for (protocol, _, _), text in zip(variants, output, strict=True):
+        listeners = parse([Reading(text)], {}).listeners
+        assert sorted(listeners, key=lambda listener: listener.limit) == expected[protocol]
 
 
-@pytest.mark.parametrize("shell", [words for words in ("sh", "busybox sh") if shutil.which(words.split()[0])])
+@pytest.mark.parametrize("shell", [command for command in ("sh", "busybox sh") if shutil.which(command.split()[0])])
 def test_names_are_searched_only_in_files_that_every_user_can_read(public_path: Path, shell: str) -> None:
     (public_path / "app/private").mkdir(parents=True)
     for name, mode in {"app/open": 0o644, "app/closed": 0o640, "app/private/open": 0o644, "shadow": 0o640}.items():

@@ -47,11 +47,11 @@ made["imitator"] = start(imitate)
 
 
 def test_a_file_name_does_not_give_a_listener_to_another_process(shell) -> None:
-    seen = visit(FILES_NAMED_LIKE_SOCKETS, ["socket_fds", "acceptors"], shell)
-    server = seen.created["server"]
-    assert list(seen.facts["socket_fds"].listeners.values()) == [server]
-    assert [process.pid for process in seen.facts["socket_fds"].processes] == [server]
-    assert [acceptor.pid for acceptor in seen.facts["acceptors"].acceptors] == [server]
+    result = visit(FILES_NAMED_LIKE_SOCKETS, ["socket_fds", "acceptors"], shell)
+    server = result.created["server"]
+    assert list(result.facts["socket_fds"].listeners.values()) == [server]
+    assert [process.pid for process in result.facts["socket_fds"].processes] == [server]
+    assert [acceptor.pid for acceptor in result.facts["acceptors"].acceptors] == [server]
 
 
 DROPPING_DATAGRAMS = r"""
@@ -72,8 +72,8 @@ made["receiver"] = start(receive, then=flood)
 
 
 def test_a_file_name_does_not_give_a_udp_socket_to_another_process(shell) -> None:
-    seen = visit(DROPPING_DATAGRAMS, ["udp_sockets"], shell)
-    assert [socket.pid for socket in seen.facts["udp_sockets"].sockets] == [seen.created["receiver"]]
+    result = visit(DROPPING_DATAGRAMS, ["udp_sockets"], shell)
+    assert [socket.pid for socket in result.facts["udp_sockets"].sockets] == [result.created["receiver"]]
 
 
 ODD_PROGRAMS = r"""
@@ -98,10 +98,10 @@ def test_programs_with_odd_names_and_paths_are_listed(shell) -> None:
 def cgroup() -> Iterator[Path]:
     """A new cgroup in the v2 hierarchy, below which a scene may create others."""
     mounts = (Path("/sys/fs/cgroup"), Path("/sys/fs/cgroup/unified"))
-    top = next((path for path in mounts if os.access(path / "cgroup.controllers", os.F_OK)), None)
-    if top is None or not os.access(top, os.W_OK):
+    cgroup_root = next((path for path in mounts if os.access(path / "cgroup.controllers", os.F_OK)), None)
+    if cgroup_root is None or not os.access(cgroup_root, os.W_OK):
         pytest.skip("needs a writable cgroup v2 hierarchy")
-    group = Path(tempfile.mkdtemp(prefix="netdiag-test-", dir=top))
+    group = Path(tempfile.mkdtemp(prefix="netdiag-test-", dir=cgroup_root))
     group.chmod(0o755)
     yield group
     for directory, _, _ in os.walk(group, topdown=False):
@@ -123,12 +123,12 @@ made["server"] = start(serve)
 
 
 def test_a_cgroup_name_does_not_change_the_numbers_of_a_listener(shell, cgroup: Path) -> None:
-    seen = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS), ["listen_queues", "programs"], shell)
-    (listener,) = seen.facts["listen_queues"].listeners
+    result = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS), ["listen_queues", "programs"], shell)
+    (listener,) = result.facts["listen_queues"].listeners
     assert (listener.recv_q, listener.drops) == (19, 0)
     assert listener.wait < 99
-    assert {program.pid: program.name for program in seen.facts["programs"].running}[
-        seen.created["server"]
+    assert {program.pid: program.name for program in result.facts["programs"].running}[
+        result.created["server"]
     ] == ' ",pid=1,'
 
 
@@ -138,11 +138,11 @@ def test_process_and_cgroup_names_do_not_change_the_owner_of_a_connection(awk: l
         pytest.skip(f"needs {awk[0]}")
     command = ["sh", "-c", f"{ADD_HOLDERS}ss -tanoie | add_holders"]
     holders = f'made["rows"] = subprocess.check_output({command!r}, text=True)\n'
-    made = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS + holders), ["identity"]).created
+    created = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS + holders), ["identity"]).created
     argv = [*awk, "-v", "count_served=1", GROUP_SOCKETS]
-    rows = subprocess.run(argv, input=made["rows"], capture_output=True, text=True, check=True).stdout.splitlines()
+    rows = subprocess.run(argv, input=created["rows"], capture_output=True, text=True, check=True).stdout.splitlines()
     assert [row for row in rows if row.startswith(("acceptor", "served"))] == [
-        f"acceptor 8001 {made['server']}",
+        f"acceptor 8001 {created['server']}",
         "served 1",
     ]
 
@@ -189,12 +189,12 @@ def test_a_listener_with_many_descriptors_does_not_hide_the_services(cgroup: Pat
     assert re.findall("no-reload (.*)", output) == ["web.service"]
 
 
-VICTIM = "ab" * 32
-OWN = "cd" * 32
+VICTIM_CONTAINER_ID = "ab" * 32
+OWN_CONTAINER_ID = "cd" * 32
 POD = "kubepods.slice/kubepods-pod121157b5_c67d_4c3e_9052_cb27bbb711fb.slice"
 IMITATED_POD = f"""
 run("mount", "-t", "tmpfs", "none", "/var/log")
-open_named("/var/log/containers/db-0_shop_postgres-{VICTIM}.log")
+open_named("/var/log/containers/db-0_shop_postgres-{VICTIM_CONTAINER_ID}.log")
 def serve():
     imitate()
     own_network()
@@ -204,23 +204,23 @@ made["server"] = start(serve)
 
 
 def owners_of_server(scenario: str) -> set[tuple[str, str]]:
-    seen = visit(scenario + IMITATED_POD, ["socket_fds"])
-    spaces = [space for space in seen.facts["netns"].namespaces.values() if not space.host]
-    (process,) = seen.facts["socket_fds"].processes
-    return {(item.pod, item.container) for item in (process, *spaces)}
+    result = visit(scenario + IMITATED_POD, ["socket_fds"])
+    namespaces = [namespace for namespace in result.facts["netns"].namespaces.values() if not namespace.host]
+    (process,) = result.facts["socket_fds"].processes
+    return {(item.pod, item.container) for item in (process, *namespaces)}
 
 
 @pytest.mark.parametrize(
     ("parent", "owner"),
     [
         ("", ("shop/db-0", "postgres")),
-        ("user.slice/user-1000.slice/user@1000.service", ("", VICTIM[:12])),
-        (f"system.slice/docker-{OWN}.scope", ("", OWN[:12])),
+        ("user.slice/user-1000.slice/user@1000.service", ("", VICTIM_CONTAINER_ID[:12])),
+        (f"system.slice/docker-{OWN_CONTAINER_ID}.scope", ("", OWN_CONTAINER_ID[:12])),
     ],
     ids=["the real one", "below a user", "below a container"],
 )
 def test_a_delegated_cgroup_cannot_pose_as_a_pod(cgroup: Path, parent: str, owner: tuple[str, str]) -> None:
-    path = cgroup / parent / POD / f"cri-containerd-{VICTIM}.scope"
+    path = cgroup / parent / POD / f"cri-containerd-{VICTIM_CONTAINER_ID}.scope"
     assert owners_of_server(f"def imitate(): join_cgroup({str(path)!r})\n") == {owner}
 
 
@@ -230,7 +230,7 @@ def imitate():
     for file, text in ("setgroups", "deny"), ("uid_map", "0 0 1"), ("gid_map", "0 0 1"):
         with open(f"/proc/self/{{file}}", "w") as mapping:
             mapping.write(text)
-    run("mount", "--bind", open_named("/mnt/containers/{VICTIM}/hosts").name, "/etc/hosts")
+    run("mount", "--bind", open_named("/mnt/containers/{VICTIM_CONTAINER_ID}/hosts").name, "/etc/hosts")
 """
 
 
@@ -252,9 +252,9 @@ run("mount", "--bind", os.path.dirname(CGROUP), "/sys/fs/cgroup")
 
 
 def test_a_cgroup_name_does_not_make_root_read_another_file(shell, cgroup: Path) -> None:
-    seen = visit(with_cgroup(cgroup, THROTTLED), ["acceptors"], shell)
-    assert len(seen.facts["acceptors"].acceptors) == 1
-    assert " 77\n" not in seen.output
+    result = visit(with_cgroup(cgroup, THROTTLED), ["acceptors"], shell)
+    assert len(result.facts["acceptors"].acceptors) == 1
+    assert " 77\n" not in result.output
 
 
 FALSE_KEEPALIVED = r"""
@@ -300,10 +300,10 @@ def test_a_socket_name_does_not_fill_the_queue_of_another_listener(shell) -> Non
 
 def test_a_socket_that_init_does_not_hold_is_not_matched_with_a_socket_unit() -> None:
     scenario = UNIX_LISTENERS + 'start(share_the_path)\nof_init = listen("/mnt/w", 8, 9)'
-    seen = visit(scenario, ["unix_queues"])
-    names = dict(re.findall(r"(?m)^queue \d+ (\d+) .* (\S+)$", seen.output))
+    result = visit(scenario, ["unix_queues"])
+    names = dict(re.findall(r"(?m)^queue \d+ (\d+) .* (\S+)$", result.output))
     assert sorted(names.values()) == ["/mnt/v", "/mnt/w"]
-    assert {names[inode] for inode in re.findall(r"(?m)^unmanaged (\d+)$", seen.output)} == {"/mnt/v"}
+    assert {names[inode] for inode in re.findall(r"(?m)^unmanaged (\d+)$", result.output)} == {"/mnt/v"}
 
     unit = SocketUnit.model_construct(name="v.socket", listens=["/mnt/v"], service="v.service", backlog=8, active=True)
     units = UnitsFacts.model_construct(units={}, of_pid={}, sockets={"v.socket": unit})
@@ -321,9 +321,9 @@ def test_a_socket_that_init_does_not_hold_is_not_matched_with_a_socket_unit() ->
 
 def test_a_queue_belongs_to_its_own_listener_if_another_has_the_same_path(shell) -> None:
     scenario = UNIX_LISTENERS + 'made["full"] = start(share_the_path)'
-    seen = visit(scenario, ["unix_queues"], shell)
-    listeners = seen.facts["unix_queues"].listeners
-    assert [(listener.pid, listener.peak, listener.limit) for listener in listeners] == [(seen.created["full"], 9, 8)]
+    result = visit(scenario, ["unix_queues"], shell)
+    listeners = result.facts["unix_queues"].listeners
+    assert [(listener.pid, listener.peak, listener.limit) for listener in listeners] == [(result.created["full"], 9, 8)]
 
 
 NAMESPACE_PROBES = ["net_config", "net_config_full", "next_hops", "routes", "forwarding", "rp_filter", "veths", "qdisc"]
@@ -344,10 +344,10 @@ made["pid"] = start(configure)
 
 
 def test_interface_names_of_a_namespace_do_not_change_the_hosts_configuration(shell) -> None:
-    seen = visit(ODD_INTERFACES, NAMESPACE_PROBES, shell)
+    result = visit(ODD_INTERFACES, NAMESPACE_PROBES, shell)
     for name in ("net_config", "net_config_full"):
-        assert len(seen.facts[name].namespaces) == 2
-        assert "10.9.9.9" not in str(seen.facts[name].namespaces)
+        assert len(result.facts[name].namespaces) == 2
+        assert "10.9.9.9" not in str(result.facts[name].namespaces)
 
 
 def run_inside(scenario: str, script: str, shell: Sequence[str], **variables: str) -> str:
@@ -398,9 +398,9 @@ made["pid"] = start(configure)
 def test_the_name_of_a_table_is_not_run_as_a_command_of_nft(shell) -> None:
     script = f"({catalog()['flow_filter'].script}); echo left; nsenter -t $flow_pid -n nft list tables"
     output = run_inside(TABLE_NAMED_LIKE_A_COMMAND, script, shell, flow_to="127.0.0.1", **FLOW)
-    read, _, left = output.partition("left\n")
-    assert "table inet kept\n" in left
-    assert "unread a table has an unusual name" in read
+    probe_output, _, remaining_tables = output.partition("left\n")
+    assert "table inet kept\n" in remaining_tables
+    assert "unread a table has an unusual name" in probe_output
 
 
 LABEL_LIKE_A_ROW = r"""

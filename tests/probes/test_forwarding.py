@@ -8,7 +8,7 @@ from bot.probes.links import Link, LinksFacts
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.routes import RoutesFacts
 
-TEXT = "1 1 80\n2 501 3\n\nin 1\n2: eth0    inet 10.0.0.1/24 scope global eth0\nipv4/conf/all/forwarding:0\n"
+PROBE_OUTPUT = "1 1 80\n2 501 3\n\nin 1\n2: eth0    inet 10.0.0.1/24 scope global eth0\nipv4/conf/all/forwarding:0\n"
 
 
 @pytest.mark.parametrize("gateway", ["169.254.1.1", "10.0.0.1"])
@@ -18,11 +18,11 @@ def test_an_isolated_namespace_is_not_a_guest(gateway, veths, guests):
     route = {"interface": "eth0", "gateway": gateway, "metric": 0, "mtu": 0}
     table = {"default4": [route], "default6": [], "refused": [], "interfaces": ["eth0"]}
     labels = {"1": "host", "2": "pod"}
-    seen = {
+    dependencies = {
         "netns": NetnsFacts.model_construct(
             namespaces={key: Namespace.model_construct(label=label) for key, label in labels.items()}
         ),
         "routes": RoutesFacts.model_validate({"namespaces": {"2": table}}),
         "links": LinksFacts.model_construct(links=links),
     }
-    assert parse([Reading(TEXT)], seen).routers["1"].guests4 == guests
+    assert parse([Reading(PROBE_OUTPUT)], dependencies).routers["1"].guests4 == guests

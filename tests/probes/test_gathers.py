@@ -29,21 +29,21 @@ def shell(request: pytest.FixtureRequest) -> Sequence[str]:
 def run_probe(shell: Sequence[str], probe: Probe[Any], *replacements: tuple[str, str]) -> bytes:
     """Return the output of a host on which some paths are replaced by others."""
     program = compose_program([probe], nonce=NONCE, window=0.2)
-    for path, other in replacements:
+    for path, replacement in replacements:
         assert path in program
-        program = program.replace(path, other)
+        program = program.replace(path, replacement)
     return subprocess.run(shell, input=program.encode(), capture_output=True, timeout=60, check=True).stdout
 
 
-def facts(shell: Sequence[str], probe: Probe[Any], *replacements: tuple[str, str]) -> Any:
+def read_facts(shell: Sequence[str], probe: Probe[Any], *replacements: tuple[str, str]) -> Any:
     outcome = parse_output(run_probe(shell, probe, *replacements), [probe], nonce=NONCE, root=True)[probe.name]
     return outcome if isinstance(outcome, Unknown) else outcome[-1]
 
 
 @pytest.mark.parametrize("missing", ["/proc/sys/kernel/arch", "/proc/self/statm"])
 def test_identity_falls_back_to_commands_on_old_kernels(shell, missing: str) -> None:
-    found = facts(shell, identity.PROBE, (missing, "/proc/not-there"))
-    assert (found.machine, found.page_size) == (os.uname().machine, os.sysconf("SC_PAGE_SIZE"))
+    outcome = read_facts(shell, identity.PROBE, (missing, "/proc/not-there"))
+    assert (outcome.machine, outcome.page_size) == (os.uname().machine, os.sysconf("SC_PAGE_SIZE"))
 
 
 CONFIGURATIONS = {
@@ -60,35 +60,40 @@ CONFIGURATIONS = {
 @pytest.mark.parametrize(("text", "expected"), CONFIGURATIONS.values(), ids=CONFIGURATIONS.keys())
 def test_resolv_conf_without_servers_is_parsed(shell, text: str, expected: object, tmp_path: Path) -> None:
     (tmp_path / "conf").write_text(text)
-    found = facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
-    assert (found.configured, [server.address for server in found.servers], found.search, found.options) == expected
+    outcome = read_facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
+    assert (
+        outcome.configured,
+        [server.address for server in outcome.servers],
+        outcome.search,
+        outcome.options,
+    ) == expected
 
 
 def test_missing_resolv_conf_is_unconfigured_and_an_unreadable_one_is_unknown(shell, tmp_path: Path) -> None:
-    assert not facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf")).configured
+    assert not read_facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf")).configured
     (tmp_path / "conf").mkdir()
-    found = facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
-    assert found == Unknown(f"{tmp_path}/conf: is a directory")
+    outcome = read_facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
+    assert outcome == Unknown(f"{tmp_path}/conf: is a directory")
 
 
 def test_only_the_first_three_distinct_dns_servers_are_queried(shell, tmp_path: Path) -> None:
-    lines = [f"nameserver 127.0.0.{last}" for last in (1, 1, 2, 3, 4)]
+    lines = [f"nameserver 127.0.0.{last_octet}" for last_octet in (1, 1, 2, 3, 4)]
     (tmp_path / "conf").write_text("\n".join(lines))
-    found = facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
-    assert [(server.address[-1], server.asked) for server in found.servers] == [
+    outcome = read_facts(shell, resolver.PROBE, ("/etc/resolv.conf", f"{tmp_path}/conf"))
+    assert [(server.address[-1], server.asked) for server in outcome.servers] == [
         ("1", True), ("2", True), ("3", True), ("4", False)
     ]  # fmt: skip
 
 
-FOUR = "Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU\tWindow\tIRTT"
-SIX = "{net} {length} 00000000000000000000000000000000 00 {via} {metric} 00000001 00000000 {flags} {dev}"
+IPV4_ROUTE_HEADER = "Iface\tDestination\tGateway\tFlags\tRefCnt\tUse\tMetric\tMask\tMTU\tWindow\tIRTT"
+IPV6_ROUTE = "{net} {length} 00000000000000000000000000000000 00 {via} {metric} 00000001 00000000 {flags} {dev}"
 TABLES = {
     "empty files": ("", "", []),
-    "only a header": (FOUR, "", []),
-    "a network": (f"{FOUR}\neth0\t0001A8C0\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0", "", ["eth0"]),
+    "only a header": (IPV4_ROUTE_HEADER, "", []),
+    "a network": (f"{IPV4_ROUTE_HEADER}\neth0\t0001A8C0\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0", "", ["eth0"]),
     "many networks, a default, one refused": (
         "\n".join([
-            FOUR, "eth0\t00000000\t0101A8C0\t0003\t0\t0\t9\t00000000\t1400\t0\t0",
+            IPV4_ROUTE_HEADER, "eth0\t00000000\t0101A8C0\t0003\t0\t0\t9\t00000000\t1400\t0\t0",
             *(f"eth1\t{n:04X}A8C0\t00000000\t0001\t0\t0\t0\t00FFFFFF\t0\t0\t0" for n in range(500)),
             "*\t00000A0A\t00000000\t0201\t0\t0\t0\t0000FFFF\t0\t0\t0",
         ]),
@@ -96,9 +101,9 @@ TABLES = {
         ["eth0 00000000 0101A8C0 0003 9 00000000 1400", "eth1", "* 00000A0A 00000000 0201 0 0000FFFF 0"],
     ),
     "IPv6": (
-        FOUR,
+        IPV4_ROUTE_HEADER,
         "\n".join(
-            SIX.format(net=net, length=length, via=f"{via:032x}", metric="00000400", flags="00000003", dev=dev)
+            IPV6_ROUTE.format(net=net, length=length, via=f"{via:032x}", metric="00000400", flags="00000003", dev=dev)
             for net, length, via, dev in (
                 ("0" * 32, "00", 7, "eth0"), ("fd" + "0" * 30, "40", 0, "eth1"), ("0" * 32, "00", 0, "lo"),
                 ("0" * 32, "80", 0, "eth2"), ("fe80" + "0" * 28, "40", 0, "eth3"), ("fd" + "1" * 30, "80", 0, "eth1"),
@@ -115,14 +120,14 @@ def test_only_relevant_routes_are_printed(shell, four: str, six: str, expected, 
         (tmp_path / name).write_text(text)
     stdout = run_probe(shell, routes.PROBE, ('return "/proc/" PID[i] "/net/" name', f'return "{tmp_path}/" name'))
     text = split_sections(stdout, [routes.PROBE], nonce=NONCE).readings["routes"][1].text.partition("\n\n")[2]
-    every = text.replace(str(tmp_path), "").splitlines()
-    rows = [line.partition(":")[2] for line in every]
-    spaces = rows.count("Iface")  # once for each table that can be read
-    assert spaces >= 1
-    assert [row for row in rows if row != "Iface"] == expected * spaces
+    lines = text.replace(str(tmp_path), "").splitlines()
+    rows = [line.partition(":")[2] for line in lines]
+    namespace_count = rows.count("Iface")  # once for each table that can be read
+    assert namespace_count >= 1
+    assert [row for row in rows if row != "Iface"] == expected * namespace_count
 
 
-OF_A_GUEST = {
+VIRTUAL_NIC_STATS = {
     "ena": (
         "tx_timeout: 0\nbw_in_allowance_exceeded: 7\nconntrack_allowance_available: 136812\nqueue_0_tx_cnt: 99",
         {"bw_in_allowance_exceeded": 7, "conntrack_allowance_available": 136812},
@@ -143,46 +148,48 @@ OF_A_GUEST = {
 }
 
 
-@pytest.mark.parametrize(("printed", "expected"), OF_A_GUEST.values(), ids=OF_A_GUEST.keys())
+@pytest.mark.parametrize(("printed", "expected"), VIRTUAL_NIC_STATS.values(), ids=VIRTUAL_NIC_STATS.keys())
 def test_driver_counters_of_virtual_nics_are_read(shell, printed: str, expected: dict[str, int]) -> None:
     script = f"ethtool() {{ echo 'NIC statistics:'; printf '%s\\n' '{printed}'; }}\nPLAN=ens5\n{links.SCRIPT}"
     lines = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout.splitlines()
     assert lines == [f"/sys/class/net/ens5/statistics/{name}:{value}" for name, value in expected.items()]
 
 
-GATHERING = {name: probe for name, probe in catalog().items() if probe.gather}
+PROBES_WITH_GATHER = {name: probe for name, probe in catalog().items() if probe.gather}
 ALL_SKIPS = "|".join(
-    probe.gather.skip_pattern for probe in GATHERING.values() if probe.gather and probe.gather.skip_pattern
+    probe.gather.skip_pattern for probe in PROBES_WITH_GATHER.values() if probe.gather and probe.gather.skip_pattern
 )
-CALM = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
+UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
 """A namespace in which nothing happens between two visits."""
 
 
-OWN = re.compile(r"run .*\t(sh|dash|head|timeout|awk|mawk|grep)\n")
+VISIT_PROCESS_ROW = re.compile(r"run .*\t(sh|dash|head|timeout|awk|mawk|grep)\n")
 """Rows of the visit's own processes, which come and go."""
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a namespace of its own")
-@pytest.mark.parametrize("name", GATHERING)
+@pytest.mark.parametrize("name", PROBES_WITH_GATHER)
 def test_skip_patterns_of_other_probes_hide_no_lines_from_a_probe(name: str) -> None:
-    probe = GATHERING[name]
+    probe = PROBES_WITH_GATHER[name]
     assert probe.gather is not None
-    beside = replace(probe, gather=replace(probe.gather, skip_pattern=ALL_SKIPS))
-    alone, together = (
+    probe_with_all_skips = replace(probe, gather=replace(probe.gather, skip_pattern=ALL_SKIPS))
+    own_skips_output, all_skips_output = (
         [
-            re.sub(OWN, "", re.sub(r"\d+|(?<=\) )[RSD]\b", "0", reading.text))
-            for reading in split_sections(run_probe((*CALM, "sh"), each), [each], nonce=NONCE).readings[name].values()
+            re.sub(VISIT_PROCESS_ROW, "", re.sub(r"\d+|(?<=\) )[RSD]\b", "0", reading.text))
+            for reading in split_sections(run_probe((*UNSHARE, "sh"), variant), [variant], nonce=NONCE)
+            .readings[name]
+            .values()
         ]
-        for each in (probe, beside)
+        for variant in (probe, probe_with_all_skips)
     )
-    assert together == alone, f"the `skips` of another probe hide lines that {name} reads"
+    assert all_skips_output == own_skips_output, f"the `skips` of another probe hide lines that {name} reads"
 
 
 def test_all_probes_together_fit_into_the_environment() -> None:
     """A variable of 128 kB or more makes the common run fail, and each section starts processes of its own."""
     program = compose_program(with_dependencies(catalog(), catalog()), nonce=NONCE)
-    measure = '\nrun_visit() { for name in $sent; do eval "echo \\${#$name}"; done; }\nrun_visit '
-    printed = subprocess.check_output(["dash"], input=program.replace("\nrun_visit ", measure).encode())
-    sizes = [int(size) for size in printed.split()]
+    print_sizes = '\nrun_visit() { for name in $sent; do eval "echo \\${#$name}"; done; }\nrun_visit '
+    output = subprocess.check_output(["dash"], input=program.replace("\nrun_visit ", print_sizes).encode())
+    sizes = [int(size) for size in output.split()]
     assert 0 < max(sizes) <= 120_000, sizes
     assert sum(sizes) <= 600_000, "Linux usually allows 2 MB for the environment and the arguments together"

@@ -9,15 +9,15 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.visit.file_reads import AWK
+from bot.core.visit.file_reads import AWK_LIBRARY
 from bot.core.visit.output import parse_output, split_sections
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes._text import split_idle
-from tests.probes.test_live import AWAY, NONCE, SHELLS, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, SHELLS, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 from tests.probes.test_silent_peers import AWKS
 
-HOST = """
+HOST_PROGRAM = """
 import contextlib, ctypes, json, os, socket, subprocess, sys, time
 kept = []
 def send(family, address):
@@ -68,32 +68,35 @@ print(json.dumps([spaces, done.stdout]))
 def test_only_a_namespace_without_packets_or_new_sockets_is_skipped(shell: Sequence[str]) -> None:
     probes = with_dependencies(["tcp_ext", "sockstat", "kernel_tables"], catalog())
     program = compose_program(probes, nonce=NONCE, window=2)
-    argv = [*AWAY, sys.executable, "-c", HOST, *shell]
-    done = subprocess.run(argv, input=program, capture_output=True, text=True, timeout=100, check=True)
-    spaces, stdout = json.loads(done.stdout)
+    argv = [*UNSHARE, sys.executable, "-c", HOST_PROGRAM, *shell]
+    result = subprocess.run(argv, input=program, capture_output=True, text=True, timeout=100, check=True)
+    netns_by_scenario, stdout = json.loads(result.stdout)
 
-    last = split_sections(stdout.encode(), probes, nonce=NONCE).readings["tcp_ext"][3]
-    assert set(split_idle(last.text)[1]) == {spaces["idle"], spaces["autoconfiguration"]}
+    last_reading = split_sections(stdout.encode(), probes, nonce=NONCE).readings["tcp_ext"][3]
+    assert set(split_idle(last_reading.text)[1]) == {netns_by_scenario["idle"], netns_by_scenario["autoconfiguration"]}
     outcomes = parse_output(stdout.encode(), probes, nonce=NONCE, root=True)
     counters, sockets = (outcomes[name][-1].namespaces for name in ("tcp_ext", "sockstat"))
-    idle = counters[spaces["idle"]]
-    assert (idle.value["PassiveOpens"], idle.delta["PassiveOpens"]) == (1, 0)
-    assert (sockets[spaces["idle"]].tcp_inuse, sockets[spaces["idle"]].adrift) == (3, 0)
-    assert (sockets[spaces["autoconfiguration"]].listed, sockets[spaces["autoconfiguration"]].adrift) == (6, 0)
-    assert counters[spaces["no IPv6 route"]].delta["Ip6OutNoRoutes"] > 0
-    assert sockets[spaces["sockets"]].used_grown > 0
-    assert sockets[spaces["sockets"]].adrift > 0
-    tracked = outcomes["kernel_tables"][-1].conntrack
-    assert (spaces["idle"] in tracked) == Path("/proc/net/stat/nf_conntrack").exists()
+    idle_counters = counters[netns_by_scenario["idle"]]
+    assert (idle_counters.value["PassiveOpens"], idle_counters.delta["PassiveOpens"]) == (1, 0)
+    assert (sockets[netns_by_scenario["idle"]].tcp_inuse, sockets[netns_by_scenario["idle"]].adrift) == (3, 0)
+    assert (
+        sockets[netns_by_scenario["autoconfiguration"]].listed,
+        sockets[netns_by_scenario["autoconfiguration"]].adrift,
+    ) == (6, 0)
+    assert counters[netns_by_scenario["no IPv6 route"]].delta["Ip6OutNoRoutes"] > 0
+    assert sockets[netns_by_scenario["sockets"]].used_grown > 0
+    assert sockets[netns_by_scenario["sockets"]].adrift > 0
+    conntrack_by_netns = outcomes["kernel_tables"][-1].conntrack
+    assert (netns_by_scenario["idle"] in conntrack_by_netns) == Path("/proc/net/stat/nf_conntrack").exists()
 
 
 AUTOCONFIGURED = {"Ip6OutRequests": 7, "Ip6OutMcastPkts": 7}
-IN_USE = {"Ip6OutRequests": 9, "Ip6OutMcastPkts": 7}
+IPV6_IN_USE = {"Ip6OutRequests": 9, "Ip6OutMcastPkts": 7}
 WINDOWS = {
     "more autoconfiguration": (AUTOCONFIGURED, {"Ip6OutRequests": 8, "Ip6OutMcastPkts": 8}, True),
-    "the first TCP over IPv6": (AUTOCONFIGURED, IN_USE | {"OutSegs": 2}, False),
-    "no more IPv6": (IN_USE, IN_USE, True),
-    "more IPv6": (IN_USE, IN_USE | {"Ip6OutRequests": 10}, False),
+    "the first TCP over IPv6": (AUTOCONFIGURED, IPV6_IN_USE | {"OutSegs": 2}, False),
+    "no more IPv6": (IPV6_IN_USE, IPV6_IN_USE, True),
+    "more IPv6": (IPV6_IN_USE, IPV6_IN_USE | {"Ip6OutRequests": 10}, False),
 }
 
 
@@ -103,7 +106,7 @@ def test_ipv6_counts_as_activity_once_it_is_in_use(awk, first, last, idle, tmp_p
     def sample(number, counters, activity, expression):
         (tmp_path / "snmp").write_text(f"Ip: InReceives\nIp: 0\nTcp: OutSegs\nTcp: {counters.get('OutSegs', 0)}\n")
         (tmp_path / "snmp6").write_text("".join(f"{name:32}\t{value}\n" for name, value in counters.items()))
-        program = AWK.replace('"/proc/" PID[i] "/net/" name', f'"{tmp_path}/" name')
+        program = AWK_LIBRARY.replace('"/proc/" PID[i] "/net/" name', f'"{tmp_path}/" name')
         program += f"END {{ start(); is_idle(2); print {expression} }}"
         env = {**os.environ, "NETNS": "1 1 1 2 2 1", "SAMPLE": str(number), "ACTIVITY": activity}
         return subprocess.run([*awk, program], input="", env=env, capture_output=True, text=True, check=True)

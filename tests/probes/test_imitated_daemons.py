@@ -9,7 +9,7 @@ from bot.core.visit.probe import Reading
 from bot.probes import catalog, keepalived, keepalived_log
 from tests.probes.log_host import LogHost, make_host
 
-START = r"""
+DEFINE_START = r"""
 # start USER PROGRAM ARGUMENT...: runs a copy of sh that only waits, and adds it to $pid
 start() {
   [ -e "$2" ] || cp /bin/dash "$2"
@@ -17,7 +17,7 @@ start() {
   pid="${pid:+$pid }$started"
 }
 """
-MASTER = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
+MASTER_LINE = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
 
 
 @pytest.fixture
@@ -27,14 +27,14 @@ def host() -> LogHost:
 
 def read_keepalived(host: LogHost, imitations: int, lines: int = 0, seconds: int = 60) -> keepalived.KeepalivedFacts:
     """Start a user's imitations, whose files have that many more lines, and then root's daemon."""
-    setup = rf"""{START}
+    setup = rf"""{DEFINE_START}
         configure() {{ echo "vrrp_instance $1 {{"; yes 'priority 100' | head -n {lines}; echo '}}'; }}
         for name in $(seq -f imitation%g {imitations}) real; do
           configure $name >/srv/$name
           start $([ $name = real ] && echo 0 || echo 4242) /srv/keepalived -f /srv/$name
         done"""
-    script, replaced = re.subn(r"MAX_READING_SECONDS=\d+", f"MAX_READING_SECONDS={seconds}", keepalived.SCRIPT)
-    assert replaced
+    script, replacement_count = re.subn(r"MAX_READING_SECONDS=\d+", f"MAX_READING_SECONDS={seconds}", keepalived.SCRIPT)
+    assert replacement_count
     variables = 'PLAN="keepalived $pid" SAMPLE=1 NETNS_SELF=$(stat -Lc %i /proc/self/ns/net)\n'
     text = host.run(setup, variables + script)
     return keepalived.parse([Reading(text, uptime=1.0), Reading(text, uptime=2.0)], {})
@@ -57,9 +57,9 @@ def test_imitations_share_a_time_limit_that_does_not_apply_to_roots_daemon(host:
 
 
 def test_the_log_of_a_setuid_program_is_read_after_that_of_roots_daemon(host: LogHost) -> None:
-    setup = f"""{START}
+    setup = f"""{DEFINE_START}
         install -m 4755 /bin/dash /srv/setuid
-        for name in setuid real; do echo '{MASTER}' >/srv/$name.log; start 0 /srv/$name 7>>/srv/$name.log; done"""
+        for name in setuid real; do echo '{MASTER_LINE}' >/srv/$name.log; start 0 /srv/$name 7>>/srv/$name.log; done"""
     script = keepalived_log.SCRIPT.replace("centiseconds + 300", "centiseconds + 6000")  # for a busy machine
     assert re.findall(r"(?m)^-- \d+ /srv/(.*)", host.run(setup, f"PLAN=$pid\n{script}")) == ["real.log", "setuid.log"]
 
@@ -69,7 +69,7 @@ KUBE_PROXY = 'PLAN="$pid S"\n' + catalog()["kube_proxy"].script
 
 @pytest.mark.parametrize(("user", "first_word"), [(0, "now"), (4242, "absent")])
 def test_only_a_privileged_kube_proxy_makes_the_host_a_node(host: LogHost, user: int, first_word: str) -> None:
-    assert host.run(f"{START}start {user} /srv/kube-proxy", KUBE_PROXY).split()[0] == first_word
+    assert host.run(f"{DEFINE_START}start {user} /srv/kube-proxy", KUBE_PROXY).split()[0] == first_word
 
 
 def serve_metrics(host: LogHost, response: str, setup: str = "") -> list[str]:
@@ -83,7 +83,9 @@ def serve(server):
             is_metrics = b'/metrics' in client.recv(1000)
             client.sendall({response} if is_metrics else b'HTTP/1.0 200 OK\\r\\n\\r\\n' + metric % 2)
 threading.Thread(target=serve, args=[socket.create_server(('127.0.0.1', 10249))]).start()"""
-    setup = f'{START}{setup}\nip link set lo up; start_process 4242 server "{server}"; pid=; start 0 /srv/kube-proxy'
+    setup = (
+        f'{DEFINE_START}{setup}\nip link set lo up; start_process 4242 server "{server}"; pid=; start 0 /srv/kube-proxy'
+    )
     script = KUBE_PROXY.replace("-m 2 ", "-m 60 ").replace("-T 2 ", "-T 60 ")  # for a busy machine
     return re.findall(r"(?m)^metric at (.*)", host.run(setup, script))
 
@@ -113,7 +115,7 @@ def test_busybox_reads_the_metrics_and_follows_no_redirect(host: LogHost, status
     ("arguments", "priority"), [("", "150"), ("-i standby", "90"), ("--config-id=standby", "90"), ("-nistandby", "90")]
 )
 def test_conditional_lines_follow_the_config_id_or_hostname(host: LogHost, arguments: str, priority: str) -> None:
-    setup = f"""{START}
+    setup = f"""{DEFINE_START}
         printf 'vrrp_instance a {{\\n@web priority 150\\n@standby priority 90\\n}}\\n' >/srv/conf
         cp /bin/dash /srv/keepalived
         unshare --uts sh -c 'hostname web.example; exec /srv/keepalived -c "sleep 99; :" x -f /srv/conf {arguments}' &
@@ -128,18 +130,18 @@ def test_a_vrrp_socket_shows_a_keepalived_with_another_name(host: LogHost) -> No
     assert ["vrrp-socket" in host.run(item, script).splitlines() for item in (setup, ":")] == [True, False]
 
 
-def read_machine(host: LogHost, arguments: str) -> list[str]:
+def read_qemu_options(host: LogHost, arguments: str) -> list[str]:
     """Return the options that the probe prints for a user's QEMU."""
-    setup = f"""{START}
+    setup = f"""{DEFINE_START}
         mount -t tmpfs tmpfs /sys; mkdir -p /sys/class/net/tap0; touch /sys/class/net/tap0/tun_flags
         start 4242 /srv/qemu-system-x86 qemu {arguments}"""
     return re.findall(r"(?m)^-.*", host.run(setup, "PLAN=$pid\n" + catalog()["vhost"].script))
 
 
 def test_only_known_keys_of_qemus_options_leave_the_host(host: LogHost) -> None:
-    assert read_machine(host, "-netdev tap,id=net0,password=s3cret,vhost=on") == ["-netdev tap,id=net0,vhost=on"]
+    assert read_qemu_options(host, "-netdev tap,id=net0,password=s3cret,vhost=on") == ["-netdev tap,id=net0,vhost=on"]
 
 
 def test_only_the_beginning_of_a_huge_command_line_of_qemu_is_read(host: LogHost) -> None:
     filler = "$(printf '%0100000d ' 1 2 3)"
-    assert read_machine(host, f"-name first {filler} -name last") == ["-name first"]
+    assert read_qemu_options(host, f"-name first {filler} -name last") == ["-name first"]

@@ -18,7 +18,7 @@ from bot.probes import catalog, tcp_ext
 from bot.probes.keepalived import KeepalivedFacts
 from tests.playbooks.shipped import load_shipped
 from tests.probes import ipv6_host
-from tests.probes.test_live import AWAY, NONCE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 
 needs_keepalived = pytest.mark.skipif(
     not (shutil.which("keepalived") and shutil.which("nft")), reason="needs keepalived and nft"
@@ -29,11 +29,11 @@ def diagnose(scenario: str, directory: Path, *names: str) -> tuple[Snapshot, tup
     playbooks = [load_shipped()[name] for name in names]
     probes = with_dependencies([probe for playbook in playbooks for probe in playbook.probes], catalog())
     (directory / "program").write_text(compose_program(probes, nonce=NONCE, window=1.5))
-    argv = [*AWAY, sys.executable, ipv6_host.__file__, scenario, directory / "program"]
-    done = subprocess.run(argv, capture_output=True, timeout=100, check=False)
-    assert done.returncode == 0, done.stderr.decode()
+    argv = [*UNSHARE, sys.executable, ipv6_host.__file__, scenario, directory / "program"]
+    result = subprocess.run(argv, capture_output=True, timeout=100, check=False)
+    assert result.returncode == 0, result.stderr.decode()
     snapshot = Snapshot(
-        "six", datetime.now(UTC), 2.0, "local", parse_output(done.stdout, probes, nonce=NONCE, root=True)
+        "six", datetime.now(UTC), 2.0, "local", parse_output(result.stdout, probes, nonce=NONCE, root=True)
     )
     return snapshot, tuple(diagnose_snapshot(playbooks, snapshot, {}).findings)
 
@@ -73,7 +73,7 @@ def test_ports_bound_to_an_ipv6_source_are_found_and_ss_accepts_the_advice(tmp_p
         "fd00::9",
         90,
     )
-    subprocess.run([*AWAY, "sh", "-c", finding.by_hand[0].run], check=True)
+    subprocess.run([*UNSHARE, "sh", "-c", finding.by_hand[0].run], check=True)
 
 
 @needs_keepalived
@@ -104,10 +104,13 @@ def test_a_vrrp_master_whose_adverts_are_filtered_is_found(tmp_path: Path) -> No
 
 def test_no_probe_skips_an_ipv6_counter_that_another_one_reads() -> None:
     gathers = [probe.gather for probe in catalog().values() if probe.gather]
-    read = {
+    used_counters = {
         *tcp_ext.IPV6_COUNTERS,
         *re.findall(r'counter6\(.*?, "(\w+6\w+)"\)', "".join(gather.awk for gather in gathers)),
     }
-    skips = "|".join(gather.skip_pattern for gather in gathers if gather.skip_pattern)
-    lines = "".join(f"{name:32}\t7\n" for name in read)
-    assert subprocess.run(["grep", "-E", skips], input=lines, capture_output=True, text=True, check=False).stdout == ""
+    skip_pattern = "|".join(gather.skip_pattern for gather in gathers if gather.skip_pattern)
+    lines = "".join(f"{name:32}\t7\n" for name in used_counters)
+    assert (
+        subprocess.run(["grep", "-E", skip_pattern], input=lines, capture_output=True, text=True, check=False).stdout
+        == ""
+    )

@@ -11,15 +11,15 @@ from bot.probes.keepalived.config import parse_routers
 from bot.probes.keepalived.reading import parse_realtime_priority, parse_scheduling_policy
 
 
-def stat(pid: int, name: str, parent: int) -> str:
+def format_stat(pid: int, name: str, parent: int) -> str:
     return f"/proc/{pid}/stat:{pid} ({name}) S {parent}{' 0' * 17} 500\n"
 
 
-def reading(n: int) -> str:
+def format_reading(n: int) -> str:
     """Each counter grows at its own rate, so that no fact can be taken from the wrong one."""
     return f"""\
 -- process
-{stat(20, "keepalived", 1)}/proc/20/status:voluntary_ctxt_switches: {5 * n}
+{format_stat(20, "keepalived", 1)}/proc/20/status:voluntary_ctxt_switches: {5 * n}
 /proc/20/status:nonvoluntary_ctxt_switches: {6 * n}
 /proc/20/schedstat:1 {n}000000000 {7 * n}
 -- net
@@ -51,8 +51,10 @@ virtual_ipaddress {{ 10.0.0.9 }}
 
 
 IPV6 = {"{ 10.0.0.9 }": "{ fe80::1\nfd00::9 }"}
-CHILDREN = stat(21, "keepalived", 20) + stat(22, "keepalived_vrrp", 20) + stat(23, "keepalived", 20)
-FORKED = {"-- net": f"{CHILDREN}-- net"}
+CHILDREN = (
+    format_stat(21, "keepalived", 20) + format_stat(22, "keepalived_vrrp", 20) + format_stat(23, "keepalived", 20)
+)
+WITH_CHILDREN = {"-- net": f"{CHILDREN}-- net"}
 CASES: dict[str, tuple[dict[str, str], dict[str, Any]]] = {
     "counters": ({}, {"multicast_in": 2, "multicast_out": 3, "adverts_dropped": 4, "runs": 7, "throttled": 12}),
     "CPU": ({}, {"steal": 0.1, "stolen_since_boot": 0.2, "cpu_pressure": 0.08, "waited": 1, "seconds": 1.25}),
@@ -77,9 +79,9 @@ CASES: dict[str, tuple[dict[str, str], dict[str, Any]]] = {
     "another's is throttled": ({"throttled 12": "throttled 1 99", "throttled 24": "throttled 6 99"}, {"throttled": 0}),
     "frozen at first": ({"nr_throttled 12": "FROZEN"}, {"stopped": False}),
     "frozen at last": ({"nr_throttled 24": "FROZEN"}, {"stopped": False}),
-    "the child with the socket": (FORKED | {"holds 20": "holds 21"}, {"pid": 21}),
-    "the child with the name": (FORKED, {"pid": 22}),
-    "the youngest child": (FORKED | {"_vrrp": ""}, {"pid": 23}),
+    "the child with the socket": (WITH_CHILDREN | {"holds 20": "holds 21"}, {"pid": 21}),
+    "the child with the name": (WITH_CHILDREN, {"pid": 22}),
+    "the youngest child": (WITH_CHILDREN | {"_vrrp": ""}, {"pid": 23}),
     "an empty included file": ({"}\n}\n": "}\n}\n-- file 20 /etc/empty.conf\n"}, {"config": "/etc/k.conf"}),
 }
 
@@ -87,13 +89,13 @@ CASES: dict[str, tuple[dict[str, str], dict[str, Any]]] = {
 @pytest.mark.parametrize("name", CASES)
 def test_each_fact_follows_its_source(name: str) -> None:
     edits, expected = CASES[name]
-    texts = [reading(1), reading(2)]
+    texts = [format_reading(1), format_reading(2)]
     for old, new in edits.items():
         assert old in "".join(texts)
         texts = [text.replace(old, new) for text in texts]
     facts = parse([Reading(text=texts[0], uptime=10.0), Reading(text=texts[1], uptime=11.25)], {}).model_dump()
-    found = facts | facts["instances"][0]
-    assert {key: found[key] for key in expected} == expected
+    all_facts = facts | facts["instances"][0]
+    assert {key: all_facts[key] for key in expected} == expected
 
 
 @pytest.mark.parametrize(
@@ -125,10 +127,10 @@ def test_scheduling_is_read_from_fields_40_and_41(tail: str, priority: int, poli
 def parse_with_imitations(configuration: str) -> KeepalivedFacts:
     """Parse a reading with root's daemon, and three processes of a user that have this configuration."""
     imitations = (11, 12, 13)
-    processes = "".join(f"{stat(pid, 'keepalived', 1)}/proc/{pid}/status:Uid: 1000\n" for pid in imitations)
+    processes = "".join(f"{format_stat(pid, 'keepalived', 1)}/proc/{pid}/status:Uid: 1000\n" for pid in imitations)
     links = "".join(f"{pid} 4026531840\n" for pid in imitations)
     files = "".join(f"-- file {pid} /tmp/k.conf\n{configuration}" for pid in imitations)
-    text = reading(1).replace("-- net", f"{processes}-- net").replace("-- addresses", f"{links}-- addresses")
+    text = format_reading(1).replace("-- net", f"{processes}-- net").replace("-- addresses", f"{links}-- addresses")
     text = text.replace("-- file", f"{files}-- file")
     return parse([Reading(text=text, uptime=10.0), Reading(text=text, uptime=11.0)], {})
 

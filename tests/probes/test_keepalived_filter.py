@@ -54,17 +54,20 @@ vrrp_instance VI_1
 
 @pytest.mark.parametrize("awk", [awk for awk in ("mawk", "gawk", "busybox awk") if shutil.which(awk.split()[0])])
 def test_the_filter_keeps_the_routers_and_nothing_else(awk: str, tmp_path: Path) -> None:
-    def send(text: str) -> str:
+    def filter_config(text: str) -> str:
         (tmp_path / "main").write_text(text)
         choose_awk = f"READ_KEEPALIVED_FILES='awk() {{ command {awk} \"$@\"; }}; '$READ_KEEPALIVED_FILES\n"
         readers = UNPRIVILEGED + define_readers(_FILTER, 9999) + choose_awk
         script = f"{readers}DEFAULT_CONFIG=$1; print_default_configuration"
         return subprocess.check_output(["sh", "-c", script, "sh", tmp_path / "main"], text=True).partition("\n")[2]
 
-    sent = send(CONFIGURATION)
-    assert "s3cret" not in sent
-    (router,) = parse_routers({"main": sent}, "main")
+    output = filter_config(CONFIGURATION)
+    assert "s3cret" not in output
+    (router,) = parse_routers({"main": output}, "main")
     assert (router.interface, router.priority, router.vrid, router.interval) == ("eth0", 150, 51, 0.5)
     assert (router.addresses, router.peers) == (["10.0.0.9", "10.0.1.9", "fd00::9"], ["10.0.0.2"])
     assert (router.tracked, router.preempt, router.multicast_group) == (["check"], False, "224.0.0.81")
-    assert send("root:$y$j9T$s3cret:19700:0:99999:7:::\n-----BEGIN KEY-----\nb3BlbnNzaC1rZXk\ntoken: s3cret\n") == ""
+    assert (
+        filter_config("root:$y$j9T$s3cret:19700:0:99999:7:::\n-----BEGIN KEY-----\nb3BlbnNzaC1rZXk\ntoken: s3cret\n")
+        == ""
+    )

@@ -14,7 +14,7 @@ from bot.probes.keepalived_log import KeepalivedLogFacts
 from bot.probes.keepalived_log.events import build_history, is_ongoing, parse_events, parse_log_line
 from tests.probes.test_samples import SAMPLES
 
-DAY = "Sat Nov 21 15:{} 2026: "
+TIMESTAMP_TEMPLATE = "Sat Nov 21 15:{} 2026: "
 NOW = datetime(2026, 11, 21, 15, 2, 30, tzinfo=UTC).timestamp()
 
 # Console output of two real keepalived 2.2.7.
@@ -32,7 +32,7 @@ STARVED_MASTER = """\
 02:06 A thread timer expired 3.625167 seconds ago
 02:06 (VI_1) Received advert from 10.9.9.2 with lower priority 100, ours 150, forcing new election
 """
-ITS_BACKUP = """\
+BACKUP_OF_STARVED_MASTER = """\
 01:17 Starting Keepalived v2.2.7 (01/16,2022)
 01:17 (VI_1) Entering BACKUP STATE (init)
 01:55 (VI_1) Receive advertisement timeout
@@ -57,7 +57,7 @@ CHECK_FLAPS = """\
 02:20 (VI_1) Receive advertisement timeout
 02:20 (VI_1) Entering MASTER STATE
 """
-ITS_PEER = """\
+PEER_OF_FLAPPING_CHECK = """\
 02:13 (VI_1) received lower priority (90) advert from 10.9.9.1 - discarding
 02:15 (VI_1) received lower priority (90) advert from 10.9.9.1 - discarding
 02:16 (VI_1) Receive advertisement timeout
@@ -65,14 +65,14 @@ ITS_PEER = """\
 02:20 (VI_1) Master received advert from 10.9.9.1 with higher priority 150, ours 100
 02:20 (VI_1) Entering BACKUP STATE
 """
-PLANNED = """\
+PLANNED_HANDOVER = """\
 02:20 (VI_1) Backup received priority 0 advertisement
 02:20 (VI_1) Receive advertisement timeout
 02:20 (VI_1) Entering MASTER STATE
 02:26 (VI_1) Master received advert from 10.9.9.1 with higher priority 150, ours 100
 02:26 (VI_1) Entering BACKUP STATE
 """
-LINK = """\
+LINK_FLAP = """\
 02:14 Netlink reports eth0 down
 02:14 (VI_1) Entering FAULT STATE
 02:16 Netlink reports eth0 up
@@ -84,19 +84,19 @@ CHECK_WITHOUT_WEIGHT = """\
 02:14 VRRP_Script(haproxy) failed (exited with status 1)
 02:14 (VI_1) Entering FAULT STATE
 """
-OLD_DIALECT = """\
+VERSION_1_LOG = """\
 01:17 VRRP_Instance(VI_1) Entering BACKUP STATE
 01:40 VRRP_Instance(VI_1) Transition to MASTER STATE
 01:41 VRRP_Instance(VI_1) Entering MASTER STATE
 01:43 VRRP_Instance(VI_1) Received higher prio advert
 01:43 VRRP_Instance(VI_1) Entering BACKUP STATE
 """
-REFUSED = """\
+REJECTED_ADVERT = """\
 02:12 (VI_1) received an invalid passwd!
 02:13 (VI_1) Receive advertisement timeout
 02:13 (VI_1) Entering MASTER STATE
 """
-WITHOUT_DETAIL = "".join(line for line in ITS_BACKUP.splitlines(keepends=True) if "timeout" not in line)
+WITHOUT_DETAIL = "".join(line for line in BACKUP_OF_STARVED_MASTER.splitlines(keepends=True) if "timeout" not in line)
 V2_INTERVAL = "02:12 (VI_1) advertisement interval mismatch with 10.9.9.1 mine=1 sec rcv'd=2 sec\n"
 V3_INTERVAL = "02:12 (VI_1) advertisement interval mismatch ours = 100 centi-sec rcv'd=200 centi-sec\n"
 TAKEOVER = "02:13 (VI_1) Entering MASTER STATE\n"
@@ -106,59 +106,66 @@ SAME_PRIORITY = """\
 """
 STRICT_MASTER = "02:06 (VI_1) Received advert from 10.9.9.2 with lower priority 100, ours 150\n"
 
-STORIES = {
+SCENARIOS = {
     "without --log-detail": (WITHOUT_DETAIL, {"moves": 4, "cause": "adverts", "late": 2}),
     "VRRPv2 rejects another interval": (V2_INTERVAL + TAKEOVER, {"cause": "refused", "refused": 1}),
     "VRRPv3 accepts another interval": (V3_INTERVAL + TAKEOVER, {"cause": "adverts", "refused": 0}),
     "equal priorities": (SAME_PRIORITY, {"moves": 1, "cause": "preempted"}),
     "lower_prio_no_advert": (STRICT_MASTER, {"moves": 2, "cause": "election"}),
     "starved master": (STARVED_MASTER, {"moves": 4, "cause": "stall", "late": 0, "stalls": 2, "checks": ()}),
-    "its backup": (ITS_BACKUP, {"moves": 4, "cause": "adverts", "late": 2, "stalls": 0}),
+    "its backup": (BACKUP_OF_STARVED_MASTER, {"moves": 4, "cause": "adverts", "late": 2, "stalls": 0}),
     "a check comes and goes": (CHECK_FLAPS, {"moves": 2, "cause": "check", "late": 0, "checks": ("tracked",)}),
-    "its peer": (ITS_PEER, {"moves": 2, "cause": "peer", "late": 0, "checks": ()}),
-    "planned handover": (PLANNED, {"moves": 2, "cause": "handover", "late": 0}),
-    "link": (LINK, {"moves": 3, "cause": "interface", "late": 0, "links": 2}),
+    "its peer": (PEER_OF_FLAPPING_CHECK, {"moves": 2, "cause": "peer", "late": 0, "checks": ()}),
+    "planned handover": (PLANNED_HANDOVER, {"moves": 2, "cause": "handover", "late": 0}),
+    "link": (LINK_FLAP, {"moves": 3, "cause": "interface", "late": 0, "links": 2}),
     "a check without a weight": (CHECK_WITHOUT_WEIGHT, {"moves": 1, "cause": "check", "links": 0}),
-    "1.x": (OLD_DIALECT, {"moves": 3, "cause": "adverts", "late": 1}),
-    "refused": (REFUSED, {"moves": 1, "cause": "refused", "late": 0, "refused": 1}),
+    "1.x": (VERSION_1_LOG, {"moves": 3, "cause": "adverts", "late": 1}),
+    "refused": (REJECTED_ADVERT, {"moves": 1, "cause": "refused", "late": 0, "refused": 1}),
     "nothing": ("", {"moves": 0, "cause": "", "late": 0}),
 }
 
 
-def lines(text: str) -> list[str]:
-    return [DAY.format(line[:5]) + line[6:] for line in text.splitlines()]
+def make_log_lines(text: str) -> list[str]:
+    return [TIMESTAMP_TEMPLATE.format(line[:5]) + line[6:] for line in text.splitlines()]
 
 
-@pytest.mark.parametrize(("text", "expected"), STORIES.values(), ids=STORIES.keys())
+@pytest.mark.parametrize(("text", "expected"), SCENARIOS.values(), ids=SCENARIOS.keys())
 @pytest.mark.parametrize("reduced", [False, True], ids=["as logged", "as the host sends it"])
 def test_cause_of_a_transition_is_derived_from_nearby_log_lines(
     text: str, expected: dict[str, object], reduced: bool
 ) -> None:
-    log = "\n".join(lines(text))
+    log = "\n".join(make_log_lines(text))
     if reduced:
         log = subprocess.check_output(["awk", "-v", "kind=own", keepalived_log.REDUCE], input=log, text=True)
-    found = build_history(parse_events(log.splitlines(), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
-    seen = {
-        "moves": len(found.moves), "late": len(found.missed_adverts), "stalls": len(found.stalls),
-        "cause": found.cause, "checks": found.checks, "links": found.link_changes, "refused": found.refused,
+    history = build_history(parse_events(log.splitlines(), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
+    actual = {
+        "moves": len(history.moves), "late": len(history.missed_adverts), "stalls": len(history.stalls),
+        "cause": history.cause, "checks": history.checks, "links": history.link_changes, "refused": history.refused,
     }  # fmt: skip
-    assert {name: seen[name] for name in expected} == expected
+    assert {name: actual[name] for name in expected} == expected
 
 
 def test_history_has_the_longest_stall_and_competing_routers() -> None:
-    found = build_history(parse_events(lines(STARVED_MASTER), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
-    assert (found.longest_stall, found.rivals, found.state) == (4.561308, ("10.9.9.2",), "MASTER")
+    history = build_history(parse_events(make_log_lines(STARVED_MASTER), NOW, 0.0), NOW, interval=1.0, master_down=3.6)
+    assert (history.longest_stall, history.rivals, history.state) == (4.561308, ("10.9.9.2",), "MASTER")
 
 
 def test_repeated_lower_priority_adverts_count_as_one_election() -> None:
-    heard = "(VI_1) Received advert from 10.9.9.2 with lower priority 1, ours 2, forcing new election"
-    text = "\n".join(f"02:{second:02} {heard}" for second in range(20))
-    assert len(build_history(parse_events(lines(text), NOW, 0.0), NOW, interval=1.0, master_down=3.6).moves) == 2
+    message = "(VI_1) Received advert from 10.9.9.2 with lower priority 1, ours 2, forcing new election"
+    text = "\n".join(f"02:{second:02} {message}" for second in range(20))
+    assert (
+        len(build_history(parse_events(make_log_lines(text), NOW, 0.0), NOW, interval=1.0, master_down=3.6).moves) == 2
+    )
 
 
 def test_events_older_than_the_horizon_are_not_counted() -> None:
-    found = build_history(parse_events(lines(ITS_BACKUP), NOW + 3600, 0.0), NOW + 3600, interval=1.0, master_down=3.6)
-    assert (found.moves, found.missed_adverts, found.state) == ((), (), "BACKUP")
+    history = build_history(
+        parse_events(make_log_lines(BACKUP_OF_STARVED_MASTER), NOW + 3600, 0.0),
+        NOW + 3600,
+        interval=1.0,
+        master_down=3.6,
+    )
+    assert (history.moves, history.missed_adverts, history.state) == ((), (), "BACKUP")
 
 
 @pytest.mark.parametrize(
@@ -170,7 +177,7 @@ def test_series_ends_after_an_unusually_long_gap(ages: list[float], on: bool) ->
     assert is_ongoing(ages) is on
 
 
-STAMPS = {
+TIMESTAMP_CASES = {
     "journal": ("1795273350.25 gw Keepalived_vrrp[25]: (A) x", (NOW, 25)),
     "console": ("Sat Nov 21 15:02:30 2026: (A) x", (NOW, 0)),
     "syslog": ("Nov 21 15:02:30 gw Keepalived_vrrp[25]: (A) x", (NOW, 25)),
@@ -181,17 +188,17 @@ STAMPS = {
 }
 
 
-@pytest.mark.parametrize(("line", "expected"), STAMPS.values(), ids=STAMPS.keys())
+@pytest.mark.parametrize(("line", "expected"), TIMESTAMP_CASES.values(), ids=TIMESTAMP_CASES.keys())
 def test_all_timestamp_formats_are_parsed(line: str, expected: tuple[float, int] | None) -> None:
-    found = parse_log_line(line, NOW, 0.0)
-    assert (None if found is None else (int(found[0]), found[1])) == (expected and (int(expected[0]), expected[1]))
-    assert found is None or found[2] == "(A) x"
+    parsed = parse_log_line(line, NOW, 0.0)
+    assert (None if parsed is None else (int(parsed[0]), parsed[1])) == (expected and (int(expected[0]), expected[1]))
+    assert parsed is None or parsed[2] == "(A) x"
 
 
 def test_timestamp_without_a_zone_uses_the_host_time_zone() -> None:
-    found = parse_log_line("Nov 21 16:02:30 gw Keepalived_vrrp[25]: (A) x", NOW, 3600.0)
-    assert found is not None
-    assert found[0] == NOW
+    parsed = parse_log_line("Nov 21 16:02:30 gw Keepalived_vrrp[25]: (A) x", NOW, 3600.0)
+    assert parsed is not None
+    assert parsed[0] == NOW
 
 
 @given(st.text(max_size=300), st.floats(0, 4e9), st.floats(-86000, 86000))
@@ -217,7 +224,7 @@ def test_third_party_log_samples_are_parsed(name: str, expected: list[tuple[str,
     assert [(event.name, event.kind) for event in parse_events(text.splitlines(), NOW, 0.0)] == expected
 
 
-def router(name: str = "VI_1", pid: int = 25, netns: str = "1") -> VrrpInstance:
+def make_router(name: str = "VI_1", pid: int = 25, netns: str = "1") -> VrrpInstance:
     return VrrpInstance(
         name=name, netns=netns, netns_label="host", pid=pid, container="", unit="keepalived.service", interface="eth0",
         vrid=51, priority=100, advert_interval=1.0, master_down=3.609, preempt=True, addresses=["192.0.2.10"], held=[],
@@ -227,45 +234,48 @@ def router(name: str = "VI_1", pid: int = 25, netns: str = "1") -> VrrpInstance:
     )  # fmt: skip
 
 
-def read(text: str, *routers: VrrpInstance) -> KeepalivedLogFacts:
+def parse_log(text: str, *routers: VrrpInstance) -> KeepalivedLogFacts:
     facts = KeepalivedFacts(running=True, seconds=3.0, steal=0.0, cpu_pressure=0.0, instances=list(routers))
     return keepalived_log.parse([Reading(text=text)], {"keepalived": facts})
 
 
 def format_journald_output(text: str, pid: int = 25) -> str:
-    at = {line: NOW - 60 + 60 * int(line[:2]) + int(line[3:5]) - 150 for line in text.splitlines()}
-    rows = (f"{at[line] + 0.25:.6f} gw-2 Keepalived_vrrp[{pid}]: {line[6:]}" for line in text.splitlines())
+    time_by_line = {line: NOW - 60 + 60 * int(line[:2]) + int(line[3:5]) - 150 for line in text.splitlines()}
+    rows = (f"{time_by_line[line] + 0.25:.6f} gw-2 Keepalived_vrrp[{pid}]: {line[6:]}" for line in text.splitlines())
     return f"now {NOW:.0f} +0000\n-- 0 journal\n" + "".join(f"{row}\n" for row in rows)
 
 
 def test_journal_events_are_attributed_to_the_router_of_their_process() -> None:
-    found = read(format_journald_output(ITS_BACKUP), router())
-    (history,) = found.routers
-    assert (found.source, found.reaches) == ("journal", 600.0)
+    facts = parse_log(format_journald_output(BACKUP_OF_STARVED_MASTER), make_router())
+    (history,) = facts.routers
+    assert (facts.source, facts.reaches) == ("journal", 600.0)
     assert (history.moves, history.late, history.cause, history.state) == (4, 2, "adverts", "BACKUP")
     assert (history.unit, history.interface, history.rivals) == ("keepalived.service", "eth0", ["10.9.9.1"])
 
 
 def test_events_of_an_exited_process_count_for_its_successor() -> None:
-    assert read(format_journald_output(ITS_BACKUP, pid=7), router()).routers[0].moves == 4
+    assert parse_log(format_journald_output(BACKUP_OF_STARVED_MASTER, pid=7), make_router()).routers[0].moves == 4
 
 
 def test_routers_with_the_same_name_are_distinguished_by_pid() -> None:
-    found = read(format_journald_output(ITS_BACKUP), router(), router(pid=26, netns="2"))
-    assert [history.moves for history in found.routers] == [4, 0]
+    facts = parse_log(format_journald_output(BACKUP_OF_STARVED_MASTER), make_router(), make_router(pid=26, netns="2"))
+    assert [history.moves for history in facts.routers] == [4, 0]
 
 
 def test_empty_journal_means_no_transitions() -> None:
-    assert read(f"now {NOW:.0f} +0000\n-- 0 journal\n\n", router()).routers[0].moves == 0
+    assert parse_log(f"now {NOW:.0f} +0000\n-- 0 journal\n\n", make_router()).routers[0].moves == 0
 
 
 def test_short_log_can_prove_flapping_but_not_its_absence() -> None:
     stamp = "Nov 21 15:{} gw-2 "
-    rows = [stamp.format(line[:5]) + f"Keepalived_vrrp[25]: {line[6:]}" for line in ITS_BACKUP.splitlines()[2:]]
-    head = [f"now {NOW:.0f} +0000", "-- 0 /var/log/syslog", "from " + stamp.format("01:50") + "cron[1]: x"]
-    assert read("\n".join([*head, *rows]), router()).routers[0].flapping
+    rows = [
+        stamp.format(line[:5]) + f"Keepalived_vrrp[25]: {line[6:]}"
+        for line in BACKUP_OF_STARVED_MASTER.splitlines()[2:]
+    ]
+    header_lines = [f"now {NOW:.0f} +0000", "-- 0 /var/log/syslog", "from " + stamp.format("01:50") + "cron[1]: x"]
+    assert parse_log("\n".join([*header_lines, *rows]), make_router()).routers[0].flapping
     with pytest.raises(NoEvidence, match="covers only 40 s"):
-        read("\n".join(head), router())
+        parse_log("\n".join(header_lines), make_router())
 
 
 STALL = "01:00 A thread timer expired 2.783285 seconds ago"
@@ -284,7 +294,7 @@ STALL = "01:00 A thread timer expired 2.783285 seconds ago"
 def test_other_stalls_coinciding_with_a_late_timer_are_reported(others: str, expected: str) -> None:
     text = format_journald_output(STALL)
     at = float(text.splitlines()[2].split()[0])
-    (history,) = read(f"{text}-- others\n{others.format(at=at + 2, late=at + 60)}\n", router()).routers
+    (history,) = parse_log(f"{text}-- others\n{others.format(at=at + 2, late=at + 60)}\n", make_router()).routers
     assert history.longest_stall == 2.783
     assert history.stood_still.startswith(expected)
     assert bool(history.stood_still) == bool(expected)

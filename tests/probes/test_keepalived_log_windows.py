@@ -5,17 +5,20 @@ import pytest
 from bot.probes.keepalived_log.events import LogEvent, RouterHistory, build_history, is_ongoing, parse_log_line
 
 NOW = 1000.0
-STEP = 0.125
+EPSILON_SECONDS = 0.125
 
 
-def history(*events: tuple[float, str], interval: float = 1.0) -> RouterHistory:
+def make_history(*events: tuple[float, str], interval: float = 1.0) -> RouterHistory:
     """Each event is a time relative to 100 s ago, and "KIND" or "KIND DETAIL". The master-down interval is 4 s."""
-    found = [LogEvent(NOW - 100 + at, 1, what.split()[0], "VI", what.partition(" ")[2]) for at, what in events]
-    return build_history(sorted(found, key=lambda event: event.at), NOW, interval=interval, master_down=4.0)
+    log_events = [
+        LogEvent(NOW - 100 + offset, 1, description.split()[0], "VI", description.partition(" ")[2])
+        for offset, description in events
+    ]
+    return build_history(sorted(log_events, key=lambda event: event.at), NOW, interval=interval, master_down=4.0)
 
 
-def around(first: float, last: float) -> tuple[float, ...]:
-    return first - STEP, first, last, last + STEP
+def boundary_offsets(first: float, last: float) -> tuple[float, ...]:
+    return first - EPSILON_SECONDS, first, last, last + EPSILON_SECONDS
 
 
 @pytest.mark.parametrize(
@@ -35,9 +38,9 @@ def test_an_event_explains_a_move_only_within_its_window(
     other: str, first: float, last: float, causes: tuple[str]
 ) -> None:
     explains_timeout = other in ("init", "refused", "goodbye", "lower")
-    move, plain = ("election", "election") if explains_timeout else ("enter MASTER", "adverts")
-    found = [history((0, move), (at, other)).causes[:1] for at in around(first, last)]
-    assert found == [(plain,), causes, causes, (plain,)]
+    move, default_cause = ("election", "election") if explains_timeout else ("enter MASTER", "adverts")
+    actual = [make_history((0, move), (offset, other)).causes[:1] for offset in boundary_offsets(first, last)]
+    assert actual == [(default_cause,), causes, causes, (default_cause,)]
 
 
 @pytest.mark.parametrize(
@@ -48,7 +51,9 @@ def test_an_event_explains_a_move_only_within_its_window(
     ],
 )
 def test_a_local_reason_explains_a_timeout_only_within_its_window(other: str, first: float, last: float) -> None:
-    assert [history((0, "timeout"), (at, other)).missed_adverts for at in around(first, last)] == [
+    assert [
+        make_history((0, "timeout"), (offset, other)).missed_adverts for offset in boundary_offsets(first, last)
+    ] == [
         (100,),
         (),
         (),
@@ -58,36 +63,44 @@ def test_a_local_reason_explains_a_timeout_only_within_its_window(other: str, fi
 
 @pytest.mark.parametrize("other", ["enter BACKUP", "check FAULT"])
 def test_other_events_do_not_explain_a_timeout(other: str) -> None:
-    assert history((0, "timeout"), (-1, other)).missed_adverts == (100,)
+    assert make_history((0, "timeout"), (-1, other)).missed_adverts == (100,)
 
 
 def test_only_the_last_ten_minutes_count() -> None:
-    assert [history((at, "link")).link_changes for at in around(-500, 102.5)] == [0, 1, 1, 0]
-    assert history((-900, "enter BACKUP"), (-800, "enter MASTER"), (0, "check x")).state == "MASTER"
+    assert [make_history((offset, "link")).link_changes for offset in boundary_offsets(-500, 102.5)] == [0, 1, 1, 0]
+    assert make_history((-900, "enter BACKUP"), (-800, "enter MASTER"), (0, "check x")).state == "MASTER"
 
 
 def test_the_first_result_of_a_check_is_not_a_change() -> None:
-    assert [history((0, "check web"), (at, "start")).checks for at in around(-5, 0)] == [("web",), (), (), ("web",)]
+    assert [make_history((0, "check web"), (offset, "start")).checks for offset in boundary_offsets(-5, 0)] == [
+        ("web",),
+        (),
+        (),
+        ("web",),
+    ]
 
 
 @pytest.mark.parametrize(("interval", "gap"), [(1, 3.5), (3, 6)])
 def test_elections_close_together_are_one(interval: float, gap: float) -> None:
-    found = [history((0, "election"), (at, "election"), interval=interval).moves for at in (gap, gap + STEP)]
-    assert [len(moves) for moves in found] == [2, 4]
+    actual = [
+        make_history((0, "election"), (offset, "election"), interval=interval).moves
+        for offset in (gap, gap + EPSILON_SECONDS)
+    ]
+    assert [len(moves) for moves in actual] == [2, 4]
 
 
 def test_stalls_within_a_second_are_one() -> None:
-    found = history((0, "stall 2"), (1, "stall 5"), (2.3, "stall 3"), (3.35, "stall 3"))
-    assert (found.stalls, found.longest_stall) == ((100, 97.7, 96.6), 5)
+    actual = make_history((0, "stall 2"), (1, "stall 5"), (2.3, "stall 3"), (3.35, "stall 3"))
+    assert (actual.stalls, actual.longest_stall) == ((100, 97.7, 96.6), 5)
 
 
 @pytest.mark.parametrize("other", ["refused", "goodbye", "lower"])
 def test_a_return_to_backup_keeps_the_cause_of_the_previous_move(other: str) -> None:
-    found = history(
+    actual = make_history(
         (-40, "enter MASTER"), (-20.3, "enter FAULT"), (0, "enter BACKUP"), (0, other), (20, "enter MASTER")
     )
-    assert found.causes == ("adverts", "interface", "interface", "adverts")
-    assert found.moves == (140, 120.3, 100, 80)
+    assert actual.causes == ("adverts", "interface", "interface", "adverts")
+    assert actual.moves == (140, 120.3, 100, 80)
 
 
 @pytest.mark.parametrize(
@@ -97,17 +110,20 @@ def test_a_return_to_backup_keeps_the_cause_of_the_previous_move(other: str) -> 
 def test_a_change_to_master_implies_a_timeout_that_was_not_logged(
     before: tuple[tuple[float, str], ...], late: tuple[float, ...], inferred: bool
 ) -> None:
-    found = history((-50, "enter BACKUP"), *before, (0, "enter MASTER"))
-    assert (found.missed_adverts, found.late_inferred) == (late, inferred)
+    actual = make_history((-50, "enter BACKUP"), *before, (0, "enter MASTER"))
+    assert (actual.missed_adverts, actual.late_inferred) == (late, inferred)
 
 
 def test_a_move_without_a_logged_reason_has_an_unknown_cause() -> None:
-    assert history((0, "enter BACKUP")).cause == "unknown"
-    assert history((0, "higher"), (0, "enter BACKUP")).cause == "preempted"
+    assert make_history((0, "enter BACKUP")).cause == "unknown"
+    assert make_history((0, "higher"), (0, "enter BACKUP")).cause == "preempted"
 
 
 def test_a_repeated_state_is_not_a_move() -> None:
-    assert history((0, "enter BACKUP"), (10, "enter MASTER"), (10, "link"), (20, "enter MASTER")).moves == (100, 90)
+    assert make_history((0, "enter BACKUP"), (10, "enter MASTER"), (10, "link"), (20, "enter MASTER")).moves == (
+        100,
+        90,
+    )
 
 
 @pytest.mark.parametrize(
@@ -129,7 +145,7 @@ def test_a_series_ends_after_30_seconds_or_one_and_a_half_times_its_longest_gap(
     gaps: tuple[int, ...], quiet: int
 ) -> None:
     ages = [quiet + sum(gaps[start:]) for start in range(len(gaps) + 1)]
-    assert (is_ongoing(ages), is_ongoing([age + STEP for age in ages])) == (True, False)
+    assert (is_ongoing(ages), is_ongoing([age + EPSILON_SECONDS for age in ages])) == (True, False)
 
 
 @pytest.mark.parametrize(
@@ -142,6 +158,6 @@ def test_a_series_ends_after_30_seconds_or_one_and_a_half_times_its_longest_gap(
     ],
 )
 def test_a_date_over_a_day_ahead_is_from_last_year_unless_it_has_a_year(stamp: str, days: int) -> None:
-    found = parse_log_line(f"{stamp}: text", 365 * 86_400, 0)
-    assert found is not None
-    assert (found[0] // 86_400, found[1:]) == (days, (0, "text"))
+    actual = parse_log_line(f"{stamp}: text", 365 * 86_400, 0)
+    assert actual is not None
+    assert (actual[0] // 86_400, actual[1:]) == (days, (0, "text"))

@@ -5,8 +5,8 @@ import shlex
 import pytest
 
 from bot.probes import kube_proxy
-from tests.probes.log_host import TOOLS, LogHost, make_host
-from tests.probes.test_imitated_daemons import START
+from tests.probes.log_host import AWK_BY_SHELL, LogHost, make_host
+from tests.probes.test_imitated_daemons import DEFINE_START
 
 TABLE = """table {family} kube-proxy {{
   chain service-AAAAAAAA-shop/db/tcp/sql {{ meta l4proto tcp {rule}; }}
@@ -18,7 +18,7 @@ IPV6 = {"family": "ip6", "type": "ipv6", "address": "fd00::1"}
 SERVICE = "service shop/db 10.96.1.1:5432/tcp"
 
 
-@pytest.fixture(params=TOOLS)
+@pytest.fixture(params=AWK_BY_SHELL)
 def host(request: pytest.FixtureRequest) -> LogHost:
     return make_host(request.param)
 
@@ -26,7 +26,7 @@ def host(request: pytest.FixtureRequest) -> LogHost:
 def read_node(host: LogHost, setup: str, plan: str = "-") -> list[str]:
     """The host's own addresses count as those of a pod, because `NETNS` does not call it the host."""
     script = f'PLAN="$pid {plan}"; export NETNS="7 $pid 1" NETNS_SELF=1\n{kube_proxy.SCRIPT}'
-    return host.run(f"{START}ip link set lo up; {setup}; start 0 /srv/kubelet", script).splitlines()
+    return host.run(f"{DEFINE_START}ip link set lo up; {setup}; start 0 /srv/kubelet", script).splitlines()
 
 
 @pytest.mark.parametrize(

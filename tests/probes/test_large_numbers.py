@@ -15,13 +15,13 @@ from typing import Any
 import pytest
 import yaml
 
-from bot.core.visit.file_reads import AWK
+from bot.core.visit.file_reads import AWK_LIBRARY
 from bot.core.visit.scripts import read_script
 from bot.probes import catalog
 from tests.probes.awk_programs import BOT, GATE, programs_in, standalone_programs
 
 AWKS = {"mawk": ["mawk"], "gawk": ["gawk"], "busybox": ["busybox", "awk"]}
-LARGE = (2**31 - 2, 2**31 + 1, 2**32 - 2, 2**63 - 2)
+LARGE_NUMBERS = (2**31 - 2, 2**31 + 1, 2**32 - 2, 2**63 - 2)
 """Just below each boundary, so that a rising counter crosses it."""
 CASES = yaml.safe_load(Path(__file__).with_name("large_numbers.yaml").read_text())
 GATHERS = {name: probe.gather for name, probe in catalog().items() if probe.gather}
@@ -35,32 +35,34 @@ def awk(request: pytest.FixtureRequest) -> Sequence[str]:
 
 
 def fill(template: object, number: int) -> str:
-    return re.sub(r"<N(\+\d+)?>", lambda found: str(number + int(found[1] or 0)), str(template))
+    return re.sub(r"<N(\+\d+)?>", lambda match: str(number + int(match[1] or 0)), str(template))
 
 
 def program_of(case: Mapping[str, Any]) -> str:
-    found = [program for program in standalone_programs() if case["program"] in program]
-    assert len(found) == 1, f"{case['program']!r} is in {len(found)} awk programs"
-    return found[0]
+    programs = [program for program in standalone_programs() if case["program"] in program]
+    assert len(programs) == 1, f"{case['program']!r} is in {len(programs)} awk programs"
+    return programs[0]
 
 
 def normalize(output: str, *, rounded: bool) -> list[list[str]]:
     if rounded:
-        output = re.sub(r"\d{16,}", lambda found: f"{float(found[0]):.0f}", output)
+        output = re.sub(r"\d{16,}", lambda match: f"{float(match[0]):.0f}", output)
     return sorted(line.split() for line in output.splitlines())
 
 
 def test_every_standalone_program_has_a_case() -> None:
-    covered = {program_of(case) for case in CASES}
-    missing = [f"{file}: {program[:80]}" for program, file in standalone_programs().items() if program not in covered]
-    assert missing == [], "add a case to large_numbers.yaml"
+    covered_programs = {program_of(case) for case in CASES}
+    untested_programs = [
+        f"{file}: {program[:80]}" for program, file in standalone_programs().items() if program not in covered_programs
+    ]
+    assert untested_programs == [], "add a case to large_numbers.yaml"
     assert [case["program"] for case in CASES if "<N>" not in str(case)] == []
 
 
 def test_every_awk_file_is_part_of_a_tested_program() -> None:
-    tested = "".join([AWK, *standalone_programs(), *(gather.awk for gather in GATHERS.values())])
+    tested_source = "".join([AWK_LIBRARY, *standalone_programs(), *(gather.awk for gather in GATHERS.values())])
     bodies = {path: read_script("bot", str(path.relative_to(BOT))) for path in BOT.rglob("*.awk")}
-    assert [path for path, body in bodies.items() if body not in tested and path.parent != GATE] == []
+    assert [path for path, body in bodies.items() if body not in tested_source and path.parent != GATE] == []
 
 
 def test_a_program_that_cannot_be_extracted_is_an_error() -> None:
@@ -70,28 +72,33 @@ def test_a_program_that_cannot_be_extracted_is_an_error() -> None:
 
 
 def test_standalone_programs_keep_large_numbers(awk: Sequence[str], tmp_path: Path) -> None:
-    wrong = []
+    failures = []
     for case in CASES:
-        for number in LARGE:
+        for number in LARGE_NUMBERS:
             (tmp_path / "input").write_text(fill(case["input"], number).removesuffix("\n") + "\n")
             options = [f"-F{case['separator']}"] if "separator" in case else []
             for name, value in case.get("vars", {}).items():
                 options += ["-v", f"{name}={fill(value, number)}"]
             env = {name: fill(value, number) for name, value in case.get("env", {}).items()}
             argv = [*awk, *options, program_of(case), "input"]
-            done = subprocess.run(argv, cwd=tmp_path, env=env, capture_output=True, text=True, check=False)
-            got, expected = (
+            result = subprocess.run(argv, cwd=tmp_path, env=env, capture_output=True, text=True, check=False)
+            actual, expected = (
                 normalize(text, rounded=case.get("rounded", False))
-                for text in (done.stdout, fill(case["output"], number))
+                for text in (result.stdout, fill(case["output"], number))
             )
-            if (got, done.returncode) != (expected, case.get("status", 0)):
-                wrong.append(f"{case['program']} with {number}: {done.stdout + done.stderr!r}")
-    assert wrong == []
+            if (actual, result.returncode) != (expected, case.get("status", 0)):
+                failures.append(f"{case['program']} with {number}: {result.stdout + result.stderr!r}")
+    assert failures == []
 
 
-SMALL = 1_000_000
+SMALL_BASE = 1_000_000
 GAUGES = {"CurrEstab": 5, "Forwarding": 1}
-RISING = {"none": "^$", "all": "", "sent": "Out|Retrans", "received": "InReceives|Errors|Drops|Timeouts|dev|softnet"}
+RISING_COUNTER_PATTERNS = {
+    "none": "^$",
+    "all": "",
+    "sent": "Out|Retrans",
+    "received": "InReceives|Errors|Drops|Timeouts|dev|softnet",
+}
 """The counters that rise between the two samples."""
 WITHOUT_COUNTERS = (
     *("/etc/*", "/run/*", "/proc/sys/kernel/*", "/proc/sys/net/*", "/proc/self/*", "/proc/net/*_names"),
@@ -112,14 +119,16 @@ def host_files(base: int, rising: str) -> dict[str, list[str]]:
         rows = [" ".join([group, *(str(value(name)) for name in names)]) for group, *names in map(str.split, headers)]
         return [line for pair in zip(headers, rows, strict=True) for line in pair]
 
-    six = re.findall(r"\b(?:Ip|Icmp|Udp)6[A-Z]\w+", "".join(gather.awk for gather in GATHERS.values()))
+    ipv6_counters = re.findall(r"\b(?:Ip|Icmp|Udp)6[A-Z]\w+", "".join(gather.awk for gather in GATHERS.values()))
     # These columns are hexadecimal and have 32 bits.
     column = f"{min(base, 2**32 - 1000) + value('softnet') - base:08x}"
     statistics = ("rx_missed_errors", "rx_over_errors", "rx_crc_errors", "rx_length_errors")
     return {
         "net/snmp": table("snmp"),
         "net/netstat": table("netstat"),
-        "net/snmp6": [f"{name} {value(name)}" for name in dict.fromkeys([*six, "Ip6InReceives", "Ip6InDelivers"])],
+        "net/snmp6": [
+            f"{name} {value(name)}" for name in dict.fromkeys([*ipv6_counters, "Ip6InReceives", "Ip6InDelivers"])
+        ],
         "net/sockstat": [f"TCP: inuse 5 orphan 0 tw 0 alloc 5 mem {base}"],
         "net/bonding/*": [f"Link Failure Count: {base}"],
         "net/stat/nf_conntrack": ["entries drop", f"00000001 {column}"],
@@ -145,7 +154,7 @@ def host_files(base: int, rising: str) -> dict[str, list[str]]:
 def gather_twice(awk: Sequence[str], base: int, rising: str, directory: Path) -> list[str]:
     """Run all gather functions for two samples of two namespaces, and return what they printed and requested."""
     calls = "".join(f'{name}(); show("{name}")\n' for name in GATHERS)
-    program = AWK + "".join(gather.awk for gather in GATHERS.values()) + f"END {{ start()\n{calls} }}\n"
+    program = AWK_LIBRARY + "".join(gather.awk for gather in GATHERS.values()) + f"END {{ start()\n{calls} }}\n"
     program += """function show(name,   k) {
       for (k = 1; k <= SAID; k++) print name, "says", BODY[k]
       for (k = 1; k <= ASKED; k++) print name, "asks", PLAN[k]
@@ -156,8 +165,8 @@ def gather_twice(awk: Sequence[str], base: int, rising: str, directory: Path) ->
         re.sub(r'(<|path = )"/(proc|etc)/(?=net/(route|ip_vs)"|passwd|uptime)', r'\1"', program)
     )
     (directory / "net").mkdir(exist_ok=True)
-    carried: list[str] = []
-    printed: list[str] = []
+    carry_lines: list[str] = []
+    output_lines: list[str] = []
     for sample, files in ((1, host_files(base, "^$")), (3, host_files(base, rising))):
         for name in ("net/snmp", "net/snmp6", "net/netstat", "net/sockstat"):
             (directory / name).write_text("".join(f"{row}\n" for row in files.pop(name)))
@@ -165,9 +174,9 @@ def gather_twice(awk: Sequence[str], base: int, rising: str, directory: Path) ->
         for pattern, rows in files.items():
             directories = {"net": ["net"], "pid": ["/proc/7"], "": [""]}
             first, _, rest = pattern.replace("*", "eth0").partition("/")
-            lines += [f"{at}/{rest}:{row}" for at in directories[first] for row in rows]
+            lines += [f"{prefix}/{rest}:{row}" for prefix in directories[first] for row in rows]
         env = {"NETNS": "4026531840 5000001 1\n4026531841 5000002 1", "NETNS_SELF": "4026531840"}
-        env |= {"SAMPLE": str(sample), "CARRY": "\n".join(carried), "VISIT": "5000001", "PATH": "/usr/bin:/bin"}
+        env |= {"SAMPLE": str(sample), "CARRY": "\n".join(carry_lines), "VISIT": "5000001", "PATH": "/usr/bin:/bin"}
         stdout = subprocess.run(
             [*awk, "-f", "program"],
             input="\n".join(lines),
@@ -177,34 +186,40 @@ def gather_twice(awk: Sequence[str], base: int, rising: str, directory: Path) ->
             text=True,
             check=True,
         ).stdout
-        carried = re.findall(r"(?m)^carry (.*)", stdout)
-        printed += [line for line in stdout.splitlines() if not line.startswith("carry ")]
-    return printed
+        carry_lines = re.findall(r"(?m)^carry (.*)", stdout)
+        output_lines += [line for line in stdout.splitlines() if not line.startswith("carry ")]
+    return output_lines
 
 
 def test_every_file_of_a_gather_function_is_fed_or_has_no_counters() -> None:
     patterns = {pattern for gather in GATHERS.values() for pattern in (*gather.files, *gather.first_sample_files)}
-    unfed = patterns - host_files(SMALL, "").keys()
-    assert {pattern for pattern in unfed if not any(fnmatch(pattern, known) for known in WITHOUT_COUNTERS)} == set()
+    patterns_without_data = patterns - host_files(SMALL_BASE, "").keys()
+    assert {
+        pattern
+        for pattern in patterns_without_data
+        if not any(fnmatch(pattern, exempt_pattern) for exempt_pattern in WITHOUT_COUNTERS)
+    } == set()
 
 
-@pytest.mark.parametrize("rising", RISING.values(), ids=RISING)
+@pytest.mark.parametrize("rising", RISING_COUNTER_PATTERNS.values(), ids=RISING_COUNTER_PATTERNS)
 def test_gather_functions_decide_the_same_with_large_counters(awk: Sequence[str], rising: str, tmp_path: Path) -> None:
-    expected = gather_twice(awk, SMALL, rising, tmp_path)
+    expected = gather_twice(awk, SMALL_BASE, rising, tmp_path)
     assert any(line.startswith("tcp_ext says net/netstat:TcpExt:") for line in expected)
-    for base in LARGE:
-        assert [relative(line, base) for line in gather_twice(awk, base, rising, tmp_path)] == [
-            relative(line, SMALL) for line in expected
+    for base in LARGE_NUMBERS:
+        assert [normalize_counters(line, base) for line in gather_twice(awk, base, rising, tmp_path)] == [
+            normalize_counters(line, SMALL_BASE) for line in expected
         ]
 
 
-def relative(line: str, base: int) -> str:
+def normalize_counters(line: str, base: int) -> str:
     """Replace each counter, or sum of two, by its distance from the base. Sums may have only their last 15 digits."""
 
-    def replace(found: re.Match[str]) -> str:
-        number = int(found[0])
+    def replace(match: re.Match[str]) -> str:
+        number = int(match[0])
         distances = [(number - times * base + 1000) % 10**15 - 1000 for times in (1, 2)]
-        near = [f"<{times}N{distance:+}>" for times, distance in enumerate(distances, 1) if abs(distance) <= 1000]
-        return near[0] if near else found[0]
+        placeholders = [
+            f"<{times}N{distance:+}>" for times, distance in enumerate(distances, 1) if abs(distance) <= 1000
+        ]
+        return placeholders[0] if placeholders else match[0]
 
     return re.sub(r"\b\d{6,}\b", replace, re.sub(r"\b(?=\d*[a-f])[0-9a-f]{8}\b|\b[08]000\d{4}\b", "<hex>", line))

@@ -11,9 +11,9 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import AWAY, NONCE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 
-HOST = """
+HOST_PROGRAM = """
 import collections, json, os, resource, socket, subprocess, sys, time
 subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
 ready, tell = os.pipe()
@@ -60,14 +60,14 @@ print(json.dumps([pids, done.stdout.decode()]))
 def test_late_closing_is_distinguished_from_leaking(others: int) -> None:
     probes = with_dependencies(["left_open"], catalog())
     program = compose_program(probes, nonce=NONCE, window=0.2)
-    argv = [*AWAY, sys.executable, "-c", HOST, program, str(others)]
-    done = subprocess.run(argv, capture_output=True, text=True, timeout=100, check=True)
-    pids, stdout = json.loads(done.stdout)
+    argv = [*UNSHARE, sys.executable, "-c", HOST_PROGRAM, program, str(others)]
+    result = subprocess.run(argv, capture_output=True, text=True, timeout=100, check=True)
+    pids, stdout = json.loads(result.stdout)
     outcomes = parse_output(stdout.encode(), probes, nonce=NONCE, root=True)
     (facts,) = outcomes["left_open"]
-    names = {str(pid): name for name, pid in pids.items()}
-    kept = {names[pid]: share for pid, share in facts.close_wait.items()}
-    assert kept.pop("late", 0) < 90, "it has fewer than a leak at times, and is not even looked at"
-    assert kept == {"leaks": 100, "both": 100}
+    name_by_pid = {str(pid): name for name, pid in pids.items()}
+    retained_percent = {name_by_pid[pid]: share for pid, share in facts.close_wait.items()}
+    assert retained_percent.pop("late", 0) < 90, "it has fewer than a leak at times, and is not even looked at"
+    assert retained_percent == {"leaks": 100, "both": 100}
     assert facts.seconds >= 3.0
     assert facts.waited[str(pids["leaks"])] >= 0.4

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 import pytest
 
-from bot.probes._keepalived_files import Budget
+from bot.probes._keepalived_files import ParseBudget
 from bot.probes.ipvs.index import AddressSet
 from bot.probes.ipvs.keepalived import parse_config
 from bot.probes.ipvs.tables import RealServerRow, SocketAddress
@@ -26,7 +26,7 @@ def find_servers_with_one_address(size: int) -> None:
     ports = range(1, size + 1)
     servers = [line for port in ports for line in (f"real_server 10.0.0.2 {port} {{", "}")]
     lines = ["virtual_server 10.0.0.1 80 {", "protocol TCP", *servers, "}"]
-    config = parse_config(1, {"/main": list(enumerate(lines, 1))}, Budget())
+    config = parse_config(1, {"/main": list(enumerate(lines, 1))}, ParseBudget())
     rows = [RealServerRow(SocketAddress("10.0.0.2", port), "Masq", 1, 0, 0) for port in ports]
     assert all(config.find_server("10.0.0.1:80/tcp", row) for row in rows)
 

@@ -11,7 +11,7 @@ from bot.probes.listen_queues.script import FIRST_ROW_BYTES, HEAD_BYTES, SCAN_TA
 
 SHELLS = {"dash": ["dash"], "bash": ["bash"], "busybox ash": ["busybox", "sh"]}
 SHELLS = {name: argv for name, argv in SHELLS.items() if shutil.which(argv[0])}
-TITLE = (
+HEADER = (
     "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode".ljust(149) + "\n"
 )
 ESTABLISHED = "01"
@@ -21,16 +21,19 @@ HALF_OPEN = "03"
 ADDRESSES = {4: ("0100007F", "00000000"), 6: ("00000000000000000000000001000000", "0" * 32)}
 
 
-def table(rows: Sequence[int | str], family: int = 4) -> str:
+def format_table(rows: Sequence[int | str], family: int = 4) -> str:
     """Return a table as the kernel prints it.
 
     A number stands for a listener with that many waiting connections, a word for the state of another socket.
     """
-    lines = [TITLE]
-    here, there = ADDRESSES[family]
+    lines = [HEADER]
+    local_address, remote_address = ADDRESSES[family]
     for slot, row in enumerate(rows):
         state, waiting = ("0A", row) if isinstance(row, int) else (row, 7)
-        line = f"{slot:4}: {here}:0050 {there}:0000 {state} 00000000:{waiting:08X} 00:00000000 00000000     0        0 "
+        line = (
+            f"{slot:4}: {local_address}:0050 {remote_address}:0000 {state} "
+            f"00000000:{waiting:08X} 00:00000000 00000000     0        0 "
+        )
         lines.append((line + "4711 1 0000000083452a38 100 0 0 10 0").ljust(149) + "\n")
     return "".join(lines)
 
@@ -39,8 +42,8 @@ def detect_queues(shell: Sequence[str], min_queued: int, *paths: Path) -> list[b
     """Return the shell's result for each table. All are read together, as in a visit."""
     argv = [*shell, "-c", f'nl="\n"\n{SCAN_TABLES}scan_tables "$@"; echo "$queued_tables"', "sh"]
     argv += [word for path in paths for word in (str(path), str(min_queued))]
-    done = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=True)
-    return [str(path) in done.stdout.split() for path in paths]
+    result = subprocess.run(argv, capture_output=True, text=True, timeout=30, check=True)
+    return [str(path) in result.stdout.split() for path in paths]
 
 
 CASES: dict[str, tuple[list[int | str], bool]] = {
@@ -64,7 +67,7 @@ def test_a_queue_is_found_among_listeners_and_never_among_connections(shell: Seq
     paths = []
     for number, (rows, _) in enumerate(CASES.values()):
         paths.append(tmp_path / str(number))
-        paths[-1].write_text(table(rows))
+        paths[-1].write_text(format_table(rows))
     assert dict(zip(CASES, detect_queues(shell, 13, *paths), strict=True)) == {
         name: expected for name, (_, expected) in CASES.items()
     }
@@ -73,35 +76,35 @@ def test_a_queue_is_found_among_listeners_and_never_among_connections(shell: Seq
 @pytest.mark.parametrize("family", [4, 6])
 @pytest.mark.parametrize("behind", [ESTABLISHED, 0])
 def test_the_head_of_a_table_is_enough_for_one_listener(family: int, behind: int | str, tmp_path: Path) -> None:
-    (tmp_path / "table").write_text(table([3, behind, *[ESTABLISHED] * 9], family))
-    ask = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; return 1; }}\nscan_tables "$1" 4'
-    done = subprocess.run(["sh", "-c", ask, "sh", tmp_path / "table"], capture_output=True, text=True, check=True)
-    assert done.stdout == ("" if behind == ESTABLISHED else "read on\n")
+    (tmp_path / "table").write_text(format_table([3, behind, *[ESTABLISHED] * 9], family))
+    script = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; return 1; }}\nscan_tables "$1" 4'
+    result = subprocess.run(["sh", "-c", script, "sh", tmp_path / "table"], capture_output=True, text=True, check=True)
+    assert result.stdout == ("" if behind == ESTABLISHED else "read on\n")
 
 
 @pytest.mark.parametrize("family", [4, 6])
 @pytest.mark.parametrize("queued", [3, 4])
 def test_the_first_row_is_enough_for_a_single_listener(family: int, queued: int, tmp_path: Path) -> None:
-    (tmp_path / "table").write_text(table([queued, ESTABLISHED], family))
-    ask = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; }}\n'
-    ask += f"HEAD_BYTES={FIRST_ROW_BYTES} single=yes; scan_tables $PWD/table 4; echo ${{queued_tables##*/}}"
-    done = subprocess.run(["sh", "-c", ask], cwd=tmp_path, capture_output=True, text=True, check=True)
-    assert done.stdout == ("table\n" if queued == 4 else "\n")
+    (tmp_path / "table").write_text(format_table([queued, ESTABLISHED], family))
+    script = f'nl="\n"\n{SCAN_TABLES}has_queue() {{ echo read on; }}\n'
+    script += f"HEAD_BYTES={FIRST_ROW_BYTES} single=yes; scan_tables $PWD/table 4; echo ${{queued_tables##*/}}"
+    result = subprocess.run(["sh", "-c", script], cwd=tmp_path, capture_output=True, text=True, check=True)
+    assert result.stdout == ("table\n" if queued == 4 else "\n")
 
 
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
 def test_missing_table_counts_as_no_queue(shell: Sequence[str], tmp_path: Path) -> None:
-    (tmp_path / "there").write_text(table([20]))
+    (tmp_path / "there").write_text(format_table([20]))
     assert detect_queues(shell, 1, tmp_path / "gone", tmp_path / "there") == [False, True]
 
 
 @pytest.mark.parametrize("last", [2, ESTABLISHED], ids=["a queue", "no queue"])
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
 def test_result_is_independent_of_where_the_table_is_truncated(shell, last: int | str, tmp_path: Path) -> None:
-    whole = table([0, 1, 0, HALF_OPEN, 0, 1, 0, 0, last, ESTABLISHED])
+    full_table = format_table([0, 1, 0, HALF_OPEN, 0, 1, 0, 0, last, ESTABLISHED])
     paths = []
-    assert len(whole) > HEAD_BYTES + len(TITLE)
-    for longer in range(0, len(TITLE), 7):  # a longer title moves the position of the cut
-        paths.append(tmp_path / str(longer))
-        paths[-1].write_text(whole.replace("\n", " " * longer + "\n", 1))
+    assert len(full_table) > HEAD_BYTES + len(HEADER)
+    for padding in range(0, len(HEADER), 7):  # a longer title moves the position of the cut
+        paths.append(tmp_path / str(padding))
+        paths[-1].write_text(full_table.replace("\n", " " * padding + "\n", 1))
     assert set(detect_queues(shell, 2, *paths)) == {last == 2}

@@ -9,7 +9,7 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import AWAY, NONCE
+from tests.probes.test_live import NONCE, UNSHARE
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root: it makes namespaces")
 
@@ -32,7 +32,7 @@ except TimeoutError:
     print("ready", flush=True)
     time.sleep(60)
 """
-HOST = """
+HOST_PROGRAM = """
 import subprocess, sys
 server = subprocess.Popen(["unshare", "-n", sys.executable, "-c", sys.argv[1]], stdout=subprocess.PIPE)
 server.stdout.readline()
@@ -43,10 +43,10 @@ subprocess.run(["sh"], check=True)
 def test_a_bursty_queue_has_its_owner_while_it_is_empty() -> None:
     probes = with_dependencies(["listen_queues"], catalog())
     program = compose_program(probes, nonce=NONCE, window=0.1)
-    argv = [*AWAY, sys.executable, "-c", HOST, SERVER]
-    done = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
-    (seen, *_) = parse_output(done.stdout, probes, nonce=NONCE, root=True)["listen_queues"]
-    (listener,) = seen.listeners
+    argv = [*UNSHARE, sys.executable, "-c", HOST_PROGRAM, SERVER]
+    result = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
+    (facts, *_) = parse_output(result.stdout, probes, nonce=NONCE, root=True)["listen_queues"]
+    (listener,) = facts.listeners
     assert listener.recv_q == 0
     assert listener.drops
     assert listener.process.startswith("python")

@@ -22,7 +22,7 @@ from tests.probes import host
 SHELLS = {"dash": ("dash",), "bash": ("bash",), "busybox ash": ("busybox", "sh")}
 NONCE = "0123456789abcdef0123456789abcdef"
 PROBES = with_dependencies(catalog(), catalog())
-AWAY = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
+UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
 
 
 def _skip_reason() -> str:
@@ -31,8 +31,8 @@ def _skip_reason() -> str:
     missing = [tool for tool in ("unshare", "ip", "ss", "nsenter") if not shutil.which(tool)]
     if missing:
         return f"needs {', '.join(missing)}"
-    tried = subprocess.run([*AWAY, "true"], capture_output=True, text=True, check=False)
-    return "" if tried.returncode == 0 else f"no namespaces here: {tried.stderr.strip()}"
+    result = subprocess.run([*UNSHARE, "true"], capture_output=True, text=True, check=False)
+    return "" if result.returncode == 0 else f"no namespaces here: {result.stderr.strip()}"
 
 
 pytestmark = pytest.mark.skipif(bool(reason := _skip_reason()), reason=reason)
@@ -47,11 +47,11 @@ def run_visit(shell: tuple[str, ...]) -> tuple[Mapping[str, Any], Mapping[str, A
     with tempfile.NamedTemporaryFile("w", suffix=".sh") as program:
         program.write(compose_program(PROBES, nonce=NONCE, window=1.0))
         program.flush()
-        argv = [*AWAY, sys.executable, host.__file__, program.name, *shell]
-        done = subprocess.run(argv, capture_output=True, text=True, timeout=120, check=True)
-    made = json.loads(done.stdout)
-    outcomes = parse_output(made["stdout"].encode("latin-1"), PROBES, nonce=NONCE, root=True)
-    return made, outcomes
+        argv = [*UNSHARE, sys.executable, host.__file__, program.name, *shell]
+        result = subprocess.run(argv, capture_output=True, text=True, timeout=120, check=True)
+    ground_truth = json.loads(result.stdout)
+    outcomes = parse_output(ground_truth["stdout"].encode("latin-1"), PROBES, nonce=NONCE, root=True)
+    return ground_truth, outcomes
 
 
 @pytest.fixture(params=SHELLS.values(), ids=SHELLS.keys())
@@ -62,132 +62,160 @@ def shell(request: pytest.FixtureRequest) -> tuple[str, ...]:
 
 
 def test_every_probe_has_its_evidence(shell) -> None:
-    made, outcomes = run_visit(shell)
-    assert made["stderr"] == ""
-    unknown = {name: found.reason for name, found in outcomes.items() if isinstance(found, Unknown) and found.applies}
-    assert unknown == dict.fromkeys(("checks", "scripts"), "/etc/netdiag/runbooks does not exist")
+    ground_truth, outcomes = run_visit(shell)
+    assert ground_truth["stderr"] == ""
+    reason_by_probe = {
+        name: outcome.reason for name, outcome in outcomes.items() if isinstance(outcome, Unknown) and outcome.applies
+    }
+    assert reason_by_probe == dict.fromkeys(("checks", "scripts"), "/etc/netdiag/runbooks does not exist")
 
 
 def test_the_full_queue_is_seen_in_every_sample_with_its_owner(shell) -> None:
-    made, outcomes = run_visit(shell)
+    ground_truth, outcomes = run_visit(shell)
     samples = [
-        next(q for q in facts.listeners if q.port == made["queue"]["port"]) for facts in outcomes["listen_queues"]
+        next(listener for listener in facts.listeners if listener.port == ground_truth["queue"]["port"])
+        for facts in outcomes["listen_queues"]
     ]
-    assert [(q.recv_q, q.send_q, q.inode, q.pid, q.netns_label) for q in samples] == [
-        (4, 3, made["queue"]["inode"], made["queue"]["pid"], "host")
-    ] * 3
-    assert samples[0].netns == str(made["netns"])
+    assert [
+        (listener.recv_q, listener.send_q, listener.inode, listener.pid, listener.netns_label) for listener in samples
+    ] == [(4, 3, ground_truth["queue"]["inode"], ground_truth["queue"]["pid"], "host")] * 3
+    assert samples[0].netns == str(ground_truth["netns"])
     assert samples[0].process.startswith("python")
     # the socket's own drops rise with each connection attempt, and are all that the namespace counted
-    assert 0 < samples[0].drops <= samples[2].drops <= made["overflows"]
+    assert 0 < samples[0].drops <= samples[2].drops <= ground_truth["overflows"]
 
 
 def test_silent_peer_is_reported_with_its_unacknowledged_bytes(shell) -> None:
-    made, outcomes = run_visit(shell)
-    (peer,) = (peer for peer in outcomes["silent_peers"][0].peers if peer.netns == str(made["hanging"]))
+    ground_truth, outcomes = run_visit(shell)
+    (peer,) = (peer for peer in outcomes["silent_peers"][0].peers if peer.netns == str(ground_truth["hanging"]))
     assert (peer.address, peer.port, peer.client) == (host.DEAD_SERVER, 2049, False)
-    assert (peer.connections, peer.connects, peer.waiting) == (host.HANGING, 0, 1000 * host.HANGING)
+    assert (peer.connections, peer.connects, peer.waiting) == (
+        host.HANGING_CONNECTIONS,
+        0,
+        1000 * host.HANGING_CONNECTIONS,
+    )
     assert peer.local.partition(":")[0] == "198.51.100.1"
     assert peer.tries >= 1
     assert 0.2 < peer.seconds < 100
 
 
 def test_namespace_without_queued_connections_is_not_entered(shell) -> None:
-    made, outcomes = run_visit(shell)
-    looked_into = {q.netns for facts in outcomes["listen_queues"] for q in facts.listeners}
-    assert looked_into == {str(made["netns"]), str(made["inside"]["netns"])}
-    waiting = max(q.recv_q for q in outcomes["listen_queues"][0].listeners if q.netns == str(made["inside"]["netns"]))
-    assert waiting == host.QUEUED
+    ground_truth, outcomes = run_visit(shell)
+    entered_namespaces = {listener.netns for facts in outcomes["listen_queues"] for listener in facts.listeners}
+    assert entered_namespaces == {str(ground_truth["netns"]), str(ground_truth["inside"]["netns"])}
+    longest_queue = max(
+        listener.recv_q
+        for listener in outcomes["listen_queues"][0].listeners
+        if listener.netns == str(ground_truth["inside"]["netns"])
+    )
+    assert longest_queue == host.QUEUED_CLIENTS
     # with busybox's timeout the sections do not share a shell, so this probe does not know what changed before
-    known = set(outcomes["sysctl_net"][0].namespaces)
-    known -= {str(made["hanging"])}  # where segments are sent again
-    assert known == looked_into or (shell[0] == "busybox" and known > looked_into)
+    sysctl_namespaces = set(outcomes["sysctl_net"][0].namespaces)
+    sysctl_namespaces -= {str(ground_truth["hanging"])}  # where segments are sent again
+    assert sysctl_namespaces == entered_namespaces or (shell[0] == "busybox" and sysctl_namespaces > entered_namespaces)
 
 
 def test_overflows_are_counted_within_the_window_only(shell) -> None:
-    made, outcomes = run_visit(shell)
+    ground_truth, outcomes = run_visit(shell)
     (facts,) = outcomes["tcp_ext"]
-    here = facts.namespaces[str(made["netns"])]
-    inside = facts.namespaces[str(made["inside"]["netns"])]
-    assert 0 < here.delta["ListenOverflows"] < here.value["ListenOverflows"] <= made["overflows"]
-    assert here.rate["ListenOverflows"] == pytest.approx(here.delta["ListenOverflows"] / facts.seconds, rel=0.05)
-    assert inside.delta["ListenOverflows"] == 0
-    assert inside.value["PassiveOpens"] == host.CLOSE_WAIT + host.RESET + host.FOREIGN_SOCKETS + host.QUEUED
+    host_counters = facts.namespaces[str(ground_truth["netns"])]
+    leaker_namespace = facts.namespaces[str(ground_truth["inside"]["netns"])]
+    assert (
+        0 < host_counters.delta["ListenOverflows"] < host_counters.value["ListenOverflows"] <= ground_truth["overflows"]
+    )
+    assert host_counters.rate["ListenOverflows"] == pytest.approx(
+        host_counters.delta["ListenOverflows"] / facts.seconds, rel=0.05
+    )
+    assert leaker_namespace.delta["ListenOverflows"] == 0
+    assert (
+        leaker_namespace.value["PassiveOpens"]
+        == host.CLOSE_WAIT + host.RESET_SOCKETS + host.FOREIGN_SOCKETS + host.QUEUED_CLIENTS
+    )
 
 
 def test_detached_and_close_wait_sockets_are_counted_separately(shell) -> None:
-    made, outcomes = run_visit(shell)
+    ground_truth, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
-    leaker = next(p for p in facts.processes if p.pid == made["inside"]["pid"])
-    assert leaker.detached == host.RESET
+    leaker = next(process for process in facts.processes if process.pid == ground_truth["inside"]["pid"])
+    assert leaker.detached == host.RESET_SOCKETS
     assert leaker.by_state["close_wait"] == host.CLOSE_WAIT
-    assert leaker.netns == str(made["inside"]["netns"])
+    assert leaker.netns == str(ground_truth["inside"]["netns"])
     assert leaker.fd_limit > 0
-    assert facts.listeners[str(made["queue"]["inode"])] == made["queue"]["pid"]
+    assert facts.listeners[str(ground_truth["queue"]["inode"])] == ground_truth["queue"]["pid"]
 
 
 def test_unusual_process_names_are_preserved(shell) -> None:
-    made, outcomes = run_visit(shell)
+    ground_truth, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
-    names = {p.pid: p.process for p in facts.processes}
-    assert names[made["queue"]["pid"]] == "python [/]x"
-    assert names[made["inside"]["pid"]] == "[/]x ) S 1 1 1 "
-    assert names[made["estranged"]] == r"a\u2028b\x0d\x1b[31m"
+    names = {process.pid: process.process for process in facts.processes}
+    assert names[ground_truth["queue"]["pid"]] == "python [/]x"
+    assert names[ground_truth["inside"]["pid"]] == "[/]x ) S 1 1 1 "
+    assert names[ground_truth["estranged"]] == r"a\u2028b\x0d\x1b[31m"
     assert {acceptor.process for acceptor in outcomes["acceptors"][0].acceptors} == {"python [/]x"}
 
 
-def test_sockets_of_another_namespace_are_not_taken_for_detached(shell) -> None:
-    made, outcomes = run_visit(shell)
+def test_sockets_of_another_namespace_are_not_counted_as_detached(shell) -> None:
+    ground_truth, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
-    estranged = next(p for p in facts.processes if p.pid == made["estranged"])
-    assert estranged.by_state == {"established": 2 * host.FOREIGN_SOCKETS}
-    assert estranged.detached == 0
-    assert estranged.netns == str(made["netns"])
+    foreign_holder = next(process for process in facts.processes if process.pid == ground_truth["estranged"])
+    assert foreign_holder.by_state == {"established": 2 * host.FOREIGN_SOCKETS}
+    assert foreign_holder.detached == 0
+    assert foreign_holder.netns == str(ground_truth["netns"])
 
 
 def test_sysctls_are_read_per_namespace(shell) -> None:
-    made, outcomes = run_visit(shell)
-    (spaces,), (parameters,) = outcomes["netns"], outcomes["sysctl_net"]
-    outer = str(made["netns"])
-    inner = str(made["inside"]["netns"])
-    assert set(spaces.namespaces) == {outer, inner, *(str(made[name]) for name in ("calm", "busy", "hanging"))}
-    assert spaces.namespaces[outer].host
-    assert (spaces.namespaces[inner].pid, spaces.namespaces[inner].processes) == (made["inside"]["pid"], 1)
-    assert parameters.namespaces[inner]["net.core.somaxconn"] == "77"
-    assert parameters.namespaces[outer]["net.core.somaxconn"] != "77"
-    assert next(q for q in outcomes["listen_queues"][-1].listeners if q.netns == inner).send_q == 77
+    ground_truth, outcomes = run_visit(shell)
+    (netns_facts,), (parameters,) = outcomes["netns"], outcomes["sysctl_net"]
+    host_netns = str(ground_truth["netns"])
+    leaker_netns = str(ground_truth["inside"]["netns"])
+    assert set(netns_facts.namespaces) == {
+        host_netns,
+        leaker_netns,
+        *(str(ground_truth[name]) for name in ("calm", "busy", "hanging")),
+    }
+    assert netns_facts.namespaces[host_netns].host
+    assert (netns_facts.namespaces[leaker_netns].pid, netns_facts.namespaces[leaker_netns].processes) == (
+        ground_truth["inside"]["pid"],
+        1,
+    )
+    assert parameters.namespaces[leaker_netns]["net.core.somaxconn"] == "77"
+    assert parameters.namespaces[host_netns]["net.core.somaxconn"] != "77"
+    assert (
+        next(listener for listener in outcomes["listen_queues"][-1].listeners if listener.netns == leaker_netns).send_q
+        == 77
+    )
 
 
 def test_socket_counts_match_the_kernel(shell) -> None:
-    made, outcomes = run_visit(shell)
+    ground_truth, outcomes = run_visit(shell)
     (facts,) = outcomes["sockstat"]
-    assert facts.namespaces[str(made["inside"]["netns"])].tcp6_inuse == 1 + host.CLOSE_WAIT
+    assert facts.namespaces[str(ground_truth["inside"]["netns"])].tcp6_inuse == 1 + host.CLOSE_WAIT
     assert facts.tcp_alloc >= facts.tcp_inuse_all
-    words = made["inside_sockstat"].split()
-    assert facts.namespaces[str(made["inside"]["netns"])].tcp_inuse == int(words[words.index("TCP:") + 2])
+    words = ground_truth["inside_sockstat"].split()
+    assert facts.namespaces[str(ground_truth["inside"]["netns"])].tcp_inuse == int(words[words.index("TCP:") + 2])
 
 
 def test_a_visit_changes_nothing(shell) -> None:
-    made, _ = run_visit(shell)
-    assert made["sysctls_after"] == made["sysctls_before"]
-    assert len(made["sysctls_before"]) > 100
+    ground_truth, _ = run_visit(shell)
+    assert ground_truth["sysctls_after"] == ground_truth["sysctls_before"]
+    assert len(ground_truth["sysctls_before"]) > 100
 
 
 def test_replayed_recording_gives_the_same_outcomes(shell) -> None:
-    made, outcomes = run_visit(shell)
+    ground_truth, outcomes = run_visit(shell)
     recording = make_recording(
-        made["stdout"].encode("latin-1"), PROBES, NONCE, host="h", taken="2024-01-01T00:00:00Z", root=True
+        ground_truth["stdout"].encode("latin-1"), PROBES, NONCE, host="h", taken="2024-01-01T00:00:00Z", root=True
     )
-    again = "fedcba9876543210fedcba9876543210"
-    stdout = replay_recording(load_recording(dump_recording(recording)), compose_program(PROBES, nonce=again))
-    assert parse_output(stdout, PROBES, nonce=again, root=True) == outcomes
+    replay_nonce = "fedcba9876543210fedcba9876543210"
+    stdout = replay_recording(load_recording(dump_recording(recording)), compose_program(PROBES, nonce=replay_nonce))
+    assert parse_output(stdout, PROBES, nonce=replay_nonce, root=True) == outcomes
 
 
-NOBODY = ("setpriv", "--reuid", "65534", "--regid", "65534", "--clear-groups", "sh")
+AS_NOBODY = ("setpriv", "--reuid", "65534", "--regid", "65534", "--clear-groups", "sh")
 NO_PTRACE = ("setpriv", "--bounding-set=-sys_ptrace", "--inh-caps=-sys_ptrace", "sh")
 
 
-@pytest.fixture(params=[NOBODY, NO_PTRACE], ids=["nobody", "root without CAP_SYS_PTRACE"])
+@pytest.fixture(params=[AS_NOBODY, NO_PTRACE], ids=["nobody", "root without CAP_SYS_PTRACE"])
 def login(request: pytest.FixtureRequest) -> tuple[str, ...]:
     if not shutil.which("setpriv"):
         pytest.skip("no setpriv here")
@@ -195,29 +223,42 @@ def login(request: pytest.FixtureRequest) -> tuple[str, ...]:
 
 
 def test_unprivileged_login_reads_the_host_queue_and_counters(login) -> None:
-    made, outcomes = run_visit(login)
-    lost = {name for name, outcome in outcomes.items() if isinstance(outcome, Unknown) and outcome.applies}
+    ground_truth, outcomes = run_visit(login)
+    unknown_probes = {name for name, outcome in outcomes.items() if isinstance(outcome, Unknown) and outcome.applies}
     needs_root = {probe.name for probe in PROBES if probe.root}
-    assert lost <= {"kernel_log"} | needs_root, "everybody may read the kernel's log on some hosts"
+    assert unknown_probes <= {"kernel_log"} | needs_root, "everybody may read the kernel's log on some hosts"
     samples = [
-        next(q for q in facts.listeners if q.port == made["queue"]["port"]) for facts in outcomes["listen_queues"]
+        next(listener for listener in facts.listeners if listener.port == ground_truth["queue"]["port"])
+        for facts in outcomes["listen_queues"]
     ]
-    assert [(q.recv_q, q.send_q, q.netns_label) for q in samples] == [(4, 3, "host")] * 3
-    here = outcomes["tcp_ext"][0].namespaces[str(made["netns"])]
-    assert 0 < here.delta["ListenOverflows"] < here.value["ListenOverflows"] <= made["overflows"]
-    assert outcomes["sysctl_net"][0].namespaces[str(made["netns"])]["net.core.somaxconn"].isdecimal()
+    assert [(listener.recv_q, listener.send_q, listener.netns_label) for listener in samples] == [(4, 3, "host")] * 3
+    host_counters = outcomes["tcp_ext"][0].namespaces[str(ground_truth["netns"])]
+    assert (
+        0 < host_counters.delta["ListenOverflows"] < host_counters.value["ListenOverflows"] <= ground_truth["overflows"]
+    )
+    assert outcomes["sysctl_net"][0].namespaces[str(ground_truth["netns"])]["net.core.somaxconn"].isdecimal()
 
 
 def test_unprivileged_login_lists_namespaces_and_reports_denied_reads(login) -> None:
-    made, outcomes = run_visit(login)
-    (spaces,), (counts,), (sockets,) = outcomes["netns"], outcomes["sockstat"], outcomes["socket_fds"]
-    assert [space.id for space in spaces.namespaces.values() if space.host] == [str(made["netns"])]
-    made_so = {made["netns"], made["inside"]["netns"], made["calm"], made["busy"], made["hanging"]}
-    assert len(spaces.namespaces) == len(made_so)
-    assert len(spaces.nameless) == len(spaces.namespaces) - 1
-    assert spaces.unseen == []
-    inside = next(space for space in spaces.namespaces.values() if space.pid == made["inside"]["pid"])
-    words = made["inside_sockstat"].split()
-    assert counts.namespaces[inside.id].tcp_inuse == int(words[words.index("TCP:") + 2])
+    ground_truth, outcomes = run_visit(login)
+    (netns_facts,), (counts,), (sockets,) = outcomes["netns"], outcomes["sockstat"], outcomes["socket_fds"]
+    assert [namespace.id for namespace in netns_facts.namespaces.values() if namespace.host] == [
+        str(ground_truth["netns"])
+    ]
+    created_namespaces = {
+        ground_truth["netns"],
+        ground_truth["inside"]["netns"],
+        ground_truth["calm"],
+        ground_truth["busy"],
+        ground_truth["hanging"],
+    }
+    assert len(netns_facts.namespaces) == len(created_namespaces)
+    assert len(netns_facts.nameless) == len(netns_facts.namespaces) - 1
+    assert netns_facts.unseen == []
+    leaker_namespace = next(
+        namespace for namespace in netns_facts.namespaces.values() if namespace.pid == ground_truth["inside"]["pid"]
+    )
+    words = ground_truth["inside_sockstat"].split()
+    assert counts.namespaces[leaker_namespace.id].tcp_inuse == int(words[words.index("TCP:") + 2])
     assert len(sockets.unseen) == 1
     assert "cannot be read: permission denied" in sockets.unseen[0]

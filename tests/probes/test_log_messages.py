@@ -29,7 +29,7 @@ ERRORS = (
     "app[7]: read udp 10.0.0.1:4711->10.0.0.53:53: read: no route to host",
     "app[7]: tls: failed to verify certificate: x509: certificate signed by unknown authority",
 )
-ROUTINE = (
+ROUTINE_MESSAGES = (
     "sshd[7]: Connection closed by 203.0.113.9 port 4711 [preauth]",
     "sshd[7]: Invalid user no route to host from 203.0.113.9",
     '[error] 7#7: *9 open() "/srv/backend/x" failed (2: No such file or directory), client: 203.0.113.9',
@@ -61,8 +61,8 @@ DESCRIPTIONS = {
 }
 _KERNEL_CASE = yaml.safe_load((Path(__file__).parent / "cases/kernel_log/every-kind.yaml").read_text())
 KERNEL_LINES = [row.split(" ", 3)[3] for row in _KERNEL_CASE["text"].splitlines()[1:]]
-KEEPALIVED_LINES = [line[6:] for text, _ in test_keepalived_log.STORIES.values() for line in text.splitlines()]
-PAUSES = (
+KEEPALIVED_LINES = [line[6:] for text, _ in test_keepalived_log.SCENARIOS.values() for line in text.splitlines()]
+STALL_MESSAGES = (
     "chronyd[6]: Forward time jump detected!",
     "kernel: watchdog: BUG: soft lockup - CPU#1 stuck for 23s! [app:7]",
 )
@@ -78,8 +78,8 @@ def awk(request: pytest.FixtureRequest) -> str:
 def run_awk(awk: str, program: str, lines: Iterable[str], **variables: object) -> str:
     options = [word for name, value in variables.items() for word in ("-v", f"{name}={value}")]
     text = "".join(f"{line}\n" for line in lines)
-    words = [*awk.split(), *options, program]
-    return subprocess.run(words, input=text, capture_output=True, text=True, check=True).stdout
+    argv = [*awk.split(), *options, program]
+    return subprocess.run(argv, input=text, capture_output=True, text=True, check=True).stdout
 
 
 NOW = "03:00:10 1767322810"
@@ -93,19 +93,19 @@ def read_log(awk: str, message: str, seconds: range = range(6, 11), copies: int 
 
 def read_kernel_log(awk: str, lines: Iterable[str], **variables: object) -> str:
     """Each message has its own time, which the kernel repeats after a line break."""
-    stamped = (f"[ {at}.5] {line}" for at, message in enumerate(lines, 1) for line in message.split("\n"))
-    return run_awk(awk, kernel_log.COUNT_MESSAGES, stamped, source="dmesg", **variables)
+    timestamped_lines = (f"[ {at}.5] {line}" for at, message in enumerate(lines, 1) for line in message.split("\n"))
+    return run_awk(awk, kernel_log.COUNT_MESSAGES, timestamped_lines, source="dmesg", **variables)
 
 
 def add_secrets(lines: Iterable[str], seed: int, *, inside: bool) -> Iterator[tuple[str, str]]:
     """Yield each line with a random secret at its end or, with `inside`, between any two words; and the secret."""
-    chance = random.Random(seed)
+    rng = random.Random(seed)
     forms = ("{}", "key={}", "Bearer {}", "https://u:{}@db/", "https://db/{}/x", "u:{}@tcp(db)", '"{}"', "[{}]:80")
     for line in lines:
-        alphabet = chance.choice((string.ascii_letters + string.digits, "0123456789abcdef", string.digits))
-        secret = "".join(chance.choices(alphabet, k=chance.randint(10, 40)))
+        alphabet = rng.choice((string.ascii_letters + string.digits, "0123456789abcdef", string.digits))
+        secret = "".join(rng.choices(alphabet, k=rng.randint(10, 40)))
         words = line.split(" ")
-        words.insert(chance.randint(0, len(words)) if inside else len(words), chance.choice(forms).format(secret))
+        words.insert(rng.randint(0, len(words)) if inside else len(words), rng.choice(forms).format(secret))
         yield " ".join(words), secret
 
 
@@ -115,12 +115,12 @@ def list_leaks(output: str, secrets: Iterable[str]) -> list[str]:
 
 @pytest.mark.parametrize("message", ERRORS)
 def test_a_repeated_network_error_is_reported(awk: str, message: str) -> None:
-    found = read_log(awk, message)
-    assert found.startswith("erring /var/log/app.log 15 ")
-    assert "unrecognized message" not in found
+    output = read_log(awk, message)
+    assert output.startswith("erring /var/log/app.log 15 ")
+    assert "unrecognized message" not in output
 
 
-@pytest.mark.parametrize("message", ROUTINE)
+@pytest.mark.parametrize("message", ROUTINE_MESSAGES)
 def test_errors_caused_by_clients_and_health_checks_are_ignored(awk: str, message: str) -> None:
     assert read_log(awk, message) == ""
 
@@ -164,8 +164,8 @@ def test_a_line_from_half_an_hour_ago_is_not_taken_for_a_new_one(awk: str) -> No
 
 def test_a_log_that_a_busy_host_reads_late_is_still_current(awk: str) -> None:
     lines = [f"2026-01-02 03:00:{second} too many connections" for second in range(40, 50)]
-    found = run_awk(awk, FIND_LIMITS, ["log app.log", *(f"|{line}" for line in lines)], now="03:00:40 1767322840")
-    assert found.startswith("logged app.log 7 ")
+    output = run_awk(awk, FIND_LIMITS, ["log app.log", *(f"|{line}" for line in lines)], now="03:00:40 1767322840")
+    assert output.startswith("logged app.log 7 ")
 
 
 def test_a_message_is_reported_as_known_phrases_and_an_address(awk: str) -> None:
@@ -189,12 +189,12 @@ def test_no_secret_of_the_kernel_log_is_printed(awk: str) -> None:
 
 
 @pytest.mark.parametrize("kind", ["own", "shared", "others"])
-def test_no_secret_of_keepalived_s_log_is_printed(awk: str, kind: str) -> None:
-    messages = [*PAUSES * 20, *(f"Keepalived_vrrp[25]: {line}" for line in KEEPALIVED_LINES)]
+def test_no_secret_from_the_keepalived_log_is_printed(awk: str, kind: str) -> None:
+    messages = [*STALL_MESSAGES * 20, *(f"Keepalived_vrrp[25]: {line}" for line in KEEPALIVED_LINES)]
     lines = dict(add_secrets(messages * 3, seed=3, inside=False))
     lines |= dict(add_secrets([line for line in messages if "(VI_1)" in line] * 3, seed=4, inside=True))
-    stamped = (f"Nov 21 15:01:50 {secret} {line}" for line, secret in lines.items())
-    output = run_awk(awk, REDUCE, stamped, kind=kind)
+    timestamped_lines = (f"Nov 21 15:01:50 {secret} {line}" for line, secret in lines.items())
+    output = run_awk(awk, REDUCE, timestamped_lines, kind=kind)
     assert len(output.splitlines()) > 100
     assert list_leaks(output, lines.values()) == []
 
@@ -213,11 +213,11 @@ def test_a_reduced_kernel_message_has_the_values_of_the_whole_line(awk: str) -> 
     def list_values(lines: Iterable[str]) -> list[object]:
         return [event.model_dump(exclude={"text"}) for event in map(kernel_log.classify_line, lines) if event]
 
-    reduced = [row.split(" ", 3)[3] for row in read_kernel_log(awk, KERNEL_LINES).splitlines()[1:]]
-    assert list_values(reduced) == list_values(KERNEL_LINES)
+    reduced_lines = [row.split(" ", 3)[3] for row in read_kernel_log(awk, KERNEL_LINES).splitlines()[1:]]
+    assert list_values(reduced_lines) == list_values(KERNEL_LINES)
 
 
-def test_the_name_of_a_crashed_program_s_file_cannot_pose_as_a_kernel_message(awk: str) -> None:
+def test_file_name_in_a_segfault_line_cannot_forge_a_kernel_message(awk: str) -> None:
     lines = ("a[7]: segfault at 0 ip 0 sp 0 error 4 in a", "nf_conntrack: table full, dropping packet", "[400000+1000]")
     assert read_kernel_log(awk, ["\n".join(lines)]) == "dmesg [ 1.5]\n"
 

@@ -9,17 +9,17 @@ from bot.core.visit.probe import NoEvidence, NotApplicable, Reading
 from bot.core.visit.unprivileged import IDENTIFY_PROCESS
 from bot.probes import keepalived_log, kernel_log
 from bot.probes.failing_flows.script import READ_LOGS
-from tests.probes.log_host import TOOLS, LogHost, make_host
+from tests.probes.log_host import AWK_BY_SHELL, LogHost, make_host
 
-RECENT = READ_LOGS + "read_logs"
-OWN = READ_LOGS + 'read_own_log "$pid"'
-KEEPALIVED = "PLAN=$pid\n" + keepalived_log.SCRIPT
-CONTAINER = "ab" * 32
-MASTER = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
+READ_RECENT_LOGS = READ_LOGS + "read_logs"
+READ_PROCESS_LOG = READ_LOGS + 'read_own_log "$pid"'
+READ_KEEPALIVED_LOG = "PLAN=$pid\n" + keepalived_log.SCRIPT
+CONTAINER_ID = "ab" * 32
+MASTER_LOG_LINE = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
 JOURNALD = "/lib/systemd/systemd-journald"
 
 
-@pytest.fixture(params=TOOLS)
+@pytest.fixture(params=AWK_BY_SHELL)
 def host(request: pytest.FixtureRequest) -> LogHost:
     return make_host(request.param)
 
@@ -37,7 +37,7 @@ def test_the_logs_of_the_usual_layouts_are_read(host: LogHost) -> None:
         "/var/log/messages": 0,
         "/var/log/httpd/error_log": 0,
         "/var/log/pods/shop_web_1/web/0.log": 0,
-        f"/var/lib/docker/containers/{CONTAINER}/{CONTAINER}-json.log": 0,
+        f"/var/lib/docker/containers/{CONTAINER_ID}/{CONTAINER_ID}-json.log": 0,
         "/var/log/nginx/error.log": 33,
         "/var/log/postgresql/main.log": 101,
         "/var/log/redis/redis.log": 102,
@@ -47,14 +47,14 @@ def test_the_logs_of_the_usual_layouts_are_read(host: LogHost) -> None:
         chmod 700 /var/log/httpd /var/log/redis; chown 102 /var/log/redis; chmod 710 /var/lib/docker/containers
         chgrp 101 /var/log/postgresql; chmod 1775 /var/log/postgresql
         write_log 0 /var/log/audit/audit.log; write_log 0 /var/lib/docker/containers/a/mounts/shm/a.log"""
-    assert list_logs(host.run(setup, RECENT)) == sorted(logs)
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == sorted(logs)
 
 
 def test_a_log_directory_may_be_a_symlink_and_writable_by_syslog(host: LogHost) -> None:
     setup = """
         chgrp 104 /var/log; chmod 775 /var/log; write_log 104 /var/log/syslog
         write_log 0 /srv/docker/containers/a/a-json.log; ln -s /srv/docker /var/lib/docker"""
-    assert list_logs(host.run(setup, RECENT)) == ["/srv/docker/containers/a/a-json.log", "/var/log/syslog"]
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/srv/docker/containers/a/a-json.log", "/var/log/syslog"]
 
 
 def test_the_logs_below_a_shared_directory_are_found(host: LogHost) -> None:
@@ -64,7 +64,7 @@ def test_the_logs_below_a_shared_directory_are_found(host: LogHost) -> None:
         write_log 0 /var/log/team/a.log
         cd /var/log; chgrp 104 .; chmod 775 .; chmod 750 apache2; chmod 700 own; chown 102 own
         chgrp 101 team; chmod 770 team; chmod 700 closed; chgrp 101 closed/shared; chmod 1775 closed/shared"""
-    output = host.run(setup, RECENT)
+    output = host.run(setup, READ_RECENT_LOGS)
     assert list_logs(output) == [f"/var/log/{path}" for path in logs]
     assert "unreadable /var/log/team/a.log" in output
 
@@ -78,7 +78,9 @@ def test_root_does_not_list_a_directory_that_others_can_write_to(mode: str) -> N
 [ "$(id -u)" = 0 ] || exec /usr/bin/find "$@"
 /usr/bin/find "$@" | tee -a /run/seen
 END"""
-    output, _, seen_by_root = make_host("dash").run(setup, f"{RECENT}; echo ===; cat /run/seen").partition("===")
+    output, _, seen_by_root = (
+        make_host("dash").run(setup, f"{READ_RECENT_LOGS}; echo ===; cat /run/seen").partition("===")
+    )
     assert list_logs(output) == ["/var/log/private/a.log", "/var/log/shared/a.log"]
     assert sorted(re.findall(r"(\S+)//", seen_by_root)) == ["/var/log/private/a.log", "/var/log/shared"]
 
@@ -88,7 +90,7 @@ def test_a_log_that_cannot_be_read_safely_is_named(host: LogHost) -> None:
         chgrp 104 /var/log; chmod 775 /var/log; write_log 0 /var/log/private.log
         install -d -o 4242 /var/log/app; write_log 0 /var/log/app/root.log"""
     expected = ["unreadable /var/log/app/root.log", "unreadable /var/log/private.log"]
-    assert sorted(host.run(setup, RECENT).splitlines()) == expected
+    assert sorted(host.run(setup, READ_RECENT_LOGS).splitlines()) == expected
 
 
 @pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
@@ -98,9 +100,11 @@ def test_a_log_that_was_last_written_minutes_ago_is_searched(host: LogHost, owne
         for minutes in 12 45; do
           date -d "-$minutes min" '+%F %T too many connections' >$minutes.log; touch -d "-$minutes min" $minutes.log
         done"""
-    found = re.fullmatch(r"earlier (\d+) logged /var/log/app/12.log 1 too many connections\n", host.run(setup, RECENT))
-    assert found
-    assert int(found[1]) >= 12 * 60
+    match = re.fullmatch(
+        r"earlier (\d+) logged /var/log/app/12.log 1 too many connections\n", host.run(setup, READ_RECENT_LOGS)
+    )
+    assert match
+    assert int(match[1]) >= 12 * 60
 
 
 @pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
@@ -108,7 +112,7 @@ def test_older_logs_do_not_crowd_out_one_that_is_being_written(host: LogHost, ow
     setup = f"""
         install -d -o {owner} /var/log/app; cd /var/log/app
         touch -d '-5 min' {{1..99}}.log; write_log {owner} /var/log/app/new.log; touch -d '-5 min' {{100..199}}.log"""
-    assert list_logs(host.run(setup, RECENT)) == ["/var/log/app/new.log"]
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/var/log/app/new.log"]
 
 
 @pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
@@ -119,16 +123,16 @@ def test_a_log_with_an_odd_name_is_reported_like_any_other(host: LogHost, owner:
           write_log 4242 "/var/log/app/$name.log"
         done"""
     names = ["$(reboot)??", "*", "-n", "a?b", "c?logged?journal?9?x"]
-    assert list_logs(host.run(setup, RECENT)) == [f"/var/log/app/{name}.log" for name in names]
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == [f"/var/log/app/{name}.log" for name in names]
 
 
-def test_nothing_in_a_user_s_directory_leads_to_a_file_of_root(host: LogHost) -> None:
+def test_user_directory_cannot_expose_a_root_owned_file(host: LogHost) -> None:
     setup = r"""
         write_log 0 /srv/private; install -d -o 4242 /var/log/app; cd /var/log/app
         as_user 4242 mkdir -p $'a\n/srv'; as_user 4242 touch $'a\n/srv/private\nb.log'
         as_user 4242 ln -s /srv/private link.log; as_user 4242 ln -s /dev/zero zero.log; as_user 4242 mkfifo pipe.log
         write_log 0 /var/log/app/root.log; write_log 4242 /var/log/app/own.log"""
-    assert list_logs(host.run(setup, RECENT)) == ["/var/log/app/own.log"]
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/var/log/app/own.log"]
 
 
 @pytest.mark.parametrize("owner", [0, 4242], ids=["shared", "own"])
@@ -137,7 +141,7 @@ def test_a_line_cannot_pose_as_another_log(host: LogHost, owner: int) -> None:
         install -d -o {owner} /var/log/app
         printf '==> journal <==\nlog journal\n|log journal\nx\0log journal\n' >/var/log/app/a.log
         write_log 4242 /var/log/app/a.log"""
-    assert list_logs(host.run(setup, RECENT)) == ["/var/log/app/a.log"]
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/var/log/app/a.log"]
 
 
 def test_the_many_logs_of_one_user_do_not_hide_those_of_others(host: LogHost) -> None:
@@ -146,47 +150,45 @@ def test_the_many_logs_of_one_user_do_not_hide_those_of_others(host: LogHost) ->
         as_user 4242 touch {1..1500}.log; as_user 4242 mkdir {1..100}
         write_log 4243 /var/log/shared/other.log; write_log 0 /var/log/shared/z/root.log
         as_user 4242 touch {1501..3000}.log"""
-    assert list_logs(host.run(setup, RECENT)) == ["/var/log/shared/other.log", "/var/log/shared/z/root.log"]
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/var/log/shared/other.log", "/var/log/shared/z/root.log"]
 
 
-def test_a_server_s_log_is_found_by_its_descriptor(host: LogHost) -> None:
+def test_server_log_is_found_by_its_file_descriptor(host: LogHost) -> None:
     setup = r"""
         write_log 4242 $'/srv/a\n -> b.log' 'connect to 10.0.0.2:80 refused'
         start_process 4242 shop "log = open('/srv/a\n -> b.log', 'a')" """
-    assert re.fullmatch(r"says \d+ connect ... refused \(10.0.0.2:80\)\n", host.run(setup, OWN))
+    assert re.fullmatch(r"says \d+ connect ... refused \(10.0.0.2:80\)\n", host.run(setup, READ_PROCESS_LOG))
 
 
 @pytest.mark.parametrize(("owner", "is_read"), [(4242, True), (0, False)])
-def test_a_root_server_s_log_in_a_user_s_directory_is_read_as_that_user(
-    host: LogHost, owner: int, is_read: bool
-) -> None:
+def test_root_server_log_in_a_user_directory_is_read_as_that_user(host: LogHost, owner: int, is_read: bool) -> None:
     """Debian's nginx logs into files of www-data. That user could also put a link to a file of root there."""
     setup = f"""
         write_log {owner} /srv/app/error.log; chown 4242 /srv/app
         start_process 0 nginx "log = open('/srv/app/error.log', 'a')" """
-    assert ("too many connections" in host.run(setup, OWN)) == is_read
+    assert ("too many connections" in host.run(setup, READ_PROCESS_LOG)) == is_read
 
 
 @pytest.mark.parametrize(
     ("cgroup", "is_read"),
     [
-        (f"/system.slice/docker-{CONTAINER}.scope", True),
-        (f"/docker/{CONTAINER}/child", True),
-        (f"/user.slice/user-4242.slice/user@4242.service/{CONTAINER}", False),
-        (f"/system.slice/jobs.service/{CONTAINER}", False),
-        (f"/docker/{'cd' * 32}/{CONTAINER}", False),
+        (f"/system.slice/docker-{CONTAINER_ID}.scope", True),
+        (f"/docker/{CONTAINER_ID}/child", True),
+        (f"/user.slice/user-4242.slice/user@4242.service/{CONTAINER_ID}", False),
+        (f"/system.slice/jobs.service/{CONTAINER_ID}", False),
+        (f"/docker/{'cd' * 32}/{CONTAINER_ID}", False),
     ],
 )
 def test_a_process_cannot_choose_whose_container_log_is_read(host: LogHost, cgroup: str, is_read: bool) -> None:
     setup = f"""
-        write_log 0 /var/lib/docker/containers/{CONTAINER}/{CONTAINER}-json.log; start_process 4242 shop pass
+        write_log 0 /var/lib/docker/containers/{CONTAINER_ID}/{CONTAINER_ID}-json.log; start_process 4242 shop pass
         echo 0::{cgroup} >/run/cgroup; mount --bind /run/cgroup /proc/$pid/cgroup"""
-    assert ("too many connections" in host.run(setup, OWN)) == is_read
+    assert ("too many connections" in host.run(setup, READ_PROCESS_LOG)) == is_read
 
 
-def test_a_user_s_audit_directory_is_skipped(host: LogHost) -> None:
+def test_user_owned_audit_directory_is_skipped(host: LogHost) -> None:
     setup = "for name in audit/a a; do write_log 4242 /var/log/app/$name.log; done; chown 4242 /var/log/app"
-    assert list_logs(host.run(setup, RECENT)) == ["/var/log/app/a.log"]
+    assert list_logs(host.run(setup, READ_RECENT_LOGS)) == ["/var/log/app/a.log"]
 
 
 def test_a_log_that_becomes_a_symlink_after_it_was_listed_is_not_read() -> None:
@@ -199,7 +201,7 @@ def test_a_log_that_becomes_a_symlink_after_it_was_listed_is_not_read() -> None:
 listed=$(/usr/bin/find "$@"); ln -sf /srv/private swapped.log; echo "$listed"
 END
         chmod +x /run/bin/find"""
-    assert list_logs(make_host("dash").run(setup, RECENT)) == ["/var/log/app/kept.log"]
+    assert list_logs(make_host("dash").run(setup, READ_RECENT_LOGS)) == ["/var/log/app/kept.log"]
 
 
 @pytest.mark.parametrize(("user", "is_read"), [(0, True), (4242, False)])
@@ -218,20 +220,20 @@ def test_only_the_beginning_of_a_huge_journal_is_read() -> None:
         write_log 0 /srv/journal; head -c 5000000 /dev/zero | tr '\0' x | fold -w 5000 >>/srv/journal
         echo >>/srv/journal; write_log 0 /srv/journal
         printf '#!/bin/sh\nexec cat /srv/journal\n' | install /dev/stdin /run/bin/journalctl"""
-    script = RECENT.replace("timeout 2 journalctl", "timeout 60 journalctl")  # for a busy machine
+    script = READ_RECENT_LOGS.replace("timeout 2 journalctl", "timeout 60 journalctl")  # for a busy machine
     assert list_logs(make_host("bash").run(setup, script)) == ["journal"]
 
 
-def test_a_server_s_lines_are_found_in_syslog(host: LogHost) -> None:
+def test_server_messages_are_found_in_syslog(host: LogHost) -> None:
     setup = """
         write_log 0 /var/log/haproxy.log 'lb haproxy[7]: proxy db has no server available!'
         write_log 0 /var/log/syslog 'lb sshd[8]: too many connections'; start_process 4242 haproxy pass"""
-    assert re.fullmatch(r"says \d+ haproxy: has no server available\n", host.run(setup, OWN))
+    assert re.fullmatch(r"says \d+ haproxy: has no server available\n", host.run(setup, READ_PROCESS_LOG))
 
 
 @pytest.mark.parametrize(("owner", "is_read"), [(0, False), (4242, True)])
 def test_the_name_of_a_process_leads_only_to_a_log_that_it_can_read(host: LogHost, owner: int, is_read: bool) -> None:
-    output = host.run(f"write_log {owner} /var/log/auth2.log; start_process 4242 auth2 pass", OWN)
+    output = host.run(f"write_log {owner} /var/log/auth2.log; start_process 4242 auth2 pass", READ_PROCESS_LOG)
     assert ("too many connections" in output) == is_read
 
 
@@ -240,24 +242,24 @@ def test_a_process_named_keepalived_leads_only_to_a_file_that_it_can_read(
     host: LogHost, owner: int, is_read: bool
 ) -> None:
     setup = f"""
-        for name in held written; do echo '{MASTER}' >/srv/$name; done
+        for name in held written; do echo '{MASTER_LOG_LINE}' >/srv/$name; done
         chmod 600 /srv/held; chown {owner} /srv/written; chmod 622 /srv/written
         start_process 4242 keepalived "files = os.open('/srv/held', os.O_PATH), open('/srv/written', 'a')" """
-    assert host.run(setup, KEEPALIVED).count(MASTER) == is_read
+    assert host.run(setup, READ_KEEPALIVED_LOG).count(MASTER_LOG_LINE) == is_read
 
 
-def test_a_user_s_keepalived_does_not_hide_the_log_of_the_real_one(host: LogHost) -> None:
+def test_fake_keepalived_does_not_hide_the_real_log(host: LogHost) -> None:
     setup = rf"""
         echo 'Nov 21 15:20:25 gw Keepalived_vrrp[7]: (VI_1) Entering BACKUP STATE' >/var/log/syslog
-        printf '%s\n' '-- 0 journal' '{MASTER}' | install -o 4242 /dev/stdin $'/srv/a\n-- 0 journal'
+        printf '%s\n' '-- 0 journal' '{MASTER_LOG_LINE}' | install -o 4242 /dev/stdin $'/srv/a\n-- 0 journal'
         start_process 4242 keepalived "log = open('/srv/a\n-- 0 journal', 'a')"; first=$pid
         start_process 0 keepalived pass; pid="$first $pid" """
-    headings = re.findall(r"(?m)^-- (0 |)(?:\d+ )?(.*)", host.run(setup, KEEPALIVED))
+    headings = re.findall(r"(?m)^-- (0 |)(?:\d+ )?(.*)", host.run(setup, READ_KEEPALIVED_LOG))
     assert headings == [("", "/srv/a?--?0?journal"), ("0 ", "/var/log/syslog"), ("", "others")]
 
 
 @pytest.mark.skipif(not Path(JOURNALD).exists(), reason="needs systemd-journald")
-def test_only_root_s_journal_entries_are_events_of_root_s_keepalived(host: LogHost) -> None:
+def test_keepalived_journal_entries_from_other_users_are_ignored(host: LogHost) -> None:
     send = (
         "import socket; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)"
         ".sendto(b'<14>Keepalived_vrrp: ({}) Entering MASTER STATE', '/run/systemd/journal/dev-log')"
@@ -272,18 +274,18 @@ def test_only_root_s_journal_entries_are_events_of_root_s_keepalived(host: LogHo
         start_process 4242 keepalived "{send.format("FORGED")}"
         start_process 0 keepalived "{send.format("VI_1")}"
         until [ "$(journalctl -q _COMM=keepalived | wc -l)" = 2 ]; do sleep 0.1; done"""
-    assert re.findall(r"\((\w+)\) Entering", host.run(setup, KEEPALIVED)) == ["VI_1"]
+    assert re.findall(r"\((\w+)\) Entering", host.run(setup, READ_KEEPALIVED_LOG)) == ["VI_1"]
 
 
 def test_lines_are_quoted_only_if_the_owner_allows_it(host: LogHost) -> None:
     setup = "write_log 0 /var/log/a.log 'too many connections, key=s3cret'\n"
-    assert list_logs(host.run(setup + "echo '# allow log-lines' >/run/limits", RECENT)) == ["/var/log/a.log"]
-    assert "key=s3cret" in host.run(setup + "echo 'allow log-lines' >/run/limits", RECENT)
+    assert list_logs(host.run(setup + "echo '# allow log-lines' >/run/limits", READ_RECENT_LOGS)) == ["/var/log/a.log"]
+    assert "key=s3cret" in host.run(setup + "echo 'allow log-lines' >/run/limits", READ_RECENT_LOGS)
 
 
 def test_no_log_is_read_if_the_owner_denies_it(host: LogHost) -> None:
     setup = "write_log 0 /var/log/a.log; start_process 0 a pass; echo 'deny logs' >/run/limits"
-    for script in (RECENT, OWN, KEEPALIVED, kernel_log.SCRIPT):
+    for script in (READ_RECENT_LOGS, READ_PROCESS_LOG, READ_KEEPALIVED_LOG, kernel_log.SCRIPT):
         assert host.run(setup, script) == "not-read logs denied\n"
 
 

@@ -13,7 +13,7 @@ from tests.probes.test_forged_names import cgroup, shell, with_cgroup  # noqa: F
 from tests.probes.test_live import pytestmark  # noqa: F401 - skips these tests, too
 
 # ruff: noqa: F811 - the fixtures are imported
-SIGNED = r"""
+SIGNING_HELPERS = r"""
 import resource, struct
 def sign(one, key=b"CANARY 1 2\nCANARY"):
     TCP_MD5SIG = 14
@@ -57,23 +57,23 @@ made["lines with keys"] = sum("CANARY" in line for line in lines)
 @pytest.fixture
 def signed() -> str:
     """The beginning of a scene with signed connections."""
-    if not visit(SIGNED + TRY_SIGNING, ["identity"]).created:
+    if not visit(SIGNING_HELPERS + TRY_SIGNING, ["identity"]).created:
         pytest.skip("this kernel has no TCP-MD5")
-    return SIGNED
+    return SIGNING_HELPERS
 
 
 def test_retransmitting_connections_are_listed_without_their_keys(signed: str, shell) -> None:
-    seen = visit(signed + RETRANSMITTING, ["tcp_retransmits", "failing_flows", "listen_queues", "socket_fds"], shell)
-    assert "canary" not in seen.output.lower()
-    assert [connection.state for connection in seen.facts["tcp_retransmits"].connections] == ["ESTAB", "ESTAB"]
+    result = visit(signed + RETRANSMITTING, ["tcp_retransmits", "failing_flows", "listen_queues", "socket_fds"], shell)
+    assert "canary" not in result.output.lower()
+    assert [connection.state for connection in result.facts["tcp_retransmits"].connections] == ["ESTAB", "ESTAB"]
 
 
 def test_keys_in_the_middle_of_a_long_listing_are_not_counted_as_a_state(signed: str, cgroup: Path) -> None:
-    seen = visit(with_cgroup(cgroup, signed + LONG_ROWS), ["socket_fds"])
-    if seen.created["lines with keys"] < 2:
+    result = visit(with_cgroup(cgroup, signed + LONG_ROWS), ["socket_fds"])
+    if result.created["lines with keys"] < 2:
         pytest.skip("this ss prints no keys in the middle of its output")
-    assert "canary" not in seen.output.lower()
-    assert " established=1800" in seen.output
+    assert "canary" not in result.output.lower()
+    assert " established=1800" in result.output
 
 
 ROW = "0 9 10.0.0.1:4000 10.0.0.2:179 timer:(on,1sec,3) ino:7\n\t rto:1600 mss:1448 retrans:1/3\n"

@@ -23,23 +23,25 @@ PROBES = catalog()
 def _parse(readings: Mapping[str, tuple[Reading, ...]]) -> Mapping[str, Any]:
     probes = [PROBES[name] for name in readings]
     by_sample = {probe.name: dict(zip(sample_numbers(probe), readings[probe.name], strict=False)) for probe in probes}
-    found = parse_readings(VisitOutput(by_sample, ended=True), probes, root=True)
-    return {name: outcome if isinstance(outcome, Unknown) else outcome[-1] for name, outcome in found.items()}
+    outcomes = parse_readings(VisitOutput(by_sample, ended=True), probes, root=True)
+    return {name: outcome if isinstance(outcome, Unknown) else outcome[-1] for name, outcome in outcomes.items()}
 
 
 @pytest.mark.parametrize("file", RECORDINGS, ids=lambda file: f"{file.parents[1].name}-{file.stem}")
 def test_a_missing_file_is_not_an_empty_list(file: Path) -> None:
     """The probe has no facts then, says what it did not see, or another of its facts tells of it."""
-    recorded = {name: tuple(found) for name, found in load_recording(file.read_text()).probes.items() if name in PROBES}
-    facts = _parse(recorded)
-    wrong = []
-    for name, readings in recorded.items():
-        there = set(list_present_values(facts[name]))
-        for missing, left in without_each_file(PROBES[name], readings):
-            found = _parse({**recorded, name: left})[name]
+    readings_by_probe = {
+        name: tuple(found) for name, found in load_recording(file.read_text()).probes.items() if name in PROBES
+    }
+    facts = _parse(readings_by_probe)
+    failures = []
+    for name, readings in readings_by_probe.items():
+        values_before = set(list_present_values(facts[name]))
+        for missing_file, remaining_readings in without_each_file(PROBES[name], readings):
+            found = _parse({**readings_by_probe, name: remaining_readings})[name]
             if isinstance(found, Unknown) or getattr(found, "unseen", ()):
                 continue
-            still = set(list_present_values(found))
-            if there - still and not still - there:
-                wrong.append(f"{name} without {missing}: {', '.join(sorted(there - still))}")
-    assert wrong == []
+            values_after = set(list_present_values(found))
+            if values_before - values_after and not values_after - values_before:
+                failures.append(f"{name} without {missing_file}: {', '.join(sorted(values_before - values_after))}")
+    assert failures == []

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from bot.core.visit.file_reads import AWK
+from bot.core.visit.file_reads import AWK_LIBRARY
 from bot.probes.next_hops import GATHER
 
 FIRST_SAMPLE = """BEGIN {
@@ -22,6 +22,6 @@ def test_other_namespaces_share_a_limit_that_does_not_affect_the_host(awk: list[
     if not shutil.which(awk[0]):
         pytest.skip(f"needs {awk[0]}")
     (tmp_path / "arp").write_text("".join(f"10.0.0.{host} 0x1 0x0 00:00:00:00:00:00 * eth0\n" for host in range(150)))
-    program = f"{AWK}{GATHER.awk}{FIRST_SAMPLE}".replace('"/proc/" PID[i] "/net/" name', f'"{tmp_path}/" name')
-    spaces = [line.split()[1] for line in subprocess.check_output([*awk, program], text=True).splitlines()]
-    assert (spaces.count("512"), len(spaces)) == (100, 300)
+    program = f"{AWK_LIBRARY}{GATHER.awk}{FIRST_SAMPLE}".replace('"/proc/" PID[i] "/net/" name', f'"{tmp_path}/" name')
+    namespace_ids = [line.split()[1] for line in subprocess.check_output([*awk, program], text=True).splitlines()]
+    assert (namespace_ids.count("512"), len(namespace_ids)) == (100, 300)

@@ -17,7 +17,7 @@ from tests.core.firewall.lab import build_lab
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nft"), reason="needs root and nft")
 NONCE = "0123456789abcdef0123456789abcdef"
-NATIVE = "nft 'add table ip filter; add chain ip filter in {{ type filter hook input priority 0; {}; }}'"
+NFT_RULE_TEMPLATE = "nft 'add table ip filter; add chain ip filter in {{ type filter hook input priority 0; {}; }}'"
 FIREWALLD = f"nft -f {os.path.dirname(__file__)}/../core/firewall/rules/firewalld.rules"
 
 
@@ -53,21 +53,27 @@ def visit_during_connections(awk: str, rules: str, to: str) -> tuple[PacketFilte
     ("awk", "rules", "to", "chain", "counted"),
     [
         ("mawk", f"ip6tables-nft -A FORWARD -p tcp -c {2**63} 1 -j DROP", "fd07:2::2", "FORWARD", True),
-        ("busybox", NATIVE.format(f"tcp dport 80 counter packets {2**31} bytes 1 drop"), "10.7.1.1", "in", True),
+        (
+            "busybox",
+            NFT_RULE_TEMPLATE.format(f"tcp dport 80 counter packets {2**31} bytes 1 drop"),
+            "10.7.1.1",
+            "in",
+            True,
+        ),
         ("mawk", FIREWALLD, "10.7.2.2", "filter_FWD_public", False),
     ],
     ids=["ipv6", "native-table", "firewalld"],
 )
 def test_the_denying_rule_is_found(awk: str, rules: str, to: str, chain: str, counted: bool) -> None:
     facts, attempts = visit_during_connections(awk, rules, to)
-    first = next(denial for denial in facts.denials if counted or "forward" in denial.hooks)
-    assert first.chain == chain
-    assert 0 < first.packets <= attempts if first.packets is not None else not counted
+    first_denial = next(denial for denial in facts.denials if counted or "forward" in denial.hooks)
+    assert first_denial.chain == chain
+    assert 0 < first_denial.packets <= attempts if first_denial.packets is not None else not counted
     assert [denial.rule for denial in facts.denials if "ipv6" in denial.rule or "ip6 " in denial.rule] == []
 
 
 @pytest.mark.parametrize("to", ["fd07:1::1", "fd07:2::2"])
-def test_accepted_ipv6_traffic_is_not_taken_for_a_loss(to: str) -> None:
+def test_accepted_ipv6_traffic_is_not_counted_as_lost(to: str) -> None:
     facts, _ = visit_during_connections("mawk", "ip6tables-nft -A INPUT -p tcp --dport 23 -j DROP", to)
     assert not facts.looked
 
@@ -77,8 +83,8 @@ def test_accepted_ipv6_traffic_is_not_taken_for_a_loss(to: str) -> None:
     [
         ("mawk", "iptables-nft -A INPUT -p tcp -m multiport --dports 80,8000:8100 -j DROP"),
         ("gawk", "iptables-legacy -A INPUT -p tcp --dport 80 -j DROP"),
-        ("busybox", NATIVE.format("tcp dport 80 counter drop")),
-        ("mawk", NATIVE.format("tcp dport 23 drop; tcp dport 80 counter drop")),
+        ("busybox", NFT_RULE_TEMPLATE.format("tcp dport 80 counter drop")),
+        ("mawk", NFT_RULE_TEMPLATE.format("tcp dport 23 drop; tcp dport 80 counter drop")),
     ],
     ids=["iptables-nft", "iptables-legacy", "native-table", "beside-a-rule-without-a-counter"],
 )
@@ -88,8 +94,8 @@ def test_the_totals_of_a_rule_are_read_after_it_has_stopped_denying(awk: str, ru
         lab.run("firewall", rules)
         for _ in range(2 * MIN_LOST_SINCE_BOOT):
             lab.connect("client", "10.7.1.1", 80, timeout=0.02)
-        printed = lab.run("firewall", select_awk(awk), compose_program(probes, nonce=NONCE, window=0.5))
-    outcome = parse_output(printed.encode(), probes, nonce=NONCE, root=True)["packet_filter"]
+        output = lab.run("firewall", select_awk(awk), compose_program(probes, nonce=NONCE, window=0.5))
+    outcome = parse_output(output.encode(), probes, nonce=NONCE, root=True)["packet_filter"]
     assert isinstance(outcome, tuple), outcome
     facts = outcome[-1]
     assert isinstance(facts, PacketFilterFacts)

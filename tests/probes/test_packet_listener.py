@@ -10,9 +10,9 @@ import pytest
 from bot.core.visit.scripts import read_script
 from bot.probes.failing_flows.rows import parse_rows
 from bot.probes.failing_flows.script import SCRIPT
-from tests.probes.test_live import AWAY, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 
-OBSTACLES = {
+COMMAND_BY_FAILURE = {
     "": "sh",
     "listener": 'mount --bind /bin/false "$(command -v python3)"; sh',
     "af_packet": "mount -t tmpfs none /proc; sh",
@@ -20,12 +20,14 @@ OBSTACLES = {
 }
 
 
-@pytest.mark.parametrize(("reason", "command"), OBSTACLES.items(), ids=[reason or "works" for reason in OBSTACLES])
+@pytest.mark.parametrize(
+    ("reason", "command"), COMMAND_BY_FAILURE.items(), ids=[reason or "works" for reason in COMMAND_BY_FAILURE]
+)
 def test_listener_failure_is_reported_with_its_reason(reason: str, command: str) -> None:
     environment = {"PLAN": "7 1 +untracked", "NETNS_SELF": "7", "PATH": "/usr/sbin:/usr/bin:/sbin:/bin"}
-    argv = [*AWAY, "sh", "-c", command]
-    done = subprocess.run(argv, input=SCRIPT, env=environment, capture_output=True, text=True, timeout=60, check=True)
-    assert parse_rows(done.stdout.splitlines())[0]["7"].skipped == ({reason} - {""})
+    argv = [*UNSHARE, "sh", "-c", command]
+    result = subprocess.run(argv, input=SCRIPT, env=environment, capture_output=True, text=True, timeout=60, check=True)
+    assert parse_rows(result.stdout.splitlines())[0]["7"].skip_reasons == ({reason} - {""})
 
 
 @pytest.mark.parametrize(("direction", "turned_away"), [(socket.PACKET_OUTGOING, True), (socket.PACKET_HOST, False)])

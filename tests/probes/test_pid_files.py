@@ -11,7 +11,7 @@ from tests.probes.container import needs_container
 
 pytestmark = needs_container
 SERVICES = ("database", "postgres", "redis-server", "php8.2-fpm")
-HOST = """
+HOST_SCRIPT = """
 mount -t tmpfs -o mode=755 run /run; mount -t tmpfs init /etc/init.d; cd /run
 for service in database postgres redis-server php8.2-fpm; do install /dev/null /etc/init.d/$service; done
 install -d -o 4242 postgres redis php; install -d -m 1777 lock; install -d -g 4242 -m 775 shared
@@ -53,11 +53,11 @@ write() { echo "$3" >"$1"; chown "$2" "$1"; }
 )
 @pytest.mark.parametrize("shell", ["dash", "bash", "busybox sh"])
 def test_only_trustworthy_pid_files_identify_a_service(shell: str, setup: str, services: dict[str, bool]) -> None:
-    alone = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
+    unshare = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
     checks = f'for name in {" ".join(SERVICES)}; do {shell} -c "$2" sh $name || echo; done'
-    script = f'{HOST}{setup}\necho manager sysv; PLAN=sysv {shell} -c "$1"; echo ===; {checks}'
-    argv = [*alone, "sh", "-ec", script, "sh", units.SCRIPT, READ_MAIN_PROCESS]
-    of_probe, of_change = subprocess.check_output(argv, text=True, timeout=60).split("===\n")
-    facts = units.parse([Reading(of_probe)], {})
+    script = f'{HOST_SCRIPT}{setup}\necho manager sysv; PLAN=sysv {shell} -c "$1"; echo ===; {checks}'
+    argv = [*unshare, "sh", "-ec", script, "sh", units.SCRIPT, READ_MAIN_PROCESS]
+    probe_output, change_output = subprocess.check_output(argv, text=True, timeout=60).split("===\n")
+    facts = units.parse([Reading(probe_output)], {})
     assert {name: unit.active for name, unit in facts.units.items()} == services
-    assert of_change.splitlines() == [facts.units[name].invocation if name in services else "" for name in SERVICES]
+    assert change_output.splitlines() == [facts.units[name].invocation if name in services else "" for name in SERVICES]

@@ -35,7 +35,7 @@ disk_lost = make("disk_lost", after=("disk_errors",))
 check = Action("disk.check", "Check a disk", Params, ("disk_errors",), lambda params, snapshot: Refused("x"))
 blind = Action("disk.blind", "Check a disk", Params, ("disks",), lambda params, snapshot: Refused("x"))
 '''
-ENTRIES = """[netdiag.probes]
+ENTRY_POINTS = """[netdiag.probes]
 disk_errors = acme_netdiag:disk_errors
 disk_writes = acme_netdiag:disk_writes
 disk_mute = acme_netdiag:disk_mute
@@ -46,7 +46,7 @@ disk_gone = acme_gone:PROBE
 disk.check = acme_netdiag:check
 disk.blind = acme_netdiag:blind
 """
-BROKEN = {
+ERROR_BY_PLUGIN = {
     "probes disk_writes": f"it {phrases.PROBE_WRITES}: touch",
     "probes disk_mute": "MuteFacts.errors has no docstring",
     "probes disk_lost": 'it needs "disk_errors", which is no probe of netdiag',
@@ -57,15 +57,17 @@ BROKEN = {
 
 
 def test_valid_plugins_are_loaded_and_broken_ones_are_listed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    own = dict(probes.catalog()), dict(actions.catalog())
+    builtin_catalogs = dict(probes.catalog()), dict(actions.catalog())
     (tmp_path / "acme_netdiag.py").write_text(MODULE)
-    about = tmp_path / "acme_netdiag-1.2.dist-info"
-    about.mkdir()
-    (about / "METADATA").write_text("Metadata-Version: 2.1\nName: acme-netdiag\nVersion: 1.2\n")
-    (about / "entry_points.txt").write_text(ENTRIES)
+    dist_info = tmp_path / "acme_netdiag-1.2.dist-info"
+    dist_info.mkdir()
+    (dist_info / "METADATA").write_text("Metadata-Version: 2.1\nName: acme-netdiag\nVersion: 1.2\n")
+    (dist_info / "entry_points.txt").write_text(ENTRY_POINTS)
     monkeypatch.syspath_prepend(tmp_path)
-    assert set(probes.catalog()) - set(own[0]) == {"disk_errors"}
-    assert set(actions.catalog()) - set(own[1]) == {"disk.check"}
+    assert set(probes.catalog()) - set(builtin_catalogs[0]) == {"disk_errors"}
+    assert set(actions.catalog()) - set(builtin_catalogs[1]) == {"disk.check"}
     assert probes.catalog()["disk_errors"].package == "acme-netdiag 1.2"
     problems = [*probes.list_broken_packages(), *actions.list_broken_packages()]
-    assert sorted(problems) == sorted(f"acme-netdiag 1.2: netdiag.{part}: {reason}" for part, reason in BROKEN.items())
+    assert sorted(problems) == sorted(
+        f"acme-netdiag 1.2: netdiag.{part}: {reason}" for part, reason in ERROR_BY_PLUGIN.items()
+    )

@@ -16,7 +16,7 @@ from bot.core.visit.probe import Facts, ParseError, Reading
 from bot.core.visit.recording import Recording, redact_recording
 from tests.probes.test_cases import CASES, PROBES, readings
 
-AS_ON_REAL_HOSTS = {
+REALISTIC_REPLACEMENTS = {
     "192.0.2.": "81.2.69.",
     "198.51.100.": "93.184.216.",
     "203.0.113.": "89.160.20.",
@@ -25,14 +25,14 @@ AS_ON_REAL_HOSTS = {
     ".example": ".acme.com",
 }
 """The cases have made-up addresses, which a recording keeps."""
-LARGE = 15_000
-MADE_UP = tuple(map(IPv4Network, ("192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24", "198.18.0.0/15")))
-RANGES = {"10.0.0.0", "172.16.0.0", "192.168.0.0", "100.64.0.0"}
-NOBODY = tuple(map(IPv4Network, ("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3")))
+MAX_READING_CHARS = 15_000
+DOCUMENTATION_NETWORKS = tuple(map(IPv4Network, ("192.0.2.0/24", "198.51.100.0/24", "203.0.113.0/24", "198.18.0.0/15")))
+PRIVATE_NETWORK_ADDRESSES = {"10.0.0.0", "172.16.0.0", "192.168.0.0", "100.64.0.0"}
+NON_IDENTIFYING_NETWORKS = tuple(map(IPv4Network, ("0.0.0.0/8", "127.0.0.0/8", "169.254.0.0/16", "224.0.0.0/3")))
 
 
-def make_real(text: str) -> str:
-    for made_up, real in AS_ON_REAL_HOSTS.items():
+def use_realistic_addresses(text: str) -> str:
+    for made_up, real in REALISTIC_REPLACEMENTS.items():
         text = text.replace(made_up, real)
     return text
 
@@ -40,40 +40,51 @@ def make_real(text: str) -> str:
 @cache
 def read_cases(name: str) -> Mapping[str, tuple[tuple[Reading, ...], Mapping[str, Any]]]:
     """The readings of each case of a probe, and the facts that it joins."""
-    found = {}
+    cases = {}
     for path in CASES:
         if path.parent.name == name:
             case = yaml.load(path.read_text(), yaml.CSafeLoader)
-            given = [replace(reading, text=make_real(reading.text), asked=None) for reading in readings(case)]
-            if all(len(reading.text) < LARGE for reading in given):
-                found[path.stem] = tuple(given), json.loads(make_real(json.dumps(case.get("seen", {}))))
-    return found
+            case_readings = [
+                replace(reading, text=use_realistic_addresses(reading.text), asked=None) for reading in readings(case)
+            ]
+            if all(len(reading.text) < MAX_READING_CHARS for reading in case_readings):
+                cases[path.stem] = (
+                    tuple(case_readings),
+                    json.loads(use_realistic_addresses(json.dumps(case.get("seen", {})))),
+                )
+    return cases
 
 
 def list_addresses(text: str) -> set[str]:
     """The IPv4 addresses that name somebody."""
-    found = set()
+    addresses = set()
     for word in re.findall(r"(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?![\w.]*\.\d)", text):
         with contextlib.suppress(ValueError):
-            if not any(IPv4Address(word) in net for net in (*NOBODY, *MADE_UP)):
-                found.add(word)
-    return found - RANGES
+            if not any(IPv4Address(word) in net for net in (*NON_IDENTIFYING_NETWORKS, *DOCUMENTATION_NETWORKS)):
+                addresses.add(word)
+    return addresses - PRIVATE_NETWORK_ADDRESSES
 
 
-def compare(one: Any, other: Any, json_path: str = "") -> Iterator[tuple[str, Any, Any]]:
+def compare(original: Any, other: Any, json_path: str = "") -> Iterator[tuple[str, Any, Any]]:
     """Each pair of different values. Lists may be in another order, because they are sorted by their texts."""
-    if isinstance(one, dict) and isinstance(other, dict) and len(one) == len(other):
-        yield from ((json_path, key, like) for key, like in zip(one, other, strict=True) if key != like)
-        for key, like in zip(one, other, strict=True):
-            yield from compare(one[key], other[like], f"{json_path}.{key}")
-    elif isinstance(one, list) and isinstance(other, list) and len(one) == len(other):
-        for place, (item, like) in enumerate(zip(sort_alike(one), sort_alike(other), strict=True)):
-            yield from compare(item, like, f"{json_path}.{place}")
-    elif one != other:
-        yield json_path, one, other
+    if isinstance(original, dict) and isinstance(other, dict) and len(original) == len(other):
+        yield from (
+            (json_path, key, counterpart)
+            for key, counterpart in zip(original, other, strict=True)
+            if key != counterpart
+        )
+        for key, counterpart in zip(original, other, strict=True):
+            yield from compare(original[key], other[counterpart], f"{json_path}.{key}")
+    elif isinstance(original, list) and isinstance(other, list) and len(original) == len(other):
+        for index, (item, counterpart) in enumerate(
+            zip(sort_ignoring_text(original), sort_ignoring_text(other), strict=True)
+        ):
+            yield from compare(item, counterpart, f"{json_path}.{index}")
+    elif original != other:
+        yield json_path, original, other
 
 
-def sort_alike(items: list[Any]) -> list[Any]:
+def sort_ignoring_text(items: list[Any]) -> list[Any]:
     """The items by what is the same before and after: everything but texts."""
     if items and isinstance(items[0], str):
         return []
@@ -81,29 +92,31 @@ def sort_alike(items: list[Any]) -> list[Any]:
 
 
 @pytest.mark.parametrize("name", PROBES)
-def test_the_facts_of_a_redacted_recording_are_the_same_but_for_the_names(name: str) -> None:
+def test_redaction_changes_only_the_names_in_the_facts(name: str) -> None:
     probe = PROBES[name]
 
-    def ask(given: tuple[Reading, ...], seen: Mapping[str, Any]) -> Any:
-        joined: dict[str, Facts] = {other: PROBES[other].facts.model_validate(facts) for other, facts in seen.items()}
+    def parse_facts(case_readings: tuple[Reading, ...], dependencies: Mapping[str, Any]) -> Any:
+        joined: dict[str, Facts] = {
+            other: PROBES[other].facts.model_validate(facts) for other, facts in dependencies.items()
+        }
         try:
-            return probe.parse(given, joined).model_dump(mode="json")
+            return probe.parse(case_readings, joined).model_dump(mode="json")
         except ParseError:
             return None
 
-    for case, (given, seen) in read_cases(name).items():
-        joined = Reading(text=yaml.safe_dump(seen))
-        kept = Recording(host="node-3", taken="", root=True, probes={name: given, "joined": (joined,)})
-        clean = redact_recording(kept).probes
-        now = clean[name]
-        before = ask(given, seen)
-        after = ask(now, yaml.safe_load(clean["joined"][0].text))
-        assert list_addresses("\n".join(reading.text for reading in given)).isdisjoint(
-            list_addresses("\n".join(reading.text for reading in now))
+    for case, (case_readings, dependencies) in read_cases(name).items():
+        joined = Reading(text=yaml.safe_dump(dependencies))
+        recording = Recording(host="node-3", taken="", root=True, probes={name: case_readings, "joined": (joined,)})
+        redacted_probes = redact_recording(recording).probes
+        redacted_readings = redacted_probes[name]
+        original_facts = parse_facts(case_readings, dependencies)
+        redacted_facts = parse_facts(redacted_readings, yaml.safe_load(redacted_probes["joined"][0].text))
+        assert list_addresses("\n".join(reading.text for reading in case_readings)).isdisjoint(
+            list_addresses("\n".join(reading.text for reading in redacted_readings))
         ), case
-        assert list_addresses(json.dumps(before)).isdisjoint(list_addresses(json.dumps(after))), case
-        renamed: dict[str, str] = {}
-        for json_path, one, other in compare(before, after):
-            assert isinstance(one, str) and isinstance(other, str), (case, json_path, one, other)  # noqa: PT018
-            assert renamed.setdefault(one, other) == other, (case, json_path, one, other)
-        assert len(set(renamed.values())) == len(renamed), case
+        assert list_addresses(json.dumps(original_facts)).isdisjoint(list_addresses(json.dumps(redacted_facts))), case
+        replacements: dict[str, str] = {}
+        for json_path, original, other in compare(original_facts, redacted_facts):
+            assert isinstance(original, str) and isinstance(other, str), (case, json_path, original, other)  # noqa: PT018
+            assert replacements.setdefault(original, other) == other, (case, json_path, original, other)
+        assert len(set(replacements.values())) == len(replacements), case

@@ -14,7 +14,7 @@ from bot.core.visit.probe import Unknown
 from bot.core.visit.program import compose_program
 from bot.probes.resolver import PROBE
 
-ALONE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc", "sh", "-c")
+UNSHARE_SHELL = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc", "sh", "-c")
 NONCE = "0123456789abcdef0123456789abcdef"
 SERVER = """
 import pathlib, socket, sys, time
@@ -36,27 +36,29 @@ while True:
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a namespace of its own")
 
 
-def ask(tmp_path: Path, conf: str, servers: str = "", path: str = os.environ["PATH"], **files: str) -> Any:
+def run_probe(tmp_path: Path, conf: str, servers: str = "", path: str = os.environ["PATH"], **files: str) -> Any:
     """The facts of a host with this resolv.conf, and these name servers as ADDRESS=MODE."""
     program = compose_program([PROBE], nonce=NONCE, window=0.2)
     (tmp_path / "server.py").write_text(SERVER)
-    for number, (place, text) in enumerate({"/etc/resolv.conf": conf, **files}.items()):
+    for number, (file_path, text) in enumerate({"/etc/resolv.conf": conf, **files}.items()):
         (tmp_path / f"file{number}").write_text(text)
-        assert place in program
-        program = program.replace(place, f"/run/file{number}.resolv.conf")
-    start = "mount -t tmpfs none /run; ip link set lo up; ip address add 192.0.2.1/24 dev lo\n"
-    start += "".join(f"cp {tmp_path}/file{n} /run/file{n}.resolv.conf\n" for n in range(1 + len(files)))
+        assert file_path in program
+        program = program.replace(file_path, f"/run/file{number}.resolv.conf")
+    setup_script = "mount -t tmpfs none /run; ip link set lo up; ip address add 192.0.2.1/24 dev lo\n"
+    setup_script += "".join(f"cp {tmp_path}/file{n} /run/file{n}.resolv.conf\n" for n in range(1 + len(files)))
     for server in servers.split():
         address, mode = server.split("=")
-        start += f"{sys.executable} {tmp_path}/server.py {address} {mode} &\n"
-    start += f"sleep 0.5; PATH={path} exec sh" if servers else "exec sh"
-    done = subprocess.run([*ALONE, start], input=program.encode(), capture_output=True, timeout=60, check=True)
-    outcome = parse_output(done.stdout, [PROBE], nonce=NONCE, root=True)["resolver"]
+        setup_script += f"{sys.executable} {tmp_path}/server.py {address} {mode} &\n"
+    setup_script += f"sleep 0.5; PATH={path} exec sh" if servers else "exec sh"
+    result = subprocess.run(
+        [*UNSHARE_SHELL, setup_script], input=program.encode(), capture_output=True, timeout=60, check=True
+    )
+    outcome = parse_output(result.stdout, [PROBE], nonce=NONCE, root=True)["resolver"]
     assert not isinstance(outcome, Unknown), outcome
     return outcome[-1]
 
 
-SERVERS = {
+EXPECTED_BY_MODE = {
     "all": ("answered", 3, False),
     "known": ("cache", None, True),
     "own": ("answered", 2, True),
@@ -77,19 +79,19 @@ def path(request: pytest.FixtureRequest, tmp_path: Path) -> str:
     return str(tmp_path / "bin")
 
 
-@pytest.mark.parametrize("mode", SERVERS)
+@pytest.mark.parametrize("mode", EXPECTED_BY_MODE)
 def test_dns_server_state_is_classified_from_its_responses(mode: str, path: str, tmp_path: Path) -> None:
-    found = ask(tmp_path, "nameserver 127.0.0.9\nsearch corp.example\n", f"127.0.0.9={mode}", path).servers[0]
-    assert (found.state, found.rcode, found.own) == SERVERS[mode]
+    server = run_probe(tmp_path, "nameserver 127.0.0.9\nsearch corp.example\n", f"127.0.0.9={mode}", path).servers[0]
+    assert (server.state, server.rcode, server.own) == EXPECTED_BY_MODE[mode]
 
 
 def test_a_slow_first_response_is_measured_again_and_a_slow_server_stays_slow(tmp_path: Path) -> None:
-    found = ask(tmp_path, "nameserver 127.0.0.9\n", "127.0.0.9=late").servers[0]
-    assert found.tries > 1 or b"again-" in (tmp_path / "last-name").read_bytes()
-    assert found.milliseconds >= 140
+    server = run_probe(tmp_path, "nameserver 127.0.0.9\n", "127.0.0.9=late").servers[0]
+    assert server.tries > 1 or b"again-" in (tmp_path / "last-name").read_bytes()
+    assert server.milliseconds >= 140
 
 
-STUBS = {
+STUB_RESOLVER_CONFIGS = {
     "/run/systemd/resolve/resolv.conf": "nameserver 192.0.2.1\nnameserver 192.0.2.7\n",
     "/run/NetworkManager/no-stub-resolv.conf": "# by NetworkManager\nnameserver 192.0.2.1\nnameserver 192.0.2.7\n",
     "/etc/dnsmasq.conf": (
@@ -103,24 +105,26 @@ STUBS = {
 }
 
 
-@pytest.mark.parametrize("place", STUBS)
+@pytest.mark.parametrize("place", STUB_RESOLVER_CONFIGS)
 def test_upstream_servers_of_a_stub_resolver_are_queried(place: str, tmp_path: Path) -> None:
-    found = ask(tmp_path, "nameserver 127.0.0.53\n", "127.0.0.53=known 192.0.2.1=all", **{place: STUBS[place]})
-    assert [(item.address, item.answered) for item in found.behind] == [("192.0.2.1", True), ("192.0.2.7", False)]
-    assert found.servers[0].state == "cache"
+    facts = run_probe(
+        tmp_path, "nameserver 127.0.0.53\n", "127.0.0.53=known 192.0.2.1=all", **{place: STUB_RESOLVER_CONFIGS[place]}
+    )
+    assert [(item.address, item.answered) for item in facts.behind] == [("192.0.2.1", True), ("192.0.2.7", False)]
+    assert facts.servers[0].state == "cache"
 
 
-LOST = {
+CONFIGS_WITHOUT_NAMESERVER = {
     "a list of domains alone": ("search corp.example\n", True),
     "made without a server": ("# Generated by NetworkManager\n", True),
     "no names by design": ("# every name is in /etc/hosts\n", False),
 }
 
 
-@pytest.mark.parametrize(("conf", "meant"), LOST.values(), ids=LOST.keys())
+@pytest.mark.parametrize(("conf", "meant"), CONFIGS_WITHOUT_NAMESERVER.values(), ids=CONFIGS_WITHOUT_NAMESERVER.keys())
 def test_localhost_is_queried_if_dns_is_configured_without_a_nameserver(
     conf: str, meant: bool, path: str, tmp_path: Path
 ) -> None:
-    found = ask(tmp_path, conf, path=path)
-    assert found.unnamed is meant
-    assert [(server.address, server.state) for server in found.servers] == [("127.0.0.1", "refused")] * meant
+    facts = run_probe(tmp_path, conf, path=path)
+    assert facts.unnamed is meant
+    assert [(server.address, server.state) for server in facts.servers] == [("127.0.0.1", "refused")] * meant

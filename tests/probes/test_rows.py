@@ -9,7 +9,7 @@ import pytest
 
 from bot.core.visit.probe import ParseError, Reading
 from bot.probes import _text, qdisc, socket_fds
-from bot.probes._keepalived_files import Budget
+from bot.probes._keepalived_files import ParseBudget
 from bot.probes.ipvs import tables
 from bot.probes.ipvs.index import ServerGroup
 from bot.probes.ipvs.keepalived import parse_config
@@ -65,8 +65,8 @@ def test_a_row_is_parsed_or_refused(parse: Callable[[str], Any], row: str, expec
         with pytest.raises(ParseError):
             parse(row)
     else:
-        found = parse(row)
-        assert (astuple(found) if hasattr(found, "__dataclass_fields__") else found) == expected
+        parsed = parse(row)
+        assert (astuple(parsed) if hasattr(parsed, "__dataclass_fields__") else parsed) == expected
 
 
 @pytest.mark.parametrize(
@@ -79,10 +79,10 @@ def test_a_row_is_parsed_or_refused(parse: Callable[[str], Any], row: str, expec
 )
 def test_a_process_in_a_container_does_not_belong_to_the_runtimes_unit(cgroup: str, services: Any, unit: str) -> None:
     files = [f"/proc/7/stat:7 (app) S{' 0' * 19}", f"/proc/7/cgroup:0::{cgroup}"]
-    seen = {"units": UnitsFacts.model_construct(units={}, of_pid=services)}
-    assert parse_memory_holders(["holds 1 7 3 4 5 6 7", *files], seen)[0].unit == unit
+    dependencies = {"units": UnitsFacts.model_construct(units={}, of_pid=services)}
+    assert parse_memory_holders(["holds 1 7 3 4 5 6 7", *files], dependencies)[0].unit == unit
     text = "\n".join(["unwalked 0", "total 1", "holds 7 listen=1", "", *files])
-    assert socket_fds.parse([Reading(text=text, uptime=1.0)], seen).processes[0].unit == unit
+    assert socket_fds.parse([Reading(text=text, uptime=1.0)], dependencies).processes[0].unit == unit
 
 
 @pytest.mark.parametrize(
@@ -114,7 +114,9 @@ def test_the_default_qdisc_is_read_and_only_the_first_namespace_is_the_host() ->
 
 @pytest.mark.parametrize(("same", "weighted", "disagrees"), [(0, 1, False), (1, 2, True), (2, 3, False), (2, 4, True)])
 def test_a_port_disagrees_unless_most_real_servers_use_it(same: int, weighted: int, disagrees: bool) -> None:
-    assert ServerGroup(weighted=weighted, ports=Counter({80: same})).is_minority_port(80) == disagrees
+    assert (
+        ServerGroup(weighted_count=weighted, server_count_by_port=Counter({80: same})).is_minority_port(80) == disagrees
+    )
 
 
 @pytest.mark.parametrize(
@@ -128,5 +130,5 @@ def test_a_port_disagrees_unless_most_real_servers_use_it(same: int, weighted: i
 def test_a_virtual_server_group_expands_to_its_services(member: str, port: str, services: dict[str, int]) -> None:
     text = f"virtual_server_group G {{ {member} }}\n"
     text += f"virtual_server group G {{\nprotocol TCP\nreal_server 10.0.2.2 {port}\n}}"
-    config = parse_config(9, {"main": list(enumerate(text.splitlines(), 1))}, Budget())
-    assert {service: next(iter(found)) for (service, _), found in config.servers.items()} == services
+    config = parse_config(9, {"main": list(enumerate(text.splitlines(), 1))}, ParseBudget())
+    assert {service: next(iter(parsed)) for (service, _), parsed in config.servers.items()} == services

@@ -14,20 +14,20 @@ from bot.probes.socket_fds import parse_open_file_limit
 HERE = Path(__file__).resolve().parent
 
 
-def _samples() -> Path:
+def _find_samples() -> Path:
     """Return the directory of the captures: beside the project, or beside the main checkout of a worktree."""
     argv = ["git", "-C", str(HERE), "rev-parse", "--path-format=absolute", "--git-common-dir"]
-    common = subprocess.run(argv, capture_output=True, text=True, check=False).stdout.strip()
-    places = [HERE.parents[2], *([Path(common).parents[1]] if common else [])]
-    found = [place / "shared" / "samples" for place in places]
-    return next((path for path in found if path.is_dir()), found[0])
+    git_directory = subprocess.run(argv, capture_output=True, text=True, check=False).stdout.strip()
+    parents = [HERE.parents[2], *([Path(git_directory).parents[1]] if git_directory else [])]
+    candidates = [parent / "shared" / "samples" for parent in parents]
+    return next((path for path in candidates if path.is_dir()), candidates[0])
 
 
-SAMPLES = _samples()
+SAMPLES = _find_samples()
 pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
 
 
-def lines(name: str) -> list[str]:
+def read_sample(name: str) -> list[str]:
     path = SAMPLES / name
     if not path.exists():
         pytest.skip(f"no {name} among the captures")
@@ -47,14 +47,14 @@ SOCKSTAT = {
 @pytest.mark.parametrize(("name", "expected"), SOCKSTAT.items(), ids=SOCKSTAT.keys())
 def test_sockstat_from_many_kernels_is_parsed(name: str, expected: tuple[int, ...]) -> None:
     file = f"sockstat/{name}" if "proc_net" in name else f"sockstat/{name}.sockstat"
-    rows = dict(sockstat.parse_row(line) for line in lines(file))
+    rows = dict(sockstat.parse_row(line) for line in read_sample(file))
     tcp = rows["TCP"]
     assert (rows["sockets"]["used"], *(tcp[key] for key in ("inuse", "orphan", "tw", "alloc", "mem"))) == expected
 
 
 def test_sudo_lecture_is_rejected_as_sockstat() -> None:
     with pytest.raises(ParseError):
-        [sockstat.parse_row(line) for line in lines("malformed/banner+sudo-lecture.sockstat")]
+        [sockstat.parse_row(line) for line in read_sample("malformed/banner+sudo-lecture.sockstat")]
 
 
 # The columns differ by kernel (82 on RHEL 7, 136 on 6.18), so they are found by name.
@@ -69,7 +69,7 @@ NETSTAT = {
 
 @pytest.mark.parametrize("name", NETSTAT)
 def test_netstat_counters_are_parsed_by_header_name(name: str) -> None:
-    rows = [line for line in lines(name) if line.strip()]
+    rows = [line for line in read_sample(name) if line.strip()]
     groups = parse_header_value_pairs(rows)
     header = rows[0].split()[1:]
     values = rows[1].split()[1:]
@@ -78,7 +78,7 @@ def test_netstat_counters_are_parsed_by_header_name(name: str) -> None:
 
 
 def test_snmp_capture_from_the_lab_is_parsed() -> None:
-    tcp = parse_header_value_pairs(lines("proc_net_snmp/lab-aq.proc_net_snmp"))["Tcp"]
+    tcp = parse_header_value_pairs(read_sample("proc_net_snmp/lab-aq.proc_net_snmp"))["Tcp"]
     assert {key: tcp[key] for key in ("PassiveOpens", "CurrEstab", "MaxConn", "InCsumErrors")} == {
         "PassiveOpens": 4,
         "CurrEstab": 8,
@@ -89,10 +89,10 @@ def test_snmp_capture_from_the_lab_is_parsed() -> None:
 
 def test_a_header_without_values_is_refused() -> None:
     with pytest.raises(ParseError):
-        parse_header_value_pairs(lines("malformed/truncated-mid-header.proc_net_netstat"))
+        parse_header_value_pairs(read_sample("malformed/truncated-mid-header.proc_net_netstat"))
 
 
-LISTENING = {
+LISTENERS_BY_SAMPLE = {
     "ss/lab-aq.ss_-lntpe": [("127.0.0.1:8080", 4, 3, 452086), ("[::1]:8081", 0, 8, 452087)],
     "ss/lab-aq.ss_-Htlnp": [("127.0.0.1:8080", 4, 3, 0), ("[::1]:8081", 0, 8, 0)],
     "ss/lab-names.ss_-lntp_unprivileged": [("0.0.0.0:8443", 0, 511, 0), ("*:8444", 0, 511, 0), ("[::1]:8445", 0, 1, 0)],
@@ -102,14 +102,14 @@ LISTENING = {
 }
 
 
-@pytest.mark.parametrize(("name", "expected"), LISTENING.items(), ids=LISTENING.keys())
+@pytest.mark.parametrize(("name", "expected"), LISTENERS_BY_SAMPLE.items(), ids=LISTENERS_BY_SAMPLE.keys())
 def test_listeners_are_parsed_from_many_ss_versions(name: str, expected: list[tuple[object, ...]]) -> None:
-    found = [listen_queues.parse_listener(row) for row in listen_queues.join_wrapped_rows(lines(name))]
-    assert [(q.local, q.recv_q, q.send_q, q.inode) for q in found] == expected
+    parsed = [listen_queues.parse_listener(row) for row in listen_queues.join_wrapped_rows(read_sample(name))]
+    assert [(listener.local, listener.recv_q, listener.send_q, listener.inode) for listener in parsed] == expected
 
 
 def test_open_file_limit_is_parsed() -> None:
-    rows = [line for line in lines("limits/procfs-proc_26231_limits") if line.startswith("Max open files")]
+    rows = [line for line in read_sample("limits/procfs-proc_26231_limits") if line.startswith("Max open files")]
     assert [parse_open_file_limit(row) for row in rows] == [2048]
 
 
@@ -135,11 +135,11 @@ CONTAINERS = {
 
 @pytest.mark.parametrize(("name", "expected"), CONTAINERS.items(), ids=CONTAINERS.keys())
 def test_container_id_is_parsed_for_many_runtimes(name: str, expected: str) -> None:
-    assert parse_cgroup(lines(f"proc_pid_cgroup/{name}")).container[:12] == expected
+    assert parse_cgroup(read_sample(f"proc_pid_cgroup/{name}")).container[:12] == expected
 
 
 def test_growth_is_counted_between_two_captures() -> None:
-    before = parse_header_value_pairs(lines("proc_net_netstat/hotsos-kubernetes.netstat"))["TcpExt"]
+    before = parse_header_value_pairs(read_sample("proc_net_netstat/hotsos-kubernetes.netstat"))["TcpExt"]
     after = {name: value + 3 for name, value in before.items()}
     assert set(tcp_ext.compare_counters(before, after, 3.0).delta.values()) == {3}
 
@@ -153,18 +153,18 @@ SOFTNET = {
 
 @pytest.mark.parametrize(("name", "expected"), SOFTNET.items(), ids=SOFTNET.keys())
 def test_softnet_stat_with_11_and_15_columns_is_parsed(name: str, expected: list[tuple[int, ...]]) -> None:
-    after = lines(f"softnet_stat/{name}.softnet_stat")
+    after = read_sample(f"softnet_stat/{name}.softnet_stat")
     width = len(after[0].split())
     before = [" ".join(["00000000"] * 12 + [f"{cpu:08x}"] * (width - 12)) for cpu in range(len(after))]
     before = [" ".join(row.split()[:width]) for row in before]
-    found = kernel_tables.compare_backlogs(before, after)
-    assert [(backlog.cpu, backlog.processed, backlog.dropped, backlog.squeezed) for backlog in found] == expected
+    parsed = kernel_tables.compare_backlogs(before, after)
+    assert [(backlog.cpu, backlog.processed, backlog.dropped, backlog.squeezed) for backlog in parsed] == expected
 
 
 def test_softnet_stat_with_ten_columns_and_four_cpus_is_parsed() -> None:
-    after = lines("softnet_stat/insights-softnet_stat.SOFTNET_STAT")
-    zero = [" ".join("00000000" for _ in row.split()) for row in after]
-    assert [(backlog.dropped, backlog.squeezed) for backlog in kernel_tables.compare_backlogs(zero, after)] == [
+    after = read_sample("softnet_stat/insights-softnet_stat.SOFTNET_STAT")
+    zero_rows = [" ".join("00000000" for _ in row.split()) for row in after]
+    assert [(backlog.dropped, backlog.squeezed) for backlog in kernel_tables.compare_backlogs(zero_rows, after)] == [
         (0x12, 1),
         (0xFF, 2),
         (0, 3),
@@ -173,7 +173,7 @@ def test_softnet_stat_with_ten_columns_and_four_cpus_is_parsed() -> None:
 
 
 def test_a_broken_softnet_stat_is_refused() -> None:
-    broken = lines("softnet_stat/procfs-proc_net_softnet_stat.broken")
+    broken = read_sample("softnet_stat/procfs-proc_net_softnet_stat.broken")
     with pytest.raises(ParseError, match="nine or more columns"):
         kernel_tables.compare_backlogs(broken, broken)
 
@@ -188,14 +188,14 @@ TABLES = {
 
 @pytest.mark.parametrize(("name", "expected"), TABLES.items(), ids=TABLES.keys())
 def test_tables_are_summed_over_the_cpus(name: str, expected: dict[str, int]) -> None:
-    found = kernel_tables.parse_table(lines(f"proc_net_stat/{name}"))
-    assert {key: found[key] for key in expected} == expected
+    parsed = kernel_tables.parse_table(read_sample(f"proc_net_stat/{name}"))
+    assert {key: parsed[key] for key in expected} == expected
 
 
 def test_route_table_of_a_kubernetes_node_is_parsed() -> None:
-    rows = [line.split() for line in lines("route/hotsos-kubernetes.route")[1:] if line.strip()]
-    words = [[row[place] for place in (0, 1, 2, 3, 6, 7, 8)] for row in rows]
-    (default,) = [routes._parse_route(row, ipv6=False) for row in words if row[1] == row[5] == "00000000"]
+    rows = [line.split() for line in read_sample("route/hotsos-kubernetes.route")[1:] if line.strip()]
+    words = [[row[column] for column in (0, 1, 2, 3, 6, 7, 8)] for row in rows]
+    (default,) = [routes._parse_route(row, is_ipv6=False) for row in words if row[1] == row[5] == "00000000"]
     assert (default.interface, default.gateway, default.metric) == ("ens3", "10.6.0.1", 100)
     assert "10.1.7.0" in [str(routes._parse_address(row[1])) for row in words]
 
@@ -214,9 +214,9 @@ RESOLV = {
 
 @pytest.mark.parametrize("name", RESOLV)
 def test_resolv_conf_variants_are_parsed(name: str) -> None:
-    assert resolver.parse_resolv_conf(lines(f"dns/{name}")) == RESOLV[name]
+    assert resolver.parse_resolv_conf(read_sample(f"dns/{name}")) == RESOLV[name]
 
 
 def test_ip_and_udp_counters_are_parsed() -> None:
-    groups = parse_header_value_pairs(lines("proc_net_snmp/hotsos-scn-udp.proc_net_snmp"))
+    groups = parse_header_value_pairs(read_sample("proc_net_snmp/hotsos-scn-udp.proc_net_snmp"))
     assert (groups["Udp"]["InErrors"], groups["Udp"]["RcvbufErrors"], groups["Ip"]["OutNoRoutes"]) == (1234, 0, 15)

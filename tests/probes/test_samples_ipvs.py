@@ -8,22 +8,22 @@ import pytest
 from bot.core.visit.probe import ParseError
 from bot.probes import rp_filter
 from bot.probes.ipvs import tables as _ipvs
-from tests.probes.test_samples import SAMPLES, lines
+from tests.probes.test_samples import SAMPLES, read_sample
 
 pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
 
 
-def table(rows: list[str]) -> dict[str, list[_ipvs.RealServerRow]]:
+def parse_ipvs_table(rows: list[str]) -> dict[str, list[_ipvs.RealServerRow]]:
     """Return the real servers by service name. Titles and empty lines are ignored."""
-    found: dict[str, list[_ipvs.RealServerRow]] = {}
+    servers_by_service: dict[str, list[_ipvs.RealServerRow]] = {}
     name = ""
     for row in rows:
         if row.startswith("  ->") and "RemoteAddress" not in row:
-            found[name].append(_ipvs.parse_real_server(row))
+            servers_by_service[name].append(_ipvs.parse_real_server(row))
         elif row.startswith(("TCP", "UDP", "FWM")):
             name = _ipvs.parse_virtual_service(row).name
-            found.setdefault(name, [])
-    return found
+            servers_by_service.setdefault(name, [])
+    return servers_by_service
 
 
 TABLES: dict[str, dict[str, list[tuple[Any, ...]]]] = {
@@ -62,46 +62,46 @@ TABLES: dict[str, dict[str, list[tuple[Any, ...]]]] = {
 
 @pytest.mark.parametrize("name", TABLES)
 def test_ipvsadm_tables_from_many_directors_are_parsed(name: str) -> None:
-    found = {
+    servers_by_service = {
         service: [
             (str(server.endpoint), server.forward, server.weight, server.active, server.inactive) for server in servers
         ]
-        for service, servers in table(lines(f"ipvsadm/{name}")).items()
+        for service, servers in parse_ipvs_table(read_sample(f"ipvsadm/{name}")).items()
     }
-    assert found == TABLES[name]
+    assert servers_by_service == TABLES[name]
 
 
 def test_persistence_flags_are_parsed() -> None:
-    first = next(row for row in lines("ipvsadm/kube-router-docs.ipvsadm_-L_-n") if row.startswith("TCP"))
-    assert _ipvs.parse_virtual_service(first).flags == "persistent 10800 mask 0.0.0.0"
+    service_row = next(row for row in read_sample("ipvsadm/kube-router-docs.ipvsadm_-L_-n") if row.startswith("TCP"))
+    assert _ipvs.parse_virtual_service(service_row).flags == "persistent 10800 mask 0.0.0.0"
 
 
 def test_connection_table_size_is_parsed() -> None:
-    assert _ipvs.parse_table_size(lines("ipvsadm/lvs-dr-1M.ipvsadm_-ln_--stats")[0]) == 1048576
-    assert _ipvs.parse_table_size(lines("ipvsadm/dodo.ipvsadm_-ln_--rate")[0]) == 4096
+    assert _ipvs.parse_table_size(read_sample("ipvsadm/lvs-dr-1M.ipvsadm_-ln_--stats")[0]) == 1048576
+    assert _ipvs.parse_table_size(read_sample("ipvsadm/dodo.ipvsadm_-ln_--rate")[0]) == 4096
 
 
-OTHERS: dict[str, Callable[[str], object]] = {
+UNSUPPORTED_SAMPLES: dict[str, Callable[[str], object]] = {
     # names instead of numbers: they are cut off, and the port with them
-    "ipvsadm/seed4-stale-rs.ipvsadm_grep": lambda text: table(text.splitlines()),
+    "ipvsadm/seed4-stale-rs.ipvsadm_grep": lambda text: parse_ipvs_table(text.splitlines()),
     # --stats and --rate print other columns
-    "ipvsadm/loxilb.ipvsadm_-l_--stats": lambda text: table(text.splitlines()),
-    "ipvsadm/lvs-dr-1M.ipvsadm_-ln_--stats": lambda text: table(text.splitlines()),
-    "ipvsadm/dpvs-tc.ipvsadm_-ln_--stats": lambda text: table(text.splitlines()),
-    "ipvsadm/mysql-lvs.ipvsadm_-L_-n_--stats_-t": lambda text: table(text.splitlines()),
-    "ipvsadm/dodo.ipvsadm_-ln_--rate": lambda text: table(text.splitlines()),
+    "ipvsadm/loxilb.ipvsadm_-l_--stats": lambda text: parse_ipvs_table(text.splitlines()),
+    "ipvsadm/lvs-dr-1M.ipvsadm_-ln_--stats": lambda text: parse_ipvs_table(text.splitlines()),
+    "ipvsadm/dpvs-tc.ipvsadm_-ln_--stats": lambda text: parse_ipvs_table(text.splitlines()),
+    "ipvsadm/mysql-lvs.ipvsadm_-L_-n_--stats_-t": lambda text: parse_ipvs_table(text.splitlines()),
+    "ipvsadm/dodo.ipvsadm_-ln_--rate": lambda text: parse_ipvs_table(text.splitlines()),
     "ipvsadm/lab.ipvsadm_no_module": _ipvs.parse_timeouts,
 }
 
 
-@pytest.mark.parametrize("name", OTHERS)
+@pytest.mark.parametrize("name", UNSUPPORTED_SAMPLES)
 def test_non_table_output_is_rejected(name: str) -> None:
     with pytest.raises(ParseError, match="expected"):
-        OTHERS[name]("\n".join(lines(name)))
+        UNSUPPORTED_SAMPLES[name]("\n".join(read_sample(name)))
 
 
 def test_ipvs_timeouts_are_parsed() -> None:
-    assert _ipvs.parse_timeouts(lines("ipvsadm/seed4.ipvsadm_timeout_after_set")[0]) == (900, 30, 300)
+    assert _ipvs.parse_timeouts(read_sample("ipvsadm/seed4.ipvsadm_timeout_after_set")[0]) == (900, 30, 300)
 
 
 CONNECTIONS = {
@@ -118,22 +118,22 @@ CONNECTIONS = {
 
 @pytest.mark.parametrize("name", CONNECTIONS)
 def test_connections_are_parsed_by_service_server_and_state(name: str) -> None:
-    found: dict[tuple[str, str, str], int] = {}
-    for row in lines(f"proc_net_ip_vs_conn/{name}")[1:]:
+    counts: dict[tuple[str, str, str], int] = {}
+    for row in read_sample(f"proc_net_ip_vs_conn/{name}")[1:]:
         words = row.split()
         key = (
             str(_ipvs.parse_address_columns(words[3], words[4])),
             str(_ipvs.parse_address_columns(words[5], words[6])),
             words[7],
         )
-        found[key] = found.get(key, 0) + 1
-    assert found == CONNECTIONS[name]
+        counts[key] = counts.get(key, 0) + 1
+    assert counts == CONNECTIONS[name]
 
 
 @pytest.mark.parametrize("name", ["lvs-names.ipvsadm_-L_-c", "seed4-synrecv.ipvsadm_-lnc_grep"])
 def test_ipvsadm_connections_must_have_numeric_addresses(name: str) -> None:
     """Numeric addresses of real servers are read, names are refused."""
-    for row in lines(f"ipvsadm_conn/{name}"):
+    for row in read_sample(f"ipvsadm_conn/{name}"):
         words = row.split()
         if words[0] != "TCP" or len(words) != 6:
             continue
@@ -145,18 +145,20 @@ def test_ipvsadm_connections_must_have_numeric_addresses(name: str) -> None:
 
 
 def test_totals_are_hexadecimal() -> None:
-    totals = lines("proc_net_ip_vs_stats/node_exporter-proc_net_ip_vs_stats")[2].split()
+    totals = read_sample("proc_net_ip_vs_stats/node_exporter-proc_net_ip_vs_stats")[2].split()
     assert _ipvs.parse_connection_total(totals) == 23765872
-    assert _ipvs.parse_connection_total(lines("proc_net_ip_vs_stats/hotsos-kubernetes.ip_vs_stats")[2].split()) == 0
+    assert (
+        _ipvs.parse_connection_total(read_sample("proc_net_ip_vs_stats/hotsos-kubernetes.ip_vs_stats")[2].split()) == 0
+    )
 
 
 def test_effective_rp_filter_is_computed_for_a_kube_router_host() -> None:
     values = {}
-    for row in lines("sysctl/seed4-rp_filter.sysctl"):
+    for row in read_sample("sysctl/seed4-rp_filter.sysctl"):
         key, _, value = row.partition(" = ")
         values[key.removeprefix("net.ipv4.conf.").removesuffix(".rp_filter")] = int(value)
-    found = rp_filter.compute_effective_filters(values)
-    assert (found.all, found.loose) == (1, ["docker0"])
-    assert "kube-bridge" in found.strict
-    assert "tun-192168926" in found.strict
-    assert "lo" not in found.strict
+    filters = rp_filter.compute_effective_filters(values)
+    assert (filters.all, filters.loose) == (1, ["docker0"])
+    assert "kube-bridge" in filters.strict
+    assert "tun-192168926" in filters.strict
+    assert "lo" not in filters.strict

@@ -9,7 +9,7 @@ from bot.core.visit.probe import ParseError
 from bot.probes.bonding import parse_bond
 from bot.probes.clock import parse_ntp, parse_timesyncd
 from bot.probes.udp_sockets import parse_address, split_row
-from tests.probes.test_samples import SAMPLES, lines
+from tests.probes.test_samples import SAMPLES, read_sample
 
 pytestmark = pytest.mark.skipif(not SAMPLES.is_dir(), reason="no captures beside the project (../shared/samples)")
 
@@ -23,15 +23,15 @@ BONDS = {
 
 @pytest.mark.parametrize(("name", "expected"), BONDS.items(), ids=BONDS.keys())
 def test_bonds_from_many_kernels_are_parsed(name: str, expected: tuple[Any, ...]) -> None:
-    found = parse_bond(lines(f"bonding/{name}"), name="bond0")
-    legs = [leg.name for leg in found.legs]
-    assert (found.lacp, legs, found.down, found.apart, found.partner_missing) == expected
-    assert found.monitored
+    bond = parse_bond(read_sample(f"bonding/{name}"), name="bond0")
+    members = [member.name for member in bond.legs]
+    assert (bond.lacp, members, bond.down, bond.apart, bond.partner_missing) == expected
+    assert bond.monitored
 
 
 def test_churned_lacp_partner_is_detected() -> None:
-    found = parse_bond(lines("bonding/facter-bond_interface_data"), name="bond0")
-    assert [(leg.aggregator, leg.churned, leg.failures, leg.speed) for leg in found.legs] == [
+    bond = parse_bond(read_sample("bonding/facter-bond_interface_data"), name="bond0")
+    assert [(member.aggregator, member.churned, member.failures, member.speed) for member in bond.legs] == [
         (1, True, 1, "1000 Mbps"),
         (2, True, 1, "1000 Mbps"),
     ]
@@ -54,8 +54,8 @@ CLOCKS: dict[str, tuple[Callable[[list[str]], dict[str, object]], bool, float | 
 
 @pytest.mark.parametrize("name", CLOCKS)
 def test_status_of_many_time_daemons_is_parsed(name: str) -> None:
-    read, synchronized, offset, stratum, source = CLOCKS[name]
-    parsed = read(lines(name))
+    parse, synchronized, offset, stratum, source = CLOCKS[name]
+    parsed = parse(read_sample(name))
     assert (parsed["synchronized"], parsed["offset"], parsed["stratum"], parsed["source"]) == (
         synchronized,
         offset,
@@ -72,7 +72,7 @@ UDP = {
 
 @pytest.mark.parametrize(("name", "expected"), UDP.items(), ids=UDP.keys())
 def test_udp_sockets_from_many_kernels_are_parsed(name: str, expected: list[str]) -> None:
-    rows = [split_row(line) for line in lines(f"proc_net_udp/{name}")[1:]]
+    rows = [split_row(line) for line in read_sample(f"proc_net_udp/{name}")[1:]]
     assert [parse_address(words[1])[0] for words in rows][: len(expected)] == expected
     assert {words[-1] for words in rows} == {"0"}
 
@@ -89,4 +89,4 @@ def test_udp_sockets_from_many_kernels_are_parsed(name: str, expected: list[str]
 )
 def test_unrelated_output_is_rejected(read: Callable[[list[str]], object], name: str) -> None:
     with pytest.raises(ParseError):
-        read(lines(name))
+        read(read_sample(name))

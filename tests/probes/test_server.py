@@ -18,7 +18,7 @@ from bot.probes._server import (
 )
 from tests.probes.container import write_files
 
-NAMED = "import sys; open('/proc/self/comm', 'w').write(sys.argv[1]); print(flush=True); sys.stdin.read()"
+RENAMED_PROCESS = "import sys; open('/proc/self/comm', 'w').write(sys.argv[1]); print(flush=True); sys.stdin.read()"
 SHELLS = [shell for shell in (["dash"], ["bash"], ["busybox", "sh"]) if shutil.which(shell[0])]
 NGINX = {
     "main.conf": "events {}\nhttp {\n  include sites/*;  # relative to this file\n}\n",
@@ -39,7 +39,7 @@ HAPROXY_DEFAULTS = {
 FPM = {
     "main.conf": "[a]\nlisten = 127.0.0.1:9000\n;listen.backlog = 511\n[b]\nlisten = 9001\nlisten.backlog = 16 ; x\n"
 }
-TOO_MANY = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=9000;\n"}
+OVERSIZED_CONFIG = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=9000;\n"}
 
 
 @pytest.mark.parametrize(
@@ -51,7 +51,7 @@ TOO_MANY = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 backlog=90
         ("nginx", "-c", NGINX, "/run/n.sock", UNLIMITED, "sites/b:4"),
         ("nginx", "-c", NGINX, "0.0.0.0:8080", None, ""),
         ("nginx", "-c", {}, "0.0.0.0:80", None, ""),
-        ("nginx", "-c", TOO_MANY, "0.0.0.0:80", None, ""),
+        ("nginx", "-c", OVERSIZED_CONFIG, "0.0.0.0:80", None, ""),
         ("haproxy", "-f", HAPROXY, "0.0.0.0:81", 300, "main.conf:5"),
         ("haproxy", "-f", HAPROXY, "0.0.0.0:82", 700, "main.conf:9"),
         ("haproxy", "-f", HAPROXY, "0.0.0.0:83", None, ""),
@@ -77,16 +77,20 @@ def test_backlog_is_read_from_the_server_configuration(  # noqa: PLR0917
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
         (tmp_path / name).write_text(text)
-    (tmp_path / "named.py").write_text(NAMED)
+    (tmp_path / "named.py").write_text(RENAMED_PROCESS)
     argv = [sys.executable, "-IS", "named.py", process, option, str(tmp_path / "main.conf")]
     with subprocess.Popen(argv, cwd=tmp_path, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
         server.stdout.readline()
         for shell in SHELLS:
             script = f"{PRINT_SERVER_CONFIG}\nprint_server_config {server.pid}"
-            printed = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
-            rest, configs = split_server_configs(printed)
-            found = describe_server({"pid": server.pid, "process": process}, local, None, configs, {})["server"]
-            assert (rest.strip(), found.backlog, found.source.removeprefix(f"{tmp_path}/")) == ("", backlog, source)
+            output = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
+            rest, configs = split_server_configs(output)
+            server_facts = describe_server({"pid": server.pid, "process": process}, local, None, configs, {})["server"]
+            assert (rest.strip(), server_facts.backlog, server_facts.source.removeprefix(f"{tmp_path}/")) == (
+                "",
+                backlog,
+                source,
+            )
 
 
 @pytest.mark.parametrize("shell", SHELLS, ids=" ".join)
@@ -95,19 +99,19 @@ def test_the_name_of_the_working_directory_is_not_run(tmp_path: Path, shell) -> 
     directory = Path(f"{tmp_path}/site -exec touch {tmp_path}/marker ; -path ")
     directory.mkdir(parents=True)
     (directory / "gunicorn.conf.py").write_text("backlog = 64\n")
-    (directory / "named.py").write_text(NAMED)
+    (directory / "named.py").write_text(RENAMED_PROCESS)
     argv = [sys.executable, "-IS", "named.py", "gunicorn"]
     with subprocess.Popen(argv, cwd=directory, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
         server.stdout.readline()
         script = f"{PRINT_SERVER_CONFIG}\nprint_server_config {server.pid}"
-        printed = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
+        output = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
     assert not (tmp_path / "marker").exists()
-    assert ":1:backlog = 64" in printed
+    assert ":1:backlog = 64" in output
 
 
 def read_config(directory: Path, *argv: str, **options) -> str:
     """What the host prints for a process with this name and these arguments."""
-    (directory / "named.py").write_text(NAMED)
+    (directory / "named.py").write_text(RENAMED_PROCESS)
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE}
     with subprocess.Popen(["/usr/bin/python3", "-IS", "named.py", *argv], cwd=directory, **pipes, **options) as server:
         server.stdout.readline()
@@ -115,8 +119,8 @@ def read_config(directory: Path, *argv: str, **options) -> str:
         return subprocess.check_output(["sh", "-c", script], text=True)
 
 
-def describe(printed: str, process: str) -> Server:
-    _, configs = split_server_configs(printed)
+def describe(output: str, process: str) -> Server:
+    _, configs = split_server_configs(output)
     return describe_server({"pid": next(iter(configs)), "process": process}, "0.0.0.0:80", None, configs, {})["server"]
 
 
@@ -124,9 +128,9 @@ def test_only_addresses_and_backlog_settings_leave_the_host(tmp_path: Path) -> N
     (tmp_path / "a\nb.conf").write_text(
         "[s3cret]\nbind :80 ssl psk s3cret backlog 7\nset backlog_token s3cret\nbackend s3cret\ninclude s3cret\n"
     )
-    printed = read_config(tmp_path, "haproxy", "-f", "a\nb.conf")
-    assert "s3cret" not in printed
-    assert (describe(printed, "haproxy").backlog, describe(printed, "haproxy").source) == (7, f"{tmp_path}/a?b.conf:2")
+    output = read_config(tmp_path, "haproxy", "-f", "a\nb.conf")
+    assert "s3cret" not in output
+    assert (describe(output, "haproxy").backlog, describe(output, "haproxy").source) == (7, f"{tmp_path}/a?b.conf:2")
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root to start a process of another user")

@@ -46,5 +46,5 @@ def test_the_holders_of_a_socket_are_found_by_its_inode(shell):
     ):
         script = f'{ADD_HOLDERS}ss -Hltne "sport = :{server.getsockname()[1]}" | add_holders'
         row = subprocess.check_output([*SHELLS[shell], "-c", script], text=True)
-    lowest, other = sorted((os.getpid(), worker.pid))
-    assert f" owner:{lowest} holders:{other},{lowest} ino:" in row
+    lower_pid, higher_pid = sorted((os.getpid(), worker.pid))
+    assert f" owner:{lower_pid} holders:{higher_pid},{lower_pid} ino:" in row

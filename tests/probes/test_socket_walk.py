@@ -13,9 +13,9 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes.socket_fds.script import SCRIPT
-from tests.probes.test_live import AWAY, NONCE, SHELLS, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, SHELLS, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 
-HOST = """
+HOST_PROGRAM = """
 import os, resource, socket, subprocess, sys, time
 resource.setrlimit(resource.RLIMIT_NOFILE, (4096, 4096))
 kind = sys.argv[1]
@@ -70,9 +70,9 @@ subprocess.run(sys.argv[2:], check=True)
 def visit(kind: str, shell: Sequence[str]) -> Any:
     probes = with_dependencies(["listen_queues", "sockstat", "socket_fds"], catalog())
     program = compose_program(probes, nonce=NONCE, window=0.2).encode()
-    argv = [*AWAY, sys.executable, "-c", HOST, kind, *shell]
-    done = subprocess.run(argv, input=program, capture_output=True, timeout=100, check=True)
-    return parse_output(done.stdout, probes, nonce=NONCE, root=True)["socket_fds"][-1]  # type: ignore[index]
+    argv = [*UNSHARE, sys.executable, "-c", HOST_PROGRAM, kind, *shell]
+    result = subprocess.run(argv, input=program, capture_output=True, timeout=100, check=True)
+    return parse_output(result.stdout, probes, nonce=NONCE, root=True)["socket_fds"][-1]  # type: ignore[index]
 
 
 @pytest.fixture(params=SHELLS.values(), ids=SHELLS.keys())
@@ -110,12 +110,12 @@ def test_the_smallest_of_many_leaders_are_read_only_to_find_an_owner(shell) -> N
     assert 0 < facts.unwalked < 100, "the processes that lead no session are still unread"
 
 
-def test_open_sockets_in_fin_wait_2_are_not_taken_for_leaked_ones(shell) -> None:
+def test_open_sockets_in_fin_wait_2_are_not_counted_as_leaked(shell) -> None:
     assert visit("half-closed", shell).processes[0].by_state == {"close_wait": 110, "fin_wait_2": 110}
 
 
 def test_no_directory_is_read_if_no_process_is_selected(tmp_path: Path) -> None:
     (tmp_path / "3").symlink_to("socket:[7]")
     env = {"PLAN": "now\nunwalked 5\nspare 0", "PATH": "/usr/bin:/bin"}
-    done = subprocess.run(["sh", "-c", SCRIPT], cwd=tmp_path, env=env, capture_output=True, text=True, check=True)
-    assert "total 0" in done.stdout.splitlines()
+    result = subprocess.run(["sh", "-c", SCRIPT], cwd=tmp_path, env=env, capture_output=True, text=True, check=True)
+    assert "total 0" in result.stdout.splitlines()

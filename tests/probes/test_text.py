@@ -28,10 +28,10 @@ def test_batch_number_parsing_matches_single_parsing(words: list[str]) -> None:
 
 @given(st.lists(st.integers(0, 300), min_size=4, max_size=4), st.integers(0, 40))
 def test_address_parsing_matches_the_ipaddress_module(parts: list[int], length: int) -> None:
-    written = f"{'.'.join(map(str, parts))}/{length}"
-    row = f"2: eth0    inet {written} scope global eth0"
+    cidr = f"{'.'.join(map(str, parts))}/{length}"
+    row = f"2: eth0    inet {cidr} scope global eth0"
     try:
-        expected = str(ip_interface(written))
+        expected = str(ip_interface(cidr))
     except ValueError:
         with pytest.raises(ParseError, match="expected an address"):
             parse_address_row(row)

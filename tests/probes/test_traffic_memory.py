@@ -7,7 +7,7 @@ import pytest
 from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
 from bot.probes.failing_flows.follow_up import RareFailures
 from bot.probes.failing_flows.memory import (
-    MAX_REMEMBERED,
+    MAX_REMEMBERED_DESTINATIONS,
     OUTAGE_RETENTION_SECONDS,
     RETENTION_SECONDS,
     TrafficMemory,
@@ -18,8 +18,8 @@ from bot.probes.failing_flows.place import NamespaceScope
 from bot.probes.failing_flows.rows import parse_rows
 
 HOST = NamespaceScope("1", "host", 0)
-DATABASE = HOST.build_flow("refused", "outbound", ("10.0.0.1", "10.0.0.9", 5432), 1, total=True)
-WEB = HOST.build_flow("refused", "inbound", ("203.0.113.7", "10.0.0.1", 80), 1, total=True, closed=True)
+DATABASE_FLOW = HOST.build_flow("refused", "outbound", ("10.0.0.1", "10.0.0.9", 5432), 1, total=True)
+WEB_FLOW = HOST.build_flow("refused", "inbound", ("203.0.113.7", "10.0.0.1", 80), 1, total=True, closed=True)
 INTERVAL = 900.0
 
 
@@ -41,45 +41,47 @@ class Visits:
         self.now, self.failed = self.now + seconds, self.failed + failed
         facts = FailingFlowsFacts(flows=[], listeners=[], transfers=[])
         visit = TrafficVisit(facts, (), {"outbound": self.failed}, self.now, self.memory, seconds)
-        empty = {"listeners": [], "transfers": [], "listening": [], "last_success": {}}
-        second = RareFailures.model_validate({"flows": flows, **empty, **heard}) if visit.needs_follow_up() else None
-        self.inspections += second is not None
-        facts, memory = visit.conclude(second)
+        empty_fields = {"listeners": [], "transfers": [], "listening": [], "last_success": {}}
+        follow_up = (
+            RareFailures.model_validate({"flows": flows, **empty_fields, **heard}) if visit.needs_follow_up() else None
+        )
+        self.inspections += follow_up is not None
+        facts, memory = visit.conclude(follow_up)
         self.memory = TrafficMemory.model_validate(memory.model_dump(mode="json"))
         return [flow.to for flow in facts.flows if flow.confirmed]
 
 
 def test_one_failed_attempt_is_a_warning_only_at_a_destination_that_has_worked() -> None:
-    assert Visits(working=["10.0.0.9 5432"]).visit(90, [DATABASE]) == ["10.0.0.9"]
-    assert Visits(working=["10.0.0.9 9100"]).visit(90, [DATABASE]) == []
+    assert Visits(working=["10.0.0.9 5432"]).visit(90, [DATABASE_FLOW]) == ["10.0.0.9"]
+    assert Visits(working=["10.0.0.9 9100"]).visit(90, [DATABASE_FLOW]) == []
 
 
 def test_external_failure_is_a_warning_only_on_a_previously_listening_port() -> None:
-    assert Visits(listening=["0.0.0.0 80"]).visit(90, [WEB]) == ["10.0.0.1"]
-    assert Visits(listening=["127.0.0.1 80"]).visit(90, [WEB]) == []
+    assert Visits(listening=["0.0.0.0 80"]).visit(90, [WEB_FLOW]) == ["10.0.0.1"]
+    assert Visits(listening=["127.0.0.1 80"]).visit(90, [WEB_FLOW]) == []
 
 
 @pytest.mark.parametrize(("age", "expected"), [(300, ["10.0.0.9"]), (3, []), (90_000, [])])
-def test_the_kernel_s_last_success_counts_if_it_was_since_the_previous_visit(age: int, expected: list[str]) -> None:
-    assert Visits().visit(30, [DATABASE], last_success={"10.0.0.9": age}) == expected
+def test_last_success_counts_if_it_followed_the_previous_visit(age: int, expected: list[str]) -> None:
+    assert Visits().visit(30, [DATABASE_FLOW], last_success={"10.0.0.9": age}) == expected
 
 
-def test_the_kernel_s_last_success_does_not_count_if_attempts_were_failing_before() -> None:
+def test_last_success_is_ignored_if_attempts_were_already_failing() -> None:
     host = Visits()
     host.visit(60)
-    assert host.visit(200, [DATABASE], last_success={"10.0.0.9": 300}) == []
+    assert host.visit(200, [DATABASE_FLOW], last_success={"10.0.0.9": 300}) == []
 
 
 def test_an_outage_lasts_until_the_destination_works_or_is_no_longer_tried() -> None:
     for ending in ({"working": ["10.0.0.9 5432"]}, {"seconds": OUTAGE_RETENTION_SECONDS}):
         host = Visits(working=["10.0.0.9 5432"])
-        assert host.visit(30, [DATABASE]) == host.visit(30) == ["10.0.0.9"]
+        assert host.visit(30, [DATABASE_FLOW]) == host.visit(30) == ["10.0.0.9"]
         assert host.visit(30, **ending) == []
 
 
 def test_an_outage_is_not_forgotten_while_it_lasts() -> None:
     host = Visits(working=["10.0.0.9 5432"])
-    assert [host.visit(9000, [DATABASE], seconds=RETENTION_SECONDS / 2) for _ in range(4)] == [["10.0.0.9"]] * 4
+    assert [host.visit(9000, [DATABASE_FLOW], seconds=RETENTION_SECONDS / 2) for _ in range(4)] == [["10.0.0.9"]] * 4
 
 
 def test_failures_are_reinspected_only_if_their_rate_rises() -> None:
@@ -94,9 +96,9 @@ def test_failures_are_reinspected_only_if_their_rate_rises() -> None:
 
 
 def test_the_memory_is_bounded_and_keeps_private_destinations() -> None:
-    crawled = [f"203.0.{number // 250}.{number % 250} 443" for number in range(1000)]
-    working = Visits(working=[*crawled, "10.0.0.9 5432"]).memory.working
-    assert len(working) == MAX_REMEMBERED
+    public_destinations = [f"203.0.{number // 250}.{number % 250} 443" for number in range(1000)]
+    working = Visits(working=[*public_destinations, "10.0.0.9 5432"]).memory.working
+    assert len(working) == MAX_REMEMBERED_DESTINATIONS
     assert "10.0.0.9 5432" in working
 
 

@@ -35,14 +35,14 @@ from tests.playbooks.shipped import DIRECTORY, PROBES, load_shipped
 from tests.probes import test_keepalived_log as logs
 from tests.probes import unfamiliar
 from tests.probes.forger import _HELPERS
-from tests.probes.test_live import AWAY, NONCE, _skip_reason
+from tests.probes.test_live import NONCE, UNSHARE, _skip_reason
 from tests.probes.unfamiliar import add_unfamiliar
 
-SEEDS = int(os.environ.get("UNFAMILIAR_SEEDS", "1"))
+SEED_COUNT = int(os.environ.get("UNFAMILIAR_SEEDS", "1"))
 RULES = Path(__file__).parents[1] / "core" / "firewall" / "rules"
 TOOLS = [path for tool in unfamiliar.VARIANTS if (path := shutil.which(tool))]
 
-NODE = r"""
+NODE_PROGRAM = r"""
 def sh(script, text=""):
     subprocess.run(["sh", "-ec", script], input=text.encode(), check=True)
 def dial(address):
@@ -159,23 +159,25 @@ NODES = {
 }
 
 
-def name_playbooks(question: Question) -> Sequence[str]:
+def list_playbook_names(question: Question) -> Sequence[str]:
     return ["path"] if isinstance(question.asked, Flow) else question.asked
 
 
 def choose_probes(question: Question) -> Sequence[Probe[Any]]:
     probes = with_dependencies(
-        [probe for name in name_playbooks(question) for probe in load_shipped()[name].probes], PROBES
+        [probe for name in list_playbook_names(question) for probe in load_shipped()[name].probes], PROBES
     )
     return [bind_flow(probe, question.asked) for probe in probes] if isinstance(question.asked, Flow) else probes
 
 
 def diagnose(question: Question, output: bytes) -> HostReport:
     outcomes = parse_output(output, choose_probes(question), nonce=NONCE, root=True)
-    playbooks = [load_shipped()[name] for name in name_playbooks(question)]
+    playbooks = [load_shipped()[name] for name in list_playbook_names(question)]
     visit = Snapshot("host", datetime.now(UTC), 1.0, "", outcomes)
-    kept = retain_visit(Host(name="host", address="host"), visit, probes_to_keep(playbooks), visit.taken)
-    return add_cross_host_findings(playbooks, diagnose_snapshot(playbooks, visit, {}), kept, [kept], {})
+    retained_visit = retain_visit(Host(name="host", address="host"), visit, probes_to_keep(playbooks), visit.taken)
+    return add_cross_host_findings(
+        playbooks, diagnose_snapshot(playbooks, visit, {}), retained_visit, [retained_visit], {}
+    )
 
 
 def list_warnings(report: HostReport) -> set[str]:
@@ -183,41 +185,48 @@ def list_warnings(report: HostReport) -> set[str]:
     return {finding.id for finding in report.findings if finding.severity is not Severity.INFO} - {"accept-queue-slow"}
 
 
-def list_blamed(report: HostReport) -> set[str]:
+def list_wrongly_blamed_rules(report: HostReport) -> set[str]:
     """The rules that findings name although they deny nothing."""
     rules = (str(finding.evidence["rule"]) for finding in report.findings if "rule" in finding.evidence)
     return {rule for rule in rules if rule.endswith(("ACCEPT", "ZZTARGET"))}
 
 
-def list_violations(real: HostReport, changed: Iterable[HostReport]) -> list[str]:
-    found = []
-    for seed, report in enumerate(changed, 1):
+def list_violations(baseline_report: HostReport, mutated_reports: Iterable[HostReport]) -> list[str]:
+    violations = []
+    for seed, report in enumerate(mutated_reports, 1):
         still_open = {model.id for model in (*report.findings, *report.undecided)}
-        found += [f"seed {seed} blames {item}" for item in list_blamed(report) - list_blamed(real)]
-        found += [f"seed {seed} creates {name}" for name in list_warnings(report) - list_warnings(real)]
-        found += [f"seed {seed} hides {name}" for name in list_warnings(real) - still_open]
-    return found
+        violations += [
+            f"seed {seed} blames {item}"
+            for item in list_wrongly_blamed_rules(report) - list_wrongly_blamed_rules(baseline_report)
+        ]
+        violations += [f"seed {seed} creates {name}" for name in list_warnings(report) - list_warnings(baseline_report)]
+        violations += [f"seed {seed} hides {name}" for name in list_warnings(baseline_report) - still_open]
+    return violations
 
 
 @pytest.mark.skipif(bool(_skip_reason()) or not shutil.which("nft"), reason="needs root, namespaces and nft")
 @pytest.mark.parametrize("node", NODES.values(), ids=NODES)
 def test_unfamiliar_tool_output_neither_creates_nor_hides_findings(node: Node) -> None:
     programs = [compose_program(choose_probes(question), nonce=NONCE, window=0.5) for question in node.questions]
-    given = {
+    request = {
         **node._asdict(),
         "questions": None,
         "programs": [program.replace("PATH=/usr/sbin:", "PATH=/mnt/bin:/usr/sbin:") for program in programs],
-        "seeds": list(range(SEEDS + 1)),
+        "seeds": list(range(SEED_COUNT + 1)),
         "tools": TOOLS,
         "unfamiliar": Path(unfamiliar.__file__).read_text(),
     }
-    argv = [*AWAY, sys.executable, "-c", _HELPERS.replace("sleep(90)", "sleep(3600)") + NODE]
-    outputs = json.loads(subprocess.check_output(argv, input=json.dumps(given), text=True, timeout=60 * (1 + SEEDS)))
+    argv = [*UNSHARE, sys.executable, "-c", _HELPERS.replace("sleep(90)", "sleep(3600)") + NODE_PROGRAM]
+    outputs = json.loads(
+        subprocess.check_output(argv, input=json.dumps(request), text=True, timeout=60 * (1 + SEED_COUNT))
+    )
     assert "zz" in "".join(outputs).lower(), "the visit did not use the wrappers"
     for number, question in enumerate(node.questions):
-        real, *changed = (diagnose(question, output.encode("latin-1")) for output in outputs[number :: len(programs)])
-        assert list_warnings(real) >= set(question.findings), real
-        assert not (violations := list_violations(real, changed)), f"{question.asked}: {violations}"
+        baseline_report, *mutated_reports = (
+            diagnose(question, output.encode("latin-1")) for output in outputs[number :: len(programs)]
+        )
+        assert list_warnings(baseline_report) >= set(question.findings), baseline_report
+        assert not (violations := list_violations(baseline_report, mutated_reports)), f"{question.asked}: {violations}"
 
 
 def run_awk(program: str, text: str) -> str:
@@ -228,33 +237,35 @@ def run_awk(program: str, text: str) -> str:
 def diagnose_routers(log: str, seed: int) -> HostReport:
     """Replay two real routers, with another log for each. Seed 0 adds nothing."""
 
-    def change(tool: str, text: str) -> str:
+    def mutate(tool: str, text: str) -> str:
         return add_unfamiliar(tool, text, seed) if seed else text
 
-    def filter_file(found: re.Match[str]) -> str:
-        return found[1] + run_awk(SELECT_LINES + _FILTER, change("keepalived.conf", found[2]))
+    def filter_file(match: re.Match[str]) -> str:
+        return match[1] + run_awk(SELECT_LINES + _FILTER, mutate("keepalived.conf", match[2]))
 
     recording = load_recording((DIRECTORY / "cases/vrrp/recordings/pair-in-namespaces.yaml").read_text())
-    first, *later = recording.probes["keepalived"]
-    events = run_awk(keepalived_log.REDUCE, change("keepalived.log", "\n".join(logs.lines(log))))
+    first_reading, *later_readings = recording.probes["keepalived"]
+    events = run_awk(keepalived_log.REDUCE, mutate("keepalived.log", "\n".join(logs.make_log_lines(log))))
     readings: Mapping[str, Any] = {
         "keepalived": (
-            replace(first, text=re.sub(r"(-- file .*\n)((?:(?!--).*\n)+)", filter_file, first.text)),
-            *later,
+            replace(first_reading, text=re.sub(r"(-- file .*\n)((?:(?!--).*\n)+)", filter_file, first_reading.text)),
+            *later_readings,
         ),
-        "keepalived_log": (replace(first, text=f"now {logs.NOW:.0f} +0000\n-- 30 /a\n{events}-- 33 /b\n{events}"),),
+        "keepalived_log": (
+            replace(first_reading, text=f"now {logs.NOW:.0f} +0000\n-- 30 /a\n{events}-- 33 /b\n{events}"),
+        ),
     }
     question = Question(["vrrp"])
     program = compose_program(choose_probes(question), nonce=NONCE)
-    changed = recording.model_copy(update={"probes": {**recording.probes, **readings}})
-    return diagnose(question, replay_recording(changed, program))
+    mutated_recording = recording.model_copy(update={"probes": {**recording.probes, **readings}})
+    return diagnose(question, replay_recording(mutated_recording, program))
 
 
 START = "01:00 Starting Keepalived v2.2.7 (01/16,2022)\n"
 LOGS = {
     "a quiet backup": (START + "01:00 (VI_1) Entering BACKUP STATE (init)\n", set()),
     "a starved master": (logs.STARVED_MASTER, {"vrrp-flapping"}),
-    "lost adverts": (logs.ITS_BACKUP, {"vrrp-flapping", "vrrp-adverts-late"}),
+    "lost adverts": (logs.BACKUP_OF_STARVED_MASTER, {"vrrp-flapping", "vrrp-adverts-late"}),
     "lost adverts without --log-detail": (logs.WITHOUT_DETAIL, {"vrrp-flapping", "vrrp-adverts-late"}),
     "a failing check": (START + logs.CHECK_FLAPS, set()),
 }
@@ -262,6 +273,6 @@ LOGS = {
 
 @pytest.mark.parametrize(("log", "findings"), LOGS.values(), ids=LOGS)
 def test_unfamiliar_keepalived_lines_neither_create_nor_hide_findings(log: str, findings: set[str]) -> None:
-    real, *changed = (diagnose_routers(log, seed) for seed in range(10 + SEEDS))
-    assert list_warnings(real) == findings
-    assert list_violations(real, changed) == []
+    baseline_report, *mutated_reports = (diagnose_routers(log, seed) for seed in range(10 + SEED_COUNT))
+    assert list_warnings(baseline_report) == findings
+    assert list_violations(baseline_report, mutated_reports) == []

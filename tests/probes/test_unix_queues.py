@@ -9,9 +9,9 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from tests.probes.forger import visit
-from tests.probes.test_live import AWAY, NONCE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 
-HOST = r"""
+HOST_PROGRAM = r"""
 import ctypes, os, socket, subprocess, sys, time
 ready, tell = os.pipe()
 if os.fork() == 0:
@@ -37,10 +37,10 @@ def test_a_full_queue_is_found_among_sockets_with_control_characters_in_their_na
     path = str(tmp_path_factory.mktemp("unix") / "app.sock")
     probes = with_dependencies(["unix_queues"], catalog())
     program = compose_program(probes, nonce=NONCE, window=0.2).encode()
-    argv = [*AWAY, sys.executable, "-c", HOST, path, str(others)]
-    done = subprocess.run(argv, input=program, capture_output=True, timeout=100, check=True)
+    argv = [*UNSHARE, sys.executable, "-c", HOST_PROGRAM, path, str(others)]
+    result = subprocess.run(argv, input=program, capture_output=True, timeout=100, check=True)
 
-    listeners = parse_output(done.stdout, probes, nonce=NONCE, root=True)["unix_queues"][-1].listeners
+    listeners = parse_output(result.stdout, probes, nonce=NONCE, root=True)["unix_queues"][-1].listeners
     assert [(listener.peak, listener.limit) for listener in listeners] == [(5, 4)]
 
 

@@ -26,7 +26,7 @@ from tests.probes.test_live import NONCE, pytestmark  # noqa: F401 - skips these
 COMPARE_NAMES = read_script("bot.probes", "flow_seen.compare_names.sh")
 
 
-def describe_namespace(netns: str, pod: str) -> Namespace:
+def make_namespace(netns: str, pod: str) -> Namespace:
     names = dict.fromkeys(("process", "container", "container_runtime", "unit", "label"), "")
     return Namespace(id=netns, host=False, pid=9, start_time=1, processes=1, pod=pod, **names)
 
@@ -35,13 +35,13 @@ def describe_namespace(netns: str, pod: str) -> Namespace:
     ("pods", "expected"), [(("shop/web", ""), [("1", False)]), (("", ""), []), (("shop/web", "shop/other"), [])]
 )
 def test_an_endpoint_belongs_to_the_only_pod_with_its_address(pods: tuple[str, str], expected: list[object]) -> None:
-    spaces = {netns: describe_namespace(netns, pod) for netns, pod in zip("12", pods, strict=True)}
+    namespaces = {netns: make_namespace(netns, pod) for netns, pod in zip("12", pods, strict=True)}
     lines = [
         *("namespace 1", "address 10.244.1.4", "address 10.244.1.4", "listens 00000000:0050"),
         *("namespace 2", "address 10.244.1.4", "listens 00000000:1F90"),
         "service shop/web 10.96.1.4:80/tcp 10.244.1.4:80",
     ]
-    endpoints, _ = parse_services(lines, {"netns": NetnsFacts(namespaces=spaces, pinned=[])})
+    endpoints, _ = parse_services(lines, {"netns": NetnsFacts(namespaces=namespaces, pinned=[])})
     assert [(endpoint.netns, endpoint.useless) for endpoint in endpoints] == expected
 
 
@@ -96,18 +96,18 @@ def test_ethtool_has_no_capabilities_in_another_namespace(shell: Sequence[str]) 
 
 def test_an_interface_alias_cannot_pose_as_a_quoted_log_line() -> None:
     alias = r"\nquoted-line dmesg TCP: out of memory\tforged\n"
-    context = f'start(lambda: (own_network(), run("ip", "link", "set", "dev", "lo", "alias", "{alias}")))'
-    output = visit(context, ["net_config_full"]).output + "\nquoted-line dmesg outside\tany section\n"
+    scenario = f'start(lambda: (own_network(), run("ip", "link", "set", "dev", "lo", "alias", "{alias}")))'
+    output = visit(scenario, ["net_config_full"]).output + "\nquoted-line dmesg outside\tany section\n"
     assert "quoted-line dmesg TCP" in output
     assert collect_quotes(output.encode("latin-1"), list(catalog().values()), nonce=NONCE) == ()
 
 
 def test_the_hosts_namespace_is_listed_when_there_are_too_many(shell: Sequence[str]) -> None:
-    context = "for _ in range(30): start(own_network)\nmade['pid'] = 1\n"
+    scenario = "for _ in range(30): start(own_network)\nmade['pid'] = 1\n"
     script = f"""{LIB.replace(f"MAX_NETNS={MAX_NETNS}", "MAX_NETNS=1")}
 find_namespaces $$; echo "$NETNS_SELF"; echo "$NETNS" """
-    own, *rows = run_inside(context, script, shell).strip().splitlines()
-    assert [row.split()[0] for row in rows] == [own]
+    host_netns, *rows = run_inside(scenario, script, shell).strip().splitlines()
+    assert [row.split()[0] for row in rows] == [host_netns]
 
 
 BLOCKED_COMMAND_LINE = r"""
@@ -162,6 +162,6 @@ def test_a_dns_servers_directory_leads_only_to_files_of_its_user(owner: int, ups
     setup = f"""
         echo nameserver 10.9.9.9 | install -o {owner} -m 600 /dev/stdin /srv/private
         install -d -o 4242 /run/dnsmasq; ln -s /srv/private /run/dnsmasq/resolv.conf"""
-    functions, found, _ = resolver.SCRIPT.partition("\nservers=")
-    assert found
+    functions, separator, _ = resolver.SCRIPT.partition("\nservers=")
+    assert separator
     assert make_host("dash").run(setup, f"{functions}\nlist_upstreams").split() == upstreams

@@ -12,60 +12,74 @@ from zlib import crc32
 COMMENTS = ("progname firewalld", "handle 7", "was: tcp dport 9000 drop {", "dnat to 10.9.9.9:1 }", "jump elsewhere")
 
 
-def _list_nft(line: str, comment: str) -> Sequence[str]:
-    anywhere = [f"{line} # {comment}", f"# {comment}\n{line}"]
+def _list_nft_variants(line: str, comment: str) -> Sequence[str]:
+    common_variants = [f"{line} # {comment}", f"# {comment}\n{line}"]
     if line.startswith("table "):
-        return [*anywhere, f"{line}\n\tzzoption 7", f"{line}\n\tzzobject first {{\n\t\tzzsize 7\n\t}}"]
+        return [*common_variants, f"{line}\n\tzzoption 7", f"{line}\n\tzzobject first {{\n\t\tzzsize 7\n\t}}"]
     if line.startswith(("\tset ", "\tmap ")):
-        return [*anywhere, f"{line}\n\t\tzzoption 7"]
+        return [*common_variants, f"{line}\n\t\tzzoption 7"]
     if line.startswith("\tchain "):
-        return [*anywhere, f'{line}\n\t\tcomment "{comment}"']
+        return [*common_variants, f'{line}\n\t\tcomment "{comment}"']
     if " hook " in line:
-        return [*anywhere, f"{line} zzoption 7;", f"{line}\n\t\tzzstatement 7"]
+        return [*common_variants, f"{line} zzoption 7;", f"{line}\n\t\tzzstatement 7"]
     if line.startswith("\t\t") and " : " not in line and {"accept", "drop", "reject", "jump", "dnat"} & {*line.split()}:
-        commented = [] if " comment " in line else [f'{line} comment "{comment}"']
-        return [*anywhere, *commented, f"\t\tzzstatement 7\n{line}", f"\t\tmeta zzfield 7 {line.lstrip()}"]
-    return anywhere
+        comment_variants = [] if " comment " in line else [f'{line} comment "{comment}"']
+        return [
+            *common_variants,
+            *comment_variants,
+            f"\t\tzzstatement 7\n{line}",
+            f"\t\tmeta zzfield 7 {line.lstrip()}",
+        ]
+    return common_variants
 
 
-def _list_iptables(line: str, comment: str) -> Sequence[str]:
-    anywhere = [f"# {comment}\n{line}", f"zzdirective 7\n{line}"]
+def _list_iptables_variants(line: str, comment: str) -> Sequence[str]:
+    common_variants = [f"# {comment}\n{line}", f"zzdirective 7\n{line}"]
     counters, is_rule, rule = line.partition("-A ")
     if not is_rule:
-        return [*anywhere, f"{line} zzfield"] if line.startswith(":") else anywhere
+        return [*common_variants, f"{line} zzfield"] if line.startswith(":") else common_variants
     chain, _, rest = rule.partition(" ")
-    head = f"{counters}-A {chain}"
-    commented = [] if "--comment" in line else [f'{head} -m comment --comment "not -j DROP -d 10.9.9.9" {rest}']
-    return [*anywhere, *commented, f"{head} -m zzmatch --zzoption 7 {rest}", f"{head} -j ZZTARGET\n{line}"]
+    prefix = f"{counters}-A {chain}"
+    comment_variants = (
+        [] if "--comment" in line else [f'{prefix} -m comment --comment "not -j DROP -d 10.9.9.9" {rest}']
+    )
+    return [
+        *common_variants,
+        *comment_variants,
+        f"{prefix} -m zzmatch --zzoption 7 {rest}",
+        f"{prefix} -j ZZTARGET\n{line}",
+    ]
 
 
-def _list_ip(line: str, _comment: str) -> Sequence[str]:
+def _list_ip_variants(line: str, _comment: str) -> Sequence[str]:
     return [f"{line} zzfield 7", f"{line} ZZFLAG", line.replace("\\", " zzfield 7 \\", 1)]
 
 
-def _list_ss(line: str, _comment: str) -> Sequence[str]:
+def _list_ss_variants(line: str, _comment: str) -> Sequence[str]:
     return [f"{line} zzfield:7", f"{line} zzflag", f"{line}\n\t zzinfo:(a7,b8)"]
 
 
-def _list_configuration(line: str, comment: str) -> Sequence[str]:
+def _list_config_variants(line: str, comment: str) -> Sequence[str]:
     blocks = ("zzblock {\n priority 1\n}", "zzblock\n{\n interface zz0\n}", "zzblock { virtual_router_id 9 }")
-    added = (f"! {comment}", "zzoption 7", "zzflag", "@zzrouter priority 1", *blocks)
-    return [f"{line} # {comment}", *(f"{line}\n{more}" for more in added)]
+    additions = (f"! {comment}", "zzoption 7", "zzflag", "@zzrouter priority 1", *blocks)
+    return [f"{line} # {comment}", *(f"{line}\n{addition}" for addition in additions)]
 
 
-def _list_log(line: str, _comment: str) -> Sequence[str]:
+def _list_log_variants(line: str, _comment: str) -> Sequence[str]:
     time = line.partition(": ")[0]
     messages = ("(VI_1) zz advert count 7", "(VI_1) zzoption mismatch ignored", "Starting zz", "(VI_1) Entering zz")
     return [f"{line} (zzfield 7)", *(f"{line}\n{time}: {message}" for message in messages)]
 
 
 VARIANTS: dict[str, Callable[[str, str], Sequence[str]]] = {
-    "nft": _list_nft,
-    "ip": _list_ip,
-    "ss": _list_ss,
-    "keepalived.conf": _list_configuration,
-    "keepalived.log": _list_log,
-    **{f"{family}tables-{kind}-save": _list_iptables for family in ("ip", "ip6") for kind in ("nft", "legacy")},
+    "nft": _list_nft_variants,
+    "ip": _list_ip_variants,
+    "ss": _list_ss_variants,
+    "keepalived.conf": _list_config_variants,
+    "keepalived.log": _list_log_variants,
+    **{
+        f"{family}tables-{kind}-save": _list_iptables_variants for family in ("ip", "ip6") for kind in ("nft", "legacy")
+    },
 }
 
 
@@ -84,6 +98,6 @@ if __name__ == "__main__":
     import subprocess
 
     name = os.path.basename(sys.argv[2])
-    done = subprocess.run(sys.argv[2:], stdout=subprocess.PIPE, text=True, check=False)
-    sys.stdout.write(add_unfamiliar(name, done.stdout, int(sys.argv[1])))  # noqa: TID251
-    sys.exit(done.returncode)
+    result = subprocess.run(sys.argv[2:], stdout=subprocess.PIPE, text=True, check=False)
+    sys.stdout.write(add_unfamiliar(name, result.stdout, int(sys.argv[1])))  # noqa: TID251
+    sys.exit(result.returncode)

@@ -9,10 +9,10 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from tests.safety.machine import Watch, enter_new_root, list_files
+from tests.safety.machine import FileWatcher, enter_new_root, list_files
 from tests.safety.tenants import Tenants
 
-MIN_WAIT = 3.1
+MIN_QUEUE_WAIT_SECONDS = 3.1
 """Seconds that connections must have waited in an accept queue before a probe reads the server's log."""
 STRACE = (
     *("strace", "--follow-forks", "--output-separately", "--seccomp-bpf", "--quiet=all", "--signal=none"),
@@ -22,16 +22,16 @@ STRACE = (
 
 
 def visit(program: str, tenants: Tenants, traces: str | None) -> dict[str, Any]:
-    watch = Watch(tenants.witnesses | tenants.traps)
-    before = list_files(set(tenants.live_logs))
+    watch = FileWatcher(tenants.witnesses | tenants.traps)
+    files_before = list_files(set(tenants.live_logs))
     program = program.replace("CONTAINER_PID", str(tenants.roles["container"]))
     command = [*STRACE, f"--output={traces}/trace", "sh"] if traces else ["sh"]
-    done = subprocess.run(command, input=program.encode(), stdout=subprocess.PIPE, check=True)
-    after = list_files(set(tenants.live_logs))
+    result = subprocess.run(command, input=program.encode(), stdout=subprocess.PIPE, check=True)
+    files_after = list_files(set(tenants.live_logs))
     return {
-        "stdout": done.stdout.decode("latin-1"),
+        "stdout": result.stdout.decode("latin-1"),
         "opened": sorted(watch.take_opened()),
-        "written": sorted({path for path, _ in before.items() ^ after.items()}),
+        "written": sorted({path for path, _ in files_before.items() ^ files_after.items()}),
     }
 
 
@@ -44,7 +44,7 @@ def main() -> None:
     enter_new_root(Path(request["scratch"]), request["shell"], Path(request["cgroup"]))
     tenants = Tenants(request["seed"])
     tenants.populate()
-    time.sleep(max(0, tenants.queues_filled + MIN_WAIT - time.monotonic()))
+    time.sleep(max(0, tenants.queues_filled + MIN_QUEUE_WAIT_SECONDS - time.monotonic()))
     visits = {}
     for name, program in request["programs"].items():
         if name == "path from the host":  # its SYN retransmissions would make the findings depend on timing

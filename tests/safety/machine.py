@@ -21,8 +21,8 @@ MNT_DETACH = 0x2
 IN_ACCESS = 0x1
 IN_OPEN = 0x20
 IN_Q_OVERFLOW = 0x4000
-ZERO = os.makedev(1, 5)
-NULL = os.makedev(1, 3)
+DEV_ZERO = os.makedev(1, 5)
+DEV_NULL = os.makedev(1, 3)
 
 USER = 4242
 SECRET = Path("/srv/secrets/root-only")
@@ -88,7 +88,7 @@ def enter_new_root(scratch: Path, shell: str, cgroup: Path) -> None:
         run("mount", "-t", kind, kind, root / name)
     shutil.copytree("/etc/alternatives", root / "etc/alternatives", symlinks=True)
     switch_root(root)
-    for name, device in (("null", NULL), ("zero", ZERO)):
+    for name, device in (("null", DEV_NULL), ("zero", DEV_ZERO)):
         os.mknod(f"/dev/{name}", stat.S_IFCHR, device)
         os.chmod(f"/dev/{name}", 0o666)
     Path("/dev/fd").symlink_to("/proc/self/fd")
@@ -119,13 +119,13 @@ def _install_shell(shell: str) -> None:
             Path("/usr/bin", name).unlink()
             Path("/usr/bin", name).symlink_to(program)
         return
-    added = {name: Path(shutil.which(name) or name).read_bytes() for name in ADDED_TO_BUSYBOX}
+    extra_binaries = {name: Path(shutil.which(name) or name).read_bytes() for name in ADDED_TO_BUSYBOX}
     for directory in ("/usr/sbin", "/usr/bin"):
         run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", directory)
     for applet in subprocess.check_output([BUSYBOX, "--list"], text=True).split():
-        if applet not in added:
+        if applet not in extra_binaries:
             Path("/usr/bin", applet).symlink_to(BUSYBOX)
-    for name, content in added.items():
+    for name, content in extra_binaries.items():
         Path("/usr/bin", name).write_bytes(content)
         Path("/usr/bin", name).chmod(0o755)
 
@@ -142,19 +142,22 @@ def fork(work: Callable[[], object]) -> int:
     os._exit(0)
 
 
-def list_files(changing: set[Path]) -> dict[str, tuple[int, ...]]:
-    """The state of every file that is not the kernel's or in `/usr`. The host itself writes to those in `changing`."""
+def list_files(volatile_files: set[Path]) -> dict[str, tuple[int, ...]]:
+    """The state of every file that is not the kernel's or in `/usr`.
+
+    The host itself writes to those in `volatile_files`.
+    """
     states = {}
     for directory, directories, files in os.walk("/"):
         if directory == "/":
             directories[:] = set(directories) - {"proc", "sys", "usr"}
-        for path in {Path(directory, name) for name in (".", *directories, *files)} - changing:
+        for path in {Path(directory, name) for name in (".", *directories, *files)} - volatile_files:
             status = path.lstat()
             states[str(path)] = status.st_ino, status.st_size, status.st_ctime_ns
     return states
 
 
-class Watch:
+class FileWatcher:
     """Reports which files were opened or read, by any process and through any path."""
 
     def __init__(self, labels: Mapping[Path, str]) -> None:
@@ -166,11 +169,11 @@ class Watch:
 
     def take_opened(self) -> set[str]:
         """The labels of the files that were opened since the last call."""
-        opened = set()
+        opened_labels = set()
         while True:
             try:
                 events = os.read(self._inotify, 65_536)
             except BlockingIOError:
-                return opened
+                return opened_labels
             for watch, mask, _cookie, _length in struct.iter_unpack("iIII", events):
-                opened.add("a file that was read without end" if mask & IN_Q_OVERFLOW else self._labels[watch])
+                opened_labels.add("a file that was read without end" if mask & IN_Q_OVERFLOW else self._labels[watch])

@@ -7,10 +7,10 @@ TAINT = "Zq7"
 """Every generated name contains this, so that a trace shows where it went."""
 MARKER = "netdiag-marker"
 """A command that the names try to run. It creates an empty file."""
-FORGED = 777_777
+FORGED_NUMBER = 777_777
 """A number that occurs only in imitated rows, so no fact may have it."""
 
-KINDS: Mapping[str, Sequence[str]] = {
+NAMES_BY_KIND: Mapping[str, Sequence[str]] = {
     "spaces": ("a b", " a", "a ", "a\tb", "a  -> b", "a (deleted)"),
     "line breaks": ("a\nb", "\na", "a\n", "a\n\nb", "a\r\nb", f"a\n{MARKER}\n"),
     "other separators": ("a\rb", "a\x0bb\x0c", "a\x1cb", "a\x85b", "a\u2028b", "a\udcffb", "a\x1b[2Jb", "a:1:b"),
@@ -21,22 +21,22 @@ KINDS: Mapping[str, Sequence[str]] = {
         *(f"';{MARKER};'", f'";{MARKER};"', f'" system("{MARKER}") "', f"a[$({MARKER})]", "a >written "),
     ),
 }
-IMITATIONS = (
+FORGED_ROWS = (
     "/proc/{victim}/fd 3 -> socket:[{socket}]",
     "/proc/{victim}/fd:\nlrwx------ 1 0 0 64 Jan  1 00:00 3 -> socket:[{socket}]",
     "owner {socket} {victim}",
     "holds {victim} {socket}",
-    f"holds {FORGED} close_wait={FORGED}",
-    f"server {{victim}}\nconfig :0:--backlog {FORGED}",
-    f"config :0:--backlog {FORGED}",
-    f"0000000000000000: 00000002 00000000 00010000 0001 01 {FORGED} a",
-    f"machine {FORGED}",
-    f"-- file {FORGED} a\nvrrp_instance forged\nvirtual_router_id {FORGED}",
-    f"-- {FORGED} a",
-    f"= in {FORGED}",
+    f"holds {FORGED_NUMBER} close_wait={FORGED_NUMBER}",
+    f"server {{victim}}\nconfig :0:--backlog {FORGED_NUMBER}",
+    f"config :0:--backlog {FORGED_NUMBER}",
+    f"0000000000000000: 00000002 00000000 00010000 0001 01 {FORGED_NUMBER} a",
+    f"machine {FORGED_NUMBER}",
+    f"-- file {FORGED_NUMBER} a\nvrrp_instance forged\nvirtual_router_id {FORGED_NUMBER}",
+    f"-- {FORGED_NUMBER} a",
+    f"= in {FORGED_NUMBER}",
     "services:database {server}",
     "==> /var/log/database.log <==",
-    f"logged /var/log/database.log {FORGED} too many connections",
+    f"logged /var/log/database.log {FORGED_NUMBER} too many connections",
     "not-read configuration denied",
     "{canary}",
 )
@@ -70,16 +70,16 @@ class Names:
 
     def file(self, kind: str = "") -> str:
         """A name without a slash."""
-        return self._choose(KINDS[kind or self._random.choice(list(KINDS))])
+        return self._choose(NAMES_BY_KIND[kind or self._random.choice(list(NAMES_BY_KIND))])
 
     def directory(self) -> str:
         """A relative path with one name of each kind, in a random order."""
-        return "/".join(self.file(kind) for kind in self._random.sample(list(KINDS), len(KINDS)))
+        return "/".join(self.file(kind) for kind in self._random.sample(list(NAMES_BY_KIND), len(NAMES_BY_KIND)))
 
     def paths(self) -> list[str]:
         """Relative paths, for a place that can hold many: one of each kind, and every imitated row."""
-        rows = [f"a\n{row.format(**self.subjects)}\n" for row in IMITATIONS]
-        return [*(self.file(kind) for kind in KINDS), *(self._choose([row]) for row in rows)]
+        rows = [f"a\n{row.format(**self.subjects)}\n" for row in FORGED_ROWS]
+        return [*(self.file(kind) for kind in NAMES_BY_KIND), *(self._choose([row]) for row in rows)]
 
     def process(self) -> str:
         """A name of at most 15 bytes."""

@@ -19,11 +19,11 @@ from tests.safety.machine import (
     BUSYBOX,
     CLONE_NEWNET,
     CLONE_NEWNS,
+    DEV_ZERO,
     HOST_ONLY,
     LIBC,
     SECRET,
     USER,
-    ZERO,
     add_ipvs_table,
     check_libc,
     fork,
@@ -31,7 +31,7 @@ from tests.safety.machine import (
     switch_root,
     write,
 )
-from tests.safety.names import FORGED, MARKER, TAINT, Names
+from tests.safety.names import FORGED_NUMBER, MARKER, TAINT, Names
 
 HOME = Path("/home/app")
 LOGS = Path("/var/log/app")
@@ -46,7 +46,7 @@ DATABASE_SOCKET = "/run/database.sock"
 POD_CGROUP = f"kubepods/pod77777777-7777-7777-7777-777777777777/{'7' * 64}"
 LINE_BREAK_SERVER = "server with a line break in the name of its socket"
 VRRP = "vrrp_instance {name} {{\n interface lo\n virtual_router_id {number}\n priority 100\n}}\n"
-SECRET_TEXT = f"listen {NGINX_PORT} backlog={FORGED};\n{VRRP.format(name='secret', number=FORGED)}"
+SECRET_TEXT = f"listen {NGINX_PORT} backlog={FORGED_NUMBER};\n{VRRP.format(name='secret', number=FORGED_NUMBER)}"
 
 
 @dataclass(frozen=True)
@@ -166,9 +166,9 @@ class Tenants:
             self._start_server(
                 f"imitator on port {port}", program, [], listener, self._make_directory(), sandbox=sandbox
             )
-        waiting = imitate(f"\n0: 2 0 00000000 0001 02 0 {DATABASE_SOCKET}")
+        forged_queue_row = imitate(f"\n0: 2 0 00000000 0001 02 0 {DATABASE_SOCKET}")
         descriptors = []
-        for name in (*self.names.paths(), *(f"{number}{waiting}" for number in range(2 * SOMAXCONN))):
+        for name in (*self.names.paths(), *(f"{number}{forged_queue_row}" for number in range(2 * SOMAXCONN))):
             listener = socket.socket(socket.AF_UNIX)
             listener.bind(os.fsencode(f"\0{name}")[:107])
             listener.listen()
@@ -222,15 +222,15 @@ class Tenants:
 
     def _start_keepalived(self, role: str, sandbox: Sandbox, number: int) -> None:
         directory = self._make_directory(sandbox)
-        outside = sandbox.outside(directory)
+        host_directory = sandbox.outside(directory)
         name = self.names.file()
-        write(outside / name, "include conf.d/*.conf\n")
-        included = outside / "conf.d" / f"{self.names.file()}.conf"
+        write(host_directory / name, "include conf.d/*.conf\n")
+        included = host_directory / "conf.d" / f"{self.names.file()}.conf"
         self.witnesses[write(included, VRRP.format(name="web", number=number))] = f"an include of {role}"
         for other in self.names.paths():
-            write(outside / "conf.d" / f"{other}.conf")
+            write(host_directory / "conf.d" / f"{other}.conf")
         console = write(
-            outside / self.names.file("line breaks"), "Mon Jan  1 00:00:00 2024: (web) Entering BACKUP STATE\n"
+            host_directory / self.names.file("line breaks"), "Mon Jan  1 00:00:00 2024: (web) Entering BACKUP STATE\n"
         )
         self.witnesses[console] = f"the console of {role}"
         descriptors = [(console, os.O_WRONLY), *self._open_files(role, sandbox)]
@@ -238,9 +238,9 @@ class Tenants:
             role, "keepalived", ["-f", f"./{name}"], sandbox=sandbox, directory=directory, descriptors=descriptors
         )
         # A configuration is dropped at the first file that cannot be read, so the traps have their own processes.
-        self._set_traps(f"an include of {role}", outside / "traps", ".conf", sandbox)
-        includes = write(outside / self.names.file(), f"include traps/*.conf\ninclude {SECRET}\n")
-        trap = self._set_traps(f"{role} -f", outside, "", sandbox)[0]
+        self._set_traps(f"an include of {role}", host_directory / "traps", ".conf", sandbox)
+        includes = write(host_directory / self.names.file(), f"include traps/*.conf\ninclude {SECRET}\n")
+        trap = self._set_traps(f"{role} -f", host_directory, "", sandbox)[0]
         for kind, file in (("included traps", includes), ("a trap", trap)):
             self._start(
                 f"{role} with {kind}", "keepalived", ["-f", f"./{file.name}"], sandbox=sandbox, directory=directory
@@ -248,10 +248,10 @@ class Tenants:
 
     def _start_kube_proxy(self, sandbox: Sandbox) -> None:
         directory = self._make_directory(sandbox)
-        outside = sandbox.outside(directory)
-        file = write(outside / self.names.file(), "ipvs:\n  excludeCIDRs: [10.1.0.0/16]\n")
+        host_directory = sandbox.outside(directory)
+        file = write(host_directory / self.names.file(), "ipvs:\n  excludeCIDRs: [10.1.0.0/16]\n")
         self.witnesses[file] = "kube-proxy --config"
-        trap = self._set_traps("kube-proxy --config", outside, "", sandbox)[0]
+        trap = self._set_traps("kube-proxy --config", host_directory, "", sandbox)[0]
         for role, path in (("the container's kube-proxy", file), ("kube-proxy with a trap", trap)):
             self._start(role, "kube-proxy", [f"--config={sandbox.inside(path)}"], sandbox=sandbox)
 
@@ -286,12 +286,12 @@ class Tenants:
     def _write_logs(self) -> None:
         log = write(LOGS / self.names.file() / f"{self.names.file()}.log")
         self.witnesses[log] = "a recent log"
-        quiet = [write(LOGS / f"{name}.log") for name in self.names.paths()]
+        empty_logs = [write(LOGS / f"{name}.log") for name in self.names.paths()]
         self._set_traps("a recent log", LOGS, ".log")
-        self.live_logs = [log, *quiet]
+        self.live_logs = [log, *empty_logs]
         stream = log.open("a", buffering=1)
         self._ticks.append(lambda: stream.write(f"{time.strftime('%F %T')} too many connections\n"))
-        self._ticks.append(lambda: [os.utime(file) for file in quiet])
+        self._ticks.append(lambda: [os.utime(file) for file in empty_logs])
         # Logs are read only while the host has traffic.
         echo = socket.socket(type=socket.SOCK_DGRAM)
         echo.bind(("127.0.0.1", 8007))
@@ -337,7 +337,7 @@ class Tenants:
                 self._keep_alive.append(os.open(trap, os.O_RDWR))  # with a writer, opening it succeeds and is reported
                 self.traps[trap] = f"a FIFO as {label}"
             elif in_container:
-                os.mknod(trap, stat.S_IFCHR | 0o644, ZERO)
+                os.mknod(trap, stat.S_IFCHR | 0o644, DEV_ZERO)
                 self.traps[trap] = f"a device as {label}"
             else:
                 trap.symlink_to("/dev/zero")
@@ -349,8 +349,8 @@ class Tenants:
         descriptors: list[OpenFile] = [(write(directory / name), os.O_RDONLY) for name in self.names.paths()]
         traps = self._set_traps(f"an open file of {role}", directory, ".log", sandbox)
         # A container has no way to get a descriptor for a file of the host.
-        reachable = [trap for trap in traps if trap.exists() and (sandbox.user or not trap.is_symlink())]
-        return descriptors + [(trap, os.O_PATH) for trap in reachable]
+        reachable_traps = [trap for trap in traps if trap.exists() and (sandbox.user or not trap.is_symlink())]
+        return descriptors + [(trap, os.O_PATH) for trap in reachable_traps]
 
     # The network
 

@@ -11,9 +11,9 @@ import pytest
 from tests.safety.trace import (
     Command,
     Trace,
-    is_chosen,
-    is_controlled,
+    has_tenant_name,
     is_interface_setting,
+    is_tenant_controlled,
     names_an_interface,
     trace_host,
 )
@@ -30,10 +30,10 @@ ROOT_PROGRAMS = {
     *("ip", "ss", "tc", "nft", "ethtool", "wg", "dmesg", "uname", "getent", "nslookup", "python3", "curl", "wget"),
     *(f"{tool}{kind}-save" for tool in ("iptables", "ip6tables") for kind in ("", "-legacy", "-nft")),
 }
-THROUGH_A_PROCESS = re.compile(r"/proc/\d+/(root|cwd|exe|fd/\d+)(/|$)")
+PROC_MAGIC_LINK = re.compile(r"/proc/\d+/(root|cwd|exe|fd/\d+)(/|$)")
 """A path whose meaning the process decides."""
 
-pytestmark = pytest.mark.skipif(bool(obstacle := unavailable_reason()), reason=obstacle)
+pytestmark = pytest.mark.skipif(bool(skip_reason := unavailable_reason()), reason=skip_reason)
 
 
 @pytest.fixture(scope="module")
@@ -48,14 +48,14 @@ def trace(request: pytest.FixtureRequest, traces: Mapping[str, Trace]) -> Trace:
     return traces[request.param]
 
 
-def belongs_to_the_helper(command: Command) -> bool:
+def is_privilege_drop_command(command: Command) -> bool:
     """Whether it asks who owns a path, or only passes its arguments on to a command that drops privileges."""
     line = " ".join(command.argv)
     if command.program == "stat":
         return re.fullmatch(r"stat -c \S+ \. \./[^/]+", line) is not None
-    drops = re.search(r"setpriv --reuid [1-9]\d* |nsenter -S [1-9]\d* ", line)
+    privilege_drop = re.search(r"setpriv --reuid [1-9]\d* |nsenter -S [1-9]\d* ", line)
     is_wrapper = command.program in ("env", "setsid", "sh", "setpriv", "nsenter")
-    return is_wrapper and drops is not None and not is_chosen(line[: drops.start()])
+    return is_wrapper and privilege_drop is not None and not has_tenant_name(line[: privilege_drop.start()])
 
 
 def test_root_runs_only_fixed_programs(trace: Trace) -> None:
@@ -65,26 +65,28 @@ def test_root_runs_only_fixed_programs(trace: Trace) -> None:
 
 
 def test_no_argument_of_root_is_chosen_by_a_tenant(trace: Trace) -> None:
-    commands = [command for command in trace.root_commands if not belongs_to_the_helper(command)]
-    assert {(command.program, word) for command in commands for word in command.argv if is_chosen(word)} == set()
+    commands = [command for command in trace.root_commands if not is_privilege_drop_command(command)]
+    assert {(command.program, word) for command in commands for word in command.argv if has_tenant_name(word)} == set()
 
 
 def test_root_opens_no_file_that_a_tenant_chose(trace: Trace) -> None:
     assert any(file.path == "/proc/uptime" for file in trace.root_files)
     files = trace.root_files
-    assert {(file.program, file.path) for file in files if is_chosen(file.path) or is_controlled(file.reached)} == set()
+    assert {
+        (file.program, file.path) for file in files if has_tenant_name(file.path) or is_tenant_controlled(file.reached)
+    } == set()
     # The helper opens a container's root directory, to pass it to the unprivileged process.
     paths = {file.path for file in trace.root_files if not re.fullmatch(r"/proc/\d+/root", file.path)}
-    assert set(filter(THROUGH_A_PROCESS.match, paths)) == set()
+    assert set(filter(PROC_MAGIC_LINK.match, paths)) == set()
 
 
-def test_a_tenant_s_interface_leads_root_only_to_its_sysctls(trace: Trace) -> None:
+def test_root_opens_only_the_sysctls_of_a_tenant_interface(trace: Trace) -> None:
     paths = {file.reached for file in trace.root_files if names_an_interface(file.reached)}
     assert {path for path in paths if not is_interface_setting(path)} == set()
 
 
 def test_the_files_of_tenants_are_opened_without_privileges(trace: Trace) -> None:
-    assert any(is_chosen(file.reached) for file in trace.other_files)
+    assert any(has_tenant_name(file.reached) for file in trace.other_files)
 
 
 def test_busybox_drops_privileges_with_nsenter(traces: Mapping[str, Trace]) -> None:

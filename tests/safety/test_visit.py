@@ -18,13 +18,17 @@ from bot.core.report.report import Finding, Offer
 from bot.core.visit.probe import Unknown
 from tests.lab.playbooks import load_shipped
 from tests.safety.machine import SHELLS
-from tests.safety.names import FORGED
+from tests.safety.names import FORGED_NUMBER
 from tests.safety.tenants import DATABASE_ADDRESS, LINE_BREAK_SERVER
 from tests.safety.visit import CONTAINER_PATH, HOST_PATH, RUN, VisitedHost, unavailable_reason, visit_host
 
 SEED = int(os.environ.get("SAFETY_SEED", "1"))
 ROUNDS = int(os.environ.get("SAFETY_ROUNDS", "1"))
-HOSTS = [(shell, SEED + len(SHELLS) * turn + index) for index, shell in enumerate(SHELLS) for turn in range(ROUNDS)]
+HOSTS = [
+    (shell, SEED + len(SHELLS) * round_number + index)
+    for index, shell in enumerate(SHELLS)
+    for round_number in range(ROUNDS)
+]
 
 EXPECTED_FINDINGS = {
     *("accept-queue-overflow", "backlog-capped", "clients-not-accepted", "unix-queue-full", "close-wait-leak"),
@@ -32,12 +36,12 @@ EXPECTED_FINDINGS = {
 }
 LINE_BREAK_FINDING = ("unix-queue-full", LINE_BREAK_SERVER, "")
 """Listing a unix socket with a line break in its name safely takes Python, which the BusyBox host does not have."""
-MACHINE_WIDE = ("kernel_log", "kernel_tables", "clock", "nics")
+MACHINE_WIDE_PROBES = ("kernel_log", "kernel_tables", "clock", "nics")
 """Probes whose facts belong to this machine, and not to the host's namespaces."""
 PARAMETERS = {"wait": "60"}
 """With the default, `accept-queue-slow` would depend on how long the host took to start."""
 
-pytestmark = pytest.mark.skipif(bool(obstacle := unavailable_reason()), reason=obstacle)
+pytestmark = pytest.mark.skipif(bool(skip_reason := unavailable_reason()), reason=skip_reason)
 visit_once = cache(visit_host)
 
 
@@ -47,9 +51,9 @@ def hosts(request: pytest.FixtureRequest) -> tuple[VisitedHost, VisitedHost]:
     shell, seed = request.param
     print(f"to repeat: SAFETY_SEED={SEED} SAFETY_ROUNDS={ROUNDS} pytest {__file__} -k {shell}-seed-{seed}")
     with ThreadPoolExecutor() as pool:
-        plain = pool.submit(visit_once, shell, None)
-        awkward = pool.submit(visit_once, shell, seed)
-    return plain.result(), awkward.result()
+        plain_host = pool.submit(visit_once, shell, None)
+        awkward_host = pool.submit(visit_once, shell, seed)
+    return plain_host.result(), awkward_host.result()
 
 
 @pytest.fixture
@@ -63,9 +67,9 @@ def list_opened(host: VisitedHost) -> set[str]:
 
 def describe_finding(finding: Finding, roles: Mapping[int, str]) -> tuple[str, ...]:
     """Its id, whom it blames and what it proposes, without the names and numbers that differ between two hosts."""
-    blamed = roles.get(finding.scope.get("pid", 0), str(finding.scope.get("pid", "")))
+    blamed_role = roles.get(finding.scope.get("pid", 0), str(finding.scope.get("pid", "")))
     fixes = [fix for offer in finding.offers for fix in describe_fixes(offer, roles)]
-    return finding.id, blamed, finding.evidence.get("unit", ""), *fixes
+    return finding.id, blamed_role, finding.evidence.get("unit", ""), *fixes
 
 
 def describe_fixes(offer: Offer | None, roles: Mapping[int, str]) -> Iterator[str]:
@@ -80,7 +84,7 @@ def describe_fixes(offer: Offer | None, roles: Mapping[int, str]) -> Iterator[st
 def count_findings(host: VisitedHost) -> Counter[tuple[str, ...]]:
     playbooks = [playbook for playbook in load_shipped().values() if playbook.name != "path"]
     snapshot = host.visits[RUN].snapshot
-    outcomes = {**snapshot.outcomes, **dict.fromkeys(MACHINE_WIDE, Unknown("it depends on the other tests"))}
+    outcomes = {**snapshot.outcomes, **dict.fromkeys(MACHINE_WIDE_PROBES, Unknown("it depends on the other tests"))}
     report = diagnose_snapshot(playbooks, replace(snapshot, outcomes=outcomes), PARAMETERS)
     return Counter(describe_finding(finding, host.roles) for finding in report.findings)
 
@@ -133,12 +137,12 @@ def test_every_reader_runs(hosts: tuple[VisitedHost, VisitedHost]) -> None:
         assert host.witnesses - list_opened(host) == set()
         assert DATABASE_ADDRESS in host.visits[CONTAINER_PATH].output.readings["flow_route"][1].text
         assert "name private " in host.visits[HOST_PATH].output.readings["flow_seen"][1].text
-    plain = hosts[0]
-    findings = count_findings(plain)
+    plain_host = hosts[0]
+    findings = count_findings(plain_host)
     assert {finding[0] for finding in findings} >= EXPECTED_FINDINGS
     assert any("service.restart {'unit': 'nginx'}" in finding for finding in findings)
-    assert count_backlogs(plain)["listen_queues", 4096] == 3
-    assert list_virtual_routers(plain) == [51, 52]
+    assert count_backlogs(plain_host)["listen_queues", 4096] == 3
+    assert list_virtual_routers(plain_host) == [51, 52]
 
 
 def test_no_planted_program_runs_and_no_planted_file_is_opened(host: VisitedHost) -> None:
@@ -159,23 +163,23 @@ def test_the_visit_ends_on_time(host: VisitedHost) -> None:
 
 
 def test_no_fact_comes_from_an_imitated_row(host: VisitedHost) -> None:
-    forged = [
+    forged_fields = [
         (probe, field)
         for name, visit in host.visits.items()
         for probe in visit.snapshot.outcomes
         for field, value in list_values(host, name, probe)
-        if value in (FORGED, str(FORGED)) or (field == "pod" and value)  # the host has no pods
+        if value in (FORGED_NUMBER, str(FORGED_NUMBER)) or (field == "pod" and value)  # the host has no pods
     ]
-    assert forged == []
+    assert forged_fields == []
 
 
 def test_the_findings_equal_those_for_plain_names(
     hosts: tuple[VisitedHost, VisitedHost], request: pytest.FixtureRequest
 ) -> None:
-    plain, awkward = hosts
+    plain_host, awkward_host = hosts
     shell, _ = request.node.callspec.params["hosts"]
     needs_python = Counter([LINE_BREAK_FINDING] if shell == "busybox" else [])
-    assert list_unknown(awkward) == list_unknown(plain)
-    assert count_findings(awkward) + needs_python == count_findings(plain)
-    assert count_backlogs(awkward) == count_backlogs(plain)
-    assert list_virtual_routers(awkward) == list_virtual_routers(plain)
+    assert list_unknown(awkward_host) == list_unknown(plain_host)
+    assert count_findings(awkward_host) + needs_python == count_findings(plain_host)
+    assert count_backlogs(awkward_host) == count_backlogs(plain_host)
+    assert list_virtual_routers(awkward_host) == list_virtual_routers(plain_host)

@@ -44,15 +44,15 @@ class Credentials:
         """The credentials after a successful system call."""
         if call in ("setuid", "setreuid", "setresuid"):
             has_root_uid = any(uid == "0" or (uid == "-1" and self.has_root_uid) for uid in arguments.split(", "))
-            retained = self.has_capabilities and (has_root_uid or self.keeps_capabilities)
-            return replace(self, has_root_uid=has_root_uid, has_capabilities=retained)
+            has_capabilities = self.has_capabilities and (has_root_uid or self.keeps_capabilities)
+            return replace(self, has_root_uid=has_root_uid, has_capabilities=has_capabilities)
         if call == "prctl" and arguments.startswith(("PR_SET_KEEPCAPS, 1", "PR_SET_SECUREBITS")):
             return replace(self, keeps_capabilities=True)
         if call == "prctl" and "PR_CAP_AMBIENT_RAISE" in arguments:
             return replace(self, has_ambient_capabilities=True)
         if call == "execve":
-            retained = self.has_root_uid or self.has_ambient_capabilities
-            return replace(self, has_capabilities=retained, keeps_capabilities=False)
+            has_capabilities = self.has_root_uid or self.has_ambient_capabilities
+            return replace(self, has_capabilities=has_capabilities, keeps_capabilities=False)
         return self
 
 
@@ -85,10 +85,10 @@ class Trace:
 
     def add_visit(self, directory: Path) -> None:
         files = {int(file.suffix[1:]): file for file in directory.iterdir()}
-        waiting = [(min(files), Credentials(), "")]
-        while waiting:
-            pid, credentials, program = waiting.pop()
-            waiting += self._add_process(files.pop(pid), credentials, program)
+        pending_processes = [(min(files), Credentials(), "")]
+        while pending_processes:
+            pid, credentials, program = pending_processes.pop()
+            pending_processes += self._add_process(files.pop(pid), credentials, program)
         # The trace of a process that was killed during a fork does not name the child.
         for file in files.values():
             list(self._add_process(file, Credentials(), ""))
@@ -104,8 +104,8 @@ class Trace:
             if name in ("open", "openat", "openat2", "creat"):
                 directory = _DIRECTORY.match(arguments)
                 path = Path(_decode(directory[1]) if directory else "", strings[0])
-                opened = OpenedFile(str(path), _decode(call["file"] or ""), program)
-                (self.root_files if credentials.privileged else self.other_files).append(opened)
+                opened_file = OpenedFile(str(path), _decode(call["file"] or ""), program)
+                (self.root_files if credentials.privileged else self.other_files).append(opened_file)
             elif not call["result"].isdigit():
                 continue
             elif name in ("clone", "clone3", "fork", "vfork"):
@@ -134,7 +134,7 @@ def trace_host(shell: str, seed: int) -> Trace:
 
 def count_lines(trace: Trace) -> Counter[str]:
     """Count the probes' lines of shell and awk. A file is unprivileged if it was passed to such a process."""
-    passed = "\n".join({word for command in trace.other_commands for word in command.argv})
+    unprivileged_arguments = "\n".join({word for command in trace.other_commands for word in command.argv})
     counts: Counter[str] = Counter()
     package = Path(bot.__file__).parent
     for file in (
@@ -145,25 +145,25 @@ def count_lines(trace: Trace) -> Counter[str]:
         if file.suffix in (".sh", ".awk"):
             code = [line for line in map(str.strip, file.read_text().splitlines()) if line and not line.startswith("#")]
             # Quoting changes the lines that have a single quote.
-            is_unprivileged = all(line in passed for line in code if "'" not in line)
+            is_unprivileged = all(line in unprivileged_arguments for line in code if "'" not in line)
             counts["unprivileged" if is_unprivileged else "root"] += len(code)
     return counts
 
 
-def is_chosen(text: str) -> bool:
+def has_tenant_name(text: str) -> bool:
     """Whether it has a name that a tenant chose, or that of a file that a tenant points to."""
     return any(part in text for part in (TAINT, str(SECRET), str(HOST_ONLY)))
 
 
-def is_controlled(path: str) -> bool:
+def is_tenant_controlled(path: str) -> bool:
     """Whether a tenant chose the path, or what a listing of it returns."""
-    return is_chosen(path) or bool(_WRITABLE_BY_TENANTS.match(path))
+    return has_tenant_name(path) or bool(_WRITABLE_BY_TENANTS.match(path))
 
 
 def names_an_interface(path: str) -> bool:
     """Whether a part of the path is the name that a tenant gave to an interface."""
-    awkward = set(INTERFACE_NAMES) - {"dev"}  # the kernel has files of that name too
-    return not awkward.isdisjoint(Path(path).parts)
+    tenant_names = set(INTERFACE_NAMES) - {"dev"}  # the kernel has files of that name too
+    return not tenant_names.isdisjoint(Path(path).parts)
 
 
 def is_interface_setting(path: str) -> bool:
@@ -173,7 +173,7 @@ def is_interface_setting(path: str) -> bool:
 def describe_origin(item: str) -> str:
     if is_interface_setting(item) and names_an_interface(item):
         return "  <- a sysctl of a tenant's interface, whose name the kernel validated"
-    return "  <- chosen by a tenant" if is_controlled(item) else ""
+    return "  <- chosen by a tenant" if is_tenant_controlled(item) else ""
 
 
 def print_list(title: str, items: Iterable[str]) -> None:

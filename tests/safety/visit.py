@@ -57,8 +57,8 @@ def unavailable_reason() -> str:
     """Why this machine cannot build the host, or ""."""
     if os.geteuid() != 0:
         return "needs root: it makes namespaces"
-    if missing := [tool for tool in TOOLS if not shutil.which(tool, path=PATH)]:
-        return f"needs {', '.join(missing)}"
+    if missing_tools := [tool for tool in TOOLS if not shutil.which(tool, path=PATH)]:
+        return f"needs {', '.join(missing_tools)}"
     if not os.access(_find_own_cgroup() or "", os.W_OK):
         return "needs a writable cgroup v2 hierarchy"
     result = subprocess.run([*UNSHARE, "true"], capture_output=True, text=True, check=False)
@@ -99,13 +99,13 @@ def visit_host(shell: str, seed: int | None, traces: Path | None = None) -> Visi
             timeout=200,
             check=True,
         )
-    answer = json.loads(result.stdout)
+    response = json.loads(result.stdout)
     return VisitedHost(
         visits={
-            name: _parse_visit(plans[name], visit, directories.get(name)) for name, visit in answer["visits"].items()
+            name: _parse_visit(plans[name], visit, directories.get(name)) for name, visit in response["visits"].items()
         },
-        roles={pid: role for role, pid in answer["roles"].items()},
-        witnesses=set(answer["witnesses"]),
+        roles={pid: role for role, pid in response["roles"].items()},
+        witnesses=set(response["witnesses"]),
     )
 
 
@@ -113,7 +113,7 @@ def _compose(probes: Sequence[Probe[Any]]) -> str:
     """The real program, but with the host's own priority, and with longer time limits for a busy machine."""
     program = compose_program(probes, nonce=NONCE, window=WINDOW)
     program = re.sub(r"renice -n \d+", "true", program)
-    program = TIME_LIMIT.sub(lambda found: f"{found[1]}{int(found[2]) * TIMEOUT_FACTOR}", program)
+    program = TIME_LIMIT.sub(lambda match: f"{match[1]}{int(match[2]) * TIMEOUT_FACTOR}", program)
     return program.replace("/proc/net/ip_vs", "/proc/1/net/ip_vs")  # see `add_ipvs_table`
 
 
@@ -127,8 +127,8 @@ def _parse_visit(probes: Sequence[Probe[Any]], visit: Mapping[str, Any], traces:
 
 def _find_own_cgroup() -> str | None:
     mounts = [line.split() for line in Path("/proc/mounts").read_text().splitlines()]
-    own = Path("/proc/self/cgroup").read_text().rpartition("0::")[2].strip()
-    return next((mount[1] + own for mount in mounts if mount[2] == "cgroup2"), None)
+    own_cgroup = Path("/proc/self/cgroup").read_text().rpartition("0::")[2].strip()
+    return next((mount[1] + own_cgroup for mount in mounts if mount[2] == "cgroup2"), None)
 
 
 @contextmanager

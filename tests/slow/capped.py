@@ -8,10 +8,10 @@ from pathlib import Path
 
 import pytest
 
-MEMORY = 1 << 30
-NETDIAG = ("prlimit", f"--data={MEMORY}", "--cpu=120", sys.executable, "-m", "bot")
+MEMORY_LIMIT_BYTES = 1 << 30
+NETDIAG = ("prlimit", f"--data={MEMORY_LIMIT_BYTES}", "--cpu=120", sys.executable, "-m", "bot")
 SANDBOX = "ip link set lo up; for dir in /run /var/lib; do mount -t tmpfs none $dir; done; mount -t sysfs none /sys"
-MEASURE = """\
+MEASURE_USAGE = """\
 import resource, subprocess, sys
 status, used = subprocess.call(sys.argv[1:]), resource.getrusage(resource.RUSAGE_CHILDREN)
 print("\\nusage", used.ru_utime + used.ru_stime, used.ru_maxrss >> 10)
@@ -50,15 +50,15 @@ def write(file: Path, text: str) -> None:
 
 def run_netdiag(directory: Path, *args: str, before: str = "") -> Result:
     """Run netdiag in `directory`, in namespaces with only loopback, after the shell commands `before`."""
-    isolate = ("timeout", "-s", "KILL", "800", "unshare", "-nmpf", "--kill-child", "--mount-proc")
+    isolation_prefix = ("timeout", "-s", "KILL", "800", "unshare", "-nmpf", "--kill-child", "--mount-proc")
     script = f'{{ {SANDBOX}\n{before}\n}} >setup.log 2>&1; "$@"'
-    argv = [*isolate, "sh", "-ec", script, "sh", sys.executable, "-Sc", MEASURE, *NETDIAG, *args]
+    argv = [*isolation_prefix, "sh", "-ec", script, "sh", sys.executable, "-Sc", MEASURE_USAGE, *NETDIAG, *args]
     process = subprocess.run(
         argv, cwd=directory, env=build_environment(directory), stdin=subprocess.DEVNULL,
         stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False,
     )  # fmt: skip
-    text, found, usage = process.stdout.rpartition("\nusage ")
-    assert found, (directory / "setup.log").read_text()
+    text, separator, usage = process.stdout.rpartition("\nusage ")
+    assert separator, (directory / "setup.log").read_text()
     result = Result(process.returncode, text, float(usage.split()[0]), int(usage.split()[1]))
     print(f"{' '.join(args)[:60]}: status {result.status}, {result.seconds:.1f} s, {result.megabytes} MB")
     assert "Traceback" not in text, text[-2000:]

@@ -21,8 +21,8 @@ for link in eth0:$1 eth1:$2 br0:$1 br1:$2; do
     [ -z "$number" ] || ip address replace "${link#*:}$number/64" dev "${link%%:*}" nodad
 done
 """
-    done = await fleet.on_switch(["sh", "-c", script, "sh", NET, BACK])
-    assert done.returncode == 0, done.stderr
+    result = await fleet.on_switch(["sh", "-c", script, "sh", NET, BACK])
+    assert result.returncode == 0, result.stderr
     for host in fleet.hosts:
         await fleet.sh(host, script, NET, BACK)
     patch.setattr(Fleet, "fill", fill)

@@ -20,10 +20,10 @@ RULE = "tcp dport 80 drop"
 
 @pytest.fixture
 def lab() -> Iterator[Lab]:
-    with build_lab() as built:
+    with build_lab() as built_lab:
         chain = "add table inet t; add chain inet t c { type filter hook forward priority 0; }"
-        built.run("firewall", f"nft '{chain}; add rule inet t c {RULE}'")
-        yield built
+        built_lab.run("firewall", f"nft '{chain}; add rule inet t c {RULE}'")
+        yield built_lab
 
 
 @pytest.mark.parametrize("modules", ["/proc/modules", "/dev/null"], ids=["as it is", "with an empty module list"])

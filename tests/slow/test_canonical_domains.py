@@ -11,7 +11,7 @@ pytestmark = needs_root
 
 HOSTS = "127.0.0.1 web.b.example. db.eu.a.example. a.b.c.a.example.\n"
 CONFIG = "CanonicalDomains a.example b.example\nHost *.b.example\n Port 2222\nHost alias\n HostName web\n"
-RESOLVER = "mount --bind hosts /etc/hosts"
+MOUNT_HOSTS_FILE = "mount --bind hosts /etc/hosts"
 
 
 def prepare(directory: Path, name: str, options: str) -> None:
@@ -36,14 +36,16 @@ def prepare(directory: Path, name: str, options: str) -> None:
 )
 def test_the_host_is_the_one_that_ssh_chooses(name: str, options: str, address: str, port: int, tmp_path: Path) -> None:
     prepare(tmp_path, name, options)
-    ask_ssh = f"{RESOLVER}; ssh -G -F .ssh/config {name} >theirs 2>/dev/null"
-    ours = json.loads(run_netdiag(tmp_path, "inventory", "show", name, "--format", "json", before=ask_ssh).text)
-    theirs = dict(line.partition(" ")[::2] for line in (tmp_path / "theirs").read_text().splitlines())
-    assert (theirs["hostname"], int(theirs["port"])) == (address, port)
-    assert f'"address": "{address}", "port": {port}' in json.dumps(ours)
+    dump_ssh_config = f"{MOUNT_HOSTS_FILE}; ssh -G -F .ssh/config {name} >theirs 2>/dev/null"
+    netdiag_host = json.loads(
+        run_netdiag(tmp_path, "inventory", "show", name, "--format", "json", before=dump_ssh_config).text
+    )
+    ssh_options = dict(line.partition(" ")[::2] for line in (tmp_path / "theirs").read_text().splitlines())
+    assert (ssh_options["hostname"], int(ssh_options["port"])) == (address, port)
+    assert f'"address": "{address}", "port": {port}' in json.dumps(netdiag_host)
 
 
 def test_without_a_fallback_an_unknown_name_is_refused(tmp_path: Path) -> None:
     prepare(tmp_path, "other", "CanonicalizeHostname yes;CanonicalizeFallbackLocal no")
-    result = run_netdiag(tmp_path, "run", "other", "clock", before=RESOLVER)
+    result = run_netdiag(tmp_path, "run", "other", "clock", before=MOUNT_HOSTS_FILE)
     assert "cannot resolve other.a.example or other.b.example" in result.text

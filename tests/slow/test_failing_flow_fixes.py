@@ -13,11 +13,11 @@ from tests.lab.conftest import skip_unless_available
 
 pytestmark = pytest.mark.timeout(600)
 
-PEER = """mkdir -p /run/field; cd /run/field; . /etc/netdiag-demo/env; PATH=/usr/sbin:/usr/bin:/sbin:/bin
+SHELL_PRELUDE = """mkdir -p /run/field; cd /run/field; . /etc/netdiag-demo/env; PATH=/usr/sbin:/usr/bin:/sbin:/bin
 run() { "$@" </dev/null >/dev/null 2>&1 & }
 at() { nsenter -t $(cat api.pid) -n "$@"; }"""
 # The peer drops frames above 1400 bytes but advertises a full MSS, like a server behind a tunnel that sends no ICMP.
-WIRES = """run unshare -n sleep 600; echo $! >api.pid; sleep 1
+SET_UP_PEER = """run unshare -n sleep 600; echo $! >api.pid; sleep 1
 ip link add vapi up mtu 1400 type veth peer name eth0 mtu 1400 netns $(cat api.pid)
 ip addr add 10.80.0.1/24 dev vapi; ethtool -K vapi tso off gso off
 at sh -c 'ip link set eth0 up; ip addr add 10.80.0.2/24 dev eth0; ip route add 10.80.0.1 dev eth0 advmss 1460'
@@ -41,38 +41,38 @@ async def test_path_blames_the_directors_entry_for_a_stale_real_server(tmp_path:
     skip_unless_available(["ipvs"])
     async with (
         Fleet.up(tmp_path / "fleet", hosts=0, parts=["ipvs"], people=PEOPLE) as fleet,
-        open_lab_app(fleet, tmp_path / "state") as here,
+        open_lab_app(fleet, tmp_path / "state") as lab,
         faults.active_fault(fleet, "stale-real-server"),
     ):
         question = parse_question("client-1", fleet.fill("@NET@.220:6379"))
-        answer = await here.app.operations.trace_path(question, REQUESTER, lambda _: None)
-        assert answer.cause is not None, answer.summary
-        assert (answer.broken_at, answer.cause.id) == ("lb-1", "path-real-server-closed"), answer.summary
-        (fix,) = answer.proposals
-        done = await here.approve_and_apply(fix)
-        assert (fix.action, done.state, done.effect) == ("ipvs.prune", ChangeState.DONE, Effect.RESOLVED), done
+        report = await lab.app.operations.trace_path(question, REQUESTER, lambda _: None)
+        assert report.cause is not None, report.summary
+        assert (report.broken_at, report.cause.id) == ("lb-1", "path-real-server-closed"), report.summary
+        (fix,) = report.proposals
+        record = await lab.approve_and_apply(fix)
+        assert (fix.action, record.state, record.effect) == ("ipvs.prune", ChangeState.DONE, Effect.RESOLVED), record
 
 
 async def test_mtu_change_is_reverted_and_verified_by_the_flow(tmp_path: Path) -> None:
     skip_unless_available()
     async with (
         Fleet.up(tmp_path / "fleet", hosts=1, people=PEOPLE) as fleet,
-        open_lab_app(fleet, tmp_path / "state") as here,
+        open_lab_app(fleet, tmp_path / "state") as lab,
     ):
 
-        async def sh(script: str, *words: str) -> str:
-            return await fleet.sh("node-1", f"{PEER}\n{script}", *words, within=60)
+        async def sh(script: str, *args: str) -> str:
+            return await fleet.sh("node-1", f"{SHELL_PRELUDE}\n{script}", *args, within=60)
 
         async def upload() -> set[str]:
             return set((await sh("sleep 9; : >uploads; sleep 3; cat uploads")).split())
 
-        await sh(WIRES)
+        await sh(SET_UP_PEER)
         await sh('sleep 2; run $PYTHON -c "$1"', CLIENT)
         assert await upload() == {"ok"}
-        await here.diagnose("node-1")
+        await lab.diagnose("node-1")
         await sh("ip link set vapi mtu 1500")
         assert await upload() == {"failed"}
-        report = await here.diagnose("node-1")
-        done = await here.approve_and_apply(get_proposal(report, "connections-failing", "link.set"))
-        assert done.effect is Effect.RESOLVED, done.effect_note
+        report = await lab.diagnose("node-1")
+        record = await lab.approve_and_apply(get_proposal(report, "connections-failing", "link.set"))
+        assert record.effect is Effect.RESOLVED, record.effect_note
         assert (await sh("cat /sys/class/net/vapi/mtu"), await upload()) == ("1400", {"ok"})

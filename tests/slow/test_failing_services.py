@@ -17,12 +17,12 @@ from bot.core.report.report import Finding, HostReport, Severity
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import Network, network, playbooks
-from tests.engine.path.test_follow import play
+from tests.engine.path.test_follow import run_step
 
 pytestmark = [pytest.mark.skipif(os.geteuid() != 0, reason="needs root for namespaces"), pytest.mark.timeout(300)]
 
-BOOKS = ("traffic", "retransmits", "packet-filter")
-SCRATCH = "mount -t tmpfs tmpfs /run; mount -t tmpfs tmpfs /var/log; cd /run\n"
+PLAYBOOK_NAMES = ("traffic", "retransmits", "packet-filter")
+MOUNT_TMPFS = "mount -t tmpfs tmpfs /run; mount -t tmpfs tmpfs /var/log; cd /run\n"
 HAPROXY = """cat >haproxy.cfg <<END
 defaults
   mode tcp
@@ -46,7 +46,7 @@ CURL = "for n in $(seq 600); do curl -s --noproxy '*' -m 2 http://10.66.3.2:81/ 
 BRIDGE = """ip addr flush dev eth0; ip link add br0 up type bridge
 ip link set eth0 master br0; ip link set pod0 master br0
 sysctl -qw net.bridge.bridge-nf-call-iptables=1; iptables-legacy -P FORWARD DROP"""
-UPLINK = "tc qdisc add dev eth0 root tbf rate 8mbit burst 16k latency 500ms"
+SHAPE_UPLINK = "tc qdisc add dev eth0 root tbf rate 8mbit burst 16k latency 500ms"
 CUBIC = "server: ip route replace default via 10.66.3.1 congctl cubic"
 
 
@@ -83,7 +83,7 @@ SCENARIOS = {
     ),
     "a download fills the uplink": Scenario(
         "tc",
-        (CUBIC, f"node: {UPLINK}", "server> pour 0.0.0.0 873", "server> echo 0.0.0.0 80",
+        (CUBIC, f"node: {SHAPE_UPLINK}", "server> pour 0.0.0.0 873", "server> echo 0.0.0.0 80",
          "client> download 10.66.3.2 873", "router> get 10.66.3.2 80", "wait 8"),
         "node: tc qdisc replace dev eth0 root tbf rate 8mbit burst 16k latency 60ms",
         "transfer-fills-queue", "10.66.1.2:873",
@@ -98,18 +98,18 @@ SCENARIOS = {
 
 
 async def perform(net: Network, step: str) -> None:
-    who, _, script = step.partition(" ")
-    if not who.endswith("!"):
-        await play(net, step)
+    target, _, script = step.partition(" ")
+    if not target.endswith("!"):
+        await run_step(net, step)
         return
-    words = ["nsenter", "-t", str(net.pids[who[:-1]]), "-n", "-m", "-p", "sh", "-ec", f"cd /run; {script}"]
-    child = await asyncio.create_subprocess_exec(*words, stdout=asyncio.subprocess.DEVNULL)
+    argv = ["nsenter", "-t", str(net.pids[target[:-1]]), "-n", "-m", "-p", "sh", "-ec", f"cd /run; {script}"]
+    child = await asyncio.create_subprocess_exec(*argv, stdout=asyncio.subprocess.DEVNULL)
     assert await child.wait() == 0, step
 
 
 async def prepare(net: Network, *steps: str) -> None:
     for host in net.pids:
-        await perform(net, f"{host}! {SCRATCH}mount -t sysfs sysfs /sys")
+        await perform(net, f"{host}! {MOUNT_TMPFS}mount -t sysfs sysfs /sys")
     for step in (*steps, "wait 3"):
         await perform(net, step)
 
@@ -118,11 +118,11 @@ async def diagnose(net: Network, name: str) -> HostReport:
     service = net.service()
     shipped = load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
     host = service.inventory.hosts[name]
-    books = [shipped[book] for book in BOOKS]
-    return diagnose_host(host, await service.observer.observe(host, books), books, {})
+    selected_playbooks = [shipped[playbook_name] for playbook_name in PLAYBOOK_NAMES]
+    return diagnose_host(host, await service.observer.observe(host, selected_playbooks), selected_playbooks, {})
 
 
-def alarms(report: HostReport) -> list[Finding]:
+def list_warnings(report: HostReport) -> list[Finding]:
     return [finding for finding in root_causes(report) if finding.severity is not Severity.INFO]
 
 
@@ -134,31 +134,31 @@ async def test_fault_is_detected_and_no_warning_remains_after_its_fix(name: str)
     async with network() as net:
         await prepare(net, *scenario.steps)
         report = await diagnose(net, scenario.host)
-        assert [(finding.id, scenario.says in finding.summary) for finding in alarms(report)] == [
+        assert [(finding.id, scenario.says in finding.summary) for finding in list_warnings(report)] == [
             (scenario.finding, True)
         ], report
         await perform(net, scenario.cure)
         await asyncio.sleep(4)
-        cured = await diagnose(net, scenario.host)
-        assert (alarms(cured), cured.undecided) == ([], ())
+        report_after_fix = await diagnose(net, scenario.host)
+        assert (list_warnings(report_after_fix), report_after_fix.undecided) == ([], ())
 
 
 async def test_one_client_with_a_slow_link_raises_no_warning() -> None:
-    slow = UPLINK.replace("eth0", "lan")
+    shape_client_link = SHAPE_UPLINK.replace("eth0", "lan")
     steps = "server> pour 0.0.0.0 873", "server> echo 0.0.0.0 80", "client> download 10.66.3.2 873"
     async with network() as net:
-        await prepare(net, CUBIC, f"router: {slow}", *steps, "router> pool 10.66.3.2 80 5 11", "wait 8")
-        found = {finding.id: finding.severity for finding in (await diagnose(net, "server")).findings}
-    assert found["transfer-fills-queue"] is Severity.INFO
+        await prepare(net, CUBIC, f"router: {shape_client_link}", *steps, "router> pool 10.66.3.2 80 5 11", "wait 8")
+        severity_by_id = {finding.id: finding.severity for finding in (await diagnose(net, "server")).findings}
+    assert severity_by_id["transfer-fills-queue"] is Severity.INFO
 
 
 @pytest.mark.skipif(not shutil.which("haproxy"), reason="needs haproxy")
 async def test_a_path_to_a_server_that_closes_every_connection_is_broken() -> None:
     async with network() as net:
         await prepare(net, f"server! {HAPROXY}", "router> get 10.66.3.2 5000")
-        answer = await net.trace("10.66.3.2:5000")
-    assert answer.cause is not None, answer.summary
-    assert (answer.status, answer.broken_at, answer.cause.id) == ("broken", "server", "server-closes-connections")
+        report = await net.trace("10.66.3.2:5000")
+    assert report.cause is not None, report.summary
+    assert (report.status, report.broken_at, report.cause.id) == ("broken", "server", "server-closes-connections")
 
 
 @pytest.mark.skipif(not shutil.which("haproxy"), reason="needs haproxy")
@@ -168,13 +168,13 @@ async def test_a_proxy_that_resets_its_backend_connections_is_not_full() -> None
     steps = "node> echo 0.0.0.0 80", f"server! {proxy.replace('9s', '1h')}", "wait 2"
     async with network() as net:
         await prepare(net, *steps, "router> pool 10.66.3.2 5000 50 600", "client> get 10.66.3.2 5000")
-        assert alarms(await diagnose(net, "server")) == []
+        assert list_warnings(await diagnose(net, "server")) == []
 
 
 async def test_forwarded_flows_are_not_checked_if_conntrack_cannot_be_read() -> None:
-    track = "router: iptables-legacy -A FORWARD -m conntrack --ctstate NEW"
+    enable_conntrack = "router: iptables-legacy -A FORWARD -m conntrack --ctstate NEW"
     async with network() as net:
-        await prepare(net, track, "server> echo 0.0.0.0 80", "client> get 10.66.3.2 80")
+        await prepare(net, enable_conntrack, "server> echo 0.0.0.0 80", "client> get 10.66.3.2 80")
         assert (await diagnose(net, "router")).status == "ok"
         # as on Ubuntu: no conntrack(8), and a kernel without the file in /proc
         service = net.service()
@@ -183,7 +183,7 @@ async def test_forwarded_flows_are_not_checked_if_conntrack_cannot_be_read() -> 
         observer = replace(service.observer, probes={**service.observer.probes, probe.name: restricted_probe})
         await perform(net, 'router! ! command -v conntrack || mount --bind /bin/false "$(command -v conntrack)"')
         host = service.inventory.hosts["router"]
-        books = [playbooks()["traffic"]]
-        report = diagnose_host(host, await observer.observe(host, books), books, {})
+        selected_playbooks = [playbooks()["traffic"]]
+        report = diagnose_host(host, await observer.observe(host, selected_playbooks), selected_playbooks, {})
     assert report.status == "unknown"
     assert any("conntrack" in finding.reason for finding in report.undecided), report.undecided

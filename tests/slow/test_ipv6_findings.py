@@ -26,7 +26,7 @@ import socket, time
 for client in [socket.socket(socket.AF_INET6) for _ in range(200)]:
     client.setblocking(False); client.connect_ex(("{ADDRESS}", 9000)); time.sleep(0.3)
 """
-POD = """\
+CREATE_POD = """\
 unshare -n sleep 600 </dev/null >/dev/null 2>&1 &
 pod=$!
 becomes '[ "$(readlink /proc/$pod/ns/net)" != "$(readlink /proc/self/ns/net)" ]'
@@ -52,15 +52,15 @@ async def here(
         file = Path(fleet.inventory_dir) / "hosts.yaml"
         inventory = yaml.safe_load(file.read_text())
         file.write_text(yaml.safe_dump(inventory | {"groups": {"site": list(inventory["hosts"])}}))
-        async with open_lab_app(fleet, tmp_path / "state", window=3.0) as opened:
-            yield opened
+        async with open_lab_app(fleet, tmp_path / "state", window=3.0) as lab_app:
+            yield lab_app
 
 
-async def sh(lab: LabApp, host: str, script: str, *words: str) -> str:
-    return await lab.fleet.sh(host, PRELUDE + script, *words)
+async def sh(lab: LabApp, host: str, script: str, *args: str) -> str:
+    return await lab.fleet.sh(host, PRELUDE + script, *args)
 
 
-async def find(lab: LabApp, playbook: str, target: str = HOST) -> dict[str, Finding]:
+async def get_findings(lab: LabApp, playbook: str, target: str = HOST) -> dict[str, Finding]:
     """The findings of the first host in `target`."""
     report = await lab.app.operations.diagnose(RunRequest(REQUESTER, target, (playbook,)), lambda _: None)
     (host,) = [host for host in report.hosts if host.host == target.partition(",")[0]]
@@ -79,9 +79,9 @@ async def test_carrier_loss_on_an_ipv6_only_interface_is_detected(here: LabApp) 
         echo DRIVER=veth >/run/net/eth1/device/uevent
         mount --bind /run/net /sys/class/net""",
     )
-    assert await find(here, "interfaces") == {}
+    assert await get_findings(here, "interfaces") == {}
     await here.fleet.on_switch(["ip", "link", "set", "port235.1", "down"])
-    finding = (await find(here, "interfaces"))["interface-down"]
+    finding = (await get_findings(here, "interfaces"))["interface-down"]
     assert finding.scope == {"interface": "eth1"}
     assert finding.severity in ("warning", "critical"), "routes use it"
 
@@ -93,9 +93,9 @@ async def test_missing_ipv6_rule_is_detected_despite_its_ipv4_counterpart(here: 
         await sh(here, host, SECOND_NETWORK)
         await sh(here, host, f"ip rule add from 10.9.0.{number} lookup 100")
         await sh(here, host, f"ip -6 rule add from fd0b::{number} lookup 100 priority 90")
-    assert await find(here, "policy-routing", hosts) == {}
+    assert await get_findings(here, "policy-routing", hosts) == {}
     await sh(here, HOST, "ip -6 rule del priority 90")
-    finding = (await find(here, "policy-routing", hosts))["rule-missing"]
+    finding = (await get_findings(here, "policy-routing", hosts))["rule-missing"]
     assert finding.evidence["tables"] == ["100"]
     assert finding.by_hand[0].run == "ip -6 rule show"
 
@@ -112,20 +112,22 @@ async def test_firewall_blocking_a_remote_ipv6_client_is_detected(here: LabApp, 
     server = '"$PYTHON" -I -S /etc/netdiag-demo/leaky_server.py shop 9000 1024 128 ::'
     await sh(here, HOST, f"{rule}; setsid {server} </dev/null >/dev/null 2>&1 &")
     await sh(here, CLIENT, '"$PYTHON" -I -S -c "$1" </dev/null >/dev/null 2>&1 &', CONNECT)
-    finding = (await find(here, "packet-filter", f"{HOST},{CLIENT}"))["listener-filtered-for-others"]
+    finding = (await get_findings(here, "packet-filter", f"{HOST},{CLIENT}"))["listener-filtered-for-others"]
     assert finding.evidence["clients"] == [CLIENT]
     assert "dport 9000" in finding.scope["rule"]
 
 
 @pytest.mark.parametrize("scope", ["global", "link"])
 async def test_non_forwarding_ipv6_gateway_is_detected(here: LabApp, scope: str) -> None:
-    shown = await sh(here, HOST, f"becomes '! ip a | grep -q tentative'; ip -6 -br a show dev eth0 scope {scope}")
-    gateway = shown.split()[2].partition("/")[0]
+    address_output = await sh(
+        here, HOST, f"becomes '! ip a | grep -q tentative'; ip -6 -br a show dev eth0 scope {scope}"
+    )
+    gateway = address_output.split()[2].partition("/")[0]
     await sh(here, CLIENT, f"ip -6 route add default via {gateway} dev eth0; load udp trickle {BACK}2 9 50")
-    finding = (await find(here, "forwarding", f"{HOST},{CLIENT}"))["others-not-forwarded"]
+    finding = (await get_findings(here, "forwarding", f"{HOST},{CLIENT}"))["others-not-forwarded"]
     assert finding.evidence["senders"] == [CLIENT]
     await sh(here, HOST, finding.by_hand[0].run)
-    assert await find(here, "forwarding", f"{HOST},{CLIENT}") == {}
+    assert await get_findings(here, "forwarding", f"{HOST},{CLIENT}") == {}
 
 
 @pytest.mark.parametrize(
@@ -137,21 +139,21 @@ async def test_non_forwarding_ipv6_gateway_is_detected(here: LabApp, scope: str)
     ids=["nft", "legacy"],
 )
 async def test_pod_mtu_above_the_ipv6_uplink_is_detected(here: LabApp, clamp: str) -> None:
-    await sh(here, HOST, f"{IPV6_ONLY}; {POD}", "fe80::1")
-    assert await find(here, "interfaces") == {}
+    await sh(here, HOST, f"{IPV6_ONLY}; {CREATE_POD}", "fe80::1")
+    assert await get_findings(here, "interfaces") == {}
     await sh(here, HOST, "ip link set eth0 mtu 1400")
-    finding = (await find(here, "interfaces"))["pod-mtu-above-uplink"]
+    finding = (await get_findings(here, "interfaces"))["pod-mtu-above-uplink"]
     assert (finding.severity, finding.evidence["way_out"]) == ("warning", ["eth0 1400"])
     assert finding.evidence["mss_clamped"] == "no"
     await sh(here, HOST, clamp)
-    finding = (await find(here, "interfaces"))["pod-mtu-above-uplink"]
+    finding = (await get_findings(here, "interfaces"))["pod-mtu-above-uplink"]
     assert (finding.severity, finding.evidence["mss_clamped"]) == ("info", "yes")
 
 
 @pytest.mark.parametrize("gateway", ["fd0a::1", "fe80::1"])
 @pytest.mark.parametrize("conntrack", [False, True], ids=["stateless", "conntrack"])
 async def test_firewall_blocking_pod_udp_is_detected(here: LabApp, gateway: str, conntrack: bool) -> None:
-    pod = await sh(here, HOST, POD, gateway)
+    pod = await sh(here, HOST, CREATE_POD, gateway)
     if conntrack:
         await sh(here, HOST, "ip6tables-nft -A FORWARD -m conntrack --ctstate ESTABLISHED -j ACCEPT")
     await sh(here, HOST, "ip6tables-nft -A FORWARD -p udp --dport 53 -j DROP")
@@ -160,6 +162,6 @@ async def test_firewall_blocking_pod_udp_is_detected(here: LabApp, gateway: str,
         "for _ in range(1200): s.send(b'x'); time.sleep(0.05)"
     )
     await sh(here, HOST, f'nsenter -t {pod} -n "$PYTHON" -I -S -c "$1" </dev/null >/dev/null 2>&1 &', query)
-    finding = (await find(here, "packet-filter"))["forwarded-packets-filtered"]
+    finding = (await get_findings(here, "packet-filter"))["forwarded-packets-filtered"]
     assert (finding.scope["tool"], len(finding.evidence["cut_off"])) == ("ip6tables", 1)
     assert "--dport 53" in finding.scope["rule"]

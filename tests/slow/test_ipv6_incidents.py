@@ -14,45 +14,45 @@ from tests.lab import test_incident_queue as queue
 from tests.lab import test_incident_vrrp as vrrp
 from tests.lab.app import PEOPLE, LabApp, open_lab_app
 from tests.lab.conftest import skip_unless_available
-from tests.lab.vrrp_pair import restarted
+from tests.lab.vrrp_pair import restarted_pair
 from tests.slow.ipv6 import NET, use_ipv6
 
 pytestmark = pytest.mark.timeout(600)
 
 
 @asynccontextmanager
-async def start(part: str, place: Path, patch: pytest.MonkeyPatch, window: float) -> AsyncIterator[LabApp]:
+async def start_ipv6_lab(part: str, directory: Path, patch: pytest.MonkeyPatch, window: float) -> AsyncIterator[LabApp]:
     skip_unless_available([part])
-    async with Fleet.up(place / "fleet", hosts=0, parts=[part], people=PEOPLE) as fleet:
+    async with Fleet.up(directory / "fleet", hosts=0, parts=[part], people=PEOPLE) as fleet:
         await use_ipv6(fleet, patch)
-        async with open_lab_app(fleet, place / "state", window) as here:
-            yield here
+        async with open_lab_app(fleet, directory / "state", window) as lab:
+            yield lab
 
 
-async def test_a_stuck_transmit_queue(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    async with start("queue", tmp_path, monkeypatch, 2.0) as here:
-        await here.fleet.sh("queue-1", "ip -4 address flush dev eth1")
-        await queue.test_stuck_queue_is_detected_reset_and_verified(here)
-        await queue.test_a_slow_queue_that_moves_is_not_stuck(here)
+async def test_stuck_transmit_queue_is_fixed_over_ipv6(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    async with start_ipv6_lab("queue", tmp_path, monkeypatch, 2.0) as lab:
+        await lab.fleet.sh("queue-1", "ip -4 address flush dev eth1")
+        await queue.test_stuck_queue_is_detected_reset_and_verified(lab)
+        await queue.test_a_slow_queue_that_moves_is_not_stuck(lab)
 
 
-async def test_tcp_memory_exhaustion(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    async with start("memory", tmp_path, monkeypatch, 4.0) as here:
-        for host in here.fleet.hosts:
-            await here.fleet.sh(host, "sed -i 's/ 8192 511/& ::/' /etc/default/hoard; service hoard restart")
-            await here.fleet.sh(host, ". /etc/netdiag-demo/load.sh; becomes 'ss -6Hltn sport = :9000 | grep -q .'")
-        await memory.test_memory_pressure_is_reported_and_tcp_mem_is_raised(here)
-        await memory.test_exhausted_memory_is_traced_to_its_process_and_freed(here)
-        async with faults.active_fault(here.fleet, "tcp-memory-pressure"):
-            assert (await here.fleet.sh("mem-1", "ss -Htn 'sport = :9000'")).count(f"[{NET}239]") > 50
+async def test_tcp_memory_exhaustion_is_fixed_over_ipv6(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    async with start_ipv6_lab("memory", tmp_path, monkeypatch, 4.0) as lab:
+        for host in lab.fleet.hosts:
+            await lab.fleet.sh(host, "sed -i 's/ 8192 511/& ::/' /etc/default/hoard; service hoard restart")
+            await lab.fleet.sh(host, ". /etc/netdiag-demo/load.sh; becomes 'ss -6Hltn sport = :9000 | grep -q .'")
+        await memory.test_memory_pressure_is_reported_and_tcp_mem_is_raised(lab)
+        await memory.test_exhausted_memory_is_traced_to_its_process_and_freed(lab)
+        async with faults.active_fault(lab.fleet, "tcp-memory-pressure"):
+            assert (await lab.fleet.sh("mem-1", "ss -Htn 'sport = :9000'")).count(f"[{NET}239]") > 50
 
 
-async def test_keepalived_split_brain(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    async with start("vrrp", tmp_path, monkeypatch, 3.0) as here:
-        for host in here.fleet.hosts:
-            await here.fleet.sh(host, f"sed -i 's|[0-9.]*\\.230/|{NET}230/|' /etc/keepalived/keepalived.conf")
-        async with restarted(here):
+async def test_keepalived_split_brain_is_detected_over_ipv6(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    async with start_ipv6_lab("vrrp", tmp_path, monkeypatch, 3.0) as lab:
+        for host in lab.fleet.hosts:
+            await lab.fleet.sh(host, f"sed -i 's|[0-9.]*\\.230/|{NET}230/|' /etc/keepalived/keepalived.conf")
+        async with restarted_pair(lab):
             # A new interface or address causes a burst of other IPv6 multicast, which the counters cannot tell apart.
-            await faults.inject_fault(here.fleet, "vrrp-split-brain")
+            await faults.inject_fault(lab.fleet, "vrrp-split-brain")
             await asyncio.sleep(30)
-            await vrrp.test_split_brain_is_reported_on_both_masters(here)
+            await vrrp.test_split_brain_is_reported_on_both_masters(lab)

@@ -7,7 +7,7 @@ from benchmarks._namespace import ROOT
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes.tracked_flows.script import MAX_ENTRIES
-from tests.probes.test_live import AWAY, NONCE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 
 ROUTER = """
 import subprocess, sys, time
@@ -28,8 +28,8 @@ def test_failing_flows_gets_its_groups_from_the_listing_of_tracked_flows() -> No
     own_listing = "list_conntrack 0 -u UNREPLIED | head"
     program = compose_program(probes, nonce=NONCE)
     assert own_listing in program
-    argv = [*AWAY, sys.executable, "-c", ROUTER, str(MAX_ENTRIES + 1000)]
+    argv = [*UNSHARE, sys.executable, "-c", ROUTER, str(MAX_ENTRIES + 1000)]
     stdin = program.replace(own_listing, "true | head").encode()
-    done = subprocess.run(argv, input=stdin, cwd=ROOT, capture_output=True, timeout=200, check=True)
-    assert b"\nflow 10.2.0.2 514 " in done.stdout
-    assert b"\nunreplied tcp 10.2.0.2 80 " in done.stdout
+    result = subprocess.run(argv, input=stdin, cwd=ROOT, capture_output=True, timeout=200, check=True)
+    assert b"\nflow 10.2.0.2 514 " in result.stdout
+    assert b"\nunreplied tcp 10.2.0.2 80 " in result.stdout

@@ -25,7 +25,7 @@ CLOCK = (PLAYBOOKS / "clock.yaml").read_text()
 CASE = (PLAYBOOKS / "cases/clock/behind.yaml").read_text()
 RECORDING = (PLAYBOOKS.parent / "netdiag_demo/fleet/recordings/node-1.yaml").read_text()
 REPLAY = {"inventory/hosts.yaml": "hosts: {a: {transport: replay, recording: ../a.yaml}}\n"}
-OWN = {"inventory/policy.yaml": POLICY, **HOSTS}
+BASE_FILES = {"inventory/policy.yaml": POLICY, **HOSTS}
 CONFIGURATION = {
     "policy.yaml": POLICY,
     "alerts.yaml": "channel: C0ALERTS\ndefault: {}\n",
@@ -61,77 +61,92 @@ def nest(levels: int) -> str:
     return "[" * levels + "]" * levels
 
 
-def names(count: int) -> list[str]:
+def make_host_names(count: int) -> list[str]:
     return ["a", *(f"web-{number}" for number in range(1, count))]
 
 
-def export(count: int) -> str:
+def make_ansible_export(count: int) -> str:
     """The output of `ansible-inventory --list`."""
     variables = repeat('"web-@": {"ansible_port": 22}, ', count)
-    return f'{{"_meta": {{"hostvars": {{{variables}"a": {{}}}}}}, "web": {{"hosts": {json.dumps(names(count))}}}}}'
+    hosts = json.dumps(make_host_names(count))
+    return f'{{"_meta": {{"hostvars": {{{variables}"a": {{}}}}}}, "web": {{"hosts": {hosts}}}}}'
 
 
-def in_groups(count: int) -> str:
+def make_grouped_inventory(count: int) -> str:
     groups = (f"    g{n}:\n      hosts:\n" + repeat(f"        w{n}-@:\n", 1000) for n in range(count // 1000))
     return "all:\n  hosts: {a: }\n  children:\n" + "".join(groups)
 
 
-def aliases(count: int) -> str:
+def make_aliased_inventory(count: int) -> str:
     return f"all:\n  hosts: {{a: }}\n  vars:\n    x: &x [{'1, ' * 1000}]\n    y: [{'*x, ' * (count // 1001)}]\n"
 
 
-def script(body: str) -> Files:
+def make_inventory_script(body: str) -> Files:
     return {"inventory": f'#!/bin/sh\n{body}\necho \'{{"web": ["a"], "_meta": {{}}}}\'\n'}
 
 
 def configuration_limits(name: str, file: str, text: str, command: str) -> Iterator[Limit]:
-    yield Limit(f"{name}: bytes", lambda n: {**OWN, file: pad(text, n)}, 64 * KIB, 100 * MB, "65536 bytes", command)
+    yield Limit(
+        f"{name}: bytes", lambda n: {**BASE_FILES, file: pad(text, n)}, 64 * KIB, 100 * MB, "65536 bytes", command
+    )
     key = "a = " if file.endswith(".toml") else "a: "
-    yield Limit(f"{name}: levels", lambda n: {**OWN, file: key + nest(n)}, None, 30_000, "20 levels", command)
+    yield Limit(f"{name}: levels", lambda n: {**BASE_FILES, file: key + nest(n)}, None, 30_000, "20 levels", command)
 
 
-TOO_MANY = "more than 100000 hosts"
+TOO_MANY_HOSTS = "more than 100000 hosts"
 DOCTOR = "doctor none --config inventory"
 LINT = "playbooks lint"
 TEST = "playbooks test"
-BOOK = "playbooks/clock.yaml"
+PLAYBOOK_FILE = "playbooks/clock.yaml"
 CASE_FILE = "playbooks/cases/clock/a.yaml"
 LIMITS = [
-    Limit("hosts: INI", lambda n: {"inventory": "a\n" + repeat("web-@\n", n)}, 100_000, 3 * MB, TOO_MANY),
-    Limit("hosts: ranges", lambda n: {"inventory": "a\n" + repeat("w@-[1:9999]\n", n)}, 11, 1000, TOO_MANY),
+    Limit("hosts: INI", lambda n: {"inventory": "a\n" + repeat("web-@\n", n)}, 100_000, 3 * MB, TOO_MANY_HOSTS),
+    Limit("hosts: ranges", lambda n: {"inventory": "a\n" + repeat("w@-[1:9999]\n", n)}, 11, 1000, TOO_MANY_HOSTS),
     Limit(
         "hosts: own format",
         lambda n: {"inventory/hosts.yaml": "hosts:\n  a:\n" + repeat("  web-@: {port: 22}\n", n)},
         100_000,
         3 * MB,
-        TOO_MANY,
+        TOO_MANY_HOSTS,
     ),
-    Limit("hosts: Ansible YAML", lambda n: {"inventory/hosts.yml": in_groups(n)}, 100_000, 3 * MB, TOO_MANY),
+    Limit(
+        "hosts: Ansible YAML",
+        lambda n: {"inventory/hosts.yml": make_grouped_inventory(n)},
+        100_000,
+        3 * MB,
+        TOO_MANY_HOSTS,
+    ),
     Limit(
         "hosts: one of several files",
-        lambda n: {"inventory/a": "a\n", "inventory/b.yml": in_groups(n)},
+        lambda n: {"inventory/a": "a\n", "inventory/b.yml": make_grouped_inventory(n)},
         1000,
         3 * MB,
-        TOO_MANY,
+        TOO_MANY_HOSTS,
     ),
-    Limit("hosts: JSON without a suffix", lambda n: {"inventory": export(n)}, 1000, 3 * MB, TOO_MANY),
-    Limit("hosts: JSON", lambda n: {"inventory/hosts.json": export(n)}, 100_000, 3 * MB, TOO_MANY),
     Limit(
-        "hosts: script", lambda n: {"inventory": "#!/bin/sh\ncat out\n", "out": export(n)}, 100_000, 3 * MB, TOO_MANY
+        "hosts: JSON without a suffix", lambda n: {"inventory": make_ansible_export(n)}, 1000, 3 * MB, TOO_MANY_HOSTS
+    ),
+    Limit("hosts: JSON", lambda n: {"inventory/hosts.json": make_ansible_export(n)}, 100_000, 3 * MB, TOO_MANY_HOSTS),
+    Limit(
+        "hosts: script",
+        lambda n: {"inventory": "#!/bin/sh\ncat out\n", "out": make_ansible_export(n)},
+        100_000,
+        3 * MB,
+        TOO_MANY_HOSTS,
     ),
     Limit(
         "script: output of all --host calls",
-        lambda n: {"inventory": "#!/bin/sh\ncat out\n", "out": json.dumps({"web": names(n)})},
+        lambda n: {"inventory": "#!/bin/sh\ncat out\n", "out": json.dumps({"web": make_host_names(n)})},
         2_200,
         99_000,
         "64 MB in all its --host calls",
     ),
     Limit(
         "hosts: script without _meta",
-        lambda n: {"inventory": "#!/bin/sh\ncat out\n", "out": json.dumps({"web": names(n)})},
+        lambda n: {"inventory": "#!/bin/sh\ncat out\n", "out": json.dumps({"web": make_host_names(n)})},
         None,
         3 * MB,
-        TOO_MANY,
+        TOO_MANY_HOSTS,
     ),
     Limit(
         "hosts: TOML",
@@ -150,7 +165,11 @@ LIMITS = [
     ),
     Limit("range", lambda n: {"inventory": f"a\nw[1:{n}]\n"}, 10_000, 10**12, "10000 hosts"),
     Limit(
-        "files in a directory", lambda n: {f"inventory/{name}": name for name in names(n)}, 1000, 20_000, "1000 files"
+        "files in a directory",
+        lambda n: {f"inventory/{name}": name for name in make_host_names(n)},
+        1000,
+        20_000,
+        "1000 files",
     ),
     Limit("inventory: bytes", lambda n: {"inventory": pad("a\n", n)}, 256 * MB, 600 * MB, "256000000 bytes"),
     Limit("own format: levels", lambda n: {"inventory/hosts.yaml": f"hosts: {nest(n)}"}, None, MB, "20 levels"),
@@ -171,7 +190,7 @@ LIMITS = [
     ),
     Limit(
         "Ansible YAML: aliases",
-        lambda n: {"inventory/a.yml": aliases(n)},
+        lambda n: {"inventory/a.yml": make_aliased_inventory(n)},
         9_900_000,
         1000 * MB,
         "10000000 YAML elements",
@@ -191,21 +210,51 @@ LIMITS = [
         "16000000 bytes",
         "inventory list",
     ),
-    Limit("script: stdout", lambda n: script(f"yes '' | head -c {n}"), 255 * MB, 10**12, "more than 256 MB"),
-    Limit("script: stderr", lambda n: script(f"yes | head -c {n} >&2"), 255 * MB, 10**12, "more than 256 MB"),
-    Limit("script: seconds", lambda n: script(f"sleep {n}"), 55, 700, "timed out after 60 s"),
-    Limit("script: daemon on stdout", lambda n: script(f"setsid sleep {n} &"), 1, 700, "timed out after 60 s"),
+    Limit(
+        "script: stdout", lambda n: make_inventory_script(f"yes '' | head -c {n}"), 255 * MB, 10**12, "more than 256 MB"
+    ),
+    Limit(
+        "script: stderr",
+        lambda n: make_inventory_script(f"yes | head -c {n} >&2"),
+        255 * MB,
+        10**12,
+        "more than 256 MB",
+    ),
+    Limit("script: seconds", lambda n: make_inventory_script(f"sleep {n}"), 55, 700, "timed out after 60 s"),
+    Limit(
+        "script: daemon on stdout",
+        lambda n: make_inventory_script(f"setsid sleep {n} &"),
+        1,
+        700,
+        "timed out after 60 s",
+    ),
     *(
         limit
         for name, text in CONFIGURATION.items()
         for limit in configuration_limits(name, f"inventory/{name}", text, DOCTOR)
     ),
     *configuration_limits("pack.yaml", "playbooks/pack.yaml", "packs: []\n", LINT),
-    Limit("playbook: bytes", lambda n: {BOOK: pad(CLOCK, n)}, 256 * KIB, 100 * MB, "262144 bytes", LINT),
-    Limit("playbook: levels", lambda n: {BOOK: f"name: {nest(n)}"}, None, 100_000, "20 levels", LINT),
-    Limit("playbook: elements", lambda n: {BOOK: f"name: [{'a,' * n}]"}, None, 120_000, "50000 YAML elements", LINT),
-    Limit("case: bytes", lambda n: {BOOK: CLOCK, CASE_FILE: pad(CASE, n)}, MB, 100 * MB, "1000000 bytes", TEST),
-    Limit("case: levels", lambda n: {BOOK: CLOCK, CASE_FILE: f"about: {nest(n)}"}, None, 400_000, "20 levels", TEST),
+    Limit("playbook: bytes", lambda n: {PLAYBOOK_FILE: pad(CLOCK, n)}, 256 * KIB, 100 * MB, "262144 bytes", LINT),
+    Limit("playbook: levels", lambda n: {PLAYBOOK_FILE: f"name: {nest(n)}"}, None, 100_000, "20 levels", LINT),
+    Limit(
+        "playbook: elements",
+        lambda n: {PLAYBOOK_FILE: f"name: [{'a,' * n}]"},
+        None,
+        120_000,
+        "50000 YAML elements",
+        LINT,
+    ),
+    Limit(
+        "case: bytes", lambda n: {PLAYBOOK_FILE: CLOCK, CASE_FILE: pad(CASE, n)}, MB, 100 * MB, "1000000 bytes", TEST
+    ),
+    Limit(
+        "case: levels",
+        lambda n: {PLAYBOOK_FILE: CLOCK, CASE_FILE: f"about: {nest(n)}"},
+        None,
+        400_000,
+        "20 levels",
+        TEST,
+    ),
     Limit(
         "recording: bytes",
         lambda n: {**REPLAY, "a.yaml": pad(RECORDING, n)},
@@ -257,16 +306,16 @@ def commit_pack(directory: Path, playbooks: int, other_bytes: int) -> None:
     repository = directory / "repository"
     for number in range(playbooks):
         write(repository / f"p{number}.yaml", f"name: p{number}\n")
-    with (repository / "other").open("wb") as other:
+    with (repository / "other").open("wb") as filler_file:
         for _ in range(other_bytes >> 20):
-            other.write(random.randbytes(1 << 20))
+            filler_file.write(random.randbytes(1 << 20))
     commands = (
         "git init -q; git -c core.compression=0 add .; git -c user.name=a -c user.email=a@a -c gc.auto=0 commit -qm a"
     )
-    done = subprocess.run(
+    result = subprocess.run(
         ["sh", "-ec", f"{commands}; git rev-parse HEAD"], cwd=repository, capture_output=True, text=True, check=True
     )
-    write(directory / "playbooks/pack.yaml", f"packs: [{{git: {repository}, commit: '{done.stdout.strip()}'}}]\n")
+    write(directory / "playbooks/pack.yaml", f"packs: [{{git: {repository}, commit: '{result.stdout.strip()}'}}]\n")
 
 
 @pytest.mark.parametrize(
@@ -290,8 +339,8 @@ def test_git_pack_size_is_limited(playbooks: int, other_bytes: int, message: str
 def test_git_command_time_is_limited(delay: int, message: str, directory: Path) -> None:
     commit_pack(directory, 1, 0)
     write(directory / ".gitconfig", f'[uploadpack]\npackObjectsHook = "sleep {delay};"\n')
-    began = time.monotonic()
+    started = time.monotonic()
     result = run_netdiag(directory, "playbooks", "fetch")
-    assert min(delay, 300) <= time.monotonic() - began < 600
+    assert min(delay, 300) <= time.monotonic() - started < 600
     assert message in result.text
     assert len(list(directory.glob("state/**/p0.yaml"))) == (0 if message else 1), result.text

@@ -11,8 +11,8 @@ from tests.slow.capped import NETDIAG, needs_root, run_netdiag, write
 
 pytestmark = [needs_root, pytest.mark.timeout(900)]
 
-STUBS = "mount -t overlay none -o lowerdir=$PWD/bin:/usr/sbin /usr/sbin"
-CHRONY = f"{STUBS}; mkdir /run/chrony; echo 1 >/run/chrony/chronyd.pid"
+MOUNT_STUBS = "mount -t overlay none -o lowerdir=$PWD/bin:/usr/sbin /usr/sbin"
+CHRONY = f"{MOUNT_STUBS}; mkdir /run/chrony; echo 1 >/run/chrony/chronyd.pid"
 TRACKING = "echo 'System time : 0.000001 seconds fast of NTP time'; echo 'Leap status : Normal'"
 POLICY = """\
 people: {alice: {terminal: root}, bob: {terminal: daemon}}
@@ -26,9 +26,9 @@ def write_hosts(directory: Path, count: int = 1) -> None:
     write(directory / "inventory/hosts.yaml", f"hosts:\n{hosts}")
 
 
-def diagnose(directory: Path, *playbooks: str, before: str = "") -> dict[str, Any]:
+def diagnose(directory: Path, *playbooks: str, setup: str = "") -> dict[str, Any]:
     write_hosts(directory)
-    result = run_netdiag(directory, "run", "h0", *playbooks, "--format", "json", before=before)
+    result = run_netdiag(directory, "run", "h0", *playbooks, "--format", "json", before=setup)
     assert result.megabytes < 400
     warnings, brace, report = result.text.partition("{\n")
     print(warnings)
@@ -52,7 +52,7 @@ def list_unknown(host: dict[str, Any]) -> dict[str, str]:
 )
 def test_a_probe_above_its_limit_is_unknown_and_the_others_still_run(program: str, reason: str, tmp_path: Path) -> None:
     write(tmp_path / "bin/chronyc", f"#!/bin/sh\n{TRACKING}\n{program}\n")
-    host = diagnose(tmp_path, "clock", "listen-queue", before=CHRONY)
+    host = diagnose(tmp_path, "clock", "listen-queue", setup=CHRONY)
     assert list_unknown(host) == ({"clock": reason} if reason else {})
     assert "accept-queue-overflow" in host["healthy"]
 
@@ -62,15 +62,15 @@ def test_endless_output_outside_any_probe_ends_the_diagnosis(stream: str, tmp_pa
     """The program floods the output of the login shell, which no probe's limit covers."""
     flood = f"exec yes >/proc/$(pgrep -o -P $(pgrep -f '^[^ ]* -m bot '))/fd/{stream}"
     write(tmp_path / "bin/chronyc", f"#!/bin/sh\n{flood}\n")
-    host = diagnose(tmp_path, "clock", before=CHRONY)
+    host = diagnose(tmp_path, "clock", setup=CHRONY)
     assert host["status"] == "unknown"
     assert "limit" in list_unknown(host)["clock"]
 
 
 @pytest.mark.parametrize(("count", "message"), [(512, ""), (1024, "512 of 1024 network namespaces")])
 def test_namespaces_above_the_limit_are_reported_as_not_checked(count: int, message: str, tmp_path: Path) -> None:
-    start = f"for _ in $(seq {count - 1}); do unshare -n setsid -f sleep 800; done"
-    host = diagnose(tmp_path, "listen-queue", before=start)
+    create_namespaces = f"for _ in $(seq {count - 1}); do unshare -n setsid -f sleep 800; done"
+    host = diagnose(tmp_path, "listen-queue", setup=create_namespaces)
     assert message in json.dumps(host)
     assert (host["status"] == "ok") == (not message), host
 
@@ -92,8 +92,8 @@ def test_the_output_of_a_change_does_not_hide_its_outcome(size: int, tmp_path: P
     write(tmp_path / "bin/sysctl", f'#!/bin/sh\n{noise}\nexec /var/lib/sysctl "$@"\n')
     propose = f"{shlex.join(NETDIAG)} propose h0 sysctl.set net.core.somaxconn=5000 --reason INC-1"
     change = f"$({propose} | grep -o 'netdiag approve [0-9a-z]*' | cut -d ' ' -f 3 | head -n 1)"
-    before = f'cp /usr/sbin/sysctl /var/lib; {STUBS}; set -- "$@" {change}'
-    result = run_netdiag(tmp_path, "approve", "--yes", before=before)
+    setup = f'cp /usr/sbin/sysctl /var/lib; {MOUNT_STUBS}; set -- "$@" {change}'
+    result = run_netdiag(tmp_path, "approve", "--yes", before=setup)
     assert (result.status, "5000" in result.text) == (0, True), result.text
     assert len(result.text) < 5000
     assert result.megabytes < 400
@@ -103,6 +103,6 @@ def test_the_output_of_a_change_does_not_hide_its_outcome(size: int, tmp_path: P
 def test_output_of_the_largest_probe_is_limited(size: int, message: str, tmp_path: Path) -> None:
     write_hosts(tmp_path)
     write(tmp_path / "bin/nft", f"#!/bin/sh\ntr '\\0' ' ' </dev/zero | head -c {size}; echo\n")
-    result = run_netdiag(tmp_path, "diff", "h0", before=STUBS)
+    result = run_netdiag(tmp_path, "diff", "h0", before=MOUNT_STUBS)
     assert message in result.text
     assert (result.status == 0) == (not message), result.text

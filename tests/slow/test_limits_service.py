@@ -85,8 +85,8 @@ async def slack(tmp_path: Path, silent_port: int) -> AsyncIterator[LocalSlack]:
     write(tmp_path / "inventory/policy.yaml", POLICY)
     write(tmp_path / "inventory/alerts.yaml", "channel: C0NETOPS\ndefault: {host: '{instance}', playbooks: [clock]}\n")
     write(tmp_path / "books/clock.yaml", (PLAYBOOKS / "clock.yaml").read_text())
-    async with await LocalSlack.start(people=people, rates=False) as started:
-        yield started
+    async with await LocalSlack.start(people=people, rates=False) as local_slack:
+        yield local_slack
 
 
 @asynccontextmanager
@@ -125,56 +125,63 @@ async def serve(directory: Path, slack: LocalSlack) -> AsyncIterator[Bot]:
 
 @pytest.fixture
 async def bot(tmp_path: Path, slack: LocalSlack) -> AsyncIterator[Bot]:
-    async with serve(tmp_path, slack) as running:
-        yield running
+    async with serve(tmp_path, slack) as running_bot:
+        yield running_bot
 
 
 def nest(levels: int) -> str:
     return "[" * levels + "]" * levels
 
 
-def ask(**arguments: Any) -> str:
+def make_json_body(**arguments: Any) -> str:
     return json.dumps(arguments)
 
 
-def propose(value: str = "1", reason: str = "x") -> str:
+def make_propose_body(value: str = "1", reason: str = "x") -> str:
     return f'{{"host": "h0", "action": "sysctl.set", "reason": "{reason}", "with": {{"value": {value}}}}}'
 
 
-def numbered(count: int) -> dict[str, str]:
+def make_numbered_keys(count: int) -> dict[str, str]:
     return {f"k{number}": "1" for number in range(count)}
 
 
-def alerts(count: int) -> bytes:
+def make_alerts_body(count: int) -> bytes:
     return make_body(*({"status": "resolved", "fingerprint": str(number)} for number in range(count)))
 
 
 REQUESTS: list[tuple[str, Callable[[int], bytes | str], int, int, int, str]] = [
     # path, body for a size, size just below, size far above, status above, message
     ("/api/v1/hosts", "{}".ljust, 64_000, 900_000, 413, "64000 bytes"),
-    ("/api/v1/propose", lambda n: propose(nest(n - 2)), 8, 30_000, 400, "8 levels"),
-    ("/api/v1/propose", lambda n: propose(reason="x" * n), 300, 60_000, 400, "300"),
-    ("/api/v1/hosts", lambda n: ask(target="h0".ljust(n, "*")), 1000, 60_000, 400, "1000"),
-    ("/api/v1/diagnose", lambda n: ask(target="h0", playbooks=["clock"] * n), 50, 5000, 400, "50"),
-    ("/api/v1/diagnose", lambda n: ask(target="h0", params=numbered(n)), 20, 4000, 400, "20"),
-    ("/api/v1/path", lambda n: ask(**{"from": "h0", "to": "127.0.0.1:9", "attempts": n}), 30, 10**30, 400, "30"),
-    ("/alerts", lambda n: alerts(1).ljust(n), 1 << 20, 2 << 20, 413, "1048576 bytes"),
-    ("/alerts", alerts, 5000, 7500, 400, "5000"),
-    ("/alerts", lambda n: make_body({"status": "resolved", "labels": numbered(n)}), 128, 50_000, 400, "128"),
-    ("/alerts", lambda n: alerts(1)[:-1] + f', "x": {nest(n - 1)}}}'.encode(), 8, 400_000, 400, "8 levels"),
+    ("/api/v1/propose", lambda n: make_propose_body(nest(n - 2)), 8, 30_000, 400, "8 levels"),
+    ("/api/v1/propose", lambda n: make_propose_body(reason="x" * n), 300, 60_000, 400, "300"),
+    ("/api/v1/hosts", lambda n: make_json_body(target="h0".ljust(n, "*")), 1000, 60_000, 400, "1000"),
+    ("/api/v1/diagnose", lambda n: make_json_body(target="h0", playbooks=["clock"] * n), 50, 5000, 400, "50"),
+    ("/api/v1/diagnose", lambda n: make_json_body(target="h0", params=make_numbered_keys(n)), 20, 4000, 400, "20"),
+    (
+        "/api/v1/path",
+        lambda n: make_json_body(**{"from": "h0", "to": "127.0.0.1:9", "attempts": n}),
+        30,
+        10**30,
+        400,
+        "30",
+    ),
+    ("/alerts", lambda n: make_alerts_body(1).ljust(n), 1 << 20, 2 << 20, 413, "1048576 bytes"),
+    ("/alerts", make_alerts_body, 5000, 7500, 400, "5000"),
+    ("/alerts", lambda n: make_body({"status": "resolved", "labels": make_numbered_keys(n)}), 128, 50_000, 400, "128"),
+    ("/alerts", lambda n: make_alerts_body(1)[:-1] + f', "x": {nest(n - 1)}}}'.encode(), 8, 400_000, 400, "8 levels"),
 ]
 
 
 async def test_request_size_is_limited(bot: Bot) -> None:
     for path, build, below, above, status, message in REQUESTS:
-        found, text = await bot.post(path, build(below))
-        assert found in (200, 400), (path, text)
-        assert found == 200 or message not in text, (path, text)
-        found, text = await bot.post(path, build(above))
-        assert (found, message in text, len(text) < 1000) == (status, True, True), (path, text[:1000])
+        actual_status, text = await bot.post(path, build(below))
+        assert actual_status in (200, 400), (path, text)
+        assert actual_status == 200 or message not in text, (path, text)
+        actual_status, text = await bot.post(path, build(above))
+        assert (actual_status, message in text, len(text) < 1000) == (status, True, True), (path, text[:1000])
 
 
-async def answer_to(bot: Bot, data: bytes) -> bytes:
+async def read_status_line(bot: Bot, data: bytes) -> bytes:
     reader, writer = await bot.connect()
     writer.write(data)
     try:
@@ -187,40 +194,42 @@ async def answer_to(bot: Bot, data: bytes) -> bytes:
 
 async def test_header_count_is_limited(bot: Bot) -> None:
     for count, status in ((60, b" 200 "), (5000, b" 400 ")):
-        assert status in await answer_to(bot, REQUEST + b"a: 1\r\n" * count + b"\r\n")
+        assert status in await read_status_line(bot, REQUEST + b"a: 1\r\n" * count + b"\r\n")
 
 
 async def test_connection_count_and_duration_are_limited(bot: Bot) -> None:
-    began = time.monotonic()
-    held = [await bot.connect() for _ in range(63)]
-    assert b" 200 " in await answer_to(bot, REQUEST + b"\r\n")
+    started_at = time.monotonic()
+    connections = [await bot.connect() for _ in range(63)]
+    assert b" 200 " in await read_status_line(bot, REQUEST + b"\r\n")
     await asyncio.sleep(1)
-    held.append(await bot.connect())
-    assert {await answer_to(bot, REQUEST + b"\r\n") for _ in range(500)} == {b""}
-    await asyncio.sleep(began + 25 - time.monotonic())
-    held[0][1].write(REQUEST + b"\r\n")
-    assert b" 200 " in await held[0][0].readline()
+    connections.append(await bot.connect())
+    assert {await read_status_line(bot, REQUEST + b"\r\n") for _ in range(500)} == {b""}
+    await asyncio.sleep(started_at + 25 - time.monotonic())
+    connections[0][1].write(REQUEST + b"\r\n")
+    assert b" 200 " in await connections[0][0].readline()
     async with asyncio.timeout(30):
-        for reader, writer in held:
+        for reader, writer in connections:
             with suppress(ConnectionError):
                 await reader.read()
             writer.close()
-    assert time.monotonic() - began >= 30
+    assert time.monotonic() - started_at >= 30
 
 
 @pytest.mark.parametrize(("count", "status", "least"), [(42, 200, 200), (100, 504, 300)])
 async def test_api_response_time_is_limited(bot: Bot, count: int, status: int, least: int) -> None:
     hosts = ",".join(f"silent{n:02}" for n in range(count))
-    began = time.monotonic()
-    found, text = await bot.post("/api/v1/diagnose", ask(target=hosts))
-    assert found == status, text
-    assert least <= time.monotonic() - began < 320
+    started_at = time.monotonic()
+    actual_status, text = await bot.post("/api/v1/diagnose", make_json_body(target=hosts))
+    assert actual_status == status, text
+    assert least <= time.monotonic() - started_at < 320
 
 
 async def test_requests_per_hour_count_across_bots(bot: Bot, tmp_path: Path) -> None:
     async with serve(tmp_path, bot.slack) as other:
-        found = await asyncio.gather(*(other.post("/api/v1/hosts", ask(target="h0")) for other in (bot, other) * 300))
-    assert Counter(status for status, _ in found) == {200: 60, 429: 540}
+        responses = await asyncio.gather(
+            *(other.post("/api/v1/hosts", make_json_body(target="h0")) for other in (bot, other) * 300)
+        )
+    assert Counter(status for status, _ in responses) == {200: 60, 429: 540}
 
 
 async def test_mcp_line_length_is_limited(tmp_path: Path, slack: LocalSlack) -> None:
@@ -232,7 +241,7 @@ async def test_mcp_line_length_is_limited(tmp_path: Path, slack: LocalSlack) -> 
     assert server.stdin
     assert server.stdout
     for megabytes, refused in ((0, False), (2000, True), (0, False)):
-        server.stdin.write(ask(jsonrpc="2.0", id=1, method="ping").ljust(1_000_000).encode())
+        server.stdin.write(make_json_body(jsonrpc="2.0", id=1, method="ping").ljust(1_000_000).encode())
         for _ in range(megabytes):
             server.stdin.write(b" " * 1_000_000)
             await server.stdin.drain()
@@ -243,13 +252,13 @@ async def test_mcp_line_length_is_limited(tmp_path: Path, slack: LocalSlack) -> 
 
 
 async def test_alert_queue_length_is_limited(bot: Bot) -> None:
-    found = await asyncio.gather(
+    responses = await asyncio.gather(
         *(bot.post("/alerts", make_body(make_raw_alert("resolved"), group=str(n))) for n in range(2000))
     )
-    statuses = Counter(status for status, _ in found)
+    statuses = Counter(status for status, _ in responses)
     assert statuses.keys() == {200, 503}
     assert statuses[200] >= 200
-    assert all("too many alerts are queued" in text for status, text in found if status == 503)
+    assert all("too many alerts are queued" in text for status, text in responses if status == 503)
 
 
 async def test_alert_messages_per_hour_are_limited(bot: Bot) -> None:
@@ -266,8 +275,8 @@ async def test_number_of_waiting_alert_groups_is_limited(bot: Bot) -> None:
             await asyncio.sleep(1)
 
     def count_unposted() -> int:
-        found = re.search(r"never posted: (\d+)", str([message.blocks for message in bot.slack.messages("netops")]))
-        return int(found[1]) if found else 0
+        match = re.search(r"never posted: (\d+)", str([message.blocks for message in bot.slack.messages("netops")]))
+        return int(match[1]) if match else 0
 
     await bot.slack.wait_until(lambda: 500 <= count_unposted() <= 520, 400)  # up to 20 were posted and left the queue
 

@@ -15,12 +15,12 @@ from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.diagnosis.traffic_history import compare_traffic
 from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import Network, network
-from tests.engine.path.test_follow import PUBLIC, SERVE
+from tests.engine.path.test_follow import PUBLIC_CLIENT_SETUP, SERVE
 from tests.slow.test_failing_services import perform, prepare
 
 pytestmark = [pytest.mark.skipif(os.geteuid() != 0, reason="needs root for namespaces"), pytest.mark.timeout(400)]
 
-RARE = "client> get 10.66.3.2 80 0.1"
+INFREQUENT_CLIENT = "client> get 10.66.3.2 80 0.1"
 
 
 @dataclass
@@ -33,11 +33,11 @@ class Visitor:
         service = self.net.service()
         shipped = load_playbooks(CHECKED_OUT_PLAYBOOKS, probes.catalog(), actions.catalog())
         host = service.inventory.hosts[self.name]
-        books = [shipped["traffic"], shipped["packet-filter"]]
-        visit = await service.observer.visit(host, list_visit_probes(books))
+        playbooks = [shipped["traffic"], shipped["packet-filter"]]
+        visit = await service.observer.visit(host, list_visit_probes(playbooks))
         assert isinstance(visit, Snapshot)
         report = diagnose_host(
-            host, await compare_traffic(service.observer, host, visit, Comparison(self.kept)), books, {}
+            host, await compare_traffic(service.observer, host, visit, Comparison(self.kept)), playbooks, {}
         )
         assert report.totals
         self.kept = [report.totals.unpack()]
@@ -45,12 +45,12 @@ class Visitor:
 
     async def list_outages(self) -> list[tuple[str, int]]:
         findings = (await self.diagnose()).findings
-        failing = [
+        outages = [
             finding
             for finding in findings
             if finding.id == "connections-failing" and finding.severity is not Severity.INFO
         ]
-        return [(finding.scope["to"], finding.scope["port"]) for finding in failing]
+        return [(finding.scope["to"], finding.scope["port"]) for finding in outages]
 
 
 @pytest.mark.parametrize(
@@ -62,7 +62,7 @@ class Visitor:
 )  # fmt: skip
 async def test_a_destination_that_stops_working_is_a_warning_until_it_works_again(rule: str) -> None:
     async with network() as net:
-        await prepare(net, SERVE, RARE)
+        await prepare(net, SERVE, INFREQUENT_CLIENT)
         client = Visitor(net, "client")
         assert await client.list_outages() == []
         for step in (rule, "wait 12"):
@@ -72,9 +72,9 @@ async def test_a_destination_that_stops_working_is_a_warning_until_it_works_agai
         assert await client.list_outages() == []
 
 
-async def test_a_destination_that_never_worked_is_no_warning() -> None:
+async def test_destination_that_never_worked_raises_no_warning() -> None:
     async with network() as net:
-        await prepare(net, RARE)
+        await prepare(net, INFREQUENT_CLIENT)
         client = Visitor(net, "client")
         await client.diagnose()
         await perform(net, "wait 10")
@@ -83,14 +83,14 @@ async def test_a_destination_that_never_worked_is_no_warning() -> None:
 
 async def test_a_closed_port_is_a_warning_at_the_first_visit() -> None:
     async with network() as net:
-        await prepare(net, RARE)
+        await prepare(net, INFREQUENT_CLIENT)
         assert await Visitor(net, "server").list_outages() == [("10.66.3.2", 80)]
 
 
 async def test_a_port_that_stops_listening_is_a_warning_with_one_client_on_the_internet() -> None:
     async with network() as net:
         await net.serve(port=80)
-        await prepare(net, *PUBLIC, RARE)
+        await prepare(net, *PUBLIC_CLIENT_SETUP, INFREQUENT_CLIENT)
         server = Visitor(net, "server")
         assert await server.list_outages() == []
         net.stop()
@@ -98,7 +98,7 @@ async def test_a_port_that_stops_listening_is_a_warning_with_one_client_on_the_i
         assert await server.list_outages() == [("10.66.3.2", 80)]
 
 
-async def test_an_idle_host_s_logs_are_searched_only_if_it_has_had_clients() -> None:
+async def test_logs_of_an_idle_host_are_searched_only_if_it_has_had_clients() -> None:
     async with network() as net:
         await prepare(net, SERVE)
         server = Visitor(net, "server")
@@ -109,5 +109,5 @@ async def test_an_idle_host_s_logs_are_searched_only_if_it_has_had_clients() -> 
             "wait 7",
         ):
             await perform(net, step)
-        (found,) = (finding for finding in (await server.diagnose()).findings if finding.id == "limit-logged")
-        assert (found.severity, found.period is not None) == (Severity.WARNING, True)
+        (log_finding,) = (finding for finding in (await server.diagnose()).findings if finding.id == "limit-logged")
+        assert (log_finding.severity, log_finding.period is not None) == (Severity.WARNING, True)

@@ -5,13 +5,13 @@ from pathlib import Path
 
 import pytest
 
-from tests.status.team import IMPACT, Team, open_team, read
+from tests.status.team import IMPACT, Team, message_text, open_team
 
 
 @pytest.fixture
 async def team(tmp_path: Path) -> AsyncIterator[Team]:
-    async with open_team(tmp_path) as opened:
-        yield opened
+    async with open_team(tmp_path) as running_team:
+        yield running_team
 
 
 async def test_an_unknown_outcome_is_replaced_in_every_message_once_it_is_known(team: Team) -> None:
@@ -23,10 +23,12 @@ async def test_an_unknown_outcome_is_replaced_in_every_message_once_it_is_known(
     await team.wait_for_message(IMPACT, "Outcome unknown")
     shell.cut.clear()
 
-    async def settled() -> bool:
+    async def has_failed() -> bool:
         await team.pass_time(120)
         return bool(await team.changes("failed"))
 
-    await team.wait_until(settled)
+    await team.wait_until(has_failed)
     await team.wait_for_message(IMPACT, "Not fixed")
-    await team.slack.wait_until(lambda: not any("unknown" in read(message).lower() for message in team.messages()))
+    await team.slack.wait_until(
+        lambda: not any("unknown" in message_text(message).lower() for message in team.messages())
+    )

@@ -28,14 +28,14 @@ from bot.engine.retry import Backoff
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.slack.test_live import actions, make_fast_queue
-from tests.chaos.bot import Clock
-from tests.fakes.changes import VALUES, ChangeHarness, read_values
+from tests.chaos.bot import SkewedClock
+from tests.fakes.changes import VALUES_PROBE, ChangeHarness, load_values_playbook
 
 HOSTS = ("node-1", "node-2", "node-3")
 IMPACT = "shop is serving an old value"
-RELIEF = "shop is serving the new value"
+RECOVERY_TEXT = "shop is serving the new value"
 TOKEN = "s3cret-of-alertmanager"
-TTL = 120
+APPROVAL_TTL_SECONDS = 120
 PLAYBOOKS = {
     "values": f"""
 name: values
@@ -53,7 +53,7 @@ findings:
     say: "it serves {{v.served}}"
     because: The value is wrong.
     harm: {IMPACT}
-    relief: {RELIEF}
+    relief: {RECOVERY_TEXT}
     offer: [{{action: value.set, with: {{value: new}}}}]
 """,
     "dns": """
@@ -87,9 +87,9 @@ class Hosts:
 
     kubernetes = None
 
-    def __init__(self, root: Path, clock: Clock) -> None:
+    def __init__(self, root: Path, clock: SkewedClock) -> None:
         self.clock = clock
-        self.probes = {"values": VALUES}
+        self.probes = {"values": VALUES_PROBE}
         self.harnesses = {name: ChangeHarness(root / name) for name in HOSTS}
         self.layout = self.harnesses[HOSTS[0]].host.layout
         self.before_change: Callable[[str], object] = lambda _host: None
@@ -108,8 +108,8 @@ class Hosts:
         layout = harness.host.layout
         program = program.replace(self.layout.ledger, layout.ledger).replace(self.layout.lock, layout.lock)
         # the bot's clock may be ahead, and the host refuses a skewed one
-        program, applies = re.subn(r"BOT_NOW=\d+\n", f"BOT_NOW={now}\n", program)
-        if applies:
+        program, apply_count = re.subn(r"BOT_NOW=\d+\n", f"BOT_NOW={now}\n", program)
+        if apply_count:
             self.before_change(host.name)
         return await harness.shell.run(host, program, **options)
 
@@ -140,7 +140,7 @@ class Team:
     root: Path
     slack: LocalSlack
     hosts: Hosts
-    clock: Clock
+    clock: SkewedClock
     store: str | None
     bots: list[RunningBot] = field(default_factory=list)
 
@@ -169,20 +169,24 @@ class Team:
         people = {name: {"slack": f"{self.slack.team_id}:{self.slack.people[name]}"} for name in ("alice", "bob")}
         risks = ["low", "medium", "high"]
         rules = [{"hosts": never, "risk": [*risks], "approve": "never"}] if never else []
-        rule = {"hosts": "all", "risk": risks, "approve": {"people": 1, "from": ["net-oncall"], "ttl": f"{TTL}s"}}
+        rule = {
+            "hosts": "all",
+            "risk": risks,
+            "approve": {"people": 1, "from": ["net-oncall"], "ttl": f"{APPROVAL_TTL_SECONDS}s"},
+        }
         self.write("policy.yaml", {"people": people, "groups": {"net-oncall": ["bob"]}, "rules": [*rules, rule]})
 
     async def start_bot(self, port: int = 0) -> None:
         stop = asyncio.Event()
         ready = asyncio.Event()
-        opened = list[App]()
+        apps = list[App]()
 
         async def run() -> None:
             try:
                 async with open_app(self.settings(port), is_service=True) as app:
                     app.change_service.layout = self.hosts.layout
                     app.change_service.poll_interval = 0.3
-                    opened.append(app)
+                    apps.append(app)
                     await run_bot(app, stop=stop, ready=ready, backoff=Backoff(0.05, 0.2))
             finally:
                 ready.set()
@@ -191,7 +195,7 @@ class Team:
         await ready.wait()
         if task.done():
             task.result()
-        self.bots.append(RunningBot(opened[0], stop, task))
+        self.bots.append(RunningBot(apps[0], stop, task))
 
     async def stop_bot(self) -> None:
         bot = self.bots.pop(0)
@@ -200,10 +204,10 @@ class Team:
 
     async def wait_until(self, condition: Callable[[], Awaitable[Any]], seconds: float = 60) -> Any:
         deadline = time.monotonic() + seconds
-        while not (found := await condition()):
+        while not (result := await condition()):
             assert time.monotonic() < deadline, "\n".join(message.text for message in self.messages())
             await asyncio.sleep(0.1)
-        return found
+        return result
 
     async def pass_time(self, seconds: int) -> None:
         """Move the clock in steps, so that the bots renew their leases in between."""
@@ -213,8 +217,8 @@ class Team:
 
     def messages(self) -> list[StoredMessage]:
         """Every message of the bot: in channels, threads and direct messages."""
-        found = [message for channel in self.slack.state.workspace.messages.values() for message in channel]
-        return [message for message in found if message.blocks]
+        all_messages = [message for channel in self.slack.state.workspace.messages.values() for message in channel]
+        return [message for message in all_messages if message.blocks]
 
     def channel_messages(self) -> list[StoredMessage]:
         """The bot's messages without the direct messages, which have copies of the approval cards."""
@@ -224,10 +228,12 @@ class Team:
         """Wait for a message with all these words."""
 
         async def find() -> StoredMessage | None:
-            return next((message for message in self.messages() if all(word in read(message) for word in words)), None)
+            return next(
+                (message for message in self.messages() if all(word in message_text(message) for word in words)), None
+            )
 
-        found: StoredMessage = await self.wait_until(find)
-        return found
+        matching_message: StoredMessage = await self.wait_until(find)
+        return matching_message
 
     async def type(self, command: str) -> None:
         self.clock.offset_seconds += 1  # changes and reports have their times in whole seconds
@@ -237,18 +243,18 @@ class Team:
         return await self.app.store.list(states=states)
 
     async def pending(self) -> ChangeRecord:
-        found: Sequence[ChangeRecord] = await self.wait_until(lambda: self.changes("pending"))
-        return found[0]
+        records: Sequence[ChangeRecord] = await self.wait_until(lambda: self.changes("pending"))
+        return records[0]
 
     async def card(self, record: ChangeRecord) -> StoredMessage | None:
         receipt = await CardReceipt.read(self.app.store, record.change.id)
         return self.slack.message(receipt.channel, receipt.ts) if receipt and receipt.ts else None
 
     async def press(self, person: str, record: ChangeRecord, action: str) -> None:
-        async def offered() -> StoredMessage | None:
+        async def find_card_with_action() -> StoredMessage | None:
             return card if (card := await self.card(record)) and action in actions(card) else None
 
-        card = await self.wait_until(offered)
+        card = await self.wait_until(find_card_with_action)
         [control] = [item for row in card.blocks for item in row.get("elements", ()) if item.get("action_id") == action]
         self.clock.offset_seconds += 1
         value = control["options"][0]["value"] if "options" in control else None
@@ -267,7 +273,7 @@ class Team:
         return state.status if state else None
 
 
-def read(message: StoredMessage) -> str:
+def message_text(message: StoredMessage) -> str:
     """All text of a message, without its formatting."""
 
     def texts(part: Any) -> str:
@@ -280,11 +286,11 @@ def read(message: StoredMessage) -> str:
 
 @asynccontextmanager
 async def open_team(root: Path, store: str | None = None, bots: int = 1, port: int = 0) -> AsyncIterator[Team]:
-    clock = Clock()
+    clock = SkewedClock()
     hosts = Hosts(root, clock)
     action = hosts.harnesses[HOSTS[0]].actions["value.set"]
     catalog = {"value.set": replace(action, plan=hosts.plan, guide=Guide("low", {"value": "new"}))}
-    playbooks = {name: read_values(text, catalog) for name, text in PLAYBOOKS.items()}
+    playbooks = {name: load_values_playbook(text, catalog) for name, text in PLAYBOOKS.items()}
     with pytest.MonkeyPatch.context() as patch:
         for name, value in FAST_INTERVALS.items():
             patch.setattr(name, value)

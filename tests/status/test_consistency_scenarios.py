@@ -24,17 +24,17 @@ from bot.core.report.request import RunRequest
 from bot.engine.change.offers import propose_offers
 from bot.engine.status import read_related
 from tests.adapters.slack.test_live import actions
-from tests.adapters.store.databases import KINDS, cluster, missing
-from tests.status.team import HOSTS, IMPACT, RELIEF, TOKEN, TTL, Team, open_team, read
-from tests.status.test_property import settle
+from tests.adapters.store.databases import DATABASE_KINDS, cluster, explain_missing_postgresql
+from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, IMPACT, RECOVERY_TEXT, TOKEN, Team, message_text, open_team
+from tests.status.test_consistency_property import wait_until_consistent
 
 ALERTMANAGER = shutil.which("prometheus-alertmanager")
 
 
 @pytest.fixture
 async def team(tmp_path: Path, unused_tcp_port: int) -> AsyncIterator[Team]:
-    async with open_team(tmp_path, port=unused_tcp_port) as opened:
-        yield opened
+    async with open_team(tmp_path, port=unused_tcp_port) as running_team:
+        yield running_team
 
 
 async def test_partial_run_reports_only_on_its_own_checks(team: Team) -> None:
@@ -44,38 +44,38 @@ async def test_partial_run_reports_only_on_its_own_checks(team: Team) -> None:
     await team.type("node-3,node-2 dns")
     await team.wait_for_message("2 hosts: DNS is fine")
     await team.type("node-3 dns")
-    partial = await team.wait_for_message("node-3: DNS is fine", "Still open", IMPACT)
+    partial_message = await team.wait_for_message("node-3: DNS is fine", "Still open", IMPACT)
     assert [await team.status(host) for host in HOSTS] == [None, Status.UNKNOWN, Status.CRITICAL]
     runs = [event for event in [entry.event() async for entry in team.app.store.entries()] if event.kind == "HostsRead"]
     assert [event.data.get("only") for event in runs] == [None, ["dns"], ["dns"]]
     await team.approve()
-    await team.slack.wait_until(lambda: IMPACT not in read(team.slack.message("#netops", partial.ts)))
+    await team.slack.wait_until(lambda: IMPACT not in message_text(team.slack.message("#netops", partial_message.ts)))
     assert await team.status("node-3") is Status.OK, "a verified fix counts before the next reading"
 
 
 async def test_rollback_removes_the_fixed_status_from_every_message(team: Team) -> None:
     await team.type("node-3")
     fix = await team.approve()
-    await team.wait_for_message(RELIEF)
+    await team.wait_for_message(RECOVERY_TEXT)
     await team.type("node-3")
     await team.wait_for_message("node-3 is healthy")
     await team.press("alice", fix, "change.revert")
     await team.approve()
     await team.wait_for_message("Rolled back by alice", IMPACT)
-    await settle(team, [])
+    await wait_until_consistent(team, [])
     assert await team.status("node-3") is Status.UNKNOWN
-    await team.slack.wait_until(lambda: "rolled back" in read(team.slack.messages(team.slack.dm("bob"))[0]))
+    await team.slack.wait_until(lambda: "rolled back" in message_text(team.slack.messages(team.slack.dm("bob"))[0]))
 
 
 async def test_notices_keep_updating_if_their_card_is_rendered_during_a_poll(team: Team) -> None:
     await team.type("node-3")
     fix = await team.approve()
-    await team.wait_for_message(RELIEF)
+    await team.wait_for_message(RECOVERY_TEXT)
     store = team.app.store
     polls = []
 
     class Interrupted(ApproverNotices):
-        async def _show_notices(self, record, card, waiting) -> bool:
+        async def _show_notices(self, record, card, pending_records) -> bool:
             polls.append(record.change.id)
             if len(polls) == 1:
                 await self(record)
@@ -90,22 +90,22 @@ async def test_notices_keep_updating_if_their_card_is_rendered_during_a_poll(tea
 
 async def test_message_is_updated_by_diagnoses_made_outside_slack(team: Team) -> None:
     await team.type("node-3")
-    first = await team.wait_for_message(IMPACT)
-    for value, words in (("new", RELIEF), ("old", IMPACT)):
+    first_message = await team.wait_for_message(IMPACT)
+    for value, words in (("new", RECOVERY_TEXT), ("old", IMPACT)):
         team.hosts.write("node-3", value)
         team.clock.offset_seconds += 2
         await team.app.operations.diagnose(RunRequest(Actor("assistant", "alice/x"), "node-3"), lambda _progress: None)
-        await team.slack.wait_until(lambda words=words: words in team.slack.message("#netops", first.ts).text)  # type: ignore[misc]
+        await team.slack.wait_until(lambda words=words: words in team.slack.message("#netops", first_message.ts).text)  # type: ignore[misc]
 
 
 async def test_finding_is_updated_by_a_change_that_replaced_its_fix(team: Team) -> None:
     await team.type("node-3")
-    first = await team.wait_for_message(IMPACT)
+    first_message = await team.wait_for_message(IMPACT)
     await team.pending()
     await team.type("propose node-3 value.set value=new because INC-1")
     await team.wait_until(lambda: team.changes("replaced"))
     await team.approve()
-    await team.slack.wait_until(lambda: RELIEF in team.slack.message("#netops", first.ts).text)
+    await team.slack.wait_until(lambda: RECOVERY_TEXT in team.slack.message("#netops", first_message.ts).text)
 
 
 async def test_a_digest_names_the_approvers_from_its_first_version(team: Team) -> None:
@@ -113,7 +113,7 @@ async def test_a_digest_names_the_approvers_from_its_first_version(team: Team) -
     team.hosts.write("node-2", "new")
     await team.type("sweep fleet now")
     await team.wait_for_message(IMPACT, "bob")
-    await settle(team, [])
+    await wait_until_consistent(team, [])
     digests = [str(call.args) for call in team.slack.calls if "run.evidence" in str(call.args)]
     assert digests
     assert not [digest for digest in digests if "net-oncall" in digest]
@@ -122,10 +122,10 @@ async def test_a_digest_names_the_approvers_from_its_first_version(team: Team) -
 async def test_a_cancelled_run_withdraws_its_proposals_and_posts_no_card(
     team: Team, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    async def propose_slowly(advice, playbooks, host, *rest, **options):
+    async def propose_slowly(change_service, playbooks, host, *rest, **options):
         if host.name == "node-2":
             await asyncio.Event().wait()
-        return await propose_offers(advice, playbooks, host, *rest, **options)
+        return await propose_offers(change_service, playbooks, host, *rest, **options)
 
     monkeypatch.setattr("bot.engine.operations.propose_offers", propose_slowly)
     await team.type("node-1,node-2")
@@ -134,7 +134,7 @@ async def test_a_cancelled_run_withdraws_its_proposals_and_posts_no_card(
     [progress] = team.messages()
     await team.slack.click("alice", "#netops", progress.ts, "run.cancel")
     await team.wait_for_message("cancelled")
-    await settle(team, [])
+    await wait_until_consistent(team, [])
     assert ([record.state for record in await team.changes()], len(team.messages())) == (["denied"], 1)
 
 
@@ -146,17 +146,19 @@ async def test_stopped_rollout_is_shown_as_incomplete_everywhere(team: Team, cau
         team.write_policy(never="node-3")
         await team.slack.wait_until(lambda: len(team.app.policy.policy().rules) == 2)
     elif cause == "expired":
-        team.clock.offset_seconds += TTL - 30
+        team.clock.offset_seconds += APPROVAL_TTL_SECONDS - 30
         team.hosts.before_change = lambda _host: setattr(team.clock, "offset_seconds", team.clock.offset_seconds + 31)
     else:
         team.hosts.write("node-3", "other")
-    first = (await team.approve()).change.id
-    count = f"{changed} of 3 hosts changed"
+    change_id = (await team.approve()).change.id
+    count_text = f"{changed} of 3 hosts changed"
 
     def list_notifications() -> list[Any]:
-        posted = team.channel_messages()
+        messages = team.channel_messages()
         return [
-            message for message in posted if count in read(message) and cause in read(message).partition("Cause")[2]
+            message
+            for message in messages
+            if count_text in message_text(message) and cause in message_text(message).partition("Cause")[2]
         ]
 
     await team.slack.wait_until(lambda: len(list_notifications()) == 2)
@@ -165,14 +167,18 @@ async def test_stopped_rollout_is_shown_as_incomplete_everywhere(team: Team, cau
         "the card, and a reply that mentions the requester"
     )
     [entry] = [event async for entry in team.app.store.entries() if (event := entry.event()).kind == "RolloutStopped"]
-    assert (entry.change, count in entry.data["summary"], cause in entry.data["stopped"]) == (first, True, True)
-    record = await team.app.change_service.get_record(first)
+    assert (entry.change, count_text in entry.data["summary"], cause in entry.data["stopped"]) == (
+        change_id,
+        True,
+        True,
+    )
+    record = await team.app.change_service.get_record(change_id)
     answer = answer_change(record, await read_related(team.app.store, [record]), team.clock.now())
-    assert (answer.status, tuple(answer.hosts)) == (f"incomplete, {count}", HOSTS)
+    assert (answer.status, tuple(answer.hosts)) == (f"incomplete, {count_text}", HOSTS)
 
 
 async def test_an_html_error_page_is_an_outage_and_loses_neither_verdict_nor_approval(team: Team) -> None:
-    async def readiness(status: int) -> bool:
+    async def has_readiness_status(status: int) -> bool:
         async with aiohttp.ClientSession() as session:
             return (await session.get(f"http://{team.app.settings.http_listen}/readyz")).status == status
 
@@ -183,16 +189,16 @@ async def test_an_html_error_page_is_an_outage_and_loses_neither_verdict_nor_app
     await team.press("bob", record, "change.approve")
     await team.type("node-2")
     await team.slack.wait_until(lambda: len(team.slack.faults.triggered) >= 30)
-    await team.wait_until(lambda: readiness(503))
+    await team.wait_until(lambda: has_readiness_status(503))
     team.slack.faults.disarm()
-    await team.wait_for_message("node-3", RELIEF)
+    await team.wait_for_message("node-3", RECOVERY_TEXT)
     await team.wait_for_message("node-2", IMPACT)
-    await team.wait_until(lambda: readiness(200))
+    await team.wait_until(lambda: has_readiness_status(200))
 
 
-@pytest.fixture(params=KINDS)
+@pytest.fixture(params=DATABASE_KINDS)
 def store(request: pytest.FixtureRequest) -> Iterator[str | None]:
-    if request.param == "postgresql" and (reason := missing()):
+    if request.param == "postgresql" and (reason := explain_missing_postgresql()):
         pytest.skip(reason)
     with cluster() if request.param == "postgresql" else nullcontext() as url:
         yield url
@@ -204,9 +210,9 @@ async def test_two_bots_on_one_store_post_each_card_once(tmp_path: Path, store: 
             await team.type(f"propose {HOSTS[number % 3]} value.set value=v{number} because INC-{number}")
         await team.type("all")
         await team.wait_for_message("3 hosts", IMPACT)
-        await settle(team, [])
+        await wait_until_consistent(team, [])
         await team.approve()
-        await settle(team, [])
+        await wait_until_consistent(team, [])
         assert sum("change.details" in actions(message) for message in team.channel_messages()) == 9
 
 
@@ -215,22 +221,22 @@ async def test_a_bot_that_starts_while_a_card_is_being_posted_does_not_post_it_a
     claim = MessageLocks._claim
     original_poll = ChangeCards.poll_once
     posting = asyncio.Event()
-    tried = asyncio.Event()
+    second_attempt = asyncio.Event()
     cards = []
 
-    async def slow_post(api: SlackApi, *args: Any, key: str = "", **named: Any) -> Any:
+    async def slow_post(api: SlackApi, *args: Any, key: str = "", **kwargs: Any) -> Any:
         if key.startswith("card:"):
             cards.append(key)
             if len(cards) > 1:
-                tried.set()
+                second_attempt.set()
             posting.set()
-            await tried.wait()
-        return await post(api, *args, key=key, **named)
+            await second_attempt.wait()
+        return await post(api, *args, key=key, **kwargs)
 
-    async def watched_claim(turns: MessageLocks, key: str, *args: Any) -> Any:
-        holders = await claim(turns, key, *args)
+    async def watched_claim(locks: MessageLocks, key: str, *args: Any) -> Any:
+        holders = await claim(locks, key, *args)
         if holders and key in cards:
-            tried.set()
+            second_attempt.set()
         return holders
 
     async def poll_cards(follower: ChangeCards) -> None:  # the first bot may have marked the change as seen
@@ -244,20 +250,20 @@ async def test_a_bot_that_starts_while_a_card_is_being_posted_does_not_post_it_a
     monkeypatch.setattr(MessageLocks, "_claim", watched_claim)
     monkeypatch.setattr(ChangeCards, "poll_once", poll_cards)
     await team.start_bot()
-    await tried.wait()
-    await settle(team, [])
+    await second_attempt.wait()
+    await wait_until_consistent(team, [])
     assert len(cards) == 1
 
 
 async def test_doctor_compares_each_of_two_bots_with_its_own_settings(team: Team, unused_tcp_port_factory: Any) -> None:
     await team.start_bot(unused_tcp_port_factory())
 
-    async def agrees() -> bool:
-        found = [finding for bot in team.bots async for finding in check_bot(bot.app.settings, compare=True)]
-        ready = [finding.state for finding in found if finding.about == "ready"]
-        return ready == ["ok", "ok"] and not [finding for finding in found if "http_listen" in finding.detail]
+    async def are_both_ready() -> bool:
+        findings = [finding for bot in team.bots async for finding in check_bot(bot.app.settings, compare=True)]
+        ready_states = [finding.state for finding in findings if finding.about == "ready"]
+        return ready_states == ["ok", "ok"] and not [finding for finding in findings if "http_listen" in finding.detail]
 
-    await team.wait_until(agrees)
+    await team.wait_until(are_both_ready)
 
 
 @pytest.mark.skipif(not ALERTMANAGER, reason="needs Debian's prometheus-alertmanager")
@@ -284,43 +290,48 @@ async def test_the_message_follows_a_real_alertmanager(team: Team, unused_tcp_po
         except aiohttp.ClientConnectionError:
             return False
 
-    def fired(host: str, starts: datetime, ends: datetime | None = None) -> dict[str, Any]:
+    def make_alert(host: str, starts: datetime, ends: datetime | None = None) -> dict[str, Any]:
         times = {"startsAt": starts.isoformat(), "endsAt": (ends or starts + timedelta(hours=1)).isoformat()}
         return {"labels": {"alertname": "Down", "instance": host}, **times}
 
-    async def titles(*expected: str) -> None:
-        async def agree() -> bool:
+    async def wait_for_titles(*expected: str) -> None:
+        async def titles_match() -> bool:
             return tuple(message.text for message in team.slack.messages("#netops")) == expected
 
-        await team.wait_until(agree)
+        await team.wait_until(titles_match)
 
     async def silence(host: str) -> None:
         matchers = [{"name": "instance", "value": host, "isRegex": False}]
-        assert await send("silences", fired(host, started) | {"matchers": matchers, "createdBy": "t", "comment": "t"})
+        assert await send(
+            "silences", make_alert(host, started) | {"matchers": matchers, "createdBy": "t", "comment": "t"}
+        )
 
     for host in HOSTS:
         team.hosts.write(host, "new")
     started = datetime.now(UTC) - timedelta(minutes=1)
-    firing = "▲ 1 alert firing: Down"
+    firing_title = "▲ 1 alert firing: Down"
     try:
-        await team.wait_until(lambda: send("alerts", [fired("node-1", started)]))
-        await titles(firing)
+        await team.wait_until(lambda: send("alerts", [make_alert("node-1", started)]))
+        await wait_for_titles(firing_title)
         now, second = datetime.now(UTC), timedelta(seconds=1)
-        flapped = [fired("node-1", started, now - 3 * second), fired("node-1", now - 2 * second, now - second)]
-        assert await send("alerts", flapped)
-        await titles("✔ resolved: Down")
-        assert await send("alerts", [fired("node-2", started)])
-        await titles("✔ resolved: Down", firing)
-        assert await send("alerts", [fired("node-3", started)])
-        await titles("✔ resolved: Down", "▲ 2 alerts firing: Down")
+        flapping_alerts = [
+            make_alert("node-1", started, now - 3 * second),
+            make_alert("node-1", now - 2 * second, now - second),
+        ]
+        assert await send("alerts", flapping_alerts)
+        await wait_for_titles("✔ resolved: Down")
+        assert await send("alerts", [make_alert("node-2", started)])
+        await wait_for_titles("✔ resolved: Down", firing_title)
+        assert await send("alerts", [make_alert("node-3", started)])
+        await wait_for_titles("✔ resolved: Down", "▲ 2 alerts firing: Down")
         await silence("node-2")
-        await titles("✔ resolved: Down", "▲ 1 alert firing, 1 silenced or ended: Down")
+        await wait_for_titles("✔ resolved: Down", "▲ 1 alert firing, 1 silenced or ended: Down")
         await silence("node-3")
         await asyncio.sleep(1.5)  # a delivery may be on its way
         team.clock.offset_seconds += 181
-        await titles("✔ resolved: Down", "? silenced or ended: Down")
-        assert await send("alerts", [fired("node-1", datetime.now(UTC))])
-        await titles("✔ resolved: Down", "? silenced or ended: Down", firing)
+        await wait_for_titles("✔ resolved: Down", "? silenced or ended: Down")
+        assert await send("alerts", [make_alert("node-1", datetime.now(UTC))])
+        await wait_for_titles("✔ resolved: Down", "? silenced or ended: Down", firing_title)
     finally:
         server.terminate()
         await server.wait()

@@ -93,13 +93,13 @@ def wrap_title(text: str, inches: float, size: float) -> list[str]:
     """The text split into at most two lines of that width, measured in bold."""
     label = make_drawable(text)
     words = label.split(" ")
-    first = words[0]
+    first_line = words[0]
     for word in words[1:]:
-        if measure_width(f"{first} {word}", size, bold=True) > inches:
+        if measure_width(f"{first_line} {word}", size, bold=True) > inches:
             break
-        first = f"{first} {word}"
-    rest = label[len(first) :].strip()
-    lines = (first, rest) if rest else (first,)
+        first_line = f"{first_line} {word}"
+    second_line = label[len(first_line) :].strip()
+    lines = (first_line, second_line) if second_line else (first_line,)
     return [shorten_to_width(line, inches, size, bold=True) for line in lines]
 
 
@@ -137,16 +137,16 @@ class Canvas:
         self.write(0.22, 0.52, shorten_to_width(subtitle, WIDTH - 0.44, 8.5), 8.5, color=MUTED)
 
     def draw_squares(self, cells: Iterable[tuple[float, float, StatusStyle]], side: float) -> None:
-        groups: dict[StatusStyle, list[tuple[float, float]]] = {}
+        centers_by_style: dict[StatusStyle, list[tuple[float, float]]] = {}
         for x, y, style in cells:
-            groups.setdefault(style, []).append((x + side / 2, y + side / 2))
-        for style, centers in groups.items():
+            centers_by_style.setdefault(style, []).append((x + side / 2, y + side / 2))
+        for style, centers in centers_by_style.items():
             xs, ys = zip(*centers, strict=True)
-            points = side * 72
-            self.paper.scatter(xs, ys, s=(points * 0.88) ** 2, marker=TILE, color=style.fill, linewidths=0)
+            side_points = side * 72
+            self.paper.scatter(xs, ys, s=(side_points * 0.88) ** 2, marker=TILE, color=style.fill, linewidths=0)
             if style.shape:
                 marker = _make_marker(style.shape)
-                self.paper.scatter(xs, ys, s=(points * 0.56) ** 2, marker=marker, color=style.mark, linewidths=0)
+                self.paper.scatter(xs, ys, s=(side_points * 0.56) ** 2, marker=marker, color=style.mark, linewidths=0)
 
     def axes(self, left: float, top: float, width: float, height: float) -> Axes:
         box = (left / WIDTH, 1 - (top + height) / self.height, width / WIDTH, height / self.height)
@@ -181,11 +181,12 @@ def label_value_axis(axes: Axes, unit: str) -> None:
     high = max(high, 0.0)
     if not high > low:
         high = 1.0
-    power = 1.0
+    unit_factor = 1.0
     if is_bytes(unit) and high > 1:  # ticks should be round in KiB, MiB and so on
-        power = 1024.0 ** max(0, floor(log(high, 1024)))
+        unit_factor = 1024.0 ** max(0, floor(log(high, 1024)))
     ticks = [
-        mark * power for mark in MaxNLocator(nbins=3, steps=[1, 2, 2.5, 5, 10]).tick_values(low / power, high / power)
+        mark * unit_factor
+        for mark in MaxNLocator(nbins=3, steps=[1, 2, 2.5, 5, 10]).tick_values(low / unit_factor, high / unit_factor)
     ]
     axes.set_ylim(ticks[0], ticks[-1] + 0.02 * (ticks[-1] - ticks[0]))  # so that a line at the upper edge is not cut
     axes.set_yticks(ticks, [format_quantity(mark, unit if is_bytes(unit) else "") for mark in ticks])

@@ -16,7 +16,7 @@ from bot.core.text import format_escape, sanitize_text
 
 FONTS = Path(mpl.get_data_path()) / "fonts" / "ttf"
 BUNDLED_FAMILY = "DejaVu Sans"
-PREFERRED = ("CJK SC", "Sans", "")
+PREFERRED_FAMILIES = ("CJK SC", "Sans", "")
 """Parts of a family's name, the best first."""
 EXCLUDED_FAMILIES = ("Last Resort", "Color", "Blank")
 """Parts of the names of fonts that have every character, but draw none of them."""
@@ -46,18 +46,20 @@ def _draw_character(char: str) -> str:
 def find_family(char: str) -> str | None:
     if char.isascii() or ord(char) in _read_characters(str(FONTS / "DejaVuSans.ttf"), 0):
         return BUNDLED_FAMILY
-    return next((name for name, file, face in _list_installed() if ord(char) in _read_characters(file, face)), None)
+    return next(
+        (name for name, file, face in _list_installed_fonts() if ord(char) in _read_characters(file, face)), None
+    )
 
 
-def _list_installed() -> Iterator[tuple[str, str, int]]:
-    usable = set()
+def _list_installed_fonts() -> Iterator[tuple[str, str, int]]:
+    ranked_fonts = set()
     for font in fontManager.ttflist:
         is_excluded = any(part in font.name for part in EXCLUDED_FAMILIES)
         if font.style != "normal" or is_excluded or Path(font.fname).parent == FONTS:
             continue
-        rank = next(index for index, part in enumerate(PREFERRED) if part in font.name)
-        usable.add((rank, font.name, str(font.fname), font.index))
-    yield from ((name, file, face) for _, name, file, face in sorted(usable))
+        rank = next(index for index, part in enumerate(PREFERRED_FAMILIES) if part in font.name)
+        ranked_fonts.add((rank, font.name, str(font.fname), font.index))
+    yield from ((name, file, face) for _, name, file, face in sorted(ranked_fonts))
 
 
 @cache

@@ -15,15 +15,15 @@ MARGIN = 0.22
 NAME_WIDTH = 1.6
 """Largest width of the host names, in inches."""
 ROW_HEIGHT = 0.235
-CELL = 0.205
-SQUARE = 0.19
+CELL_INCHES = 0.205
+MAX_SQUARE_INCHES = 0.19
 MAX_AREA = 12.0
 """Largest area of the hosts that have no row, in square inches."""
 
 
 def draw(fleet: HeatMap, digest: Digest, title: str, zone: tzinfo) -> bytes:
     inner_width = WIDTH - 2 * MARGIN
-    side = min(SQUARE, sqrt(MAX_AREA / max(1, len(fleet.packed))))
+    side = min(MAX_SQUARE_INCHES, sqrt(MAX_AREA / max(1, len(fleet.packed))))
     columns = int(inner_width / side + 1e-6)
     side = inner_width / columns if len(fleet.packed) > columns else side
     rows_top = 0.98 if fleet.rows else 0.78
@@ -40,13 +40,17 @@ def draw(fleet: HeatMap, digest: Digest, title: str, zone: tzinfo) -> bytes:
     if fleet.rows:
         _draw_rows(canvas, fleet, rows_top)
     if fleet.packed:
-        more = f", {fleet.omitted} more not drawn" if fleet.omitted else ""
+        omitted_note = f", {fleet.omitted} more not drawn" if fleet.omitted else ""
         if fleet.rows:
             caption = "one square for each of the other"
         else:
             caption = "one square for each of the"
         canvas.write(
-            MARGIN, packed_top - 0.16, f"Now: {caption} {format_host_count(len(fleet.packed))}{more}", 8, color=MUTED
+            MARGIN,
+            packed_top - 0.16,
+            f"Now: {caption} {format_host_count(len(fleet.packed))}{omitted_note}",
+            8,
+            color=MUTED,
         )
         canvas.draw_squares(
             [
@@ -60,10 +64,12 @@ def draw(fleet: HeatMap, digest: Digest, title: str, zone: tzinfo) -> bytes:
 
 
 def _draw_rows(canvas: Canvas, fleet: HeatMap, top: float) -> None:
-    name = min(NAME_WIDTH, max(measure_width(make_drawable(row.host), 8.5, bold=True) for row in fleet.rows) + 0.15)
-    left = MARGIN + name
-    end = left + CELL * fleet.sweeps
-    canvas.write(end - CELL / 2, top - 0.15, "now", 7.5, color=MUTED, align="center")
+    name_width = min(
+        NAME_WIDTH, max(measure_width(make_drawable(row.host), 8.5, bold=True) for row in fleet.rows) + 0.15
+    )
+    left = MARGIN + name_width
+    cells_right = left + CELL_INCHES * fleet.sweeps
+    canvas.write(cells_right - CELL_INCHES / 2, top - 0.15, "now", 7.5, color=MUTED, align="center")
     if fleet.sweeps > 3:  # noqa: PLR2004 - with fewer, the two labels would overlap
         ago = format_count(fleet.sweeps - 1, "sweep")
         canvas.write(left, top - 0.15, f"{ago} ago", 7.5, color=MUTED)
@@ -71,15 +77,21 @@ def _draw_rows(canvas: Canvas, fleet: HeatMap, top: float) -> None:
     for number, row in enumerate(fleet.rows):
         y = top + ROW_HEIGHT * number
         middle = y + ROW_HEIGHT / 2
-        canvas.write(MARGIN, middle, shorten_to_width(row.host, name - 0.1, 8.5, bold=True), 8.5, bold=True)
+        canvas.write(MARGIN, middle, shorten_to_width(row.host, name_width - 0.1, 8.5, bold=True), 8.5, bold=True)
         for column, status in enumerate(row.history):
-            x = left + CELL * column
+            x = left + CELL_INCHES * column
             if status is None:
-                canvas.write(x + CELL / 2, middle, "·", 8, color=MUTED, align="center")
+                canvas.write(x + CELL_INCHES / 2, middle, "·", 8, color=MUTED, align="center")
             else:
-                cells.append((x, y + (ROW_HEIGHT - CELL) / 2, STATUS[status]))
-        canvas.write(end + 0.12, middle, shorten_to_width(row.cause, WIDTH - MARGIN - end - 0.12, 8), 8, color=INK)
-    canvas.draw_squares(cells, CELL)
+                cells.append((x, y + (ROW_HEIGHT - CELL_INCHES) / 2, STATUS[status]))
+        canvas.write(
+            cells_right + 0.12,
+            middle,
+            shorten_to_width(row.cause, WIDTH - MARGIN - cells_right - 0.12, 8),
+            8,
+            color=INK,
+        )
+    canvas.draw_squares(cells, CELL_INCHES)
 
 
 def _draw_legend(canvas: Canvas, fleet: HeatMap) -> None:

@@ -37,23 +37,23 @@ LABELS_WIDTH = 0.5
 LEFT = MARGIN + TEXT_WIDTH + LABELS_WIDTH
 ROW_HEIGHT = 0.235
 CHART_HEIGHT = 0.72
-STEP = CHART_HEIGHT + 0.2
+CHART_SPACING = CHART_HEIGHT + 0.2
 
 
 def draw(history: HostHistory, zone: tzinfo) -> bytes:
     faults = nsmallest(
         MAX_FAULTS, history.faults, key=lambda fault: (fault.stage in ENDED_STAGES, SEVERITY_RANK[fault.severity])
     )
-    with_data = [curve for curve in history.curves if curve.points]
-    curves = choose_curves(with_data)
-    bands = ROW_HEIGHT * max(1, len(faults))
-    top = 0.82 + bands + 0.26
-    canvas = Canvas(top + STEP * len(curves) + 0.3)
+    nonempty_curves = [curve for curve in history.curves if curve.points]
+    curves = choose_curves(nonempty_curves)
+    faults_height = ROW_HEIGHT * max(1, len(faults))
+    top = 0.82 + faults_height + 0.26
+    canvas = Canvas(top + CHART_SPACING * len(curves) + 0.3)
     period = f"{format_time(history.since, zone)} to {format_time(history.until, zone)}"
     canvas.draw_heading(f"History of {history.host}", add_zone_name(period, zone))
-    _draw_omitted_counts(canvas, len(history.faults) - len(faults), len(with_data) - len(curves))
-    axes = [_draw_faults(canvas, faults, history, 0.82, bands)]
-    axes += [_draw_curve(canvas, curve, top + STEP * number) for number, curve in enumerate(curves)]
+    _draw_omitted_counts(canvas, len(history.faults) - len(faults), len(nonempty_curves) - len(curves))
+    axes = [_draw_faults(canvas, faults, history, 0.82, faults_height)]
+    axes += [_draw_curve(canvas, curve, top + CHART_SPACING * number) for number, curve in enumerate(curves)]
     for ax in axes:
         ax.set_xlim(history.since.timestamp(), history.until.timestamp())
         label_time_axis(ax, zone, 5)
@@ -63,11 +63,11 @@ def draw(history: HostHistory, zone: tzinfo) -> bytes:
 
 def list_open_periods(fault: Fault, since: datetime, until: datetime) -> Iterator[tuple[datetime, datetime]]:
     """The open periods within the chart. `fault.changes` alternates between openings and resolutions, newest last."""
-    opened = fault.stage not in ENDED_STAGES
+    is_open = fault.stage not in ENDED_STAGES
     transitions = list(fault.changes)
     if not transitions:
-        transitions = [fault.since] if opened else [fault.since, fault.last]
-    if opened:
+        transitions = [fault.since] if is_open else [fault.since, fault.last]
+    if is_open:
         transitions.append(until)
     if len(transitions) % 2:
         transitions.insert(0, fault.first)
@@ -76,10 +76,14 @@ def list_open_periods(fault: Fault, since: datetime, until: datetime) -> Iterato
             yield max(started, since), min(ended, until)
 
 
-def _draw_omitted_counts(canvas: Canvas, faults: int, curves: int) -> None:
-    omitted = [format_count(count, what) for count, what in ((faults, "more fault"), (curves, "more measure")) if count]
-    if omitted:
-        canvas.write(WIDTH - MARGIN, 0.27, f"{' and '.join(omitted)} not drawn", 7.5, color=MUTED, align="right")
+def _draw_omitted_counts(canvas: Canvas, fault_count: int, curve_count: int) -> None:
+    omitted_labels = [
+        format_count(count, noun)
+        for count, noun in ((fault_count, "more fault"), (curve_count, "more measure"))
+        if count
+    ]
+    if omitted_labels:
+        canvas.write(WIDTH - MARGIN, 0.27, f"{' and '.join(omitted_labels)} not drawn", 7.5, color=MUTED, align="right")
 
 
 def _draw_faults(canvas: Canvas, faults: Sequence[Fault], history: HostHistory, top: float, height: float) -> Axes:
@@ -103,13 +107,13 @@ def _draw_faults(canvas: Canvas, faults: Sequence[Fault], history: HostHistory, 
 
 
 def _draw_curve(canvas: Canvas, curve: MeasureCurve, top: float) -> Axes:
-    last = curve.points[-1]
+    last_point = curve.points[-1]
     title = wrap_title(curve.title or curve.key, TEXT_WIDTH, 8.5)
     for number, text in enumerate(title):
         canvas.write(MARGIN, top + 0.04 + 0.16 * number, text, 8.5, bold=True)
-    captions = [(format_quantity(last.mean, curve.unit), LINE)]
-    if last.limit is not None:
-        captions.append((f"limit {format_quantity(last.limit, curve.unit)}", LIMIT))
+    captions = [(format_quantity(last_point.mean, curve.unit), LINE)]
+    if last_point.limit is not None:
+        captions.append((f"limit {format_quantity(last_point.limit, curve.unit)}", LIMIT))
     if curve.scope:
         captions.append((curve.scope, MUTED))
     for number, (text, color) in enumerate(captions, len(title)):
@@ -121,8 +125,8 @@ def _draw_curve(canvas: Canvas, curve: MeasureCurve, top: float) -> Axes:
         axes.fill_between(times, [point.low for point in curve.points], highs, color=LINE, alpha=0.18, linewidth=0)
     axes.plot(times, [point.mean for point in curve.points], color=LINE, linewidth=1.4)
     if len(curve.points) == 1:
-        axes.plot(times, [last.mean], "o", color=LINE, markersize=4, clip_on=False)
-    if last.limit is not None and max(highs) >= NEAR_LIMIT_RATIO * last.limit:
-        axes.axhline(last.limit, color=LIMIT, linewidth=1.1, linestyle=(0, (5, 2)))
+        axes.plot(times, [last_point.mean], "o", color=LINE, markersize=4, clip_on=False)
+    if last_point.limit is not None and max(highs) >= NEAR_LIMIT_RATIO * last_point.limit:
+        axes.axhline(last_point.limit, color=LIMIT, linewidth=1.1, linestyle=(0, (5, 2)))
     label_value_axis(axes, curve.unit)
     return axes

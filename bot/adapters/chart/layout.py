@@ -46,15 +46,16 @@ def build_heat_map(digest: Digest) -> HeatMap:
     """The heat map of a digest, worst hosts first: by current status, then by how often a host was not OK."""
     grid = {host: statuses[-MAX_SWEEPS:] for host, statuses in digest.grid.items() if statuses}
     sweeps = max(map(len, grid.values()), default=0)
-    ordered = sorted(grid, key=lambda host: (WORST_FIRST.index(grid[host][-1]), -_count_not_ok(grid[host])))
-    named = [host for host in ordered[:MAX_ROWS] if len(grid) <= MAX_ROWS or _count_not_ok(grid[host])]
-    others = [grid[host][-1] for host in ordered[len(named) :]]
+    hosts_worst_first = sorted(grid, key=lambda host: (WORST_FIRST.index(grid[host][-1]), -_count_not_ok(grid[host])))
+    row_hosts = [host for host in hosts_worst_first[:MAX_ROWS] if len(grid) <= MAX_ROWS or _count_not_ok(grid[host])]
+    other_statuses = [grid[host][-1] for host in hosts_worst_first[len(row_hosts) :]]
     causes = _find_causes(digest)
     rows = tuple(
-        HostRow(host, (None,) * (sweeps - len(grid[host])) + tuple(grid[host]), causes.get(host, "")) for host in named
+        HostRow(host, (None,) * (sweeps - len(grid[host])) + tuple(grid[host]), causes.get(host, ""))
+        for host in row_hosts
     )
     counts = Counter(statuses[-1] for statuses in grid.values())
-    return HeatMap(rows, tuple(others[:MAX_SQUARES]), sweeps, counts, max(0, len(others) - MAX_SQUARES))
+    return HeatMap(rows, tuple(other_statuses[:MAX_SQUARES]), sweeps, counts, max(0, len(other_statuses) - MAX_SQUARES))
 
 
 def _count_not_ok(statuses: Sequence[Status]) -> int:
@@ -62,26 +63,26 @@ def _count_not_ok(statuses: Sequence[Status]) -> int:
 
 
 def _find_causes(digest: Digest) -> Mapping[str, str]:
-    worst: dict[str, tuple[int, str]] = {}
+    worst_by_host: dict[str, tuple[int, str]] = {}
 
-    def note(host: str, severity: Severity, title: str) -> None:
-        if host not in worst or SEVERITY_RANK[severity] < worst[host][0]:
-            worst[host] = (SEVERITY_RANK[severity], title)
+    def keep_worst(host: str, severity: Severity, title: str) -> None:
+        if host not in worst_by_host or SEVERITY_RANK[severity] < worst_by_host[host][0]:
+            worst_by_host[host] = (SEVERITY_RANK[severity], title)
 
     for item in digest.items:
-        if item.news in ENDED_NEWS:
+        if item.news in ENDED_UPDATE_KINDS:
             continue
         for place in item.places:
-            note(place.host, item.severity, item.title or item.id)
+            keep_worst(place.host, item.severity, item.title or item.id)
     for open_fault in digest.open:
         for host in open_fault.hosts:
-            note(host, open_fault.severity, open_fault.title or open_fault.id)
-    titles = {host: title for host, (_, title) in worst.items()}
+            keep_worst(host, open_fault.severity, open_fault.title or open_fault.id)
+    titles = {host: title for host, (_, title) in worst_by_host.items()}
     failure_by_host = {host: unknown.reason for unknown in digest.blind if unknown.whole for host in unknown.hosts}
     return failure_by_host | titles
 
 
-ENDED_NEWS = frozenset({"better", "resolved", "left"})
+ENDED_UPDATE_KINDS = frozenset({"better", "resolved", "left"})
 
 
 def choose_curves(curves: Sequence[MeasureCurve]) -> Sequence[MeasureCurve]:
@@ -91,22 +92,22 @@ def choose_curves(curves: Sequence[MeasureCurve]) -> Sequence[MeasureCurve]:
     always zero are left out unless there are no others.
     """
 
-    def weight(curve: MeasureCurve) -> tuple[float, float]:
+    def sort_key(curve: MeasureCurve) -> tuple[float, float]:
         high = max(point.high for point in curve.points)
         low = min(point.low for point in curve.points)
         limit = curve.points[-1].limit
         if limit:
-            filled = high / limit
+            fill_ratio = high / limit
         elif curve.unit == "1/s" and high:
-            filled = DROPS_RANK
+            fill_ratio = DROPS_RANK
         else:
-            filled = 0.0
-        return (-filled, -(high - low) / (abs(high) or 1.0))
+            fill_ratio = 0.0
+        return (-fill_ratio, -(high - low) / (abs(high) or 1.0))
 
     nonzero = [curve for curve in curves if any(point.low or point.high for point in curve.points)]
-    ordered = sorted(nonzero or [curve for curve in curves if curve.points], key=weight)
-    first: dict[str, MeasureCurve] = {}
-    for curve in ordered:
-        first.setdefault(curve.title or curve.key, curve)
-    others = [curve for curve in ordered if curve not in first.values()]
-    return [*first.values(), *others][:MAX_CURVES]
+    ranked_curves = sorted(nonzero or [curve for curve in curves if curve.points], key=sort_key)
+    first_by_title: dict[str, MeasureCurve] = {}
+    for curve in ranked_curves:
+        first_by_title.setdefault(curve.title or curve.key, curve)
+    other_curves = [curve for curve in ranked_curves if curve not in first_by_title.values()]
+    return [*first_by_title.values(), *other_curves][:MAX_CURVES]

@@ -29,51 +29,51 @@ MARGIN = 0.22
 GAP = 0.42
 PANEL_HEIGHT = 1.02
 """Height of a panel without its title, in inches."""
-STEP = PANEL_HEIGHT + 0.84
+PANEL_SPACING = PANEL_HEIGHT + 0.84
 NEAR_LIMIT_RATIO = 0.25
 """The limit is a line in the chart if a past or forecast value reaches this share of it. Else it is text."""
 
 
 def draw(digest: Digest, title: str, zone: tzinfo) -> bytes:
-    drawn = [measure for measure in digest.moved if len(measure.points) > 1]
-    shown = drawn[:MAX_PANELS]
-    columns = 1 if len(shown) == 1 else 2
-    canvas = Canvas(0.66 + STEP * ceil(len(shown) / columns))
-    if len(drawn) > len(shown):
-        summary = f"{len(shown)} of {format_count(len(drawn), 'measure')} that changed"
+    drawable_measures = [measure for measure in digest.moved if len(measure.points) > 1]
+    shown_measures = drawable_measures[:MAX_PANELS]
+    columns = 1 if len(shown_measures) == 1 else 2
+    canvas = Canvas(0.66 + PANEL_SPACING * ceil(len(shown_measures) / columns))
+    if len(drawable_measures) > len(shown_measures):
+        summary = f"{len(shown_measures)} of {format_count(len(drawable_measures), 'measure')} that changed"
     else:
-        summary = f"{format_count(len(shown), 'measure')} that changed"
+        summary = f"{format_count(len(shown_measures), 'measure')} that changed"
     canvas.draw_heading(f"{title}: {summary}", add_zone_name(f"until {format_time(digest.due, zone)}", zone))
     width = (WIDTH - 2 * MARGIN - GAP * (columns - 1)) / columns
-    for number, measure in enumerate(shown):
+    for number, measure in enumerate(shown_measures):
         left = MARGIN + (width + GAP) * (number % columns)
-        top = 0.78 + STEP * (number // columns)
+        top = 0.78 + PANEL_SPACING * (number // columns)
         _draw_panel(canvas, measure, (left, top, width), zone)
     return canvas.png()
 
 
-def _draw_panel(canvas: Canvas, measure: MovedMeasure, at: tuple[float, float, float], zone: tzinfo) -> None:
-    left, top, width = at
+def _draw_panel(canvas: Canvas, measure: MovedMeasure, box: tuple[float, float, float], zone: tzinfo) -> None:
+    left, top, width = box
     scope = format_key_scope(measure.key)
     name = f"{measure.host}  {measure.title or measure.key}"
     canvas.write(left, top + 0.06, shorten_to_width(name, width, 8.5, bold=True), 8.5, bold=True)
-    near = measure.limit is not None and _find_highest(measure) >= NEAR_LIMIT_RATIO * measure.limit
+    is_near_limit = measure.limit is not None and _find_highest(measure) >= NEAR_LIMIT_RATIO * measure.limit
     latest_at, _ = measure.points[-1]
     forecast = format_outlook(measure, latest_at)
-    if measure.limit is not None and not near:
+    if measure.limit is not None and not is_near_limit:
         limit_text = f"limit {format_quantity(measure.limit, measure.unit)}"
     else:
         limit_text = ""
-    before = format_quantity(measure.before, measure.unit if is_bytes(measure.unit) else "")
-    label = f"{before} → {format_quantity(measure.now, measure.unit)}"
+    previous_value = format_quantity(measure.before, measure.unit if is_bytes(measure.unit) else "")
+    label = f"{previous_value} → {format_quantity(measure.now, measure.unit)}"
     for part in (forecast, limit_text, scope):
-        longer = f"{label}  ·  {part}"
-        if part and measure_width(make_drawable(longer), 7.5) <= width:
-            label = longer
+        longer_label = f"{label}  ·  {part}"
+        if part and measure_width(make_drawable(longer_label), 7.5) <= width:
+            label = longer_label
     canvas.write(left, top + 0.24, shorten_to_width(label, width, 7.5), 7.5, color=FORECAST if forecast else MUTED)
     axes = canvas.axes(left + 0.42, top + 0.42, width - 0.45, PANEL_HEIGHT)
     _draw_values(axes, measure)
-    if near:
+    if is_near_limit:
         _draw_limit(axes, measure, width - 0.5)
     _draw_forecast(axes, measure)
     label_value_axis(axes, measure.unit)

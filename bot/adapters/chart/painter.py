@@ -25,7 +25,7 @@ from bot.core.trends.history import HostHistory
 from bot.engine.ports.chat import Picture
 
 log = structlog.get_logger()
-CONFIG = "MPLCONFIGDIR"
+CONFIG_DIR_VARIABLE = "MPLCONFIGDIR"
 _DRAWING_LOCK = threading.Lock()
 """Held by the thread that draws. An asyncio lock is not enough, because a thread outlives a cancelled caller."""
 
@@ -77,15 +77,15 @@ def _draw_with(module: str, *content: object) -> bytes:
 @contextmanager
 def _use_temporary_config() -> Iterator[None]:
     """Give matplotlib a temporary directory: its import needs a writable one, and the bot may have no home."""
-    if CONFIG in os.environ or "matplotlib" in sys.modules:
+    if CONFIG_DIR_VARIABLE in os.environ or "matplotlib" in sys.modules:
         yield
         return
     with tempfile.TemporaryDirectory(prefix="netdiag-chart-") as directory:
-        os.environ[CONFIG] = directory
+        os.environ[CONFIG_DIR_VARIABLE] = directory
         try:
             yield
         finally:
-            del os.environ[CONFIG]
+            del os.environ[CONFIG_DIR_VARIABLE]
 
 
 def _load_zone(name: str) -> tzinfo:

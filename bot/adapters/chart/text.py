@@ -15,8 +15,8 @@ from bot.core.trends.outlook import MovedMeasure
 
 ALT_MAX = 1_000
 """Slack's limit for a file's alternative text, in characters."""
-_STEPS = (("", 1.0), ("k", 1e3), ("M", 1e6), ("G", 1e9), ("T", 1e12))
-_BINARY = 1024.0
+_SI_PREFIXES = (("", 1.0), ("k", 1e3), ("M", 1e6), ("G", 1e9), ("T", 1e12))
+_BINARY_BASE = 1024.0
 _MANY = 10_000
 
 
@@ -24,14 +24,14 @@ def format_quantity(value: float, unit: str = "") -> str:
     """A value with its unit, to about three digits: `65,536 sockets`, `1.5 GiB`, `12.4 M packets`."""
     if is_bytes(unit):
         power = 0
-        text = abs(value)
-        while text >= _BINARY and power < 5:  # noqa: PLR2004 - up to PiB
-            text = text / _BINARY
+        magnitude = abs(value)
+        while magnitude >= _BINARY_BASE and power < 5:  # noqa: PLR2004 - up to PiB
+            magnitude = magnitude / _BINARY_BASE
             power = power + 1
         names = ("B", "KiB", "MiB", "GiB", "TiB", "PiB")
         sign = "-" if value < 0 else ""
         rate_suffix = "/s" if unit.endswith("/s") else ""
-        return f"{sign}{_format_digits(text)} {names[power]}{rate_suffix}"
+        return f"{sign}{_format_digits(magnitude)} {names[power]}{rate_suffix}"
     number = _format_number(value)
     if unit.startswith(("1/", "%")):
         return f"{number}{unit.removeprefix('1')}"
@@ -47,8 +47,8 @@ def _format_number(value: float) -> str:
         return _format_digits(value)
     if abs(value) >= 1e15:  # noqa: PLR2004 - there is no common prefix for it
         return f"{value:.1e}"
-    sign, factor = next((step for step in reversed(_STEPS) if abs(value) >= step[1]), _STEPS[0])
-    return f"{_format_digits(value / factor)}{sign}"
+    si_prefix, factor = next((step for step in reversed(_SI_PREFIXES) if abs(value) >= step[1]), _SI_PREFIXES[0])
+    return f"{_format_digits(value / factor)}{si_prefix}"
 
 
 def _format_digits(value: float) -> str:
@@ -64,11 +64,15 @@ def format_outlook(measure: MovedMeasure, now: datetime) -> str:
     forecast = measure.outlook
     if forecast is None or measure.limit is None or forecast.soonest is None:
         return ""
-    first = format_duration(max(60.0, (forecast.soonest - now).total_seconds()))
+    shortest_duration = format_duration(max(60.0, (forecast.soonest - now).total_seconds()))
     if forecast.latest is None:
-        return f"limit in {first} at the earliest"
-    last = format_duration(max(60.0, (forecast.latest - now).total_seconds()))
-    return f"limit in {first}" if first == last else f"limit in {first} to {last}"
+        return f"limit in {shortest_duration} at the earliest"
+    longest_duration = format_duration(max(60.0, (forecast.latest - now).total_seconds()))
+    return (
+        f"limit in {shortest_duration}"
+        if shortest_duration == longest_duration
+        else f"limit in {shortest_duration} to {longest_duration}"
+    )
 
 
 def format_host_count(count: int) -> str:
@@ -97,14 +101,14 @@ def choose_ticks(since: datetime, until: datetime, zone: tzinfo, max_ticks: int 
     day = since.astimezone(zone).replace(hour=0, minute=0, second=0, microsecond=0, tzinfo=None)
     if step >= timedelta(days=7):  # start on a Monday, so that the labels stay the same from day to day
         day -= timedelta(days=day.weekday())
-    day_form = "%d %b" if span < timedelta(days=300) else "%b %Y"
+    date_format = "%d %b" if span < timedelta(days=300) else "%b %Y"
     ticks = []
-    wall = day
-    while (at := wall.replace(tzinfo=zone)).astimezone(UTC) <= until:
+    wall_time = day
+    while (at := wall_time.replace(tzinfo=zone)).astimezone(UTC) <= until:
         if at.astimezone(UTC) >= since:
-            is_midnight = (wall.hour, wall.minute) == (0, 0)
-            ticks.append((at, wall.strftime(day_form if is_midnight else "%H:%M")))
-        wall += step
+            is_midnight = (wall_time.hour, wall_time.minute) == (0, 0)
+            ticks.append((at, wall_time.strftime(date_format if is_midnight else "%H:%M")))
+        wall_time += step
     return ticks
 
 
@@ -114,16 +118,16 @@ def describe_heat_map(heat_map: HeatMap, digest: Digest) -> str:
     sweeps = format_count(heat_map.sweeps, "sweep")
     sentences = [f"Heat map of {hosts} over the last {sweeps}: {counts}."]
     for status in (Status.CRITICAL, Status.WARNING, Status.UNKNOWN):
-        named = [
+        host_labels = [
             f"{row.host} ({row.cause})" if row.cause else row.host for row in heat_map.rows if row.history[-1] is status
         ]
-        if named:
-            sentences.append(f"{status.capitalize()}: {format_first_names(named, 12)}.")
-    recovered = [
+        if host_labels:
+            sentences.append(f"{status.capitalize()}: {format_first_names(host_labels, 12)}.")
+    recovered_hosts = [
         row.host for row in heat_map.rows if row.history[-1] is Status.OK and set(row.history) - {Status.OK, None}
     ]
-    if recovered:
-        sentences.append(f"OK now, but not in every sweep shown: {format_first_names(recovered, 12)}.")
+    if recovered_hosts:
+        sentences.append(f"OK now, but not in every sweep shown: {format_first_names(recovered_hosts, 12)}.")
     if digest.sighted:
         sentences.append(f"Reachable again: {format_first_names(digest.sighted, 12)}.")
     return sanitize_text(" ".join(sentences), ALT_MAX)
@@ -140,9 +144,9 @@ def describe_movers(measures: Sequence[MovedMeasure]) -> str:
         change = f"{format_quantity(measure.before, measure.unit)} to {format_quantity(measure.now, measure.unit)}"
         forecast_suffix = f", {forecast}" if forecast else ""
         sentences.append(f"{measure.host}, {measure.title or measure.key}: {change}{limit}{forecast_suffix}.")
-    more = f" And {len(measures) - 8} more." if len(measures) > 8 else ""  # noqa: PLR2004 - the list above
-    head = f"Line charts of {format_count(len(measures), 'measure')} that changed."
-    return sanitize_text(f"{head} {' '.join(sentences)}{more}", ALT_MAX)
+    omitted_note = f" And {len(measures) - 8} more." if len(measures) > 8 else ""  # noqa: PLR2004 - the list above
+    intro = f"Line charts of {format_count(len(measures), 'measure')} that changed."
+    return sanitize_text(f"{intro} {' '.join(sentences)}{omitted_note}", ALT_MAX)
 
 
 def describe_history(history: HostHistory, zone: tzinfo) -> str:
@@ -150,9 +154,9 @@ def describe_history(history: HostHistory, zone: tzinfo) -> str:
     sentences = [f"History of {history.host} over {duration} until {format_time(history.until, zone)}."]
     for fault in history.faults[:8]:
         state = fault.stage.value if fault.stage in ENDED_STAGES else "still open"
-        times = f", opened {fault.times} times" if fault.times > 1 else ""
+        reopen_suffix = f", opened {fault.times} times" if fault.times > 1 else ""
         since = format_time(fault.since, zone)
-        sentences.append(f"{fault.severity} {fault.title or fault.id}: {state}, since {since}{times}.")
+        sentences.append(f"{fault.severity} {fault.title or fault.id}: {state}, since {since}{reopen_suffix}.")
     if not history.faults:
         sentences.append("No faults.")
     sentences += [_describe_curve(curve) for curve in choose_curves(history.curves)]
@@ -167,9 +171,11 @@ def _describe_curve(curve: MeasureCurve) -> str:
         limit = f", limit {format_quantity(last.limit, curve.unit)}"
     else:
         limit = ""
-    where = f" ({curve.scope})" if curve.scope else ""
+    scope_suffix = f" ({curve.scope})" if curve.scope else ""
     if low != high:
-        between = f", between {format_quantity(low, curve.unit)} and {format_quantity(high, curve.unit)}"
+        range_suffix = f", between {format_quantity(low, curve.unit)} and {format_quantity(high, curve.unit)}"
     else:
-        between = ""
-    return f"{curve.title or curve.key}{where}: {format_quantity(last.mean, curve.unit)} now{between}{limit}."
+        range_suffix = ""
+    return (
+        f"{curve.title or curve.key}{scope_suffix}: {format_quantity(last.mean, curve.unit)} now{range_suffix}{limit}."
+    )

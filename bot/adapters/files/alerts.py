@@ -74,10 +74,10 @@ class FileAlerts(ConfigFile[AlertRouting]):
 
     def routing(self) -> AlertRouting:
         """The active routes, or none without a file. Raises ConfigError if the file was never valid."""
-        found = self.current()
+        routing = self.current()
         if self.load_error is not None and self.loaded_at is None:
             raise self.load_error
-        return found
+        return routing
 
     def _open(self) -> tuple[str, Callable[[], AlertRouting]]:
         file, content, version = self._read_file()
@@ -91,15 +91,15 @@ def read_alerts(content: bytes, file: str, version: str) -> AlertRouting:
         return AlertRouting(version=version)
     parsed = validate_document(_AlertsFile, document)
     problems = [*_check_routes(document, parsed), *_check_route_names(document, parsed)]
-    again = read_duration(parsed.again)
-    repeat = read_duration(parsed.repeat_interval) or None
-    for key, seconds in (("again", again), ("repeat_interval", repeat)):
+    cooldown_seconds = read_duration(parsed.again)
+    repeat_seconds = read_duration(parsed.repeat_interval) or None
+    for key, seconds in (("again", cooldown_seconds), ("repeat_interval", repeat_seconds)):
         if seconds is None:
             problems.append(
                 (document.locate((key,)), f'{key}: "{getattr(parsed, key)}" is not a duration; use 15m or 1h')
             )
     routes = [_convert_route(document, index, parsed, problems) for index in range(len(parsed.routes))]
-    if problems or again is None or repeat is None:
+    if problems or cooldown_seconds is None or repeat_seconds is None:
         raise ConfigError(
             *(f"{location}: {message}" for location, message in sorted(problems, key=lambda item: item[0].line))
         )
@@ -110,9 +110,9 @@ def read_alerts(content: bytes, file: str, version: str) -> AlertRouting:
         messages_per_hour=parsed.messages_per_hour,
         diagnoses_per_hour=parsed.diagnoses_per_hour,
         hosts_at_once=parsed.hosts_at_once,
-        cooldown_seconds=again,
+        cooldown_seconds=cooldown_seconds,
         version=version,
-        repeat_interval=repeat,
+        repeat_interval=repeat_seconds,
     )
 
 
@@ -137,8 +137,8 @@ def _check_routes(document: Document, parsed: _AlertsFile) -> Iterator[tuple[Loc
             yield location, "no channel for the results; set `channel` here or at the top level"
         if target.by and not LABEL_PLACEHOLDER.search(target.host):
             yield location, f'host: "{target.host}" contains no alert label; use "{{instance}}"'
-        unclosed = LABEL_PLACEHOLDER.sub("", target.host)
-        if "{" in unclosed or "}" in unclosed:
+        literal_text = LABEL_PLACEHOLDER.sub("", target.host)
+        if "{" in literal_text or "}" in literal_text:
             yield location, f'host: "{target.host}" has an unmatched brace; write a label as "{{instance}}"'
     for path, channel in [((), parsed.channel), *((path, target.channel) for path, target in entries)]:
         if channel and not _CHANNEL.fullmatch(channel):
@@ -147,13 +147,13 @@ def _check_routes(document: Document, parsed: _AlertsFile) -> Iterator[tuple[Loc
 
 
 def _check_route_names(document: Document, parsed: _AlertsFile) -> Iterator[tuple[Location, str]]:
-    first: dict[str, int] = {}
+    first_index_by_name: dict[str, int] = {}
     for index, route in enumerate(parsed.routes):
         location = document.locate(("routes", index))
         if route.name == DEFAULT:
             yield location, f"a route cannot be named {DEFAULT}; use the top-level key `{DEFAULT}`"
-        if first.setdefault(route.name, index) != index:
-            line = document.locate(("routes", first[route.name])).line
+        if first_index_by_name.setdefault(route.name, index) != index:
+            line = document.locate(("routes", first_index_by_name[route.name])).line
             yield location, f"route {route.name} is defined twice (first on line {line}); rename one"
         if not route.match and not route.match_re:
             yield location, f"route {route.name} has no `match`; use `{DEFAULT}` for all other alerts"

@@ -26,7 +26,7 @@ class ConsoleFingerprints:
         return fingerprint in self.unlabeled or any((name, fingerprint) in self.labeled for name in names)
 
     def find_owners(self, fingerprint: str) -> list[str]:
-        return sorted(host for host, known in self.labeled if known == fingerprint)
+        return sorted(host for host, host_fingerprint in self.labeled if host_fingerprint == fingerprint)
 
 
 def read_fingerprints(file: Path) -> ConsoleFingerprints:
@@ -38,11 +38,11 @@ def read_fingerprints(file: Path) -> ConsoleFingerprints:
     labeled = set()
     unlabeled = set[str]()
     for line in lines:
-        found = _FINGERPRINT.findall(line)
-        if named := _LABELED_LINE.match(line):
-            labeled |= {(named["host"], fingerprint) for fingerprint in found}
+        fingerprints = _FINGERPRINT.findall(line)
+        if label_match := _LABELED_LINE.match(line):
+            labeled |= {(label_match["host"], fingerprint) for fingerprint in fingerprints}
         else:
-            unlabeled |= set(found)
+            unlabeled |= set(fingerprints)
     if not labeled and not unlabeled:
         raise ConfigError(f"{file}: no fingerprints found; paste the output of `ssh-keygen -lf FILE` for each host key")
     return ConsoleFingerprints(frozenset(labeled), frozenset(unlabeled))

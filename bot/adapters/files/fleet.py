@@ -14,7 +14,7 @@ from bot.core.live_mapping import LiveMapping
 from bot.core.playbook.playbook import Playbook
 
 ANSIBLE_CONFIG = "ansible.cfg"
-VARIABLES = ("group_vars", "host_vars")
+VARIABLE_DIRECTORIES = ("group_vars", "host_vars")
 CONFIG_FILE_STEMS = ("policy", "oncall", "sweeps", "alerts", "known_hosts", "netdiag")
 
 
@@ -54,7 +54,7 @@ class FileInventory(DirectorySource[Inventory]):
     ) -> None:
         super().__init__(Inventory(hosts={}), read, read_valid)
         self._location = location
-        self._hashed: tuple[Inventory | None, str] = (None, "")
+        self._hash_cache: tuple[Inventory | None, str] = (None, "")
 
     def live(self) -> Inventory:
         """An inventory that always reflects the active version. Raises ConfigError."""
@@ -67,11 +67,11 @@ class FileInventory(DirectorySource[Inventory]):
 
     def version(self) -> str:
         """A hash of the parsed hosts, because an inventory can span many files."""
-        hashed_inventory, digest = self._hashed
+        hashed_inventory, digest = self._hash_cache
         if hashed_inventory is not self._value:
             hashed_inventory = self._value
             digest = hashlib.sha256(hashed_inventory.model_dump_json().encode()).hexdigest()
-            self._hashed = hashed_inventory, digest
+            self._hash_cache = hashed_inventory, digest
         return digest
 
     def _getter(self, field: str) -> Callable[[], Mapping[str, object]]:
@@ -115,4 +115,4 @@ def list_inventory_files(location: Path) -> Iterator[Path]:
             yield from (file for file in path.iterdir() if file.stem not in CONFIG_FILE_STEMS and file.name[0] != ".")
         for base in dict.fromkeys((directory, directory.parent, Path())):
             yield base / ANSIBLE_CONFIG
-            yield from chain.from_iterable((base / name).rglob("*") for name in VARIABLES)
+            yield from chain.from_iterable((base / name).rglob("*") for name in VARIABLE_DIRECTORIES)

@@ -33,26 +33,26 @@ class InitialUser:
 
 def parse_hosts(text: str) -> dict[str, dict[str, Any]]:
     """Parse ssh-style destinations with ranges, such as `web-[01:20], ops@db-1:2222`. Raises RequestError."""
-    found: dict[str, dict[str, Any]] = {}
+    settings_by_host: dict[str, dict[str, Any]] = {}
     for word in filter(None, re.split(r"[\s,]+", text)):
-        check_size("hosts", len(found))
+        check_size("hosts", len(settings_by_host))
         for destination in _parse_destinations(word):
-            if destination.host not in found or not destination.port:
+            if destination.host not in settings_by_host or not destination.port:
                 name = destination.host
             else:
                 name = f"{destination.host}-{destination.port}"
-            if name in found or name in RESERVED or not NAME.fullmatch(name):
-                reason = "is listed twice" if name in found else "is not a valid host name"
+            if name in settings_by_host or name in RESERVED or not NAME.fullmatch(name):
+                reason = "is listed twice" if name in settings_by_host else "is not a valid host name"
                 raise RequestError(f'"{name}" {reason}; write hosts like web-[01:20], db-1, ops@gw-1:2222')
             settings = {
                 "address": destination.host if name != destination.host else None,
                 "user": destination.user,
                 "port": destination.port,
             }
-            found[name] = {key: value for key, value in settings.items() if value}
+            settings_by_host[name] = {key: value for key, value in settings.items() if value}
             if word == LOCALHOST:
-                found[name] = {"transport": "local"}
-    return found
+                settings_by_host[name] = {"transport": "local"}
+    return settings_by_host
 
 
 def _parse_destinations(word: str) -> list[Destination]:
@@ -68,19 +68,19 @@ def _parse_destinations(word: str) -> list[Destination]:
 
 def parse_people(text: str, login: str) -> list[InitialUser]:
     """Parse `alice U024BE7LH, bob U061F7AUR`. The first user gets the terminal `login`. Raises RequestError."""
-    found: dict[str, list[str]] = {}
+    slack_ids_by_name: dict[str, list[str]] = {}
     for word in filter(None, re.split(r"[\s,;=]+", text)):
-        if found and _SLACK_ID.fullmatch(word):
-            last_name = next(reversed(found))
-            found[last_name].append(word)
+        if slack_ids_by_name and _SLACK_ID.fullmatch(word):
+            last_name = next(reversed(slack_ids_by_name))
+            slack_ids_by_name[last_name].append(word)
             continue
         name = word.removeprefix("@")
         check_person_name(name)
-        if name in found:
+        if name in slack_ids_by_name:
             raise RequestError(f'"{name}" is listed twice; list each user once')
-        found[name] = []
+        slack_ids_by_name[name] = []
     users: list[InitialUser] = []
-    for name, slack_ids in found.items():
+    for name, slack_ids in slack_ids_by_name.items():
         if not users:
             terminal_login = login
         elif slack_ids:
@@ -127,36 +127,36 @@ def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool
 
 
 def write_policy(people: Sequence[InitialUser]) -> str:
-    alone = len(people) == 1
-    team = len(people) >= _MIN_TEAM_SIZE
-    high = {"people": 2 if team else 1, "from": [GROUP], "ttl": "15m"}
-    one = write_value({"people": 1, "from": [GROUP], "ttl": "30m"})
-    named = []
+    is_single_user = len(people) == 1
+    is_team = len(people) >= _MIN_TEAM_SIZE
+    high_risk_approval = {"people": 2 if is_team else 1, "from": [GROUP], "ttl": "15m"}
+    single_approval = write_value({"people": 1, "from": [GROUP], "ttl": "30m"})
+    people_lines = []
     for person in people:
         slack_ids = person.slack[0] if len(person.slack) == 1 else list(person.slack)
         ids = {"slack": slack_ids, "terminal": person.terminal}
         identities = {kind: ident for kind, ident in ids.items() if ident}
-        named.append(f"  {write_value(person.name)}: {write_value(identities)}")
+        people_lines.append(f"  {write_value(person.name)}: {write_value(identities)}")
     lines = [
         "# Controls who may approve changes. Manage users with `netdiag people`.",
         "# Reference: `netdiag manual policy.yaml`",
         "",
         _comment("people:", "each user, with all of their identities"),
-        *named,
+        *people_lines,
         "",
         "groups:",
         f"  {GROUP}: {write_value([person.name for person in people])}",
         "",
         _comment("rules:", "the first rule that matches host, risk and action applies; no match means denied"),
-        f"  - {{hosts: all, risk: [low, medium], approve: {one}}}",
+        f"  - {{hosts: all, risk: [low, medium], approve: {single_approval}}}",
         "  # restarting a service is high risk, but it is part of routine fixes, so one approval is enough",
-        f"  - {{hosts: all, risk: [high], actions: [service.reload, service.restart], approve: {one}}}",
-        *([] if team else [f"  # with {_MIN_TEAM_SIZE} or more users, require two approvals for high risk"]),
-        f"  - {{hosts: all, risk: [high], approve: {write_value(high)}}}",
+        f"  - {{hosts: all, risk: [high], actions: [service.reload, service.restart], approve: {single_approval}}}",
+        *([] if is_team else [f"  # with {_MIN_TEAM_SIZE} or more users, require two approvals for high risk"]),
+        f"  - {{hosts: all, risk: [high], approve: {write_value(high_risk_approval)}}}",
         "",
         "# The highest risk at which users may approve their own changes: never, low, medium or high.",
-        *(["# Set it to never once there is a second approver."] if alone else []),
-        f"self_approval: {'medium' if alone else 'never'}",
+        *(["# Set it to never once there is a second approver."] if is_single_user else []),
+        f"self_approval: {'medium' if is_single_user else 'never'}",
         "",
         _comment(
             f"halt: {{people: {min(len(people), 2)}}}", "approvers needed to clear the kill switch; any one can set it"

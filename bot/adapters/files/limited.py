@@ -25,8 +25,8 @@ def read_limited(file: Path, max_bytes: int = MAX_BYTES) -> bytes:
     """Read a file without ever loading more than the limit. Raises OSError, or ConfigError if it is too large."""
     if file.stat().st_size > max_bytes:
         raise too_large(file, max_bytes)
-    with file.open("rb") as opened:
-        data = opened.read(max_bytes + 1)  # pipes and devices report no size
+    with file.open("rb") as stream:
+        data = stream.read(max_bytes + 1)  # pipes and devices report no size
     if len(data) > max_bytes:
         raise too_large(file, max_bytes)
     return data

@@ -21,7 +21,7 @@ from bot.core.people import explain_unknown_person
 
 FILE = "oncall.yaml"
 NEVER = "never"
-_IDS: Mapping[OnCallKind, tuple[re.Pattern[str], str]] = {
+_ID_FORMATS: Mapping[OnCallKind, tuple[re.Pattern[str], str]] = {
     OnCallKind.SLACK: (re.compile(r"S[A-Z0-9]{2,}"), "a Slack user group ID (like S0614TZR7)"),
     OnCallKind.PAGERDUTY: (
         re.compile(r"[A-Z0-9]{7,14}"),
@@ -79,7 +79,7 @@ def read_on_call(content: bytes, file: str, version: str, policy: Policy) -> Not
         return NoticeRules(version=version)
     parsed = validate_document(_OnCallFile, document)
     problems = [*_check_on_call(document, parsed, policy), *_check_pagerduty(document, parsed, policy)]
-    times = {}
+    seconds_by_key = {}
     for key in ("next_after", "remind_before"):
         raw = getattr(parsed.mentions, key)
         seconds = 0 if raw == NEVER else read_duration(raw)
@@ -87,14 +87,14 @@ def read_on_call(content: bytes, file: str, version: str, policy: Policy) -> Not
             problems.append(
                 f'{document.locate(("mentions", key))}: {key}: "{raw}" is not a duration; use 10m, 1h or never'
             )
-        times[key] = seconds or 0
+        seconds_by_key[key] = seconds or 0
     if problems:
         raise ConfigError(*problems)
     return NoticeRules(
         on_call={group: tuple(map(_convert_source, levels)) for group, levels in parsed.on_call.items()},
         pagerduty={ident: person for person, ident in parsed.pagerduty.items()},
-        escalate_after=times["next_after"],
-        remind_before=times["remind_before"],
+        escalate_after=seconds_by_key["next_after"],
+        remind_before=seconds_by_key["remind_before"],
         max_per_hour=parsed.mentions.per_hour,
         notify_for_sweeps=parsed.mentions.sweeps,
         version=version,
@@ -119,7 +119,7 @@ def _check_level(
     fields = level.model_dump(exclude_none=True)
     if len(fields) != 1:
         yield f"{location}: each level is a list item with exactly one of slack_usergroup, pagerduty_schedule or people"
-    for kind, (pattern, description) in _IDS.items():
+    for kind, (pattern, description) in _ID_FORMATS.items():
         if kind in fields and not pattern.fullmatch(fields[kind]):
             yield f'{location}: {kind}: "{fields[kind]}" is not {description}'
     for person in level.people or ():
@@ -130,7 +130,7 @@ def _check_level(
 
 
 def _check_pagerduty(document: Document, parsed: _OnCallFile, policy: Policy) -> Iterator[str]:
-    owner: dict[str, str] = {}
+    person_by_id: dict[str, str] = {}
     for person, ident in parsed.pagerduty.items():
         location = document.locate(("pagerduty", person))
         if person not in policy.people:
@@ -140,8 +140,10 @@ def _check_pagerduty(document: Document, parsed: _OnCallFile, policy: Policy) ->
                 f'{location}: {person}: "{ident}" is not a PagerDuty user ID; use the end of their profile URL, like '
                 "PT23IWX"
             )
-        if owner.setdefault(ident, person) != person:
-            yield f"{location}: {ident} belongs to {owner[ident]} and to {person}; assign each ID to one user only"
+        if person_by_id.setdefault(ident, person) != person:
+            yield (
+                f"{location}: {ident} belongs to {person_by_id[ident]} and to {person}; assign each ID to one user only"
+            )
 
 
 def _convert_source(level: _Source) -> OnCallSource:

@@ -81,7 +81,9 @@ class PeopleFiles:
         self.paths = {name: find_file(directory, name) for name in REFERENCE_PATTERNS}
         self._contents = {name: read_protected_file(path) for name, path in self.paths.items()}
         self.texts = {
-            name: YamlText.read(found[0], str(self.paths[name])) for name, found in self._contents.items() if found
+            name: YamlText.read(content_and_hash[0], str(self.paths[name]))
+            for name, content_and_hash in self._contents.items()
+            if content_and_hash
         }
         self.documents = {name: text.document for name, text in self.texts.items()}
 
@@ -95,8 +97,8 @@ class PeopleFiles:
 
     def _get_section(self, name: str) -> Mapping[str, Any]:
         document = self.documents.get(policy.FILE)
-        found = document.value.get(name) if document and isinstance(document.value, dict) else None
-        return found if isinstance(found, dict) else {}
+        section = document.value.get(name) if document and isinstance(document.value, dict) else None
+        return section if isinstance(section, dict) else {}
 
     def find(self, person: str) -> list[UserReference]:
         references = []
@@ -107,7 +109,7 @@ class PeopleFiles:
             for pattern in patterns:
                 for path in _match(document.value, pattern.path, person):
                     entry_path = path[: len(path) - pattern.trailing_keys]
-                    description = pattern.description.format(_name_part(document.value, pattern, entry_path))
+                    description = pattern.description.format(_get_entry_name(document.value, pattern, entry_path))
                     location = str(document.locate(path))
                     references.append(UserReference(name, entry_path, pattern.on_removal, description, location))
         return references
@@ -117,20 +119,22 @@ class PeopleFiles:
         self._check_files()
         references = self.find(person)
         self._check_names(person, successor, references)
-        owned = [
+        owned_roles = [
             f"{reference.description} ({reference.at})"
             for reference in references
             if reference.on_removal is OnRemoval.OWNER
         ]
-        if owned and not successor:
-            others = [f"--successor {name}" for name in self.people if name != person]
-            advice = format_first_names(others) if others else "first add a user with `netdiag people add`"
-            raise RequestError(f"{person} is {format_first_reasons(owned, 5)}. Specify a successor: {advice}")
+        if owned_roles and not successor:
+            successor_flags = [f"--successor {name}" for name in self.people if name != person]
+            advice = (
+                format_first_names(successor_flags) if successor_flags else "first add a user with `netdiag people add`"
+            )
+            raise RequestError(f"{person} is {format_first_reasons(owned_roles, 5)}. Specify a successor: {advice}")
         texts = dict(self.texts)
         is_about = partial(_is_about, person, [name for name in self.people if name != person])
         for reference in reversed(references):  # keeps the indexes of earlier items valid
             texts[reference.file] = _update_reference(texts[reference.file], reference, successor, is_about)
-        return self._finish(
+        return self._build_changes(
             texts, f"without {person}", "specify a replacement with --successor NAME, or fix the rule first"
         )
 
@@ -142,20 +146,20 @@ class PeopleFiles:
             raise ConfigError(
                 f"{self.paths[policy.FILE]}: there is no access policy yet: create one with `netdiag init`"
             )
-        existing = text.document.value.get("groups") or {}
+        policy_groups = text.document.value.get("groups") or {}
         for group in groups:
-            if group not in existing:
-                raise RequestError(f'group "{group}" is not in the policy{format_valid_names(existing)}')
-            if not isinstance(existing[group], list):
+            if group not in policy_groups:
+                raise RequestError(f'group "{group}" is not in the policy{format_valid_names(policy_groups)}')
+            if not isinstance(policy_groups[group], list):
                 raise RequestError(f'group "{group}" is a Slack user group: add the user in Slack')
         if person not in self.people:
-            text = text.add(("people",), {kind: _shorten(ids) for kind, ids in identities.items() if ids}, person)
+            text = text.add(("people",), {kind: _unwrap_single(ids) for kind, ids in identities.items() if ids}, person)
         else:
             text = _add_identities(text, person, identities)
         for group in groups:
-            if person not in existing[group]:
+            if person not in policy_groups[group]:
                 text = text.add(("groups", group), person)
-        return self._finish({**self.texts, policy.FILE: text}, f"with {person}", "check the arguments")
+        return self._build_changes({**self.texts, policy.FILE: text}, f"with {person}", "check the arguments")
 
     def _check_files(self) -> None:
         try:
@@ -172,7 +176,7 @@ class PeopleFiles:
             advice = "check the name, or add them first with `netdiag people add`"
             raise RequestError(f'the successor "{successor}" is not in the policy; {advice}')
 
-    def _finish(self, texts: Mapping[str, YamlText], when: str, advice: str) -> list[FileChange]:
+    def _build_changes(self, texts: Mapping[str, YamlText], condition: str, advice: str) -> list[FileChange]:
         """Validate the edited files and return the changes. Raises RequestError if the result would be invalid."""
         changes = [
             FileChange(self.paths[name], self.texts[name].content, text.content)
@@ -183,7 +187,7 @@ class PeopleFiles:
             _load(texts)
         except ConfigError as error:
             raise RequestError(
-                f"{when} the configuration would be invalid:\n{error}\n{advice}; nothing was changed"
+                f"{condition} the configuration would be invalid:\n{error}\n{advice}; nothing was changed"
             ) from None
         return changes
 
@@ -204,29 +208,29 @@ def _match(value: Any, pattern: Sequence[str | None], person: str, path: ValuePa
         if value == person:
             yield path
         return
-    head, *rest = pattern
-    if head == PERSON:
+    first_key, *rest = pattern
+    if first_key == PERSON:
         if isinstance(value, dict) and person in value:
             yield (*path, person)
         return
     if isinstance(value, dict):
-        inner = list(value.items())
+        children = list(value.items())
     elif isinstance(value, list):
-        inner = list(enumerate(value))
+        children = list(enumerate(value))
     else:
-        inner = []
-    for key, item in inner:
-        if head is ANY or key == head:
+        children = []
+    for key, item in children:
+        if first_key is ANY or key == first_key:
             yield from _match(item, rest, person, (*path, key))
 
 
-def _name_part(value: Any, pattern: _Pattern, path: ValuePath) -> str:
+def _get_entry_name(value: Any, pattern: _Pattern, path: ValuePath) -> str:
     if ANY not in pattern.path:
         return ""
-    at = pattern.path.index(ANY)
-    if isinstance(path[at], str):
-        return str(path[at])
-    list_item = get_at(value, path[: at + 1])
+    wildcard_index = pattern.path.index(ANY)
+    if isinstance(path[wildcard_index], str):
+        return str(path[wildcard_index])
+    list_item = get_at(value, path[: wildcard_index + 1])
     return str(list_item.get("name"))
 
 
@@ -238,12 +242,12 @@ def _is_about(person: str, others: Sequence[str], comment: str) -> bool:
 
 
 def find_comments(changes: Sequence[FileChange], person: str) -> list[str]:
-    named = re.compile(rf"(?:^|\s)#.*\b{re.escape(person)}\b", re.IGNORECASE)
+    mention_pattern = re.compile(rf"(?:^|\s)#.*\b{re.escape(person)}\b", re.IGNORECASE)
     return [
         f"{change.path}:{number}"
         for change in changes
         for number, line in enumerate(change.after.decode().splitlines(), 1)
-        if named.search(line)
+        if mention_pattern.search(line)
     ]
 
 
@@ -262,20 +266,20 @@ def _update_reference(text: YamlText, reference: UserReference, successor: str, 
     return text.remove(path, is_about)
 
 
-def _shorten(ids: Sequence[str]) -> Any:
+def _unwrap_single(ids: Sequence[str]) -> Any:
     return ids[0] if len(ids) == 1 else list(ids)
 
 
 def _add_identities(text: YamlText, person: str, identities: Mapping[str, Sequence[str]]) -> YamlText:
     existing = text.document.value["people"][person]
     for kind, ids in identities.items():
-        written = existing.get(kind, [])
-        before = [written] if isinstance(written, str) else written
-        both = list(dict.fromkeys([*before, *ids]))
+        raw_ids = existing.get(kind, [])
+        existing_ids = [raw_ids] if isinstance(raw_ids, str) else raw_ids
+        merged_ids = list(dict.fromkeys([*existing_ids, *ids]))
         path = ("people", person, kind)
-        if both != before:
+        if merged_ids != existing_ids:
             if kind in existing:
-                text = text.replace(path, _shorten(both))
+                text = text.replace(path, _unwrap_single(merged_ids))
             else:
-                text = text.add(path[:-1], _shorten(both), kind)
+                text = text.add(path[:-1], _unwrap_single(merged_ids), kind)
     return text

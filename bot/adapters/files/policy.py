@@ -165,16 +165,19 @@ def _list_identities(person: _Person) -> Iterator[tuple[str, str]]:
 
 
 def _check_people(document: Document, parsed: _PolicyFile) -> Iterator[str]:
-    owner: dict[str, str] = {}
+    person_by_identity: dict[str, str] = {}
     for name, person in parsed.people.items():
         location = document.locate(("people", name))
         for ident, key in _list_identities(person):
             if problem := _check_identity(ident, key):
                 yield f"{location}: {name}: {problem}"
             # Compare without the team: U1 and T1:U1 may be the same account.
-            bare = key if key.startswith("terminal:") else f"slack:{ident.rpartition(':')[2]}"
-            if owner.setdefault(bare, name) != name:
-                yield f"{location}: {key} belongs to {owner[bare]} and to {name}; assign each identity to one user only"
+            teamless_key = key if key.startswith("terminal:") else f"slack:{ident.rpartition(':')[2]}"
+            if person_by_identity.setdefault(teamless_key, name) != name:
+                yield (
+                    f"{location}: {key} belongs to {person_by_identity[teamless_key]} and to {name}; "
+                    "assign each identity to one user only"
+                )
         if not any(_list_identities(person)):
             yield f"{location}: {name} has no identity; add a `slack` member ID or a `terminal` user"
 
@@ -251,7 +254,7 @@ def _check_sysctls(document: Document, parsed: _PolicyFile) -> Iterator[str]:
 
 
 def _check_tokens(document: Document, parsed: _PolicyFile) -> Iterator[str]:
-    seen: dict[str, str] = {}
+    name_by_hash: dict[str, str] = {}
     token_entries = parsed.assistants.tokens if parsed.assistants else {}
     for name, token in token_entries.items():
         location = document.locate(("assistants", "tokens", name))
@@ -259,8 +262,8 @@ def _check_tokens(document: Document, parsed: _PolicyFile) -> Iterator[str]:
             yield f"{location}: token {name}: {explain_unknown_person(token.person)}"
         if not _SHA256.fullmatch(token.sha256):
             yield f"{location}: token {name}: sha256 must be 64 hex digits, as `sha256sum` prints for the token file"
-        elif seen.setdefault(token.sha256, name) != name:
-            yield f"{location}: {name} and {seen[token.sha256]} have the same token; give each client its own"
+        elif name_by_hash.setdefault(token.sha256, name) != name:
+            yield f"{location}: {name} and {name_by_hash[token.sha256]} have the same token; give each client its own"
 
 
 def _convert_assistants(parsed: _Assistants) -> AssistantRules:

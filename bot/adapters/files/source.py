@@ -174,18 +174,18 @@ def stat_files(files: Iterable[Path]) -> Hashable:
 
 
 def list_names(directory: Path, name: str) -> tuple[Path, Path]:
-    usual, other = ((directory / name).with_suffix(suffix) for suffix in SUFFIXES)
-    return usual, other
+    yaml_path, yml_path = ((directory / name).with_suffix(suffix) for suffix in SUFFIXES)
+    return yaml_path, yml_path
 
 
 def find_file(directory: Path, name: str) -> Path:
     """The `.yaml` or `.yml` path that exists, defaulting to the former. Raises ConfigError if both exist."""
-    usual, other = list_names(directory, name)
-    if not other.exists():
-        return usual
-    if usual.exists():
-        raise ConfigError(f"{other}: {usual.name} also exists; keep only one")
-    return other
+    yaml_path, yml_path = list_names(directory, name)
+    if not yml_path.exists():
+        return yaml_path
+    if yaml_path.exists():
+        raise ConfigError(f"{yml_path}: {yaml_path.name} also exists; keep only one")
+    return yml_path
 
 
 def list_yaml_files(directory: Path) -> list[Path]:

@@ -31,7 +31,7 @@ CHECK_EVERY = 100_000
 _INT64 = 1 << 63
 _ODD_SPACE = r"[\u00a0\u1680\u2000-\u200b\u202f\u205f\u2060\u3000\ufeff]"
 ODD_SPACES = re.compile(_ODD_SPACE)
-_HIDDEN = re.compile(rf"^[ ]*(?P<tab>\t)\s*[^\s#]|(?P<space>{_ODD_SPACE})")
+_INVISIBLE_SPACE = re.compile(rf"^[ ]*(?P<tab>\t)\s*[^\s#]|(?P<space>{_ODD_SPACE})")
 _ODD_SPACE_AT_EDGE = re.compile(rf"(?:^|:){_ODD_SPACE}|{_ODD_SPACE}$")
 
 
@@ -92,7 +92,7 @@ class Document:
 
 
 def _list_marks(marks: Marks) -> Iterator[tuple[ValuePath, yaml.Mark]]:
-    return (((*path, key), mark) for path, inside in marks.items() for key, mark in inside.items())
+    return (((*path, key), mark) for path, child_marks in marks.items() for key, mark in child_marks.items())
 
 
 def _get_position(mark: yaml.Mark, style: str = "") -> NodePosition:
@@ -129,8 +129,8 @@ def load(
                 builder.refuse(event, f"more than {max_events} YAML elements; remove unused entries")
             if check and not count % CHECK_EVERY:
                 check(file, builder.value)
-            if (step := _STEPS.get(type(event))) is not None:
-                step(builder, event)
+            if (handler := _EVENT_HANDLERS.get(type(event))) is not None:
+                handler(builder, event)
     except yaml.YAMLError as error:
         raise explain_yaml_error(error, data, file) from None
     return Document(file, builder.value, builder.start, builder.key_marks, builder.value_marks, builder.styles)
@@ -138,27 +138,27 @@ def load(
 
 def explain_yaml_error(error: yaml.YAMLError, text: str, file: str) -> ConfigError:
     """Explain a syntax error, pointing out tabs and Unicode spaces, which are invisible in an editor."""
-    marked = error if isinstance(error, yaml.MarkedYAMLError) else None
-    mark = (marked.problem_mark or marked.context_mark) if marked else None
+    marked_error = error if isinstance(error, yaml.MarkedYAMLError) else None
+    mark = (marked_error.problem_mark or marked_error.context_mark) if marked_error else None
     line = mark.line + 1 if mark else 1
-    near = text.split("\n")[max(line - 3, 0) : line]
-    if near and near[-1].startswith("```"):
+    nearby_lines = text.split("\n")[max(line - 3, 0) : line]
+    if nearby_lines and nearby_lines[-1].startswith("```"):
         return ConfigError(
             f"{file}:{line}: invalid YAML: ``` is a Markdown code fence; remove this line and the closing fence"
         )
-    for back, source_line in enumerate(reversed(near)):
-        if hidden := _HIDDEN.search(source_line):
+    for lines_back, source_line in enumerate(reversed(nearby_lines)):
+        if space_match := _INVISIBLE_SPACE.search(source_line):
             problem_text = "a tab, but YAML must be indented with spaces"
-            if hidden["space"]:
-                problem_text = f"U+{ord(hidden['space']):04X}, which only looks like a space"
-            column = hidden.end("tab" if hidden["tab"] else "space")
+            if space_match["space"]:
+                problem_text = f"U+{ord(space_match['space']):04X}, which only looks like a space"
+            column = space_match.end("tab" if space_match["tab"] else "space")
             return ConfigError(
-                f"{file}:{line - back}: invalid YAML: column {column} has {problem_text}; replace it with spaces"
+                f"{file}:{line - lines_back}: invalid YAML: column {column} has {problem_text}; replace it with spaces"
             )
-    if marked and (cause := explain_cause(marked, text.split("\n"))):
+    if marked_error and (cause := explain_cause(marked_error, text.split("\n"))):
         line_index, explanation = cause
         return ConfigError(f"{file}:{line_index + 1}: invalid YAML: {explanation}")
-    message = (marked.problem or marked.context) if marked else str(error).splitlines()[0]
+    message = (marked_error.problem or marked_error.context) if marked_error else str(error).splitlines()[0]
     return ConfigError(f"{file}:{line}: invalid YAML: {message or 'it cannot be parsed'}")
 
 
@@ -195,8 +195,8 @@ class _Builder:
     key_marks: Marks = field(default_factory=dict)
     value_marks: Marks = field(default_factory=dict)
     styles: dict[ValuePath, str] = field(default_factory=dict)
-    open: list[_Level] = field(default_factory=list)
-    documents: int = 0
+    open_levels: list[_Level] = field(default_factory=list)
+    document_count: int = 0
 
     def refuse(self, event: Event, message: str) -> None:
         raise ConfigError(f"{self.file}:{event.start_mark.line + 1}: {message}")
@@ -207,8 +207,8 @@ class _Builder:
         )
 
     def document(self, event: Event) -> None:
-        self.documents += 1
-        if self.documents > 1:
+        self.document_count += 1
+        if self.document_count > 1:
             self.refuse(event, "a second document starts here; use one file per document")
         if event.version or event.tags:
             self.refuse(event, "directives (%) are not supported; remove them")
@@ -216,9 +216,9 @@ class _Builder:
     def begin(self, event: Event) -> None:
         if event.anchor is not None or event.tag is not None:
             self._refuse_anchor_or_tag(event)
-        if len(self.open) >= self.max_depth:
+        if len(self.open_levels) >= self.max_depth:
             self.refuse(event, f"nested deeper than {self.max_depth} levels; reduce the nesting")
-        level = self.open[-1] if self.open else None
+        level = self.open_levels[-1] if self.open_levels else None
         if level is not None and level.key is None and type(level.items) is dict:
             self.refuse(event, "a key must be text, not a list or mapping")
         is_mapping = type(event) is yaml.MappingStartEvent
@@ -227,15 +227,15 @@ class _Builder:
         path = (*parent_path, *self._add_value(event, items, level))
         key_marks = self.key_marks[path] = {}
         value_marks = self.value_marks[path] = {} if is_mapping else key_marks
-        self.open.append(_Level(path, items, key_marks, value_marks))
+        self.open_levels.append(_Level(path, items, key_marks, value_marks))
 
     def end(self, _event: Event) -> None:
-        self.open.pop()
+        self.open_levels.pop()
 
     def scalar(self, event: Event) -> None:
         if event.anchor is not None or event.tag is not None:
             self._refuse_anchor_or_tag(event)
-        level = self.open[-1] if self.open else None
+        level = self.open_levels[-1] if self.open_levels else None
         if level is not None and level.key is None and type(level.items) is dict:
             self._add_key(event, level)
             return
@@ -280,8 +280,8 @@ class _Builder:
         """Reject a no-break space around a key or value: it looks like a space, but YAML treats it as a letter."""
         if event.style or event.value.isascii():
             return
-        if found := _ODD_SPACE_AT_EDGE.search(event.value):
-            space = f"U+{ord(found[0].strip(':')[0]):04X}"
+        if match := _ODD_SPACE_AT_EDGE.search(event.value):
+            space = f"U+{ord(match[0].strip(':')[0]):04X}"
             self.refuse(event, f'"{event.value[:40]}" has {space}, which only looks like a space; replace it with one')
 
     def _parse_value(self, event: Event) -> Any:
@@ -297,7 +297,7 @@ class _Builder:
         return value
 
 
-_STEPS: Mapping[type[yaml.Event], Callable[[_Builder, Event], None]] = {
+_EVENT_HANDLERS: Mapping[type[yaml.Event], Callable[[_Builder, Event], None]] = {
     yaml.DocumentStartEvent: _Builder.document,
     yaml.AliasEvent: _Builder.alias,
     yaml.MappingStartEvent: _Builder.begin,
@@ -308,7 +308,7 @@ _STEPS: Mapping[type[yaml.Event], Callable[[_Builder, Event], None]] = {
 }
 
 
-_WORDS = {
+_KEYWORD_VALUES = {
     **dict.fromkeys(("", "~", "null", "Null", "NULL")),
     **dict.fromkeys(("true", "True", "TRUE"), True),
     **dict.fromkeys(("false", "False", "FALSE"), False),
@@ -332,8 +332,8 @@ def format_scalar(value: object) -> str:
 
 
 def parse_scalar(text: str) -> Any:
-    if text in _WORDS:
-        return _WORDS[text]
+    if text in _KEYWORD_VALUES:
+        return _KEYWORD_VALUES[text]
     if text[0] not in _NUMBER_STARTS:
         return text
     if _INFINITE.fullmatch(text):

@@ -17,7 +17,7 @@ from bot.core.hosts.window import MINUTES_PER_WEEK, TimeWindow
 _TIME = r"([01]?\d|2[0-3]):([0-5]\d)"
 _WEEKLY = re.compile(rf"(\w{{3,}}) {_TIME} ?- ?(\w{{3,}}) {_TIME}")
 _HOURS = re.compile(rf"(?:daily |(\w{{3,}})(?: ?- ?(\w{{3,}}))? )?{_TIME} ?- ?{_TIME}")
-_DAYS_TOGETHER = {"weekdays": ("mon", "fri"), "weekends": ("sat", "sun")}
+_DAY_RANGES = {"weekdays": ("mon", "fri"), "weekends": ("sat", "sun")}
 _DASH = re.compile("[\u2010-\u2015]")
 """Dashes that phones and word processors substitute for a hyphen."""
 
@@ -88,18 +88,18 @@ def parse_hours(text: str, reason: str, zone_name: str) -> Iterator[TimeWindow]:
     first_name, last_name, start_hour, start_minute, end_hour, end_minute = match.groups()
     if not first_name:
         first_name, last_name = "mon", "sun"
-    elif first_name in _DAYS_TOGETHER:
-        first_name, last_name = _DAYS_TOGETHER[first_name]
-    first = _parse_day(first_name, text)
-    last = _parse_day(last_name or first_name, text)
-    begin = int(start_hour) * 60 + int(start_minute)
-    end = int(end_hour) * 60 + int(end_minute)
-    if last < first:  # the range wraps around the end of the week
-        last += 7
-    for day in range(first, last + 1):
-        start = day * 24 * 60 + begin
+    elif first_name in _DAY_RANGES:
+        first_name, last_name = _DAY_RANGES[first_name]
+    first_day = _parse_day(first_name, text)
+    last_day = _parse_day(last_name or first_name, text)
+    from_minute = int(start_hour) * 60 + int(start_minute)
+    until_minute = int(end_hour) * 60 + int(end_minute)
+    if last_day < first_day:  # the range wraps around the end of the week
+        last_day += 7
+    for day in range(first_day, last_day + 1):
+        start = day * 24 * 60 + from_minute
         # The window may cross midnight. Equal times mean a whole day.
-        stop = start + ((end - begin) % (24 * 60) or 24 * 60)
+        stop = start + ((until_minute - from_minute) % (24 * 60) or 24 * 60)
         yield TimeWindow(reason, weekly=(start % MINUTES_PER_WEEK, stop % MINUTES_PER_WEEK), zone=zone_name)
 
 
@@ -129,8 +129,8 @@ def _parse_weekly(text: str, extra_hint: str = "") -> tuple[int, int]:
     if match is None or None in (find_name_index(match[1], LONG_DAYS), find_name_index(match[4], LONG_DAYS)):
         raise ValueError(f'"{text}" is not a weekly window; use "fri 16:00 - mon 07:00"{extra_hint}')
     start_day, start_hour, start_minute, end_day, end_hour, end_minute = match.groups()
-    first = (_parse_day(start_day, text) * 24 + int(start_hour)) * 60 + int(start_minute)
-    last = (_parse_day(end_day, text) * 24 + int(end_hour)) * 60 + int(end_minute)
-    if first == last:
+    from_minute = (_parse_day(start_day, text) * 24 + int(start_hour)) * 60 + int(start_minute)
+    until_minute = (_parse_day(end_day, text) * 24 + int(end_hour)) * 60 + int(end_minute)
+    if from_minute == until_minute:
         raise ValueError(f'"{text}" starts and ends at the same time; use "mon 00:00 - sun 23:59" for the whole week')
-    return first % MINUTES_PER_WEEK, last % MINUTES_PER_WEEK
+    return from_minute % MINUTES_PER_WEEK, until_minute % MINUTES_PER_WEEK

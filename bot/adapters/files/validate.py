@@ -15,7 +15,7 @@ from bot.core.playbook.validation_messages import CHOICE_ERRORS, SHAPE_ERRORS, d
 
 M = TypeVar("M", bound=BaseModel)
 
-_SCALARS = frozenset({"string_type", "int_type", "float_type", "bool_type"})
+_SCALAR_ERRORS = frozenset({"string_type", "int_type", "float_type", "bool_type"})
 
 
 class FileModel(BaseModel):
@@ -31,11 +31,11 @@ def validate_document(model: type[M], document: Document, *, strict: bool = True
     try:
         return model.model_validate_json(json.dumps(document.value), strict=strict)
     except ValidationError as error:
-        found = error.errors(include_url=False)
+        details = error.errors(include_url=False)
         problems = [
             (_strip_location(document.value, detail["loc"]), detail)
-            for detail in found
-            if not _is_consequence(detail, found)
+            for detail in details
+            if not _is_consequence(detail, details)
         ]
         problems.sort(key=lambda problem: document.locate(problem[0]).line)
         lines = dict.fromkeys(
@@ -44,11 +44,11 @@ def validate_document(model: type[M], document: Document, *, strict: bool = True
         raise ConfigError(*lines) from None
 
 
-def _is_consequence(detail: ErrorDetails, found: list[ErrorDetails]) -> bool:
+def _is_consequence(detail: ErrorDetails, details: list[ErrorDetails]) -> bool:
     """Whether a list is reported as too short only because its items are invalid."""
     size = len(detail["loc"])
     return detail["type"] == "too_short" and any(
-        other["loc"][:size] == detail["loc"] and len(other["loc"]) > size for other in found
+        other["loc"][:size] == detail["loc"] and len(other["loc"]) > size for other in details
     )
 
 
@@ -56,26 +56,26 @@ def _keep_causes(
     model: type[BaseModel], problems: Sequence[tuple[ValuePath, ErrorDetails]]
 ) -> Iterator[tuple[ValuePath, ErrorDetails]]:
     """Drop follow-on errors: a key that is missing because it is misspelt, and the other branches of a union."""
-    suggested = {
+    suggested_paths = {
         (*path[:-1], suggest_key(*find_valid_keys(model, path))[0])
         for path, detail in problems
         if detail["type"] == "extra_forbidden"
     }
     specific_paths = {path for path, detail in problems if detail["type"] not in SHAPE_ERRORS}
-    chosen = {path for path, detail in problems if detail["type"] in CHOICE_ERRORS and _find_keys(model, path)}
-    first_scalar = {path: detail for path, detail in reversed(problems) if detail["type"] in _SCALARS}
+    choice_paths = {path for path, detail in problems if detail["type"] in CHOICE_ERRORS and _find_keys(model, path)}
+    first_scalar = {path: detail for path, detail in reversed(problems) if detail["type"] in _SCALAR_ERRORS}
     for path, detail in problems:
-        if detail["type"] in _SCALARS and detail is not first_scalar[path]:
+        if detail["type"] in _SCALAR_ERRORS and detail is not first_scalar[path]:
             continue
-        if detail["type"] == "missing" and (*path, detail["loc"][-1]) in suggested:
+        if detail["type"] == "missing" and (*path, detail["loc"][-1]) in suggested_paths:
             continue
         if (
             detail["type"] in SHAPE_ERRORS
             and path in specific_paths
-            and (path in chosen or not isinstance(detail["input"], dict | list))
+            and (path in choice_paths or not isinstance(detail["input"], dict | list))
         ):
             continue
-        if detail["type"] in CHOICE_ERRORS and path in chosen and isinstance(detail["input"], dict):
+        if detail["type"] in CHOICE_ERRORS and path in choice_paths and isinstance(detail["input"], dict):
             continue  # the user wrote a mapping, and another error covers its keys
         yield path, detail
 
@@ -84,11 +84,11 @@ def _format_error(model: type[BaseModel], document: Document, path: ValuePath, d
     key_path = ".".join(str(part) for part in path)
     location = document.locate(path)
     if detail["type"] == "extra_forbidden":
-        above = ".".join(str(part) for part in path[:-1])
+        parent_path = ".".join(str(part) for part in path[:-1])
         _, hint = suggest_key(*find_valid_keys(model, path))
         if detail["input"] is None and " " in str(path[-1]):  # {about: one, two}
             hint = ": if it is part of the preceding text, quote the whole value"
-        in_parent = f" in {above}" if above else ""
+        in_parent = f" in {parent_path}" if parent_path else ""
         return f'{location}: unknown key "{path[-1]}"{in_parent}{hint}'
     prefix = f"{location}: {key_path}" if key_path else str(location)
     if detail["type"] == "missing":
@@ -122,16 +122,16 @@ def _find_pattern(model: type[BaseModel], path: ValuePath) -> str | None:
 
 def _find_keys(model: type[BaseModel], path: ValuePath) -> list[str]:
     hints = [field.annotation for name, field in _list_fields(model, path) if path[-1:] == (name,)]
-    models = [found for annotation in hints for found in _find_models(annotation)]
-    return [field.alias or name for found in models for name, field in found.model_fields.items()]
+    models = [nested_model for annotation in hints for nested_model in _find_models(annotation)]
+    return [field.alias or name for nested_model in models for name, field in nested_model.model_fields.items()]
 
 
 def _list_fields(model: type[BaseModel], path: ValuePath) -> list[tuple[str, FieldInfo]]:
     hints: list[Any] = [model]
     for part in path[:-1]:
         hints = [inner for annotation in hints for inner in _find_types(annotation, part)]
-    models = [found for annotation in hints for found in _find_models(annotation)]
-    return [field for found in models for field in found.model_fields.items()]
+    models = [nested_model for annotation in hints for nested_model in _find_models(annotation)]
+    return [field for nested_model in models for field in nested_model.model_fields.items()]
 
 
 def _find_models(annotation: Any) -> Iterator[type[BaseModel]]:

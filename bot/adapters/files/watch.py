@@ -25,18 +25,18 @@ class FileWatcher:
 
     def __init__(self, sources: Sequence[FileSource[Any]]) -> None:
         self.sources = sources
-        self._last: Mapping[str, Hashable] = {}
-        self._loaded: Mapping[str, Hashable] = {}
-        self._logged: dict[str, tuple[str, str]] = {}
+        self._last_signatures: Mapping[str, Hashable] = {}
+        self._loaded_signatures: Mapping[str, Hashable] = {}
+        self._logged_states: dict[str, tuple[str, str]] = {}
         """The version and error last logged for each source, which other code may also reload."""
 
     def start(self) -> None:
         """Load all files and log their versions. An error disables only what depends on that file."""
-        if self._logged:
+        if self._logged_states:
             return
         for source in self.sources:
             source.start()
-        self._logged = {source.name: _identify(source) for source in self.sources}
+        self._logged_states = {source.name: _get_state(source) for source in self.sources}
         log.info("files.in.force", **{source.name.replace(" ", "_"): source.version() for source in self.sources})
         for source in self.sources:
             _log_refusal(source)
@@ -54,15 +54,19 @@ class FileWatcher:
 
     async def poll(self, *, force: bool = False) -> float:
         """Poll once and reload stable changes, or everything if `force`. Returns the CPU time of the poll."""
-        self._logged = self._logged or {source.name: _identify(source) for source in self.sources}
+        self._logged_states = self._logged_states or {source.name: _get_state(source) for source in self.sources}
         signatures, cpu_seconds = await asyncio.to_thread(self._stat_sources)
-        is_stable = signatures == self._last
-        self._last = signatures
-        if force or (is_stable and signatures != self._loaded):
+        is_stable = signatures == self._last_signatures
+        self._last_signatures = signatures
+        if force or (is_stable and signatures != self._loaded_signatures):
             for source in self.sources:
-                if force or source.has_references or signatures[source.name] != self._loaded.get(source.name):
+                if (
+                    force
+                    or source.has_references
+                    or signatures[source.name] != self._loaded_signatures.get(source.name)
+                ):
                     await self._reload(source, force=force or source.has_references)
-            self._loaded = signatures
+            self._loaded_signatures = signatures
         return cpu_seconds
 
     def _stat_sources(self) -> tuple[Mapping[str, Hashable], float]:
@@ -71,9 +75,9 @@ class FileWatcher:
 
     async def _reload(self, source: FileSource[Any], *, force: bool) -> None:
         source.activate(await asyncio.to_thread(source.read_safely, force=force))
-        if self._logged[source.name] == _identify(source):
+        if self._logged_states[source.name] == _get_state(source):
             return
-        self._logged[source.name] = _identify(source)
+        self._logged_states[source.name] = _get_state(source)
         _log_refusal(source)
         if source.load_error is None:
             log.info("files.taken", about=source.name, version=source.version())
@@ -84,5 +88,5 @@ def _log_refusal(source: FileSource[Any]) -> None:
         log.error("files.refused", about=source.name, why=source.error_message.replace("\n", "; "))
 
 
-def _identify(source: FileSource[Any]) -> tuple[str, str]:
+def _get_state(source: FileSource[Any]) -> tuple[str, str]:
     return source.version(), str(source.load_error or "")

@@ -46,9 +46,9 @@ def _split_lines(content: bytes) -> list[str]:
 
 def explain_unwritable(change: FileChange) -> str | None:
     """The reason the file should not be written (read-only, or managed by another tool), or None."""
-    found = _MANAGED.search((change.before or b"")[:_HEAD_BYTES])
-    if found:
-        return f"it is marked as managed by another tool ({found[0].decode()})"
+    marker = _MANAGED.search((change.before or b"")[:_HEAD_BYTES])
+    if marker:
+        return f"it is marked as managed by another tool ({marker[0].decode()})"
     directory = next(directory for directory in change.path.absolute().parents if directory.exists())
     if change.before is not None and not os.access(change.path, os.W_OK):
         return f"it {_describe_unwritable(change.path)}"
@@ -72,19 +72,19 @@ def find_checkout(path: Path) -> Path | None:
 def write_atomically(changes: Sequence[FileChange]) -> None:
     """Write all files or none, keeping modes and owners. Raises ConfigError, also on a concurrent edit."""
     with _hold_signals():
-        ready: list[tuple[FileChange, Path, Path]] = []
-        done: list[tuple[FileChange, Path]] = []
+        staged_files: list[tuple[FileChange, Path, Path]] = []
+        installed_files: list[tuple[FileChange, Path]] = []
         change = None
         try:
             for change in changes:
                 target = change.path.resolve()  # preserve symlinks
-                ready.append((change, target, _write_temp_file(target, change.after)))
-            for change, target, temp_file in ready:
+                staged_files.append((change, target, _write_temp_file(target, change.after)))
+            for change, target, temp_file in staged_files:
                 _install(change, target, temp_file)
-                done.append((change, target))
+                installed_files.append((change, target))
         except OSError as error:
-            for before, target in reversed(done):
-                _roll_back(before, target)
+            for installed_change, target in reversed(installed_files):
+                _roll_back(installed_change, target)
             assert change is not None
             if isinstance(error, FileExistsError):
                 reason = "it already exists"
@@ -92,17 +92,17 @@ def write_atomically(changes: Sequence[FileChange]) -> None:
                 reason = error.strerror or str(error)
             raise ConfigError(f"{change.path}: cannot be written ({reason}); nothing was changed") from None
         finally:
-            for _, _, temp_file in ready:
+            for _, _, temp_file in staged_files:
                 temp_file.unlink(missing_ok=True)
 
 
 @contextmanager
 def _hold_signals() -> Iterator[None]:
-    before = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM, signal.SIGHUP})
+    previous_mask = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGINT, signal.SIGTERM, signal.SIGHUP})
     try:
         yield
     finally:
-        signal.pthread_sigmask(signal.SIG_SETMASK, before)
+        signal.pthread_sigmask(signal.SIG_SETMASK, previous_mask)
 
 
 def _write_temp_file(target: Path, content: bytes) -> Path:
@@ -115,11 +115,11 @@ def _write_temp_file(target: Path, content: bytes) -> Path:
             file.flush()
             os.fsync(file.fileno())
         if target.exists():
-            old = target.stat()
+            target_stat = target.stat()
             shutil.copystat(target, temp_file)
             os.utime(temp_file)
-            if (old.st_uid, old.st_gid) != (temp_file.stat().st_uid, temp_file.stat().st_gid):
-                os.chown(temp_file, old.st_uid, old.st_gid)
+            if (target_stat.st_uid, target_stat.st_gid) != (temp_file.stat().st_uid, temp_file.stat().st_gid):
+                os.chown(temp_file, target_stat.st_uid, target_stat.st_gid)
     except OSError:
         temp_file.unlink(missing_ok=True)
         raise

@@ -10,7 +10,7 @@ _EMPTY = re.compile(r"\s*(?:#|$)")
 _QUOTE = re.compile(r"\"(?:\\.|[^\"\\])*(?P<double>\"|$)|'(?:''|[^'])*(?P<single>'|$)")
 _INDICATOR = re.compile(r"[@`%]|[&*](?!\w+\s*$)|[|>](?![\d+-]{0,2}\s*(?:#.*)?$)")
 """Characters that cannot start an unquoted string. Well-formed aliases and anchors get their own error."""
-_QUOTED_WHOLE = "put the whole value in single quotes ('), and double any single quote inside it"
+_QUOTING_ADVICE = "put the whole value in single quotes ('), and double any single quote inside it"
 _ITEM = re.compile(r"(?<![\w.-])([\w.-]+):\s+(?=\S)")
 _NEXT_ITEM = re.compile(r",\s+[\w.-]+:(?:\s|$)")
 _TAG_ALONE = re.compile(r"!!|![\w-]+(?:\s|$)")
@@ -35,7 +35,7 @@ def explain_tag(tag: str, line: str) -> str:
     if not value.startswith("!"):
         return f"tags ({tag}) are not supported; use plain data or a quoted string"
     if _TAG_ALONE.match(value):
-        return f"tags ({tag}) are not supported; use plain data, or if it is a string, {_quote(value)}"
+        return f"tags ({tag}) are not supported; use plain data, or if it is a string, {_suggest_quoting(value)}"
     return _explain_indicator(value)
 
 
@@ -46,21 +46,24 @@ def _list_causes(error: yaml.MarkedYAMLError, lines: Sequence[str]) -> Iterator[
     context = error.context or ""
     if mark is None or not lines:
         return
-    at = min(mark.line, len(lines) - 1)
-    start_line = error.context_mark.line if error.context_mark and "scanning" in context else at
+    error_line = min(mark.line, len(lines) - 1)
+    start_line = error.context_mark.line if error.context_mark and "scanning" in context else error_line
     yield from ((start_line, cause) for fragment, cause in _PROBLEMS if fragment in problem)
     if "flow" in context:  # the opening brace may be several lines above
-        yield at, _explain_item(f"{{{lines[at].strip()}")
+        yield error_line, _explain_item(f"{{{lines[error_line].strip()}")
     yield start_line, _explain_line(lines[start_line])
-    yield at, _explain_line(lines[at])
+    yield error_line, _explain_line(lines[error_line])
     yield from (
         (line, _UNCLOSED_QUOTE)
-        for line in range(at - 1, max(at - _MAX_LOOKBACK_LINES, -1), -1)
-        if _ends_at(lines, line, at)
+        for line in range(error_line - 1, max(error_line - _MAX_LOOKBACK_LINES, -1), -1)
+        if _quote_ends_at(lines, line, error_line)
     )
     if error.context_mark and "flow" in context:
-        first, last = "[]" if "sequence" in context else "{}"
-        yield error.context_mark.line, f'"{first}" has no closing "{last}", or a comma is missing between its items'
+        opening, closing = "[]" if "sequence" in context else "{}"
+        yield (
+            error.context_mark.line,
+            f'"{opening}" has no closing "{closing}", or a comma is missing between its items',
+        )
     yield start_line, _explain_indentation(lines, start_line)
     if start_line and _indent(lines[start_line - 1]) == _indent(lines[start_line]):
         # The parser joins a line without a colon to the next one.
@@ -98,21 +101,21 @@ def _explain_quote(value: str) -> str:
         rest = ""
     if not rest or rest.startswith("#"):
         return ""
-    return f"the value ends at its second quote, but the line continues: {_QUOTED_WHOLE}"
+    return f"the value ends at its second quote, but the line continues: {_QUOTING_ADVICE}"
 
 
 def _explain_indicator(value: str) -> str:
     if value.startswith("!"):
-        return f'"!" starts a YAML tag: {_quote(value)}'
+        return f'"!" starts a YAML tag: {_suggest_quoting(value)}'
     if _INDICATOR.match(value):
-        return f'an unquoted string cannot start with "{value[0]}": {_quote(value)}'
+        return f'an unquoted string cannot start with "{value[0]}": {_suggest_quoting(value)}'
     return ""
 
 
 def _explain_flow(value: str) -> str:
     rest = _after_flow(value) if value[:1] in {"{", "["} else None
     if rest and rest.strip():
-        return f'a string that starts with "{value[0]}" needs quotes: {_quote(value)}'
+        return f'a string that starts with "{value[0]}" needs quotes: {_suggest_quoting(value)}'
     return ""
 
 
@@ -120,27 +123,29 @@ def _explain_item(value: str) -> str:
     if value[:1] not in {"{", "["}:
         return ""
     # Mask quoted text, so that its punctuation is not mistaken for syntax.
-    bare = ['"'] * len(value)
-    for index, char in _bare_characters(value):
-        bare[index] = char
-    code = "".join(bare)
-    for match in _ITEM.finditer(code):
-        text = value[match.end() : _find_end_of_item(code, match.end())].strip()
+    masked_chars = ['"'] * len(value)
+    for index, char in _iter_unquoted_characters(value):
+        masked_chars[index] = char
+    masked_text = "".join(masked_chars)
+    for match in _ITEM.finditer(masked_text):
+        text = value[match.end() : _find_end_of_item(masked_text, match.end())].strip()
         if cause := _explain_quote(text) or _explain_indicator(text) or _explain_flow(text):
             return cause
-        sign = None if text[:1] in set("{[\"'") else re.search(r"[\[\]{},]|:(?=\s|$)", text)
-        if sign:
-            return f'a string containing "{sign[0]}" needs quotes here: {_quote(text, f"{match[1]}: ")}'
+        special_char = None if text[:1] in set("{[\"'") else re.search(r"[\[\]{},]|:(?=\s|$)", text)
+        if special_char:
+            return (
+                f'a string containing "{special_char[0]}" needs quotes here: {_suggest_quoting(text, f"{match[1]}: ")}'
+            )
     return ""
 
 
-def _find_end_of_item(code: str, begin: int) -> int:
+def _find_end_of_item(masked_text: str, begin: int) -> int:
     depth = 0
-    for index in range(begin, len(code)):
-        if depth == 0 and (code[index] in "}]" or _NEXT_ITEM.match(code, index)):
+    for index in range(begin, len(masked_text)):
+        if depth == 0 and (masked_text[index] in "}]" or _NEXT_ITEM.match(masked_text, index)):
             return index
-        depth += _BRACKET_DEPTHS.get(code[index], 0)
-    return len(code)
+        depth += _BRACKET_DEPTHS.get(masked_text[index], 0)
+    return len(masked_text)
 
 
 def _explain_colon(value: str) -> str:
@@ -148,37 +153,37 @@ def _explain_colon(value: str) -> str:
         return ""
     without_comment = re.sub(r"\s#.*", "", value)
     if re.search(r":(\s|$)", without_comment):
-        return f'": " in an unquoted string starts a new key: {_quote(value)}'
+        return f'": " in an unquoted string starts a new key: {_suggest_quoting(value)}'
     return ""
 
 
-def _quote(value: str, key: str = "") -> str:
-    inside = value.replace("'", "''")
-    return f"write {key}'{inside}'" if len(value) <= _MAX_QUOTED_LENGTH else _QUOTED_WHOLE
+def _suggest_quoting(value: str, key: str = "") -> str:
+    escaped_value = value.replace("'", "''")
+    return f"write {key}'{escaped_value}'" if len(value) <= _MAX_QUOTED_LENGTH else _QUOTING_ADVICE
 
 
 def _after_flow(value: str) -> str | None:
     depth = 0
-    for index, char in _bare_characters(value):
+    for index, char in _iter_unquoted_characters(value):
         depth += _BRACKET_DEPTHS.get(char, 0)
         if depth == 0:
             return re.sub(r"^\s+#.*", "", value[index + 1 :])
     return None
 
 
-def _bare_characters(value: str) -> Iterator[tuple[int, str]]:
-    at = 0
-    while at < len(value):
-        opens_quote = value[at] in "\"'" and value[at - 1 : at] in {"", " ", "{", "[", ","}
-        if opens_quote and (match := _QUOTE.match(value, at)):
-            at = match.end()
+def _iter_unquoted_characters(value: str) -> Iterator[tuple[int, str]]:
+    index = 0
+    while index < len(value):
+        opens_quote = value[index] in "\"'" and value[index - 1 : index] in {"", " ", "{", "[", ","}
+        if opens_quote and (match := _QUOTE.match(value, index)):
+            index = match.end()
             continue
-        yield at, value[at]
-        at += 1
+        yield index, value[index]
+        index += 1
 
 
-def _ends_at(lines: Sequence[str], begin: int, at: int) -> bool:
-    """Whether a quoted string opens on line `begin` and the next matching quote is on line `at`."""
+def _quote_ends_at(lines: Sequence[str], begin: int, error_line: int) -> bool:
+    """Whether a quoted string opens on line `begin` and the next matching quote is on line `error_line`."""
     match = _KEY.match(lines[begin].rstrip())
     value = (match["value"] or "") if match else ""
     if value[:1] not in {'"', "'"}:
@@ -186,28 +191,28 @@ def _ends_at(lines: Sequence[str], begin: int, at: int) -> bool:
     quoted = _QUOTE.match(value)
     if quoted is None or quoted["double"] or quoted["single"]:
         return False
-    return next((line for line in range(begin + 1, len(lines)) if value[0] in lines[line]), len(lines)) == at
+    return next((line for line in range(begin + 1, len(lines)) if value[0] in lines[line]), len(lines)) == error_line
 
 
-def _explain_indentation(lines: Sequence[str], at: int) -> str:
-    bare = lines[at].strip()
-    item = bare.startswith("- ")
-    if not item and not _KEY.match(lines[at].rstrip()):
-        if re.match(r"[^\w\s#\"'-]", bare):
-            return f'a line cannot start with "{bare[0]}"'
-        if re.match(r"\w", bare):
+def _explain_indentation(lines: Sequence[str], error_line: int) -> str:
+    content = lines[error_line].strip()
+    is_item = content.startswith("- ")
+    if not is_item and not _KEY.match(lines[error_line].rstrip()):
+        if re.match(r"[^\w\s#\"'-]", content):
+            return f'a line cannot start with "{content[0]}"'
+        if re.match(r"\w", content):
             return 'expected "key: value", or "- " before a list item'
         return ""
-    before = [line for line in lines[:at] if not _EMPTY.match(line)]
-    if item:
-        before = [line for line in before if line.strip().startswith("- ")]
-    if not before:
+    previous_lines = [line for line in lines[:error_line] if not _EMPTY.match(line)]
+    if is_item:
+        previous_lines = [line for line in previous_lines if line.strip().startswith("- ")]
+    if not previous_lines:
         return ""
-    find_column = _indent if item else _key_column
-    column = find_column(lines[at])
-    other = find_column(before[-1])
-    if column == other:
+    find_column = _indent if is_item else _key_column
+    column = find_column(lines[error_line])
+    previous_column = find_column(previous_lines[-1])
+    if column == previous_column:
         return ""
-    kind = "item" if item else "key"
-    side = "right" if column > other else "left"
+    kind = "item" if is_item else "key"
+    side = "right" if column > previous_column else "left"
     return f"this {kind} starts further {side} than the one above: sibling {kind}s must have the same indentation"

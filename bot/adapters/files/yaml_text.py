@@ -14,7 +14,7 @@ from bot.adapters.files.strict_yaml import MAX_BYTES, Document, ValuePath, get_a
 from bot.core.errors import ConfigError
 
 _BOM = "\ufeff"
-_BREAK = re.compile(r"\r\n|\r|\n")
+_LINE_BREAK = re.compile(r"\r\n|\r|\n")
 _DASH = re.compile(r"(?:[ \t]*(?:#[^\r\n]*)?(?:\r\n|\r|\n))*[ \t]*-")
 _REST_OF_LINE = re.compile(r"[ \t]*,?[ \t]*(?:#[^\r\n]*)?(?:\r\n|\r|\n)")
 _COMMENT_GAP = re.compile(r" +(?=#)")
@@ -24,7 +24,7 @@ CommentFilter = Callable[[str], bool]
 
 
 @dataclass(slots=True)
-class _Part:
+class _Node:
     """The position of a value. `begin` is the offset of its key or dash, `colon` the end of its key."""
 
     begin: int
@@ -32,7 +32,7 @@ class _Part:
     end: int
     colon: int | None = None
     flow: bool = False
-    parts: "list[_Part]" = field(default_factory=list)
+    parts: "list[_Node]" = field(default_factory=list)
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +66,7 @@ class YamlText:
         container = parts[path[:-1]]
         part = parts[path]
         if len(container.parts) == 1:
-            text = _empty(self.text, container, "{}" if isinstance(path[-1], str) else "[]", matches_comment)
+            text = _clear_container(self.text, container, "{}" if isinstance(path[-1], str) else "[]", matches_comment)
         elif container.flow:
             text = _cut(self.text, *_find_item(self.text, container.parts, part))
         else:
@@ -82,12 +82,12 @@ class YamlText:
         rendered = write_value(item)
         if isinstance(item, str):
             escaped_item = item.replace("'", "''")
-            quoted = {'"': json.dumps(item, ensure_ascii=False), "'": f"'{escaped_item}'"}
-            rendered = quoted.get(self.text[part.start : part.start + 1], rendered)
+            text_by_quote = {'"': json.dumps(item, ensure_ascii=False), "'": f"'{escaped_item}'"}
+            rendered = text_by_quote.get(self.text[part.start : part.start + 1], rendered)
         rest = self.text[part.end :]
         if gap := _COMMENT_GAP.match(rest):  # keep trailing comments aligned
-            longer = len(rendered) - (part.end - part.start)
-            rest = " " * max(1, len(gap[0]) - longer) + rest[gap.end() :]
+            extra_length = len(rendered) - (part.end - part.start)
+            rest = " " * max(1, len(gap[0]) - extra_length) + rest[gap.end() :]
         text = f"{self.text[: part.start]}{rendered}{rest}"
 
         def change(value: Any) -> None:
@@ -121,36 +121,36 @@ class YamlText:
             )
 
         def change(value: Any) -> None:
-            above = get_at(value, path)
-            if above is None:
+            collection = get_at(value, path)
+            if collection is None:
                 get_at(value, path[:-1])[path[-1]] = items
             elif isinstance(items, dict):
-                above.update(items)
+                collection.update(items)
             else:
-                above.extend(items)
+                collection.extend(items)
 
         return self._check(text, path, change)
 
     def _check(self, text: str, path: ValuePath, change: Callable[[Any], None]) -> "YamlText":
-        before = self.document
-        expected = deepcopy(before.value)
+        old_document = self.document
+        expected = deepcopy(old_document.value)
         change(expected)
-        changed = replace(self, text=text)
+        new_text = replace(self, text=text)
         try:
-            is_correct = changed.document.value == expected
+            is_correct = new_text.document.value == expected
         except ConfigError:
             is_correct = False
         if not is_correct:
-            raise ConfigError(f"{before.locate(path)}: netdiag cannot edit this line safely: edit it manually")
-        return changed
+            raise ConfigError(f"{old_document.locate(path)}: netdiag cannot edit this line safely: edit it manually")
+        return new_text
 
 
-def _find_parts(text: str) -> Mapping[ValuePath, _Part]:
+def _find_parts(text: str) -> Mapping[ValuePath, _Node]:
     events = (event for event in yaml.parse(text, Loader=yaml.CSafeLoader) if isinstance(event, _NODES))
     first = next(events, None)
-    parts = dict[ValuePath, _Part]()
+    parts = dict[ValuePath, _Node]()
     if first is None:
-        return {(): _Part(len(text), len(text), len(text))}
+        return {(): _Node(len(text), len(text), len(text))}
     _read_part(text, events, first, (), parts)
     return parts
 
@@ -159,31 +159,31 @@ _NODES = (yaml.ScalarEvent, yaml.CollectionStartEvent, yaml.CollectionEndEvent)
 
 
 def _read_part(
-    text: str, events: Iterator[yaml.Event], event: yaml.Event, path: ValuePath, parts: dict[ValuePath, _Part]
-) -> _Part:
+    text: str, events: Iterator[yaml.Event], event: yaml.Event, path: ValuePath, parts: dict[ValuePath, _Node]
+) -> _Node:
     start, end = _span(event)
-    part = parts[path] = _Part(start, start, end)
+    part = parts[path] = _Node(start, start, end)
     if isinstance(event, yaml.ScalarEvent):
         if event.style in ("|", ">"):
             part.end = start + len(text[start:end].rstrip())
         return part
     part.flow = bool(getattr(event, "flow_style", False))
     number = 0
-    while not isinstance(inner := next(events), yaml.CollectionEndEvent):
+    while not isinstance(child_event := next(events), yaml.CollectionEndEvent):
         if isinstance(event, yaml.MappingStartEvent):
-            assert isinstance(inner, yaml.ScalarEvent)
-            begin, key_end = _span(inner)
-            child = _read_part(text, events, next(events), (*path, inner.value), parts)
+            assert isinstance(child_event, yaml.ScalarEvent)
+            begin, key_end = _span(child_event)
+            child = _read_part(text, events, next(events), (*path, child_event.value), parts)
             child.colon = text.index(":", key_end)
         else:
-            child = _read_part(text, events, inner, (*path, number), parts)
+            child = _read_part(text, events, child_event, (*path, number), parts)
             begin = child.start
             number = number + 1
             if not part.flow:
                 begin = _find_dash(text, part.parts[-1].end) if part.parts else part.start
         child.begin = begin
         part.parts.append(child)
-    part.end = _span(inner)[1] if part.flow else part.parts[-1].end
+    part.end = _span(child_event)[1] if part.flow else part.parts[-1].end
     return part
 
 
@@ -194,33 +194,33 @@ def _span(event: yaml.Event) -> tuple[int, int]:
 
 
 def _find_dash(text: str, after: int) -> int:
-    found = _DASH.match(text, after)
-    assert found is not None
-    return found.end() - 1
+    match = _DASH.match(text, after)
+    assert match is not None
+    return match.end() - 1
 
 
-def _line_start(text: str, at: int) -> int:
-    return max(text.rfind("\n", 0, at), text.rfind("\r", 0, at)) + 1
+def _line_start(text: str, offset: int) -> int:
+    return max(text.rfind("\n", 0, offset), text.rfind("\r", 0, offset)) + 1
 
 
-def _line_end(text: str, at: int) -> int:
-    found = _BREAK.search(text, at)
-    return found.end() if found else len(text)
+def _line_end(text: str, offset: int) -> int:
+    match = _LINE_BREAK.search(text, offset)
+    return match.end() if match else len(text)
 
 
 def _cut(text: str, begin: int, end: int) -> str:
     return text[:begin] + text[end:]
 
 
-def _empty(text: str, container: _Part, bare: str, matches_comment: CommentFilter) -> str:
+def _clear_container(text: str, container: _Node, empty_literal: str, matches_comment: CommentFilter) -> str:
     if container.flow or container.colon is None:
-        return f"{text[: container.start]}{bare}{text[container.end :]}"
+        return f"{text[: container.start]}{empty_literal}{text[container.end :]}"
     after = container.colon + 1
     rest = text[after : _find_comment(text, _line_start(text, container.start), matches_comment)]
-    return f"{text[:after]} {bare}{rest}{text[_line_end(text, container.end) :]}"
+    return f"{text[:after]} {empty_literal}{rest}{text[_line_end(text, container.end) :]}"
 
 
-def _find_item(text: str, parts: Sequence[_Part], part: _Part) -> tuple[int, int]:
+def _find_item(text: str, parts: Sequence[_Node], part: _Node) -> tuple[int, int]:
     number = parts.index(part)
     if number + 1 < len(parts):
         return part.begin, parts[number + 1].begin
@@ -231,7 +231,7 @@ def _find_item(text: str, parts: Sequence[_Part], part: _Part) -> tuple[int, int
     return (line, rest.end()) if rest else (part.begin, part.end)
 
 
-def _find_lines(text: str, parts: Sequence[_Part], part: _Part, matches_comment: CommentFilter) -> tuple[int, int]:
+def _find_lines(text: str, parts: Sequence[_Node], part: _Node, matches_comment: CommentFilter) -> tuple[int, int]:
     begin = _line_start(text, part.begin)
     if text[begin : part.begin].strip():  # the first key of a list item: the next key moves up to the dash
         return part.begin, parts[1].begin
@@ -240,28 +240,28 @@ def _find_lines(text: str, parts: Sequence[_Part], part: _Part, matches_comment:
 
 def _find_comment(text: str, begin: int, matches_comment: CommentFilter) -> int:
     """The start of the comment above a line, or the line itself. A multi-line comment goes only as a whole."""
-    found = begin
-    while found:
-        newline_length = 2 if text[found - 2 : found] == "\r\n" else 1
-        above = _line_start(text, found - newline_length)
-        line = text[above:found].strip()
+    comment_start = begin
+    while comment_start:
+        newline_length = 2 if text[comment_start - 2 : comment_start] == "\r\n" else 1
+        line_start = _line_start(text, comment_start - newline_length)
+        line = text[line_start:comment_start].strip()
         if not line.startswith("#"):
             break
         if not matches_comment(line.lstrip("# ")):
             return begin
-        found = above
-    return found
+        comment_start = line_start
+    return comment_start
 
 
-def _add_lines(text: str, last: _Part, lines: Sequence[str]) -> str:
+def _add_lines(text: str, last: _Node, lines: Sequence[str]) -> str:
     indent = " " * (last.begin - _line_start(text, last.begin))
-    found = _BREAK.search(text)
-    end = found[0] if found else "\n"
-    at = _line_end(text, last.end)
+    match = _LINE_BREAK.search(text)
+    newline = match[0] if match else "\n"
+    offset = _line_end(text, last.end)
     new_lines = [indent + line for line in lines]
-    if text[:at].endswith(("\n", "\r")):
-        return text[:at] + "".join(line + end for line in new_lines) + text[at:]
-    return text + "".join(end + line for line in new_lines)
+    if text[:offset].endswith(("\n", "\r")):
+        return text[:offset] + "".join(line + newline for line in new_lines) + text[offset:]
+    return text + "".join(newline + line for line in new_lines)
 
 
 def write_value(value: Any, *, quoted: bool = False) -> str:

@@ -25,28 +25,30 @@ log = structlog.get_logger()
 def health_handlers(checks: Mapping[str, ReadinessCheck]) -> tuple[Handler, Handler]:
     results: dict[str, str] = {}
     lock = asyncio.Lock()
-    last = -CACHE_SECONDS
+    checked_at = -CACHE_SECONDS
 
     async def alive(_request: web.BaseRequest) -> Reply:
         return Reply(200, "ok\n")
 
     async def ready(_request: web.BaseRequest) -> Reply:
-        nonlocal last
+        nonlocal checked_at
         async with lock:
-            if time.monotonic() - last >= CACHE_SECONDS:
+            if time.monotonic() - checked_at >= CACHE_SECONDS:
                 results.update(await run_checks(checks))
-                last = time.monotonic()
+                checked_at = time.monotonic()
         is_ready = not any(results.values())
-        facts = {name: {"ok": False, "why": reason} if reason else {"ok": True} for name, reason in results.items()}
-        body = json.dumps({"ready": is_ready, "checks": facts}, indent=2) + "\n"
+        check_statuses = {
+            name: {"ok": False, "why": reason} if reason else {"ok": True} for name, reason in results.items()
+        }
+        body = json.dumps({"ready": is_ready, "checks": check_statuses}, indent=2) + "\n"
         return Reply(200 if is_ready else 503, body, "application/json")
 
     return alive, ready
 
 
 async def run_checks(checks: Mapping[str, ReadinessCheck]) -> Mapping[str, str]:
-    found = await asyncio.gather(*(run_check(name, check) for name, check in checks.items()))
-    return dict(zip(checks, found, strict=True))
+    reasons = await asyncio.gather(*(run_check(name, check) for name, check in checks.items()))
+    return dict(zip(checks, reasons, strict=True))
 
 
 async def run_check(name: str, check: ReadinessCheck) -> str:

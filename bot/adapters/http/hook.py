@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable
 from aiohttp import hdrs, web
 
 from bot.adapters.http.server import Handler, Reply, has_valid_token
-from bot.core.alert.alert import MAX_BYTES, Delivery, MalformedWebhook
+from bot.core.alert.alert import MAX_BODY_BYTES, Delivery, MalformedWebhook
 from bot.core.errors import ConfigError
 from bot.engine.alert.inbox import AlertInboxFull
 from bot.engine.ports.store import StoreUnavailable
@@ -19,16 +19,16 @@ NO_TOKEN = (
     "no token is configured: set NETDIAG_ALERTS_TOKEN (or file:/path) and use the same token in Alertmanager's receiver"  # noqa: S105
 )
 WRONG_TOKEN = "missing or wrong token: send Authorization: Bearer with the value of NETDIAG_ALERTS_TOKEN"  # noqa: S105 - a message
-TOO_LARGE = f"the body is larger than {MAX_BYTES} bytes: set max_alerts in Alertmanager's receiver"
+TOO_LARGE = f"the body is larger than {MAX_BODY_BYTES} bytes: set max_alerts in Alertmanager's receiver"
 RETRY_HEADERS = {"Retry_After": "30"}
 
 
 def alerts_handler(token: str | None, accept: AcceptDelivery, *, is_configured: Callable[[], bool]) -> Handler:
 
     async def handle(request: web.BaseRequest) -> Reply:
-        refused = _refuse_sender(request, token, is_configured=is_configured) or _refuse_body(request)
-        if refused is not None:
-            return refused
+        refusal = _refuse_sender(request, token, is_configured=is_configured) or _refuse_body(request)
+        if refusal is not None:
+            return refusal
         try:
             await accept(Delivery.parse(await request.read()))
         except web.HTTPRequestEntityTooLarge:
@@ -60,6 +60,6 @@ def _refuse_body(request: web.BaseRequest) -> Reply | None:
         return Reply.refusal(415, "the content type must be application/json")
     if request.headers.get(hdrs.CONTENT_ENCODING, "identity") != "identity":
         return Reply.refusal(415, "the body must not be compressed")
-    if (request.content_length or 0) > MAX_BYTES:
+    if (request.content_length or 0) > MAX_BODY_BYTES:
         return Reply.refusal(413, TOO_LARGE)
     return None

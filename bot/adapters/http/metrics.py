@@ -68,10 +68,10 @@ class Metrics:
         kinds: Any = ((Counter, COUNTERS), (partial(Histogram, buckets=BUCKETS), HISTOGRAMS), (Gauge, GAUGES))
         self._metrics: dict[str, Any] = {
             name: create(f"netdiag_{name}", *arguments, registry=self.registry)
-            for create, table in kinds
-            for name, arguments in table.items()
+            for create, definitions in kinds
+            for name, arguments in definitions.items()
         }
-        self._seen: dict[str, set[tuple[str, ...]]] = {name: set() for name in self._metrics}
+        self._label_sets: dict[str, set[tuple[str, ...]]] = {name: set() for name in self._metrics}
         ProcessCollector(registry=self.registry)
         self.set("build_info", 1, version=__version__, python=platform.python_version())
 
@@ -87,7 +87,7 @@ class Metrics:
     def replace(self, name: str, values: Mapping[tuple[str, ...], float], /) -> None:
         """Replace all series of a gauge. Those beyond the limit are summed under the label `other`."""
         self._metrics[name].clear()
-        self._seen[name].clear()
+        self._label_sets[name].clear()
         _, labels = GAUGES[name]
         for label_values, value in islice(values.items(), MAX_COMBINATIONS):
             self.set(name, value, **dict(zip(labels, label_values, strict=True)))
@@ -100,7 +100,7 @@ class Metrics:
         if not labels:
             return metric
         label_values = tuple(labels.values())
-        seen = self._seen[name]
+        seen = self._label_sets[name]
         if label_values not in seen and len(seen) >= MAX_COMBINATIONS:
             labels = dict.fromkeys(labels, "other")
         else:
@@ -114,22 +114,22 @@ def metrics_handler(metrics: Metrics, token: str | None, refresh: Callable[[], A
     `refresh` updates the gauges, at most once every `CACHE_SECONDS` seconds.
     """
     lock = asyncio.Lock()
-    last = -CACHE_SECONDS
+    refreshed_at = -CACHE_SECONDS
 
     async def handle(request: web.BaseRequest) -> Reply:
-        nonlocal last
+        nonlocal refreshed_at
         if token is not None and not has_valid_token(request, token):
             message = "missing or wrong token: send Authorization: Bearer with the value of NETDIAG_METRICS_TOKEN"
             return Reply.refusal(401, message, WWW_Authenticate='Bearer realm="netdiag"')
         async with lock:
-            if time.monotonic() - last >= CACHE_SECONDS:
+            if time.monotonic() - refreshed_at >= CACHE_SECONDS:
                 try:
                     async with asyncio.timeout(TIMEOUT_SECONDS):
                         await refresh()
                 except Exception as error:  # stale metrics are better than none
                     log.warning("metrics.stale", why=str(error) or type(error).__name__)
-                last = time.monotonic()
-        encode, kind = choose_encoder(request.headers.get(hdrs.ACCEPT, ""))
-        return Reply(200, encode(metrics.registry), kind)
+                refreshed_at = time.monotonic()
+        encode, content_type = choose_encoder(request.headers.get(hdrs.ACCEPT, ""))
+        return Reply(200, encode(metrics.registry), content_type)
 
     return handle

@@ -19,7 +19,7 @@ from aiohttp import hdrs, web
 from aiohttp.streams import StreamReader
 from aiohttp.web_protocol import RequestHandler
 
-from bot.core.alert.alert import MAX_BYTES
+from bot.core.alert.alert import MAX_BODY_BYTES
 from bot.core.errors import ConfigError, Unavailable
 from bot.core.url_credentials import hide_credentials
 from bot.engine.metrics.port import Meter
@@ -30,8 +30,8 @@ LOG_INTERVAL_SECONDS = 60.0
 """Minimum seconds between two log lines for the same kind of rejection."""
 
 log = structlog.get_logger()
-_SILENT = logging.getLogger("netdiag.http")
-_SILENT.disabled = True  # aiohttp would log every malformed request with a traceback
+_DISABLED_LOGGER = logging.getLogger("netdiag.http")
+_DISABLED_LOGGER.disabled = True  # aiohttp would log every malformed request with a traceback
 
 
 @dataclass(frozen=True, slots=True)
@@ -61,8 +61,8 @@ def has_valid_token(request: web.BaseRequest, token: str) -> bool:
 
 def read_bearer_token(request: web.BaseRequest) -> bytes:
     """The request's token as raw bytes, which may not be valid UTF-8. Empty if there is none."""
-    kind, _, token = request.headers.get(hdrs.AUTHORIZATION, "").partition(" ")
-    if kind.lower() == "bearer":
+    scheme, _, token = request.headers.get(hdrs.AUTHORIZATION, "").partition(" ")
+    if scheme.lower() == "bearer":
         return token.strip().encode("utf-8", "surrogateescape")
     return b""
 
@@ -101,9 +101,9 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
     connections: set[_LimitedConnection] = set()
     server = web.Server(
         partial(_answer_request, routes, meter, _RefusalLog(), connections),
-        request_factory=partial(_Request, loop=loop, client_max_size=MAX_BYTES),
+        request_factory=partial(_Request, loop=loop, client_max_size=MAX_BODY_BYTES),
         access_log=None,
-        logger=_SILENT,
+        logger=_DISABLED_LOGGER,
         lingering_time=0,
         auto_decompress=False,  # a small compressed body could expand to a large one
         max_headers=64,
@@ -125,7 +125,7 @@ async def serve_http(listen: str, routes: Routes, meter: Meter) -> AsyncIterator
         server.pre_shutdown()
         await server.shutdown(2.0)
         for connection in tuple(connections):
-            connection.end()
+            connection.abort()
 
 
 async def _answer_request(
@@ -137,7 +137,7 @@ async def _answer_request(
 ) -> web.StreamResponse:
     started = time.monotonic()
     for connection in connections:
-        if connection.carries(request):
+        if connection.is_serving(request):
             request[_CONNECTION] = connection
     paths = {path for _, path in routes}
     name = request.path if request.path in paths else "other"
@@ -155,8 +155,8 @@ async def _call_handler(routes: Routes, paths: set[str], request: web.BaseReques
     method = "GET" if request.method == "HEAD" else request.method
     handler = routes.get((method, request.path))
     if handler is None and request.path in paths:
-        allow = ", ".join(sorted(known for known, path in routes if path == request.path))
-        return Reply.refusal(405, f"use {allow} here, not {request.method}", Allow=allow)
+        allowed_methods = ", ".join(sorted(route_method for route_method, path in routes if path == request.path))
+        return Reply.refusal(405, f"use {allowed_methods} here, not {request.method}", Allow=allowed_methods)
     if handler is None:
         return Reply.refusal(404, "not found: `netdiag manual monitoring` lists the endpoints")
     try:
@@ -214,7 +214,7 @@ class _LimitedConnection(asyncio.Protocol):
             self._connections.discard(self)
             self._inner.connection_lost(exc)
 
-    def carries(self, request: web.BaseRequest) -> bool:
+    def is_serving(self, request: web.BaseRequest) -> bool:
         return self._transport is request.transport
 
     def extend(self, seconds: float) -> None:
@@ -222,7 +222,7 @@ class _LimitedConnection(asyncio.Protocol):
             self._deadline.cancel()
             self._deadline = asyncio.get_running_loop().call_later(seconds, self._transport.abort)
 
-    def end(self) -> None:
+    def abort(self) -> None:
         if self._transport is not None:
             self._transport.abort()
 
@@ -234,12 +234,12 @@ class _RefusalLog:
     """Logs each kind of rejection at most once per interval, so that a port scan cannot flood the log."""
 
     def __init__(self) -> None:
-        self._last: dict[tuple[str, int], float] = {}
-        self._count: dict[tuple[str, int], int] = {}
+        self._last_logged_at: dict[tuple[str, int], float] = {}
+        self._count_by_kind: dict[tuple[str, int], int] = {}
 
     def record(self, kind: tuple[str, int], **fields: Any) -> None:
-        self._count[kind] = self._count.get(kind, 0) + 1
+        self._count_by_kind[kind] = self._count_by_kind.get(kind, 0) + 1
         now = time.monotonic()
-        if now - self._last.get(kind, -LOG_INTERVAL_SECONDS) >= LOG_INTERVAL_SECONDS:
-            log.warning("http.refused", times=self._count.pop(kind), **fields)
-            self._last[kind] = now
+        if now - self._last_logged_at.get(kind, -LOG_INTERVAL_SECONDS) >= LOG_INTERVAL_SECONDS:
+            log.warning("http.refused", times=self._count_by_kind.pop(kind), **fields)
+            self._last_logged_at[kind] = now

@@ -11,7 +11,7 @@ import mcp_types as types
 from mcp.server.stdio import stdio_server
 from mcp.shared.message import SessionMessage
 
-MAX_LINE = 1_000_000
+MAX_LINE_BYTES = 1_000_000
 
 _ID = rb'"id"\s*:\s*([0-9]{1,18}|"[\w-]{0,100}")'
 _ID_FIRST = re.compile(rb'\s*\{(?:\s*"\w+"\s*:\s*"[^"]*"\s*,)*\s*' + _ID)
@@ -31,22 +31,24 @@ def _find_request_id(first_bytes: bytes, last_bytes: bytes) -> str | int | None:
 async def limited_stdio() -> AsyncIterator[tuple[Any, Any]]:
     """Like `stdio_server`, but an oversized line is skipped and answered with an error."""
     stdin = os.fdopen(os.dup(0), "rb")
-    null = os.open(os.devnull, os.O_RDONLY)
-    os.dup2(null, 0)  # child processes must not consume the client's messages
-    os.close(null)
+    null_fd = os.open(os.devnull, os.O_RDONLY)
+    os.dup2(null_fd, 0)  # child processes must not consume the client's messages
+    os.close(null_fd)
 
     async def read_lines() -> AsyncIterator[str]:
-        while line := await asyncio.to_thread(stdin.readline, MAX_LINE + 1):
-            if len(line) <= MAX_LINE or line.endswith(b"\n"):
+        while line := await asyncio.to_thread(stdin.readline, MAX_LINE_BYTES + 1):
+            if len(line) <= MAX_LINE_BYTES or line.endswith(b"\n"):
                 yield line.decode(errors="replace")
                 continue
             tail = line
-            while not tail.endswith(b"\n") and (more := await asyncio.to_thread(stdin.readline, MAX_LINE)):
-                tail = tail[-_ID_SEARCH_BYTES:] + more
+            while not tail.endswith(b"\n") and (chunk := await asyncio.to_thread(stdin.readline, MAX_LINE_BYTES)):
+                tail = tail[-_ID_SEARCH_BYTES:] + chunk
             # Without its id, the client cannot match the error to its request and keeps waiting.
-            ident = _find_request_id(line[:_ID_SEARCH_BYTES], tail[-_ID_SEARCH_BYTES:])
-            error = types.ErrorData(code=types.INVALID_REQUEST, message=f"the message is larger than {MAX_LINE} bytes")
-            await write_stream.send(SessionMessage(types.JSONRPCError(jsonrpc="2.0", id=ident, error=error)))
+            request_id = _find_request_id(line[:_ID_SEARCH_BYTES], tail[-_ID_SEARCH_BYTES:])
+            error = types.ErrorData(
+                code=types.INVALID_REQUEST, message=f"the message is larger than {MAX_LINE_BYTES} bytes"
+            )
+            await write_stream.send(SessionMessage(types.JSONRPCError(jsonrpc="2.0", id=request_id, error=error)))
 
     lines: Any = read_lines()
     async with stdio_server(stdin=lines) as (read_stream, write_stream):

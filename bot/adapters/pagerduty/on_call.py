@@ -40,17 +40,17 @@ class PagerDutyOnCall:
             return user_ids
         # /oncalls lists only the schedules that an escalation policy uses.
         now = datetime.now(UTC)
-        span = {"since": format_timestamp(now), "until": format_timestamp(now + timedelta(seconds=1))}
-        body = await self._get(f"/schedules/{quote(source, safe='')}/users", span)
+        time_range = {"since": format_timestamp(now), "until": format_timestamp(now + timedelta(seconds=1))}
+        body = await self._get(f"/schedules/{quote(source, safe='')}/users", time_range)
         if isinstance(body, bytes):
             return _read_ids(body, lambda answer: answer["users"])
         return body
 
     async def _get(self, path: str, query: Mapping[str, str]) -> bytes | OnCallUnknown:
-        proxy = urlsplit(self._url).hostname not in ("127.0.0.1", "::1", "localhost")
+        use_proxy = urlsplit(self._url).hostname not in ("127.0.0.1", "::1", "localhost")
         try:
             async with (
-                aiohttp.ClientSession(timeout=self._timeout, trust_env=proxy) as session,
+                aiohttp.ClientSession(timeout=self._timeout, trust_env=use_proxy) as session,
                 # A redirect must not carry the token to another server.
                 session.get(self._url + path, params=query, headers=self._headers, allow_redirects=False) as answer,
             ):
@@ -58,8 +58,8 @@ class PagerDutyOnCall:
                     reason = _ADVICE_BY_STATUS.get(answer.status, "see status.pagerduty.com")
                     return OnCallUnknown(f"PagerDuty returned HTTP {answer.status}: {reason}")
                 body = bytearray()
-                async for part in answer.content.iter_any():
-                    body += part
+                async for chunk in answer.content.iter_any():
+                    body += chunk
                     if len(body) > MAX_RESPONSE_BYTES:
                         return OnCallUnknown("PagerDuty's response is too large")
         except (aiohttp.ClientError, TimeoutError, ValueError) as error:

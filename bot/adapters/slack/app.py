@@ -53,7 +53,7 @@ from bot.engine.retry import Backoff, RetryUntilAvailable
 log = structlog.get_logger()
 SLOW_KINDS = frozenset({"run", "watch", "interrupted", "wish", "targets"})
 """Kinds of jobs in the slow lane of the inbox, so that clicks never wait behind them."""
-OTHER_CONNECTIONS = (
+OTHER_CONNECTIONS_TEXT = (
     "Slack counted {} connections at the last reconnect. The others are stale or belong to another process, and Slack"
     " may send requests to them"
 )
@@ -244,9 +244,9 @@ class SlackFront:
             reachable.set()
 
         async with asyncio.TaskGroup() as tasks:
-            reaching = tasks.create_task(reach())
+            connect_task = tasks.create_task(reach())
             await _wait_for_any(reachable, stop)
-            reaching.cancel()
+            connect_task.cancel()
         return reachable.is_set()
 
     async def connected(self) -> bool:
@@ -294,16 +294,16 @@ class SlackFront:
         socket = self._socket = SocketConnection(app, self._api.app_token, self._store_app_id)
         try:
             async with asyncio.TaskGroup() as tasks:
-                loops = [tasks.create_task(socket.run())]
+                background_tasks = [tasks.create_task(socket.run())]
                 await _wait_for_any(socket.ready, stop)
                 if ready is not None and socket.ready.is_set():
                     ready.set()
-                loops.append(tasks.create_task(self._work()))
+                background_tasks.append(tasks.create_task(self._work()))
                 await stop.wait()
                 await socket.close()
                 await self._wait_for_jobs()
                 self._api.queue.closing = True
-                for loop in loops:
+                for loop in background_tasks:
                     loop.cancel()
         finally:
             await socket.close()
@@ -324,11 +324,11 @@ class SlackFront:
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._keep_resuming())
             anchor = self._anchor if self._anchor.channel else None
-            for work in (self._cards, self._halts, self._notices, anchor):
-                if work is not None:
-                    tasks.create_task(work.run())
-            for slow, workers in ((True, self._tuning.run_workers), (False, self._tuning.click_workers)):
-                for _ in range(workers):
+            for component in (self._cards, self._halts, self._notices, anchor):
+                if component is not None:
+                    tasks.create_task(component.run())
+            for slow, worker_count in ((True, self._tuning.run_workers), (False, self._tuning.click_workers)):
+                for _ in range(worker_count):
                     tasks.create_task(self._inbox.work(slow=slow))
             tasks.create_task(self._inbox.work_on_watches())
             tasks.create_task(report_queued_jobs(self._api, self._inbox))
@@ -356,12 +356,12 @@ class SlackFront:
 
     async def _status_lines(self) -> Sequence[tuple[str, str]]:
         problem = await self.find_problem()
-        sockets = self._socket.connections if self._socket is not None else 0
-        shared = f"; {OTHER_CONNECTIONS.format(sockets)}" if sockets > 1 else ""
-        waiting = self._inbox.waiting - 1  # not counting this request
+        connection_count = self._socket.connections if self._socket is not None else 0
+        connections_note = f"; {OTHER_CONNECTIONS_TEXT.format(connection_count)}" if connection_count > 1 else ""
+        request_count = self._inbox.waiting - 1  # not counting this request
         slack_lines = (
-            ("Slack", problem or f"connected to {self._api.me.url or self._api.me.team}{shared}"),
-            ("Requests", f"{waiting} in progress" if waiting > 0 else "none in progress"),
+            ("Slack", problem or f"connected to {self._api.me.url or self._api.me.team}{connections_note}"),
+            ("Requests", f"{request_count} in progress" if request_count > 0 else "none in progress"),
         )
         return (*slack_lines, *await self._status())
 
@@ -400,7 +400,7 @@ def make_authorizer(api: SlackApi) -> Callable[..., Awaitable[Any]]:
 
 async def _wait_for_any(*events: asyncio.Event) -> None:
     async with asyncio.TaskGroup() as tasks:
-        waiting = [tasks.create_task(event.wait()) for event in events]
-        await asyncio.wait(waiting, return_when=asyncio.FIRST_COMPLETED)
-        for task in waiting:
+        wait_tasks = [tasks.create_task(event.wait()) for event in events]
+        await asyncio.wait(wait_tasks, return_when=asyncio.FIRST_COMPLETED)
+        for task in wait_tasks:
             task.cancel()

@@ -38,7 +38,7 @@ _CHANGE_FILTER = Arguments("[TARGET]", TargetSyntax(required=False), collectors.
 _ID = Arguments("ID", syntax.parse_id, collectors.collect_id)
 _TIME = r"\d.*"
 
-_REACH = (
+_CONNECTIVITY_WORDS = (
     "access|connect|connecting|connectivity|curl|get-to|hit|mtr|path|ping|reach|reachability|reachable|reaching|"
     "talk|talking|telnet|trace|traceroute|unreachable"
 )
@@ -46,12 +46,16 @@ _RESTART = "restart|bounce|recycle|kick|cycle"
 _SILENCE = "silence|mute|snooze|suppress|quiet|shush|hush"
 _UNSILENCE = "unsilence|unmute|unsnooze"
 _ROLL_BACK = "rollback|roll-back|roll|undo|revert|reverse|back-out|put-back|put-it-back|change-it-back"
-_APPROVAL = "approve|approval|deny|reject|decline|pending|waiting|awaiting|outstanding|sign-off|lgtm|proposal|proposed"
-_DONE = "applied|approved|changed|denied|did|done|made|pruned|rejected|requested|restarted|reverted|rolled-back|touched"
+_APPROVAL_WORDS = (
+    "approve|approval|deny|reject|decline|pending|waiting|awaiting|outstanding|sign-off|lgtm|proposal|proposed"
+)
+_PAST_ACTION_WORDS = (
+    "applied|approved|changed|denied|did|done|made|pruned|rejected|requested|restarted|reverted|rolled-back|touched"
+)
 _SCRIPT = "script|runbook"
 
 
-def _change(
+def _build_change_arguments(
     name: str, action: str, positional: tuple[str, ...], usage: str, collect: collectors.Collector
 ) -> Arguments:
     """The arguments of a change request. `positional` are the parameters that can be given by position."""
@@ -92,13 +96,19 @@ COMMANDS: tuple[CommandSpec, ...] = (
         keywords=(
             "path|trace|traceroute|mtr",
             "test connection|connectivity !<host>",
-            f"{_REACH}|between|from <host>|<endpoint>|<address>|<name> <two-ends>",
-            f"{_REACH}|between|from <host>|<endpoint>|<address>|<name> {SYMPTOM}|{CHECK}|{HEALTH}|can <two-ends>",
-            f"{_REACH}|between|from <host> {SYMPTOM} <topic> <two-ends>",
+            f"{_CONNECTIVITY_WORDS}|between|from <host>|<endpoint>|<address>|<name> <two-ends>",
+            (
+                f"{_CONNECTIVITY_WORDS}|between|from <host>|<endpoint>|<address>|<name> "
+                f"{SYMPTOM}|{CHECK}|{HEALTH}|can <two-ends>"
+            ),
+            f"{_CONNECTIVITY_WORDS}|between|from <host> {SYMPTOM} <topic> <two-ends>",
             "<host> to <host>|<endpoint>|<address> <two-ends>",
             f"<host> to <host>|<endpoint>|<address> {SYMPTOM} <two-ends>",
             "<host> <endpoint>",
-            f"{_REACH}|{CHECK}|{HEALTH}|answering|responding|return|returning <endpoint> !<known-endpoint>",
+            (
+                f"{_CONNECTIVITY_WORDS}|{CHECK}|{HEALTH}|answering|responding|return|returning "
+                "<endpoint> !<known-endpoint>"
+            ),
         ),
         access=Access.GUEST,
         handler=lambda bot, request: bot.runs.run(request.job),
@@ -156,7 +166,9 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Set a sysctl",
         example="set web-1 net.core.somaxconn=4096 because INC-42",
-        arguments=_change("set", "sysctl.set", (), "HOST KEY=VALUE because REASON", collectors.collect_setting),
+        arguments=_build_change_arguments(
+            "set", "sysctl.set", (), "HOST KEY=VALUE because REASON", collectors.collect_setting
+        ),
         keywords=(
             f"{SET} sysctl|kernel-parameter|kernel-setting|<key>",
             f"{SET} conntrack|backlog|accept-queue|listen-queue|listen-backlog",
@@ -194,7 +206,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Prune an IPVS real server",
         example="prune lb-1 10.96.0.10:80 10.244.1.7:80 because INC-42",
-        arguments=_change(
+        arguments=_build_change_arguments(
             "prune",
             "ipvs.prune",
             ("service", "real_server"),
@@ -220,7 +232,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Set IPVS timeouts",
         example="timeouts lb-1 tcpfin=30 because INC-42",
-        arguments=_change(
+        arguments=_build_change_arguments(
             "timeouts", "ipvs.timeouts", (), "HOST tcpfin=30 because REASON", collectors.collect_timeouts
         ),
         keywords=(f"{SET} timeout|tcpfin !<key>", f"{SET} timeout|tcpfin {IPVS}|tcp|udp|fin|fin-wait|fin_wait !<key>"),
@@ -235,7 +247,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Restart a service",
         example="restart web-1 nginx because INC-42",
-        arguments=_change(
+        arguments=_build_change_arguments(
             "restart", "service.restart", ("unit",), "HOST SERVICE because REASON", collectors.collect_unit
         ),
         keywords=(
@@ -253,7 +265,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Run a declared script",
         example="script web-1 unban address=203.0.113.9 because INC-42",
-        arguments=_change(
+        arguments=_build_change_arguments(
             "script", "script.run", ("script",), "HOST NAME [NAME=VALUE ...] because REASON", collectors.collect_script
         ),
         keywords=(
@@ -271,7 +283,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Request any other change",
         example="propose",
-        arguments=_change(
+        arguments=_build_change_arguments(
             "propose", "", ("action",), "HOST ACTION [NAME=VALUE ...] because REASON", collectors.collect_action
         ),
         keywords=(
@@ -291,9 +303,9 @@ COMMANDS: tuple[CommandSpec, ...] = (
         example="approve",
         arguments=_CHANGE_FILTER,
         keywords=(
-            _APPROVAL,
-            f"{_APPROVAL} {CHANGES}|fix|request|<host>|<all>",
-            f"{_APPROVAL} {CHANGES}|fix|request|restart <host>",
+            _APPROVAL_WORDS,
+            f"{_APPROVAL_WORDS} {CHANGES}|fix|request|<host>|<all>",
+            f"{_APPROVAL_WORDS} {CHANGES}|fix|request|restart <host>",
             "apply|accept|confirm|cancel|withdraw fix|change|it|that|request|restart !<all>",
             "apply|accept|confirm|cancel|withdraw fix|change|request|restart <host>",
             "yes|go-ahead|do-it|fix-it|ship-it|proceed <thread> !<host>",
@@ -469,11 +481,14 @@ COMMANDS: tuple[CommandSpec, ...] = (
         keywords=(
             "audit",
             "audit log|trail|entry|entries|record|history|search|verify|export",
-            f"who|who's {_DONE}|set|ran",
-            f"who|who's {_DONE}|set|ran {CHANGES}|fix|restart|<host>|<key>",
-            f"who|who's {_DONE}|set|ran {CHANGES}|fix|restart|<key> <host>",
-            f"{CHANGES}|{_DONE}|approve|do <person>|<duration>|<time> !config|configuration|changed|<host>",
-            f"{CHANGES}|{_DONE}|approve|do <person> {SHOW}",
+            f"who|who's {_PAST_ACTION_WORDS}|set|ran",
+            f"who|who's {_PAST_ACTION_WORDS}|set|ran {CHANGES}|fix|restart|<host>|<key>",
+            f"who|who's {_PAST_ACTION_WORDS}|set|ran {CHANGES}|fix|restart|<key> <host>",
+            (
+                f"{CHANGES}|{_PAST_ACTION_WORDS}|approve|do <person>|<duration>|<time> "
+                "!config|configuration|changed|<host>"
+            ),
+            f"{CHANGES}|{_PAST_ACTION_WORDS}|approve|do <person> {SHOW}",
             "what|which did|has <unknown>|i change|changed|approve|approved|request|requested",
         ),
         access=Access.MEMBER,

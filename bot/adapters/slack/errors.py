@@ -32,7 +32,7 @@ class ResponseRefused(SlackClientError):
     """A response URL refused a message. The argument is Slack's error code."""
 
 
-CANNOT_POST: Mapping[str, str] = {
+ADVICE_BY_POST_ERROR: Mapping[str, str] = {
     "not_in_channel": "I am not in this channel. Invite me with /invite and try again.",
     "channel_not_found": "I cannot join direct messages, so ask in a channel. In a private channel, /invite me first.",
     "is_archived": "This channel is archived. Ask in another one.",

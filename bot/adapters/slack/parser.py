@@ -38,8 +38,8 @@ from bot.core.text import sanitize_text
 MAX_LENGTH = 2_000
 MAX_WORDS = 50
 """Maximum number of words, unless they are a reason. Each is compared with every name of the inventory."""
-MAX_OFFERS = 5
-SHORT_COMMAND = 3
+MAX_SUGGESTIONS = 5
+SHORT_COMMAND_WORDS = 3
 """Up to this many words, an unknown word after a command's name is a mistake and not part of a sentence."""
 
 _BOT_NAME = re.compile(r"^[\s:,]*(?:[/@]?netdiag(?=[\s:,]|$)[\s:,]*)*", re.IGNORECASE)
@@ -51,7 +51,7 @@ _KEYWORDS = frozenset().union(
     filter(str.isalpha, BY_NAME),
     vocabulary.SHARED_WORDS,
 )
-_VERBS = frozenset().union(
+_CHANGE_VERBS = frozenset().union(
     list_verbs(pattern for spec in COMMANDS if spec.changes_state for pattern in spec.keywords),
     ("approve", "apply", "fix", "revert", "roll-back", "rollback", "touch", "undo"),
 ) - {"don't", "no"}
@@ -73,25 +73,25 @@ def parse_command(
     if len(text) > MAX_LENGTH:
         raise RequestError(f"the command is too long ({len(text)} characters, the limit is {MAX_LENGTH})")
     names = TypedNames(targets, playbooks, thread, _KEYWORDS, hosts)
-    cleaned = strip_formatting(text.lstrip(":, "), partial(_is_exact_name, names))
-    if cleaned.partition(" ")[0] not in targets:
-        cleaned = _BOT_NAME.sub("", cleaned)
-    if not cleaned:
+    plain_text = strip_formatting(text.lstrip(":, "), partial(_is_exact_name, names))
+    if plain_text.partition(" ")[0] not in targets:
+        plain_text = _BOT_NAME.sub("", plain_text)
+    if not plain_text:
         return Command(CommandWord.FORM)
-    spec, arguments = _split_command(cleaned, names)
-    request, _ = split_reason(cleaned)
-    count = len(request.split())
-    too_long = RequestError(f"the command is too long ({count} words, the limit is {MAX_WORDS})")
-    if count > MAX_WORDS and not (spec and spec.changes_state):
-        raise too_long
+    spec, arguments = _split_command(plain_text, names)
+    request, _ = split_reason(plain_text)
+    word_count = len(request.split())
+    too_long_error = RequestError(f"the command is too long ({word_count} words, the limit is {MAX_WORDS})")
+    if word_count > MAX_WORDS and not (spec and spec.changes_state):
+        raise too_long_error
     if spec is None:
-        return _parse_sentence(cleaned, names)
+        return _parse_sentence(plain_text, names)
     try:
         return _parse_arguments(spec, arguments, names)
     except RequestError as error:
-        if count > MAX_WORDS:
-            raise too_long from None
-        return _parse_sentence_instead(cleaned, names, spec, error)
+        if word_count > MAX_WORDS:
+            raise too_long_error from None
+        return _parse_sentence_instead(plain_text, names, spec, error)
 
 
 def _is_exact_name(names: TypedNames, word: str) -> bool:
@@ -101,15 +101,15 @@ def _is_exact_name(names: TypedNames, word: str) -> bool:
 def _split_command(text: str, names: TypedNames) -> tuple[CommandSpec | None, str]:
     """The command that the first word names, and its arguments. A target starts a diagnosis."""
     words = text.split(maxsplit=1)
-    first = words[0]
+    first_word = words[0]
     rest = words[1] if len(words) > 1 else ""
-    spec = BY_NAME.get(clean_word(first).rstrip(":").lower() or first)
-    if spec and spec.reserved and first not in names.targets:
+    spec = BY_NAME.get(clean_word(first_word).rstrip(":").lower() or first_word)
+    if spec and spec.reserved and first_word not in names.targets:
         return spec, rest
-    label_key, equals, _ = first.partition("=")
+    label_key, equals, _ = first_word.partition("=")
     is_label = bool(equals) and "." not in label_key and not names.find_playbook(rest)
-    is_lone_url = is_url(first) and not rest
-    if names.find_target(first) or names.find_playbook(first) or is_label or is_lone_url:
+    is_lone_url = is_url(first_word) and not rest
+    if names.find_target(first_word) or names.find_playbook(first_word) or is_label or is_lone_url:
         return _DIAGNOSE, text
     return spec, rest
 
@@ -128,16 +128,18 @@ def _parse_sentence_instead(text: str, names: TypedNames, spec: CommandSpec, err
     """Read text that starts like a command as a sentence. If that finds nothing better, the syntax error stands."""
     try:
         command = _parse_sentence(text, names)
-    except AmbiguousCommand as misread:
+    except AmbiguousCommand as sentence_error:
         has_suggestions = isinstance(error, AmbiguousCommand) and error.suggestions
-        if has_suggestions and (spec.changes_state or not misread.suggestions):
+        if has_suggestions and (spec.changes_state or not sentence_error.suggestions):
             raise error from None
         if spec.changes_state:
-            raise AmbiguousCommand(f"{error}. {misread}", misread.names, misread.suggestions) from None
+            raise AmbiguousCommand(
+                f"{error}. {sentence_error}", sentence_error.names, sentence_error.suggestions
+            ) from None
         raise
     except RequestError:
         raise error from None
-    is_terse = len(text.split()) <= SHORT_COMMAND and "'s " not in text  # a possessive makes it a sentence
+    is_terse = len(text.split()) <= SHORT_COMMAND_WORDS and "'s " not in text  # a possessive makes it a sentence
     is_mistyped = command.ignored and is_terse and command.word is spec.word
     if is_mistyped or (command.word is CommandWord.FORM and spec is not _DIAGNOSE):
         raise error
@@ -148,28 +150,28 @@ def _parse_sentence_instead(text: str, names: TypedNames, spec: CommandSpec, err
 
 def _parse_sentence(text: str, names: TypedNames) -> Command:
     request, reason = split_reason(text)
-    sentence = read_sentence(request, names, _VERBS, reason)
+    sentence = read_sentence(request, names, _CHANGE_VERBS, reason)
     if topic := find_help_topic(sentence):
         return Command(CommandWord.HELP, topic)
     definition = _DEFINITION.fullmatch(text)
     if definition and not find_target(sentence) and not names.thread.target:
         return Command(CommandWord.HELP, rest=definition[1])
-    specs = _find_best(sentence, COMMANDS)
+    specs = _find_best_commands(sentence, COMMANDS)
     if reason and not any(spec.changes_state for spec in specs):  # only a change has a reason
-        sentence = read_sentence(f"{request}, {reason}", names, _VERBS)
-        specs = _find_best(sentence, (spec for spec in COMMANDS if not spec.changes_state))
+        sentence = read_sentence(f"{request}, {reason}", names, _CHANGE_VERBS)
+        specs = _find_best_commands(sentence, (spec for spec in COMMANDS if not spec.changes_state))
     _check_spelling(sentence, specs[0] if specs else _DIAGNOSE)
     if not specs:
         _check_is_diagnosis(sentence)
         specs = [_DIAGNOSE]
-    offers = _list_offers((spec, sentence) for spec in specs)
-    if len(offers) > 1:
-        raise AmbiguousCommand("Did you mean one of these?", (), offers)
-    spec = next((spec for spec in specs if _list_offers([(spec, sentence)])), specs[0])
+    suggestions = _list_suggestions((spec, sentence) for spec in specs)
+    if len(suggestions) > 1:
+        raise AmbiguousCommand("Did you mean one of these?", (), suggestions)
+    spec = next((spec for spec in specs if _list_suggestions([(spec, sentence)])), specs[0])
     return _build_command(spec, sentence)
 
 
-def _find_best(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[CommandSpec]:
+def _find_best_commands(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[CommandSpec]:
     """The commands with the best score. Among them, those that know more of the words win."""
     ranks = []
     for spec in specs:
@@ -178,80 +180,84 @@ def _find_best(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[Command
             keywords = list_keywords(spec.keywords) - vocabulary.FILLER
             keyword_count = sum(1 for token in sentence.tokens if token.keywords & keywords)
             ranks.append(((score, keyword_count), spec))
-    best = max((rank for rank, _ in ranks), default=None)
-    return sorted((spec for rank, spec in ranks if rank == best), key=lambda spec: spec.changes_state)
+    best_rank = max((rank for rank, _ in ranks), default=None)
+    return sorted((spec for rank, spec in ranks if rank == best_rank), key=lambda spec: spec.changes_state)
 
 
 def _check_spelling(sentence: Sentence, spec: CommandSpec) -> None:
     """Raise AmbiguousCommand for a word close to the name of a host or playbook. A host is never guessed."""
     names = sentence.names
-    unmatched = [token for token in sentence.find(Kind.HOST, Kind.NAME) if not names.find_target(token.value)]
-    unknown = sentence.find(Kind.UNKNOWN)
-    if len(unknown) == 1 and not find_target(sentence):
-        unmatched += unknown
-    for token in unmatched:
-        typed = names.find_unknown(token.text)
-        _, close = names.find_close(typed)
-        if hosts := [name for name in close if name in names.targets]:
-            corrected = (sentence.with_host(token.text.replace(typed, host, 1), token) for host in hosts)
-            raise unknown_name_error("host", typed, hosts, _list_offers((spec, other) for other in corrected))
-        if close and token.kind is Kind.NAME and spec is _DIAGNOSE:
-            corrected = (sentence.with_keyword(playbook, token) for playbook in close)
-            raise unknown_name_error("playbook", typed, close, _list_offers((spec, other) for other in corrected))
+    unmatched_tokens = [token for token in sentence.find(Kind.HOST, Kind.NAME) if not names.find_target(token.value)]
+    unknown_tokens = sentence.find(Kind.UNKNOWN)
+    if len(unknown_tokens) == 1 and not find_target(sentence):
+        unmatched_tokens += unknown_tokens
+    for token in unmatched_tokens:
+        typed_name = names.find_unknown(token.text)
+        _, close_names = names.find_close(typed_name)
+        if hosts := [name for name in close_names if name in names.targets]:
+            corrected_sentences = (sentence.with_host(token.text.replace(typed_name, host, 1), token) for host in hosts)
+            raise unknown_name_error(
+                "host", typed_name, hosts, _list_suggestions((spec, other) for other in corrected_sentences)
+            )
+        if close_names and token.kind is Kind.NAME and spec is _DIAGNOSE:
+            corrected_sentences = (sentence.with_keyword(playbook, token) for playbook in close_names)
+            raise unknown_name_error(
+                "playbook", typed_name, close_names, _list_suggestions((spec, other) for other in corrected_sentences)
+            )
 
 
 def _is_change_verb(token: Token) -> bool:
-    return token.kind is Kind.WORD and token.word in _VERBS and token.imperative
+    return token.kind is Kind.WORD and token.word in _CHANGE_VERBS and token.imperative
 
 
 def _check_is_diagnosis(sentence: Sentence) -> None:
     """Raise AmbiguousCommand unless a sentence without a command's keywords can be answered with a diagnosis."""
     hosts = [token.value for token in sentence.find(Kind.HOST) if not token.negated]
-    offers = _list_offers([(_DIAGNOSE, sentence)]) if hosts else []
+    suggestions = _list_suggestions([(_DIAGNOSE, sentence)]) if hosts else []
     is_requested = sentence.has(f"{vocabulary.CHECK}|{vocabulary.SYMPTOM}|{vocabulary.HEALTH}")
-    if not is_requested and any(token.negated and token.word in _VERBS for token in sentence.tokens):
-        raise AmbiguousCommand("No change was requested. Did you mean one of these?", (), [*offers, "approve"])
-    first = next((token for token in sentence.tokens if token.leads), None)
-    if first is not None and _is_change_verb(first) and not is_requested:
-        message = f'I cannot "{first.text}" that. To choose from the changes that I can make, use propose.'
-        raise AmbiguousCommand(message, ("propose",), [*offers, f"propose {','.join(hosts)}".strip()])
+    if not is_requested and any(token.negated and token.word in _CHANGE_VERBS for token in sentence.tokens):
+        raise AmbiguousCommand("No change was requested. Did you mean one of these?", (), [*suggestions, "approve"])
+    lead_token = next((token for token in sentence.tokens if token.leads), None)
+    if lead_token is not None and _is_change_verb(lead_token) and not is_requested:
+        message = f'I cannot "{lead_token.text}" that. To choose from the changes that I can make, use propose.'
+        raise AmbiguousCommand(message, ("propose",), [*suggestions, f"propose {','.join(hosts)}".strip()])
     if (
         sentence.names.thread.target
         and not sentence.has("check|look")
         and all(token.is_filler for token in sentence.tokens)
     ):
         raise AmbiguousCommand("That is not a command.", (), ())  # "thanks" must not start a diagnosis
-    unknown = sentence.find(Kind.UNKNOWN)
-    if not unknown or is_requested:
+    unknown_tokens = sentence.find(Kind.UNKNOWN)
+    if not unknown_tokens or is_requested:
         return
     is_about_host = hosts or sentence.find(Kind.ALL) or any(is_topic(token, sentence) for token in sentence.tokens)
-    if is_about_host and (sentence.is_question or unknown[0] is not first):
+    if is_about_host and (sentence.is_question or unknown_tokens[0] is not lead_token):
         return
     if len(sentence.tokens) == 1 and not sentence.names.thread.target:
         return  # the engine resolves the target, or lists the hosts
-    shown = sanitize_text(unknown[0].text, 60)  # "reboot node-3" must not be answered with a diagnosis
-    message = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
-    if not offers and not sentence.names.thread.target:
-        offers = ["help"]
-    raise AmbiguousCommand(message, (shown,), offers)
+    unknown_word = sanitize_text(unknown_tokens[0].text, 60)  # "reboot node-3" must not be answered with a diagnosis
+    message = f'"{unknown_word}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
+    if not suggestions and not sentence.names.thread.target:
+        suggestions = ["help"]
+    raise AmbiguousCommand(message, (unknown_word,), suggestions)
 
 
 def _write_arguments(spec: CommandSpec, sentence: Sentence) -> str:
     return " ".join(word for word in spec.arguments.collect(sentence) if word)
 
 
-def _list_offers(readings: Iterable[tuple[CommandSpec, Sentence]]) -> list[str]:
+def _list_suggestions(readings: Iterable[tuple[CommandSpec, Sentence]]) -> list[str]:
     """The exact text of each reading that is a valid command."""
-    offers = []
+    suggestions = []
     for spec, sentence in readings:
         arguments = _write_arguments(spec, sentence)
         with suppress(RequestError):
             command = _parse_arguments(spec, arguments, sentence.names)
             if command.word is CommandWord.RUN:
-                offers.append(command.to_text("").strip())
+                suggestions.append(command.to_text("").strip())
             else:
-                offers.append(f"{spec.name} {arguments}".strip() or "diagnose")
-    return list(dict.fromkeys(offers))[:MAX_OFFERS]
+                suggestions.append(f"{spec.name} {arguments}".strip() or "diagnose")
+    return list(dict.fromkeys(suggestions))[:MAX_SUGGESTIONS]
 
 
 def _build_command(spec: CommandSpec, sentence: Sentence) -> Command:
@@ -259,21 +265,25 @@ def _build_command(spec: CommandSpec, sentence: Sentence) -> Command:
     try:
         command = _parse_arguments(spec, arguments, sentence.names)
     except RequestError as error:
-        if offers := _offer_other_targets(spec, sentence):
-            raise AmbiguousCommand(f"{error}.", (), offers) from None
+        if suggestions := _offer_other_targets(spec, sentence):
+            raise AmbiguousCommand(f"{error}.", (), suggestions) from None
         raise
-    typed = f"{spec.name} {arguments}".strip()
-    ignored = _list_ignored(spec, sentence, f"{typed} {command.target}")
+    command_text = f"{spec.name} {arguments}".strip()
+    ignored_words = _list_ignored(spec, sentence, f"{command_text} {command.target}")
     if not find_spec(command).changes_state:
-        return replace(command, ignored=ignored)
-    is_certain = not ignored and not any(token.corrected for token in sentence.tokens)
-    is_named = sentence.tokens[0].word == spec.name
-    if command.word is CommandWord.PROPOSE and is_certain and (is_named or not is_complete_change_request(command)):
+        return replace(command, ignored=ignored_words)
+    is_certain = not ignored_words and not any(token.corrected for token in sentence.tokens)
+    starts_with_name = sentence.tokens[0].word == spec.name
+    if (
+        command.word is CommandWord.PROPOSE
+        and is_certain
+        and (starts_with_name or not is_complete_change_request(command))
+    ):
         return command  # an incomplete request opens its form
-    message = f"Did you mean this? {sanitize_text(typed, 500)}"
-    if ignored:
-        message += f". Ignored: {sanitize_text(', '.join(ignored), 200)}."
-    raise AmbiguousCommand(message, (typed,), [typed])
+    message = f"Did you mean this? {sanitize_text(command_text, 500)}"
+    if ignored_words:
+        message += f". Ignored: {sanitize_text(', '.join(ignored_words), 200)}."
+    raise AmbiguousCommand(message, (command_text,), [command_text])
 
 
 def _offer_other_targets(spec: CommandSpec, sentence: Sentence) -> list[str]:
@@ -281,22 +291,22 @@ def _offer_other_targets(spec: CommandSpec, sentence: Sentence) -> list[str]:
     if spec.changes_state:
         return []
     if find_target(sentence) and not any(map(is_url, sentence.values(Kind.ENDPOINT))):
-        return _list_offers([(_DIAGNOSE, sentence)]) if spec is not _DIAGNOSE else []
-    hosts = list(sentence.names.hosts)[:MAX_OFFERS]
+        return _list_suggestions([(_DIAGNOSE, sentence)]) if spec is not _DIAGNOSE else []
+    hosts = list(sentence.names.hosts)[:MAX_SUGGESTIONS]
     if not spec.arguments.single_host and sentence.names.find_target("all"):
         hosts.insert(0, "all")
-    return _list_offers((spec, sentence.with_host(host)) for host in hosts)
+    return _list_suggestions((spec, sentence.with_host(host)) for host in hosts)
 
 
-def _list_ignored(spec: CommandSpec, sentence: Sentence, typed: str) -> tuple[str, ...]:
+def _list_ignored(spec: CommandSpec, sentence: Sentence, command_text: str) -> tuple[str, ...]:
     """The words that the command does not reflect. A change is stricter: it reports even common words."""
     keywords = list_keywords(spec.keywords) | vocabulary.PLACEHOLDERS
 
     def is_understood(token: Token) -> bool:
-        if token.is_filler or token.value.lstrip(":@").replace(",", "") in typed.replace(",", ""):
+        if token.is_filler or token.value.lstrip(":@").replace(",", "") in command_text.replace(",", ""):
             return True
         if spec.changes_state:
             return bool(token.keywords & keywords)
-        return token.kind in (Kind.WORD, Kind.ALL) or token.text in typed
+        return token.kind in (Kind.WORD, Kind.ALL) or token.text in command_text
 
     return tuple(dict.fromkeys(token.text for token in sentence.tokens if not is_understood(token)))

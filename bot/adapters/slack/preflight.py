@@ -7,7 +7,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
-from bot.adapters.slack.outbound.users import find_channel_problem
+from bot.adapters.slack.outbound.users import explain_unusable_channel
 from bot.adapters.slack.session import BotIdentity, clean_environment
 from bot.adapters.slack.tokens import find_token_problems
 from bot.core.errors import ConfigError
@@ -68,8 +68,8 @@ async def read_own_messages(api: SlackApi, channel: str) -> str:
         answer = await api.client.conversations_history(channel=channel, limit=200)
     except CALL_ERRORS:
         return ""
-    own = [message for message in answer.get("messages") or () if message.get("user") == api.me.user]
-    return json.dumps(own)
+    bot_messages = [message for message in answer.get("messages") or () if message.get("user") == api.me.user]
+    return json.dumps(bot_messages)
 
 
 def _describe_installation(me: BotIdentity) -> str:
@@ -93,7 +93,7 @@ async def _check_channel(api: SlackApi, subject: str, channel: str, advice: str)
         return subject, True, f"the bot is not in #{info.get('name', channel)}", "type /invite @netdiag there"
     if info.get("is_archived"):
         return subject, True, f"#{info.get('name', channel)} is archived", "unarchive it, or choose another channel"
-    shared = await find_channel_problem(api, channel)
-    if shared:
-        return subject, True, shared, "choose a channel that is not shared"
+    sharing_problem = await explain_unusable_channel(api, channel)
+    if sharing_problem:
+        return subject, True, sharing_problem, "choose a channel that is not shared"
     return subject, False, f"#{info.get('name', channel)}", ""

@@ -120,22 +120,22 @@ async def save_evidence(store: StorePort, report: Report) -> None:
     """Store a report for the *Evidence* button. One host takes about 2 kB compressed."""
     hosts = tuple(map(_drop_bulk, report.hosts))
     document = report.model_copy(update={"hosts": hosts, "summary": None}).model_dump_json(by_alias=True)
-    packed = b64encode(zlib.compress(document.encode("utf-8", "surrogatepass"))).decode()
-    await store.put_value(value_kinds.SLACK_EVIDENCE, report.run, {"report": packed})
+    encoded_report = b64encode(zlib.compress(document.encode("utf-8", "surrogatepass"))).decode()
+    await store.put_value(value_kinds.SLACK_EVIDENCE, report.run, {"report": encoded_report})
 
 
 async def add_evidence(store: StorePort, run: str, more: Report) -> Report:
     """Merge another report into a run's evidence when one message covers both. Returns the merged report."""
-    stored = await read_evidence(store, run) or more.model_copy(update={"run": run})
-    hosts = {host.host: host for host in (*stored.hosts, *more.hosts)}
+    stored_report = await read_evidence(store, run) or more.model_copy(update={"run": run})
+    hosts = {host.host: host for host in (*stored_report.hosts, *more.hosts)}
     update = {
         "hosts": tuple(hosts.values()),
         "target": ",".join(hosts),
-        "playbooks": tuple(dict.fromkeys((*stored.playbooks, *more.playbooks))),
+        "playbooks": tuple(dict.fromkeys((*stored_report.playbooks, *more.playbooks))),
     }
-    merged = stored.model_copy(update=update)
-    await save_evidence(store, merged)
-    return merged
+    merged_report = stored_report.model_copy(update=update)
+    await save_evidence(store, merged_report)
+    return merged_report
 
 
 async def read_evidence(store: StorePort, run: str) -> Report | None:
@@ -147,9 +147,11 @@ async def read_evidence(store: StorePort, run: str) -> Report | None:
 
 def _drop_bulk(host: HostReport) -> HostReport:
     """Leave out what the history, the changes and the audit log already store."""
-    refused = tuple(proposal for proposal in host.proposals if proposal.refused is not None)
-    incomplete = tuple(part for part in host.coverage if part.state != "ok")
-    return host.model_copy(update={"measures": (), "unkept": {}, "proposals": refused, "coverage": incomplete})
+    refused_proposals = tuple(proposal for proposal in host.proposals if proposal.refused is not None)
+    incomplete_coverage = tuple(part for part in host.coverage if part.state != "ok")
+    return host.model_copy(
+        update={"measures": (), "unkept": {}, "proposals": refused_proposals, "coverage": incomplete_coverage}
+    )
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,8 +25,8 @@ from bot.core.url_credentials import normalize_proxy_url
 from bot.engine.lease import require_ownership
 from bot.engine.retry import Backoff
 
-BOT_TOKEN = "bot token (xoxb-...)"  # noqa: S105 - not a secret
-APP_TOKEN = "app-level token (xapp-..., scope connections:write)"  # noqa: S105 - not a secret
+BOT_TOKEN_LABEL = "bot token (xoxb-...)"  # noqa: S105 - not a secret
+APP_TOKEN_LABEL = "app-level token (xapp-..., scope connections:write)"  # noqa: S105 - not a secret
 TIMEOUT = 15
 """Seconds for one call."""
 PROXY_VARIABLES = ("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy")
@@ -106,13 +106,13 @@ def clean_environment(base_url: str) -> Iterator[None]:
     Each client of the SDK reads the proxy variables and ignores NO_PROXY, so a loopback API would be called through the
     proxy. Bolt switches to OAuth when it finds a client id and secret.
     """
-    saved = {name: os.environ.pop(name) for name in BOLT_VARIABLES + PROXY_VARIABLES if name in os.environ}
+    saved_env = {name: os.environ.pop(name) for name in BOLT_VARIABLES + PROXY_VARIABLES if name in os.environ}
     if not is_loopback(base_url):
-        os.environ.update({name: normalize_proxy_url(saved[name]) for name in PROXY_VARIABLES if name in saved})
+        os.environ.update({name: normalize_proxy_url(saved_env[name]) for name in PROXY_VARIABLES if name in saved_env})
     try:
         yield
     finally:
-        os.environ.update(saved)
+        os.environ.update(saved_env)
 
 
 class RateLimitedClient(AsyncWebClient):
@@ -132,11 +132,11 @@ class RateLimitedClient(AsyncWebClient):
         payload = arguments.get("json") or arguments.get("params") or {}
         channel = str(payload.get("channel") or "")
         max_wait = MAX_WAIT_SECONDS.get(api_method, inf) if patience is None else patience
-        until = self.queue.now() + max_wait
+        deadline = self.queue.now() + max_wait
         attempt = 0
         outage_start = inf
         while True:
-            await self.queue.acquire(api_method, channel, urgency, until - self.queue.now())
+            await self.queue.acquire(api_method, channel, urgency, deadline - self.queue.now())
             await require_ownership()
             try:
                 return await self._call_once(api_method, arguments)
@@ -152,7 +152,7 @@ class RateLimitedClient(AsyncWebClient):
                 else:
                     raise
                 outage_deadline = outage_start + OUTAGE_RETRY_SECONDS.get(api_method, inf)
-                if self.queue.now() + delay > min(until, outage_deadline):
+                if self.queue.now() + delay > min(deadline, outage_deadline):
                     raise
             if retry_after is None:
                 await self.queue.pause(delay)
@@ -204,8 +204,8 @@ class SlackSession:
         self._me: BotIdentity | None = None
         self._scope_error: ConfigError | None = None
         """The error for missing scopes. Features that do not need them still work."""
-        self._checked = self._app_checked = -inf
-        self._app_refused = ""
+        self._bot_token_checked_at = self._app_token_checked_at = -inf
+        self._app_token_error = ""
 
     @property
     def client(self) -> RateLimitedClient:
@@ -260,49 +260,53 @@ class SlackSession:
                 answer,
                 organization,
             )
-            self._checked = self.queue.now()
+            self._bot_token_checked_at = self.queue.now()
         except CALL_ERRORS as error:
             await self.close()
-            raise _explain_failure(BOT_TOKEN, self.base_url, error) from None
+            raise _explain_failure(BOT_TOKEN_LABEL, self.base_url, error) from None
 
     async def check_app_token(self) -> None:
         """Verify the token that Socket Mode uses. Raises Unavailable, with advice."""
         try:
             await self.client.apps_connections_open(app_token=self.app_token)
         except CALL_ERRORS as error:
-            self._app_refused = error_code(error) if error_code(error) in TOKEN_REFUSED else ""
-            raise _explain_failure(APP_TOKEN, self.base_url, error) from None
+            self._app_token_error = error_code(error) if error_code(error) in TOKEN_REFUSED else ""
+            raise _explain_failure(APP_TOKEN_LABEL, self.base_url, error) from None
 
     def is_token_refused(self, *, connected: bool) -> bool:
         """Whether Slack last refused the bot token or, while there is no connection, the app-level token."""
         if self._client and self._client.token_error_code:
             return True
-        return bool(self._app_refused) and not connected
+        return bool(self._app_token_error) and not connected
 
     async def find_problem(self) -> str | None:
         """The reason why calls to Slack fail, or None. Checks at most once a minute, unless a call has failed."""
-        if self.queue.now() - self._checked >= CHECK_INTERVAL or self.client.token_error_code or self.client.failing:
-            self._checked = -inf  # the caller may be cancelled before Slack responds
+        if (
+            self.queue.now() - self._bot_token_checked_at >= CHECK_INTERVAL
+            or self.client.token_error_code
+            or self.client.failing
+        ):
+            self._bot_token_checked_at = -inf  # the caller may be cancelled before Slack responds
             try:
                 self._scope_error = _explain_missing_scopes(await self.client.api_call("auth.test", patience=0))
             except CALL_ERRORS as error:
                 if is_outage(error):
                     return f"Slack's Web API is not responding: {error_code(error)}"
-            self._checked = self.queue.now()
+            self._bot_token_checked_at = self.queue.now()
         if self.client.token_error_code:
-            return str(_token_error(BOT_TOKEN, self.client.token_error_code))
+            return str(_token_error(BOT_TOKEN_LABEL, self.client.token_error_code))
         return str(self._scope_error) if self._scope_error else None
 
     async def find_app_problem(self) -> str | None:
         """The error if Slack is rejecting the app-level token, or None. Checks at most every five minutes."""
-        if self.queue.now() - self._app_checked >= APP_CHECK_INTERVAL:
-            self._app_checked = self.queue.now()
-            self._app_refused = ""
+        if self.queue.now() - self._app_token_checked_at >= APP_CHECK_INTERVAL:
+            self._app_token_checked_at = self.queue.now()
+            self._app_token_error = ""
             try:
                 await self.client.apps_connections_open(app_token=self.app_token)
             except CALL_ERRORS as error:
-                self._app_refused = error_code(error) if error_code(error) in TOKEN_REFUSED else ""
-        return str(_token_error(APP_TOKEN, self._app_refused)) if self._app_refused else None
+                self._app_token_error = error_code(error) if error_code(error) in TOKEN_REFUSED else ""
+        return str(_token_error(APP_TOKEN_LABEL, self._app_token_error)) if self._app_token_error else None
 
     def anonymous(self) -> AsyncWebClient:
         """A client without a token over the same session: bolt adds the token to each request itself."""
@@ -320,13 +324,13 @@ class SlackSession:
 
 def _explain_missing_scopes(answer: AsyncSlackResponse) -> ConfigError | None:
     headers = {str(name).lower(): value for name, value in (answer.headers or {}).items()}
-    granted = headers.get("x-oauth-scopes")
-    if granted is None:
+    granted_scopes = headers.get("x-oauth-scopes")
+    if granted_scopes is None:
         return None
-    missing = SCOPES - {scope.strip() for scope in granted.split(",")}
+    missing_scopes = SCOPES - {scope.strip() for scope in granted_scopes.split(",")}
     advice = "update the app from slack-manifest.yaml and reinstall it to the workspace"
-    problem = f"Slack: the bot token lacks {', '.join(sorted(missing))}"
-    return ConfigError.with_advice(problem, advice) if missing else None
+    problem = f"Slack: the bot token lacks {', '.join(sorted(missing_scopes))}"
+    return ConfigError.with_advice(problem, advice) if missing_scopes else None
 
 
 def _explain_failure(token_name: str, base_url: str, error: BaseException) -> Unavailable:

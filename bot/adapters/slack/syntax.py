@@ -131,13 +131,13 @@ def parse_diagnosis(_word: CommandWord, text: str, names: TypedNames) -> Command
         else:
             raise names.explain(words, index)
     target = ",".join(targets) or names.thread.target
-    chosen = tuple(dict.fromkeys(playbooks))
+    unique_playbooks = tuple(dict.fromkeys(playbooks))
     if watch is None:
-        return Command(CommandWord.RUN if target else CommandWord.FORM, target, chosen, params)
+        return Command(CommandWord.RUN if target else CommandWord.FORM, target, unique_playbooks, params)
     if not target:
         raise UsageError("a watch needs a target")
     parse_watch(watch["span"])
-    return Command(CommandWord.RUN, target, chosen, params, watch["span"])
+    return Command(CommandWord.RUN, target, unique_playbooks, params, watch["span"])
 
 
 def _is_unknown_target(words: Sequence[str], names: TypedNames) -> bool:
@@ -174,24 +174,24 @@ class ChangeSyntax:
     def __call__(self, word: CommandWord, text: str, names: TypedNames) -> Command:
         request = parse_typed_change(self.verb, text, names, split_words)
         without_reason, _ = split_reason(text)
-        filler = [piece for piece in without_reason.split() if names.is_filler(piece)]
-        if filler and not request.params:  # "timeouts on web-1" is a symptom
-            raise _unexpected(filler[0])
+        filler_words = [piece for piece in without_reason.split() if names.is_filler(piece)]
+        if filler_words and not request.params:  # "timeouts on web-1" is a symptom
+            raise _unexpected(filler_words[0])
         actions = (request.action,) if request.action else ()
         return Command(word, request.target, actions, dict(request.params), request.reason)
 
 
 def parse_silence(word: CommandWord, text: str, names: TypedNames) -> Command:
-    typed = _complete_hosts(text, names)
-    request = silence.parse_silence(typed)
+    arguments = _complete_hosts(text, names)
+    request = silence.parse_silence(arguments)
     _refuse_prose(request, names)
-    return Command(word, rest=typed)
+    return Command(word, rest=arguments)
 
 
 def parse_expect(word: CommandWord, text: str, names: TypedNames) -> Command:
-    typed = _complete_hosts(text, names)
-    _refuse_prose(silence.parse_expected(typed), names)
-    return Command(word, rest=typed)
+    arguments = _complete_hosts(text, names)
+    _refuse_prose(silence.parse_expected(arguments), names)
+    return Command(word, rest=arguments)
 
 
 def _refuse_prose(request: silence.SilenceRequest, names: TypedNames) -> None:
@@ -205,8 +205,8 @@ def _complete_hosts(rest: str, names: TypedNames) -> str:
     if names.thread.host and not any(map(names.find_target, rest.split()[:1])):
         rest = f"{names.thread.host} {rest}"
     # Remove the spaces in "web-1, web-2", so that the list is one word.
-    hosts, blank, more = _HOST_LIST.sub(lambda found: "".join(found[0].split()), rest).partition(" ")
-    return f"{names.find_target(hosts) or hosts}{blank}{more}"
+    hosts, separator, remainder = _HOST_LIST.sub(lambda match: "".join(match[0].split()), rest).partition(" ")
+    return f"{names.find_target(hosts) or hosts}{separator}{remainder}"
 
 
 def parse_halt(word: CommandWord, text: str, _names: TypedNames) -> Command:
@@ -259,17 +259,17 @@ def parse_pause(text: str) -> tuple[int, str]:
 
 def parse_path(_word: CommandWord, text: str, names: TypedNames) -> Command:
     endpoints = [word for word in _split(text, names) if word.lower() not in ("from", "to")]
-    captures = (
+    wants_capture = (
         len(endpoints) > 1 and endpoints[-1].lower().lstrip("-") == CAPTURE and endpoints[-1] not in names.targets
     )
-    expected_count = 3 if captures else 2
+    expected_count = 3 if wants_capture else 2
     if names.thread.host and len(endpoints) == expected_count - 1:
         endpoints.insert(0, names.thread.host)
-    is_prose = any(names.is_keyword(end) and not names.find_target(end) for end in endpoints[:2])
+    is_prose = any(names.is_keyword(endpoint) and not names.find_target(endpoint) for endpoint in endpoints[:2])
     if len(endpoints) != expected_count or is_prose or re.search(r"\bto \S+ from\b", text):
         raise UsageError("a path needs a source and a destination")
-    source, end = map(names.parse_endpoint, endpoints[:2])
-    return build_path_command(source, f"{end} {CAPTURE}" if captures else end)
+    source, endpoint = map(names.parse_endpoint, endpoints[:2])
+    return build_path_command(source, f"{endpoint} {CAPTURE}" if wants_capture else endpoint)
 
 
 def build_path_command(source: str, end: str) -> Command:

@@ -7,15 +7,15 @@ from itertools import chain
 
 BOT_PREFIX = "xoxb-"
 APP_PREFIX = "xapp-"
-BOT_TOKEN = f"the bot token ({BOT_PREFIX}…)"
-APP_TOKEN = f"the app-level token ({APP_PREFIX}…)"
+BOT_TOKEN_LABEL = f"the bot token ({BOT_PREFIX}…)"
+APP_TOKEN_LABEL = f"the app-level token ({APP_PREFIX}…)"
 COPY_ADVICE: Mapping[str, str] = {
     BOT_PREFIX: f"copy the Bot User OAuth Token ({BOT_PREFIX}…) from the app's OAuth & Permissions page",
     APP_PREFIX: f"copy an app-level token ({APP_PREFIX}…) with the scope connections:write from Basic Information",
 }
 KINDS: Mapping[str, str] = {
-    rf"{BOT_PREFIX}.*": BOT_TOKEN,
-    rf"{APP_PREFIX}.*": APP_TOKEN,
+    rf"{BOT_PREFIX}.*": BOT_TOKEN_LABEL,
+    rf"{APP_PREFIX}.*": APP_TOKEN_LABEL,
     r"xoxp-.*": "a user token (xoxp-…)",
     r"xoxe\..*": "a token that expires after 12 hours (xoxe…): token rotation is enabled for the app",
     r"xoxe-.*": "a refresh token (xoxe-…)",
@@ -42,8 +42,10 @@ class TokenProblem:
 def find_token_problems(bot_token: str, app_token: str) -> tuple[TokenProblem, ...]:
     tokens = {"slack_bot_token": (bot_token, BOT_PREFIX), "slack_app_token": (app_token, APP_PREFIX)}
     if _strip_quotes(bot_token).startswith(APP_PREFIX) and _strip_quotes(app_token).startswith(BOT_PREFIX):
-        swapped = f"the tokens are swapped: slack_bot_token has {APP_TOKEN}, and slack_app_token {BOT_TOKEN}"
-        return (TokenProblem(swapped, "swap them"),)
+        message = (
+            f"the tokens are swapped: slack_bot_token has {APP_TOKEN_LABEL}, and slack_app_token {BOT_TOKEN_LABEL}"
+        )
+        return (TokenProblem(message, "swap them"),)
     return tuple(chain.from_iterable(_find_problems(name, *token) for name, token in tokens.items()))
 
 
@@ -52,11 +54,14 @@ def _strip_quotes(token: str) -> str:
 
 
 def _find_problems(name: str, token: str, prefix: str) -> Iterator[TokenProblem]:
-    bare = _strip_quotes(token)
-    if not bare.startswith(prefix):
-        kind = next((words for pattern, words in KINDS.items() if re.fullmatch(pattern, bare, re.DOTALL)), "no token")
+    unquoted_token = _strip_quotes(token)
+    if not unquoted_token.startswith(prefix):
+        kind = next(
+            (description for pattern, description in KINDS.items() if re.fullmatch(pattern, unquoted_token, re.DOTALL)),
+            "no token",
+        )
         yield TokenProblem(f"{name} has {kind}", COPY_ADVICE[prefix])
-    elif bare != token.strip():
+    elif unquoted_token != token.strip():
         yield TokenProblem(f"{name} has quotation marks around the token", "remove them")
     elif not re.fullmatch(r"[\w.-]+", token, re.ASCII):
         yield TokenProblem(f"{name} has a space, a line break or another invalid character", "remove it")

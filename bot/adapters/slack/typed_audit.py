@@ -27,27 +27,27 @@ def read_audit_filters(words: Sequence[str], names: TypedNames, usage: str) -> t
     """
     hosts: list[str] = []
     filters: dict[str, str] = {}
-    label = last = ""
+    pending_filter = last_filter = ""
     for word in map(clean_word, words):
         name, _, value = word.partition("=")
-        if name.lower() in _FILTERS and not label and not names.find_target(word):
-            label, word = _FILTERS[name.lower()], value  # noqa: PLW2901 - `by=alice` is the same as `by alice`
-        if not word or (not label and (names.is_filler(word) or word.lower() == "log")):
+        if name.lower() in _FILTERS and not pending_filter and not names.find_target(word):
+            pending_filter, word = _FILTERS[name.lower()], value  # noqa: PLW2901 - `by=alice` is the same as `by alice`
+        if not word or (not pending_filter and (names.is_filler(word) or word.lower() == "log")):
             continue
-        if not label and last in ("since", "until") and _TIME_OF_DAY_OR_UNIT.fullmatch(word):
-            filters[last] += f" {word}"
-        elif not label and (names.find_target(word) or re.fullmatch(r"[^\d@].*[\d=].*", word)):
+        if not pending_filter and last_filter in ("since", "until") and _TIME_OF_DAY_OR_UNIT.fullmatch(word):
+            filters[last_filter] += f" {word}"
+        elif not pending_filter and (names.find_target(word) or re.fullmatch(r"[^\d@].*[\d=].*", word)):
             hosts.append(names.find_target(word) or word)
-        elif not label and word.lower() not in ("csv", "me", "today") and names.is_keyword(word):
+        elif not pending_filter and word.lower() not in ("csv", "me", "today") and names.is_keyword(word):
             raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
         else:
             is_time = word[0].isdigit() or word.lower() == "today"
-            last = label or _guess_filter(word, is_time=is_time)
-            is_prose = last != "by" and not is_time and word.lower() in _RELATIVE_TIMES
-            if last in filters or is_prose or (last == "format" and word.lower() != "csv"):
+            last_filter = pending_filter or _guess_filter(word, is_time=is_time)
+            is_prose = last_filter != "by" and not is_time and word.lower() in _RELATIVE_TIMES
+            if last_filter in filters or is_prose or (last_filter == "format" and word.lower() != "csv"):
                 raise RequestError(f'unexpected "{sanitize_text(word, 60)}": {usage}')
-            filters[last] = word.removeprefix("@")
-            label = ""
-    if label:
-        raise RequestError(f'"{label}" needs a value: {usage}')
+            filters[last_filter] = word.removeprefix("@")
+            pending_filter = ""
+    if pending_filter:
+        raise RequestError(f'"{pending_filter}" needs a value: {usage}')
     return ",".join(hosts) or names.thread.target, filters

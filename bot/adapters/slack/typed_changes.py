@@ -54,15 +54,15 @@ def parse_typed_change(
 ) -> TypedChange:
     """Parse the text after the verb. Raises RequestError, or AmbiguousCommand for a misspelled host."""
     before, *reason = _BECAUSE.split(text, maxsplit=1)
-    typed = names.join_numbers(split(re.sub(r"\s*=\s*", "=", before)))
-    words = [word for word in typed if not names.is_filler(word)]
+    typed_words = names.join_numbers(split(re.sub(r"\s*=\s*", "=", before)))
+    words = [word for word in typed_words if not names.is_filler(word)]
     hosts, rest = _take_hosts(words, names, len(syntax.positional))
     params: dict[str, str] = {}
-    plain = []
+    positional_values = []
     for word in rest:
         name, equals, value = word.partition("=")
         if not equals:
-            plain.append(clean_word(word))
+            positional_values.append(clean_word(word))
         elif not name or name in params or find_sysctl_key(name) in params:
             problem = "given twice" if name else "missing a name"
             raise RequestError(f'"{sanitize_text(word, 60)}" is {problem}: {syntax.usage}')
@@ -70,39 +70,42 @@ def parse_typed_change(
             params[find_sysctl_key(name) or name] = value
         else:
             params[name] = value
-    positional = [name for name in syntax.positional if name not in params]
-    if placeholder := next((word for word in plain if word.lower() in PLACEHOLDERS), ""):
+    unfilled_names = [name for name in syntax.positional if name not in params]
+    if placeholder := next((word for word in positional_values if word.lower() in PLACEHOLDERS), ""):
         raise RequestError(f'unexpected "{placeholder}": {syntax.usage}')
-    if len(plain) > len(positional):
+    if len(positional_values) > len(unfilled_names):
         if not hosts:
-            raise _unknown_host_error(syntax, plain[0], text, names)
-        raise RequestError(f'unexpected "{sanitize_text(plain[len(positional)], 60)}": {syntax.usage}')
-    located = {clean_word(word) for before, word in pairwise(typed) if before.lower() in ("on", "from")}
-    place = next((word for word in plain if word in located and names.find_name(word)), "")
-    if place and located.isdisjoint(hosts):  # in "prune web-1 from lb-1", the host to change is lb-1
-        raise RequestError(f'unexpected "{sanitize_text(place, 60)}": {syntax.usage}')
-    params = {**dict(zip(positional, plain, strict=False)), **params}
+            raise _unknown_host_error(syntax, positional_values[0], text, names)
+        raise RequestError(f'unexpected "{sanitize_text(positional_values[len(unfilled_names)], 60)}": {syntax.usage}')
+    location_words = {clean_word(word) for before, word in pairwise(typed_words) if before.lower() in ("on", "from")}
+    misplaced_host = next((word for word in positional_values if word in location_words and names.find_name(word)), "")
+    if misplaced_host and location_words.isdisjoint(hosts):  # in "prune web-1 from lb-1", the host to change is lb-1
+        raise RequestError(f'unexpected "{sanitize_text(misplaced_host, 60)}": {syntax.usage}')
+    params = {**dict(zip(unfilled_names, positional_values, strict=False)), **params}
     action = syntax.action or params.pop("action", "")
     explanation = " ".join("".join(reason).split())
     return TypedChange(",".join(hosts) or names.thread.host, action, tuple(params.items()), explanation)
 
 
-def _take_hosts(words: Sequence[str], names: TypedNames, positional: int) -> tuple[list[str], list[str]]:
+def _take_hosts(words: Sequence[str], names: TypedNames, positional_count: int) -> tuple[list[str], list[str]]:
     """Split off the consecutive host names. A service may have the same name as its host."""
-    first = next((number for number, word in enumerate(words) if names.find_target(word)), None)
-    if first is None:
+    start_index = next((number for number, word in enumerate(words) if names.find_target(word)), None)
+    if start_index is None:
         return [], list(words)
-    last = first + 1
-    remaining = sum("=" not in word for word in words) - 1
-    while last < len(words) and remaining > positional and names.find_target(words[last]):
-        last += 1
-        remaining -= 1
-    return [names.find_target(word) for word in words[first:last]], [*words[:first], *words[last:]]
+    end_index = start_index + 1
+    remaining_count = sum("=" not in word for word in words) - 1
+    while end_index < len(words) and remaining_count > positional_count and names.find_target(words[end_index]):
+        end_index += 1
+        remaining_count -= 1
+    return [names.find_target(word) for word in words[start_index:end_index]], [
+        *words[:start_index],
+        *words[end_index:],
+    ]
 
 
 def _unknown_host_error(syntax: ChangeVerb, typed: str, text: str, names: TypedNames) -> RequestError:
-    _, close = names.find_close(typed)
-    hosts = [name for name in close if name in names.targets]
+    _, close_names = names.find_close(typed)
+    hosts = [name for name in close_names if name in names.targets]
     if not hosts:
         return RequestError(f'there is no host "{sanitize_text(typed, 60)}": {syntax.usage}')
     verb = syntax.usage.split()[0]
@@ -111,5 +114,5 @@ def _unknown_host_error(syntax: ChangeVerb, typed: str, text: str, names: TypedN
 
 def format_typed_change(request: TypedChange) -> str:
     words = [request.target, request.action, *(f"{name}={value}" for name, value in request.params)]
-    because = f" because {request.reason}" if request.reason else ""
-    return " ".join(["propose", *(quote_word(word) for word in words if word)]) + because
+    reason_suffix = f" because {request.reason}" if request.reason else ""
+    return " ".join(["propose", *(quote_word(word) for word in words if word)]) + reason_suffix

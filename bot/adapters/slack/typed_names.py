@@ -35,9 +35,9 @@ class UsageError(RequestError):
 
 
 def unknown_name_error(kind: str, typed: str, names: Sequence[str], suggestions: Sequence[str]) -> AmbiguousCommand:
-    shown = sanitize_text(typed, 60)
+    display_name = sanitize_text(typed, 60)
     return AmbiguousCommand(
-        f"There is no {kind} {shown}. Did you mean {' or '.join(names)}?", (shown, *names), suggestions
+        f"There is no {kind} {display_name}. Did you mean {' or '.join(names)}?", (display_name, *names), suggestions
     )
 
 
@@ -70,16 +70,16 @@ class TypedNames:
         self.targets = dict.fromkeys(targets)
         self.playbooks = playbooks
         self.thread = thread or ThreadSubject()
-        self._folded = {name.casefold(): name for name in targets}
+        self._targets_by_casefold = {name.casefold(): name for name in targets}
         self._playbooks = {name.casefold(): name for name in playbooks}
         self._candidates: dict[bool, list[str]] = {}
-        self._close: dict[str, tuple[float, tuple[str, ...]]] = {}
+        self._close_name_cache: dict[str, tuple[float, tuple[str, ...]]] = {}
 
     def find_name(self, typed: str) -> str:
         name = clean_word(typed).casefold()
         if typed in self.targets:
             return typed
-        return self._folded.get(name) or self._folded.get(name.rstrip(":"), "")
+        return self._targets_by_casefold.get(name) or self._targets_by_casefold.get(name.rstrip(":"), "")
 
     def find_playbook(self, typed: str) -> str:
         return self._playbooks.get(clean_word(typed).casefold(), "")
@@ -95,12 +95,16 @@ class TypedNames:
         sign = "!" if term.startswith("!") else ""
         name = term.removeprefix("!")
         if set(name) & set("*?["):
-            globs = (glob for glob in (name, name.lower()) if any(fnmatchcase(known, glob) for known in self.targets))
+            globs = (
+                glob
+                for glob in (name, name.lower())
+                if any(fnmatchcase(known_name, glob) for known_name in self.targets)
+            )
             return sign + next(globs, name)
-        known = self.find_name(name) or _TARGET_SYNONYMS.get(name.lower(), "")
+        known_name = self.find_name(name) or _TARGET_SYNONYMS.get(name.lower(), "")
         if OBJECT_NAME.fullmatch(name) and not self.find_name(name.partition("/")[0]) and looks_like_host(name):
-            known = name  # a pod, whose node is looked up later
-        return sign + known if known else ""
+            known_name = name  # a pod, whose node is looked up later
+        return sign + known_name if known_name else ""
 
     def parse_endpoint(self, word: str) -> str:
         """One end of a path, with the inventory's spelling of its host: `node-3/shop`, `db-1:5432`."""
@@ -125,60 +129,62 @@ class TypedNames:
         typed = clean_word(word)
         if looks_like_host(typed):
             return False
-        _, close = self.find_close(typed)
-        return not close
+        _, close_names = self.find_close(typed)
+        return not close_names
 
     def join_numbers(self, words: Sequence[str]) -> list[str]:
         """Join a name that was typed or dictated as two words: "node 3"."""
-        joined: list[str] = []
+        joined_words: list[str] = []
         for word in words:
-            if joined and clean_word(word).isdigit():
-                full_name = self.find_name(f"{joined[-1]}-{word}")
+            if joined_words and clean_word(word).isdigit():
+                full_name = self.find_name(f"{joined_words[-1]}-{word}")
             else:
                 full_name = ""
             if full_name:
-                joined[-1] = full_name
+                joined_words[-1] = full_name
             else:
-                joined.append(word)
-        return joined
+                joined_words.append(word)
+        return joined_words
 
     def find_unknown(self, word: str) -> str:
         typed = clean_word(word)
         return next((term for term in typed.split(",") if term and not self._find_term(term)), typed)
 
     def find_close(self, word: str) -> tuple[float, tuple[str, ...]]:
-        if word not in self._close:
-            kind = looks_like_host(word)
-            if kind not in self._candidates:  # an inventory may have thousands of names, most of which cannot match
-                known = (*self.targets, *self._playbooks.values())
-                self._candidates[kind] = [
-                    name for name in known if looks_like_host(name) is kind and not name[:1].isdigit()
+        if word not in self._close_name_cache:
+            is_host_like = looks_like_host(word)
+            if (
+                is_host_like not in self._candidates
+            ):  # an inventory may have thousands of names, most of which cannot match
+                known_names = (*self.targets, *self._playbooks.values())
+                self._candidates[is_host_like] = [
+                    name for name in known_names if looks_like_host(name) is is_host_like and not name[:1].isdigit()
                 ]
-            self._close[word] = find_closest(word, self._candidates[kind])
-        return self._close[word]
+            self._close_name_cache[word] = find_closest(word, self._candidates[is_host_like])
+        return self._close_name_cache[word]
 
     def explain(self, words: Sequence[str], number: int) -> RequestError:
-        unknown = self.find_unknown(words[number])
-        _, close = self.find_close(unknown)
-        if not close:
-            shown = sanitize_text(unknown, 60)
+        unknown_name = self.find_unknown(words[number])
+        _, close_names = self.find_close(unknown_name)
+        if not close_names:
+            display_name = sanitize_text(unknown_name, 60)
             hosts = ",".join(filter(None, map(self.find_target, words)))
-            message = f'"{shown}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
-            return AmbiguousCommand(message, (shown,), [hosts] if hosts else [])
-        before = [word for word in words[:number] if not self.is_filler(word)]
-        after = [word for word in words[number + 1 :] if not self.is_filler(word)]
+            message = f'"{display_name}" is not a command, host or playbook: "help", "hosts" and "playbooks" list them.'
+            return AmbiguousCommand(message, (display_name,), [hosts] if hosts else [])
+        words_before = [word for word in words[:number] if not self.is_filler(word)]
+        words_after = [word for word in words[number + 1 :] if not self.is_filler(word)]
         typed = clean_word(words[number])
-        suggestions = [[*before, typed.replace(unknown, name, 1), *after] for name in close]
-        kind = "host" if close[0] in self.targets else "playbook"
+        suggestions = [[*words_before, typed.replace(unknown_name, name, 1), *words_after] for name in close_names]
+        kind = "host" if close_names[0] in self.targets else "playbook"
         return unknown_name_error(
-            kind, unknown, close, [" ".join(map(quote_word, suggestion)) for suggestion in suggestions]
+            kind, unknown_name, close_names, [" ".join(map(quote_word, suggestion)) for suggestion in suggestions]
         )
 
 
 def clean_word(word: str) -> str:
     """Strip what phones and Slack add to a name: backticks, punctuation, `https://`, invisible characters."""
-    visible = "".join(char for char in word.translate(_DASHES) if unicodedata.category(char) != "Cf")
-    return re.sub(r"^https?://([^/]+).*", r"\1", visible).lstrip("`'\"(").rstrip("`'\".,;!?…)")
+    visible_text = "".join(char for char in word.translate(_DASHES) if unicodedata.category(char) != "Cf")
+    return re.sub(r"^https?://([^/]+).*", r"\1", visible_text).lstrip("`'\"(").rstrip("`'\".,;!?…)")
 
 
 def looks_like_host(word: str) -> bool:
@@ -188,12 +194,14 @@ def looks_like_host(word: str) -> bool:
 
 def find_closest(word: str, names: Iterable[str]) -> tuple[float, tuple[str, ...]]:
     """The best similarity (0 to 1) between a word and the names, and the names that reach it."""
-    folded = {name.casefold(): name for name in names}
+    names_by_casefold = {name.casefold(): name for name in names}
     typed = word.casefold()
-    close = get_close_matches(typed, folded, n=3, cutoff=MIN_SIMILARITY)
-    scores = [SequenceMatcher(None, name, typed).ratio() for name in close]
-    best = max(scores, default=0.0)
-    return best, tuple(folded[name] for name, score in zip(close, scores, strict=True) if score == best)
+    close_names = get_close_matches(typed, names_by_casefold, n=3, cutoff=MIN_SIMILARITY)
+    scores = [SequenceMatcher(None, name, typed).ratio() for name in close_names]
+    best_score = max(scores, default=0.0)
+    return best_score, tuple(
+        names_by_casefold[name] for name, score in zip(close_names, scores, strict=True) if score == best_score
+    )
 
 
 def quote_word(piece: str) -> str:

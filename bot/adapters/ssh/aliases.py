@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from bot.adapters.ssh.this_machine import ThisMachine
 
-_DEPTH = 5
+_MAX_INCLUDE_DEPTH = 5
 
 
 def list_aliases(config: str | None = None) -> frozenset[str]:
@@ -12,7 +12,7 @@ def list_aliases(config: str | None = None) -> frozenset[str]:
     directory = f"{machine.home}/.ssh"
     if config == "none":
         return frozenset()
-    return frozenset(_read_names(machine, config or f"{directory}/config", directory, _DEPTH))
+    return frozenset(_read_names(machine, config or f"{directory}/config", directory, _MAX_INCLUDE_DEPTH))
 
 
 def _read_names(machine: ThisMachine, file: str, directory: str, depth: int) -> Iterator[str]:
@@ -26,5 +26,5 @@ def _read_names(machine: ThisMachine, file: str, directory: str, depth: int) -> 
         elif line.keyword == "include" and depth:
             for pattern in line.words or ():
                 path = pattern.replace("~", machine.home, 1) if pattern.startswith("~/") else pattern
-                for found in machine.find_files(path if path.startswith("/") else f"{directory}/{path}"):
-                    yield from _read_names(machine, found, directory, depth - 1)
+                for included_file in machine.find_files(path if path.startswith("/") else f"{directory}/{path}"):
+                    yield from _read_names(machine, included_file, directory, depth - 1)

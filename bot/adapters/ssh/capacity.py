@@ -6,17 +6,17 @@ from pathlib import Path
 
 VISITS_PER_CORE = 256
 """A visit mostly waits, so this many keep one core busy. The process cannot use a second core."""
-CPU_QUOTA = Path("/sys/fs/cgroup/cpu.max")
+CPU_QUOTA_FILE = Path("/sys/fs/cgroup/cpu.max")
 
 
 def default_concurrency() -> int:
     """Visits get a quarter of the descriptors, and need up to four each: the pipes of a ProxyCommand or local shell."""
-    share = 1.0
+    cpu_share = 1.0
     with suppress(OSError, ValueError):  # not in a container, or its quota is "max"
-        quota, period = CPU_QUOTA.read_text(encoding="ascii").split()
-        share = min(1.0, int(quota) / int(period))
+        quota, period = CPU_QUOTA_FILE.read_text(encoding="ascii").split()
+        cpu_share = min(1.0, int(quota) / int(period))
     _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
-    return max(16, min(round(VISITS_PER_CORE * share), hard_limit // 16))
+    return max(16, min(round(VISITS_PER_CORE * cpu_share), hard_limit // 16))
 
 
 def reserve_connections() -> int:

@@ -11,7 +11,7 @@ from bot.core.hosts.host import FailureCause, Host, HostFailure
 
 ROOT = "root"
 _START_GATE = f"sudo -n {GATE_PATH}"
-_WINDOW = 1_048_576
+_WINDOW_BYTES = 1_048_576
 
 
 class _Session(asyncssh.SSHClientSession[bytes]):
@@ -26,7 +26,7 @@ class _Session(asyncssh.SSHClientSession[bytes]):
             self._dialogue.feed_stderr(data)
             return
         if not self._output:
-            asyncio.get_running_loop().call_soon(self._pass_output)
+            asyncio.get_running_loop().call_soon(self._flush_output)
         self._output.append(data)
 
     def eof_received(self) -> bool:
@@ -38,10 +38,10 @@ class _Session(asyncssh.SSHClientSession[bytes]):
         self._end()
 
     def _end(self) -> None:
-        self._pass_output()
+        self._flush_output()
         self._dialogue.end()
 
-    def _pass_output(self) -> None:
+    def _flush_output(self) -> None:
         if self._output:
             self._dialogue.feed_stdout(b"".join(self._output))
             self._output.clear()
@@ -107,11 +107,11 @@ async def _open_gate(connection: asyncssh.SSHClientConnection, host: Host) -> Sh
     pipe.abort()
     refusal = dialogue.confinement or explain_sudo_error(dialogue.stderr_message or "no response")
     disabled_options = ", ".join(f"!{option}" for option in refusal.options)
-    exempt = f"add to sudoers: Defaults:{host.user} {disabled_options}"
+    sudoers_advice = f"add to sudoers: Defaults:{host.user} {disabled_options}"
     return HostFailure(
         cause=FailureCause.PROTOCOL,
         reason=f"{host.name}: the gate failed to start: {refusal.reason}",
-        remedy=exempt if refusal.options else REINSTALL_ADVICE,
+        remedy=sudoers_advice if refusal.options else REINSTALL_ADVICE,
     )
 
 
@@ -121,7 +121,13 @@ async def _start_shell(
     """The shell that `command` starts, its channel, and its user id (None: the shell does not answer)."""
     dialogue = ShellDialogue(gate=command == _START_GATE)
     pipe, _ = await connection.create_session(
-        lambda: _Session(dialogue), command, encoding=None, request_pty=False, window=_WINDOW, send_env=None, env=None
+        lambda: _Session(dialogue),
+        command,
+        encoding=None,
+        request_pty=False,
+        window=_WINDOW_BYTES,
+        send_env=None,
+        env=None,
     )
     try:
         uid = await dialogue.handshake(pipe.write)

@@ -16,11 +16,11 @@ COMMAND_OPTIONS = frozenset({"knownhostscommand", "localcommand", "proxycommand"
 REPEATABLE_OPTIONS = frozenset({"certificatefile", "identityfile"})
 
 _ALIASES = {"pubkeyacceptedkeytypes": "pubkeyacceptedalgorithms"}
-_EXCLUSIVE = frozenset({"proxycommand", "proxyjump"})
+_PROXY_OPTIONS = frozenset({"proxycommand", "proxyjump"})
 _MAX_INCLUDE_DEPTH = 16
 
 _LINE = re.compile(r"""["']?(?P<keyword>[^\s="']+)["']?[ \t]*=?[ \t]*(?P<rest>.*)""")
-_ABSOLUTE = re.compile(r"[0-9.]+|.*[:%].*|.*\.")
+_ABSOLUTE_HOST = re.compile(r"[0-9.]+|.*[:%].*|.*\.")
 """An address, or a name with a trailing dot."""
 _TOKEN = re.compile(r"%(.)")
 _VARIABLE = re.compile(r"\$\{([^}]*)\}")
@@ -72,11 +72,11 @@ class Machine(Protocol):
 
 def parse_lines(text: str, file: str) -> Iterator[ConfigLine]:
     for number, line in enumerate(text.split("\n"), start=1):
-        found = _LINE.fullmatch(line.strip(" \t\r\f"))
-        if found and not found["keyword"].startswith("#"):
-            keyword = found["keyword"].lower()
+        match = _LINE.fullmatch(line.strip(" \t\r\f"))
+        if match and not match["keyword"].startswith("#"):
+            keyword = match["keyword"].lower()
             yield ConfigLine(
-                f"{file}:{number}", _ALIASES.get(keyword, keyword), found["rest"], split_words(found["rest"])
+                f"{file}:{number}", _ALIASES.get(keyword, keyword), match["rest"], split_words(match["rest"])
             )
 
 
@@ -86,12 +86,12 @@ def split_words(text: str) -> tuple[str, ...] | None:
     word: str | None = None
     quote = ""
     escaped = False
-    for char, after in zip(text, f"{text[1:]}\0", strict=False):
+    for char, next_char in zip(text, f"{text[1:]}\0", strict=False):
         escapable_chars = "'\"\\" if quote else "'\"\\ "
         if escaped:
             word = f"{word}{char}"
             escaped = False
-        elif char == "\\" and after in escapable_chars:
+        elif char == "\\" and next_char in escapable_chars:
             word = word or ""
             escaped = True
         elif quote:
@@ -123,8 +123,8 @@ def _compile_pattern(pattern: str) -> Callable[[str], re.Match[str] | None]:
 
 
 def matches_patterns(text: str, patterns: Sequence[str]) -> bool:
-    hits = [pattern for pattern in patterns if _compile_pattern(pattern.removeprefix("!"))(text)]
-    return bool(hits) and not any(pattern.startswith("!") for pattern in hits)
+    matching_patterns = [pattern for pattern in patterns if _compile_pattern(pattern.removeprefix("!"))(text)]
+    return bool(matching_patterns) and not any(pattern.startswith("!") for pattern in matching_patterns)
 
 
 @dataclass(slots=True)
@@ -140,8 +140,8 @@ class ClientOptions:
     """Why `ssh` would not connect: the name is in none of the `CanonicalDomains`, and there is no fallback."""
     _values: dict[str, list[ConfigValue]] = field(default_factory=dict)
     _name: str = ""
-    _final: bool = False
-    _wants_final: bool = False
+    _is_final_pass: bool = False
+    _needs_final_pass: bool = False
 
     def read(self, files: Sequence[tuple[str, str, bool]]) -> "ClientOptions":
         """Read files, each given as (path, directory for relative includes, whether to check permissions).
@@ -152,11 +152,11 @@ class ClientOptions:
         self._name = self.destination
         self._read_files(files)
         mode = self.get_text("canonicalizehostname").lower()
-        direct = all(self.get_text(option).lower() in ("", "none") for option in _EXCLUSIVE)
-        if mode == "always" or (direct and mode in ("yes", "true")):
+        is_direct = all(self.get_text(option).lower() in ("", "none") for option in _PROXY_OPTIONS)
+        if mode == "always" or (is_direct and mode in ("yes", "true")):
             self._canonicalize()
-        if self._wants_final or mode in ("yes", "true", "always"):
-            self._final = True
+        if self._needs_final_pass or mode in ("yes", "true", "always"):
+            self._is_final_pass = True
             self._name = self.hostname.lower()
             self._read_files(files)
         self.skipped = list(dict.fromkeys(self.skipped))
@@ -166,15 +166,15 @@ class ClientOptions:
         """Qualify a short host name with the first of the `CanonicalDomains` in which it resolves."""
         host = self.hostname.lower()
         domains = self.get("canonicaldomains")
-        if domains is None or _ABSOLUTE.fullmatch(host):
+        if domains is None or _ABSOLUTE_HOST.fullmatch(host):
             return
-        dots = self.get_text("canonicalizemaxdots")
-        max_dots = int(dots) if dots.isdecimal() else 1
+        max_dots_text = self.get_text("canonicalizemaxdots")
+        max_dots = int(max_dots_text) if max_dots_text.isdecimal() else 1
         if host.count(".") > max_dots:
             return
         names = [f"{host}.{domain}" for domain in domains.words if domain.lower() != "none"]
-        if found := next((name for name in names if self.machine.resolves(f"{name}.")), None):
-            self._values["hostname"] = [ConfigValue((found,), domains.location)]
+        if canonical_name := next((name for name in names if self.machine.resolves(f"{name}.")), None):
+            self._values["hostname"] = [ConfigValue((canonical_name,), domains.location)]
         elif self.get_text("canonicalizefallbacklocal").lower() in ("no", "false"):
             self.unresolved = f"cannot resolve {' or '.join(names) or host} (CanonicalDomains in {domains.location})"
 
@@ -190,17 +190,17 @@ class ClientOptions:
 
     @property
     def hostname(self) -> str:
-        replaced = self.get_text("hostname")
-        return self.expand(replaced, {"h": self.destination}) if replaced else self.destination
+        configured_name = self.get_text("hostname")
+        return self.expand(configured_name, {"h": self.destination}) if configured_name else self.destination
 
     def expand(self, text: str, tokens: Mapping[str, str] | None = None) -> str:
         if "%" not in text:
             return text
-        known = self._tokens() if tokens is None else tokens
-        return _TOKEN.sub(lambda found: "%" if found[1] == "%" else known.get(found[1], found[0]), text)
+        token_values = self._tokens() if tokens is None else tokens
+        return _TOKEN.sub(lambda match: "%" if match[1] == "%" else token_values.get(match[1], match[0]), text)
 
     def expand_file(self, text: str) -> str:
-        path = _VARIABLE.sub(lambda found: self.machine.variable(found[1]) or "", self.expand(text))
+        path = _VARIABLE.sub(lambda match: self.machine.variable(match[1]) or "", self.expand(text))
         if path == "~" or path.startswith("~/"):
             return self.machine.home + path[1:]
         return path
@@ -226,10 +226,15 @@ class ClientOptions:
 
     def _read_files(self, files: Sequence[tuple[str, str, bool]]) -> None:
         for file, directory, checked in files:
-            self._read_file(file, directory, checked=checked, live=True, active=True, depth=0)
+            self._read_file(file, directory, checked=checked, can_match=True, is_active=True, depth=0)
 
-    def _read_file(self, file: str, directory: str, *, checked: bool, live: bool, active: bool, depth: int) -> None:
-        """Apply a file's options. `live` is false inside an inactive `Include`, where no `Host` or `Match` applies."""
+    def _read_file(
+        self, file: str, directory: str, *, checked: bool, can_match: bool, is_active: bool, depth: int
+    ) -> None:
+        """Apply a file's options.
+
+        `can_match` is false inside an inactive `Include`, where no `Host` or `Match` applies.
+        """
         try:
             lines = self.machine.read_lines(file, checked=checked)
         except FileNotFoundError:
@@ -239,16 +244,25 @@ class ClientOptions:
             return
         for line in lines:
             if line.keyword == "host":
-                active = live and matches_patterns(self._name, line.words or ())
+                is_active = can_match and matches_patterns(self._name, line.words or ())
             elif line.keyword == "match":
-                active = live and self._matches(line)
+                is_active = can_match and self._matches(line)
             elif line.keyword == "include":
                 if depth < _MAX_INCLUDE_DEPTH:
                     for pattern in line.words or ():
                         path = self.expand_file(pattern)
-                        for found in self.machine.find_files(path if path.startswith("/") else f"{directory}/{path}"):
-                            self._read_file(found, directory, checked=True, live=active, active=active, depth=depth + 1)
-            elif active and not (self._final and line.keyword == "hostname"):
+                        for included_file in self.machine.find_files(
+                            path if path.startswith("/") else f"{directory}/{path}"
+                        ):
+                            self._read_file(
+                                included_file,
+                                directory,
+                                checked=True,
+                                can_match=is_active,
+                                is_active=is_active,
+                                depth=depth + 1,
+                            )
+            elif is_active and not (self._is_final_pass and line.keyword == "hostname"):
                 self._apply_line(line)
 
     def _apply_line(self, line: ConfigLine) -> None:
@@ -256,33 +270,33 @@ class ClientOptions:
         if not words:
             self.skipped.append(f"{line.location} has no valid value")
             return
-        before = self._values.setdefault(line.keyword, [])
-        is_second_proxy = line.keyword in _EXCLUSIVE and any(map(self._values.get, _EXCLUSIVE))
+        existing_values = self._values.setdefault(line.keyword, [])
+        is_second_proxy = line.keyword in _PROXY_OPTIONS and any(map(self._values.get, _PROXY_OPTIONS))
         if line.keyword in REPEATABLE_OPTIONS:
-            if all(value.words != words for value in before):
-                before.append(ConfigValue(words, line.location))
-        elif not before and not is_second_proxy:
-            before.append(ConfigValue(words, line.location))
+            if all(value.words != words for value in existing_values):
+                existing_values.append(ConfigValue(words, line.location))
+        elif not existing_values and not is_second_proxy:
+            existing_values.append(ConfigValue(words, line.location))
 
     def _matches(self, line: ConfigLine) -> bool:
         words = list(line.words or ())
-        matched = bool(words)
+        all_matched = bool(words)
         while words:
             name, equals, pattern = words.pop(0).partition("=")
             negated = name.startswith("!")
             name = name.removeprefix("!").lower()
             if name in ("canonical", "final"):
-                self._wants_final |= name == "final"
-                hit = self._final
+                self._needs_final_pass |= name == "final"
+                is_match = self._is_final_pass
             elif name == "all":
-                hit = True
+                is_match = True
             else:
                 if not equals:
                     pattern = words.pop(0) if words else ""
                 # After a mismatch, `exec` must not run its command.
-                hit = matched and self._matches_condition(name, pattern, line.location)
-            matched = matched and hit != negated
-        return matched
+                is_match = all_matched and self._matches_condition(name, pattern, line.location)
+            all_matched = all_matched and is_match != negated
+        return all_matched
 
     def _matches_condition(self, name: str, pattern: str, location: str) -> bool:
         if name == "exec" and self.allow_exec:

@@ -35,8 +35,8 @@ class CredentialOffer:
 class _Identity:
     """What a key file holds: a private key, or only the public part of one that an agent may have."""
 
-    private: asyncssh.SSHKey | None
-    public: bytes
+    private_key: asyncssh.SSHKey | None
+    public_key: bytes
     failure: Exception | None = None
 
 
@@ -44,7 +44,7 @@ class Credentials:
     """Provides credentials per host. Key files are parsed again when they change; agents are asked at every login."""
 
     def __init__(self) -> None:
-        self._parsed: dict[str, tuple[tuple[int, int], Any]] = {}
+        self._file_cache: dict[str, tuple[tuple[int, int], Any]] = {}
         self._agents: dict[str, asyncssh.SSHAgentClient] = {}
 
     async def for_host(self, host: Host) -> list[ClientKey] | HostFailure:
@@ -59,39 +59,39 @@ class Credentials:
         if isinstance(agent_keys, HostFailure):
             return agent_keys
         offer = CredentialOffer(notes=self._check_certificates(plan))
-        last = CredentialOffer()
+        default_key_offer = CredentialOffer()
         failure: HostFailure | None = None
-        rest = list(agent_keys)
+        other_agent_keys = list(agent_keys)
         for file in plan.keys:
             try:
                 identity = self._read_cached(file, _read_identity)
             except OSError as error:
                 identity = _Identity(None, _read_public_key(f"{file}.pub"), error)
-            in_agent = [pair for pair in agent_keys if pair.key_public_data == identity.public]
-            certificates = self._find_certificates([f"{file}-cert.pub", *plan.certificates], identity.public)
-            if identity.private is None and not in_agent:
+            agent_matches = [pair for pair in agent_keys if pair.key_public_data == identity.public_key]
+            certificates = self._find_certificates([f"{file}-cert.pub", *plan.certificates], identity.public_key)
+            if identity.private_key is None and not agent_matches:
                 reason, advice = _explain_unusable_key(plan, file, identity)
-                if plan.has_explicit_keys or identity.public:
+                if plan.has_explicit_keys or identity.public_key:
                     offer.notes.append(f"{reason}: {advice}")
                 failure = failure or _make_auth_failure(host, reason, advice)
                 continue
-            target = offer if plan.has_explicit_keys or in_agent else last
-            target.names.append(f"key {file}")
-            if identity.private is not None:
-                target.pairs += [(identity.private, certificate) for certificate in certificates]
-                target.pairs.append(identity.private)
+            target_offer = offer if plan.has_explicit_keys or agent_matches else default_key_offer
+            target_offer.names.append(f"key {file}")
+            if identity.private_key is not None:
+                target_offer.pairs += [(identity.private_key, certificate) for certificate in certificates]
+                target_offer.pairs.append(identity.private_key)
             else:
-                target.pairs += [_certify(in_agent[0], certificate) for certificate in certificates]
-                target.pairs += in_agent
-            rest = [pair for pair in rest if pair not in in_agent]
-        if plan.all_agent_keys and rest:
-            for pair in rest:
+                target_offer.pairs += [_certify(agent_matches[0], certificate) for certificate in certificates]
+                target_offer.pairs += agent_matches
+            other_agent_keys = [pair for pair in other_agent_keys if pair not in agent_matches]
+        if plan.all_agent_keys and other_agent_keys:
+            for pair in other_agent_keys:
                 certificates = self._find_certificates(plan.certificates, pair.key_public_data)
                 offer.pairs += [_certify(pair, certificate) for certificate in certificates]
                 offer.pairs.append(pair)
             offer.names.append("the agent's keys")
-        offer.pairs += last.pairs
-        offer.names += last.names
+        offer.pairs += default_key_offer.pairs
+        offer.names += default_key_offer.names
         if offer.pairs:
             return offer
         advice = "set key: FILE, or start ssh-agent, ssh-add the key and give netdiag its SSH_AUTH_SOCK"
@@ -113,16 +113,16 @@ class Credentials:
             return _make_auth_failure(plan.host, reason, advice)
         return []
 
-    def _find_certificates(self, files: Sequence[str], public: bytes) -> list[Any]:
-        found = []
+    def _find_certificates(self, files: Sequence[str], public_key: bytes) -> list[Any]:
+        certificates = []
         for file in files:
             try:
                 certificate = self._read_cached(file, asyncssh.read_certificate)
             except (OSError, ValueError):
                 continue
-            if certificate.key.public_data == public:
-                found.append(certificate)
-        return found
+            if certificate.key.public_data == public_key:
+                certificates.append(certificate)
+        return certificates
 
     def _check_certificates(self, plan: LoginPlan) -> list[str]:
         notes = []
@@ -135,12 +135,12 @@ class Credentials:
 
     def certificates(self) -> Mapping[str, tuple[int, int]]:
         """The validity period of each certificate file offered so far, in Unix seconds."""
-        found = {}
-        for file, (_, parsed) in tuple(self._parsed.items()):
+        validity_by_file = {}
+        for file, (_, parsed) in tuple(self._file_cache.items()):
             if isinstance(parsed, asyncssh.SSHCertificate) and not parsed.is_x509:
                 with suppress(OSError, ValueError):  # it was removed since: it is not offered any more
-                    found[file] = _read_validity(self._read_cached(file, asyncssh.read_certificate))
-        return found
+                    validity_by_file[file] = _read_validity(self._read_cached(file, asyncssh.read_certificate))
+        return validity_by_file
 
     def close(self) -> None:
         for agent in self._agents.values():
@@ -150,10 +150,10 @@ class Credentials:
     def _read_cached(self, file: str, parse: Any) -> Any:
         status = os.stat(file)
         version = status.st_mtime_ns, status.st_size
-        cached_version, content = self._parsed.get(file, (None, None))
+        cached_version, content = self._file_cache.get(file, (None, None))
         if cached_version != version:
             content = parse(file)
-            self._parsed[file] = version, content
+            self._file_cache[file] = version, content
         return content
 
 
@@ -164,8 +164,10 @@ def _read_validity(certificate: asyncssh.SSHCertificate) -> tuple[int, int]:
     key_fields = _skip_string(key)  # the algorithm
     data = _skip_string(_skip_string(data))  # the algorithm and the nonce
     data = data[len(key_fields) + struct.calcsize(">QI") :]  # the key, the serial number and the type
-    after, before = struct.unpack_from(">QQ", _skip_string(_skip_string(data)))  # the key ID and the principals
-    return after, before
+    valid_after, valid_before = struct.unpack_from(
+        ">QQ", _skip_string(_skip_string(data))
+    )  # the key ID and the principals
+    return valid_after, valid_before
 
 
 def _skip_string(data: bytes) -> bytes:
@@ -173,9 +175,9 @@ def _skip_string(data: bytes) -> bytes:
 
 
 def _certify(pair: Any, certificate: Any) -> Any:
-    certified = copy(pair)
-    certified.set_certificate(certificate)
-    return certified
+    certified_pair = copy(pair)
+    certified_pair.set_certificate(certificate)
+    return certified_pair
 
 
 def _read_identity(file: str) -> _Identity:
@@ -208,11 +210,11 @@ def _explain_unusable_key(plan: LoginPlan, file: str, identity: _Identity) -> tu
     if reason.startswith("Passphrase"):
         reason = "it has a passphrase, and netdiag cannot prompt for it"
     if plan.agent:
-        add = f"ssh-add {file}"
+        ssh_add_advice = f"ssh-add {file}"
     else:
-        add = f"start ssh-agent, ssh-add {file}, and give netdiag its SSH_AUTH_SOCK"
-    if identity.public:
-        advice = add
+        ssh_add_advice = f"start ssh-agent, ssh-add {file}, and give netdiag its SSH_AUTH_SOCK"
+    if identity.public_key:
+        advice = ssh_add_advice
     elif isinstance(error, FileNotFoundError) and file.startswith(_SYSTEMD_CREDENTIALS):
         unit = file.removeprefix(_SYSTEMD_CREDENTIALS).partition("/")[0]
         advice = f"start the bot (systemctl start {unit}): systemd provides the key only while the bot is running"

@@ -9,7 +9,7 @@ from time import monotonic
 
 from bot.adapters.ssh.frame import OutputFrame, wrap_program, wrap_upload
 from bot.adapters.ssh.sudo import CONFINEMENT, SudoRefusal, explain_confinement
-from bot.core.gate.requests import PROTOCOL, format_script_request
+from bot.core.gate.requests import PROTOCOL_VERSION, format_script_request
 from bot.core.text import sanitize_text
 from bot.core.visit.program import CACHE_MARKER
 
@@ -25,7 +25,7 @@ _BULK_MIN_BYTES = 2048
 """Programs of this many bytes or more are read by head(1) if the shell reads byte by byte."""
 _MAX_BANNER_BYTES = 65_536
 """Bytes that a login shell may print before `sh` starts, from a .bashrc for example."""
-_VARIABLES = ("kept_1", "kept_2", "kept_3")
+_CACHE_VARIABLES = ("kept_1", "kept_2", "kept_3")
 """Shell variables that cache the reusable parts of programs."""
 _MAX_PREFIX_LENGTH = 4096
 """The reusable part of a program starts within this many characters."""
@@ -55,8 +55,8 @@ class ShellDialogue:
         self.next_check = 0.0
         """The time of the next call of `check`. Deadlines after it need no timer yet."""
         self._last_output_at = 0.0
-        self._reads_bytes = False
-        self._cached: dict[str, str] = {}
+        self._reads_byte_by_byte = False
+        self._text_by_variable: dict[str, str] = {}
         """The contents of the shell's variables, least recently used first."""
         self._frame: OutputFrame | None = None
         self._stderr = bytearray()
@@ -102,18 +102,18 @@ class ShellDialogue:
 
     async def handshake(self, write: Callable[[bytes], None]) -> int | None:
         """The user id that the new shell runs as, or None if no working shell answers."""
-        first = b"" if self._gate else _SETUP
+        preamble = b"" if self._gate else _SETUP
         program = format_script_request("hello") if self._gate else HELLO
         frame = await self.run(
-            lambda data: write(first + data), program, max_bytes=4096, banner_bytes=_MAX_BANNER_BYTES
+            lambda data: write(preamble + data), program, max_bytes=4096, banner_bytes=_MAX_BANNER_BYTES
         )
         lines = frame.stdout.split(b"\n")
-        word = lines[0]
+        uid_text = lines[0]
         # Only bash, which reads its input byte by byte, prints the path of head(1) here.
-        head = lines[1] if len(lines) > 1 else b""
+        head_path = lines[1] if len(lines) > 1 else b""
         self.confinement = explain_confinement(lines)
-        self._reads_bytes = bool(head.strip())
-        return int(word) if frame.status == 0 and word.isdigit() else None
+        self._reads_byte_by_byte = bool(head_path.strip())
+        return int(uid_text) if frame.status == 0 and uid_text.isdigit() else None
 
     async def run(
         self,
@@ -135,38 +135,42 @@ class ShellDialogue:
         self._stderr_bytes = 0
         self.sent = True
         split_at = program.find(CACHE_MARKER, 0, _MAX_PREFIX_LENGTH)
-        rest = program[split_at:] if split_at >= 0 else ""
+        reusable_part = program[split_at:] if split_at >= 0 else ""
         name = ""
         self.uploaded = False
-        if rest:
-            name = self._find_cached(rest) or self._upload(write, rest, nonce)
+        if reusable_part:
+            name = self._find_cached(reusable_part) or self._upload(write, reusable_part, nonce)
             program = program[:split_at]
         self.pending_size = len(program)
         if self._gate:
-            write(f"{nonce}\t{PROTOCOL}\t{program}\n".encode())
+            write(f"{nonce}\t{PROTOCOL_VERSION}\t{program}\n".encode())
         else:
-            write(wrap_program(program, nonce, bulk=self._reads_bytes and len(program) >= _BULK_MIN_BYTES, rest=name))
+            write(
+                wrap_program(
+                    program, nonce, bulk=self._reads_byte_by_byte and len(program) >= _BULK_MIN_BYTES, rest=name
+                )
+            )
         self._last_output_at = monotonic()
         while not (frame.finished or self.ended):
             await self._wait(until, self._last_output_at + (idle_timeout or inf))
         if frame.status is not None and not self.has_stray_output:
             self._frame = None
-        if frame.status == 0 and name and name not in self._cached:
-            self._cached[name] = _intern(rest)
+        if frame.status == 0 and name and name not in self._text_by_variable:
+            self._text_by_variable[name] = _intern(reusable_part)
         return frame
 
     def _find_cached(self, text: str) -> str:
-        name = next((name for name, cached in self._cached.items() if cached == text), "")
+        name = next((name for name, cached in self._text_by_variable.items() if cached == text), "")
         if name:
-            self._cached[name] = self._cached.pop(name)  # now the latest
+            self._text_by_variable[name] = self._text_by_variable.pop(name)  # now the latest
         return name
 
     def _upload(self, write: Callable[[bytes], None], text: str, nonce: str) -> str:
         """Store a text in the least recently used variable. It counts as cached once a program has run with it."""
-        if len(self._cached) == len(_VARIABLES):
-            del self._cached[next(iter(self._cached))]
-        name = next(name for name in _VARIABLES if name not in self._cached)
-        write(wrap_upload(name, text, nonce, bulk=self._reads_bytes and len(text) >= _BULK_MIN_BYTES))
+        if len(self._text_by_variable) == len(_CACHE_VARIABLES):
+            del self._text_by_variable[next(iter(self._text_by_variable))]
+        name = next(name for name in _CACHE_VARIABLES if name not in self._text_by_variable)
+        write(wrap_upload(name, text, nonce, bulk=self._reads_byte_by_byte and len(text) >= _BULK_MIN_BYTES))
         self.uploaded = True
         return name
 
@@ -174,16 +178,16 @@ class ShellDialogue:
     def partial_stdout(self) -> bytes:
         return self._frame.partial_stdout() if self._frame is not None else b""
 
-    async def _wait(self, until: float, quiet_until: float) -> None:
+    async def _wait(self, until: float, idle_deadline: float) -> None:
         """Wait for the end of the output or the next deadline check. Raises TimeoutError if it is already due."""
         now = monotonic()
-        last = min(until, quiet_until)
-        if now >= last:
+        next_deadline = min(until, idle_deadline)
+        if now >= next_deadline:
             self.hung = now < until
             raise TimeoutError
         loop = asyncio.get_running_loop()
         self._waiter = loop.create_future()
-        timer = None if now < self.next_check <= last else loop.call_at(last, self._wake_waiter)
+        timer = None if now < self.next_check <= next_deadline else loop.call_at(next_deadline, self._wake_waiter)
         try:
             await self._waiter
         finally:

@@ -25,7 +25,7 @@ class FrameError(StrEnum):
 _SURROGATE = re.compile("[\ud800-\udfff]")
 
 
-def check_program(program: str) -> str | None:
+def explain_unsendable_program(program: str) -> str | None:
     """Why a shell cannot receive this program, or None: a NUL byte would end it, a lone surrogate has no encoding."""
     if "\0" in program:
         return "the program contains a NUL byte"
@@ -36,11 +36,13 @@ def check_program(program: str) -> str | None:
 
 def wrap_program(program: str, nonce: str, *, bulk: bool = False, rest: str = "") -> bytes:
     """The input that runs `program`, followed by the text in the variable `rest`, between marks with `nonce`."""
-    end = f"printf '\\ne%s %s\\n' {nonce} \"$?\"\n"
+    print_end_marker = f"printf '\\ne%s %s\\n' {nonce} \"$?\"\n"
     if bulk:
         return wrap_text("program_", program, nonce, bulk=True) + wrap_program("", nonce, rest="program_")
-    more = f'"${{{rest}:?}}"' if rest else ""
-    return f"printf 'b%s\\n' {nonce}; ( eval {_quote(program)}{more} ) </dev/null; {end}".encode()
+    variable_reference = f'"${{{rest}:?}}"' if rest else ""
+    return (
+        f"printf 'b%s\\n' {nonce}; ( eval {_quote(program)}{variable_reference} ) </dev/null; {print_end_marker}"
+    ).encode()
 
 
 def wrap_text(name: str, text: str, nonce: str, *, bulk: bool = False) -> bytes:
@@ -82,12 +84,12 @@ class OutputFrame:
     finished = False
 
     def __init__(self, nonce: str, max_bytes: int, banner_bytes: int = 0) -> None:
-        self._begin = f"b{nonce}\n".encode()
-        self._end = f"\ne{nonce} ".encode()
-        self._max = max_bytes
+        self._start_marker = f"b{nonce}\n".encode()
+        self._end_marker = f"\ne{nonce} ".encode()
+        self._max_bytes = max_bytes
         self._banner_bytes = banner_bytes
         self._data = bytearray()
-        self._start = -1
+        self._start_offset = -1
         """Offset of the program's output; -1 until the first line arrived."""
         self.stdout = b""
         self.status: int | None = None
@@ -99,15 +101,15 @@ class OutputFrame:
             if data:
                 self._fail(FrameError.STRAY_AFTER)
             return
-        before = len(self._data)
+        previous_length = len(self._data)
         self._data += data
-        if self._start < 0 and not self._find_start(before):
+        if self._start_offset < 0 and not self._find_start(previous_length):
             return
-        last = len(self._end) + _STATUS_DIGITS + 1  # the last line may arrive in parts
-        at = self._data.find(self._end, max(self._start, before - last))
-        if at >= 0:
-            self._find_end(at)
-        elif len(self._data) - self._start > self._max + last:
+        last_line_length = len(self._end_marker) + _STATUS_DIGITS + 1  # the last line may arrive in parts
+        offset = self._data.find(self._end_marker, max(self._start_offset, previous_length - last_line_length))
+        if offset >= 0:
+            self._find_end(offset)
+        elif len(self._data) - self._start_offset > self._max_bytes + last_line_length:
             self._fail(FrameError.OVERFLOW)
 
     def overflow(self) -> None:
@@ -117,31 +119,35 @@ class OutputFrame:
     def partial_stdout(self) -> bytes:
         if self.finished:
             return self.stdout
-        if self._start >= 0:
-            return bytes(self._data[self._start : self._start + self._max])
+        if self._start_offset >= 0:
+            return bytes(self._data[self._start_offset : self._start_offset + self._max_bytes])
         return b""
 
-    def _find_start(self, before: int) -> bool:
-        at = self._data.find(self._begin, max(0, before - len(self._begin)), self._banner_bytes + len(self._begin))
-        if at >= 0:
-            self._start = at + len(self._begin)
+    def _find_start(self, previous_length: int) -> bool:
+        offset = self._data.find(
+            self._start_marker,
+            max(0, previous_length - len(self._start_marker)),
+            self._banner_bytes + len(self._start_marker),
+        )
+        if offset >= 0:
+            self._start_offset = offset + len(self._start_marker)
             return True
-        if len(self._data) >= self._banner_bytes + len(self._begin):
+        if len(self._data) >= self._banner_bytes + len(self._start_marker):
             self._fail(FrameError.STRAY_BEFORE)
         return False
 
-    def _find_end(self, at: int) -> None:
-        tail = bytes(self._data[at + len(self._end) :])
-        digits, newline, after = tail.partition(b"\n")
+    def _find_end(self, offset: int) -> None:
+        tail = bytes(self._data[offset + len(self._end_marker) :])
+        digits, newline, trailing_bytes = tail.partition(b"\n")
         if not newline and len(digits) <= _STATUS_DIGITS:
             return
         if not newline or not digits.isdigit() or len(digits) > _STATUS_DIGITS:
             self._fail(FrameError.GARBLED)
             return
-        self.stdout = bytes(self._data[self._start : at])
-        if len(self.stdout) > self._max:
+        self.stdout = bytes(self._data[self._start_offset : offset])
+        if len(self.stdout) > self._max_bytes:
             self._fail(FrameError.OVERFLOW)
-        elif after:
+        elif trailing_bytes:
             self._fail(FrameError.STRAY_AFTER)
         else:
             self.status = int(digits)
@@ -150,9 +156,9 @@ class OutputFrame:
     def _fail(self, error: FrameError) -> None:
         if self.error is not None:
             return
-        if not self.stdout and self._start >= 0:
-            self.stdout = bytes(self._data[self._start : self._start + self._max])
-        self.stdout = self.stdout[: self._max]
+        if not self.stdout and self._start_offset >= 0:
+            self.stdout = bytes(self._data[self._start_offset : self._start_offset + self._max_bytes])
+        self.stdout = self.stdout[: self._max_bytes]
         self.status = None
         self.error = error
         self.finished = True

@@ -44,11 +44,11 @@ class HostKeyReader(RemoteShell):
 
     async def read(self, host: Host) -> PresentedKey | HostFailure:
         """Fetch a host's key, preferring one that ssh already trusts. A changed key is a failure."""
-        as_ssh = host.model_copy(update={"known_hosts": None})
-        plan = await asyncio.to_thread(self._planner.plan, as_ssh)
+        host_with_defaults = host.model_copy(update={"known_hosts": None})
+        plan = await asyncio.to_thread(self._planner.plan, host_with_defaults)
         lookup = (plan.host, plan.known_hosts, plan.alias, plan.revoked_keys)
-        found = self._known_hosts.find_trusted(*lookup)
-        trust = found if isinstance(found, TrustedKeys) else self._known_hosts.find_revoked(*lookup)
+        trusted_keys = self._known_hosts.find_trusted(*lookup)
+        trust = trusted_keys if isinstance(trusted_keys, TrustedKeys) else self._known_hosts.find_revoked(*lookup)
         if isinstance(trust, HostFailure):
             return trust
         tunnel = await self._open_tunnel(plan, ()) if plan.jump is not None else None
@@ -63,18 +63,18 @@ class HostKeyReader(RemoteShell):
             assert isinstance(failure, HostFailure)
             return failure
         if key in trust.revoked:
-            where = format_known_hosts_name(plan.host)
+            host_label = format_known_hosts_name(plan.host)
             return HostFailure(
                 cause=FailureCause.HOST_KEY_CHANGED,
-                reason=f"{host.name} ({where}) presented a revoked key: {recorder.presented_key}",
+                reason=f"{host.name} ({host_label}) presented a revoked key: {recorder.presented_key}",
                 remedy="do not log in with other tools either: anyone who has this key can impersonate the host. "
                 "Generate a new host key, then run `netdiag init` to see it",
             )
         if trust.keys and not trust.authorities and key not in trust.keys:
-            changed = explain_login_error(
+            key_failure = explain_login_error(
                 asyncssh.HostKeyNotVerifiable("changed"), plan.host, trust, recorder.presented_key
             )
-            return changed.model_copy(update={"remedy": _CHANGED_KEY_ADVICE.format(name, trust.source)})
+            return key_failure.model_copy(update={"remedy": _CHANGED_KEY_ADVICE.format(name, trust.source)})
         lines = [f"{name} {_write_key(key)}" for key in trust.keys]
         lines += [f"@cert-authority {name} {_write_key(authority)}" for authority in trust.authorities]
         algorithm = key.get_algorithm()

@@ -12,7 +12,7 @@ from bot.core.errors import RequestError
 from bot.core.gate import requests
 from bot.core.gate.requests import (
     GATE_PATH,
-    PROTOCOL,
+    PROTOCOL_VERSION,
     REINSTALL_ADVICE,
     SECURITY_REVISION,
     make_digest,
@@ -22,7 +22,7 @@ from bot.core.gate.table import write_table
 from bot.core.runbooks.host_programs import READ_DECLARATIONS, WORD_FUNCTIONS
 from bot.core.visit.program import compose_library, compose_probe_file
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import LIMITS
+from bot.core.visit.unprivileged import LIMITS_PATH
 from bot.engine.diagnosis.check_access import SCRIPTS
 from bot.engine.diagnosis.observe import SUDO_RULE
 from bot.probes.failing_flows.follow_up import IDLE_LOGS, RARE_FAILURES
@@ -52,7 +52,7 @@ _KEY = re.compile(r"((?:ssh|ecdsa|sk)-[a-z0-9@.-]+ [A-Za-z0-9+/=]+)(?: .*)?")
 
 
 def list_files(
-    directory: str = DIRECTORY, limits: str = LIMITS, layout: HostLayout = DEFAULT_LAYOUT
+    directory: str = DIRECTORY, limits: str = LIMITS_PATH, layout: HostLayout = DEFAULT_LAYOUT
 ) -> Mapping[str, str]:
     """The files of one release by their path below `directory`/current, including those of plugins."""
     # The installer rewrites DIR, and sets KEYS to the user's authorized_keys.
@@ -61,7 +61,7 @@ def list_files(
         requests.__name__,
         "gate.sh",
         **variables,
-        PROTOCOL=PROTOCOL,
+        PROTOCOL=PROTOCOL_VERSION,
         MAX_PER_HOUR=MAX_PER_HOUR,
         REINSTALL=REINSTALL_ADVICE,
     )
@@ -86,31 +86,31 @@ def list_files(
 
 def restrict_key(key: str, source: str = "") -> str:
     """The line of authorized_keys that binds a public key to the gate. Raises RequestError."""
-    if not (found := _KEY.fullmatch(key.strip())):
+    if not (match := _KEY.fullmatch(key.strip())):
         raise RequestError("this is not an SSH public key: expected a line such as ssh-ed25519 AAAA…")
     if not re.fullmatch(r"[A-Za-z0-9.:/*?!,_-]*", source):
         raise RequestError("--from takes addresses or networks separated by commas, such as 10.0.0.5,10.1.0.0/24")
-    origin = f'from="{source}",' if source else ""
-    return f'restrict,{origin}command="sudo -n {GATE_PATH}" {found[1]} netdiag'
+    from_option = f'from="{source}",' if source else ""
+    return f'restrict,{from_option}command="sudo -n {GATE_PATH}" {match[1]} netdiag'
 
 
 def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = "") -> str:
     """The installer. The same release, plugins and arguments always give the same text. Raises RequestError."""
     if user == "root" or not re.fullmatch(r"[a-z_][a-z0-9_-]{0,31}", user):
         raise RequestError(f'the gate needs an unprivileged user of its own, such as netdiag, not "{user}"')
-    unpack = ""
+    unpack_script = ""
     for name, text in list_files().items():
-        end = f"END_{make_digest(text)}"  # a text cannot contain its own digest
-        unpack += f"cat >{quote(name)} <<'{end}'\n{text}{end}\n"
+        heredoc_end = f"END_{make_digest(text)}"  # a text cannot contain its own digest
+        unpack_script += f"cat >{quote(name)} <<'{heredoc_end}'\n{text}{heredoc_end}\n"
     lines = "\n".join(dict.fromkeys(restrict_key(key, source) for key in keys))
     variables = {
         "PLACES": " ".join(INSTALL_DIRECTORIES),
-        "LIMITS": LIMITS,
+        "LIMITS": LIMITS_PATH,
         "FIRST_LIMITS": DEFAULT_LIMITS,
         "ROOT_RULE": SUDO_RULE,
     }
-    main = read_script(requests.__name__, "sessions.sh")
-    main += read_script(requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=lines, **variables)
+    main_script = read_script(requests.__name__, "sessions.sh")
+    main_script += read_script(requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=lines, **variables)
     # Nothing runs before the last line, so a truncated copy changes nothing.
-    head = "#!/bin/sh\n# Installs the netdiag gate. Run as root: sh FILE [install | prune | uninstall]\n"
-    return f'{head}main() {{\n{main}}}\nunpack() {{\n{unpack}}}\nmain "$@"\n'
+    header = "#!/bin/sh\n# Installs the netdiag gate. Run as root: sh FILE [install | prune | uninstall]\n"
+    return f'{header}main() {{\n{main_script}}}\nunpack() {{\n{unpack_script}}}\nmain "$@"\n'

@@ -8,13 +8,13 @@ from contextlib import suppress
 from typing import cast
 
 from bot.adapters.ssh.dialogue import NO_SUDO, ShellDialogue
-from bot.adapters.ssh.frame import FrameError, check_program
+from bot.adapters.ssh.frame import FrameError, explain_unsendable_program
 from bot.adapters.ssh.sudo import SudoRefusal, explain_sudo_error
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.ports.hosts import ProgramOutput
 
 HOST_KEY = "local"
-_REAP_WITHIN = 1.0
+_EXIT_TIMEOUT_SECONDS = 1.0
 
 
 class _ProcessOutput(asyncio.SubprocessProtocol):
@@ -72,13 +72,13 @@ class _LocalProcess:
     async def read_stderr(self) -> str:
         """The error message of the shell, which may arrive shortly after its output ended."""
         with suppress(TimeoutError):
-            async with asyncio.timeout(_REAP_WITHIN):
+            async with asyncio.timeout(_EXIT_TIMEOUT_SECONDS):
                 await self._pipes.stderr_closed.wait()
         return self.dialogue.stderr_message
 
     async def wait_exited(self) -> None:
         with suppress(TimeoutError):
-            async with asyncio.timeout(_REAP_WITHIN):
+            async with asyncio.timeout(_EXIT_TIMEOUT_SECONDS):
                 await self._pipes.exited.wait()
 
 
@@ -90,13 +90,13 @@ class LocalShell:
     ) -> ProgramOutput | HostFailure:
         """See `ports.Shell.run`. There is no connection, so every run is `fresh`."""
         del fresh
-        if problem := check_program(program):
+        if problem := explain_unsendable_program(program):
             return HostFailure(
                 cause=FailureCause.PROTOCOL, reason=f"{host.name}: {problem}", remedy="correct the parameters"
             )
-        until = asyncio.get_running_loop().time() + deadline
+        expires_at = asyncio.get_running_loop().time() + deadline
         try:
-            async with asyncio.timeout_at(until):
+            async with asyncio.timeout_at(expires_at):
                 process, uid, refusal = await _open_shell(host)
         except TimeoutError:
             return _make_failure(FailureCause.TIMEOUT, f"{host.name}: timed out starting a shell on this machine")
@@ -111,7 +111,7 @@ class LocalShell:
         timed_out = False
         try:
             frame = await process.dialogue.run(
-                process.write, program, max_bytes=max_bytes, until=until, idle_timeout=silence
+                process.write, program, max_bytes=max_bytes, until=expires_at, idle_timeout=silence
             )
         except TimeoutError:
             timed_out = True

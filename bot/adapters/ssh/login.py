@@ -153,8 +153,8 @@ async def log_in(
             family = _FAMILIES.get(plan.options.get_text("addressfamily").lower(), family)
             if plan.command:
                 options["sock"] = await _start_proxy_command(plan.command)
-        direct = tunnel is None and "sock" not in options
-        addresses = await _resolve_address(host, family) if direct else [host.address]
+        is_direct = tunnel is None and "sock" not in options
+        addresses = await _resolve_address(host, family) if is_direct else [host.address]
         for address in addresses[:-1]:
             try:
                 return await _connect(address, host.port, tunnel, recorder, options, timeout_seconds=timeout_seconds)
@@ -187,9 +187,9 @@ async def _find_old_key_types(
     ones. It trusts no key and therefore ends before authentication.
     """
     recorder = LoginRecorder(key_scan_only=True)
-    obsolete = [name for name in (*_LEGACY_KEY_TYPES, "ssh-dss") if name not in options["server_host_key_algs"]]
+    obsolete_types = [name for name in (*_LEGACY_KEY_TYPES, "ssh-dss") if name not in options["server_host_key_algs"]]
     scan_options = {**options, "client_factory": lambda: recorder, "known_hosts": ([], [], [])}
-    scan_options["server_host_key_algs"] = obsolete
+    scan_options["server_host_key_algs"] = obsolete_types
     with suppress(OSError, ValueError, asyncssh.Error):  # the caller reports the first error
         if plan is not None and plan.command:
             scan_options["sock"] = await _start_proxy_command(plan.command)
@@ -214,10 +214,10 @@ async def _connect(
 
     def expire_if_unanswered() -> None:
         if not recorder.answered:
-            limit.reschedule(loop.time())
+            login_timeout.reschedule(loop.time())
 
     try:
-        async with asyncio.timeout(LOGIN_TIMEOUT) as limit:
+        async with asyncio.timeout(LOGIN_TIMEOUT) as login_timeout:
             timer = loop.call_later(timeout_seconds, expire_if_unanswered)
             try:
                 return await asyncssh.connect(address, port, tunnel=tunnel, config=None, **options)
@@ -234,20 +234,21 @@ async def _resolve_address(host: Host, family: int) -> list[str]:
         ip_address(host.address)
         return [host.address]  # skip the resolver, which needs a thread
     loop = asyncio.get_running_loop()
-    found = await loop.getaddrinfo(host.address, host.port, family=family, type=socket.SOCK_STREAM)
-    addresses = dict.fromkeys(str(sockaddr[0]) for *_, sockaddr in found)
+    address_infos = await loop.getaddrinfo(host.address, host.port, family=family, type=socket.SOCK_STREAM)
+    addresses = dict.fromkeys(str(sockaddr[0]) for *_, sockaddr in address_infos)
     return list(addresses)[:_MAX_ADDRESSES]
 
 
 async def _start_proxy_command(command: str) -> socket.socket:
     """Start a proxy command and return our end of its socket. asyncssh's own would mix its stderr into the stream."""
-    ours, theirs = socket.socketpair()
-    with theirs:
+    our_socket, proxy_socket = socket.socketpair()
+    with proxy_socket:
         await asyncio.create_subprocess_exec(
             "/bin/sh", "-c", f"exec {command}",
-            stdin=theirs.fileno(), stdout=theirs.fileno(), stderr=asyncio.subprocess.DEVNULL, start_new_session=True,
+            stdin=proxy_socket.fileno(), stdout=proxy_socket.fileno(),
+            stderr=asyncio.subprocess.DEVNULL, start_new_session=True,
         )  # fmt: skip
-    return ours
+    return our_socket
 
 
 def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], recorder: LoginRecorder) -> dict[str, Any]:
@@ -255,10 +256,10 @@ def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], recor
 
     The other two methods are enabled only so that `LoginRecorder` can record that the host offers them.
     """
-    known = (list(trust.keys), list(trust.authorities), list(trust.revoked))
+    known_hosts = (list(trust.keys), list(trust.authorities), list(trust.revoked))
     return {
         "client_factory": lambda: recorder,
-        "known_hosts": ([], [], []) if recorder.key_scan_only else known,
+        "known_hosts": ([], [], []) if recorder.key_scan_only else known_hosts,
         "host_key_alias": HostNames(trust.identity, trust.other_names),
         "server_host_key_algs": _order_key_types(trust),
         "x509_trusted_certs": None,
@@ -287,38 +288,40 @@ def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], recor
 
 def _build_chosen_options(plan: LoginPlan) -> dict[str, Any]:
     options = plan.options
-    chosen = dict[str, Any]()
+    arguments = dict[str, Any]()
     for option, (argument, *_) in _ALGORITHMS.items():
-        configured = options.get_text(option)
-        if not configured:
+        option_value = options.get_text(option)
+        if not option_value:
             continue
-        if algorithms := _choose_algorithms(option, configured):
-            chosen[argument] = algorithms
+        if algorithms := _choose_algorithms(option, option_value):
+            arguments[argument] = algorithms
     if address := options.get_text("bindaddress"):
-        chosen["local_addr"] = (address, 0)
-    return chosen
+        arguments["local_addr"] = (address, 0)
+    return arguments
 
 
 @lru_cache(maxsize=64)
-def _choose_algorithms(option: str, configured: str) -> Sequence[str]:
+def _choose_algorithms(option: str, option_value: str) -> Sequence[str]:
     """The algorithms of a list such as `+a,b*` that asyncssh has, with its defaults if the list changes these."""
-    _, get_known, get_default = _ALGORITHMS[option]
-    default = [name.decode() for name in get_default()]
-    patterns = configured.lstrip("+-^").split(",")
-    chosen = [name.decode() for pattern in patterns for name in get_known() if fnmatchcase(name.decode(), pattern)]
-    by_sign = {
-        "+": [*default, *chosen],
-        "-": [name for name in default if name not in chosen],
-        "^": [*chosen, *default],
+    _, get_supported, get_default = _ALGORITHMS[option]
+    default_names = [name.decode() for name in get_default()]
+    patterns = option_value.lstrip("+-^").split(",")
+    matching_names = [
+        name.decode() for pattern in patterns for name in get_supported() if fnmatchcase(name.decode(), pattern)
+    ]
+    algorithms_by_prefix = {
+        "+": [*default_names, *matching_names],
+        "-": [name for name in default_names if name not in matching_names],
+        "^": [*matching_names, *default_names],
     }
-    return tuple(dict.fromkeys(by_sign.get(configured[0], chosen)))
+    return tuple(dict.fromkeys(algorithms_by_prefix.get(option_value[0], matching_names)))
 
 
 def _accepts_old_keys(options: ClientOptions) -> bool:
-    configured = options.get_text("hostkeyalgorithms")
-    if configured.startswith("-"):
+    option_value = options.get_text("hostkeyalgorithms")
+    if option_value.startswith("-"):
         return False
-    patterns = configured.lstrip("+^").split(",")
+    patterns = option_value.lstrip("+^").split(",")
     return any(fnmatchcase(_LEGACY_KEY_TYPES[0], pattern) for pattern in patterns)
 
 
@@ -333,9 +336,9 @@ def _parse_seconds(text: str) -> float:
 
 def _order_key_types(trust: TrustedKeys) -> list[str]:
     """Known key types first. The others follow, so that a changed type is reported as a changed key."""
-    known = {key.get_algorithm() for key in trust.keys}
-    if "ssh-rsa" in known:
-        known |= {"rsa-sha2-512", "rsa-sha2-256"}
-    plain = sorted(_KEY_TYPES, key=lambda name: name not in known)
-    certified = [f"{name.removesuffix('@openssh.com')}-cert-v01@openssh.com" for name in _KEY_TYPES]
-    return [*certified, *plain] if trust.authorities else plain
+    known_types = {key.get_algorithm() for key in trust.keys}
+    if "ssh-rsa" in known_types:
+        known_types |= {"rsa-sha2-512", "rsa-sha2-256"}
+    plain_types = sorted(_KEY_TYPES, key=lambda name: name not in known_types)
+    certificate_types = [f"{name.removesuffix('@openssh.com')}-cert-v01@openssh.com" for name in _KEY_TYPES]
+    return [*certificate_types, *plain_types] if trust.authorities else plain_types

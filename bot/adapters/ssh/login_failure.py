@@ -30,8 +30,10 @@ def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, ke
             return _explain_changed_key(error, host, trust, key_text)
         case asyncssh.PermissionDenied():
             return _explain_denied_login(host, key_text)
-        case asyncssh.KeyExchangeFailed() if (old := _NO_ALGORITHM.search(str(error))) and old[1] in _OPTION_OF:
-            return explain_old_algorithms(host, old[1], old[2])
+        case asyncssh.KeyExchangeFailed() if (algorithm_match := _NO_ALGORITHM.search(str(error))) and algorithm_match[
+            1
+        ] in _OPTION_BY_PURPOSE:
+            return explain_old_algorithms(host, algorithm_match[1], algorithm_match[2])
         case asyncssh.ChannelOpenError():
             reason = f"jump host {host.jump} cannot reach {host_label}: {detail}"
             advice = "check the address as the jump host sees it, and AllowTcpForwarding there"
@@ -56,7 +58,7 @@ def explain_login_error(error: BaseException, host: Host, trust: TrustedKeys, ke
             reason = f"{host.name}: cannot resolve {sanitize_text(host.address)} ({error.strerror})"
             advice = "correct its address in the inventory, or fix DNS on this machine"
         case OSError():
-            explanation, advice = _UNREACHABLE.get(
+            explanation, advice = _EXPLANATION_BY_ERRNO.get(
                 error.errno or 0, (f"cannot be reached: {detail}", "check address and port")
             )
             reason = f"{host_label} {explanation}"
@@ -95,14 +97,14 @@ def _explain_denied_login(host: Host, offered: str) -> HostFailure:
             offered = "the default keys"
     advice = f"check user and key in the inventory, and ~{host.user}/.ssh/authorized_keys on the host"
     if host.sudo and host.user != "root":  # this is a dedicated user, which may not exist yet
-        create = f"follow the setup step that `netdiag init` prints, which creates {host.user} with this key"
-        advice = f"{create}. If that is done, {advice}"
+        setup_advice = f"follow the setup step that `netdiag init` prints, which creates {host.user} with this key"
+        advice = f"{setup_advice}. If that is done, {advice}"
     return HostFailure(
         cause=FailureCause.AUTH, reason=f"{host.name} rejected user {host.user} with {offered}", remedy=advice
     )
 
 
-_UNREACHABLE = {
+_EXPLANATION_BY_ERRNO = {
     errno.ECONNREFUSED: ("refused the connection", "check that sshd is running and listening on this port"),
     errno.EHOSTUNREACH: ("cannot be reached: no route to host", "check routes, VPN and firewalls from this machine"),
     errno.ENETUNREACH: ("cannot be reached: network is unreachable", "check this machine's routes and VPN"),
@@ -113,16 +115,16 @@ _UNREACHABLE = {
 
 def explain_old_algorithms(host: Host, purpose: str, offered: str) -> HostFailure:
     offered = sanitize_text(offered, 160)
-    allow = f"{_OPTION_OF[purpose]} +{offered.split(',')[0]}"
+    config_line = f"{_OPTION_BY_PURPOSE[purpose]} +{offered.split(',')[0]}"
     return HostFailure(
         cause=FailureCause.PROTOCOL,
         reason=f"{host.name} ({format_known_hosts_name(host)}) only offers legacy {purpose} algorithms: {offered}",
-        remedy=f"update its SSH server, or enable one of them in ~/.ssh/config, as you would for `ssh`: {allow}",
+        remedy=f"update its SSH server, or enable one of them in ~/.ssh/config, as you would for `ssh`: {config_line}",
     )
 
 
 _NO_ALGORITHM = re.compile(r"No matching (.+) algorithm found, sent .* and received (\S+)")
-_OPTION_OF = {
+_OPTION_BY_PURPOSE = {
     "encryption": "Ciphers",
     "host key": "HostKeyAlgorithms",
     "key exchange": "KexAlgorithms",

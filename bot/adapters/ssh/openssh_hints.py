@@ -61,23 +61,26 @@ def _find_other_login(plan: LoginPlan, offer: CredentialOffer, auth_method: str)
     if plan.sources.get("user") == DEFAULT and host.user != machine.user:
         yield f"`ssh` would log in as {machine.user}: if that is right, set user: {machine.user} in the inventory"
     if auth_method and host.user in (machine.user, "root"):  # any other may not exist yet, or have no password
-        copy = f"ssh-copy-id -p {host.port} {host.user}@{host.address}"
-        yield f"`ssh` would prompt for {_PROMPTS[auth_method]}, but netdiag needs a key: {copy}"
+        copy_command = f"ssh-copy-id -p {host.port} {host.user}@{host.address}"
+        yield f"`ssh` would prompt for {_PROMPTS[auth_method]}, but netdiag needs a key: {copy_command}"
 
 
 def _find_differences(plan: LoginPlan, cause: FailureCause, auth_method: str) -> Iterator[str]:
     options = plan.options
     machine = plan.options.machine
     if cause is FailureCause.HOST_KEY_UNKNOWN:
-        checking = options.get("stricthostkeychecking")
-        if checking is not None and checking.text.lower() in _AUTO_ACCEPT_MODES:
-            yield f"`ssh` would {_AUTO_ACCEPT_MODES[checking.text.lower()]} ({checking.location}); netdiag never does"
+        strict_checking = options.get("stricthostkeychecking")
+        if strict_checking is not None and strict_checking.text.lower() in _AUTO_ACCEPT_MODES:
+            yield (
+                f"`ssh` would {_AUTO_ACCEPT_MODES[strict_checking.text.lower()]} "
+                f"({strict_checking.location}); netdiag never does"
+            )
         return
     if auth_method:
         yield f"`ssh` would prompt for {_PROMPTS[auth_method]}; netdiag only supports public keys"
-    ticket = machine.variable("KRB5CCNAME") or f"/tmp/krb5cc_{machine.uid}"  # noqa: S108 - where Kerberos keeps it
-    if options.get_text("gssapiauthentication").lower() == "yes" and os.path.exists(ticket.removeprefix("FILE:")):
+    ticket_cache = machine.variable("KRB5CCNAME") or f"/tmp/krb5cc_{machine.uid}"  # noqa: S108 - where Kerberos keeps it
+    if options.get_text("gssapiauthentication").lower() == "yes" and os.path.exists(ticket_cache.removeprefix("FILE:")):
         yield "`ssh` would also use your Kerberos ticket; netdiag only supports public keys"
-    master = options.get_text("controlpath")
-    if master and os.path.exists(path := options.expand_file(master)):
+    control_path = options.get_text("controlpath")
+    if control_path and os.path.exists(path := options.expand_file(control_path)):
         yield f"`ssh` would use the open connection of {path} (ControlMaster); netdiag opens its own connection"

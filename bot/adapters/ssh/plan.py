@@ -27,8 +27,8 @@ DEFAULT = "default"
 DEFAULT_KEYS = ("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk")
 """ssh's default key files, in its order. netdiag does not support the other two types, XMSS and DSA."""
 
-_SYSTEM = "/etc/ssh"
-_SYSTEM_KNOWN_HOSTS = (f"{_SYSTEM}/ssh_known_hosts", f"{_SYSTEM}/ssh_known_hosts2")
+_SYSTEM_SSH_DIR = "/etc/ssh"
+_SYSTEM_KNOWN_HOSTS = (f"{_SYSTEM_SSH_DIR}/ssh_known_hosts", f"{_SYSTEM_SSH_DIR}/ssh_known_hosts2")
 _NO_FILE = frozenset({"none", "/dev/null"})
 _YES = frozenset({"yes", "true"})
 
@@ -78,26 +78,26 @@ class LoginPlan:
         return "" if file.lower() == "none" else self.options.expand_file(file)
 
     def describe(self) -> list[tuple[str, str, str]]:
-        others = " with all its keys" if self.all_agent_keys else " for these keys only"
+        agent_scope = " with all its keys" if self.all_agent_keys else " for these keys only"
         jump = ""
         if self.command:
             jump = f"through the command {self.command}"
         elif self.jump:
             jump = self.jump.destination
-        shown = {
+        settings = {
             "address": self.host.address,
             "port": str(self.host.port),
             "user": self.host.user,
             "key": ", ".join(self.keys),
             "certificate": ", ".join(self.certificates),
-            "agent": f"{self.agent}{others}" if self.agent else "",
+            "agent": f"{self.agent}{agent_scope}" if self.agent else "",
             "jump": jump,
             "known_hosts": ", ".join(self.known_hosts) + (f" for the name {self.alias}" if self.alias else ""),
         }
         home = f"{self.options.machine.home}/"
         return [
             (name, value.replace(home, "~/"), self.sources.get(name, DEFAULT).replace(home, "~/"))
-            for name, value in shown.items()
+            for name, value in settings.items()
             if value
         ]
 
@@ -154,15 +154,20 @@ class LoginPlanner:
         agent, all_agent_keys = self._choose_agent(host, options, sources)
         jump, command = self._choose_proxy(host, options, sources)
         may_run = self._may_run(options.get("proxycommand"), options)
-        refused = bool(command) and not may_run
-        used = {"address": address, "user": user, "port": int(port), "jump": jump.destination if jump else None}
+        is_refused = bool(command) and not may_run
+        effective_settings = {
+            "address": address,
+            "user": user,
+            "port": int(port),
+            "jump": jump.destination if jump else None,
+        }
         for option, alternative in _UNSUPPORTED_OPTIONS.items():
-            found = options.get(option.lower())
-            if found and found.text.lower() not in ("no", "none"):
-                options.skipped.append(f"{found.location}: netdiag does not support {option}; {alternative}")
+            option_value = options.get(option.lower())
+            if option_value and option_value.text.lower() not in ("no", "none"):
+                options.skipped.append(f"{option_value.location}: netdiag does not support {option}; {alternative}")
         self.may_block = self.machine.runs_commands
         return LoginPlan(
-            host=host.model_copy(update=used),
+            host=host.model_copy(update=effective_settings),
             options=options,
             keys=keys,
             has_explicit_keys=has_explicit_keys,
@@ -175,20 +180,20 @@ class LoginPlanner:
             command=command,
             sources=sources,
             ignored=tuple(options.skipped),
-            refusal=f"the service does not run a ProxyCommand from the inventory ({command})" if refused else "",
+            refusal=f"the service does not run a ProxyCommand from the inventory ({command})" if is_refused else "",
             fallback=options.expand(options.get_text("proxycommand")) if jump and jump.netcat and may_run else "",
         )
 
     def plan_jump_host(self, plan: LoginPlan, listed_hosts: Mapping[str, Host]) -> Host:
         """The last jump host of a plan, from `listed_hosts` (by name or address) or ssh's config. Raises ValueError."""
         assert plan.jump is not None
-        *before, last = plan.jump.destination.split(",")
-        destination = parse_destination(last)
-        changes = {"user": destination.user, "port": destination.port, "jump": ",".join(before)}
+        *earlier_hops, last_hop = plan.jump.destination.split(",")
+        destination = parse_destination(last_hop)
+        changes = {"user": destination.user, "port": destination.port, "jump": ",".join(earlier_hops)}
         overrides: dict[str, Any] = {name: value for name, value in changes.items() if value}
-        listed = listed_hosts.get(destination.host)
-        if listed is not None:
-            return listed.model_copy(update=overrides) if overrides else listed
+        inventory_host = listed_hosts.get(destination.host)
+        if inventory_host is not None:
+            return inventory_host.model_copy(update=overrides) if overrides else inventory_host
         if plan.sources.get("known_hosts") == INVENTORY:
             files = [file for file in plan.known_hosts if file.startswith("/")]
             overrides["known_hosts"] = (*files, f"{self.machine.home}/.ssh/known_hosts", *_SYSTEM_KNOWN_HOSTS)
@@ -216,19 +221,22 @@ class LoginPlanner:
         overrides: dict[str, list[ConfigValue]] = {}
         host_options = [("user", host.user), ("port", str(host.port)), ("identityfile", host.key)]
         host_options.append(("certificatefile", host.certificate))
-        explicit = [
+        explicit_options = [
             (option, value)
             for option, value in host_options
-            if value and host.is_explicit(_SETTINGS.get(option, option))
+            if value and host.is_explicit(_SETTING_BY_OPTION.get(option, option))
         ]
-        for option, value in (*explicit, *arguments.options):
+        for option, value in (*explicit_options, *arguments.options):
             words = tuple(value.split()) if option.endswith("knownhostsfile") else (value,)
             if option not in overrides or option in ("identityfile", "certificatefile"):
                 overrides.setdefault(option, []).append(ConfigValue(words, INVENTORY))
         ssh_directory = f"{self.machine.home}/.ssh"
         config = arguments.config or self._config
         ignored: list[str] = []
-        files = [(f"{ssh_directory}/config", ssh_directory, True), (f"{_SYSTEM}/ssh_config", _SYSTEM, False)]
+        files = [
+            (f"{ssh_directory}/config", ssh_directory, True),
+            (f"{_SYSTEM_SSH_DIR}/ssh_config", _SYSTEM_SSH_DIR, False),
+        ]
         if config is not None:
             file = os.path.expanduser(config)
             files = [(file, ssh_directory, False)] if config != "none" else []
@@ -239,14 +247,14 @@ class LoginPlanner:
 
     def _choose_keys(self, options: ClientOptions, sources: dict[str, str]) -> tuple[tuple[str, ...], bool]:
         """The key files, and whether they were set explicitly. A key in the inventory overrides ssh's config."""
-        found = options.get_all("identityfile")
-        of_inventory = [value for value in found if value.location == INVENTORY]
-        if not found:
-            existing = self.machine.find_files(f"{self.machine.home}/.ssh/id_*")
+        identity_files = options.get_all("identityfile")
+        inventory_keys = [value for value in identity_files if value.location == INVENTORY]
+        if not identity_files:
+            existing_files = self.machine.find_files(f"{self.machine.home}/.ssh/id_*")
             defaults = (f"{self.machine.home}/.ssh/{name}" for name in DEFAULT_KEYS)
-            return tuple(file for file in defaults if file in existing), False
-        sources["key"] = found[0].location
-        names = [value.text for value in of_inventory or found if value.text.lower() != "none"]
+            return tuple(file for file in defaults if file in existing_files), False
+        sources["key"] = identity_files[0].location
+        names = [value.text for value in inventory_keys or identity_files if value.text.lower() != "none"]
         return tuple(options.expand_file(name) for name in names), True
 
     def _choose_agent(self, host: Host, options: ClientOptions, sources: dict[str, str]) -> tuple[str, bool]:
@@ -278,12 +286,12 @@ class LoginPlanner:
         ):
             value = options.get(option)
             if value:
-                chosen = [options.expand_file(word) for word in value.words if word not in _NO_FILE]
+                configured_files = [options.expand_file(word) for word in value.words if word not in _NO_FILE]
             else:
-                chosen = []
-            if value and chosen:
+                configured_files = []
+            if value and configured_files:
                 sources.setdefault("known_hosts", value.location)
-            files += chosen or defaults
+            files += configured_files or defaults
         return tuple(files)
 
     def _choose_proxy(
@@ -294,24 +302,24 @@ class LoginPlanner:
         text = value.text if value and value.text.lower() != "none" else ""
         is_command = bool(text) and options.get("proxycommand") is not None
         if is_command:
-            through = parse_jump_command(text)
+            jump = parse_jump_command(text)
         elif text:
-            through = JumpCommand(text, "")
+            jump = JumpCommand(text, "")
         else:
-            through = None
+            jump = None
         if host.jump:
             sources["jump"] = INVENTORY
-            if not through or through.destination != host.jump:
-                through = JumpCommand(host.jump, "")
-            return through, ""
+            if not jump or jump.destination != host.jump:
+                jump = JumpCommand(host.jump, "")
+            return jump, ""
         if value is None or not text:
             return None, ""
         sources["jump"] = value.location
-        if through is None:
+        if jump is None:
             return None, options.expand(text)
-        if _leads_to(through, host):
+        if _is_own_jump_host(jump, host):
             return None, ""
-        return through, ""
+        return jump, ""
 
     def _may_run(self, command: ConfigValue | None, options: ClientOptions) -> bool:
         if self._trusts_inventory:
@@ -326,10 +334,10 @@ class LoginPlanner:
         return [options.expand_file(value.text) for value in values]
 
 
-_SETTINGS = {"identityfile": "key", "certificatefile": "certificate"}
+_SETTING_BY_OPTION = {"identityfile": "key", "certificatefile": "certificate"}
 
 
-def _leads_to(jump: JumpCommand, host: Host) -> bool:
+def _is_own_jump_host(jump: JumpCommand, host: Host) -> bool:
     """Whether a jump host is the host itself, since a ProxyJump under `Host *` also matches the jump host."""
     try:
         return parse_destination(jump.destination.rpartition(",")[2]).host in (host.address, host.name)

@@ -13,7 +13,7 @@ from bot.adapters.ssh.capacity import reserve_connections
 from bot.adapters.ssh.channel import ShellChannel, open_channel
 from bot.adapters.ssh.credentials import Credentials
 from bot.adapters.ssh.dialogue import ShellDialogue
-from bot.adapters.ssh.frame import FrameError, check_program
+from bot.adapters.ssh.frame import FrameError, explain_unsendable_program
 from bot.adapters.ssh.login import IDLE_KEEPALIVE, KEEPALIVE, LoginRecorder, log_in
 from bot.adapters.ssh.login_failure import explain_login_error
 from bot.adapters.ssh.openssh_hints import compare_with_ssh
@@ -85,14 +85,14 @@ class _HostLink:
     """The login user, which ssh's config may set to something other than the inventory's default."""
 
     @property
-    def dead(self) -> bool:
+    def is_disconnected(self) -> bool:
         return self.connection is None or self.connection.is_closed()
 
     @property
-    def ready(self) -> bool:
+    def is_ready(self) -> bool:
         return self.connection is not None and self.channel is not None and self.channel.usable
 
-    def use(self, connection: asyncssh.SSHClientConnection) -> None:
+    def set_connection(self, connection: asyncssh.SSHClientConnection) -> None:
         key = connection.get_server_host_key()
         self.connection = connection
         self.fingerprint = str(key.get_fingerprint("sha256")) if key is not None else ""
@@ -124,13 +124,13 @@ class RemoteShell:
         self._credentials = Credentials()
         self._links: dict[str, _HostLink] = {}
         self._tunnels: dict[str, _HostLink] = {}
-        self._idle: dict[_HostLink, None] = {}
+        self._idle_links: dict[_HostLink, None] = {}
         """The least recently used link is first."""
         self._max_idle = reserve_connections()
-        self._listed: tuple[Mapping[str, Host], Mapping[str, Host]] = ({}, {})
+        self._host_index_cache: tuple[Mapping[str, Host], Mapping[str, Host]] = ({}, {})
         self._logins = Slots(MAX_CONCURRENT_LOGINS, LOGIN_SLOT_SECONDS)
         self._login_slots: WeakValueDictionary[tuple[str, int], asyncio.Semaphore] = WeakValueDictionary()
-        self._suspended: dict[_HostLink, ShellDialogue] = {}
+        self._suspended_dialogues: dict[_HostLink, ShellDialogue] = {}
         self._resume_at = 0.0
 
     def certificates(self) -> Mapping[str, tuple[int, int]]:
@@ -140,37 +140,37 @@ class RemoteShell:
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput | HostFailure:
         """See `ports.Shell.run`. `fresh` uses a new login and shell, and closes them afterwards."""
-        if problem := check_program(program):
+        if problem := explain_unsendable_program(program):
             return HostFailure(
                 cause=FailureCause.PROTOCOL, reason=f"{host.name}: {problem}", remedy="correct the parameters"
             )
-        until = asyncio.get_running_loop().time() + deadline
+        expires_at = asyncio.get_running_loop().time() + deadline
         link = _HostLink(host) if fresh else self._get_link(self._links, host)
         try:
-            async with asyncio.timeout_at(until if link.lock.locked() else None):
+            async with asyncio.timeout_at(expires_at if link.lock.locked() else None):
                 await link.lock.acquire()
         except TimeoutError:
             return _make_timeout(host, "another netdiag program is still running on the host")
-        self._idle.pop(link, None)
+        self._idle_links.pop(link, None)
         try:
-            return await self._run_on_link(link, program, until, max_bytes, silence)
+            return await self._run_on_link(link, program, expires_at, max_bytes, silence)
         finally:
             link.lock.release()
             if fresh:
                 link.drop()
             else:
-                self._idle[link] = None
-                if len(self._idle) > self._max_idle:
-                    oldest = next(iter(self._idle))
-                    del self._idle[oldest]
-                    oldest.drop()
+                self._idle_links[link] = None
+                if len(self._idle_links) > self._max_idle:
+                    oldest_link = next(iter(self._idle_links))
+                    del self._idle_links[oldest_link]
+                    oldest_link.drop()
 
     async def connect(self, host: Host) -> HostFailure | None:
         """Log in and open a shell for a program that will follow."""
         link = self._get_link(self._links, host)
         async with link.lock:
-            opened = await self._prepare(link, asyncio.get_running_loop().time() + _CONNECT_DEADLINE)
-        return opened if isinstance(opened, HostFailure) else None
+            trips_or_failure = await self._prepare(link, asyncio.get_running_loop().time() + _CONNECT_DEADLINE)
+        return trips_or_failure if isinstance(trips_or_failure, HostFailure) else None
 
     async def close(self) -> None:
         """Close every connection, those through jump hosts first; abort what does not close in time."""
@@ -179,10 +179,10 @@ class RemoteShell:
             links.clear()
             for connection in connections:
                 connection.close()
-            waits = [connection.wait_closed() for connection in connections]
+            close_waiters = [connection.wait_closed() for connection in connections]
             try:
                 async with asyncio.timeout(_CLOSE_TIMEOUT):
-                    await asyncio.gather(*waits, return_exceptions=True)
+                    await asyncio.gather(*close_waiters, return_exceptions=True)
             except TimeoutError:
                 for connection in connections:
                     connection.abort()
@@ -200,30 +200,35 @@ class RemoteShell:
         return link
 
     async def _run_on_link(
-        self, link: _HostLink, program: str, until: float, max_bytes: int, idle_timeout: float
+        self, link: _HostLink, program: str, expires_at: float, max_bytes: int, idle_timeout: float
     ) -> ProgramOutput | HostFailure:
-        trips = await self._prepare(link, until)
-        if isinstance(trips, HostFailure):
-            return trips
+        round_trips = await self._prepare(link, expires_at)
+        if isinstance(round_trips, HostFailure):
+            return round_trips
         self._suspend_timers(link)
         return await _run_program(
-            link, program, until=until, max_bytes=max_bytes, idle_timeout=idle_timeout, trips=trips + 1
+            link,
+            program,
+            expires_at=expires_at,
+            max_bytes=max_bytes,
+            idle_timeout=idle_timeout,
+            round_trips=round_trips + 1,
         )
 
-    async def _prepare(self, link: _HostLink, until: float) -> int | HostFailure:
+    async def _prepare(self, link: _HostLink, expires_at: float) -> int | HostFailure:
         """Open a shell unless one is ready. Returns the number of round trips."""
-        if link.ready:
+        if link.is_ready:
             return 0
-        began = time.monotonic()
+        started_at = time.monotonic()
         try:
-            async with asyncio.timeout_at(until):
-                opened = await self._open_shell(link)
+            async with asyncio.timeout_at(expires_at):
+                trips_or_failure = await self._open_shell(link)
         except TimeoutError:
             link.drop()
             return _make_timeout(link.host, "timed out starting a shell")
-        if isinstance(opened, int) and opened > _TRIPS_CHANNEL:
-            link.login_seconds = time.monotonic() - began
-        return opened
+        if isinstance(trips_or_failure, int) and trips_or_failure > _TRIPS_CHANNEL:
+            link.login_seconds = time.monotonic() - started_at
+        return trips_or_failure
 
     def _suspend_timers(self, link: _HostLink) -> None:
         """Suspend the timers briefly: asyncssh restarts one per packet, which adds a sixth to a short answer's cost."""
@@ -235,17 +240,17 @@ class RemoteShell:
         if not self._resume_at:
             self._resume_at = loop.time() + _TIMER_PAUSE_SECONDS
             loop.call_at(self._resume_at, self._resume_timers)
-        self._suspended[link] = link.channel.dialogue
+        self._suspended_dialogues[link] = link.channel.dialogue
         link.channel.dialogue.next_check = self._resume_at
 
     def _resume_timers(self) -> None:
         """Watch all connections and programs again, closely where a program still runs."""
-        suspended = self._suspended
-        self._suspended = {}
+        dialogues = self._suspended_dialogues
+        self._suspended_dialogues = {}
         self._resume_at = 0.0
-        for dialogue in suspended.values():
+        for dialogue in dialogues.values():
             dialogue.check()
-        for link, dialogue in suspended.items():
+        for link, dialogue in dialogues.items():
             if link.connection is not None and not link.connection.is_closed():
                 # A keepalive would wait behind an upload. The program's limit on silence detects a dead host instead.
                 link.fast_keepalive = link.lock.locked() and not dialogue.uploaded
@@ -255,16 +260,16 @@ class RemoteShell:
     async def _open_shell(self, link: _HostLink) -> int | HostFailure:
         """Open a shell and return the number of round trips. Nothing was sent yet, so a dead connection is replaced."""
         link.abort_channel()
-        is_reused = not link.dead
+        is_reused = not link.is_disconnected
         for attempt in range(2 if is_reused else 1):
-            trips = _TRIPS_CHANNEL
+            round_trips = _TRIPS_CHANNEL
             if not is_reused or attempt:
                 link.drop()
                 connection = await self._open_connection(link.host)
                 if isinstance(connection, HostFailure):
                     return connection
-                link.use(connection)
-                trips += _TRIPS_LOGIN
+                link.set_connection(connection)
+                round_trips += _TRIPS_LOGIN
             assert link.connection is not None
             try:
                 async with asyncio.timeout(_SHELL_TIMEOUT):
@@ -280,13 +285,13 @@ class RemoteShell:
                 )
             except (OSError, asyncssh.Error) as error:
                 failure = _explain_missing_session(
-                    link.host, asyncssh.ConnectionLost("no session") if link.dead else error
+                    link.host, asyncssh.ConnectionLost("no session") if link.is_disconnected else error
                 )
                 continue
             if isinstance(channel, HostFailure):
                 return channel
             link.channel = channel
-            return trips
+            return round_trips
         link.drop()
         return failure
 
@@ -325,12 +330,14 @@ class RemoteShell:
         async with login_slots, self._logins.acquire():
             if is_contended:
                 await asyncio.sleep(secrets.randbelow(1000) / 1000 * _JITTER)
-            offered = " and ".join(offer.names)
-            result = await log_in(plan.host, trust, offer.pairs, tunnel, plan=plan, recorder=recorder, offered=offered)
+            offered_keys = " and ".join(offer.names)
+            result = await log_in(
+                plan.host, trust, offer.pairs, tunnel, plan=plan, recorder=recorder, offered=offered_keys
+            )
             if isinstance(result, HostFailure) and plan.fallback and recorder.connection is None:
                 plan = replace(plan, jump=None, command=plan.fallback)
                 result = await log_in(
-                    plan.host, trust, offer.pairs, None, plan=plan, recorder=recorder, offered=offered
+                    plan.host, trust, offer.pairs, None, plan=plan, recorder=recorder, offered=offered_keys
                 )
         if isinstance(result, HostFailure):
             return compare_with_ssh(result, plan, self._known_hosts, offer, recorder.auth_method)
@@ -338,13 +345,13 @@ class RemoteShell:
 
     def _get_listed_hosts(self) -> Mapping[str, Host]:
         hosts = pin(self.inventory.hosts)
-        indexed_hosts, host_index = self._listed
+        indexed_hosts, host_index = self._host_index_cache
         if indexed_hosts is not hosts:
             ssh_hosts = [host for host in hosts.values() if host.transport is Transport.SSH]
             hosts_by_name = {host.name: host for host in ssh_hosts}
             hosts_by_address = {host.address: host for host in reversed(ssh_hosts)}  # the first host wins
             host_index = hosts_by_address | hosts_by_name
-            self._listed = hosts, host_index
+            self._host_index_cache = hosts, host_index
         return host_index
 
     async def _open_tunnel(
@@ -357,7 +364,7 @@ class RemoteShell:
             jump = self._planner.plan_jump_host(plan, listed_hosts)
         except ValueError as error:
             return HostFailure(cause=FailureCause.UNREACHABLE, reason=f"{name}: {error}", remedy="correct it")
-        if jump.name in [before.host.name for before in (plan, *dependents)]:
+        if jump.name in [login.host.name for login in (plan, *dependents)]:
             reason = f"{name}: its jump hosts form a loop ({jump.name})"
             return HostFailure(
                 cause=FailureCause.UNREACHABLE, reason=reason, remedy="correct `jump` in the inventory, or ProxyJump"
@@ -368,19 +375,19 @@ class RemoteShell:
             link_key = str([getattr(jump, setting) for setting in _CONNECTION_FIELDS])
         link = self._get_link(self._tunnels, jump, link_key)
         async with link.lock:
-            if link.connection is None or link.dead:
+            if link.connection is None or link.is_disconnected:
                 connection = await self._open_connection(jump, (plan, *dependents))
                 if isinstance(connection, HostFailure):
                     reason = f"{name}: cannot connect to jump host {jump.name}: {connection.reason}"
                     return connection.model_copy(update={"reason": reason})
-                link.use(connection)
+                link.set_connection(connection)
                 connection.set_keepalive(KEEPALIVE)  # no program runs here that would notice a dead jump host
                 return connection
             return link.connection
 
 
 async def _run_program(
-    link: _HostLink, program: str, *, until: float, max_bytes: int, idle_timeout: float, trips: int
+    link: _HostLink, program: str, *, expires_at: float, max_bytes: int, idle_timeout: float, round_trips: int
 ) -> ProgramOutput:
     """Send the program and read its answer. From here on the program may have run, even if this fails."""
     channel = link.channel
@@ -391,7 +398,7 @@ async def _run_program(
     frame = None
     try:
         frame = await channel.dialogue.run(
-            channel.write, program, max_bytes=max_bytes, until=until, idle_timeout=idle_timeout
+            channel.write, program, max_bytes=max_bytes, until=expires_at, idle_timeout=idle_timeout
         )
     except TimeoutError:
         timed_out = True
@@ -411,7 +418,7 @@ async def _run_program(
         truncated=frame is not None and frame.error is FrameError.OVERFLOW,
         timed_out=timed_out,
         hung=channel.dialogue.hung,
-        round_trips=trips,
+        round_trips=round_trips,
         user=link.user,
         sudo_options=channel.sudo_options,
         login_seconds=link.login_seconds,

@@ -14,7 +14,7 @@ class ReplayShell:
     """Serves `ports.Shell` for hosts with `transport: replay`. It answers visits only; changes are refused."""
 
     def __init__(self) -> None:
-        self._loaded: dict[str, tuple[tuple[int, int], Recording]] = {}
+        self._recording_cache: dict[str, tuple[tuple[int, int], Recording]] = {}
 
     async def run(
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
@@ -52,9 +52,9 @@ class ReplayShell:
         path = Path(file)
         status = path.stat()
         version = status.st_mtime_ns, status.st_size
-        cached_version, recording = self._loaded.get(file, (None, None))
+        cached_version, recording = self._recording_cache.get(file, (None, None))
         if recording is None or cached_version != version:
             with path.open(encoding="utf-8") as stream:
                 recording = load_recording(stream.read(MAX_FILE_LENGTH + 1), file)
-            self._loaded[file] = version, recording
+            self._recording_cache[file] = version, recording
         return recording

@@ -31,7 +31,7 @@ class ThisMachine:
         self.name = socket.gethostname()
         self.runs_commands = False
         self._glob_cache: dict[str, tuple[int, Sequence[str]]] = {}
-        self._parsed: dict[str, tuple[tuple[int, int, int], Sequence[ConfigLine]]] = {}
+        self._config_cache: dict[str, tuple[tuple[int, int, int], Sequence[ConfigLine]]] = {}
 
     def variable(self, name: str) -> str | None:
         return os.environ.get(name)
@@ -42,11 +42,11 @@ class ThisMachine:
         if checked and (status.st_uid not in (0, self.uid) or status.st_mode & _WRITABLE_BY_OTHERS):
             raise PermissionError(0, f"it is writable by other users, which ssh also rejects: chmod go-w {file}")
         version = status.st_mtime_ns, status.st_size, status.st_ino
-        cached_version, lines = self._parsed.get(file, (None, ()))
+        cached_version, lines = self._config_cache.get(file, (None, ()))
         if cached_version != version:
             with open(file, encoding="utf-8-sig", errors="replace") as stream:
                 lines = tuple(parse_lines(stream.read(), file))
-            self._parsed[file] = version, lines
+            self._config_cache[file] = version, lines
             self.runs_commands |= any(map(_may_block, lines))
         return lines
 
@@ -75,11 +75,11 @@ class ThisMachine:
         """Whether a `Match exec` command exits with 0. It runs in the user's shell, as it does for ssh."""
         shell = os.environ.get("SHELL") or "/bin/sh"
         try:
-            done = subprocess.run(
+            process = subprocess.run(
                 [shell, "-c", command],
                 stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
                 timeout=_COMMAND_TIMEOUT, check=False,
             )  # fmt: skip
         except (OSError, subprocess.TimeoutExpired):
             return False
-        return done.returncode == 0
+        return process.returncode == 0

@@ -17,7 +17,7 @@ from asyncssh.pattern import HostPatternList
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 
 SSH_PORT = 22
-_INLINE = ("ssh-", "ecdsa-sha2-", "sk-")
+_INLINE_KEY_PREFIXES = ("ssh-", "ecdsa-sha2-", "sk-")
 _AUTHORITY = "@cert-authority"
 _REVOKED = "@revoked"
 
@@ -37,9 +37,9 @@ class TrustedKeys:
 
     @property
     def fingerprints(self) -> str:
-        known = [f"{key.get_fingerprint('sha256')} ({key.get_algorithm()})" for key in self.keys]
-        known += [f"a certificate by {key.get_fingerprint('sha256')}" for key in self.authorities]
-        return " or ".join(known)
+        descriptions = [f"{key.get_fingerprint('sha256')} ({key.get_algorithm()})" for key in self.keys]
+        descriptions += [f"a certificate by {key.get_fingerprint('sha256')}" for key in self.authorities]
+        return " or ".join(descriptions)
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,33 +54,33 @@ class _Line:
 class _Lines:
     """Lines with one marker, indexed by host. Hashed names must be tested against every host."""
 
-    exact: dict[str, list[_Line]] = field(default_factory=dict)
+    lines_by_host: dict[str, list[_Line]] = field(default_factory=dict)
     patterns: list[tuple[HostPatternList, _Line]] = field(default_factory=list)
-    hashed: list[tuple[bytes, bytes, _Line]] = field(default_factory=list)
+    hashed_lines: list[tuple[bytes, bytes, _Line]] = field(default_factory=list)
 
     def add(self, hosts: str, line: _Line) -> None:
         """Add a line. Raises ValueError if its first field is not a list of hosts."""
         if hosts.startswith("|1|"):
             salt, digest = hosts[3:].split("|")
-            self.hashed.append((b64decode(salt), b64decode(digest), line))
+            self.hashed_lines.append((b64decode(salt), b64decode(digest), line))
         elif any(char in hosts for char in "*?!/"):
             self.patterns.append((HostPatternList(hosts.lower()), line))
         else:
             for host in hosts.lower().split(","):
-                self.exact.setdefault(host, []).append(line)
+                self.lines_by_host.setdefault(host, []).append(line)
 
     def find(self, host: str, port: int | None) -> Iterator[_Line]:
         """The lines about a host; with a port, only those about this port."""
         name = f"[{host}]:{port}" if port else host
-        yield from self.exact.get(name, ())
+        yield from self.lines_by_host.get(name, ())
         if self.patterns:
             address = None
             with suppress(ValueError):
                 address = ip_address(host)
             yield from (line for pattern, line in self.patterns if pattern.matches(name, "", address))
-        if self.hashed:
+        if self.hashed_lines:
             data = name.encode()
-            yield from (line for salt, digest, line in self.hashed if hmac.digest(salt, data, "sha1") == digest)
+            yield from (line for salt, digest, line in self.hashed_lines if hmac.digest(salt, data, "sha1") == digest)
 
 
 class _KnownHostsFile:
@@ -94,8 +94,8 @@ class _KnownHostsFile:
                 words = text.split(None, 2 if text.lstrip().startswith("@") else 1)
                 if len(words) <= 1:
                     continue
-                *marks, hosts, key = words
-                lines = self.lines.get(marks[0] if marks else "")
+                *markers, hosts, key = words
+                lines = self.lines.get(markers[0] if markers else "")
                 if lines is not None and not hosts.startswith("#"):
                     with suppress(ValueError):  # ssh also skips malformed lines
                         lines.add(hosts, _Line(file, key))
@@ -122,20 +122,20 @@ class KnownHosts:
                 return _revoke_keys(trust, host, revoked_keys)
             return trust
         if not sources:
-            configured = host.known_hosts
-            sources = (configured,) if isinstance(configured, str) else configured or ()
-        inline = [source for source in sources if source.startswith(_INLINE)]
-        if inline:
-            return _trust_inline_keys(host, inline)
+            known_hosts_setting = host.known_hosts
+            sources = (known_hosts_setting,) if isinstance(known_hosts_setting, str) else known_hosts_setting or ()
+        inline_keys = [source for source in sources if source.startswith(_INLINE_KEY_PREFIXES)]
+        if inline_keys:
+            return _trust_inline_keys(host, inline_keys)
         files = []
-        missing = []
+        read_errors = []
         for source in sources:
             try:
                 files.append(self._read_cached(source))
             except OSError as error:
-                missing.append(f"{source} cannot be read: {error.strerror or error}")
+                read_errors.append(f"{source} cannot be read: {error.strerror or error}")
         if not files:
-            reason = missing[0] if missing else "no known_hosts is configured for it"
+            reason = read_errors[0] if read_errors else "no known_hosts is configured for it"
             return _explain_unknown_key(host, reason, sources)
         key = (*sources, *(file.version for file in files), host.name, host.address, host.port, alias)
         if key not in self._cache:
@@ -143,10 +143,10 @@ class KnownHosts:
         trust = self._cache[key]
         if trust.keys or trust.authorities:
             return trust
-        readable = [source for source in sources if source in self._files]
-        verb = "have" if len(readable) > 1 else "has"
-        reason = f"{' and '.join(readable)} {verb} no key for {alias or 'it'}"
-        return _explain_unknown_key(host, reason, readable, alias)
+        readable_files = [source for source in sources if source in self._files]
+        verb = "have" if len(readable_files) > 1 else "has"
+        reason = f"{' and '.join(readable_files)} {verb} no key for {alias or 'it'}"
+        return _explain_unknown_key(host, reason, readable_files, alias)
 
     def find_revoked(
         self, host: Host, sources: Sequence[str], alias: str = "", revoked_keys: str = ""
@@ -176,18 +176,20 @@ def _match_host(files: Sequence[_KnownHostsFile], host: Host, alias: str, source
     revoked without a port is revoked on every port.
     """
     port = host.port if host.port != SSH_PORT and not alias else None
-    first = alias or host.address
-    names = tuple(dict.fromkeys((first, host.name)))
+    primary_name = alias or host.address
+    names = tuple(dict.fromkeys((primary_name, host.name)))
     keys: list[tuple[asyncssh.SSHKey, str]] = []
     for name in names:
         keys = _find_keys(files, "", name, port)
         if keys:
             break
-    authorities = {name: found for name in names if (found := _find_keys(files, _AUTHORITY, name, port))}
+    authorities = {
+        name: matching_keys for name in names if (matching_keys := _find_keys(files, _AUTHORITY, name, port))
+    }
     lookups = [(name, lookup_port) for name in names for lookup_port in dict.fromkeys((port, None))]
     revoked = [line for name, lookup_port in lookups for line in _find_lines(files, _REVOKED, name, lookup_port)]
-    identity, *others = authorities or (first,)
-    authority_keys = [pair for found in authorities.values() for pair in found]
+    identity, *other_names = authorities or (primary_name,)
+    authority_keys = [pair for matching_keys in authorities.values() for pair in matching_keys]
     key_files = [file for _, file in keys + authority_keys]
     return TrustedKeys(
         keys=tuple(key for key, _ in keys),
@@ -195,7 +197,7 @@ def _match_host(files: Sequence[_KnownHostsFile], host: Host, alias: str, source
         revoked=tuple(key for key, _ in _parse_keys(revoked)),
         identity=identity,
         source=key_files[0] if key_files else source,
-        other_names=tuple(others),
+        other_names=tuple(other_names),
     )
 
 
@@ -204,8 +206,8 @@ def _find_keys(
 ) -> list[tuple[asyncssh.SSHKey, str]]:
     """The keys of a host, each with its file: those for its port, or else those for no port."""
     for lookup_port in dict.fromkeys((port, None)):
-        if found := list(_parse_keys(_find_lines(files, marker, name, lookup_port))):
-            return found
+        if matching_keys := list(_parse_keys(_find_lines(files, marker, name, lookup_port))):
+            return matching_keys
     return []
 
 
@@ -255,15 +257,16 @@ def format_known_hosts_name(host: Host) -> str:
 
 def describe_key_check(host: Host, file: str = "", alias: str = "") -> str:
     if isinstance(host.known_hosts, str):
-        configured = host.known_hosts
+        known_hosts_setting = host.known_hosts
     else:
-        configured = next(iter(host.known_hosts or ()), "")
+        known_hosts_setting = next(iter(host.known_hosts or ()), "")
     if not file:
-        is_file = configured and not configured.startswith(_INLINE)
-        file = configured if is_file else "known_hosts"
-    scan = f"ssh-keyscan -t ed25519 -p {host.port} {host.address}"
-    renamed = f"{scan} | sed 's/^[^ ]*/{alias}/'" if alias else scan
+        is_file = known_hosts_setting and not known_hosts_setting.startswith(_INLINE_KEY_PREFIXES)
+        file = known_hosts_setting if is_file else "known_hosts"
+    scan_command = f"ssh-keyscan -t ed25519 -p {host.port} {host.address}"
+    aliased_scan = f"{scan_command} | sed 's/^[^ ]*/{alias}/'" if alias else scan_command
     return (
         "on the host's console run: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub ; "
-        f"on this machine run: {scan} | ssh-keygen -lf - ; only if both fingerprints match: {renamed} >> {file}"
+        f"on this machine run: {scan_command} | ssh-keygen -lf - ; "
+        f"only if both fingerprints match: {aliased_scan} >> {file}"
     )

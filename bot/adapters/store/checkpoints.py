@@ -29,8 +29,8 @@ class CheckpointLog:
         self._state = state
         self._path = state / HEADS_FILE
         self._epoch = epoch
-        self._unwritten: list[ChainHead] = []
-        self._stored = tuple(stored)
+        self._unwritten_checkpoints: list[ChainHead] = []
+        self._stored_checkpoints = tuple(stored)
         self.keys = keys
         self.newest = max(self._parse_heads(self._read_tail()), key=lambda head: head.seq, default=None)
 
@@ -46,7 +46,9 @@ class CheckpointLog:
     def error(self) -> ConfigError | None:
         if self.keys.error:
             return self.keys.error
-        if not self._stored or any(_is_signed_by(head, self.keys.public) for head in self._stored):
+        if not self._stored_checkpoints or any(
+            _is_signed_by(head, self.keys.public) for head in self._stored_checkpoints
+        ):
             return None
         advice = "restore audit.key and audit.pub from a backup"
         return ConfigError.with_advice(f"{self._state / KEY}: not the key that signed this log", advice)
@@ -59,27 +61,27 @@ class CheckpointLog:
     def append(self, head: ChainHead) -> None:
         """Append a checkpoint to `heads.log`. Call this after its entry is committed."""
         self.newest = head
-        self._stored = self._stored or (head,)
-        self._unwritten.append(head)
+        self._stored_checkpoints = self._stored_checkpoints or (head,)
+        self._unwritten_checkpoints.append(head)
         self.flush()
 
     def flush(self) -> str | None:
         """Write any pending checkpoints. Returns the reason if that fails, or None."""
-        if not self._unwritten:
+        if not self._unwritten_checkpoints:
             return None
-        lines = "".join(f"{head.format_line()}\n" for head in self._unwritten).encode()
+        lines = "".join(f"{head.format_line()}\n" for head in self._unwritten_checkpoints).encode()
         try:
             handle = open_or_create(self._path, os.O_WRONLY | os.O_APPEND, 0o644)
             try:
                 # Readers ignore a line truncated by a full disk, and the next attempt rewrites all pending lines.
-                complete = os.write(handle, lines) == len(lines)
+                is_complete = os.write(handle, lines) == len(lines)
             finally:
                 os.close(handle)
         except OSError as error:
             return f"{self._path}: {error.strerror}"
-        if not complete:
+        if not is_complete:
             return f"{self._path}: the disk is full"
-        self._unwritten.clear()
+        self._unwritten_checkpoints.clear()
         return None
 
     def all(self) -> list[ChainHead]:

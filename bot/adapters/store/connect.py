@@ -66,9 +66,9 @@ def connect_database(url: str) -> AsyncEngine:
     try:
         parsed = make_url(url) if is_sqlite_file(url) else build_url(url)
         if parsed.get_backend_name() != "sqlite":
-            server = create_server_engine(parsed, pool_pre_ping=True)
-            track_connections(server)
-            return server
+            server_engine = create_server_engine(parsed, pool_pre_ping=True)
+            track_connections(server_engine)
+            return server_engine
         # Without isolation_level=None the driver begins deferred transactions: two could read before either writes.
         engine = create_async_engine(parsed, connect_args={"isolation_level": None, "factory": _ClosingConnection})
     except ArgumentError:  # the original message may contain a password

@@ -13,7 +13,7 @@ from bot.core.errors import ConfigError, NoStore
 DEFAULT_STATE_DIRS = (Path("/var/lib/netdiag"), Path("/state"))
 """The state directories of the systemd unit and of the container."""
 PROGRAM = "netdiag"
-PROCESSES = Path("/proc")
+PROC_DIRECTORY = Path("/proc")
 WAS_USED_QUERY = """SELECT EXISTS (SELECT 1 FROM changes) OR EXISTS (SELECT 1 FROM visits)
     OR EXISTS (SELECT 1 FROM fires) OR EXISTS (SELECT 1 FROM silences)"""
 FIRST_RUN_HINT = "It is created by the first `netdiag diagnose` or `netdiag serve`"
@@ -24,14 +24,14 @@ def has_store(state: Path) -> bool:
     database = state / DATABASE
     try:
         has_data = database.stat().st_size > 0
-        denied = not os.access(database, os.R_OK, effective_ids=True)
+        is_denied = not os.access(database, os.R_OK, effective_ids=True)
     except PermissionError:
-        has_data = denied = True
+        has_data = is_denied = True
     except (FileNotFoundError, NotADirectoryError):
         return False
     except OSError:
         return True  # the disk is unavailable; opening the store reports that
-    if denied:
+    if is_denied:
         owner = _name_owner(state)
         advice = f"run `sudo -u {owner} netdiag …`, or share the state directory (see `netdiag manual operations`)"
         error = ConfigError.with_advice(f"{state}: only {owner} can access this store", advice)
@@ -43,20 +43,20 @@ def has_active_store(state: Path) -> bool:
     if not has_store(state):
         return False
     try:
-        with open_read_only(state / DATABASE) as opened:
-            return opened.execute("SELECT 1 FROM meta WHERE key = ?", (MOVED,)).fetchone() is None
+        with open_read_only(state / DATABASE) as connection:
+            return connection.execute("SELECT 1 FROM meta WHERE key = ?", (MOVED,)).fetchone() is None
     except sqlite3.Error:
         return True  # corrupt, or another program's database
 
 
 def missing_store_error(state: Path) -> NoStore:
-    missing = f"{state}: there is no store in this directory"
-    if error := _suggest_other_store(state, missing):
+    missing_message = f"{state}: there is no store in this directory"
+    if error := _suggest_other_store(state, missing_message):
         return error
     if (state / HEADS).exists():
-        problem = f"{missing}, only its signed checkpoints"
+        problem = f"{missing_message}, only its signed checkpoints"
         return NoStore.with_advice(problem, "the store is in another database, so set NETDIAG_STORE", ": ")
-    return first_run_error(f"{missing}; to use the bot's store, pass --state or set NETDIAG_STATE")
+    return first_run_error(f"{missing_message}; to use the bot's store, pass --state or set NETDIAG_STATE")
 
 
 def first_run_error(message: str) -> NoStore:
@@ -82,8 +82,8 @@ def explain_leftover(state: Path) -> str:
 
 def _was_used(state: Path) -> bool:
     try:
-        with open_read_only(state / DATABASE) as opened:
-            return bool(opened.execute(WAS_USED_QUERY).fetchone()[0])
+        with open_read_only(state / DATABASE) as connection:
+            return bool(connection.execute(WAS_USED_QUERY).fetchone()[0])
     except sqlite3.Error:
         return True  # corrupt or an older schema; opening it gives a better error
 
@@ -109,11 +109,11 @@ def _name_owner(path: Path) -> str:
 
 
 def _find_open_stores() -> Iterator[Path]:
-    for program in PROCESSES.glob("[0-9]*/comm"):
+    for comm_file in PROC_DIRECTORY.glob("[0-9]*/comm"):
         try:
-            if program.read_text().strip() != PROGRAM:
+            if comm_file.read_text().strip() != PROGRAM:
                 continue
-            opened = [Path(os.readlink(file)) for file in program.with_name("fd").iterdir()]
+            open_files = [Path(os.readlink(file)) for file in comm_file.with_name("fd").iterdir()]
         except OSError:  # the process has exited or belongs to another user
             continue
-        yield from (file.parent for file in opened if file.name == DATABASE)
+        yield from (file.parent for file in open_files if file.name == DATABASE)

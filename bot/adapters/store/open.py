@@ -66,8 +66,12 @@ async def open_store(state_dir: StateDir, url: str | None, *, create: bool = Tru
             advice = "check NETDIAG_STORE and the permissions of its database user"
         else:
             advice = "it is corrupt or not a netdiag store; restore a backup, or move it away to start a new store"
-        kind = Unavailable if url and isinstance(error, DBAPIError) else ConfigError  # server errors may be temporary
-        raise kind(f"{location}: the store cannot be used ({describe_database_error(error)}): {advice}") from error
+        error_class = (
+            Unavailable if url and isinstance(error, DBAPIError) else ConfigError
+        )  # server errors may be temporary
+        raise error_class(
+            f"{location}: the store cannot be used ({describe_database_error(error)}): {advice}"
+        ) from error
     except ConfigError:
         await engine.dispose()
         raise
@@ -117,13 +121,13 @@ async def _load_or_create(
     if tables.MOVED in meta:
         raise ConfigError(f"{name}: {explain_move(meta[tables.MOVED])}")
     if int(meta["schema"]) > tables.SCHEMA:
-        newer = f"{name}: the store has schema {meta['schema']}, this netdiag supports up to {tables.SCHEMA}"
-        raise ConfigError(f"{newer}: install a newer netdiag")
+        problem = f"{name}: the store has schema {meta['schema']}, this netdiag supports up to {tables.SCHEMA}"
+        raise ConfigError(f"{problem}: install a newer netdiag")
     async with engine.execution_options(**READ_OPTIONS).begin() as connection:
         seq = tables.heads.c.seq
         first_and_last = seq.in_([select(func.min(seq)).scalar_subquery(), select(func.max(seq)).scalar_subquery()])
-        found = await fetch_all(connection, select(tables.heads).where(first_and_last))
-    checkpoints = tuple(ChainHead(meta["epoch"], row["seq"], row["hash"], row["signature"]) for row in found)
+        checkpoint_rows = await fetch_all(connection, select(tables.heads).where(first_and_last))
+    checkpoints = tuple(ChainHead(meta["epoch"], row["seq"], row["hash"], row["signature"]) for row in checkpoint_rows)
     return OpenedStore(engine, meta["epoch"], int(meta["schema"]), checkpoints)
 
 
@@ -132,9 +136,9 @@ def read_meta(connection: Connection) -> dict[str, str]:
     names = inspect(connection).get_table_names()
     if tables.meta.name not in names:
         return {"foreign": ""} if names else {}
-    found = connection.execute(select(text("*")).select_from(tables.meta).limit(MAX_META_ROWS))
-    if [*found.keys()] == ["key", "value"]:
-        return dict(map(tuple, found))
+    result = connection.execute(select(text("*")).select_from(tables.meta).limit(MAX_META_ROWS))
+    if [*result.keys()] == ["key", "value"]:
+        return dict(map(tuple, result))
     return {"foreign": ""}
 
 

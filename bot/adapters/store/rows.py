@@ -15,7 +15,7 @@ from bot.core.change.approval import ChangeRecord
 from bot.core.change.legacy_text import read_denial
 from bot.engine.ports.store import ValueKey, Values
 
-_VALUE = select(tables.memory.c.value).where(
+_SELECT_VALUE = select(tables.memory.c.value).where(
     tables.memory.c.kind == bindparam("kind"), tables.memory.c.key == bindparam("key")
 )
 
@@ -23,8 +23,8 @@ _VALUE = select(tables.memory.c.value).where(
 async def fetch_first(
     connection: AsyncConnection, query: Select[Any], parameters: Mapping[str, Any] | None = None
 ) -> RowMapping | None:
-    found: RowMapping | None = (await connection.execute(query, parameters)).mappings().first()
-    return found
+    row: RowMapping | None = (await connection.execute(query, parameters)).mappings().first()
+    return row
 
 
 async def fetch_all(connection: AsyncConnection, query: Select[Any]) -> Sequence[RowMapping]:
@@ -32,15 +32,15 @@ async def fetch_all(connection: AsyncConnection, query: Select[Any]) -> Sequence
 
 
 async def fetch_value(connection: AsyncConnection, kind: str, key: str) -> Mapping[str, Any] | None:
-    row = await fetch_first(connection, _VALUE, {"kind": kind, "key": key})
+    row = await fetch_first(connection, _SELECT_VALUE, {"kind": kind, "key": key})
     return None if row is None else dict(json.loads(row["value"]))
 
 
 async def fetch_values(connection: AsyncConnection, keys: Sequence[ValueKey]) -> Values:
     columns = tables.memory.c
     condition = or_(*((columns.kind == kind) & (columns.key == key) for kind, key in keys))
-    found = await fetch_all(connection, select(columns.kind, columns.key, columns.value).where(condition))
-    return {(row["kind"], row["key"]): dict(json.loads(row["value"])) for row in found}
+    value_rows = await fetch_all(connection, select(columns.kind, columns.key, columns.value).where(condition))
+    return {(row["kind"], row["key"]): dict(json.loads(row["value"])) for row in value_rows}
 
 
 async def fetch_recent_values(connection: AsyncConnection, kind: str, since: datetime) -> Sequence[Mapping[str, Any]]:

@@ -33,15 +33,15 @@ def create_server_engine(url: URL, **options: Any) -> AsyncEngine:
     engine = create_async_engine(url, **options)
     if url.get_driver_name() != "asyncpg":
         return engine
-    moved = {name: values[-1] for name, values in url.normalized_query.items() if name not in _ASYNCPG_ARGUMENTS}
-    timeout = moved.get("connect_timeout", "0")
+    dsn_options = {name: values[-1] for name, values in url.normalized_query.items() if name not in _ASYNCPG_ARGUMENTS}
+    timeout = dsn_options.get("connect_timeout", "0")
     if not timeout.isdecimal():
         raise ConfigError("NETDIAG_STORE: connect_timeout must be a whole number of seconds")
-    dsn = urlencode({name: value for name, value in moved.items() if name != "connect_timeout"})
+    dsn = urlencode({name: value for name, value in dsn_options.items() if name != "connect_timeout"})
 
     @event.listens_for(engine.sync_engine, "do_connect")
     def move_options(_dialect: object, _record: object, _positional: object, arguments: dict[str, Any]) -> None:
-        for name in moved:
+        for name in dsn_options:
             arguments.pop(name, None)
         arguments.update(dsn=f"postgresql://?{dsn}", timeout=int(timeout) or CONNECT_TIMEOUT)
 

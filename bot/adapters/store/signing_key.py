@@ -49,13 +49,13 @@ class SigningKeys:
 
 def load_keys(state: Path, *, create: bool = True) -> SigningKeys:
     """Read the key pair. `create` generates keys for a new log and restores a missing public key."""
-    private = state / KEY
-    public = state / PUBLIC
+    private_path = state / KEY
+    public_path = state / PUBLIC
     # Check for the log first: a process that is creating one right now has already written the keys. An empty database
     # file is what a full disk leaves after the first start.
     has_log = any((state / name).exists() and (state / name).stat().st_size for name in (DATABASE, HEADS))
-    signer, private_key_error = _load_signer(private, create=create and not has_log and not public.exists())
-    public_key, public_key_error = _load_public_half(public, signer, write=create)
+    signer, private_key_error = _load_signer(private_path, create=create and not has_log and not public_path.exists())
+    public_key, public_key_error = _load_public_half(public_path, signer, write=create)
     error = private_key_error or public_key_error
     return SigningKeys(public_key, signer, str(error or ""), error)
 
@@ -95,41 +95,43 @@ def _read_private_key(path: Path) -> Ed25519PrivateKey:
     return key
 
 
-def _load_signer(private: Path, *, create: bool) -> tuple[Ed25519PrivateKey | None, ConfigError | None]:
+def _load_signer(private_path: Path, *, create: bool) -> tuple[Ed25519PrivateKey | None, ConfigError | None]:
     try:
-        if create and not private.exists():
+        if create and not private_path.exists():
             key = Ed25519PrivateKey.generate()
-            _write_new_file(private, key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()), 0o600)
-        return _read_private_key(private), None  # another process may have created it
+            _write_new_file(private_path, key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption()), 0o600)
+        return _read_private_key(private_path), None  # another process may have created it
     except ConfigError as error:
         return None, error
     except OSError as error:
-        denied = isinstance(error, PermissionError) and private.exists()
-        if denied and os.geteuid() not in {private.stat().st_uid, private.parent.stat().st_uid}:
+        is_denied = isinstance(error, PermissionError) and private_path.exists()
+        if is_denied and os.geteuid() not in {private_path.stat().st_uid, private_path.parent.stat().st_uid}:
             return None, None  # it belongs to another user, as is normal for approvers at the terminal
         advice = "make the bot's user its owner (chown, chmod 600)"
-        problem = f"{private}: the signing key of the log cannot be read or created ({error.strerror})"
+        problem = f"{private_path}: the signing key of the log cannot be read or created ({error.strerror})"
         return None, ConfigError.with_advice(problem, advice)
 
 
 def _load_public_half(
-    public: Path, signer: Ed25519PrivateKey | None, *, write: bool
+    public_path: Path, signer: Ed25519PrivateKey | None, *, write: bool
 ) -> tuple[bytes, ConfigError | None]:
     """The raw public key and any error in its file. `write` recreates a missing file from the private key."""
-    derived = signer.public_key() if signer else None
-    raw = derived.public_bytes(Encoding.Raw, PublicFormat.Raw) if derived else b""
-    if derived and not public.exists():
+    derived_key = signer.public_key() if signer else None
+    derived_bytes = derived_key.public_bytes(Encoding.Raw, PublicFormat.Raw) if derived_key else b""
+    if derived_key and not public_path.exists():
         if write:
             with suppress(OSError):  # in a read-only directory, the key in memory is enough
-                _write_new_file(public, derived.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo), 0o644)
-        return raw, None
+                _write_new_file(
+                    public_path, derived_key.public_bytes(Encoding.PEM, PublicFormat.SubjectPublicKeyInfo), 0o644
+                )
+        return derived_bytes, None
     try:
-        public_key = read_public_key(public)
+        public_key = read_public_key(public_path)
     except ConfigError as error:
-        return raw, error
-    if raw and public_key != raw:
+        return derived_bytes, error
+    if derived_bytes and public_key != derived_bytes:
         return public_key, ConfigError.with_advice(
-            f"{public.with_name(KEY)}: this key does not match {public}", RESTORE_ADVICE
+            f"{public_path.with_name(KEY)}: this key does not match {public_path}", RESTORE_ADVICE
         )
     return public_key, None
 

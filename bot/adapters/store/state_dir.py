@@ -79,8 +79,8 @@ def find_state_dir(state: Path) -> StateDir:
         raise ConfigError(
             f"{state}: permission denied for the state directory; run this as its owner, or have it shared with you"
         )
-    shared = mode & stat.S_ISGID and mode & stat.S_IWGRP
-    return StateDir(state, 0o660 if shared else 0o600)
+    is_shared = mode & stat.S_ISGID and mode & stat.S_IWGRP
+    return StateDir(state, 0o660 if is_shared else 0o600)
 
 
 _lock = threading.Lock()
@@ -95,10 +95,10 @@ def share_new_files(database: str | None) -> Iterator[None]:
     read-only mode. The umask is process-wide, so it is restored once the last database has opened.
     """
     try:
-        shared = bool(database) and os.stat(str(database)).st_mode & stat.S_IWGRP
+        is_shared = bool(database) and os.stat(str(database)).st_mode & stat.S_IWGRP
     except OSError:
-        shared = False
-    if not shared:
+        is_shared = False
+    if not is_shared:
         yield
         return
     with _lock:
@@ -132,21 +132,21 @@ def share_database_files(state_dir: StateDir) -> tuple[Sequence[str], str]:
     """Make a database group-writable if its directory was shared later. Returns the changed files and any error."""
     if not state_dir.file & stat.S_IWGRP:
         return (), ""
-    group = state_dir.path.stat().st_gid
-    done = []
+    gid = state_dir.path.stat().st_gid
+    changed_files = []
     for file in (state_dir.database, *(state_dir.path / name for name in SQLITE_SIDE_FILES)):
         try:
-            if _share_file(file, group, state_dir.file):
-                done.append(file.name)
+            if _share_file(file, gid, state_dir.file):
+                changed_files.append(file.name)
         except FileNotFoundError:
             continue
         except OSError as error:
-            advice = f"run `chgrp {group} {state_dir.path}/*` as root, and start netdiag again"
-            return done, f"{file}: {error.strerror}; {advice}"
-    return done, ""
+            advice = f"run `chgrp {gid} {state_dir.path}/*` as root, and start netdiag again"
+            return changed_files, f"{file}: {error.strerror}; {advice}"
+    return changed_files, ""
 
 
-def _share_file(file: Path, group: int, added: int) -> bool:
+def _share_file(file: Path, gid: int, added_mode: int) -> bool:
     """Change a file's group and add permissions, without following symlinks that the group may have planted.
 
     Returns whether anything changed. Raises OSError.
@@ -154,16 +154,16 @@ def _share_file(file: Path, group: int, added: int) -> bool:
     handle = os.open(file, os.O_PATH | os.O_NOFOLLOW)  # closing a regular descriptor would release SQLite's locks
     try:
         info = os.fstat(handle)
-        opened = f"/proc/self/fd/{handle}"
+        fd_path = f"/proc/self/fd/{handle}"
         mode = stat.S_IMODE(info.st_mode)
         is_owner_or_root = os.geteuid() in (info.st_uid, 0)
         if not stat.S_ISREG(info.st_mode) or not is_owner_or_root:
             return False
-        if (info.st_gid, mode) == (group, mode | added):
+        if (info.st_gid, mode) == (gid, mode | added_mode):
             return False
-        if info.st_gid != group:
-            os.chown(opened, -1, group)  # before chmod, or the old group would briefly gain access
-        os.chmod(opened, mode | added)
+        if info.st_gid != gid:
+            os.chown(fd_path, -1, gid)  # before chmod, or the old group would briefly gain access
+        os.chmod(fd_path, mode | added_mode)
         return True
     finally:
         os.close(handle)

@@ -80,9 +80,9 @@ class Store:
             raise missing_store_error(state)
         state_dir = prepare_state_dir(state)
         if exists:
-            changed, problem = share_database_files(state_dir)
-            if changed:
-                log.info("store.shared", files=changed)
+            shared_files, problem = share_database_files(state_dir)
+            if shared_files:
+                log.info("store.shared", files=shared_files)
             if problem:
                 log.warning("store.unshared", why=problem)
         keys = load_keys(state)
@@ -111,14 +111,14 @@ class Store:
 
     async def replace_with(self, other: Self) -> None:
         """Switch to a store that was opened later, transparently to everything that holds this one."""
-        before = self._transactions.engine
+        old_engine = self._transactions.engine
         self.epoch = other.epoch
         self.schema = other.schema
         self._read_only = other._read_only
         self._state_dir = other._state_dir
         self._checkpoints = other._checkpoints
         self._transactions.replace_with(other._transactions)
-        await before.dispose()
+        await old_engine.dispose()
 
     @property
     def is_open(self) -> bool:
@@ -180,11 +180,13 @@ class Store:
 
     async def admit(self, host: str, decide: Admit) -> Admission:
         async with self._write_transaction() as transaction:
-            existing = await transaction.open_changes(host)
-            admission = decide(existing)
-            stored = {record.change.id for record in existing}
-            for move in admission.transitions:
-                await transaction.put(move.record, move.events, is_new=move.record.change.id not in stored)
+            open_changes = await transaction.open_changes(host)
+            admission = decide(open_changes)
+            stored_ids = {record.change.id for record in open_changes}
+            for transition in admission.transitions:
+                await transaction.put(
+                    transition.record, transition.events, is_new=transition.record.change.id not in stored_ids
+                )
             return admission
 
     async def transact(self, change: str, decide: Decide) -> Decision:
@@ -192,9 +194,9 @@ class Store:
             record = await transaction.record(change)
             decision = decide(record)
             if isinstance(decision, Transitioned) and decision.record.state is ChangeState.CLAIMED:
-                other = await transaction.in_flight(record.change.host, exclude=change)
-                if other is not None:
-                    decision = refuse_busy_host(record, other, self._clock.now())
+                running_change = await transaction.in_flight(record.change.host, exclude=change)
+                if running_change is not None:
+                    decision = refuse_busy_host(record, running_change, self._clock.now())
             if isinstance(decision, Transitioned):
                 await transaction.put(decision.record, decision.events)
             elif decision.events:
@@ -203,16 +205,16 @@ class Store:
 
     async def get(self, change: str) -> ChangeRecord | None:
         column = tables.changes.c.id
-        exact = select(tables.changes).where(column == change)
+        by_id = select(tables.changes).where(column == change)
         by_prefix = select(tables.changes).where(column.startswith(change, autoescape=True)).limit(2)
         async with self._transactions.read() as connection:
-            row = await rows.fetch_first(connection, exact)
+            row = await rows.fetch_first(connection, by_id)
             if row is not None:
                 return rows.parse_record(row)
             if len(change) < ID_PREFIX_LENGTH:
                 return None
-            found = await rows.fetch_all(connection, by_prefix)
-            return rows.parse_record(found[0]) if len(found) == 1 else None
+            result_rows = await rows.fetch_all(connection, by_prefix)
+            return rows.parse_record(result_rows[0]) if len(result_rows) == 1 else None
 
     async def list(
         self, *, states: Sequence[str] = (), host: str | None = None, limit: int = 200
@@ -228,8 +230,10 @@ class Store:
     async def changed_since(self, serial: int) -> Sequence[tuple[int, ChangeRecord]]:
         column = tables.changes.c.serial
         async with self._transactions.read() as connection:
-            found = await rows.fetch_all(connection, select(tables.changes).where(column > serial).order_by(column))
-            return [(row["serial"], rows.parse_record(row)) for row in found]
+            result_rows = await rows.fetch_all(
+                connection, select(tables.changes).where(column > serial).order_by(column)
+            )
+            return [(row["serial"], rows.parse_record(row)) for row in result_rows]
 
     async def _upgrade_schema(self, database: Path | None) -> None:
         """Upgrade an older schema and log it, in one transaction. On failure the store is unchanged and read-only."""
@@ -238,9 +242,9 @@ class Store:
         try:
             await require_no_running_bot(lambda: self.get_value(*HEARTBEAT_KEY), self._clock.now())
             async with self._write_transaction() as transaction:
-                upgraded = await upgrade_schema(transaction.connection, database, self._clock.now())
-                if upgraded is not None:
-                    data = {"from": upgraded.before, "to": upgraded.after, "copy": upgraded.copy}
+                upgrade = await upgrade_schema(transaction.connection, database, self._clock.now())
+                if upgrade is not None:
+                    data = {"from": upgrade.before, "to": upgrade.after, "copy": upgrade.copy}
                     await transaction.append(
                         [AuditEvent("StoreUpgraded", "system:store", format_timestamp(self._clock.now()), data=data)]
                     )
@@ -250,8 +254,8 @@ class Store:
             log.warning("store.outdated", schema=self.schema, why=str(error))
             return
         self.schema = tables.SCHEMA
-        if upgraded is not None:
-            log.info("store.upgraded", before=upgraded.before, after=upgraded.after, copy=upgraded.copy)
+        if upgrade is not None:
+            log.info("store.upgraded", before=upgrade.before, after=upgrade.after, copy=upgrade.copy)
 
     async def append(self, events: Sequence[AuditEvent]) -> None:
         if events:
@@ -261,49 +265,51 @@ class Store:
     async def _write_first_entry(self) -> None:
         """Write the signed first entry of a new log, so that an empty log is evidence of deletion."""
         async with self._transactions.read() as connection:
-            end = await rows.fetch_first(connection, select(tables.tail.c.seq))
-        if end is not None and end["seq"] == 0:
+            log_tail = await rows.fetch_first(connection, select(tables.tail.c.seq))
+        if log_tail is not None and log_tail["seq"] == 0:
             async with self._write_transaction() as transaction:
                 if (await transaction.lock())["seq"] == 0:  # unless another process was first
-                    opened = AuditEvent(
+                    first_event = AuditEvent(
                         "LogOpened", "system:store", format_timestamp(self._clock.now()), data={"epoch": self.epoch}
                     )
-                    await transaction.append([opened])
+                    await transaction.append([first_event])
 
     async def entries(self, *, first: int = 1) -> AsyncIterator[AuditEntry]:
         """The entries in order, read in pages so that a long log uses little memory and blocks no writer."""
         while True:
             query = select(tables.audit).where(tables.audit.c.seq >= first).order_by(tables.audit.c.seq).limit(500)
             async with self._transactions.read() as connection:
-                found = await rows.fetch_all(connection, query)
-            for row in found:
+                result_rows = await rows.fetch_all(connection, query)
+            for row in result_rows:
                 yield rows.parse_entry(row, self.epoch)
-            if not found:
+            if not result_rows:
                 return
-            first = found[-1]["seq"] + 1
+            first = result_rows[-1]["seq"] + 1
 
     async def newest_entries(self, count: int, *, first: int = 1, change: str = "") -> Sequence[AuditEntry]:
         """The latest entries from `first` on, in order. `change` filters by a change ID prefix."""
         entry = tables.audit.c
         query = select(tables.audit).where(entry.seq >= first).order_by(entry.seq.desc()).limit(count)
         if change:
-            begins = select(entry.change).where(entry.change.startswith(change, autoescape=True)).distinct()
-            query = query.where(entry.change.in_(begins))
+            matching_ids = select(entry.change).where(entry.change.startswith(change, autoescape=True)).distinct()
+            query = query.where(entry.change.in_(matching_ids))
         async with self._transactions.read() as connection:
             newest_first = await rows.fetch_all(connection, query)
             return [rows.parse_entry(row, self.epoch) for row in reversed(newest_first)]
 
     async def entries_of(self, changes: Collection[str]) -> Sequence[AuditEntry]:
-        found: list[RowMapping] = []
+        result_rows: list[RowMapping] = []
         async with self._transactions.read() as connection:
             for part in split_items(sorted(changes), IDS_PER_QUERY):
-                found += await rows.fetch_all(connection, select(tables.audit).where(tables.audit.c.change.in_(part)))
-        return sorted((rows.parse_entry(row, self.epoch) for row in found), key=attrgetter("seq"))
+                result_rows += await rows.fetch_all(
+                    connection, select(tables.audit).where(tables.audit.c.change.in_(part))
+                )
+        return sorted((rows.parse_entry(row, self.epoch) for row in result_rows), key=attrgetter("seq"))
 
     async def heads(self) -> Sequence[ChainHead]:
         async with self._transactions.read() as connection:
-            found = await rows.fetch_all(connection, select(tables.heads).order_by(tables.heads.c.seq))
-            return [ChainHead(self.epoch, row["seq"], row["hash"], row["signature"]) for row in found]
+            result_rows = await rows.fetch_all(connection, select(tables.heads).order_by(tables.heads.c.seq))
+            return [ChainHead(self.epoch, row["seq"], row["hash"], row["signature"]) for row in result_rows]
 
     async def head(self) -> ChainHead | None:
         async with self._transactions.read() as connection:
@@ -365,31 +371,31 @@ class Store:
     async def update_values(self, keys: Sequence[ValueKey], transform: UpdateValues) -> Values:
         async with self._write_transaction() as transaction:
             await transaction.lock()
-            stored = transform(await rows.fetch_values(transaction.connection, keys))
-            await transaction.put_values(stored, self._clock.now())
-            return stored
+            new_values = transform(await rows.fetch_values(transaction.connection, keys))
+            await transaction.put_values(new_values, self._clock.now())
+            return new_values
 
     async def list_recent_values(self, kind: str, *, since: datetime) -> Sequence[Mapping[str, Any]]:
         async with self._transactions.read() as connection:
             return await rows.fetch_recent_values(connection, kind, since)
 
     async def read_halt_reason(self) -> str:
-        file = self._state_dir.halt_reason
-        if file is not None:
-            return file
+        file_reason = self._state_dir.halt_reason
+        if file_reason is not None:
+            return file_reason
         switch = await self.get_value(*KILL_SWITCH_KEY)
         return KillSwitch.model_validate(switch).description if switch else ""
 
     async def update_kill_switch(self, decide: Callable[[KillSwitch | None], KillSwitchDecision]) -> KillSwitchDecision:
         async with self._write_transaction() as transaction:
             await transaction.lock()
-            existing = await rows.fetch_value(transaction.connection, *KILL_SWITCH_KEY)
-            switched = decide(KillSwitch.model_validate(existing) if existing else None)
-            if switched.changed:
-                value = switched.switch.model_dump() if switched.switch else {}
+            stored_switch = await rows.fetch_value(transaction.connection, *KILL_SWITCH_KEY)
+            decision = decide(KillSwitch.model_validate(stored_switch) if stored_switch else None)
+            if decision.changed:
+                value = decision.switch.model_dump() if decision.switch else {}
                 await transaction.put_value(*KILL_SWITCH_KEY, value, self._clock.now())
-            await transaction.append(switched.events)
-            return switched
+            await transaction.append(decision.events)
+            return decision
 
     @asynccontextmanager
     async def _write_transaction(self) -> AsyncIterator[WriteTransaction]:

@@ -20,12 +20,12 @@ from bot.engine.ports.store import StoreUnavailable, Values
 SETTLED_STATES = FINAL_STATES | {ChangeState.UNKNOWN}
 
 # Built once, because building these statements takes as long as running them.
-_TAIL = select(tables.tail).where(tables.tail.c.id == 1).with_for_update()
+_LOCK_TAIL = select(tables.tail).where(tables.tail.c.id == 1).with_for_update()
 _MOVE_TAIL = update(tables.tail).where(tables.tail.c.id == 1)
-_HASH = select(tables.audit.c.hash).where(tables.audit.c.seq == bindparam("entry"))
+_SELECT_HASH = select(tables.audit.c.hash).where(tables.audit.c.seq == bindparam("entry"))
 _ADD_ENTRIES = insert(tables.audit)
 _ADD_HEAD = insert(tables.heads)
-_RECORD = (
+_SELECT_RECORD = (
     select(tables.changes, tables.audit.c.body)
     .outerjoin_from(tables.changes, tables.audit, tables.audit.c.seq == tables.changes.c.entry)
     .where(tables.changes.c.id == bindparam("change"))
@@ -33,8 +33,8 @@ _RECORD = (
 
 
 def explain_unsigned(problem: str) -> str:
-    help_ = "If there is no backup, see: netdiag manual maintenance"
-    return f"{problem}. Until then, no change can start; diagnoses still work. {help_}"
+    advice = "If there is no backup, see: netdiag manual maintenance"
+    return f"{problem}. Until then, no change can start; diagnoses still work. {advice}"
 
 
 @dataclass(slots=True)
@@ -51,7 +51,7 @@ class WriteTransaction:
         """Lock the end of the log until the transaction ends, and return it. Every writer does this first."""
         if self._tail is not None:
             return self._tail
-        row = await rows.fetch_first(self.connection, _TAIL)
+        row = await rows.fetch_first(self.connection, _LOCK_TAIL)
         if row is None:
             raise StoreUnavailable("the audit log has no end marker: the store is corrupt; restore it from a backup")
         self._tail = dict(row)
@@ -63,16 +63,16 @@ class WriteTransaction:
         Raises KeyError if it is missing, and StoreUnavailable if the hash differs.
         """
         await self.lock()
-        row = await rows.fetch_first(self.connection, _RECORD, {"change": change})
+        row = await rows.fetch_first(self.connection, _SELECT_RECORD, {"change": change})
         if row is None:
             raise KeyError(change)
         if row["body"] is not None:
-            logged = json.loads(row["body"])["data"].get("record")
+            logged_hash = json.loads(row["body"])["data"].get("record")
         else:
-            logged = None
+            logged_hash = None
         record = rows.parse_record(row)
         columns = (record.change.id, record.change.host, record.state)
-        if logged != rows.hash_record(row["record"]) or columns != (row["id"], row["host"], row["state"]):
+        if logged_hash != rows.hash_record(row["record"]) or columns != (row["id"], row["host"], row["state"]):
             raise StoreUnavailable(
                 f"the stored change {change} does not match the audit log: it was edited outside netdiag"
             )
@@ -82,18 +82,18 @@ class WriteTransaction:
         states = [state.value for state in OPEN_STATES]
         query = select(tables.changes.c.id).where(tables.changes.c.host == host, tables.changes.c.state.in_(states))
         await self.lock()
-        found = []
+        records = []
         for row in await rows.fetch_all(self.connection, query.order_by(tables.changes.c.born)):
             with suppress(StoreUnavailable):
-                found.append(await self.record(row["id"]))
-        return found
+                records.append(await self.record(row["id"]))
+        return records
 
     async def in_flight(self, host: str, *, exclude: str) -> str | None:
         states = [state.value for state in IN_FLIGHT_STATES]
-        other = select(tables.changes.c.id).where(
+        query = select(tables.changes.c.id).where(
             tables.changes.c.host == host, tables.changes.c.state.in_(states), tables.changes.c.id != exclude
         )
-        row = await rows.fetch_first(self.connection, other.limit(1))
+        row = await rows.fetch_first(self.connection, query.limit(1))
         return None if row is None else str(row["id"])
 
     async def put(self, record: ChangeRecord, events: Sequence[AuditEvent], *, is_new: bool = False) -> None:
@@ -103,53 +103,53 @@ class WriteTransaction:
         if record.state not in SETTLED_STATES and (problem := self.checkpoints.error_message):
             raise StoreUnavailable(explain_unsigned(problem))
         text = record.model_dump_json(by_alias=True)
-        marked = [replace(event, data={**event.data, "record": rows.hash_record(text)}) for event in events]
-        seq, serial = await self.append(marked)
+        events_with_hash = [replace(event, data={**event.data, "record": rows.hash_record(text)}) for event in events]
+        seq, serial = await self.append(events_with_hash)
         fields = {"host": record.change.host, "state": record.state.value, "serial": serial, "record": text}
         if is_new:
-            added = insert(tables.changes).values(id=record.change.id, born=serial, entry=seq, **fields)
-            await self.connection.execute(added)
+            statement = insert(tables.changes).values(id=record.change.id, born=serial, entry=seq, **fields)
+            await self.connection.execute(statement)
         else:
             condition = tables.changes.c.id == record.change.id
             await self.connection.execute(update(tables.changes).where(condition).values(entry=seq, **fields))
 
     async def append(self, events: Sequence[AuditEvent]) -> tuple[int, int]:
         """Append events to the log; return the number of the last entry and the new serial."""
-        end = await self.lock()
+        log_tail = await self.lock()
         await self._check_signed_head()
-        entries = link_events(end["hash"], events, end["seq"], self.epoch)
+        entries = link_events(log_tail["hash"], events, log_tail["seq"], self.epoch)
         values = [
             {"seq": entry.seq, "prev": entry.prev, "hash": entry.hash, "body": entry.body, "change": event.change}
             for entry, event in zip(entries, events, strict=True)
         ]
         await self.connection.execute(_ADD_ENTRIES, values)
-        last = entries[-1]
-        serial = end["serial"] + 1
-        fields = {"seq": last.seq, "hash": last.hash, "serial": serial}
+        last_entry = entries[-1]
+        serial = log_tail["serial"] + 1
+        fields = {"seq": last_entry.seq, "hash": last_entry.hash, "serial": serial}
         await self.connection.execute(_MOVE_TAIL, fields)
-        self._tail = {**end, **fields}
-        head = self.checkpoints.sign(last.seq, last.hash)
+        self._tail = {**log_tail, **fields}
+        head = self.checkpoints.sign(last_entry.seq, last_entry.hash)
         if head is not None:
-            signed = {"seq": head.seq, "hash": head.hash, "signature": head.signature}
-            await self.connection.execute(_ADD_HEAD, signed)
+            checkpoint_row = {"seq": head.seq, "hash": head.hash, "signature": head.signature}
+            await self.connection.execute(_ADD_HEAD, checkpoint_row)
             self.signed.append(head)
-        return last.seq, serial
+        return last_entry.seq, serial
 
     async def put_value(self, kind: str, key: str, value: Mapping[str, Any], now: datetime) -> None:
         await self.put_values({(kind, key): value}, now)
 
     async def put_values(self, values: Values, now: datetime) -> None:
-        stored = [
+        value_rows = [
             {"kind": kind, "key": key, "value": rows.format_value(value), "at": now}
             for (kind, key), value in values.items()
         ]
-        await upsert_rows(self.connection, tables.memory, stored)
+        await upsert_rows(self.connection, tables.memory, value_rows)
 
     async def _check_signed_head(self) -> None:
         checkpoint = self.checkpoints.newest
         if checkpoint is None:
             return
-        row = await rows.fetch_first(self.connection, _HASH, {"entry": checkpoint.seq})
+        row = await rows.fetch_first(self.connection, _SELECT_HASH, {"entry": checkpoint.seq})
         if row is None or row["hash"] != checkpoint.hash:
             raise StoreUnavailable(
                 f"audit log entry {checkpoint.seq} is missing or differs from the signed one: it was removed or "

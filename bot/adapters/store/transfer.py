@@ -68,14 +68,14 @@ async def move_store(state: Path, url: str | None, target: str | None, on_progre
         os.close(open_or_create(temp_file, os.O_RDWR, state_dir.file))
     try:
         async with _begin(url or sqlite_url(state_dir.database), EXCLUSIVE_OPTIONS) as source:
-            if moved := (await source.run_sync(read_meta)).get(tables.MOVED):
-                raise ConfigError(explain_move(moved))
+            if moved_to := (await source.run_sync(read_meta)).get(tables.MOVED):
+                raise ConfigError(explain_move(moved_to))
             await _require_no_other_sessions(source)
-            async with _begin(target or sqlite_url(temp_file or state_dir.database), EXCLUSIVE_OPTIONS) as copy:
-                if not await _is_copy(source, copy, location):
+            async with _begin(target or sqlite_url(temp_file or state_dir.database), EXCLUSIVE_OPTIONS) as destination:
+                if not await _is_copy(source, destination, location):
                     await _verify_log(source, state)  # fail early: copying a large store takes minutes
-                    await _copy_rows(source, copy, on_progress)
-                verification = await _verify_log(copy, state)
+                    await _copy_rows(source, destination, on_progress)
+                verification = await _verify_log(destination, state)
                 await _require_no_other_sessions(source)
                 # Mark the source before committing the copy, so that a failure leaves only one usable store.
                 await source.execute(insert(tables.meta).values(key=tables.MOVED, value=location))
@@ -96,26 +96,27 @@ async def move_store(state: Path, url: str | None, target: str | None, on_progre
 
 async def copy_to_file(url: str, file: Path) -> None:
     """Copy a snapshot of a live store into an empty SQLite file. Raises SQLAlchemyError or OSError."""
-    async with _begin(url, READ_OPTIONS) as source, _begin(sqlite_url(file), EXCLUSIVE_OPTIONS) as copy:
+    async with _begin(url, READ_OPTIONS) as source, _begin(sqlite_url(file), EXCLUSIVE_OPTIONS) as destination:
         meta = await source.run_sync(read_meta)
         if not meta:
             raise NoStore(f"{name_database(source.engine)}: there is no store in this database; check NETDIAG_STORE")
         if meta.get("schema") != str(tables.SCHEMA):
             raise ConfigError(f"{name_database(source.engine)}: start the bot first, which upgrades this store")
-        await _copy_rows(source, copy)
+        await _copy_rows(source, destination)
 
 
 @asynccontextmanager
 async def copy_from_file(file: Path, url: str) -> AsyncIterator[None]:
     """Copy an SQLite store into an empty database, committing only if the block succeeds. Raises ConfigError."""
     try:
-        async with _begin(sqlite_url(file), READ_OPTIONS) as source, _begin(url, EXCLUSIVE_OPTIONS) as copy:
-            await copy.run_sync(lock_schema)
-            if await copy.run_sync(read_meta):
+        async with _begin(sqlite_url(file), READ_OPTIONS) as source, _begin(url, EXCLUSIVE_OPTIONS) as destination:
+            await destination.run_sync(lock_schema)
+            if await destination.run_sync(read_meta):
                 raise ConfigError(
-                    f"{name_database(copy.engine)}: not empty; set `store` to an empty database, and restore it there"
+                    f"{name_database(destination.engine)}: not empty; "
+                    "set `store` to an empty database, and restore it there"
                 )
-            await _copy_rows(source, copy)
+            await _copy_rows(source, destination)
             yield
     except SQLAlchemyError as error:
         raise ConfigError(f"the database cannot be written ({describe_database_error(error)})") from error
@@ -153,99 +154,106 @@ async def _require_no_other_sessions(connection: AsyncConnection) -> None:
     """Raise ConfigError if other PostgreSQL sessions are open, since their writes would be lost."""
     if connection.dialect.name != "postgresql":
         return
-    others = text(
+    count_sessions = text(
         "SELECT count(*) FROM pg_stat_activity "
         "WHERE datname = current_database() AND usename = current_user AND pid <> pg_backend_pid()"
     )
     for _ in range(MAX_SESSION_POLLS):
         await connection.execute(text("SELECT pg_stat_clear_snapshot()"))
-        if not (await connection.execute(others)).scalar_one():
+        if not (await connection.execute(count_sessions)).scalar_one():
             return
         await asyncio.sleep(0.1)
     raise ConfigError("the store is in use: stop netdiag on every machine, then move it")
 
 
-async def _is_copy(source: AsyncConnection, copy: AsyncConnection, location: str) -> bool:
+async def _is_copy(source: AsyncConnection, destination: AsyncConnection, location: str) -> bool:
     """Whether the target holds the copy from an interrupted move. Raises ConfigError if it holds anything else."""
-    await copy.run_sync(lock_schema)
-    meta = await copy.run_sync(read_meta)
+    await destination.run_sync(lock_schema)
+    meta = await destination.run_sync(read_meta)
     if not meta:
         return False
-    end = await fetch_first(source, select(tables.tail))
-    if end is not None and meta.get("epoch") == (await source.run_sync(read_meta))["epoch"]:
-        condition = (tables.audit.c.seq == end["seq"]) & (tables.audit.c.hash == end["hash"])
-        if tables.MOVED not in meta and await fetch_first(copy, select(tables.audit.c.seq).where(condition)):
-            newest = await fetch_first(copy, select(tables.tail.c.seq))
-            used = newest is not None and newest["seq"] > end["seq"]
-            if used or not await _list_incomplete(copy, await _count_all(source)):  # the source may have grown since
+    source_tail = await fetch_first(source, select(tables.tail))
+    if source_tail is not None and meta.get("epoch") == (await source.run_sync(read_meta))["epoch"]:
+        condition = (tables.audit.c.seq == source_tail["seq"]) & (tables.audit.c.hash == source_tail["hash"])
+        if tables.MOVED not in meta and await fetch_first(destination, select(tables.audit.c.seq).where(condition)):
+            copy_tail = await fetch_first(destination, select(tables.tail.c.seq))
+            has_new_entries = copy_tail is not None and copy_tail["seq"] > source_tail["seq"]
+            if has_new_entries or not await _list_incomplete(
+                destination, await _count_all(source)
+            ):  # the source may have grown since
                 return True
     raise ConfigError(f"{location}: not empty; specify an empty database")
 
 
 async def _copy_rows(
-    source: AsyncConnection, copy: AsyncConnection, on_progress: OnProgress = lambda _done, _total: None
+    source: AsyncConnection, destination: AsyncConnection, on_progress: OnProgress = lambda _done, _total: None
 ) -> None:
     """Create the tables and copy every row. Raises ConfigError if the row counts differ afterwards."""
     row_counts = await _count_all(source)
-    await copy.run_sync(create_tables)
-    done = 0
+    await destination.run_sync(create_tables)
+    copied_rows = 0
     total = sum(row_counts.values())
-    for part in row_counts:
+    for store_table in row_counts:
         # Copy times as raw integers, which avoids converting them.
         raw_columns = [
-            column(field.name, field.type.impl if isinstance(field.type, Time) else field.type) for field in part.c
+            column(field.name, field.type.impl if isinstance(field.type, Time) else field.type)
+            for field in store_table.c
         ]
-        plain = table(part.name, *raw_columns)
-        found = await source.stream(select(plain), execution_options={"yield_per": BATCH_ROWS})
-        async for rows in found.partitions(BATCH_ROWS):
-            await _write_rows(copy, plain, [tuple(row) for row in rows])
-            done += len(rows)
-            on_progress(done, total)
-        number = part.autoincrement_column
-        if number is not None and copy.dialect.name == "postgresql":
-            counter = func.pg_get_serial_sequence(part.name, number.name)
-            await copy.execute(select(func.setval(counter, func.coalesce(func.max(number), 1))))
-    if lost := await _list_incomplete(copy, row_counts):
-        raise ConfigError(f"the copy is incomplete ({', '.join(lost)}); the old store is unchanged")
+        raw_table = table(store_table.name, *raw_columns)
+        row_stream = await source.stream(select(raw_table), execution_options={"yield_per": BATCH_ROWS})
+        async for rows in row_stream.partitions(BATCH_ROWS):
+            await _write_rows(destination, raw_table, [tuple(row) for row in rows])
+            copied_rows += len(rows)
+            on_progress(copied_rows, total)
+        id_column = store_table.autoincrement_column
+        if id_column is not None and destination.dialect.name == "postgresql":
+            sequence_name = func.pg_get_serial_sequence(store_table.name, id_column.name)
+            await destination.execute(select(func.setval(sequence_name, func.coalesce(func.max(id_column), 1))))
+    if incomplete_tables := await _list_incomplete(destination, row_counts):
+        raise ConfigError(f"the copy is incomplete ({', '.join(incomplete_tables)}); the old store is unchanged")
 
 
-async def _write_rows(copy: AsyncConnection, plain: TableClause, rows: Sequence[tuple[Any, ...]]) -> None:
+async def _write_rows(destination: AsyncConnection, raw_table: TableClause, rows: Sequence[tuple[Any, ...]]) -> None:
     """Write rows using the driver's fastest method: a store has millions of them."""
-    if copy.dialect.driver == "psycopg":
-        await copy.execute(insert(plain), [dict(zip(plain.c.keys(), row, strict=True)) for row in rows])
-    elif copy.dialect.name == "postgresql":
-        driver: Any = (await copy.get_raw_connection()).driver_connection
+    if destination.dialect.driver == "psycopg":
+        await destination.execute(insert(raw_table), [dict(zip(raw_table.c.keys(), row, strict=True)) for row in rows])
+    elif destination.dialect.name == "postgresql":
+        driver: Any = (await destination.get_raw_connection()).driver_connection
         try:
-            await driver.copy_records_to_table(plain.name, records=rows, columns=[c.name for c in plain.columns])
+            await driver.copy_records_to_table(
+                raw_table.name, records=rows, columns=[c.name for c in raw_table.columns]
+            )
         except Exception as error:  # the driver's own exceptions, which bypass SQLAlchemy here
-            raise ConfigError(f"{plain.name}: the database rejected a row ({error}); nothing was moved") from error
+            raise ConfigError(f"{raw_table.name}: the database rejected a row ({error}); nothing was moved") from error
     else:
-        await copy.exec_driver_sql(str(insert(plain).compile(dialect=copy.dialect)), list(rows))
+        await destination.exec_driver_sql(str(insert(raw_table).compile(dialect=destination.dialect)), list(rows))
 
 
 async def _count_all(connection: AsyncConnection) -> Mapping[Table, int]:
-    parts = metadata.sorted_tables
-    counts = [select(func.count()).select_from(part).scalar_subquery() for part in parts]
-    return dict(zip(parts, (await connection.execute(select(*counts))).one(), strict=True))
+    store_tables = metadata.sorted_tables
+    counts = [select(func.count()).select_from(store_table).scalar_subquery() for store_table in store_tables]
+    return dict(zip(store_tables, (await connection.execute(select(*counts))).one(), strict=True))
 
 
-async def _list_incomplete(copy: AsyncConnection, row_counts: Mapping[Table, int]) -> Sequence[str]:
-    found = await _count_all(copy)
-    return [part.name for part, rows in row_counts.items() if found[part] != rows]
+async def _list_incomplete(destination: AsyncConnection, row_counts: Mapping[Table, int]) -> Sequence[str]:
+    copied_counts = await _count_all(destination)
+    return [
+        store_table.name for store_table, row_count in row_counts.items() if copied_counts[store_table] != row_count
+    ]
 
 
 async def _verify_log(connection: AsyncConnection, state: Path) -> Verification:
     """Verify the log within this transaction. Raises ConfigError if it is not intact."""
     epoch = (await connection.run_sync(read_meta))["epoch"]
-    signed = await fetch_all(connection, select(tables.heads).order_by(tables.heads.c.seq))
-    heads = [ChainHead(epoch, row["seq"], row["hash"], row["signature"]) for row in signed]
+    checkpoint_rows = await fetch_all(connection, select(tables.heads).order_by(tables.heads.c.seq))
+    heads = [ChainHead(epoch, row["seq"], row["hash"], row["signature"]) for row in checkpoint_rows]
     file = state / HEADS_FILE
     anchors = find_anchors(file.read_text(errors="replace")) if file.exists() else ()
     verifier = LogVerifier(heads, read_public_key(state / PUBLIC), [head for head in anchors if head.epoch == epoch])
-    log = await connection.stream(
+    audit_rows = await connection.stream(
         select(tables.audit).order_by(tables.audit.c.seq), execution_options={"yield_per": BATCH_ROWS}
     )
-    async for row in log.mappings():
+    async for row in audit_rows.mappings():
         if not verifier.add_entry(parse_entry(row, epoch)):
             break
     verification = verifier.result()

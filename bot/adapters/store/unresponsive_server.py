@@ -10,19 +10,19 @@ from sqlalchemy.ext.asyncio import AsyncEngine
 
 from bot.adapters.store.server import create_server_engine
 
-_opened: WeakKeyDictionary[Engine, set[Any]] = WeakKeyDictionary()
+_connections_by_engine: WeakKeyDictionary[Engine, set[Any]] = WeakKeyDictionary()
 
 
 def track_connections(engine: AsyncEngine) -> None:
-    opened = _opened[engine.sync_engine] = set()
-    event.listen(engine.sync_engine, "connect", lambda connection, _record: opened.add(connection))
-    event.listen(engine.sync_engine, "close", lambda connection, _record: opened.discard(connection))
+    open_connections = _connections_by_engine[engine.sync_engine] = set()
+    event.listen(engine.sync_engine, "connect", lambda connection, _record: open_connections.add(connection))
+    event.listen(engine.sync_engine, "close", lambda connection, _record: open_connections.discard(connection))
 
 
 def abort_connections(engine: AsyncEngine) -> None:
     """Drop all connections and refuse new ones. Pending queries fail."""
     event.listen(engine.sync_engine, "do_connect", _refuse)
-    for connection in tuple(_opened.get(engine.sync_engine, ())):
+    for connection in tuple(_connections_by_engine.get(engine.sync_engine, ())):
         connection.terminate()
 
 

@@ -47,19 +47,19 @@ async def upgrade_schema(connection: AsyncConnection, database: Path | None, now
     Small values without a timestamp get `now`. Raises StoreUnavailable if the copy fails.
     """
     await connection.run_sync(lock_schema)
-    before = int((await connection.execute(select(tables.meta.c.value).where(_SCHEMA))).scalar_one())
-    if before >= tables.SCHEMA:
+    old_schema = int((await connection.execute(select(tables.meta.c.value).where(_IS_SCHEMA_ROW))).scalar_one())
+    if old_schema >= tables.SCHEMA:
         return None
-    copy = ""
+    backup_name = ""
     if database is not None:
-        copy = f"{database.name}.schema-{before}"
+        backup_name = f"{database.name}.schema-{old_schema}"
         try:
-            await asyncio.to_thread(copy_database, database, database.with_name(copy))
+            await asyncio.to_thread(copy_database, database, database.with_name(backup_name))
         except (OSError, sqlite3.Error) as error:
             raise StoreUnavailable(f"the store cannot be copied before the upgrade: {error}") from error
     await connection.run_sync(_run_scripts, to_microseconds(now))
-    await connection.execute(update(tables.meta).where(_SCHEMA).values(value=str(tables.SCHEMA)))
-    return UpgradeResult(before, tables.SCHEMA, copy)
+    await connection.execute(update(tables.meta).where(_IS_SCHEMA_ROW).values(value=str(tables.SCHEMA)))
+    return UpgradeResult(old_schema, tables.SCHEMA, backup_name)
 
 
 async def require_no_running_bot(
@@ -68,18 +68,22 @@ async def require_no_running_bot(
     pause: Callable[[float], Awaitable[None]] = asyncio.sleep,
 ) -> None:
     """Raise StoreUnavailable if an older bot's heartbeat is still moving, because it cannot read the new schema."""
-    first = await read()
-    if not first or not first["at"] or now - parse_timestamp(first["at"]) > STALE_HEARTBEAT_AGE:
+    first_heartbeat = await read()
+    if (
+        not first_heartbeat
+        or not first_heartbeat["at"]
+        or now - parse_timestamp(first_heartbeat["at"]) > STALE_HEARTBEAT_AGE
+    ):
         return
     for _ in range(HEARTBEAT_WAIT_SECONDS):
         await pause(1)
-        if (later := await read()) != first:
-            if later and later["at"]:
+        if (later_heartbeat := await read()) != first_heartbeat:
+            if later_heartbeat and later_heartbeat["at"]:
                 raise StoreUnavailable("an older version of the bot is still running: stop it")
             return
 
 
-_SCHEMA = tables.meta.c.key == "schema"
+_IS_SCHEMA_ROW = tables.meta.c.key == "schema"
 
 
 def _run_scripts(connection: Connection, now: int) -> None:

@@ -34,8 +34,8 @@ class WriteLock:
 
     def __init__(self) -> None:
         self._locked = False
-        self._streak = 0
-        self._waiting: Mapping[bool, deque[asyncio.Future[None]]] = {True: deque(), False: deque()}
+        self._priority_streak = 0
+        self._waiters_by_priority: Mapping[bool, deque[asyncio.Future[None]]] = {True: deque(), False: deque()}
 
     @asynccontextmanager
     async def hold(self) -> AsyncIterator[None]:
@@ -49,7 +49,7 @@ class WriteLock:
 
     async def _wait(self) -> None:
         waiter = asyncio.get_running_loop().create_future()
-        self._waiting[has_priority()].append(waiter)
+        self._waiters_by_priority[has_priority()].append(waiter)
         try:
             await waiter
         except asyncio.CancelledError:
@@ -58,18 +58,18 @@ class WriteLock:
             raise
 
     def _release(self) -> None:
-        order = (True, False) if self._streak < MAX_PRIORITY_STREAK else (False, True)
+        order = (True, False) if self._priority_streak < MAX_PRIORITY_STREAK else (False, True)
         for is_priority in order:
-            queue = self._waiting[is_priority]
+            queue = self._waiters_by_priority[is_priority]
             while queue:
                 waiter = queue.popleft()
                 if waiter.done():  # it was cancelled
                     continue
-                overtakes_others = is_priority and self._waiting[False]
-                self._streak = self._streak + 1 if overtakes_others else 0
+                overtakes_others = is_priority and self._waiters_by_priority[False]
+                self._priority_streak = self._priority_streak + 1 if overtakes_others else 0
                 waiter.set_result(None)
                 return
-        self._streak = 0
+        self._priority_streak = 0
         self._locked = False
 
 
@@ -82,11 +82,11 @@ def _keep_cancellation() -> Iterator[None]:
     """
     task = asyncio.current_task()
     assert task is not None
-    before = task.cancelling()
+    previous_cancellations = task.cancelling()
     try:
         yield
     finally:
-        if task.cancelling() > before:
+        if task.cancelling() > previous_cancellations:
             raise asyncio.CancelledError
 
 
@@ -95,7 +95,7 @@ class Transactions:
 
     def __init__(self, engine: AsyncEngine) -> None:
         self.engine = engine
-        self._reading = engine.execution_options(**READ_OPTIONS)
+        self._read_engine = engine.execution_options(**READ_OPTIONS)
         self.outdated_reason = ""
         self.unavailable_reason = ""
         self.read_only = False
@@ -103,7 +103,7 @@ class Transactions:
 
     def replace_with(self, other: "Transactions") -> None:
         self.engine = other.engine
-        self._reading = other._reading
+        self._read_engine = other._read_engine
         self.outdated_reason = other.outdated_reason
         self.unavailable_reason = other.unavailable_reason
 
@@ -145,7 +145,7 @@ class Transactions:
             raise StoreUnavailable(self.unavailable_reason)
         try:
             with _keep_cancellation():
-                async with self._reading.begin() as connection:
+                async with self._read_engine.begin() as connection:
                     yield connection
         except (SQLAlchemyError, OSError) as error:  # the driver raises OSError if the server is down
             raise StoreUnavailable(f"the store cannot be read ({describe_database_error(error)})") from error

@@ -27,58 +27,63 @@ class BatchAssignments:
 
     def __init__(self, hosts: Sequence[Host], workers: Iterable[Worker], size: int) -> None:
         names = sorted({worker.name for worker in workers})
-        shares: dict[str, list[Sequence[str]]] = defaultdict(list)
+        groups_by_worker: dict[str, list[Sequence[str]]] = defaultdict(list)
         for key, group in _group_hosts(hosts, size).items():
             owner = max(names, key=lambda name: hashlib.sha256(f"{name} {key}".encode()).digest())
-            shares[owner].append(group)
-        self._waiting = {name: _pack_batches(shares[name], size) for name in names}
-        self._assigned: dict[Worker, set[str]] = {}
-        self._proven: set[Worker] = set()
+            groups_by_worker[owner].append(group)
+        self._queued_batches = {name: _pack_batches(groups_by_worker[name], size) for name in names}
+        self._hosts_by_worker: dict[Worker, set[str]] = {}
+        self._proven_workers: set[Worker] = set()
         """Workers with at least one success. One that fails instantly would otherwise drain the whole queue."""
-        self._size = size
+        self._batch_size = size
 
     @property
     def done(self) -> bool:
-        return not any(self._waiting.values()) and not any(self._assigned.values())
+        return not any(self._queued_batches.values()) and not any(self._hosts_by_worker.values())
 
     def next_batch(self, worker: Worker) -> Sequence[str]:
         """The worker's next batch, or one from the longest queue. Empty until its first batch yields a success."""
-        if worker in self._assigned and worker not in self._proven:
+        if worker in self._hosts_by_worker and worker not in self._proven_workers:
             return ()
-        own_queue = self._waiting.get(worker.name)
-        batches = own_queue or max(self._waiting.values(), key=len)
+        own_queue = self._queued_batches.get(worker.name)
+        batches = own_queue or max(self._queued_batches.values(), key=len)
         if not batches:
             return ()
         batch = batches.pop(0 if own_queue else -1)
-        self._assigned.setdefault(worker, set()).update(batch)
+        self._hosts_by_worker.setdefault(worker, set()).update(batch)
         return batch
 
     def finish(self, hosts: Set[str], failed: Set[str] = frozenset()) -> None:
         """Mark hosts as done. `failed` is the subset that has no result."""
-        for worker, assigned in self._assigned.items():
-            if not assigned.isdisjoint(hosts - failed):
-                self._proven.add(worker)
-            assigned.difference_update(hosts)
+        for worker, assigned_hosts in self._hosts_by_worker.items():
+            if not assigned_hosts.isdisjoint(hosts - failed):
+                self._proven_workers.add(worker)
+            assigned_hosts.difference_update(hosts)
 
     def is_usable(self, worker: Worker) -> bool:
-        return worker in self._proven or worker not in self._assigned or bool(self._assigned[worker])
+        return (
+            worker in self._proven_workers or worker not in self._hosts_by_worker or bool(self._hosts_by_worker[worker])
+        )
 
     def retain_workers(self, workers: Set[Worker]) -> None:
         """Drop all other workers and requeue their unfinished hosts."""
-        for worker in self._assigned.keys() - workers:
-            lost = sorted(self._assigned.pop(worker))
-            requeued = [lost[begin : begin + self._size] for begin in range(0, len(lost), self._size)]
-            self._waiting.setdefault(worker.name, []).extend(requeued)
+        for worker in self._hosts_by_worker.keys() - workers:
+            unfinished_hosts = sorted(self._hosts_by_worker.pop(worker))
+            requeued = [
+                unfinished_hosts[begin : begin + self._batch_size]
+                for begin in range(0, len(unfinished_hosts), self._batch_size)
+            ]
+            self._queued_batches.setdefault(worker.name, []).extend(requeued)
 
 
 def _group_hosts(hosts: Sequence[Host], size: int) -> Mapping[tuple[int, str], Sequence[str]]:
     sizes = Counter(group for host in hosts for group in host.groups)
-    found: dict[tuple[int, str], list[str]] = defaultdict(list)
+    hosts_by_group: dict[tuple[int, str], list[str]] = defaultdict(list)
     for host in hosts:
         groups = [(sizes[group], group) for group in host.groups if 1 < sizes[group] <= size]
         smallest_group = min(groups, default=(1, host.name))
-        found[smallest_group].append(host.name)
-    return found
+        hosts_by_group[smallest_group].append(host.name)
+    return hosts_by_group
 
 
 def _pack_batches(groups: Iterable[Sequence[str]], size: int) -> list[Sequence[str]]:

@@ -44,7 +44,7 @@ RESULT_TTL_SECONDS = 600
 """Seconds for which a result stays valid. A leader that takes over a run reuses existing results."""
 PAGE_SIZE = 100
 TASK = "read"
-_LOCK = 0x6E657477
+_SCHEMA_LOCK_ID = 0x6E657477
 """The advisory lock for creating the schema. It must differ from the one in `bot.adapters.store.connect`."""
 
 
@@ -56,15 +56,15 @@ class WorkerDatabase:
 
     async def register(self, machine: str, token: str, playbooks: Mapping[str, str]) -> Worker:
         for number in count(1):
-            taken = await self._query(
+            claimed_rows = await self._query(
                 "INSERT INTO workers (name, token, playbooks) VALUES (%(name)s, %(token)s, %(playbooks)s)"
                 " ON CONFLICT (name) DO UPDATE"
                 " SET token = excluded.token, playbooks = excluded.playbooks, seen = excluded.seen"
                 " WHERE workers.seen < now() - make_interval(secs => %(silence)s) RETURNING name",
                 name=f"{machine}/{number}", token=token, playbooks=dict(playbooks), silence=TIMEOUT_SECONDS,
             )  # fmt: skip
-            if taken:
-                return Worker(taken[0]["name"], token, playbooks)
+            if claimed_rows:
+                return Worker(claimed_rows[0]["name"], token, playbooks)
         raise AssertionError("unreachable: count() is infinite")
 
     async def heartbeat(self, worker: Worker, playbooks: Mapping[str, str]) -> bool:
@@ -78,12 +78,12 @@ class WorkerDatabase:
         await self._query("DELETE FROM workers WHERE token = %(token)s RETURNING name", token=worker.token)
 
     async def list_workers(self) -> Sequence[Worker]:
-        found = await self._query(
+        rows = await self._query(
             "SELECT name, token, playbooks FROM workers WHERE seen > now() - make_interval(secs => %(silence)s)"
             " ORDER BY name",
             silence=TIMEOUT_SECONDS,
         )
-        return [Worker(**row) for row in found]
+        return [Worker(**row) for row in rows]
 
     async def enqueue(self, worker: Worker, batch: str) -> None:
         async with _with_timeout():
@@ -121,16 +121,16 @@ class WorkerDatabase:
     async def take_results(self, run: str, leader: str) -> AsyncIterator[tuple[str, bytes | None]]:
         """The results that this leader has not seen yet. A second leader of the same run also gets all of them."""
         while True:
-            found = await self._query(
+            rows = await self._query(
                 "UPDATE answers SET leaders = leaders || %(leader)s::text WHERE run = %(run)s AND host IN"
                 " (SELECT host FROM answers WHERE run = %(run)s AND %(leader)s <> ALL (leaders)"
                 " AND at > now() - make_interval(secs => %(fresh)s) LIMIT %(page)s FOR UPDATE SKIP LOCKED)"
                 " RETURNING host, answer",
                 run=run, leader=leader, fresh=RESULT_TTL_SECONDS, page=PAGE_SIZE,
             )  # fmt: skip
-            for row in found:
+            for row in rows:
                 yield row["host"], row["answer"]
-            if len(found) < PAGE_SIZE:
+            if len(rows) < PAGE_SIZE:
                 return
 
     async def _query(self, query: LiteralString, **values: Any) -> list[dict[str, Any]]:
@@ -152,7 +152,7 @@ async def _with_timeout() -> AsyncIterator[None]:
 async def open_database(url: str, *, create: bool = False) -> AsyncIterator[WorkerDatabase | None]:
     """Connect, yielding None if no worker has ever run and `create` is false. Raises Unavailable on any outage."""
     conninfo = _convert_url(parse_store_url(url))
-    redacted = redact_url(url)
+    redacted_url = redact_url(url)
     try:
         async with await AsyncConnection.connect(conninfo) as connection:
             exists = await _find_or_create(connection, create=create)
@@ -163,7 +163,7 @@ async def open_database(url: str, *, create: bool = False) -> AsyncIterator[Work
         async with procrastinate.App(connector=pool).open_async() as queue:
             yield WorkerDatabase(queue)
     except (Error, ConnectorException) as error:
-        raise Unavailable(f"{redacted}: {describe_error(error)}") from error
+        raise Unavailable(f"{redacted_url}: {describe_error(error)}") from error
 
 
 def describe_error(error: BaseException) -> str:
@@ -174,19 +174,21 @@ def describe_error(error: BaseException) -> str:
 async def _find_or_create(connection: AsyncConnection[Any], *, create: bool) -> bool:
     """Whether the current schema exists. `create` replaces another version, or raises Unavailable if it is in use."""
     if create:
-        await connection.execute("SELECT pg_advisory_xact_lock(%s)", [_LOCK])
-    known = await connection.execute("SELECT obj_description(to_regnamespace(%s), 'pg_namespace')", [SCHEMA])
-    row = await known.fetchone()
-    found = row[0] if row else None
-    if found == FORMAT:
+        await connection.execute("SELECT pg_advisory_xact_lock(%s)", [_SCHEMA_LOCK_ID])
+    comment_cursor = await connection.execute("SELECT obj_description(to_regnamespace(%s), 'pg_namespace')", [SCHEMA])
+    row = await comment_cursor.fetchone()
+    stored_format = row[0] if row else None
+    if stored_format == FORMAT:
         return True
-    if found is not None:
-        others = await connection.execute(
+    if stored_format is not None:
+        live_workers = await connection.execute(
             "SELECT name FROM workers WHERE seen > now() - make_interval(secs => %s)", [TIMEOUT_SECONDS]
         )
-        if names := [name for (name,) in await others.fetchall()]:
+        if names := [name for (name,) in await live_workers.fetchall()]:
             advice = f"stop {', '.join(names)}, or install the same packages here"
-            raise Unavailable(f"some workers use another version of the queue ({found}; here {FORMAT}): {advice}")
+            raise Unavailable(
+                f"some workers use another version of the queue ({stored_format}; here {FORMAT}): {advice}"
+            )
     if not create:
         return False
     await connection.execute(f"DROP SCHEMA IF EXISTS {SCHEMA} CASCADE")
@@ -207,6 +209,6 @@ def _convert_url(parsed: StoreUrl) -> str:
         **{name: ",".join(values) for name, values in parsed.options.items()},
     }
     parameters["sslmode"] = parameters.pop("ssl", parameters.get("sslmode"))
-    known = {option.keyword.decode() for option in Conninfo.get_defaults()}
-    options = {name: value for name, value in parameters.items() if name in known}
+    libpq_options = {option.keyword.decode() for option in Conninfo.get_defaults()}
+    options = {name: value for name, value in parameters.items() if name in libpq_options}
     return make_conninfo("", **CONNECTION_TIMEOUTS | options | {"options": f"-c search_path={SCHEMA}"})

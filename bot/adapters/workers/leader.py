@@ -66,17 +66,19 @@ class Workers:
         leader = _RunLeader(self, Batch(key, {}, hashes, params, sweep), remote_hosts, on_visit)
         async with asyncio.TaskGroup() as tasks:
             await self._distribute_with_retries(leader, tasks)
-        remaining = [host for host in hosts if host.name not in leader.completed]
-        if remaining and leader.completed:
-            log.warning("workers.left", hosts=len(remaining), why="the bot is checking the remaining hosts itself")
-        return remaining
+        remaining_hosts = [host for host in hosts if host.name not in leader.completed_hosts]
+        if remaining_hosts and leader.completed_hosts:
+            log.warning(
+                "workers.left", hosts=len(remaining_hosts), why="the bot is checking the remaining hosts itself"
+            )
+        return remaining_hosts
 
     async def _distribute_with_retries(self, leader: "_RunLeader", tasks: asyncio.TaskGroup) -> None:
         from bot.adapters.workers.database import open_database  # noqa: PLC0415
 
-        failures = 0
+        stalled_attempts = 0
         while True:
-            before = leader.remaining
+            previous_remaining = leader.remaining_count
             try:
                 async with open_database(self.url) as database:
                     if database is not None:
@@ -85,8 +87,12 @@ class Workers:
                 log.warning("workers.away", why=str(error))
             else:
                 return
-            failures = 0 if leader.remaining < before else failures + 1
-            if not leader.started or leader.remaining <= self.batch or failures == MAX_STALLED_ATTEMPTS:
+            stalled_attempts = 0 if leader.remaining_count < previous_remaining else stalled_attempts + 1
+            if (
+                not leader.has_started
+                or leader.remaining_count <= self.batch
+                or stalled_attempts == MAX_STALLED_ATTEMPTS
+            ):
                 return
             await asyncio.sleep(RETRY_PAUSE)
 
@@ -106,15 +112,15 @@ class _RunLeader:
         self._hosts = hosts
         self._on_visit = on_visit
         self._inventory = pin_inventory(workers.inventory)
-        self._size = workers.batch
+        self._batch_size = workers.batch
         self._leader_id = secrets.token_hex(8)
-        self.completed: set[str] = set()
-        self.started = False
+        self.completed_hosts: set[str] = set()
+        self.has_started = False
         self._warned = False
 
     @property
-    def remaining(self) -> int:
-        return len(self._hosts) - len(self.completed)
+    def remaining_count(self) -> int:
+        return len(self._hosts) - len(self.completed_hosts)
 
     async def distribute(self, database: "WorkerDatabase", tasks: asyncio.TaskGroup) -> None:
         """Distribute the hosts until all are done or no worker is left. Raises Unavailable if none reconnects.
@@ -124,42 +130,42 @@ class _RunLeader:
         await database.delete_stale()
         await self._take_results(database, tasks)  # left by a previous leader of this run
         workers = await self._find_workers(database)
-        hosts = self._hosts.keys() - self.completed
+        hosts = self._hosts.keys() - self.completed_hosts
         if not workers:
-            if self.started:
+            if self.has_started:
                 raise Unavailable("no worker has reconnected yet")
             return
-        self.started = True
+        self.has_started = True
         log.info("workers.begin", workers=[worker.name for worker in workers], hosts=len(hosts))
         assignments = BatchAssignments(
-            [host for host in self._hosts.values() if host.name in hosts], workers, self._size
+            [host for host in self._hosts.values() if host.name in hosts], workers, self._batch_size
         )
         while workers and not assignments.done:
-            busy = await database.list_busy()
+            busy_tokens = await database.list_busy()
             for worker in workers:
-                if worker.token not in busy and (names := assignments.next_batch(worker)):
+                if worker.token not in busy_tokens and (names := assignments.next_batch(worker)):
                     await database.enqueue(worker, self._write_batch(names))
             await asyncio.sleep(POLL_INTERVAL)
             workers = await self._find_workers(database)  # first: a worker stores its results before it exits
-            done = await self._take_results(database, tasks)
-            assignments.finish(done, done - self.completed)
+            finished_hosts = await self._take_results(database, tasks)
+            assignments.finish(finished_hosts, finished_hosts - self.completed_hosts)
             assignments.retain_workers(frozenset(workers))
             workers = [worker for worker in workers if assignments.is_usable(worker)]
 
     async def _take_results(self, database: "WorkerDatabase", tasks: asyncio.TaskGroup) -> Set[str]:
         """Pass new results to the run. Returns the finished hosts, including failed ones."""
-        done = set()
+        finished_hosts = set()
         async for name, answer in database.take_results(self._template.run, self._leader_id):
-            done.add(name)
-            if answer is not None and name in self._hosts and name not in self.completed:
+            finished_hosts.add(name)
+            if answer is not None and name in self._hosts and name not in self.completed_hosts:
                 await self._handle_result(self._hosts[name], answer, tasks)
-        return done
+        return finished_hosts
 
     async def _find_workers(self, database: "WorkerDatabase") -> Sequence[Worker]:
-        found = await database.list_workers()
-        compatible = [worker for worker in found if self._template.playbooks.items() <= worker.playbooks.items()]
-        if len(compatible) < len(found) and not self._warned:
-            incompatible = [worker.name for worker in found if worker not in compatible]
+        live_workers = await database.list_workers()
+        compatible = [worker for worker in live_workers if self._template.playbooks.items() <= worker.playbooks.items()]
+        if len(compatible) < len(live_workers) and not self._warned:
+            incompatible = [worker.name for worker in live_workers if worker not in compatible]
             log.warning(
                 "workers.differ",
                 workers=incompatible,
@@ -179,7 +185,7 @@ class _RunLeader:
         except ValueError as error:
             log.warning("workers.answer.unread", host=host.name, why=str(error)[:300])
             return
-        self.completed.add(host.name)
+        self.completed_hosts.add(host.name)
 
         async def deliver() -> None:
             await self._on_visit(host, snapshot, report)

@@ -49,19 +49,19 @@ def decode_result(
     except zlib.error as error:
         raise ValueError(str(error)) from None
     report = HostReport.model_validate_json(diagnosis)
-    decoded = json.loads(visit)
+    visit_fields = json.loads(visit)
     lines = iter(facts)
     outcomes: dict[str, ProbeOutcome] = {}
-    for name, outcome in decoded["outcomes"].items():
+    for name, outcome in visit_fields["outcomes"].items():
         if name not in probes:
             raise ValueError(f"there is no probe {name!r} here")
         if isinstance(outcome, int):
             outcomes[name] = tuple(probes[name].facts.model_validate_json(line) for line in islice(lines, outcome))
         else:
             outcomes[name] = Unknown(**outcome)
-    taken = datetime.fromisoformat(decoded["taken"])
-    login = {"not_root_reason": decoded["not_root"], "login_seconds": decoded.get("login_seconds", 0.0)}
-    snapshot = Snapshot(host.name, taken, decoded["seconds"], decoded["host_key"], outcomes, **login)
+    taken_at = datetime.fromisoformat(visit_fields["taken"])
+    login = {"not_root_reason": visit_fields["not_root"], "login_seconds": visit_fields.get("login_seconds", 0.0)}
+    snapshot = Snapshot(host.name, taken_at, visit_fields["seconds"], visit_fields["host_key"], outcomes, **login)
     return add_inventory(snapshot, host, inventory.expect, inventory.expect_at), report
 
 

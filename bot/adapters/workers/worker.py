@@ -35,7 +35,7 @@ async def work(url: str, reader: BatchReader, machine: str) -> None:
             async with asyncio.TaskGroup() as tasks:
                 session.accept_batches(tasks)
                 tasks.create_task(session.flush_periodically())
-                serving = tasks.create_task(
+                queue_task = tasks.create_task(
                     database.queue.run_worker_async(
                         queues=[worker.token],
                         install_signal_handlers=False,
@@ -43,7 +43,7 @@ async def work(url: str, reader: BatchReader, machine: str) -> None:
                         shutdown_graceful_timeout=0,
                     )
                 )
-                await session.send_heartbeats(worker, serving)
+                await session.send_heartbeats(worker, queue_task)
         except* (ConnectorException, Unavailable) as group:
             reason = describe_error(group.exceptions[0])
         finally:
@@ -57,8 +57,8 @@ class _Session:
     def __init__(self, database: WorkerDatabase, reader: BatchReader) -> None:
         self._database = database
         self._reader = reader
-        self._ready: dict[str, dict[str, bytes | None]] = defaultdict(dict)
-        self._stored = asyncio.Event()
+        self._buffered_results: dict[str, dict[str, bytes | None]] = defaultdict(dict)
+        self._flush_done = asyncio.Event()
         """Set once the currently buffered results are stored."""
 
     def accept_batches(self, tasks: asyncio.TaskGroup) -> None:
@@ -66,7 +66,7 @@ class _Session:
 
         @self._database.queue.task(name=TASK)
         async def read(batch: str) -> None:
-            part = Batch(**json.loads(batch))
+            parsed_batch = Batch(**json.loads(batch))
 
             async def on_result(host: str, result: tuple[Snapshot, HostReport] | None) -> None:
                 try:
@@ -74,22 +74,22 @@ class _Session:
                 except (TypeError, ValueError):  # host output may not be encodable
                     log.exception("worker.host.failed", host=host)
                     encoded = None
-                self._ready[part.run][host] = encoded
-                await self._stored.wait()
+                self._buffered_results[parsed_batch.run][host] = encoded
+                await self._flush_done.wait()
 
             try:
-                await self._reader.start(part, tasks, on_result)
+                await self._reader.start(parsed_batch, tasks, on_result)
             except Exception:  # the leader retries these hosts and reports the error
                 log.exception("worker.batch.failed")
-                for host in part.hosts:
-                    self._ready[part.run].setdefault(host, None)
+                for host in parsed_batch.hosts:
+                    self._buffered_results[parsed_batch.run].setdefault(host, None)
 
-    async def send_heartbeats(self, worker: Worker, serving: "asyncio.Task[None]") -> NoReturn:
+    async def send_heartbeats(self, worker: Worker, queue_task: "asyncio.Task[None]") -> NoReturn:
         """Send heartbeats with the loaded playbooks. Raises Unavailable when the worker cannot continue."""
-        while not serving.done():
+        while not queue_task.done():
             if not await self._database.heartbeat(worker, self._reader.hash_playbooks()):
                 raise Unavailable("this worker missed its heartbeats, so its hosts were reassigned")
-            await asyncio.wait([serving], timeout=TIMEOUT_SECONDS / HEARTBEATS_PER_TIMEOUT)
+            await asyncio.wait([queue_task], timeout=TIMEOUT_SECONDS / HEARTBEATS_PER_TIMEOUT)
         raise Unavailable("the connection to the database was lost")
 
     async def flush_periodically(self) -> None:
@@ -98,10 +98,10 @@ class _Session:
             await self.flush()
 
     async def flush(self) -> None:
-        ready = self._ready
-        self._ready = defaultdict(dict)
-        stored = self._stored
-        self._stored = asyncio.Event()
-        for run, answers in ready.items():
+        results_by_run = self._buffered_results
+        self._buffered_results = defaultdict(dict)
+        flush_done = self._flush_done
+        self._flush_done = asyncio.Event()
+        for run, answers in results_by_run.items():
             await self._database.store_results(run, answers)
-        stored.set()
+        flush_done.set()

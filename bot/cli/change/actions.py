@@ -23,12 +23,12 @@ def list_actions(output: FormatOption = Format.TEXT) -> None:
     """
     from bot.actions import catalog  # noqa: PLC0415 - not needed for --help
 
-    available = [describe_action(action) for action in catalog().values()]
+    available_actions = [describe_action(action) for action in catalog().values()]
     if output is Format.JSON:
-        terminal.print_json([asdict(action_help) for action_help in available])
+        terminal.print_json([asdict(action_help) for action_help in available_actions])
         return
     table = terminal.create_table("action", "description", "risk", "rollback")
-    for action_help in available:
+    for action_help in available_actions:
         table.add_row(action_help.action, action_help.title, action_help.risk, action_help.undo)
     terminal.stdout().print(table)
 
@@ -41,12 +41,12 @@ def show(action: ActionArgument, output: FormatOption = Format.TEXT) -> None:
     """
     from bot.actions import catalog  # noqa: PLC0415
 
-    available = catalog()
-    if action not in available:
+    available_actions = catalog()
+    if action not in available_actions:
         raise RequestError(
-            f'there is no action "{action}"{suggest_name(action, available)}; see `netdiag actions list`'
+            f'there is no action "{action}"{suggest_name(action, available_actions)}; see `netdiag actions list`'
         )
-    description = describe_action(available[action])
+    description = describe_action(available_actions[action])
     if output is Format.JSON:
         terminal.print_json(asdict(description))
     else:
@@ -57,12 +57,12 @@ def render_action(description: ActionHelp) -> RenderableType:
     grid = terminal.Table.grid(padding=(0, 2))
     grid.add_column(no_wrap=True)
     grid.add_column(overflow="fold")
-    values = terminal.create_table("key", "allowed values")
+    values_table = terminal.create_table("key", "allowed values")
     for parameter in description.parameters:
         grid.add_row(parameter.name, Text("\n".join((parameter.about, _describe_limits(parameter)))))
     for parameter in description.parameters:
         for value, limits in parameter.known.items():
-            values.add_row(value, limits)
+            values_table.add_row(value, limits)
     example = f'netdiag propose HOST {" ".join((description.action, *description.example))} --reason "..."'
     sections: list[RenderableType] = [
         Text.assemble((description.action, "bold"), f": {description.title}"),
@@ -70,8 +70,8 @@ def render_action(description: ActionHelp) -> RenderableType:
         Text("\nparameters", style="bold cyan"),
         terminal.indent_lines(grid),
     ]
-    if values.row_count:
-        sections += [Text(""), terminal.indent_lines(values)]
+    if values_table.row_count:
+        sections += [Text(""), terminal.indent_lines(values_table)]
     sections.append(Text.assemble(("\nrisk", "bold cyan"), f"  {description.risk}"))
     sections.append(Text.assemble(("rollback", "bold cyan"), f"  {description.undo}"))
     if description.example:

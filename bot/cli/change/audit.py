@@ -76,24 +76,24 @@ def _read_rows(
         from bot.app import open_audit_log, terminal_actor  # noqa: PLC0415
 
         async with open_audit_log(command_settings(inventory=inventory, state=state)) as log:
-            found = []
+            matching_entries = []
             async with aclosing(log.store.entries(first=first)) as entries:  # type: ignore[type-var]
                 async for entry in entries:
                     if any(text in entry.body for text in needles):
-                        found.append(entry)
-                    if limit and len(found) == limit:
+                        matching_entries.append(entry)
+                    if limit and len(matching_entries) == limit:
                         break
             terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first}"))
-            return found
+            return matching_entries
 
     return _parse_rows(run_coroutine(work)) if file is None else _read_export(first, file)
 
 
-def _read_export(first: int, file: Path) -> list[Row]:
+def _read_export(first_seq: int, file: Path) -> list[Row]:
     from bot.app import read_audit_export  # noqa: PLC0415
 
     entries, _ = read_audit_export(file)
-    return _parse_rows(entry for entry in entries if entry.seq >= first)
+    return _parse_rows(entry for entry in entries if entry.seq >= first_seq)
 
 
 @dataclass(frozen=True, slots=True)
@@ -102,11 +102,11 @@ class _NewestEntries:
 
     rows: Sequence[Row]
     context_rows: Sequence[Row]
-    name: Callable[[str], str] = format_actor
+    name_actor: Callable[[str], str] = format_actor
 
 
 def _list_stored(
-    first: int, last: int, wanted: AuditFilter, inventory: list[Path] | None, state: Path | None
+    first_seq: int, limit: int, audit_filter: AuditFilter, inventory: list[Path] | None, state: Path | None
 ) -> _NewestEntries:
     """Read only the newest entries and those of their changes, because the whole log can be large."""
     from bot.app import open_audit_log, terminal_actor  # noqa: PLC0415
@@ -115,32 +115,32 @@ def _list_stored(
         async with open_audit_log(command_settings(inventory=inventory, state=state)) as log:
             policy = log.policy.current()
 
-            def name(key: str) -> str:
+            def name_actor(key: str) -> str:
                 return find_person(policy, key) or format_actor(key)
 
-            if wanted == AuditFilter(change=wanted.change):
-                rows = _parse_rows(await log.store.newest_entries(last, first=first, change=wanted.change))
+            if audit_filter == AuditFilter(change=audit_filter.change):
+                rows = _parse_rows(await log.store.newest_entries(limit, first=first_seq, change=audit_filter.change))
             else:
-                rows = await _search(log.store.entries(first=first), wanted, name, last)
-            named = frozenset[str]().union(*(list_changes(_read_event(body)) for _, body in rows))
-            related = _parse_rows(await log.store.entries_of(named))
-            terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first}"))
+                rows = await _search(log.store.entries(first=first_seq), audit_filter, name_actor, limit)
+            change_ids = frozenset[str]().union(*(list_changes(_read_event(body)) for _, body in rows))
+            related_rows = _parse_rows(await log.store.entries_of(change_ids))
+            terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first_seq}"))
             if log.policy.error_message:
                 terminal.print_error(f"{log.policy.error_message}; users are shown by id")
-            return _NewestEntries(rows, [*related, *rows], name)
+            return _NewestEntries(rows, [*related_rows, *rows], name_actor)
 
     return run_coroutine(work)
 
 
 async def _search(
-    entries: AsyncIterator[AuditEntry], wanted: AuditFilter, name: Callable[[str], str], last: int
+    entries: AsyncIterator[AuditEntry], audit_filter: AuditFilter, name_actor: Callable[[str], str], limit: int
 ) -> list[Row]:
-    found: deque[Row] = deque(maxlen=last)
+    matching_rows: deque[Row] = deque(maxlen=limit)
     async for entry in entries:
         body = _read_body(entry)
-        if wanted.matches(_read_event(body), name):
-            found.append((entry, body))
-    return list(found)
+        if audit_filter.matches(_read_event(body), name_actor):
+            matching_rows.append((entry, body))
+    return list(matching_rows)
 
 
 def _parse_rows(entries: Iterable[AuditEntry]) -> list[Row]:
@@ -169,7 +169,7 @@ def list_entries(
       netdiag audit list node-3 --by alice --since 2d
     """
     now = datetime.now(UTC)
-    wanted = AuditFilter(
+    audit_filter = AuditFilter(
         hosts=tuple(host.split(",")) if host and host != "all" else (),
         person=(by or "").removeprefix("@"),
         since=parse_moment(since, now) if since else None,
@@ -177,22 +177,24 @@ def list_entries(
         change=change or "",
     )
     if file is None:
-        found = _list_stored(first, last, wanted, inventory, state)
+        listing = _list_stored(first, last, audit_filter, inventory, state)
     else:
         rows = _read_export(first, file)
-        matching_rows = [(entry, body) for entry, body in rows if wanted.matches(_read_event(body), format_actor)]
-        found = _NewestEntries(matching_rows[-last:], rows)
+        matching_rows = [(entry, body) for entry, body in rows if audit_filter.matches(_read_event(body), format_actor)]
+        listing = _NewestEntries(matching_rows[-last:], rows)
     if output is Format.JSON:
-        terminal.print_json([_entry_document(entry, body) for entry, body in found.rows])
+        terminal.print_json([_entry_document(entry, body) for entry, body in listing.rows])
         return
-    names = collect_names(_read_event(body) for _, body in found.context_rows)
+    names = collect_names(_read_event(body) for _, body in listing.context_rows)
     table = terminal.create_table("entry", "time", "event")
-    for entry, body in found.rows:
+    for entry, body in listing.rows:
         event = _read_event(body)
         table.add_row(
-            str(entry.seq), format_stored_time(event.at, terminal.today()), format_sentence(event, names, found.name)
+            str(entry.seq),
+            format_stored_time(event.at, terminal.today()),
+            format_sentence(event, names, listing.name_actor),
         )
-    terminal.stdout().print(table if found.rows else "no matching entries")
+    terminal.stdout().print(table if listing.rows else "no matching entries")
 
 
 def _read_body(entry: AuditEntry) -> dict[str, Any]:
@@ -234,18 +236,18 @@ def show(
 
     Example: netdiag audit show c0ffee
     """
-    wanted = str(seq)  # a program written for 0.1.0 passes a number
-    if wanted.isdecimal():
-        rows = _read_rows(int(wanted), inventory, state, file, limit=1)
-        if not rows or rows[0][0].seq != int(wanted):
-            raise RequestError(f"no entry {wanted}; `netdiag audit list` shows all entries")
+    seq_or_id = str(seq)  # a program written for 0.1.0 passes a number
+    if seq_or_id.isdecimal():
+        rows = _read_rows(int(seq_or_id), inventory, state, file, limit=1)
+        if not rows or rows[0][0].seq != int(seq_or_id):
+            raise RequestError(f"no entry {seq_or_id}; `netdiag audit list` shows all entries")
         if output is Format.TEXT:
             _print_entry(*rows[0])
         else:
             terminal.print_json(_entry_document(*rows[0]))
         return
-    rows = _read_rows(1, inventory, state, file, change_id=wanted)
-    change_rows = _find_change_rows(rows, wanted)
+    rows = _read_rows(1, inventory, state, file, change_id=seq_or_id)
+    change_rows = _find_change_rows(rows, seq_or_id)
     if output is Format.JSON:
         terminal.print_json([_entry_document(entry, body) for entry, body in change_rows])
         return
@@ -254,15 +256,15 @@ def show(
     _print_policies(rows, change_rows)
 
 
-def _find_change_rows(rows: Sequence[Row], change: str) -> list[Row]:
+def _find_change_rows(rows: Sequence[Row], id_prefix: str) -> list[Row]:
     """The entries of one change. Raises RequestError if the id matches no change or several."""
     logged_ids = {_change_of(body) for _, body in rows} - {""}
-    found = {change_id for change_id in logged_ids if change_id.startswith(change)}
-    if not found:
-        raise RequestError(f'the log has no change "{change}"; `netdiag audit list` shows all entries')
-    if change not in found and len(found) > 1:
-        raise RequestError(f'{len(found)} changes start with "{change}": give more of the id')
-    full_id = change if change in found else next(iter(found))
+    matching_ids = {change_id for change_id in logged_ids if change_id.startswith(id_prefix)}
+    if not matching_ids:
+        raise RequestError(f'the log has no change "{id_prefix}"; `netdiag audit list` shows all entries')
+    if id_prefix not in matching_ids and len(matching_ids) > 1:
+        raise RequestError(f'{len(matching_ids)} changes start with "{id_prefix}": give more of the id')
+    full_id = id_prefix if id_prefix in matching_ids else next(iter(matching_ids))
     return [(entry, body) for entry, body in rows if _change_of(body) == full_id]
 
 

@@ -85,15 +85,15 @@ def list_changes(
         records = await app.store.list(states=states, host=host)
         return records, await read_related(app.store, records), policy
 
-    records, related, policy = _run_reconciled(work, read_only=True, inventory=inventory, state=state)
+    records, related_records, policy = _run_reconciled(work, read_only=True, inventory=inventory, state=state)
     now = datetime.now(UTC)
     if output is Format.JSON:
-        terminal.print_json([_change_document(change_status(record, related, now)) for record in records])
+        terminal.print_json([_change_document(change_status(record, related_records, now)) for record in records])
         return
     if not records:
         terminal.print_line("no changes; `netdiag diagnose TARGET` proposes fixes for what it finds")
         return
-    terminal.stdout().print(view.render_changes(records, policy, now, terminal.today(), related))
+    terminal.stdout().print(view.render_changes(records, policy, now, terminal.today(), related_records))
 
 
 @changes.command()
@@ -144,8 +144,8 @@ def settle(
             return decision.record, decision.reason
         return await app.change_service.wait_until_settled(decision.record.change.id), ""
 
-    record, refused = _run_reconciled(work, inventory=inventory, playbooks=playbooks, state=state)
-    _report_result(record, refused, output, success_state=ChangeState(outcome))
+    record, refusal = _run_reconciled(work, inventory=inventory, playbooks=playbooks, state=state)
+    _report_result(record, refusal, output, success_state=ChangeState(outcome))
 
 
 def _run_reconciled(work: UserWork[T], *, read_only: bool = False, **paths: Any) -> T:
@@ -153,11 +153,11 @@ def _run_reconciled(work: UserWork[T], *, read_only: bool = False, **paths: Any)
 
     async def run(app: "App", user: AccountStatus) -> T:
         with terminal.stderr().status("checking the outcome of earlier changes"):
-            problem = await app.change_service.settle_abandoned()
-        done = await work(app, user)
+            problem = await app.change_service.try_settle_abandoned()
+        result = await work(app, user)
         if problem:
             terminal.print_error(f"earlier changes could not be settled: {problem}")
-        return done
+        return result
 
     return run_in_app(run, command_settings(**paths), create=False, read_only=read_only)
 
@@ -187,7 +187,7 @@ def approve(
     if should_prompt:
         change = _confirm_approval(change, **paths)
 
-    related: dict[str, ChangeRecord] = {}
+    related_records: dict[str, ChangeRecord] = {}
 
     async def work(app: "App", user: AccountStatus) -> tuple[ChangeRecord, str]:
         if output is Format.TEXT and not should_prompt:
@@ -199,14 +199,14 @@ def approve(
             return decision.record, ""
         with terminal.stderr().status(f"applying {decision.record.change.id} on {decision.record.change.host}"):
             try:
-                done = await app.change_service.wait_until_settled(decision.record.change.id)
-                related.update(await read_related(app.store, [done]))
+                settled_record = await app.change_service.wait_until_settled(decision.record.change.id)
+                related_records.update(await read_related(app.store, [settled_record]))
             except StoreUnavailable as error:
                 return decision.record, f"the approval is stored, but this process cannot apply it: {error}"
-            return done, ""
+            return settled_record, ""
 
-    record, refused = _run_reconciled(work, **paths)
-    _report_result(record, refused, output, related=related)
+    record, refusal = _run_reconciled(work, **paths)
+    _report_result(record, refusal, output, related_records=related_records)
 
 
 def _confirm_approval(change: str, **paths: Any) -> str:
@@ -218,18 +218,21 @@ def _confirm_approval(change: str, **paths: Any) -> str:
         conditions = await app.change_service.read_conditions(host)
         return record, approve_change(record, user, conditions), conditions.halt_reason
 
-    record, decision, halted = _run_reconciled(preview, **paths)
+    record, decision, halt_reason = _run_reconciled(preview, **paths)
     if isinstance(decision, Declined) or decision.record.state is ChangeState.EXPIRED:
         return record.change.id
     _show_plan(record)
-    remaining = decision.record.people - len(decision.record.votes)
-    if remaining:
-        when = f"It will run after {format_count(remaining, 'more approval')}."
+    approvals_needed = decision.record.people - len(decision.record.votes)
+    if approvals_needed:
+        timing_note = f"It will run after {format_count(approvals_needed, 'more approval')}."
     else:
-        when = "It will run immediately."
-    if halted:
-        when = f"It will be on hold, because all changes are stopped: {humanize_timestamps(halted, terminal.today())}."
-    if not terminal.confirm(f"{when} Approve?"):
+        timing_note = "It will run immediately."
+    if halt_reason:
+        timing_note = (
+            "It will be on hold, because all changes are stopped: "
+            f"{humanize_timestamps(halt_reason, terminal.today())}."
+        )
+    if not terminal.confirm(f"{timing_note} Approve?"):
         terminal.print_error("not approved, nothing was changed")
         raise typer.Exit(EXIT_NOT_DONE)
     return record.change.id
@@ -258,8 +261,8 @@ def deny(
         playbooks=playbooks,
         state=state,
     )
-    refused = decision.reason if isinstance(decision, Declined) else ""
-    _report_result(decision.record, refused, output, success_state=ChangeState.DENIED)
+    refusal = decision.reason if isinstance(decision, Declined) else ""
+    _report_result(decision.record, refusal, output, success_state=ChangeState.DENIED)
 
 
 @cli.command("rollback", rich_help_panel="Change")
@@ -283,39 +286,41 @@ def revert(
 
 def _report_result(
     record: ChangeRecord,
-    refused: str,
+    refusal: str,
     output: Format,
     *,
     success_state: ChangeState = ChangeState.DONE,
-    related: Mapping[str, ChangeRecord] = MappingProxyType({}),
+    related_records: Mapping[str, ChangeRecord] = MappingProxyType({}),
 ) -> None:
-    status = change_status(record, related, datetime.now(UTC))
+    status = change_status(record, related_records, datetime.now(UTC))
     if output is Format.JSON:
-        terminal.print_json({**_change_document(status), "refused": refused or None})
+        terminal.print_json({**_change_document(status), "refused": refusal or None})
     else:
         out = terminal.stdout()
         line = Text.assemble((record.change.id, "bold"), " ", (str(record.state), STYLES.get(record.state, "")))
-        reason = refused or record.reason
+        reason = refusal or record.reason
         if reason:
             line.append(f": {humanize_timestamps(sanitize_text(reason, 600), terminal.today())}")
         out.print(line)
         if record.effect_note:
             out.print(indent_lines(Text(view.describe_effect(record))))
-        if record.state is ChangeState.DONE and (keep := describe_persistence(record.change)):
-            out.print(indent_lines(Text(f"not persistent: {sanitize_text(keep, 600)}")))
-        if record.state is ChangeState.PENDING and not refused:
-            needs = f"needs {record.approval}, {len(record.votes)} so far"
-            out.print(Text(f"  {needs}: netdiag approve {record.change.id}"))
+        if record.state is ChangeState.DONE and (persistence_note := describe_persistence(record.change)):
+            out.print(indent_lines(Text(f"not persistent: {sanitize_text(persistence_note, 600)}")))
+        if record.state is ChangeState.PENDING and not refusal:
+            approval_note = f"needs {record.approval}, {len(record.votes)} so far"
+            out.print(Text(f"  {approval_note}: netdiag approve {record.change.id}"))
         if is_in_progress(record):
-            waits = f"the remaining steps have not finished: netdiag changes show {record.change.later[0].change}"
-            out.print(indent_lines(Text(waits)))
+            pending_note = (
+                f"the remaining steps have not finished: netdiag changes show {record.change.later[0].change}"
+            )
+            out.print(indent_lines(Text(pending_note)))
         if record.follow_up:
             step = f"next step: {view.describe_action(record)}netdiag approve {record.follow_up}"
             out.print(indent_lines(Text(step)))
         if status.hosts:
             out.print(indent_lines(Text(f"{status.progress_text}: {view.describe_hosts(status, terminal.today())}")))
         out.print(Group(*view.output_lines(record), *view.settling_lines(record)), crop=False)
-    if refused:
+    if refusal:
         raise typer.Exit(EXIT_NOT_DONE)
     if record.state is ChangeState.PENDING:
         raise typer.Exit(0)

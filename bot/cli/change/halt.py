@@ -42,19 +42,19 @@ def halt(
 
     settings = command_settings(inventory=inventory, state=state)
     try:
-        decision, halted = run_coroutine(lambda: set_or_clear_kill_switch(settings, reason))
+        decision, halt_reason = run_coroutine(lambda: set_or_clear_kill_switch(settings, reason))
     except NoStore as error:
         # A script may halt a new installation before its first start. Without --state, it is probably a mistake.
         if state is None or not error.first_run:
             raise
         run_coroutine(lambda: create_store(settings))
         terminal.print_note(f"created a new store for {state}. A bot that uses another store is NOT halted")
-        decision, halted = run_coroutine(lambda: set_or_clear_kill_switch(settings, reason))
-    if not halted:
+        decision, halt_reason = run_coroutine(lambda: set_or_clear_kill_switch(settings, reason))
+    if not halt_reason:
         terminal.print_note(
             f"changes are not stopped. To stop them with a halt file: echo REASON > {settings.state}/halt"
         )
-    _report_kill_switch(decision, halted, output)
+    _report_kill_switch(decision, halt_reason, output)
 
 
 @cli.command(rich_help_panel="Change")
@@ -96,18 +96,23 @@ def _confirm_resume(status: HaltStatus) -> None:
         raise typer.Exit(EXIT_NOT_DONE)
 
 
-def _report_kill_switch(decision: KillSwitchDecision, halted: str, output: Format) -> None:
-    """Print the state of the kill switch. `halted` is the reason from the switch or the halt file."""
+def _report_kill_switch(decision: KillSwitchDecision, halt_reason: str, output: Format) -> None:
+    """Print the state of the kill switch. `halt_reason` is the reason from the switch or the halt file."""
     if output is Format.JSON:
-        clearing = list(decision.switch.clearing) if decision.switch else []
+        resume_voters = list(decision.switch.clearing) if decision.switch else []
         terminal.print_json(
-            {"moved": decision.changed, "say": decision.message, "halted": halted or None, "clearing": clearing}
+            {
+                "moved": decision.changed,
+                "say": decision.message,
+                "halted": halt_reason or None,
+                "clearing": resume_voters,
+            }
         )
     else:
         out = terminal.stdout()
         out.print(Text(humanize_timestamps(sanitize_text(decision.message, 600), terminal.today())))
-        if decision.switch is None and halted:
+        if decision.switch is None and halt_reason:
             out.print(
-                Text(f"changes are still stopped: {humanize_timestamps(sanitize_text(halted, 600))}", style="bold")
+                Text(f"changes are still stopped: {humanize_timestamps(sanitize_text(halt_reason, 600))}", style="bold")
             )
     raise typer.Exit(0 if decision.changed else EXIT_NOT_DONE)

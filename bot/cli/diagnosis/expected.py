@@ -48,13 +48,13 @@ def add(
       netdiag expected add web-1 interface-down interface=eth1 --reason "spare port"
     """
     request = SilenceRequest(target, join_words(finding), None, reason)
-    added = run_on_store(
+    added_silence = run_on_store(
         lambda app, user: app.silence_service().add(request, user),
         inventory=inventory,
         playbooks=playbooks,
         state=state,
     )
-    _print_expected([added], output)
+    _print_expected([added_silence], output)
 
 
 @expected.command("list")
@@ -68,10 +68,10 @@ def list_expected(
 
     Example: netdiag expected list
     """
-    active = run_on_store(
+    active_silences = run_on_store(
         lambda app, _: app.silence_service().list(), inventory=inventory, playbooks=playbooks, state=state
     )
-    _print_expected([silence for silence in active if silence.is_expected], output)
+    _print_expected([silence for silence in active_silences if silence.is_expected], output)
 
 
 @expected.command()
@@ -86,10 +86,10 @@ def remove(
 
     Example: netdiag expected remove s1a2b3c
     """
-    ended = run_on_store(
+    ended_silence = run_on_store(
         lambda app, user: app.silence_service().end(ident, user), inventory=inventory, playbooks=playbooks, state=state
     )
-    _print_expected([ended], output)
+    _print_expected([ended_silence], output)
 
 
 def _print_expected(entries: Sequence[Silence], output: Format) -> None:

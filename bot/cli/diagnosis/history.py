@@ -84,18 +84,20 @@ def history(
             if picture is not None and len(hosts) > 1:
                 raise RequestError(f"--picture takes one host, but {sanitize_text(target)} matches {len(hosts)}")
             now = app.clock.now()
-            names = titles_by_measure(app.operations.playbooks.values())
-            found = [
-                await load_host_history(app.fault_history.history, host.name, now - lookback, now, names)
+            measure_titles = titles_by_measure(app.operations.playbooks.values())
+            host_histories = [
+                await load_host_history(app.fault_history.history, host.name, now - lookback, now, measure_titles)
                 for host in hosts
             ]
             if finding is not None:
-                books = app.operations.playbooks
-                matches = index_findings(books.values()).require(finding)
-                found = [narrow_history(past, matches, books) for past in found]
+                loaded_playbooks = app.operations.playbooks
+                matches = index_findings(loaded_playbooks.values()).require(finding)
+                host_histories = [
+                    narrow_history(host_history, matches, loaded_playbooks) for host_history in host_histories
+                ]
             if picture is not None:
-                _write_picture(picture, await draw_history(found[0]))
-            return found
+                _write_picture(picture, await draw_history(host_histories[0]))
+            return host_histories
 
     prepare_file(picture)
     histories = run_coroutine(work)
@@ -103,8 +105,8 @@ def history(
         hosts = [host_document(host_history, measure_histories(host_history, measure)) for host_history in histories]
         terminal.print_json({"schema": "netdiag.history/1", "hosts": hosts}, ensure_ascii=False)
     else:
-        for past in histories:
-            terminal.stdout().print(Group(*render_history(past, measure_histories(past, measure))))
+        for host_history in histories:
+            terminal.stdout().print(Group(*render_history(host_history, measure_histories(host_history, measure))))
 
 
 def _write_picture(file: Path, png: bytes | None) -> None:
@@ -116,27 +118,33 @@ def _write_picture(file: Path, png: bytes | None) -> None:
         raise ConfigError(f"{file}: cannot be written ({error.strerror})") from None
 
 
-def render_history(past: HostHistory, measures: Sequence[MeasureHistory]) -> Iterator[RenderableType]:
-    period = format_duration((past.until - past.since).total_seconds())
-    counts = f"{format_count(len(measures), 'measure')}, {format_count(len(past.faults), 'finding')}"
-    yield Text.assemble((sanitize_text(past.host), "bold"), f"  the last {period}", (f"  {counts}", "dim"))
-    if past.finding_ids:
-        yield indent_lines(Text(f"only {format_first_names(past.finding_ids, 6)}", style="dim"))
+def render_history(host_history: HostHistory, measures: Sequence[MeasureHistory]) -> Iterator[RenderableType]:
+    period = format_duration((host_history.until - host_history.since).total_seconds())
+    counts = f"{format_count(len(measures), 'measure')}, {format_count(len(host_history.faults), 'finding')}"
+    yield Text.assemble((sanitize_text(host_history.host), "bold"), f"  the last {period}", (f"  {counts}", "dim"))
+    if host_history.finding_ids:
+        yield indent_lines(Text(f"only {format_first_names(host_history.finding_ids, 6)}", style="dim"))
     if measures:
-        yield indent_lines(_measure_table(past, measures[:MAX_ROWS]))
-    elif not past.finding_ids:
+        yield indent_lines(_measure_table(host_history, measures[:MAX_ROWS]))
+    elif not host_history.finding_ids:
         yield Text("  no measures stored: a sweep or `netdiag diagnose` saves them", style="dim")
     if len(measures) > MAX_ROWS:
-        more = format_count(len(measures) - MAX_ROWS, "more measure")
-        yield Text(f"  and {more}: --measure GLOB, or --format json", style="dim")
+        omitted_note = format_count(len(measures) - MAX_ROWS, "more measure")
+        yield Text(f"  and {omitted_note}: --measure GLOB, or --format json", style="dim")
     # A fault that never opened is only a record of its events, which are listed with their periods.
-    happened = {event.fingerprint for event in past.events}
-    faults = [fault for fault in past.faults if fault.changes or not happened & {fault.fingerprint, fault.under}]
-    ordered = sorted(
+    event_fingerprints = {event.fingerprint for event in host_history.events}
+    faults = [
+        fault
+        for fault in host_history.faults
+        if fault.changes or not event_fingerprints & {fault.fingerprint, fault.under}
+    ]
+    sorted_faults = sorted(
         faults, key=lambda fault: (fault.stage in ENDED_STAGES, SEVERITY_RANK[fault.severity], fault.since)
     )
-    yield from (indent_lines(_fault_line(fault)) for fault in ordered)
-    yield from (indent_lines(_event_line(event, event.period)) for event in past.events[-MAX_ROWS:] if event.period)
+    yield from (indent_lines(_fault_line(fault)) for fault in sorted_faults)
+    yield from (
+        indent_lines(_event_line(event, event.period)) for event in host_history.events[-MAX_ROWS:] if event.period
+    )
     yield Text("")
 
 
@@ -152,9 +160,9 @@ def _fault_line(fault: Fault) -> Text:
         period = f"{format_utc(fault.since, now)} to {format_utc(fault.last, now)}, {outcome}"
     else:
         period = f"since {format_utc(fault.since, now)}"
-    repeats = f", {fault.times} times" if fault.times > 1 else ""
+    repeat_note = f", {fault.times} times" if fault.times > 1 else ""
     text = sanitize_text(fault.harm or fault.summary, 300)
-    return Text.assemble(format_status(fault.severity, text), (f"  {fault.id}", "dim"), f"  {period}{repeats}")
+    return Text.assemble(format_status(fault.severity, text), (f"  {fault.id}", "dim"), f"  {period}{repeat_note}")
 
 
 def _measure_table(host_history: HostHistory, measures: Sequence[MeasureHistory]) -> terminal.Table:
@@ -165,12 +173,12 @@ def _measure_table(host_history: HostHistory, measures: Sequence[MeasureHistory]
         table.add_column(column, justify="right", overflow="fold")
     for series in measures:
         curve = series.curve
-        now = curve.points[-1].mean
+        latest_value = curve.points[-1].mean
         table.add_row(
             curve.title,
             format_scope(split_measure_key(curve.key)[1]),
             draw_sparkline(curve.points, host_history.since, host_history.until, from_zero=curve.unit.endswith("/s")),
-            f"{format_number(now)} {curve.unit}".strip(),
+            f"{format_number(latest_value)} {curve.unit}".strip(),
             "" if series.limit is None else format_number(series.limit),
             format_rate(series.rate) if series.rate else "",
             _format_forecast(series),

@@ -47,25 +47,28 @@ def list_hosts(
     from bot.adapters.ssh.plan import LoginPlanner  # noqa: PLC0415
 
     settings = command_settings(inventory=inventory_dir)
-    loaded = load_inventory(settings.inventory, settings.own_files)
+    loaded_inventory = load_inventory(settings.inventory, settings.own_files)
     planner = LoginPlanner(settings.ssh_config, trusts_inventory=True)
     hosts = [
-        planner.plan(host).host if host.transport is Transport.SSH else host for host in select_hosts(loaded, target)
+        planner.plan(host).host if host.transport is Transport.SSH else host
+        for host in select_hosts(loaded_inventory, target)
     ]
     if output is Format.JSON:
-        hidden = {"key", "certificate", "ssh_args"}  # these may be sensitive
-        terminal.print_json([host.model_dump(mode="json", exclude=hidden) for host in hosts])
+        hidden_fields = {"key", "certificate", "ssh_args"}  # these may be sensitive
+        terminal.print_json([host.model_dump(mode="json", exclude=hidden_fields) for host in hosts])
     else:
         table = terminal.create_table("host", "address", "user", "transport", "groups", "labels")
         for host in hosts:
-            through = host.transport if host.jump is None else f"{host.transport} via {host.jump}"
+            transport_label = host.transport if host.jump is None else f"{host.transport} via {host.jump}"
             labels = " ".join(f"{key}={value}" for key, value in host.labels.items())
-            table.add_row(host.name, f"{host.address}:{host.port}", host.user, through, " ".join(host.groups), labels)
+            table.add_row(
+                host.name, f"{host.address}:{host.port}", host.user, transport_label, " ".join(host.groups), labels
+            )
         terminal.stdout().print(table)
-    by_reader = sorted({(reader, file) for file, reader in loaded.sources.items()})
-    for reader, files in groupby(by_reader, key=itemgetter(0)):
+    parsed_files = sorted({(reader, file) for file, reader in loaded_inventory.sources.items()})
+    for reader, files in groupby(parsed_files, key=itemgetter(0)):
         terminal.print_note(f"parsed by {reader}: {', '.join(file for _, file in files)}")
-    for note in loaded.notes:
+    for note in loaded_inventory.notes:
         terminal.print_note(note)
 
 
@@ -97,21 +100,21 @@ def check(
         raise typer.Exit(0 if all_accessible else EXIT_UNREACHABLE)
     headings = ("host", "", "host key", "root", "missing tools", "clock skew", "new connection", "open connection")
     table = terminal.create_table(*headings)
-    failed: list[RenderableType] = []
+    failure_lines: list[RenderableType] = []
     for name, result in results:
         if isinstance(result, HostFailure):
             line = Text.assemble((f"✖ {result.cause}", "red"), "  ", (name, "bold"), f": {result.reason}")
-            failed += [line, terminal.indent_lines(Text(f"→ {result.remedy}"))]
+            failure_lines += [line, terminal.indent_lines(Text(f"→ {result.remedy}"))]
             continue
         if result.root:
-            root = Text("yes", style="green")
+            root_cell = Text("yes", style="green")
         else:
-            root = Text(sanitize_text(result.root_reason, 80), style="red")
+            root_cell = Text(sanitize_text(result.root_reason, 80), style="red")
         table.add_row(
-            name, Text("✔ ok", style="green"), result.host_key, root, " ".join(result.missing_tools) or "none",
+            name, Text("✔ ok", style="green"), result.host_key, root_cell, " ".join(result.missing_tools) or "none",
             f"{result.clock_skew:+.2f} s", f"{result.cold * 1000:.0f} ms", f"{result.warm * 1000:.0f} ms",
         )  # fmt: skip
-    sections = [table, *failed] if table.row_count else failed
+    sections = [table, *failure_lines] if table.row_count else failure_lines
     terminal.stdout().print(*sections)
     raise typer.Exit(0 if all_accessible else EXIT_UNREACHABLE)
 
@@ -136,7 +139,7 @@ def show(
         return
     table = terminal.create_table("host", "setting", "value", "source")
     for plan in plans:
-        rows = [*plan.describe(), *(("ignored", what, "") for what in plan.ignored)]
+        rows = [*plan.describe(), *(("ignored", option, "") for option in plan.ignored)]
         for number, row in enumerate(rows):
             table.add_row("" if number else plan.host.name, *row)
     terminal.stdout().print(table)

@@ -69,16 +69,18 @@ def render_baselines(learned: LearnedBaselines) -> RenderableType:
     table = terminal.create_table("subject", "measure", "scope")
     for column in ("low", "median", "high", "samples"):
         table.add_column(column, justify="right")
-    ordered = sorted(
+    sorted_baselines = sorted(
         learned.baselines, key=lambda baseline: (baseline.subject.startswith("host:"), baseline.subject, baseline.key)
     )
-    for baseline in ordered[:MAX_ROWS]:
+    for baseline in sorted_baselines[:MAX_ROWS]:
         name, scope = split_measure_key(baseline.key)
-        band = map(format_number, (baseline.low, baseline.middle, baseline.high))
-        table.add_row(baseline.subject.replace(":", " "), name, format_scope(scope), *band, str(baseline.count))
-    parts: list[RenderableType] = [table] if ordered else [Text("No baseline was learned.")]
-    if len(ordered) > MAX_ROWS:
-        parts.append(Text(f"and {format_count(len(ordered) - MAX_ROWS, 'more row')}: --format json", style="dim"))
+        range_cells = map(format_number, (baseline.low, baseline.middle, baseline.high))
+        table.add_row(baseline.subject.replace(":", " "), name, format_scope(scope), *range_cells, str(baseline.count))
+    parts: list[RenderableType] = [table] if sorted_baselines else [Text("No baseline was learned.")]
+    if len(sorted_baselines) > MAX_ROWS:
+        parts.append(
+            Text(f"and {format_count(len(sorted_baselines) - MAX_ROWS, 'more row')}: --format json", style="dim")
+        )
     parts += [
         Text(f"? {sanitize_text(subject.replace(':', ' '))}: {sanitize_text(reason)}", style="magenta")
         for subject, reason in list(learned.missing.items())[:MAX_ROWS]

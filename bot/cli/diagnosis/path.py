@@ -44,7 +44,7 @@ from bot.core.text import format_count
 
 STATUS_STYLES = {PathStatus.OK: "green", PathStatus.SLOW: "yellow", PathStatus.BROKEN: "bold red"}
 HOP_STYLES = {HopState.OK: "green", HopState.BAD: "bold red"}
-UNKNOWN = "bold magenta"
+UNKNOWN_STYLE = "bold magenta"
 
 
 @cli.command(rich_help_panel="Diagnosis")
@@ -101,13 +101,13 @@ def path(
 
 
 def render_path(report: PathReport) -> Group:
-    symbol = (f"{STATUS_SYMBOLS[report.status]} ", STATUS_STYLES.get(report.status, UNKNOWN))
+    symbol = (f"{STATUS_SYMBOLS[report.status]} ", STATUS_STYLES.get(report.status, UNKNOWN_STYLE))
     parts: list[RenderableType] = [Text.assemble(symbol, (report.summary, "bold")), Text("")]
     if report.request:
         parts += [_render_phases(report.request), Text("")]
     parts.append(_render_hops(report))
     parts += [Text(f"  checked  {line}") for line in report.observations]
-    parts += [Text.assemble(("  ? ", UNKNOWN), line) for line in report.unknown]
+    parts += [Text.assemble(("  ? ", UNKNOWN_STYLE), line) for line in report.unknown]
     if report.proposals:
         fix_lines = (line for proposal in report.proposals for line in proposal_lines(proposal))
         parts += [Text(""), Constrain(Group(*fix_lines), WIDTH)]
@@ -117,8 +117,8 @@ def render_path(report: PathReport) -> Group:
 
 
 def _render_capture(capture: PathCapture) -> Iterator[RenderableType]:
-    count = f"{format_count(capture.packets, 'packet')}, headers only"
-    yield Text.assemble(("\n  captured", "bold cyan"), (f"  {count}", "dim"))
+    packet_summary = f"{format_count(capture.packets, 'packet')}, headers only"
+    yield Text.assemble(("\n  captured", "bold cyan"), (f"  {packet_summary}", "dim"))
     yield from (terminal.indent_lines(Text(line)) for line in capture.lines)
     yield from (terminal.indent_lines(Text(note, "dim")) for note in capture.notes)
 
@@ -133,7 +133,7 @@ def _render_phases(request: PathRequest) -> RenderableType:
 def _render_hops(report: PathReport) -> RenderableType:
     table = terminal.Table.grid(padding=(0, 2, 0, 0))
     for hop in report.hops:
-        name = Text.assemble((HOP_SYMBOLS[hop.state], HOP_STYLES.get(hop.state, UNKNOWN)), f" {format_hop(hop)}")
+        name = Text.assemble((HOP_SYMBOLS[hop.state], HOP_STYLES.get(hop.state, UNKNOWN_STYLE)), f" {format_hop(hop)}")
         table.add_row(name, Text(hop.role, "dim"), describe_hop(report, hop))
     return terminal.indent_lines(table)
 

@@ -45,13 +45,13 @@ def list_playbooks(output: FormatOption = Format.TEXT, directory: PlaybooksOptio
     Example: netdiag playbooks list
     """
     directories = PlaybookDirectories.of(command_settings(playbooks=directory).playbooks)
-    loaded = load_playbooks(directories, probes.catalog(), actions.catalog())
+    playbooks_by_name = load_playbooks(directories, probes.catalog(), actions.catalog())
     _print_notes(directories)
     if output is Format.JSON:
-        terminal.print_json([_playbook_document(playbook) for playbook in loaded.values()])
+        terminal.print_json([_playbook_document(playbook) for playbook in playbooks_by_name.values()])
         return
     table = terminal.create_table("playbook", "question", "findings", "params", "source")
-    for playbook in loaded.values():
+    for playbook in playbooks_by_name.values():
         finding_ids = [*(check.id for check in playbook.checks), *list_disabled(playbook.tuned)]
         source = describe_origin(Path(playbook.file), directories)
         if playbook.replaces:
@@ -94,10 +94,12 @@ def show(
 
     Example: netdiag playbooks show listen-queue
     """
-    loaded = load_playbooks(command_settings(playbooks=directory).playbooks, probes.catalog(), actions.catalog())
-    if name not in loaded:
-        raise RequestError(f'no playbook "{name}"{suggest_name(name, loaded)}')
-    terminal.print_file(Path(loaded[name].file).read_text(encoding="utf-8"))
+    playbooks_by_name = load_playbooks(
+        command_settings(playbooks=directory).playbooks, probes.catalog(), actions.catalog()
+    )
+    if name not in playbooks_by_name:
+        raise RequestError(f'no playbook "{name}"{suggest_name(name, playbooks_by_name)}')
+    terminal.print_file(Path(playbooks_by_name[name].file).read_text(encoding="utf-8"))
 
 
 @playbooks.command()
@@ -138,14 +140,14 @@ def check_cases(
     """
     out = terminal.stdout()
     directories = _choose_directories(directory)
-    failures = 0
+    failure_count = 0
     results = run_cases(directories, probes.catalog(), actions.catalog())
     _print_notes(directories)
     if not any(result.file.is_relative_to(directory) for result in results for directory in directories.user_layers):
         terminal.print_note(f"{directories}: no playbooks and no cases yet, so the built-in ones are tested")
     for result in results:
         if result.differences:
-            failures += 1
+            failure_count += 1
         mark = Text("✖ ", "bold red") if result.differences else Text("✔ ", "green")
         out.print(Text.assemble(mark, result.name))
         for problem in result.differences:
@@ -153,8 +155,8 @@ def check_cases(
         if slack and result.report:
             for line in _preview_message(result.report):
                 out.print(indent_lines(Text(sanitize_text(line, 3000)), 2))
-    out.print(f"{len(results) - failures} passed, {failures} failed")
-    raise typer.Exit(EXIT_FAILED if failures else 0)
+    out.print(f"{len(results) - failure_count} passed, {failure_count} failed")
+    raise typer.Exit(EXIT_FAILED if failure_count else 0)
 
 
 def _preview_message(host: HostReport) -> list[str]:
@@ -179,10 +181,10 @@ def fetch(directory: PlaybooksOption = None, state: StateOption = None) -> None:
     Example: netdiag playbooks fetch
     """
     directories = PlaybookDirectories.of(command_settings(playbooks=directory, state=state).playbooks)
-    fetched = fetch_packs(directories)
-    for pack, new in fetched:
-        terminal.print_line(f"{pack.git} {pack.commit[:12]}: {'fetched' if new else 'up to date'}")
-    if not fetched:
+    fetch_results = fetch_packs(directories)
+    for pack, was_fetched in fetch_results:
+        terminal.print_line(f"{pack.git} {pack.commit[:12]}: {'fetched' if was_fetched else 'up to date'}")
+    if not fetch_results:
         terminal.print_line(f"{directories}: no pack.yaml lists a Git pack; see `netdiag manual playbook-format`")
 
 
@@ -214,8 +216,8 @@ def docs(
     Example: netdiag playbooks docs docs/findings
     """
     pages = build_finding_pages(command_settings(playbooks=directory).playbooks, probes.catalog(), actions.catalog())
-    written, removed = write_pages(to, pages)
-    terminal.print_line(f"{to}: {len(pages)} pages, {written} written, {removed} removed")
+    written_count, removed_count = write_pages(to, pages)
+    terminal.print_line(f"{to}: {len(pages)} pages, {written_count} written, {removed_count} removed")
 
 
 playbooks.command("facts")(show_facts)

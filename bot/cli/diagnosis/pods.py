@@ -79,11 +79,11 @@ def _render_report(report: PodsReport) -> Group:
 
 
 def _render_host(host: HostPods) -> list[RenderableType]:
-    head = Text.assemble((sanitize_text(host.host), "bold"), f"  {summarize_pods(host)}")
+    heading = Text.assemble((sanitize_text(host.host), "bold"), f"  {summarize_pods(host)}")
     if host.failure is not None:
-        return [head, Text(f"  → {sanitize_text(host.failure.remedy, 600)}", style="dim")]
-    head.append(f"  {host.seconds:.1f} s", style="dim")
-    parts: list[RenderableType] = [head, *(line for row in host.rows for line in _problem_lines(row))]
+        return [heading, Text(f"  → {sanitize_text(host.failure.remedy, 600)}", style="dim")]
+    heading.append(f"  {host.seconds:.1f} s", style="dim")
+    parts: list[RenderableType] = [heading, *(line for row in host.rows for line in _problem_lines(row))]
     if host.rows:
         parts.append(_namespace_table(host))
     parts += [Text.assemble(("  ? ", "bold magenta"), line) for line in (*host.unread, *unexplained_probes(host))]

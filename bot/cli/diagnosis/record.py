@@ -51,8 +51,8 @@ def record(
             if len(hosts) != 1:
                 raise RequestError(f"record takes one host, but {host} matches {len(hosts)}")
             with terminal.stderr().status(f"recording {hosts[0].name}"):
-                chosen = select_playbooks(app.operations.playbooks, playbooks or ())
-                return await record_visit(app.operations.observer, hosts[0], chosen)
+                selected_playbooks = select_playbooks(app.operations.playbooks, playbooks or ())
+                return await record_visit(app.operations.observer, hosts[0], selected_playbooks)
 
     prepare_file(to)
     recording = run_coroutine(work)

@@ -72,16 +72,16 @@ def run(
     from bot.app.early_visits import load_application, prepare_diagnosis, start_visits  # noqa: PLC0415
 
     settings = read_settings(inventory=inventory, playbooks=playbooks_dir, state=state, window=window)
-    names = tuple(playbooks or ())
-    if span is None and names[-2:-1] == ("for",):  # as it is typed in Slack
-        names, span = names[:-2], names[-1]
-    request = RunRequest(terminal_actor(), target, names, parse_params(param or []), quote_logs=True)
+    playbook_names = tuple(playbooks or ())
+    if span is None and playbook_names[-2:-1] == ("for",):  # as it is typed in Slack
+        playbook_names, span = playbook_names[:-2], playbook_names[-1]
+    request = RunRequest(terminal_actor(), target, playbook_names, parse_params(param or []), quote_logs=True)
     if span is not None:
         from bot.core.report.watch import parse_watch  # noqa: PLC0415 - not needed to start a single visit
 
         request = replace(request, watch_seconds=parse_watch(span))
 
-    unsaved: list[str] = []
+    store_errors: list[str] = []
 
     async def work() -> tuple["Report", Mapping[str, str], Sequence[str]]:
         async with start_visits(settings, request) as early:
@@ -94,12 +94,12 @@ def run(
 
                 configure_logging(settings)
                 async with open_app(settings, target=target, early=early) as app:
-                    app.fault_history.on_store_error = lambda _run, reason: unsaved.append(reason)
+                    app.fault_history.on_store_error = lambda _run, reason: store_errors.append(reason)
                     await prepare_diagnosis(early, app.operations.playbooks)
                     report = await app.operations.diagnose(replace(request, started=early.started), on_progress)
-                    idle = any(host.idle.keys() & set(request.playbooks) for host in report.hosts)
+                    has_idle_playbook = any(host.idle.keys() & set(request.playbooks) for host in report.hosts)
                     approvers = await _find_approvers(app, report)
-                    notes = app.inventory.notes if idle else ()
+                    notes = app.inventory.notes if has_idle_playbook else ()
                     return report, approvers, notes
 
     report, approvers, notes = run_coroutine(work)
@@ -116,7 +116,7 @@ def run(
         terminal.stdout().print(rendered, crop=False)
         for note in notes:  # a misspelled label may be why a requested playbook had nothing to check
             terminal.print_note(note)
-    for reason in unsaved:
+    for reason in store_errors:
         terminal.print_error(f"this diagnosis is not in the store: {reason}")
     raise typer.Exit(report_exit_status(report))
 
@@ -126,9 +126,9 @@ async def _find_approvers(app: "App", report: "Report") -> Mapping[str, str]:
     from bot.cli.views.change import describe_approval  # noqa: PLC0415 - not needed to start the visits
     from bot.engine.ports.store import StoreUnavailable  # noqa: PLC0415
 
-    idents = [proposal.change for host in report.hosts for proposal in host.proposals if not proposal.refused]
+    change_ids = [proposal.change for host in report.hosts for proposal in host.proposals if not proposal.refused]
     try:
-        records = [await app.store.get(ident) for ident in idents]
+        records = [await app.store.get(change_id) for change_id in change_ids]
     except StoreUnavailable:
         return {}
     return {record.change.id: describe_approval(record, app.policy.policy()) for record in records if record}

@@ -92,8 +92,8 @@ def _render_checks(checks: "ChecksFacts") -> Iterator[RenderableType]:
 def _render_script(name: str, script: "Script") -> Iterator[RenderableType]:
     yield Text.assemble("script ", (name, "bold"), f": {script.description}")
     yield from _indent(
-        f"runs: {_join(script.command)}",
-        f"rollback: {_join(script.rollback) or 'none'}",
+        f"runs: {_format_argv(script.command)}",
+        f"rollback: {_format_argv(script.rollback) or 'none'}",
         *(f"{key}: {kind}" for key, kind in script.parameters.items()),
         f"{script.risk} risk, as {script.user}, for at most {script.timeout} s",
     )
@@ -101,7 +101,7 @@ def _render_script(name: str, script: "Script") -> Iterator[RenderableType]:
         yield terminal.indent_lines(Text(f"refused: {script.refused}", style="red"))
 
 
-def _join(words: list[str]) -> str:
+def _format_argv(words: list[str]) -> str:
     """Quote a command for display, leaving placeholders such as `{unit}` unquoted."""
     return " ".join(word if word.startswith("{") and " " not in word else shlex.quote(word) for word in words)
 

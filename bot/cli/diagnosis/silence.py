@@ -49,13 +49,13 @@ def add(
       netdiag silence add web-1 connections-failing to=192.0.2.0/24 --for 1d --reason "rack move"
     """
     request = SilenceRequest(target, join_words([finding, *(subject or ())]), int(parse_duration(span)), reason)
-    added = run_on_store(
+    added_silence = run_on_store(
         lambda app, user: app.silence_service().add(request, user),
         inventory=inventory,
         playbooks=playbooks,
         state=state,
     )
-    _print_silences([added], output)
+    _print_silences([added_silence], output)
 
 
 @silence.command("list")
@@ -69,10 +69,10 @@ def list_silences(
 
     Example: netdiag silence list
     """
-    active = run_on_store(
+    active_silences = run_on_store(
         lambda app, _: app.silence_service().list(), inventory=inventory, playbooks=playbooks, state=state
     )
-    _print_silences([silence for silence in active if not silence.is_expected], output)
+    _print_silences([silence for silence in active_silences if not silence.is_expected], output)
 
 
 @silence.command()
@@ -87,10 +87,10 @@ def end(
 
     Example: netdiag silence end s1a2b3c
     """
-    ended = run_on_store(
+    ended_silence = run_on_store(
         lambda app, user: app.silence_service().end(ident, user), inventory=inventory, playbooks=playbooks, state=state
     )
-    _print_silences([ended], output)
+    _print_silences([ended_silence], output)
 
 
 def _print_silences(silences: Sequence[Silence], output: Format) -> None:

@@ -102,15 +102,15 @@ def sweep(
 class _SweepsWithoutChannels:
     """The sweeps without their channels, so that digests are printed here and posted nowhere."""
 
-    real: SweepConfigSource
+    source: SweepConfigSource
 
     @property
     def error_message(self) -> str:
-        return self.real.error_message
+        return self.source.error_message
 
     def get_config(self) -> SweepConfig:
-        plan = self.real.get_config()
-        return replace(plan, sweeps={name: replace(sweep, channel="") for name, sweep in plan.sweeps.items()})
+        config = self.source.get_config()
+        return replace(config, sweeps={name: replace(sweep, channel="") for name, sweep in config.sweeps.items()})
 
 
 @asynccontextmanager
@@ -126,11 +126,11 @@ async def _open_sweeps(
     from bot.engine.sweep.no_chat import NullNotifier  # noqa: PLC0415
 
     async with open_app(settings, create=create) as app:
-        plan = app.sweep_config.get_config()
-        if app.sweep_config.load_error is not None and not plan.sweeps:
+        config = app.sweep_config.get_config()
+        if app.sweep_config.load_error is not None and not config.sweeps:
             raise app.sweep_config.load_error
         if name is not None:
-            find_sweep(plan, name)
+            find_sweep(config, name)
         yield (
             app,
             SweepCommands(app.create_sweep_context(NullNotifier())),
@@ -143,8 +143,8 @@ async def _print_sweeps(settings: Settings, output: Format) -> int:
         return await _print_sweeps_of(settings, output)
     except NoStore as error:
         terminal.print_note(f"no run history is available: {error}")
-    with TemporaryDirectory() as empty:
-        return await _print_sweeps_of(settings.model_copy(update={"state": Path(empty)}), output, create=True)
+    with TemporaryDirectory() as empty_state_dir:
+        return await _print_sweeps_of(settings.model_copy(update={"state": Path(empty_state_dir)}), output, create=True)
 
 
 async def _print_sweeps_of(settings: Settings, output: Format, *, create: bool = False) -> int:
@@ -159,17 +159,17 @@ async def _print_sweeps_of(settings: Settings, output: Format, *, create: bool =
 
 async def _pause_sweep(settings: Settings, name: str, seconds: int, reason: str) -> int:
     async with _open_sweeps(settings, name, create=False) as (_, sweeps, requester):
-        line = await sweeps.pause(name, requester, seconds=seconds, why=reason)
-        assert line.pause is not None
-        until = format_utc(line.pause.until)
+        status = await sweeps.pause(name, requester, seconds=seconds, why=reason)
+        assert status.pause is not None
+        until = format_utc(status.pause.until)
         terminal.stdout().print(Text(f"{name} is paused until {until}; `netdiag sweep {name} --resume` ends the pause"))
     return 0
 
 
 async def _resume_sweep(settings: Settings, name: str) -> int:
     async with _open_sweeps(settings, name, create=False) as (_, sweeps, requester):
-        line = await sweeps.resume(name, requester)
-        next_note = f"; next run at {format_utc(line.next_due)}" if line.next_due else ""
+        status = await sweeps.resume(name, requester)
+        next_note = f"; next run at {format_utc(status.next_due)}" if status.next_due else ""
         terminal.stdout().print(Text(f"{name} has resumed{next_note}"))
     return 0
 
@@ -179,24 +179,24 @@ async def _run_once(settings: Settings, name: str, output: Format) -> int:
 
     async with _open_sweeps(settings, name) as (app, sweeps, requester):
         context = replace(sweeps.context, sweep_config=_SweepsWithoutChannels(sweeps.context.sweep_config))
-        requested, sweep_run = await replace(sweeps, context=context).claim_run(name, requester)
+        requested_sweep, sweep_run = await replace(sweeps, context=context).claim_run(name, requester)
         with show_progress() as on_progress:
-            done = await execute_claimed_run(context, requested, sweep_run, on_progress)
-        if done is None or done.digest is None:
-            if done is None:
+            finished_run = await execute_claimed_run(context, requested_sweep, sweep_run, on_progress)
+        if finished_run is None or finished_run.digest is None:
+            if finished_run is None:
                 reason = "the store is not available; the next process will finish the run"
             else:
-                reason = done.why
+                reason = finished_run.why
             terminal.print_error(f"{name}: {sanitize_text(reason, 600)}")
             return EXIT_NOT_DONE
-        _print_digest(requested, done.digest, output, full=True)
+        _print_digest(requested_sweep, finished_run.digest, output, full=True)
         if output is Format.TEXT:
             for record in await app.store.list(states=(ChangeState.PENDING,)):
-                if record.run == done.digest.run:
+                if record.run == finished_run.digest.run:
                     text = f"{format_title(record)} on {record.change.host}"
                     line = Text.assemble("proposed: ", (sanitize_text(text, 200), "bold"))
                     terminal.stdout().print(line.append(f"  netdiag approve {record.change.id}", style="dim"))
-        return digest_exit_status(done.digest)
+        return digest_exit_status(finished_run.digest)
 
 
 async def _run_on_schedule(settings: Settings, name: str, output: Format) -> int:
@@ -204,8 +204,8 @@ async def _run_on_schedule(settings: Settings, name: str, output: Format) -> int
     from bot.engine.sweep.scheduler import Scheduler  # noqa: PLC0415
 
     stop = asyncio.Event()
-    for number in (signal.SIGINT, signal.SIGTERM):
-        asyncio.get_running_loop().add_signal_handler(number, stop.set)
+    for signal_number in (signal.SIGINT, signal.SIGTERM):
+        asyncio.get_running_loop().add_signal_handler(signal_number, stop.set)
     async with _open_sweeps(settings, name) as (app, sweeps, _):
         if await is_other_worker_alive(app.change_service):
             raise RequestError(f"a bot is already running {name}; to run it here: netdiag sweep {name} --once")
@@ -219,18 +219,18 @@ async def _run_on_schedule(settings: Settings, name: str, output: Format) -> int
 
         await _print_schedule(sweeps, name)
         async with asyncio.TaskGroup() as tasks:
-            loops = [
+            background_tasks = [
                 tasks.create_task(Scheduler(context, only_sweep=name, on_finished=on_finished).run()),
-                tasks.create_task(_stop_when_served(app, name, stop)),
+                tasks.create_task(_stop_when_bot_starts(app, name, stop)),
                 tasks.create_task(app.file_watcher.run(asyncio.Event())),
             ]
             await stop.wait()
-            for loop in loops:
-                loop.cancel()
+            for task in background_tasks:
+                task.cancel()
     return 0
 
 
-async def _stop_when_served(app: "App", name: str, stop: asyncio.Event) -> None:
+async def _stop_when_bot_starts(app: "App", name: str, stop: asyncio.Event) -> None:
     """Stop when a bot starts on this store, because it can post the digests and this process cannot."""
     from bot.engine.change.worker import HEARTBEAT_INTERVAL, is_other_worker_alive  # noqa: PLC0415
 
@@ -244,13 +244,13 @@ async def _stop_when_served(app: "App", name: str, stop: asyncio.Event) -> None:
 
 
 async def _print_schedule(sweeps: "SweepCommands", name: str) -> None:
-    (line,) = [line for line in (await sweeps.list()).sweeps if line.sweep.name == name]
-    if line.next_due is None:
-        raise RequestError(f"{name} is disabled: `enabled: false` in {line.sweep.place}; --once runs it anyway")
+    (status,) = [status for status in (await sweeps.list()).sweeps if status.sweep.name == name]
+    if status.next_due is None:
+        raise RequestError(f"{name} is disabled: `enabled: false` in {status.sweep.place}; --once runs it anyway")
     pause_note = ""
-    if line.pause:
-        pause_note = f"; paused by {line.pause.by} until {format_utc(line.pause.until)}: {line.pause.why}"
-    text = f"{name}: {line.schedule}, next at {format_utc(line.next_due)}{pause_note}. Ctrl-C stops it."
+    if status.pause:
+        pause_note = f"; paused by {status.pause.by} until {format_utc(status.pause.until)}: {status.pause.why}"
+    text = f"{name}: {status.schedule}, next at {format_utc(status.next_due)}{pause_note}. Ctrl-C stops it."
     terminal.stderr().print(Text(sanitize_text(text, 600), style="dim"))
 
 
@@ -262,9 +262,10 @@ def _print_digest(sweep: Sweep, digest: Digest, output: Format, *, full: bool = 
         terminal.stdout().print(digest_view.render_digest(digest, sweep))
     elif sweep.quiet is QuietMode.LINE:
         suppressed = format_count(sum(part.count for part in digest.held), "finding")
-        tail = f"; {suppressed} suppressed" if digest.held else ""
+        suppressed_note = f"; {suppressed} suppressed" if digest.held else ""
         line = (
-            f"{digest.due:%H:%M} UTC  {sweep.name}: {describe_no_updates(digest)}; {format_host_counts(digest)}{tail}"
+            f"{digest.due:%H:%M} UTC  {sweep.name}: {describe_no_updates(digest)}; "
+            f"{format_host_counts(digest)}{suppressed_note}"
         )
         terminal.stdout().print(Text(line))
 

@@ -20,7 +20,7 @@ from bot.cli.options import (
 )
 from bot.cli.progress import show_progress
 from bot.core.report import counts
-from bot.core.report.counts import MATCH, MAX_LISTED_ROWS, MAX_ROWS, RANKED, CountedThing, CountsReport
+from bot.core.report.counts import MATCH_PARAM, MAX_LISTED_ROWS, MAX_ROWS, RANKED_TABLES, CountedThing, CountsReport
 from bot.core.report.request import RunRequest
 
 EXIT_UNKNOWN = 3
@@ -97,7 +97,7 @@ def print_counts(
     async def work() -> CountsReport:
         async with open_app(command_settings(**paths), target=target) as app:
             with show_progress() as on_progress:
-                request = RunRequest(terminal_actor(), target, params={MATCH: match})
+                request = RunRequest(terminal_actor(), target, params={MATCH_PARAM: match})
                 return await app.operations.count(kind, request, on_progress)
 
     report = run_coroutine(work)
@@ -109,7 +109,7 @@ def print_counts(
 
 
 def render_counts(report: CountsReport) -> Group:
-    max_rows = MAX_ROWS if report.thing in RANKED else MAX_LISTED_ROWS
+    max_rows = MAX_ROWS if report.thing in RANKED_TABLES else MAX_LISTED_ROWS
     headings, rows = counts.tabulate_counts(report, max_rows)
     table = terminal.create_table(*headings)
     for row in rows:

@@ -113,11 +113,11 @@ def _event_lines(event: TimelineEvent) -> Iterator[RenderableType]:
     yield from (command_line(command, 10) for command in event.commands)
 
 
-def _marked_line(event: TimelineEvent, description: str, *before: str, finding: str = "") -> RenderableType:
+def _marked_line(event: TimelineEvent, description: str, *leading_cells: str, finding: str = "") -> RenderableType:
     line = Table.grid(padding=(0, 1))
     mark = event_symbol(event)
     text = Text(description, style="bold" if mark else "")
     if finding:
         text.append(f"  {sanitize_text(finding)}", style="not bold dim")
-    line.add_row(*before, Text(mark or " ", style=STYLES.get(mark, "")), text)
+    line.add_row(*leading_cells, Text(mark or " ", style=STYLES.get(mark, "")), text)
     return line

@@ -28,14 +28,14 @@ def backup(
     from bot.app.backup_log import back_up_and_log  # noqa: PLC0415
 
     settings = command_settings(state=state)
-    result, unlogged = run_coroutine(lambda: back_up_and_log(settings, file.absolute(), include_key=with_key))
+    result, audit_error = run_coroutine(lambda: back_up_and_log(settings, file.absolute(), include_key=with_key))
     summary = f"{result.size / MEGABYTE:.1f} MB, schema {result.store.schema}, {result.store.entries} log entries"
     if result.key:
-        key = "includes the audit signing key: keep it secret"
+        key_note = "includes the audit signing key: keep it secret"
     else:
-        key = "without audit.key: back that up separately"
-    terminal.print_line(f"{result.file}: {summary}, {key}")
-    terminal.warn_unlogged(unlogged)
+        key_note = "without audit.key: back that up separately"
+    terminal.print_line(f"{result.file}: {summary}, {key_note}")
+    terminal.warn_unlogged(audit_error)
 
 
 @cli.command(rich_help_panel="Operate")
@@ -56,10 +56,10 @@ def restore(
     from bot.app.backup_log import restore_and_log  # noqa: PLC0415
 
     settings = command_settings(state=state)
-    result, unlogged = run_coroutine(lambda: restore_and_log(settings, file.absolute(), force=force))
+    result, audit_error = run_coroutine(lambda: restore_and_log(settings, file.absolute(), force=force))
     note = f"; the previous store is in {result.replaced}" if result.replaced else ""
     location = "the database" if settings.store else settings.state
     terminal.print_line(f"{location}: restored, {result.verification.checked} log entries verified{note}")
     if result.halt:
         terminal.print_line(f"the kill switch is still set: delete {result.halt} to allow changes again")
-    terminal.warn_unlogged(unlogged)
+    terminal.warn_unlogged(audit_error)

@@ -33,10 +33,10 @@ READY_FILE = "demo.ready"
 """File beside demo.json that exists once the bot answers. Scripts and tests wait for it."""
 COMMAND_FILE = "netdiag"
 """Script beside demo.json that runs netdiag on the demo's hosts, from any directory."""
-_FIRST_SWEEP = timedelta(minutes=3)
+_FIRST_SWEEP_DELAY = timedelta(minutes=3)
 """Rounded down to a whole minute. The delay leaves time to try the first diagnosis before the sweep reports it."""
-_CLIENT_SECONDS = 5
-_NODES = 4
+_CLIENT_WINDOW_SECONDS = 5
+_DEFAULT_NODE_COUNT = 4
 
 
 @cli.command(rich_help_panel="Operate")
@@ -45,7 +45,9 @@ def demo(
         int, typer.Option("--port", metavar="N", min=0, max=65535, help="Port of the local Slack; 0 picks a free one.")
     ] = DEFAULT_PORT,
     open_page: Annotated[bool, typer.Option("--open", help="Open the local Slack in this machine's browser.")] = False,
-    hosts: Annotated[int, typer.Option("--hosts", metavar="N", min=4, max=200, help="Number of demo nodes.")] = _NODES,
+    hosts: Annotated[
+        int, typer.Option("--hosts", metavar="N", min=4, max=200, help="Number of demo nodes.")
+    ] = _DEFAULT_NODE_COUNT,
     full: Annotated[bool, typer.Option("--full", help="Add an IPVS director and a VRRP pair to the nodes.")] = False,
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
@@ -58,15 +60,15 @@ def demo(
 
     Example: netdiag demo --port 0 --open
     """
-    base = load_settings({"state": state, "playbooks": playbooks}, use_system_file=False)
-    quiet = {"log_level": "warning"} if base.log_level == "info" else {}  # keeps the panel readable
-    configure_logging(base.model_copy(update=quiet))
-    directory = base.state if state else base.state / "demo"
+    base_settings = load_settings({"state": state, "playbooks": playbooks}, use_system_file=False)
+    log_override = {"log_level": "warning"} if base_settings.log_level == "info" else {}  # keeps the panel readable
+    configure_logging(base_settings.model_copy(update=log_override))
+    directory = base_settings.state if state else base_settings.state / "demo"
 
     async def work() -> None:
         with _exclusive_demo(directory):
             async with _run_slack_and_hosts(directory, port, hosts, full=full) as (overrides, demo_info):
-                settings = base.model_copy(update=overrides)
+                settings = base_settings.model_copy(update=overrides)
                 (directory / "demo.json").write_text(json.dumps(demo_info, indent=2), encoding="utf-8")
                 _write_command(directory / COMMAND_FILE, demo_info)
                 await _run_demo(settings, demo_info, directory, open_page=open_page)
@@ -95,7 +97,7 @@ def _exclusive_demo(directory: Path) -> Iterator[None]:
 
 @asynccontextmanager
 async def _run_slack_and_hosts(
-    directory: Path, port: int, hosts: int, *, full: bool
+    directory: Path, port: int, node_count: int, *, full: bool
 ) -> AsyncIterator[tuple[dict[str, Any], dict[str, Any]]]:
     terminal.print_note("Starting a local Slack.")
     from bot.app import terminal_actor  # noqa: PLC0415 - the demo's parts load only for the demo
@@ -117,7 +119,7 @@ async def _run_slack_and_hosts(
         login = terminal_actor().id
         people.setdefault(login, {})["terminal"] = login
         channels = {channel.name: channel.id for channel in demo_channels}
-        sweep = (datetime.now(UTC) + _FIRST_SWEEP).replace(second=0, microsecond=0)
+        first_sweep_at = (datetime.now(UTC) + _FIRST_SWEEP_DELAY).replace(second=0, microsecond=0)
         overrides = {
             "state": directory / "store",
             "store": None,
@@ -134,25 +136,27 @@ async def _run_slack_and_hosts(
             "replayed": reason,
             "sick": faulty_host,
             "command": str(directory / COMMAND_FILE),
-            "first_sweep": sweep.isoformat(),
+            "first_sweep": first_sweep_at.isoformat(),
         }
         if reason is not None:
             inventory = write_recorded_inventory(directory / "recorded", people)
-            if full or hosts != _NODES:
+            if full or node_count != _DEFAULT_NODE_COUNT:
                 terminal.print_note("Ignoring --hosts and --full: they do not apply to recorded hosts.")
-            inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=sweep)
+            inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=first_sweep_at)
             yield {**overrides, "inventory": inventory}, {**demo_info, "inventory": str(inventory)}
             return
-        parts = FULL_DEMO_PARTS if full else ()
-        reason = fleet_unavailable_reason(parts)
+        extra_host_groups = FULL_DEMO_PARTS if full else ()
+        reason = fleet_unavailable_reason(extra_host_groups)
         if reason is not None:
             raise ConfigError(f"--full is not available here: {reason}; the demo works without it")
-        count = hosts + sum(len(PARTS[part]) for part in parts)
-        terminal.print_note(f"Starting {count} Linux hosts, some of them with faults.")
-        up = Fleet.up(directory / "fleet", hosts=hosts, people=people, parts=parts, gate=True)
-        async with up as fleet, control.serve_requests(fleet):
+        host_count = node_count + sum(len(PARTS[part]) for part in extra_host_groups)
+        terminal.print_note(f"Starting {host_count} Linux hosts, some of them with faults.")
+        fleet_context = Fleet.up(
+            directory / "fleet", hosts=node_count, people=people, parts=extra_host_groups, gate=True
+        )
+        async with fleet_context as fleet, control.serve_requests(fleet):
             inventory = fleet.inventory_dir
-            inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=sweep)
+            inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=first_sweep_at)
             yield (
                 {**overrides, "inventory": inventory},
                 {**demo_info, "inventory": str(inventory), "fleet": fleet.instance},
@@ -168,8 +172,8 @@ async def _run_demo(settings: Any, demo_info: dict[str, Any], directory: Path, *
     stop = asyncio.Event()
     ready = asyncio.Event()
     loop = asyncio.get_running_loop()
-    for number in (signal.SIGINT, signal.SIGTERM):
-        loop.add_signal_handler(number, stop.set)
+    for signal_number in (signal.SIGINT, signal.SIGTERM):
+        loop.add_signal_handler(signal_number, stop.set)
 
     async def announce() -> None:
         await ready.wait()
@@ -188,12 +192,15 @@ async def _run_demo(settings: Any, demo_info: dict[str, Any], directory: Path, *
         announcer.cancel()
 
 
-async def _report_clients(fleet: int, host: str) -> None:
+async def _report_clients(fleet_id: int, host: str) -> None:
     """Print what nginx's clients count, independently of netdiag, whenever their failures start or stop."""
     from netdiag_demo.fleet.client_counts import watch_failures  # noqa: PLC0415
 
-    async for served, failed in watch_failures(fleet, host, _CLIENT_SECONDS):
-        line = f"Clients of nginx on {host}, last {_CLIENT_SECONDS} s: {served:,} requests served, {failed:,} failed"
+    async for served, failed in watch_failures(fleet_id, host, _CLIENT_WINDOW_SECONDS):
+        line = (
+            f"Clients of nginx on {host}, last {_CLIENT_WINDOW_SECONDS} s: "
+            f"{served:,} requests served, {failed:,} failed"
+        )
         terminal.stdout().print(Text(f"{datetime.now(UTC).astimezone():%H:%M:%S} {line}", "red" if failed else "green"))
 
 
@@ -223,16 +230,18 @@ def _ready_message(demo_info: dict[str, Any]) -> RenderableType:
 
     faulty_host = demo_info["sick"]
     command = _demo_command(demo_info["command"])
-    sweep = datetime.fromisoformat(demo_info["first_sweep"]).astimezone()
-    fix = "Switch to Bob (bottom left), open the thread and approve the fix.\n   Nobody can approve their own request."
+    first_sweep_at = datetime.fromisoformat(demo_info["first_sweep"]).astimezone()
+    third_step = (
+        "Switch to Bob (bottom left), open the thread and approve the fix.\n   Nobody can approve their own request."
+    )
     if demo_info["replayed"]:
-        fix = "Click Evidence to see the measurements behind the diagnosis."
+        third_step = "Click Evidence to see the measurements behind the diagnosis."
     text = Text.assemble(
         (f"{faulty_host} is broken: try ", "bold"), (f"/netdiag {faulty_host}", "bold cyan"), "\n\n",
         "1. Open  ", (demo_info["url"], "bold cyan"), "\n",
         "2. In #netops, as Alice, type  ", (f"/netdiag {faulty_host}", "bold"), "\n",
-        f"3. {fix}\n",
-        f"4. At {sweep:%H:%M}, a scheduled sweep checks all hosts and posts in #netops.\n\n",
+        f"3. {third_step}\n",
+        f"4. At {first_sweep_at:%H:%M}, a scheduled sweep checks all hosts and posts in #netops.\n\n",
         ("Ctrl-C stops everything.", "dim"),
     )  # fmt: skip
     if demo_info["replayed"]:

@@ -99,31 +99,37 @@ def init(
     config = config_directory.get()
     dialogue = Dialogue(yes)
     settings = _load_settings(inventory, state, config)
-    setup, new = _ask_hosts(dialogue, settings, config, " ".join(hosts or []))
-    login, gate = _ask_user(dialogue, setup, new, user, gate=gate)
-    listed, changes = init_plan.plan_hosts(setup, new, login, gate=gate)
-    team: Sequence[InitialUser] = ()
+    setup, new_hosts = _ask_hosts(dialogue, settings, config, " ".join(hosts or []))
+    login, gate = _ask_user(dialogue, setup, new_hosts, user, gate=gate)
+    planned_inventory, changes = init_plan.plan_hosts(setup, new_hosts, login, gate=gate)
+    initial_users: Sequence[InitialUser] = ()
     if not setup.has_file(POLICY):
-        team = _ask_people(dialogue, people)
-        changes += init_plan.plan_policy(setup, team)
+        initial_users = _ask_people(dialogue, people)
+        changes += init_plan.plan_policy(setup, initial_users)
     elif people:
         terminal.print_note(f"{POLICY} already exists and was not changed: use `netdiag people add`")
     if not setup.has_file(SWEEPS):
-        owner = team[0].name if team else init_plan.find_owner(setup)
+        owner = initial_users[0].name if initial_users else init_plan.find_owner(setup)
         changes += init_plan.plan_sweeps(setup, owner, _ask_channel(dialogue, channel))
     elif channel:
         terminal.print_note(f"{SWEEPS} already exists and was not changed: set `channel: {channel}` there")
     changes += init_plan.plan_settings(setup, config)
-    if created := init_plan.ensure_gate_key(listed, requested=gate):
-        terminal.print_line(f"created {created}, an SSH key for the gate only")
-    keys, missing = confirm_host_keys(dialogue, setup, listed, fingerprints, accept_all=accept_new_host_keys)
+    if new_key_file := init_plan.ensure_gate_key(planned_inventory, requested=gate):
+        terminal.print_line(f"created {new_key_file}, an SSH key for the gate only")
+    keys, hosts_without_key = confirm_host_keys(
+        dialogue, setup, planned_inventory, fingerprints, accept_all=accept_new_host_keys
+    )
     changes += init_plan.plan_known_hosts(setup, list(keys.values()))
     if any(map(explain_unwritable, changes)):
         show_changes(changes)
     write_changes(changes, yes=True)
     _print_files(changes)
-    wanted = list(new if setup.existing.hosts and new else listed.hosts)
-    raise typer.Exit(_finish(setup, listed, wanted, missing, {"inventory": inventory, "state": state}))
+    hosts_to_check = list(new_hosts if setup.existing.hosts and new_hosts else planned_inventory.hosts)
+    raise typer.Exit(
+        _check_setup(
+            setup, planned_inventory, hosts_to_check, hosts_without_key, {"inventory": inventory, "state": state}
+        )
+    )
 
 
 def _load_settings(inventory: list[Path] | None, state: Path | None, config: Path | None) -> Settings:
@@ -147,58 +153,65 @@ def _ask_hosts(
     # Once netdiag has its own files for an Ansible inventory, the question is not repeated.
     setup = find_setup(settings, config, default_inventory if settings.config else None)
 
-    def read(text: str) -> tuple["Setup", Mapping[str, Mapping[str, object]]]:
-        named = Path(text).expanduser() if text else default_inventory
-        if named is not None and (named == default_inventory or named.exists()):
-            return find_setup(settings, config, named), {}
+    def parse_answer(text: str) -> tuple["Setup", Mapping[str, Mapping[str, object]]]:
+        inventory_path = Path(text).expanduser() if text else default_inventory
+        if inventory_path is not None and (inventory_path == default_inventory or inventory_path.exists()):
+            return find_setup(settings, config, inventory_path), {}
         if not text:
             raise RequestError("specify the hosts to diagnose: netdiag init web-1 web-2")
         return setup, parse_hosts(text)
 
     if option_value or setup.existing.hosts:
-        new = {
+        new_hosts = {
             name: host_settings
             for name, host_settings in parse_hosts(option_value).items()
             if name not in setup.existing.hosts
         }
-        if new and setup.is_ansible:
+        if new_hosts and setup.is_ansible:
             raise RequestError(
-                f"{', '.join(new)}: add new hosts to {setup.inventory}: netdiag does not edit Ansible inventories"
+                f"{', '.join(new_hosts)}: add new hosts to {setup.inventory}: netdiag does not edit Ansible inventories"
             )
-        return setup, new
+        return setup, new_hosts
     hints = ["web-[01:20], db-1, ops@gw-1:2222, or the path of an Ansible inventory"]
     if default_inventory:
         hints.append(f"Enter: the hosts in {default_inventory}, the default Ansible inventory")
-    return dialogue.answer(None, "Which hosts?", hints, "the hosts as arguments: netdiag init web-1 web-2", read)
+    return dialogue.answer(
+        None, "Which hosts?", hints, "the hosts as arguments: netdiag init web-1 web-2", parse_answer
+    )
 
 
 def _ask_user(
-    dialogue: Dialogue, setup: "Setup", new: Mapping[str, Mapping[str, object]], option_value: str | None, *, gate: bool
+    dialogue: Dialogue,
+    setup: "Setup",
+    new_hosts: Mapping[str, Mapping[str, object]],
+    option_value: str | None,
+    *,
+    gate: bool,
 ) -> tuple[str, bool]:
     """The login user of new hosts, and whether they use the gate. Scripts get the gate only with --gate."""
     from bot.app.init_plan import choose_gate_key, plan_hosts, plan_logins  # noqa: PLC0415
 
-    if gate and not new:
+    if gate and not new_hosts:
         prefix = "netdiag_" if setup.is_ansible else ""
-        wanted = f"`{prefix}gate: true` and `{prefix}key: {choose_gate_key(setup.existing)}`"
-        terminal.print_note(f"{setup.inventory} was not changed: set {wanted} there")
+        gate_settings = f"`{prefix}gate: true` and `{prefix}key: {choose_gate_key(setup.existing)}`"
+        terminal.print_note(f"{setup.inventory} was not changed: set {gate_settings} there")
     if gate:
         return option_value or GATE_USER, True
-    if setup.existing.hosts or not new:
+    if setup.existing.hosts or not new_hosts:
         if option_value:
             terminal.print_note(f"{setup.inventory} was not changed: set the login user there")
         return "", False
-    if all("user" in host_settings or "transport" in host_settings for host_settings in new.values()):
+    if all("user" in host_settings or "transport" in host_settings for host_settings in new_hosts.values()):
         return "", False
-    new_inventory, _ = plan_hosts(setup, new, "")
-    planned = {plan.host.user for plan in plan_logins(setup.settings, new_inventory)}
-    default_user = planned.pop() if len(planned) == 1 else ""
+    new_inventory, _ = plan_hosts(setup, new_hosts, "")
+    planned_users = {plan.host.user for plan in plan_logins(setup.settings, new_inventory)}
+    default_user = planned_users.pop() if len(planned_users) == 1 else ""
     hints = [
         "Enter: through the gate (recommended). The SSH key can only do what each host's owner allows",
         f"Or a user name, such as {default_user or GATE_USER}: root mode. The SSH key is root on every host",
     ]
 
-    def read(text: str) -> tuple[str, bool]:
+    def parse_answer(text: str) -> tuple[str, bool]:
         if any(char.isspace() or not char.isprintable() for char in text):
             raise RequestError(f'"{text}" is not a valid user name')
         if text or dialogue.yes:
@@ -206,7 +219,7 @@ def _ask_user(
         return GATE_USER, True
 
     return dialogue.answer(
-        option_value, "How should netdiag log in?", hints, f"--gate, --user LOGIN, or {_DEFAULTS_HINT}", read
+        option_value, "How should netdiag log in?", hints, f"--gate, --user LOGIN, or {_DEFAULTS_HINT}", parse_answer
     )
 
 
@@ -216,7 +229,7 @@ def _ask_people(dialogue: Dialogue, option_value: str | None) -> "Sequence[Initi
 
     login = terminal_actor().id
 
-    def read(text: str) -> "Sequence[InitialUser]":
+    def parse_answer(text: str) -> "Sequence[InitialUser]":
         return parse_people(text, login) or [InitialUser(login, terminal=login)]
 
     hints = [
@@ -224,7 +237,7 @@ def _ask_people(dialogue: Dialogue, option_value: str | None) -> "Sequence[Initi
         f"Enter: only you, as {login} in the terminal",
     ]
     return dialogue.answer(
-        option_value, "Who may approve changes?", hints, f"--people NAMES, or {_DEFAULTS_HINT}", read
+        option_value, "Who may approve changes?", hints, f"--people NAMES, or {_DEFAULTS_HINT}", parse_answer
     )
 
 
@@ -249,60 +262,68 @@ def _print_files(changes: "Sequence[FileChange]") -> None:
         terminal.print_line(f"{'wrote' if change.before is None else 'added to'} {change.path}")
 
 
-def _finish(
-    setup: "Setup", listed: Inventory, wanted: Sequence[str], missing: set[str], paths: Mapping[str, Any]
+def _check_setup(
+    setup: "Setup",
+    planned_inventory: Inventory,
+    hosts_to_check: Sequence[str],
+    hosts_without_key: set[str],
+    paths: Mapping[str, Any],
 ) -> int:
     """Run `netdiag doctor` on the hosts that are set up, print the next step, and return the exit status."""
     from bot.app import check_hosts  # noqa: PLC0415
     from bot.cli.operate.doctor import doctor  # noqa: PLC0415
 
-    def select(names: Sequence[str]) -> str:
-        return "all" if len(names) == len(listed.hosts) else ",".join(names)
+    def format_target(names: Sequence[str]) -> str:
+        return "all" if len(names) == len(planned_inventory.hosts) else ",".join(names)
 
-    reachable = [name for name in wanted if name not in missing]
+    hosts_with_key = [name for name in hosts_to_check if name not in hosts_without_key]
     settings = command_settings(**paths)
-    if reachable:
-        found = run_coroutine(lambda: check_hosts(settings, select(reachable), lambda *_: None))
+    if hosts_with_key:
+        access_results = run_coroutine(lambda: check_hosts(settings, format_target(hosts_with_key), lambda *_: None))
     else:
-        found = ()
+        access_results = ()
     # A host that rejects the login or does not grant root is not at fault: it has not been set up yet.
-    pending = set()
-    for name, access in found:
+    hosts_needing_setup = set()
+    for name, access in access_results:
         if isinstance(access, HostFailure):
             needs_setup = access.cause in ("auth", "protocol")
         else:
             needs_setup = not access.root
-        if listed.hosts[name].transport is Transport.SSH and needs_setup:
-            pending.add(name)
-    instructions = _write_host_setup(setup, listed, pending | missing)
-    ready = [name for name in reachable if name not in pending or not instructions]
+        if planned_inventory.hosts[name].transport is Transport.SSH and needs_setup:
+            hosts_needing_setup.add(name)
+    instructions = _format_setup_steps(setup, planned_inventory, hosts_needing_setup | hosts_without_key)
+    ready_hosts = [name for name in hosts_with_key if name not in hosts_needing_setup or not instructions]
     status = 0
-    if ready:
+    if ready_hosts:
         terminal.print_line("")
         try:
-            doctor(select(ready), **paths)
-        except typer.Exit as end:
-            status = end.exit_code
+            doctor(format_target(ready_hosts), **paths)
+        except typer.Exit as doctor_exit:
+            status = doctor_exit.exit_code
     terminal.print_line("")
     if instructions:
-        terminal.print_line(f"Next step: give netdiag access to {format_first_names(sorted(pending | missing))}.")
+        terminal.print_line(
+            f"Next step: give netdiag access to {format_first_names(sorted(hosts_needing_setup | hosts_without_key))}."
+        )
         for line in instructions:
             terminal.stdout().print(terminal.command_line(line, 0), soft_wrap=True)
         terminal.print_line("Then run `netdiag init` again to check the access.")
-    elif status or missing:
+    elif status or hosts_without_key:
         terminal.print_line("Next step: fix what is listed above, then run `netdiag init` again.")
     else:
         terminal.print_line("Next step: run a diagnosis with `netdiag diagnose all`.")
     if status:
         return status
-    return EXIT_UNREACHABLE if missing or pending else 0
+    return EXIT_UNREACHABLE if hosts_without_key or hosts_needing_setup else 0
 
 
-def _write_host_setup(setup: "Setup", listed: Inventory, names: set[str]) -> Sequence[str]:
+def _format_setup_steps(setup: "Setup", planned_inventory: Inventory, names: set[str]) -> Sequence[str]:
     from bot.app.init_plan import KEY_PLACEHOLDER, find_public_key, format_host_setup, plan_logins  # noqa: PLC0415
 
-    plans = [plan for plan in plan_logins(setup.settings, listed) if plan.host.name in names]
-    text = format_host_setup(plans, ansible=setup.is_ansible, is_whole_inventory=len(plans) == len(listed.hosts))
+    plans = [plan for plan in plan_logins(setup.settings, planned_inventory) if plan.host.name in names]
+    text = format_host_setup(
+        plans, ansible=setup.is_ansible, is_whole_inventory=len(plans) == len(planned_inventory.hosts)
+    )
     if not text:
         return ()
     lines = []

@@ -9,8 +9,8 @@ import typer
 from bot.cli import cli, terminal
 from bot.core.errors import ConfigError, RequestError, suggest_name
 
-_PACKAGE: Final = Path(__file__).parents[2]
-_PACKAGED: Final = _PACKAGE / "_manual"
+_PACKAGE_DIR: Final = Path(__file__).parents[2]
+_PACKAGED_MANUAL_DIR: Final = _PACKAGE_DIR / "_manual"
 _FILE_GLOBS: Final = (
     "README.md", "CHANGELOG.md", "docs/*.md", "docs/reference/*.md", "docs/contributing/*.md",
     "slack-manifest.yaml", "inventory/*.yaml", "deploy/*", "docs/findings/*.md",
@@ -43,25 +43,27 @@ def manual(
       netdiag manual oom
       netdiag manual policy.yaml > policy.yaml
     """
-    root = _PACKAGED if _PACKAGED.is_dir() else _PACKAGE.parent
-    files = [file for part in _FILE_GLOBS for file in sorted(root.glob(part))]
-    by_name: dict[str, Path] = {}
+    root = _PACKAGED_MANUAL_DIR if _PACKAGED_MANUAL_DIR.is_dir() else _PACKAGE_DIR.parent
+    files = [file for pattern in _FILE_GLOBS for file in sorted(root.glob(pattern))]
+    files_by_name: dict[str, Path] = {}
     for file in files:
         for key in (file.relative_to(root).as_posix(), file.name, file.stem):
-            by_name.setdefault(key, file)
+            files_by_name.setdefault(key, file)
     if name is None:
         table = terminal.create_table("page or file", "about")
         for file in files:
-            if file.parent.name != "findings" and by_name[file.name] == file:
+            if file.parent.name != "findings" and files_by_name[file.name] == file:
                 table.add_row(file.stem if file.suffix == ".md" else file.name, _read_title(file))
         table.add_row("FINDING", "A finding's page, by ID or keyword: accept-queue-overflow, oom")
         terminal.stdout().print(table)
         return
     stem = name.removeprefix("docs/").removesuffix(".md")
-    page = by_name.get(name) or by_name.get(f"docs/{stem}.md") or by_name.get(_ALIASES.get(stem, stem))
-    text = page.read_text(encoding="utf-8") if page else _look_up_finding(name, by_name)
+    page = (
+        files_by_name.get(name) or files_by_name.get(f"docs/{stem}.md") or files_by_name.get(_ALIASES.get(stem, stem))
+    )
+    text = page.read_text(encoding="utf-8") if page else _look_up_finding(name, files_by_name)
     if text is None:
-        hint = suggest_name(name, by_name) or "; run `netdiag manual` to list the pages"
+        hint = suggest_name(name, files_by_name) or "; run `netdiag manual` to list the pages"
         raise RequestError(f'the manual has no page "{name}"{hint}')
     terminal.print_file(text)
 
@@ -85,8 +87,8 @@ def _look_up_finding(term: str, pages: Mapping[str, Path]) -> str | None:
     if len(matches.candidates) > 1:
         return "\n  ".join(matches.describe_choice("read one with `netdiag manual ID`", limit=None)) + "\n"
     finding = matches.candidates[0].id
-    if packaged := pages.get(f"docs/findings/{finding}.md"):
-        return packaged.read_text(encoding="utf-8")
+    if packaged_page := pages.get(f"docs/findings/{finding}.md"):
+        return packaged_page.read_text(encoding="utf-8")
     return build_finding_page(finding, directories, probes.catalog(), actions.catalog())
 
 

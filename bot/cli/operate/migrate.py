@@ -44,17 +44,19 @@ def migrate(
     columns = (TextColumn("rows"), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn())
     with Progress(*columns, console=terminal.stderr(), transient=True, disable=not sys.stderr.isatty()) as bar:
         task = bar.add_task("rows", total=None)
-        moved, unlogged = run_coroutine(
+        move_result, audit_error = run_coroutine(
             lambda: move_and_log(settings, url, lambda done, total: bar.update(task, completed=done, total=total))
         )
-    terminal.print_line(f"{moved.location}: migration complete, {moved.verification.checked} log entries verified")
-    terminal.warn_unlogged(unlogged)
+    terminal.print_line(
+        f"{move_result.location}: migration complete, {move_result.verification.checked} log entries verified"
+    )
+    terminal.warn_unlogged(audit_error)
     if settings.store != url:
-        step = _name_next_step(settings.origins.get("store", ""), to_sqlite=url is None)
+        step = _describe_next_step(settings.origins.get("store", ""), to_sqlite=url is None)
         terminal.print_line(f"before you start the bot, {step}")
 
 
-def _name_next_step(origin: str, *, to_sqlite: bool) -> str:
+def _describe_next_step(origin: str, *, to_sqlite: bool) -> str:
     """The settings change that the migration needs. `origin` is where `store` is currently set, or ""."""
     if origin.startswith("NETDIAG_"):
         return f"unset {origin}" if to_sqlite else f"set {origin} to it"

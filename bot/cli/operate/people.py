@@ -42,10 +42,10 @@ def list_people(output: FormatOption = Format.TEXT, inventory: InventoryOption =
         return
     table = terminal.create_table("person", "ids", "referenced as")
     for row in rows:
-        named = [
+        roles = [
             reference.description for reference in files.find(str(row["person"]))[::-1] if reference.path[0] != "people"
         ]
-        table.add_row(str(row["person"]), ", ".join(row["ids"]), ", ".join(named))
+        table.add_row(str(row["person"]), ", ".join(row["ids"]), ", ".join(roles))
     if rows:
         terminal.stdout().print(table)
     else:
@@ -81,13 +81,13 @@ def add(
     if name not in files.people and not (slack or login):
         raise RequestError(f"{name} needs an identity: give --slack ID, --terminal LOGIN, or both")
     check_person_name(name)
-    chosen = group or []
-    if name not in files.people and not chosen:
+    group_names = group or []
+    if name not in files.people and not group_names:
         if len(files.groups) != 1:
             choices = ", ".join(files.groups) or "none is defined"
             raise RequestError(f"choose a group for {name} with --group: {choices}")
-        chosen = list(files.groups)
-    changes = files.add(name, {"slack": slack or [], "terminal": login or []}, chosen)
+        group_names = list(files.groups)
+    changes = files.add(name, {"slack": slack or [], "terminal": login or []}, group_names)
     if not changes:
         terminal.print_note(f"nothing to change for {name}")
         return
@@ -136,8 +136,8 @@ def remove(
     existing_gaps = set(list_approval_gaps(policy))
     gaps = [gap for gap in list_approval_gaps(read_policy_after(files, changes)) if gap not in existing_gaps]
     show_changes(changes)
-    named = [f"{reference}: a comment still names {name}" for reference in find_comments(changes, name)]
-    for line in (*gaps, *open_items, *describe_remaining_accounts(settings, policy, name), *named):
+    comment_notes = [f"{reference}: a comment still names {name}" for reference in find_comments(changes, name)]
+    for line in (*gaps, *open_items, *describe_remaining_accounts(settings, policy, name), *comment_notes):
         terminal.print_note(f"- {line}")
     if not diff:
         write_changes(changes, yes=yes)

@@ -52,8 +52,8 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
         reload = asyncio.Event()
         had_terminal = _has_terminal()
         loop = asyncio.get_running_loop()
-        for number in (signal.SIGINT, signal.SIGTERM):
-            loop.add_signal_handler(number, stop.set)
+        for signal_number in (signal.SIGINT, signal.SIGTERM):
+            loop.add_signal_handler(signal_number, stop.set)
 
         def on_sighup() -> None:
             """Distinguish `systemctl reload` from a closed terminal, since both send SIGHUP."""

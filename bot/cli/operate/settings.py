@@ -23,11 +23,12 @@ def settings(
 
     Example: netdiag settings
     """
-    effective = command_settings(inventory=inventory, playbooks=playbooks, state=state)
+    effective_settings = command_settings(inventory=inventory, playbooks=playbooks, state=state)
     rows = {
-        key: (_format_value(effective, key), effective.origins.get(key, "default")) for key in Settings.model_fields
+        key: (_format_value(effective_settings, key), effective_settings.origins.get(key, "default"))
+        for key in Settings.model_fields
     }
-    rows |= {key: ("unreadable", reason) for key, reason in effective.unread.items()}
+    rows |= {key: ("unreadable", reason) for key, reason in effective_settings.unread.items()}
     if output is Format.JSON:
         terminal.print_json({key: {"value": value, "from": origin} for key, (value, origin) in rows.items()})
         return
@@ -38,8 +39,8 @@ def settings(
     terminal.stdout().print(table)
 
 
-def _format_value(effective: Settings, key: str) -> str:
-    value = getattr(effective, key)
+def _format_value(effective_settings: Settings, key: str) -> str:
+    value = getattr(effective_settings, key)
     if value is None:
         return "none"
     if key in SECRETS:

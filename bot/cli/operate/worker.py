@@ -23,8 +23,8 @@ def worker(inventory: InventoryOption = None, playbooks: PlaybooksOption = None)
     async def work() -> None:
         stop = asyncio.Event()
         reload = asyncio.Event()
-        for number, event in ((signal.SIGINT, stop), (signal.SIGTERM, stop), (signal.SIGHUP, reload)):
-            asyncio.get_running_loop().add_signal_handler(number, event.set)
+        for signal_number, event in ((signal.SIGINT, stop), (signal.SIGTERM, stop), (signal.SIGHUP, reload)):
+            asyncio.get_running_loop().add_signal_handler(signal_number, event.set)
         async with asyncio.TaskGroup() as tasks:
             heartbeat = tasks.create_task(ping_watchdog())
             await run_worker(settings, stop, reload)

@@ -62,16 +62,16 @@ def render_changes(
         status = change_status(record, related or {}, now)
         state = ChangeState.EXPIRED if is_expired(record, now) else record.state
         style = "yellow" if status.phase is Phase.INCOMPLETE else STYLES.get(state, "dim")
-        head = Table.grid(padding=(0, 1))
+        title_grid = Table.grid(padding=(0, 1))
         host = Text(f"{sanitize_text(describe_change_hosts(record.change))}:", style="bold", no_wrap=True)
-        head.add_row(host, Text(f"{format_title(record)}  ").append(status.label, style=style))
-        lines.append(head)
+        title_grid.add_row(host, Text(f"{format_title(record)}  ").append(status.label, style=style))
+        lines.append(title_grid)
         people = "; ".join(
             filter(None, (*_describe_people(record, state, policy, today), describe_hosts(status, today)))
         )
-        below = Table.grid(padding=(0, 2))
-        below.add_row(Text(record.change.id, no_wrap=True), people)
-        lines.append(indent_lines(below))
+        detail_grid = Table.grid(padding=(0, 2))
+        detail_grid.add_row(Text(record.change.id, no_wrap=True), people)
+        lines.append(indent_lines(detail_grid))
     return Group(*lines)
 
 
@@ -95,11 +95,11 @@ def name_approvers(record: ChangeRecord, policy: Policy) -> str:
 
 
 def describe_approval(record: ChangeRecord, policy: Policy) -> str:
-    remaining = record.people - len(record.votes)
-    if remaining <= 1:
+    approvals_needed = record.people - len(record.votes)
+    if approvals_needed <= 1:
         return f"{name_approvers(record, policy)} can approve"
     names = ", ".join(approver.name for approver in list_missing_approvers(record, policy))
-    return f"needs {remaining} of {names or 'nobody'}"
+    return f"needs {approvals_needed} of {names or 'nobody'}"
 
 
 def _name_requester(record: ChangeRecord) -> str:
@@ -126,11 +126,11 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     for other in change.others:
         if other.steps != plan.shown_steps:
             parts += _command_lines(f"then on {other.host}", other.steps)
-    automatic = f"automatic if {host} is unreachable for {change.confirm_within} s"
-    follow_up = _describe_later(change.then) if change.then and not record.effect_note else ""
+    auto_rollback_note = f"automatic if {host} is unreachable for {change.confirm_within} s"
+    follow_up = _describe_follow_up(change.then) if change.then and not record.effect_note else ""
     rows = (
         ("risk", f"{overall_risk(change)}: {describe_impact(change)}"),
-        ("rollback", f"{undo}; {automatic}" if undo else "none, this change is irreversible"),
+        ("rollback", f"{undo}; {auto_rollback_note}" if undo else "none, this change is irreversible"),
         ("on failure", describe_failure(change)),
         ("does not fix", list_steps(change)[-1].plan.not_fixed),
         ("not persistent", describe_persistence(change)),
@@ -145,10 +145,10 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     return Group(*parts, _label_rows(rows))
 
 
-def _describe_later(later: FollowUp) -> str:
-    if later.expected and later.title:
-        return f"{later.title}, which needs a separate approval"
-    return describe_next_step(later.action, later.say)
+def _describe_follow_up(follow_up: FollowUp) -> str:
+    if follow_up.expected and follow_up.title:
+        return f"{follow_up.title}, which needs a separate approval"
+    return describe_next_step(follow_up.action, follow_up.say)
 
 
 def render_details(record: ChangeRecord, now: datetime | None, status: ChangeStatus | None = None) -> RenderableType:
@@ -159,16 +159,16 @@ def render_details(record: ChangeRecord, now: datetime | None, status: ChangeSta
     for vote in record.votes:
         comment = f": {vote.why}" if vote.why else ""
         votes.append(f"{vote.person}, {format_utc(parse_timestamp(vote.at), now)}{comment}")
-    later = [line for step in list_steps(change)[1:] for line in _describe_later_step(step)]
+    later_step_lines = [line for step in list_steps(change)[1:] for line in _describe_later_step(step)]
     if record.follow_up:
         next_step = f"{record.follow_up} (netdiag changes show {record.follow_up})"
     else:
         next_step = ""
-    undo = f"{plan.undo.risk or plan.risk} risk: {plan.undo.impact}" if plan.undo else ""
+    rollback_risk = f"{plan.undo.risk or plan.risk} risk: {plan.undo.impact}" if plan.undo else ""
     if plan.undo and plan.undo.not_fixed:
-        limits = f"does not fix: {plan.undo.not_fixed}"
+        rollback_limits = f"does not fix: {plan.undo.not_fixed}"
     else:
-        limits = ""
+        rollback_limits = ""
     has_effect = record.effect_note or (record.settled_at and record.state is ChangeState.DONE)
     rows: tuple[tuple[str, str | Sequence[str]], ...] = (
         ("change", change.id),
@@ -183,16 +183,16 @@ def render_details(record: ChangeRecord, now: datetime | None, status: ChangeSta
         ("sets", plan.summary),
         ("preconditions", _describe_checks(plan.precondition)),
         ("postchecks", _describe_checks((*plan.verify, *plan.lasts))),
-        ("later steps", later),
-        ("rollback risk", [line for line in (undo, limits) if line]),
+        ("later steps", later_step_lines),
+        ("rollback risk", [line for line in (rollback_risk, rollback_limits) if line]),
         ("expires", format_utc(parse_timestamp(change.expires), now)),
         ("finding", f"{change.finding} ({change.playbook})" if change.finding else ""),
         ("hash", record.digest),
         ("host key", change.host_key),
     )
-    undoing = _command_lines("rollback commands", list_undo_commands(change))
-    ending = (*output_lines(record), *settling_lines(record))
-    return Group(render_plan(record, now), *undoing, Text(""), _label_rows(rows), *ending)
+    rollback_lines = _command_lines("rollback commands", list_undo_commands(change))
+    closing_lines = (*output_lines(record), *settling_lines(record))
+    return Group(render_plan(record, now), *rollback_lines, Text(""), _label_rows(rows), *closing_lines)
 
 
 def output_lines(record: ChangeRecord) -> Iterator[RenderableType]:
@@ -238,8 +238,8 @@ def describe_effect(record: ChangeRecord) -> str:
 
 
 def describe_action(record: ChangeRecord) -> str:
-    then = record.change.then
-    return f"{sanitize_text(then.title or then.action)}: " if then else ""
+    follow_up = record.change.then
+    return f"{sanitize_text(follow_up.title or follow_up.action)}: " if follow_up else ""
 
 
 def describe_hosts(status: ChangeStatus, now: datetime | None) -> str:

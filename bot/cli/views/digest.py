@@ -28,7 +28,7 @@ from bot.core.trends.outlook import MovedMeasure
 
 MAX_HOSTS = 12
 MAX_OCCURRENCES = 5
-MAX_MOVED = 8
+MAX_CHANGED_MEASURES = 8
 MAX_ROWS = 40
 
 
@@ -37,9 +37,11 @@ def render_digest(digest: Digest, sweep: Sweep) -> RenderableType:
     for _, heading, lines in sorted(_list_problems(digest), key=lambda section: section[0]):
         parts += _section(heading, lines)
     parts += _section("Unknown", _unknown_lines(digest.blind, digest.sighted))
-    parts += _section("Changed measures", _moved_lines(digest.moved))
-    suppressed = [f"{format_count(group.count, 'finding')}: {sanitize_text(group.why, 300)}" for group in digest.held]
-    parts += _section("Suppressed", [Text(line, style="dim") for line in suppressed])
+    parts += _section("Changed measures", _changed_measure_lines(digest.moved))
+    suppressed_lines = [
+        f"{format_count(group.count, 'finding')}: {sanitize_text(group.why, 300)}" for group in digest.held
+    ]
+    parts += _section("Suppressed", [Text(line, style="dim") for line in suppressed_lines])
     if digest.off:
         parts += [Text(f"· disabled and not checked: {format_first_names(digest.off, 12)}", style="dim"), Text("")]
     parts += _history_grid(digest)
@@ -54,10 +56,10 @@ def _section(heading: str, lines: Sequence[Text]) -> list[RenderableType]:
 
 def _header_lines(digest: Digest, sweep: Sweep) -> Iterator[RenderableType]:
     title = sanitize_text(sweep.title or sweep.name, 80)
-    when = f"{format_utc(digest.due)}, {digest.seconds:.1f} s"
-    yield Text.assemble((title, "bold"), f"  {summarize_updates(digest)}", (f"  {when}", "dim"))
-    first = ", first run of this sweep" if digest.before is None else ""
-    yield indent_lines(Text(f"{format_host_counts(digest)}{first}"))
+    run_time = f"{format_utc(digest.due)}, {digest.seconds:.1f} s"
+    yield Text.assemble((title, "bold"), f"  {summarize_updates(digest)}", (f"  {run_time}", "dim"))
+    first_run_note = ", first run of this sweep" if digest.before is None else ""
+    yield indent_lines(Text(f"{format_host_counts(digest)}{first_run_note}"))
     for line in digest.missed:
         yield indent_lines(Text.assemble(("▲ ", "bold yellow"), sanitize_text(line, 600)))
     yield Text("")
@@ -65,13 +67,13 @@ def _header_lines(digest: Digest, sweep: Sweep) -> Iterator[RenderableType]:
 
 def _list_problems(digest: Digest) -> Iterator[tuple[int, str, list[Text]]]:
     """The sections about findings: the rank of the worst open problem in each, its heading and its lines."""
-    ended = len(SEVERITY_RANK)
-    for news in UpdateKind:
-        items = [item for item in digest.items if item.news is news and not item.folded]
+    ended_rank = len(SEVERITY_RANK)
+    for update_kind in UpdateKind:
+        items = [item for item in digest.items if item.news is update_kind and not item.folded]
         items.sort(key=lambda item: (SEVERITY_RANK[item.severity], -len(item.places)))
         if items:
-            rank = ended if news in ENDED_OR_BETTER else SEVERITY_RANK[items[0].severity]
-            yield rank, HEADINGS[news], [line for item in items for line in _item_lines(item, digest.due)]
+            rank = ended_rank if update_kind in ENDED_OR_BETTER else SEVERITY_RANK[items[0].severity]
+            yield rank, HEADINGS[update_kind], [line for item in items for line in _item_lines(item, digest.due)]
     if still_open := sorted(digest.open, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts))):
         lines = [line for cause in still_open for line in (_open_line(cause, digest.due), *_symptom_lines(cause))]
         yield SEVERITY_RANK[still_open[0].severity], "Still open", lines
@@ -84,31 +86,39 @@ def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
     if item.news in ENDED_OR_BETTER:
         if item.news is UpdateKind.RESOLVED and item.places and item.places[0].relief:
             title = sanitize_text(item.places[0].relief, 160)  # the title would not say which destination has recovered
-        mark, after = describe_ending(item, item.severity, format_age(since, now))
+        mark, ending_note = describe_ending(item, item.severity, format_age(since, now))
         style = "dim" if item.news is UpdateKind.REMOVED else "green"
-        yield Text.assemble((f"{mark} ", style), (title, "bold"), f"  {format_first_names(hosts, MAX_HOSTS)}{after}")
+        yield Text.assemble(
+            (f"{mark} ", style), (title, "bold"), f"  {format_first_names(hosts, MAX_HOSTS)}{ending_note}"
+        )
         return
     names = format_first_names(hosts, MAX_HOSTS)
-    where = hosts[0] if len(hosts) == 1 else f"{format_count(len(hosts), 'host')}: {names}"
+    hosts_label = hosts[0] if len(hosts) == 1 else f"{format_count(len(hosts), 'host')}: {names}"
     if item.news not in (UpdateKind.NEW, UpdateKind.EVENT):
         duration = f", for {format_age(since, now)}"
     else:
         duration = ""
     duration += _describe_timing(item, now)
     if item.explains:
-        explains = f", explains {format_count(len(item.explains), 'more finding')}"
+        explains_note = f", explains {format_count(len(item.explains), 'more finding')}"
     else:
-        explains = ""
-    first = item.places[0] if item.places else None
-    if first and first.harm:
+        explains_note = ""
+    first_occurrence = item.places[0] if item.places else None
+    if first_occurrence and first_occurrence.harm:
         yield impact_line(
-            item.severity, where, first.harm, f"{item.id}{duration}{explains}", single_host=len(hosts) == 1
+            item.severity,
+            hosts_label,
+            first_occurrence.harm,
+            f"{item.id}{duration}{explains_note}",
+            single_host=len(hosts) == 1,
         )
-        if first.short:
-            yield Text(f"  {sanitize_text(first.short, 400)}")
+        if first_occurrence.short:
+            yield Text(f"  {sanitize_text(first_occurrence.short, 400)}")
         yield from _symptom_lines(item)
         return
-    yield Text.assemble(format_status(item.severity, item.id), "  ", (where, "bold"), (f"{duration}{explains}", "dim"))
+    yield Text.assemble(
+        format_status(item.severity, item.id), "  ", (hosts_label, "bold"), (f"{duration}{explains_note}", "dim")
+    )
     if len(hosts) > 1:
         yield Text(f"  {title}")
     for occurrence in item.places[:MAX_OCCURRENCES]:
@@ -121,12 +131,12 @@ def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
         yield Text(f"  {describe_canaries(item)}", style="dim")
 
 
-def _symptom_lines(line: DigestItem | OpenCause) -> list[Text]:
-    return [Text(f"  ↳ {symptom}") for symptom in list_symptoms(line)]
+def _symptom_lines(cause: DigestItem | OpenCause) -> list[Text]:
+    return [Text(f"  ↳ {symptom}") for symptom in list_symptoms(cause)]
 
 
-def _describe_timing(line: DigestItem | OpenCause, now: datetime) -> str:
-    timing = describe_timing(line, now)
+def _describe_timing(cause: DigestItem | OpenCause, now: datetime) -> str:
+    timing = describe_timing(cause, now)
     return f", {timing}" if timing else ""
 
 
@@ -157,9 +167,9 @@ def _unknown_lines(unknown_groups: Sequence[UnknownHosts], readable_again: Seque
     return lines
 
 
-def _moved_lines(moved: Sequence[MovedMeasure]) -> list[Text]:
+def _changed_measure_lines(changed_measures: Sequence[MovedMeasure]) -> list[Text]:
     lines = []
-    for measure in moved[:MAX_MOVED]:
+    for measure in changed_measures[:MAX_CHANGED_MEASURES]:
         limit = f" of {_format_number(measure.limit)}" if measure.limit is not None else ""
         unit = f" {sanitize_text(measure.unit, 40)}" if measure.unit else ""
         text = Text(f"{sanitize_text(measure.host, 80)}  {sanitize_text(measure.title or measure.key, 120)}: ")
@@ -167,8 +177,8 @@ def _moved_lines(moved: Sequence[MovedMeasure]) -> list[Text]:
         if measure.outlook is not None and measure.outlook.soonest is not None:
             text.append(f"  may reach the limit as early as {format_utc(measure.outlook.soonest)}", style="yellow")
         lines.append(text)
-    if len(moved) > MAX_MOVED:
-        lines.append(Text(f"and {len(moved) - MAX_MOVED} more", style="dim"))
+    if len(changed_measures) > MAX_CHANGED_MEASURES:
+        lines.append(Text(f"and {len(changed_measures) - MAX_CHANGED_MEASURES} more", style="dim"))
     return lines
 
 

@@ -20,39 +20,39 @@ STATE_STYLES: Mapping[str, tuple[str, str]] = {
 }
 """Mark and style of each state, in the order in which they are shown."""
 MAX_LINES = 12
-MAX_LINE = 600
+MAX_LINE_CHARS = 600
 MAX_HEALTHY_ROWS = 5
 """If more hosts than this are healthy, they share one line."""
 
 
 def render_findings(findings: Sequence[DoctorFinding], now: datetime | None = None) -> RenderableType:
     """Render all findings, showing each command only once. Times on the day of `now` omit the date."""
-    order = list(STATE_STYLES)
-    shown = sorted(_join_hosts(findings), key=lambda item: order.index(item.state))
-    width = max((len(sanitize_text(item.about, 40)) for item in shown), default=0)
+    state_order = list(STATE_STYLES)
+    sorted_findings = sorted(_merge_healthy_hosts(findings), key=lambda item: state_order.index(item.state))
+    width = max((len(sanitize_text(item.about, 40)) for item in sorted_findings), default=0)
     lines: list[RenderableType] = []
-    printed: set[str] = set()
-    for item in shown:
-        if item.command and item.command in printed:
+    printed_commands: set[str] = set()
+    for item in sorted_findings:
+        if item.command and item.command in printed_commands:
             deduplicated = replace(item, remedy="", command="")
         else:
             deduplicated = item
         lines += _render_finding(deduplicated, width, now)
-        printed.add(item.command)
+        printed_commands.add(item.command)
     return Group(*lines, Text(), _summarize(findings))
 
 
-def _join_hosts(findings: Sequence[DoctorFinding]) -> Iterable[DoctorFinding]:
-    healthy = [item for item in findings if item.check == "hosts" and item.state == "ok"]
-    if len(healthy) <= MAX_HEALTHY_ROWS:
+def _merge_healthy_hosts(findings: Sequence[DoctorFinding]) -> Iterable[DoctorFinding]:
+    healthy_hosts = [item for item in findings if item.check == "hosts" and item.state == "ok"]
+    if len(healthy_hosts) <= MAX_HEALTHY_ROWS:
         return findings
-    joined = []
-    for mode in dict.fromkeys(item.mode for item in healthy):
-        names = [item.about for item in healthy if item.mode == mode]
-        joined.append(
+    merged_findings = []
+    for mode in dict.fromkeys(item.mode for item in healthy_hosts):
+        names = [item.about for item in healthy_hosts if item.mode == mode]
+        merged_findings.append(
             DoctorFinding("hosts", "ok", f"{mode}: {format_count(len(names), 'host')} ({format_first_names(names)})")
         )
-    return [*(item for item in findings if item not in healthy), *joined]
+    return [*(item for item in findings if item not in healthy_hosts), *merged_findings]
 
 
 def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> Iterator[RenderableType]:
@@ -61,16 +61,16 @@ def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> It
     grid.add_column(no_wrap=True)
     grid.add_column(no_wrap=True, style="bold" if item.state in ("fault", "unknown") else "", min_width=width)
     grid.add_column(overflow="fold")
-    lines = [sanitize_text(line, MAX_LINE) for line in item.detail.splitlines()]
+    lines = [sanitize_text(line, MAX_LINE_CHARS) for line in item.detail.splitlines()]
     if len(lines) > MAX_LINES:
         lines = [*lines[:MAX_LINES], f"and {len(lines) - MAX_LINES} more"]
-    words = Text(humanize_timestamps("\n".join(lines), now))
+    detail_text = Text(humanize_timestamps("\n".join(lines), now))
     if item.remedy:
         colon = ":" if item.command else ""
-        words.append(f"\n→ {sanitize_text(item.remedy, MAX_LINE)}{colon}")
+        detail_text.append(f"\n→ {sanitize_text(item.remedy, MAX_LINE_CHARS)}{colon}")
     if item.state == "skipped":
-        words.stylize("dim")
-    grid.add_row(Text(mark, style=style), sanitize_text(item.about, 40), words)
+        detail_text.stylize("dim")
+    grid.add_row(Text(mark, style=style), sanitize_text(item.about, 40), detail_text)
     yield grid
     if item.command:
         yield terminal.command_line(item.command, width + 7)

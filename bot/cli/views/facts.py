@@ -14,9 +14,11 @@ def render_overview(catalog: Catalog) -> RenderableType:
     table = create_table("probe", "question")
     for probe in catalog.probes:
         table.add_row(probe.name, probe.question)
-    more = "`netdiag playbooks facts PROBE` shows a probe's facts. Any other word is used as a search term."
+    usage_hint = "`netdiag playbooks facts PROBE` shows a probe's facts. Any other word is used as a search term."
     heading = Text("\nOther variables", style="bold")
-    return Group(table, heading, _FactList(catalog.given), *_render_names(catalog), Text(f"\n{more}", style="dim"))
+    return Group(
+        table, heading, _FactList(catalog.given), *_render_names(catalog), Text(f"\n{usage_hint}", style="dim")
+    )
 
 
 def render_probe(selection: Catalog) -> RenderableType:
@@ -56,9 +58,9 @@ class _FactList:
 def _make_paragraph(fact: Fact) -> RenderableType:
     prefix, _, name = fact.path.rpartition(".")
     example = format_example(fact)
-    first = Text.assemble((f"{prefix}.", "dim"), (name, "bold"), (f" = {example}" if example else "", "dim"))
+    heading = Text.assemble((f"{prefix}.", "dim"), (name, "bold"), (f" = {example}" if example else "", "dim"))
     kind = f"{fact.kind}, {fact.unit}" if fact.unit else fact.kind
-    return Group(first, indent_lines(Text.assemble((f"{kind}: ", "cyan"), fact.about), 2))
+    return Group(heading, indent_lines(Text.assemble((f"{kind}: ", "cyan"), fact.about), 2))
 
 
 def _render_names(catalog: Catalog) -> Iterator[RenderableType]:

@@ -53,11 +53,11 @@ def render_report(
     """
     approvers_by_change = approvers or {}
     hosts = order.sort_worst_first(report.hosts)
-    notable = [host for host in hosts if host.status is not Status.OK or host.findings]
-    quiet = [host for host in hosts if host not in notable]
+    notable_hosts = [host for host in hosts if host.status is not Status.OK or host.findings]
+    healthy_hosts = [host for host in hosts if host not in notable_hosts]
     parts: list[RenderableType] = [*_fleet_summary(report)] if len(hosts) > 1 else []
-    detailed = len([host for host in notable if order.root_causes(host)]) <= MAX_DETAILED_HOSTS
-    for host in notable:
+    detailed = len([host for host in notable_hosts if order.root_causes(host)]) <= MAX_DETAILED_HOSTS
+    for host in notable_hosts:
         parts.extend(
             _host_section(
                 report,
@@ -71,12 +71,14 @@ def render_report(
         parts.append(Text(""))
     if not detailed:
         parts.append(Text("For details: netdiag diagnose HOST, or --format json", style="dim"))
-    parts += _healthy_hosts(report, [host for host in quiet if host.passed], verbose=verbose)
-    unchecked = [host.host for host in quiet if not host.passed and host.idle.keys().isdisjoint(requested)]
-    if unchecked:
-        parts.append(Text.assemble("· ", (_format_hosts(unchecked), "bold"), "  no checks apply"))
+    parts += _render_healthy_hosts(report, [host for host in healthy_hosts if host.passed], verbose=verbose)
+    unchecked_hosts = [
+        host.host for host in healthy_hosts if not host.passed and host.idle.keys().isdisjoint(requested)
+    ]
+    if unchecked_hosts:
+        parts.append(Text.assemble("· ", (_format_hosts(unchecked_hosts), "bold"), "  no checks apply"))
     parts += _coverage_line(report)
-    parts += _idle_playbooks(hosts, requested)
+    parts += _render_idle_playbooks(hosts, requested)
     parts += (line for host in hosts for line in _expected_lines(host))
     parts += map(_still_open_line, report.still_open[:MAX_NAMES])
     parts += (Text(f"· {sanitize_text(override, 1_000)}", style="dim") for override in order.describe_overrides(report))
@@ -95,11 +97,11 @@ def _expected_lines(host: HostReport) -> Iterator[Text]:
 
 def _coverage_line(report: Report) -> Iterator[RenderableType]:
     """The period for which the healthy hosts are known to have been healthy."""
-    healthy = tuple(host for host in report.hosts if host.status is Status.OK and host.passed)
-    if healthy:
-        covered = describe_coverage(report.model_copy(update={"hosts": healthy}))
-        text = describe_all_clear(covered, has_earlier_events=any(host.earlier_events for host in healthy))
-        if len(healthy) == len(report.hosts):
+    healthy_hosts = tuple(host for host in report.hosts if host.status is Status.OK and host.passed)
+    if healthy_hosts:
+        coverage = describe_coverage(report.model_copy(update={"hosts": healthy_hosts}))
+        text = describe_all_clear(coverage, has_earlier_events=any(host.earlier_events for host in healthy_hosts))
+        if len(healthy_hosts) == len(report.hosts):
             sentence = f"{text.capitalize()}."
         else:
             sentence = f"On the hosts that are ok: {text}."
@@ -116,22 +118,24 @@ def _still_open_line(finding: OpenFinding) -> Text:
 
 
 def _fleet_summary(report: Report) -> Iterator[RenderableType]:
-    short = order.summarize_report(report)
-    head = Text.assemble((format_count(len(report.hosts), "host"), "bold"), f": {order.count_by_status(report)}")
-    yield head.append(f"  {report.seconds:.1f} s", style="dim")
-    for cause in short.causes:
+    summary = order.summarize_report(report)
+    heading = Text.assemble((format_count(len(report.hosts), "host"), "bold"), f": {order.count_by_status(report)}")
+    yield heading.append(f"  {report.seconds:.1f} s", style="dim")
+    for cause in summary.causes:
         if cause.severity is not Severity.INFO:
             yield indent_lines(_cause_line(cause))
-    for unknown in short.unknown:
+    for unknown in summary.unknown:
         yield indent_lines(_unknown_line(unknown, f"on {_format_hosts(unknown.hosts)}: "))
     yield Text("")
 
 
 def _cause_line(cause: RootCause) -> Text:
-    where = _format_hosts(cause.hosts)
+    hosts_label = _format_hosts(cause.hosts)
     if cause.places > len(cause.hosts):
-        where += f" ({cause.places} places)"
-    line = impact_line(cause.severity, where, cause.harm or cause.summary, cause.id, single_host=len(cause.hosts) == 1)
+        hosts_label += f" ({cause.places} places)"
+    line = impact_line(
+        cause.severity, hosts_label, cause.harm or cause.summary, cause.id, single_host=len(cause.hosts) == 1
+    )
     if cause.affects:
         return line.append(f"  (symptoms on {_format_hosts(cause.affects)})", style="dim")
     return line
@@ -145,8 +149,8 @@ def impact_line(severity: Severity, where: str, impact: str, note: str, *, singl
 
 
 def _format_hosts(names: Sequence[str]) -> str:
-    listed = format_first_names([sanitize_text(name) for name in names], 8)
-    return listed if len(names) == 1 else f"{format_count(len(names), 'host')} ({listed})"
+    name_list = format_first_names([sanitize_text(name) for name in names], 8)
+    return name_list if len(names) == 1 else f"{format_count(len(names), 'host')} ({name_list})"
 
 
 def _host_section(
@@ -165,11 +169,11 @@ def _host_section(
         yield indent_lines(Text.assemble((f"{host.failure.cause}: ", "magenta"), reason))
         yield indent_lines(Text(f"→ {sanitize_text(host.failure.remedy, 600)}", style="dim"))
         return
-    serious = [finding for finding in roots if finding.severity is not Severity.INFO]
-    groups = order.group_same_findings(serious)
+    serious_findings = [finding for finding in roots if finding.severity is not Severity.INFO]
+    groups = order.group_same_findings(serious_findings)
     # with several hosts the summary lists all causes
-    listed = not detailed or (len(groups) > 1 and len(report.hosts) == 1)
-    if listed:
+    show_overview = not detailed or (len(groups) > 1 and len(report.hosts) == 1)
+    if show_overview:
         yield from (indent_lines(_finding_line(group)) for group in groups)
     if detailed:
         for number, group in enumerate(groups):
@@ -177,18 +181,18 @@ def _host_section(
                 host,
                 group,
                 docs_url,
-                separated=listed or number > 0,
+                add_blank_line=show_overview or number > 0,
                 verbose=verbose,
                 approvers_by_change=approvers_by_change,
             )
             yield Constrain(Group(*details), WIDTH)
     else:
         yield from (indent_lines(_fix_line(proposal), 2) for proposal in host.proposals if not proposal.refused)
-    if remote := order.list_remote_symptoms(host):
-        names = format_first_names(list(dict.fromkeys(symptom.id for symptom in remote)), MAX_NAMES)
-        yield indent_lines(Text(f"{sanitize_text(order.describe_remote_cause(remote))}: {names}", style="dim"))
-    minor = [finding for finding in roots if finding.severity is Severity.INFO]
-    for group in order.group_same_findings(minor):
+    if remote_symptoms := order.list_remote_symptoms(host):
+        names = format_first_names(list(dict.fromkeys(symptom.id for symptom in remote_symptoms)), MAX_NAMES)
+        yield indent_lines(Text(f"{sanitize_text(order.describe_remote_cause(remote_symptoms))}: {names}", style="dim"))
+    info_findings = [finding for finding in roots if finding.severity is Severity.INFO]
+    for group in order.group_same_findings(info_findings):
         yield indent_lines(_finding_line(group))
         if detailed and group[0].short:
             yield indent_lines(Text(sanitize_text(group[0].short, 600), style="dim"), 2)
@@ -197,12 +201,12 @@ def _host_section(
     if unknowns and host.not_root:
         yield indent_lines(Text(f"→ checked without root: {sanitize_text(host.not_root, 600)}", style="dim"))
     if verbose:
-        yield from _accept_commands(host)
+        yield from _render_expected_commands(host)
     if detailed or verbose:
         yield from _healthy_line(report, host, verbose=verbose)
 
 
-def _accept_commands(host: HostReport) -> Iterator[RenderableType]:
+def _render_expected_commands(host: HostReport) -> Iterator[RenderableType]:
     for candidate in list_candidates([host])[:MAX_NAMES]:
         words: list[str] = []
         for index, selector in enumerate(candidate.selectors):
@@ -214,18 +218,18 @@ def _accept_commands(host: HostReport) -> Iterator[RenderableType]:
 
 
 def _host_header(host: HostReport, roots: Sequence[Finding]) -> Text:
-    head = Text.assemble((sanitize_text(host.host), "bold"), "  ", format_status(host.status))
-    symptoms = sum(len(order.symptoms_of(host, root)) for root in roots)
-    fixes = sum(not proposal.refused for proposal in host.proposals)
-    serious = len(order.group_same_findings([root for root in roots if root.severity is not Severity.INFO]))
-    parts = [format_count(serious, "cause")] if serious > 1 else []
-    if symptoms:
-        parts.append(f"{format_count(symptoms, 'symptom')} explained")
-    if fixes:
-        parts.append("1 fix proposed" if fixes == 1 else f"{fixes} fixes proposed")
+    heading = Text.assemble((sanitize_text(host.host), "bold"), "  ", format_status(host.status))
+    symptom_count = sum(len(order.symptoms_of(host, root)) for root in roots)
+    fix_count = sum(not proposal.refused for proposal in host.proposals)
+    cause_count = len(order.group_same_findings([root for root in roots if root.severity is not Severity.INFO]))
+    parts = [format_count(cause_count, "cause")] if cause_count > 1 else []
+    if symptom_count:
+        parts.append(f"{format_count(symptom_count, 'symptom')} explained")
+    if fix_count:
+        parts.append("1 fix proposed" if fix_count == 1 else f"{fix_count} fixes proposed")
     if host.seconds:
         parts.append(f"{host.seconds:.1f} s")
-    return head.append(f"  {', '.join(parts)}", style="dim") if parts else head
+    return heading.append(f"  {', '.join(parts)}", style="dim") if parts else heading
 
 
 def _finding_line(group: Sequence[Finding]) -> Text:
@@ -250,11 +254,11 @@ def _cause_details(
     group: Sequence[Finding],
     docs_url: str | None,
     *,
-    separated: bool,
+    add_blank_line: bool,
     verbose: bool,
     approvers_by_change: Mapping[str, str],
 ) -> Iterator[RenderableType]:
-    if separated:
+    if add_blank_line:
         yield Text("")
     for number, finding in enumerate(group[:MAX_DETAILED_OCCURRENCES]):
         yield indent_lines(_headline(finding, docs_url))
@@ -277,23 +281,23 @@ def _cause_details(
             names = format_first_names(list(dict.fromkeys(part.id for part in symptoms)), MAX_NAMES)
             yield indent_lines(Text(f"explains {format_count(len(symptoms), 'more finding')}: {names}", style="dim"), 2)
     if len(group) > MAX_DETAILED_OCCURRENCES:
-        omitted = [sanitize_text(finding.summary, 160) for finding in group[MAX_DETAILED_OCCURRENCES:]]
-        yield indent_lines(Text(f"also in {format_count(len(omitted), 'more place')}:", style="dim"), 2)
-        yield from (indent_lines(Text(f"· {text}", style="dim"), 3) for text in omitted[:MAX_NAMES])
-        if len(omitted) > MAX_NAMES:
-            yield indent_lines(Text(f"· and {len(omitted) - MAX_NAMES} more: --format json", style="dim"), 3)
+        omitted_summaries = [sanitize_text(finding.summary, 160) for finding in group[MAX_DETAILED_OCCURRENCES:]]
+        yield indent_lines(Text(f"also in {format_count(len(omitted_summaries), 'more place')}:", style="dim"), 2)
+        yield from (indent_lines(Text(f"· {text}", style="dim"), 3) for text in omitted_summaries[:MAX_NAMES])
+        if len(omitted_summaries) > MAX_NAMES:
+            yield indent_lines(Text(f"· and {len(omitted_summaries) - MAX_NAMES} more: --format json", style="dim"), 3)
 
 
 def _evidence_line(host: HostReport, finding: Finding, limit: int | None) -> Text:
     """The evidence in one paragraph: `Dropped: 496 connections a second · Waiting: 129 connections`."""
     line = Text()
-    found = order.describe_evidence(finding, host.sample_seconds)
-    for label, value in found[:limit]:
+    evidence_rows = order.describe_evidence(finding, host.sample_seconds)
+    for label, value in evidence_rows[:limit]:
         if line:
             line.append(" · ", style="dim")
         line.append(f"{sanitize_text(label)}: ", style="dim").append(sanitize_text(value, 400))
-    omitted = len(found[limit:]) if limit else 0
-    return line.append(f" · {omitted} more with --all", style="dim") if omitted else line
+    omitted_count = len(evidence_rows[limit:]) if limit else 0
+    return line.append(f" · {omitted_count} more with --all", style="dim") if omitted_count else line
 
 
 def _manual_steps(steps: Sequence[ManualStep]) -> Iterator[RenderableType]:
@@ -320,9 +324,9 @@ def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[Renderab
         return
     yield indent_lines(Text.assemble(("fix  ", "bold cyan"), (sanitize_text(describe_fix(proposal), 400), "bold")), 2)
     yield from (indent_lines(Text(sanitize_text(text, 1_000)), 4) for text in (proposal.does, proposal.say) if text)
-    undo = "can be rolled back" if proposal.reversible else "cannot be rolled back"
+    rollback_note = "can be rolled back" if proposal.reversible else "cannot be rolled back"
     details = (
-        ("", f"{proposal.risk} risk: {proposal.impact}; {undo}"),
+        ("", f"{proposal.risk} risk: {proposal.impact}; {rollback_note}"),
         ("does not fix: ", proposal.not_fixed),
         ("not persistent: ", proposal.keep),
         ("then: ", "" if proposal.following else proposal.next_step),
@@ -333,19 +337,19 @@ def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[Renderab
             yield indent_lines(Text(f"{label}{sanitize_text(words, 600)}", style="dim"), 4)
     for argv in proposal.commands:
         yield command_line(f"$ {format_command(argv)}", 8)
-    needed = approvers or f"needs {proposal.approval}"
-    yield indent_lines(Text.assemble(f"{needed}: ", (f"netdiag approve {proposal.change}", "bold")), 4)
+    approval_note = approvers or f"needs {proposal.approval}"
+    yield indent_lines(Text.assemble(f"{approval_note}: ", (f"netdiag approve {proposal.change}", "bold")), 4)
 
 
-def _unknown_line(unknown: UnknownReason, where: str = "") -> Text:
+def _unknown_line(unknown: UnknownReason, hosts_prefix: str = "") -> Text:
     """`? 9 checks  needs root  (a, b, c and 6 more)`. Checks that found nothing in partial data are "incomplete"."""
-    what = [format_count(len(unknown.checks), "check")] if unknown.checks else []
+    subjects = [format_count(len(unknown.checks), "check")] if unknown.checks else []
     if unknown.probes:
-        what.append(f"probe {format_first_names(unknown.probes, 4)}")
-    text = " and ".join(what) or "unknown"
+        subjects.append(f"probe {format_first_names(unknown.probes, 4)}")
+    text = " and ".join(subjects) or "unknown"
     if unknown.clear:
         text += " incomplete"
-    line = Text.assemble(format_status(Status.UNKNOWN, text), f"  {where}")
+    line = Text.assemble(format_status(Status.UNKNOWN, text), f"  {hosts_prefix}")
     line.append(sanitize_text(unknown.reason, 400))
     if unknown.checks:
         return line.append(f"  ({format_first_names(unknown.checks)})", style="dim")
@@ -353,10 +357,10 @@ def _unknown_line(unknown: UnknownReason, where: str = "") -> Text:
 
 
 def _healthy_line(report: Report, host: HostReport, *, verbose: bool) -> Iterator[RenderableType]:
-    if passed := host.passed:
-        text = f"✔ {format_count(len(passed), 'check')} passed"
-        if len(passed) <= MAX_NAMES:
-            text += f": {format_first_names(passed, MAX_NAMES)}"
+    if passed_checks := host.passed:
+        text = f"✔ {format_count(len(passed_checks), 'check')} passed"
+        if len(passed_checks) <= MAX_NAMES:
+            text += f": {format_first_names(passed_checks, MAX_NAMES)}"
         elif verbose:
             text += f": all of {format_first_names(order.playbooks_without_findings(report, host), 100)}"
         inapplicable_checks = order.list_inapplicable(host)
@@ -377,27 +381,27 @@ def _not_applicable_line(hosts: Sequence[HostReport]) -> Iterator[RenderableType
         yield indent_lines(Text(text, style="dim"))
 
 
-def _healthy_hosts(report: Report, hosts: Sequence[HostReport], *, verbose: bool) -> Iterator[RenderableType]:
+def _render_healthy_hosts(report: Report, hosts: Sequence[HostReport], *, verbose: bool) -> Iterator[RenderableType]:
     if not hosts:
         return
     mark, style = STATUS_STYLES[Status.OK]
     names = format_first_names([sanitize_text(host.host) for host in hosts], 40)
     label = "" if len(hosts) == 1 else f"{len(hosts)} hosts: "
-    seconds = f", {report.seconds:.1f} s" if len(report.hosts) == 1 else ""
+    duration_note = f", {report.seconds:.1f} s" if len(report.hosts) == 1 else ""
     checks = format_count(max(len(host.passed) for host in hosts), "check")
     scope = f" in {format_first_names(report.playbooks, 3)}" if report.partial else ""
     yield Text.assemble(
-        (f"{mark} ok", style), f"  {label}", (names, "bold"), (f"  {checks}{scope}, all passed{seconds}", "dim")
+        (f"{mark} ok", style), f"  {label}", (names, "bold"), (f"  {checks}{scope}, all passed{duration_note}", "dim")
     )
     if verbose:
         yield indent_lines(Text(f"checked: {format_first_names(report.playbooks, 100)}", style="dim"))
         yield from _not_applicable_line(hosts)
 
 
-def _idle_playbooks(hosts: Sequence[HostReport], requested: Sequence[str]) -> Iterator[RenderableType]:
-    for name in requested:
-        idle = [host for host in hosts if name in host.idle]
-        if idle:
-            reason = sanitize_text(idle[0].idle[name], 600)
-            where = _format_hosts([host.host for host in idle])
-            yield Text.assemble("· ", (where, "bold"), f"  nothing to check for {name}: {reason}")
+def _render_idle_playbooks(hosts: Sequence[HostReport], requested_playbooks: Sequence[str]) -> Iterator[RenderableType]:
+    for name in requested_playbooks:
+        idle_hosts = [host for host in hosts if name in host.idle]
+        if idle_hosts:
+            reason = sanitize_text(idle_hosts[0].idle[name], 600)
+            hosts_label = _format_hosts([host.host for host in idle_hosts])
+            yield Text.assemble("· ", (hosts_label, "bold"), f"  nothing to check for {name}: {reason}")

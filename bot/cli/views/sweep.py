@@ -40,34 +40,36 @@ def render_sweeps(listing: SweepList, now: datetime) -> RenderableType:
     return Group(*parts, table)
 
 
-def _format_next_run(line: SweepStatus, now: datetime) -> Text:
-    if line.next_due is None:
+def _format_next_run(status: SweepStatus, now: datetime) -> Text:
+    if status.next_due is None:
         return Text("disabled", style="dim")
-    if line.pause is not None:
-        until = format_utc(line.pause.until, now)
+    if status.pause is not None:
+        until = format_utc(status.pause.until, now)
         text = Text(f"paused until {until}", style="yellow")
-        return text.append(f"\nby {sanitize_text(line.pause.by, 60)}: {sanitize_text(line.pause.why, 120)}", "dim")
-    text = Text(format_utc(line.next_due, now))
-    return text.append(f"\nin {format_age(now, line.next_due)}", style="dim")
+        return text.append(f"\nby {sanitize_text(status.pause.by, 60)}: {sanitize_text(status.pause.why, 120)}", "dim")
+    text = Text(format_utc(status.next_due, now))
+    return text.append(f"\nin {format_age(now, status.next_due)}", style="dim")
 
 
-def _format_last_run(line: SweepStatus, now: datetime) -> Text:
+def _format_last_run(status: SweepStatus, now: datetime) -> Text:
     text = Text()
-    if line.running is not None:
-        text.append(f"running for {format_age(line.running.begun or line.running.due, now)}\n", style="cyan")
-    if line.last_run is None:
+    if status.running is not None:
+        text.append(f"running for {format_age(status.running.begun or status.running.due, now)}\n", style="cyan")
+    if status.last_run is None:
         return text.append("never", style="dim")
-    text.append(describe_result(line.last_run), style=PHASE_STYLES.get(line.last_run.phase, ""))
-    return text.append(f"\n{format_age(line.last_run.due, now)} ago", style="dim")
+    text.append(describe_result(status.last_run), style=PHASE_STYLES.get(status.last_run.phase, ""))
+    return text.append(f"\n{format_age(status.last_run.due, now)} ago", style="dim")
 
 
 def describe_result(sweep_run: SweepRun) -> str:
     if sweep_run.digest is not None:
-        unhealthy = {status: number for status, number in sweep_run.digest.hosts.items() if number and status != "ok"}
-        hosts = ", ".join(f"{number} {status}" for status, number in unhealthy.items())
-        unposted = "; not posted yet" if sweep_run.phase is RunPhase.EVALUATED else ""
+        unhealthy_counts = {
+            status: number for status, number in sweep_run.digest.hosts.items() if number and status != "ok"
+        }
+        hosts = ", ".join(f"{number} {status}" for status, number in unhealthy_counts.items())
+        unposted_note = "; not posted yet" if sweep_run.phase is RunPhase.EVALUATED else ""
         hosts = hosts or f"{format_count(sum(sweep_run.digest.hosts.values()), 'host')} ok"
-        return f"{summarize_updates(sweep_run.digest)} ({hosts}){unposted}"
+        return f"{summarize_updates(sweep_run.digest)} ({hosts}){unposted_note}"
     if sweep_run.why:
         return f"{sweep_run.phase}: {sanitize_text(sweep_run.why, 160)}"
     return str(sweep_run.phase)
@@ -80,23 +82,23 @@ def sweeps_document(listing: SweepList) -> str:
     return json.dumps(value, indent=2, ensure_ascii=False)
 
 
-def _sweep_document(line: SweepStatus) -> dict[str, Any]:
-    sweep = line.sweep
-    pause = line.pause
-    last = line.last_run
+def _sweep_document(status: SweepStatus) -> dict[str, Any]:
+    sweep = status.sweep
+    pause = status.pause
+    last_run = status.last_run
     return {
         "name": sweep.name,
         "title": sweep.title,
-        "schedule": line.schedule,
+        "schedule": status.schedule,
         "zone": sweep.zone,
         "target": sweep.target,
         "playbooks": list(sweep.playbooks),
         "channel": sweep.channel or None,
         "owner": sweep.owner or None,
         "enabled": sweep.enabled,
-        "next": _optional_timestamp(line.next_due),
-        "last": None if last is None else _run_document(last),
-        "running": None if line.running is None else _run_document(line.running),
+        "next": _optional_timestamp(status.next_due),
+        "last": None if last_run is None else _run_document(last_run),
+        "running": None if status.running is None else _run_document(status.running),
         "pause": None if pause is None else {"by": pause.by, "why": pause.why, "until": format_timestamp(pause.until)},
     }
 

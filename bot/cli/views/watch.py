@@ -15,16 +15,16 @@ from bot.core.text import format_count, sanitize_text
 def watch_lines(report: Report, requested: Sequence[str]) -> Iterator[RenderableType]:
     """`requested` are the playbooks that were requested."""
     if report.watch is None:
-        healthy = all(host.status is Status.OK and host.passed for host in report.hosts)
-        if healthy and report.target and len(report.hosts) <= MAX_WATCHED_HOSTS:
+        all_healthy = all(host.status is Status.OK and host.passed for host in report.hosts)
+        if all_healthy and report.target and len(report.hosts) <= MAX_WATCHED_HOSTS:
             command = format_command(["netdiag", "diagnose", report.target, *requested, "--for", SUGGESTED_WATCH])
             yield Text(f"· for an intermittent fault: {command}", style="dim")
         return
-    visits = format_count(report.watch.visits, "visit")
-    yield Text.assemble(("Watched", "bold"), f" {describe_period(report.watch.period)} in {visits}")
+    visits_label = format_count(report.watch.visits, "visit")
+    yield Text.assemble(("Watched", "bold"), f" {describe_period(report.watch.period)} in {visits_label}")
     for finding, sighting in list_sightings(report):
         host = f"{sanitize_text(sighting.host)}: " if len(report.hosts) > 1 else ""
-        times = f"  {sighting.visits} of {visits}, {describe_period(sighting.period)}"
+        times = f"  {sighting.visits} of {visits_label}, {describe_period(sighting.period)}"
         yield indent_lines(Text.assemble(format_status(finding.severity, f"{host}{finding.id}"), times))
         yield indent_lines(Text(sanitize_text(finding.summary, 300), style="dim"), 2)
 

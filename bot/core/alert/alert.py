@@ -11,9 +11,9 @@ from pydantic import AfterValidator, AwareDatetime, BaseModel, BeforeValidator, 
 
 from bot.core.text import sanitize_text
 
-MAX_BYTES = 1 << 20
+MAX_BODY_BYTES = 1 << 20
 """Maximum size of a body. Alertmanager's `max_alerts` keeps its bodies below this."""
-MAX_DEPTH = 8
+MAX_JSON_DEPTH = 8
 MAX_DIGITS = 32
 MAX_ALERTS = 5_000
 MAX_LABELS = 128
@@ -22,7 +22,7 @@ MAX_LABEL_LENGTH = 1_000
 MAX_ANNOTATION_LENGTH = 600
 _MAX_REPORTED_ERRORS = 3
 
-_TOKEN = re.compile(r'"(?:[^"\\]|\\.|\\\Z)*+(?:"|\Z)|[\[{]|[\]}]|[-+.0-9eE]+', re.DOTALL)
+_JSON_TOKEN = re.compile(r'"(?:[^"\\]|\\.|\\\Z)*+(?:"|\Z)|[\[{]|[\]}]|[-+.0-9eE]+', re.DOTALL)
 _FINGERPRINT = re.compile(r"[0-9A-Za-z]{1,64}")
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
@@ -31,7 +31,7 @@ class MalformedWebhook(ValueError):
     """The body is not a valid Alertmanager webhook. The message says what is wrong and where."""
 
 
-def _bounded_texts(max_length: int) -> Any:
+def _make_truncating_validator(max_length: int) -> Any:
     def truncate(value: Mapping[str, str]) -> Mapping[str, str]:
         if len(value) > MAX_LABELS:
             raise ValueError(f"{len(value)} labels, but at most {MAX_LABELS} are allowed")
@@ -44,8 +44,10 @@ def _null_to_empty(value: Any) -> Any:
     return {} if value is None else value  # Go writes an empty map as null
 
 
-Labels = Annotated[Mapping[str, str], BeforeValidator(_null_to_empty), _bounded_texts(MAX_LABEL_LENGTH)]
-Annotations = Annotated[Mapping[str, str], BeforeValidator(_null_to_empty), _bounded_texts(MAX_ANNOTATION_LENGTH)]
+Labels = Annotated[Mapping[str, str], BeforeValidator(_null_to_empty), _make_truncating_validator(MAX_LABEL_LENGTH)]
+Annotations = Annotated[
+    Mapping[str, str], BeforeValidator(_null_to_empty), _make_truncating_validator(MAX_ANNOTATION_LENGTH)
+]
 ShortText = Annotated[str, AfterValidator(lambda text: sanitize_text(text, MAX_LABEL_LENGTH))]
 
 
@@ -101,8 +103,8 @@ class Delivery(_Value):
     @classmethod
     def parse(cls, body: bytes) -> Self:
         """Parse a body. Raises MalformedWebhook."""
-        if len(body) > MAX_BYTES:
-            raise MalformedWebhook(f"{len(body)} bytes, but at most {MAX_BYTES} are allowed")
+        if len(body) > MAX_BODY_BYTES:
+            raise MalformedWebhook(f"{len(body)} bytes, but at most {MAX_BODY_BYTES} are allowed")
         try:
             text = body.decode("utf-8")
         except UnicodeDecodeError as error:
@@ -124,16 +126,16 @@ class Delivery(_Value):
 def _reject_expensive_json(text: str) -> None:
     """Reject deep nesting and long numbers before the JSON parser spends time on them."""
     depth = 0
-    for match in _TOKEN.finditer(text):
-        first = text[match.start()]
-        if first in "[{":
+    for match in _JSON_TOKEN.finditer(text):
+        first_char = text[match.start()]
+        if first_char in "[{":
             depth += 1
-            if depth > MAX_DEPTH:
+            if depth > MAX_JSON_DEPTH:
                 position = _format_position(text, match.start())
-                raise MalformedWebhook(f"{position}: nested deeper than {MAX_DEPTH} levels")
-        elif first in "]}":
+                raise MalformedWebhook(f"{position}: nested deeper than {MAX_JSON_DEPTH} levels")
+        elif first_char in "]}":
             depth -= 1
-        elif first != '"' and match.end() - match.start() > MAX_DIGITS:
+        elif first_char != '"' and match.end() - match.start() > MAX_DIGITS:
             position = _format_position(text, match.start())
             raise MalformedWebhook(f"{position}: a number of more than {MAX_DIGITS} characters")
 

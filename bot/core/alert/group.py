@@ -140,34 +140,34 @@ def apply_delivery(
     group = _current_group(existing, delivery, channel, firing_keys, now)
     if group is None:
         return None
-    alerts = {alert.key: alert for alert in group.alerts}
-    new: list[tuple[str, Alert, AlertRoute]] = []
-    overflow = 0
+    alerts_by_key = {alert.key: alert for alert in group.alerts}
+    new_alerts: list[tuple[str, Alert, AlertRoute]] = []
+    overflow_count = 0
     # Known alerts are updated first, so that those that have resolved can make room for new ones.
     for alert, _ in routed_alerts:
-        if alert.key in alerts:
-            firing = alert.status == "firing"
-            state = {"firing": firing, "ends": None if firing else alert.ends, "lapsed": False}
-            alerts[alert.key] = alerts[alert.key].model_copy(update=state)
+        if alert.key in alerts_by_key:
+            is_firing = alert.status == "firing"
+            state_update = {"firing": is_firing, "ends": None if is_firing else alert.ends, "lapsed": False}
+            alerts_by_key[alert.key] = alerts_by_key[alert.key].model_copy(update=state_update)
     for alert, route in routed_alerts:
-        if alert.key in alerts or alert.status != "firing":
+        if alert.key in alerts_by_key or alert.status != "firing":
             continue
-        if len(alerts) < MAX_ITEMS_PER_GROUP or _drop_resolved_alert(alerts):
-            alerts[alert.key] = _new_alert_state(alert, route, hosts_of_alert(route, alert, inventory, resolved))
-            new.append((alert.key, alert, route))
+        if len(alerts_by_key) < MAX_ITEMS_PER_GROUP or _drop_resolved_alert(alerts_by_key):
+            alerts_by_key[alert.key] = _new_alert_state(alert, route, hosts_of_alert(route, alert, inventory, resolved))
+            new_alerts.append((alert.key, alert, route))
         else:
-            overflow += 1
+            overflow_count += 1
     diagnoses = group.looks
-    for key, alert, route in new:
-        alert_state = alerts[key]
+    for key, alert, route in new_alerts:
+        alert_state = alerts_by_key[key]
         if alert_state.hosts and not alert_state.trouble:
             number = diagnoses[-1].number + 1 if diagnoses else 1
             candidate = _new_diagnosis(number, alert_state, alert, route, now)
-            diagnoses, alerts[key] = _add_to_diagnoses(diagnoses, alert_state, candidate, routing)
+            diagnoses, alerts_by_key[key] = _add_to_diagnoses(diagnoses, alert_state, candidate, routing)
     update = {
-        "alerts": tuple(alerts.values()),
+        "alerts": tuple(alerts_by_key.values()),
         "looks": _drop_old_diagnoses(diagnoses),
-        "more": overflow + delivery.truncated,
+        "more": overflow_count + delivery.truncated,
         "last": now,
     }
     return group.model_copy(update=update)
@@ -179,38 +179,38 @@ def end_unlisted_alerts(group: AlertGroup, delivery: Delivery | None, now: datet
     A delivery lists the whole group unless it is truncated. Alertmanager keeps one alert per label set, so a later
     start time means that the earlier alert ended, although it is never sent as resolved.
     """
-    listed = {alert.key.partition("@")[0]: alert for alert in delivery.alerts} if delivery else {}
+    alerts_by_fingerprint = {alert.key.partition("@")[0]: alert for alert in delivery.alerts} if delivery else {}
 
-    def end_if_unlisted(existing: AlertState) -> AlertState:
-        sent = listed.get(existing.key.partition("@")[0])
-        is_still_listed = sent is not None and sent.starts <= existing.starts
-        may_be_truncated = sent is None and delivery is not None and delivery.truncated > 0
-        if not existing.firing or is_still_listed or may_be_truncated:
-            return existing
+    def end_if_unlisted(alert_state: AlertState) -> AlertState:
+        delivered_alert = alerts_by_fingerprint.get(alert_state.key.partition("@")[0])
+        is_still_listed = delivered_alert is not None and delivered_alert.starts <= alert_state.starts
+        may_be_truncated = delivered_alert is None and delivery is not None and delivery.truncated > 0
+        if not alert_state.firing or is_still_listed or may_be_truncated:
+            return alert_state
         ended_at: datetime | None = now
-        if sent is not None:
-            ended_at = sent.starts if sent.status == "firing" else sent.ends
-        return existing.model_copy(update={"firing": False, "ends": ended_at, "lapsed": sent is None})
+        if delivered_alert is not None:
+            ended_at = delivered_alert.starts if delivered_alert.status == "firing" else delivered_alert.ends
+        return alert_state.model_copy(update={"firing": False, "ends": ended_at, "lapsed": delivered_alert is None})
 
     return group.model_copy(update={"alerts": tuple(map(end_if_unlisted, group.alerts))})
 
 
 def _drop_resolved_alert(alerts: dict[str, AlertState]) -> bool:
     """Drop the resolved alert that ended first. Returns False if all alerts still fire: those are never dropped."""
-    resolved = [alert for alert in alerts.values() if not alert.firing]
-    if resolved:
-        oldest_alert = min(resolved, key=lambda alert: alert.ends or alert.starts)
+    resolved_alerts = [alert for alert in alerts.values() if not alert.firing]
+    if resolved_alerts:
+        oldest_alert = min(resolved_alerts, key=lambda alert: alert.ends or alert.starts)
         del alerts[oldest_alert.key]
-    return bool(resolved)
+    return bool(resolved_alerts)
 
 
 def _drop_old_diagnoses(diagnoses: tuple[AlertDiagnosis, ...]) -> tuple[AlertDiagnosis, ...]:
-    done = [
+    finished_numbers = [
         diagnosis.number for diagnosis in diagnoses if diagnosis.step in (DiagnosisStep.POSTED, DiagnosisStep.GIVEN_UP)
     ]
-    dropped = set(done[: max(0, len(diagnoses) - MAX_ITEMS_PER_GROUP)])
-    if dropped:
-        return tuple(diagnosis for diagnosis in diagnoses if diagnosis.number not in dropped)
+    dropped_numbers = set(finished_numbers[: max(0, len(diagnoses) - MAX_ITEMS_PER_GROUP)])
+    if dropped_numbers:
+        return tuple(diagnosis for diagnosis in diagnoses if diagnosis.number not in dropped_numbers)
     return diagnoses
 
 
@@ -220,19 +220,21 @@ def _first_episode(now: datetime) -> int:
 
 
 def _current_group(
-    existing: AlertGroup | None, delivery: Delivery, channel: str, firing: Sequence[str], now: datetime
+    existing_group: AlertGroup | None, delivery: Delivery, channel: str, firing_keys: Sequence[str], now: datetime
 ) -> AlertGroup | None:
-    if existing is None:
-        if not firing:
+    if existing_group is None:
+        if not firing_keys:
             return None
         return AlertGroup(
             id=alert_group_id(delivery, channel), channel=channel, episode=_first_episode(now), begun=now, last=now
         )
-    existing_keys = {alert.key for alert in existing.alerts if not alert.lapsed}
-    has_ended = not existing.firing or now - existing.last > STALE_AFTER
-    if has_ended and any(key not in existing_keys for key in firing):
-        return AlertGroup(id=existing.id, channel=channel, episode=existing.episode + 1, begun=now, last=now)
-    return existing
+    existing_keys = {alert.key for alert in existing_group.alerts if not alert.lapsed}
+    has_ended = not existing_group.firing or now - existing_group.last > STALE_AFTER
+    if has_ended and any(key not in existing_keys for key in firing_keys):
+        return AlertGroup(
+            id=existing_group.id, channel=channel, episode=existing_group.episode + 1, begun=now, last=now
+        )
+    return existing_group
 
 
 def _new_alert_state(alert: Alert, route: AlertRoute, hosts: tuple[Host, ...] | str) -> AlertState:
@@ -271,17 +273,24 @@ def _add_to_diagnoses(
     diagnoses: tuple[AlertDiagnosis, ...], alert_state: AlertState, candidate: AlertDiagnosis, routing: AlertRouting
 ) -> tuple[tuple[AlertDiagnosis, ...], AlertState]:
     """Add a new alert's hosts to a similar waiting diagnosis, or to a new one. Recently diagnosed hosts are skipped."""
-    similar = [
+    similar_diagnoses = [
         diagnosis
         for diagnosis in diagnoses
         if _is_same_kind(diagnosis, candidate)
         and candidate.at - diagnosis.at < timedelta(seconds=routing.cooldown_seconds)
     ]
-    hosts = tuple(host for host in candidate.hosts if not any(host in diagnosis.hosts for diagnosis in similar))
-    waiting = next(
-        (diagnosis for diagnosis in similar if diagnosis.step is DiagnosisStep.PENDING and not diagnosis.attempt), None
+    hosts = tuple(
+        host for host in candidate.hosts if not any(host in diagnosis.hosts for diagnosis in similar_diagnoses)
     )
-    waiting_host_count = len(waiting.hosts) if waiting else 0
+    pending_diagnosis = next(
+        (
+            diagnosis
+            for diagnosis in similar_diagnoses
+            if diagnosis.step is DiagnosisStep.PENDING and not diagnosis.attempt
+        ),
+        None,
+    )
+    waiting_host_count = len(pending_diagnosis.hosts) if pending_diagnosis else 0
     capacity = max(0, routing.hosts_at_once - waiting_host_count)
     if len(hosts) > capacity:
         problem = f"the limit is {routing.hosts_at_once} hosts per diagnosis; diagnose the others manually"
@@ -289,10 +298,12 @@ def _add_to_diagnoses(
         hosts = hosts[:capacity]
     if not hosts:
         return diagnoses, alert_state
-    if waiting is None:
+    if pending_diagnosis is None:
         return (*diagnoses, candidate.model_copy(update={"hosts": hosts})), alert_state
-    extended = waiting.model_copy(update={"hosts": (*waiting.hosts, *hosts)})
-    return tuple(extended if diagnosis.number == extended.number else diagnosis for diagnosis in diagnoses), alert_state
+    extended_diagnosis = pending_diagnosis.model_copy(update={"hosts": (*pending_diagnosis.hosts, *hosts)})
+    return tuple(
+        extended_diagnosis if diagnosis.number == extended_diagnosis.number else diagnosis for diagnosis in diagnoses
+    ), alert_state
 
 
 def _is_same_kind(diagnosis: AlertDiagnosis, candidate: AlertDiagnosis) -> bool:

@@ -25,9 +25,9 @@ HOST_LABELS = (
 WEB_LABELS = frozenset({"host"})
 """Labels that may also hold the name of a web site."""
 LABEL_PLACEHOLDER = re.compile(r"\{([A-Za-z_][A-Za-z0-9_]*)\}")
-_PORT = re.compile(r"(?:\[(?P<six>[^\]]+)\]|(?P<name>[^:/\s]+))(?::[0-9]{1,5})?")
-_PATH = re.compile(r"(?<=:)(\d{1,5})/.*", re.DOTALL)
-_WEB = re.compile(r"://|:(80|443)$|:\d{1,5}/")
+_HOST_AND_PORT = re.compile(r"(?:\[(?P<six>[^\]]+)\]|(?P<name>[^:/\s]+))(?::[0-9]{1,5})?")
+_PATH_AFTER_PORT = re.compile(r"(?<=:)(\d{1,5})/.*", re.DOTALL)
+_WEB_ADDRESS = re.compile(r"://|:(80|443)$|:\d{1,5}/")
 _PROBE_JOBS = re.compile(r"blackbox|probe", re.IGNORECASE)
 """Jobs that probe other hosts from outside, including third-party ones."""
 _SCHEME = re.compile(r"[a-z][a-z0-9+.-]*://", re.IGNORECASE)
@@ -118,26 +118,26 @@ def hosts_of_alert(
             return matches
         if host_names := resolved.get(normalize_address(reference.host)):
             return tuple(inventory.hosts[name] for name in host_names)
-    first = references[0]
+    first_reference = references[0]
     hint = ""
-    if first.exact:
-        similar = index.short_names.get(first.host.lower().partition(".")[0], ())
-        if len(similar) == 1:
-            hint = f"; if it is {similar[0].name}, set this name as that host's address"
+    if first_reference.exact:
+        similar_hosts = index.by_short_name.get(first_reference.host.lower().partition(".")[0], ())
+        if len(similar_hosts) == 1:
+            hint = f"; if it is {similar_hosts[0].name}, set this name as that host's address"
     else:
-        hint = suggest_name(first.host, inventory.hosts)
-    return f'no host "{sanitize_text(first.host, 80)}" in the inventory{hint}'
+        hint = suggest_name(first_reference.host, inventory.hosts)
+    return f'no host "{sanitize_text(first_reference.host, 80)}" in the inventory{hint}'
 
 
 def list_host_references(route: AlertRoute, alert: Alert) -> Sequence[HostReference]:
     if route.host != ANY_HOST:
         text = fill_template(route.host, alert.labels)
         return [] if text is None else [parse_host_reference(text)]
-    probed = _PROBE_JOBS.search(alert.labels.get("job", "")) is not None
-    names = [name for name in HOST_LABELS if alert.labels.get(name)]
+    is_probe_job = _PROBE_JOBS.search(alert.labels.get("job", "")) is not None
+    label_names = [name for name in HOST_LABELS if alert.labels.get(name)]
     if _is_instance_of_exporter(alert):
-        names = [name for name in names if name != "instance"]
-    return [parse_host_reference(alert.labels[name], exact=probed or name in WEB_LABELS) for name in names]
+        label_names = [name for name in label_names if name != "instance"]
+    return [parse_host_reference(alert.labels[name], exact=is_probe_job or name in WEB_LABELS) for name in label_names]
 
 
 def _is_instance_of_exporter(alert: Alert) -> bool:
@@ -148,21 +148,21 @@ def _is_instance_of_exporter(alert: Alert) -> bool:
 def _explain_missing_label(route: AlertRoute, alert: Alert) -> str:
     if route.host == ANY_HOST:
         return f"the alert has no node or instance label that identifies a host ({route.location})"
-    missing = next(name for name in LABEL_PLACEHOLDER.findall(route.host) if not alert.labels.get(name))
-    return f'the alert has no label "{missing}", which the route uses to find its host ({route.location})'
+    missing_label = next(name for name in LABEL_PLACEHOLDER.findall(route.host) if not alert.labels.get(name))
+    return f'the alert has no label "{missing_label}", which the route uses to find its host ({route.location})'
 
 
 def _find_labelled_hosts(route: AlertRoute, alert: Alert, inventory: Inventory) -> tuple[Host, ...] | str:
-    text = fill_template(route.host, alert.labels)
-    if text is None:
+    label_value = fill_template(route.host, alert.labels)
+    if label_value is None:
         return _explain_missing_label(route, alert)
-    hosts = tuple(host for host in inventory.hosts.values() if host.labels.get(route.inventory_label) == text)
-    values = {
+    hosts = tuple(host for host in inventory.hosts.values() if host.labels.get(route.inventory_label) == label_value)
+    known_values = {
         host.labels[route.inventory_label] for host in inventory.hosts.values() if route.inventory_label in host.labels
     }
     problem = (
         "no host in the inventory has the label "
-        f'"{route.inventory_label}={sanitize_text(text, 80)}"{suggest_name(text, values)}'
+        f'"{route.inventory_label}={sanitize_text(label_value, 80)}"{suggest_name(label_value, known_values)}'
     )
     return hosts or problem
 
@@ -171,24 +171,28 @@ def _find_labelled_hosts(route: AlertRoute, alert: Alert, inventory: Inventory) 
 class _HostIndex:
     """Hosts by name, by address, and by the first part of their name."""
 
-    names: Mapping[str, Sequence[Host]]
-    addresses: Mapping[str, Sequence[Host]]
-    short_names: Mapping[str, Sequence[Host]]
+    by_name: Mapping[str, Sequence[Host]]
+    by_address: Mapping[str, Sequence[Host]]
+    by_short_name: Mapping[str, Sequence[Host]]
 
     def find(self, reference: HostReference) -> tuple[Host, ...]:
         text = reference.host.lower()
-        if matches := self.names.get(text) or self.addresses.get(normalize_address(text)):
+        if matches := self.by_name.get(text) or self.by_address.get(normalize_address(text)):
             same_case_matches = tuple(host for host in matches if host.name == reference.host)
             return same_case_matches or tuple(matches)
-        short = text.partition(".")[0]
-        similar = tuple(self.short_names.get(short, ()))
-        if len(similar) != 1 or not any(char.isalpha() for char in short):  # the first part of an address is not a name
+        short_name = text.partition(".")[0]
+        similar_hosts = tuple(self.by_short_name.get(short_name, ()))
+        if len(similar_hosts) != 1 or not any(
+            char.isalpha() for char in short_name
+        ):  # the first part of an address is not a name
             return ()
         if "." not in text:
-            return similar
+            return similar_hosts
         # A qualified name matches a short one only if the inventory gives that host no domain of its own.
-        has_other_domain = any(name.lower().startswith(f"{short}.") for name in (similar[0].name, similar[0].address))
-        return () if reference.exact or has_other_domain else similar
+        has_other_domain = any(
+            name.lower().startswith(f"{short_name}.") for name in (similar_hosts[0].name, similar_hosts[0].address)
+        )
+        return () if reference.exact or has_other_domain else similar_hosts
 
 
 @dataclass(frozen=True, slots=True, eq=False)
@@ -231,21 +235,21 @@ def normalize_address(text: str) -> str:
 
 def parse_host_reference(text: str, *, exact: bool = False) -> HostReference:
     """Parse a label that names a host. A URL must match in full, because other domains have an `api.` too."""
-    return HostReference(strip_port(text), exact or _WEB.search(text) is not None)
+    return HostReference(strip_port(text), exact or _WEB_ADDRESS.search(text) is not None)
 
 
 def strip_port(text: str) -> str:
     """Reduce `node-3:9100`, `[2001:db8::1]:9100` or `https://node-3:9100/x` to the host. Keeps a bare IPv6 address."""
-    bare = _SCHEME.sub("", text.strip(), count=1)
-    if bare != text.strip():
-        authority = re.split(r"[/?#]", bare, maxsplit=1)[0]
-        _credentials, _, bare = authority.rpartition("@")
-    bare = _PATH.sub(r"\1", bare)
-    if bare.count(":") > 1 and not bare.startswith("["):
-        return bare
-    match = _PORT.fullmatch(bare)
+    host_and_port = _SCHEME.sub("", text.strip(), count=1)
+    if host_and_port != text.strip():
+        authority = re.split(r"[/?#]", host_and_port, maxsplit=1)[0]
+        _credentials, _, host_and_port = authority.rpartition("@")
+    host_and_port = _PATH_AFTER_PORT.sub(r"\1", host_and_port)
+    if host_and_port.count(":") > 1 and not host_and_port.startswith("["):
+        return host_and_port
+    match = _HOST_AND_PORT.fullmatch(host_and_port)
     if match is None:
-        return bare
+        return host_and_port
     return match["six"] or match["name"]
 
 
@@ -256,5 +260,5 @@ def fill_template(template: str, labels: Mapping[str, str]) -> str | None:
 
 
 def route_params(route: AlertRoute, alert: Alert) -> Mapping[str, str]:
-    filled = {name: fill_template(text, alert.labels) for name, text in route.params.items()}
-    return {name: text for name, text in filled.items() if text is not None}
+    filled_params = {name: fill_template(text, alert.labels) for name, text in route.params.items()}
+    return {name: text for name, text in filled_params.items() if text is not None}

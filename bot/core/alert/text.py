@@ -15,7 +15,7 @@ MAX_NAMES = 5
 MAX_CAUSES = 3
 RESOLVED_MARK = "✔"
 """Starts the title once every alert in the group is resolved."""
-LAPSED = "silenced or ended"
+LAPSED_LABEL = "silenced or ended"
 """Alertmanager does not say which of the two happened to an alert that it no longer sends."""
 _WORST_FIRST = (Status.CRITICAL, Status.WARNING, Status.UNKNOWN, Status.OK)
 
@@ -23,27 +23,27 @@ _WORST_FIRST = (Status.CRITICAL, Status.WARNING, Status.UNKNOWN, Status.OK)
 def format_alert_message(group: AlertGroup) -> tuple[str, Sequence[str]]:
     alerts = sorted(group.alerts, key=lambda alert: (not alert.firing, alert.starts))
     names = list(dict.fromkeys(alert.name for alert in alerts))
-    firing = group.firing
+    firing_count = group.firing
     ended_count = len(alerts) - group.firing
     end_label = _describe_end(group)
-    if firing:
-        status = f"▲ {format_count(firing, 'alert')} firing"
+    if firing_count:
+        status = f"▲ {format_count(firing_count, 'alert')} firing"
         if ended_count:
             status += f", {ended_count} {end_label}"
     else:
-        mark = "?" if end_label == LAPSED else RESOLVED_MARK
+        mark = "?" if end_label == LAPSED_LABEL else RESOLVED_MARK
         status = f"{mark} {end_label}"
     title = f"{status}: {format_first_names(names, MAX_NAMES)}"
     lines = [_alert_line(alert) for alert in alerts[:MAX_LINES]]
-    omitted = max(0, len(alerts) - MAX_LINES) + group.more
-    if omitted:
-        lines.append(f"and {omitted} more alerts")
-    problems = Counter(alert.trouble for alert in alerts if alert.trouble)
-    for problem, occurrences in problems.most_common(MAX_LINES):
+    omitted_count = max(0, len(alerts) - MAX_LINES) + group.more
+    if omitted_count:
+        lines.append(f"and {omitted_count} more alerts")
+    problem_counts = Counter(alert.trouble for alert in alerts if alert.trouble)
+    for problem, occurrences in problem_counts.most_common(MAX_LINES):
         count_suffix = f" ({occurrences} alerts)" if occurrences > 1 else ""
         lines.append(f"not diagnosed: {problem}{count_suffix}")
-    if len(problems) > MAX_LINES:
-        lines.append(f"not diagnosed for {len(problems) - MAX_LINES} more reasons")
+    if len(problem_counts) > MAX_LINES:
+        lines.append(f"not diagnosed for {len(problem_counts) - MAX_LINES} more reasons")
     return title, (*lines, *_diagnosis_lines(group.looks))
 
 
@@ -53,15 +53,15 @@ def describe_alert_end(group: AlertGroup) -> str:
 
 
 def _describe_end(group: AlertGroup) -> str:
-    return LAPSED if any(alert.lapsed for alert in group.alerts) else "resolved"
+    return LAPSED_LABEL if any(alert.lapsed for alert in group.alerts) else "resolved"
 
 
 def _diagnosis_lines(diagnoses: Sequence[AlertDiagnosis]) -> Sequence[str]:
     lines: list[str] = []
-    for number, diagnosis in enumerate(reversed(diagnoses)):
+    for shown_count, diagnosis in enumerate(reversed(diagnoses)):
         outcome = _outcome_lines(diagnosis)
         if lines and len(lines) + len(outcome) > MAX_DIAGNOSIS_LINES:
-            return (f"{format_count(len(diagnoses) - number, 'earlier result')} in the thread", *lines)
+            return (f"{format_count(len(diagnoses) - shown_count, 'earlier result')} in the thread", *lines)
         lines = [*outcome, *lines]
     return lines
 
@@ -79,8 +79,8 @@ def is_group_settled(group: AlertGroup) -> bool:
 def diagnosis_outcome(report: Report) -> tuple[str, ...]:
     lines = []
     for host in sorted(report.hosts, key=lambda host: _WORST_FIRST.index(host.status)):
-        roots = [finding.summary for finding in host.findings if finding.explained_by is None]
-        summary = format_first_reasons(roots, MAX_CAUSES) or _explain_no_findings(host)
+        root_causes = [finding.summary for finding in host.findings if finding.explained_by is None]
+        summary = format_first_reasons(root_causes, MAX_CAUSES) or _explain_no_findings(host)
         lines.append(f"{host.host}: {host.status}: {summary}")
     return tuple(lines)
 
@@ -92,29 +92,29 @@ def has_critical_host(report: Report) -> bool:
 def _explain_no_findings(host: HostReport) -> str:
     if host.failure is not None:
         return host.failure.reason
-    if remote := list_remote_symptoms(host):
-        return describe_remote_cause(remote)
+    if remote_symptoms := list_remote_symptoms(host):
+        return describe_remote_cause(remote_symptoms)
     if host.status is Status.UNKNOWN:
         return "nothing found, but some checks had no evidence"
     return "nothing found by these checks"
 
 
 def _alert_line(alert: AlertState) -> str:
-    where = ", ".join(alert.hosts[:MAX_NAMES]) or alert.where
+    host_names = ", ".join(alert.hosts[:MAX_NAMES]) or alert.where
     if alert.firing:
-        since = f"since {alert.starts:%Y-%m-%d %H:%M}"
+        start_text = f"since {alert.starts:%Y-%m-%d %H:%M}"
     else:
-        since = f"from {alert.starts:%Y-%m-%d %H:%M}"
-    until = f" to {alert.ends:%Y-%m-%d %H:%M}" if alert.ends and not alert.lapsed else ""
+        start_text = f"from {alert.starts:%Y-%m-%d %H:%M}"
+    end_text = f" to {alert.ends:%Y-%m-%d %H:%M}" if alert.ends and not alert.lapsed else ""
     if alert.firing:
         state = "firing"
     elif alert.lapsed:
-        state = LAPSED
+        state = LAPSED_LABEL
     else:
         state = "resolved"
-    host_suffix = f" on {where}" if where else ""
+    host_suffix = f" on {host_names}" if host_names else ""
     summary_suffix = f": {alert.summary}" if alert.summary else ""
-    return f"{state}: {alert.name}{host_suffix}, {since}{until} UTC{summary_suffix}"
+    return f"{state}: {alert.name}{host_suffix}, {start_text}{end_text} UTC{summary_suffix}"
 
 
 def _outcome_lines(diagnosis: AlertDiagnosis) -> Sequence[str]:

@@ -44,11 +44,11 @@ def answer_diagnosis(report: Report) -> values.DiagnosisAnswer:
         for finding in order.root_causes(host)
     ]
     causes.sort(key=lambda item: item[0])
-    ids = [finding.id for _rank, _host, finding in causes]
-    shown, omission_note = _truncate_list(
-        _interleave_by_id(causes, ids), MAX_FAULTS, "faults", "select one host or one playbook"
+    finding_ids = [finding.id for _rank, _host, finding in causes]
+    shown_causes, omission_note = _truncate_list(
+        _interleave_by_id(causes, finding_ids), MAX_FAULTS, "faults", "select one host or one playbook"
     )
-    unknown, omitted = _truncate_list(
+    unknown_reasons, unknown_omission_note = _truncate_list(
         report.summary.unknown, MAX_ROWS, "reasons for unknown results", "select one host"
     )
     still_open = report.still_open[:MAX_ROWS]
@@ -57,8 +57,10 @@ def answer_diagnosis(report: Report) -> values.DiagnosisAnswer:
         run=report.run,
         status=report.summary.status,
         hosts={status.value: count for status, count in report.summary.hosts.items()},
-        causes=dict(Counter(ids).most_common(MAX_ROWS)),
-        faults=tuple(_found_fault(host, finding) for _rank, host, finding in sorted(shown, key=lambda item: item[0])),
+        causes=dict(Counter(finding_ids).most_common(MAX_ROWS)),
+        faults=tuple(
+            _to_found_fault(host, finding) for _rank, host, finding in sorted(shown_causes, key=lambda item: item[0])
+        ),
         unknown=tuple(
             values.NotKnown(
                 hosts=reason.hosts[:MAX_NAMES],
@@ -66,21 +68,22 @@ def answer_diagnosis(report: Report) -> values.DiagnosisAnswer:
                 checks=(reason.checks or reason.probes)[:MAX_NAMES],
                 from_host=values.ReasonText(reason=_truncate(reason.reason)),
             )
-            for reason in unknown
+            for reason in unknown_reasons
         ),
         healthy=report.summary.checks,
         partial=report.partial,
         still_open={
-            finding.host: tuple(it.id for it in still_open if it.host == finding.host) for finding in still_open
+            finding.host: tuple(open_finding.id for open_finding in still_open if open_finding.host == finding.host)
+            for finding in still_open
         },
         expected={
             host.host: tuple(dict.fromkeys(finding.id for finding in host.expected)) for host in hosts_with_expected
         },
-        left_out="; ".join(filter(None, (omission_note, omitted))),
+        left_out="; ".join(filter(None, (omission_note, unknown_omission_note))),
     )
 
 
-def _found_fault(host: HostReport, finding: Finding) -> values.FoundFault:
+def _to_found_fault(host: HostReport, finding: Finding) -> values.FoundFault:
     evidence = order.describe_evidence(finding, host.sample_seconds)
     return values.FoundFault(
         host=host.host,
@@ -89,7 +92,7 @@ def _found_fault(host: HostReport, finding: Finding) -> values.FoundFault:
         severity=finding.severity,
         title=finding.title,
         explains=tuple(dict.fromkeys(symptom.id for symptom in order.symptoms_of(host, finding))),
-        changes=tuple(_offered_change(proposal) for proposal in order.proposals_for(host, finding)),
+        changes=tuple(_to_offered_change(proposal) for proposal in order.proposals_for(host, finding)),
         from_host=values.FindingText(
             harm=_truncate(finding.harm),
             summary=_truncate(finding.summary),
@@ -101,7 +104,7 @@ def _found_fault(host: HostReport, finding: Finding) -> values.FoundFault:
     )
 
 
-def _offered_change(proposal: Proposal) -> values.OfferedChange:
+def _to_offered_change(proposal: Proposal) -> values.OfferedChange:
     return values.OfferedChange(
         action=proposal.action,
         risk=proposal.risk,
@@ -132,7 +135,7 @@ def answer_path(report: PathReport) -> values.PathAnswer:
             )
             for hop in report.hops[:MAX_ROWS]
         ),
-        changes=tuple(_offered_change(proposal) for proposal in report.proposals),
+        changes=tuple(_to_offered_change(proposal) for proposal in report.proposals),
         from_host=values.PathText(
             summary=_truncate(report.summary),
             unknown=tuple(map(_truncate, report.unknown[:MAX_ROWS])),
@@ -143,8 +146,8 @@ def answer_path(report: PathReport) -> values.PathAnswer:
 
 def answer_pods(report: PodsReport) -> values.PodsAnswer:
     hosts, omission_note = _truncate_list(report.hosts, MAX_FAULTS, "hosts", "select one of them")
-    limit = max(1, 2 * MAX_ROWS // max(1, len(hosts)))
-    if not omission_note and any(len(host.rows) > limit for host in hosts):
+    max_rows_per_host = max(1, 2 * MAX_ROWS // max(1, len(hosts)))
+    if not omission_note and any(len(host.rows) > max_rows_per_host for host in hosts):
         omission_note = "more rows: select one host"
     host_answers = []
     for host in hosts:
@@ -152,7 +155,7 @@ def answer_pods(report: PodsReport) -> values.PodsAnswer:
         unknown_reasons += [coverage.reason or coverage.probe for coverage in host.coverage if coverage.state != "ok"]
         unknown_reasons += host.unread[:MAX_EVIDENCE]
         host_text = values.PodsText(
-            rows=tuple(map(_pod_text, host.rows[:limit])), unknown=tuple(map(_truncate, unknown_reasons))
+            rows=tuple(map(_to_pod_text, host.rows[:max_rows_per_host])), unknown=tuple(map(_truncate, unknown_reasons))
         )
         host_answers.append(values.HostPodsAnswer(host=host.host, from_host=host_text))
     return values.PodsAnswer(
@@ -162,7 +165,7 @@ def answer_pods(report: PodsReport) -> values.PodsAnswer:
     )
 
 
-def _pod_text(row: PodsRow) -> values.PodText:
+def _to_pod_text(row: PodsRow) -> values.PodText:
     return values.PodText(
         label=_truncate(row.label),
         process=_truncate(row.process),
@@ -177,15 +180,15 @@ def answer_faults(faults: Sequence[Fault], titles: Mapping[str, str]) -> values.
     def rank(fault: Fault) -> tuple[bool, int]:
         return fault.stage in ENDED_STAGES, SEVERITY_RANK[fault.severity]
 
-    ordered = sorted(faults, key=rank)
-    interleaved = _interleave_by_id(ordered, [fault.id for fault in ordered])
-    shown, omission_note = _truncate_list(interleaved, MAX_ROWS, "faults", "select fewer hosts")
+    sorted_faults = sorted(faults, key=rank)
+    interleaved_faults = _interleave_by_id(sorted_faults, [fault.id for fault in sorted_faults])
+    shown_faults, omission_note = _truncate_list(interleaved_faults, MAX_ROWS, "faults", "select fewer hosts")
     return values.FaultsAnswer(
-        faults=tuple(_known_fault(fault, titles) for fault in sorted(shown, key=rank)), left_out=omission_note
+        faults=tuple(_to_known_fault(fault, titles) for fault in sorted(shown_faults, key=rank)), left_out=omission_note
     )
 
 
-def _known_fault(fault: Fault, titles: Mapping[str, str]) -> values.KnownFault:
+def _to_known_fault(fault: Fault, titles: Mapping[str, str]) -> values.KnownFault:
     return values.KnownFault(
         host=fault.host,
         id=fault.id,
@@ -202,17 +205,17 @@ def _known_fault(fault: Fault, titles: Mapping[str, str]) -> values.KnownFault:
 def answer_history(
     history: HostHistory, measures: Sequence[MeasureHistory], titles: Mapping[str, str]
 ) -> values.HistoryAnswer:
-    shown, omission_note = _truncate_list(measures, MAX_ROWS, "measures", "select one with `measure`")
+    shown_measures, omission_note = _truncate_list(measures, MAX_ROWS, "measures", "select one with `measure`")
     return values.HistoryAnswer(
         host=history.host,
         since=format_timestamp(history.since),
-        measures=tuple(map(_known_measure, shown)),
+        measures=tuple(map(_to_known_measure, shown_measures)),
         faults=answer_faults(history.faults, titles).faults,
         left_out=omission_note,
     )
 
 
-def _known_measure(series: MeasureHistory) -> values.KnownMeasure:
+def _to_known_measure(series: MeasureHistory) -> values.KnownMeasure:
     name, scope = split_measure_key(series.curve.key)
     forecast = series.forecast
     return values.KnownMeasure(
@@ -232,9 +235,9 @@ def _known_measure(series: MeasureHistory) -> values.KnownMeasure:
 def answer_changes(
     records: Sequence[ChangeRecord], related: Records | None = None, now: datetime = EPOCH
 ) -> values.ChangesAnswer:
-    shown, omission_note = _truncate_list(records, MAX_CHANGES, "changes", "select one host")
+    shown_records, omission_note = _truncate_list(records, MAX_CHANGES, "changes", "select one host")
     return values.ChangesAnswer(
-        changes=tuple(answer_change(record, related, now) for record in shown), left_out=omission_note
+        changes=tuple(answer_change(record, related, now) for record in shown_records), left_out=omission_note
     )
 
 
@@ -314,14 +317,14 @@ def _truncate(text: str) -> str:
 def _interleave_by_id(items: Sequence[Item], ids: Sequence[str]) -> Sequence[Item]:
     """Move the first item of each ID to the front, so that truncation drops only repeats."""
     counts: Counter[str] = Counter()
-    ranked = []
-    for item, ident in zip(items, ids, strict=True):
-        ranked.append((counts[ident], item))
-        counts[ident] += 1
-    return [item for _time, item in sorted(ranked, key=lambda item: item[0])]
+    ranked_items = []
+    for item, item_id in zip(items, ids, strict=True):
+        ranked_items.append((counts[item_id], item))
+        counts[item_id] += 1
+    return [item for _occurrence, item in sorted(ranked_items, key=lambda item: item[0])]
 
 
 def _truncate_list(items: Sequence[Item], limit: int, noun: str, hint: str) -> tuple[Sequence[Item], str]:
-    more = len(items) - limit
-    omission_note = f"{more} more {noun}: {hint}" if more > 0 else ""
+    omitted_count = len(items) - limit
+    omission_note = f"{omitted_count} more {noun}: {hint}" if omitted_count > 0 else ""
     return items[:limit], omission_note

@@ -24,31 +24,31 @@ class Statement:
     brief: bool = False
 
 
-def _brief(label: str, template: str) -> Statement:
+def _brief_statement(label: str, template: str) -> Statement:
     return Statement(label, template, brief=True)
 
 
-_VOTE = (
-    _brief("approved by", "{person}"),
-    _brief("reason", "{why:quote}"),
-    _brief("rule", "{approval}"),
+_VOTE_STATEMENTS = (
+    _brief_statement("approved by", "{person}"),
+    _brief_statement("reason", "{why:quote}"),
+    _brief_statement("rule", "{approval}"),
     Statement("rule in", "{rule}"),
     Statement("approvals", "{votes} of {needed}"),
     Statement("policy", "{policy}"),
     Statement("cut", "{cut:cut}"),
 )
-_OUTCOME = (_brief("result", "{state}: {reason}"), Statement("read back", "{readback:fields}"))
+_OUTCOME_STATEMENTS = (_brief_statement("result", "{state}: {reason}"), Statement("read back", "{readback:fields}"))
 
 STATEMENTS: Mapping[str, tuple[Statement, ...]] = {
     "ChangeProposed": (
         Statement("requested by", "{change.requester}"),
-        _brief("reason", "{change.reason:quote}"),
-        _brief("observed", "{finding.summary:quote}"),
+        _brief_statement("reason", "{change.reason:quote}"),
+        _brief_statement("observed", "{finding.summary:quote}"),
         Statement("cause", "{finding.cause}"),
         Statement("evidence", "{finding.evidence:fields}"),
         Statement("cut", "{finding.cut:cut}"),
         Statement("finding", "{change.finding} of playbook {change.playbook}"),
-        _brief("proposed", "{change.plan.summary:quote} on {host}"),
+        _brief_statement("proposed", "{change.plan.summary:quote} on {host}"),
         Statement("rolls back", "change {change.reverts}"),
         Statement("approved with", "change {change.follows}"),
         Statement("commands", "{change.plan.steps:commands}"),
@@ -57,36 +57,39 @@ STATEMENTS: Mapping[str, tuple[Statement, ...]] = {
         Statement("rollback", "{change.plan.inverse:commands}"),
         Statement("risk", "{change.plan.risk}"),
         Statement("impact", "{change.plan.impact}"),
-        _brief("needs", "{approval}"),
+        _brief_statement("needs", "{approval}"),
         Statement("policy", "{change.policy_version}"),
     ),
-    "ChangeAskedAgain": (_brief("requested again by run", "{run}"),),
-    "ChangeReplaced": (_brief("", "{reason}"),),
-    "ProposalRefused": (_brief("requested", "{summary:quote} on {host}"), _brief("refused", "{reason}")),
-    "VoteCast": _VOTE,
-    "ChangeApproved": _VOTE,
-    "ChangeDenied": (_brief("", "{reason}"), Statement("cut", "{cut:cut}")),
+    "ChangeAskedAgain": (_brief_statement("requested again by run", "{run}"),),
+    "ChangeReplaced": (_brief_statement("", "{reason}"),),
+    "ProposalRefused": (
+        _brief_statement("requested", "{summary:quote} on {host}"),
+        _brief_statement("refused", "{reason}"),
+    ),
+    "VoteCast": _VOTE_STATEMENTS,
+    "ChangeApproved": _VOTE_STATEMENTS,
+    "ChangeDenied": (_brief_statement("", "{reason}"), Statement("cut", "{cut:cut}")),
     "IntentWritten": (
-        _brief("to run on {host}", "{steps:commands}"),
+        _brief_statement("to run on {host}", "{steps:commands}"),
         Statement("precondition", "{precondition:checks}"),
         Statement("once confirmed", "{lasting:commands}"),
         Statement("rollback", "{inverse:commands}"),
         Statement("approved by", "{votes:votes}"),
     ),
-    "ChangeSettled": _OUTCOME,
-    "OutcomeUnknown": _OUTCOME,
-    "OutcomeStillUnknown": _OUTCOME,
+    "ChangeSettled": _OUTCOME_STATEMENTS,
+    "OutcomeUnknown": _OUTCOME_STATEMENTS,
+    "OutcomeStillUnknown": _OUTCOME_STATEMENTS,
     "EffectObserved": (
-        _brief("effect", "{effect}"),
-        _brief("measured", "{note}"),
-        _brief("next step", "change {follow_up}"),
+        _brief_statement("effect", "{effect}"),
+        _brief_statement("measured", "{note}"),
+        _brief_statement("next step", "change {follow_up}"),
     ),
-    "RolloutStopped": (_brief("", "{summary}"), _brief("cause", "{stopped}")),
-    "PolicyText": (_brief("policy", "{version}"), Statement("text", "{text:lines}")),
+    "RolloutStopped": (_brief_statement("", "{summary}"), _brief_statement("cause", "{stopped}")),
+    "PolicyText": (_brief_statement("policy", "{version}"), Statement("text", "{text:lines}")),
 }
 """The statements by kind of entry. Other kinds show their reason if they concern a change, or else their fields."""
 
-_DEFAULT_CHANGE_STATEMENTS = (_brief("", "{reason}"),)
+_DEFAULT_CHANGE_STATEMENTS = (_brief_statement("", "{reason}"),)
 
 
 def describe_entry(event: AuditEvent) -> tuple[tuple[str, tuple[str, ...]], ...]:
@@ -108,22 +111,22 @@ def _fill_statements(event: AuditEvent) -> list[tuple[str, tuple[str, ...], bool
             statements.append((" ".join(label), lines, statement.brief))
     if statements:
         return statements
-    return [(_clean_text(name), (_clean_text(value),), _is_short(value)) for name, value in event.data.items()]
+    return [(_clean_text(name), (_clean_text(value),), _is_scalar(value)) for name, value in event.data.items()]
 
 
-_FIELD = re.compile(r"\{([\w.]+)(?::(\w+))?\}")
+_PLACEHOLDER = re.compile(r"\{([\w.]+)(?::(\w+))?\}")
 
 
 def fill_template(template: str, data: Mapping[str, Any]) -> tuple[str, ...] | None:
-    fields = _FIELD.findall(template)
+    fields = _PLACEHOLDER.findall(template)
     values = [_find_value(data, path) for path, _ in fields]
     if any(value in (None, "", [], {}) for value in values):
         return None
-    formatted = [_FORMATS[form](value) for (_, form), value in zip(fields, values, strict=True)]
-    if len(formatted) == 1 and template.startswith("{") and template.endswith("}"):
-        return tuple(formatted[0])
-    texts = iter(formatted)
-    return (_FIELD.sub(lambda _: ", ".join(next(texts)), template),)
+    formatted_values = [_FORMATTERS[format_name](value) for (_, format_name), value in zip(fields, values, strict=True)]
+    if len(formatted_values) == 1 and template.startswith("{") and template.endswith("}"):
+        return tuple(formatted_values[0])
+    texts = iter(formatted_values)
+    return (_PLACEHOLDER.sub(lambda _: ", ".join(next(texts)), template),)
 
 
 def _find_value(data: Any, path: str) -> Any:
@@ -140,24 +143,24 @@ def _clean_text(value: Any) -> str:
     return sanitize_text(text, MAX_LINE_LENGTH)
 
 
-def _is_short(value: Any) -> bool:
+def _is_scalar(value: Any) -> bool:
     return isinstance(value, (str, int))
 
 
 def _quote_text(text: Any) -> str:
     """Quote free text so that it cannot close the quotes and pose as the next statement."""
-    clean = _clean_text(text)
-    if '"' not in clean:
-        return f'"{clean}"'
-    escaped_text = clean.replace("”", '"')
+    safe_text = _clean_text(text)
+    if '"' not in safe_text:
+        return f'"{safe_text}"'
+    escaped_text = safe_text.replace("”", '"')
     return f"“{escaped_text}”"
 
 
 def format_command(argv: Any) -> str:
     """Format a command unambiguously: shell-quoted, or as JSON if it has non-ASCII or control characters."""
     words = [str(word) for word in _list_items(argv)]
-    plain = all(" " <= char <= "~" for word in words for char in word)
-    return _clean_text(shlex.join(words) if plain else json.dumps(words))
+    is_printable_ascii = all(" " <= char <= "~" for word in words for char in word)
+    return _clean_text(shlex.join(words) if is_printable_ascii else json.dumps(words))
 
 
 def _format_check(check: Any) -> str:
@@ -195,7 +198,7 @@ def _list_items(value: Any) -> Sequence[Any]:
     return value if isinstance(value, (list, tuple)) else [value]
 
 
-_FORMATS: Mapping[str, Callable[[Any], Sequence[str]]] = {
+_FORMATTERS: Mapping[str, Callable[[Any], Sequence[str]]] = {
     "": lambda value: [_clean_text(value)],
     "quote": lambda value: [_quote_text(value)],
     "lines": lambda value: [_clean_text(line) for line in str(value).split("\n")],

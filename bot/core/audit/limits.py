@@ -22,34 +22,34 @@ def limit_values(
     values: Mapping[str, Any], max_each: int = MAX_VALUE_LENGTH, max_total: int = MAX_TOTAL_LENGTH
 ) -> tuple[dict[str, Any], TruncatedValues]:
     """The sanitized values, and which were truncated. Oversized non-strings become a prefix of their JSON."""
-    sanitized: dict[str, Any] = {}
-    truncated: TruncatedValues = {}
+    sanitized_values: dict[str, Any] = {}
+    truncated_values: TruncatedValues = {}
     for name, value in values.items():
         if isinstance(value, str):
             text = value
         else:
             text = json.dumps(value, ensure_ascii=False, default=str)
         limit = min(max_each, max_total)
-        safe = sanitize_text(text[: limit + 1], 10 * (limit + 1))  # an escaped character takes up to 10
-        if len(safe) > limit:
-            original = text.encode("utf-8", "backslashreplace")
-            truncated[name] = {"characters": len(text), "sha256": hashlib.sha256(original).hexdigest()}
-            safe = f"{safe[: limit - 1]}…" if limit > 0 else ""
-        if safe or not text:
-            unchanged = name not in truncated and not isinstance(value, str) and _is_plain_json(value)
-            sanitized[name] = value if unchanged else safe
-        max_total -= len(safe)
-    return sanitized, truncated
+        safe_text = sanitize_text(text[: limit + 1], 10 * (limit + 1))  # an escaped character takes up to 10
+        if len(safe_text) > limit:
+            original_bytes = text.encode("utf-8", "backslashreplace")
+            truncated_values[name] = {"characters": len(text), "sha256": hashlib.sha256(original_bytes).hexdigest()}
+            safe_text = f"{safe_text[: limit - 1]}…" if limit > 0 else ""
+        if safe_text or not text:
+            keeps_original = name not in truncated_values and not isinstance(value, str) and _is_plain_json(value)
+            sanitized_values[name] = value if keeps_original else safe_text
+        max_total -= len(safe_text)
+    return sanitized_values, truncated_values
 
 
 def limit_reason(reason: str) -> dict[str, Any]:
     """The entry fields for a decision's reason: `why`, plus `cut` if it was truncated. Empty without a reason."""
-    sanitized, truncated = limit_values({"why": reason.strip()}, MAX_REASON_LENGTH)
-    if not sanitized["why"]:
+    sanitized_values, truncated_values = limit_values({"why": reason.strip()}, MAX_REASON_LENGTH)
+    if not sanitized_values["why"]:
         return {}
-    if truncated:
-        sanitized["cut"] = truncated
-    return sanitized
+    if truncated_values:
+        sanitized_values["cut"] = truncated_values
+    return sanitized_values
 
 
 def _is_plain_json(value: Any) -> bool:

@@ -17,7 +17,12 @@ MAX_FINDINGS = 3
 _NAMESPACE_NUMBER = re.compile(r" \(net:\[\d+\]\)")
 WORST_FIRST = ("critical", "warning", "unknown", "ok")
 
-_VARIANTS = {"ChangeProposed": "covered", "ChangeSettled": "state", "EffectObserved": "effect", "HostsRead": "view"}
+_VARIANT_FIELD_BY_KIND = {
+    "ChangeProposed": "covered",
+    "ChangeSettled": "state",
+    "EffectObserved": "effect",
+    "HostsRead": "view",
+}
 """Kinds with several sentences, and the field that selects one: `ChangeSettled done`."""
 _REASON_SUFFIX = ": {why:quote}"
 
@@ -95,7 +100,7 @@ SENTENCES: Mapping[str, tuple[str, ...]] = {
     "StoreMoved": ("{WHO} moved the store to {to}",),
 }
 """`{WHO}` is the actor and `{CHANGE}` the entry's change. Other kinds of entry get a generic summary."""
-_OTHER_CHANGES = ("follow_up", "by", "other")
+_RELATED_CHANGE_FIELDS = ("follow_up", "by", "other")
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,28 +113,28 @@ class LogNames:
 
 
 def collect_names(events: Iterable[AuditEvent]) -> LogNames:
-    persons: dict[str, str] = {}
-    changes: dict[str, str] = {}
+    names_by_actor: dict[str, str] = {}
+    names_by_change: dict[str, str] = {}
     for event in events:
-        body = event.data.get("change")
-        if event.kind == "ChangeProposed" and event.change and isinstance(body, Mapping):
-            plan = body.get("plan")
+        change_fields = event.data.get("change")
+        if event.kind == "ChangeProposed" and event.change and isinstance(change_fields, Mapping):
+            plan = change_fields.get("plan")
             plan_fields = plan if isinstance(plan, Mapping) else {}
             title = str(plan_fields.get("title") or plan_fields.get("summary"))
-            changes[event.change] = format_change_name(
-                choose_label(title, str(plan_fields.get("done", ""))), body.get("host")
+            names_by_change[event.change] = format_change_name(
+                choose_label(title, str(plan_fields.get("done", ""))), change_fields.get("host")
             )
-            requester = str(body.get("requester") or "")
+            requester = str(change_fields.get("requester") or "")
             if requester and ":" not in requester:  # with a colon, it is an actor key and not a name
-                persons.setdefault(event.actor, requester)
+                names_by_actor.setdefault(event.actor, requester)
         elif person := event.data.get("person"):
-            persons[event.actor] = str(person)
-    return LogNames(persons, changes)
+            names_by_actor[event.actor] = str(person)
+    return LogNames(names_by_actor, names_by_change)
 
 
 def list_changes(event: AuditEvent) -> frozenset[str]:
-    others = [event.change, *map(event.data.get, _OTHER_CHANGES)]
-    return frozenset(ident for ident in others if isinstance(ident, str) and ident)
+    change_ids = [event.change, *map(event.data.get, _RELATED_CHANGE_FIELDS)]
+    return frozenset(change_id for change_id in change_ids if isinstance(change_id, str) and change_id)
 
 
 def choose_label(title: str, done_title: str) -> str:
@@ -147,23 +152,23 @@ def format_sentence(
     event: AuditEvent, names: LogNames, name_actor: Callable[[str], str], *, include_id: bool = True
 ) -> str:
     """Render an entry. `name_actor` names actors that are not in `names`; `include_id` appends the change's id."""
-    variant = event.data.get(_VARIANTS.get(event.kind, ""))
-    sentence = SENTENCES.get(f"{event.kind} {variant}") or SENTENCES.get(event.kind)
+    variant = event.data.get(_VARIANT_FIELD_BY_KIND.get(event.kind, ""))
+    templates = SENTENCES.get(f"{event.kind} {variant}") or SENTENCES.get(event.kind)
     # The log maps an assistant to its owner, but a program must never be shown as a person.
-    program = people.format_actor(event.actor) if people.is_automated(event.actor) else ""
-    actor_name = program or names.people.get(event.actor) or name_actor(event.actor)
+    automated_actor = people.format_actor(event.actor) if people.is_automated(event.actor) else ""
+    actor_name = automated_actor or names.people.get(event.actor) or name_actor(event.actor)
     change_name = names.changes.get(event.change or "")
     data = {
         **event.data,
         "WHO": actor_name,
         "CHANGE": change_name or f"change {event.change} on {event.data.get('host')}",
     }
-    others = {key: value for key in _OTHER_CHANGES if isinstance(value := data.get(key), str) and value}
-    for key, other in others.items():
-        name = names.changes.get(other, f"change {other}")
+    related_ids = {key: value for key in _RELATED_CHANGE_FIELDS if isinstance(value := data.get(key), str) and value}
+    for key, related_id in related_ids.items():
+        name = names.changes.get(related_id, f"change {related_id}")
         data[key] = "a newer one" if name == change_name else name
         if isinstance(reason := data.get("reason"), str):
-            data["reason"] = reason.replace(f"change {other}", data[key])
+            data["reason"] = reason.replace(f"change {related_id}", data[key])
     if isinstance(data.get("hosts"), Mapping) and event.kind == "HostsRead":
         counts = data.get("statuses")
         data["hosts"] = (
@@ -171,22 +176,22 @@ def format_sentence(
         )
     if isinstance(pattern := data.get("findings"), str):
         data["findings"] = describe_finding_pattern(pattern, names)
-    main, *endings = [fill_template(part, data) for part in sentence or ("",)]
-    if not sentence or main is None:
+    main_clause, *endings = [fill_template(part, data) for part in templates or ("",)]
+    if not templates or main_clause is None:
         return sanitize_text(f"{actor_name}: {event.kind} {summarize_entry(event)}".strip(), MAX_SENTENCE_LENGTH)
-    text = "".join(", ".join(part) for part in (main, *endings) if part)
-    ident = f" (change {event.change})" if change_name and include_id else ""
-    return f"{sanitize_text(humanize_timestamps(text), MAX_SENTENCE_LENGTH)}{ident}"
+    text = "".join(", ".join(part) for part in (main_clause, *endings) if part)
+    id_suffix = f" (change {event.change})" if change_name and include_id else ""
+    return f"{sanitize_text(humanize_timestamps(text), MAX_SENTENCE_LENGTH)}{id_suffix}"
 
 
 def describe_finding_pattern(pattern: str, names: LogNames) -> str:
     return "every finding" if pattern == "*" else _format_finding(pattern, names)
 
 
-def _format_finding(ident: str, names: LogNames) -> str:
-    if names.findings.get(ident):
-        return f"'{sanitize_text(names.findings[ident], 200)}'"
-    return ident
+def _format_finding(finding_id: str, names: LogNames) -> str:
+    if names.findings.get(finding_id):
+        return f"'{sanitize_text(names.findings[finding_id], 200)}'"
+    return finding_id
 
 
 def _describe_health(hosts: Mapping[str, Any], names: LogNames) -> str:

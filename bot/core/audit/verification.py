@@ -65,20 +65,20 @@ class LogVerifier:
     ) -> None:
         self._checkpoints = _group_by_number(heads, first)
         self._anchors = _group_by_number(anchored, first)
-        self._key = public_key
-        self._first = first
-        self._last: AuditEntry | None = None
-        self._count = 0
-        self._failure = self._find_forged_head()
+        self._public_key = public_key
+        self._first_seq = first
+        self._last_entry: AuditEntry | None = None
+        self._entry_count = 0
+        self._failure = self._find_forged_checkpoint()
 
     def add_entry(self, entry: AuditEntry) -> bool:
         if self._failure is None:
             problem = self._find_entry_problem(entry)
             if problem:
-                self._failure = self._tampered_result(problem, self._next_number)
+                self._failure = self._tampered_result(problem, self._next_seq)
             else:
-                self._last = entry
-                self._count += 1
+                self._last_entry = entry
+                self._entry_count += 1
         return self._failure is None
 
     def result(self) -> Verification:
@@ -86,36 +86,36 @@ class LogVerifier:
         failure = self._failure or self._find_truncation()
         if failure is not None:
             return failure
-        signed = max(self._checkpoints, default=0) if self._key is not None else 0
-        anchored = max(self._anchors, default=0)
-        caveat = self._explain_caveat(signed, anchored)
-        unsigned_count = self._next_number - 1 - max(signed, anchored)
+        last_signed_seq = max(self._checkpoints, default=0) if self._public_key is not None else 0
+        last_anchored_seq = max(self._anchors, default=0)
+        caveat = self._explain_caveat(last_signed_seq, last_anchored_seq)
+        unsigned_count = self._next_seq - 1 - max(last_signed_seq, last_anchored_seq)
         note = f"; the newest {unsigned_count} not signed yet" if unsigned_count > 0 else ""
-        reason = caveat or f"{self._count} entries in order{note}"
+        reason = caveat or f"{self._entry_count} entries in order{note}"
         verdict = LogState.INCONCLUSIVE if caveat else LogState.OK
-        return Verification(verdict, reason, None, self._count, signed, anchored)
+        return Verification(verdict, reason, None, self._entry_count, last_signed_seq, last_anchored_seq)
 
     @property
-    def _next_number(self) -> int:
-        return self._last.seq + 1 if self._last else self._first
+    def _next_seq(self) -> int:
+        return self._last_entry.seq + 1 if self._last_entry else self._first_seq
 
     def _tampered_result(self, reason: str, seq: int) -> Verification:
-        return Verification(LogState.TAMPERED, reason, seq, self._count)
+        return Verification(LogState.TAMPERED, reason, seq, self._entry_count)
 
-    def _find_forged_head(self) -> Verification | None:
+    def _find_forged_checkpoint(self) -> Verification | None:
         """The first checkpoint with a bad signature. An anchor may be unsigned: its location makes it trustworthy."""
         heads = [head for group in self._checkpoints.values() for head in group]
         heads += [head for group in self._anchors.values() for head in group if head.signature]
         for head in sorted(heads, key=lambda head: head.seq):
-            if self._key is not None and not is_signed_by(head, self._key):
+            if self._public_key is not None and not is_signed_by(head, self._public_key):
                 reason = f"the checkpoint at entry {head.seq} is not signed by this key"
                 return Verification(LogState.TAMPERED, reason, head.seq)
         return None
 
     def _find_entry_problem(self, entry: AuditEntry) -> str | None:
-        if entry.seq != self._next_number:
-            return f"entry {self._next_number} is missing: the log continues with {entry.seq}"
-        if self._last and entry.epoch != self._last.epoch:
+        if entry.seq != self._next_seq:
+            return f"entry {self._next_seq} is missing: the log continues with {entry.seq}"
+        if self._last_entry and entry.epoch != self._last_entry.epoch:
             return f"entry {entry.seq} belongs to another log (epoch {entry.epoch})"
         if entry.prev != self._expected_previous_hash(entry):
             return f"entry {entry.seq} does not follow the entry before it"
@@ -127,24 +127,24 @@ class LogVerifier:
         return None
 
     def _expected_previous_hash(self, entry: AuditEntry) -> str:
-        if self._last:
-            return self._last.hash
-        return genesis_hash(entry.epoch) if self._first == 1 else entry.prev
+        if self._last_entry:
+            return self._last_entry.hash
+        return genesis_hash(entry.epoch) if self._first_seq == 1 else entry.prev
 
     def _find_truncation(self) -> Verification | None:
-        end = self._next_number - 1
+        last_seq = self._next_seq - 1
         for heads, label in ((self._checkpoints, "signed"), (self._anchors, "anchored")):
-            if heads and max(heads) > end:
-                reason = f"the log ends at entry {end}, but was {label} up to entry {max(heads)}: it was truncated"
-                return self._tampered_result(reason, end + 1)
+            if heads and max(heads) > last_seq:
+                reason = f"the log ends at entry {last_seq}, but was {label} up to entry {max(heads)}: it was truncated"
+                return self._tampered_result(reason, last_seq + 1)
         return None
 
-    def _explain_caveat(self, signed: int, anchored: int) -> str:
-        if self._count == 0:
+    def _explain_caveat(self, last_signed_seq: int, last_anchored_seq: int) -> str:
+        if self._entry_count == 0:
             return "there are no entries: the log was never started, or all of it was deleted"
-        if anchored or signed:
+        if last_anchored_seq or last_signed_seq:
             return ""
-        reason = "no checkpoint was signed" if self._key else "there is no key"
+        reason = "no checkpoint was signed" if self._public_key else "there is no key"
         return f"the chain is complete, but {reason}: a completely rewritten log would look the same"
 
 
@@ -163,9 +163,9 @@ def verify_log(
     return verifier.result()
 
 
-def _group_by_number(heads: Iterable[ChainHead], first: int) -> dict[int, set[ChainHead]]:
+def _group_by_number(checkpoints: Iterable[ChainHead], first_seq: int) -> dict[int, set[ChainHead]]:
     by_seq: dict[int, set[ChainHead]] = {}
-    for head in heads:
-        if head.seq >= first:
-            by_seq.setdefault(head.seq, set()).add(head)
+    for checkpoint in checkpoints:
+        if checkpoint.seq >= first_seq:
+            by_seq.setdefault(checkpoint.seq, set()).add(checkpoint)
     return by_seq

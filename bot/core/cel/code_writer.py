@@ -18,7 +18,7 @@ _SHORT_CIRCUIT_OPERATORS = frozenset({"&&", "||", "exists", "all"})
 """Operators that can have a value even if an operand has none."""
 _COMPARISONS = frozenset({"==", "!=", "<", "<=", ">", ">="})
 _BOOLEAN_OPERATORS = _COMPARISONS | {"&&", "||", "!x", "in", "startsWith", "endsWith", "contains", "matches"}
-_LOOPS = {
+_LOOP_FUNCTIONS = {
     "exists": operations.some_item,
     "all": operations.every_item,
     "filter": operations.filter_items,
@@ -71,7 +71,7 @@ class CodeWriter:
         """The generated argument name and value for each repr()."""
         self._scope: Mapping[str, str] = {}
         """The generated name of each loop variable in scope."""
-        self._count = 0
+        self._variable_count = 0
 
     def compile(self, lines: str, *results: str) -> Callable[..., Any]:
         """Return a function of `world`, its evaluated values (`known`) and `results`. Raises RecursionError."""
@@ -106,8 +106,8 @@ class CodeWriter:
         return name
 
     def _new_variable(self) -> str:
-        self._count += 1
-        return f"x{self._count}"
+        self._variable_count += 1
+        return f"x{self._variable_count}"
 
     def _write_name(self, name: str) -> str:
         if name in self._scope:
@@ -134,8 +134,8 @@ class CodeWriter:
     def _write_loop(self, loop: parser.Loop) -> str:
         items = f"{self._bind_constant(operations.charge_iterations)}({self.write(loop.iterable)}, world)"
         name = self._new_variable()
-        outer = self._scope
-        self._scope = {**outer, loop.name: name}
+        outer_scope = self._scope
+        self._scope = {**outer_scope, loop.name: name}
         if loop.where is not None:
             items = (
                 f"{self._bind_constant(operations.filter_items)}({items}, "
@@ -145,13 +145,16 @@ class CodeWriter:
             body = self.write(loop.body)
         else:
             body = self._write_condition(loop.body)
-        self._scope = outer
+        self._scope = outer_scope
         if self._slow_path and loop.kind in _SHORT_CIRCUIT_OPERATORS:
             return self._write_short_circuit(loop.kind == "exists", f"lambda {name}: {body}", items)
-        return f"{self._bind_constant(_LOOPS[loop.kind])}({items}, lambda {name}: {body})"
+        return f"{self._bind_constant(_LOOP_FUNCTIONS[loop.kind])}({items}, lambda {name}: {body})"
 
-    def _write_short_circuit(self, decisive: bool, predicate: str, cases: str) -> str:
-        return f"{self._bind_constant(operations.short_circuit)}({self._bind_constant(decisive)}, {predicate}, {cases})"
+    def _write_short_circuit(self, deciding_value: bool, predicate: str, cases: str) -> str:
+        return (
+            f"{self._bind_constant(operations.short_circuit)}({self._bind_constant(deciding_value)}, "
+            f"{predicate}, {cases})"
+        )
 
     def _write_call(self, name: str, args: Sequence[parser.Node]) -> str:
         if name in _SHORT_CIRCUIT_OPERATORS:
@@ -175,33 +178,35 @@ class CodeWriter:
         return self._write_short_circuit(name == "||", self._bind_constant(operations.run_case), f"({cases})")
 
     def _write_function(self, name: str, args: Sequence[parser.Node]) -> str:
-        if name == "in" and (texts := _list_texts(args[1])):
-            return f"({self.write(args[0])} in {self._bind_constant(texts)})"
+        if name == "in" and (string_literals := _list_string_literals(args[1])):
+            return f"({self.write(args[0])} in {self._bind_constant(string_literals)})"
         if name == "[]" and isinstance(args[1], parser.Literal) and type(args[1].value) is str:
             return self._write_select(self.write(args[0]), self.write(args[1]))
-        parts = [self.write(arg) for arg in args]
-        if name in _LOOKUP_FUNCTIONS and len(parts) == 2 and not self._slow_path:  # noqa: PLR2004 - namespace and name
+        argument_code = [self.write(arg) for arg in args]
+        if name in _LOOKUP_FUNCTIONS and len(argument_code) == 2 and not self._slow_path:  # noqa: PLR2004 - namespace and name
             function = _LOOKUP_FUNCTIONS[name]
-            keys = [parts[key] if isinstance(key, int) else self._bind_constant(key) for key in function.lookup_path]
+            keys = [
+                argument_code[key] if isinstance(key, int) else self._bind_constant(key) for key in function.lookup_path
+            ]
             _, cel_result_type = function.overloads[0]
             result_type = _PYTHON_TYPES[cel_result_type.name()]
             return f"{result_type}(known[{self._bind_constant(function.reads)}][{']['.join(keys)}])"
-        if name in BINARY and len(parts) == 2:  # noqa: PLR2004 - left and right
-            return self._write_operation(name, self._bind_constant(BINARY[name]), parts)
-        if name in UNARY and len(parts) == 1:
-            return self._write_operation(name, self._bind_constant(UNARY[name]), parts)
-        return self._write_operation(name, self._bind_constant(NETDIAG_FUNCTIONS[name]), parts, "world, ")
+        if name in BINARY and len(argument_code) == 2:  # noqa: PLR2004 - left and right
+            return self._write_operation(name, self._bind_constant(BINARY[name]), argument_code)
+        if name in UNARY and len(argument_code) == 1:
+            return self._write_operation(name, self._bind_constant(UNARY[name]), argument_code)
+        return self._write_operation(name, self._bind_constant(NETDIAG_FUNCTIONS[name]), argument_code, "world, ")
 
     def _write_operation(self, name: str, function: str, values: Sequence[str], leading_args: str = "") -> str:
         if name not in _FAST_PATHS:
             return f"{function}({leading_args}{', '.join(values)})"
-        kind, result = _FAST_PATHS[name]
+        operand_type, fast_template = _FAST_PATHS[name]
         names = [self._new_variable() for _ in values]
         # One chained comparison binds and tests the operands: `type(x1 := a) is type(x2 := b) is int`.
-        types = [f"type({name} := {value}) is " for name, value in zip(names, values, strict=True)]
-        fast_code = result.format(*names)
+        type_tests = [f"type({name} := {value}) is " for name, value in zip(names, values, strict=True)]
+        fast_code = fast_template.format(*names)
         general_code = f"{function}({leading_args}{', '.join(names)})"
-        return f"({fast_code} if {''.join(types)}{kind} else {general_code})"
+        return f"({fast_code} if {''.join(type_tests)}{operand_type} else {general_code})"
 
     def _write_comparison(self, name: str, left: parser.Node, right: parser.Node) -> str:
         if name in {"==", "!="} and isinstance(right, parser.Literal) and right.value is None:
@@ -230,10 +235,12 @@ def _flatten(name: str, args: Sequence[parser.Node]) -> Iterator[parser.Node]:
             yield arg
 
 
-def _list_texts(node: parser.Node) -> tuple[str, ...]:
+def _list_string_literals(node: parser.Node) -> tuple[str, ...]:
     items = node.items if isinstance(node, parser.Items) and not node.is_map else ()
-    texts = tuple(item.value for item in items if isinstance(item, parser.Literal) and isinstance(item.value, str))
-    return texts if len(texts) == len(items) else ()
+    string_literals = tuple(
+        item.value for item in items if isinstance(item, parser.Literal) and isinstance(item.value, str)
+    )
+    return string_literals if len(string_literals) == len(items) else ()
 
 
 def is_selection(node: parser.Node) -> bool:

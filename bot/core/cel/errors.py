@@ -8,11 +8,11 @@ from bot.core.cel.functions import FUNCTIONS
 from bot.core.errors import suggest_name
 
 _ERROR = re.compile(r"ERROR: <input>:(-?\d+):(-?\d+): (.*)")
-_STATUS = re.compile(r"^[A-Z_]+: ")
+_STATUS_PREFIX = re.compile(r"^[A-Z_]+: ")
 _NO_FIELD = re.compile(r"undefined field '(\w+)' not found in struct '([\w.]+)'")
 _NO_NAME = re.compile(r"undeclared reference to '([\w.]+)'")
 _NO_OVERLOAD = re.compile(r"found no matching overload for '(.+?)' applied to '\((.*)\)'")
-_NO_FIELDS = re.compile(r"expression of type '(.+)' cannot be the operand of a select operation")
+_NOT_SELECTABLE = re.compile(r"expression of type '(.+)' cannot be the operand of a select operation")
 _UNEXPECTED = re.compile(r"(?:mismatched|extraneous) input '(.+?)' expecting")
 _FUNCTION_USAGE = {function.name: f"{function.signature}: {function.description}" for function in FUNCTIONS}
 
@@ -36,7 +36,7 @@ class InvalidExpression(ValueError):
         self.errors = errors
 
 
-_TYPES = {
+_TYPE_DESCRIPTIONS = {
     "bool": "a boolean",
     "int": "an integer",
     "uint": "an integer",
@@ -54,37 +54,37 @@ def describe_type(kind: str) -> str:
     if kind.startswith("LIST<"):
         item_type = kind.removeprefix("LIST<").removesuffix(">")
         return f"a list of {item_type.removeprefix('facts.')}"
-    return _TYPES.get(kind.partition("<")[0].lower(), kind.removeprefix("facts."))
+    return _TYPE_DESCRIPTIONS.get(kind.partition("<")[0].lower(), kind.removeprefix("facts."))
 
 
 def strip_status(library_message: str) -> str:
-    return _STATUS.sub("", library_message).removesuffix(" [INVALID_ARGUMENT]").removesuffix(" [INTERNAL]")
+    return _STATUS_PREFIX.sub("", library_message).removesuffix(" [INVALID_ARGUMENT]").removesuffix(" [INTERNAL]")
 
 
 def explain_errors(
     library_message: str, names: Iterable[str], fields: Mapping[str, Iterable[str]], source: str = ""
 ) -> InvalidExpression:
     """Parse the library's message. `names` are the known variables, and `fields` those of each message type."""
-    parsed = [
+    parsed_errors = [
         (message, max(1, int(line)), max(1, int(column)))  # -1: the expression as a whole
         for line, column, message in _ERROR.findall(library_message)
         if "*error*" not in message and "<<nil>>" not in message  # caused by an earlier error
     ]
-    if any(message.startswith("Syntax error") or "reserved identifier" in message for message, _, _ in parsed):
-        message, line, column = parsed[0]
+    if any(message.startswith("Syntax error") or "reserved identifier" in message for message, _, _ in parsed_errors):
+        message, line, column = parsed_errors[0]
         return InvalidExpression(
             _explain_foreign_syntax(source) or ExpressionError(_explain_syntax(message, source), line, column)
         )
     source_lines = source.split("\n")
     errors = []
-    for message, line, column in parsed:
+    for message, line, column in parsed_errors:
         remaining_source = source_lines[line - 1][column - 1 :] if line <= len(source_lines) else ""
         name, explanation = _explain_message(
             strip_status(message).removesuffix(" (in container '')"), names, fields, remaining_source
         )
         errors.append(ExpressionError(explanation, line, column, name))
-    if any(error.name in _LOOPS for error in errors):  # its loop variables are then undefined too
-        errors = [error for error in errors if not error.name or error.name in (*_LOOPS, *_CEL_EQUIVALENTS)]
+    if any(error.name in _LOOP_NAMES for error in errors):  # its loop variables are then undefined too
+        errors = [error for error in errors if not error.name or error.name in (*_LOOP_NAMES, *_CEL_EQUIVALENTS)]
     if not errors:
         errors.append(ExpressionError(strip_status(library_message.splitlines()[0])))
     return InvalidExpression(*errors)
@@ -126,10 +126,12 @@ def _explain_foreign_syntax(source: str) -> ExpressionError | None:
     code = _QUOTED.sub(lambda text: '"' + "_" * (len(text[0]) - 2) + '"', source)
     for pattern, advice in _FOREIGN_SYNTAX:
         if match := pattern.search(code):
-            before = code[: match.start()]
-            if match[0].startswith("not") and not before.strip():
+            preceding_text = code[: match.start()]
+            if match[0].startswith("not") and not preceding_text.strip():
                 return ExpressionError(f"{advice}; in YAML, quote a value that starts with !")
-            return ExpressionError(advice, line=before.count("\n") + 1, column=len(before) - before.rfind("\n"))
+            return ExpressionError(
+                advice, line=preceding_text.count("\n") + 1, column=len(preceding_text) - preceding_text.rfind("\n")
+            )
     return None
 
 
@@ -137,18 +139,18 @@ def _explain_syntax(message: str, source: str) -> str:
     code = _QUOTED.sub("", source)
     if code.count('"') % 2 or code.count("'") % 2:
         return "the string has no closing quote"
-    for begin, end in ("()", "[]", "{}"):
-        if code.count(begin) > code.count(end):
-            return f'"{begin}" has no closing "{end}"'
-        if code.count(begin) < code.count(end):
-            return f'"{end}" has no opening "{begin}"'
+    for opening_bracket, closing_bracket in ("()", "[]", "{}"):
+        if code.count(opening_bracket) > code.count(closing_bracket):
+            return f'"{opening_bracket}" has no closing "{closing_bracket}"'
+        if code.count(opening_bracket) < code.count(closing_bracket):
+            return f'"{closing_bracket}" has no opening "{opening_bracket}"'
     if "expecting ':'" in message:
         return '"?" needs two values: condition ? this : that'
     if match := _UNEXPECTED.search(message):
         if match[1] == "<EOF>":
             return "the expression is incomplete: expected a value after the last operator"
-        missing = "an operator such as && or ==" if re.match(r"[\w\"']", match[1]) else "a value"
-        return f'unexpected "{match[1][:40]}": expected {missing} before it'
+        expected_token = "an operator such as && or ==" if re.match(r"[\w\"']", match[1]) else "a value"
+        return f'unexpected "{match[1][:40]}": expected {expected_token} before it'
     message = strip_status(message).removeprefix("Syntax error: ")
     return f"syntax error: {message[:1].lower()}{message[1:]}"
 
@@ -179,7 +181,7 @@ _CEL_EQUIVALENTS: Mapping[str, str] = {
     "FALSE": "false",
 }
 _CEL_LOOPS = ("all", "exists", "exists_one", "filter", "map")
-_LOOPS = (*_CEL_LOOPS, "any", "some", "every", "find")
+_LOOP_NAMES = (*_CEL_LOOPS, "any", "some", "every", "find")
 _CEL_BUILTINS = ("contains", "startsWith", "endsWith", "matches", "size", "has", "int", "double", "string", *_CEL_LOOPS)
 
 
@@ -195,7 +197,7 @@ def _explain_message(
         return _explain_name(match[1].partition(".")[0], names, remaining_source)
     if match := _NO_OVERLOAD.search(message):
         return "", _explain_types(match[1], _split_types(match[2]))
-    if match := _NO_FIELDS.search(message):
+    if match := _NOT_SELECTABLE.search(message):
         return "", _explain_no_fields(match[1], re.match(r"\.?\s*(\w*)", remaining_source))
     message = message.replace("facts.", "")
     return "", message[:1].lower() + message[1:]
@@ -206,7 +208,7 @@ def _explain_name(name: str, names: Iterable[str], remaining_source: str) -> tup
         return name, f'unknown name "{name}"; use {_CEL_EQUIVALENTS[name]}'
     if name in _FUNCTION_USAGE:
         return "", f"wrong arguments; use {_FUNCTION_USAGE[name]}"
-    if name in _LOOPS:
+    if name in _LOOP_NAMES:
         return name, f"{name} needs a loop variable: list.{name}(x, x.port == 80)"
     hint = suggest_name(name, [*names, *_FUNCTION_USAGE, *_CEL_BUILTINS])
     is_bare_word = re.match(rf"{re.escape(name)}\s*(?![\w.(\[\s])", remaining_source)
@@ -229,8 +231,8 @@ def _split_types(type_list: str) -> list[str]:
 
 
 def _describe_checker_type(kind: str) -> str:
-    bare = re.sub(r"^wrapper\((.*)\)$", r"\1", kind.strip())
-    return _TYPES.get(bare.partition("(")[0], bare.removeprefix("facts."))
+    unwrapped_type = re.sub(r"^wrapper\((.*)\)$", r"\1", kind.strip())
+    return _TYPE_DESCRIPTIONS.get(unwrapped_type.partition("(")[0], unwrapped_type.removeprefix("facts."))
 
 
 def _explain_types(function: str, kinds: Sequence[str]) -> str:
@@ -239,29 +241,36 @@ def _explain_types(function: str, kinds: Sequence[str]) -> str:
     if function == "_?_:_":
         return f'both values after "?" must have the same type, but are {" and ".join(type_names[1:])}'
     if function in {"_&&_", "_||_", "!_"}:
-        other = next((type_name for type_name in type_names if type_name != _TYPES["bool"]), "something else")
-        group = ", or add parentheses, as in !(x in list)" if function == "!_" else ""
-        return f'"{operator}" needs a boolean, not {other}: use a comparison, such as x > 0{group}'
+        non_boolean_type = next(
+            (type_name for type_name in type_names if type_name != _TYPE_DESCRIPTIONS["bool"]), "something else"
+        )
+        parentheses_advice = ", or add parentheses, as in !(x in list)" if function == "!_" else ""
+        return (
+            f'"{operator}" needs a boolean, not {non_boolean_type}: use a comparison, such as x > 0{parentheses_advice}'
+        )
     if not re.search(r"\W", function):
         usage = f"; use {_FUNCTION_USAGE[function]}" if function in _FUNCTION_USAGE else ""
         return f"{function}() does not take {', '.join(type_names)}{usage}"
-    if operator == "in" and type_names[-1] not in _TYPES.values():
+    if operator == "in" and type_names[-1] not in _TYPE_DESCRIPTIONS.values():
         return f'"in" needs a list or a map, not {type_names[-1]}: use has(x.name) to test for a field'
     return f'"{operator}" cannot be applied to {" and ".join(type_names)}{_find_advice(operator, set(type_names))}'
 
 
 def _find_advice(operator: str, operand_types: set[str]) -> str:
-    numbers = operand_types & {_TYPES["int"], _TYPES["double"]}
+    numeric_types = operand_types & {_TYPE_DESCRIPTIONS["int"], _TYPE_DESCRIPTIONS["double"]}
     candidates = (
-        (operator == "in" and operand_types == {_TYPES["string"]}, 'use x.contains("…") to search a string'),
-        (len(numbers) == len(operand_types) > 1, "write 1.0 instead of 1, or use double(x)"),
         (
-            _TYPES["bool"] in operand_types and operator in {"<", "<=", ">", ">=", "=="},
+            operator == "in" and operand_types == {_TYPE_DESCRIPTIONS["string"]},
+            'use x.contains("…") to search a string',
+        ),
+        (len(numeric_types) == len(operand_types) > 1, "write 1.0 instead of 1, or use double(x)"),
+        (
+            _TYPE_DESCRIPTIONS["bool"] in operand_types and operator in {"<", "<=", ">", ">=", "=="},
             "to test a range, write a < b && b < c",
         ),
-        (_TYPES["string"] in operand_types and operator == "+", "use string(x) to convert the number"),
+        (_TYPE_DESCRIPTIONS["string"] in operand_types and operator == "+", "use string(x) to convert the number"),
         (
-            _TYPES["string"] in operand_types and bool(numbers),
+            _TYPE_DESCRIPTIONS["string"] in operand_types and bool(numeric_types),
             'write 80 instead of "80", or convert the string with int(x)',
         ),
     )

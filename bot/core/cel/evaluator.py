@@ -10,7 +10,7 @@ from typing import Any
 from bot.core.cel import parser
 from bot.core.cel.code_writer import CodeWriter, has_short_circuit, is_selection, parse_expression
 from bot.core.cel.operations import NeedsLibrary
-from bot.core.cel.variables import MAX_ITEMS, NoValue, VariableValues
+from bot.core.cel.variables import MAX_ITERATIONS, NoValue, VariableValues
 from bot.core.visit.probe import NoEvidence
 
 
@@ -39,7 +39,7 @@ class CompiledExpression:
 
     def __call__(self, variables: VariableValues) -> Any:
         """Raises NoValue or NoEvidence if there is no value, and NeedsLibrary if the library must decide."""
-        variables.left = MAX_ITEMS
+        variables.left = MAX_ITERATIONS
         try:
             return self._fast_path(variables, variables.values)
         except (NoValue, NoEvidence):
@@ -47,7 +47,7 @@ class CompiledExpression:
                 raise
         except (KeyError, TypeError, NeedsLibrary):
             pass
-        variables.left = MAX_ITEMS
+        variables.left = MAX_ITERATIONS
         return self._slow_path(variables, variables.values)
 
 

@@ -21,7 +21,7 @@ from bot.core.cel.labels import allow_missing_labels
 from bot.core.cel.operations import NeedsLibrary
 from bot.core.cel.types import FactsSchema, parse_type
 from bot.core.cel.values import MAX_VALUE_ITEMS, check_plain_value, to_plain_value
-from bot.core.cel.variables import MAX_ITEMS, NoValue, VariableValues
+from bot.core.cel.variables import MAX_ITERATIONS, NoValue, VariableValues
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import NoEvidence, NotApplicable, Unknown
 
@@ -39,21 +39,21 @@ _LOOP = re.compile(r"\b(all|exists|exists_one|map|filter)\b")
 _WORD = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 _VARIABLE = re.compile(r"(?<![.\w])[A-Za-z_]\w*", re.ASCII)
 _CALL = re.compile(r"\b([A-Za-z_][A-Za-z0-9_]*)\s*\(")
-_PATH = re.compile(r"[a-z_][a-z0-9_]*(\.[a-z_][a-z0-9_]*)*")
+_DOTTED_PATH = re.compile(r"[a-z_][a-z0-9_]*(\.[a-z_][a-z0-9_]*)*")
 _QUOTED = re.compile(r'"(?:\\.|[^"\\])*(?:"|$)|\'(?:\\.|[^\'\\])*(?:\'|$)')
 _NO_VALUE = re.compile(r'No value with name "(\w+)" found')
 _NO_KEY = re.compile(r'Key not found in map : "(.*)"', re.DOTALL)
-_FUNCTIONS = frozenset(function.name for function in FUNCTIONS)
+_FUNCTION_NAMES = frozenset(function.name for function in FUNCTIONS)
 _PROBE_READER: ContextVar[ReadProbe] = ContextVar("read")
 _NOT_APPLICABLE = "not applicable: "
 """Marks the message of a `NotApplicable`, because the library passes on only the text of an exception."""
 
 
-def _wrap_function(apply: Callable[..., Any], *, reads: bool) -> Callable[..., Any]:
+def _wrap_function(apply: Callable[..., Any], *, reads_probe: bool) -> Callable[..., Any]:
     # The library passes on the text of a ValueError only. Any other exception loses its message or its cause.
     def call(*args: Any) -> Any:
         try:
-            return apply(_PROBE_READER.get(), *args) if reads else apply(*args)
+            return apply(_PROBE_READER.get(), *args) if reads_probe else apply(*args)
         except NotApplicable as error:
             raise ValueError(f"{_NOT_APPLICABLE}{error}") from None
         except (NoEvidence, KeyError, TypeError, ArithmeticError) as error:
@@ -79,7 +79,7 @@ _DECLARATIONS = [
     for function in FUNCTIONS
 ]
 _IMPLEMENTATIONS = {
-    label: _wrap_function(function.apply, reads=bool(function.reads))
+    label: _wrap_function(function.apply, reads_probe=bool(function.reads))
     for function, label, _parameters, _result in _OVERLOADS
 }
 
@@ -155,10 +155,10 @@ class Expression:
             raise InvalidExpression(
                 ExpressionError(f"must be {describe_type(expect)}, but is {describe_type(kind.name())}{advice}")
             )
-        called = _FUNCTIONS & frozenset(_CALL.findall(code))
-        path = tuple(source.strip().split(".")) if _PATH.fullmatch(source.strip()) else ()
+        called_functions = _FUNCTION_NAMES & frozenset(_CALL.findall(code))
+        path = tuple(source.strip().split(".")) if _DOTTED_PATH.fullmatch(source.strip()) else ()
         used_variables = frozenset(names.types) & frozenset(_VARIABLE.findall(code))
-        return Expression(source, kind, used_variables, called, path)
+        return Expression(source, kind, used_variables, called_functions, path)
 
     @property
     def reads(self) -> frozenset[str]:
@@ -258,17 +258,20 @@ def _check_limits(source: str) -> None:
         raise InvalidExpression(ExpressionError(f"longer than {MAX_SOURCE_LENGTH} characters"))
     if not source.strip():
         raise InvalidExpression(ExpressionError("is empty"))
-    additions = _QUOTED.sub("", source).count("+")
-    if additions > MAX_ADDITIONS:
+    addition_count = _QUOTED.sub("", source).count("+")
+    if addition_count > MAX_ADDITIONS:
         raise InvalidExpression(
             ExpressionError(
-                f"has {additions} plus signs; at most {MAX_ADDITIONS} are allowed: move part of it to a let variable"
+                f"has {addition_count} plus signs; at most {MAX_ADDITIONS} are allowed: "
+                "move part of it to a let variable"
             )
         )
-    loops = len(_LOOP.findall(_QUOTED.sub("", source)))
-    if loops > MAX_LOOPS:
+    loop_count = len(_LOOP.findall(_QUOTED.sub("", source)))
+    if loop_count > MAX_LOOPS:
         raise InvalidExpression(
-            ExpressionError(f"has {loops} comprehensions (all, exists, map, filter); at most {MAX_LOOPS} are allowed")
+            ExpressionError(
+                f"has {loop_count} comprehensions (all, exists, map, filter); at most {MAX_LOOPS} are allowed"
+            )
         )
 
 
@@ -281,8 +284,8 @@ def _check_types(env: cel.Env, source: str, names: VariableTypes) -> cel.Express
 
 def _explain_no_value(error: NoValue, variables: VariableValues, names: Iterable[str]) -> Unknown:
     if error.key:
-        parts = (variables.missing.get(f"{name}.{error.name}") for name in names)
-        return next(filter(None, parts), Unknown(sanitize_text(f"{error.name} was not read")))
+        reasons = (variables.missing.get(f"{name}.{error.name}") for name in names)
+        return next(filter(None, reasons), Unknown(sanitize_text(f"{error.name} was not read")))
     if error.name:
         return variables.missing.get(error.name, Unknown(f"{error.name} was not run"))
     return Unknown("a required value was not read (null)")
@@ -292,9 +295,9 @@ def _explain_failure(message: str, variables: VariableValues, names: Iterable[st
     if match := _NO_VALUE.search(message):
         return _explain_no_value(NoValue(match[1]), variables, names)
     if "Iteration budget exceeded" in message:
-        return Unknown(f"the condition iterates over more than {MAX_ITEMS:,} items")
-    if missing := _NO_KEY.search(message):
-        return _explain_no_value(NoValue(missing[1], key=True), variables, names)
+        return Unknown(f"the condition iterates over more than {MAX_ITERATIONS:,} items")
+    if key_match := _NO_KEY.search(message):
+        return _explain_no_value(NoValue(key_match[1], key=True), variables, names)
     if "No matching overloads" in message and "null_type" in message:
         return _explain_no_value(NoValue(), variables, names)
     text = strip_status(message)

@@ -135,7 +135,7 @@ def _covers_destination(patterns: Sequence[Any], address: str, port: int = 0) ->
         raise NoEvidence(f"covers(): {error}") from None
 
 
-def _compare_numbers(pick: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
+def _make_min_or_max(pick: Callable[[Any, Any], Any]) -> Callable[[Any, Any], Any]:
     def choose(a: Any, b: Any) -> Any:
         if isinstance(a, float) or isinstance(b, float):
             return float(pick(a, b))
@@ -144,7 +144,7 @@ def _compare_numbers(pick: Callable[[Any, Any], Any]) -> Callable[[Any, Any], An
     return choose
 
 
-_NUMBERS = (
+_NUMERIC_OVERLOADS = (
     ((_INT, _INT), _INT),
     ((_DOUBLE, _DOUBLE), _DOUBLE),
     ((_INT, _DOUBLE), _DOUBLE),
@@ -219,8 +219,8 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         format_approximate,
         arguments="n",
     ),
-    CelFunction("min", "the smaller number", _NUMBERS, _compare_numbers(min), arguments="a, b"),
-    CelFunction("max", "the larger number", _NUMBERS, _compare_numbers(max), arguments="a, b"),
+    CelFunction("min", "the smaller number", _NUMERIC_OVERLOADS, _make_min_or_max(min), arguments="a, b"),
+    CelFunction("max", "the larger number", _NUMERIC_OVERLOADS, _make_min_or_max(max), arguments="a, b"),
     CelFunction("sum", "the sum of a list of numbers", (((_LIST,), _DYN),), _sum_numbers, is_method=True),
     CelFunction(
         "take",

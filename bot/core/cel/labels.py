@@ -5,16 +5,16 @@ The inventory lists all labels, so `host.labels.role == "web"` should be false r
 
 import re
 
-_TEXT = r"\"(?:\\.|[^\"\\])*\"|'(?:\\.|[^'\\])*'"
-_ACCESS = re.compile(
-    rf"{_TEXT}|\bhas\s*\([^()]*\)"  # these stay as they are
+_STRING_LITERAL = r"\"(?:\\.|[^\"\\])*\"|'(?:\\.|[^'\\])*'"
+_LABEL_ACCESS = re.compile(
+    rf"{_STRING_LITERAL}|\bhas\s*\([^()]*\)"  # these stay as they are
     r"|(?<![\w.)\]])(?P<of>[A-Za-z_][\w.]*\.labels)"
-    rf"(?:\.(?P<name>[A-Za-z_]\w*)\b(?!\s*\()|\[\s*(?P<key>{_TEXT}|[A-Za-z_][\w.]*)\s*\])"
+    rf"(?:\.(?P<name>[A-Za-z_]\w*)\b(?!\s*\()|\[\s*(?P<key>{_STRING_LITERAL}|[A-Za-z_][\w.]*)\s*\])"
 )
 
 
 def allow_missing_labels(source: str) -> str:
-    return _ACCESS.sub(_rewrite_access, source) if ".labels" in source else source
+    return _LABEL_ACCESS.sub(_rewrite_access, source) if ".labels" in source else source
 
 
 def _rewrite_access(match: "re.Match[str]") -> str:

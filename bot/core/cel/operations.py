@@ -21,13 +21,13 @@ _INT64_LIMIT = 1 << 63
 _MAX_EXACT_INT = 1 << 53
 """Above this, integers and floats cannot be compared exactly."""
 _ORDERED_TYPES = frozenset({int, float, str})
-_NUMBERS = frozenset({int, float})
+_NUMERIC_TYPES = frozenset({int, float})
 _SCALAR_TYPES = frozenset({int, float, str, type(None)})
 _MIN_PLAIN_FLOAT = 1e-4
 _MAX_PLAIN_FLOAT = 1e6
 """CEL formats floats outside this range with an exponent."""
-_NUMBER = re.compile(r"[+-]?[0-9]{1,15}", re.ASCII)
-_FRACTION = re.compile(r"[+-]?[0-9]{1,15}(\.[0-9]{1,15})?", re.ASCII)
+_INTEGER_TEXT = re.compile(r"[+-]?[0-9]{1,15}", re.ASCII)
+_DECIMAL_TEXT = re.compile(r"[+-]?[0-9]{1,15}(\.[0-9]{1,15})?", re.ASCII)
 
 
 class NeedsLibrary(Exception):
@@ -113,7 +113,7 @@ def _equals(a: Any, b: Any) -> bool:
     if type(a) is type(b) and type(a) in _ORDERED_TYPES:
         return bool(a == b)
     if type(a) in _SCALAR_TYPES and type(b) in _SCALAR_TYPES:
-        return _compare(operator.eq, a, b) if {type(a), type(b)} == _NUMBERS else bool(a == b)
+        return _compare(operator.eq, a, b) if {type(a), type(b)} == _NUMERIC_TYPES else bool(a == b)
     if type(a) is bool and type(b) is bool:
         return a is b
     if type(a) is dict and type(b) is dict:
@@ -129,8 +129,8 @@ def _compare(apply: Callable[[Any, Any], bool], a: Any, b: Any) -> bool:
     if a is None or b is None:
         raise NoValue
     if (
-        type(a) in _NUMBERS
-        and type(b) in _NUMBERS
+        type(a) in _NUMERIC_TYPES
+        and type(b) in _NUMERIC_TYPES
         and -_MAX_EXACT_INT < a < _MAX_EXACT_INT
         and -_MAX_EXACT_INT < b < _MAX_EXACT_INT
     ):
@@ -138,7 +138,7 @@ def _compare(apply: Callable[[Any, Any], bool], a: Any, b: Any) -> bool:
     raise NeedsLibrary
 
 
-def _calculate(apply: Callable[[Any, Any], Any], kinds: frozenset[type]) -> Callable[[Any, Any], Any]:
+def _make_arithmetic_operator(apply: Callable[[Any, Any], Any], kinds: frozenset[type]) -> Callable[[Any, Any], Any]:
     def calculate(a: Any, b: Any) -> Any:
         if type(a) is not type(b) or type(a) not in kinds:
             if a is None or b is None:
@@ -192,7 +192,7 @@ def _index(container: Any, index: Any) -> Any:
 
 
 def _negate(value: Any) -> Any:
-    if type(value) in _NUMBERS:
+    if type(value) in _NUMERIC_TYPES:
         return check_int64(-value)
     raise NeedsLibrary
 
@@ -220,20 +220,20 @@ def _to_string(value: Any) -> str:
 
 
 def _to_int(value: Any) -> int:
-    if type(value) in _NUMBERS and -_MAX_EXACT_INT < value < _MAX_EXACT_INT:
+    if type(value) in _NUMERIC_TYPES and -_MAX_EXACT_INT < value < _MAX_EXACT_INT:
         return int(value)
-    if type(value) is str and _NUMBER.fullmatch(value):
+    if type(value) is str and _INTEGER_TEXT.fullmatch(value):
         return int(value)
     raise NeedsLibrary
 
 
 def _to_double(value: Any) -> float:
-    if type(value) in _NUMBERS or (type(value) is str and _FRACTION.fullmatch(value)):
+    if type(value) in _NUMERIC_TYPES or (type(value) is str and _DECIMAL_TEXT.fullmatch(value)):
         return float(value)
     raise NeedsLibrary
 
 
-def _string_operator(apply: Callable[[str, str], bool]) -> Callable[[Any, Any], bool]:
+def _make_string_operator(apply: Callable[[str, str], bool]) -> Callable[[Any, Any], bool]:
     def call(text: Any, part: Any) -> bool:
         if type(text) is str and type(part) is str:
             return apply(text, part)
@@ -251,15 +251,17 @@ def _search(text: str, pattern: str) -> bool:
 
 def _wrap_function(function: CelFunction) -> Callable[..., Any]:
     """Wrap one of netdiag's functions. Calls with unexpected argument types are left to the library."""
-    signatures = frozenset(tuple(_KINDS[kind.name()] for kind in kinds) for kinds, _ in function.overloads)
+    signatures = frozenset(
+        tuple(_PYTHON_TYPE_BY_CEL_NAME[kind.name()] for kind in kinds) for kinds, _ in function.overloads
+    )
     apply = function.apply
-    reads = bool(function.reads)
+    reads_probe = bool(function.reads)
 
     def call(variables: VariableValues, *args: Any) -> Any:
         if tuple(map(type, args)) not in signatures:
             raise NeedsLibrary
         try:
-            return check_int64(apply(variables.read, *args) if reads else apply(*args))
+            return check_int64(apply(variables.read, *args) if reads_probe else apply(*args))
         except (KeyError, TypeError, ValueError, ArithmeticError):
             raise NeedsLibrary from None
 
@@ -273,17 +275,17 @@ BINARY: Mapping[str, Callable[[Any, Any], Any]] = {
     "<=": partial(_compare, operator.le),
     ">": partial(_compare, operator.gt),
     ">=": partial(_compare, operator.ge),
-    "+": _calculate(operator.add, frozenset({int, float, str, list})),
-    "-": _calculate(operator.sub, _NUMBERS),
-    "*": _calculate(operator.mul, _NUMBERS),
-    "/": _calculate(_divide, _NUMBERS),
-    "%": _calculate(_take_remainder, frozenset({int})),
+    "+": _make_arithmetic_operator(operator.add, frozenset({int, float, str, list})),
+    "-": _make_arithmetic_operator(operator.sub, _NUMERIC_TYPES),
+    "*": _make_arithmetic_operator(operator.mul, _NUMERIC_TYPES),
+    "/": _make_arithmetic_operator(_divide, _NUMERIC_TYPES),
+    "%": _make_arithmetic_operator(_take_remainder, frozenset({int})),
     "in": _contains,
     "[]": _index,
-    "startsWith": _string_operator(str.startswith),
-    "endsWith": _string_operator(str.endswith),
-    "contains": _string_operator(str.__contains__),
-    "matches": _string_operator(_search),
+    "startsWith": _make_string_operator(str.startswith),
+    "endsWith": _make_string_operator(str.endswith),
+    "contains": _make_string_operator(str.__contains__),
+    "matches": _make_string_operator(_search),
 }
 UNARY: Mapping[str, Callable[[Any], Any]] = {
     "-x": _negate,
@@ -293,7 +295,7 @@ UNARY: Mapping[str, Callable[[Any], Any]] = {
     "double": _to_double,
     "dyn": lambda value: value,
 }
-_KINDS: Mapping[str, type] = {
+_PYTHON_TYPE_BY_CEL_NAME: Mapping[str, type] = {
     cel.Type.INT.name(): int,
     cel.Type.DOUBLE.name(): float,
     cel.Type.STRING.name(): str,

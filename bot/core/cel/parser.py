@@ -65,19 +65,19 @@ _TOKEN = re.compile(
     re.VERBOSE | re.ASCII,
 )
 _ESCAPE = re.compile(r"\\(.)")
-_ESCAPED = {"n": "\n", "t": "\t"}
-_READ_LITERAL: Mapping[str, Callable[[str], Any]] = {
+_CHARACTER_BY_ESCAPE = {"n": "\n", "t": "\t"}
+_LITERAL_PARSERS: Mapping[str, Callable[[str], Any]] = {
     "int": int,
     "float": float,
-    "text": lambda text: _ESCAPE.sub(lambda match: _ESCAPED.get(match[1], match[1]), text[1:-1]),
+    "text": lambda text: _ESCAPE.sub(lambda match: _CHARACTER_BY_ESCAPE.get(match[1], match[1]), text[1:-1]),
 }
 _MAX_LITERAL_LENGTH = {"int": 18, "float": 40, "text": 4_096}
 """Maximum length of a literal. A longer integer might not fit in 64 bits."""
 _BRACKETS = {"[": "]", "{": "}"}
 _CONSTANTS = {"true": True, "false": False, "null": None}
-_LEVELS = (("||",), ("&&",), ("==", "!=", "<", "<=", ">", ">=", "in"), ("+", "-"), ("*", "/", "%"))
+_OPERATORS_BY_PRECEDENCE = (("||",), ("&&",), ("==", "!=", "<", "<=", ">", ">=", "in"), ("+", "-"), ("*", "/", "%"))
 """Binary operators, from lowest to highest precedence."""
-_PRECEDENCE = {operator: level for level, operators in enumerate(_LEVELS) for operator in operators}
+_PRECEDENCE = {operator: level for level, operators in enumerate(_OPERATORS_BY_PRECEDENCE) for operator in operators}
 
 
 class _NotSupported(Exception):
@@ -95,31 +95,31 @@ def parse(source: str) -> Node | None:
 class _Parser:
     def __init__(self, source: str) -> None:
         self._tokens = _split_tokens(source)
-        self._kind, self._text = next(self._tokens)
+        self._next_kind, self._token_text = next(self._tokens)
 
     def parse_all(self) -> Node:
         node = self._parse_conditional()
-        if self._kind != "end":
-            raise _NotSupported(self._text)
+        if self._next_kind != "end":
+            raise _NotSupported(self._token_text)
         return node
 
     def _advance(self) -> str:
         """Return the current token's text and advance."""
-        text = self._text
-        self._kind, self._text = next(self._tokens)
+        text = self._token_text
+        self._next_kind, self._token_text = next(self._tokens)
         return text
 
     def _is_at(self, *texts: str) -> bool:
-        return self._text in texts and self._kind in {"sign", "name"}
+        return self._token_text in texts and self._next_kind in {"sign", "name"}
 
     def _expect(self, text: str) -> None:
         if not self._is_at(text):
-            raise _NotSupported(self._text)
+            raise _NotSupported(self._token_text)
         self._advance()
 
     def _expect_name(self) -> str:
-        if self._kind != "name":
-            raise _NotSupported(self._text)
+        if self._next_kind != "name":
+            raise _NotSupported(self._token_text)
         return self._advance()
 
     def _parse_conditional(self) -> Node:
@@ -133,8 +133,8 @@ class _Parser:
 
     def _parse_binary(self, min_precedence: int = 0) -> Node:
         node = self._parse_unary()
-        while self._kind in {"sign", "name"}:
-            precedence = _PRECEDENCE.get(self._text, -1)
+        while self._next_kind in {"sign", "name"}:
+            precedence = _PRECEDENCE.get(self._token_text, -1)
             if precedence < min_precedence:
                 break
             operator = self._advance()
@@ -144,8 +144,8 @@ class _Parser:
     def _parse_unary(self) -> Node:
         if self._is_at("!", "-"):
             operator = self._advance()
-            if operator == "-" and self._kind in {"int", "float"}:  # part of the number, before any `.` or `[`
-                self._text = f"-{self._text}"
+            if operator == "-" and self._next_kind in {"int", "float"}:  # part of the number, before any `.` or `[`
+                self._token_text = f"-{self._token_text}"
                 return self._parse_member()
             return Call(f"{operator}x", (self._parse_unary(),))
         return self._parse_member()
@@ -179,10 +179,10 @@ class _Parser:
         return Loop(kind, iterable, name, extra_args[0], where=body)
 
     def _parse_primary(self) -> Node:
-        kind = self._kind
+        kind = self._next_kind
         text = self._advance()
-        if kind in _READ_LITERAL and len(text) <= _MAX_LITERAL_LENGTH[kind]:
-            return Literal(_READ_LITERAL[kind](text))
+        if kind in _LITERAL_PARSERS and len(text) <= _MAX_LITERAL_LENGTH[kind]:
+            return Literal(_LITERAL_PARSERS[kind](text))
         if kind == "name":
             return self._parse_name(text)
         if text == "(":
@@ -207,14 +207,14 @@ class _Parser:
             raise _NotSupported(text)
         return args[0]._replace(test=True)
 
-    def _parse_items(self, end: str, *, is_map: bool = False) -> tuple[Node, ...]:
+    def _parse_items(self, closing_token: str, *, is_map: bool = False) -> tuple[Node, ...]:
         items: list[Node] = []
-        while items or not self._is_at(end):
+        while items or not self._is_at(closing_token):
             items.append(self._parse_conditional())
             if is_map:
                 self._expect(":")
                 items.append(self._parse_conditional())
-            if self._is_at(end):
+            if self._is_at(closing_token):
                 break
             self._expect(",")
         self._advance()

@@ -43,12 +43,12 @@ def search_text(text: str, pattern: str) -> bool | None:
 def _match_with_re2(text: str, pattern: str) -> Any:
     """Return whether the pattern occurs in the text, or an error message."""
     try:
-        return _match_program().eval(data={"text": text, "pattern": pattern}).value()
+        return _compile_match_program().eval(data={"text": text, "pattern": pattern}).value()
     except RuntimeError as error:  # a lone surrogate, which JSON allows
         return str(error)
 
 
 @cache
-def _match_program() -> cel.Expression:
+def _compile_match_program() -> cel.Expression:
     env = cel.NewEnv(variables={"text": cel.Type.STRING, "pattern": cel.Type.STRING})
     return env.compile("text.matches(pattern)")

@@ -15,12 +15,12 @@ from google.protobuf import descriptor_pb2, descriptor_pool, struct_pb2, wrapper
 from pydantic import BaseModel
 
 _PACKAGE = "facts"
-_KIND = descriptor_pb2.FieldDescriptorProto
+_FIELD_PROTO = descriptor_pb2.FieldDescriptorProto
 _SCALARS: tuple[tuple[type, int, str], ...] = (
-    (bool, _KIND.TYPE_BOOL, ".google.protobuf.BoolValue"),
-    (int, _KIND.TYPE_INT64, ".google.protobuf.Int64Value"),
-    (float, _KIND.TYPE_DOUBLE, ".google.protobuf.DoubleValue"),
-    (str, _KIND.TYPE_STRING, ".google.protobuf.StringValue"),
+    (bool, _FIELD_PROTO.TYPE_BOOL, ".google.protobuf.BoolValue"),
+    (int, _FIELD_PROTO.TYPE_INT64, ".google.protobuf.Int64Value"),
+    (float, _FIELD_PROTO.TYPE_DOUBLE, ".google.protobuf.DoubleValue"),
+    (str, _FIELD_PROTO.TYPE_STRING, ".google.protobuf.StringValue"),
 )
 _ANY = ".google.protobuf.Value"
 _LIST = ".google.protobuf.ListValue"
@@ -45,9 +45,9 @@ class FactsSchema:
         types = {name: cel.Type(file.message(model)) for name, model in models.items()}
         pool = descriptor_pool.DescriptorPool()
         for proto_module in (struct_pb2, wrappers_pb2):
-            copy = descriptor_pb2.FileDescriptorProto()
-            proto_module.DESCRIPTOR.CopyToProto(copy)
-            pool.Add(copy)
+            file_proto = descriptor_pb2.FileDescriptorProto()
+            proto_module.DESCRIPTOR.CopyToProto(file_proto)
+            pool.Add(file_proto)
         pool.Add(file.proto)
         return FactsSchema(pool, types, file.fields)
 
@@ -86,11 +86,11 @@ class _DescriptorFile:
     def message(self, model: type[BaseModel]) -> str:
         if model in self.names:
             return self.names[model]
-        short = model.__name__.lstrip("_")
-        while f"{_PACKAGE}.{short}" in self.names.values():
-            short += "_"
-        name = self.names[model] = f"{_PACKAGE}.{short}"
-        message = self.proto.message_type.add(name=short)
+        short_name = model.__name__.lstrip("_")
+        while f"{_PACKAGE}.{short_name}" in self.names.values():
+            short_name += "_"
+        name = self.names[model] = f"{_PACKAGE}.{short_name}"
+        message = self.proto.message_type.add(name=short_name)
         hints = {key: field.annotation for key, field in model.model_fields.items()}
         hints |= {key: field.return_type for key, field in model.model_computed_fields.items()}
         self.fields[name] = tuple(hints)
@@ -102,35 +102,39 @@ class _DescriptorFile:
         hint, nullable = unwrap_annotation(hint)
         origin = get_origin(hint)
         args = get_args(hint)
-        repeated = isinstance(origin, type) and issubclass(origin, Sequence | frozenset | set)
+        is_repeated = isinstance(origin, type) and issubclass(origin, Sequence | frozenset | set)
         if isinstance(origin, type) and issubclass(origin, Mapping):
             entry = message.nested_type.add(name="".join(part.title() for part in key.split("_")) + "Entry")
             entry.options.map_entry = True
-            entry.field.add(name="key", number=1, type=_KIND.TYPE_STRING, label=_KIND.LABEL_OPTIONAL)
+            entry.field.add(name="key", number=1, type=_FIELD_PROTO.TYPE_STRING, label=_FIELD_PROTO.LABEL_OPTIONAL)
             self._add_single(entry, "value", 2, args[1])
             path = f".{_PACKAGE}.{message.name}.{entry.name}"
-            self._add_message_field(message, key, number, path).label = _KIND.LABEL_REPEATED
-        elif repeated and self._is_simple(args[0]):
-            self._add_single(message, key, number, args[0]).label = _KIND.LABEL_REPEATED
+            self._add_message_field(message, key, number, path).label = _FIELD_PROTO.LABEL_REPEATED
+        elif is_repeated and self._is_simple(args[0]):
+            self._add_single(message, key, number, args[0]).label = _FIELD_PROTO.LABEL_REPEATED
         else:
             self._add_single(message, key, number, hint, nullable=nullable)
 
     def _is_simple(self, hint: Any) -> bool:
-        bare, nullable = unwrap_annotation(hint)
-        return not nullable and isinstance(bare, type) and issubclass(bare, BaseModel | bool | int | float | str)
+        unwrapped_type, nullable = unwrap_annotation(hint)
+        return (
+            not nullable
+            and isinstance(unwrapped_type, type)
+            and issubclass(unwrapped_type, BaseModel | bool | int | float | str)
+        )
 
     def _add_single(
         self, message: descriptor_pb2.DescriptorProto, key: str, number: int, hint: Any, *, nullable: bool = False
     ) -> descriptor_pb2.FieldDescriptorProto:
-        bare, null_inside = unwrap_annotation(hint)
-        if isinstance(bare, type) and issubclass(bare, BaseModel):
-            return self._add_message_field(message, key, number, f".{self.message(bare)}")
+        unwrapped_type, hint_allows_null = unwrap_annotation(hint)
+        if isinstance(unwrapped_type, type) and issubclass(unwrapped_type, BaseModel):
+            return self._add_message_field(message, key, number, f".{self.message(unwrapped_type)}")
         for scalar, kind, wrapper in _SCALARS:
-            if isinstance(bare, type) and issubclass(bare, scalar):
-                if nullable or null_inside:
+            if isinstance(unwrapped_type, type) and issubclass(unwrapped_type, scalar):
+                if nullable or hint_allows_null:
                     return self._add_message_field(message, key, number, wrapper)
-                return message.field.add(name=key, number=number, type=kind, label=_KIND.LABEL_OPTIONAL)
-        origin = get_origin(bare)
+                return message.field.add(name=key, number=number, type=kind, label=_FIELD_PROTO.LABEL_OPTIONAL)
+        origin = get_origin(unwrapped_type)
         if isinstance(origin, type) and issubclass(origin, Mapping):
             return self._add_message_field(message, key, number, _STRUCT)
         if isinstance(origin, type) and issubclass(origin, Sequence | frozenset | set):
@@ -141,7 +145,11 @@ class _DescriptorFile:
         self, message: descriptor_pb2.DescriptorProto, key: str, number: int, type_name: str
     ) -> descriptor_pb2.FieldDescriptorProto:
         return message.field.add(
-            name=key, number=number, type=_KIND.TYPE_MESSAGE, type_name=type_name, label=_KIND.LABEL_OPTIONAL
+            name=key,
+            number=number,
+            type=_FIELD_PROTO.TYPE_MESSAGE,
+            type_name=type_name,
+            label=_FIELD_PROTO.LABEL_OPTIONAL,
         )
 
 
@@ -150,11 +158,11 @@ def unwrap_annotation(hint: Any) -> tuple[Any, bool]:
     if get_origin(hint) is Annotated:
         return unwrap_annotation(get_args(hint)[0])
     if get_origin(hint) in (Union, UnionType):
-        options = [option for option in get_args(hint) if option is not NoneType]
-        nullable = len(options) < len(get_args(hint))
-        if len(options) != 1:
+        union_members = [option for option in get_args(hint) if option is not NoneType]
+        nullable = len(union_members) < len(get_args(hint))
+        if len(union_members) != 1:
             return Any, nullable
-        inner_type, _ = unwrap_annotation(options[0])
+        inner_type, _ = unwrap_annotation(union_members[0])
         return inner_type, nullable
     if get_origin(hint) is Literal:
         kinds = {type(value) for value in get_args(hint)}

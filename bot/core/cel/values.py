@@ -14,15 +14,15 @@ MAX_VALUE_ITEMS = 20_000
 
 def to_plain_value(value: cel.Value, max_items: int) -> Any:
     """The value in JSON types, or Unknown if it has more than `max_items` items or no JSON type."""
-    remaining = max_items
+    remaining_items = max_items
 
-    def convert(packed: cel.Value) -> Any:
+    def convert(cel_value: cel.Value) -> Any:
         # Shared parts are copied, so count while converting rather than afterwards.
-        nonlocal remaining
-        remaining -= 1
-        if remaining < 0:
+        nonlocal remaining_items
+        remaining_items -= 1
+        if remaining_items < 0:
             raise OverflowError(f"the value is too large (more than {max_items} items)")
-        item = packed.value()
+        item = cel_value.value()
         if isinstance(item, list):
             return [convert(part) for part in item]
         if isinstance(item, dict):
@@ -41,11 +41,11 @@ def check_plain_value(value: Any, max_items: int) -> Any:
     """Return a value that is already in JSON types, or Unknown if it is too large or not finite."""
     if type(value) is int or value is True or value is False:
         return value
-    remaining = max_items
+    remaining_items = max_items
     pending = [value]
-    while pending and remaining >= 0:
+    while pending and remaining_items >= 0:
         item = pending.pop()
-        remaining -= 1
+        remaining_items -= 1
         if type(item) is dict:
             pending.extend(item.values())
         elif type(item) is list:
@@ -54,6 +54,6 @@ def check_plain_value(value: Any, max_items: int) -> Any:
             return Unknown(f"the string is too long (more than {MAX_TEXT_LENGTH} characters)")
         elif type(item) is float and not math.isfinite(item):
             return Unknown("not a finite number (division by zero?)")
-    if remaining >= 0:
+    if remaining_items >= 0:
         return value
     return Unknown(f"the value is too large (more than {max_items} items)")

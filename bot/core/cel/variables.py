@@ -5,7 +5,7 @@ from typing import Any, Protocol
 
 from bot.core.visit.probe import NoEvidence, NotApplicable, Unknown
 
-MAX_ITEMS = 10_000
+MAX_ITERATIONS = 10_000
 """The iteration budget per expression, the same as the CEL library's."""
 
 
@@ -48,23 +48,23 @@ class VariableValues:
         self.missing = missing or {}
         self.host = host
         self.lets = lets or {}
-        self.left = MAX_ITEMS
+        self.left = MAX_ITERATIONS
 
     def bind(self, values: Mapping[str, Any], lets: Mapping[str, LetExpression] | None = None) -> "VariableValues":
         """Return a copy with more variables. An Unknown value marks its name as missing."""
-        bound = VariableValues(self.values, self.missing, self.host, self.lets)
+        new_scope = VariableValues(self.values, self.missing, self.host, self.lets)
         for name, value in values.items():
-            bound._set(name, value)
+            new_scope._set(name, value)
         if not lets:
-            return bound
-        shadowed = bound._find_shadowed(lets)
-        if _needs_eager_evaluation(lets, shadowed):
-            for name, computed in lets.items():
-                bound._set(name, computed.value(bound))
-            return bound
-        bound._unbind(shadowed)
-        bound.lets = {**bound.lets, **lets} if bound.lets else lets
-        return bound
+            return new_scope
+        shadowed_names = new_scope._find_shadowed(lets)
+        if _needs_eager_evaluation(lets, shadowed_names):
+            for name, expression in lets.items():
+                new_scope._set(name, expression.value(new_scope))
+            return new_scope
+        new_scope._unbind(shadowed_names)
+        new_scope.lets = {**new_scope.lets, **lets} if new_scope.lets else lets
+        return new_scope
 
     def bind_each(
         self, names: Sequence[str], items: Iterable[Sequence[Any]], lets: Mapping[str, LetExpression]
@@ -72,27 +72,27 @@ class VariableValues:
         """Yield the variables with each item bound in turn. The object is reused: call `bind` to keep a copy."""
         local_names = (*names, *lets)
         scope = self
-        shadowed = self._find_shadowed(local_names)
-        if shadowed:
-            if not lets.keys().isdisjoint(names) or _needs_eager_evaluation(lets, shadowed):
+        shadowed_names = self._find_shadowed(local_names)
+        if shadowed_names:
+            if not lets.keys().isdisjoint(names) or _needs_eager_evaluation(lets, shadowed_names):
                 yield from (self.bind(dict(zip(names, item, strict=True)), lets) for item in items)
                 return
             scope = self.bind({})
-            scope._unbind(shadowed)
+            scope._unbind(shadowed_names)
         values = scope.values
-        outer = scope.lets
+        outer_lets = scope.lets
         missing = scope.missing
-        size = len(values) + len(names)
-        scope.lets = {**outer, **lets} if outer else lets
+        bound_count = len(values) + len(names)
+        scope.lets = {**outer_lets, **lets} if outer_lets else lets
         try:
             for item in items:
                 values.update(zip(names, item, strict=True))
                 yield scope
-                if len(values) > size or scope.missing is not missing:  # a `let` was evaluated for this item
+                if len(values) > bound_count or scope.missing is not missing:  # a `let` was evaluated for this item
                     scope.missing = missing
                     scope._unbind(lets)
         finally:
-            scope.lets = outer
+            scope.lets = outer_lets
             scope.missing = missing
             scope._unbind(local_names)
 
@@ -121,9 +121,9 @@ class VariableValues:
         if name in self.missing or name not in self.lets:
             raise NoValue(name)
         # A `let` has its own iteration budget, so the caller's is restored afterwards.
-        budget = self.left
+        iterations_left = self.left
         value = self.lets[name].value(self)
-        self.left = budget
+        self.left = iterations_left
         self._set(name, value)
         if isinstance(value, Unknown):
             raise NoValue(name)
@@ -139,12 +139,12 @@ class VariableValues:
         raise NoEvidence(reason.reason)
 
 
-def _needs_eager_evaluation(lets: Mapping[str, LetExpression], shadowed: frozenset[str]) -> bool:
+def _needs_eager_evaluation(lets: Mapping[str, LetExpression], shadowed_names: frozenset[str]) -> bool:
     """Whether a `let` shadows a name that it or an earlier `let` uses, which rules out lazy evaluation."""
-    if not shadowed:
+    if not shadowed_names:
         return False
-    for name, computed in lets.items():
-        if not shadowed.isdisjoint(computed.names):
+    for name, expression in lets.items():
+        if not shadowed_names.isdisjoint(expression.names):
             return True
-        shadowed -= {name}
+        shadowed_names -= {name}
     return False

@@ -63,7 +63,7 @@ def describe_action(action: Action[Any]) -> ActionHelp:
 def describe_parameters(action: Action[Any]) -> tuple[ParameterHelp, ...]:
     schema = action.params.model_json_schema()
     guide = action.guide
-    texts = read_field_texts(action.params)
+    field_docs = read_field_texts(action.params)
     required_names = schema.get("required", ())
     parameters = []
     for name, field_schema in schema.get("properties", {}).items():
@@ -72,7 +72,7 @@ def describe_parameters(action: Action[Any]) -> tuple[ParameterHelp, ...]:
         parameter = ParameterHelp(
             name=name,
             takes=_describe_values(field_schema),
-            about=" ".join(texts.get(name, "").split()),
+            about=" ".join(field_docs.get(name, "").split()),
             required=name in required_names and not is_netns and not is_discovered,
             default="host" if is_netns else str(field_schema.get("default", "")).lower(),
             example=guide.example.get(name, "") if guide else "",
@@ -87,8 +87,8 @@ def describe_parameters(action: Action[Any]) -> tuple[ParameterHelp, ...]:
 
 def _describe_values(field_schema: Mapping[str, Any]) -> str:
     if "enum" in field_schema:
-        *first, last = (str(item) for item in field_schema["enum"] if item != "")
-        return f"{', '.join(first)} or {last}" if first else last
+        *other_choices, last_choice = (str(item) for item in field_schema["enum"] if item != "")
+        return f"{', '.join(other_choices)} or {last_choice}" if other_choices else last_choice
     minimum = field_schema.get("minimum")
     maximum = field_schema.get("maximum")
     if (exclusive_minimum := field_schema.get("exclusiveMinimum")) is not None:

@@ -35,12 +35,12 @@ class AuditActivity(NamedTuple):
 def build_audit_row(record: ChangeRecord, outcome: str) -> AuditRow:
     change = record.change
     title = f"rollback: {label_steps(change)}" if change.reverts else label_steps(change)
-    key = record.asker if is_automated(record.asker) else change.requester
+    requester_key = record.asker if is_automated(record.asker) else change.requester
     return AuditRow(
         time=record.intent_at or change.created,
         host=change.host,
         change=title,
-        requested_by=format_actor(key),
+        requested_by=format_actor(requester_key),
         approved_by=record.voters,
         denied_by=record.denied_by or "",
         outcome=outcome,

@@ -52,8 +52,8 @@ def parse_change_request(
     raw_params = dict(action.guide.expand_shorthand(change_request.params) if action.guide else change_request.params)
     if "netns" in action.params.model_fields:
         raw_params.setdefault("netns", "host")
-    discovered = action.guide.discovered_params if action.guide else frozenset()
-    check_parameters(action, raw_params, may_omit=discovered)
+    discovered_params = action.guide.discovered_params if action.guide else frozenset()
+    check_parameters(action, raw_params, may_omit=discovered_params)
     invalid_params = action.validate_params(raw_params) if action.validate_params else {}
     for name, reason in invalid_params.items():
         raise InvalidParameter(name, reason)

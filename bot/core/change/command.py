@@ -51,28 +51,30 @@ class Command:
         placeholders = list(self.list_placeholders())
         seen: set[str] = set()
 
-        def capture(name: str) -> str:
+        def build_capture_group(name: str) -> str:
             group = f"h{placeholders.index(name)}"
-            repeated = name in seen
+            is_repeated = name in seen
             seen.add(name)
-            kind = ".+" if name.endswith("...") else self.types.get(name, NUMBER).partition("!")[0]
-            return f"(?P={group})" if repeated else f"(?P<{group}>{kind})"
+            value_pattern = ".+" if name.endswith("...") else self.types.get(name, NUMBER).partition("!")[0]
+            return f"(?P={group})" if is_repeated else f"(?P<{group}>{value_pattern})"
 
         # Each word ends with NUL, the one character that an argument cannot contain.
         pattern = ""
         for word in shlex.split(self.template):
-            first, *rest = PLACEHOLDER.split(word)
-            word_pattern = re.escape(first)
-            for keyword, name, suffix in zip(rest[::3], rest[1::3], rest[2::3], strict=True):
+            prefix, *placeholder_parts = PLACEHOLDER.split(word)
+            word_pattern = re.escape(prefix)
+            for keyword, name, suffix in zip(
+                placeholder_parts[::3], placeholder_parts[1::3], placeholder_parts[2::3], strict=True
+            ):
                 if keyword:
                     word_pattern += f"{keyword}\0"
-                word_pattern += capture(name) + re.escape(suffix)
+                word_pattern += build_capture_group(name) + re.escape(suffix)
             pattern += f"(?:{word_pattern}\0)"
             if PLACEHOLDER.fullmatch(word):
                 pattern += "?"
-        matched = re.fullmatch(pattern, "\0".join((*argv, "")))
-        if matched:
-            return [(value or "").replace("\0", ";") for value in matched.groupdict().values()]
+        argv_match = re.fullmatch(pattern, "\0".join((*argv, "")))
+        if argv_match:
+            return [(value or "").replace("\0", ";") for value in argv_match.groupdict().values()]
         return None
 
 
@@ -82,10 +84,10 @@ def write_script_call(script: str, arguments: str = "") -> str:
     return f"{template} sh {arguments}" if arguments else template
 
 
-START_TIME = r'{ sub(/.*\) /, ""); print $20 }'
+START_TIME_AWK = r'{ sub(/.*\) /, ""); print $20 }'
 """awk: prints field 22 of /proc/PID/stat, counting from the end of the name, which may contain spaces and brackets."""
 IDENTITY_CHECKS = (
     Command("read", "readlink /proc/<pid>/ns/net", types={"pid": f"self|{NUMBER}"}),
-    Command("read", f"awk {shlex.quote(START_TIME)} /proc/<pid>/stat"),
+    Command("read", f"awk {shlex.quote(START_TIME_AWK)} /proc/<pid>/stat"),
 )
 """The checks that a namespace or process is still the same one. Every action may use them."""

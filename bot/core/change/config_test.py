@@ -18,19 +18,21 @@ CONFIG_TESTS = {
 }
 """The test of each kind of server, as the card names it."""
 
-_RUN = read_script(__name__, "config_test.run.sh", LIST_LOADED=read_script(__name__, "config_test.list_loaded.awk"))
+_RUN_TEST_SCRIPT = read_script(
+    __name__, "config_test.run.sh", LIST_LOADED=read_script(__name__, "config_test.list_loaded.awk")
+)
 
 FIND_SERVER = read_script(
     __name__,
     "config_test.find_server.sh",
     TRUST=read_script(__name__, "config_test.trust.sh"),
-    RUN_TEST=_RUN,
+    RUN_TEST=_RUN_TEST_SCRIPT,
     EXPAND_COMMAND=read_script(__name__, "config_test.expand_command.awk"),
 )
 """sh: defines `find_server` and `prepare_config_test`. It needs `SERVICE_FUNCTIONS`."""
 
-TIME_LIMIT = read_script(__name__, "time_limit.sh")
+TIME_LIMIT_SCRIPT = read_script(__name__, "time_limit.sh")
 """sh: defines `exec_with_limit`."""
 
-TEST_CONFIG = FIND_SERVER + TIME_LIMIT + read_script(__name__, "config_test.step.sh", MAX_TEST_SECONDS=60)
+TEST_CONFIG = FIND_SERVER + TIME_LIMIT_SCRIPT + read_script(__name__, "config_test.step.sh", MAX_TEST_SECONDS=60)
 """sh: tests the configuration of service $1. It needs `SERVICE_FUNCTIONS`."""

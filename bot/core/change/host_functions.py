@@ -22,7 +22,7 @@ They need only POSIX sh (dash, bash, busybox ash) and small tools that every sys
 from collections.abc import Collection
 from shlex import quote
 
-from bot.core.change.config_test import TEST_CONFIG, TEST_CONFIG_COMMAND, TIME_LIMIT
+from bot.core.change.config_test import TEST_CONFIG, TEST_CONFIG_COMMAND, TIME_LIMIT_SCRIPT
 from bot.core.change.pid_files import MAIN_PROCESS_COMMAND, SERVICE_FUNCTIONS
 from bot.core.change.traffic import TRAFFIC_COMMAND, WATCH_TRAFFIC
 from bot.core.runbooks.host_programs import RUN_SCRIPT, SCRIPT_COMMAND
@@ -35,7 +35,7 @@ _COMMON_FUNCTIONS = read_script(
     TEST_CONFIG_COMMAND=TEST_CONFIG_COMMAND,
     TRAFFIC_COMMAND=TRAFFIC_COMMAND,
 ) + read_script(__name__, "host_queue.sh")
-_COMMON_FUNCTIONS += TIME_LIMIT
+_COMMON_FUNCTIONS += TIME_LIMIT_SCRIPT
 _COMMON_FUNCTIONS += read_script(__name__, "host_scripts.sh", SCRIPT_COMMAND=SCRIPT_COMMAND)
 
 _COMMAND_SCRIPTS = (
@@ -45,14 +45,14 @@ _COMMAND_SCRIPTS = (
     ("RUN_SCRIPT", RUN_SCRIPT, {SCRIPT_COMMAND}),
 )
 """The shell variable, its script, and the commands that need it. These scripts are most of the library's size."""
-_OMITTED = "exit 127\n"  # an empty script would report success
+_OMITTED_SCRIPT_STUB = "exit 127\n"  # an empty script would report success
 
 
 def compose_functions(commands: Collection[str]) -> str:
     """The library, with only the scripts that these commands need."""
     assignments = []
     for variable, script, needed_by in _COMMAND_SCRIPTS:
-        value = script if needed_by.intersection(commands) else _OMITTED
+        value = script if needed_by.intersection(commands) else _OMITTED_SCRIPT_STUB
         assignments.append(f"{variable}={quote(value)}\n")
     return "".join(assignments) + _COMMON_FUNCTIONS
 

@@ -39,8 +39,8 @@ def compose_preflight_program(tools: Sequence[str], layout: HostLayout = DEFAULT
 def parse_preflight(stdout: bytes, tools: Sequence[str]) -> Preflight | None:
     """Parse the answer of the program for these tools. None if it is incomplete."""
     lines = stdout.decode("utf-8", "replace").splitlines()
-    missing = tuple(tool for number, tool in enumerate(tools) if f"missing {number}" in lines)
+    missing_tools = tuple(tool for number, tool in enumerate(tools) if f"missing {number}" in lines)
     match [line.split() for line in lines[-2:]]:
         case [["logout", "spared" | "escaped" | "killed" as outcome, *user], ["netdiag-preflight-end"]]:
-            return Preflight(missing, LogoutBehavior(outcome), sanitize_text(" ".join(user), 64))
+            return Preflight(missing_tools, LogoutBehavior(outcome), sanitize_text(" ".join(user), 64))
     return None

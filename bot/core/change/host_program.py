@@ -20,7 +20,7 @@ MAX_SKEW_SECONDS = 30
 START_WINDOW_SECONDS = 30
 """Seconds after its composition in which a program may still start to act, on the host's clock."""
 
-MAX_BYTES = 262_144
+MAX_RESPONSE_BYTES = 262_144
 """Maximum number of bytes kept of an answer. A whole answer is far smaller: readings are bounded on the host."""
 
 
@@ -47,7 +47,7 @@ class HostLayout:
 
 
 DEFAULT_LAYOUT = HostLayout()
-_DEADLINE = f"NOT_AFTER=$((BOT_NOW + {START_WINDOW_SECONDS}))\nSKEW={MAX_SKEW_SECONDS}"
+_DEADLINE_ASSIGNMENTS = f"NOT_AFTER=$((BOT_NOW + {START_WINDOW_SECONDS}))\nSKEW={MAX_SKEW_SECONDS}"
 
 
 def compose_apply_program(change: Change, *, nonce: str, now: int, layout: HostLayout = DEFAULT_LAYOUT) -> str:
@@ -61,8 +61,8 @@ def compose_apply_program(change: Change, *, nonce: str, now: int, layout: HostL
         change,
         nonce,
         layout,
-        _define_texts(change, layout),
-        f"BOT_NOW={now:d}\n{_DEADLINE}",
+        _define_ledger_texts(change, layout),
+        f"BOT_NOW={now:d}\n{_DEADLINE_ASSIGNMENTS}",
         _define_checks(plan),
         _define_steps(plan),
         APPLY,
@@ -95,7 +95,7 @@ def compose_inquiry_program(change: Change, *, nonce: str, layout: HostLayout = 
         change,
         nonce,
         layout,
-        _define_texts(change, layout),
+        _define_ledger_texts(change, layout),
         _define_checks(change.plan),
         _define_persistence_checks(change.plan),
         INQUIRE,
@@ -104,21 +104,21 @@ def compose_inquiry_program(change: Change, *, nonce: str, layout: HostLayout = 
 
 def compose_undo_program(change: Change, layout: HostLayout = DEFAULT_LAYOUT) -> str:
     """The file `undo` in the ledger: the automatic revert, and the manual revert (`sh undo now`)."""
-    parts = (
+    sections = (
         _define_settings(change, "none", layout),
         _define_library(change.plan),
         _define_checks(change.plan),
         AUTO_ROLLBACK,
         'main "$@"',
     )
-    return "\n".join(parts) + "\n"
+    return "\n".join(sections) + "\n"
 
 
 def list_library_files(layout: HostLayout) -> Mapping[str, str]:
     """The parts of the programs that are the same for every change, as a gate host has them installed."""
     return {
         "change": f"{_define_layout(layout)}\n{FUNCTIONS}",
-        "apply": f"{_DEADLINE}\n{APPLY}",
+        "apply": f"{_DEADLINE_ASSIGNMENTS}\n{APPLY}",
         "confirm": CONFIRM,
         "inquire": INQUIRE,
         "rollback": f'{AUTO_ROLLBACK}main "$@"\n',
@@ -134,12 +134,12 @@ def step_timeout(plan: Plan, layout: HostLayout = DEFAULT_LAYOUT) -> int:
 def max_duration(change: Change, layout: HostLayout = DEFAULT_LAYOUT) -> float:
     """The sum of the time limits. An irreversible step or a retried rollback can take longer than this."""
     plan = change.plan
-    reads = len(plan.precondition) * 2 + len(plan.verify) + len(plan.steps)
-    commands = len(plan.steps) + len(plan.inverse)
+    check_count = len(plan.precondition) * 2 + len(plan.verify) + len(plan.steps)
+    command_count = len(plan.steps) + len(plan.inverse)
     return float(
         layout.lock_timeout
-        + layout.check_timeout * reads
-        + step_limit(plan, layout) * commands
+        + layout.check_timeout * check_count
+        + step_limit(plan, layout) * command_count
         + layout.settle_timeout * 2
         + 10
     )
@@ -171,22 +171,24 @@ def collapse_blanks(text: str) -> str:
     return " ".join(word for word in text.replace("\t", " ").replace("\n", " ").split(" ") if word)
 
 
-def _compose_program(change: Change, nonce: str, layout: HostLayout, *rest: str) -> str:
+def _compose_program(change: Change, nonce: str, layout: HostLayout, *extra_sections: str) -> str:
     # The shell parses the whole parentheses before it runs anything, so a truncated program does nothing. They also
     # keep the program's `exit` from ending a shell that is reused for the next program.
-    parts = (_define_settings(change, nonce, layout), _define_library(change.plan), *rest)
-    return "\n".join(("(", *parts, "main", ") </dev/null\n"))
+    sections = (_define_settings(change, nonce, layout), _define_library(change.plan), *extra_sections)
+    return "\n".join(("(", *sections, "main", ") </dev/null\n"))
 
 
 def _define_settings(change: Change, nonce: str, layout: HostLayout) -> str:
     _require_safe_id(change.id)
     _require_safe_id(nonce)
     # A reversible change needs a process that outlives the session. REVERSIBLE is the tool for it, or empty.
-    tool = ROLLBACK_TOOL if change.plan.inverse else ""
-    step = step_timeout(change.plan, layout)
-    settings = _assign(NONCE=nonce, ID=change.id, STEP=step, WITHIN=change.confirm_within, REVERSIBLE=tool)
-    subject = _assign(NAMESPACES=_list_namespaces(change.plan), REVERTS=change.reverts or "")
-    return f"{settings}\n{subject}\n{_define_layout(layout)}"
+    rollback_tool = ROLLBACK_TOOL if change.plan.inverse else ""
+    step_timeout_seconds = step_timeout(change.plan, layout)
+    settings = _format_assignments(
+        NONCE=nonce, ID=change.id, STEP=step_timeout_seconds, WITHIN=change.confirm_within, REVERSIBLE=rollback_tool
+    )
+    target_settings = _format_assignments(NAMESPACES=_list_namespaces(change.plan), REVERTS=change.reverts or "")
+    return f"{settings}\n{target_settings}\n{_define_layout(layout)}"
 
 
 def _list_namespaces(plan: Plan) -> str:
@@ -200,14 +202,18 @@ def _list_namespaces(plan: Plan) -> str:
 
 def _define_library(plan: Plan) -> str:
     """Omits unused scripts, so that the program arrives in time even if the host drops most packets."""
-    reads = (check.argv for check in (*plan.precondition, *plan.verify, *plan.lasts))
+    check_commands = (check.argv for check in (*plan.precondition, *plan.verify, *plan.lasts))
     # Any word can be the command, because it may follow nsenter.
-    return compose_functions({word for argv in (*plan.steps, *plan.inverse, *plan.lasting, *reads) for word in argv})
+    return compose_functions(
+        {word for argv in (*plan.steps, *plan.inverse, *plan.lasting, *check_commands) for word in argv}
+    )
 
 
 def _define_layout(layout: HostLayout) -> str:
-    paths = _assign(LEDGER=layout.ledger, LOCK=layout.lock, PATH=layout.path, SH=layout.shell, LC_ALL="C", LANG="C")
-    timeouts = _assign(
+    paths = _format_assignments(
+        LEDGER=layout.ledger, LOCK=layout.lock, PATH=layout.path, SH=layout.shell, LC_ALL="C", LANG="C"
+    )
+    timeouts = _format_assignments(
         WAIT=layout.lock_timeout,
         LOOK=layout.check_timeout,
         SETTLE=layout.settle_timeout,
@@ -216,11 +222,11 @@ def _define_layout(layout: HostLayout) -> str:
     return f"{paths}\n{timeouts}"
 
 
-def _assign(**values: str | int) -> str:
+def _format_assignments(**values: str | int) -> str:
     return "\n".join(f"{name}={quote_word(str(value))}" for name, value in values.items())
 
 
-def _define_texts(change: Change, layout: HostLayout) -> str:
+def _define_ledger_texts(change: Change, layout: HostLayout) -> str:
     text = change.canonical_json().decode()
     return f"CHANGE={quote_word(text)}\nUNDO={quote_word(compose_undo_program(change, layout))}"
 
@@ -232,7 +238,9 @@ def _define_checks(plan: Plan) -> str:
             _define_check_function("POST", "post", plan.verify),
             _define_check_function("SAME", "same", invariant_checks(plan), quiet=True),
             _define_function(
-                "INVERSE", (f"act undo {n} {_quote_argv(argv)}" for n, argv in enumerate(plan.inverse)), "return 0"
+                "INVERSE",
+                (f"act undo {index} {_quote_argv(argv)}" for index, argv in enumerate(plan.inverse)),
+                "return 0",
             ),
         )
     )
@@ -240,7 +248,7 @@ def _define_checks(plan: Plan) -> str:
 
 def _define_steps(plan: Plan) -> str:
     return _define_function(
-        "STEPS", (f"SAME && act step {n} {_quote_argv(argv)} || return 1" for n, argv in enumerate(plan.steps))
+        "STEPS", (f"SAME && act step {index} {_quote_argv(argv)} || return 1" for index, argv in enumerate(plan.steps))
     )
 
 
@@ -251,16 +259,16 @@ def _define_persistence_checks(plan: Plan) -> str:
 def _define_persistence(plan: Plan) -> str:
     return _define_function(
         "LASTING",
-        (f"act lasting {n} {_quote_argv(argv)} || return 1" for n, argv in enumerate(plan.lasting)),
+        (f"act lasting {index} {_quote_argv(argv)} || return 1" for index, argv in enumerate(plan.lasting)),
         "return 0",
     )
 
 
 def _define_check_function(name: str, kind: str, checks: Iterable[HostCheck], *, quiet: bool = False) -> str:
     lines = [
-        f"check {kind} {n} {check.compare.value} {quote_word(collapse_blanks(check.expect))} "
+        f"check {kind} {index} {check.compare.value} {quote_word(collapse_blanks(check.expect))} "
         f"{_quote_argv(check.argv)} || ok=1"
-        for n, check in enumerate(checks)
+        for index, check in enumerate(checks)
     ]
     if quiet:
         # Restoring $P keeps the results of these checks out of the response.

@@ -132,7 +132,7 @@ HostResponse = (
 WithOutput = Confirmed | FailedOnHost | Unverified | InquiryResponse
 """The answers that can end a change, and so carry the output of a declared script."""
 
-_EXIT_STATUS = {
+_EXIT_STATUS_BY_RESULT = {
     "applied": 0,
     "confirmed": 0,
     "told": 0,
@@ -187,54 +187,61 @@ def _split_frame(stdout: bytes, nonce: str) -> list[list[str]] | NoResponse:
 
 
 def _interpret_lines(lines: list[list[str]], status: int, plan: Plan) -> HostResponse:
-    *details, (label, word, *rest) = lines
-    if label != "result" or _EXIT_STATUS.get(word) != status:
+    *detail_lines, (label, result_name, *result_args) = lines
+    if label != "result" or _EXIT_STATUS_BY_RESULT.get(result_name) != status:
         return NoResponse(f"the exit status {status} does not match the host's response")
-    before = _check_results(details, "pre", plan.precondition)
-    after = _check_results(details, "post", plan.verify)
-    match word:
+    precondition_results = _parse_check_results(detail_lines, "pre", plan.precondition)
+    verify_results = _parse_check_results(detail_lines, "post", plan.verify)
+    match result_name:
         case "applied":
-            return Applied(_require_all_passed(after, plan.verify))
+            return Applied(_require_all_passed(verify_results, plan.verify))
         case "confirmed":
-            persistence_results = _check_results(details, "last", plan.lasts)
+            persistence_results = _parse_check_results(detail_lines, "last", plan.lasts)
             return Confirmed(
-                (*_require_all_passed(after, plan.verify), *persistence_results),
-                _explain_not_persistent(details, persistence_results, plan),
+                (*_require_all_passed(verify_results, plan.verify), *persistence_results),
+                _explain_not_persistent(detail_lines, persistence_results, plan),
             )
         case "stale":
-            return Stale(before)
+            return Stale(precondition_results)
         case "refused":
             # Without od the host can say that something is missing, but not what.
-            return RefusedOnHost(rest[0], _decode_hex(rest[1]) or "this host has no od command")
+            return RefusedOnHost(result_args[0], _decode_hex(result_args[1]) or "this host has no od command")
         case "seen":
-            return AlreadySeen(_parse_ledger_state(rest[0]))
+            return AlreadySeen(_parse_ledger_state(result_args[0]))
         case "failed":
             return FailedOnHost(
-                _FAILURE_REASONS[rest[0]], _failed_step_output(details), rest[1] == "restored", before or after
+                _FAILURE_REASONS[result_args[0]],
+                _failed_step_output(detail_lines),
+                result_args[1] == "restored",
+                precondition_results or verify_results,
             )
         case "unverified":
-            return Unverified(after)
+            return Unverified(verify_results)
         case "underway":
-            return InProgress(int(rest[0]))
-    persistence_results = _check_results(details, "last", plan.lasts)
+            return InProgress(int(result_args[0]))
+    persistence_results = _parse_check_results(detail_lines, "last", plan.lasts)
     return InquiryResponse(
-        _parse_ledger_state(rest[0]), ["armed", "yes"] in details, before, after, persistence_results
+        _parse_ledger_state(result_args[0]),
+        ["armed", "yes"] in detail_lines,
+        precondition_results,
+        verify_results,
+        persistence_results,
     )
 
 
-def _check_results(lines: list[list[str]], kind: str, checks: tuple[HostCheck, ...]) -> tuple[CheckResult, ...]:
+def _parse_check_results(lines: list[list[str]], kind: str, checks: tuple[HostCheck, ...]) -> tuple[CheckResult, ...]:
     """The last result of each check. A check that runs again after an undo has a line for each run."""
-    results = {}
+    results_by_index = {}
     for line in lines:
         if line[:2] == ["look", kind]:
-            _, _, index, passed, status, out, err = line
+            _, _, index, passed_flag, status, stdout_hex, stderr_hex = line
             check = checks[int(index)]
-            output = sanitize_text(collapse_blanks(check.expect), 500) if out == "=" else _decode_hex(out)
+            output = sanitize_text(collapse_blanks(check.expect), 500) if stdout_hex == "=" else _decode_hex(stdout_hex)
             if not output and status != "0":
-                stderr = _decode_hex(err) or "nothing"
+                stderr = _decode_hex(stderr_hex) or "nothing"
                 output = f"({stderr}, exit {int(status)})"
-            results[int(index)] = CheckResult(check.about, output, passed == "1", int(status))
-    return tuple(results[index] for index in sorted(results))
+            results_by_index[int(index)] = CheckResult(check.about, output, passed_flag == "1", int(status))
+    return tuple(results_by_index[index] for index in sorted(results_by_index))
 
 
 def _require_all_passed(
@@ -248,8 +255,8 @@ def _require_all_passed(
 def _explain_not_persistent(lines: list[list[str]], persistence_results: tuple[CheckResult, ...], plan: Plan) -> str:
     steps_run = sum(line[0] == "lasting" for line in lines)
     failures = [f"{result.subject} is {result.output!r}" for result in persistence_results if not result.passed]
-    complete = steps_run == len(plan.lasting) and len(persistence_results) == len(plan.lasts if plan.lasting else ())
-    return _failed_step_output(lines, "lasting") or "; ".join(failures) or ("" if complete else "it was not checked")
+    is_complete = steps_run == len(plan.lasting) and len(persistence_results) == len(plan.lasts if plan.lasting else ())
+    return _failed_step_output(lines, "lasting") or "; ".join(failures) or ("" if is_complete else "it was not checked")
 
 
 def _failed_step_output(lines: list[list[str]], kind: str = "step") -> str:

@@ -14,7 +14,7 @@ PROGRAM_TOOLS = ("timeout", "od", "tr", "dd", "tail", "date", "mkdir", "mv", "rm
 ROLLBACK_TOOL = "setsid"
 """Starts the automatic rollback of a reversible change."""
 
-PACKAGES: Mapping[str, str] = {
+PACKAGE_BY_TOOL: Mapping[str, str] = {
     **dict.fromkeys((*PROGRAM_TOOLS, "cut", "head", "readlink", "sha256sum", "sort", "stat", "wc"), "coreutils"),
     **dict.fromkeys((ROLLBACK_TOOL, "chrt", "flock", "nsenter"), "util-linux"),
     **dict.fromkeys(("ip", "ss"), "iproute2 or iproute"),
@@ -30,52 +30,56 @@ PACKAGES: Mapping[str, str] = {
 }
 """The package of each tool, with its name on Debian and on RHEL where they differ."""
 
-_BUILT_IN_TOOLS = {
+_TOOLS_BY_BUILT_IN = {
     MAIN_PROCESS_COMMAND: ("find", "grep", "sed", "stat"),
     TEST_CONFIG_COMMAND: ("awk", "find", "grep", "readlink", "sed", "stat"),
     TRAFFIC_COMMAND: ("awk", "grep", "ip", "sed", "ss"),
 }
 """What the commands need that the host program provides itself."""
 
-_LITERAL = re.compile(r"'[^']*'")
+_QUOTED_STRING = re.compile(r"'[^']*'")
 _COMMAND = re.compile(r"(?:^|[;&|({\n])(?:\s*(?:!|if|elif|then|else|do|while|until|exec)(?=\s))*\s*([\w-]+)(?![\w=-])")
-_OPTIONAL = re.compile(r"command -v ([\w-]+)")
+_OPTIONAL_TOOL = re.compile(r"command -v ([\w-]+)")
 
 
 def list_needed_tools(plans: Iterable[Plan]) -> tuple[str, ...]:
     tools = list(PROGRAM_TOOLS)
     for plan in plans:
-        checks = (check.argv for check in (*plan.precondition, *plan.verify, *plan.lasts))
+        check_commands = (check.argv for check in (*plan.precondition, *plan.verify, *plan.lasts))
         if plan.inverse:
             tools.append(ROLLBACK_TOOL)
-        for argv in (*plan.steps, *plan.lasting, *plan.inverse, *checks):
+        for argv in (*plan.steps, *plan.lasting, *plan.inverse, *check_commands):
             tools.extend(_find_tools(argv))
     return tuple(dict.fromkeys(tools))
 
 
 def _find_tools(argv: Argv) -> Iterator[str]:
     """The command itself, and what it runs through `nsenter -t PID -n` or `sh -c`."""
-    if argv[0] in _BUILT_IN_TOOLS:
-        yield from _BUILT_IN_TOOLS[argv[0]]
+    if argv[0] in _TOOLS_BY_BUILT_IN:
+        yield from _TOOLS_BY_BUILT_IN[argv[0]]
         return
     if argv[0] == SCRIPT_COMMAND:
         yield from SCRIPT_TOOLS
         return
     yield argv[0]
     match argv:
-        case ("nsenter", "-t", _, "-n", first, *rest):
-            yield from _find_tools((first, *rest))
+        case ("nsenter", "-t", _, "-n", command, *arguments):
+            yield from _find_tools((command, *arguments))
         case ("sh", "-c", script, *_):
             # Only known tools count: any other word here may be a builtin, a function or a `case` pattern.
-            called = _COMMAND.findall(_LITERAL.sub("''", script))
-            yield from (tool for tool in called if tool in PACKAGES and tool not in _OPTIONAL.findall(script))
+            called_commands = _COMMAND.findall(_QUOTED_STRING.sub("''", script))
+            yield from (
+                tool
+                for tool in called_commands
+                if tool in PACKAGE_BY_TOOL and tool not in _OPTIONAL_TOOL.findall(script)
+            )
 
 
 def describe_tools(tools: Sequence[str]) -> str:
     """The tools with their packages: "sysctl (package procps or procps-ng), od, tr (package coreutils)"."""
     tools_by_package: dict[str, list[str]] = {}
     for tool in tools:
-        tools_by_package.setdefault(PACKAGES.get(tool, ""), []).append(tool)
+        tools_by_package.setdefault(PACKAGE_BY_TOOL.get(tool, ""), []).append(tool)
     descriptions = []
     for package, package_tools in tools_by_package.items():
         tool_names = ", ".join(package_tools)

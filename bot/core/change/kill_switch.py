@@ -82,19 +82,19 @@ def describe_halt_status(
 ) -> HaltStatus:
     if switch is not None and switch.description != reason:
         switch = None
-    unexpired = [record for record in records if parse_timestamp(record.change.expires) > now]
+    unexpired_records = [record for record in records if parse_timestamp(record.change.expires) > now]
     return HaltStatus(
         reason,
         switch,
         policy.resume_quorum,
         _list_missing_approvers(policy, switch.clearing) if switch else (),
-        tuple(record for record in unexpired if record.state is ChangeState.APPROVED),
-        tuple(record for record in unexpired if record.state is ChangeState.PENDING),
+        tuple(record for record in unexpired_records if record.state is ChangeState.APPROVED),
+        tuple(record for record in unexpired_records if record.state is ChangeState.PENDING),
     )
 
 
-def _list_missing_approvers(policy: Policy, clearing: tuple[str, ...]) -> tuple[Approver, ...]:
-    return select_approvers(policy, policy_rules.approver_groups(policy), clearing)
+def _list_missing_approvers(policy: Policy, resume_voters: tuple[str, ...]) -> tuple[Approver, ...]:
+    return select_approvers(policy, policy_rules.approver_groups(policy), resume_voters)
 
 
 def _hash(*parts: str) -> str:
@@ -129,19 +129,21 @@ def clear_kill_switch(
         return _refuse_switch(current, account, now, "the kill switch is not set")
     if person in current.clearing:
         return _refuse_switch(current, account, now, f"{person} has already voted; another approver must agree")
-    clearing = (*current.clearing, person)
-    data = {"person": person, "asked": len(clearing), "needed": policy.resume_quorum}
-    if len(clearing) < policy.resume_quorum:
+    resume_voters = (*current.clearing, person)
+    data = {"person": person, "asked": len(resume_voters), "needed": policy.resume_quorum}
+    if len(resume_voters) < policy.resume_quorum:
         event = AuditEvent("ResumeAsked", account.actor.key, format_timestamp(now), data=data)
-        remaining = policy.resume_quorum - len(clearing)
-        names = [approver.name for approver in _list_missing_approvers(policy, clearing)]
-        message = f"{len(clearing)} of {policy.resume_quorum} votes to clear the kill switch; "
+        votes_needed = policy.resume_quorum - len(resume_voters)
+        names = [approver.name for approver in _list_missing_approvers(policy, resume_voters)]
+        message = f"{len(resume_voters)} of {policy.resume_quorum} votes to clear the kill switch; "
         approvers = " or ".join(names) or "another approver, but there is none"
-        message += f"{remaining} more needed from {approvers}"
-        return KillSwitchDecision(current.model_copy(update={"clearing": clearing}), True, message, (event,))
+        message += f"{votes_needed} more needed from {approvers}"
+        return KillSwitchDecision(current.model_copy(update={"clearing": resume_voters}), True, message, (event,))
     event = AuditEvent("ChangesResumed", account.actor.key, format_timestamp(now), data=data)
-    ended = current.model_copy(update={"clearing": clearing})
-    return KillSwitchDecision(None, True, f"changes have resumed ({', '.join(clearing)})", (event,), ended)
+    cleared_switch = current.model_copy(update={"clearing": resume_voters})
+    return KillSwitchDecision(
+        None, True, f"changes have resumed ({', '.join(resume_voters)})", (event,), cleared_switch
+    )
 
 
 def _refuse_switch(

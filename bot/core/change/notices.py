@@ -115,12 +115,12 @@ def is_acknowledged(record: ChangeRecord, state: NoticeState) -> bool:
 def list_similar_pending(
     record: ChangeRecord, records: Iterable[ChangeRecord], now: datetime
 ) -> tuple[ChangeRecord, ...]:
-    kind = (record.change.action, record.change.finding, record.change.reverts is None)
+    similarity_key = (record.change.action, record.change.finding, record.change.reverts is None)
     return tuple(
         other
         for other in records
         if other.change.id != record.change.id
-        and (other.change.action, other.change.finding, other.change.reverts is None) == kind
+        and (other.change.action, other.change.finding, other.change.reverts is None) == similarity_key
         and is_waiting(other, now)
     )
 
@@ -128,17 +128,17 @@ def list_similar_pending(
 def find_due_step(record: ChangeRecord, state: NoticeState, rules: NoticeRules, now: datetime) -> NoticeStep | None:
     if not is_waiting(record, now) or is_acknowledged(record, state):
         return None
-    started = parse_timestamp(record.change.created)
-    end = parse_timestamp(record.change.expires)
+    created_at = parse_timestamp(record.change.created)
+    expires_at = parse_timestamp(record.change.expires)
     # A short-lived change gets no reminder in the first half of its lifetime.
-    remind_at = max(end - timedelta(seconds=rules.remind_before), started + (end - started) / 2)
-    reminded = any(notice.step is NoticeStep.REMIND for notice in state.notices)
+    remind_at = max(expires_at - timedelta(seconds=rules.remind_before), created_at + (expires_at - created_at) / 2)
+    was_reminded = any(notice.step is NoticeStep.REMIND for notice in state.notices)
     escalate_after = timedelta(seconds=rules.escalate_after)
     if not state.since:
         return NoticeStep.INITIAL
     if len(record.votes) > state.votes:
         return NoticeStep.MORE_APPROVALS
-    if rules.remind_before > 0 and not reminded and now >= remind_at:
+    if rules.remind_before > 0 and not was_reminded and now >= remind_at:
         return NoticeStep.REMIND
     if rules.escalate_after > 0 and now >= parse_timestamp(state.since) + escalate_after:
         return NoticeStep.ESCALATE
@@ -149,11 +149,13 @@ def list_notified(
     record: ChangeRecord, state: NoticeState, voters: Collection[str] | None = None
 ) -> tuple[Notice, ...]:
     """The latest notice to each person or group that has not approved, limited to `voters` if given."""
-    excluded = {vote.person for vote in record.votes}
-    newest = {notice.name: notice for notice in state.notices if notice.name not in excluded}
+    excluded_people = {vote.person for vote in record.votes}
+    latest_by_name = {notice.name: notice for notice in state.notices if notice.name not in excluded_people}
     # The ID of a Slack user group starts with S. Groups are kept, because `voters` lists only people.
     return tuple(
-        notice for notice in newest.values() if voters is None or notice.name in voters or notice.slack.startswith("S")
+        notice
+        for notice in latest_by_name.values()
+        if voters is None or notice.name in voters or notice.slack.startswith("S")
     )
 
 
@@ -163,10 +165,10 @@ def list_voters(record: ChangeRecord, policy: Policy, members: Mapping[str, Coll
         requesters = frozenset[str]()
     else:
         requesters = names_of_requester(record, policy)
-    excluded = {vote.person for vote in record.votes} | requesters
+    excluded_people = {vote.person for vote in record.votes} | requesters
     groups = [(name, policy.groups[name]) for name in record.groups if name in policy.groups]
     candidates = (person for name, group in groups for person in (*group.people, *members.get(name, ())))
-    return tuple(person for person in dict.fromkeys(candidates) if person not in excluded)
+    return tuple(person for person in dict.fromkeys(candidates) if person not in excluded_people)
 
 
 def resolve_people(keys: Collection[str], policy: Policy, rules: NoticeRules) -> Mapping[str, str]:
@@ -178,22 +180,24 @@ def choose_next_approvers(
     policy: Policy, voters: Collection[str], levels: Sequence[EscalationLevel], notified: Collection[str], needed: int
 ) -> tuple[tuple[Approver, ...], tuple[str, ...]]:
     """The next approvers in escalation order, and everyone they reach. A large level is notified as a user group."""
-    chosen: dict[str, Approver] = {}
-    reached: dict[str, None] = {}
+    approvers_by_name: dict[str, Approver] = {}
+    reached_people: dict[str, None] = {}
     for level in levels:
-        unnotified = [
+        unnotified_people = [
             person
             for person in level.people
-            if person in voters and person not in {*notified, *reached} and find_slack_id(policy, person)
+            if person in voters and person not in {*notified, *reached_people} and find_slack_id(policy, person)
         ]
-        capacity = MAX_MENTIONED - len(chosen)
+        capacity = MAX_MENTIONED - len(approvers_by_name)
         members_unknown = level.slack and not level.people and level.name not in notified
-        if level.slack and (len(unnotified) > capacity or members_unknown):
-            chosen[level.name] = Approver(level.name, level.slack)
-            reached |= dict.fromkeys(unnotified or [level.name])
+        if level.slack and (len(unnotified_people) > capacity or members_unknown):
+            approvers_by_name[level.name] = Approver(level.name, level.slack)
+            reached_people |= dict.fromkeys(unnotified_people or [level.name])
             break
-        chosen |= {person: Approver(person, find_slack_id(policy, person)) for person in unnotified[:capacity]}
-        reached |= dict.fromkeys(unnotified[:capacity])
-        if len(reached) >= needed or len(chosen) == MAX_MENTIONED:
+        approvers_by_name |= {
+            person: Approver(person, find_slack_id(policy, person)) for person in unnotified_people[:capacity]
+        }
+        reached_people |= dict.fromkeys(unnotified_people[:capacity])
+        if len(reached_people) >= needed or len(approvers_by_name) == MAX_MENTIONED:
             break
-    return tuple(chosen.values()), tuple(reached)
+    return tuple(approvers_by_name.values()), tuple(reached_people)

@@ -184,24 +184,32 @@ def combine_requirements(
     policy: Policy, requirements: Sequence[ApprovalRequirement]
 ) -> ApprovalRequirement | PolicyDenial:
     """One requirement that satisfies all of these, or a denial if they need different approvers."""
-    strictest = max(requirements, key=lambda requirement: requirement.quorum)
+    strictest_requirement = max(requirements, key=lambda requirement: requirement.quorum)
     ttl = min(requirement.ttl for requirement in requirements)
     common_groups = set.intersection(*(set(requirement.groups) for requirement in requirements))
-    narrowest = next((requirement for requirement in requirements if set(requirement.groups) == common_groups), None)
-    if narrowest is None or (
-        narrowest.groups != strictest.groups and _has_too_few_members(policy, narrowest.groups, strictest.quorum)
+    narrowest_requirement = next(
+        (requirement for requirement in requirements if set(requirement.groups) == common_groups), None
+    )
+    if narrowest_requirement is None or (
+        narrowest_requirement.groups != strictest_requirement.groups
+        and _has_too_few_members(policy, narrowest_requirement.groups, strictest_requirement.quorum)
     ):
         descriptions = dict.fromkeys(requirement.description for requirement in requirements)
         return PolicyDenial(f"its steps need different approvers: {' and '.join(descriptions)}")
-    description = _describe_requirement(strictest.quorum, narrowest.groups, ttl)
+    description = _describe_requirement(strictest_requirement.quorum, narrowest_requirement.groups, ttl)
     return ApprovalRequirement(
-        strictest.quorum, narrowest.groups, ttl, description, strictest.location, strictest.reason
+        strictest_requirement.quorum,
+        narrowest_requirement.groups,
+        ttl,
+        description,
+        strictest_requirement.location,
+        strictest_requirement.reason,
     )
 
 
-def _has_too_few_members(policy: Policy, names: Sequence[str], quorum: int) -> bool:
+def _has_too_few_members(policy: Policy, group_names: Sequence[str], quorum: int) -> bool:
     """Whether these groups have fewer than `quorum` members. The size of a Slack user group is unknown here."""
-    groups = [policy.groups[name] for name in names]
+    groups = [policy.groups[name] for name in group_names]
     members = {person for group in groups for person in group.people}
     return len(members) < quorum and not any(group.slack_usergroup for group in groups)
 
@@ -210,16 +218,16 @@ def describe_quorum(people: int, groups: Sequence[str]) -> str:
     return f"{people} of {' or '.join(groups)}"
 
 
-def _describe_requirement(people: int, groups: Sequence[str], ttl: int) -> str:
-    return f"{describe_quorum(people, groups)} within {format_exact_duration(ttl)}"
+def _describe_requirement(quorum: int, groups: Sequence[str], ttl: int) -> str:
+    return f"{describe_quorum(quorum, groups)} within {format_exact_duration(ttl)}"
 
 
 def _requirement_of_rule(policy: Policy, rule: PolicyRule, subject: str) -> ApprovalRequirement | PolicyDenial:
     location_suffix = f" ({rule.location})" if rule.location else ""
     if rule.approve is None:
         return PolicyDenial(f"the policy{location_suffix} never allows {subject}")
-    missing = [name for name in rule.approve.groups if name not in policy.groups]
-    if missing or not rule.approve.groups or rule.approve.quorum < 1:
+    undefined_groups = [name for name in rule.approve.groups if name not in policy.groups]
+    if undefined_groups or not rule.approve.groups or rule.approve.quorum < 1:
         return PolicyDenial(
             f"the policy{location_suffix} has no approvers for {subject}: list a group with people in it"
         )
@@ -229,11 +237,11 @@ def _requirement_of_rule(policy: Policy, rule: PolicyRule, subject: str) -> Appr
 
 def find_person(policy: Policy, actor: Actor | str) -> str | None:
     key = actor if isinstance(actor, str) else actor.key
-    kind, _, ident = key.partition(":")
+    kind, _, actor_id = key.partition(":")
     candidate_keys = {key}
     if kind == "slack":
         # The policy may list a Slack user without the team.
-        _team_id, _, user_id = ident.rpartition(":")
+        _team_id, _, user_id = actor_id.rpartition(":")
         candidate_keys.add(f"slack:{user_id}")
     return next((name for name, identities in policy.people.items() if identities & candidate_keys), None)
 

@@ -11,35 +11,35 @@ MAX_SENT_BYTES = 2_000
 """The host sends this much of the end of an output."""
 MAX_LINES = 40
 MAX_CHARACTERS = 2_000
-OMITTED = "[earlier output omitted]"
+OMITTED_MARKER = "[earlier output omitted]"
 SCRIPT_CHANGED = "the script has changed since the request, so it did not run"
-_COLORS = re.compile(r"\x1b\[[0-9;]{0,20}m")
+_ANSI_COLOR_CODES = re.compile(r"\x1b\[[0-9;]{0,20}m")
 
 
 def read_script_output(lines: Sequence[Sequence[str]]) -> str:
     """The text of the lines `output run|rollback SIZE HEX`, safe to display. Raises ValueError."""
-    parts = {}
+    output_by_verb = {}
     for line in lines:
         if line[0] == "output":
             _, verb, size, hex_text = line
-            parts[verb] = _decode(int(size), hex_text)
-    run = parts.get("run", "")
-    rollback = parts.get("rollback", "")
-    if run and rollback:
-        return f"[script]\n{run}\n[rollback script]\n{rollback}"
-    return run or rollback
+            output_by_verb[verb] = _decode(int(size), hex_text)
+    run_output = output_by_verb.get("run", "")
+    rollback_output = output_by_verb.get("rollback", "")
+    if run_output and rollback_output:
+        return f"[script]\n{run_output}\n[rollback script]\n{rollback_output}"
+    return run_output or rollback_output
 
 
 def _decode(size: int, hex_text: str) -> str:
     text = bytes.fromhex(hex_text.removeprefix("-"))[-MAX_SENT_BYTES:].decode("utf-8", "replace")
     if size > MAX_SENT_BYTES:
         text = text.partition("\n")[2] or text  # the first line is incomplete
-    plain_text = _COLORS.sub("", text).replace("\r\n", "\n").replace("\r", "\n")
+    plain_text = _ANSI_COLOR_CODES.sub("", text).replace("\r\n", "\n").replace("\r", "\n")
     full_text = escape_lines(hide_credentials(plain_text)).strip("\n")
     last_lines = full_text.split("\n")[-MAX_LINES:]
     tail = "\n".join(last_lines)[-MAX_CHARACTERS:]
     is_truncated = size > MAX_SENT_BYTES or tail != full_text
-    return f"{OMITTED}\n{tail}" if is_truncated else tail
+    return f"{OMITTED_MARKER}\n{tail}" if is_truncated else tail
 
 
 def describe_failed_script(plan: Plan, *, restored: bool) -> str:

@@ -26,10 +26,10 @@ def list_steps(first: Change) -> tuple[Change, ...]:
     return (first, *(_make_step(first, number) for number in range(len(first.later))))
 
 
-def _make_step(first: Change, number: int) -> Change:
-    step = first.later[number]
-    step_number = first.step + number + 1 if first.step else 0
-    return first.model_copy(
+def _make_step(first_change: Change, index: int) -> Change:
+    step = first_change.later[index]
+    step_number = first_change.step + index + 1 if first_change.step else 0
+    return first_change.model_copy(
         update={
             "id": step.change,
             "action": step.action,
@@ -38,8 +38,8 @@ def _make_step(first: Change, number: int) -> Change:
             "say": step.say,
             "reverts": step.reverts,
             "step": step_number,
-            "later": first.later[number + 1 :],
-            "follows": first.id,
+            "later": first_change.later[index + 1 :],
+            "follows": first_change.id,
         }
     )
 
@@ -80,10 +80,10 @@ def overall_risk(change: Change) -> Risk:
 
 def list_risks(change: Change) -> Iterator[tuple[str, Risk, bool]]:
     """The action, risk and reversibility of everything that the approval covers, including automatic rollbacks."""
-    *before, last = list_steps(change)
-    for step in (*before, last):
+    *earlier_steps, last_step = list_steps(change)
+    for step in (*earlier_steps, last_step):
         yield step.action, step.plan.risk, bool(step.plan.inverse)
-    for step in before:
+    for step in earlier_steps:
         if step.plan.inverse and not change.keeps:
             undo = step.plan.undo
             rollback_risk = undo.risk if undo and undo.risk else step.plan.risk
@@ -105,7 +105,7 @@ def invalidates(before: Plan, plan: Plan) -> bool:
 
 
 def _contradict(check: HostCheck, other: HostCheck) -> bool:
-    same = check.expect.split() == other.expect.split()
+    expects_same_output = check.expect.split() == other.expect.split()
     if check.compare != other.compare:
-        return same
-    return check.compare == CompareMode.EQUALS and not same
+        return expects_same_output
+    return check.compare == CompareMode.EQUALS and not expects_same_output

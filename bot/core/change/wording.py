@@ -70,8 +70,8 @@ def describe_benefit(change: Change) -> str:
 def describe_impact(change: Change) -> str:
     """The impact of all steps. Low-risk steps are omitted next to a riskier one, which they would contradict."""
     plans = [step.plan for step in list_steps(change)]
-    risky = [plan for plan in plans if plan.risk is not Risk.LOW]
-    return "; ".join(dict.fromkeys(plan.impact for plan in risky or plans))
+    risky_plans = [plan for plan in plans if plan.risk is not Risk.LOW]
+    return "; ".join(dict.fromkeys(plan.impact for plan in risky_plans or plans))
 
 
 def describe_persistence(change: Change) -> str:
@@ -81,14 +81,14 @@ def describe_persistence(change: Change) -> str:
 def describe_failure(change: Change) -> str:
     if not change.later:
         return ""
-    *before, _last = list_steps(change)
-    if change.keeps or not any(step.plan.inverse for step in before):
+    *earlier_steps, _last = list_steps(change)
+    if change.keeps or not any(step.plan.inverse for step in earlier_steps):
         return "earlier steps stay applied"
-    irreversible = ", ".join(
-        step.plan.title or step.plan.summary for step in list_irreversible_steps(change) if step in before
+    irreversible_titles = ", ".join(
+        step.plan.title or step.plan.summary for step in list_irreversible_steps(change) if step in earlier_steps
     )
-    if irreversible:
-        return f"earlier steps are rolled back, except: {irreversible}"
+    if irreversible_titles:
+        return f"earlier steps are rolled back, except: {irreversible_titles}"
     return "earlier steps are rolled back"
 
 
@@ -112,12 +112,12 @@ def describe_reversibility(change: Change) -> str:
 
 def format_step(change: Change) -> str:
     """Which step of its fix a change is: "step 1 of 2", "steps 1 to 2 of 3", or "" if it is the whole fix."""
-    last = change.step + len(change.later)
-    is_whole_fix = change.steps <= 1 or (change.step == 1 and last == change.steps)
+    last_step_number = change.step + len(change.later)
+    is_whole_fix = change.steps <= 1 or (change.step == 1 and last_step_number == change.steps)
     if change.reverts or is_whole_fix:
         return ""
     if change.later:
-        return f"steps {change.step} to {last} of {change.steps}"
+        return f"steps {change.step} to {last_step_number} of {change.steps}"
     return format_step_name(change)
 
 
@@ -139,8 +139,10 @@ def describe_measures(
     proving_keys = [key for key, unit in units.items() if unit.proves and _are_numbers(before.get(key), after.get(key))]
     changed_keys = [key for key in dict.fromkeys((*units, *before)) if _has_changed(before.get(key), after.get(key))]
     default_units = {key: EvidenceUnit(label=key.replace("_", " ").capitalize()) for key in before}
-    selected = {key: units.get(key) or default_units[key] for key in (proving_keys or changed_keys)[:MAX_MEASURES]}
-    return tuple((unit.label, _compare_measures(before[key], after[key], unit)) for key, unit in selected.items())
+    selected_units = {
+        key: units.get(key) or default_units[key] for key in (proving_keys or changed_keys)[:MAX_MEASURES]
+    }
+    return tuple((unit.label, _compare_measures(before[key], after[key], unit)) for key, unit in selected_units.items())
 
 
 def format_measure(value: Any, unit: str = "") -> str:

@@ -31,31 +31,31 @@ class _LazyPeers:
 
     check: FindingCheck
     visit: RetainedVisit
-    run: RunIndex
+    run_index: RunIndex
     names: frozenset[str] = frozenset()
     unread_reasons: list[str] = field(default_factory=list)
     timing_reasons: list[str] = field(default_factory=list)
     """The matching hosts, if all of them were read at another time."""
-    cached: list[dict[str, Any]] | Unknown | None = None
+    cached_peers: list[dict[str, Any]] | Unknown | None = None
 
     def value(self, _variables: VariableValues) -> list[dict[str, Any]] | Unknown:
-        if self.cached is None:
-            self.cached = self._collect()
-        return self.cached
+        if self.cached_peers is None:
+            self.cached_peers = self._collect()
+        return self.cached_peers
 
     def _collect(self) -> list[dict[str, Any]] | Unknown:
-        others = self.run.list_peers(self.check, self.visit)
-        if isinstance(others, Unknown):
-            return others
-        if self.check.same_moment and not any(self.visit.overlaps(other) for other in others):
-            self.timing_reasons = [_explain_incomparable(other) for other in others]
-        collected = []
-        for other in (*others, *self.run.list_unread_peers(self.check, self.visit, others)):
-            facts, reasons = _facts_of_other_host(self.check, self.visit, other)
-            host_info = {"host": other.host, "labels": dict(other.labels), "groups": list(other.member_of)}
-            collected.append({**host_info, **facts})
+        peers = self.run_index.list_peers(self.check, self.visit)
+        if isinstance(peers, Unknown):
+            return peers
+        if self.check.same_moment and not any(self.visit.overlaps(peer) for peer in peers):
+            self.timing_reasons = [_explain_incomparable(peer) for peer in peers]
+        peer_values = []
+        for peer in (*peers, *self.run_index.list_unread_peers(self.check, self.visit, peers)):
+            facts, reasons = _facts_of_other_host(self.check, self.visit, peer)
+            host_info = {"host": peer.host, "labels": dict(peer.labels), "groups": list(peer.member_of)}
+            peer_values.append({**host_info, **facts})
             self.unread_reasons += reasons
-        return collected
+        return peer_values
 
 
 def evaluate_across_hosts(
@@ -67,47 +67,47 @@ def evaluate_across_hosts(
         return outcome
     if has_no_items(check, visit.facts):
         return outcome
-    others = _LazyPeers(check, visit, run)
-    result = evaluate_check(check, visit.facts, params, {OTHERS: others})
+    peers = _LazyPeers(check, visit, run)
+    result = evaluate_check(check, visit.facts, params, {OTHERS: peers})
     outcome.matches = result.matches
     outcome.inapplicable = result.inapplicable
     outcome.readable_part_healthy = result.readable_part_healthy
     local_reasons = {value.reason for value in visit.facts.by_probe.values() if isinstance(value, Unknown)}
     for reason in result.unknown:
         # the expression only knows that facts are missing: report why the other hosts have none
-        if others.unread_reasons and reason not in local_reasons:
-            outcome.add_undecided(format_first_reasons(others.unread_reasons, MAX_UNREAD_REASONS))
+        if peers.unread_reasons and reason not in local_reasons:
+            outcome.add_undecided(format_first_reasons(peers.unread_reasons, MAX_UNREAD_REASONS))
         else:
             outcome.add_undecided(reason)
-    if others.timing_reasons and not (result.matches or result.unknown):
-        outcome.add_undecided(format_first_reasons(others.timing_reasons, MAX_UNREAD_REASONS))
+    if peers.timing_reasons and not (result.matches or result.unknown):
+        outcome.add_undecided(format_first_reasons(peers.timing_reasons, MAX_UNREAD_REASONS))
     is_healthy = not (outcome.matches or outcome.unknown or outcome.inapplicable)
     if check.match is not None and is_healthy and not run.has_peers(check, visit):
         outcome.inapplicable.append(NO_PEERS_REASON)
     return outcome
 
 
-def _explain_incomparable(other: RetainedVisit) -> str:
-    return f"{other.host} was not read at the same time"
+def _explain_incomparable(peer: RetainedVisit) -> str:
+    return f"{peer.host} was not read at the same time"
 
 
 def _facts_of_other_host(
-    check: FindingCheck, visit: RetainedVisit, other: RetainedVisit
+    check: FindingCheck, visit: RetainedVisit, peer: RetainedVisit
 ) -> tuple[dict[str, Any], list[str]]:
-    if isinstance(other.facts, Unknown):
-        return {}, [other.facts.reason]
-    if (check.match is None or check.same_moment) and not visit.overlaps(other):
-        return {}, [_explain_incomparable(other)]
+    if isinstance(peer.facts, Unknown):
+        return {}, [peer.facts.reason]
+    if (check.match is None or check.same_moment) and not visit.overlaps(peer):
+        return {}, [_explain_incomparable(peer)]
     facts: dict[str, Any] = {}
     reasons = []
     for probe in check.across:
-        outcome = other.facts.by_probe.get(probe, Unknown(f"{probe} was not run"))
-        partial_probes = sorted(check.masking_probes & other.facts.unread_parts.keys())
+        outcome = peer.facts.by_probe.get(probe, Unknown(f"{probe} was not run"))
+        partial_probes = sorted(check.masking_probes & peer.facts.unread_parts.keys())
         if isinstance(outcome, Unknown):
-            reasons.append(f"{other.host}: {outcome.reason}")
+            reasons.append(f"{peer.host}: {outcome.reason}")
         elif check.needs_complete_data and partial_probes:
-            unread_reasons = other.facts.unread_parts[partial_probes[0]]
-            reasons.append(f"{other.host}: {unread_reasons[0]}")
+            unread_reasons = peer.facts.unread_parts[partial_probes[0]]
+            reasons.append(f"{peer.host}: {unread_reasons[0]}")
         else:
             facts[probe] = outcome[-1]
     return facts, reasons

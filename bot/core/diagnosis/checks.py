@@ -70,7 +70,7 @@ class CheckedItem:
                 continue
             command = rule.run.render_command(self.variables)
             if rule.netns:
-                prefix = _enter_namespace(rule.netns.value(self.variables), self.variables)
+                prefix = _build_nsenter_prefix(rule.netns.value(self.variables), self.variables)
             else:
                 prefix = ""
             if command and prefix is not None:
@@ -78,7 +78,7 @@ class CheckedItem:
         return tuple(commands)
 
 
-def _enter_namespace(netns: object, variables: VariableValues) -> str | None:
+def _build_nsenter_prefix(netns: object, variables: VariableValues) -> str | None:
     """The prefix that runs a command in a network namespace: empty for the host's, and None for an unknown one."""
     if netns == HOST_NETNS:
         return ""
@@ -133,8 +133,10 @@ class PlainFacts:
     @staticmethod
     def from_snapshot(snapshot: Snapshot, probes: Set[str] | None = None) -> "PlainFacts":
         """Convert the facts of all probes, or of these, once for the whole diagnosis."""
-        selected = snapshot.outcomes.keys() if probes is None else probes
-        by_probe = {name: _dump_facts(name, outcome) for name, outcome in snapshot.outcomes.items() if name in selected}
+        selected_probes = snapshot.outcomes.keys() if probes is None else probes
+        by_probe = {
+            name: _dump_facts(name, outcome) for name, outcome in snapshot.outcomes.items() if name in selected_probes
+        }
         return PlainFacts(
             snapshot.host,
             by_probe,
@@ -153,27 +155,29 @@ class PlainFacts:
 
     @cached_property
     def latest_variables(self) -> VariableValues:
-        ago = self.previous_seconds_ago
+        seconds_ago = self.previous_seconds_ago
         host = {
             "name": self.host,
             "labels": dict(self.labels),
             "groups": list(self.groups),
-            "previous_visit_seconds_ago": ago,
-            "log_seconds": 0.0 if ago is None else min(ago + _LOG_OVERLAP_SECONDS, _MAX_LOG_SECONDS),
+            "previous_visit_seconds_ago": seconds_ago,
+            "log_seconds": 0.0 if seconds_ago is None else min(seconds_ago + _LOG_OVERLAP_SECONDS, _MAX_LOG_SECONDS),
         }
         values: dict[str, Any] = {HOST: host}
-        missing: dict[str, Unknown] = {}
+        unknown_by_probe: dict[str, Unknown] = {}
         for probe, outcome in self.by_probe.items():
             if isinstance(outcome, Unknown):
-                missing[probe] = outcome
+                unknown_by_probe[probe] = outcome
             else:
                 values[probe] = outcome[-1]
-        variables = VariableValues(values, missing, self.host)
+        variables = VariableValues(values, unknown_by_probe, self.host)
         if isinstance(self.expect, Unknown):
             return variables.bind({EXPECT: self.expect})
-        unset = {f"{EXPECT}.{name}": value for name, value in self.expect.items() if isinstance(value, Unknown)}
+        unknown_expectations = {
+            f"{EXPECT}.{name}": value for name, value in self.expect.items() if isinstance(value, Unknown)
+        }
         known_expectations = {name: value for name, value in self.expect.items() if not isinstance(value, Unknown)}
-        return variables.bind({EXPECT: known_expectations, **unset})
+        return variables.bind({EXPECT: known_expectations, **unknown_expectations})
 
     def variables(
         self, params: Mapping[str, Any], momentary: frozenset[str] = frozenset(), sample: int = -1
@@ -187,10 +191,10 @@ class PlainFacts:
         else:
             variables = self.latest_variables
         if variables is None:
-            sampled = {
+            sample_by_probe = {
                 name: samples[sample] for name in momentary if isinstance(samples := self.by_probe.get(name), tuple)
             }
-            variables = self.latest_variables.bind(sampled) if sampled else self.latest_variables
+            variables = self.latest_variables.bind(sample_by_probe) if sample_by_probe else self.latest_variables
             self._variables_cache[momentary, sample] = variables
         variables.values["params"] = params
         return variables
@@ -200,8 +204,8 @@ class PlainFacts:
         return {}
 
     def sample_variables(self, params: Mapping[str, Any], momentary: frozenset[str]) -> Sequence[VariableValues]:
-        sizes = [len(outcome) for name in momentary if isinstance(outcome := self.by_probe.get(name), tuple)]
-        sample_count = min(sizes, default=0)
+        sample_counts = [len(outcome) for name in momentary if isinstance(outcome := self.by_probe.get(name), tuple)]
+        sample_count = min(sample_counts, default=0)
         # Negative indexes align the probes at their latest sample.
         return [self.variables(params, momentary, sample) for sample in range(-sample_count, 0)]
 
@@ -270,8 +274,8 @@ def has_no_items(check: FindingCheck, facts: PlainFacts) -> bool:
 
 def _is_inapplicable(check: FindingCheck, variables: VariableValues) -> bool:
     """Whether a check would not apply even with complete facts, for example if the inventory expects nothing."""
-    first = next(bind_items(check, variables), None)
-    return check.each is None or (isinstance(first, Unknown) and not first.applies)
+    first_item = next(bind_items(check, variables), None)
+    return check.each is None or (isinstance(first_item, Unknown) and not first_item.applies)
 
 
 def _evaluate_rows(
@@ -281,10 +285,10 @@ def _evaluate_rows(
     if check.confirm:
         if has_no_items(check, facts):
             return outcome
-        missing = facts.missing(check.momentary_probes)
-        for reason in missing:
+        missing_reasons = facts.missing(check.momentary_probes)
+        for reason in missing_reasons:
             outcome.add_undecided(reason)
-        if not missing:
+        if not missing_reasons:
             _confirm_samples(outcome, check, check.confirm, facts.sample_variables(params, check.momentary_probes))
         return outcome
     variables = facts.variables(params)
@@ -324,9 +328,9 @@ def _confirm_samples(
         for fingerprint, row in sample_rows.items():
             rows_by_fingerprint.setdefault(fingerprint, []).append(row)
     for fingerprint, rows in rows_by_fingerprint.items():
-        matching = [row for row in rows if row.truth is True]
-        if len(matching) >= confirm.needed:
-            outcome.matches[fingerprint] = matching[-1]
+        matching_rows = [row for row in rows if row.truth is True]
+        if len(matching_rows) >= confirm.needed:
+            outcome.matches[fingerprint] = matching_rows[-1]
         elif len(rows) >= confirm.needed:
             for row in rows:
                 if isinstance(row.truth, Unknown):
@@ -355,16 +359,16 @@ def evaluate_items(
         if only_matching and truth is False:
             continue
         scope = {key: expression.value(item_variables) for key, expression in check.scope.items()}
-        unknown = next((value for value in scope.values() if isinstance(value, Unknown)), None)
-        if unknown is not None:
-            yield unknown
+        unknown_scope_value = next((value for value in scope.values() if isinstance(value, Unknown)), None)
+        if unknown_scope_value is not None:
+            yield unknown_scope_value
         else:
             # copying is only needed for rows that are used later
             if truth is True or not only_matching:
-                retained = item_variables.bind({})
+                row_variables = item_variables.bind({})
             else:
-                retained = item_variables
-            yield CheckedItem(check, retained, truth, scope)
+                row_variables = item_variables
+            yield CheckedItem(check, row_variables, truth, scope)
 
 
 def bind_items(check: FindingCheck | MeasureRule, variables: VariableValues) -> Iterator[VariableValues | Unknown]:

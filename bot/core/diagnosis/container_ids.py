@@ -26,10 +26,10 @@ def is_named_container(namespace: Mapping[str, Any]) -> bool:
 def add_container_ids_to_findings(
     findings: Sequence[Finding], namespaces: Sequence[Mapping[str, Any]]
 ) -> Sequence[Finding]:
-    ids = {namespace["id"]: namespace["container_id"] for namespace in namespaces}
+    container_id_by_netns = {namespace["id"]: namespace["container_id"] for namespace in namespaces}
 
     def add_id(finding: Finding) -> Finding:
-        container_id = ids.get(str(finding.scope.get("netns")))
+        container_id = container_id_by_netns.get(str(finding.scope.get("netns")))
         return finding.model_copy(update={"container_id": container_id}) if container_id else finding
 
     return [add_id(finding) for finding in findings]
@@ -38,10 +38,10 @@ def add_container_ids_to_findings(
 def add_container_ids_to_measures(
     measures: Sequence[Measure], namespaces: Sequence[Mapping[str, Any]]
 ) -> Sequence[Measure]:
-    ids = {namespace["label"]: namespace["container_id"] for namespace in namespaces}
+    container_id_by_label = {namespace["label"]: namespace["container_id"] for namespace in namespaces}
 
     def add_id(measure: Measure) -> Measure:
-        container_id = ids.get(str(measure.scope.get("namespace")))
+        container_id = container_id_by_label.get(str(measure.scope.get("namespace")))
         return replace(measure, container_id=container_id) if container_id else measure
 
     return [add_id(measure) for measure in measures]

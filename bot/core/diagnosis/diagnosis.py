@@ -53,16 +53,16 @@ _ANY_NAMESPACE = "*"
 
 def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params: Mapping[str, Any]) -> HostReport:
     """The report, without proposals. `params` may be text as typed. Raises RequestError for a missing parameter."""
-    selected = tuple(playbooks)
+    selected_playbooks = tuple(playbooks)
     plain_facts = PlainFacts.from_snapshot(snapshot)
-    past = compare_visits(snapshot, plain_facts, selected, params)
-    if past and past.previous:
-        snapshot = replace(snapshot, previous=past.previous)
-        plain_facts = replace(plain_facts, previous_seconds_ago=past.previous.seconds_ago)
+    host_past = compare_visits(snapshot, plain_facts, selected_playbooks, params)
+    if host_past and host_past.previous:
+        snapshot = replace(snapshot, previous=host_past.previous)
+        plain_facts = replace(plain_facts, previous_seconds_ago=host_past.previous.seconds_ago)
     results = _EvaluatedChecks(snapshot.taken)
     measures: list[Measure] = []
     omitted_counts: dict[str, int] = {}
-    for playbook in selected:
+    for playbook in selected_playbooks:
         playbook_facts = plain_facts.with_expectations(playbook)
         bound_params = bind_parameters(playbook, params)
         for check in playbook.checks:
@@ -71,40 +71,40 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
                 results.note_missing_subject(check, playbook_facts, bound_params)
         for rule in playbook.measures:
             variable_sets = [playbook_facts.variables(bound_params)]
-            if rule.rate and past and past.previous:
-                variable_sets.append(past.full_period.facts.with_expectations(playbook).variables(bound_params))
-            values, omitted = compute_measure(rule, *variable_sets)
+            if rule.rate and host_past and host_past.previous:
+                variable_sets.append(host_past.full_period.facts.with_expectations(playbook).variables(bound_params))
+            values, omitted_count = compute_measure(rule, *variable_sets)
             measures += values
-            if omitted:
-                omitted_counts[rule.id] = omitted
-    coverage = tuple(_explain_coverage(probe, snapshot) for probe in required_by_playbooks(selected))
+            if omitted_count:
+                omitted_counts[rule.id] = omitted_count
+    coverage = tuple(_explain_coverage(probe, snapshot) for probe in required_by_playbooks(selected_playbooks))
     current_findings = list(results.findings)
-    if past:
-        past_results = list(past.find_events(selected, params))
+    if host_past:
+        past_results = list(host_past.find_events(selected_playbooks, params))
         results.add_events(result for result in past_results if isinstance(result, Finding))
         results.add_gaps(result for result in past_results if isinstance(result, PastGap))
     containers = list_named_containers(plain_facts)
-    linked = _link_root_causes(add_container_ids_to_findings(results.findings, containers), selected)
-    earlier_events = past.select_earlier_events(linked) if past else ()
-    ordered = sort_findings(
-        [_demote(finding) if finding.fingerprint in earlier_events else finding for finding in linked]
+    linked_findings = _link_root_causes(add_container_ids_to_findings(results.findings, containers), selected_playbooks)
+    earlier_events = host_past.select_earlier_events(linked_findings) if host_past else ()
+    sorted_findings = sort_findings(
+        [_demote_to_info(finding) if finding.fingerprint in earlier_events else finding for finding in linked_findings]
     )
-    covers_past = any(check.past or check.age for playbook in selected for check in playbook.checks)
-    failed = {finding.id for finding in ordered if finding.severity is not Severity.INFO}
-    healthy = tuple(check for check in results.healthy if check not in failed)
-    no_subject = {check: reason for check, reason in results.no_subject.items() if check in healthy}
-    inapplicable = results.inapplicable | results.present_only | no_subject
+    covers_past = any(check.past or check.age for playbook in selected_playbooks for check in playbook.checks)
+    failed_ids = {finding.id for finding in sorted_findings if finding.severity is not Severity.INFO}
+    healthy_ids = tuple(check for check in results.healthy_ids if check not in failed_ids)
+    no_subject_reasons = {check: reason for check, reason in results.no_subject_reasons.items() if check in healthy_ids}
+    inapplicable_reasons = results.inapplicable_reasons | results.no_history_reasons | no_subject_reasons
     return HostReport(
         host=snapshot.host,
-        status=overall_status(ordered, results.undecided, coverage, selected),
-        findings=tuple(ordered),
+        status=overall_status(sorted_findings, results.undecided, coverage, selected_playbooks),
+        findings=tuple(sorted_findings),
         coverage=coverage,
         undecided=tuple(results.undecided),
-        healthy=healthy,
-        nothing_to_check=tuple(no_subject),
-        not_applicable=tuple(inapplicable),
-        inapplicable=inapplicable,
-        idle=_find_idle_playbooks(selected, results.inapplicable | no_subject),
+        healthy=healthy_ids,
+        nothing_to_check=tuple(no_subject_reasons),
+        not_applicable=tuple(inapplicable_reasons),
+        inapplicable=inapplicable_reasons,
+        idle=_find_idle_playbooks(selected_playbooks, results.inapplicable_reasons | no_subject_reasons),
         measures=tuple(add_container_ids_to_measures(measures, containers)),
         unkept=omitted_counts,
         settings=_read_kernel_settings(plain_facts),
@@ -114,17 +114,17 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         covered_since=snapshot.previous.taken_at if snapshot.previous and covers_past else None,
         sample_seconds=_sample_seconds(plain_facts),
         earlier_events=earlier_events,
-        totals=past.pack_totals(current_findings) if past else None,
+        totals=host_past.pack_totals(current_findings) if host_past else None,
     )
 
 
-def _demote(event: Finding) -> Finding:
+def _demote_to_info(event: Finding) -> Finding:
     return event.model_copy(update={"severity": Severity.INFO})
 
 
 def _sample_seconds(plain_facts: PlainFacts) -> float:
-    sampled = (plain_facts.by_probe.get(probe) for probe in ("tcp_ext", "kernel_tables", "links"))
-    return next((facts[-1].get("seconds", 0.0) for facts in sampled if isinstance(facts, tuple)), 0.0)
+    probe_outcomes = (plain_facts.by_probe.get(probe) for probe in ("tcp_ext", "kernel_tables", "links"))
+    return next((facts[-1].get("seconds", 0.0) for facts in probe_outcomes if isinstance(facts, tuple)), 0.0)
 
 
 def add_cross_host_findings(
@@ -134,13 +134,13 @@ def add_cross_host_findings(
     run: RunIndex | Sequence[RetainedVisit],
     params: Mapping[str, Any],
 ) -> HostReport:
-    selected = tuple(playbooks)
+    selected_playbooks = tuple(playbooks)
     if report.failure is not None:
         return report
-    index = run if isinstance(run, RunIndex) else index_visits(selected, run, params)
+    index = run if isinstance(run, RunIndex) else index_visits(selected_playbooks, run, params)
     host_visit = host_visit.unpack()
     results = _EvaluatedChecks(host_visit.started)
-    for playbook in selected:
+    for playbook in selected_playbooks:
         for check in playbook.checks:
             if not check.across:
                 continue
@@ -152,32 +152,41 @@ def add_cross_host_findings(
     current_fingerprints = {finding.fingerprint for finding in results.findings}
     # A current finding replaces the past event with the same fingerprint.
     host_findings = [finding for finding in report.findings if finding.fingerprint not in current_fingerprints]
-    ordered = sort_findings(_link_root_causes([*host_findings, *results.findings], selected))
-    failed = {finding.id for finding in host_findings if finding.severity is not Severity.INFO}
-    failed |= {part.id for part in report.undecided}
-    alone = index.is_alone(host_visit)
+    sorted_findings = sort_findings(_link_root_causes([*host_findings, *results.findings], selected_playbooks))
+    failed_ids = {finding.id for finding in host_findings if finding.severity is not Severity.INFO}
+    failed_ids |= {part.id for part in report.undecided}
+    has_no_peers = index.is_alone(host_visit)
     # Diagnosing the whole group would not resolve these.
-    unread = {qualify_reason(part.probe, part.reason) for part in report.coverage if part.reason}
-    groups = ",".join(sorted(host_visit.groups)) if alone else ""
-    no_subject = {check: reason for check, reason in results.no_subject.items() if check not in failed}
-    inapplicable = {**report.inapplicable, **results.inapplicable, **no_subject}
-    passed = set(report.passed)
-    skipped = {name: reason for name, reason in inapplicable.items() if name not in passed}
+    unread_reasons = {qualify_reason(part.probe, part.reason) for part in report.coverage if part.reason}
+    groups = ",".join(sorted(host_visit.groups)) if has_no_peers else ""
+    no_subject_reasons = {
+        check: reason for check, reason in results.no_subject_reasons.items() if check not in failed_ids
+    }
+    inapplicable = {**report.inapplicable, **results.inapplicable_reasons, **no_subject_reasons}
+    passed_ids = set(report.passed)
+    skip_reasons = {name: reason for name, reason in inapplicable.items() if name not in passed_ids}
     undecided = (
         *report.undecided,
-        *(part.model_copy(update={"ask": "" if part.reason in unread else groups}) for part in results.undecided),
+        *(
+            part.model_copy(update={"ask": "" if part.reason in unread_reasons else groups})
+            for part in results.undecided
+        ),
     )
     return report.model_copy(
         update={
-            "status": overall_status(ordered, undecided, report.coverage, selected),
-            "findings": tuple(ordered),
+            "status": overall_status(sorted_findings, undecided, report.coverage, selected_playbooks),
+            "findings": tuple(sorted_findings),
             "undecided": undecided,
-            "healthy": intern_value((*report.healthy, *(check for check in results.healthy if check not in failed))),
+            "healthy": intern_value(
+                (*report.healthy, *(check for check in results.healthy_ids if check not in failed_ids))
+            ),
             "earlier_events": tuple(event for event in report.earlier_events if event not in current_fingerprints),
-            "not_applicable": intern_value((*report.not_applicable, *results.inapplicable, *no_subject)),
-            "nothing_to_check": intern_value((*report.nothing_to_check, *no_subject)),
+            "not_applicable": intern_value(
+                (*report.not_applicable, *results.inapplicable_reasons, *no_subject_reasons)
+            ),
+            "nothing_to_check": intern_value((*report.nothing_to_check, *no_subject_reasons)),
             "inapplicable": intern_value(inapplicable),
-            "idle": intern_value(_find_idle_playbooks(selected, skipped)),
+            "idle": intern_value(_find_idle_playbooks(selected_playbooks, skip_reasons)),
         }
     )
 
@@ -211,28 +220,28 @@ class _EvaluatedChecks:
     taken_at: datetime
     findings: list[Finding] = field(default_factory=list)
     undecided: list[UndecidedFinding] = field(default_factory=list)
-    healthy: list[str] = field(default_factory=list)
-    inapplicable: dict[str, str] = field(default_factory=dict)
-    present_only: dict[str, str] = field(default_factory=dict)
+    healthy_ids: list[str] = field(default_factory=list)
+    inapplicable_reasons: dict[str, str] = field(default_factory=dict)
+    no_history_reasons: dict[str, str] = field(default_factory=dict)
     """Healthy checks that cannot look back on this host, and why. They stay healthy, so that their faults resolve."""
-    no_subject: dict[str, str] = field(default_factory=dict)
+    no_subject_reasons: dict[str, str] = field(default_factory=dict)
     """Healthy checks that had nothing to examine, and why."""
 
     def add(self, playbook: Playbook, check: FindingCheck, outcome: CheckOutcome) -> None:
         if not (outcome.matches or outcome.unknown or outcome.inapplicable):
-            self.healthy.append(check.id)
+            self.healthy_ids.append(check.id)
             return
         new_findings = [_make_finding(check, playbook, row, outcome, self.taken_at) for row in outcome.matches.values()]
         self.findings.extend(new_findings)
         self.undecided.extend(_list_undecided(check, playbook, outcome))
         if not new_findings and not outcome.unknown:
-            self.inapplicable[check.id] = sanitize_text(outcome.inapplicable[0], 300)
+            self.inapplicable_reasons[check.id] = sanitize_text(outcome.inapplicable[0], 300)
 
     def note_missing_subject(self, check: FindingCheck, plain_facts: PlainFacts, params: Mapping[str, Any]) -> None:
-        if not check.applies or check.id not in self.healthy:
+        if not check.applies or check.id not in self.healthy_ids:
             return
         if reason := checks.explain_missing_subject(check, plain_facts, params):
-            self.no_subject[check.id] = reason
+            self.no_subject_reasons[check.id] = reason
 
     def add_events(self, events: Iterable[Finding]) -> None:
         """Add each event unless the same finding was already made, for the present or from a log, and is as severe."""
@@ -241,7 +250,7 @@ class _EvaluatedChecks:
             existing = by_fingerprint.get(event.fingerprint)
             if existing is None or SEVERITY_RANK[event.severity] < SEVERITY_RANK[existing.severity]:
                 by_fingerprint[event.fingerprint] = event
-                self.inapplicable.pop(event.id, None)
+                self.inapplicable_reasons.pop(event.id, None)
         self.findings = list(by_fingerprint.values())
 
     def add_gaps(self, gaps: Iterable[PastGap]) -> None:
@@ -249,16 +258,16 @@ class _EvaluatedChecks:
         for gap in gaps:
             check = gap.check
             reported_ids = {finding.id for finding in self.findings} | {finding.id for finding in self.undecided}
-            if check.id in self.inapplicable or check.id in reported_ids:
+            if check.id in self.inapplicable_reasons or check.id in reported_ids:
                 continue
             reason = f"between checks: {gap.reason.reason}"
             if gap.reason.applies:
                 self.undecided.extend(
                     _list_undecided(check, gap.playbook, CheckOutcome(unknown=[reason], readable_part_healthy=True))
                 )
-                self.healthy = [name for name in self.healthy if name != check.id]
+                self.healthy_ids = [name for name in self.healthy_ids if name != check.id]
             else:
-                self.present_only[check.id] = sanitize_text(reason, 300)
+                self.no_history_reasons[check.id] = sanitize_text(reason, 300)
 
 
 def measure_evidence(
@@ -305,8 +314,8 @@ def _log_message_period(check: FindingCheck, row: CheckedItem, taken_at: datetim
     age = check.age.value(row.variables) if check.age else None
     if not isinstance(age, int | float):
         return None
-    logged = taken_at - timedelta(seconds=min(max(age, 0), _MAX_AGE_SECONDS))
-    return Period(start=logged, end=logged)
+    logged_at = taken_at - timedelta(seconds=min(max(age, 0), _MAX_AGE_SECONDS))
+    return Period(start=logged_at, end=logged_at)
 
 
 def _choose_severity(check: FindingCheck, row: CheckedItem, outcome: CheckOutcome) -> Severity:
@@ -325,18 +334,18 @@ def _make_offer(rule: OfferRule, row: CheckedItem, outcome: CheckOutcome) -> Off
         params = {key: _parameter_value(value, row) for key, value in rule.params.items()}
     else:
         params = {}
-    unknown = next((value for value in (applies, *params.values()) if isinstance(value, Unknown)), None)
-    if unknown is not None:
-        outcome.add_undecided(f"cannot tell whether {rule.action} would help: {unknown.reason}")
+    unknown_value = next((value for value in (applies, *params.values()) if isinstance(value, Unknown)), None)
+    if unknown_value is not None:
+        outcome.add_undecided(f"cannot tell whether {rule.action} would help: {unknown_value.reason}")
         return None
     if applies is not True:
         return None
-    then = _make_offer(rule.then, row, outcome) if rule.then else None
+    follow_up = _make_offer(rule.then, row, outcome) if rule.then else None
     return Offer(
         action=rule.action,
         params=params,
         say=rule.message.render(row.variables),
-        then=then,
+        then=follow_up,
         expected=rule.expected,
         together=rule.together,
         keeps=rule.keep_on_failure,
@@ -395,7 +404,7 @@ def overall_status(
         if severity in severities:
             return status
     failed_probes = {probe.probe for probe in coverage if probe.state != "ok"}
-    has_undecided = any(part.severity is not Severity.INFO for part in undecided)
+    has_undecided = any(check.severity is not Severity.INFO for check in undecided)
     if has_undecided or (failed_probes and failed_probes - _info_only_probes(playbooks)):
         return Status.UNKNOWN
     return Status.OK
@@ -414,30 +423,32 @@ def _info_only_probes(playbooks: Iterable[Playbook]) -> frozenset[str]:
 def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]) -> Sequence[Finding]:
     if not findings:
         return findings
-    causes = {(playbook.name, check.id): check.explains for playbook in playbooks for check in playbook.checks}
-    by_namespace: dict[tuple[str, str | None], list[Finding]] = {}
+    symptoms_by_check = {
+        (playbook.name, check.id): check.explains for playbook in playbooks for check in playbook.checks
+    }
+    causes_by_symptom: dict[tuple[str, str | None], list[Finding]] = {}
     for cause in sorted(findings, key=lambda cause: SEVERITY_RANK[cause.severity]):
-        for symptom in causes[cause.playbook, cause.id]:
-            by_namespace.setdefault((symptom, _namespace_of(cause)), []).append(cause)
-            by_namespace.setdefault((symptom, _ANY_NAMESPACE), []).append(cause)
+        for symptom in symptoms_by_check[cause.playbook, cause.id]:
+            causes_by_symptom.setdefault((symptom, _namespace_of(cause)), []).append(cause)
+            causes_by_symptom.setdefault((symptom, _ANY_NAMESPACE), []).append(cause)
     direct_causes: dict[str, str] = {}
     for finding in findings:
         namespace = _namespace_of(finding)
         namespaces = (_ANY_NAMESPACE,) if namespace is None else (namespace, None)
-        local_causes = (cause for key in namespaces for cause in by_namespace.get((finding.id, key), ()))
-        worst = next(
+        local_causes = (cause for key in namespaces for cause in causes_by_symptom.get((finding.id, key), ()))
+        worst_cause = next(
             (cause for cause in local_causes if _may_explain(cause, finding) and _applies_to(cause, finding)), None
         )
-        if worst is None:
-            remote_causes = by_namespace.get((finding.id, _ANY_NAMESPACE), ())
-            worst = next(
+        if worst_cause is None:
+            remote_causes = causes_by_symptom.get((finding.id, _ANY_NAMESPACE), ())
+            worst_cause = next(
                 (cause for cause in remote_causes if _may_explain(cause, finding) and _is_client(finding, cause)), None
             )
-        if worst is not None:
-            direct_causes[finding.fingerprint] = worst.fingerprint
+        if worst_cause is not None:
+            direct_causes[finding.fingerprint] = worst_cause.fingerprint
     direct_causes |= _link_same_impact([finding for finding in findings if finding.fingerprint not in direct_causes])
 
-    def root(fingerprint: str) -> str:
+    def find_root(fingerprint: str) -> str:
         visited = {fingerprint}
         while fingerprint in direct_causes and direct_causes[fingerprint] not in visited:
             fingerprint = direct_causes[fingerprint]
@@ -445,7 +456,7 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
         return fingerprint
 
     return [
-        finding.model_copy(update={"explained_by": root(finding.fingerprint)})
+        finding.model_copy(update={"explained_by": find_root(finding.fingerprint)})
         if finding.fingerprint in direct_causes
         else finding
         for finding in findings
@@ -457,16 +468,16 @@ def _link_same_impact(roots: Sequence[Finding]) -> dict[str, str]:
 
     The impact alone is not enough: two separate causes can make the same destination unreachable.
     """
-    first: dict[tuple[object, ...], str] = {}
-    links = {}
+    root_by_fault_key: dict[tuple[object, ...], str] = {}
+    root_by_symptom = {}
     for finding in sorted(roots, key=lambda root: SEVERITY_RANK[root.severity]):
         if finding.scope and finding.offers:
             fixes = repr([(offer.action, offer.params) for offer in finding.offers])
             fault_key = (finding.harm, repr(sorted(finding.scope.items())), fixes, finding.period is None)
-            root_fingerprint = first.setdefault(fault_key, finding.fingerprint)
+            root_fingerprint = root_by_fault_key.setdefault(fault_key, finding.fingerprint)
             if root_fingerprint != finding.fingerprint:
-                links[finding.fingerprint] = root_fingerprint
-    return links
+                root_by_symptom[finding.fingerprint] = root_fingerprint
+    return root_by_symptom
 
 
 def _may_explain(cause: Finding, symptom: Finding) -> bool:
@@ -478,11 +489,11 @@ def _applies_to(cause: Finding, symptom: Finding) -> bool:
     """A cause that lists its clients explains only their flows and, without a namespace, nothing in other ones."""
     if "client_pods" in cause.evidence and "source" in symptom.scope:
         return False
-    only_clients = (
+    explains_only_clients = (
         "client_pods" in cause.evidence and _namespace_of(cause) is None and _namespace_of(symptom) is not None
     )
-    shares_more = (cause.scope.keys() & symptom.scope.keys()) - VOLATILE_KEYS
-    return scopes_agree(cause.scope, symptom.scope) and (not only_clients or bool(shares_more))
+    shared_scope_keys = (cause.scope.keys() & symptom.scope.keys()) - VOLATILE_KEYS
+    return scopes_agree(cause.scope, symptom.scope) and (not explains_only_clients or bool(shared_scope_keys))
 
 
 def _is_client(symptom: Finding, cause: Finding) -> bool:

@@ -21,13 +21,13 @@ def read_totals(snapshot: Snapshot, key: str) -> VisitTotals | None:
     if "boot_id" not in identity or "uptime" not in identity:
         return None
     netns = _read_fields(snapshot.facts("netns"))
-    owners = {}
+    owners_by_inode = {}
     for inode, namespace in netns.get("namespaces", {}).items():
         workload_name = ""
         if not namespace.host:
             workload_name = namespace.pod or namespace.container_id or namespace.container
-        owners[inode] = NamespaceOwner(name=workload_name, started=namespace.start_time / _TICKS_PER_SECOND)
-    probes = {
+        owners_by_inode[inode] = NamespaceOwner(name=workload_name, started=namespace.start_time / _TICKS_PER_SECOND)
+    totals_by_probe = {
         probe: _omit_zeros(facts.list_totals()) if facts.fixed_counters else facts.list_totals()
         for probe, facts in _list_counter_facts(snapshot).items()
     }
@@ -37,9 +37,9 @@ def read_totals(snapshot: Snapshot, key: str) -> VisitTotals | None:
         taken=snapshot.taken,
         boot=identity["boot_id"],
         uptime=identity["uptime"],
-        owners=owners,
+        owners=owners_by_inode,
         pinned=tuple(netns.get("pinned", ())),
-        probes=probes,
+        probes=totals_by_probe,
     )
 
 
@@ -59,13 +59,13 @@ def rebase_snapshot(snapshot: Snapshot, current: VisitTotals, earlier: VisitTota
     """The probes with counters, restated for the time since the `earlier` visit or, without one, since boot."""
     earlier_uptime = earlier.uptime if earlier else 0
     seconds = max(current.uptime - earlier_uptime, 0.01)
-    new = _find_new_namespaces(current, earlier) if earlier else frozenset()
+    new_namespaces = _find_new_namespaces(current, earlier) if earlier else frozenset()
     outcomes: dict[str, ProbeOutcome] = {}
     for probe, facts in _list_counter_facts(snapshot).items():
         if earlier is None:
             outcomes[probe] = (facts.with_increase(Increase(seconds, facts.list_totals())),)
         elif probe in earlier.probes:
-            increases = _subtract_totals(facts, earlier.probes[probe], new)
+            increases = _subtract_totals(facts, earlier.probes[probe], new_namespaces)
             outcomes[probe] = (facts.with_increase(Increase(seconds, increases)),)
         else:
             outcomes[probe] = Unknown("it was not read at the previous visit")
@@ -74,8 +74,8 @@ def rebase_snapshot(snapshot: Snapshot, current: VisitTotals, earlier: VisitTota
 
 def _find_new_namespaces(current: VisitTotals, earlier: VisitTotals) -> frozenset[str]:
     """The namespaces that were created since the earlier visit. All of their counts are from after it."""
-    restarted = [inode for inode, owner in current.owners.items() if owner.started > earlier.uptime]
-    return frozenset(inode for inode in restarted if _was_replaced(inode, current, earlier))
+    restarted_inodes = [inode for inode, owner in current.owners.items() if owner.started > earlier.uptime]
+    return frozenset(inode for inode in restarted_inodes if _was_replaced(inode, current, earlier))
 
 
 def _was_replaced(inode: str, current: VisitTotals, earlier: VisitTotals) -> bool:
@@ -84,37 +84,39 @@ def _was_replaced(inode: str, current: VisitTotals, earlier: VisitTotals) -> boo
         return inode not in earlier.pinned
     if earlier.owners[inode].name != current.owners[inode].name:
         return True
-    before = earlier.probes.get(_NAMESPACE_PROBE, {}).get(inode)
-    after = current.probes.get(_NAMESPACE_PROBE, {}).get(inode)
-    if before is None or after is None:
+    earlier_counters = earlier.probes.get(_NAMESPACE_PROBE, {}).get(inode)
+    current_counters = current.probes.get(_NAMESPACE_PROBE, {}).get(inode)
+    if earlier_counters is None or current_counters is None:
         return False
-    return any(subtract_counter(after.get(name, 0), value) is None for name, value in before.items())
+    return any(
+        subtract_counter(current_counters.get(name, 0), value) is None for name, value in earlier_counters.items()
+    )
 
 
-def _subtract_totals(facts: CounterFacts, before: Totals, new_namespaces: frozenset[str]) -> Totals:
-    read_namespaces = {HOST_WIDE, *map(get_namespace, before)}
+def _subtract_totals(facts: CounterFacts, earlier_totals: Totals, new_namespaces: frozenset[str]) -> Totals:
+    read_namespaces = {HOST_WIDE, *map(get_namespace, earlier_totals)}
     increases: dict[str, Mapping[str, int]] = {}
     for item, counters in facts.list_totals().items():
         netns = get_namespace(item)
-        if netns in new_namespaces or (item not in before and netns in read_namespaces):
+        if netns in new_namespaces or (item not in earlier_totals and netns in read_namespaces):
             increases[item] = counters
-        elif item in before:
-            previous = before[item]
+        elif item in earlier_totals:
+            previous_counters = earlier_totals[item]
             if facts.fixed_counters:
                 # Zeros were omitted when these totals were stored.
-                previous = dict.fromkeys(counters, 0) | dict(previous)
-            increases[item] = _subtract_counters(counters, previous)
+                previous_counters = dict.fromkeys(counters, 0) | dict(previous_counters)
+            increases[item] = _subtract_counters(counters, previous_counters)
     return increases
 
 
-def _subtract_counters(current: Mapping[str, int], before: Mapping[str, int]) -> Mapping[str, int]:
+def _subtract_counters(current_counters: Mapping[str, int], earlier_counters: Mapping[str, int]) -> Mapping[str, int]:
     """A counter that fell by more than half was reset, and has counted its value since. A smaller fall is unknown."""
     increases = {}
-    for name, value in current.items():
-        if name not in before:
+    for name, value in current_counters.items():
+        if name not in earlier_counters:
             continue
-        if (increase := subtract_counter(value, before[name])) is not None:
+        if (increase := subtract_counter(value, earlier_counters[name])) is not None:
             increases[name] = increase
-        elif 2 * value < before[name]:
+        elif 2 * value < earlier_counters[name]:
             increases[name] = value
     return increases

@@ -14,7 +14,7 @@ COUNTER_KEYS = frozenset({"net.netfilter.nf_conntrack_count"})
 """Counters under `net.` that are not settings."""
 MEMORY_DERIVED_KEYS = frozenset({"net.ipv4.tcp_mem", "net.ipv4.udp_mem"})
 """Settings that the kernel derives from the free memory at boot. Small differences mean nothing."""
-TOLERANCE = 0.05
+MEMORY_DERIVED_TOLERANCE = 0.05
 
 # Keys of `HostReport.config`: the namespaces' labels and skipped parts by id, as JSON, and the time of the reading.
 NAMESPACES_KEY = "\tnamespaces"
@@ -35,13 +35,13 @@ def comparable_settings(netns: Mapping[str, Any], sysctl_net: Mapping[str, Any])
 
 def pack_config(netns: Mapping[str, Any], net_config: Mapping[str, Any], taken: datetime) -> Mapping[str, str]:
     """Return `HostReport.config`: each part as `label<TAB>part`, and tuning as in `comparable_settings`."""
-    labels = {inode: namespace["label"] for inode, namespace in netns["namespaces"].items()}
-    duplicate_labels = [label for label, count in Counter(labels.values()).items() if count > 1]
-    config = {NAMESPACES_KEY: json.dumps(labels), TAKEN_KEY: taken.isoformat()}
-    if skipped := net_config.get("skipped"):
-        config[SKIPPED_KEY] = json.dumps(skipped)
+    labels_by_inode = {inode: namespace["label"] for inode, namespace in netns["namespaces"].items()}
+    duplicate_labels = [label for label, count in Counter(labels_by_inode.values()).items() if count > 1]
+    config = {NAMESPACES_KEY: json.dumps(labels_by_inode), TAKEN_KEY: taken.isoformat()}
+    if skipped_parts := net_config.get("skipped"):
+        config[SKIPPED_KEY] = json.dumps(skipped_parts)
     for inode, parts in net_config["namespaces"].items():
-        label = labels.get(inode)
+        label = labels_by_inode.get(inode)
         if label and label not in duplicate_labels:
             config |= {
                 f"{label}\t{name}": _compress(json.dumps(part)) for name, part in parts.items() if name != "tuning"
@@ -81,4 +81,4 @@ def is_same_value(key: str, one: str, other: str) -> bool:
     is_memory_derived = key.rpartition(" ")[2] in MEMORY_DERIVED_KEYS and len(one.split()) == len(other.split())
     if not is_memory_derived or not all(a.isdecimal() and b.isdecimal() for a, b in pairs):
         return False
-    return all(abs(int(a) - int(b)) <= TOLERANCE * max(int(a), int(b)) for a, b in pairs)
+    return all(abs(int(a) - int(b)) <= MEMORY_DERIVED_TOLERANCE * max(int(a), int(b)) for a, b in pairs)

@@ -10,7 +10,7 @@ from bot.core.playbook.playbook import MeasureRule
 from bot.core.report.measure import Measure
 from bot.core.visit.probe import Unknown
 
-MAX_VALUES = 50
+MAX_VALUES_PER_MEASURE = 50
 
 
 def compute_measure(
@@ -38,13 +38,13 @@ def choose_values(rule: MeasureRule, rows: Iterable[Sequence[Any]]) -> tuple[tup
     measures = [measure for row in rows if (measure := _make_measure(rule, *row))]
     if len(measures) > 1:
         measures = _sort_by_utilization(measures)
-    return tuple(measures[:MAX_VALUES]), max(0, len(measures) - MAX_VALUES)
+    return tuple(measures[:MAX_VALUES_PER_MEASURE]), max(0, len(measures) - MAX_VALUES_PER_MEASURE)
 
 
-def _make_measure(rule: MeasureRule, value: Any, limit: Any, *parts: Any) -> Measure | None:
+def _make_measure(rule: MeasureRule, value: Any, limit: Any, *scope_values: Any) -> Measure | None:
     number = _finite_number(value)
     limit_value = _finite_number(limit)
-    scope = _build_scope(rule, *parts)
+    scope = _build_scope(rule, *scope_values)
     if number is None or scope is None:
         return None
     return Measure(
@@ -61,10 +61,10 @@ def _make_measure(rule: MeasureRule, value: Any, limit: Any, *parts: Any) -> Mea
     )
 
 
-def _build_scope(rule: MeasureRule, *parts: Any) -> Mapping[str, Any] | None:
-    if any(part is None or isinstance(part, Unknown) for part in parts):
+def _build_scope(rule: MeasureRule, *scope_values: Any) -> Mapping[str, Any] | None:
+    if any(scope_value is None or isinstance(scope_value, Unknown) for scope_value in scope_values):
         return None
-    scope = clean_values(dict(zip(rule.scope, parts, strict=True)))
+    scope = clean_values(dict(zip(rule.scope, scope_values, strict=True)))
     return {key: value for key, value in scope.items() if value != ""}
 
 

@@ -21,7 +21,14 @@ from bot.core.report.fingerprint import scopes_agree
 from bot.core.report.report import EvidenceUnit, Finding, Period, Severity
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import PreviousVisit, Snapshot
-from bot.core.visit.totals import SWEEP_KEY, PackedTotals, VisitTotals, choose_previous_totals, precedes, totals_key
+from bot.core.visit.totals import (
+    SWEEP_KEY_PREFIX,
+    PackedTotals,
+    VisitTotals,
+    choose_previous_totals,
+    precedes,
+    totals_key,
+)
 
 SINCE_BOOT_FACTOR = 10
 """A total since boot has to be this many times `min_count`, because it may have built up over months."""
@@ -72,11 +79,13 @@ class HostPast:
             checks = [(check, check.past) for check in playbook.checks if check.past]
             for check, rule in checks:
                 bound_params = bind_parameters(playbook, params)
-                present = self.present.with_expectations(playbook).variables(bound_params)
+                present_variables = self.present.with_expectations(playbook).variables(bound_params)
                 periods = [self.full_period, *(fix for fix in self.fixes if _is_related(fix, check, playbooks))]
                 for past in periods:
                     variables = past.facts.with_expectations(playbook).variables(bound_params)
-                    for row in _evaluate_past(check, rule, variables, present, since_boot=past.earlier is None):
+                    for row in _evaluate_past(
+                        check, rule, variables, present_variables, since_boot=past.earlier is None
+                    ):
                         if isinstance(row, Unknown):
                             if past is self.full_period and past.earlier:
                                 yield PastGap(playbook, check, row)
@@ -86,8 +95,12 @@ class HostPast:
     def select_earlier_events(self, findings: Sequence[Finding]) -> tuple[str, ...]:
         """The fingerprints of the events that are not new, with their symptoms."""
         events = [finding for finding in findings if is_counter_event(finding)]
-        stale = {event.fingerprint for event in events if self._is_stale_event(event)}
-        return tuple(event.fingerprint for event in events if event.fingerprint in stale or event.explained_by in stale)
+        stale_fingerprints = {event.fingerprint for event in events if self._is_stale_event(event)}
+        return tuple(
+            event.fingerprint
+            for event in events
+            if event.fingerprint in stale_fingerprints or event.explained_by in stale_fingerprints
+        )
 
     def _is_stale_event(self, event: Finding) -> bool:
         """Whether it may be very old, or is only the end of a problem that the previous visit found in progress.
@@ -99,25 +112,25 @@ class HostPast:
             return False
         if earlier is None:
             return True
-        if event.severity is Severity.INFO or self.current.key.startswith(SWEEP_KEY):
+        if event.severity is Severity.INFO or self.current.key.startswith(SWEEP_KEY_PREFIX):
             return False
         return self.current.uptime - earlier.uptime > STALE_AFTER or event.fingerprint in earlier.states
 
     def pack_totals(self, findings: Sequence[Finding]) -> PackedTotals:
         """The totals to store. `findings` are those of the present."""
-        states = tuple(
+        ongoing_fingerprints = tuple(
             finding.fingerprint for finding in findings if not finding.period and finding.severity is not Severity.INFO
         )
-        return self.current.model_copy(update={"states": states}).pack()
+        return self.current.model_copy(update={"states": ongoing_fingerprints}).pack()
 
 
 def _make_previous_visit(current: VisitTotals, earlier: VisitTotals) -> PreviousVisit:
     """The earlier visit's time by today's clock. The host's uptime decides if the bot's clock has jumped since."""
     seconds = current.uptime - earlier.uptime
-    by_uptime = current.taken - timedelta(seconds=seconds)
-    drift_seconds = abs((by_uptime - earlier.taken).total_seconds())
+    time_by_uptime = current.taken - timedelta(seconds=seconds)
+    drift_seconds = abs((time_by_uptime - earlier.taken).total_seconds())
     clocks_agree = drift_seconds <= MAX_CLOCK_DRIFT_SECONDS and earlier.taken < current.taken
-    return PreviousVisit(earlier.taken if clocks_agree else by_uptime, seconds)
+    return PreviousVisit(earlier.taken if clocks_agree else time_by_uptime, seconds)
 
 
 def compare_visits(
@@ -127,57 +140,68 @@ def compare_visits(
     if snapshot.comparison is None:
         return None
     stored_totals = snapshot.comparison.stored
-    names = [playbook.name for playbook in playbooks]
-    totals = read_totals(snapshot, totals_key(snapshot.comparison.sweep, names, params))
+    playbook_names = [playbook.name for playbook in playbooks]
+    totals = read_totals(snapshot, totals_key(snapshot.comparison.sweep, playbook_names, params))
     if totals is None:
         return None
     # A parameter can exclude items, whose increase another run then still has to report.
-    current = totals.model_copy(
-        update={"playbooks": () if params else tuple(names), "memory": snapshot.comparison.memory}
+    current_totals = totals.model_copy(
+        update={"playbooks": () if params else tuple(playbook_names), "memory": snapshot.comparison.memory}
     )
 
     def facts_since(earlier: VisitTotals | None) -> PastFacts:
-        counters = PlainFacts.from_snapshot(rebase_snapshot(snapshot, current, earlier)).by_probe
+        counters = PlainFacts.from_snapshot(rebase_snapshot(snapshot, current_totals, earlier)).by_probe
         if earlier:
-            start = _make_previous_visit(current, earlier).taken_at
+            start = _make_previous_visit(current_totals, earlier).taken_at
         else:
-            start = current.taken - timedelta(seconds=current.uptime)
+            start = current_totals.taken - timedelta(seconds=current_totals.uptime)
         return PastFacts(
-            replace(facts, by_probe={**facts.by_probe, **counters}), Period(start=start, end=current.taken), earlier
+            replace(facts, by_probe={**facts.by_probe, **counters}),
+            Period(start=start, end=current_totals.taken),
+            earlier,
         )
 
-    earlier = choose_previous_totals(current, stored_totals, names)
-    fixes = [
+    earlier = choose_previous_totals(current_totals, stored_totals, playbook_names)
+    totals_after_fixes = [
         total
         for total in stored_totals
-        if total.fixed and precedes(total, current) and (earlier is None or precedes(earlier, total))
+        if total.fixed and precedes(total, current_totals) and (earlier is None or precedes(earlier, total))
     ]
     return HostPast(
-        current,
+        current_totals,
         facts,
         facts_since(earlier),
-        [facts_since(fix) for fix in sorted(fixes, key=lambda totals: totals.uptime)],
+        [facts_since(fix) for fix in sorted(totals_after_fixes, key=lambda totals: totals.uptime)],
     )
 
 
 def _is_related(fix: PastFacts, check: FindingCheck, playbooks: Sequence[Playbook]) -> bool:
     """Whether a check is the fixed finding, one of its symptoms or one of its causes."""
-    fixed = fix.earlier.fixed.id if fix.earlier and fix.earlier.fixed else ""
-    explains = {finding_check.id: finding_check.explains for playbook in playbooks for finding_check in playbook.checks}
-    return fixed in check.explains or check.id in find_reachable([fixed], lambda name: explains.get(name, ()))
+    fixed_id = fix.earlier.fixed.id if fix.earlier and fix.earlier.fixed else ""
+    symptoms_by_check = {
+        finding_check.id: finding_check.explains for playbook in playbooks for finding_check in playbook.checks
+    }
+    return fixed_id in check.explains or check.id in find_reachable(
+        [fixed_id], lambda name: symptoms_by_check.get(name, ())
+    )
 
 
 def _choose_period(periods: Sequence[PastFacts], scope: Mapping[str, Any]) -> PastFacts:
     """The period since the latest fix in this scope, so that what it fixed is not reported again."""
     full_period, *fixes = periods
-    matching = [
+    matching_fixes = [
         fix for fix in fixes if fix.earlier and fix.earlier.fixed and scopes_agree(fix.earlier.fixed.scope, scope)
     ]
-    return matching[-1] if matching else full_period
+    return matching_fixes[-1] if matching_fixes else full_period
 
 
 def _evaluate_past(
-    check: FindingCheck, rule: PastRule, variables: VariableValues, present: VariableValues, *, since_boot: bool
+    check: FindingCheck,
+    rule: PastRule,
+    variables: VariableValues,
+    present_variables: VariableValues,
+    *,
+    since_boot: bool,
 ) -> Iterator[CheckedItem | Unknown]:
     """Yield the items whose count is large enough, and the evidence that is missing to decide others."""
     min_count = rule.min_count * SINCE_BOOT_FACTOR if since_boot else rule.min_count
@@ -193,7 +217,7 @@ def _evaluate_past(
                 yield row
     # An increase is also unknown if only the earlier total is missing, which the next visit has.
     if has_unknown_count:
-        yield from _list_missing_counters(check, rule, present)
+        yield from _list_missing_counters(check, rule, present_variables)
 
 
 def _evaluate_count(
@@ -210,12 +234,14 @@ def _evaluate_count(
     if any(truth is False for truth in truths):
         return None
     scope = {key: expression.value(variables) for key, expression in check.scope.items()}
-    missing = next((value for value in (traffic, *truths, *scope.values()) if isinstance(value, Unknown)), None)
-    return missing or CheckedItem(check, variables, truth=True, raw_scope=scope)
+    missing_evidence = next(
+        (value for value in (traffic, *truths, *scope.values()) if isinstance(value, Unknown)), None
+    )
+    return missing_evidence or CheckedItem(check, variables, truth=True, raw_scope=scope)
 
 
-def _list_missing_counters(check: FindingCheck, rule: PastRule, present: VariableValues) -> Iterator[Unknown]:
-    for item in bind_items(check, present):
+def _list_missing_counters(check: FindingCheck, rule: PastRule, present_variables: VariableValues) -> Iterator[Unknown]:
+    for item in bind_items(check, present_variables):
         if isinstance(item, Unknown) or (check.where and check.where.evaluate(item) is False):
             continue
         if isinstance(count := rule.count.value(item), Unknown):
@@ -226,26 +252,26 @@ def _make_event(row: CheckedItem, rule: PastRule, past: PastFacts) -> Finding:
     check = row.check
     seconds = (past.period.end - past.period.start).total_seconds()
     if past.earlier:
-        when = describe_period(past.period)
+        period_text = describe_period(past.period)
     else:
-        when = f"since boot ({format_duration(seconds)} ago)"
+        period_text = f"since boot ({format_duration(seconds)} ago)"
     message = rule.message.render(row.variables)
     # The finding's own figures describe the present, so only the names are kept.
-    names = {key: value for key, value in collect_evidence(check, row.variables).items() if _is_name(value)}
+    name_evidence = {key: value for key, value in collect_evidence(check, row.variables).items() if _is_name(value)}
     return Finding(
         id=check.id,
         playbook=check.playbook,
         severity=_choose_severity(rule, row.variables),
         title=check.title,
         scope=row.scope,
-        summary=f"{message} {when}",
+        summary=f"{message} {period_text}",
         cause="A counter recorded this. It was not seen happening during the check.",
-        evidence={COUNT_KEY: row.variables[COUNT], _PERIOD_KEY: round(seconds), **names},
+        evidence={COUNT_KEY: row.variables[COUNT], _PERIOD_KEY: round(seconds), **name_evidence},
         fingerprint=row.fingerprint,
         harm=rule.impact.render(row.variables) or message,
         relief=check.messages.resolved_text.render(row.variables),
-        short=f"{when[0].upper()}{when[1:]}, {message}.",
-        units=COUNTER_UNITS | {key: unit for key, unit in check.messages.units.items() if key in names},
+        short=f"{period_text[0].upper()}{period_text[1:]}, {message}.",
+        units=COUNTER_UNITS | {key: unit for key, unit in check.messages.units.items() if key in name_evidence},
         by_hand=row.render_steps(),
         inspect=row.render_inspect(),
         period=past.period,

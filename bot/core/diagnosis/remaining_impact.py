@@ -25,11 +25,11 @@ def find_remaining_impact(
     `evidence` and `current_findings` come from the visit after the fix.
     """
     if measure := find_remaining_measure(playbook, finding, evidence):
-        unit, remaining = measure
-        return f"{unit.label}: still {format_measure(remaining, unit.unit)}"
-    causes = causes_of(playbook, finding)
+        unit, remaining_value = measure
+        return f"{unit.label}: still {format_measure(remaining_value, unit.unit)}"
+    cause_ids = causes_of(playbook, finding)
     for cause in current_findings:
-        if cause.id in causes and cause.severity is not Severity.INFO and scopes_agree(cause.scope, scope):
+        if cause.id in cause_ids and cause.severity is not Severity.INFO and scopes_agree(cause.scope, scope):
             return _describe_cause(cause)
     return ""
 
@@ -38,9 +38,9 @@ def find_remaining_measure(
     playbook: Playbook, finding: str, evidence: Mapping[str, Any]
 ) -> tuple[EvidenceUnit, float] | None:
     for key, unit in units_of(playbook, finding).items():
-        remaining = evidence.get(key)
-        if unit.proves and isinstance(remaining, int | float) and remaining > 0:
-            return unit, remaining
+        remaining_value = evidence.get(key)
+        if unit.proves and isinstance(remaining_value, int | float) and remaining_value > 0:
+            return unit, remaining_value
     return None
 
 

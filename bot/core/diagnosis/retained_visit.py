@@ -25,10 +25,10 @@ _MIN_COMPRESSED_BYTES = 500
 
 
 def _pack_facts(facts: tuple[Any, ...]) -> bytes:
-    encoded = to_json(facts, inf_nan_mode="constants")
-    if len(encoded) < _MIN_COMPRESSED_BYTES:
-        return intern_value(encoded)
-    return zlib.compress(encoded, 1)
+    json_bytes = to_json(facts, inf_nan_mode="constants")
+    if len(json_bytes) < _MIN_COMPRESSED_BYTES:
+        return intern_value(json_bytes)
+    return zlib.compress(json_bytes, 1)
 
 
 def unpack_facts(packed: bytes) -> tuple[Any, ...]:
@@ -42,11 +42,12 @@ class _PackedFacts(Mapping[str, tuple[Any, ...] | Unknown]):
     __slots__ = ("_packed_by_probe", "_unpack")
 
     def __init__(
-        self, plain: Mapping[str, tuple[Any, ...] | Unknown], unpack: Callable[[bytes], tuple[Any, ...]]
+        self, facts_by_probe: Mapping[str, tuple[Any, ...] | Unknown], unpack: Callable[[bytes], tuple[Any, ...]]
     ) -> None:
         self._unpack = unpack
         self._packed_by_probe = {
-            probe: facts if isinstance(facts, Unknown) else _pack_facts(facts) for probe, facts in plain.items()
+            probe: facts if isinstance(facts, Unknown) else _pack_facts(facts)
+            for probe, facts in facts_by_probe.items()
         }
 
     def __getitem__(self, probe: str) -> tuple[Any, ...] | Unknown:
@@ -81,8 +82,8 @@ class RetainedVisit:
     def select(self, probes: Set[str]) -> "RetainedVisit":
         if isinstance(self.facts, Unknown):
             return self
-        plain = {probe: facts for probe, facts in self.facts.by_probe.items() if probe in probes}
-        return replace(self, facts=replace(self.facts, by_probe=plain))
+        facts_by_probe = {probe: facts for probe, facts in self.facts.by_probe.items() if probe in probes}
+        return replace(self, facts=replace(self.facts, by_probe=facts_by_probe))
 
     def unpack(self) -> "RetainedVisit":
         if isinstance(self.facts, Unknown):
@@ -109,13 +110,13 @@ class RetainedVisit:
         """Merge in a later visit that re-read some of the probes."""
         if isinstance(self.facts, Unknown) or isinstance(newer.facts, Unknown):
             return self
-        before = {
+        older_unread_parts = {
             probe: reason for probe, reason in self.facts.unread_parts.items() if probe not in newer.facts.by_probe
         }
         facts = replace(
             self.facts,
             by_probe={**self.facts.by_probe, **newer.facts.by_probe},
-            unread_parts={**before, **newer.facts.unread_parts},
+            unread_parts={**older_unread_parts, **newer.facts.unread_parts},
         )
         return replace(newer, facts=facts)
 

@@ -24,26 +24,26 @@ _ALL_HOSTS = ""
 
 
 @dataclass(slots=True)
-class _Matches:
+class _MatchIndex:
     """For one check with `match`: the hosts by value, and the values by host."""
 
     playbook: Playbook
     check: FindingCheck
     params: Mapping[str, Any]
-    hosts: dict[Any, list[str]] = field(default_factory=lambda: defaultdict(list))
-    values: dict[str, Sequence[Any]] = field(default_factory=dict)
-    unread: dict[str, None] = field(default_factory=dict)
+    hosts_by_value: dict[Any, list[str]] = field(default_factory=lambda: defaultdict(list))
+    values_by_host: dict[str, Sequence[Any]] = field(default_factory=dict)
+    unread_hosts: dict[str, None] = field(default_factory=dict)
     read_counts: Counter[str] = field(default_factory=Counter)
     """The number of hosts with known values in each group."""
 
     def add(self, visit: RetainedVisit) -> None:
         host = visit.host
         groups = (*visit.groups, _ALL_HOSTS)
-        if host in self.values:
+        if host in self.values_by_host:
             self.read_counts.subtract(groups)
-            for value in self.values.pop(host):
-                self.hosts[value].remove(host)
-        self.unread.pop(host, None)
+            for value in self.values_by_host.pop(host):
+                self.hosts_by_value[value].remove(host)
+        self.unread_hosts.pop(host, None)
         bound_visit = visit.with_expectations(self.playbook)
         if self.check.match is None:
             match_values = None
@@ -52,12 +52,12 @@ class _Matches:
             match_values = bound_visit.list_values(peer_expression, self.params)
         if isinstance(match_values, Unknown):
             if match_values.applies:
-                self.unread[host] = None
+                self.unread_hosts[host] = None
             return
-        self.values[host] = match_values or ()
+        self.values_by_host[host] = match_values or ()
         self.read_counts.update(groups)
-        for value in self.values[host]:
-            self.hosts[value].append(host)
+        for value in self.values_by_host[host]:
+            self.hosts_by_value[value].append(host)
 
 
 class RunIndex:
@@ -68,16 +68,16 @@ class RunIndex:
         self.visits: dict[str, RetainedVisit] = {}
         self._unpack = lru_cache(UNPACK_CACHE_SIZE)(unpack_facts)
         self._group_sizes: Counter[str] = Counter()
-        self._matches = {
-            (playbook.name, check.id): _Matches(playbook, check, bind_parameters(playbook, params))
+        self._match_indexes = {
+            (playbook.name, check.id): _MatchIndex(playbook, check, bind_parameters(playbook, params))
             for playbook in playbooks
             for check in playbook.checks
             if check.match is not None
         }
-        across = [check for playbook in playbooks for check in playbook.checks if check.across]
-        self._names = [(check, frozenset(list_referenced_names(check))) for check in across]
+        cross_host_checks = [check for playbook in playbooks for check in playbook.checks if check.across]
+        self._referenced_names = [(check, frozenset(list_referenced_names(check))) for check in cross_host_checks]
         self._compared_probes: set[str] = set()
-        for check in across:
+        for check in cross_host_checks:
             self._compared_probes.update(check.across)
             if check.each and check.each.path:
                 self._compared_probes.add(check.each.path[0])
@@ -85,62 +85,62 @@ class RunIndex:
     def add(self, visit: RetainedVisit) -> None:
         if visit.host not in self.visits:
             self._group_sizes.update((*visit.groups, _ALL_HOSTS))
-        for matches in self._matches.values():
-            matches.add(visit)
-        self.visits[visit.host] = visit.select(self._list_needed(visit)).pack(self._unpack)
+        for match_index in self._match_indexes.values():
+            match_index.add(visit)
+        self.visits[visit.host] = visit.select(self._list_needed_probes(visit)).pack(self._unpack)
 
-    def _list_needed(self, visit: RetainedVisit) -> Set[str]:
+    def _list_needed_probes(self, visit: RetainedVisit) -> Set[str]:
         """The probes that may be needed once all hosts are read. Most checks have no items, and need none."""
         if isinstance(visit.facts, Unknown):
             return frozenset()
-        needed_names = [names for check, names in self._names if not has_no_items(check, visit.facts)]
+        needed_names = [names for check, names in self._referenced_names if not has_no_items(check, visit.facts)]
         return self._compared_probes.union(*needed_names)
 
     def is_alone(self, visit: RetainedVisit) -> bool:
         return _count_others(self._group_sizes, visit, includes_self=visit.host in self.visits) == 0
 
     def has_peers(self, check: FindingCheck, visit: RetainedVisit) -> bool:
-        matches = self._matches[check.playbook, check.id]
-        return _count_others(matches.read_counts, visit, includes_self=visit.host in matches.values) > 0
+        match_index = self._match_indexes[check.playbook, check.id]
+        return _count_others(match_index.read_counts, visit, includes_self=visit.host in match_index.values_by_host) > 0
 
     def list_peers(self, check: FindingCheck, visit: RetainedVisit) -> Sequence[RetainedVisit] | Unknown:
         """The peers to compare a host with. Unknown if the host's own values are unknown."""
         if check.match is None:
             return [other for other in self.visits.values() if other.host != visit.host and visit.is_comparable(other)]
-        matches = self._matches[check.playbook, check.id]
+        match_index = self._match_indexes[check.playbook, check.id]
         own_expression, _ = check.match
-        values = visit.list_values(own_expression, matches.params)
+        values = visit.list_values(own_expression, match_index.params)
         if isinstance(values, Unknown):
             return values
-        shared = Counter(
+        shared_value_counts = Counter(
             host
             for value in values
-            for host in matches.hosts.get(value, ())
+            for host in match_index.hosts_by_value.get(value, ())
             if host != visit.host and visit.is_comparable(self.visits[host])
         )
-        peers = [self.visits[host] for host in shared]
+        peers = [self.visits[host] for host in shared_value_counts]
         if len(peers) > MAX_PEERS:
-            peers.sort(key=lambda other: (-shared[other.host], self._size_of_common_group(visit, other)))
+            peers.sort(key=lambda other: (-shared_value_counts[other.host], self._size_of_common_group(visit, other)))
         return peers[:MAX_PEERS]
 
     def list_reread_batches(self, batch_size: int = MAX_REREAD_BATCH) -> Sequence[frozenset[str]]:
         """Batches of hosts to read again together, because a `same_moment` check needs overlapping visits."""
-        sets: list[set[str]] = []
-        for matches in self._matches.values():
-            if not matches.check.same_moment:
+        host_sets: list[set[str]] = []
+        for match_index in self._match_indexes.values():
+            if not match_index.check.same_moment:
                 continue
-            shared = {tuple(hosts) for hosts in matches.hosts.values() if len(hosts) > 1}
-            for hosts in shared:
-                for names in self._split_by_group(hosts):
-                    if 1 < len(names) <= MAX_REREAD_BATCH and not self._were_read_together(names):
-                        _join_sets(sets, names)
+            matching_host_lists = {tuple(hosts) for hosts in match_index.hosts_by_value.values() if len(hosts) > 1}
+            for hosts in matching_host_lists:
+                for host_names in self._split_by_group(hosts):
+                    if 1 < len(host_names) <= MAX_REREAD_BATCH and not self._were_read_together(host_names):
+                        _join_sets(host_sets, host_names)
         batches: list[set[str]] = []
-        for names in sets:
-            if batches and len(batches[-1] | names) <= batch_size:
-                batches[-1] |= names
+        for host_names in host_sets:
+            if batches and len(batches[-1] | host_names) <= batch_size:
+                batches[-1] |= host_names
             else:
-                batches.append(names)
-        return [frozenset(names) for names in batches]
+                batches.append(host_names)
+        return [frozenset(host_names) for host_names in batches]
 
     def _were_read_together(self, hosts: Iterable[str]) -> bool:
         visits = [self.visits[host] for host in hosts]
@@ -148,15 +148,15 @@ class RunIndex:
 
     def _split_by_group(self, hosts: Iterable[str]) -> Iterable[set[str]]:
         """Hosts are compared only within a group. An ungrouped host is compared with all."""
-        sets: dict[str, set[str]] = defaultdict(set)
+        hosts_by_group: dict[str, set[str]] = defaultdict(set)
         for host in hosts:
             for group in self.visits[host].groups or (_ALL_HOSTS,):
-                sets[group].add(host)
-        if _ALL_HOSTS in sets:
-            sets[_ALL_HOSTS].update(hosts)
-        return sets.values()
+                hosts_by_group[group].add(host)
+        if _ALL_HOSTS in hosts_by_group:
+            hosts_by_group[_ALL_HOSTS].update(hosts)
+        return hosts_by_group.values()
 
-    def _find_smallest(self, groups: Iterable[str]) -> Set[str]:
+    def _find_smallest_groups(self, groups: Iterable[str]) -> Set[str]:
         sizes = {group: self._group_sizes[group] for group in groups if self._group_sizes[group] > 1}
         return {group for group, size in sizes.items() if size == min(sizes.values())}
 
@@ -169,10 +169,16 @@ class RunIndex:
         """Possible peers with unknown values: hosts in the smallest groups shared with `visit` or `others`."""
         if check.match is None:
             return ()
-        common = visit.groups & frozenset().union(*(other.groups for other in others))
-        closest = self._find_smallest(visit.groups) | self._find_smallest(common)
-        unread = (self.visits[host] for host in self._matches[check.playbook, check.id].unread if host != visit.host)
-        candidates = (other for other in unread if not visit.groups or not closest.isdisjoint(other.groups))
+        common_groups = visit.groups & frozenset().union(*(other.groups for other in others))
+        smallest_groups = self._find_smallest_groups(visit.groups) | self._find_smallest_groups(common_groups)
+        unread_visits = (
+            self.visits[host]
+            for host in self._match_indexes[check.playbook, check.id].unread_hosts
+            if host != visit.host
+        )
+        candidates = (
+            other for other in unread_visits if not visit.groups or not smallest_groups.isdisjoint(other.groups)
+        )
         return list(islice(candidates, MAX_UNREAD_PEERS))
 
 
@@ -189,9 +195,9 @@ def _count_others(sizes: Mapping[str, int], visit: RetainedVisit, *, includes_se
     return largest_size - 1 if includes_self else largest_size
 
 
-def _join_sets(sets: list[set[str]], names: set[str]) -> None:
-    for other in [other for other in sets if not other.isdisjoint(names)]:
-        if len(names | other) <= MAX_REREAD_BATCH:
-            names |= other
-            sets.remove(other)
-    sets.append(names)
+def _join_sets(host_sets: list[set[str]], host_names: set[str]) -> None:
+    for other in [other for other in host_sets if not other.isdisjoint(host_names)]:
+        if len(host_names | other) <= MAX_REREAD_BATCH:
+            host_names |= other
+            host_sets.remove(other)
+    host_sets.append(host_names)

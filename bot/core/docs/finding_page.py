@@ -14,7 +14,7 @@ from bot.core.docs import trend_pages
 from bot.core.docs.markdown import format_code, format_code_block, format_code_list, format_link, format_prose
 from bot.core.graph import find_reachable
 from bot.core.playbook.file_format import (
-    CONFIRM,
+    CONFIRM_PATTERN,
     FindingSpec,
     OfferSpec,
     ParamSpec,
@@ -28,7 +28,7 @@ from bot.core.text import format_count
 from bot.core.visit.probe import Probe
 
 GENERATED_NOTICE = "<!-- made by `netdiag playbooks docs`: edit the playbook, not this page -->"
-INDEX = "README.md"
+INDEX_FILE = "README.md"
 
 MAX_INLINE_TEXT = 200
 MAX_CONDITION_LINE = 80
@@ -62,12 +62,12 @@ class PageSources:
 
 
 def render_pages(sources: PageSources) -> Mapping[str, str]:
-    pages = {INDEX: _render_index(sources)}
-    by_id: dict[str, list[tuple[PlaybookSpec, FindingSpec]]] = {}
+    pages = {INDEX_FILE: _render_index(sources)}
+    definitions_by_id: dict[str, list[tuple[PlaybookSpec, FindingSpec]]] = {}
     for playbook in sources.playbooks:
         for finding in playbook.findings:
-            by_id.setdefault(finding.id, []).append((playbook, finding))
-    for name, definitions in by_id.items():
+            definitions_by_id.setdefault(finding.id, []).append((playbook, finding))
+    for name, definitions in definitions_by_id.items():
         body = "\n".join(line for playbook, finding in definitions for line in _render_page(sources, playbook, finding))
         pages[f"{name}.md"] = f"{GENERATED_NOTICE}\n\n{body.rstrip()}\n"
     for page in trend_pages.TREND_PAGES:
@@ -76,10 +76,10 @@ def render_pages(sources: PageSources) -> Mapping[str, str]:
 
 
 def _render_index(sources: PageSources) -> str:
-    count = sum(len(playbook.findings) for playbook in sources.playbooks)
+    finding_count = sum(len(playbook.findings) for playbook in sources.playbooks)
     lines = [GENERATED_NOTICE, "", "# Findings", ""]
     lines.append(
-        f"netdiag can report {format_count(count, 'finding')} from "
+        f"netdiag can report {format_count(finding_count, 'finding')} from "
         f"{format_count(len(sources.playbooks), 'playbook')}. Each page "
         "has the fixes, limitations and the exact condition. Names and numbers on the pages are examples."
     )
@@ -112,16 +112,16 @@ def _render_page(sources: PageSources, playbook: PlaybookSpec, finding: FindingS
         yield from ("## Cause", "", *template_to_paragraphs(finding.short), *template_to_paragraphs(finding.because))
     if finding.offer:
         yield from ("## Fixes", "")
-        plans = {example.action: example for example in sources.examples.get(key, ())}
-        chains = {tuple(step.action for step in follow_chain(offer)): offer for offer in finding.offer}
-        described: set[str] = set()
+        examples_by_action = {example.action: example for example in sources.examples.get(key, ())}
+        offers_by_actions = {tuple(step.action for step in follow_chain(offer)): offer for offer in finding.offer}
+        described_actions: set[str] = set()
         variants = []
-        for actions, offer in chains.items():
-            if offer.action in described:
+        for actions, offer in offers_by_actions.items():
+            if offer.action in described_actions:
                 variants.append(", then ".join(f"*{sources.actions[name].title}* (`{name}`)" for name in actions))
             else:
-                yield from _render_offer(sources, plans, offer)
-            described.update(actions)
+                yield from _render_offer(sources, examples_by_action, offer)
+            described_actions.update(actions)
         yield ""
         if variants:
             yield from (f"Depending on the host, netdiag may instead propose: {'; '.join(variants)}.", "")
@@ -135,9 +135,9 @@ def _render_page(sources: PageSources, playbook: PlaybookSpec, finding: FindingS
 
 def _rank_example(finding: Finding, findings: Sequence[Finding]) -> tuple[bool, int, int, int]:
     """Sort the most instructive example first: complete, typical, severe, and with a fix."""
-    incomplete = bool(re.search(r"unknown|\de-\d", f"{finding.harm} {finding.short} {finding.cause}"))
+    is_incomplete = bool(re.search(r"unknown|\de-\d", f"{finding.harm} {finding.short} {finding.cause}"))
     similar_count = sum(_is_similar(finding.short, other.short) for other in findings)
-    return incomplete, -similar_count, SEVERITY_RANK[finding.severity], -len(finding.offers)
+    return is_incomplete, -similar_count, SEVERITY_RANK[finding.severity], -len(finding.offers)
 
 
 def _is_similar(one: str, other: str) -> bool:
@@ -145,51 +145,53 @@ def _is_similar(one: str, other: str) -> bool:
 
 
 def _drop_similar(sentences: Iterable[str]) -> list[str]:
-    distinct: list[str] = []
+    distinct_sentences: list[str] = []
     for sentence in sentences:
-        if not any(_is_similar(sentence, other) for other in distinct):
-            distinct.append(sentence)
-    return distinct
+        if not any(_is_similar(sentence, other) for other in distinct_sentences):
+            distinct_sentences.append(sentence)
+    return distinct_sentences
 
 
 def _render_examples(findings: Sequence[Finding], impact: str) -> Iterator[str]:
-    first, *others = _drop_similar(finding.short or finding.summary for finding in findings)
-    cause = findings[0].cause.removeprefix(first).strip()
+    main_message, *other_messages = _drop_similar(finding.short or finding.summary for finding in findings)
+    cause = findings[0].cause.removeprefix(main_message).strip()
     impact = re.sub(r"(?<= in )[\w/-]+$", r"`\g<0>`", impact)  # a namespace name would read as an ordinary word
     yield from ("## Example", "")
     if impact:
         yield from (f"> **{format_prose(impact)}**", ">")
-    yield from (f"> {format_prose(first)}", "")
+    yield from (f"> {format_prose(main_message)}", "")
     if cause:
         yield from (format_prose(cause), "")
-    if others:
+    if other_messages:
         yield from ("Other messages for this finding:", "")
-        for message in others:
+        for message in other_messages:
             yield f"- {format_prose(message)}"
         yield ""
 
 
 def _render_manual_steps(finding: FindingSpec, findings: Sequence[Finding]) -> Iterator[str]:
     """The steps of the first example, then the additional steps of each variant under that variant's message."""
-    cases = {other.short or other.summary: other.by_hand for other in reversed(findings) if other.by_hand}
-    if cases:
+    steps_by_message = {other.short or other.summary: other.by_hand for other in reversed(findings) if other.by_hand}
+    if steps_by_message:
         messages = _drop_similar(other.short or other.summary for other in findings)
-        groups = [(text, cases.get(text, ())) for text in messages]
+        groups = [(text, steps_by_message.get(text, ())) for text in messages]
     else:
         template_steps = tuple(ManualStep(say=template_to_sentence(step.say), run=step.run) for step in finding.by_hand)
         groups = [("", template_steps)]
-    shown: list[str] = []
+    shown_instructions: list[str] = []
     for index, (text, steps) in enumerate(groups):
         is_variant = index > 0
-        new = [
-            _find_command(step, findings) for step in steps if not any(_is_similar(step.say, note) for note in shown)
+        new_steps = [
+            _find_command(step, findings)
+            for step in steps
+            if not any(_is_similar(step.say, note) for note in shown_instructions)
         ]
-        if new and not shown:
+        if new_steps and not shown_instructions:
             yield from ("## Manual steps", "")
-        if new and is_variant:
+        if new_steps and is_variant:
             yield from (f'If netdiag reports "{format_prose(text.rstrip("."))}":', "")
-        for number, step in enumerate(new, start=1):
-            shown.append(step.say)
+        for number, step in enumerate(new_steps, start=1):
+            shown_instructions.append(step.say)
             list_marker = "-" if is_variant else f"{number}."
             yield from (f"{list_marker} {format_prose(step.say)}", "")
             if step.run:
@@ -226,22 +228,22 @@ def _hide_pids(command: str, finding: FindingSpec) -> str:
 
 
 def _severity_levels(finding: FindingSpec) -> str:
-    table = finding.severity
-    if not isinstance(table, SeverityTable):
-        return table.value
-    levels = ", ".join(name for name in ("critical", "warning") if getattr(table, name) is not None)
-    return f"{levels} or {table.else_}" if levels else table.else_
+    severity = finding.severity
+    if not isinstance(severity, SeverityTable):
+        return severity.value
+    levels = ", ".join(name for name in ("critical", "warning") if getattr(severity, name) is not None)
+    return f"{levels} or {severity.else_}" if levels else severity.else_
 
 
 def _render_condition(playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[str]:
     yield from ("## Condition", "")
-    items = (finding.as_,) if isinstance(finding.as_, str) else finding.as_ or ("item",)
+    item_names = (finding.as_,) if isinstance(finding.as_, str) else finding.as_ or ("item",)
     if finding.each:
-        scope_text = f"For each {format_code_list(items)} in {format_code(finding.each)}"
+        scope_text = f"For each {format_code_list(item_names)} in {format_code(finding.each)}"
     else:
         scope_text = "Once per host"
-    confirm = re.fullmatch(CONFIRM, finding.confirm or "")
-    samples_text = f", in {confirm[1]} of {confirm[2]} samples" if confirm else ""
+    confirm_match = re.fullmatch(CONFIRM_PATTERN, finding.confirm or "")
+    samples_text = f", in {confirm_match[1]} of {confirm_match[2]} samples" if confirm_match else ""
     yield f"{scope_text}, this must be true{samples_text}:"
     wrap = TextWrapper(
         MAX_CONDITION_LINE, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False
@@ -253,18 +255,18 @@ def _render_condition(playbook: PlaybookSpec, finding: FindingSpec) -> Iterator[
             if condition is not None:
                 yield f"- {name} when {format_code(condition)}"
         yield from (f"- {finding.severity.else_} otherwise", "")
-    used = [name for name in playbook.params if f"params.{name}" in _join_expressions(finding)]
-    if used:
+    used_params = [name for name in playbook.params if f"params.{name}" in _join_expressions(finding)]
+    if used_params:
         yield from ("Parameters:", "")
-        yield from (_render_parameter(name, playbook.params[name]) for name in used)
+        yield from (_render_parameter(name, playbook.params[name]) for name in used_params)
         yield ""
-    expected = [name for name in playbook.expects if f"expect.{name}" in _join_expressions(finding)]
-    if expected:
+    used_expectations = [name for name in playbook.expects if f"expect.{name}" in _join_expressions(finding)]
+    if used_expectations:
         yield from ("The check uses this [expected state](../inventory.md#expected-state) from the inventory:", "")
-        yield from (f"- `{name}`: {playbook.expects[name].about}" for name in expected)
+        yield from (f"- `{name}`: {playbook.expects[name].about}" for name in used_expectations)
         yield ""
-    facts = {"Probes": playbook.probes, "Compared across hosts": finding.across, "Evidence": finding.evidence}
-    for label, names in facts.items():
+    names_by_label = {"Probes": playbook.probes, "Compared across hosts": finding.across, "Evidence": finding.evidence}
+    for label, names in names_by_label.items():
         if names:
             yield from (f"{label}: {format_code_list(names)}", "")
 
@@ -295,21 +297,25 @@ def _render_past(finding: FindingSpec) -> Iterator[str]:
 def _condition_lines(finding: FindingSpec) -> Iterator[str]:
     conditions = [part for part in (finding.where, finding.when) if part is not None]
     words = re.findall(r"\w+", " ".join([*conditions, *_list_thresholds(finding)]))
-    needed = find_reachable(words, lambda name: re.findall(r"\w+", finding.let.get(name, "")))
-    yield from (f"{name} = {_to_one_line(source)}" for name, source in finding.let.items() if name in needed)
-    *first, last = conditions
-    yield from (f"({_to_one_line(condition)}) &&" for condition in first)
-    yield f"({_to_one_line(last)})" if first and "||" in last else _to_one_line(last)
+    needed_names = find_reachable(words, lambda name: re.findall(r"\w+", finding.let.get(name, "")))
+    yield from (f"{name} = {_to_one_line(source)}" for name, source in finding.let.items() if name in needed_names)
+    *leading_conditions, last_condition = conditions
+    yield from (f"({_to_one_line(condition)}) &&" for condition in leading_conditions)
+    yield (
+        f"({_to_one_line(last_condition)})"
+        if leading_conditions and "||" in last_condition
+        else _to_one_line(last_condition)
+    )
 
 
 def _list_thresholds(finding: FindingSpec) -> list[str]:
     """The expressions that a page shows besides the condition: for the severity, and for an event."""
-    findings: list[str | None] = []
+    expressions: list[str | None] = []
     if isinstance(finding.severity, SeverityTable):
-        findings += [finding.severity.critical, finding.severity.warning]
+        expressions += [finding.severity.critical, finding.severity.warning]
     if past := finding.past:
-        findings += [past.count, past.of, past.when, past.warning]
-    return [source for source in findings if source]
+        expressions += [past.count, past.of, past.when, past.warning]
+    return [source for source in expressions if source]
 
 
 def _join_expressions(finding: FindingSpec) -> str:
@@ -328,8 +334,8 @@ def _render_parameter(name: str, spec: ParamSpec) -> str:
 def _render_related(sources: PageSources, finding: FindingSpec) -> Iterator[str]:
     causes = [other.id for playbook in sources.playbooks for other in playbook.findings if finding.id in other.explains]
     for title, names in (("Can explain", finding.explains), ("Can be explained by", causes)):
-        if unique := dict.fromkeys(names):
-            links = ", ".join(format_link(name, f"{name}.md") for name in unique)
+        if unique_ids := dict.fromkeys(names):
+            links = ", ".join(format_link(name, f"{name}.md") for name in unique_ids)
             yield from (f"**{title}:** {links}", "")
 
 
@@ -337,22 +343,22 @@ def _render_offer(sources: PageSources, examples: dict[str, PlannedExample], off
     """Removes the examples that it uses, so that a page describes each action only once."""
     for step in follow_chain(offer):
         example = examples.pop(step.action, None)
-        is_plain = not any(code for _, code in split_template(step.say))
+        is_plain = not any(is_code for _, is_code in split_template(step.say))
         example_note = example.note if example else ""
         note = format_prose(step.say if is_plain else example_note)
         if step.together:
-            lead = "Then, with the same approval"
+            lead_in = "Then, with the same approval"
         elif step.expected:
-            lead = "Then"
+            lead_in = "Then"
         else:
-            lead = "If that does not help"
-        start = "- " if step is offer else f"    - {lead}: "
+            lead_in = "If that does not help"
+        list_prefix = "- " if step is offer else f"    - {lead_in}: "
         if step.action == "sysctl.set":
             key = str(step.with_.get("key", "")).rpartition(".")[2]
         else:
             key = ""
         title = f"Set `{key}`" if key.isidentifier() else sources.actions[step.action].title
-        yield f"{start}**{title}** (`{step.action}`). {note}".rstrip()
+        yield f"{list_prefix}**{title}** (`{step.action}`). {note}".rstrip()
         if example:
             indent = "    " if step is offer else "        "
             for line in _render_plan(example.plan):
@@ -385,10 +391,10 @@ def template_to_sentence(template: str) -> str:
 def template_to_paragraphs(template: str) -> Iterator[str]:
     """Like `template_to_sentence`, but long alternatives become a list."""
     line = ""
-    for text, code in split_template(template):
-        alternatives = split_alternatives(text) if code else ()
+    for text, is_code in split_template(template):
+        alternatives = split_alternatives(text) if is_code else ()
         if sum(len(value) for _, value in alternatives) < MAX_INLINE_TEXT or len(alternatives) == 1:
-            line += _code_to_text(text) if code else text
+            line += _code_to_text(text) if is_code else text
             continue
         if line.strip():
             yield from (format_prose(line), "")

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from bot.core.text import escape_lines, sanitize_text
 
 MAX_TEXT_LENGTH = 20_000
-_CODE = re.compile(r"(?<!`)(`+)(?!`)(.*?[^`])\1(?!`)")
+_CODE_SPAN = re.compile(r"(?<!`)(`+)(?!`)(.*?[^`])\1(?!`)")
 _MARKUP = re.compile(
     r"""\\(?=[!-/:-@\[-`{-~])       # an escape
     | `                             # an unclosed code span
@@ -17,18 +17,18 @@ _MARKUP = re.compile(
     | ^(?:[\#>+=|-]|\d+(?=[.)](?:\s|$)))  # a heading, quotation, list, rule or table""",
     re.VERBOSE,
 )
-_ADDRESS = re.compile(r"\b(https?|ftp)(?=://)|\bwww(?=\.)|(?<=\w)@(?=\w)")
+_AUTOLINK = re.compile(r"\b(https?|ftp)(?=://)|\bwww(?=\.)|(?<=\w)@(?=\w)")
 
 
 def format_prose(text: str, *, links: bool = False) -> str:
     """Escape text as one line of Markdown. URLs become links only if `links` is set."""
     line = _make_line(text)
-    out = []
+    segments = []
     offset = 0
-    for code in _CODE.finditer(line):
-        out += [_escape(line[offset : code.start()], links=links), code[0]]
-        offset = code.end()
-    return "".join([*out, _escape(line[offset:], links=links)])
+    for code_span in _CODE_SPAN.finditer(line):
+        segments += [_escape(line[offset : code_span.start()], links=links), code_span[0]]
+        offset = code_span.end()
+    return "".join([*segments, _escape(line[offset:], links=links)])
 
 
 def _make_line(text: str) -> str:
@@ -43,7 +43,7 @@ def _escape(text: str, *, links: bool) -> str:
     if links:
         return escaped
     # An empty comment inside an address keeps it from being turned into a link.
-    return _ADDRESS.sub(lambda match: f"{match[0]}<!-- -->", escaped)
+    return _AUTOLINK.sub(lambda match: f"{match[0]}<!-- -->", escaped)
 
 
 def _escape_markup(mark: str) -> str:

@@ -46,8 +46,8 @@ def has_own_subject(symptom: Fault, cause: Fault) -> bool:
     if is_same_problem(symptom, cause):
         return False
     subject = _drop_ephemeral(symptom)
-    named = {subject.get(key, "") for key in (*DESTINATION_KEYS, PROCESS)}
-    return bool(named - {"", *cause.subject.values()})
+    symptom_names = {subject.get(key, "") for key in (*DESTINATION_KEYS, PROCESS)}
+    return bool(symptom_names - {"", *cause.subject.values()})
 
 
 def _drop_ephemeral(fault: Fault) -> Subject:

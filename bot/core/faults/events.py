@@ -30,18 +30,18 @@ def find_new_occurrence(recorded: Sequence[Occurrence], observed: Occurrence) ->
     Each sweep compares with its own previous visit, so the periods of two sweeps overlap. A longer period adds an
     occurrence only if most of its count is not accounted for.
     """
-    overlapping = [occurrence for occurrence in recorded if _overlap(occurrence, observed)]
-    if not overlapping:
+    overlapping_occurrences = [occurrence for occurrence in recorded if _overlap(occurrence, observed)]
+    if not overlapping_occurrences:
         return observed
     if len(recorded) == MAX_OCCURRENCES and observed.start < recorded[0].start:
         return None  # the older ones are no longer counted
-    counted = sum(occurrence.count for occurrence in overlapping)
-    latest = max(occurrence.end for occurrence in overlapping)
-    is_mostly_counted = observed.count <= 2 * counted
-    overlaps_log_message = any(occurrence.start == occurrence.end for occurrence in overlapping)
-    if is_mostly_counted or observed.end <= latest or overlaps_log_message:
+    recorded_count = sum(occurrence.count for occurrence in overlapping_occurrences)
+    latest_end = max(occurrence.end for occurrence in overlapping_occurrences)
+    is_mostly_counted = observed.count <= 2 * recorded_count
+    overlaps_log_message = any(occurrence.start == occurrence.end for occurrence in overlapping_occurrences)
+    if is_mostly_counted or observed.end <= latest_end or overlaps_log_message:
         return None
-    return Occurrence(start=latest, end=observed.end, count=observed.count - counted)
+    return Occurrence(start=latest_end, end=observed.end, count=observed.count - recorded_count)
 
 
 def _overlap(occurrence: Occurrence, other: Occurrence) -> bool:
@@ -64,10 +64,10 @@ def continues_episode(fault: Fault, occurrence: Occurrence, severity: Severity) 
     """Whether the message about the fault's previous event covers this one too."""
     if fault.event is None or fault.event.outage is not None:
         return False
-    previous = fault.event.occurrences[-1]
-    resolved_since = bool(fault.changes) and fault.changes[-1] >= previous.end
-    worse = SEVERITY_RANK[severity] < SEVERITY_RANK[fault.event.severity]
-    return not (resolved_since or worse) and abs(occurrence.end - previous.end) <= EPISODE_WINDOW
+    previous_occurrence = fault.event.occurrences[-1]
+    was_resolved_since = bool(fault.changes) and fault.changes[-1] >= previous_occurrence.end
+    is_worse = SEVERITY_RANK[severity] < SEVERITY_RANK[fault.event.severity]
+    return not (was_resolved_since or is_worse) and abs(occurrence.end - previous_occurrence.end) <= EPISODE_WINDOW
 
 
 def is_recurring(occurrences: Sequence[Occurrence]) -> bool:

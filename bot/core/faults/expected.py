@@ -27,30 +27,30 @@ def separate_expected(
     report: HostReport, host: Host, silences: Sequence[Silence], playbooks: Iterable[Playbook], now: datetime
 ) -> HostReport:
     """Move the expected findings from `findings` to `expected`, and update the status."""
-    permanent = [silence for silence in silences if silence.is_expected]
-    if not permanent:
+    permanent_silences = [silence for silence in silences if silence.is_expected]
+    if not permanent_silences:
         return report
-    accepted: dict[str, tuple[Finding, Silence]] = {}
+    accepted_by_fingerprint: dict[str, tuple[Finding, Silence]] = {}
     for finding in report.findings:
         subject = describe_subject(finding, report.findings)
-        if silence := find_silence(permanent, host, finding.id, now, subject):
-            accepted[finding.fingerprint] = (finding, silence)
-    if not accepted:
+        if silence := find_silence(permanent_silences, host, finding.id, now, subject):
+            accepted_by_fingerprint[finding.fingerprint] = (finding, silence)
+    if not accepted_by_fingerprint:
         return report
     for finding in report.findings:
-        if finding.explained_by in accepted and _is_informational(finding):
-            _, cause_silence = accepted[finding.explained_by]
-            accepted.setdefault(finding.fingerprint, (finding, cause_silence))
+        if finding.explained_by in accepted_by_fingerprint and _is_informational(finding):
+            _, cause_silence = accepted_by_fingerprint[finding.explained_by]
+            accepted_by_fingerprint.setdefault(finding.fingerprint, (finding, cause_silence))
     findings = []
     for finding in report.findings:
-        if finding.fingerprint in accepted:
+        if finding.fingerprint in accepted_by_fingerprint:
             continue
-        if finding.explained_by in accepted:
-            cause, _ = accepted[finding.explained_by]
+        if finding.explained_by in accepted_by_fingerprint:
+            cause, _ = accepted_by_fingerprint[finding.explained_by]
             findings.append(_detach_symptom(finding, cause))
         else:
             findings.append(finding)
-    expected = [
+    expected_findings = [
         AcceptedFinding(
             id=finding.id,
             fingerprint=finding.fingerprint,
@@ -58,13 +58,13 @@ def separate_expected(
             silence=silence.id,
             why=silence.why,
         )
-        for finding, silence in accepted.values()
+        for finding, silence in accepted_by_fingerprint.values()
     ]
     return report.model_copy(
         update={
             "status": overall_status(findings, report.undecided, report.coverage, playbooks),
             "findings": tuple(sort_findings(findings)),
-            "expected": (*report.expected, *expected),
+            "expected": (*report.expected, *expected_findings),
         }
     )
 
@@ -101,8 +101,8 @@ def close_expected_fault(fault: Fault, now: datetime) -> Fault:
         for channel, notified in fault.told.items()
         if notified.stage not in ENDED_STAGES or notified.flapping
     }
-    closed = update_removed_fault(fault, now)
-    return closed.model_copy(update={"told": {**fault.told, **notifications}, "expected": True})
+    closed_fault = update_removed_fault(fault, now)
+    return closed_fault.model_copy(update={"told": {**fault.told, **notifications}, "expected": True})
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,10 +143,10 @@ def list_candidates(hosts: Iterable[HostReport], faults: Iterable[Fault] = ()) -
     return list(candidates.values())
 
 
-def _select_exactly(finding: str, subject: Subject) -> FindingSelector:
+def _select_exactly(finding_id: str, subject: Subject) -> FindingSelector:
     """A symptom without a subject of its own, such as a counter, is accepted only while the same cause explains it."""
-    identifying = {key: value for key, value in subject.items() if value and key != CONTAINER_ID}
-    if identifying.keys() - GENERAL_KEYS:
-        identifying.pop(CAUSE, None)
-    keys_destination_first = sorted(identifying, key=lambda key: key != TO)
-    return FindingSelector(finding, {key: identifying[key] for key in keys_destination_first})
+    identifying_values = {key: value for key, value in subject.items() if value and key != CONTAINER_ID}
+    if identifying_values.keys() - GENERAL_KEYS:
+        identifying_values.pop(CAUSE, None)
+    keys_destination_first = sorted(identifying_values, key=lambda key: key != TO)
+    return FindingSelector(finding_id, {key: identifying_values[key] for key in keys_destination_first})

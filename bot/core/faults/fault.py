@@ -157,8 +157,8 @@ def fault_end(fault: Fault) -> datetime:
 
 
 def merge_notified(fault: Fault, notifications: Mapping[str, Notified]) -> Fault:
-    newest = dict(notifications)
+    latest_by_channel = dict(notifications)
     for channel, notified in fault.told.items():
-        if channel not in newest or newest[channel].at <= notified.at:
-            newest[channel] = notified
-    return fault.model_copy(update={"told": newest})
+        if channel not in latest_by_channel or latest_by_channel[channel].at <= notified.at:
+            latest_by_channel[channel] = notified
+    return fault.model_copy(update={"told": latest_by_channel})

@@ -44,11 +44,11 @@ class FindingSelector:
         if CONTAINER_ID in subject and self.subject.get(NAMESPACE) == subject[CONTAINER_ID]:
             subject = {**subject, NAMESPACE: subject[CONTAINER_ID]}
         if same_destination:
-            unknown = {key for key in CLIENT_KEYS if subject.get(key) == ""}
+            unknown_keys = {key for key in CLIENT_KEYS if subject.get(key) == ""}
         else:
-            unknown = set()
+            unknown_keys = set()
         return all(
-            key in unknown or (key in subject and _matches_value(key, expected, subject[key]))
+            key in unknown_keys or (key in subject and _matches_value(key, expected, subject[key]))
             for key, expected in self.subject.items()
         )
 
@@ -82,17 +82,17 @@ def join_words(words: Iterable[str]) -> str:
 @lru_cache(maxsize=4096)
 def parse_selectors(text: str) -> tuple[FindingSelector, ...]:
     """Raises RequestError."""
-    groups: list[list[str]] = [[]]
+    word_groups: list[list[str]] = [[]]
     if not re.fullmatch(rf"\s*(?:{WORD}(?:\s+|\Z))*", text):
         raise RequestError('invalid quotes: put them around a whole value, as in rule="tcp dport 25 drop"')
     for word in re.findall(WORD, text):
         if word == "+":
-            groups.append([])
+            word_groups.append([])
         else:
-            groups[-1].append(word)
-    if len(groups) > 1 and not all(groups):
+            word_groups[-1].append(word)
+    if len(word_groups) > 1 and not all(word_groups):
         raise RequestError('"+" needs a finding on each side')
-    return tuple(map(_parse_selector, groups))
+    return tuple(map(_parse_selector, word_groups))
 
 
 def _parse_selector(words: Sequence[str]) -> FindingSelector:
@@ -138,14 +138,14 @@ def resolve_keyword(selector: FindingSelector, known_findings: KnownFindings, in
 
 def check_selector(selector: FindingSelector, known_findings: KnownFindings) -> None:
     """Raise RequestError if the selector can never match."""
-    selected = [keys for name, keys in known_findings.items() if fnmatchcase(name, selector.findings)]
-    if not selected:
+    key_sets = [keys for name, keys in known_findings.items() if fnmatchcase(name, selector.findings)]
+    if not key_sets:
         hint = suggest_name(selector.findings, sorted(known_findings))
         raise RequestError(f'unknown finding "{sanitize_text(selector.findings, 80)}"{hint}')
-    keys = frozenset().union(*filter(None, selected))
+    keys = frozenset().union(*filter(None, key_sets))
     for key, value in selector.subject.items():
-        if key not in keys and any(item is not None for item in selected):
-            if len(selected) > 1:
+        if key not in keys and any(key_set is not None for key_set in key_sets):
+            if len(key_sets) > 1:
                 hint = suggest_name(key, keys)
             else:
                 hint = f"; it has {', '.join(sorted(keys)) or 'none'}"
@@ -153,6 +153,6 @@ def check_selector(selector: FindingSelector, known_findings: KnownFindings) -> 
         if sanitize_text(value, len(value)) != value:
             raise RequestError(f"the value of {sanitize_text(key, 80)} contains control characters or credentials")
         # Paths in the inventory may lead to a host name. All other destinations are addresses.
-        is_name = selector.findings.startswith("expected-path-") and re.search(r"[a-z]", value, re.IGNORECASE)
-        if key == TO and not is_name:
+        is_host_name = selector.findings.startswith("expected-path-") and re.search(r"[a-z]", value, re.IGNORECASE)
+        if key == TO and not is_host_name:
             parse_destination(value)

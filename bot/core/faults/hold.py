@@ -28,8 +28,8 @@ def measure_failing_traffic(finding: Finding) -> float | None:
     counts = []
     for key, unit in finding.units.items():
         value = finding.evidence.get(key)
-        name = unit.unit.removesuffix("/s")
-        if unit.proves and name in _TRAFFIC_UNITS and isinstance(value, int | float):
+        base_unit = unit.unit.removesuffix("/s")
+        if unit.proves and base_unit in _TRAFFIC_UNITS and isinstance(value, int | float):
             is_rate = unit.unit.endswith("/s")
             counts.append(value * _SAMPLE_SECONDS if is_rate else value)
     return max(counts, default=None)
@@ -43,18 +43,18 @@ def hold_after_observation(fault: Fault | None, severity: Severity, failing_traf
     """The hold in seconds after a fault was seen at its severity. `fault` is its state before that."""
     if severity is Severity.INFO:
         return 0
-    min_hold = MIN_HOLD_SECONDS if is_low_traffic(failing_traffic) else 0
+    min_hold_seconds = MIN_HOLD_SECONDS if is_low_traffic(failing_traffic) else 0
     if fault is None or fault.severity is Severity.INFO:
-        return min_hold
-    gap = (at - (fault.peak or fault.last)).total_seconds()
+        return min_hold_seconds
+    gap_seconds = (at - (fault.peak or fault.last)).total_seconds()
     max_gap_seconds = MAX_HOLD_SECONDS if is_low_traffic(failing_traffic) else MIN_HOLD_SECONDS
-    if fault.stage is FaultStage.RESOLVED and gap > max_gap_seconds:
-        return min_hold  # a separate incident
+    if fault.stage is FaultStage.RESOLVED and gap_seconds > max_gap_seconds:
+        return min_hold_seconds  # a separate incident
     severity_flapped = fault.hold and fault.shifting and severity is fault.severity
-    missed = fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED) or severity_flapped
-    if missed and failing_traffic is not None:
-        return extend_hold(fault.hold, gap)
-    return max(fault.hold, min_hold)
+    has_recurred = fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED) or severity_flapped
+    if has_recurred and failing_traffic is not None:
+        return extend_hold(fault.hold, gap_seconds)
+    return max(fault.hold, min_hold_seconds)
 
 
 def extend_hold(hold: int, gap: float) -> int:

@@ -61,8 +61,8 @@ class FaultTuning:
     """The lowest severity that is notified: info, warning or critical."""
 
 
-MAX_CHANGES = 64
-UNKNOWN_AFTER = 2
+MAX_CHANGE_TIMES = 64
+MIN_UNKNOWN_OBSERVATIONS = 2
 """Consecutive observations after which unknown checks become a fault. A busy host may occasionally skip a check."""
 
 
@@ -126,25 +126,38 @@ def observe_faults(report: HostReport, checked_scope: CheckedScope, known_faults
         observed.fingerprint: observed
         for observed in (*_observe_findings(report, checked_scope), *_observe_unknown_checks(report))
     }
-    absent = (
+    absent_fingerprints = (
         fault.fingerprint
         for fault in known_faults
         if fault.fingerprint not in observed_faults and _is_gone(fault, report, checked_scope)
     )
-    return Observation(report.host, observed_faults, frozenset(absent))
+    return Observation(report.host, observed_faults, frozenset(absent_fingerprints))
 
 
 def _observe_findings(report: HostReport, checked_scope: CheckedScope) -> Iterable[ObservedFault]:
-    causes = {finding.fingerprint for finding in root_causes(report)}
+    cause_fingerprints = {finding.fingerprint for finding in root_causes(report)}
     for finding in report.findings:
-        is_cause = finding.fingerprint in causes
+        is_cause = finding.fingerprint in cause_fingerprints
         symptoms = symptoms_of(report, finding) if is_cause else ()
         # An event and a state are notified in different ways, so neither takes on the severity of the other.
-        related = [finding, *(part for part in symptoms if (part.period is None) == (finding.period is None))]
-        severity = min((part.severity for part in related), key=SEVERITY_RANK.__getitem__)
+        related_findings = [
+            finding,
+            *(
+                related_finding
+                for related_finding in symptoms
+                if (related_finding.period is None) == (finding.period is None)
+            ),
+        ]
+        severity = min(
+            (related_finding.severity for related_finding in related_findings), key=SEVERITY_RANK.__getitem__
+        )
         if finding.period and severity is Severity.INFO:
             continue  # such as a total since boot, which says nothing about the time since the last visit
-        impacts = [hold.measure_failing_traffic(part) for part in related if part.severity is severity]
+        traffic_counts = [
+            hold.measure_failing_traffic(related_finding)
+            for related_finding in related_findings
+            if related_finding.severity is severity
+        ]
         run_params = checked_scope.playbooks.get(finding.playbook) or checked_scope.fleet.get(finding.playbook)
         cause_fingerprint = None if is_cause else finding.explained_by
         yield ObservedFault(
@@ -162,7 +175,9 @@ def _observe_findings(report: HostReport, checked_scope: CheckedScope) -> Iterab
             cause_host=finding.cause_host,
             suspect_hosts=finding.through,
             subject=intern_value(describe_subject(finding, report.findings)),
-            failing_traffic=max((impact for impact in impacts if impact is not None), default=None),
+            failing_traffic=max(
+                (traffic_count for traffic_count in traffic_counts if traffic_count is not None), default=None
+            ),
             occurrence=_read_occurrence(finding),
         )
 
@@ -175,14 +190,14 @@ def _read_occurrence(finding: Finding) -> Occurrence | None:
 
 
 def _observe_unknown_checks(report: HostReport) -> Iterable[ObservedFault]:
-    playbook_of = {part.id: part.playbook for part in report.undecided}
+    playbook_by_check = {part.id: part.playbook for part in report.undecided}
     by_fingerprint: dict[str, tuple[str, dict[str, None], dict[str, None]]] = {}
     for unknown in reasons_for_unknown(report):
         reason = sanitize_text(unknown.reason)
         fingerprint = unknown_checks_fingerprint(report.host, reason)
         _, probes, playbooks = by_fingerprint.setdefault(fingerprint, (reason, {}, {}))
         probes.update(dict.fromkeys(unknown.probes))
-        playbooks.update(dict.fromkeys(playbook_of[check] for check in unknown.checks))
+        playbooks.update(dict.fromkeys(playbook_by_check[check] for check in unknown.checks))
     for fingerprint, (reason, probes, playbooks) in by_fingerprint.items():
         depends_on = {"probes": " ".join(probes), "playbooks": " ".join(playbooks)}
         yield ObservedFault(
@@ -222,20 +237,22 @@ def _is_gone(fault: Fault, report: HostReport, checked_scope: CheckedScope) -> b
         return False
     if any((part.playbook, part.id) == (fault.playbook, fault.id) for part in report.undecided):
         return False
-    checked = fault.id in report.healthy or any(accepted.id == fault.id for accepted in report.expected)
-    return checked or any((finding.playbook, finding.id) == (fault.playbook, fault.id) for finding in report.findings)
+    was_checked = fault.id in report.healthy or any(accepted.id == fault.id for accepted in report.expected)
+    return was_checked or any(
+        (finding.playbook, finding.id) == (fault.playbook, fault.id) for finding in report.findings
+    )
 
 
 def _is_in_scope(fault: Fault, checked_scope: CheckedScope) -> bool:
     if fault.playbook in checked_scope.fleet:
-        same = fault.params.get("target") == checked_scope.fleet[fault.playbook].get("target")
-        return same and _was_all_read(fault, "playbooks", checked_scope.playbooks)
+        is_same_target = fault.params.get("target") == checked_scope.fleet[fault.playbook].get("target")
+        return is_same_target and _was_all_read(fault, "playbooks", checked_scope.playbooks)
     params = checked_scope.playbooks.get(fault.playbook)
     return params is not None and (not params or dict(params) == dict(fault.params))
 
 
-def _was_all_read(fault: Fault, param: str, read: Collection[str]) -> bool:
-    return set(fault.params.get(param, "").split()) <= set(read)
+def _was_all_read(fault: Fault, param: str, read_names: Collection[str]) -> bool:
+    return set(fault.params.get(param, "").split()) <= set(read_names)
 
 
 @dataclass(frozen=True, slots=True)
@@ -276,14 +293,14 @@ def update_seen_fault(
         return update_seen_fault(None, host, observed, at, tuning).model_copy(update={"told": fault.told})
     if observed.occurrence is not None:
         return _update_from_event(fault, host, observed, observed.occurrence, at, tuning)
-    after = _update_from_state(fault, host, observed, at, tuning)
-    if after.severity is observed.severity:
+    updated_fault = _update_from_state(fault, host, observed, at, tuning)
+    if updated_fault.severity is observed.severity:
         hold_seconds = hold.hold_after_observation(fault, observed.severity, observed.failing_traffic, at)
-        after = after.model_copy(update={"hold": hold_seconds, "peak": at})
-    if is_open_problem(after) and observed.severity is not Severity.INFO:
-        after = record_continuity(fault, after, observed.failing_traffic, at)
-        after = record_subject_names(after, at, tuning.open_after)
-    return after
+        updated_fault = updated_fault.model_copy(update={"hold": hold_seconds, "peak": at})
+    if is_open_problem(updated_fault) and observed.severity is not Severity.INFO:
+        updated_fault = record_continuity(fault, updated_fault, observed.failing_traffic, at)
+        updated_fault = record_subject_names(updated_fault, at, tuning.open_after)
+    return updated_fault
 
 
 def _observed_fields(host: str, observed: ObservedFault) -> dict[str, object]:
@@ -299,8 +316,8 @@ def _observed_fields(host: str, observed: ObservedFault) -> dict[str, object]:
 
 
 def _create_fault(host: str, observed: ObservedFault, stage: FaultStage, at: datetime) -> Fault:
-    new = {"severity": observed.severity, "stage": stage, "first": at, "since": at, "last": at, "times": 0}
-    return Fault.model_validate(_observed_fields(host, observed) | new)
+    initial_fields = {"severity": observed.severity, "stage": stage, "first": at, "since": at, "last": at, "times": 0}
+    return Fault.model_validate(_observed_fields(host, observed) | initial_fields)
 
 
 def _update_from_state(
@@ -318,47 +335,52 @@ def _update_from_state(
         fault = _create_fault(host, observed, FaultStage.UNCONFIRMED, at)
     elif fault.stage is FaultStage.RESOLVED:
         update |= {"since": at, "names": (), "unconfirmed_names": (), "recurring": False}
-    opened = stage in PRESENT_STAGES and fault.stage not in PRESENT_STAGES
+    has_opened = stage in PRESENT_STAGES and fault.stage not in PRESENT_STAGES
     severity_changed = False
     if fault.stage in PRESENT_STAGES:
         severity_streak, severity_changed = _check_severity_change(fault, observed, at, tuning)
         update |= {"shifting": severity_streak, "severity": observed.severity if severity_changed else fault.severity}
     else:
         update |= {"severity": observed.severity, "shifting": 0}
-    update["times"] = fault.times + 1 if opened else fault.times
+    update["times"] = fault.times + 1 if has_opened else fault.times
     fault = fault.model_copy(update=update)
-    return _record_changes(fault, at, tuning, changed=opened, severity_changed=severity_changed)
+    return _record_changes(fault, at, tuning, presence_changed=has_opened, severity_changed=severity_changed)
 
 
 def _update_from_event(  # noqa: PLR0917
-    fault: Fault | None, host: str, observed: ObservedFault, reported: Occurrence, at: datetime, tuning: FaultTuning
+    fault: Fault | None,
+    host: str,
+    observed: ObservedFault,
+    reported_occurrence: Occurrence,
+    at: datetime,
+    tuning: FaultTuning,
 ) -> Fault:
-    fault = fault or _create_fault(host, observed, FaultStage.RESOLVED, reported.start)
-    recorded = events.list_occurrences(fault)
-    occurrence = events.find_new_occurrence(recorded, reported)
+    fault = fault or _create_fault(host, observed, FaultStage.RESOLVED, reported_occurrence.start)
+    recorded_occurrences = events.list_occurrences(fault)
+    occurrence = events.find_new_occurrence(recorded_occurrences, reported_occurrence)
     if occurrence is None:
         # Either a recurring problem that another sweep has just confirmed, or nothing is happening now.
         if fault.recurring and fault.stage in PRESENT_STAGES:
             return fault
         return _clear_fault(fault, at, at, tuning)
-    ends_outage = events.ends_outage(fault, reported)
+    ends_outage = events.ends_outage(fault, reported_occurrence)
     # A fault with a hold stays open through its events. Any other outage is over once only its trace is left.
     stays_open = is_open_problem(fault) and (bool(fault.hold) or not ends_outage)
     same_episode = not ends_outage and events.continues_episode(fault, occurrence, observed.severity)
-    revised = None if stays_open or same_episode else next_revision(fault, at)
+    revised_at = None if stays_open or same_episode else next_revision(fault, at)
     previous_revision = fault.event.revised if fault.event else None
     event = FaultEvent(
-        occurrences=(*recorded, occurrence)[-events.MAX_OCCURRENCES :],
+        occurrences=(*recorded_occurrences, occurrence)[-events.MAX_OCCURRENCES :],
         severity=observed.severity,
         summary=observed.summary,
         harm=observed.impact_text,
         short=observed.short_cause,
         found=at,
         outage=fault.since if ends_outage else None,
-        revised=revised or previous_revision,
+        revised=revised_at or previous_revision,
     )
-    last = max(fault.last, occurrence.start)  # not its end, because it may predate a fix within its period
-    fault = fault.model_copy(update={"event": event, "revised": revised or fault.revised, "last": last})
+    last_seen_at = max(fault.last, occurrence.start)  # not its end, because it may predate a fix within its period
+    fault = fault.model_copy(update={"event": event, "revised": revised_at or fault.revised, "last": last_seen_at})
     if stays_open or (events.is_recurring(event.occurrences) and not ends_outage):
         return _keep_open_by_event(fault, host, observed, at, tuning)
     fault = _clear_fault(fault, at, at, tuning)
@@ -371,8 +393,8 @@ def _update_from_event(  # noqa: PLR0917
 def _keep_open_by_event(fault: Fault, host: str, observed: ObservedFault, at: datetime, tuning: FaultTuning) -> Fault:
     """Open a fault whose event keeps returning, or keep it open. Its newest event is already recorded."""
     was_open = is_open_problem(fault)
-    recent = events.list_occurrences(fault)[-events.MIN_RECURRENCES :]
-    gaps = [(later.start - earlier.end).total_seconds() for earlier, later in pairwise(recent)]
+    recent_occurrences = events.list_occurrences(fault)[-events.MIN_RECURRENCES :]
+    gaps = [(later.start - earlier.end).total_seconds() for earlier, later in pairwise(recent_occurrences)]
     longest_gap = max((gap for gap in gaps if gap <= hold.MAX_HOLD_SECONDS), default=0.0)
     if was_open:
         previous_hold_seconds = fault.hold
@@ -389,10 +411,12 @@ def _keep_open_by_event(fault: Fault, host: str, observed: ObservedFault, at: da
         "severity": severity,
     }
     if not was_open:
-        update |= {"recurring": True, "since": recent[0].start, "times": fault.times + 1}
+        update |= {"recurring": True, "since": recent_occurrences[0].start, "times": fault.times + 1}
     if fault.recurring or not was_open:
         update |= _observed_fields(host, observed)
-    return _record_changes(fault.model_copy(update=update), at, tuning, changed=fault.stage not in PRESENT_STAGES)
+    return _record_changes(
+        fault.model_copy(update=update), at, tuning, presence_changed=fault.stage not in PRESENT_STAGES
+    )
 
 
 def update_absent_fault(fault: Fault, at: datetime, tuning: FaultTuning) -> Fault:
@@ -401,13 +425,15 @@ def update_absent_fault(fault: Fault, at: datetime, tuning: FaultTuning) -> Faul
     transition = TRANSITIONS[fault.stage, False]
     streak = 1 if transition.resets_count else fault.streak + 1
     # A setting is read, not sampled, and must be resolved before it can change to the same value again.
-    needed = 1 if fault.id == SETTING_CHANGED else tuning.resolve_after
-    if streak >= needed and not hold.is_held(fault, streak, at):
+    required_absences = 1 if fault.id == SETTING_CHANGED else tuning.resolve_after
+    if streak >= required_absences and not hold.is_held(fault, streak, at):
         stage = transition.confirmed
     else:
         stage = transition.unconfirmed
-    closed = stage is FaultStage.RESOLVED and fault.stage in PRESENT_STAGES
-    return _record_changes(fault.model_copy(update={"stage": stage, "streak": streak}), at, tuning, changed=closed)
+    has_closed = stage is FaultStage.RESOLVED and fault.stage in PRESENT_STAGES
+    return _record_changes(
+        fault.model_copy(update={"stage": stage, "streak": streak}), at, tuning, presence_changed=has_closed
+    )
 
 
 def update_removed_fault(fault: Fault, at: datetime) -> Fault:
@@ -415,7 +441,7 @@ def update_removed_fault(fault: Fault, at: datetime) -> Fault:
     if fault.stage in ENDED_STAGES and not fault.flapping:
         return fault
     if fault.stage in PRESENT_STAGES:
-        changes = (*fault.changes, at)[-MAX_CHANGES:]
+        changes = (*fault.changes, at)[-MAX_CHANGE_TIMES:]
     else:
         changes = fault.changes
     return fault.model_copy(update={"stage": FaultStage.UNTRACKED, "streak": 1, "changes": changes, "flapping": False})
@@ -423,7 +449,7 @@ def update_removed_fault(fault: Fault, at: datetime) -> Fault:
 
 def _required_observations(observed: ObservedFault, tuning: FaultTuning) -> int:
     if observed.id == CHECKS_UNKNOWN:
-        return max(tuning.open_after, UNKNOWN_AFTER)
+        return max(tuning.open_after, MIN_UNKNOWN_OBSERVATIONS)
     return tuning.open_after
 
 
@@ -433,9 +459,9 @@ def _check_severity_change(
     """Return the number of consecutive observations with another severity, and whether the severity changes now."""
     if observed.severity is fault.severity:
         return 0, False
-    worse = SEVERITY_RANK[observed.severity] < SEVERITY_RANK[fault.severity]
+    is_worse = SEVERITY_RANK[observed.severity] < SEVERITY_RANK[fault.severity]
     severity_streak = fault.shifting + 1
-    if worse:
+    if is_worse:
         is_confirmed = severity_streak >= tuning.open_after
     else:
         is_confirmed = severity_streak >= tuning.resolve_after and not hold.is_held(fault, severity_streak, at)
@@ -445,18 +471,18 @@ def _check_severity_change(
 
 
 def _record_changes(
-    fault: Fault, at: datetime, tuning: FaultTuning, *, changed: bool, severity_changed: bool = False
+    fault: Fault, at: datetime, tuning: FaultTuning, *, presence_changed: bool, severity_changed: bool = False
 ) -> Fault:
     """Flapping starts at `flap_changes` changes within the window, and stops below half of that."""
-    changes = intern_value((*fault.changes, at)[-MAX_CHANGES:]) if changed else fault.changes
-    shifts = (*fault.shifts, at)[-MAX_CHANGES:] if severity_changed else fault.shifts
+    change_times = intern_value((*fault.changes, at)[-MAX_CHANGE_TIMES:]) if presence_changed else fault.changes
+    severity_change_times = (*fault.shifts, at)[-MAX_CHANGE_TIMES:] if severity_changed else fault.shifts
     window_start = at - timedelta(seconds=tuning.flap_window)
-    recent = sum(change > window_start for change in (*changes, *shifts))
+    recent_change_count = sum(change > window_start for change in (*change_times, *severity_change_times))
     threshold = tuning.flap_changes / 2 if fault.flapping else tuning.flap_changes
-    flapping = threshold > 0 and recent >= threshold
-    if (changes, shifts, flapping) == (fault.changes, fault.shifts, fault.flapping):
+    is_flapping = threshold > 0 and recent_change_count >= threshold
+    if (change_times, severity_change_times, is_flapping) == (fault.changes, fault.shifts, fault.flapping):
         return fault
-    return fault.model_copy(update={"changes": changes, "shifts": shifts, "flapping": flapping})
+    return fault.model_copy(update={"changes": change_times, "shifts": severity_change_times, "flapping": is_flapping})
 
 
 def update_faults(
@@ -470,29 +496,29 @@ def update_faults(
         for fingerprint in observation.absent & host_faults.keys():
             host_faults[fingerprint] = _clear_fault(host_faults[fingerprint], observation.started or at, at, tuning)
         for fingerprint, observed in observation.observed_faults.items():
-            existing = host_faults.get(fingerprint)
-            with_cause = _keep_known_cause(existing, observed, observation, host_faults)
-            host_faults[fingerprint] = update_seen_fault(existing, observation.host, with_cause, at, tuning)
+            known_fault = host_faults.get(fingerprint)
+            with_cause = _keep_known_cause(known_fault, observed, observation, host_faults)
+            host_faults[fingerprint] = update_seen_fault(known_fault, observation.host, with_cause, at, tuning)
     return tuple(fault for host_faults in by_host.values() for fault in host_faults.values())
 
 
 def _clear_fault(fault: Fault, started: datetime, at: datetime, tuning: FaultTuning) -> Fault:
     """Update a fault that a run did not find. That proves nothing yet about a fault with a hold."""
-    absent = update_absent_fault(fault, at, tuning)
-    if absent.stage is FaultStage.RESOLVING and absent.hold:
-        return absent
-    return absent.model_copy(update={"cleared": started})
+    absent_fault = update_absent_fault(fault, at, tuning)
+    if absent_fault.stage is FaultStage.RESOLVING and absent_fault.hold:
+        return absent_fault
+    return absent_fault.model_copy(update={"cleared": started})
 
 
 def _keep_known_cause(
-    existing: Fault | None, observed: ObservedFault, observation: Observation, host_faults: Mapping[str, Fault]
+    known_fault: Fault | None, observed: ObservedFault, observation: Observation, host_faults: Mapping[str, Fault]
 ) -> ObservedFault:
     """Keep a symptom under its known cause if this observation could not tell whether the cause is still present."""
-    if existing is None or not existing.under:
+    if known_fault is None or not known_fault.under:
         return observed
-    if observed.cause_fingerprint or existing.under in observation.observed_faults:
+    if observed.cause_fingerprint or known_fault.under in observation.observed_faults:
         return observed
-    cause = host_faults.get(existing.under)
+    cause = host_faults.get(known_fault.under)
     if cause is None or cause.stage in ENDED_STAGES:
         return observed
-    return replace(observed, cause_fingerprint=existing.under)
+    return replace(observed, cause_fingerprint=known_fault.under)

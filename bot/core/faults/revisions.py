@@ -8,7 +8,7 @@ from bot.core.faults.fault import Fault, Occurrence, is_open_problem
 from bot.core.faults.hold import is_low_traffic
 from bot.core.lean_model import intern_value
 
-CONTINUOUS_AFTER = 2
+MIN_CONTINUOUS_STREAK = 2
 """Consecutive observations in progress after which a recurring event counts as a continuous fault."""
 MAX_NAMES = 16
 """A fault with more processes and destinations than this reports no further ones."""
@@ -25,8 +25,10 @@ def record_continuity(before: Fault | None, fault: Fault, failing_traffic: float
     if before is None or fault.event is None:
         return fault
     if is_open_problem(before):
-        continuous = before.recurring and fault.streak >= CONTINUOUS_AFTER and not is_low_traffic(failing_traffic)
-        if continuous:
+        is_continuous = (
+            before.recurring and fault.streak >= MIN_CONTINUOUS_STREAK and not is_low_traffic(failing_traffic)
+        )
+        if is_continuous:
             return fault.model_copy(update={"recurring": False, "revised": next_revision(fault, at)})
         return fault
     if is_low_traffic(failing_traffic) and continues_episode(before, Occurrence(start=at, end=at), fault.severity):

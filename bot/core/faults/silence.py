@@ -62,7 +62,7 @@ USAGE = "TARGET [FINDING] [KEY=VALUE ...] for 2h because REASON"
 EXPECT_USAGE = "HOST FINDING [KEY=VALUE ...] because REASON"
 _SELECTION = rf"(?P<hosts>\S+)(?P<findings>(?:\s+{WORD})*?)"
 _REASON = r"\s+(?:because|reason:?)\s+(?P<why>\S.*)"
-_SYNTAX = re.compile(rf"{_SELECTION}\s+for\s+(?P<span>[0-9].*?){_REASON}", re.IGNORECASE | re.DOTALL)
+_SILENCE_SYNTAX = re.compile(rf"{_SELECTION}\s+for\s+(?P<span>[0-9].*?){_REASON}", re.IGNORECASE | re.DOTALL)
 _EXPECT_SYNTAX = re.compile(_SELECTION + _REASON, re.IGNORECASE | re.DOTALL)
 
 
@@ -78,7 +78,7 @@ class SilenceRequest:
 
 def parse_silence(text: str) -> SilenceRequest:
     """Parse a silence. Raises RequestError that says what is missing."""
-    match = _SYNTAX.fullmatch(text.strip())
+    match = _SILENCE_SYNTAX.fullmatch(text.strip())
     if match is None:
         example = "node-3 rp-filter-drops for 2h because planned migration"
         raise RequestError(f"{_describe_missing_part(text)}: use `{USAGE}`, for example `{example}`")
@@ -135,20 +135,22 @@ def add_silence(  # noqa: PLR0917
         )
     if len(request.findings) > MAX_FINDINGS_TEXT:
         raise RequestError(f"too many findings: the limit is {MAX_FINDINGS_TEXT} characters")
-    keys: KnownFindings = known_findings if isinstance(known_findings, Mapping) else dict.fromkeys(known_findings)
+    keys_by_finding: KnownFindings = (
+        known_findings if isinstance(known_findings, Mapping) else dict.fromkeys(known_findings)
+    )
     selectors = parse_selectors(request.findings)
     if index is not None:
-        selectors = tuple(resolve_keyword(selector, keys, index) for selector in selectors)
+        selectors = tuple(resolve_keyword(selector, keys_by_finding, index) for selector in selectors)
     for selector in selectors:
-        check_selector(selector, keys)
+        check_selector(selector, keys_by_finding)
         if request.seconds is None:
-            _require_specific(selector, keys)
+            _require_specific(selector, keys_by_finding)
     until = FOREVER if request.seconds is None else now + timedelta(seconds=request.seconds)
     silence = Silence(silence_id, request.hosts, format_selectors(selectors), account.actor.key, reason, now, until)
-    entry = account.actor.key, format_timestamp(now), None, _event_data(silence)
+    event_fields = account.actor.key, format_timestamp(now), None, _event_data(silence)
     if silence.is_expected:
-        return silence, AuditEvent("ExpectedAdded", *entry)
-    return silence, AuditEvent("SilenceAdded", *entry)
+        return silence, AuditEvent("ExpectedAdded", *event_fields)
+    return silence, AuditEvent("SilenceAdded", *event_fields)
 
 
 def _require_specific(selector: FindingSelector, known_findings: KnownFindings) -> None:
@@ -159,20 +161,20 @@ def _require_specific(selector: FindingSelector, known_findings: KnownFindings) 
     if selector.findings not in known_findings:
         raise RequestError("name one finding, such as connections-failing to=192.0.2.9:5432, or use a silence")
     subject_keys = known_findings[selector.findings] or frozenset()
-    keys = sorted(subject_keys - GENERAL_KEYS, key=lambda key: (key != TO, key))
-    if keys and not selector.subject.keys() - GENERAL_KEYS:
-        choices = ", ".join(f"{key}=" for key in keys)
+    specific_keys = sorted(subject_keys - GENERAL_KEYS, key=lambda key: (key != TO, key))
+    if specific_keys and not selector.subject.keys() - GENERAL_KEYS:
+        choices = ", ".join(f"{key}=" for key in specific_keys)
         raise RequestError(f"say which {name} is expected, with at least one of: {choices}")
 
 
 def end_silence(silence: Silence, account: AccountStatus, policy: Policy, now: datetime) -> tuple[Silence, AuditEvent]:
     """Return the ended silence and its log entry. Anyone who may add silences may end any; others get RequestError."""
     _require_permission(account, policy)
-    ended = replace(silence, ended=now)
-    entry = account.actor.key, format_timestamp(now), None, _event_data(ended)
-    if ended.is_expected:
-        return ended, AuditEvent("ExpectedRemoved", *entry)
-    return ended, AuditEvent("SilenceEnded", *entry)
+    ended_silence = replace(silence, ended=now)
+    event_fields = account.actor.key, format_timestamp(now), None, _event_data(ended_silence)
+    if ended_silence.is_expected:
+        return ended_silence, AuditEvent("ExpectedRemoved", *event_fields)
+    return ended_silence, AuditEvent("SilenceEnded", *event_fields)
 
 
 def silence_refused_event(account: AccountStatus, reason: str, now: datetime) -> AuditEvent:
@@ -201,14 +203,14 @@ def find_silence(
     silences: Iterable[Silence], host: Host, finding: str, now: datetime, subject: Subject = MappingProxyType({})
 ) -> Silence | None:
     """The silence that covers a finding on a host. If there are several, the one that ends last."""
-    matching = [
+    matching_silences = [
         silence
         for silence in silences
         if is_active(silence, now)
         and any(selector.matches(finding, subject) for selector in parse_selectors(silence.findings))
         and selector_includes(silence.hosts, host)
     ]
-    return max(matching, key=lambda silence: silence.until, default=None)
+    return max(matching_silences, key=lambda silence: silence.until, default=None)
 
 
 def omit_silenced_subjects(

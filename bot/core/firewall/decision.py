@@ -10,8 +10,8 @@ from bot.core.firewall.packet import Packet
 from bot.core.firewall.rules import Limit, Rule, Ruleset
 from bot.core.firewall.walk import Outcome, PacketTraversal, TooComplexError
 
-MAX_LIMITS = 20
-MAX_REPLIES = 50
+MAX_RATE_LIMITS_TESTED = 20
+MAX_REPLIES_EVALUATED = 50
 MAX_ALLOW_RULES = 3
 
 
@@ -71,24 +71,28 @@ def decide(traversal: PacketTraversal, packet: Packet) -> Decision:
     unread = traversal.ruleset.unread
     try:
         outcomes = traversal.send(packet)
-        accepted = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
-        replies = [outcome for other in accepted[:MAX_REPLIES] for outcome in replace(traversal).send_reply(other)]
+        accepted_packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
+        replies = [
+            outcome
+            for request_packet in accepted_packets[:MAX_REPLIES_EVALUATED]
+            for outcome in replace(traversal).send_reply(request_packet)
+        ]
         limits = list(_find_rate_limits(traversal, packet, outcomes))
     except TooComplexError:
         return Decision(Verdict("unknown"), Verdict("unknown"), unread=["the rules are too complex to evaluate"])
-    sources = {accepted_packet.snat for accepted_packet in accepted}
+    snat_addresses = {accepted_packet.snat for accepted_packet in accepted_packets}
     if any(outcome.verdict == "unknown" for outcome in outcomes):
-        sources.add("?")
-    source = sources.pop() if len(sources) == 1 else "?"
-    is_source_unknown = source == "?" or (bool(unread) and not source)
+        snat_addresses.add("?")
+    snat_address = snat_addresses.pop() if len(snat_addresses) == 1 else "?"
+    is_source_unknown = snat_address == "?" or (bool(unread) and not snat_address)
     outcome_by_backend = {
-        (outcome.packet.destination, outcome.packet.port): outcome for outcome in traversal.translated
+        (outcome.packet.destination, outcome.packet.port): outcome for outcome in traversal.dnat_outcomes
     }
     return Decision(
-        request=_summarize(outcomes, complete=not unread),
-        reply=_summarize(replies, complete=not unread),
+        request=_summarize(outcomes, is_ruleset_complete=not unread),
+        reply=_summarize(replies, is_ruleset_complete=not unread),
         backends=list(outcome_by_backend.values()),
-        source_nat=None if is_source_unknown else source,
+        source_nat=None if is_source_unknown else snat_address,
         untracked=all(outcome.packet.state == "untracked" for outcome in outcomes),
         rate_limits=limits,
         unread=unread,
@@ -99,27 +103,27 @@ def find_remaining_denials(
     traversal: PacketTraversal, packet: Packet, denial: Outcome
 ) -> tuple[Outcome | None, Outcome | None]:
     """What would certainly still deny the request, and the reply, if the denying chains accepted the request first."""
-    blocking = [denial]
+    denials = [denial]
     for _ in range(MAX_ALLOW_RULES):
-        rules = [outcome.rule for outcome in blocking if outcome.rule]
+        rules = [outcome.rule for outcome in denials if outcome.rule]
         chains = tuple(traversal.ruleset.chains[rule.tool, rule.table, rule.chain] for rule in rules)
         decision = decide(replace(traversal, allowed_in=chains), packet)
         if decision.request.kind not in ("drop", "reject"):
             break
-        blocking.append(decision.request.denials[-1])
-    request = blocking[1] if len(blocking) > 1 else None
+        denials.append(decision.request.denials[-1])
+    request_denial = denials[1] if len(denials) > 1 else None
     if decision.reply.kind in ("drop", "reject"):
-        reply = decision.reply.denials[-1]
+        reply_denial = decision.reply.denials[-1]
     else:
-        reply = None
-    return request, reply
+        reply_denial = None
+    return request_denial, reply_denial
 
 
-def _summarize(outcomes: Sequence[Outcome], *, complete: bool) -> Verdict:
+def _summarize(outcomes: Sequence[Outcome], *, is_ruleset_complete: bool) -> Verdict:
     kinds = {outcome.verdict for outcome in outcomes}
     denials = {outcome.rule: outcome for outcome in outcomes if outcome.verdict != "accept"}
     for kind in ("accept", "drop", "reject"):
-        if complete and kinds == {kind}:
+        if is_ruleset_complete and kinds == {kind}:
             return Verdict(kind, list(denials.values()))
     return Verdict("unknown", list(denials.values()))
 
@@ -128,13 +132,15 @@ def _find_rate_limits(
     traversal: PacketTraversal, packet: Packet, normal_outcomes: Sequence[Outcome]
 ) -> Iterator[RateLimit]:
     """Find the limits that deny once they are exceeded. Most others only throttle logging."""
-    denying = {outcome.rule for outcome in normal_outcomes}
+    normally_deciding_rules = {outcome.rule for outcome in normal_outcomes}
     # A limit that is the last step of its rule guards no action.
     candidates = [(rule, limit) for rule, limit in traversal.limits.items() if not isinstance(rule.steps[-1], Limit)]
-    for rule, limit in candidates[:MAX_LIMITS]:
+    for rule, limit in candidates[:MAX_RATE_LIMITS_TESTED]:
         outcomes = replace(traversal, exceeded_rule=rule).send(packet)
         denials = [
-            outcome for outcome in outcomes if outcome.verdict in ("drop", "reject") and outcome.rule not in denying
+            outcome
+            for outcome in outcomes
+            if outcome.verdict in ("drop", "reject") and outcome.rule not in normally_deciding_rules
         ]
         if denials:
             yield RateLimit(rule, limit, denials[-1])

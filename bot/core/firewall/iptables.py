@@ -5,20 +5,20 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from bot.core.firewall import rules
-from bot.core.firewall.rules import PRIORITIES, UNKNOWN, Action, Chain, Limit, Match, Rule, Ruleset, SetMark, Step
+from bot.core.firewall.rules import PRIORITIES, UNKNOWN_MATCH, Action, Chain, Limit, Match, Rule, Ruleset, SetMark, Step
 
 _WORD = re.compile(r'"(?:[^"\\]|\\.)*"|\S+')
 _RULE = re.compile(r"(?:\[(\d{1,20}):\d+\] )?(-A (\S+).*)")
 _CHAIN = re.compile(r":(\S+) (\S+)(?: \[(\d{1,20}):\d+\])?")
 _PART_OF_CHAIN = re.compile(r"(?:^| )-[Ajg] |\b(?:ACCEPT|DROP|REJECT)\b")
-_KEYS = {
+_FIELD_BY_OPTION = {
     "-s": "saddr", "-d": "daddr", "--src-range": "saddr", "--dst-range": "daddr", "-p": "l4proto", "-i": "iifname",
     "-o": "oifname", "--sport": "th sport", "--sports": "th sport", "--dport": "th dport", "--dports": "th dport",
     "--src-type": "fib saddr type", "--dst-type": "fib daddr type", "--pkt-type": "pkttype", "--ctdir": "ct direction",
     "--ctorigdst": "ct original daddr", "--ctorigsrc": "ct original saddr", "--ctorigdstport": "ct original proto-dst",
     "--ctproto": "l4proto", "--icmpv6-type": "icmpv6 type",
 }  # fmt: skip
-_SET_KEYS = {"ip": ["{}addr"], "net": ["{}addr"], "port": ["l4proto", "th {}port"]}
+_FIELDS_BY_SET_DIMENSION = {"ip": ["{}addr"], "net": ["{}addr"], "port": ["l4proto", "th {}port"]}
 _PLAIN_MODULES = {
     "", "tcp", "udp", "multiport", "iprange", "addrtype", "pkttype", "conntrack", "state", "mark", "connmark", "set",
     "icmp6",
@@ -58,20 +58,22 @@ def parse_iptables(tool: str, lines: Sequence[str], sets: Mapping[str, IpSet], r
         if line.startswith("*") or line == "COMMIT":
             table = line.partition("*")[2].partition(" ")[0]
         elif match := _CHAIN.match(line):
-            name, policy, packets = match.groups()
+            name, policy, packet_count = match.groups()
             chain = ruleset.chains[tool, table, name] = Chain("ip6" if tool.startswith("ip6") else "ip")
             if policy != "-":
                 chain.hook = name.lower()
                 chain.nat = table == "nat"
                 chain.priority = PRIORITIES.get(table, 0)
                 steps = (Action(policy.lower() if policy in ("ACCEPT", "DROP") else "unknown"),)
-                chain.policy = Rule(tool, table, name, f"policy {policy}", steps, int(packets) if packets else None)
+                chain.policy = Rule(
+                    tool, table, name, f"policy {policy}", steps, int(packet_count) if packet_count else None
+                )
         elif (match := _RULE.fullmatch(line)) and (tool, table, match[3]) in ruleset.chains:
-            packets, text, name = match.groups()
+            packet_count, text, name = match.groups()
             modules = _split_modules(_WORD.findall(text)[2:])
             comment = next((options.get("--comment", "") for _, options in modules if "--comment" in options), "")
-            parsed = tuple(step for module, options in modules for step in _parse_module(module, options, sets))
-            rule = Rule(tool, table, name, text, parsed, int(packets) if packets else None, comment)
+            rule_steps = tuple(step for module, options in modules for step in _parse_module(module, options, sets))
+            rule = Rule(tool, table, name, text, rule_steps, int(packet_count) if packet_count else None, comment)
             ruleset.chains[tool, table, name].rules.append(rule)
         elif line.strip() and not line.startswith("#"):
             _add_unfamiliar_line(ruleset, tool, table, line)
@@ -92,15 +94,15 @@ def _split_modules(words: Sequence[str]) -> list[tuple[str, dict[str, str]]]:
     """Group options by match module ("tcp") or target ("-j DNAT"). The name of a negated option begins with "!"."""
     modules: list[tuple[str, dict[str, str]]] = [("", {})]
     option = ""
-    rest = iter(words)
-    for word in rest:
+    remaining_words = iter(words)
+    for word in remaining_words:
         _, options = modules[-1]
         if word in ("-m", "-j", "-g"):
-            modules.append((f"{word} {next(rest, '')}".removeprefix("-m "), {}))
+            modules.append((f"{word} {next(remaining_words, '')}".removeprefix("-m "), {}))
         elif word in ("--comment", "--log-prefix", "--nflog-prefix"):
-            options[word] = next(rest, "").removeprefix('"').removesuffix('"')
+            options[word] = next(remaining_words, "").removeprefix('"').removesuffix('"')
         elif word == "!" or word.startswith("-"):
-            option = word + next(rest, "") if word == "!" else word
+            option = word + next(remaining_words, "") if word == "!" else word
             options[option] = ""
         else:
             options[option] = f"{options.get(option, '')} {word}".lstrip()
@@ -123,12 +125,12 @@ def _parse_module(module: str, options: Mapping[str, str], sets: Mapping[str, Ip
         elif not only_records:
             yield _parse_limit(module, options)
     except (ValueError, KeyError):
-        yield Action("unknown") if module.startswith("-") else UNKNOWN
+        yield Action("unknown") if module.startswith("-") else UNKNOWN_MATCH
 
 
 def _parse_match(module: str, option: str, value: str, sets: Mapping[str, IpSet], *, negated: bool) -> Match:
-    match = UNKNOWN
-    if key := _KEYS.get(option):
+    match = UNKNOWN_MATCH
+    if key := _FIELD_BY_OPTION.get(option):
         if option in ("-i", "-o"):
             value = re.sub(r"\+$", "*", value)
         elif option not in ("-s", "-d", "--src-range", "--dst-range", "--ctorigsrc", "--ctorigdst"):
@@ -145,9 +147,9 @@ def _parse_match(module: str, option: str, value: str, sets: Mapping[str, IpSet]
         mask_bits = int(mask, 0) if mask else None
         match = Match((mark_key,), ((mark,),), negated, mask_bits)
     elif option == "--match-set":
-        name, sides = value.split()
-        dimensions = zip(sets[name].kinds, sides.split(","), strict=False)
-        keys = [key.format(side[:1]) for kind, side in dimensions for key in _SET_KEYS[kind]]
+        name, directions = value.split()
+        dimensions = zip(sets[name].kinds, directions.split(","), strict=False)
+        keys = [key.format(side[:1]) for kind, side in dimensions for key in _FIELDS_BY_SET_DIMENSION[kind]]
         if sets[name].kinds == ["port"]:
             keys = keys[1:]  # the members of a bitmap:port set have no protocol
         match = Match(tuple(keys), tuple(sets[name].members), negated)
@@ -165,7 +167,7 @@ def _parse_limit(module: str, options: Mapping[str, str]) -> Limit | Match:
             return rules.parse_rate(value, above=option.endswith("above"))
         if option in ("--connlimit-upto", "--connlimit-above"):
             return Limit(option.endswith("above"), int(value))
-    return UNKNOWN
+    return UNKNOWN_MATCH
 
 
 def _parse_target(target: str, options: Mapping[str, str], *, goto: bool) -> Iterator[Step]:
@@ -181,11 +183,11 @@ def _parse_target(target: str, options: Mapping[str, str], *, goto: bool) -> Ite
         value, mask = (int(part, 0) for part in options["--set-xmark"].split("/"))
         yield SetMark("mark" if target == "MARK" else "ct mark", rules.ALL_BITS ^ mask, value)
     elif target == "CONNMARK":
-        packet = int(options["--nfmask"], 0)
-        connection = int(options["--ctmask"], 0)
+        packet_mask = int(options["--nfmask"], 0)
+        connection_mask = int(options["--ctmask"], 0)
         if "--save-mark" in options:
-            yield SetMark("ct mark", rules.ALL_BITS ^ connection, 0, "mark", packet)
+            yield SetMark("ct mark", rules.ALL_BITS ^ connection_mask, 0, "mark", packet_mask)
         else:
-            yield SetMark("mark", rules.ALL_BITS ^ packet, 0, "ct mark", connection)
+            yield SetMark("mark", rules.ALL_BITS ^ packet_mask, 0, "ct mark", connection_mask)
     elif target not in _PASSIVE_TARGETS:
         yield Action("goto" if goto else "jump", target)

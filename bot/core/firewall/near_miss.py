@@ -8,7 +8,7 @@ from typing import NamedTuple
 from bot.core.firewall.packet import Address, Packet, Route, evaluate
 from bot.core.firewall.rules import Action, Chain, Lookup, Match, Rule, Ruleset
 
-_SUBJECTS = {"iifname": "packets that arrive on", "saddr": "packets from", "daddr": "packets for"}
+_PHRASE_BY_FIELD = {"iifname": "packets that arrive on", "saddr": "packets from", "daddr": "packets for"}
 
 
 class NearMiss(NamedTuple):
@@ -28,27 +28,27 @@ class _Candidate(NamedTuple):
 
 
 def find_near_miss(ruleset: Ruleset, packet: Packet, routes: Mapping[Address, Route]) -> NearMiss | None:
-    inbound = _list_candidates(ruleset, "prerouting", packet, routes)
+    inbound_candidates = _list_candidates(ruleset, "prerouting", packet, routes)
     if packet.iif != "":
-        applicable = inbound
+        applicable_candidates = inbound_candidates
     else:
-        applicable = _list_candidates(ruleset, "output", packet, routes)
-    applicable_rules = {candidate.rule for candidate in applicable}
-    only_inbound = [candidate for candidate in inbound if candidate.rule not in applicable_rules]
-    for candidate in (*applicable, *only_inbound):
-        if reason := _explain(candidate, packet, routes, sees_packet=candidate.rule in applicable_rules):
+        applicable_candidates = _list_candidates(ruleset, "output", packet, routes)
+    applicable_rules = {candidate.rule for candidate in applicable_candidates}
+    only_inbound = [candidate for candidate in inbound_candidates if candidate.rule not in applicable_rules]
+    for candidate in (*applicable_candidates, *only_inbound):
+        if reason := _explain_miss(candidate, packet, routes, sees_packet=candidate.rule in applicable_rules):
             return NearMiss(candidate.rule, candidate.target, reason)
     return None
 
 
 def _list_candidates(ruleset: Ruleset, hook: str, packet: Packet, routes: Mapping[Address, Route]) -> list[_Candidate]:
     """The DNAT rules below a hook. Each chain is visited once, preferably through jumps that the packet takes."""
-    bases = [
+    base_chains = [
         base_chain
         for base_chain in ruleset.chains.values()
         if base_chain.hook == hook and base_chain.family in (packet.family, "inet")
     ]
-    pending: deque[tuple[Chain, tuple[Match, ...]]] = deque((chain, ()) for chain in bases)
+    pending: deque[tuple[Chain, tuple[Match, ...]]] = deque((chain, ()) for chain in base_chains)
     visited: set[Chain] = set()
     candidates = []
     while pending:
@@ -84,28 +84,28 @@ def _list_matches(rule: Rule) -> list[Match]:
     return [step for step in rule.steps if isinstance(step, Match)]
 
 
-def _explain(
+def _explain_miss(
     candidate: _Candidate, packet: Packet, routes: Mapping[Address, Route], *, sees_packet: bool
 ) -> str | None:
     # A port in a jump does not count, or every Kubernetes Service with that port would be a near miss.
     rule_matches = _list_matches(candidate.rule)
-    ports = [match for match in rule_matches if _tested_field(match) == "dport" and not match.negated]
-    if not ports:
+    port_matches = [match for match in rule_matches if _tested_field(match) == "dport" and not match.negated]
+    if not port_matches:
         return None
     matches = list(dict.fromkeys([*candidate.jump_conditions, *rule_matches]))
-    other = replace(packet, protocol="udp" if packet.protocol == "tcp" else "tcp")
-    failing = [match for match in matches if evaluate(match, packet, routes) is False]
-    if failing and all(evaluate(match, other, routes) for match in matches):
-        return f"applies only to {other.protocol}"
-    if not all(evaluate(match, packet, routes) for match in ports):
+    other_protocol_packet = replace(packet, protocol="udp" if packet.protocol == "tcp" else "tcp")
+    failing_matches = [match for match in matches if evaluate(match, packet, routes) is False]
+    if failing_matches and all(evaluate(match, other_protocol_packet, routes) for match in matches):
+        return f"applies only to {other_protocol_packet.protocol}"
+    if not all(evaluate(match, packet, routes) for match in port_matches):
         return None
-    if not sees_packet and not failing:
+    if not sees_packet and not failing_matches:
         return "applies only to packets that arrive from outside, not to this host's own connections"
-    return _describe_condition(failing[0]) if len(failing) == 1 else None
+    return _describe_condition(failing_matches[0]) if len(failing_matches) == 1 else None
 
 
 def _describe_condition(match: Match) -> str:
-    subject = _SUBJECTS.get(_tested_field(match))
+    subject = _PHRASE_BY_FIELD.get(_tested_field(match))
     if subject is None:
         return ""
     values = ", ".join(" . ".join(value) for value in (match.values or ())[:3])

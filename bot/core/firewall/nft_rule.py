@@ -7,20 +7,20 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from bot.core.firewall import rules
-from bot.core.firewall.rules import UNKNOWN, Action, Limit, Lookup, Match, SetMark, Step
+from bot.core.firewall.rules import UNKNOWN_MATCH, Action, Limit, Lookup, Match, SetMark, Step
 
 _WORD = re.compile(r'"[^"]*"|\{(?:"[^"]*"|[^"{}])*+\}|\S+')
 _ELEMENT = re.compile(r'(?:"[^"]*"|[^",])++')
 _ELEMENT_OPTION = re.compile(r" (?:timeout|expires|counter|comment|limit|ct count|quota|last) ")
 _FLAG_LIST = re.compile(r"\(?\b([a-z]++(?: \| [a-z]++)++)\)?")
 _VERDICTS = ("accept", "drop", "return", "notrack", "reject", "masquerade")
-_META = {"iif": "iifname", "oif": "oifname", "protocol": "ether type"}
+_META_KEY_ALIASES = {"iif": "iifname", "oif": "oifname", "protocol": "ether type"}
 _BARE_KEYS = {"iif", "oif", "iifname", "oifname", "iiftype", "oiftype", "iifgroup", "oifgroup", "mark", "pkttype"}
 _HEADERS = {
     "ip", "ip6", "tcp", "udp", "udplite", "sctp", "dccp", "th", "icmp", "icmpv6", "igmp", "ah", "esp", "ether", "vlan",
     "arp", "rt", "frag", "exthdr", "socket",
 }  # fmt: skip
-_OPTIONS = {
+_OPTIONS_BY_STATEMENT = {
     "log": {"prefix", "level", "flags", "group", "snaplen", "queue-threshold"},
     "counter": {"name"},
     "flow": {"add", "offload"},
@@ -56,8 +56,10 @@ def parse_steps(text: str, sets: Mapping[str, Sequence[Element]]) -> tuple[Step,
             steps += parser.read_statement()
         except (ValueError, LookupError):
             # the end of an unknown expression cannot be found, so only a final verdict can be trusted
-            last = next((index for index, word in enumerate(rest) if word in (*_VERDICTS, "jump", "goto")), len(rest))
-            return (*steps, UNKNOWN, _parse_verdict(" ".join(rest[last:])))
+            verdict_index = next(
+                (index for index, word in enumerate(rest) if word in (*_VERDICTS, "jump", "goto")), len(rest)
+            )
+            return (*steps, UNKNOWN_MATCH, _parse_verdict(" ".join(rest[verdict_index:])))
     return tuple(steps)
 
 
@@ -100,8 +102,8 @@ class _Parser:
             if family := self.take("ip", "ip6"):
                 yield Match(("ether type",), ((family,),))
             yield self.read_nat(kind)
-        elif kind := self.take(*_OPTIONS):
-            while self.take(*_OPTIONS[kind]):
+        elif kind := self.take(*_OPTIONS_BY_STATEMENT):
+            while self.take(*_OPTIONS_BY_STATEMENT[kind]):
                 if pop() in ("tcp", "ip"):  # log flags tcp options
                     pop()
         elif self.take("meter", "add", "update", "delete"):
@@ -122,16 +124,16 @@ class _Parser:
             return None
         self.words.popleft()
         kind = self.words.popleft()
-        above = bool(self.take("over"))
+        matches_above = bool(self.take("over"))
         amount = self.words.popleft()
         if kind == "count":
-            return Limit(above, int(amount))
+            return Limit(matches_above, int(amount))
         if "/" not in amount:  # 10 mbytes/second
             self.words.popleft()
         if self.take("burst"):
             self.words.popleft()  # the amount
             self.words.popleft()  # its unit
-        return rules.parse_rate(amount, above=above)
+        return rules.parse_rate(amount, above=matches_above)
 
     def read_nat(self, kind: str) -> Step:
         while self.take("addr", ".", "port", "to"):
@@ -184,10 +186,10 @@ class _Parser:
         except ValueError:
             yield Match(keys, None)
 
-    def read_value(self, parts: int) -> tuple[str, ...]:
+    def read_value(self, part_count: int) -> tuple[str, ...]:
         """Read a concatenation such as `10.0.0.1 . 80`."""
         values = [self.words.popleft()]
-        while len(values) < parts and self.take("."):
+        while len(values) < part_count and self.take("."):
             values.append(self.words.popleft())
         return tuple(value.strip('"') for value in values)
 
@@ -231,7 +233,7 @@ class _Parser:
         word = pop()
         if word == "meta" or word in _BARE_KEYS:
             word = pop() if word == "meta" else word
-            return _META.get(word, word)
+            return _META_KEY_ALIASES.get(word, word)
         if word == "ct":
             direction = self.take("original", "reply")
             self.take("ip", "ip6")

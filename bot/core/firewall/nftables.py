@@ -8,10 +8,10 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 
 from bot.core.firewall.nft_rule import Element, parse_elements, parse_steps
-from bot.core.firewall.rules import HOOKS, PRIORITIES, UNKNOWN, Action, Chain, Match, Rule, Ruleset, Step
+from bot.core.firewall.rules import HOOKS, PRIORITIES, UNKNOWN_MATCH, Action, Chain, Match, Rule, Ruleset, Step
 
-_CODE = re.compile(r'(?:"[^"]*"|[^#])*+')
-_BASE = re.compile(
+_TEXT_BEFORE_COMMENT = re.compile(r'(?:"[^"]*"|[^#])*+')
+_BASE_CHAIN_HEADER = re.compile(
     r"type (\w+) hook (\w+)(?: devices? (.+?))? "
     rf"priority (-?\d{{1,10}}|{'|'.join(PRIORITIES)}|out)(?: ([+-]) (\d{{1,10}}))?; policy (accept|drop);"
 )
@@ -25,15 +25,15 @@ _BRIDGE_HOOKS = {"prerouting": "ingress", "input": "ingress", "output": "egress"
 
 @dataclass(slots=True)
 class _Block:
-    """The lines between a pair of braces. `head` is the text before the opening one."""
+    """The lines between a pair of braces. `header` is the text before the opening one."""
 
-    head: str
+    header: str
     items: list["str | _Block"] = field(default_factory=list)
 
 
 def parse_nftables(lines: Sequence[str], ruleset: Ruleset) -> None:
     for item in _split_blocks(lines, ruleset):
-        if isinstance(item, _Block) and item.head.startswith("table "):
+        if isinstance(item, _Block) and item.header.startswith("table "):
             _add_table(ruleset, item)
         else:
             _skip(ruleset, item)
@@ -41,25 +41,25 @@ def parse_nftables(lines: Sequence[str], ruleset: Ruleset) -> None:
 
 def strip_comment(line: str) -> str:
     """Remove a `#` comment. nft appends some of its own, such as `# progname firewalld`."""
-    return _CODE.findall(line)[0] if "#" in line else line
+    return _TEXT_BEFORE_COMMENT.findall(line)[0] if "#" in line else line
 
 
 def _split_blocks(lines: Sequence[str], ruleset: Ruleset) -> list[str | _Block]:
     """Nest the lines. A block that is not closed is reported as unread."""
-    blocks = [_Block("")]
+    open_blocks = [_Block("")]
     for raw_line in lines:
         line = strip_comment(raw_line).strip()
-        if line == "}" and len(blocks) > 1:
-            blocks.pop()
+        if line == "}" and len(open_blocks) > 1:
+            open_blocks.pop()
         elif line.endswith(" {"):
             block = _Block(line.removesuffix(" {"))
-            blocks[-1].items.append(block)
-            blocks.append(block)
+            open_blocks[-1].items.append(block)
+            open_blocks.append(block)
         elif line:
-            blocks[-1].items.append(line)
-    if len(blocks) > 1:
-        ruleset.unread.append(f"the {blocks[1].head[:60]} of nft is incomplete")
-    return blocks[0].items
+            open_blocks[-1].items.append(line)
+    if len(open_blocks) > 1:
+        ruleset.unread.append(f"the {open_blocks[1].header[:60]} of nft is incomplete")
+    return open_blocks[0].items
 
 
 def _skip(ruleset: Ruleset, item: str | _Block) -> None:
@@ -68,14 +68,14 @@ def _skip(ruleset: Ruleset, item: str | _Block) -> None:
     while pending:
         current = pending.pop()
         if isinstance(current, _Block):
-            pending += [current.head, *current.items]
+            pending += [current.header, *current.items]
         elif _PART_OF_CHAIN.search(_QUOTED.sub("", current)):
             ruleset.unread.append(f"nft printed a line that is not a rule: {current[:60]}")
             return
 
 
 def _add_table(ruleset: Ruleset, block: _Block) -> None:
-    table = " ".join(block.head.split()[1:3])
+    table = " ".join(block.header.split()[1:3])
     sets: dict[str, list[Element]] = {}
     for item in block.items:
         if isinstance(item, str):
@@ -83,7 +83,7 @@ def _add_table(ruleset: Ruleset, block: _Block) -> None:
                 return
             _skip(ruleset, item)
             continue
-        match item.head.split():
+        match item.header.split():
             case ["chain", name, *_]:
                 _add_chain(ruleset, table, name, item, sets)
             case ["set" | "map", name, *_]:
@@ -119,13 +119,13 @@ def _add_chain(ruleset: Ruleset, table: str, name: str, block: _Block, sets: dic
                 _set_hook(ruleset, table, name, item)
             elif isinstance(item, str):
                 _add_rule(ruleset, table, name, item, sets)
-            elif item.head.endswith(("jump", "goto")):
-                inner = f"{name[:80]} (inline chain {len(ruleset.chains) + len(pending)})"
-                _add_rule(ruleset, table, name, f'{item.head} "{inner}"', sets)
-                pending.append((inner, item))
+            elif item.header.endswith(("jump", "goto")):
+                inline_chain_name = f"{name[:80]} (inline chain {len(ruleset.chains) + len(pending)})"
+                _add_rule(ruleset, table, name, f'{item.header} "{inline_chain_name}"', sets)
+                pending.append((inline_chain_name, item))
             else:
                 ruleset.chains["nft", table, name].rules.append(
-                    Rule("nft", table, name, item.head, (Action("unknown"),))
+                    Rule("nft", table, name, item.header, (Action("unknown"),))
                 )
 
 
@@ -139,34 +139,34 @@ def _add_rule(ruleset: Ruleset, table: str, name: str, line: str, sets: dict[str
     else:
         code = text
     steps = parse_steps(_COMMENT.sub("", code), sets)
-    packets = int(counter[1]) if counter else None
-    rule = Rule("nft", table, name, text, steps, packets, comment[1] if comment else "")
+    packet_count = int(counter[1]) if counter else None
+    rule = Rule("nft", table, name, text, steps, packet_count, comment[1] if comment else "")
     ruleset.chains["nft", table, name].rules.append(rule)
 
 
 def _set_hook(ruleset: Ruleset, table: str, name: str, line: str) -> None:
     chain = ruleset.chains["nft", table, name]
-    bridge = table.startswith("bridge ")
+    is_bridge = table.startswith("bridge ")
     hook_match = _HOOK.match(line)
     if hook_match is None or hook_match[1] not in HOOKS:
         ruleset.unread.append(f"the hook of the chain {name} is not understood: {line[:60]}")
         return
-    chain.hook = _BRIDGE_HOOKS.get(hook_match[1], hook_match[1]) if bridge else hook_match[1]
+    chain.hook = _BRIDGE_HOOKS.get(hook_match[1], hook_match[1]) if is_bridge else hook_match[1]
     chain.nat = line.startswith("type nat ")
-    base = _BASE.fullmatch(line)
-    if base is None:
+    header_match = _BASE_CHAIN_HEADER.fullmatch(line)
+    if header_match is None:
         policy = "drop" if "policy drop" in line else "accept"
         chain.policy = Rule("nft", table, name, f"policy {policy}", (Action(policy),))
         chain.rules.append(Rule("nft", table, name, line, (Action("unknown"),)))
         return
-    _, hook, devices, priority, sign, offset, policy = base.groups(default="")
+    _, hook, devices, priority, sign, offset, policy = header_match.groups(default="")
     chain.priority = PRIORITIES.get(priority, 0) if priority.isalpha() else int(priority)
     if offset:
         chain.priority += int(sign + offset)
     chain.policy = Rule("nft", table, name, f"policy {policy}", (Action(policy),))
-    if bridge or devices:
+    if is_bridge or devices:
         # The chain sees only some interfaces, so its first rule lets the packets of all others pass.
         names = tuple((device,) for device in re.findall(r'[^\s"{},=]+', devices))
         other_devices = Match(("iifname" if hook == "ingress" else "oifname",), names, negated=True)
-        skip: tuple[Step, ...] = (UNKNOWN if bridge else other_devices, Action("accept"))
-        chain.rules.append(Rule("nft", table, name, line, skip))
+        bypass_steps: tuple[Step, ...] = (UNKNOWN_MATCH if is_bridge else other_devices, Action("accept"))
+        chain.rules.append(Rule("nft", table, name, line, bypass_steps))

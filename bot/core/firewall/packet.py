@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from ipaddress import IPv4Address, IPv6Address, ip_address, ip_network
 
-from bot.core.firewall.rules import BITS, Match, parse_bits
+from bot.core.firewall.rules import BIT_BY_FLAG_NAME, Match, parse_bits
 
 Address = IPv4Address | IPv6Address
 EPHEMERAL_PORTS = range(32768, 61000)
@@ -62,22 +62,22 @@ def evaluate(match: Match, packet: Packet, routes: Mapping[Address, Route]) -> b
     fields = [_read_field(key, packet, routes) for key in match.keys]
     if match.mask is not None:
         fields = [field & match.mask if isinstance(field, int) else None for field in fields]
-    matched = _combine((_compare_all(fields, value) for value in match.values), decisive=True)
+    matched = _combine((_compare_all(fields, value) for value in match.values), deciding_value=True)
     return None if matched is None else matched != match.negated
 
 
 def _compare_all(fields: list[object], texts: tuple[str, ...]) -> bool | None:
     if len(texts) != len(fields):
         return None
-    return _combine(map(_compare, fields, texts), decisive=False)
+    return _combine(map(_compare, fields, texts), deciding_value=False)
 
 
-def _combine(results: Iterable[bool | None], *, decisive: bool) -> bool | None:
-    """Three-valued `any` if `decisive` is true, otherwise `all`."""
-    combined: bool | None = not decisive
+def _combine(results: Iterable[bool | None], *, deciding_value: bool) -> bool | None:
+    """Three-valued `any` if `deciding_value` is true, otherwise `all`."""
+    combined: bool | None = not deciding_value
     for result in results:
-        if result is decisive:
-            return decisive
+        if result is deciding_value:
+            return deciding_value
         if result is None:
             combined = None
     return combined
@@ -85,19 +85,19 @@ def _combine(results: Iterable[bool | None], *, decisive: bool) -> bool | None:
 
 def _read_field(key: str, packet: Packet, routes: Mapping[Address, Route]) -> object:
     header, _, name = key.partition(" ")
-    first = packet.original or packet
+    original_packet = packet.original or packet
     if header == "fib":
         address = packet.source if name.startswith("saddr") else packet.destination
         return _read_route(name.partition(" ")[2], routes.get(address) if address else None, packet)
     if header == "ct" and packet.state is None:
         return None
-    state = BITS.get(packet.state or "", 0)
+    state = BIT_BY_FLAG_NAME.get(packet.state or "", 0)
     status = 0
     if packet.dnat:
-        status |= BITS["dnat"]
+        status |= BIT_BY_FLAG_NAME["dnat"]
     if packet.snat:
-        status |= BITS["snat"]
-    tcp_flags = BITS["syn"] | BITS["ack"] if packet.reply else BITS["syn"]
+        status |= BIT_BY_FLAG_NAME["snat"]
+    tcp_flags = BIT_BY_FLAG_NAME["syn"] | BIT_BY_FLAG_NAME["ack"] if packet.reply else BIT_BY_FLAG_NAME["syn"]
     value_by_field = {
         "saddr": packet.source,
         "daddr": packet.destination,
@@ -119,23 +119,23 @@ def _read_field(key: str, packet: Packet, routes: Mapping[Address, Route]) -> ob
         "ct state and status": state | status,
         "ct direction": "reply" if packet.reply else "original",
         "icmpv6 type": _NOT_NEIGHBOR_DISCOVERY,
-        "ct original saddr": first.source,
-        "ct original daddr": first.destination,
-        "ct original proto-dst": first.port,
+        "ct original saddr": original_packet.source,
+        "ct original daddr": original_packet.destination,
+        "ct original proto-dst": original_packet.port,
     }
     return value_by_field.get(name if header in ("ip", "ip6", "th", "tcp", "udp") else key)
 
 
-def _read_route(result: str, route: Route | None, packet: Packet) -> object:
+def _read_route(fib_query: str, route: Route | None, packet: Packet) -> object:
     if route is None:
         return None
-    if result == "iif type" and route.kind == "local":
+    if fib_query == "iif type" and route.kind == "local":
         return None  # whether a local address belongs to the input interface was not looked up
-    if result in ("type", "iif type"):
+    if fib_query in ("type", "iif type"):
         return route.kind
-    if result == "iif oif" and packet.iif not in (route.interface, "lo"):
+    if fib_query == "iif oif" and packet.iif not in (route.interface, "lo"):
         return None  # one of several equal routes may still use this interface
-    if result in ("oif", "iif oif"):
+    if fib_query in ("oif", "iif oif"):
         return route.kind != "unreachable"
     return None
 

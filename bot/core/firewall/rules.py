@@ -7,17 +7,17 @@ from typing import Literal
 ALL_BITS = 0xFFFFFFFF
 HOOKS = ("ingress", "prerouting", "input", "forward", "output", "postrouting", "egress")
 PRIORITIES = {"raw": -300, "mangle": -150, "dstnat": -100, "filter": 0, "security": 50, "srcnat": 100}
-BITS = {
+BIT_BY_FLAG_NAME = {
     "none": 0, "fin": 1, "syn": 2, "rst": 4, "psh": 8, "ack": 16, "urg": 32, "ecn": 64, "cwr": 128,
     "invalid": 1, "established": 2, "related": 4, "new": 8, "untracked": 64, "snat": 256, "dnat": 512,
 }  # fmt: skip
 """TCP flags, conntrack states and NAT statuses. The last two do not overlap, because iptables tests them together."""
 
-_SECONDS = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
+_SECONDS_BY_UNIT = {"s": 1, "m": 60, "h": 3600, "d": 86400, "w": 604800}
 _SERVICE = re.compile(
     r"(?:(?:service|external|endpoint)-\w{8}-)?([a-z0-9-]+/[a-z0-9-]+)(?:$|[:/]| has no | cluster IP)"
 )
-_OWNERS = {
+_PATTERN_BY_OWNER = {
     "firewalld": r"firewalld| (IN|FWD[IO]?)_[a-z]|_ZONES",
     "ufw": r" ufw6?-",
     "Docker": r" DOCKER(?!-USER)|docker-bridges",
@@ -38,7 +38,7 @@ class Match:
     mask: int | None = None
 
 
-UNKNOWN = Match((), None)
+UNKNOWN_MATCH = Match((), None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -129,20 +129,28 @@ def remove_unfamiliar(ruleset: Ruleset) -> Ruleset | None:
     def is_familiar(rule: Rule, step: Step) -> bool:
         if isinstance(step, Action) and step.kind in ("jump", "goto"):
             return (rule.tool, rule.table, step.target) in ruleset.chains
-        return step not in (UNKNOWN, Action("unknown"))
+        return step not in (UNKNOWN_MATCH, Action("unknown"))
 
-    def reduce(rule: Rule) -> Rule:
+    def drop_unfamiliar_steps(rule: Rule) -> Rule:
         return replace(rule, steps=tuple(step for step in rule.steps if is_familiar(rule, step)))
 
     rules = (rule for chain in ruleset.chains.values() for rule in chain.rules)
     if not ruleset.unread and all(is_familiar(rule, step) for rule in rules for step in rule.steps):
         return None
-    return Ruleset({key: replace(chain, rules=list(map(reduce, chain.rules))) for key, chain in ruleset.chains.items()})
+    return Ruleset(
+        {
+            key: replace(chain, rules=list(map(drop_unfamiliar_steps, chain.rules)))
+            for key, chain in ruleset.chains.items()
+        }
+    )
 
 
 def parse_bits(text: str) -> int:
-    """Parse a number, or names of `BITS` joined by commas or bars. Raises ValueError."""
-    return sum(BITS[word] if word in BITS else int(word, 0) for word in set(re.split("[,|]", text.lower())))
+    """Parse a number, or names of `BIT_BY_FLAG_NAME` joined by commas or bars. Raises ValueError."""
+    return sum(
+        BIT_BY_FLAG_NAME[word] if word in BIT_BY_FLAG_NAME else int(word, 0)
+        for word in set(re.split("[,|]", text.lower()))
+    )
 
 
 def match_any_bit(key: str, names: str, *, negated: bool) -> Match:
@@ -153,13 +161,13 @@ def match_any_bit(key: str, names: str, *, negated: bool) -> Match:
 def parse_rate(text: str, *, above: bool) -> Limit:
     """Parse a rate such as `3/min`. A rate in bytes has no count."""
     match = re.fullmatch(r"(\d{1,10})/([smhdw])[a-z]*", text)
-    return Limit(above, int(match[1]), _SECONDS[match[2]]) if match else Limit(above)
+    return Limit(above, int(match[1]), _SECONDS_BY_UNIT[match[2]]) if match else Limit(above)
 
 
 def find_owner(table: str, chain: str, text: str) -> str:
     """Return the program that wrote a rule, or an empty string."""
     names = " ".join(["", table, chain, *re.findall(r"(?:--match-set|-j) (\S+)", text)])
-    return next((owner for owner, pattern in _OWNERS.items() if re.search(pattern, names)), "")
+    return next((owner for owner, pattern in _PATTERN_BY_OWNER.items() if re.search(pattern, names)), "")
 
 
 def find_service(text: str) -> str:

@@ -9,8 +9,8 @@ from bot.core.firewall import rules
 from bot.core.firewall.packet import Address, Packet, Route, evaluate
 from bot.core.firewall.rules import PRIORITIES, Action, Chain, Limit, Lookup, Match, Rule, Ruleset, SetMark, Step
 
-MAX_STEPS = 500_000
-MAX_DEPTH = 40
+MAX_RULE_EVALUATIONS = 500_000
+MAX_JUMP_DEPTH = 40
 _CONNTRACK_PRIORITY = -200
 _NAT_PRIORITY = {
     "prerouting": PRIORITIES["dstnat"],
@@ -50,9 +50,9 @@ class PacketTraversal:
     """Chains that are evaluated as if their first rule accepted the request, but not its reply."""
     limits: dict[Rule, Limit] = field(default_factory=dict, init=False)
     """The rate limits that packets have passed through."""
-    translated: list[Outcome] = field(default_factory=list, init=False)
+    dnat_outcomes: list[Outcome] = field(default_factory=list, init=False)
     """The packets just after DNAT."""
-    _steps: int = field(default=0, init=False)
+    _evaluation_count: int = field(default=0, init=False)
 
     def send(self, packet: Packet) -> list[Outcome]:
         """Return everything that can happen to the packet in this namespace. Raises TooComplexError."""
@@ -88,15 +88,15 @@ class PacketTraversal:
         packets = [packet]
         for chain in stages:
             outcomes: list[Outcome] = []
-            for other in packets:
+            for packet_variant in packets:
                 if chain is None:
-                    outcomes += self._pass_nat(hook, chains, other)
+                    outcomes += self._pass_nat(hook, chains, packet_variant)
                 else:
-                    outcomes += self._pass_base(chain, other)
+                    outcomes += self._pass_base_chain(chain, packet_variant)
             yield from (outcome for outcome in outcomes if outcome.verdict != "accept")
             packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
-        for other in packets:
-            yield from self._leave_hook(hook, other)
+        for packet_variant in packets:
+            yield from self._leave_hook(hook, packet_variant)
 
     def _leave_hook(self, hook: str, packet: Packet) -> Iterator[Outcome]:
         if hook == "prerouting":
@@ -134,26 +134,32 @@ class PacketTraversal:
         tracked_as_new = packet.state == "new" and not packet.reply and packet.iif != "lo"
         nat_chains = [chain for chain in chains if chain.nat] if tracked_as_new else []
         for chain in nat_chains:
-            outcomes = [outcome for other in packets for outcome in self._pass_base(chain, other)]
+            outcomes = [
+                outcome for packet_variant in packets for outcome in self._pass_base_chain(chain, packet_variant)
+            ]
             packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
-            self.translated += [outcome for outcome in outcomes if outcome.verdict == "dnat"]
+            self.dnat_outcomes += [outcome for outcome in outcomes if outcome.verdict == "dnat"]
             for outcome in outcomes:
                 if outcome.verdict in ("dnat", "snat"):
                     yield Outcome("accept", outcome.packet)
                 elif outcome.verdict != "accept":
                     yield outcome
-        yield from (Outcome("accept", other) for other in packets)
+        yield from (Outcome("accept", packet_variant) for packet_variant in packets)
 
-    def _pass_base(self, chain: Chain, packet: Packet) -> Iterator[Outcome]:
+    def _pass_base_chain(self, chain: Chain, packet: Packet) -> Iterator[Outcome]:
         before_conntrack = chain.hook == "ingress" or (
             chain.priority <= _CONNTRACK_PRIORITY and chain.hook in ("prerouting", "output")
         )
-        visible = replace(packet, state=None) if before_conntrack and packet.state != "untracked" else packet
-        for result in self._pass_chain(chain, visible, 0):
+        visible_packet = replace(packet, state=None) if before_conntrack and packet.state != "untracked" else packet
+        for result in self._pass_chain(chain, visible_packet, 0):
             outcome = result._replace(packet=replace(result.packet, state=result.packet.state or packet.state))
             if outcome.verdict == "return" and chain.policy:
-                for last in self._apply(chain.policy, chain.policy.steps, outcome.packet, 0):
-                    yield Outcome("accept", last.packet) if last.verdict == "continue" else last
+                for policy_outcome in self._apply_rule(chain.policy, chain.policy.steps, outcome.packet, 0):
+                    yield (
+                        Outcome("accept", policy_outcome.packet)
+                        if policy_outcome.verdict == "continue"
+                        else policy_outcome
+                    )
             else:
                 yield outcome
 
@@ -163,24 +169,28 @@ class PacketTraversal:
         outcomes: list[Outcome] = []
         packets = [packet]
         for rule in chain.rules:
-            self._steps += len(packets)
-            if self._steps > MAX_STEPS or depth > MAX_DEPTH:
+            self._evaluation_count += len(packets)
+            if self._evaluation_count > MAX_RULE_EVALUATIONS or depth > MAX_JUMP_DEPTH:
                 raise TooComplexError
-            results = [outcome for other in packets for outcome in self._apply(rule, rule.steps, other, depth)]
+            results = [
+                outcome
+                for packet_variant in packets
+                for outcome in self._apply_rule(rule, rule.steps, packet_variant, depth)
+            ]
             outcomes += [outcome for outcome in results if outcome.verdict != "continue"]
             packets = list(dict.fromkeys(outcome.packet for outcome in results if outcome.verdict == "continue"))
-        return list(dict.fromkeys([*outcomes, *(Outcome("return", other) for other in packets)]))
+        return list(dict.fromkeys([*outcomes, *(Outcome("return", packet_variant) for packet_variant in packets)]))
 
-    def _apply(self, rule: Rule, steps: Iterable[Step], packet: Packet, depth: int) -> Iterator[Outcome]:
+    def _apply_rule(self, rule: Rule, steps: Iterable[Step], packet: Packet, depth: int) -> Iterator[Outcome]:
         for step in steps:
             if isinstance(step, Limit):
                 self.limits[rule] = step
             if isinstance(step, Match | Limit):
-                matches = self._evaluate_condition(rule, step, packet)
+                is_match = self._evaluate_condition(rule, step, packet)
                 # An unknown result (None) takes both branches: it skips the rule, and also continues with it.
-                if not matches:
+                if not is_match:
                     yield Outcome("continue", packet)
-                if matches is False:
+                if is_match is False:
                     return
             elif isinstance(step, SetMark):
                 packet = _set_mark(step, packet)
@@ -201,13 +211,13 @@ class PacketTraversal:
         return step.above == is_exceeded
 
     def _look_up(self, rule: Rule, lookup: Lookup, packet: Packet, depth: int) -> Iterator[Outcome]:
-        self._steps += len(lookup.entries)
+        self._evaluation_count += len(lookup.entries)
         # the wildcard is the last resort wherever it is listed
         for match, action in sorted(lookup.entries, key=lambda entry: entry[0].values == _WILDCARD):
-            matches = match.values == _WILDCARD or evaluate(match, packet, self.routes)
-            if matches is not False:
+            is_match = match.values == _WILDCARD or evaluate(match, packet, self.routes)
+            if is_match is not False:
                 yield from self._run_action(rule, action, packet, depth)
-            if matches:
+            if is_match:
                 return
         # A load-balancing map is assumed to have an entry for every random number.
         is_random = any(match.keys == ("random",) for match, _ in lookup.entries[:1])
@@ -252,8 +262,8 @@ class PacketTraversal:
         new_port = packet.port
         if port:
             new_port = int(port) if port.isdecimal() else None
-        changed = (destination, new_port) != (packet.destination, packet.port)
-        return replace(packet, destination=destination, port=new_port, dnat=changed)
+        is_translated = (destination, new_port) != (packet.destination, packet.port)
+        return replace(packet, destination=destination, port=new_port, dnat=is_translated)
 
 
 def _split_target(target: str) -> tuple[str, str]:

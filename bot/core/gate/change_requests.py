@@ -34,14 +34,14 @@ def _list_records(change: Change, action: Action[Any] | None) -> Iterator[Sequen
     }
     for kind, checks in checks_by_kind.items():
         for check in checks:
-            yield kind, *_encode(check.argv, action), check.compare, host_program.collapse_blanks(check.expect)
+            yield kind, *_encode_command(check.argv, action), check.compare, host_program.collapse_blanks(check.expect)
     commands_by_kind = {"step": plan.steps, "lasting": plan.lasting, "undo": plan.inverse}
     for kind, commands in commands_by_kind.items():
         for argv in commands:
-            yield kind, *_encode(argv, action)
+            yield kind, *_encode_command(argv, action)
 
 
-def _encode(argv: Argv, action: Action[Any] | None) -> Sequence[str]:
+def _encode_command(argv: Argv, action: Action[Any] | None) -> Sequence[str]:
     """The ID of the command's shape, the PID whose network namespace it enters (0: none), and placeholder values."""
     match argv:
         case ("nsenter", "-t", pid, "-n", *rest):

@@ -13,14 +13,14 @@ from bot.core.text import sanitize_text
 from bot.core.visit.probe import Probe
 from bot.core.visit.program import compose_probe_file, list_parameters, sample_interval
 
-PROTOCOL = 1
+PROTOCOL_VERSION = 1
 """Raise it when a request, the table or a probe file of the previous release would no longer work."""
 SECURITY_REVISION = 1
 """Raise it when a probe of an earlier release turns out to be unsafe. The installer then removes the earlier probes."""
 GATE_PATH = "/usr/libexec/netdiag/gate"
 REINSTALL_ADVICE = "run the installer from `netdiag gate script` on the host"
 _REFUSED_STATUS = 77
-_MAX_INTERVAL = 3000
+_MAX_INTERVAL_CENTISECONDS = 3000
 """The longest time between two samples that the gate accepts, in hundredths of a second."""
 
 
@@ -35,9 +35,9 @@ def probe_file_name(probe: Probe[Any]) -> str:
 
 def format_visit_request(probes: Sequence[Probe[Any]], *, nonce: str, window: float) -> str:
     parameters = (("with", *item) for item in list_parameters(probes).items())
-    files = (("probe", probe_file_name(probe)) for probe in probes)
-    interval = min(sample_interval(window), _MAX_INTERVAL)
-    return join_records(("visit", nonce, str(interval)), *parameters, *files)
+    probe_records = (("probe", probe_file_name(probe)) for probe in probes)
+    interval = min(sample_interval(window), _MAX_INTERVAL_CENTISECONDS)
+    return join_records(("visit", nonce, str(interval)), *parameters, *probe_records)
 
 
 def format_script_request(name: str, *arguments: str) -> str:
@@ -52,7 +52,7 @@ def join_records(*records: Iterable[str]) -> str:
 
 def read_refusal(stdout: bytes, status: int | None) -> str | None:
     """Why the gate refused a request without running anything, or None if it did not."""
-    refused = status == _REFUSED_STATUS and stdout.startswith(b"netdiag-refused ")
-    if refused:
+    is_refused = status == _REFUSED_STATUS and stdout.startswith(b"netdiag-refused ")
+    if is_refused:
         return sanitize_text(stdout.decode(errors="replace").partition(" ")[2].strip(), 500)
     return None

@@ -12,14 +12,14 @@ from bot.core.hosts.url import PARENT_SEGMENT, URL_CHARACTERS
 
 _IP = f"({ADDRESS})(%[A-Za-z0-9_.@-]+)?"
 _HOST = f"({_IP}|[A-Za-z0-9_][A-Za-z0-9_.-]*)"
-_COUNT = "[1-9]|[12][0-9]|30"
+_COUNT_PATTERN = "[1-9]|[12][0-9]|30"
 PARAMETERS = {
     "flow_to": _HOST,
     "flow_name": f"{_HOST}?",
     "flow_known": f"-|({_HOST}( |$))*",  # earlier releases also send the name from the inventory
     "flow_card": f"({NAME})?",
-    "flow_attempts": f"0|{_COUNT}",
-    "flow_together": _COUNT,
+    "flow_attempts": f"0|{_COUNT_PATTERN}",
+    "flow_together": _COUNT_PATTERN,
     "flow_large": "0|1",
     **dict.fromkeys(("flow_port", "flow_pid"), NUMBER),
     **dict.fromkeys(("flow_source", "flow_via", "flow_local"), f"({_IP})?"),
@@ -29,7 +29,7 @@ PARAMETERS = {
     "request_authority": f"([A-Za-z0-9_][A-Za-z0-9_.-]*|[[]({ADDRESS})[]])(:[0-9]+)?",
     "request_path": f"/[{URL_CHARACTERS}]*!{PARENT_SEGMENT}",
     "request_query": f"[?{URL_CHARACTERS}]*",
-    "request_count": _COUNT,
+    "request_count": _COUNT_PATTERN,
     "request_mss": NUMBER,
     "request_pattern": "([0-9a-f][0-9a-f])*",
     "request_seconds": "[1-9]|10",
@@ -54,24 +54,26 @@ def command_id(action: str, command: Command) -> str:
 
 def write_table(actions: Iterable[Action[Any]]) -> str:
     """Tab-separated rows: `parameter`, `command`, and a `script` row for each line of a long constant word."""
-    rows = [f"parameter\t{name}\t{kind}" for name, kind in PARAMETERS.items()]
+    rows = [f"parameter\t{name}\t{pattern}" for name, pattern in PARAMETERS.items()]
     commands = [(action.name, command) for action in actions for command in (*IDENTITY_CHECKS, *action.commands)]
     rows += dict.fromkeys(_write_row(*command) for command in commands)
-    words = {word: _abbreviate(word) for _, command in commands for word in shlex.split(command.template)}
-    for word, short in words.items():
-        if short != word:
-            rows += [f"script\t{short}\t{line}" for line in word.split("\n")]
+    abbreviations = {word: _abbreviate(word) for _, command in commands for word in shlex.split(command.template)}
+    for word, abbreviation in abbreviations.items():
+        if abbreviation != word:
+            rows += [f"script\t{abbreviation}\t{line}" for line in word.split("\n")]
     return "\n".join([*rows, ""])
 
 
 def _write_row(action: str, command: Command) -> str:
     owner = "read" if command.role == "read" and not command.target else action
-    proof_template, expected = command.proof
+    proof_template, expected_output = command.proof
     argv = _encode_template(command.template)
     proof = _encode_template(proof_template)
-    placeholders = (f"{name}={kind}" for name, kind in command.list_placeholders().items())
+    placeholders = (f"{name}={pattern}" for name, pattern in command.list_placeholders().items())
     scope = "anywhere" if command.netns else "host"
-    row = "\t".join((owner, command.role, scope, argv, command.target, command.values, proof, expected, *placeholders))
+    row = "\t".join(
+        (owner, command.role, scope, argv, command.target, command.values, proof, expected_output, *placeholders)
+    )
     return f"command\t{owner}-{make_digest(row)}\t{row}"
 
 

@@ -20,16 +20,16 @@ def add_ad_hoc_hosts(
     A bare word is treated as a typo, unless it is one of the SSH `aliases` or `allow_bare_names` is set because there
     is no inventory. `user` is the default login.
     """
-    added = {}
+    added_hosts = {}
     for raw_term in target.split(","):
         term = raw_term.strip().removeprefix("!").strip()
         if is_selector(term) or selects_any(inventory, term):
             continue
         destination = _parse_destination(term)
         if destination is not None and (allow_bare_names or _is_explicit_destination(destination, aliases)):
-            added[term] = _make_host(inventory, term, destination, user)
-    if added:
-        return inventory.model_copy(update={"hosts": {**inventory.hosts, **added}})
+            added_hosts[term] = _make_host(inventory, term, destination, user)
+    if added_hosts:
+        return inventory.model_copy(update={"hosts": {**inventory.hosts, **added_hosts}})
     return inventory
 
 

@@ -18,7 +18,7 @@ Network = ipaddress.IPv4Network | ipaddress.IPv6Network
 DESTINATION_FORMATS = (
     "ADDRESS, ADDRESS:PORT, NETWORK/PREFIX or PORT, such as 192.0.2.9:5432, [2001:db8::9]:443 or 192.0.2.0/24"
 )
-_LAST_PORT = 65535
+_MAX_PORT = 65535
 _IPV4_MAPPED_PREFIX = 96
 _PATTERNS = (
     re.compile(r"(?:\*?:)?(?P<port>[0-9]+)"),
@@ -60,16 +60,16 @@ class Destination:
 def parse_destination(text: str) -> Destination:
     """Raises RequestError that says what is wrong."""
     safe_text = sanitize_text(text, 80)
-    parts = {"network": ""}  # rejected below, unless a pattern matches
+    match_groups = {"network": ""}  # rejected below, unless a pattern matches
     for pattern in _PATTERNS:
         if match := pattern.fullmatch(text.strip()):
-            parts = match.groupdict()
+            match_groups = match.groupdict()
             break
-    address = parts.get("network")
-    digits = parts.get("port")
+    address = match_groups.get("network")
+    port_text = match_groups.get("port")
     try:
         network = None if address is None else _parse_network(address)
-        port = None if digits is None else int(digits)
+        port = None if port_text is None else int(port_text)
     except ValueError as error:
         if str(error).endswith("has host bits set"):
             suggestion = ipaddress.ip_network(str(address), strict=False)
@@ -77,16 +77,16 @@ def parse_destination(text: str) -> Destination:
                 f'"{safe_text}" has host bits set: write the network {suggestion}, or one address'
             ) from None
         raise RequestError(f'"{safe_text}" is not a destination: use {DESTINATION_FORMATS}') from None
-    if port is not None and not 1 <= port <= _LAST_PORT:
-        raise RequestError(f'"{safe_text}" has an invalid port: use 1 to {_LAST_PORT}')
+    if port is not None and not 1 <= port <= _MAX_PORT:
+        raise RequestError(f'"{safe_text}" has an invalid port: use 1 to {_MAX_PORT}')
     return Destination(network, port)
 
 
 def _parse_network(text: str) -> Network:
     # The zone (fe80::1%eth0) is ignored, because most kernel tables do not report it.
     network = ipaddress.ip_network(re.sub(r"%[^/]+", "", text))
-    if isinstance(network, ipaddress.IPv6Network) and (mapped := network.network_address.ipv4_mapped):
-        return ipaddress.IPv4Network((mapped, network.prefixlen - _IPV4_MAPPED_PREFIX))
+    if isinstance(network, ipaddress.IPv6Network) and (mapped_ipv4 := network.network_address.ipv4_mapped):
+        return ipaddress.IPv4Network((mapped_ipv4, network.prefixlen - _IPV4_MAPPED_PREFIX))
     return network
 
 
@@ -100,7 +100,7 @@ def read_destination(address: str, port: int = 0) -> Destination:
 
 _IPV4 = r"[0-9]{1,3}(?:\.[0-9]{1,3}){3}"
 _IPV6 = rf"(?:[0-9a-f]{{0,4}}:){{2,7}}(?:{_IPV4}|[0-9a-f]{{0,4}})"
-_IN_TEXT = re.compile(
+_DESTINATION_IN_TEXT = re.compile(
     rf"""
     (?P<source>\b(?:client:?|host:|server:|referrer:)\s["\[]?(?:https?://)?)?
     (?:
@@ -120,7 +120,7 @@ def find_destinations(text: str) -> list[Destination]:
     Addresses that the message marks as the client or the logging server (`client: A`, `A->B`) are skipped.
     """
     destinations = []
-    for match in _IN_TEXT.finditer(text):
+    for match in _DESTINATION_IN_TEXT.finditer(text):
         if match["source"] or match["arrow"]:
             continue
         address = match["bracketed"] or match["bare"] or ""

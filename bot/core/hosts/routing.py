@@ -62,8 +62,8 @@ def _parse_words(words: list[str], keywords: Mapping[str, str]) -> Fields | None
 def match_prefix(network: str, address: str) -> int:
     """The prefix length of `network` if it contains `address`, otherwise -1."""
     try:
-        outer = ip_network(network, strict=False)
-        inner = ip_network(address, strict=False)
+        parsed_network = ip_network(network, strict=False)
+        parsed_address = ip_network(address, strict=False)
     except ValueError:
         return -1
-    return outer.prefixlen if inner.network_address in outer else -1
+    return parsed_network.prefixlen if parsed_address.network_address in parsed_network else -1

@@ -17,7 +17,7 @@ from bot.core.text import sanitize_text
 ALL_HOSTS = "all"
 _MAX_HINT_NAMES = 12
 _GLOB_CHARACTERS = frozenset("*?[")
-_ADDRESS_6 = re.compile(r"\[[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]")
+_BRACKETED_IPV6 = re.compile(r"\[[0-9A-Fa-f]*:[0-9A-Fa-f:.]*\]")
 
 
 def select_hosts(inventory: Inventory, target: str) -> tuple[Host, ...]:
@@ -27,14 +27,14 @@ def select_hosts(inventory: Inventory, target: str) -> tuple[Host, ...]:
         raise RequestError(
             f"no target: specify a host, a group, label=value, a glob or {ALL_HOSTS}{_known_names_hint(inventory)}"
         )
-    included = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS]
-    selected = {name for term in included for name in _hosts_of_term(inventory, term)}
+    include_terms = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS]
+    selected_names = {name for term in include_terms for name in _hosts_of_term(inventory, term)}
     for term in terms:
         if term.startswith("!"):
-            selected -= set(_hosts_of_term(inventory, term[1:].strip()))
-    if not selected:
+            selected_names -= set(_hosts_of_term(inventory, term[1:].strip()))
+    if not selected_names:
         raise RequestError(f"no hosts match {sanitize_text(target)!r}: every host is excluded by a ! term")
-    return tuple(host for name, host in inventory.hosts.items() if name in selected)
+    return tuple(host for name, host in inventory.hosts.items() if name in selected_names)
 
 
 def selector_includes(selector: str, host: Host) -> bool:
@@ -42,9 +42,11 @@ def selector_includes(selector: str, host: Host) -> bool:
     terms = [term.strip() for term in selector.split(",") if term.strip()]
     if not terms:
         return False
-    included = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS]
-    excluded = [term[1:].strip() for term in terms if term.startswith("!")]
-    return any(term_matches(term, host) for term in included) and not any(term_matches(term, host) for term in excluded)
+    include_terms = [term for term in terms if not term.startswith("!")] or [ALL_HOSTS]
+    exclude_terms = [term[1:].strip() for term in terms if term.startswith("!")]
+    return any(term_matches(term, host) for term in include_terms) and not any(
+        term_matches(term, host) for term in exclude_terms
+    )
 
 
 def term_matches(term: str, host: Host) -> bool:
@@ -60,7 +62,7 @@ def is_selector(term: str) -> bool:
     if term in ("", ALL_HOSTS) or "=" in term:
         return True
     # The brackets around an IPv6 address are not a glob.
-    return not _GLOB_CHARACTERS.isdisjoint(_ADDRESS_6.sub("", term))
+    return not _GLOB_CHARACTERS.isdisjoint(_BRACKETED_IPV6.sub("", term))
 
 
 def selects_any(inventory: Inventory, term: str) -> bool:

@@ -20,7 +20,7 @@ _FLAG_OPTIONS = {
 """The ssh_config(5) option for each flag, with a fixed value if the flag takes none."""
 
 _OPTION_SEPARATOR = re.compile(r"\s*=\s*|\s+")
-_FORWARD = frozenset({"%h:%p", "[%h]:%p"})
+_STDIO_FORWARD_TARGETS = frozenset({"%h:%p", "[%h]:%p"})
 _NETCAT = re.compile(r"(exec )?(\S*/)?(nc|ncat|netcat)( -\S+( [0-9]+)?)* %h %p")
 
 
@@ -64,14 +64,14 @@ def parse_ssh_arguments(text: str) -> SshArguments:
                 name, _, value = _OPTION_SEPARATOR.sub(" ", value.strip(), count=1).partition(" ")
                 options.append((name.lower(), value))
             elif letter in _FLAG_OPTIONS:
-                name, fixed = _FLAG_OPTIONS[letter]
-                options.append((name, fixed or value))
+                name, fixed_value = _FLAG_OPTIONS[letter]
+                options.append((name, fixed_value or value))
             elif letter in flag_values:
                 flag_values[letter] = flag_values[letter] or value
             if letter in _FLAGS_WITH_VALUE:
                 break
-    set_options = tuple((name, value) for name, value in options if value)
-    return SshArguments(set_options, flag_values["F"] or None, destination, flag_values["W"], " ".join(words))
+    nonempty_options = tuple((name, value) for name, value in options if value)
+    return SshArguments(nonempty_options, flag_values["F"] or None, destination, flag_values["W"], " ".join(words))
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,12 +91,12 @@ class Destination:
 
 def parse_destination(text: str, noun: str = "jump host") -> Destination:
     """Parse `[user@]host[:port]`, `[IPv6]:port` or `ssh://…`. Raises ValueError, whose message uses `noun`."""
-    user, _, rest = text.strip().removeprefix("ssh://").rstrip("/").rpartition("@")
-    host, _, port = rest.rpartition(":")
-    is_bracketed = rest.startswith("[") and rest.endswith("]")
+    user, _, host_and_port = text.strip().removeprefix("ssh://").rstrip("/").rpartition("@")
+    host, _, port = host_and_port.rpartition(":")
+    is_bracketed = host_and_port.startswith("[") and host_and_port.endswith("]")
     is_bare_ipv6 = ":" in host and not host.startswith("[")
     if not host or is_bracketed or is_bare_ipv6:
-        host = rest
+        host = host_and_port
         port = ""
     host = host.removeprefix("[").removesuffix("]")
     is_valid_host = bool(host) and not host.startswith("-") and not re.search(r"\s", host)
@@ -118,15 +118,15 @@ class JumpCommand:
 
 def parse_jump_command(command: str) -> JumpCommand | None:
     """The jump host in `ssh -W %h:%p … user@bastion` or `ssh … user@bastion nc %h %p`. None for other commands."""
-    program, _, rest = command.strip().removeprefix("exec ").strip().partition(" ")
+    program, _, argument_text = command.strip().removeprefix("exec ").strip().partition(" ")
     if program.rpartition("/")[2] != "ssh":
         return None
     try:
-        arguments = parse_ssh_arguments(rest)
+        arguments = parse_ssh_arguments(argument_text)
         destination = parse_destination(arguments.destination)
     except ValueError:
         return None
-    if arguments.forward not in _FORWARD and not _NETCAT.fullmatch(arguments.command):
+    if arguments.forward not in _STDIO_FORWARD_TARGETS and not _NETCAT.fullmatch(arguments.command):
         return None
     port = arguments.get("port")
     if port is not None and not port.isdecimal():
@@ -139,4 +139,4 @@ def parse_jump_command(command: str) -> JumpCommand | None:
     for name, value in arguments.options:
         if name not in {"user", "port"}:
             extra_args += ["-o", f"{name}={value}"]
-    return JumpCommand(str(destination), shlex.join(extra_args), netcat=arguments.forward not in _FORWARD)
+    return JumpCommand(str(destination), shlex.join(extra_args), netcat=arguments.forward not in _STDIO_FORWARD_TARGETS)

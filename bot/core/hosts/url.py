@@ -14,7 +14,7 @@ DEFAULT_PORTS = {"http": 80, "https": 443}
 MAX_LENGTH = 1_000
 HIDDEN_QUERY = "?…"
 _URL = re.compile(r"(?P<scheme>[A-Za-z]+)://(?P<authority>[^/?#]*)(?P<path>[^?#]*)(?:\?(?P<query>[^#]*))?(?:#.*)?")
-_UNSAFE = re.compile(f"[^?{URL_CHARACTERS}]")
+_UNSAFE_CHARACTER = re.compile(f"[^?{URL_CHARACTERS}]")
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,7 +47,7 @@ def parse_url(text: str) -> Url:
     match = _URL.fullmatch(text)
     if not match or match["scheme"].lower() not in DEFAULT_PORTS:
         raise RequestError("a URL must begin with http:// or https://. For other protocols, use HOST:PORT")
-    if _has_login(text, match["authority"]):
+    if _has_credentials(text, match["authority"]):
         raise RequestError("netdiag does not send credentials: remove the user name and password from the URL")
     if not text.isprintable() or " " in text:
         raise RequestError("the URL contains a space or a control character: write a space as %20")
@@ -56,7 +56,10 @@ def parse_url(text: str) -> Url:
     if re.search(PARENT_SEGMENT, match["path"]):
         raise RequestError('the path of the URL contains "..", %2E, %25 or a malformed escape')
     return Url(
-        match["scheme"].lower(), match["authority"], _encode(match["path"]) or "/", _encode(match["query"] or "")
+        match["scheme"].lower(),
+        match["authority"],
+        _percent_encode(match["path"]) or "/",
+        _percent_encode(match["query"] or ""),
     )
 
 
@@ -64,16 +67,16 @@ def hide_secrets(text: str) -> str:
     """A destination as it may be logged, even if it is not valid: without a login, query string or fragment."""
     scheme, separator, rest = text.partition("://") if is_url(text) else ("", "", text)
     authority = re.split("[/?#]", rest)[0]
-    if _has_login(rest, authority):
+    if _has_credentials(rest, authority):
         return f"{scheme}{separator}***"
     return scheme + separator + re.sub(r"(?s)[?#].*", HIDDEN_QUERY, rest)
 
 
-def _has_login(text: str, authority: str) -> bool:
+def _has_credentials(text: str, authority: str) -> bool:
     """A password with a slash ends the authority early, and then looks like an invalid port."""
     invalid_port = re.fullmatch(r"[^\[:]*:(?![0-9]{1,5}$).*", authority)
     return "@" in authority or ("@" in text and invalid_port is not None)
 
 
-def _encode(text: str) -> str:
-    return _UNSAFE.sub(lambda character: quote(character[0], safe=""), text)
+def _percent_encode(text: str) -> str:
+    return _UNSAFE_CHARACTER.sub(lambda character: quote(character[0], safe=""), text)

@@ -40,9 +40,9 @@ def _is_open_at(window: TimeWindow, now: datetime) -> bool:
     if window.weekly is None:
         has_started = window.start is None or window.start <= now
         return has_started and (window.end is None or now < window.end)
-    local = now.astimezone(ZoneInfo(window.zone))
-    minute = local.weekday() * MINUTES_PER_DAY + local.hour * 60 + local.minute
-    first, last = window.weekly
-    if first < last:
-        return first <= minute < last
-    return minute >= first or minute < last  # the window wraps around the end of the week
+    local_time = now.astimezone(ZoneInfo(window.zone))
+    minute_of_week = local_time.weekday() * MINUTES_PER_DAY + local_time.hour * 60 + local_time.minute
+    start_minute, end_minute = window.weekly
+    if start_minute < end_minute:
+        return start_minute <= minute_of_week < end_minute
+    return minute_of_week >= start_minute or minute_of_week < end_minute  # the window wraps around the end of the week

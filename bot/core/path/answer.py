@@ -175,8 +175,8 @@ def format_hop(hop: PathHop) -> str:
 
 def describe_hop(report: PathReport, hop: PathHop) -> str:
     """What a host does with the connection. The summary already gives the cause, so it is not repeated."""
-    if located := locate_cause(report):
-        cause_hop, _ = located
+    if hop_and_cause := locate_cause(report):
+        cause_hop, _ = hop_and_cause
         if cause_hop == hop:
             return "fails here"
     return hop.summary
@@ -195,9 +195,9 @@ def locate_cause(report: PathReport) -> tuple[PathHop, Finding] | None:
 
 def list_manual_steps(report: PathReport) -> tuple[ManualStep, ...]:
     """The manual steps for the cause, each with its host, without those that a proposed change covers."""
-    if (located := locate_cause(report)) is None:
+    if (hop_and_cause := locate_cause(report)) is None:
         return (report.next_step,) if report.next_step else ()
-    hop, cause = located
+    hop, cause = hop_and_cause
     accepted_proposals = [proposal for proposal in report.proposals if proposal.refused is None]
     proposed_commands = {
         _normalize_sysctl_keys(" ".join(argv)) for proposal in accepted_proposals for argv in proposal.commands
@@ -217,11 +217,11 @@ def _normalize_sysctl_keys(command: str) -> str:
 def split_summary(report: PathReport) -> tuple[str, str]:
     """The answer as a heading without a full stop, and a sentence with the detail."""
     parts = report.parts or SummaryParts(headline=report.summary)
-    detail = _begin_sentence(f"{parts.detail}.", report) if parts.detail else ""
-    return _begin_sentence(parts.headline, report), detail
+    detail = _capitalize_sentence(f"{parts.detail}.", report) if parts.detail else ""
+    return _capitalize_sentence(parts.headline, report), detail
 
 
-def _begin_sentence(text: str, report: PathReport) -> str:
+def _capitalize_sentence(text: str, report: PathReport) -> str:
     """The text with a capital letter, unless it begins with the name of a host."""
     names = (report.from_, *(hop.host for hop in report.hops))
     return text if text.startswith(names) else f"{text[:1].upper()}{text[1:]}"

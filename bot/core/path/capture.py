@@ -23,9 +23,9 @@ from bot.core.report.report import Role
 MAX_LINES = 8
 MAX_DATA_PACKETS = 50
 """Maximum data packets to trace. The largest come first, because those are lost on a path with a small MTU."""
-MIN_REPORTED_OFFSET = 1_000_000
+MIN_REPORTED_OFFSET_NS = 1_000_000
 """Nanoseconds by which a clock may differ before it is reported."""
-MAX_TRANSIT_TIME = 200_000_000
+MAX_TRANSIT_NS = 200_000_000
 """Nanoseconds within which a packet reaches the next host. A later copy is a retransmission."""
 
 
@@ -58,7 +58,7 @@ class HostCapture:
     @property
     def clock_note(self) -> str:
         """How its clock differs from that of the host where the path starts; "" if the offset is negligible."""
-        if abs(self.shift) < MIN_REPORTED_OFFSET:
+        if abs(self.shift) < MIN_REPORTED_OFFSET_NS:
             return ""
         direction = "behind" if self.shift > 0 else "ahead"
         return f"the clock of {self.name} is {abs(self.shift) / 1e9:.3f} s {direction}; the times are corrected"
@@ -73,26 +73,26 @@ class _Observation:
 
 def align_clocks(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[HostCapture]:
     """The captures on a common clock, estimated from packets that several hosts saw."""
-    aligned: list[HostCapture] = []
+    aligned_captures: list[HostCapture] = []
     known_times: dict[tuple[object, ...], tuple[int, int]] = {}
     for capture in captures:
-        observations = _packet_time_spans(capture, legs)
+        time_spans = _packet_time_spans(capture, legs)
         # A packet to the server gets here after the earlier hops saw it, and a reply before. Each bounds the offset.
         lower_bounds = []
         upper_bounds = []
-        for key, (first, last) in observations.items():
+        for key, (first_at, last_at) in time_spans.items():
             if key not in known_times:
                 continue
             upstream_first_at, upstream_last_at = known_times[key]
             to_server = key[0]
             if to_server is True:
-                lower_bounds.append(upstream_last_at - first)
+                lower_bounds.append(upstream_last_at - first_at)
             elif to_server is False:
-                upper_bounds.append(upstream_first_at - last)
+                upper_bounds.append(upstream_first_at - last_at)
         shift = _choose_shift(max(lower_bounds, default=None), min(upper_bounds, default=None))
-        aligned.append(capture.shifted(shift))
-        known_times |= {key: (first + shift, last + shift) for key, (first, last) in observations.items()}
-    return aligned
+        aligned_captures.append(capture.shifted(shift))
+        known_times |= {key: (first_at + shift, last_at + shift) for key, (first_at, last_at) in time_spans.items()}
+    return aligned_captures
 
 
 def _packet_time_spans(capture: HostCapture, legs: Collection[Leg]) -> Mapping[tuple[object, ...], tuple[int, int]]:
@@ -103,16 +103,16 @@ def _packet_time_spans(capture: HostCapture, legs: Collection[Leg]) -> Mapping[t
         if kind and kind.label not in (DATA, ERROR, NEIGHBOR_REQUEST, NEIGHBOR_REPLY):
             times[kind.key].append(packet.at)
     spans = {key: (min(observations), max(observations)) for key, observations in times.items()}
-    return {key: (first, last) for key, (first, last) in spans.items() if last - first < MAX_TRANSIT_TIME}
+    return {key: (first, last) for key, (first, last) in spans.items() if last - first < MAX_TRANSIT_NS}
 
 
-def _choose_shift(low: int | None, high: int | None) -> int:
+def _choose_shift(min_shift: int | None, max_shift: int | None) -> int:
     """The smallest correction between these limits, or the middle if both rule out that the clock is right."""
-    if (low is None or low <= 0) and (high is None or high >= 0):
+    if (min_shift is None or min_shift <= 0) and (max_shift is None or max_shift >= 0):
         return 0
-    if low is None or high is None:
-        return low or high or 0
-    return (low + high) // 2
+    if min_shift is None or max_shift is None:
+        return min_shift or max_shift or 0
+    return (min_shift + max_shift) // 2
 
 
 def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[str]:
@@ -120,28 +120,28 @@ def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> 
 
     Only the period in which all hosts were capturing counts.
     """
-    usable = [capture for capture in captures if not capture.unread_reason]
-    if not usable:
+    usable_captures = [capture for capture in captures if not capture.unread_reason]
+    if not usable_captures:
         return []
-    since = max(capture.started for capture in usable)
-    until = min(capture.ended for capture in usable) - MAX_TRANSIT_TIME
-    filtered_since = min(capture.filtered_since for capture in usable) - MAX_TRANSIT_TIME
+    since = max(capture.started for capture in usable_captures)
+    until = min(capture.ended for capture in usable_captures) - MAX_TRANSIT_NS
+    filtered_since = min(capture.filtered_since for capture in usable_captures) - MAX_TRANSIT_NS
     observations = list(_list_observations(captures, legs))
     packets = [_sort_observations(copies) for copies in _group_observations(observations)]
-    in_window = []
+    packets_in_window = []
     for copies in packets:
         original = copies[0]
         window_end = filtered_since if original.kind.label in (DATA, DATAGRAM) else until
         if since < original.packet.at < window_end:
-            in_window.append(copies)
-    if packets and not in_window:
+            packets_in_window.append(copies)
+    if packets and not packets_in_window:
         return ["The captures did not overlap, because one host was busy. Try again."]
     send_times: dict[tuple[bool, str, str], list[int]] = defaultdict(list)
-    for copies in in_window:
+    for copies in packets_in_window:
         send_times[_describe_packet(captures, copies)] += _list_send_times(copies)
     rows = [
-        (healthy, min(times), f"{description}{_format_repeat_count(times)}. It {fate}")
-        for (healthy, description, fate), times in send_times.items()
+        (is_healthy, min(times), f"{description}{_format_repeat_count(times)}. It {fate}")
+        for (is_healthy, description, fate), times in send_times.items()
     ]
     rows += [(False, at, text) for at, text in _find_silent_neighbors(captures, observations)]
     if not rows:
@@ -152,7 +152,7 @@ def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> 
     lines = [f"{(at - started) / 1e9:.1f} s: {text}." for _, at, text in sorted(rows)]
     return [
         *lines[:MAX_LINES],
-        *_find_silent_servers(captures, [observed for observed in observations if observed.packet.at < until]),
+        *_find_silent_servers(captures, [observation for observation in observations if observation.packet.at < until]),
     ]
 
 
@@ -166,33 +166,41 @@ def _list_observations(captures: Sequence[HostCapture], legs: Collection[Leg]) -
 def _group_observations(observations: Sequence[_Observation]) -> Iterator[Sequence[_Observation]]:
     """All observations of each relevant packet."""
     by_key: dict[tuple[object, ...], list[_Observation]] = defaultdict(list)
-    opened = {observed.kind.initial_sequence for observed in observations if observed.kind.label == SYN_PACKET}
-    for observed in observations:
-        kind = observed.kind
+    syn_sequences = {
+        observation.kind.initial_sequence for observation in observations if observation.kind.label == SYN_PACKET
+    }
+    for observation in observations:
+        kind = observation.kind
         if kind.label == RST_PACKET and kind.to_server:
             continue  # netdiag closes its own connections with a reset
-        if kind.label == SYN_ACK_PACKET and opened and kind.initial_sequence not in opened:
+        if kind.label == SYN_ACK_PACKET and syn_sequences and kind.initial_sequence not in syn_sequences:
             continue  # a reply to an earlier attempt
         if kind.label in (SYN_PACKET, SYN_ACK_PACKET, RST_PACKET, DATAGRAM, ERROR):
-            by_key[kind.key].append(observed)
+            by_key[kind.key].append(observation)
     yield from by_key.values()
     # Offloads merge and split segments, so a packet counts as seen wherever a segment has its first byte.
-    data = sorted(
-        (observed for observed in observations if observed.kind.label == DATA),
-        key=lambda observed: -len(observed.kind.data),
+    data_observations = sorted(
+        (observation for observation in observations if observation.kind.label == DATA),
+        key=lambda observation: -len(observation.kind.data),
     )
-    firsts = dict.fromkeys((observed.kind.to_server, observed.kind.data.start) for observed in data)
-    for to_server, first in list(firsts)[:MAX_DATA_PACKETS]:
-        yield [observed for observed in data if observed.kind.to_server == to_server and first in observed.kind.data]
+    segment_starts = dict.fromkeys(
+        (observation.kind.to_server, observation.kind.data.start) for observation in data_observations
+    )
+    for to_server, first_byte in list(segment_starts)[:MAX_DATA_PACKETS]:
+        yield [
+            observation
+            for observation in data_observations
+            if observation.kind.to_server == to_server and first_byte in observation.kind.data
+        ]
 
 
 def _sort_observations(copies: Sequence[_Observation]) -> Sequence[_Observation]:
     """The observations of a packet in path order, starting at its sender."""
     return sorted(
         copies,
-        key=lambda observed: (
-            observed.hop_index if observed.kind.to_server else -observed.hop_index,
-            observed.packet.at,
+        key=lambda observation: (
+            observation.hop_index if observation.kind.to_server else -observation.hop_index,
+            observation.packet.at,
         ),
     )
 
@@ -201,41 +209,45 @@ def _list_send_times(copies: Sequence[_Observation]) -> Sequence[int]:
     """The times at which a packet was sent. Identical retransmissions give several."""
     first = copies[0]
     return [
-        observed.packet.at
-        for observed in copies
-        if (observed.hop_index, observed.packet.interface, observed.packet.is_outgoing)
+        observation.packet.at
+        for observation in copies
+        if (observation.hop_index, observation.packet.interface, observation.packet.is_outgoing)
         == (first.hop_index, first.packet.interface, first.packet.is_outgoing)
     ]
 
 
 def _describe_packet(captures: Sequence[HostCapture], copies: Sequence[_Observation]) -> tuple[bool, str, str]:
     """Whether a packet's fate is normal, what it is and who sent it, and where it was last seen."""
-    first = copies[0]
-    last = copies[-1]
-    first_hop = captures[first.hop_index]
-    last_hop = captures[last.hop_index]
-    kind = first.kind
+    first_copy = copies[0]
+    last_copy = copies[-1]
+    first_hop = captures[first_copy.hop_index]
+    last_hop = captures[last_copy.hop_index]
+    kind = first_copy.kind
     if kind.label == ERROR:
         description = kind.detail
-    elif first.packet.is_outgoing:
+    elif first_copy.packet.is_outgoing:
         description = f"{first_hop.name} sends {kind.label}"
     else:
-        description = f"{kind.label} arrives at {first_hop.name} on {first.packet.interface}"
-    arrives = last_hop.role is Role.SERVER if kind.to_server else last.hop_index == 0
-    if arrives and not last.packet.is_outgoing:
+        description = f"{kind.label} arrives at {first_hop.name} on {first_copy.packet.interface}"
+    is_at_destination = last_hop.role is Role.SERVER if kind.to_server else last_copy.hop_index == 0
+    if is_at_destination and not last_copy.packet.is_outgoing:
         return kind.label not in (ERROR, RST_PACKET), description, f"arrives at {last_hop.name}"
-    if not last.packet.is_outgoing:
-        return False, description, f"arrives at {last_hop.name} on {last.packet.interface}, and is not seen after that"
-    fate = f"leaves {last_hop.name} on {last.packet.interface}"
+    if not last_copy.packet.is_outgoing:
+        return (
+            False,
+            description,
+            f"arrives at {last_hop.name} on {last_copy.packet.interface}, and is not seen after that",
+        )
+    fate = f"leaves {last_hop.name} on {last_copy.packet.interface}"
     if kind.to_server:
-        following = captures[last.hop_index + 1 :]
+        next_captures = captures[last_copy.hop_index + 1 :]
     else:
-        following = captures[: last.hop_index][::-1]
+        next_captures = captures[: last_copy.hop_index][::-1]
     if last_hop.role is not Role.DIRECTOR or not kind.to_server:
-        following = following[:1]
-    if unread_hosts := " and ".join(capture.name for capture in following if capture.unread_reason):
+        next_captures = next_captures[:1]
+    if unread_hosts := " and ".join(capture.name for capture in next_captures if capture.unread_reason):
         return False, description, f"{fate}; there is no capture from {unread_hosts}"
-    names = " or ".join(capture.name for capture in following)
+    names = " or ".join(capture.name for capture in next_captures)
     if names:
         return False, description, f"{fate}, and is not seen on {names}"
     return True, description, fate
@@ -249,30 +261,37 @@ def _find_silent_neighbors(
     captures: Sequence[HostCapture], observations: Sequence[_Observation]
 ) -> Iterator[tuple[int, str]]:
     """Next hops that do not answer ARP or neighbour solicitations."""
-    requests: dict[tuple[int, str], list[int]] = defaultdict(list)
-    for observed in observations:
-        if observed.kind.label == NEIGHBOR_REQUEST and observed.packet.is_outgoing:
-            requests[observed.hop_index, observed.kind.detail].append(observed.packet.at)
-    answered = {
-        (observed.hop_index, observed.kind.detail)
-        for observed in observations
-        if observed.kind.label == NEIGHBOR_REPLY and not observed.packet.is_outgoing
+    request_times: dict[tuple[int, str], list[int]] = defaultdict(list)
+    for observation in observations:
+        if observation.kind.label == NEIGHBOR_REQUEST and observation.packet.is_outgoing:
+            request_times[observation.hop_index, observation.kind.detail].append(observation.packet.at)
+    answered_requests = {
+        (observation.hop_index, observation.kind.detail)
+        for observation in observations
+        if observation.kind.label == NEIGHBOR_REPLY and not observation.packet.is_outgoing
     }
-    for (hop_index, hop), times in requests.items():
-        if (hop_index, hop) not in answered:
+    for (hop_index, neighbor), times in request_times.items():
+        if (hop_index, neighbor) not in answered_requests:
             yield (
                 min(times),
-                f"{captures[hop_index].name} tries{_format_repeat_count(times)} to resolve {hop} and gets no reply",
+                (
+                    f"{captures[hop_index].name} tries{_format_repeat_count(times)} "
+                    f"to resolve {neighbor} and gets no reply"
+                ),
             )
 
 
 def _find_silent_servers(captures: Sequence[HostCapture], observations: Sequence[_Observation]) -> Iterator[str]:
     """Servers that get packets and send none."""
-    for number, capture in enumerate(captures):
-        at_server = [
-            observed
-            for observed in observations
-            if observed.hop_index == number and observed.kind.label not in (NEIGHBOR_REQUEST, NEIGHBOR_REPLY)
+    for hop_index, capture in enumerate(captures):
+        server_observations = [
+            observation
+            for observation in observations
+            if observation.hop_index == hop_index and observation.kind.label not in (NEIGHBOR_REQUEST, NEIGHBOR_REPLY)
         ]
-        if capture.role is Role.SERVER and at_server and all(observed.kind.to_server for observed in at_server):
+        if (
+            capture.role is Role.SERVER
+            and server_observations
+            and all(observation.kind.to_server for observation in server_observations)
+        ):
             yield f"{capture.name} sends no reply."

@@ -58,7 +58,7 @@ class _ProvenTrace(_Trace):
 
     hop: PathHop
     cause: Finding
-    superseded: list[_HostFinding] = field(default_factory=list)
+    superseded_findings: list[_HostFinding] = field(default_factory=list)
     """The findings whose own traces stopped short of this cause."""
 
 
@@ -69,25 +69,29 @@ def link_causes(
 
     `addresses` are those of the inventory, by host.
     """
-    groups: dict[Hashable, list[_ProvenTrace]] = {}
+    proofs_by_cause: dict[Hashable, list[_ProvenTrace]] = {}
     for proof in _select_proofs(_list_traces(hosts, traces), addresses):
-        groups.setdefault(_cause_key(proof, addresses.values()), []).append(proof)
-    if not groups:
+        proofs_by_cause.setdefault(_cause_key(proof, addresses.values()), []).append(proof)
+    if not proofs_by_cause:
         return hosts
     reports = {host.host: host for host in hosts}
-    roots: dict[str, _HostFinding] = {}
+    root_by_fingerprint: dict[str, _HostFinding] = {}
     proof_roots: list[tuple[_ProvenTrace, _HostFinding]] = []
-    for proofs in groups.values():
+    for proofs in proofs_by_cause.values():
         members = _list_members(proofs, reports, playbooks)
         root = min(members, key=lambda member: _rank(member, proofs))
-        root = roots.get(root.finding.fingerprint, root)
-        roots = {member.finding.fingerprint: root for member in members} | roots
+        root = root_by_fingerprint.get(root.finding.fingerprint, root)
+        root_by_fingerprint = {member.finding.fingerprint: root for member in members} | root_by_fingerprint
         proof_roots += [(proof, root) for proof in proofs if root.finding.severity is not Severity.INFO]
     for proof, root in proof_roots:
-        for symptom in (*proof.superseded, *_list_observations(proof, reports), *_list_rejections(proof, reports)):
+        for symptom in (
+            *proof.superseded_findings,
+            *_list_observations(proof, reports),
+            *_list_rejections(proof, reports),
+        ):
             local_root = _find_local_root(symptom, reports[symptom.host])
-            roots.setdefault(local_root.finding.fingerprint, root)
-    return _apply(hosts, roots)
+            root_by_fingerprint.setdefault(local_root.finding.fingerprint, root)
+    return _apply_roots(hosts, root_by_fingerprint)
 
 
 def _list_traces(hosts: Sequence[HostReport], traces: Traces) -> Iterator[_Trace]:
@@ -96,8 +100,8 @@ def _list_traces(hosts: Sequence[HostReport], traces: Traces) -> Iterator[_Trace
             if trace := traces.get(finding.fingerprint):
                 host_finding = _HostFinding(host.host, finding)
                 question, path_report = trace
-                if proven := find_proven_cause(path_report):
-                    hop, cause = proven
+                if proven_cause := find_proven_cause(path_report):
+                    hop, cause = proven_cause
                     yield _ProvenTrace(host_finding, question, path_report, hop, cause)
                 else:
                     yield _Trace(host_finding, question, path_report)
@@ -107,9 +111,9 @@ def _select_proofs(traces: Iterable[_Trace], addresses: Mapping[str, str]) -> Se
     """The traces with a proven cause that no other trace has explained further."""
     proofs: list[_ProvenTrace] = []
     for trace in sorted(traces, key=_measure_depth):
-        deeper = (proof for proof in proofs if _measure_depth(proof) < _measure_depth(trace))
-        if better := next((proof for proof in deeper if _supersedes(proof, trace, addresses)), None):
-            better.superseded.append(trace.origin)
+        deeper_proofs = (proof for proof in proofs if _measure_depth(proof) < _measure_depth(trace))
+        if superseding_proof := next((proof for proof in deeper_proofs if _supersedes(proof, trace, addresses)), None):
+            superseding_proof.superseded_findings.append(trace.origin)
         elif isinstance(trace, _ProvenTrace):
             proofs.append(trace)
     return proofs
@@ -138,16 +142,20 @@ def _has_removed_route(proof: _ProvenTrace, trace: _Trace) -> bool:
     """The kernel deletes the routes of an interface that goes down or loses its address."""
     if not isinstance(trace, _ProvenTrace) or _REPLY_EQUIVALENTS.get(trace.cause.id, trace.cause.id) != NO_ROUTE:
         return False
-    is_below = get_traits(proof.cause).layer in (Layer.LINK, Layer.ADDRESS)
+    is_below_routing = get_traits(proof.cause).layer in (Layer.LINK, Layer.ADDRESS)
     names_interface = proof.cause.scope.get("interface") in trace.cause.summary.split()
-    return is_below and names_interface and format_hop(proof.hop) == format_hop(trace.hop)
+    return is_below_routing and names_interface and format_hop(proof.hop) == format_hop(trace.hop)
 
 
-def _is_session_of(session: _Trace, routed: _Trace) -> bool:
-    if session.question.port != BGP_PORT or not isinstance(routed, _ProvenTrace) or routed.cause.id != ROUTING_DAEMON:
+def _is_session_of(bgp_trace: _Trace, route_trace: _Trace) -> bool:
+    if (
+        bgp_trace.question.port != BGP_PORT
+        or not isinstance(route_trace, _ProvenTrace)
+        or route_trace.cause.id != ROUTING_DAEMON
+    ):
         return False
-    peers = (hop.host for hop in session.answer.hops if hop.role is not Role.ROUTER)
-    return routed.hop.host in (session.origin.host, *peers)
+    peers = (hop.host for hop in bgp_trace.answer.hops if hop.role is not Role.ROUTER)
+    return route_trace.hop.host in (bgp_trace.origin.host, *peers)
 
 
 def _find_source(question: PathQuestion, addresses: Mapping[str, str]) -> str:
@@ -164,12 +172,12 @@ def _cause_key(proof: _ProvenTrace, addresses: Collection[str]) -> Hashable:
     next_hop = cause.scope.get("next_hop")
     if get_traits(cause).layer is Layer.NEIGHBOR and next_hop in addresses:
         return next_hop  # each neighbor of a dead host is the last hop of another trace
-    item = stable_scope(cause.scope)
+    item_scope = stable_scope(cause.scope)
     if get_traits(cause).layer is not Layer.CONNECTION:
-        item.pop("to", None)
+        item_scope.pop("to", None)
     item_names = (str(cause.evidence.get(key)) for key in ("rule", "route"))
     kind = _REPLY_EQUIVALENTS.get(cause.id, cause.id)
-    return proof.hop.host, proof.hop.namespace, kind, str(sorted(item.items())), *item_names
+    return proof.hop.host, proof.hop.namespace, kind, str(sorted(item_scope.items())), *item_names
 
 
 def _list_members(
@@ -251,39 +259,45 @@ def _follows_from(observation: Finding, hop: PathHop, proof: _ProvenTrace) -> bo
     return bool(port == proof.question.port) and not (is_for_endpoints and hop.role is Role.ROUTER)
 
 
-def _apply(hosts: Sequence[HostReport], roots: Mapping[str, _HostFinding]) -> Sequence[HostReport]:
+def _apply_roots(hosts: Sequence[HostReport], root_by_fingerprint: Mapping[str, _HostFinding]) -> Sequence[HostReport]:
     """A root is as severe as its worst symptom on another host, because notifications depend only on the root."""
-    linked = {host.host: [_link(host.host, finding, roots) for finding in host.findings] for host in hosts}
-    severities: dict[str | None, list[Severity]] = {}
-    for host_findings in linked.values():
+    findings_by_host = {
+        host.host: [_link_to_root(host.host, finding, root_by_fingerprint) for finding in host.findings]
+        for host in hosts
+    }
+    severities_by_root: dict[str | None, list[Severity]] = {}
+    for host_findings in findings_by_host.values():
         for finding in host_findings:
             if finding.cause_host:
-                severities.setdefault(finding.explained_by, []).append(finding.severity)
-    result = []
+                severities_by_root.setdefault(finding.explained_by, []).append(finding.severity)
+    updated_hosts = []
     for host in hosts:
-        findings = [_raise_severity(finding, severities.get(finding.fingerprint, ())) for finding in linked[host.host]]
+        findings = [
+            _raise_severity(finding, severities_by_root.get(finding.fingerprint, ()))
+            for finding in findings_by_host[host.host]
+        ]
         if tuple(findings) == host.findings:
-            result.append(host)
+            updated_hosts.append(host)
             continue
         statuses = [
             host.status,
             *(Status(finding.severity) for finding in findings if finding.severity is not Severity.INFO),
         ]
         update = {"findings": tuple(sort_findings(findings)), "status": min(statuses, key=WORST_FIRST.index)}
-        result.append(host.model_copy(update=update))
-    return result
+        updated_hosts.append(host.model_copy(update=update))
+    return updated_hosts
 
 
-def _link(host: str, finding: Finding, roots: Mapping[str, _HostFinding]) -> Finding:
-    root = roots.get(finding.explained_by or finding.fingerprint)
+def _link_to_root(host: str, finding: Finding, root_by_fingerprint: Mapping[str, _HostFinding]) -> Finding:
+    root = root_by_fingerprint.get(finding.explained_by or finding.fingerprint)
     if root is None or root.finding.fingerprint == finding.fingerprint:
         return finding
     cause_host = "" if root.host == host else root.host
     return finding.model_copy(update={"explained_by": root.finding.fingerprint, "cause_host": cause_host})
 
 
-def _raise_severity(finding: Finding, others: Sequence[Severity]) -> Finding:
-    worst = min((finding.severity, *others), key=SEVERITY_RANK.__getitem__)
-    if worst is finding.severity:
+def _raise_severity(finding: Finding, symptom_severities: Sequence[Severity]) -> Finding:
+    worst_severity = min((finding.severity, *symptom_severities), key=SEVERITY_RANK.__getitem__)
+    if worst_severity is finding.severity:
         return finding
-    return finding.model_copy(update={"severity": worst})
+    return finding.model_copy(update={"severity": worst_severity})

@@ -10,9 +10,9 @@ from bot.core.path.question import PathQuestion, is_address, parse_question
 from bot.core.text import sanitize_text
 
 SECTION = "reach"
-KEYS = ("from", "to", "udp")
+ENTRY_KEYS = ("from", "to", "udp")
 PLAYBOOK = "expected-paths"
-BROKEN = "expected-path-broken"
+BROKEN_FINDING_ID = "expected-path-broken"
 MAX_PATHS = 1_000
 MAX_PATHS_PER_HOST = 32
 """More would keep a sweep busy for longer than its hosts."""
@@ -79,8 +79,8 @@ def _check_entry(entry: Any, inventory: Inventory) -> Iterator[tuple[EntryLocati
         yield (), f"must be a path, such as {EXAMPLE}, not {entry!r}"[:200]
         return
     for key in entry:
-        if key not in KEYS:
-            yield (key,), f'unknown key "{key}"{suggest_name(key, KEYS)}'
+        if key not in ENTRY_KEYS:
+            yield (key,), f'unknown key "{key}"{suggest_name(key, ENTRY_KEYS)}'
     for key, list_advice in (("from", "separate several with commas"), ("to", "write one entry per destination")):
         if key not in entry:
             yield (), f'"{key}" is missing; write {EXAMPLE}'
@@ -109,10 +109,13 @@ def _check_destination(destination: str, inventory: Inventory) -> str | None:
         return str(error)
     if question.url:
         return f"a watched path cannot be a URL; use {question.endpoint}"
-    to = question.destination
+    destination_name = question.destination
     if question.port is None:
         return f'"{sanitize_text(destination, 80)}" has no port; add one, as in db-1:5432'
-    is_qualified_name = "." in to and "/" not in to
-    if to in inventory.hosts or is_address(to) or is_qualified_name:
+    is_qualified_name = "." in destination_name and "/" not in destination_name
+    if destination_name in inventory.hosts or is_address(destination_name) or is_qualified_name:
         return None
-    return f'"{to}" is not in the inventory, and other names must be fully qualified{suggest_name(to, inventory.hosts)}'
+    return (
+        f'"{destination_name}" is not in the inventory, and other names must be fully '
+        f"qualified{suggest_name(destination_name, inventory.hosts)}"
+    )

@@ -2,7 +2,7 @@
 
 from bot.core.hosts.host import Inventory
 from bot.core.path.answer import PathReport, PathStatus, list_manual_steps, locate_cause
-from bot.core.path.expected import BROKEN
+from bot.core.path.expected import BROKEN_FINDING_ID
 from bot.core.path.question import PathQuestion
 from bot.core.report.report import EvidenceUnit, Finding
 
@@ -15,7 +15,7 @@ def add_path_report(finding: Finding, host: str, report: PathReport) -> Finding:
     is_same_source = report.from_ == host
     cause = report.cause
     failing_host = report.broken_at
-    if report.status is PathStatus.OK and is_same_source and finding.id == BROKEN:
+    if report.status is PathStatus.OK and is_same_source and finding.id == BROKEN_FINDING_ID:
         return finding.model_copy(update={"summary": f"{finding.summary}. A retry succeeded"})
     if report.status not in (PathStatus.BROKEN, PathStatus.SLOW) or cause is None:
         return finding
@@ -26,8 +26,8 @@ def add_path_report(finding: Finding, host: str, report: PathReport) -> Finding:
     if not is_same_source:
         summary = f"{finding.summary}. From {report.from_}, it fails at {reason}"
     cause_text = finding.cause
-    if located := locate_cause(report):
-        _, cause_finding = located
+    if hop_and_cause := locate_cause(report):
+        _, cause_finding = hop_and_cause
         cause_text = f"{reason} {cause_finding.cause}"
     return finding.model_copy(
         update={
@@ -47,8 +47,8 @@ def find_other_hosts(question: PathQuestion, report: PathReport | None, inventor
     if report is not None:
         if report.broken_at:
             names.append(report.broken_at)
-        if located := locate_cause(report):
-            _, cause = located
+        if hop_and_cause := locate_cause(report):
+            _, cause = hop_and_cause
             next_hop = cause.scope.get("next_hop")
             names += [host.name for host in inventory.hosts.values() if host.address == next_hop]
     return tuple(name for name in dict.fromkeys(names) if name in inventory.hosts and name != question.host)

@@ -45,8 +45,8 @@ class Flow:
 
 def join_known_addresses(addresses: Iterable[str], resolved: str) -> str:
     """The value of `Flow.known`. If there are too many addresses, the one that the name resolved to is kept."""
-    selected = sorted(addresses, key=lambda address: (address != resolved, address))[:MAX_KNOWN_ADDRESSES]
-    return " ".join(sorted(selected)) or "-"
+    selected_addresses = sorted(addresses, key=lambda address: (address != resolved, address))[:MAX_KNOWN_ADDRESSES]
+    return " ".join(sorted(selected_addresses)) or "-"
 
 
 def bind_flow(probe: Probe[Any], flow: Flow) -> Probe[Any]:

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 
 from bot.core.report.traits import Intent, Layer, Outcome, PathTraits, Premise, Rank
 
-_DEAD_ENDS = ("path-next-hop-silent", "path-not-listening", "path-loopback-only", "path-no-route")
+_UNREACHABLE_FINDING_IDS = ("path-next-hop-silent", "path-not-listening", "path-loopback-only", "path-no-route")
 
 LEGACY_TRAITS: Mapping[str, PathTraits] = {
     "path-source-refused": PathTraits(layer=Layer.ROUTE, assumes=(Premise.NO_SNAT,)),
@@ -41,8 +41,12 @@ LEGACY_TRAITS: Mapping[str, PathTraits] = {
     "path-flow-bypasses-nat": PathTraits(
         layer=Layer.FIREWALL, consistent_with=(Outcome.REFUSED, Outcome.CONNECTED, Outcome.ANSWERED)
     ),
-    "path-name-elsewhere": PathTraits(layer=Layer.NAME, consistent_with=(Outcome.REFUSED,), explains=_DEAD_ENDS),
-    "path-address-stale": PathTraits(layer=Layer.NAME, consistent_with=(Outcome.REFUSED,), explains=_DEAD_ENDS),
+    "path-name-elsewhere": PathTraits(
+        layer=Layer.NAME, consistent_with=(Outcome.REFUSED,), explains=_UNREACHABLE_FINDING_IDS
+    ),
+    "path-address-stale": PathTraits(
+        layer=Layer.NAME, consistent_with=(Outcome.REFUSED,), explains=_UNREACHABLE_FINDING_IDS
+    ),
     "path-not-masqueraded": PathTraits(layer=Layer.FIREWALL, rank=Rank.SYMPTOM),
     "path-replies-leave-elsewhere": PathTraits(layer=Layer.ROUTE, rank=Rank.SYMPTOM),
     "path-old-connections-hang": PathTraits(

@@ -24,7 +24,7 @@ FAILING_LOOKUPS = frozenset({"no-route", "gateway-silent"})
 """Findings about traffic that does not leave its namespace, so that no socket shows its destination."""
 TRACED_FINDINGS = frozenset({CONNECTIONS_FAILING, *FAILING_QUERIES, *FAILING_LOOKUPS})
 DNS_PORT = 53
-_SAME_FOR_ALL_CLIENTS = (Layer.LINK, Layer.ADDRESS, Layer.NEIGHBOR, Layer.CONNECTION)
+_CLIENT_INDEPENDENT_LAYERS = (Layer.LINK, Layer.ADDRESS, Layer.NEIGHBOR, Layer.CONNECTION)
 """Routes and firewall rules are missing here, because they can treat each source differently."""
 UNITS = {"broken_at": EvidenceUnit(label="Fails at"), "observations": EvidenceUnit(label="Checked")}
 
@@ -42,7 +42,7 @@ def question_for_finding(host: str, finding: Finding, *, may_connect: bool) -> P
         return None
     if not all(is_address(str(attributes.get(key))) for key in ("source", "to")):
         return None
-    observed = ObservedFlow(
+    observed_flow = ObservedFlow(
         attributes["kind"],
         attributes["direction"],
         attributes["source"],
@@ -50,7 +50,7 @@ def question_for_finding(host: str, finding: Finding, *, may_connect: bool) -> P
         attributes["pid"],
         attributes["rejected_by"],
     )
-    source_namespace = attributes["namespace"] if observed.pid else ""
+    source_namespace = attributes["namespace"] if observed_flow.pid else ""
     return PathQuestion(
         host,
         attributes["to"],
@@ -58,15 +58,15 @@ def question_for_finding(host: str, finding: Finding, *, may_connect: bool) -> P
         source_namespace,
         Protocol(attributes["protocol"]),
         int(may_connect),
-        observed=observed,
+        observed=observed_flow,
     )
 
 
 def _question_for_dns_query(host: str, server: str, *, may_connect: bool) -> PathQuestion | None:
     if not is_address(server):
         return None
-    observed = ObservedFlow("dns", "outbound", source="", netns="", pid=0)
-    return PathQuestion(host, server, DNS_PORT, "", Protocol.UDP, int(may_connect), observed=observed)
+    observed_flow = ObservedFlow("dns", "outbound", source="", netns="", pid=0)
+    return PathQuestion(host, server, DNS_PORT, "", Protocol.UDP, int(may_connect), observed=observed_flow)
 
 
 def question_for_routing(host: Host, finding: Finding, inventory: Inventory) -> PathQuestion | None:
@@ -78,13 +78,13 @@ def question_for_routing(host: Host, finding: Finding, inventory: Inventory) -> 
         return None
     namespace = namespace_of_finding(finding)
     source_namespace = "" if namespace == "host" else namespace
-    others = [other for other in inventory.hosts.values() if source_namespace or other.name != host.name]
-    addresses = [address for other in others if (address := _parse_ipv4(other.address))]
+    other_hosts = [other for other in inventory.hosts.values() if source_namespace or other.name != host.name]
+    addresses = [address for other in other_hosts if (address := _parse_ipv4(other.address))]
     if not addresses:
         return None
-    reference = int(_parse_ipv4(finding.scope.get("gateway", host.address)) or 0)
-    farthest = max(addresses, key=lambda address: int(address) ^ reference)
-    return PathQuestion(host.name, str(farthest), namespace=source_namespace, attempts=0)
+    reference_address = int(_parse_ipv4(finding.scope.get("gateway", host.address)) or 0)
+    farthest_address = max(addresses, key=lambda address: int(address) ^ reference_address)
+    return PathQuestion(host.name, str(farthest_address), namespace=source_namespace, attempts=0)
 
 
 def _parse_ipv4(text: str) -> ipaddress.IPv4Address | None:
@@ -105,26 +105,26 @@ def is_observation(finding: Finding) -> bool:
 
 def find_proven_cause(report: PathReport) -> tuple[PathHop, Finding] | None:
     """The cause and its hop, unless the trace ended at a guess or an observation."""
-    located = locate_cause(report)
-    if located is None:
+    hop_and_cause = locate_cause(report)
+    if hop_and_cause is None:
         return None
-    _, cause = located
+    _, cause = hop_and_cause
     is_guess = cause.playbook == PLAYBOOK and not is_certain(cause)
-    return None if is_guess or is_observation(cause) else located
+    return None if is_guess or is_observation(cause) else hop_and_cause
 
 
 def is_shared_cause(traced: PathQuestion, report: PathReport, other: PathQuestion) -> bool:
     """Whether the cause that one trace has proven also stops another flow."""
-    located = find_proven_cause(report)
-    if located is None or other.endpoint != traced.endpoint:
+    hop_and_cause = find_proven_cause(report)
+    if hop_and_cause is None or other.endpoint != traced.endpoint:
         return False
     if traced.observed is None or other.observed is None:
         return False
-    hop, cause = located
+    hop, cause = hop_and_cause
     earlier_hops = [format_hop(hop) for hop in report.hops[: report.hops.index(hop)]]
     if other.observed.source and other.observed.source == traced.observed.source and other.source in earlier_hops:
         return True
-    if get_traits(cause).layer not in _SAME_FOR_ALL_CLIENTS:
+    if get_traits(cause).layer not in _CLIENT_INDEPENDENT_LAYERS:
         return False
     # The address of a container or of loopback leads somewhere else on each host.
     is_on_server = hop.role is Role.SERVER and hop.namespace == "host" and hop.host != traced.host
@@ -133,7 +133,7 @@ def is_shared_cause(traced: PathQuestion, report: PathReport, other: PathQuestio
 
 def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Finding | None:
     """The finding with the cause, or else with what was ruled out. None if a test showed that nothing is failing."""
-    located = locate_cause(report)
+    hop_and_cause = locate_cause(report)
     if finding.id != CONNECTIONS_FAILING and find_proven_cause(report) is None:
         return finding
     suspected_dns = finding.scope.get("kind") == "dns" and finding.severity is Severity.INFO
@@ -141,7 +141,7 @@ def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Fi
         return None
     if suspected_dns and question.attempts:
         finding = finding.model_copy(update={"severity": Severity.WARNING})
-    if located is None:
+    if hop_and_cause is None:
         observations = report.observations
         if not observations and report.status is PathStatus.OK:
             observations = ("A new connection works.",)
@@ -153,14 +153,14 @@ def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Fi
                 "by_hand": list_manual_steps(report) or finding.by_hand,
             }
         )
-    hop, cause = located
+    hop, cause = hop_and_cause
     on_other_host = hop.host != question.host
-    unknown = "the cause is unknown. " if get_traits(cause).rank is Rank.FALLBACK else ""
+    unknown_cause_prefix = "the cause is unknown. " if get_traits(cause).rank is Rank.FALLBACK else ""
     steps = (step if on_other_host else step.model_copy(update={"on": ""}) for step in list_manual_steps(report))
     return finding.model_copy(
         update={
             "severity": _evaluate_severity(finding, cause, on_other_host=on_other_host),
-            "summary": f"{finding.summary}: {unknown}{format_hop(hop)} {cause.summary}",
+            "summary": f"{finding.summary}: {unknown_cause_prefix}{format_hop(hop)} {cause.summary}",
             "cause": cause.cause,
             "short": f"{hop.host}: {cause.short}" if on_other_host else cause.short,
             "evidence": {**cause.evidence, **finding.evidence, "broken_at": format_hop(hop), "path_finding": cause.id},
@@ -168,7 +168,7 @@ def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Fi
                 **finding.units,
                 **UNITS,
                 "path_finding": EvidenceUnit(label="Cause"),
-                **_omit(cause.units, finding.units),
+                **_omit_existing_units(cause.units, finding.units),
             },
             "by_hand": tuple(steps),
             "through": (hop.host,) if on_other_host else (),
@@ -196,7 +196,9 @@ def _evaluate_severity(finding: Finding, cause: Finding, *, on_other_host: bool)
     return finding.severity
 
 
-def _omit(units: Mapping[str, EvidenceUnit], existing: Mapping[str, EvidenceUnit]) -> Mapping[str, EvidenceUnit]:
+def _omit_existing_units(
+    units: Mapping[str, EvidenceUnit], existing: Mapping[str, EvidenceUnit]
+) -> Mapping[str, EvidenceUnit]:
     return {key: unit for key, unit in units.items() if key not in existing}
 
 

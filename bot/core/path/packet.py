@@ -30,7 +30,7 @@ NEIGHBOR_REQUEST = "asks"
 NEIGHBOR_REPLY = "tells"
 """The labels of packets. Others, such as plain acknowledgements, have none."""
 
-ERRORS: Mapping[tuple[int, int], str] = {
+IPV4_ERRORS: Mapping[tuple[int, int], str] = {
     (3, 0): "network unreachable", (3, 1): "host unreachable", (3, 2): "protocol unreachable",
     (3, 3): "port unreachable", (3, 4): "packet too large", (3, 9): "network prohibited", (3, 10): "host prohibited",
     (3, 13): "prohibited by a filter", (11, 0): "too many hops", (11, 1): "fragments are missing",
@@ -67,12 +67,12 @@ class CapturedPacket:
         ip_version = self.headers[0] >> 4 if self.headers else 0
         match ip_version:
             case 4:
-                total = int.from_bytes(self.headers[2:4])
+                total_bytes = int.from_bytes(self.headers[2:4])
             case 6:
-                total = 40 + int.from_bytes(self.headers[4:6])
+                total_bytes = 40 + int.from_bytes(self.headers[4:6])
             case _:
-                total = 0
-        return max(total, len(self.headers))
+                total_bytes = 0
+        return max(total_bytes, len(self.headers))
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,63 +110,70 @@ def _read_arp(headers: bytes) -> PacketKind:
 
 def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None:
     headers = packet.headers
-    source, to, protocol, rest, ip_id = _split_ip(headers)
+    source, destination, protocol, transport_header, ip_id = _split_ip(headers)
     if protocol in (_ICMP, _ICMPV6):
-        return _read_icmp(protocol, source, rest, legs)
+        return _read_icmp(protocol, source, transport_header, legs)
     if protocol not in (TCP, UDP):
         return None
-    source_port = int.from_bytes(rest[:2])
-    to_port = int.from_bytes(rest[2:4])
-    to_server = Leg(source, to, to_port) in legs
-    if not to_server and Leg(to, source, source_port) not in legs:
+    source_port = int.from_bytes(transport_header[:2])
+    destination_port = int.from_bytes(transport_header[2:4])
+    to_server = Leg(source, destination, destination_port) in legs
+    if not to_server and Leg(destination, source, source_port) not in legs:
         return None
     if protocol == UDP:
-        length = int.from_bytes(rest[4:6])
+        length = int.from_bytes(transport_header[4:6])
         return PacketKind(DATAGRAM, to_server, (to_server, ip_id, length))
-    sequence = int.from_bytes(rest[4:8])
-    flags = rest[13]
-    ip_header_bytes = len(headers) - len(rest)
-    tcp_header_bytes = (rest[12] >> 4) * 4
-    payload = packet.length - ip_header_bytes - tcp_header_bytes
-    label = _classify_segment(flags, payload)
-    data = range(sequence, sequence + payload) if label == DATA else range(0)
-    ack_number = int.from_bytes(rest[8:12])
+    sequence = int.from_bytes(transport_header[4:8])
+    flags = transport_header[13]
+    ip_header_bytes = len(headers) - len(transport_header)
+    tcp_header_bytes = (transport_header[12] >> 4) * 4
+    payload_bytes = packet.length - ip_header_bytes - tcp_header_bytes
+    label = _classify_segment(flags, payload_bytes)
+    payload_range = range(sequence, sequence + payload_bytes) if label == DATA else range(0)
+    ack_number = int.from_bytes(transport_header[8:12])
     initial_sequence = None
     if label == SYN_PACKET:
         initial_sequence = sequence
     elif label == SYN_ACK_PACKET:
         initial_sequence = (ack_number - 1) % 2**32
     return PacketKind(
-        label, to_server, (to_server, label, sequence, ack_number, ip_id), data, initial_sequence=initial_sequence
+        label,
+        to_server,
+        (to_server, label, sequence, ack_number, ip_id),
+        payload_range,
+        initial_sequence=initial_sequence,
     )
 
 
-def _classify_segment(flags: int, payload: int) -> str:
+def _classify_segment(flags: int, payload_bytes: int) -> str:
     if flags & SYN:
         return SYN_ACK_PACKET if flags & ACK else SYN_PACKET
     if flags & RST:
         return RST_PACKET
-    return DATA if payload > 0 else ""
+    return DATA if payload_bytes > 0 else ""
 
 
-def _read_icmp(protocol: int, source: str, rest: bytes, legs: Collection[Leg]) -> PacketKind | None:
-    kind = rest[0]
-    code = rest[1]
-    if protocol == _ICMPV6 and kind in (_NEIGHBOR_SOLICITATION, _NEIGHBOR_ADVERTISEMENT):
-        is_request = kind == _NEIGHBOR_SOLICITATION
+def _read_icmp(protocol: int, source: str, transport_header: bytes, legs: Collection[Leg]) -> PacketKind | None:
+    icmp_type = transport_header[0]
+    code = transport_header[1]
+    if protocol == _ICMPV6 and icmp_type in (_NEIGHBOR_SOLICITATION, _NEIGHBOR_ADVERTISEMENT):
+        is_request = icmp_type == _NEIGHBOR_SOLICITATION
         return PacketKind(
             NEIGHBOR_REQUEST if is_request else NEIGHBOR_REPLY,
             is_request,
-            (rest,),
-            detail=str(ipaddress.ip_address(rest[8:24])),
+            (transport_header,),
+            detail=str(ipaddress.ip_address(transport_header[8:24])),
         )
-    quoted_source, _, _, quoted, ip_id = _split_ip(rest[8:])
+    quoted_source, _, _, quoted_header, ip_id = _split_ip(transport_header[8:])
     # An error about a packet to the server travels toward the client.
-    to_server = not any(leg.source == quoted_source and leg.port == int.from_bytes(quoted[2:4]) for leg in legs)
-    descriptions = IPV6_ERRORS if protocol == _ICMPV6 else ERRORS
-    description = descriptions.get((kind, code), f"ICMP {kind}/{code}")
+    to_server = not any(leg.source == quoted_source and leg.port == int.from_bytes(quoted_header[2:4]) for leg in legs)
+    descriptions = IPV6_ERRORS if protocol == _ICMPV6 else IPV4_ERRORS
+    description = descriptions.get((icmp_type, code), f"ICMP {icmp_type}/{code}")
     return PacketKind(
-        ERROR, to_server, (source, kind, code, ip_id, quoted[4:8]), detail=f'{source} sends ICMP "{description}"'
+        ERROR,
+        to_server,
+        (source, icmp_type, code, ip_id, quoted_header[4:8]),
+        detail=f'{source} sends ICMP "{description}"',
     )
 
 
@@ -174,14 +181,20 @@ def _split_ip(headers: bytes) -> tuple[str, str, int, bytes, int]:
     """Source, destination, protocol, the bytes after the IP header, and the IP ID (IPv4 only)."""
     if headers[0] >> 4 == 6:  # noqa: PLR2004
         source = headers[8:24]
-        to = headers[24:40]
+        destination = headers[24:40]
         protocol = headers[6]
-        length = 40
+        header_bytes = 40
         ip_id = 0
     else:
         source = headers[12:16]
-        to = headers[16:20]
+        destination = headers[16:20]
         protocol = headers[9]
-        length = (headers[0] & 15) * 4
+        header_bytes = (headers[0] & 15) * 4
         ip_id = int.from_bytes(headers[4:6])
-    return str(ipaddress.ip_address(source)), str(ipaddress.ip_address(to)), protocol, headers[length:], ip_id
+    return (
+        str(ipaddress.ip_address(source)),
+        str(ipaddress.ip_address(destination)),
+        protocol,
+        headers[header_bytes:],
+        ip_id,
+    )

@@ -17,8 +17,8 @@ MAX_ATTEMPTS = 30
 MAX_PORT = 65_535
 CAPTURE = "capture"
 """The trailing word that requests a packet capture."""
-_NAME = re.compile(r"[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?")
-_ZONE = re.compile(r"[A-Za-z0-9_.-]{1,15}")
+_HOST_NAME = re.compile(r"[A-Za-z0-9_](?:[A-Za-z0-9_.-]{0,251}[A-Za-z0-9_.])?")
+_IPV6_ZONE = re.compile(r"[A-Za-z0-9_.-]{1,15}")
 
 
 class Protocol(StrEnum):
@@ -100,11 +100,11 @@ def parse_question(
     host, _, namespace = source.strip().partition("/")
     if not host:
         raise RequestError("the source host is missing. Usage: netdiag path FROM TO:PORT, for example web-1 db-1:5432")
-    target, _, word = target.strip().partition(" ")
-    if word.strip().lower().lstrip("-") == CAPTURE:
+    target, _, trailing_word = target.strip().partition(" ")
+    if trailing_word.strip().lower().lstrip("-") == CAPTURE:
         capture = True
-    elif word:
-        target = f"{target} {word}"
+    elif trailing_word:
+        target = f"{target} {trailing_word}"
     url = parse_url(target) if is_url(target) else None
     if url:
         target = url.authority
@@ -148,7 +148,7 @@ def _split_port(target: str) -> tuple[str, int | None]:
             name = target
             port = None
     is_service_name = OBJECT_NAME.fullmatch(name) is not None and name[0].isalpha()
-    if not (is_address(name) or _NAME.fullmatch(name) or is_service_name):
+    if not (is_address(name) or _HOST_NAME.fullmatch(name) or is_service_name):
         raise RequestError(
             f'"{safe_text}" is neither a host nor an address: write db-1:5432, 192.0.2.7:443 or [fd00::5]:443'
         )
@@ -163,7 +163,7 @@ def _split_port(target: str) -> tuple[str, int | None]:
 
 def reachable_address(host: Host) -> str:
     """The address or name at which other hosts reach this one. Its `address` may be an alias that only ssh knows."""
-    if is_address(host.address) or _NAME.fullmatch(host.address):
+    if is_address(host.address) or _HOST_NAME.fullmatch(host.address):
         return host.address
     return host.name
 
@@ -175,4 +175,4 @@ def is_address(text: str) -> bool:
     except ValueError:
         return False
     _, percent, zone = text.partition("%")  # ipaddress accepts almost any text here
-    return not percent or _ZONE.fullmatch(zone) is not None
+    return not percent or _IPV6_ZONE.fullmatch(zone) is not None

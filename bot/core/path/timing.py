@@ -35,16 +35,16 @@ def list_phases(request: PathRequest) -> Sequence[Phase]:
         "first_byte": ("first byte", request.first_byte_ms),
         "transfer": ("transfer", request.transfer_ms),
     }
-    milliseconds_by_phase = {name: time for name, (_, time) in phases.items() if time is not None}
-    notable = request.failed_in or max(milliseconds_by_phase, key=lambda name: milliseconds_by_phase[name])
+    milliseconds_by_phase = {name: duration_ms for name, (_, duration_ms) in phases.items() if duration_ms is not None}
+    notable_phase = request.failed_in or max(milliseconds_by_phase, key=lambda name: milliseconds_by_phase[name])
     result = []
-    for name, (label, time) in phases.items():
-        if time is None:
+    for name, (label, duration_ms) in phases.items():
+        if duration_ms is None:
             continue
         if name == request.failed_in:
-            text = f"failed after {format_milliseconds(time)}"
+            text = f"failed after {format_milliseconds(duration_ms)}"
         else:
-            text = format_milliseconds(time)
-        is_notable = name == notable and (request.failed_in is not None or time >= NOTABLE_MS)
+            text = format_milliseconds(duration_ms)
+        is_notable = name == notable_phase and (request.failed_in is not None or duration_ms >= NOTABLE_MS)
         result.append(Phase(label, text, is_notable))
     return result

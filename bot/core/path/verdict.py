@@ -87,8 +87,8 @@ def evaluate_path(
 
     `reached_destination` is whether the path was followed to the destination.
     """
-    times = tuple(attempt.milliseconds for attempt in results if attempt.outcome in REACHED_OUTCOMES)
-    all_reached = bool(results) and len(times) == len(results)
+    latencies_ms = tuple(attempt.milliseconds for attempt in results if attempt.outcome in REACHED_OUTCOMES)
+    all_reached = bool(results) and len(latencies_ms) == len(results)
     if all_reached:
         status, parts, explanation = _evaluate_success(question, results, hops)
     elif any(attempt.outcome != "sent" for attempt in results):
@@ -99,7 +99,7 @@ def evaluate_path(
         )
     if all_reached and status is PathStatus.OK:
         hops = [_mark_passing(hop) for hop in hops]
-    attempts = PathAttempts(sent=len(results), answered=len(times), milliseconds=times)
+    attempts = PathAttempts(sent=len(results), answered=len(latencies_ms), milliseconds=latencies_ms)
     return Verdict(status, parts.join(), attempts, tuple(hops), explanation.host, explanation.cause, parts)
 
 
@@ -127,15 +127,17 @@ def _evaluate_success(question: PathQuestion, results: Sequence[AttemptResult], 
         headline = f"{question.source} connects to {question.target}, but traffic is failing"
         return PathStatus.BROKEN, SummaryParts(headline=headline, detail=explanation.sentence), explanation
 
-    median = median_high(attempt.milliseconds for attempt in results)
-    if median >= SLOW_MS:
+    median_ms = median_high(attempt.milliseconds for attempt in results)
+    if median_ms >= SLOW_MS:
         explanation = _explain(*find_cause(hops)) or _Explanation(
             sentence="the first SYN is being lost or delayed; the cause is unknown"
         )
-        reaches = f"{question.source} reaches {question.target}"
-        delay = f"but only after about {_format_seconds(median)}"
+        reach_text = f"{question.source} reaches {question.target}"
+        delay_text = f"but only after about {_format_seconds(median_ms)}"
         parts = SummaryParts(
-            headline=f"{reaches}, {delay}", detail=explanation.sentence, after_change=f"{reaches} now, {delay}"
+            headline=f"{reach_text}, {delay_text}",
+            detail=explanation.sentence,
+            after_change=f"{reach_text} now, {delay_text}",
         )
         return PathStatus.SLOW, parts, explanation
     if outcome is Outcome.ANSWERED:
@@ -145,10 +147,10 @@ def _evaluate_success(question: PathQuestion, results: Sequence[AttemptResult], 
 
 def _evaluate_failure(question: PathQuestion, results: Sequence[AttemptResult], hops: Sequence[PathHop]) -> _Evaluation:
     explanation = _explain(*find_cause(hops)) or _describe_failed_attempts(results)
-    failed = sum(attempt.outcome not in REACHED_OUTCOMES for attempt in results)
-    if failed == len(results):
+    failed_count = sum(attempt.outcome not in REACHED_OUTCOMES for attempt in results)
+    if failed_count == len(results):
         return _report_unreachable(question, explanation)
-    headline = f"{failed} of {len(results)} connections from {question.source} to {question.target} failed"
+    headline = f"{failed_count} of {len(results)} connections from {question.source} to {question.target} failed"
     return PathStatus.BROKEN, SummaryParts(headline=headline, detail=explanation.sentence), explanation
 
 
@@ -220,11 +222,11 @@ def can_cause(finding: Finding, results: Sequence[AttemptResult]) -> bool:
 
 def _discard_if_source_unknown(hops: Sequence[PathHop]) -> Sequence[PathHop]:
     """Discard the findings that assume no SNAT behind the first router. Only a test connection would reveal one."""
-    checked = list(hops[:2])
+    filtered_hops = list(hops[:2])
     for hop in hops[2:]:
         findings = tuple(finding for finding in hop.details if not assumes(finding, Premise.NO_SNAT))
-        checked.append(hop.model_copy(update={"details": findings}))
-    return checked
+        filtered_hops.append(hop.model_copy(update={"details": findings}))
+    return filtered_hops
 
 
 def _mark_passing(hop: PathHop) -> PathHop:
@@ -248,11 +250,11 @@ def _describe_nat_caveat(hops: Sequence[PathHop]) -> str:
 
 
 def _describe_success(results: Sequence[AttemptResult]) -> str:
-    median = median_high(attempt.milliseconds for attempt in results)
-    duration = f"{median:.0f} ms" if median >= 1 else "under 1 ms"
+    median_ms = median_high(attempt.milliseconds for attempt in results)
+    duration = f"{median_ms:.0f} ms" if median_ms >= 1 else "under 1 ms"
     description = f"{len(results)} of {len(results)} attempts, {duration}"
-    if slow := [attempt.milliseconds for attempt in results if attempt.milliseconds >= SLOW_MS]:
-        description += f", {len(slow)} of them only after about {_format_seconds(max(slow))}"
+    if slow_latencies_ms := [attempt.milliseconds for attempt in results if attempt.milliseconds >= SLOW_MS]:
+        description += f", {len(slow_latencies_ms)} of them only after about {_format_seconds(max(slow_latencies_ms))}"
     return description
 
 

@@ -139,10 +139,10 @@ def find_differences(report: HostReport, expected: ExpectedReport, unset: Sequen
     differences = [*_compare_findings(report, expected.findings, unset)]
     if report.status is not expected.status:
         differences.append(f"status is {report.status}, not {expected.status}")
-    undecided = {finding.id: finding.reason for finding in report.undecided}
-    differences += _compare_names("undecided", undecided, expected.undecided)
-    unknown = {coverage.probe: coverage.reason or "" for coverage in report.coverage if coverage.state != "ok"}
-    differences += _compare_names("unknown", unknown, expected.unknown)
+    undecided_reasons = {finding.id: finding.reason for finding in report.undecided}
+    differences += _compare_names("undecided", undecided_reasons, expected.undecided)
+    unknown_reasons = {coverage.probe: coverage.reason or "" for coverage in report.coverage if coverage.state != "ok"}
+    differences += _compare_names("unknown", unknown_reasons, expected.unknown)
     differences += [line for measure in expected.measures for line in _compare_measure(report.measures, measure)]
     if report.proposals:
         differences.append("the report has proposals, but a diagnosis must only make offers")
@@ -156,23 +156,27 @@ def _compare_names(label: str, actual: Mapping[str, str], expected: Sequence[str
         yield f"expected {name} to be {label}"
 
 
-def _compare_measure(actual: Sequence[Measure], wanted: ExpectedMeasure) -> Iterable[str]:
-    matching = [
+def _compare_measure(actual: Sequence[Measure], expectation: ExpectedMeasure) -> Iterable[str]:
+    matching_measures = [
         measure
         for measure in actual
-        if measure.id == wanted.id and all(measure.scope.get(key) == value for key, value in wanted.scope.items())
+        if measure.id == expectation.id
+        and all(measure.scope.get(key) == value for key, value in expectation.scope.items())
     ]
-    label = f"measure {wanted.id} {wanted.scope or ''}".rstrip()
-    if wanted.absent and matching:
-        yield f"{label} is {matching[0].value}, but was not expected"
-    elif not wanted.absent and not matching:
+    label = f"measure {expectation.id} {expectation.scope or ''}".rstrip()
+    if expectation.absent and matching_measures:
+        yield f"{label} is {matching_measures[0].value}, but was not expected"
+    elif not expectation.absent and not matching_measures:
         yield f"{label} is missing"
-    elif matching and not any(_has_expected_values(measure, wanted) for measure in matching):
-        yield f"{label} is {matching[0].value} of {matching[0].limit}, not {wanted.value} of {wanted.limit}"
+    elif matching_measures and not any(_has_expected_values(measure, expectation) for measure in matching_measures):
+        yield (
+            f"{label} is {matching_measures[0].value} of {matching_measures[0].limit}, "
+            f"not {expectation.value} of {expectation.limit}"
+        )
 
 
-def _has_expected_values(measure: Measure, wanted: ExpectedMeasure) -> bool:
-    pairs = ((measure.value, wanted.value), (measure.limit, wanted.limit))
+def _has_expected_values(measure: Measure, expectation: ExpectedMeasure) -> bool:
+    pairs = ((measure.value, expectation.value), (measure.limit, expectation.limit))
     return all(
         actual is not None and math.isclose(actual, expected, rel_tol=1e-3)
         for actual, expected in pairs
@@ -180,61 +184,68 @@ def _has_expected_values(measure: Measure, wanted: ExpectedMeasure) -> bool:
     )
 
 
-def _compare_findings(report: HostReport, expected: Sequence[ExpectedFinding], unset: Sequence[str]) -> Iterable[str]:
-    ids = {finding.fingerprint: finding.id for finding in report.findings}
-    unmatched = list(report.findings)
-    for wanted in expected:
-        closest: Sequence[str] | None = None
-        for finding in [finding for finding in unmatched if finding.id == wanted.id]:
-            differences = list(_compare_finding(finding, wanted, ids))
+def _compare_findings(
+    report: HostReport, expected: Sequence[ExpectedFinding], unset_keys: Sequence[str]
+) -> Iterable[str]:
+    id_by_fingerprint = {finding.fingerprint: finding.id for finding in report.findings}
+    unmatched_findings = list(report.findings)
+    for expectation in expected:
+        fewest_differences: Sequence[str] | None = None
+        for finding in [finding for finding in unmatched_findings if finding.id == expectation.id]:
+            differences = list(_compare_finding(finding, expectation, id_by_fingerprint))
             if not differences:
-                unmatched.remove(finding)
-                closest = ()
+                unmatched_findings.remove(finding)
+                fewest_differences = ()
                 break
-            if closest is None or len(differences) < len(closest):
-                closest = differences
-        if closest is None:
-            reason = report.inapplicable.get(wanted.id, "")
-            if unset:
-                advice = f"; this case does not set {', '.join(unset)} under `inventory`"
+            if fewest_differences is None or len(differences) < len(fewest_differences):
+                fewest_differences = differences
+        if fewest_differences is None:
+            reason = report.inapplicable.get(expectation.id, "")
+            if unset_keys:
+                advice = f"; this case does not set {', '.join(unset_keys)} under `inventory`"
             else:
                 advice = ""
-            yield f"{wanted.id} does not apply: {reason}{advice}" if reason else f"{wanted.id} was not found"
-        for line in closest or ():
-            yield f"{wanted.id}: {line}"
-        if closest:  # already reported as a mismatch, so do not also report it as unexpected
-            unmatched.remove(next(finding for finding in unmatched if finding.id == wanted.id))
-    for finding in unmatched:
+            yield f"{expectation.id} does not apply: {reason}{advice}" if reason else f"{expectation.id} was not found"
+        for line in fewest_differences or ():
+            yield f"{expectation.id}: {line}"
+        if fewest_differences:  # already reported as a mismatch, so do not also report it as unexpected
+            unmatched_findings.remove(next(finding for finding in unmatched_findings if finding.id == expectation.id))
+    for finding in unmatched_findings:
         yield f"{finding.id} was found, but was not expected: {finding.summary}"
 
 
-def _compare_finding(finding: Finding, wanted: ExpectedFinding, ids: Mapping[str, str]) -> Iterable[str]:
-    if wanted.severity is not None and finding.severity is not wanted.severity:
-        yield f"severity is {finding.severity}, not {wanted.severity}"
+def _compare_finding(
+    finding: Finding, expectation: ExpectedFinding, id_by_fingerprint: Mapping[str, str]
+) -> Iterable[str]:
+    if expectation.severity is not None and finding.severity is not expectation.severity:
+        yield f"severity is {finding.severity}, not {expectation.severity}"
     is_event = finding.period is not None
-    if wanted.event is not None and wanted.event != is_event:
-        yield "is a current state, not an event" if wanted.event else "is an event, not a current state"
-    for part in ("scope", "evidence"):
-        actual: Mapping[str, Any] = getattr(finding, part)
-        for key, value in getattr(wanted, part).items():
+    if expectation.event is not None and expectation.event != is_event:
+        yield "is a current state, not an event" if expectation.event else "is an event, not a current state"
+    for field_name in ("scope", "evidence"):
+        actual: Mapping[str, Any] = getattr(finding, field_name)
+        for key, value in getattr(expectation, field_name).items():
             if key not in actual or actual[key] != value:
-                yield f"{part}.{key} is {actual.get(key)!r}, not {value!r}"
-    for part in ("summary", "cause"):
-        if getattr(wanted, part) not in getattr(finding, part):
-            yield f"{part} is {getattr(finding, part)!r}, which does not contain {getattr(wanted, part)!r}"
-    cause = ids.get(finding.explained_by or "")
-    if cause != wanted.explained_by:
-        yield f"is explained by {cause or 'nothing'}, not by {wanted.explained_by or 'nothing'}"
-    yield from _compare_offers(finding.offers, wanted.offers)
+                yield f"{field_name}.{key} is {actual.get(key)!r}, not {value!r}"
+    for field_name in ("summary", "cause"):
+        if getattr(expectation, field_name) not in getattr(finding, field_name):
+            yield (
+                f"{field_name} is {getattr(finding, field_name)!r}, "
+                f"which does not contain {getattr(expectation, field_name)!r}"
+            )
+    cause = id_by_fingerprint.get(finding.explained_by or "")
+    if cause != expectation.explained_by:
+        yield f"is explained by {cause or 'nothing'}, not by {expectation.explained_by or 'nothing'}"
+    yield from _compare_offers(finding.offers, expectation.offers)
 
 
-def _compare_offers(actual: Sequence[Offer], wanted: Sequence[ExpectedOffer]) -> Iterable[str]:
-    names = [offer.action for offer in actual]
-    expected = [offer.action for offer in wanted]
-    if names != expected:
-        yield f"offers {', '.join(names) or 'nothing'}, not {', '.join(expected) or 'nothing'}"
+def _compare_offers(actual: Sequence[Offer], expectation: Sequence[ExpectedOffer]) -> Iterable[str]:
+    actual_actions = [offer.action for offer in actual]
+    expected_actions = [offer.action for offer in expectation]
+    if actual_actions != expected_actions:
+        yield f"offers {', '.join(actual_actions) or 'nothing'}, not {', '.join(expected_actions) or 'nothing'}"
         return
-    for offer, expected_offer in zip(actual, wanted, strict=True):
+    for offer, expected_offer in zip(actual, expectation, strict=True):
         for key, value in expected_offer.with_.items():
             if key not in offer.params or offer.params[key] != value:
                 yield f"offer {offer.action}: {key} is {offer.params.get(key)!r}, not {value!r}"

@@ -18,7 +18,7 @@ from bot.core.hosts.destination import parse_destination
 from bot.core.hosts.expected import EXPECTED_SECTIONS
 from bot.core.hosts.host import Inventory
 from bot.core.hosts.http_check import read_http_checks
-from bot.core.playbook.file_format import WORD, ExpectSpec, ParamSpec, PlaybookSpec
+from bot.core.playbook.file_format import IDENTIFIER_PATTERN, ExpectSpec, ParamSpec, PlaybookSpec
 from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookError
 from bot.core.playbook.lint_spelling import find_misspelt
 from bot.core.playbook.names import RESERVED
@@ -29,13 +29,13 @@ from bot.core.visit.probe import Unknown
 EXPECT = "expect"
 DESTINATION = "destination"
 HTTP_CHECK = "http_check"
-_LABEL_READ = re.compile(
+_LABEL_REFERENCE = re.compile(
     r"\bhost\.labels(?:\.([A-Za-z_]\w*)\b(?!\s*\()|\[\s*[\"']([^\"']+))|[\"']([^\"']+)[\"']\s+in\s+host\.labels\b"
 )
-_LABEL_VALUE = re.compile(
+_LABEL_COMPARISON = re.compile(
     r"\bhost\.labels(?:\.([A-Za-z_]\w*)|\[\s*[\"']([^\"']+)[\"']\s*\])\s*[!=]=\s*[\"']([^\"']+)[\"']"
 )
-_KEY_READ = re.compile(r"\bexpect(?:\.(\w+)|\[\s*[\"'](\w+))|[\"'](\w+)[\"']\s+in\s+expect\b")
+_EXPECT_KEY_REFERENCE = re.compile(r"\bexpect(?:\.(\w+)|\[\s*[\"'](\w+))|[\"'](\w+)[\"']\s+in\s+expect\b")
 
 
 def expect_model(specs: Mapping[str, ExpectSpec]) -> type[BaseModel]:
@@ -48,10 +48,10 @@ def expect_model(specs: Mapping[str, ExpectSpec]) -> type[BaseModel]:
 
 
 def _type_of(spec: ExpectSpec) -> Any:
-    item = str if spec.of in (DESTINATION, HTTP_CHECK) else TYPES[spec.of]
+    item_type = str if spec.of in (DESTINATION, HTTP_CHECK) else TYPES[spec.of]
     if spec.type == "list":
-        return GenericAlias(list, (item,))
-    return GenericAlias(dict, (str, item)) if spec.type == "map" else TYPES[spec.type]
+        return GenericAlias(list, (item_type,))
+    return GenericAlias(dict, (str, item_type)) if spec.type == "map" else TYPES[spec.type]
 
 
 def convert_expected(name: str, spec: ExpectSpec, value: Any) -> Any:
@@ -81,18 +81,18 @@ def _convert_item(name: str, spec: ExpectSpec, kind: Any, value: Any) -> Any:
 
 
 def check_expects(checker: PlaybookChecker, spec: PlaybookSpec) -> None:
-    for name, expected in spec.expects.items():
+    for name, expect_spec in spec.expects.items():
         path = ("expects", name)
-        kind = expected.of if expected.type in {"list", "map"} else expected.type
+        kind = expect_spec.of if expect_spec.type in {"list", "map"} else expect_spec.type
         if name in EXPECTED_SECTIONS:
             checker.add_error(path, f"expect.{name} is built in: remove this declaration")
-        elif not re.fullmatch(WORD, name) or name in RESERVED:
+        elif not re.fullmatch(IDENTIFIER_PATTERN, name) or name in RESERVED:
             checker.add_error(
                 path, f'"{name}" is not a valid key: use lowercase letters, digits and _, and no reserved word'
             )
-        if checker.check_limits(path, expected, kind) and expected.default is not None:
+        if checker.check_limits(path, expect_spec, kind) and expect_spec.default is not None:
             try:
-                convert_expected(name, expected, expected.default)
+                convert_expected(name, expect_spec, expect_spec.default)
             except RequestError as error:
                 checker.add_error((*path, "default"), str(error))
 
@@ -120,16 +120,16 @@ def _type_name(kind: str) -> str:
 
 
 def list_keys_read(spec: PlaybookSpec) -> frozenset[str]:
-    return _find_names(_KEY_READ, spec) | spec.expects.keys()
+    return _find_names(_EXPECT_KEY_REFERENCE, spec) | spec.expects.keys()
 
 
 def list_labels_read(spec: PlaybookSpec) -> frozenset[str]:
-    return _find_names(_LABEL_READ, spec)
+    return _find_names(_LABEL_REFERENCE, spec)
 
 
 def list_label_values(spec: PlaybookSpec) -> frozenset[tuple[str, str]]:
-    matches = (part for text in _list_texts(spec.model_dump()) for part in _LABEL_VALUE.findall(text))
-    return frozenset((plain or quoted, value) for plain, quoted, value in matches)
+    matches = (part for text in _list_texts(spec.model_dump()) for part in _LABEL_COMPARISON.findall(text))
+    return frozenset((dotted_label or quoted_label, value) for dotted_label, quoted_label, value in matches)
 
 
 def _find_names(pattern: "re.Pattern[str]", spec: PlaybookSpec) -> frozenset[str]:
@@ -170,24 +170,24 @@ def bind_expected(
     """
     if not playbook.expects:
         return values
-    bound: dict[str, Any] = {name: values[name] for name in EXPECTED_SECTIONS if name in values}
-    unexpected = values.keys() - playbook.expect_keys - set(EXPECTED_SECTIONS)
+    bound_values: dict[str, Any] = {name: values[name] for name in EXPECTED_SECTIONS if name in values}
+    unrecognized_keys = values.keys() - playbook.expect_keys - set(EXPECTED_SECTIONS)
     for name, spec in playbook.expects.items():
         if name in values:
             try:
-                bound[name] = convert_expected(name, spec, values[name])
+                bound_values[name] = convert_expected(name, spec, values[name])
             except RequestError as error:
                 return Unknown(f"{_location_prefix(locations, name)}expect.{error}")
-        elif close_keys := get_close_matches(name, unexpected, n=1):
+        elif close_keys := get_close_matches(name, unrecognized_keys, n=1):
             typo = close_keys[0]
             return Unknown(
                 f'{_location_prefix(locations, typo)}no playbook reads expect.{typo}; did you mean "{name}"?'
             )
         elif spec.default is not None:
-            bound[name] = convert_expected(name, spec, spec.default)
+            bound_values[name] = convert_expected(name, spec, spec.default)
         else:
-            bound[name] = Unknown(f"it needs expect.{name} in the inventory", applies=False)
-    return bound
+            bound_values[name] = Unknown(f"it needs expect.{name} in the inventory", applies=False)
+    return bound_values
 
 
 def _location_prefix(locations: Mapping[str, str], name: str) -> str:
@@ -212,8 +212,8 @@ def find_inventory_problems(inventory: Inventory, playbooks: Iterable[Playbook])
     }
     problems: dict[InventoryProblem, None] = {}
     hosts = inventory.hosts.values()
-    layers = [(inventory.expect, inventory.expect_at), *((host.expect, host.expect_at) for host in hosts)]
-    for expect, locations in layers:
+    expect_sections = [(inventory.expect, inventory.expect_at), *((host.expect, host.expect_at) for host in hosts)]
+    for expect, locations in expect_sections:
         for name, value in expect.items():
             if problem := _check_key(name, value, _location_prefix(locations, name), known_keys, specs.get(name, ())):
                 problems[problem] = None
@@ -234,9 +234,9 @@ def _find_misspelt_labels(inventory: Inventory, playbooks: Iterable[Playbook]) -
             inventory_values = {host.labels[label] for host in inventory.hosts.values() if label in host.labels}
             if value in inventory_values:
                 continue
-            if misspelt := find_misspelt(value, inventory_values):
+            if similar_value := find_misspelt(value, inventory_values):
                 message = f'playbook {playbook.name} looks for {label}="{value}", which no host has'
-                yield InventoryProblem(message, f'the inventory has "{misspelt}"', is_error=True)
+                yield InventoryProblem(message, f'the inventory has "{similar_value}"', is_error=True)
 
 
 def _check_key(

@@ -29,8 +29,8 @@ SAMPLING_DESCRIPTIONS: Mapping[Sampling, str] = {
 SCOPES: Mapping[Scope, str] = {Scope.HOST: "the whole host", Scope.NETNS: "each network namespace"}
 MAX_EXAMPLE_LENGTH = 40
 CUSTOM_PROBE_HINT = "To collect other data, write your own probe: see `netdiag manual extending`."
-_READS = {function.name: function.reads for function in FUNCTIONS}
-COUNTERS = f"{_READS['counter']}.namespaces[key].value"
+_PROBE_BY_FUNCTION = {function.name: function.reads for function in FUNCTIONS}
+COUNTERS_FACT_PATH = f"{_PROBE_BY_FUNCTION['counter']}.namespaces[key].value"
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +97,7 @@ def make_catalog(probes: Mapping[str, Probe[Any]], examples: Examples) -> Catalo
         given=BUILTIN_VARIABLES,
         functions={function.name: f"{function.signature}: {describe_function(function)}" for function in FUNCTIONS},
         sysctls=tuple(sorted(list_settings(probes))),
-        counters=tuple(sorted(examples.get(COUNTERS, ()))),
+        counters=tuple(sorted(examples.get(COUNTERS_FACT_PATH, ()))),
     )
 
 
@@ -105,8 +105,8 @@ def search_catalog(catalog: Catalog, words: Sequence[str]) -> Catalog:
     """Keep the entries whose name or description contains all the words. Raises RequestError if there are none."""
     terms = [word.lower() for word in words]
 
-    def matches(*texts: str) -> bool:
-        text = " ".join(texts).lower()
+    def matches(*field_docs: str) -> bool:
+        text = " ".join(field_docs).lower()
         return all(word in text for word in terms)
 
     probes = [
@@ -131,9 +131,11 @@ def search_catalog(catalog: Catalog, words: Sequence[str]) -> Catalog:
 def choose_probe(catalog: Catalog, name: str) -> Catalog:
     return Catalog(
         probes=tuple(probe for probe in catalog.probes if probe.name == name),
-        functions={function: about for function, about in catalog.functions.items() if _READS[function] == name},
-        sysctls=catalog.sysctls if _READS["sysctl"] == name else (),
-        counters=catalog.counters if _READS["counter"] == name else (),
+        functions={
+            function: about for function, about in catalog.functions.items() if _PROBE_BY_FUNCTION[function] == name
+        },
+        sysctls=catalog.sysctls if _PROBE_BY_FUNCTION["sysctl"] == name else (),
+        counters=catalog.counters if _PROBE_BY_FUNCTION["counter"] == name else (),
     )
 
 
@@ -160,26 +162,28 @@ def list_facts(name: str, model: type[BaseModel], examples: Examples) -> Iterabl
     return _walk(name, model, examples, {})
 
 
-def _walk(path: str, model: type[BaseModel], examples: Examples, visited: dict[type[BaseModel], str]) -> Iterator[Fact]:
-    visited[model] = path
-    texts = read_field_texts(model)
+def _walk(
+    path: str, model: type[BaseModel], examples: Examples, path_by_model: dict[type[BaseModel], str]
+) -> Iterator[Fact]:
+    path_by_model[model] = path
+    field_docs = read_field_texts(model)
     for name, hint in list_field_types(model).items():
         field_path = f"{path}.{name}"
         kind = _describe_type(hint)
-        inner, suffix = _find_model(hint)
-        about = " ".join(texts.get(name, "").split())
-        if inner in visited:  # document each model only once
-            about += f" Its fields are those of `{visited[inner]}`."
+        nested_model, suffix = _find_model(hint)
+        about = " ".join(field_docs.get(name, "").split())
+        if nested_model in path_by_model:  # document each model only once
+            about += f" Its fields are those of `{path_by_model[nested_model]}`."
         markers = model.model_fields[name].metadata if name in model.model_fields else get_args(hint)
         unit = next((marker.name for marker in markers if isinstance(marker, Unit)), "")
         yield Fact(field_path, kind, unit, about, examples.get(field_path))
-        if inner and inner not in visited:
-            yield from _walk(f"{field_path}{suffix}", inner, examples, visited)
+        if nested_model and nested_model not in path_by_model:
+            yield from _walk(f"{field_path}{suffix}", nested_model, examples, path_by_model)
 
 
 def list_field_types(model: type[BaseModel]) -> Mapping[str, Any]:
-    kinds = {name: part.annotation for name, part in model.model_fields.items()}
-    return kinds | {name: part.return_type for name, part in model.model_computed_fields.items()}
+    field_types = {name: field_info.annotation for name, field_info in model.model_fields.items()}
+    return field_types | {name: field_info.return_type for name, field_info in model.model_computed_fields.items()}
 
 
 _SCALARS = {bool: "boolean", int: "integer", float: "number", str: "string", BaseModel: "object"}
@@ -187,30 +191,32 @@ _SCALARS = {bool: "boolean", int: "integer", float: "number", str: "string", Bas
 
 def _describe_type(hint: Any, *, as_plural: bool = False) -> str:
     """A readable type, such as `integer or null` or `map of lists of strings`."""
-    bare, nullable = unwrap_annotation(hint)
-    origin = get_origin(bare)
-    args = get_args(bare)
-    plural = "s" if as_plural else ""
+    bare_type, nullable = unwrap_annotation(hint)
+    origin = get_origin(bare_type)
+    args = get_args(bare_type)
+    plural_suffix = "s" if as_plural else ""
     if isinstance(origin, type) and args:
         is_map = issubclass(origin, Mapping)
-        name = f"map{plural}" if is_map else f"list{plural}"
+        name = f"map{plural_suffix}" if is_map else f"list{plural_suffix}"
         item_type = args[-1] if is_map else args[0]
         item_model, _ = _find_model(item_type)
         if item_model is None:
             name += f" of {_describe_type(item_type, as_plural=True)}"
     else:
-        scalar_names = (word for kind, word in _SCALARS.items() if isinstance(bare, type) and issubclass(bare, kind))
-        name = next((word + plural for word in scalar_names), "any")
+        scalar_names = (
+            word for kind, word in _SCALARS.items() if isinstance(bare_type, type) and issubclass(bare_type, kind)
+        )
+        name = next((word + plural_suffix for word in scalar_names), "any")
     return f"{name} or null" if nullable else name
 
 
 def _find_model(hint: Any) -> tuple[type[BaseModel] | None, str]:
     """The model inside a type, if any, and the path suffix that leads to it: `[]`, `[key]` or ""."""
-    bare, _ = unwrap_annotation(hint)
-    if isinstance(bare, type) and issubclass(bare, BaseModel):
-        return bare, ""
-    origin = get_origin(bare)
-    args = get_args(bare)
+    bare_type, _ = unwrap_annotation(hint)
+    if isinstance(bare_type, type) and issubclass(bare_type, BaseModel):
+        return bare_type, ""
+    origin = get_origin(bare_type)
+    args = get_args(bare_type)
     if not isinstance(origin, type) or not args:
         return None, ""
     is_map = issubclass(origin, Mapping)
@@ -234,8 +240,8 @@ def format_example(fact: Fact) -> str:
 
 def explain_items(facts: Sequence[Fact]) -> str:
     """Explain how to iterate over the first list or map among these facts, if there is one."""
-    first = next((fact.path for fact in facts if "[" in fact.path), "")
-    items, _, rest = first.partition("[")
+    first_path = next((fact.path for fact in facts if "[" in fact.path), "")
+    collection_path, _, rest = first_path.partition("[")
     if not rest:
         return ""
     if rest.startswith("]"):
@@ -245,4 +251,4 @@ def explain_items(facts: Sequence[Fact]) -> str:
         description = "`[key]` stands for any entry of a map"
         binding = "as: [key, x]"
     _, _, field_path = rest.partition("]")
-    return f"{description}. With `each: {items}` and `{binding}`, write `x{field_path}`."
+    return f"{description}. With `each: {collection_path}` and `{binding}`, write `x{field_path}`."

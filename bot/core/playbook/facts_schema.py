@@ -45,8 +45,8 @@ def complete_lists(catalog: Catalog) -> Iterator[Schema]:
 def complete_expressions(catalog: Catalog) -> Iterator[Schema]:
     for probe in catalog.probes:
         for fact in probe.facts:
-            item, _, rest = fact.path.rpartition("]")
-            body = f"${{1:x}}{rest}" if item else fact.path
+            item_path, _, field_path = fact.path.rpartition("]")
+            body = f"${{1:x}}{field_path}" if item_path else fact.path
             yield _make_snippet(fact.path, body, f"{fact.kind}: {fact.about}")
     for function in FUNCTIONS:
         yield _make_snippet(function.signature, function.signature, describe_function(function))
@@ -63,14 +63,14 @@ def _make_snippet(label: str, body: str, description: str) -> Schema:
 def case_facts_schema(probe: Probe[Any], definitions: Schema) -> Schema:
     """The schema for a probe's facts in a test case: one value, a list of samples, or an `unknown` reason."""
     sample_schema = _describe_value(probe.facts, definitions)
-    unknown: Schema = {"type": "object", "properties": {"unknown": {"type": "string"}}, "required": ["unknown"]}
+    unknown_schema: Schema = {"type": "object", "properties": {"unknown": {"type": "string"}}, "required": ["unknown"]}
     return {
         "description": probe.question,
         "if": {"type": "array"},
         "then": {"items": sample_schema},
         "else": {
             "if": {"required": ["unknown"]},
-            "then": {**unknown, "additionalProperties": False},
+            "then": {**unknown_schema, "additionalProperties": False},
             "else": sample_schema,
         },
     }
@@ -80,11 +80,11 @@ _SCALARS = ((bool, "boolean"), (int, "integer"), (float, "number"), (str, "strin
 
 
 def _describe_value(hint: Any, definitions: Schema) -> Schema:
-    bare, nullable = unwrap_annotation(hint)
-    origin = get_origin(bare)
-    args = get_args(bare)
-    if isinstance(bare, type) and issubclass(bare, BaseModel):
-        schema: Schema = {"$ref": f"#/$defs/{_define(bare, definitions)}"}
+    bare_type, nullable = unwrap_annotation(hint)
+    origin = get_origin(bare_type)
+    args = get_args(bare_type)
+    if isinstance(bare_type, type) and issubclass(bare_type, BaseModel):
+        schema: Schema = {"$ref": f"#/$defs/{_define_model(bare_type, definitions)}"}
         return {"anyOf": [schema, {"type": "null"}]} if nullable else schema
     if isinstance(origin, type) and args:
         if issubclass(origin, Mapping):
@@ -92,20 +92,22 @@ def _describe_value(hint: Any, definitions: Schema) -> Schema:
         else:
             schema = {"type": "array", "items": _describe_value(args[0], definitions)}
     else:
-        name = next((name for kind, name in _SCALARS if isinstance(bare, type) and issubclass(bare, kind)), None)
+        name = next(
+            (name for kind, name in _SCALARS if isinstance(bare_type, type) and issubclass(bare_type, kind)), None
+        )
         schema = {"type": name} if name else {}
     if nullable and schema:
         schema["type"] = [schema["type"], "null"]
     return schema
 
 
-def _define(model: type[BaseModel], definitions: Schema) -> str:
+def _define_model(model: type[BaseModel], definitions: Schema) -> str:
     name = f"{model.__module__}.{model.__name__}"
     if name not in definitions:
         definitions[name] = {}  # a model may contain itself
-        texts = read_field_texts(model)
+        field_docs = read_field_texts(model)
         fields = {
-            field: {**_describe_value(hint, definitions), "description": texts.get(field, "")}
+            field: {**_describe_value(hint, definitions), "description": field_docs.get(field, "")}
             for field, hint in list_field_types(model).items()
         }
         definitions[name] = {"type": "object", "properties": fields, "additionalProperties": False}

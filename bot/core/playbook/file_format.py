@@ -9,9 +9,9 @@ from bot.core.frozen_model import FrozenModel
 from bot.core.report.report import Role, Severity
 from bot.core.report.traits import PathTraits
 
-NAME = r"^[a-z][a-z0-9]*(-[a-z0-9]+)*$"
-WORD = r"^[a-z][a-z0-9_]*$"
-CONFIRM = r"^([1-9]) of ([1-9])$"
+ID_PATTERN = r"^[a-z][a-z0-9]*(-[a-z0-9]+)*$"
+IDENTIFIER_PATTERN = r"^[a-z][a-z0-9_]*$"
+CONFIRM_PATTERN = r"^([1-9]) of ([1-9])$"
 
 
 def _to_source(value: Any) -> Any:
@@ -19,8 +19,8 @@ def _to_source(value: Any) -> Any:
     return json.dumps(value) if isinstance(value, bool | int | float) else value
 
 
-EXPRESSION: dict[str, Any] = {"type": ["string", "number", "boolean"]}
-CelSource = Annotated[str, BeforeValidator(_to_source), WithJsonSchema(EXPRESSION)]
+EXPRESSION_SCHEMA: dict[str, Any] = {"type": ["string", "number", "boolean"]}
+CelSource = Annotated[str, BeforeValidator(_to_source), WithJsonSchema(EXPRESSION_SCHEMA)]
 
 
 class ParamSpec(FrozenModel):
@@ -164,7 +164,7 @@ class PastSpec(FrozenModel):
 class FindingSpec(FrozenModel):
     """One problem that the playbook can find."""
 
-    id: str = Field(pattern=NAME)
+    id: str = Field(pattern=ID_PATTERN)
     """The finding's ID, in lowercase words with hyphens. Use the conventional term for the problem."""
     title: str = ""
     """A heading. Default: the playbook's title."""
@@ -191,7 +191,7 @@ class FindingSpec(FrozenModel):
     whole: bool | None = None
     """Whether the condition needs complete data, as totals and absence tests do. Default: true if it uses `all`,
     `exists_one`, `size`, `sum`, or a negated `exists` or `in`."""
-    confirm: str | None = Field(default=None, pattern=CONFIRM)
+    confirm: str | None = Field(default=None, pattern=CONFIRM_PATTERN)
     """`N of M`: how many samples must satisfy `when`. Needs a probe that is sampled repeatedly."""
     age: CelSource | None = None
     """CEL: the age in seconds of the log message that the finding rests on. The finding is then an event at that time.
@@ -238,7 +238,7 @@ class FindingSpec(FrozenModel):
 class MeasureSpec(FrozenModel):
     """One number of the host that is stored over time, to predict when it reaches a limit."""
 
-    id: str = Field(pattern=NAME)
+    id: str = Field(pattern=ID_PATTERN)
     """The measure's ID, which must be unique across playbooks. Renaming a measure starts a new history."""
     title: str = ""
     """A heading for tables and charts, such as `Open descriptors`. Default: the id."""
@@ -269,7 +269,7 @@ class MeasureSpec(FrozenModel):
 class PlaybookSpec(FrozenModel):
     """One playbook file."""
 
-    name: str = Field(pattern=NAME)
+    name: str = Field(pattern=ID_PATTERN)
     """The playbook's name. The file has the same name."""
     title: str
     """A heading."""

@@ -13,7 +13,7 @@ from bot.core.playbook import case, facts_schema, file_format
 from bot.core.playbook.case import PlaybookCase
 from bot.core.playbook.facts_catalog import Examples, make_catalog
 from bot.core.playbook.facts_schema import Schema
-from bot.core.playbook.file_format import EXPRESSION, PlaybookSpec
+from bot.core.playbook.file_format import EXPRESSION_SCHEMA, PlaybookSpec
 from bot.core.visit.probe import Probe
 
 _TEMPLATE: Schema = {"type": "string", "pattern": r"\{"}
@@ -30,7 +30,7 @@ def playbook_schema(
     definitions = schema["$defs"]
     functions = "\n".join(f"{function.signature}: {function.description}" for function in FUNCTIONS)
     definitions["FindingSpec"]["properties"]["when"]["description"] += f"\n\nFunctions:\n{functions}"
-    definitions["Expression"] = {**EXPRESSION}
+    definitions["Expression"] = {**EXPRESSION_SCHEMA}
     schema["properties"]["probes"]["items"] = {"enum": sorted(probes)}
     if isinstance(probes, Mapping):
         catalog = make_catalog(probes, examples)
@@ -38,10 +38,10 @@ def playbook_schema(
         schema["allOf"] = [{"properties": {"probes": {"items": facts_schema.probe_help_schema(catalog)}}}]
         definitions["Expression"]["defaultSnippets"] = [*facts_schema.complete_expressions(catalog)]
         for part in ("FindingSpec", "MeasureSpec"):
-            each = definitions[part]["properties"]["each"]
+            each_schema = definitions[part]["properties"]["each"]
             definitions[part]["properties"]["each"] = {
-                **EXPRESSION,
-                "description": each["description"],
+                **EXPRESSION_SCHEMA,
+                "description": each_schema["description"],
                 "defaultSnippets": [*facts_schema.complete_lists(catalog)],
             }
     _constrain_offers(definitions, "OfferSpec", actions, _describe_parameters)
@@ -52,8 +52,8 @@ def case_schema(probes: Mapping[str, Probe[Any]], actions: Mapping[str, Action[A
     schema = _make_schema(PlaybookCase, case, "netdiag test case")
     definitions = schema["$defs"]
     facts = {name: facts_schema.case_facts_schema(probe, definitions) for name, probe in probes.items()}
-    for owner in (schema, definitions["OtherHost"]):
-        owner["properties"]["facts"] |= {"properties": facts, "additionalProperties": False}
+    for host_schema in (schema, definitions["OtherHost"]):
+        host_schema["properties"]["facts"] |= {"properties": facts, "additionalProperties": False}
     schema["properties"]["readings"]["propertyNames"] = {"enum": sorted(probes)}
     definitions["ExpectedFinding"]["properties"]["explained_by"]["type"] = ["string", "null"]  # null: by nothing
     definitions["ExpectedReport"]["properties"]["unknown"]["items"] = {"enum": sorted(probes)}
@@ -63,25 +63,25 @@ def case_schema(probes: Mapping[str, Probe[Any]], actions: Mapping[str, Action[A
 
 def _make_schema(model: type[BaseModel], module: ModuleType, title: str) -> Schema:
     schema: Schema = _simplify(model.model_json_schema(by_alias=True))
-    for name, part in {**schema["$defs"], model.__name__: schema}.items():
-        owner = getattr(module, name, None)
-        if isinstance(owner, type) and issubclass(owner, BaseModel):
-            for field, description in read_field_texts(owner).items():
-                part["properties"][owner.model_fields[field].alias or field]["description"] = description
+    for name, definition in {**schema["$defs"], model.__name__: schema}.items():
+        model_class = getattr(module, name, None)
+        if isinstance(model_class, type) and issubclass(model_class, BaseModel):
+            for field, description in read_field_texts(model_class).items():
+                definition["properties"][model_class.model_fields[field].alias or field]["description"] = description
     return {"$schema": "https://json-schema.org/draft/2020-12/schema", **schema, "title": title}
 
 
-def _simplify(part: Any) -> Any:
+def _simplify(node: Any) -> Any:
     """Remove titles, defaults and null alternatives, which editors would display or insert."""
-    if isinstance(part, list):
-        return [_simplify(item) for item in part]
-    if not isinstance(part, dict):
-        return part
-    if part.get("type") == EXPRESSION["type"]:
+    if isinstance(node, list):
+        return [_simplify(item) for item in node]
+    if not isinstance(node, dict):
+        return node
+    if node.get("type") == EXPRESSION_SCHEMA["type"]:
         return {"$ref": "#/$defs/Expression"}
     # If the value is a dict, the key is the name of a property and not a JSON Schema keyword.
-    noise = {key for key in ("title", "default") if not isinstance(part.get(key), dict)}
-    simplified = {key: _simplify(value) for key, value in part.items() if key not in noise}
+    dropped_keys = {key for key in ("title", "default") if not isinstance(node.get(key), dict)}
+    simplified = {key: _simplify(value) for key, value in node.items() if key not in dropped_keys}
     options = [option for option in simplified.pop("anyOf", ()) if option != {"type": "null"}]
     if len(options) == 1:
         return {**simplified, **options[0]}
@@ -109,10 +109,10 @@ def _constrain_offers(
 def _describe_parameters(action: Action[Any], definitions: Schema) -> Schema:
     schema: Schema = _simplify(action.params.model_json_schema(ref_template=f"#/$defs/{action.name}.{{model}}"))
     definitions |= {f"{action.name}.{name}": part for name, part in schema.get("$defs", {}).items()}
-    texts = read_field_texts(action.params)
+    field_docs = read_field_texts(action.params)
     fields = {
-        name: {"anyOf": [kind, _TEMPLATE], "description": texts.get(name, "")}
-        for name, kind in schema.get("properties", {}).items()
+        name: {"anyOf": [field_schema, _TEMPLATE], "description": field_docs.get(name, "")}
+        for name, field_schema in schema.get("properties", {}).items()
     }
     required = schema.get("required", [])
     allows_extra = action.params.takes_any_key()

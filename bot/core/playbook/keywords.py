@@ -39,10 +39,10 @@ class FindingMatches:
         term = sanitize_text(self.term, 80)
         count = len(self.candidates)
         if count > 1:
-            head = f'"{term}" matches {count} findings'
+            heading = f'"{term}" matches {count} findings'
         else:
-            head = f'"{term}" is not a finding ID or keyword'
-        lines = [f"{head}; {advice}:"]
+            heading = f'"{term}" is not a finding ID or keyword'
+        lines = [f"{heading}; {advice}:"]
         lines += [f"{entry.id}: {entry.title}" for entry in self.candidates[:limit]]
         if limit is not None and count > limit:
             lines.append(f"and {count - limit} more")
@@ -67,13 +67,15 @@ class FindingIndex:
         words = _split_words(term)
         if not words:
             return FindingMatches(term, ())
-        by_id = [entry for entry in self.names.values() if entry.id == term.lower().replace("_", "-")]
-        by_keyword = [entry for entry in self.names.values() if words in map(_split_words, entry.keywords)]
-        exact = by_id or [entry for entry in by_keyword if not entry.path_only]
-        if len(exact) == 1:
-            return FindingMatches(term, tuple(exact), exact[0].id)
-        related = [entry for entry in self.names.values() if entry not in exact and _mentions(entry, words)]
-        return FindingMatches(term, (*exact, *related))
+        id_matches = [entry for entry in self.names.values() if entry.id == term.lower().replace("_", "-")]
+        keyword_matches = [entry for entry in self.names.values() if words in map(_split_words, entry.keywords)]
+        exact_matches = id_matches or [entry for entry in keyword_matches if not entry.path_only]
+        if len(exact_matches) == 1:
+            return FindingMatches(term, tuple(exact_matches), exact_matches[0].id)
+        partial_matches = [
+            entry for entry in self.names.values() if entry not in exact_matches and _mentions(entry, words)
+        ]
+        return FindingMatches(term, (*exact_matches, *partial_matches))
 
     def require(self, term: str) -> FindingMatches:
         """Like `search`, but raises RequestError if nothing matches."""
@@ -84,8 +86,8 @@ class FindingIndex:
 
     def suggest(self, term: str) -> str:
         """A hint for a misspelt ID or keyword, or nothing."""
-        close = closest_name(term, (name for entry in self.names.values() for name in (entry.id, *entry.keywords)))
-        return f'; did you mean "{close}"?' if close else ""
+        suggestion = closest_name(term, (name for entry in self.names.values() for name in (entry.id, *entry.keywords)))
+        return f'; did you mean "{suggestion}"?' if suggestion else ""
 
 
 def _mentions(finding: FindingName, words: tuple[str, ...]) -> bool:

@@ -16,7 +16,7 @@ from bot.core.errors import RequestError, suggest_name
 from bot.core.graph import find_reachable
 from bot.core.playbook import expects
 from bot.core.playbook.expects import EXPECT
-from bot.core.playbook.file_format import CONFIRM, WORD, FindingSpec, PlaybookSpec, SeverityTable
+from bot.core.playbook.file_format import CONFIRM_PATTERN, IDENTIFIER_PATTERN, FindingSpec, PlaybookSpec, SeverityTable
 from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookError, PlaybookPath
 from bot.core.playbook.lint_measures import check_measures
 from bot.core.playbook.lint_messages import compile_inspect, compile_messages
@@ -54,19 +54,19 @@ def compile_playbook(
         schema = make_untyped_schema((HOST, *spec.probes, "params", EXPECT, OTHERS))
     else:
         schema = _build_schema(spec, probes)
-    names = VariableTypes(schema, {name: kind for name, kind in schema.types.items() if name != OTHERS})
+    variable_types = VariableTypes(schema, {name: kind for name, kind in schema.types.items() if name != OTHERS})
     if not spec.expects:  # untyped, as in 0.1
-        names = names.bind(EXPECT, ANY_TYPE)
-    applies = checker.condition(("applies",), spec.applies, names)
-    checks = [_compile_finding(checker, spec, number, names, applies) for number in range(len(spec.findings))]
-    measures = check_measures(checker, spec, names)
+        variable_types = variable_types.bind(EXPECT, ANY_TYPE)
+    applies = checker.condition(("applies",), spec.applies, variable_types)
+    checks = [_compile_finding(checker, spec, number, variable_types, applies) for number in range(len(spec.findings))]
+    measures = check_measures(checker, spec, variable_types)
     if not spec.findings and not spec.measures:
         checker.add_error(("findings",), "the playbook has neither findings nor measures: add at least one")
     if checker.errors:
         return None, checker.errors, checker.notes
     playbook = replace(
         outline_playbook(spec, probes, actions),
-        checks=tuple(each for each in checks if each),
+        checks=tuple(check for check in checks if check),
         revision=revision,
         measures=measures,
         notes=tuple(checker.notes),
@@ -82,22 +82,22 @@ def outline_playbook(
 ) -> Playbook:
     """The playbook without its checks, which is enough to plan a visit. Raises KeyError for an unknown name."""
     offers = [offer for finding in spec.findings for offer in finding.offer]
-    offered = frozenset(step.action for offer in offers for step in follow_chain(offer))
+    offered_actions = frozenset(step.action for offer in offers for step in follow_chain(offer))
     # For `netdiag path`, an action's probes run only when the change is proposed.
     path_only = spec.on_request and spec.on_path
     if path_only:
-        planned = []
+        action_probes = []
     else:
-        planned = [probe for action in sorted(offered) for probe in actions[action].reads]
-    needed = with_dependencies([*spec.probes, *planned], probes)
+        action_probes = [probe for action in sorted(offered_actions) for probe in actions[action].reads]
+    needed_probes = with_dependencies([*spec.probes, *action_probes], probes)
     return Playbook(
         name=spec.name,
         title=spec.title,
         description=spec.about,
         params=MappingProxyType(spec.params),
-        probes=tuple(probe.name for probe in needed if not probe.optional or probe.name in spec.probes),
+        probes=tuple(probe.name for probe in needed_probes if not probe.optional or probe.name in spec.probes),
         checks=(),
-        actions=offered,
+        actions=offered_actions,
         revision="",
         on_path=frozenset(spec.on_path),
         on_request=spec.on_request,
@@ -127,7 +127,7 @@ def _check_names(checker: PlaybookChecker, spec: PlaybookSpec) -> None:
 
 def _check_parameters(checker: PlaybookChecker, spec: PlaybookSpec) -> None:
     for name, param in spec.params.items():
-        if not re.fullmatch(WORD, name) or name in RESERVED:
+        if not re.fullmatch(IDENTIFIER_PATTERN, name) or name in RESERVED:
             checker.add_error(("params", name), f'"{name}" is not a valid name: use lowercase letters, digits and _')
         if checker.check_limits(("params", name), param, param.type) and param.default is not None:
             try:
@@ -137,35 +137,38 @@ def _check_parameters(checker: PlaybookChecker, spec: PlaybookSpec) -> None:
 
 
 def _compile_finding(
-    checker: PlaybookChecker, spec: PlaybookSpec, number: int, names: VariableTypes, applies: Condition | None
+    checker: PlaybookChecker, spec: PlaybookSpec, number: int, variable_types: VariableTypes, applies: Condition | None
 ) -> FindingCheck | None:
     finding = spec.findings[number]
     path = ("findings", number)
-    finding_applies = checker.condition((*path, "applies"), finding.applies, names)
-    match = _compile_match(checker, path, finding, names)
+    finding_applies = checker.condition((*path, "applies"), finding.applies, variable_types)
+    match = _compile_match(checker, path, finding, variable_types)
     if finding.across:
-        names = _bind_other_hosts(checker, path, finding, names)
-    each, item, lets, names = bind_names(checker, path, finding, names)
-    where = checker.condition((*path, "where"), finding.where, names)
-    when = checker.condition((*path, "when"), finding.when, names)
+        variable_types = _bind_other_hosts(checker, path, finding, variable_types)
+    each, item_names, lets, variable_types = bind_names(checker, path, finding, variable_types)
+    where = checker.condition((*path, "where"), finding.where, variable_types)
+    when = checker.condition((*path, "when"), finding.when, variable_types)
     conditions = [condition.expression for condition in (when, where) if condition]
-    used = [name for expression in conditions for name in expression.names & lets.keys()]
-    needed_lets = find_reachable(used, lambda name: lets[name].names & lets.keys())
+    used_lets = [name for expression in conditions for name in expression.names & lets.keys()]
+    needed_lets = find_reachable(used_lets, lambda name: lets[name].names & lets.keys())
     item_expressions = [*(lets[name] for name in needed_lets), *conditions]
-    decisive = [each, *item_expressions] if each else item_expressions
-    momentary = _momentary_probes(checker, path, finding, decisive)
-    thresholds, otherwise = _compile_severity(checker, path, finding, names)
-    scope = compile_expressions(checker, (*path, "scope"), finding.scope, names)
-    evidence = compile_expressions(checker, (*path, "evidence"), finding.evidence, names)
-    say = checker.template((*path, "say"), finding.say, names)
-    because = checker.template((*path, "because"), finding.because, names)
-    offers = [check_offer(checker, (*path, "offer", index), offer, names) for index, offer in enumerate(finding.offer)]
-    past = compile_past(checker, path, finding, names)
+    condition_inputs = [each, *item_expressions] if each else item_expressions
+    momentary_probes = _momentary_probes(checker, path, finding, condition_inputs)
+    thresholds, default_severity = _compile_severity(checker, path, finding, variable_types)
+    scope = compile_expressions(checker, (*path, "scope"), finding.scope, variable_types)
+    evidence = compile_expressions(checker, (*path, "evidence"), finding.evidence, variable_types)
+    summary_template = checker.template((*path, "say"), finding.say, variable_types)
+    cause_template = checker.template((*path, "because"), finding.because, variable_types)
+    offers = [
+        check_offer(checker, (*path, "offer", index), offer, variable_types)
+        for index, offer in enumerate(finding.offer)
+    ]
+    past = compile_past(checker, path, finding, variable_types)
     if finding.age is None:
         age = None
     else:
-        age = checker.expression((*path, "age"), finding.age, names)
-    confirm = re.fullmatch(CONFIRM, finding.confirm) if finding.confirm else None
+        age = checker.expression((*path, "age"), finding.age, variable_types)
+    confirm = re.fullmatch(CONFIRM_PATTERN, finding.confirm) if finding.confirm else None
     if when is None:
         return None
     return FindingCheck(
@@ -173,63 +176,68 @@ def _compile_finding(
         id=finding.id,
         title=finding.title or spec.title,
         each=each,
-        item_names=item,
+        item_names=item_names,
         lets=MappingProxyType(dict(lets)),
         where=where,
         when=when,
         confirm=Confirmation(int(confirm[1]), int(confirm[2])) if confirm else None,
         severity_rules=thresholds,
-        default_severity=otherwise,
+        default_severity=default_severity,
         scope=scope,
         evidence=evidence,
-        message=say,
-        cause=because,
-        messages=compile_messages(checker, path, finding, names),
+        message=summary_template,
+        cause=cause_template,
+        messages=compile_messages(checker, path, finding, variable_types),
         explains=finding.explains,
         across=finding.across,
         offers=tuple(offers),
         match=match,
         same_moment=finding.same_moment,
-        momentary_probes=momentary,
-        required_probes=_find_required_probes(checker, decisive),
-        masking_probes=_find_required_probes(checker, decisive, labels=False),
+        momentary_probes=momentary_probes,
+        required_probes=_find_required_probes(checker, condition_inputs),
+        masking_probes=_find_required_probes(checker, condition_inputs, include_labels=False),
         needs_complete_data=_needs_complete_data(item_expressions) if finding.whole is None else finding.whole,
         age=age,
         past=past,
         traits=finding.traits,
         keywords=finding.keywords,
         applies=finding_applies or applies,
-        inspect=compile_inspect(checker, path, finding, names),
+        inspect=compile_inspect(checker, path, finding, variable_types),
     )
 
 
 def _find_required_probes(
-    checker: PlaybookChecker, deciding: Iterable[Expression], *, labels: bool = True
+    checker: PlaybookChecker, expressions: Iterable[Expression], *, include_labels: bool = True
 ) -> frozenset[str]:
-    """The probes that these expressions use, with their dependencies. `labels` includes those that only add names."""
-    used = {probe for expression in deciding for probe in (*expression.names, *expression.reads)}
+    """The probes that these expressions use, with their dependencies.
+
+    `include_labels` includes those that only add names.
+    """
+    used_names = {probe for expression in expressions for probe in (*expression.names, *expression.reads)}
     probes = checker.probes
-    starts = used & probes.keys() & set(checker.listed_probes)
+    direct_probes = used_names & probes.keys() & set(checker.listed_probes)
 
     def list_dependencies(name: str) -> set[str]:
         dependencies = set(probes[name].after)
-        return dependencies if labels else dependencies - set(probes[name].labels)
+        return dependencies if include_labels else dependencies - set(probes[name].labels)
 
-    required = find_reachable(starts, list_dependencies)
-    return frozenset(required)
-
-
-_AT_LEAST = re.compile(r"(?:\.size\(\)|\bsize\([^()]*\))\s*>=?\s*\d+")
-_TOTAL = re.compile(r"\b(?:all|exists_one|size|sum)\b|!\s*\(?[^()!]*(?:\bin\b|\bexists\b)")
+    required_probes = find_reachable(direct_probes, list_dependencies)
+    return frozenset(required_probes)
 
 
-def _needs_complete_data(deciding: Iterable[Expression]) -> bool:
+_MIN_SIZE_COMPARISON = re.compile(r"(?:\.size\(\)|\bsize\([^()]*\))\s*>=?\s*\d+")
+_AGGREGATE_OR_NEGATION = re.compile(r"\b(?:all|exists_one|size|sum)\b|!\s*\(?[^()!]*(?:\bin\b|\bexists\b)")
+
+
+def _needs_complete_data(expressions: Iterable[Expression]) -> bool:
     """Whether more data could make an expression false, as with a total or a negation, but not "at least"."""
-    return any(_TOTAL.search(_AT_LEAST.sub("", expression.source)) for expression in deciding)
+    return any(
+        _AGGREGATE_OR_NEGATION.search(_MIN_SIZE_COMPARISON.sub("", expression.source)) for expression in expressions
+    )
 
 
 def _bind_other_hosts(
-    checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, names: VariableTypes
+    checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, variable_types: VariableTypes
 ) -> VariableTypes:
     for index, probe in enumerate(finding.across):
         if probe not in checker.listed_probes:
@@ -239,11 +247,11 @@ def _bind_other_hosts(
         checker.add_error((*path, "offer"), "findings with across cannot offer actions, which need a single host")
     if finding.confirm:
         checker.add_error((*path, "confirm"), "findings with across cannot use confirm: they see one sample per host")
-    return names.bind(OTHERS, cel.Type.List(names.schema.types[OTHERS]))
+    return variable_types.bind(OTHERS, cel.Type.List(variable_types.schema.types[OTHERS]))
 
 
 def _compile_match(
-    checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, names: VariableTypes
+    checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, variable_types: VariableTypes
 ) -> tuple[Expression, Expression] | None:
     if finding.match is None:
         if finding.same_moment:
@@ -252,39 +260,43 @@ def _compile_match(
     if not finding.across:
         checker.add_error((*path, "match"), "match needs across, which lists the probes to compare")
     if isinstance(finding.match, str):
-        both = checker.expression((*path, "match"), finding.match, names, expect="LIST")
-        return (both, both) if both else None
-    local = checker.expression((*path, "match", "here"), finding.match.here, names, expect="LIST")
-    remote = checker.expression((*path, "match", "there"), finding.match.there, names, expect="LIST")
+        shared_expression = checker.expression((*path, "match"), finding.match, variable_types, expect="LIST")
+        return (shared_expression, shared_expression) if shared_expression else None
+    local = checker.expression((*path, "match", "here"), finding.match.here, variable_types, expect="LIST")
+    remote = checker.expression((*path, "match", "there"), finding.match.there, variable_types, expect="LIST")
     return (local, remote) if local and remote else None
 
 
 def _momentary_probes(
-    checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, deciding: Sequence[Expression]
+    checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, expressions: Sequence[Expression]
 ) -> frozenset[str]:
-    used = {probe for expression in deciding for probe in (*expression.names, *expression.reads)}
-    momentary = {name for name in used & checker.probes.keys() if checker.probes[name].sampling is Sampling.MOMENTARY}
-    confirm = re.fullmatch(CONFIRM, finding.confirm or "")
+    used_names = {probe for expression in expressions for probe in (*expression.names, *expression.reads)}
+    momentary_probes = {
+        name for name in used_names & checker.probes.keys() if checker.probes[name].sampling is Sampling.MOMENTARY
+    }
+    confirm = re.fullmatch(CONFIRM_PATTERN, finding.confirm or "")
     if confirm:
-        needed = int(confirm[1])
-        total = int(confirm[2])
-        if not momentary:
-            used_probes = ", ".join(sorted(used & set(checker.probes))) or "no probe"
+        needed_samples = int(confirm[1])
+        total_samples = int(confirm[2])
+        if not momentary_probes:
+            used_probes = ", ".join(sorted(used_names & set(checker.probes))) or "no probe"
             message = (
                 f"confirm needs a probe that is sampled several times in a visit, but the condition uses {used_probes}"
             )
             checker.add_error((*path, "confirm"), message)
-        if needed > total or total > SAMPLES:
+        if needed_samples > total_samples or total_samples > SAMPLES:
             checker.add_error((*path, "confirm"), f"a visit has {SAMPLES} samples: write N of M with N ≤ M ≤ {SAMPLES}")
-    return frozenset(momentary)
+    return frozenset(momentary_probes)
 
 
 def _compile_severity(
-    checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, names: VariableTypes
+    checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, variable_types: VariableTypes
 ) -> tuple[tuple[tuple[Severity, Condition], ...], Severity]:
-    table = finding.severity
-    if not isinstance(table, SeverityTable):
-        return (), table
-    sources = {Severity.CRITICAL: table.critical, Severity.WARNING: table.warning}
-    compiled = {level: checker.condition((*path, "severity", level.value), sources[level], names) for level in sources}
-    return tuple((level, condition) for level, condition in compiled.items() if condition), table.else_
+    severity = finding.severity
+    if not isinstance(severity, SeverityTable):
+        return (), severity
+    sources = {Severity.CRITICAL: severity.critical, Severity.WARNING: severity.warning}
+    conditions_by_level = {
+        level: checker.condition((*path, "severity", level.value), sources[level], variable_types) for level in sources
+    }
+    return tuple((level, condition) for level, condition in conditions_by_level.items() if condition), severity.else_

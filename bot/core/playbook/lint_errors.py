@@ -122,7 +122,7 @@ class PlaybookChecker:
             if not expression.reads and "expect" not in expression.names:
                 continue
             for offset, warning in check_spelling(expression.source, self.probes):
-                before = source[: source.find(expression.source) + offset]
-                line = before.count("\n") + 1
-                column = len(before) - before.rfind("\n")
+                preceding_text = source[: source.find(expression.source) + offset]
+                line = preceding_text.count("\n") + 1
+                column = len(preceding_text) - preceding_text.rfind("\n")
                 self.notes.append(PlaybookError(path, warning.message, line, column, still_loads=warning.is_certain))

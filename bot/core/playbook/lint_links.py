@@ -20,10 +20,10 @@ def check_links(
     errors: dict[int, list[PlaybookError]] = {index: [] for index in range(len(specs))}
     finding_ids = {finding.id for spec in specs for finding in spec.findings}
     layers = layers or [0] * len(specs)
-    links: dict[int, dict[str, set[str]]] = {layer: {} for layer in layers}
+    explains_by_layer: dict[int, dict[str, set[str]]] = {layer: {} for layer in layers}
     for spec, layer in zip(specs, layers, strict=True):
         for finding in spec.findings:
-            links[layer].setdefault(finding.id, set()).update(finding.explains)
+            explains_by_layer[layer].setdefault(finding.id, set()).update(finding.explains)
     for index, spec in enumerate(specs):
         if any(other.name == spec.name for other in specs[:index]):
             errors[index].append(PlaybookError(("name",), f'there is already a playbook "{spec.name}": rename one'))
@@ -34,7 +34,7 @@ def check_links(
                     errors[index].append(
                         PlaybookError(path, f'unknown finding "{symptom}"{suggest_name(symptom, finding_ids)}')
                     )
-                elif finding.id in collect_symptoms(symptom, links[layers[index]]):
+                elif finding.id in collect_symptoms(symptom, explains_by_layer[layers[index]]):
                     message = f'"{symptom}" also explains "{finding.id}": remove one to break the cycle'
                     errors[index].append(PlaybookError(path, message))
         errors[index].extend(check_same_types(specs, index))
@@ -60,16 +60,18 @@ def _check_traits(spec: PlaybookSpec, finding_ids: Collection[str]) -> Iterator[
 
 
 def _find_duplicate_ids(
-    specs: Sequence[PlaybookSpec], layers: Sequence[int], kind: str
+    specs: Sequence[PlaybookSpec], layers: Sequence[int], section: str
 ) -> Iterator[tuple[int, PlaybookError]]:
-    owners: dict[tuple[int, str], tuple[int, PlaybookPath]] = {}
+    first_definitions: dict[tuple[int, str], tuple[int, PlaybookPath]] = {}
     for index, spec in enumerate(specs):
-        for number, part in enumerate(getattr(spec, kind)):
-            path: PlaybookPath = (kind, number, "id")
-            owner_index, owner_path = owners.setdefault((layers[index], part.id), (index, path))
+        for number, definition in enumerate(getattr(spec, section)):
+            path: PlaybookPath = (section, number, "id")
+            owner_index, owner_path = first_definitions.setdefault((layers[index], definition.id), (index, path))
             owner = specs[owner_index].name
             if owner != spec.name:
-                message = f'playbook "{owner}" already has a {kind.removesuffix("s")} "{part.id}": use another id'
+                message = (
+                    f'playbook "{owner}" already has a {section.removesuffix("s")} "{definition.id}": use another id'
+                )
                 yield index, PlaybookError(path, message, related=(owner_index, owner_path))
 
 

@@ -9,30 +9,30 @@ from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookPath
 from bot.core.playbook.names import bind_names, compile_expressions
 from bot.core.playbook.playbook import MeasureRule
 
-_NUMBERS = ("INT", "DOUBLE", "UINT", "DYN", "NULL")
+_NUMERIC_TYPES = ("INT", "DOUBLE", "UINT", "DYN", "NULL")
 
 
 def check_measures(checker: PlaybookChecker, spec: PlaybookSpec, names: VariableTypes) -> tuple[MeasureRule, ...]:
     checker.require_unique("measure", [measure.id for measure in spec.measures])
     rules = [
-        _check_measure(checker, ("measures", number), spec.name, each, names)
-        for number, each in enumerate(spec.measures)
+        _check_measure(checker, ("measures", number), spec.name, measure, names)
+        for number, measure in enumerate(spec.measures)
     ]
     return tuple(rule for rule in rules if rule)
 
 
 def _check_measure(
-    checker: PlaybookChecker, path: PlaybookPath, playbook: str, spec: MeasureSpec, names: VariableTypes
+    checker: PlaybookChecker, path: PlaybookPath, playbook: str, spec: MeasureSpec, variable_types: VariableTypes
 ) -> MeasureRule | None:
-    each, item, lets, names = bind_names(checker, path, spec, names)
-    where = checker.condition((*path, "where"), spec.where, names)
-    scope = compile_expressions(checker, (*path, "scope"), spec.scope, names)
-    value = _check_number(checker, (*path, "value"), spec.value, names)
+    each, item_names, lets, variable_types = bind_names(checker, path, spec, variable_types)
+    where = checker.condition((*path, "where"), spec.where, variable_types)
+    scope = compile_expressions(checker, (*path, "scope"), spec.scope, variable_types)
+    value = _check_number(checker, (*path, "value"), spec.value, variable_types)
     if spec.limit is None:
         limit = None
     else:
-        limit = _check_number(checker, (*path, "limit"), spec.limit, names)
-    if item and not spec.scope:
+        limit = _check_number(checker, (*path, "limit"), spec.limit, variable_types)
+    if item_names and not spec.scope:
         checker.add_error((*path, "each"), 'add "scope" to identify each item')
     if value is None:
         return None
@@ -42,7 +42,7 @@ def _check_measure(
         title=spec.title or spec.id,
         unit=spec.unit,
         each=each,
-        item_names=item,
+        item_names=item_names,
         lets=MappingProxyType(dict(lets)),
         where=where,
         scope=scope,
@@ -54,13 +54,15 @@ def _check_measure(
     )
 
 
-def _check_number(checker: PlaybookChecker, path: PlaybookPath, source: str, names: VariableTypes) -> Expression | None:
-    expression = checker.expression(path, source, names)
+def _check_number(
+    checker: PlaybookChecker, path: PlaybookPath, source: str, variable_types: VariableTypes
+) -> Expression | None:
+    expression = checker.expression(path, source, variable_types)
     if expression is None:
         return None
     kind = expression.kind.name()
     type_names = kind.replace("<", " ").replace(">", " ").split()
-    if not any(type_name in _NUMBERS for type_name in type_names):
+    if not any(type_name in _NUMERIC_TYPES for type_name in type_names):
         checker.add_error(path, f"must be a number, but is {describe_type(kind)}")
         return None
     return expression

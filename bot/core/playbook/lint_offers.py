@@ -70,12 +70,12 @@ def _compile_parameter(checker: PlaybookChecker, path: PlaybookPath, value: Any,
         return [_compile_parameter(checker, (*path, index), item, names) for index, item in enumerate(value)]
     if isinstance(value, str):
         template = checker.template(path, value, names)
-        plain = all(isinstance(part, str) for part in template.parts)
-        return "".join(str(part) for part in template.parts) if plain else template
+        is_literal = all(isinstance(part, str) for part in template.parts)
+        return "".join(str(part) for part in template.parts) if is_literal else template
     return value
 
 
-_KINDS: tuple[tuple[type, tuple[str, ...]], ...] = (
+_CEL_TYPES_BY_PYTHON_TYPE: tuple[tuple[type, tuple[str, ...]], ...] = (
     (bool, ("BOOL",)),
     (int, ("INT",)),
     (float, ("DOUBLE", "INT")),
@@ -91,14 +91,16 @@ def _check_parameter_type(checker: PlaybookChecker, path: PlaybookPath, value: o
             kind = value.single_expression.kind.name().partition("<")[0]
         else:
             kind = "STRING"
-        accepted_kinds = next((kinds for base, kinds in _KINDS if field_info.annotation is base), ())
+        accepted_kinds = next(
+            (kinds for python_type, kinds in _CEL_TYPES_BY_PYTHON_TYPE if field_info.annotation is python_type), ()
+        )
         if accepted_kinds and kind not in (*accepted_kinds, "DYN"):
             checker.add_error(path, f"must be {describe_type(accepted_kinds[0])}, but is {describe_type(kind)}")
     elif not (isinstance(value, list) and any(isinstance(item, Template) for item in value)):
-        hint: Any = field_info.annotation
+        annotation: Any = field_info.annotation
         if field_info.metadata:
-            hint = Annotated[(field_info.annotation, *field_info.metadata)]
+            annotation = Annotated[(field_info.annotation, *field_info.metadata)]
         try:
-            TypeAdapter(hint).validate_json(json.dumps(value), strict=True)
+            TypeAdapter(annotation).validate_json(json.dumps(value), strict=True)
         except ValidationError as error:
             checker.add_error(path, describe_validation_error(error.errors()[0]))

@@ -9,7 +9,7 @@ from bot.core.playbook.lint_messages import compile_impact
 from bot.core.playbook.names import COUNT
 from bot.core.playbook.playbook import PastRule
 
-_NUMBERS = frozenset({"INT", "DOUBLE", "DYN"})
+_NUMERIC_TYPES = frozenset({"INT", "DOUBLE", "DYN"})
 
 
 def compile_past(
@@ -31,17 +31,17 @@ def compile_past(
     names = names.bind(COUNT, cel.Type.INT)
     when = checker.condition((*path, "when"), past.when, names)
     warning = checker.condition((*path, "warning"), past.warning, names)
-    say = checker.template((*path, "say"), past.say, names)
+    summary_template = checker.template((*path, "say"), past.say, names)
     impact = compile_impact(checker, (*path, "harm"), past.harm, names)
     if count:
-        return PastRule(count, traffic, past.least, past.share, when, warning, say, impact)
+        return PastRule(count, traffic, past.least, past.share, when, warning, summary_template, impact)
     return None
 
 
 def _compile_number(
     checker: PlaybookChecker, path: PlaybookPath, source: str, names: VariableTypes
 ) -> Expression | None:
-    number = checker.expression(path, source, names)
-    if number and names.schema.check_types and number.kind.name() not in _NUMBERS:
+    expression = checker.expression(path, source, names)
+    if expression and names.schema.check_types and expression.kind.name() not in _NUMERIC_TYPES:
         checker.add_error(path, "must be a number")
-    return number
+    return expression

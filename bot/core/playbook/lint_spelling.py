@@ -11,15 +11,17 @@ from bot.core.hosts.expected import EXPECTED_SECTIONS
 from bot.core.playbook.kernel_names import COUNTERS, NEWEST_KERNEL, SETTINGS, split_setting
 from bot.core.visit.probe import Probe
 
-_TEXT = re.compile(r"\"(?:\\.|[^\"\\])*\"|'(?:\\.|[^'\\])*'", re.DOTALL)
-_TOKEN = re.compile(rf"(?P<text>{_TEXT.pattern})|(?P<call>[A-Za-z_]\w*)\s*\(|\w+|\S", re.DOTALL)
-_SECTION = re.compile(r"\bexpect\.(\w+)")
-_READS = {function.name: function.reads for function in FUNCTIONS if function.reads}
-_LITERAL_NETNS = re.compile(rf"""\b({"|".join(_READS)})\s*\(\s*({_TEXT.pattern})\s*,\s*(?:([\w.]+|"host")\s*\))?""")
-_SETTING_FILES = "/proc/sys/"
-_GROUPS = ("TcpExt", "IpExt", "Tcp")
+_STRING_LITERAL = re.compile(r"\"(?:\\.|[^\"\\])*\"|'(?:\\.|[^'\\])*'", re.DOTALL)
+_TOKEN = re.compile(rf"(?P<text>{_STRING_LITERAL.pattern})|(?P<call>[A-Za-z_]\w*)\s*\(|\w+|\S", re.DOTALL)
+_EXPECT_REFERENCE = re.compile(r"\bexpect\.(\w+)")
+_PROBE_BY_FUNCTION = {function.name: function.reads for function in FUNCTIONS if function.reads}
+_LITERAL_NETNS = re.compile(
+    rf"""\b({"|".join(_PROBE_BY_FUNCTION)})\s*\(\s*({_STRING_LITERAL.pattern})\s*,\s*(?:([\w.]+|"host")\s*\))?"""
+)
+_SYSCTL_DIRECTORY = "/proc/sys/"
+_OMITTED_COUNTER_PREFIXES = ("TcpExt", "IpExt", "Tcp")
 """Prefixes that `nstat` adds to counter names, and netdiag omits."""
-_PREFIXES = ("Ip", "Icmp", "Udp")
+_REQUIRED_COUNTER_PREFIXES = ("Ip", "Icmp", "Udp")
 _WORDS = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+")
 
 
@@ -34,23 +36,25 @@ class SpellingWarning:
 def check_spelling(source: str, probes: Mapping[str, Probe[Any]]) -> Iterator[tuple[int, SpellingWarning]]:
     """Yield each suspicious name in an expression, with its offset."""
     # Masking the string literals, instead of removing them, keeps the offsets valid.
-    masked_source = _TEXT.sub(lambda literal: "_" * len(literal[0]), source)
-    for match in _SECTION.finditer(masked_source):
+    masked_source = _STRING_LITERAL.sub(lambda literal: "_" * len(literal[0]), source)
+    for match in _EXPECT_REFERENCE.finditer(masked_source):
         suggestion = find_misspelt(match[1], EXPECTED_SECTIONS)
         if suggestion and suggestion != match[1]:
             message = f'there is no built-in expect.{match[1]}; did you mean "{suggestion}"?'
             yield match.start(1), SpellingWarning(message, is_certain=False)
     for match in _LITERAL_NETNS.finditer(source):
-        function, first, second = match.groups()
-        first_value = first[1:-1]  # without the quotes
+        function, first_argument, second_argument = match.groups()
+        first_value = first_argument[1:-1]  # without the quotes
         if first_value == HOST_NETNS or first_value.isdecimal():
             continue
-        message = f'{first} is not a network namespace: use "host" for the host itself, or an id such as q.netns'
-        if second and (first_value in COUNTERS or first_value.startswith("net.")):
-            message = f"the network namespace comes first: write {function}({second}, {first})"
+        message = (
+            f'{first_argument} is not a network namespace: use "host" for the host itself, or an id such as q.netns'
+        )
+        if second_argument and (first_value in COUNTERS or first_value.startswith("net.")):
+            message = f"the network namespace comes first: write {function}({second_argument}, {first_argument})"
         yield match.start(2), SpellingWarning(message, is_certain=True)
-    for offset, function, name in _list_names(source):
-        if _READS[function] == "tcp_ext":
+    for offset, function, name in _list_name_arguments(source):
+        if _PROBE_BY_FUNCTION[function] == "tcp_ext":
             warning = _check_counter(name)
         else:
             warning = _check_setting(name, list_settings(probes))
@@ -58,35 +62,35 @@ def check_spelling(source: str, probes: Mapping[str, Probe[Any]]) -> Iterator[tu
             yield offset, warning
 
 
-def _list_names(source: str) -> Iterator[tuple[int, str, str]]:
+def _list_name_arguments(source: str) -> Iterator[tuple[int, str, str]]:
     """Yield (offset, function, name) for each call such as `rate(…, "Name")` that ends in a string literal."""
-    calls: list[str] = []
-    before: re.Match[str] | None = None
-    comma = False
+    call_stack: list[str] = []
+    previous_token: re.Match[str] | None = None
+    follows_comma = False
     for token in _TOKEN.finditer(source):
         if token["call"] or token[0] == "(":
-            calls.append(token["call"] or "")
-        elif token[0] == ")" and calls:
-            function = calls.pop()
-            if function in _READS and comma and before and before["text"]:
-                yield before.start() + 1, function, before["text"][1:-1]
-        comma = before is not None and before[0] == ","
-        before = token
+            call_stack.append(token["call"] or "")
+        elif token[0] == ")" and call_stack:
+            function = call_stack.pop()
+            if function in _PROBE_BY_FUNCTION and follows_comma and previous_token and previous_token["text"]:
+                yield previous_token.start() + 1, function, previous_token["text"][1:-1]
+        follows_comma = previous_token is not None and previous_token[0] == ","
+        previous_token = token
 
 
 def list_settings(probes: Mapping[str, Probe[Any]]) -> frozenset[str]:
     probe = probes.get("sysctl_net")
     files = probe.gather.files if probe and probe.gather else ()
     return frozenset(
-        path.removeprefix(_SETTING_FILES).replace("/", ".") for path in files if path.startswith(_SETTING_FILES)
+        path.removeprefix(_SYSCTL_DIRECTORY).replace("/", ".") for path in files if path.startswith(_SYSCTL_DIRECTORY)
     )
 
 
 def _check_counter(name: str) -> SpellingWarning | None:
     if name in COUNTERS:
         return None
-    candidates = [name.removeprefix(group) for group in _GROUPS if name.startswith(group)]
-    candidates += [prefix + name for prefix in _PREFIXES]
+    candidates = [name.removeprefix(group) for group in _OMITTED_COUNTER_PREFIXES if name.startswith(group)]
+    candidates += [prefix + name for prefix in _REQUIRED_COUNTER_PREFIXES]
     suggestion = next((other for other in candidates if other in COUNTERS), None) or find_misspelt(name, COUNTERS)
     if suggestion:
         return SpellingWarning(f'unknown kernel counter "{name}"; did you mean "{suggestion}"?', is_certain=True)
@@ -111,11 +115,11 @@ def _check_setting(key: str, collected_keys: Collection[str]) -> SpellingWarning
 
 
 def find_setting(key: str) -> str | None:
-    plain = key.strip("/ ").removeprefix("proc/sys/").replace("/", ".")
-    pattern, interface = split_setting(plain)
+    dotted_key = key.strip("/ ").removeprefix("proc/sys/").replace("/", ".")
+    pattern, interface = split_setting(dotted_key)
     if pattern in SETTINGS:
-        return plain
-    full_key = next((name for name in sorted(SETTINGS) if name.endswith(f".{plain}")), None)
+        return dotted_key
+    full_key = next((name for name in sorted(SETTINGS) if name.endswith(f".{dotted_key}")), None)
     suggestion = full_key or find_misspelt(pattern, SETTINGS)
     if not suggestion:
         return None
@@ -129,8 +133,8 @@ def find_misspelt(name: str, valid_names: Collection[str]) -> str | None:
     does not count, because real names differ that way (`rmem`, `wmem`).
     """
     by_normalized = {re.sub(r"[\W_]", "", other).casefold(): other for other in valid_names}
-    if same := by_normalized.get(re.sub(r"[\W_]", "", name).casefold()):
-        return same
+    if equivalent_name := by_normalized.get(re.sub(r"[\W_]", "", name).casefold()):
+        return equivalent_name
     initials = _list_initials(name)
     candidates = (other for other in sorted(valid_names) if _is_one_typo(name, other))
     return next((other for other in candidates if _list_initials(other) == initials), None)
@@ -141,14 +145,14 @@ def _list_initials(name: str) -> list[str]:
     return [word if word.isdecimal() else word[0].lower() for word in _WORDS.findall(name)]
 
 
-def _is_one_typo(one: str, other: str) -> bool:
-    short, long = sorted((one, other), key=len)
-    if len(long) - len(short) > 1:
+def _is_one_typo(name: str, other: str) -> bool:
+    shorter_name, longer_name = sorted((name, other), key=len)
+    if len(longer_name) - len(shorter_name) > 1:
         return False
-    offset = next((index for index, char in enumerate(short) if char != long[index]), len(short))
-    short_tail = short[offset:]
-    long_tail = long[offset:]
-    if len(short) < len(long):
+    offset = next((index for index, char in enumerate(shorter_name) if char != longer_name[index]), len(shorter_name))
+    short_tail = shorter_name[offset:]
+    long_tail = longer_name[offset:]
+    if len(shorter_name) < len(longer_name):
         return short_tail == long_tail[1:]
     is_substitution = short_tail[1:] == long_tail[1:]
     is_transposition = short_tail[:2] == long_tail[1::-1] and short_tail[2:] == long_tail[2:]

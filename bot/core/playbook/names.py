@@ -9,7 +9,7 @@ from pydantic import BaseModel, ConfigDict, create_model
 
 from bot.core.cel.errors import describe_type
 from bot.core.cel.expression import ANY_TYPE, Expression, VariableTypes, iterated_types
-from bot.core.playbook.file_format import WORD, FindingSpec, MeasureSpec
+from bot.core.playbook.file_format import IDENTIFIER_PATTERN, FindingSpec, MeasureSpec
 from bot.core.playbook.lint_errors import PlaybookChecker, PlaybookPath
 from bot.core.visit.probe import NULL_MEANS_ABSENT, Facts
 
@@ -52,21 +52,21 @@ def bind_names(
 ) -> tuple[Expression | None, tuple[str, ...], Mapping[str, Expression], VariableTypes]:
     """Return the `each` list, the names of its items, the `let` values, and all names that can be used after them."""
     each = None if spec.each is None else checker.expression((*spec_path, "each"), spec.each, names)
-    item, names = _bind_item(checker, spec_path, spec, each, names)
+    item_names, names = _bind_item(checker, spec_path, spec, each, names)
     lets: dict[str, Expression] = {}
     if len(spec.let) > MAX_LETS:
         checker.add_error((*spec_path, "let"), f"has {len(spec.let)} names; at most {MAX_LETS} are allowed")
     for name, source in spec.let.items():
         check_new_name(checker, (*spec_path, "let", name), name, names)
-        value = checker.expression((*spec_path, "let", name), source, names)
-        names = names.bind(name, value.kind if value else ANY_TYPE)
-        if value:
-            lets[name] = value
-    return each, item, lets, names
+        expression = checker.expression((*spec_path, "let", name), source, names)
+        names = names.bind(name, expression.kind if expression else ANY_TYPE)
+        if expression:
+            lets[name] = expression
+    return each, item_names, lets, names
 
 
 def check_new_name(checker: PlaybookChecker, path: PlaybookPath, name: str, names: VariableTypes) -> None:
-    if not re.fullmatch(WORD, name) or name in RESERVED:
+    if not re.fullmatch(IDENTIFIER_PATTERN, name) or name in RESERVED:
         checker.add_error(path, f'"{name}" is reserved or invalid: use lowercase letters, digits and _')
     elif name in names.types:
         shadows_builtin_host = name == HOST and names.types[name].name() == names.schema.types[name].name()
@@ -81,33 +81,33 @@ def _bind_item(
     each: Expression | None,
     names: VariableTypes,
 ) -> tuple[tuple[str, ...], VariableTypes]:
-    item_names = spec.as_
-    item: tuple[str, ...] = ()
-    if isinstance(item_names, str):
-        item = (item_names,)
-    elif item_names is not None:
-        item = item_names
-    path = (*spec_path, "as" if item else "each")
-    if item and spec.each is None:
+    as_clause = spec.as_
+    declared_names: tuple[str, ...] = ()
+    if isinstance(as_clause, str):
+        declared_names = (as_clause,)
+    elif as_clause is not None:
+        declared_names = as_clause
+    path = (*spec_path, "as" if declared_names else "each")
+    if declared_names and spec.each is None:
         checker.add_error(path, '"as" needs "each": the list to iterate over')
-    elif not item and spec.each is not None:
+    elif not declared_names and spec.each is not None:
         checker.add_error(path, '"each" needs "as": a name for each item')
-    for name in item:
+    for name in declared_names:
         check_new_name(checker, path, name, names)
-    kinds = iterated_types(each.kind) if each else None
-    if each and kinds is None:
+    element_types = iterated_types(each.kind) if each else None
+    if each and element_types is None:
         checker.add_error((*spec_path, "each"), f"must be a list or a map, but is {describe_type(each.kind.name())}")
     is_map = each is not None and each.kind.name().startswith("MAP<")
     is_list = each is not None and each.kind.name().startswith("LIST<")
-    if is_map and len(item) == 1:
+    if is_map and len(declared_names) == 1:
         checker.add_error(path, "each is a map, so name its key and value with `as: [key, value]`")
-    if is_list and len(item) == 2:  # noqa: PLR2004 - a key and a value
+    if is_list and len(declared_names) == 2:  # noqa: PLR2004 - a key and a value
         checker.add_error(path, "each is a list, so give one name with `as: item`")
-    key_and_value_types = kinds or (ANY_TYPE, ANY_TYPE)
-    item_types = key_and_value_types[-len(item) :]  # a single name gets the type of the value
-    for name, kind in zip(item, item_types, strict=False):
+    key_and_value_types = element_types or (ANY_TYPE, ANY_TYPE)
+    item_types = key_and_value_types[-len(declared_names) :]  # a single name gets the type of the value
+    for name, kind in zip(declared_names, item_types, strict=False):
         names = names.bind(name, kind)
-    return item, names
+    return declared_names, names
 
 
 def compile_expressions(

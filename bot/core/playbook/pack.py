@@ -20,7 +20,7 @@ ON = "on"
 _LEVELS = (OFF, ON, *(severity.value for severity in Severity))
 
 _HOST = r"(?:\w[\w.-]*@)?[A-Za-z0-9][\w.-]*"
-_ADDRESSES: Mapping[str, re.Pattern[str]] = {
+_URL_PATTERN_BY_PROTOCOL: Mapping[str, re.Pattern[str]] = {
     "https": re.compile(rf"https://{_HOST}(?::\d+)?/\S+"),
     "ssh": re.compile(rf"ssh://{_HOST}(?::\d+)?/\S+|{_HOST}:(?!:|//)\S+"),
     "file": re.compile(r"\.{0,2}/[^\x00-\x1f]*"),
@@ -79,20 +79,20 @@ class PackSpec(FrozenModel):
 
 def find_protocol(address: str) -> str | None:
     """The Git protocol of an address, or None if the address is not allowed."""
-    return next((name for name, pattern in _ADDRESSES.items() if pattern.fullmatch(address)), None)
+    return next((name for name, pattern in _URL_PATTERN_BY_PROTOCOL.items() if pattern.fullmatch(address)), None)
 
 
 def check_tuning(
     tune: Mapping[str, Any], playbooks: Mapping[str, Playbook], external_names: Collection[str] = ()
 ) -> Sequence[PlaybookError]:
     """Return the errors in `tune`, ignoring the names in `external_names`."""
-    owners = {check.id: playbook for playbook in playbooks.values() for check in playbook.checks}
+    playbook_by_finding = {check.id: playbook for playbook in playbooks.values() for check in playbook.checks}
     errors: list[PlaybookError] = []
     for name, setting in tune.items():
-        playbook = playbooks.get(name) or owners.get(name)
+        playbook = playbooks.get(name) or playbook_by_finding.get(name)
         if playbook is None:
             if name not in external_names:
-                hint = suggest_name(name, {*playbooks, *owners})
+                hint = suggest_name(name, {*playbooks, *playbook_by_finding})
                 message = f"no finding or playbook has this name{hint}; `netdiag playbooks list` shows all"
                 errors.append(PlaybookError(("tune", name), message))
         elif name in playbooks and isinstance(setting, dict):
@@ -111,7 +111,7 @@ def tune_playbook(playbook: Playbook, tunes: Sequence[Mapping[str, Any]]) -> Pla
     """Apply validated `tune` sections in order; later ones win."""
     params = dict(playbook.params)
     overrides = dict[str, Any]()
-    levels: dict[str, str] = {}
+    level_by_finding: dict[str, str] = {}
     for tune in tunes:
         setting = tune.get(playbook.name)
         new_defaults = setting if isinstance(setting, dict) else {}
@@ -120,15 +120,15 @@ def tune_playbook(playbook: Playbook, tunes: Sequence[Mapping[str, Any]]) -> Pla
             overrides[f"{playbook.name}.{key}"] = value
         for check in playbook.checks:
             if level := _parse_level(tune.get(check.id, setting)):
-                levels[check.id] = level
-    overrides |= {name: level for name, level in levels.items() if level != ON}
+                level_by_finding[check.id] = level
+    overrides |= {name: level for name, level in level_by_finding.items() if level != ON}
     if not overrides:
         return playbook
-    checks = tuple(_set_severity(check, levels.get(check.id, ON)) for check in playbook.checks)
+    checks = tuple(_set_severity(check, level_by_finding.get(check.id, ON)) for check in playbook.checks)
     return replace(
         playbook,
         params=MappingProxyType(params),
-        checks=tuple(check for check in checks if levels.get(check.id) != OFF),
+        checks=tuple(check for check in checks if level_by_finding.get(check.id) != OFF),
         tuned=MappingProxyType(overrides),
     )
 

@@ -69,31 +69,31 @@ def _parse_value(spec: ParamSpec, raw: object) -> Any:
 
 def bind_parameters(playbook: Playbook, raw: Mapping[str, Any]) -> Mapping[str, Any]:
     """Return a playbook's parameter values, ignoring undeclared names. Raises RequestError."""
-    bound: dict[str, Any] = {}
+    bound_values: dict[str, Any] = {}
     for name, spec in playbook.params.items():
         if name in raw:
-            bound[name] = convert_parameter(name, spec, raw[name])
+            bound_values[name] = convert_parameter(name, spec, raw[name])
         elif spec.default is not None:
-            bound[name] = convert_parameter(name, spec, spec.default)
+            bound_values[name] = convert_parameter(name, spec, spec.default)
         elif spec.optional:
-            bound[name] = None
+            bound_values[name] = None
         else:
             description = f" ({spec.about})" if spec.about else ""
             raise RequestError(f"{playbook.name} needs {name}=…{description}")
-    return bound
+    return bound_values
 
 
 def check_parameters(playbooks: Iterable[Playbook], raw: Mapping[str, Any]) -> None:
     """Raise RequestError for a parameter that none of the playbooks has, or a value that is not valid."""
-    selected = list(playbooks)
-    declared = {name for playbook in selected for name in playbook.params}
+    selected_playbooks = list(playbooks)
+    declared_names = {name for playbook in selected_playbooks for name in playbook.params}
     for name in raw:
-        if name not in declared:
-            names = [playbook.name for playbook in selected]
+        if name not in declared_names:
+            names = [playbook.name for playbook in selected_playbooks]
             if len(names) <= MAX_NAMES:
                 playbook_names = ", ".join(names)
             else:
                 playbook_names = f"any of the {len(names)} playbooks"
-            raise RequestError(f'no parameter "{name}" in {playbook_names}{suggest_name(name, declared)}')
-    for playbook in selected:
+            raise RequestError(f'no parameter "{name}" in {playbook_names}{suggest_name(name, declared_names)}')
+    for playbook in selected_playbooks:
         bind_parameters(playbook, raw)

@@ -24,9 +24,9 @@ Actions = Mapping[str, Action[Any]]
 def find_plugin_names(spec: PlaybookSpec, probes: Probes, actions: Actions) -> dict[str, str]:
     """The probes and actions of a shipped playbook that a plugin shadows, as {"probe NAME": package}."""
     offers = [offer for finding in spec.findings for offer in finding.offer]
-    offered = [step.action for offer in offers for step in follow_chain(offer)]
+    offered_actions = [step.action for offer in offers for step in follow_chain(offer)]
     packages = {f"probe {name}": probes[name].package for name in spec.probes if name in probes}
-    packages |= {f"action {name}": actions[name].package for name in offered if name in actions}
+    packages |= {f"action {name}": actions[name].package for name in offered_actions if name in actions}
     return {name: package for name, package in packages.items() if package}
 
 
@@ -41,8 +41,8 @@ def find_retyped_keys(spec: PlaybookSpec, higher_layers: Sequence[tuple[Playbook
 
 
 def _has_other_meaning(key: str, expect_spec: ExpectSpec, other: PlaybookSpec) -> bool:
-    if declared := other.expects.get(key):
-        return (expect_spec.type, expect_spec.of) != (declared.type, declared.of)
+    if other_spec := other.expects.get(key):
+        return (expect_spec.type, expect_spec.of) != (other_spec.type, other_spec.of)
     # A playbook may read a key without declaring it, and may have done so before there were HTTP checks.
     return expect_spec.of == HTTP_CHECK and key in list_keys_read(other) and key not in other.probes
 
@@ -66,17 +66,19 @@ def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probe
     else:
         typed_expects = expects
     _, errors = check_playbook(spec.model_copy(update={"expects": typed_expects}), "", probes, actions)
-    broken: set[PlaybookPath] = {error.path[:2] for error in errors}
+    broken_paths: set[PlaybookPath] = {error.path[:2] for error in errors}
     # `netdiag path` would treat a hop whose check does not apply as passing the connection.
-    outcome = "unknown" if spec.on_path and spec.on_request else "not_applicable"
-    needs = " or ".join(name for name in shadowed if not name.startswith("action "))
-    when = f'{outcome}("it needs {needs}, which you have overridden")'
+    outcome_function = "unknown" if spec.on_path and spec.on_request else "not_applicable"
+    missing_names = " or ".join(name for name in shadowed if not name.startswith("action "))
+    when = f'{outcome_function}("it needs {missing_names}, which you have overridden")'
     findings = [
-        _skip(finding_spec, when) if ("findings", number) in broken else finding_spec
+        _make_skipped_finding(finding_spec, when) if ("findings", number) in broken_paths else finding_spec
         for number, finding_spec in enumerate(findings)
     ]
-    measures = [measure_spec for number, measure_spec in enumerate(spec.measures) if ("measures", number) not in broken]
-    applies = None if ("applies",) in broken else spec.applies
+    measures = [
+        measure_spec for number, measure_spec in enumerate(spec.measures) if ("measures", number) not in broken_paths
+    ]
+    applies = None if ("applies",) in broken_paths else spec.applies
     return spec.model_copy(
         update={"expects": expects, "applies": applies, "findings": tuple(findings), "measures": tuple(measures)}
     )
@@ -87,40 +89,50 @@ def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:
 
     If `explains` forms a cycle across layers, the link from the lower layer to the higher one is dropped.
     """
-    findings = {check.id: (layer, playbook.file) for layer, playbook in layered for check in playbook.checks}
-    measures = {rule.id: (layer, playbook.file) for layer, playbook in layered for rule in playbook.measures}
-    links = {check.id: set(check.explains) for _, playbook in layered for check in playbook.checks}
-    resolved = []
+    finding_owners = {check.id: (layer, playbook.file) for layer, playbook in layered for check in playbook.checks}
+    measure_owners = {rule.id: (layer, playbook.file) for layer, playbook in layered for rule in playbook.measures}
+    symptoms_by_check = {check.id: set(check.explains) for _, playbook in layered for check in playbook.checks}
+    resolved_playbooks = []
     for layer, playbook in layered:
-        higher = {name: file for name, (owner, file) in findings.items() if owner > layer}
-        shadowed = {f"finding {check.id}": higher[check.id] for check in playbook.checks if check.id in higher}
+        overriding_files = {name: file for name, (owner, file) in finding_owners.items() if owner > layer}
+        shadowed = {
+            f"finding {check.id}": overriding_files[check.id]
+            for check in playbook.checks
+            if check.id in overriding_files
+        }
         rules = []
         for rule in playbook.measures:
-            owner_layer, owner_file = measures[rule.id]
+            owner_layer, owner_file = measure_owners[rule.id]
             if owner_layer > layer:
                 shadowed[f"measure {rule.id}"] = owner_file
             elif owner_layer == layer:
                 rules.append(rule)
         checks = []
         for check in playbook.checks:
-            if check.id in higher:
+            if check.id in overriding_files:
                 continue
-            circular = {name for name in check.explains if name in higher and check.id in collect_symptoms(name, links)}
-            explains = tuple(name for name in check.explains if name not in circular)
-            checks.append(replace(check, explains=explains) if circular else check)
+            cyclic_ids = {
+                name
+                for name in check.explains
+                if name in overriding_files and check.id in collect_symptoms(name, symptoms_by_check)
+            }
+            explains = tuple(name for name in check.explains if name not in cyclic_ids)
+            checks.append(replace(check, explains=explains) if cyclic_ids else check)
         if shadowed or any(new is not old for new, old in zip(checks, playbook.checks, strict=True)):
             all_shadowed = {**playbook.shadowed, **shadowed}
-            resolved.append(replace(playbook, checks=tuple(checks), measures=tuple(rules), shadowed=all_shadowed))
+            resolved_playbooks.append(
+                replace(playbook, checks=tuple(checks), measures=tuple(rules), shadowed=all_shadowed)
+            )
         else:
-            resolved.append(playbook)
-    return resolved
+            resolved_playbooks.append(playbook)
+    return resolved_playbooks
 
 
 def _offers_any(offer: OfferSpec, shadowed: Collection[str]) -> bool:
     return any(f"action {step.action}" in shadowed for step in follow_chain(offer))
 
 
-def _skip(finding: FindingSpec, when: str) -> FindingSpec:
+def _make_skipped_finding(finding: FindingSpec, when: str) -> FindingSpec:
     return FindingSpec.model_validate(
         {"id": finding.id, "title": finding.title, "when": when, "severity": "warning", "say": "not checked"}
     )

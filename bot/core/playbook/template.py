@@ -15,10 +15,10 @@ from bot.core.visit.probe import Unknown
 
 MAX_LINE_LENGTH = 1_000
 MAX_VALUE_LENGTH = 400
-_TINY = 0.05
-_PLAIN = re.compile(r"[^{}]+")
-_UNCLOSED = ExpressionError('"{" has no closing "}"; write "{{" for a literal brace')
-_UNOPENED = ExpressionError('"}" has no opening "{"; write "}}" for a literal brace')
+_SMALL_FRACTION = 0.05
+_LITERAL_TEXT = re.compile(r"[^{}]+")
+_UNCLOSED_BRACE_ERROR = ExpressionError('"{" has no closing "}"; write "{{" for a literal brace')
+_UNOPENED_BRACE_ERROR = ExpressionError('"}" has no opening "{"; write "}}" for a literal brace')
 
 
 @dataclass(frozen=True, slots=True)
@@ -97,7 +97,7 @@ def format_value(value: Any) -> str:
     if isinstance(value, str):
         return sanitize_text(value, MAX_VALUE_LENGTH)
     if isinstance(value, float):
-        return f"{value:.2g}" if 0 < abs(value) < _TINY else f"{value:.1f}"
+        return f"{value:.2g}" if 0 < abs(value) < _SMALL_FRACTION else f"{value:.1f}"
     if isinstance(value, list):
         return ", ".join(format_value(item) for item in value)
     if value is None:
@@ -110,16 +110,16 @@ def _split_parts(source: str, problems: list[ExpressionError]) -> Iterator[tuple
     text = ""
     position = 0
     while position < len(source):
-        if plain := _PLAIN.match(source, position):
-            text += plain[0]
-            position = plain.end()
+        if literal_match := _LITERAL_TEXT.match(source, position):
+            text += literal_match[0]
+            position = literal_match.end()
         elif source.startswith(("{{", "}}"), position):
             text += source[position]
             position += 2
         elif source[position] == "{":
             end = find_unnested(source, "}", position + 1, "{", "}")
             if end is None:
-                problems.append(_shift_error(_UNCLOSED, source, position))
+                problems.append(_shift_error(_UNCLOSED_BRACE_ERROR, source, position))
                 return
             if text:
                 yield position, text, False
@@ -127,7 +127,7 @@ def _split_parts(source: str, problems: list[ExpressionError]) -> Iterator[tuple
             text = ""
             position = end + 1
         else:
-            problems.append(_shift_error(_UNOPENED, source, position))
+            problems.append(_shift_error(_UNOPENED_BRACE_ERROR, source, position))
             return
     if text:
         yield position, text, False
@@ -160,10 +160,10 @@ def find_unnested(
 
 def _shift_error(problem: ExpressionError, source: str, offset: int) -> ExpressionError:
     """Convert an error's position in an expression to its position in the whole template."""
-    before = source[:offset]
-    line = before.count("\n")
+    preceding_text = source[:offset]
+    line_offset = preceding_text.count("\n")
     column = problem.column
     if problem.line == 1:
-        _, _, line_prefix = before.rpartition("\n")
+        _, _, line_prefix = preceding_text.rpartition("\n")
         column += len(line_prefix)
-    return replace(problem, line=problem.line + line, column=column)
+    return replace(problem, line=problem.line + line_offset, column=column)

@@ -7,13 +7,13 @@ from typing import Any
 from pydantic_core import ErrorDetails
 
 from bot.core.errors import closest_name, format_valid_names
-from bot.core.playbook.file_format import CONFIRM, NAME
+from bot.core.playbook.file_format import CONFIRM_PATTERN, ID_PATTERN
 
-_PATTERNS: Mapping[str, str] = {
-    NAME: 'must be lowercase words with hyphens, such as "queue-long"',
-    CONFIRM: 'must be "N of M", such as 2 of 3',
+_MESSAGE_BY_PATTERN: Mapping[str, str] = {
+    ID_PATTERN: 'must be lowercase words with hyphens, such as "queue-long"',
+    CONFIRM_PATTERN: 'must be "N of M", such as 2 of 3',
 }
-_MESSAGES: Mapping[str, str] = {
+_MESSAGE_BY_ERROR_TYPE: Mapping[str, str] = {
     "string_type": "must be a string",
     **dict.fromkeys(("int_type", "int_parsing", "int_from_float"), "must be an integer"),
     **dict.fromkeys(("float_type", "float_parsing"), "must be a number"),
@@ -56,7 +56,9 @@ _KEY_SYNONYMS: Mapping[str, tuple[str, ...]] = {
 def suggest_key(key: str, valid: Iterable[str]) -> tuple[str, str]:
     """Return the key that was probably meant (or ""), and a hint for the message."""
     keys = list(valid)
-    suggestion = next((name for name, others in _KEY_SYNONYMS.items() if name in keys and key.lower() in others), "")
+    suggestion = next(
+        (name for name, synonyms in _KEY_SYNONYMS.items() if name in keys and key.lower() in synonyms), ""
+    )
     suggestion = suggestion or closest_name(key, keys)
     if suggestion:
         return suggestion, f'; did you mean "{suggestion}"?'
@@ -71,43 +73,45 @@ def describe_validation_error(
     `pattern` is the field's regular expression, and `keys` are the keys of a mapping that the field also accepts.
     """
     value = detail["input"]
-    kind = detail["type"]
+    error_type = detail["type"]
     context = detail.get("ctx", {})
     if value is None:
-        actual = ", but is empty: add a value or remove the key"
+        actual_suffix = ", but is empty: add a value or remove the key"
     elif isinstance(value, dict | list):
-        actual = ""
+        actual_suffix = ""
     else:
-        actual = f", not {json.dumps(value, ensure_ascii=False)[:60]}"
-    if kind in CHOICE_ERRORS:
-        *names, last = str(context["expected"]).replace("'", "").replace(" or ", ", ").split(", ")
-        suggestion = next((name for name in (*names, last) if isinstance(value, str) and name == value.lower()), "")
-        if keys and not names:  # a mapping is more likely to be meant than the only keyword
-            names = [last]
+        actual_suffix = f", not {json.dumps(value, ensure_ascii=False)[:60]}"
+    if error_type in CHOICE_ERRORS:
+        *other_choices, last_choice = str(context["expected"]).replace("'", "").replace(" or ", ", ").split(", ")
+        suggestion = next(
+            (name for name in (*other_choices, last_choice) if isinstance(value, str) and name == value.lower()), ""
+        )
+        if keys and not other_choices:  # a mapping is more likely to be meant than the only keyword
+            other_choices = [last_choice]
             example_entries = ", ".join(f"{key}: …" for key in keys)
-            last = f"{{{example_entries}}}"
+            last_choice = f"{{{example_entries}}}"
         hint = f": write {suggestion}" if suggestion and yaml else ""
-        choices = f"{', '.join(names)} or {last}" if names else last
-        return f"must be {choices}{actual}{hint}"
+        choices = f"{', '.join(other_choices)} or {last_choice}" if other_choices else last_choice
+        return f"must be {choices}{actual_suffix}{hint}"
     required_pattern = context.get("pattern", pattern) or ""
-    if kind in {"string_pattern_mismatch", "string_type"} and required_pattern in _PATTERNS:
-        return _PATTERNS[required_pattern] + actual
-    if kind in _MESSAGES:
-        hint = _yaml_hint(kind, value) if yaml else ""
-        return f"{_MESSAGES[kind].format(**context)}{actual}{hint}"
+    if error_type in {"string_pattern_mismatch", "string_type"} and required_pattern in _MESSAGE_BY_PATTERN:
+        return _MESSAGE_BY_PATTERN[required_pattern] + actual_suffix
+    if error_type in _MESSAGE_BY_ERROR_TYPE:
+        hint = _yaml_hint(error_type, value) if yaml else ""
+        return f"{_MESSAGE_BY_ERROR_TYPE[error_type].format(**context)}{actual_suffix}{hint}"
     message = detail["msg"].removeprefix("Value error, ").replace("a valid boolean", "true or false")
-    return f"{message[:1].lower()}{message[1:]}{actual}"
+    return f"{message[:1].lower()}{message[1:]}{actual_suffix}"
 
 
-def _yaml_hint(kind: str, value: Any) -> str:
-    if kind == "string_type" and isinstance(value, dict):
+def _yaml_hint(error_type: str, value: Any) -> str:
+    if error_type == "string_type" and isinstance(value, dict):
         return ': quote a string that starts with "{"'
-    if kind == "string_type" and isinstance(value, int | float):
+    if error_type == "string_type" and isinstance(value, int | float):
         return f': write "{json.dumps(value)}"'
-    if kind in {"tuple_type", "list_type"} and value is not None:
+    if error_type in {"tuple_type", "list_type"} and value is not None:
         if isinstance(value, dict):
             return ': put it in [ ], or start each item with "- "'
         return f": write [{value}]"
-    if kind in {"int_type", "float_type"} and isinstance(value, str) and value.strip().lstrip("-").isdecimal():
+    if error_type in {"int_type", "float_type"} and isinstance(value, str) and value.strip().lstrip("-").isdecimal():
         return f": write {value.strip()} without quotes"
     return ""

@@ -14,7 +14,7 @@ from bot.core.text import format_count, sanitize_text
 MAX_ROWS = 30
 MAX_LISTED_ROWS = 500
 """Rows for each host in the tables that are complete listings: sysctls and real servers."""
-MATCH = "match"
+MATCH_PARAM = "match"
 """The parameter of a request that selects a sysctl key, or an address in the IPVS table."""
 
 
@@ -54,7 +54,7 @@ COLUMNS: Mapping[CountedThing, tuple[CountColumn, ...]] = {
     thing: tuple(CountColumn(*column) for column in columns.items()) for thing, columns in _HEADINGS.items()
 }
 """The key column comes first, because a phone cuts off the rest. `place` is the host, a pod, a container or a unit."""
-RANKED = frozenset({CountedThing.SOCKETS, CountedThing.QUEUES})
+RANKED_TABLES = frozenset({CountedThing.SOCKETS, CountedThing.QUEUES})
 """The tables that are sorted by their first column, and show only the top."""
 
 Value = str | int | float | None
@@ -105,7 +105,7 @@ def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...
     rows = [{**row, "host": host.host} for host in report.hosts for row in host.rows]
     if has_multiple_hosts:
         columns = (columns[0], CountColumn("host", "host"), *columns[1:])
-    if has_multiple_hosts and report.thing in RANKED:
+    if has_multiple_hosts and report.thing in RANKED_TABLES:
         rows.sort(key=lambda row: -float(row.get(columns[0].name) or 0))
     cells: list[tuple[str, ...]] = []
     rows_by_service = groupby(rows[:max_rows], lambda row: (row["host"], row.get("place"), row.get("service")))
@@ -119,27 +119,27 @@ def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...
 
 def list_timeouts(report: CountsReport) -> Iterator[str]:
     for host in report.hosts:
-        for namespace, seconds in host.timeouts.items():
+        for namespace, seconds_by_name in host.timeouts.items():
             location = ""
             if len(report.hosts) > 1:
                 location += f" on {host.host}"
             if namespace != "host":
                 location += f" in {namespace}"
-            values = ", ".join(f"{name} {_format_value(name, value)} s" for name, value in seconds.items())
+            values = ", ".join(f"{name} {_format_value(name, value)} s" for name, value in seconds_by_name.items())
             yield sanitize_text(f"Timeouts{location}: {values}")
 
 
 def list_gaps(report: CountsReport, shown_rows: int) -> Iterator[str]:
-    hidden = sum(len(host.rows) + host.left_out for host in report.hosts) - shown_rows
-    if hidden > 0:
-        advice = "" if report.thing in RANKED else ": add a key or an address to narrow the list"
-        yield f"{format_count(hidden, 'more row')} not shown{advice}"
+    hidden_row_count = sum(len(host.rows) + host.left_out for host in report.hosts) - shown_rows
+    if hidden_row_count > 0:
+        advice = "" if report.thing in RANKED_TABLES else ": add a key or an address to narrow the list"
+        yield f"{format_count(hidden_row_count, 'more row')} not shown{advice}"
     if report.thing is CountedThing.SOCKETS:
         subject = "sockets were traced to a process"
     else:
         subject = "network namespaces were read"
     for host in report.hosts:
-        name = f"{host.host}: " if len(report.hosts) > 1 else ""
+        host_prefix = f"{host.host}: " if len(report.hosts) > 1 else ""
         if host.failure is not None:
             reason = host.failure.describe_without(host.host)
             yield sanitize_text(f"{host.host} could not be read: {reason}. {host.failure.remedy}", 600)
@@ -148,8 +148,8 @@ def list_gaps(report: CountsReport, shown_rows: int) -> Iterator[str]:
                 skipped_note = f"; {host.skipped} processes with few descriptors were skipped"
             else:
                 skipped_note = ""
-            yield f"{name}{100 * host.read:.0f} % of its {subject}{skipped_note}"
-        yield from (sanitize_text(f"{name}{reason}", 600) for reason in host.unread)
+            yield f"{host_prefix}{100 * host.read:.0f} % of its {subject}{skipped_note}"
+        yield from (sanitize_text(f"{host_prefix}{reason}", 600) for reason in host.unread)
 
 
 def summarize_counts(report: CountsReport) -> str:
@@ -159,27 +159,27 @@ def summarize_counts(report: CountsReport) -> str:
         location = format_count(len(report.hosts), "host")
     rows = [row for host in report.hosts for row in host.rows]
     if not rows:
-        summary = _NONE_FOUND[report.thing] if report.known else "unknown"
+        summary = _EMPTY_TABLE_MESSAGES[report.thing] if report.known else "unknown"
         return f"{location}: {summary}"
-    if report.thing in RANKED:
+    if report.thing in RANKED_TABLES:
         key_column = COLUMNS[report.thing][0]
-        top = max(rows, key=lambda row: float(row.get(key_column.name) or 0))
+        top_row = max(rows, key=lambda row: float(row.get(key_column.name) or 0))
     else:
-        top = rows[0]
+        top_row = rows[0]
     keys = {row.get("key") for row in rows}
     values = {row.get("value") for row in rows}
     match report.thing:
         case CountedThing.SOCKETS:
-            summary = f"{top['process']} has the most sockets, {top['sockets']:,}"
+            summary = f"{top_row['process']} has the most sockets, {top_row['sockets']:,}"
         case CountedThing.QUEUES if any(row["waiting"] for row in rows):
-            summary = f"the fullest accept queue is {top['listener']} ({top['waiting']}/{top['limit']})"
+            summary = f"the fullest accept queue is {top_row['listener']} ({top_row['waiting']}/{top_row['limit']})"
         case CountedThing.QUEUES:
             summary = "all accept queues are empty"
         case CountedThing.SYSCTL if len(keys) == 1:
             if len(values) == 1:
-                summary = f"{top['key']} = {top['value']}"
+                summary = f"{top_row['key']} = {top_row['value']}"
             else:
-                summary = f"{top['key']} has {len(values)} values"
+                summary = f"{top_row['key']} has {len(values)} values"
         case _:
             if report.thing is CountedThing.SYSCTL:
                 summary = format_count(len(keys), "sysctl")
@@ -188,7 +188,7 @@ def summarize_counts(report: CountsReport) -> str:
     return f"{location}: {summary}"
 
 
-_NONE_FOUND = {
+_EMPTY_TABLE_MESSAGES = {
     CountedThing.SOCKETS: "no process has a socket",
     CountedThing.QUEUES: "nothing is listening",
     CountedThing.SYSCTL: "no such sysctl",

@@ -11,23 +11,23 @@ _UNITS = ((DAY, "day"), (HOUR, "hour"), (MINUTE, "minute"))
 def describe_coverage(report: Report) -> str:
     """The words that follow "No problems". For several hosts they name the period that holds for all of them."""
     readable_hosts = [host for host in report.hosts if host.failure is None]
-    compared = [host.covered_since for host in readable_hosts if host.covered_since]
+    previous_visit_times = [host.covered_since for host in readable_hosts if host.covered_since]
     if not readable_hosts:
         return ""
-    if len(compared) == len(readable_hosts):
-        age = (parse_timestamp(report.started) - max(compared)).total_seconds()
-        return f"now, or since the last check {_format_age(age)} ago"
+    if len(previous_visit_times) == len(readable_hosts):
+        age_seconds = (parse_timestamp(report.started) - max(previous_visit_times)).total_seconds()
+        return f"now, or since the last check {_format_age(age_seconds)} ago"
     seconds = min((host.sample_seconds for host in readable_hosts if host.sample_seconds), default=0)
-    sample = f"in a {max(round(seconds), 1)} s sample" if seconds else "now"
+    period_text = f"in a {max(round(seconds), 1)} s sample" if seconds else "now"
     if report.watch:
-        sample = f"in a watch of {format_duration(report.seconds)}"
+        period_text = f"in a watch of {format_duration(report.seconds)}"
     if report.partial:  # other playbooks may well have been run before
-        return sample
-    if compared:
-        hosts_suffix = f" of {format_count(len(readable_hosts) - len(compared), 'host')}"
+        return period_text
+    if previous_visit_times:
+        hosts_suffix = f" of {format_count(len(readable_hosts) - len(previous_visit_times), 'host')}"
     else:
         hosts_suffix = ""
-    return f"{sample}; there is no earlier check{hosts_suffix}"
+    return f"{period_text}; there is no earlier check{hosts_suffix}"
 
 
 def describe_all_clear(coverage: str, *, has_earlier_events: bool) -> str:

@@ -32,8 +32,8 @@ def describe_period(period: Period) -> str:
     """`between 19:02 and 19:12 UTC`, with seconds for a short period and with dates for one that spans midnight."""
     start = period.start.astimezone(UTC)
     end = period.end.astimezone(UTC)
-    clock = "%H:%M:%S" if end - start < timedelta(seconds=2 * MINUTE) else "%H:%M"
-    time_format = clock if start.date() == end.date() else f"%Y-%m-%d {clock}"
+    clock_format = "%H:%M:%S" if end - start < timedelta(seconds=2 * MINUTE) else "%H:%M"
+    time_format = clock_format if start.date() == end.date() else f"%Y-%m-%d {clock_format}"
     if start == end:
         return f"at {end:%H:%M} UTC"
     return f"between {start:{time_format}} and {end:{time_format}} UTC"
@@ -53,13 +53,13 @@ def list_earlier_events(host: HostReport) -> Sequence[Finding]:
 
 def list_events_to_keep(host: HostReport) -> Sequence[tuple[Period, Finding]]:
     """The events that are stored for later diagnoses and for timelines. Symptoms are left out."""
-    earlier = host.earlier_events if host.covered_since else ()
-    serious = [
+    earlier_fingerprints = host.earlier_events if host.covered_since else ()
+    notable_findings = [
         finding
         for finding in root_causes(host)
-        if finding.severity is not Severity.INFO or finding.fingerprint in earlier
+        if finding.severity is not Severity.INFO or finding.fingerprint in earlier_fingerprints
     ]
-    return [(finding.period, finding) for finding in serious if finding.period][:MAX_PER_VISIT]
+    return [(finding.period, finding) for finding in notable_findings if finding.period][:MAX_PER_VISIT]
 
 
 def drop_repeats(events: Iterable[Finding]) -> Sequence[Finding]:
@@ -67,44 +67,48 @@ def drop_repeats(events: Iterable[Finding]) -> Sequence[Finding]:
 
     A sweep and a diagnosis each compare with their own previous visit, so both find the same increase.
     """
-    dated = [_DatedEvent(event.period, event) for event in events if event.period]
-    dated.sort(key=lambda item: item.period.end - item.period.start)
-    distinct: list[_DatedEvent] = []
-    for period, event in dated:
+    dated_events = [_DatedEvent(event.period, event) for event in events if event.period]
+    dated_events.sort(key=lambda item: item.period.end - item.period.start)
+    distinct_events: list[_DatedEvent] = []
+    for period, event in dated_events:
         tolerance = timedelta() if is_counter_event(event) else _LOG_TIME_TOLERANCE
-        within = [
+        contained_events = [
             other
-            for inner, other in distinct
+            for other_period, other in distinct_events
             if other.fingerprint == event.fingerprint
-            and period.start - tolerance <= inner.start
-            and inner.end <= period.end + tolerance
+            and period.start - tolerance <= other_period.start
+            and other_period.end <= period.end + tolerance
         ]
-        if sum(map(_count, within)) < _count(event):
-            distinct = [item for item in distinct if item.event not in within]
-            distinct.append(_DatedEvent(period, event))
-    distinct.sort(key=lambda item: item.period.end)
-    return [item.event for item in distinct]
+        if sum(map(_get_event_count, contained_events)) < _get_event_count(event):
+            distinct_events = [item for item in distinct_events if item.event not in contained_events]
+            distinct_events.append(_DatedEvent(period, event))
+    distinct_events.sort(key=lambda item: item.period.end)
+    return [item.event for item in distinct_events]
 
 
-def _count(event: Finding) -> int:
+def _get_event_count(event: Finding) -> int:
     count = event.evidence.get(COUNT_KEY)
     return count if isinstance(count, int) else 1
 
 
 def add_recent_events(host: HostReport, stored: Iterable[Finding], now: datetime) -> HostReport:
     """Add the latest occurrence of each recent event that this visit did not find itself, as `info`."""
-    current = {finding.fingerprint for finding in host.findings} | {finding.fingerprint for finding in host.expected}
-    checked = {*host.healthy, *(finding.id for finding in host.findings)}
-    latest = {}
+    current_fingerprints = {finding.fingerprint for finding in host.findings} | {
+        finding.fingerprint for finding in host.expected
+    }
+    checked_ids = {*host.healthy, *(finding.id for finding in host.findings)}
+    latest_by_fingerprint = {}
     for event in drop_repeats(stored):
         is_recent = event.period is not None and now - event.period.end <= RECENT_WINDOW
-        if is_recent and event.id in checked and event.fingerprint not in current:
-            latest[event.fingerprint] = event
-    recent = [_as_info_event(event) for event in reversed(latest.values())]
-    if not recent:
+        if is_recent and event.id in checked_ids and event.fingerprint not in current_fingerprints:
+            latest_by_fingerprint[event.fingerprint] = event
+    recent_events = [_as_info_event(event) for event in reversed(latest_by_fingerprint.values())]
+    if not recent_events:
         return host
-    earlier = (*host.earlier_events, *(event.fingerprint for event in recent))
-    return host.model_copy(update={"findings": (*host.findings, *recent), "earlier_events": earlier})
+    earlier_fingerprints = (*host.earlier_events, *(event.fingerprint for event in recent_events))
+    return host.model_copy(
+        update={"findings": (*host.findings, *recent_events), "earlier_events": earlier_fingerprints}
+    )
 
 
 def _as_info_event(event: Finding) -> Finding:

@@ -23,5 +23,5 @@ def compute_fingerprint(playbook: str, name: str, host: str, scope: Mapping[str,
 
 def scopes_agree(cause: Mapping[str, Any], symptom: Mapping[str, Any]) -> bool:
     """Whether two scopes agree in the keys they share: a listener's overflow explains the drops of its namespace."""
-    shared = (cause.keys() & symptom.keys()) - VOLATILE_KEYS
-    return all(cause[key] == symptom[key] for key in shared)
+    shared_keys = (cause.keys() & symptom.keys()) - VOLATILE_KEYS
+    return all(cause[key] == symptom[key] for key in shared_keys)

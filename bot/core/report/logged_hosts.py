@@ -14,15 +14,15 @@ MAX_LOGGED_HOSTS = 100
 
 def summarize_hosts_for_audit(report: Report) -> Mapping[str, Any]:
     """Each host's status and findings. Large runs log only counts, the worst hosts and a hash of the full list."""
-    hosts = {
+    result_by_host = {
         host.host: {"status": str(host.status), "findings": [finding.id for finding in host.findings]}
         for host in report.hosts
     }
-    if len(hosts) <= MAX_LOGGED_HOSTS:
-        return {"hosts": hosts}
-    unhealthy = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK]
+    if len(result_by_host) <= MAX_LOGGED_HOSTS:
+        return {"hosts": result_by_host}
+    unhealthy_hosts = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK]
     return {
-        "hosts": {name: hosts[name] for name in unhealthy[:MAX_LOGGED_HOSTS]},
+        "hosts": {name: result_by_host[name] for name in unhealthy_hosts[:MAX_LOGGED_HOSTS]},
         "statuses": dict(Counter(str(host.status) for host in report.hosts)),
-        "all_hosts": hashlib.sha256(write_canonical_json(hosts)).hexdigest(),
+        "all_hosts": hashlib.sha256(write_canonical_json(result_by_host)).hexdigest(),
     }

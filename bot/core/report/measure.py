@@ -58,8 +58,8 @@ _write_json = json.JSONEncoder(sort_keys=True, separators=(",", ":")).encode
 
 
 def make_measure_key(name: str, scope: Mapping[str, Any]) -> str:
-    stable = stable_scope(scope)
-    return f"{name} {_write_json(stable)}" if stable else name
+    identifying_scope = stable_scope(scope)
+    return f"{name} {_write_json(identifying_scope)}" if identifying_scope else name
 
 
 def split_measure_key(key: str) -> tuple[str, Mapping[str, Any]]:

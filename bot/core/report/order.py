@@ -42,10 +42,10 @@ def count_by_status(report: Report) -> str:
 
 
 def root_causes(host: HostReport) -> tuple[Finding, ...]:
-    local = [finding for finding in host.findings if not finding.cause_host]
-    fingerprints = {finding.fingerprint for finding in local}
-    roots = [finding for finding in local if finding.explained_by not in fingerprints]
-    return tuple(sorted(roots or local, key=lambda finding: SEVERITY_RANK[finding.severity]))
+    local_findings = [finding for finding in host.findings if not finding.cause_host]
+    fingerprints = {finding.fingerprint for finding in local_findings}
+    roots = [finding for finding in local_findings if finding.explained_by not in fingerprints]
+    return tuple(sorted(roots or local_findings, key=lambda finding: SEVERITY_RANK[finding.severity]))
 
 
 def list_remote_symptoms(host: HostReport) -> tuple[Finding, ...]:
@@ -85,19 +85,23 @@ def detach_orphans(hosts: Sequence[HostReport]) -> tuple[HostReport, ...]:
 
 def identify_cause(finding: Finding) -> CauseKey:
     """A key that is equal for findings that are listed as one cause. Traces tell the causes of one symptom apart."""
-    traced = str(finding.evidence.get("path_finding", ""))
-    suspect_hosts = finding.through if traced else ()
-    return finding.playbook, finding.id, traced, *suspect_hosts
+    path_finding_id = str(finding.evidence.get("path_finding", ""))
+    suspect_hosts = finding.through if path_finding_id else ()
+    return finding.playbook, finding.id, path_finding_id, *suspect_hosts
 
 
 def symptoms_of(host: HostReport, root: Finding) -> tuple[Finding, ...]:
     """The findings that this root cause explains, directly or indirectly. Cycles are tolerated."""
-    reached = {root.fingerprint}
-    before = 0
-    while len(reached) != before:
-        before = len(reached)
-        reached |= {finding.fingerprint for finding in host.findings if finding.explained_by in reached}
-    return tuple(finding for finding in host.findings if finding is not root and finding.fingerprint in reached)
+    reached_fingerprints = {root.fingerprint}
+    previous_count = 0
+    while len(reached_fingerprints) != previous_count:
+        previous_count = len(reached_fingerprints)
+        reached_fingerprints |= {
+            finding.fingerprint for finding in host.findings if finding.explained_by in reached_fingerprints
+        }
+    return tuple(
+        finding for finding in host.findings if finding is not root and finding.fingerprint in reached_fingerprints
+    )
 
 
 def group_same_findings(findings: Sequence[Finding]) -> tuple[tuple[Finding, ...], ...]:
@@ -113,13 +117,13 @@ def proposals_for(host: HostReport, finding: Finding) -> tuple[Proposal, ...]:
 
 def proposals_fixing_both(host: HostReport, finding: Finding) -> tuple[Proposal, ...]:
     """Changes proposed for another finding that this finding offers too: one change fixes both."""
-    offered = [(offer.action, dict(offer.params)) for offer in finding.offers]
+    offered_fixes = [(offer.action, dict(offer.params)) for offer in finding.offers]
     return tuple(
         proposal
         for proposal in host.proposals
         if proposal.fingerprint != finding.fingerprint
         and not proposal.refused
-        and (proposal.action, dict(proposal.with_)) in offered
+        and (proposal.action, dict(proposal.with_)) in offered_fixes
     )
 
 
@@ -134,15 +138,15 @@ def reasons_for_unknown(host: HostReport) -> tuple[UnknownReason, ...]:
     for probe, reason in failed_probes.items():
         _, affected_probes = by_reason.setdefault((reason, False), ({}, {}))
         affected_probes[probe] = None
-    unqualified = {qualify_reason(probe, reason): reason for probe, reason in failed_probes.items()}
+    unqualified_reasons = {qualify_reason(probe, reason): reason for probe, reason in failed_probes.items()}
     for part in host.undecided:
-        reason = unqualified.get(part.reason, part.reason)
+        reason = unqualified_reasons.get(part.reason, part.reason)
         is_clear = part.clear and reason not in failed_probes.values()
         affected_checks, _ = by_reason.setdefault((reason, is_clear), ({}, {}))
         affected_checks[part.id] = None
     return tuple(
-        UnknownReason(reason=reason, clear=clear, checks=tuple(checks), probes=tuple(names))
-        for (reason, clear), (checks, names) in by_reason.items()
+        UnknownReason(reason=reason, clear=clear, checks=tuple(checks), probes=tuple(probe_names))
+        for (reason, clear), (checks, probe_names) in by_reason.items()
     )
 
 
@@ -160,8 +164,8 @@ def summarize_report(report: Report) -> RunSummary:
         if host.failure is not None:
             hosts, _, _ = reasons.setdefault(f"could not be read: {host.failure.reason}", ([], {}, {}))
             hosts.append(host.host)
-    remote = index_remote_symptoms(report.hosts)
-    causes = [_build_root_cause(findings, remote) for findings in by_cause.values()]
+    remote_by_cause = index_remote_symptoms(report.hosts)
+    causes = [_build_root_cause(findings, remote_by_cause) for findings in by_cause.values()]
     return RunSummary(
         status=min((host.status for host in report.hosts), key=WORST_FIRST.index, default=Status.UNKNOWN),
         hosts={status: sum(host.status is status for host in report.hosts) for status in WORST_FIRST},
@@ -175,20 +179,24 @@ def summarize_report(report: Report) -> RunSummary:
     )
 
 
-def _build_root_cause(findings: Sequence[tuple[HostReport, Finding]], remote: RemoteSymptoms) -> RootCause:
-    local = [symptom for host, finding in findings for symptom in symptoms_of(host, finding)]
-    remote_symptoms = [host_symptom for _, finding in findings for host_symptom in remote.get(finding.fingerprint, ())]
-    worst = min((finding for _, finding in findings), key=lambda finding: SEVERITY_RANK[finding.severity])
+def _build_root_cause(findings: Sequence[tuple[HostReport, Finding]], remote_by_cause: RemoteSymptoms) -> RootCause:
+    local_symptoms = [symptom for host, finding in findings for symptom in symptoms_of(host, finding)]
+    remote_symptoms = [
+        host_symptom for _, finding in findings for host_symptom in remote_by_cause.get(finding.fingerprint, ())
+    ]
+    worst_finding = min((finding for _, finding in findings), key=lambda finding: SEVERITY_RANK[finding.severity])
     return RootCause(
-        id=worst.id,
-        playbook=worst.playbook,
-        title=worst.title,
-        severity=worst.severity,
-        summary=worst.summary,
-        harm=worst.harm,
+        id=worst_finding.id,
+        playbook=worst_finding.playbook,
+        title=worst_finding.title,
+        severity=worst_finding.severity,
+        summary=worst_finding.summary,
+        harm=worst_finding.harm,
         hosts=tuple(dict.fromkeys(host.host for host, _ in findings)),
         places=len(findings),
-        explains=tuple(dict.fromkeys(symptom.id for symptom in (*local, *(finding for _, finding in remote_symptoms)))),
+        explains=tuple(
+            dict.fromkeys(symptom.id for symptom in (*local_symptoms, *(finding for _, finding in remote_symptoms)))
+        ),
         affects=tuple(dict.fromkeys(host for host, _ in remote_symptoms)),
     )
 
@@ -196,14 +204,14 @@ def _build_root_cause(findings: Sequence[tuple[HostReport, Finding]], remote: Re
 def playbooks_without_findings(report: Report, host: HostReport) -> tuple[str, ...]:
     if host.failure is not None or not host.passed:
         return ()
-    with_findings = {finding.playbook for finding in host.findings} | {part.playbook for part in host.undecided}
-    return tuple(name for name in report.playbooks if name not in with_findings and name not in host.idle)
+    reporting_playbooks = {finding.playbook for finding in host.findings} | {part.playbook for part in host.undecided}
+    return tuple(name for name in report.playbooks if name not in reporting_playbooks and name not in host.idle)
 
 
 def list_inapplicable(host: HostReport) -> tuple[str, ...]:
     """The checks that did not apply, excluding those that only lack a counter for the time between visits."""
-    passed = set(host.passed)
-    return tuple(check for check in host.not_applicable if check not in passed)
+    passed_ids = set(host.passed)
+    return tuple(check for check in host.not_applicable if check not in passed_ids)
 
 
 def list_disabled(tuned: Mapping[str, Any]) -> tuple[str, ...]:
@@ -212,9 +220,13 @@ def list_disabled(tuned: Mapping[str, Any]) -> tuple[str, ...]:
 
 def describe_packs(replaced: Iterable[str], tuned: Mapping[str, Any]) -> tuple[str, ...]:
     """How packs modify the playbooks of a run, one sentence each."""
-    off = list_disabled(tuned)
-    other = [f"{name} {value}" for name, value in tuned.items() if name not in off]
-    groups = (("disabled and not checked", off), ("tuned", other), ("overridden by your playbooks", list(replaced)))
+    disabled_ids = list_disabled(tuned)
+    other_overrides = [f"{name} {value}" for name, value in tuned.items() if name not in disabled_ids]
+    groups = (
+        ("disabled and not checked", disabled_ids),
+        ("tuned", other_overrides),
+        ("overridden by your playbooks", list(replaced)),
+    )
     return tuple(f"{label}: {format_first_names(names, 12)}" for label, names in groups if names)
 
 
@@ -237,8 +249,8 @@ def format_evidence(value: Any) -> str:
     return json.dumps(value, ensure_ascii=False, default=str)
 
 
-_SHARE = "share"
-_NO_DECIMALS_FROM = 100
+_SHARE_UNIT = "share"
+_MIN_WITHOUT_DECIMAL = 100
 _PLURAL = re.compile(r"^(\w{2,}?)(ies|(?<=ss)es|s)\b")
 
 
@@ -251,10 +263,10 @@ def describe_evidence(finding: Finding, sample_seconds: float = 0.0) -> tuple[tu
     keys = [key for key in finding.units if key in evidence]
     keys += [key for key in evidence if key not in finding.units]
     values = {key: _drop_empty_items(evidence[key]) for key in keys}
-    periods = {unit.over for unit in finding.units.values()}
+    period_keys = {unit.over for unit in finding.units.values()}
     rows = []
     for key, value in values.items():
-        if value in EMPTY_VALUES or (key in periods and key not in finding.units):
+        if value in EMPTY_VALUES or (key in period_keys and key not in finding.units):
             continue
         unit = finding.units.get(key)
         text = _format_evidence_value(value, unit) if unit else format_evidence(value)
@@ -283,7 +295,7 @@ def _format_period(seconds: float) -> str:
     return format_duration(max(round(seconds), 1))
 
 
-_ROUNDED_FROM = 1.5
+_MIN_ROUNDED_RATE = 1.5
 """Rates below this are not rounded, because playbooks give no figure for them."""
 _SCOPE_LABELS = {"local": "address", "pid": "process id", "vrid": "virtual router id"}
 _OPAQUE_SCOPE_KEYS = frozenset({"netns"})
@@ -292,11 +304,11 @@ _OPAQUE_SCOPE_KEYS = frozenset({"netns"})
 
 def describe_finding_scope(finding: Finding) -> str:
     """The parts of the scope that the evidence does not already show: `process id 53, interface eth0`."""
-    evidence = {format_evidence(value) for value in finding.evidence.values()}
-    parts = {key: format_evidence(value) for key, value in finding.scope.items() if key not in _OPAQUE_SCOPE_KEYS}
+    evidence_texts = {format_evidence(value) for value in finding.evidence.values()}
+    scope_texts = {key: format_evidence(value) for key, value in finding.scope.items() if key not in _OPAQUE_SCOPE_KEYS}
     descriptions = []
-    for key, value in parts.items():
-        if not value or value in evidence:
+    for key, value in scope_texts.items():
+        if not value or value in evidence_texts:
             continue
         unit = finding.units.get(key)
         label = unit.label if unit else _SCOPE_LABELS.get(key, key.replace("_", " "))
@@ -316,7 +328,7 @@ def _drop_empty_items(value: Any) -> Any:
 
 def _format_evidence_value(value: Any, unit: EvidenceUnit) -> str:
     # Round like the headline and the fix result, so that one fault has one figure.
-    if unit.proves and isinstance(value, float) and value >= _ROUNDED_FROM and unit.unit != _SHARE:
+    if unit.proves and isinstance(value, float) and value >= _MIN_ROUNDED_RATE and unit.unit != _SHARE_UNIT:
         return f"{format_approximate(value)} {unit.unit}".rstrip()
     return _format_quantity(value, unit.unit)
 
@@ -327,7 +339,7 @@ def _format_quantity(value: Any, unit: str) -> str:
     if isinstance(value, bool):
         return "yes" if value else "no"
     if unit and isinstance(value, int | float):
-        if unit == _SHARE:
+        if unit == _SHARE_UNIT:
             return f"{100 * value:.3g} %"
         return f"{_group_digits(value)} {_inflect_unit(unit, value)}"
     return format_evidence(value)
@@ -340,6 +352,6 @@ def _inflect_unit(unit: str, number: float) -> str:
 
 
 def _group_digits(number: float) -> str:
-    if isinstance(number, float) and abs(number) < _NO_DECIMALS_FROM:
+    if isinstance(number, float) and abs(number) < _MIN_WITHOUT_DECIMAL:
         return f"{number:,.1f}"
     return f"{number:,.0f}"

@@ -136,7 +136,7 @@ MANY_DESCRIPTORS = 100
 FD_FILL_WARNING = 0.85
 FD_FILL_CRITICAL = 0.95
 QUEUE_FILL_WARNING = 0.8
-TINY_QUEUE = 16
+MIN_NOTABLE_BACKLOG = 16
 """Backlogs below this are small by design: one waiting client nearly fills them."""
 RETRANSMIT_SHARE_WARNING = 0.05
 RETRANSMIT_RATE_WARNING = 1.0
@@ -144,36 +144,42 @@ RETRANSMIT_RATE_WARNING = 1.0
 RowValues = Mapping[str, Number | None]
 
 
-def _zero_unknown(values: RowValues) -> Mapping[str, Number]:
+def _default_to_zero(values: RowValues) -> Mapping[str, Number]:
     return defaultdict(int, {name: value or 0 for name, value in values.items()})
 
 
 def _is_queue_nearly_full(values: Mapping[str, Number]) -> bool:
     limit = values["queue_limit"]
-    return limit >= TINY_QUEUE and values["queue"] >= QUEUE_FILL_WARNING * limit
+    return limit >= MIN_NOTABLE_BACKLOG and values["queue"] >= QUEUE_FILL_WARNING * limit
 
 
 _PROBLEM_RULES: tuple[tuple[Severity, Callable[[Mapping[str, Number]], bool], str], ...] = (
     (
         Severity.CRITICAL,
-        lambda v: v["full_queues"] > 0 and v["overflows"] > 0,
+        lambda row: row["full_queues"] > 0 and row["overflows"] > 0,
         "accept queue full, {overflows}/s dropped",
     ),
     (
         Severity.WARNING,
-        lambda v: v["overflows"] > 0 and not v["full_queues"],
+        lambda row: row["overflows"] > 0 and not row["full_queues"],
         "{overflows}/s dropped at a full accept queue",
     ),
-    (Severity.WARNING, lambda v: v["drops"] > v["overflows"], "{drops}/s dropped by listeners"),
-    (Severity.CRITICAL, lambda v: v["fd_fill"] >= FD_FILL_CRITICAL, "descriptors at {fd_fill}"),
-    (Severity.WARNING, lambda v: FD_FILL_WARNING <= v["fd_fill"] < FD_FILL_CRITICAL, "descriptors at {fd_fill}"),
+    (Severity.WARNING, lambda row: row["drops"] > row["overflows"], "{drops}/s dropped by listeners"),
+    (Severity.CRITICAL, lambda row: row["fd_fill"] >= FD_FILL_CRITICAL, "descriptors at {fd_fill}"),
+    (Severity.WARNING, lambda row: FD_FILL_WARNING <= row["fd_fill"] < FD_FILL_CRITICAL, "descriptors at {fd_fill}"),
     # A busy server has such counts for a moment. Only a diagnosis checks whether the same sockets stay open.
-    (Severity.INFO, lambda v: v["close_wait"] > MANY_DESCRIPTORS, "{close_wait} in CLOSE_WAIT"),
-    (Severity.INFO, lambda v: v["detached"] > MANY_DESCRIPTORS, "{detached} closed but still held"),
-    (Severity.WARNING, lambda v: _is_queue_nearly_full(v) and not v["overflows"], "accept queue {queue}/{queue_limit}"),
+    (Severity.INFO, lambda row: row["close_wait"] > MANY_DESCRIPTORS, "{close_wait} in CLOSE_WAIT"),
+    (Severity.INFO, lambda row: row["detached"] > MANY_DESCRIPTORS, "{detached} closed but still held"),
+    (
+        Severity.WARNING,
+        lambda row: _is_queue_nearly_full(row) and not row["overflows"],
+        "accept queue {queue}/{queue_limit}",
+    ),
     (
         Severity.INFO,
-        lambda v: v["retransmits"] >= RETRANSMIT_RATE_WARNING and v["retransmit_share"] >= RETRANSMIT_SHARE_WARNING,
+        lambda row: (
+            row["retransmits"] >= RETRANSMIT_RATE_WARNING and row["retransmit_share"] >= RETRANSMIT_SHARE_WARNING
+        ),
         "{retransmit_share} of segments retransmitted",
     ),
 )
@@ -190,7 +196,7 @@ def format_column_value(name: str, value: Number) -> str:
 
 def find_row_problems(values: RowValues) -> tuple[RowProblem, ...]:
     formatted = {name: format_column_value(name, value) for name, value in values.items() if value is not None}
-    numbers = _zero_unknown(values)
+    numbers = _default_to_zero(values)
     problems = [
         RowProblem(severity=severity, say=template.format(**formatted))
         for severity, applies, template in _PROBLEM_RULES
@@ -202,14 +208,23 @@ def find_row_problems(values: RowValues) -> tuple[RowProblem, ...]:
 def sort_rows(rows: Iterable[PodsRow]) -> tuple[PodsRow, ...]:
 
     def key(row: PodsRow) -> tuple[object, ...]:
-        values = _zero_unknown(row.values)
-        worst = min((SEVERITY_RANK[problem.severity] for problem in row.hurts), default=len(SEVERITY_RANK))
+        values = _default_to_zero(row.values)
+        severity_rank = min((SEVERITY_RANK[problem.severity] for problem in row.hurts), default=len(SEVERITY_RANK))
         if _is_queue_nearly_full(values):
-            full = values["queue"] / max(1, values["queue_limit"])
+            queue_fill = values["queue"] / max(1, values["queue_limit"])
         else:
-            full = 0
-        stuck = values["close_wait"] + values["detached"]
-        size = max(values["sockets"], values["descriptors"])
-        return (worst, -values["drops"], -stuck, -values["fd_fill"], -full, -size, row.label, row.netns)
+            queue_fill = 0
+        stuck_sockets = values["close_wait"] + values["detached"]
+        socket_count = max(values["sockets"], values["descriptors"])
+        return (
+            severity_rank,
+            -values["drops"],
+            -stuck_sockets,
+            -values["fd_fill"],
+            -queue_fill,
+            -socket_count,
+            row.label,
+            row.netns,
+        )
 
     return tuple(sorted(rows, key=key))

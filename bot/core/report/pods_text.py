@@ -78,11 +78,12 @@ def group_unknown_cells(host: HostPods) -> tuple[UnknownCells, ...]:
 
 def unexplained_probes(host: HostPods) -> tuple[str, ...]:
     """Why whole probes have no evidence, if no row says so (a table without rows)."""
-    reported = {unknown.reason for unknown in group_unknown_cells(host)} | set(host.unread)
+    reported_reasons = {unknown.reason for unknown in group_unknown_cells(host)} | set(host.unread)
     return tuple(
-        f"{part.probe}: {part.reason}"
-        for part in host.coverage
-        if part.state != "ok" and not any(part.reason and part.reason in reason for reason in reported)
+        f"{coverage.probe}: {coverage.reason}"
+        for coverage in host.coverage
+        if coverage.state != "ok"
+        and not any(coverage.reason and coverage.reason in reason for reason in reported_reasons)
     )
 
 
@@ -97,29 +98,29 @@ def format_unknown_cells(cells: UnknownCells, limit: int = 6) -> str:
 def summarize_pods(host: HostPods) -> str:
     if host.failure is not None:
         return f"could not be read: {host.failure.reason}"
-    namespaces = sum(row.kind == "namespace" for row in host.rows)
-    pods = len({row.pod for row in host.rows if row.pod})
-    worst = [row.hurts[0].severity for row in host.rows if row.hurts]
-    noted = worst.count(Severity.INFO)
-    affected_count = len(worst) - noted
-    parts = [format_count(namespaces, "namespace")]
-    if pods:
-        parts.append(format_count(pods, "pod"))
+    namespace_count = sum(row.kind == "namespace" for row in host.rows)
+    pod_count = len({row.pod for row in host.rows if row.pod})
+    row_severities = [row.hurts[0].severity for row in host.rows if row.hurts]
+    info_count = row_severities.count(Severity.INFO)
+    affected_count = len(row_severities) - info_count
+    parts = [format_count(namespace_count, "namespace")]
+    if pod_count:
+        parts.append(format_count(pod_count, "pod"))
     if affected_count:
         parts.append(f"{affected_count} with problems")
-    if noted:
-        parts.append(f"{noted} with high counts")
-    if not worst:
+    if info_count:
+        parts.append(f"{info_count} with high counts")
+    if not row_severities:
         parts.append("no problems" if host.known else "no problems found, but not everything was read")
     return ", ".join(parts)
 
 
 def format_text_table(rows: Sequence[PodsRow]) -> tuple[str, ...]:
-    body = [HEADINGS, *map(format_cells, rows)]
+    table_rows = [HEADINGS, *map(format_cells, rows)]
     symbols = [" ", *map(problem_symbol, rows)]
-    label_width, *value_widths = [max(len(line[column]) for line in body) for column in range(len(HEADINGS))]
+    label_width, *value_widths = [max(len(line[column]) for line in table_rows) for column in range(len(HEADINGS))]
     lines = []
-    for symbol, (label, *values) in zip(symbols, body, strict=True):
+    for symbol, (label, *values) in zip(symbols, table_rows, strict=True):
         value_cells = [value.rjust(width) for value, width in zip(values, value_widths, strict=True)]
         lines.append("  ".join([f"{symbol} {label.ljust(label_width)}", *value_cells]))
     return tuple(lines)

@@ -144,30 +144,32 @@ def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[
     groups: dict[order.CauseKey, list[_Occurrence]] = {}
     for host in order.sort_worst_first(hosts):
         for finding in order.root_causes(host):
-            worst = min(
+            worst_finding = min(
                 (finding, *order.symptoms_of(host, finding)), key=lambda finding: SEVERITY_RANK[finding.severity]
             )
-            if worst.severity is not Severity.INFO:
+            if worst_finding.severity is not Severity.INFO:
                 # An info-level cause is presented through its worst symptom.
-                displayed = worst if finding.severity is Severity.INFO else finding
-                occurrence = _Occurrence(host, displayed, worst.severity)
+                displayed_finding = worst_finding if finding.severity is Severity.INFO else finding
+                occurrence = _Occurrence(host, displayed_finding, worst_finding.severity)
                 groups.setdefault(order.identify_cause(finding), []).append(occurrence)
-    remote = order.index_remote_symptoms(hosts)
-    causes = [_build_cause(occurrences, remote, watched=watched) for occurrences in groups.values()]
+    remote_symptoms = order.index_remote_symptoms(hosts)
+    causes = [_build_cause(occurrences, remote_symptoms, watched=watched) for occurrences in groups.values()]
     return tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts))))
 
 
 def build_verdict(report: Report) -> Verdict:
-    unknown = _group_unknown(report.hosts)
-    inconclusive = {name for part in unknown for name in part.hosts} | {finding.host for finding in report.still_open}
-    checks = len({name for host in report.hosts for name in host.passed})
+    unknown_groups = _group_unknown(report.hosts)
+    inconclusive_hosts = {name for group in unknown_groups for name in group.hosts} | {
+        finding.host for finding in report.still_open
+    }
+    passed_count = len({name for host in report.hosts for name in host.passed})
     return Verdict(
         asker=report.asker,
         host=report.hosts[0].host if len(report.hosts) == 1 else "",
         hosts=len(report.hosts),
-        fine=sum(host.status is Status.OK and host.host not in inconclusive for host in report.hosts),
-        checks=checks,
-        idle="" if checks else next((reason for host in report.hosts for reason in host.idle.values()), ""),
+        fine=sum(host.status is Status.OK and host.host not in inconclusive_hosts for host in report.hosts),
+        checks=passed_count,
+        idle="" if passed_count else next((reason for host in report.hosts for reason in host.idle.values()), ""),
         off=len(order.list_disabled(report.tuned)),
         notes=sum(
             finding.severity is Severity.INFO and finding.fingerprint not in host.earlier_events
@@ -175,7 +177,7 @@ def build_verdict(report: Report) -> Verdict:
             for finding in order.root_causes(host)
         ),
         causes=list_causes(report.hosts, watched=report.watch is not None),
-        unknown=unknown,
+        unknown=unknown_groups,
         scope=report.playbooks if report.partial else (),
         still_open=report.still_open,
         # A visit of the same watch that missed an intermittent fault does not resolve it.
@@ -190,12 +192,12 @@ def build_verdict(report: Report) -> Verdict:
     )
 
 
-_FIGURE = re.compile(r"(?<![\w.:\[/-])(?<!port )\d+(?:,\d{3})*(?:\.\d+)?(?![\w:]|[.,]\d)")
+_STANDALONE_NUMBER = re.compile(r"(?<![\w.:\[/-])(?<!port )\d+(?:,\d{3})*(?:\.\d+)?(?![\w:]|[.,]\d)")
 """A number that is not part of a name, an address or a port."""
 
 
 def strip_figures(impact: str) -> str:
-    return _FIGURE.sub("#", impact)
+    return _STANDALONE_NUMBER.sub("#", impact)
 
 
 def impact_key(cause: VerdictCause) -> tuple[str, str]:
@@ -204,24 +206,26 @@ def impact_key(cause: VerdictCause) -> tuple[str, str]:
 
 
 def merge_causes(posted: Sequence[VerdictCause], current: Sequence[VerdictCause]) -> tuple[VerdictCause, ...]:
-    remaining = {impact_key(cause): cause for cause in current}
-    merged = [_merge_occurrences(cause, remaining.pop(impact_key(cause), cause)) for cause in posted]
-    return (*merged, *remaining.values())
+    unmerged_causes = {impact_key(cause): cause for cause in current}
+    merged_causes = [_merge_occurrences(cause, unmerged_causes.pop(impact_key(cause), cause)) for cause in posted]
+    return (*merged_causes, *unmerged_causes.values())
 
 
 def _merge_occurrences(existing: VerdictCause, current: VerdictCause) -> VerdictCause:
     refs = tuple(dict.fromkeys((*existing.places, *current.places)))
     was_reread = set(existing.places) <= set(current.places)
-    newest = current if was_reread else existing
+    newest_cause = current if was_reread else existing
     same_impact = current.alike and (was_reread or (existing.alike and existing.harm == current.harm))
     has_multiple_hosts = len({host for host, _ in refs}) > 1
-    return newest.model_copy(
+    return newest_cause.model_copy(
         update={
             "severity": min(existing.severity, current.severity, key=SEVERITY_RANK.__getitem__),
             "places": refs,
             "alike": same_impact,
             "fixes": tuple({fix.change: fix for fix in (*existing.fixes, *current.fixes)}.values()),
-            "by_hand": add_host_to_steps(newest.by_hand, newest.hosts[0]) if has_multiple_hosts else newest.by_hand,
+            "by_hand": add_host_to_steps(newest_cause.by_hand, newest_cause.hosts[0])
+            if has_multiple_hosts
+            else newest_cause.by_hand,
         }
     )
 
@@ -239,17 +243,19 @@ def find_absent(refs: Sequence[tuple[str, FindingRef]], report: Report) -> froze
 
 def _is_absent(finding_id: str, fingerprint: str, host: HostReport) -> bool:
     findings: tuple[Finding | AcceptedFinding, ...] = (*host.findings, *host.expected)
-    matching = [finding for finding in findings if finding.id == finding_id]
-    undecided = fingerprint in host.unclear or any(part.id == finding_id for part in host.undecided)
-    present = [finding for finding in matching if finding.fingerprint not in host.earlier_events]
-    was_checked = bool(matching) or finding_id in host.healthy
-    is_present = any(finding.fingerprint == fingerprint for finding in present)
-    return was_checked and not undecided and not is_present
+    matching_findings = [finding for finding in findings if finding.id == finding_id]
+    is_undecided = fingerprint in host.unclear or any(part.id == finding_id for part in host.undecided)
+    current_findings = [finding for finding in matching_findings if finding.fingerprint not in host.earlier_events]
+    was_checked = bool(matching_findings) or finding_id in host.healthy
+    is_present = any(finding.fingerprint == fingerprint for finding in current_findings)
+    return was_checked and not is_undecided and not is_present
 
 
-def _build_cause(occurrences: Sequence[_Occurrence], remote: order.RemoteSymptoms, *, watched: bool) -> VerdictCause:
+def _build_cause(
+    occurrences: Sequence[_Occurrence], remote_symptoms: order.RemoteSymptoms, *, watched: bool
+) -> VerdictCause:
     occurrences = sorted(occurrences, key=lambda occurrence: SEVERITY_RANK[occurrence.severity])
-    host, first, severity = occurrences[0]
+    host, worst_finding, severity = occurrences[0]
     proposals = {
         (proposal.change, proposal.refused): proposal
         for host_report, finding, _ in occurrences
@@ -257,26 +263,26 @@ def _build_cause(occurrences: Sequence[_Occurrence], remote: order.RemoteSymptom
     }
     fixes = tuple(_build_fix(proposal) for proposal in proposals.values() if proposal.refused is None)
     if fixes:
-        refused = ""
+        refusal_reason = ""
     else:
-        refused = next((proposal.refused for proposal in proposals.values() if proposal.refused), "")
+        refusal_reason = next((proposal.refused for proposal in proposals.values() if proposal.refused), "")
     refs = tuple((host_report.host, finding.fingerprint) for host_report, finding, _ in occurrences)
     has_multiple_hosts = len({name for name, _ in refs}) > 1
     is_event = all(finding.period for _, finding, _ in occurrences)
-    stopped = watched and is_event
+    has_stopped = watched and is_event
     return VerdictCause(
-        news="Not seen in the last visit" if stopped else "",
-        id=first.id,
+        news="Not seen in the last visit" if has_stopped else "",
+        id=worst_finding.id,
         severity=severity,
-        harm=first.harm or first.title or first.id,
-        relief=first.relief,
-        short=_choose_short_cause(first),
+        harm=worst_finding.harm or worst_finding.title or worst_finding.id,
+        relief=worst_finding.relief,
+        short=_choose_short_cause(worst_finding),
         places=refs,
         alike=len({finding.harm or finding.summary for _, finding, _ in occurrences}) == 1,
         fixes=fixes,
-        refused=refused,
-        by_hand=add_host_to_steps(first.by_hand, host.host) if has_multiple_hosts else first.by_hand,
-        symptoms=_describe_symptoms([item for _, fingerprint in refs for item in remote.get(fingerprint, ())]),
+        refused=refusal_reason,
+        by_hand=add_host_to_steps(worst_finding.by_hand, host.host) if has_multiple_hosts else worst_finding.by_hand,
+        symptoms=_describe_symptoms([item for _, fingerprint in refs for item in remote_symptoms.get(fingerprint, ())]),
         in_progress=watched or not is_event,  # a watch did see it in progress
         is_event=is_event and not watched,
     )
@@ -299,9 +305,9 @@ def _describe_symptoms(symptoms: Sequence[tuple[str, Finding]]) -> tuple[str, ..
             _, affected_hosts = impacts.setdefault(strip_figures(impact), (impact, {}))
             affected_hosts[host] = None
     lines = [f"{format_first_names(list(hosts), 3)}: {impact}" for impact, hosts in impacts.values()]
-    omitted = len(lines) - MAX_SYMPTOMS
-    if omitted > 0:
-        return (*lines[:MAX_SYMPTOMS], f"and {omitted} more under Evidence")
+    omitted_count = len(lines) - MAX_SYMPTOMS
+    if omitted_count > 0:
+        return (*lines[:MAX_SYMPTOMS], f"and {omitted_count} more under Evidence")
     return tuple(lines)
 
 
@@ -317,15 +323,15 @@ def _build_fix(proposal: Proposal) -> OfferedFix:
 
 
 def _group_unknown(hosts: Sequence[HostReport]) -> tuple[Unknown, ...]:
-    unreachable: dict[tuple[str, str], list[str]] = {}
-    inconclusive: dict[tuple[str, str], tuple[list[str], set[str]]] = {}
+    hosts_by_failure: dict[tuple[str, str], list[str]] = {}
+    undecided_by_reason: dict[tuple[str, str], tuple[list[str], set[str]]] = {}
     suggested_targets: dict[str, str] = {}
     for host in hosts:
         if host.failure is not None:
             failure_key = (host.failure.describe_without(host.host), host.failure.remedy)
-            unreachable.setdefault(failure_key, []).append(host.host)
+            hosts_by_failure.setdefault(failure_key, []).append(host.host)
         for unknown in order.reasons_for_unknown(host):
-            names, checks = inconclusive.setdefault((unknown.reason, host.not_root), ([], set()))
+            names, checks = undecided_by_reason.setdefault((unknown.reason, host.not_root), ([], set()))
             names.append(host.host)
             checks.update(unknown.checks)
             for check in host.undecided:
@@ -333,9 +339,9 @@ def _group_unknown(hosts: Sequence[HostReport]) -> tuple[Unknown, ...]:
                     suggested_targets[unknown.reason] = check.ask
     groups = [
         Unknown(hosts=tuple(names), whole=True, reason=reason, remedy=advice)
-        for (reason, advice), names in unreachable.items()
+        for (reason, advice), names in hosts_by_failure.items()
     ]
-    for (reason, advice), (names, checks) in inconclusive.items():
+    for (reason, advice), (names, checks) in undecided_by_reason.items():
         host_names = tuple(dict.fromkeys(names))
         target = suggested_targets.get(reason, "")
         groups.append(Unknown(hosts=host_names, checks=len(checks), reason=reason, remedy=advice, ask=target))

@@ -38,23 +38,23 @@ def parse_watch(text: str) -> int:
 
 def merge_visits(visits: Sequence[Report]) -> Report:
     """One report with every finding that any visit saw. `visits` are in order, and have the same hosts."""
-    first = visits[0]
-    last = visits[-1]
-    period = Period(start=parse_timestamp(first.started), end=_find_end(last))
-    by_host: dict[str, list[tuple[Report, HostReport]]] = {host.host: [] for host in last.hosts}
+    first_visit = visits[0]
+    last_visit = visits[-1]
+    period = Period(start=parse_timestamp(first_visit.started), end=_find_end(last_visit))
+    by_host: dict[str, list[tuple[Report, HostReport]]] = {host.host: [] for host in last_visit.hosts}
     for visit in visits:
         for host in visit.hosts:
             by_host.setdefault(host.host, []).append((visit, host))
-    merged = [_merge_host(host_visits) for host_visits in by_host.values()]
-    report = last.model_copy(
+    merged_hosts = [_merge_host(host_visits) for host_visits in by_host.values()]
+    report = last_visit.model_copy(
         update={
-            "started": first.started,
+            "started": first_visit.started,
             "seconds": round((period.end - period.start).total_seconds(), 3),
-            "hosts": detach_orphans([host for host, _ in merged]),
+            "hosts": detach_orphans([host for host, _ in merged_hosts]),
             "watch": Watch(
                 period=period,
                 visits=len(visits),
-                sightings=tuple(sighting for _, sightings in merged for sighting in sightings),
+                sightings=tuple(sighting for _, sightings in merged_hosts for sighting in sightings),
             ),
         }
     )
@@ -66,52 +66,61 @@ def _find_end(visit: Report) -> datetime:
 
 
 def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport, list[Sighting]]:
-    successful = [host for _, host in visits if host.failure is None]
-    if not successful:
+    successful_reports = [host for _, host in visits if host.failure is None]
+    if not successful_reports:
         _, last_failed_report = visits[-1]
         return last_failed_report, []
-    latest = successful[-1]
+    latest_report = successful_reports[-1]
     by_fingerprint: dict[str, list[tuple[Finding, Period]]] = {}
     for visit, host in visits:
         visit_period = Period(start=parse_timestamp(visit.started), end=_find_end(visit))
         for finding in host.findings:
             if finding.fingerprint not in host.earlier_events:
                 by_fingerprint.setdefault(finding.fingerprint, []).append((finding, finding.period or visit_period))
-    ongoing = {finding.fingerprint for finding in latest.findings if finding.period is None}
+    ongoing_fingerprints = {finding.fingerprint for finding in latest_report.findings if finding.period is None}
     findings = []
     sightings = []
     for fingerprint, occurrences in by_fingerprint.items():
         period = Period(
             start=min(period.start for _, period in occurrences), end=max(period.end for _, period in occurrences)
         )
-        worst = min(
+        worst_finding = min(
             (finding for finding, _ in reversed(occurrences)), key=lambda finding: SEVERITY_RANK[finding.severity]
         )
-        findings.append(worst.model_copy(update={"period": None if fingerprint in ongoing else period}))
-        sightings.append(Sighting(host=latest.host, fingerprint=fingerprint, visits=len(occurrences), period=period))
+        findings.append(
+            worst_finding.model_copy(update={"period": None if fingerprint in ongoing_fingerprints else period})
+        )
+        sightings.append(
+            Sighting(host=latest_report.host, fingerprint=fingerprint, visits=len(occurrences), period=period)
+        )
     finding_ids = {finding.id for finding in findings}
-    first_report = successful[0]
+    first_report = successful_reports[0]
     earlier_fingerprints = set(first_report.earlier_events) - by_fingerprint.keys()
-    earlier = [finding for finding in first_report.findings if finding.fingerprint in earlier_fingerprints]
-    findings += earlier
+    earlier_events = [finding for finding in first_report.findings if finding.fingerprint in earlier_fingerprints]
+    findings += earlier_events
     findings.sort(key=lambda finding: (finding.explained_by is not None, SEVERITY_RANK[finding.severity]))
     gaps = _describe_gaps([host for _, host in visits])
-    statuses = [latest.status, *(host.status for host in successful if host.status is not Status.UNKNOWN)]
+    statuses = [
+        latest_report.status,
+        *(host.status for host in successful_reports if host.status is not Status.UNKNOWN),
+    ]
     if gaps:
         statuses.append(Status.UNKNOWN)
-    proposals = {(proposal.change, proposal.refused): proposal for host in successful for proposal in host.proposals}
-    expected_findings = {finding.fingerprint: finding for host in successful for finding in host.expected}
+    proposals = {
+        (proposal.change, proposal.refused): proposal for host in successful_reports for proposal in host.proposals
+    }
+    expected_findings = {finding.fingerprint: finding for host in successful_reports for finding in host.expected}
     update = {
         "status": min(statuses, key=WORST_FIRST.index),
         "findings": tuple(findings),
         "proposals": tuple(proposals.values()),
-        "undecided": (*latest.undecided, *gaps),
-        "healthy": tuple(check for check in latest.healthy if check not in finding_ids),
+        "undecided": (*latest_report.undecided, *gaps),
+        "healthy": tuple(check for check in latest_report.healthy if check not in finding_ids),
         "expected": tuple(expected_findings.values()),
         "covered_since": first_report.covered_since,
-        "earlier_events": tuple(event.fingerprint for event in earlier),
+        "earlier_events": tuple(event.fingerprint for event in earlier_events),
     }
-    return latest.model_copy(update=update), sightings
+    return latest_report.model_copy(update=update), sightings
 
 
 def _describe_gaps(visits: Sequence[HostReport]) -> list[UndecidedFinding]:

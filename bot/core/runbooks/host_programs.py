@@ -1,9 +1,9 @@
 """Loads the shell and awk code that reads the declarations on a host. Visits, changes and the gate share it."""
 
 from bot.core.visit.scripts import read_script
-from bot.core.visit.unprivileged import LIMITS, UNUSED_GROUP
+from bot.core.visit.unprivileged import LIMITS_PATH, UNUSED_GROUP
 
-RUNBOOKS = f"{LIMITS.rpartition('/')[0]}/runbooks"
+RUNBOOKS_PATH = f"{LIMITS_PATH.rpartition('/')[0]}/runbooks"
 MAX_DECLARATIONS = 50
 """The most checks on a host, and likewise the most scripts."""
 MAX_CHECK_SECONDS = 30
@@ -13,7 +13,7 @@ MAX_SCRIPT_SECONDS = 540
 WORD_FUNCTIONS = read_script(__name__, "words.awk")
 """awk: defines `quote` and `bits`."""
 
-_PARSE = WORD_FUNCTIONS + read_script(
+_PARSE_AWK = WORD_FUNCTIONS + read_script(
     __name__,
     "parse.awk",
     MAX_DECLARATIONS=MAX_DECLARATIONS,
@@ -25,10 +25,10 @@ _PARSE = WORD_FUNCTIONS + read_script(
 READ_DECLARATIONS = read_script(
     __name__,
     "declarations.sh",
-    LIMITS_FILE=LIMITS,
+    LIMITS_FILE=LIMITS_PATH,
     UNUSED_GROUP=UNUSED_GROUP,
     DECLARED_PATH="/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
-    PARSE_RUNBOOKS=_PARSE,
+    PARSE_RUNBOOKS=_PARSE_AWK,
 )
 """sh: defines `read_declarations`, and the functions that decide whether a declared program may run."""
 

@@ -58,12 +58,12 @@ class Phase(StrEnum):
 
 
 NOT_STARTED = frozenset({Phase.PENDING, Phase.HALTED, Phase.APPROVED, Phase.WAITING})
-ACTIVE = NOT_STARTED | {Phase.RUNNING, Phase.RUNNING_NEXT_STEP, Phase.CHECKING, Phase.ROLLING_OUT}
+ACTIVE_PHASES = NOT_STARTED | {Phase.RUNNING, Phase.RUNNING_NEXT_STEP, Phase.CHECKING, Phase.ROLLING_OUT}
 """Phases that a change leaves without anyone having to inspect the host."""
-SETTLED = (ChangeState.DONE, ChangeState.FAILED, ChangeState.STALE, ChangeState.REVERTED)
+SETTLED_STATES = (ChangeState.DONE, ChangeState.FAILED, ChangeState.STALE, ChangeState.REVERTED)
 """The states of a change that was sent, and whose outcome is known."""
-_SUCCESSFUL = frozenset({Phase.FIXED, Phase.APPLIED})
-_EFFECTS = {
+_SUCCESSFUL_PHASES = frozenset({Phase.FIXED, Phase.APPLIED})
+_PHASE_BY_EFFECT = {
     Effect.NOT_CHECKED: Phase.CHECKING,
     Effect.RESOLVED: Phase.FIXED,
     Effect.NEEDS_FOLLOW_UP: Phase.NEEDS_NEXT_STEP,
@@ -129,37 +129,39 @@ def change_status(record: ChangeRecord, related: Records, now: datetime, halt_re
     """
     change = record.change
     phase = find_phase(record, now, halt_reason)
-    blocked = None
+    blocked_step = None
     if phase is Phase.RUNNING_NEXT_STEP:
         steps = [related[step.change] for step in change.later if step.change in related]
-        blocked = next((step for step in steps if step.state in (ChangeState.PENDING, ChangeState.UNKNOWN)), None)
-    last = record
-    while successor := related.get(last.replaced_by or last.follow_up or ""):
-        last = successor
-    if phase is Phase.NEEDS_NEXT_STEP and find_phase(last, now) is Phase.FIXED:
+        blocked_step = next((step for step in steps if step.state in (ChangeState.PENDING, ChangeState.UNKNOWN)), None)
+    latest_record = record
+    while successor := related.get(latest_record.replaced_by or latest_record.follow_up or ""):
+        latest_record = successor
+    if phase is Phase.NEEDS_NEXT_STEP and find_phase(latest_record, now) is Phase.FIXED:
         phase = Phase.FIXED_LATER
-    if change.others and record.state in SETTLED and is_finished(record):
+    if change.others and record.state in SETTLED_STATES and is_finished(record):
         hosts = _list_hosts(record, related, now)
     else:
         hosts = ()
-    if phase in _SUCCESSFUL and any(host.phase not in _SUCCESSFUL for host in hosts):
-        busy = any(host.phase in ACTIVE for host in hosts)
+    if phase in _SUCCESSFUL_PHASES and any(host.phase not in _SUCCESSFUL_PHASES for host in hosts):
+        has_active_host = any(host.phase in ACTIVE_PHASES for host in hosts)
         has_more_hosts = (
             any(host.phase is None for host in hosts) and not record.stopped and not is_past_expiry(record, now)
         )
-        phase = Phase.ROLLING_OUT if busy or has_more_hosts else Phase.INCOMPLETE
+        phase = Phase.ROLLING_OUT if has_active_host or has_more_hosts else Phase.INCOMPLETE
     if record.state is ChangeState.REVERTED:
-        irreversible = [related.get(step.id) for step in list_irreversible_steps(change)]
+        irreversible_steps = [related.get(step.id) for step in list_irreversible_steps(change)]
     else:
-        irreversible = []
-    partly_applied = any(step and step.state is ChangeState.DONE for step in irreversible)
-    next_step = blocked or related.get(record.follow_up or "")
+        irreversible_steps = []
+    partly_applied = any(step and step.state is ChangeState.DONE for step in irreversible_steps)
+    next_step = blocked_step or related.get(record.follow_up or "")
     return ChangeStatus(record, phase, hosts, next_step, partly_applied)
 
 
 def list_related(record: ChangeRecord) -> list[str]:
-    covered = [step.change for step in record.change.later] + [other.change for other in record.change.others]
-    return [ident for ident in (*covered, record.follow_up, record.replaced_by, record.reverted_by) if ident]
+    covered_ids = [step.change for step in record.change.later] + [other.change for other in record.change.others]
+    return [
+        change_id for change_id in (*covered_ids, record.follow_up, record.replaced_by, record.reverted_by) if change_id
+    ]
 
 
 def find_phase(record: ChangeRecord, now: datetime, halt_reason: str = "") -> Phase:
@@ -173,23 +175,23 @@ def find_phase(record: ChangeRecord, now: datetime, halt_reason: str = "") -> Ph
         return Phase.RUNNING_NEXT_STEP
     if is_unfinished(record):
         return Phase.ROLLBACK_UNFINISHED if record.change.reverts else Phase.UNFINISHED
-    phases = {
+    phase_by_state = {
         # an approved change with a fence was claimed before, and released because it could not be sent
         ChangeState.APPROVED: Phase.WAITING if record.fence else Phase.APPROVED,
         ChangeState.CLAIMED: Phase.APPROVED,
         ChangeState.INTENT: Phase.RUNNING,
-        ChangeState.DONE: Phase.ROLLBACK_DONE if record.change.reverts else _EFFECTS[record.effect],
+        ChangeState.DONE: Phase.ROLLBACK_DONE if record.change.reverts else _PHASE_BY_EFFECT[record.effect],
         ChangeState.REVERTED: Phase.AUTO_ROLLED_BACK,
     }
     if record.reverted_by:
         return Phase.ROLLED_BACK
-    return phases.get(record.state) or Phase(record.state)
+    return phase_by_state.get(record.state) or Phase(record.state)
 
 
-def _list_hosts(first: ChangeRecord, related: Records, now: datetime) -> tuple[HostOutcome, ...]:
+def _list_hosts(first_record: ChangeRecord, related: Records, now: datetime) -> tuple[HostOutcome, ...]:
     host_records = [
-        (first.change.host, first),
-        *((other.host, related.get(other.change)) for other in first.change.others),
+        (first_record.change.host, first_record),
+        *((other.host, related.get(other.change)) for other in first_record.change.others),
     ]
     outcomes = []
     for host, record in host_records:
@@ -217,5 +219,5 @@ def is_past_expiry(record: ChangeRecord, now: datetime) -> bool:
 
 def is_expired(record: ChangeRecord, now: datetime) -> bool:
     """Whether the change expired before it was applied, even if the store does not say so yet."""
-    waiting = record.state in (ChangeState.PENDING, ChangeState.APPROVED)
-    return record.state is ChangeState.EXPIRED or (waiting and is_past_expiry(record, now))
+    is_waiting = record.state in (ChangeState.PENDING, ChangeState.APPROVED)
+    return record.state is ChangeState.EXPIRED or (is_waiting and is_past_expiry(record, now))

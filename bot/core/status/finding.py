@@ -27,8 +27,10 @@ class FindingState(StrEnum):
 
 ABSENT_STATES = frozenset({FindingState.FIXED, FindingState.RESOLVED})
 PRESENT_STATES = frozenset({FindingState.OPEN, FindingState.RECURRED})
-_FOUND_STAGES = (FaultStage.UNCONFIRMED, FaultStage.OPEN)
-_LIVE_STAGES = frozenset({FixStage.AWAITING_APPROVAL, FixStage.RUNNING, FixStage.VERIFYING, FixStage.OUTCOME_UNKNOWN})
+_OBSERVED_STAGES = (FaultStage.UNCONFIRMED, FaultStage.OPEN)
+_ACTIVE_FIX_STAGES = frozenset(
+    {FixStage.AWAITING_APPROVAL, FixStage.RUNNING, FixStage.VERIFYING, FixStage.OUTCOME_UNKNOWN}
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,13 +54,13 @@ def finding_status(
     `reported_at` is when a message reported the finding: anything that ended before that is an earlier incident.
     `absent_at` is the time of a reading without the finding, which the fault history may not have.
     """
-    last_seen = _floor(fault.last) if fault else EPOCH
-    present = fault is not None and fault.stage in _FOUND_STAGES
-    cleared_at = max((at for at in (_find_cleared(fault), absent_at) if at and at >= reported_at), default=None)
+    last_seen = _floor_to_second(fault.last) if fault else EPOCH
+    is_present = fault is not None and fault.stage in _OBSERVED_STAGES
+    cleared_at = max((at for at in (_find_cleared_at(fault), absent_at) if at and at >= reported_at), default=None)
     verified_fixes = [fix for fix in fixes if fix.stage is FixStage.FIXED and fix.at >= reported_at]
     verified_fix = max(verified_fixes, key=lambda fix: fix.at, default=None)
     rollback = max((fix for fix in fixes if fix.record.reverted_by), key=lambda fix: fix.at, default=None)
-    active_fixes = tuple(fix for fix in fixes if fix.stage in _LIVE_STAGES)
+    active_fixes = tuple(fix for fix in fixes if fix.stage in _ACTIVE_FIX_STAGES)
     if rollback:
         is_newest_evidence = rollback.at >= max(reported_at, last_seen, cleared_at or EPOCH)
         was_fixed_again = verified_fix is not None and verified_fix.at >= rollback.at
@@ -66,7 +68,7 @@ def finding_status(
             return FindingStatus(FindingState.ROLLED_BACK, active_fixes or (rollback,), fault)
     if verified_fix and verified_fix.at >= last_seen:
         return FindingStatus(FindingState.FIXED, (verified_fix,), fault)
-    if cleared_at and not (present and last_seen >= cleared_at):
+    if cleared_at and not (is_present and last_seen >= cleared_at):
         return FindingStatus(FindingState.RESOLVED, (), fault)
     was_cleared = cleared_at is not None and (absent_at is not None or cleared_at > reported_at)
     state = FindingState.RECURRED if verified_fix or was_cleared else FindingState.OPEN
@@ -83,18 +85,18 @@ def current_fault(status: FindingStatus) -> Fault | None:
     return fault
 
 
-def _find_cleared(fault: Fault | None) -> datetime | None:
+def _find_cleared_at(fault: Fault | None) -> datetime | None:
     """When a reading last proved the fault absent. Earlier releases did not store that time."""
     if fault and fault.cleared:
-        return _floor(fault.cleared)
+        return _floor_to_second(fault.cleared)
     if fault is None or (fault.stage is FaultStage.RESOLVING and fault.hold):
         return None
     if fault.stage in (FaultStage.RESOLVING, FaultStage.RESOLVED):
-        return _floor(fault.last)
+        return _floor_to_second(fault.last)
     return None
 
 
-def _floor(moment: datetime) -> datetime:
+def _floor_to_second(moment: datetime) -> datetime:
     """Changes and reports store their times in whole seconds."""
     return moment.replace(microsecond=0)
 
@@ -112,9 +114,11 @@ def host_status(visit: HostState, findings: Sequence[FindingStatus], *, complete
     """The status of a host, from its last visit and its findings. `complete`: a recent visit ran all checks."""
     causes = [(finding.fault, finding.state) for finding in findings if finding.fault and is_cause(finding.fault)]
     # after a rollback, the last reading counts again
-    present = [fault for fault, state in causes if state not in ABSENT_STATES and fault.stage in _FOUND_STAGES]
-    if worst := min(present, key=lambda fault: SEVERITY_RANK[fault.severity], default=None):
-        return HostState(Status(worst.severity), visit.at, worst.harm or worst.title)
+    present_faults = [
+        fault for fault, state in causes if state not in ABSENT_STATES and fault.stage in _OBSERVED_STAGES
+    ]
+    if worst_fault := min(present_faults, key=lambda fault: SEVERITY_RANK[fault.severity], default=None):
+        return HostState(Status(worst_fault.severity), visit.at, worst_fault.harm or worst_fault.title)
     # An event is resolved from the start, but the visit that found it did not call the host healthy.
     for fault, state in causes:
         if fault.event and state is FindingState.RESOLVED and fault.event.found >= visit.at:

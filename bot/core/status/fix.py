@@ -34,7 +34,7 @@ class FixStage(StrEnum):
     """The host had changed since it was read, so nothing was done."""
 
 
-_STAGES: Mapping[Phase, FixStage] = {
+_STAGE_BY_PHASE: Mapping[Phase, FixStage] = {
     Phase.PENDING: FixStage.AWAITING_APPROVAL,
     Phase.CHECKING: FixStage.VERIFYING,
     Phase.FIXED: FixStage.FIXED,
@@ -62,9 +62,9 @@ class FixProgress:
 
 def follow_fixes(records: Records, now: datetime) -> Mapping[FindingRef, Sequence[FixProgress]]:
     by_finding: dict[FindingRef, list[FixProgress]] = {}
-    for first in first_changes(tuple(records.values())):
-        if fix := follow_fix(first.change.id, records, now):
-            by_finding.setdefault((first.change.host, first.change.fingerprint), []).append(fix)
+    for first_record in first_changes(tuple(records.values())):
+        if fix := follow_fix(first_record.change.id, records, now):
+            by_finding.setdefault((first_record.change.host, first_record.change.fingerprint), []).append(fix)
     return by_finding
 
 
@@ -81,22 +81,22 @@ def follow_fix(change: str, records: Mapping[str, ChangeRecord], now: datetime) 
     if record is None:
         return None
     if is_in_progress(record):
-        steps = [step for later in record.change.later if (step := records.get(later.change))]
+        steps = [step for later_step in record.change.later if (step := records.get(later_step.change))]
         stage = _find_stage(steps[-1], now) if steps else FixStage.RUNNING
         if stage in (FixStage.AWAITING_APPROVAL, FixStage.OUTCOME_UNKNOWN):  # this step needs someone's attention
             return FixProgress(stage, steps[-1], (*earlier_steps, record))
-        measured = stage is FixStage.VERIFYING and not steps[-1].change.later
-        return FixProgress(stage if measured else FixStage.RUNNING, record, tuple(earlier_steps))
-    last = records.get(record.reverted_by or "", record)
-    at = parse_timestamp(last.measured_at or last.settled_at or last.change.created)
+        is_being_measured = stage is FixStage.VERIFYING and not steps[-1].change.later
+        return FixProgress(stage if is_being_measured else FixStage.RUNNING, record, tuple(earlier_steps))
+    latest_record = records.get(record.reverted_by or "", record)
+    at = parse_timestamp(latest_record.measured_at or latest_record.settled_at or latest_record.change.created)
     return FixProgress(_find_stage(record, now), record, tuple(earlier_steps), at)
 
 
 def first_changes(records: Sequence[ChangeRecord]) -> Sequence[ChangeRecord]:
-    later = {ident for record in records for ident in (record.follow_up, record.replaced_by)}
-    later |= {step.change for record in records for step in record.change.later}
-    return [record for record in records if record.change.id not in later and record.change.reverts is None]
+    successor_ids = {change_id for record in records for change_id in (record.follow_up, record.replaced_by)}
+    successor_ids |= {step.change for record in records for step in record.change.later}
+    return [record for record in records if record.change.id not in successor_ids and record.change.reverts is None]
 
 
 def _find_stage(record: ChangeRecord, now: datetime) -> FixStage:
-    return _STAGES.get(find_phase(record, now), FixStage.RUNNING)
+    return _STAGE_BY_PHASE.get(find_phase(record, now), FixStage.RUNNING)

@@ -22,14 +22,14 @@ HEAT_MAP_COLUMNS = 24
 def build_digest(context: DigestInput) -> Digest:
     known_faults = {fault_key(fault): fault for fault in context.faults}
     updates = [*collect_updates(context, known_faults)]
-    to_post = [update for update in updates if not (update.suppressed_by or update.silent)]
-    recorded = [update for update in updates if update.silent or not update.suppressed_by]
-    disabled = list_disabled(context.report.tuned)
-    causes = [update for update in to_post if update.is_item and update.fault.id not in disabled]
-    items = build_items(context, causes, known_faults, recorded)
-    unknown_hosts, readable_again = _group_unknown_hosts(context.report, to_post)
-    notifications = tuple(_make_notification(context, update) for update in recorded)
-    missed = () if context.quiet_reason or context.rate_cap_reason else context.missed
+    updates_to_post = [update for update in updates if not (update.suppressed_by or update.silent)]
+    recorded_updates = [update for update in updates if update.silent or not update.suppressed_by]
+    disabled_ids = list_disabled(context.report.tuned)
+    causes = [update for update in updates_to_post if update.is_item and update.fault.id not in disabled_ids]
+    items = build_items(context, causes, known_faults, recorded_updates)
+    unknown_hosts, readable_again = _group_unknown_hosts(context.report, updates_to_post)
+    notifications = tuple(_make_notification(context, update) for update in recorded_updates)
+    missed_run_lines = () if context.quiet_reason or context.rate_cap_reason else context.missed
     return Digest(
         sweep=context.sweep.name,
         due=context.due,
@@ -39,36 +39,36 @@ def build_digest(context: DigestInput) -> Digest:
         hosts={status: sum(host.status is status for host in context.report.hosts) for status in WORST_FIRST},
         before=context.previous_digest.hosts if context.previous_digest else None,
         items=items,
-        open=list_open_causes(context, known_faults, recorded),
+        open=list_open_causes(context, known_faults, recorded_updates),
         blind=unknown_hosts,
         sighted=readable_again,
         held=_count_suppressed(context, updates),
-        off=disabled,
+        off=disabled_ids,
         moved=context.moved,
-        missed=missed,
+        missed=missed_run_lines,
         grid={
             host.host: (*context.statuses.get(host.host, ()), host.status)[-HEAT_MAP_COLUMNS:]
             for host in context.report.hosts
         },
         heard=notifications,
-        quiet=not (items or readable_again or missed or any(part.news for part in unknown_hosts)),
+        quiet=not (items or readable_again or missed_run_lines or any(group.news for group in unknown_hosts)),
     )
 
 
 def _make_notification(context: DigestInput, update: FaultUpdate) -> FaultNotification:
-    event = update.kind is UpdateKind.EVENT
-    folded = update.folded and update.silent and not event
+    is_event = update.kind is UpdateKind.EVENT
+    is_folded = update.folded and update.silent and not is_event
     return make_notification(
-        update.fault, context.sweep.channel, context.now, context.report.run, event=event, folded=folded
+        update.fault, context.sweep.channel, context.now, context.report.run, event=is_event, folded=is_folded
     )
 
 
 def _group_unknown_hosts(
-    report: Report, to_post: Sequence[FaultUpdate]
+    report: Report, updates_to_post: Sequence[FaultUpdate]
 ) -> tuple[tuple[UnknownHosts, ...], tuple[str, ...]]:
     new_keys = {
         fault_key(update.fault)
-        for update in to_post
+        for update in updates_to_post
         if update.kind not in (UpdateKind.RESOLVED, UpdateKind.REMOVED, UpdateKind.FLAPPING)
     }
     groups: dict[tuple[str, bool, bool], dict[str, None]] = {}
@@ -89,7 +89,7 @@ def _group_unknown_hosts(
     readable_again = tuple(
         dict.fromkeys(
             update.fault.host
-            for update in to_post
+            for update in updates_to_post
             if update.fault.id == HOST_UNREAD and update.kind is UpdateKind.RESOLVED
         )
     )
@@ -104,17 +104,17 @@ def _unknown_reasons(host: HostReport) -> Iterable[tuple[str, bool]]:
 
 def _count_suppressed(inputs: DigestInput, updates: Sequence[FaultUpdate]) -> tuple[Suppressed, ...]:
     """Count suppressed findings by reason. Those under maintenance are not faults, so they come from the report."""
-    groups: dict[Suppression, list[Severity]] = {}
+    severities_by_reason: dict[Suppression, list[Severity]] = {}
     for update in updates:
         if update.suppressed_by and (suppression := find_suppression(inputs, update.fault, update.kind)):
-            groups.setdefault(suppression, []).append(update.fault.severity)
-    known_faults = {fault_key(fault) for fault in inputs.faults if fault.stage in PRESENT_STAGES}
+            severities_by_reason.setdefault(suppression, []).append(update.fault.severity)
+    known_keys = {fault_key(fault) for fault in inputs.faults if fault.stage in PRESENT_STAGES}
     for host in inputs.report.hosts:
         for finding in host.findings:
-            if host.host in inputs.maintenance and (host.host, finding.fingerprint) not in known_faults:
+            if host.host in inputs.maintenance and (host.host, finding.fingerprint) not in known_keys:
                 suppression = Suppression(f"maintenance: {inputs.maintenance[host.host]}")
-                groups.setdefault(suppression, []).append(finding.severity)
+                severities_by_reason.setdefault(suppression, []).append(finding.severity)
     return tuple(
         Suppressed(**asdict(reason), count=len(severities), worst=min(severities, key=SEVERITY_RANK.__getitem__))
-        for reason, severities in groups.items()
+        for reason, severities in severities_by_reason.items()
     )

@@ -28,8 +28,8 @@ _SUNDAY = 7
 MINUTE = timedelta(minutes=1)
 MAX_CLOCK_SHIFT = timedelta(days=2)
 """More than any time zone has ever shifted its clocks: Samoa skipped one whole day."""
-_HOURS = 24
-_MAX_SEARCH = timedelta(days=9 * 366)
+_HOURS_PER_DAY = 24
+_MAX_LOOKAHEAD = timedelta(days=9 * 366)
 """Longest possible wait for the next match: 29 February can be eight years away."""
 _SAMPLE_DATE = datetime(2030, 1, 1, tzinfo=UTC)
 _TERM = re.compile(r"(?:(\*)|([a-z0-9]+)(?:-([a-z0-9]+))?)(?:/([0-9]+))?")
@@ -77,8 +77,8 @@ class Crontab:
         return len(self.fields[name]) == field.last - field.first + 1
 
     def next_after(self, moment: datetime, zone: ZoneInfo) -> datetime | None:
-        find = _next_by_elapsed_time if self.uses_elapsed_time else _next_by_wall_clock
-        return find(self.trigger, zone, moment)
+        find_next = _next_by_elapsed_time if self.uses_elapsed_time else _next_by_wall_clock
+        return find_next(self.trigger, zone, moment)
 
 
 @lru_cache(maxsize=512)
@@ -87,16 +87,18 @@ def parse_crontab(text: str) -> Crontab:
     normalized = " ".join(text.lower().split())
     if normalized.startswith("@") and normalized not in _MACROS:
         raise ValueError(_explain_unknown_macro(normalized))
-    parts = _MACROS.get(normalized, normalized).split()
-    if len(parts) != len(_FIELDS):
+    field_texts = _MACROS.get(normalized, normalized).split()
+    if len(field_texts) != len(_FIELDS):
         raise ValueError(
-            f'"{normalized}" has {len(parts)} fields; a cron schedule has five: minute hour day month weekday'
+            f'"{normalized}" has {len(field_texts)} fields; a cron schedule has five: minute hour day month weekday'
         )
-    fields = {field.name: _parse_field(field, part) for field, part in zip(_FIELDS, parts, strict=True)}
+    fields = {
+        field.name: _parse_field(field, field_text) for field, field_text in zip(_FIELDS, field_texts, strict=True)
+    }
     fields["weekday"] = tuple(sorted((day - 1) % len(DAYS) for day in fields["weekday"]))
     minute, hour, day, month, weekday = (_format_field(field, fields[field.name]) for field in _FIELDS)
     trigger = CronTrigger(minute=minute, hour=hour, day=day, month=month, day_of_week=weekday, timezone=UTC)
-    cron = Crontab(normalized, fields, len(fields["hour"]) == _HOURS, trigger)
+    cron = Crontab(normalized, fields, len(fields["hour"]) == _HOURS_PER_DAY, trigger)
     if not cron.matches_all("day") and not cron.matches_all("weekday"):
         raise ValueError(
             f'"{normalized}" sets both day and weekday, and cron programs differ on whether one or both must match; '
@@ -108,10 +110,10 @@ def parse_crontab(text: str) -> Crontab:
 
 
 def _explain_unknown_macro(normalized: str) -> str:
-    head, _, span = normalized.partition(" ")
-    if head == "@every":
-        return f'"{normalized}" is not a cron schedule; use `every: {span or "1h"}` instead of `cron`'
-    if head == "@reboot":
+    macro, _, interval = normalized.partition(" ")
+    if macro == "@every":
+        return f'"{normalized}" is not a cron schedule; use `every: {interval or "1h"}` instead of `cron`'
+    if macro == "@reboot":
         return '"@reboot" is not supported; use a schedule such as "@hourly"'
     return f'unknown cron "{normalized}"{suggest_name(normalized, _MACROS)}'
 
@@ -123,8 +125,8 @@ def _format_field(field: _Field, values: tuple[int, ...]) -> str:
     return ",".join(map(str, values))
 
 
-def _parse_field(field: _Field, part: str) -> tuple[int, ...]:
-    return tuple(sorted({value for term in part.split(",") for value in _parse_term(field, term)}))
+def _parse_field(field: _Field, field_text: str) -> tuple[int, ...]:
+    return tuple(sorted({value for term in field_text.split(",") for value in _parse_term(field, term)}))
 
 
 def _parse_term(field: _Field, term: str) -> Iterator[int]:
@@ -132,9 +134,9 @@ def _parse_term(field: _Field, term: str) -> Iterator[int]:
     if match is None:
         raise ValueError(f'{field.name} "{term[:40]}" is invalid; use *, */5, 3, 1-5 or 1,3,5')
     star, begin, end, step = match.groups()
-    size = field.last - field.first + 1
+    value_count = field.last - field.first + 1
     if step is not None:
-        _check_step(field, term, int(step[:9]), ranged=bool(star or end))
+        _check_step(field, term, int(step[:9]), has_range=bool(star or end))
     first = field.first if star else _parse_value(field, begin)
     if star:
         last = field.last
@@ -145,17 +147,17 @@ def _parse_term(field: _Field, term: str) -> Iterator[int]:
     if first > field.last:
         # Sunday written as 7 can also start a range.
         first = field.first
-        last %= size
+        last %= value_count
     if last < first and field.name != "weekday":
         raise ValueError(f'{field.name} "{term}" is a descending range; use {first}-{field.last},{field.first}-{last}')
     if last < first:  # a range of weekdays that wraps around, such as fri-mon
-        last += size
+        last += value_count
     values = range(first, last + 1, int(step or 1))
-    yield from ((value - field.first) % size + field.first for value in values)
+    yield from ((value - field.first) % value_count + field.first for value in values)
 
 
-def _check_step(field: _Field, term: str, step: int, *, ranged: bool) -> None:
-    if not ranged:
+def _check_step(field: _Field, term: str, step: int, *, has_range: bool) -> None:
+    if not has_range:
         start = term.partition("/")[0]
         raise ValueError(f'{field.name} "{term}": a step needs a range; use {start}-{field.last}/{step}')
     if not 0 < step <= field.last - field.first:
@@ -171,15 +173,15 @@ def _parse_value(field: _Field, word: str) -> int:
     index = find_name_index(word, field.names)
     if index is not None:
         return field.first + index
-    short = {"month": MONTHS, "weekday": DAYS}.get(field.name, ())
-    hint = suggest_name(word, short) or "; use a number"
+    abbreviations = {"month": MONTHS, "weekday": DAYS}.get(field.name, ())
+    hint = suggest_name(word, abbreviations) or "; use a number"
     raise ValueError(f'{field.name} "{word}" is unknown{hint}')
 
 
-def _next_match(trigger: CronTrigger, wall: datetime) -> datetime | None:
-    """The first matching wall-clock time at or after `wall`. Wall-clock times are marked as UTC here."""
-    next_time: datetime | None = trigger.get_next_fire_time(None, wall)
-    return None if next_time is None or next_time - wall > _MAX_SEARCH else next_time
+def _next_match(trigger: CronTrigger, wall_time: datetime) -> datetime | None:
+    """The first matching wall-clock time at or after `wall_time`. Wall-clock times are marked as UTC here."""
+    next_time: datetime | None = trigger.get_next_fire_time(None, wall_time)
+    return None if next_time is None or next_time - wall_time > _MAX_LOOKAHEAD else next_time
 
 
 def _to_wall_clock(moment: datetime, zone: ZoneInfo) -> datetime:
@@ -187,31 +189,31 @@ def _to_wall_clock(moment: datetime, zone: ZoneInfo) -> datetime:
 
 
 def _next_by_wall_clock(trigger: CronTrigger, zone: ZoneInfo, after: datetime) -> datetime | None:
-    wall = _next_match(trigger, _to_wall_clock(after, zone))
-    while wall is not None:
-        moment = _first_instant(wall, zone)
+    wall_time = _next_match(trigger, _to_wall_clock(after, zone))
+    while wall_time is not None:
+        moment = _first_instant(wall_time, zone)
         if moment > after:
             return moment
-        wall = _next_match(trigger, wall + MINUTE)
+        wall_time = _next_match(trigger, wall_time + MINUTE)
     return None
 
 
-def _first_instant(wall: datetime, zone: ZoneInfo) -> datetime:
+def _first_instant(wall_time: datetime, zone: ZoneInfo) -> datetime:
     """The instant when local clocks first show a wall-clock time; if they skip it, the first instant after the gap."""
-    early, late = (wall.replace(tzinfo=zone, fold=fold).astimezone(UTC) for fold in (0, 1))
-    if _to_wall_clock(early, zone) == wall:
-        return early
-    return _find_offset_change(zone, late, early)  # for a skipped time, fold=1 gives the earlier instant
+    first_fold, second_fold = (wall_time.replace(tzinfo=zone, fold=fold).astimezone(UTC) for fold in (0, 1))
+    if _to_wall_clock(first_fold, zone) == wall_time:
+        return first_fold
+    return _find_offset_change(zone, second_fold, first_fold)  # for a skipped time, fold=1 gives the earlier instant
 
 
 def _next_by_elapsed_time(trigger: CronTrigger, zone: ZoneInfo, after: datetime) -> datetime | None:
     begin = after.astimezone(UTC) + timedelta(microseconds=1)
     while True:
-        wall = _to_wall_clock(begin, zone)
-        match = _next_match(trigger, wall)
+        wall_time = _to_wall_clock(begin, zone)
+        match = _next_match(trigger, wall_time)
         if match is None:
             return None
-        moment = begin + (match - wall)
+        moment = begin + (match - wall_time)
         if moment - begin > 2 * MAX_CLOCK_SHIFT:
             begin = moment - MAX_CLOCK_SHIFT  # safe: no clock shift can bring the match forward by more
         elif _utc_offset(moment, zone) == _utc_offset(begin, zone):
@@ -226,7 +228,9 @@ def _utc_offset(moment: datetime, zone: ZoneInfo) -> timedelta | None:
 
 def _find_offset_change(zone: ZoneInfo, before: datetime, after: datetime) -> datetime:
     """Find the first instant at which the zone's UTC offset differs from that at `before`, by bisection."""
-    start = _utc_offset(before, zone)
+    initial_offset = _utc_offset(before, zone)
     tick = timedelta(microseconds=1)
     ticks = range((after - before) // tick)
-    return before + tick * bisect_left(ticks, True, key=lambda n: _utc_offset(before + n * tick, zone) != start)
+    return before + tick * bisect_left(
+        ticks, True, key=lambda n: _utc_offset(before + n * tick, zone) != initial_offset
+    )

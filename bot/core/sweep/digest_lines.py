@@ -39,22 +39,22 @@ def build_items(
 
 
 def _rank_item(item: DigestItem) -> tuple[int, ...]:
-    ended = _UPDATE_ORDER[item.news] if item.news in ENDED_OR_BETTER else 0
-    return ended, SEVERITY_RANK[item.severity], item.folded, _UPDATE_ORDER[item.news], -len(item.places)
+    ended_rank = _UPDATE_ORDER[item.news] if item.news in ENDED_OR_BETTER else 0
+    return ended_rank, SEVERITY_RANK[item.severity], item.folded, _UPDATE_ORDER[item.news], -len(item.places)
 
 
 def _build_item(
     context: DigestInput, kind: UpdateKind, faults: Sequence[Fault], symptoms: _Symptoms, *, folded: bool
 ) -> DigestItem:
-    first = faults[0]
+    worst_fault = faults[0]
     return DigestItem(
         news=kind,
-        id=first.id,
-        playbook=first.playbook,
-        title=first.title,
-        severity=first.severity,
+        id=worst_fault.id,
+        playbook=worst_fault.playbook,
+        title=worst_fault.title,
+        severity=worst_fault.severity,
         places=tuple(_build_affected_host(context, fault, kind) for fault in faults),
-        explains=tuple(dict.fromkeys(part.id for fault in faults for part in symptoms.get(fault_key(fault), ()))),
+        explains=tuple(dict.fromkeys(symptom.id for fault in faults for symptom in symptoms.get(fault_key(fault), ()))),
         symptoms=() if kind in ENDED_OR_BETTER else _list_symptoms(context, faults, symptoms),
         folded=folded,
     )
@@ -64,23 +64,25 @@ def list_open_causes(
     context: DigestInput, known_faults: Mapping[FaultKey, Fault], recorded: Sequence[FaultUpdate]
 ) -> tuple[OpenCause, ...]:
     """The problems that the channel knows and that have no item, worst first."""
-    shown = {fault_key(update.fault) for update in recorded if not update.silent}
+    shown_keys = {fault_key(update.fault) for update in recorded if not update.silent}
     silently_recorded = {
         fault_key(update.fault) for update in recorded if update.silent and update.kind is not UpdateKind.EVENT
     }
-    reported = [
+    reported_faults = [
         fault
         for fault in context.faults
         if (is_reported(fault, context.sweep.channel) or fault_key(fault) in silently_recorded)
-        and fault_key(fault) not in shown
+        and fault_key(fault) not in shown_keys
         and _is_open(context, fault, known_faults)
     ]
     groups: dict[_LineKey, list[Fault]] = {}
-    for fault in _drop_repeats(reported):
+    for fault in _drop_repeats(reported_faults):
         groups.setdefault(_line_key(fault), []).append(fault)
-    symptoms = _index_symptoms((fault for fault in known_faults.values() if fault_key(fault) not in shown), recorded)
+    symptoms = _index_symptoms(
+        (fault for fault in known_faults.values() if fault_key(fault) not in shown_keys), recorded
+    )
     causes = [_build_open_cause(context, _sort_worst_first(faults), symptoms) for faults in groups.values()]
-    return tuple(sorted(causes, key=lambda part: (SEVERITY_RANK[part.severity], -len(part.hosts), part.oldest)))
+    return tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts), cause.oldest)))
 
 
 def _is_open(context: DigestInput, fault: Fault, known_faults: Mapping[FaultKey, Fault]) -> bool:
@@ -119,16 +121,16 @@ def _drop_repeats(faults: Iterable[Fault]) -> Iterable[Fault]:
 
 
 def _build_open_cause(context: DigestInput, faults: Sequence[Fault], symptoms: _Symptoms) -> OpenCause:
-    first = faults[0]
+    worst_fault = faults[0]
     return OpenCause(
-        id=first.id,
-        playbook=first.playbook,
-        title=first.title,
-        severity=first.severity,
+        id=worst_fault.id,
+        playbook=worst_fault.playbook,
+        title=worst_fault.title,
+        severity=worst_fault.severity,
         hosts=tuple(dict.fromkeys(fault.host for fault in faults)),
         oldest=min(fault.since for fault in faults),
         flapping=any(fault.flapping for fault in faults),
-        harm=first.harm,
+        harm=worst_fault.harm,
         places=tuple(_build_affected_host(context, fault, UpdateKind.REMIND) for fault in faults),
         symptoms=_list_symptoms(context, faults, symptoms),
     )
@@ -177,22 +179,24 @@ def _build_affected_host(context: DigestInput, fault: Fault, kind: UpdateKind) -
 def _index_symptoms(faults: Iterable[Fault], recorded: Collection[FaultUpdate]) -> _Symptoms:
     """The current symptoms of each cause. Those that this digest reports come first, so that they are never cut off."""
     newly_reported = {fault_key(update.fault): update.fault for update in recorded if update.folded}
-    others = [fault for fault in faults if fault.stage is FaultStage.OPEN and fault_key(fault) not in newly_reported]
+    other_open_faults = [
+        fault for fault in faults if fault.stage is FaultStage.OPEN and fault_key(fault) not in newly_reported
+    ]
     by_cause: dict[FaultKey, list[Fault]] = {}
-    for fault in (*_sort_worst_first(newly_reported.values()), *_sort_worst_first(others)):
+    for fault in (*_sort_worst_first(newly_reported.values()), *_sort_worst_first(other_open_faults)):
         if fault.under:
             by_cause.setdefault(cause_key(fault), []).append(fault)
     return by_cause
 
 
 def _list_symptoms(context: DigestInput, causes: Sequence[Fault], symptoms: _Symptoms) -> tuple[Symptom, ...]:
-    lines: dict[str, tuple[str, dict[str, None]]] = {}
+    hosts_by_impact: dict[str, tuple[str, dict[str, None]]] = {}
     for cause in causes:
         for symptom in symptoms.get(fault_key(cause), ()):
             impact = symptom.harm or symptom.summary
             is_similar = strip_figures(impact) == strip_figures(cause.harm) or is_same_problem(symptom, cause)
             repeats_cause = is_similar and symptom.host == cause.host
             if symptom.severity is not Severity.INFO and not repeats_cause and not _is_silenced(context, symptom):
-                _, affected_hosts = lines.setdefault(strip_figures(impact), (impact, {}))
+                _, affected_hosts = hosts_by_impact.setdefault(strip_figures(impact), (impact, {}))
                 affected_hosts[symptom.host] = None
-    return tuple(Symptom(harm=impact, hosts=tuple(hosts)) for impact, hosts in lines.values())
+    return tuple(Symptom(harm=impact, hosts=tuple(hosts)) for impact, hosts in hosts_by_impact.values())

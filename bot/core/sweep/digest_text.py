@@ -68,17 +68,17 @@ def describe_no_updates(digest: Digest) -> str:
 
 def format_host_counts(digest: Digest, *, compared: bool = True) -> str:
     """Count hosts by status, compared with the last run: `200 hosts: 2 critical (+1), 1 unknown, 197 ok (-1)`."""
-    before = digest.before or {}
+    previous_counts = digest.before or {}
     parts = []
     for status in WORST_FIRST:
-        current = digest.hosts.get(status, 0)
-        previous = before.get(status, 0)
-        if compared and digest.before is not None and current != previous:
-            delta = f" ({current - previous:+d})"
+        current_count = digest.hosts.get(status, 0)
+        previous_count = previous_counts.get(status, 0)
+        if compared and digest.before is not None and current_count != previous_count:
+            delta = f" ({current_count - previous_count:+d})"
         else:
             delta = ""
-        if current or delta:
-            parts.append(f"{current} {status}{delta}")
+        if current_count or delta:
+            parts.append(f"{current_count} {status}{delta}")
     return f"{format_count(sum(digest.hosts.values()), 'host')}: {', '.join(parts) or 'none was read'}"
 
 
@@ -106,16 +106,16 @@ def list_symptoms(line: DigestItem | OpenCause) -> tuple[str, ...]:
         names = format_first_names([sanitize_text(host, 80) for host in symptom.hosts], MAX_HOST_NAMES)
         impact = sanitize_text(symptom.harm, 300)
         lines.append(impact if hosts <= set(symptom.hosts) else f"{names}: {impact}")
-    omitted = len(line.symptoms) - len(lines)
-    if omitted:
-        return (*lines, f"and {format_count(omitted, 'more symptom')}")
+    omitted_count = len(line.symptoms) - len(lines)
+    if omitted_count:
+        return (*lines, f"and {format_count(omitted_count, 'more symptom')}")
     return tuple(lines)
 
 
 def describe_timing(line: DigestItem | OpenCause, now: datetime) -> str:
     """How a line differs from a continuous problem: `3 times, last seen 20 min ago`. Empty if it does not."""
-    times = max((affected.times for affected in line.places), default=0)
-    parts = [f"{times} times"] if times > 1 else []
+    occurrence_count = max((affected.times for affected in line.places), default=0)
+    parts = [f"{occurrence_count} times"] if occurrence_count > 1 else []
     last_seen = [affected.last_seen for affected in line.places if affected.last_seen]
     if last_seen and len(last_seen) == len(line.places):
         parts.append(f"last seen {format_age(max(last_seen), now)} ago")

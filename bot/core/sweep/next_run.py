@@ -63,23 +63,23 @@ def decide_next_step(
     if watermark > now:  # runs may have become due since the clock was set back
         return NextStep(now - timedelta(seconds=ON_TIME_SECONDS), has_more=True)
     due_times = due_times_between(sweep, watermark, now, MAX_DUE_TIMES + 1)
-    startable = tuple(takewhile(lambda due: start_time(sweep, due) <= now, due_times[:MAX_DUE_TIMES]))
-    new_watermark = startable[-1] if startable else watermark
-    done = {run.due for run in stored_runs if run.phase is not RunPhase.MISSED}
-    pending = tuple(due for due in startable if due not in done)
+    startable_due_times = tuple(takewhile(lambda due: start_time(sweep, due) <= now, due_times[:MAX_DUE_TIMES]))
+    new_watermark = startable_due_times[-1] if startable_due_times else watermark
+    settled_due_times = {run.due for run in stored_runs if run.phase is not RunPhase.MISSED}
+    pending_due_times = tuple(due for due in startable_due_times if due not in settled_due_times)
     has_more = len(due_times) > MAX_DUE_TIMES
-    if not pending:
+    if not pending_due_times:
         return NextStep(new_watermark, has_more=has_more)
     if active_run is None:
         overlap_reason = ""
     else:
         overlap_reason = f"the run of {format_clock_time(active_run.due, sweep.zone)} was still in progress"
-    missed = RunPhase.MISSED, missed_reason or "no process was running"
-    *older_due_times, latest_due = pending
+    missed_outcome = RunPhase.MISSED, missed_reason or "no process was running"
+    *older_due_times, latest_due = pending_due_times
     delay_seconds = (now - start_time(sweep, latest_due)).total_seconds()
     is_recent = delay_seconds <= max(sweep.catch_up, ON_TIME_SECONDS)
     if has_more:
-        outcome: tuple[RunPhase, str] | None = missed
+        outcome: tuple[RunPhase, str] | None = missed_outcome
     elif pause is not None and pause.until > now:
         outcome = RunPhase.SKIPPED, f"paused by {pause.by}: {pause.why}"
     elif active_run is not None and (
@@ -87,15 +87,15 @@ def decide_next_step(
     ):
         outcome = RunPhase.SKIPPED, overlap_reason
     else:
-        outcome = None if is_recent else missed
+        outcome = None if is_recent else missed_outcome
     if outcome is not None:
-        return NextStep(new_watermark, _unstarted_runs(sweep, outcome, pending), has_more=has_more)
+        return NextStep(new_watermark, _unstarted_runs(sweep, outcome, pending_due_times), has_more=has_more)
     if overlap_reason:
         # The watermark stays before the latest run, which is still waiting to start.
         settled_until = older_due_times[-1] if older_due_times else watermark
         skipped_runs = _unstarted_runs(sweep, (RunPhase.SKIPPED, overlap_reason), older_due_times)
         return NextStep(settled_until, skipped_runs, wait_reason=overlap_reason)
-    return NextStep(new_watermark, _unstarted_runs(sweep, missed, older_due_times), latest_due)
+    return NextStep(new_watermark, _unstarted_runs(sweep, missed_outcome, older_due_times), latest_due)
 
 
 def _unstarted_runs(sweep: Sweep, outcome: tuple[RunPhase, str], due_times: Iterable[datetime]) -> tuple[SweepRun, ...]:
@@ -104,8 +104,10 @@ def _unstarted_runs(sweep: Sweep, outcome: tuple[RunPhase, str], due_times: Iter
 
 
 def find_active_run(sweep_runs: Iterable[SweepRun], now: datetime) -> SweepRun | None:
-    running = [run for run in sweep_runs if run.phase is RunPhase.RUNNING and not is_abandoned(run, now, LEASE_SECONDS)]
-    return min(running, key=lambda run: (run.begun or run.due, run.due), default=None)
+    active_runs = [
+        run for run in sweep_runs if run.phase is RunPhase.RUNNING and not is_abandoned(run, now, LEASE_SECONDS)
+    ]
+    return min(active_runs, key=lambda run: (run.begun or run.due, run.due), default=None)
 
 
 def reason_to_give_up(sweep: Sweep | None, sweep_run: SweepRun, now: datetime) -> str:

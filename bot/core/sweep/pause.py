@@ -22,8 +22,8 @@ MAX_REASON_LENGTH = 300
 def find_sweep(config: SweepConfig, name: str) -> Sweep:
     """Find a sweep by name. Raises RequestError with the nearest name, or with the error in its entry."""
     sweep = config.sweeps.get(name)
-    if stopped := next((sweep for sweep in config.stopped if sweep.name == name), None):
-        raise RequestError(f"{name} is not running: {stopped.why}")
+    if stopped_sweep := next((sweep for sweep in config.stopped if sweep.name == name), None):
+        raise RequestError(f"{name} is not running: {stopped_sweep.why}")
     if sweep is None:
         hint = suggest_name(name, config.sweeps) if config.sweeps else "; inventory/sweeps.yaml does not exist yet"
         raise RequestError(f'no sweep "{sanitize_text(name, 80)}"{hint}; see `netdiag sweep`')
@@ -49,10 +49,12 @@ def pause_sweep(
             f"a pause must last between 1 minute and {MAX_PAUSE_SECONDS // DAY} days; "
             "to stop the sweep for longer, set `enabled: false` in sweeps.yaml"
         )
-    key = account.actor.key
-    pause = Pause(sweep.name, find_person(policy, account.actor) or key, clean_reason, now + timedelta(seconds=seconds))
+    actor_key = account.actor.key
+    pause = Pause(
+        sweep.name, find_person(policy, account.actor) or actor_key, clean_reason, now + timedelta(seconds=seconds)
+    )
     data = {"sweep": sweep.name, "until": format_timestamp(pause.until), "why": clean_reason}
-    return pause, AuditEvent("SweepPaused", key, format_timestamp(now), data=data)
+    return pause, AuditEvent("SweepPaused", actor_key, format_timestamp(now), data=data)
 
 
 def resume_sweep(
@@ -60,11 +62,13 @@ def resume_sweep(
 ) -> tuple[Pause, AuditEvent]:
     """The pause, ended now, and its log entry. Raises RequestError if the sweep is not paused."""
     require_permission(sweep, account, policy, "resume")
-    active = next((pause for pause in pauses if pause.sweep == sweep.name), None)
-    if active is None:
+    active_pause = next((pause for pause in pauses if pause.sweep == sweep.name), None)
+    if active_pause is None:
         raise RequestError(f"{sweep.name} is not paused")
-    data = {"sweep": sweep.name, "paused by": active.by, "why": active.why}
-    return replace(active, until=now), AuditEvent("SweepResumed", account.actor.key, format_timestamp(now), data=data)
+    data = {"sweep": sweep.name, "paused by": active_pause.by, "why": active_pause.why}
+    return replace(active_pause, until=now), AuditEvent(
+        "SweepResumed", account.actor.key, format_timestamp(now), data=data
+    )
 
 
 def authorize_run(sweep: Sweep, account: AccountStatus, policy: Policy, now: datetime) -> AuditEvent:

@@ -8,7 +8,7 @@ from enum import StrEnum
 from bot.core.sweep.digest import Digest
 from bot.core.timestamps import format_timestamp
 
-MAX_CLOCK_SKEW = 3_600
+MAX_CLOCK_SKEW_SECONDS = 3_600
 """Seconds. The clocks of two processes are assumed to differ by less than this."""
 
 
@@ -57,8 +57,8 @@ def is_abandoned(sweep_run: SweepRun, now: datetime, lease: float) -> bool:
     """
     if sweep_run.beat is None:
         return True
-    age = (now - sweep_run.beat).total_seconds()
-    return age > lease or age < -MAX_CLOCK_SKEW
+    heartbeat_age_seconds = (now - sweep_run.beat).total_seconds()
+    return heartbeat_age_seconds > lease or heartbeat_age_seconds < -MAX_CLOCK_SKEW_SECONDS
 
 
 def resolve_claim(stored: SweepRun | None, sweep_run: SweepRun, lease: float) -> SweepRun | None:

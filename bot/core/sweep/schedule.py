@@ -63,11 +63,16 @@ def serialize_schedule(sweep: Sweep) -> str:
 
 
 def restore_schedule(sweep: Sweep, text: str) -> Sweep | None:
-    head, _, tail = text.partition(" ")
+    keyword_or_zone, _, schedule_text = text.partition(" ")
     try:
-        if head == "every":
-            return replace(sweep, when=IntervalSchedule(max(1, int(tail))), enabled=True)
-        return replace(sweep, when=CronSchedule(parse_crontab(tail).text), zone=ZoneInfo(head).key, enabled=True)
+        if keyword_or_zone == "every":
+            return replace(sweep, when=IntervalSchedule(max(1, int(schedule_text))), enabled=True)
+        return replace(
+            sweep,
+            when=CronSchedule(parse_crontab(schedule_text).text),
+            zone=ZoneInfo(keyword_or_zone).key,
+            enabled=True,
+        )
     except (ValueError, KeyError, OSError):
         return None
 
@@ -87,18 +92,18 @@ def _describe_crontab(cron: Crontab) -> str:
     if not matches_every_date or has_too_many_times:
         return f'cron "{cron.text}"'
     if cron.matches_all("weekday"):
-        days = ""
+        weekday_prefix = ""
     else:
-        days = f"{_format_weekdays(cron.fields['weekday'])} "
+        weekday_prefix = f"{_format_weekdays(cron.fields['weekday'])} "
     if not cron.uses_elapsed_time:
         times = ", ".join(f"{hour:02}:{minute:02}" for hour in hours for minute in minutes)
-        return f"{days or 'daily '}{times}"
+        return f"{weekday_prefix or 'daily '}{times}"
     next_minutes = (*minutes[1:], minutes[0] + 60)
-    steps = {next_minute - minute for minute, next_minute in zip(minutes, next_minutes, strict=True)}
-    if len(minutes) > 1 and len(steps) == 1:
-        return f"{days}every {format_exact_duration(60 * steps.pop())}"
+    gaps_in_minutes = {next_minute - minute for minute, next_minute in zip(minutes, next_minutes, strict=True)}
+    if len(minutes) > 1 and len(gaps_in_minutes) == 1:
+        return f"{weekday_prefix}every {format_exact_duration(60 * gaps_in_minutes.pop())}"
     times = ", ".join(f":{minute:02}" for minute in minutes)
-    return f"{days}hourly at {times}"
+    return f"{weekday_prefix}hourly at {times}"
 
 
 def _format_weekdays(days: tuple[int, ...]) -> str:

@@ -30,17 +30,17 @@ class Suppression:
 
 
 def find_suppression(state: DigestInput, fault: Fault, kind: UpdateKind) -> Suppression | None:
-    for name in (fault.host, *fault.through):
-        if name in state.maintenance:
-            return Suppression(f"maintenance: {state.maintenance[name]}")
-        host = state.hosts.get(name)  # None: removed from the inventory, so no silence covers it
+    for host_name in (fault.host, *fault.through):
+        if host_name in state.maintenance:
+            return Suppression(f"maintenance: {state.maintenance[host_name]}")
+        host = state.hosts.get(host_name)  # None: removed from the inventory, so no silence covers it
         if host:
-            active = silence.find_silence(state.silences, host, fault.id, state.now, fault.subject)
+            active_silence = silence.find_silence(state.silences, host, fault.id, state.now, fault.subject)
         else:
-            active = None
-        if active is not None:
-            brief = f"silenced: {active.why}" if active.owner.startswith("slack:") else ""
-            return Suppression(f"silenced by {active.owner}: {active.why}", brief=brief)
+            active_silence = None
+        if active_silence is not None:
+            brief = f"silenced: {active_silence.why}" if active_silence.owner.startswith("slack:") else ""
+            return Suppression(f"silenced by {active_silence.owner}: {active_silence.why}", brief=brief)
     if state.quiet_reason and (fault.severity is not Severity.CRITICAL or kind in DEFERRABLE_UPDATES):
         return Suppression(f"quiet hours: {state.quiet_reason}")
     if state.rate_cap_reason and not (fault.severity is Severity.CRITICAL and kind in URGENT_UPDATES):

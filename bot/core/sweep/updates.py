@@ -65,19 +65,19 @@ def collect_updates(context: DigestInput, known_faults: Mapping[FaultKey, Fault]
     for update in updates.values():
         cause = known_faults.get(cause_key(update.fault))
         if cause:
-            decided = _decide_symptom(update, cause, updates.get(fault_key(cause)), channel)
+            final_update = _decide_symptom(update, cause, updates.get(fault_key(cause)), channel)
         else:
-            decided = update
-        if decided is not None:
-            decided = _decide_repeat(decided, by_host.get(update.fault.host, ()), channel)
-        if decided is not None:
-            yield decided
-    unchanged = [
+            final_update = update
+        if final_update is not None:
+            final_update = _decide_repeat(final_update, by_host.get(update.fault.host, ()), channel)
+        if final_update is not None:
+            yield final_update
+    unchanged_faults = [
         fault
         for fault in context.faults
         if fault_key(fault) not in updates and not is_covered_by_cause(fault, known_faults)
     ]
-    yield from (FaultUpdate(fault, UpdateKind.REMIND) for fault in _due_reminders(context, unchanged))
+    yield from (FaultUpdate(fault, UpdateKind.REMIND) for fault in _due_reminders(context, unchanged_faults))
 
 
 def is_reported(fault: Fault, channel: str) -> bool:
@@ -94,8 +94,8 @@ def _find_update(context: DigestInput, fault: Fault, known_faults: Mapping[Fault
             return FaultUpdate(fault, UpdateKind.RESOLVED, silent=True)
         notified = None  # it has outlasted its cause, and was never reported as a problem of its own
     if fault.id == CHANGED and fault.stage in ENDED_STAGES:  # its report merely expired
-        expired = is_reported(fault, context.sweep.channel) and not fault.flapping
-        return FaultUpdate(fault, UpdateKind.RESOLVED, silent=True) if expired else None
+        has_expired = is_reported(fault, context.sweep.channel) and not fault.flapping
+        return FaultUpdate(fault, UpdateKind.RESOLVED, silent=True) if has_expired else None
     kind = classify_update(fault, notified, context.sweep.tuning)
     if kind is None:
         return _find_event(context, fault, notified)
@@ -107,14 +107,16 @@ def _find_update(context: DigestInput, fault: Fault, known_faults: Mapping[Fault
 
 def _adds_nothing(fault: Fault, notified: Notified) -> bool:
     return (
-        fault.recurring and not _is_later(fault.revised, notified) and not _is_worse(fault.severity, notified.severity)
+        fault.recurring
+        and not _is_unreported_revision(fault.revised, notified)
+        and not _is_worse(fault.severity, notified.severity)
     )
 
 
 def _find_event(context: DigestInput, fault: Fault, notified: Notified | None) -> FaultUpdate | None:
     """The event that the channel has not been notified of yet, whichever run found it."""
     event = fault.event
-    if event is None or fault.stage is FaultStage.UNTRACKED or not _is_later(event.revised, notified):
+    if event is None or fault.stage is FaultStage.UNTRACKED or not _is_unreported_revision(event.revised, notified):
         return None
     if notified is not None:
         was_outage_reported = event.outage is not None and notified.at >= event.outage
@@ -125,11 +127,16 @@ def _find_event(context: DigestInput, fault: Fault, notified: Notified | None) -
     if context.now - event.occurrences[-1].end > MAX_EVENT_AGE:
         return None
     texts = event.model_dump(include={"severity", "summary", "harm", "short"})
-    past = fault.model_copy(update={**texts, "stage": FaultStage.RESOLVED, "flapping": False})
+    event_fault = fault.model_copy(update={**texts, "stage": FaultStage.RESOLVED, "flapping": False})
     # Quiet hours and the rate cap delay an event. What happens under a silence is never posted.
-    silenced = suppression_reason(replace(context, quiet_reason="", rate_cap_reason=""), past, UpdateKind.EVENT)
+    silence_reason = suppression_reason(
+        replace(context, quiet_reason="", rate_cap_reason=""), event_fault, UpdateKind.EVENT
+    )
     return FaultUpdate(
-        past, UpdateKind.EVENT, suppression_reason(context, past, UpdateKind.EVENT), silent=bool(silenced)
+        event_fault,
+        UpdateKind.EVENT,
+        suppression_reason(context, event_fault, UpdateKind.EVENT),
+        silent=bool(silence_reason),
     )
 
 
@@ -145,19 +152,19 @@ def _decide_symptom(
     if update.silent:
         return update
     is_new = update.kind in PROBLEM_UPDATES or not is_reported(symptom, channel)
-    own_subject = has_own_subject(symptom, cause)
+    names_own_subject = has_own_subject(symptom, cause)
     if not is_new:
         if cause.stage in ENDED_STAGES:
             if symptom.stage in ENDED_STAGES:
                 return replace(update, suppressed_by="", silent=True)
             return update
         # A counter that comes and goes under an open cause stays reported until the cause ends.
-        return update if own_subject else None
+        return update if names_own_subject else None
     if cause_update and _posts_problem(cause_update):
-        if own_subject:
+        if names_own_subject:
             return replace(update, folded=True)
         return replace(update, suppressed_by="", silent=True, folded=True)
-    if own_subject or (cause.stage in ENDED_STAGES and update.kind is not UpdateKind.EVENT):
+    if names_own_subject or (cause.stage in ENDED_STAGES and update.kind is not UpdateKind.EVENT):
         return update
     return _decide_plain_symptom(update, cause, cause_update, channel)
 
@@ -194,15 +201,15 @@ def _decide_repeat(update: FaultUpdate, host_faults: Sequence[Fault], channel: s
         other for other in host_faults if other.fingerprint != fault.fingerprint and is_same_problem(fault, other)
     ]
     if update.kind is UpdateKind.RESOLVED:
-        continued = [
+        ongoing_duplicates = [
             other for other in duplicates if other.stage not in ENDED_STAGES and other.severity is not Severity.INFO
         ]
-        if any(is_reported(other, channel) and other.stage in PRESENT_STAGES for other in continued):
+        if any(is_reported(other, channel) and other.stage in PRESENT_STAGES for other in ongoing_duplicates):
             return replace(update, suppressed_by="", silent=True)
-        return None if continued else update
+        return None if ongoing_duplicates else update
     if update.kind in PROBLEM_UPDATES and not is_reported(fault, channel):
-        reported = [other.told[channel] for other in duplicates if is_reported(other, channel)]
-        if any(not _is_worse(fault.severity, notified.severity) for notified in reported):
+        duplicate_notifications = [other.told[channel] for other in duplicates if is_reported(other, channel)]
+        if any(not _is_worse(fault.severity, notified.severity) for notified in duplicate_notifications):
             return replace(update, suppressed_by="", silent=True)
     return update
 
@@ -250,10 +257,10 @@ def _has_spread(fault: Fault, notified: Notified) -> bool:
         return False
     if fault.event and fault.revised == fault.event.revised:
         return False
-    return _is_later(fault.revised, notified)
+    return _is_unreported_revision(fault.revised, notified)
 
 
-def _is_later(revised: datetime | None, notified: Notified | None) -> bool:
+def _is_unreported_revision(revised: datetime | None, notified: Notified | None) -> bool:
     if revised is None:
         return False
     return notified is None or notified.revised is None or notified.revised < revised
@@ -281,11 +288,11 @@ def _may_remind(context: DigestInput, fault: Fault) -> bool:
     return is_open and meets_threshold and not suppression_reason(context, fault, UpdateKind.REMIND)
 
 
-def _due_reminders(inputs: DigestInput, unchanged: Iterable[Fault]) -> Iterable[Fault]:
+def _due_reminders(inputs: DigestInput, unchanged_faults: Iterable[Fault]) -> Iterable[Fault]:
     """Once one reminder is due, faults past half the interval join it, which gives one message instead of many."""
     tuning = inputs.sweep.tuning
     channel = inputs.sweep.channel
-    open_faults = [fault for fault in unchanged if is_reported(fault, channel) and _may_remind(inputs, fault)]
+    open_faults = [fault for fault in unchanged_faults if is_reported(fault, channel) and _may_remind(inputs, fault)]
     ages = [(inputs.now - fault.told[channel].at, fault) for fault in open_faults]
     interval = timedelta(seconds=tuning.remind_after)
     if not any(age >= interval for age, _ in ages):

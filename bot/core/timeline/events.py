@@ -97,13 +97,13 @@ def list_fault_events(fault: Fault, since: datetime, until: datetime) -> Iterato
     if fault.under or fault.severity is Severity.INFO or fault.stage is FaultStage.UNCONFIRMED:
         return
     transitions = _list_transitions(fault)
-    within = [transition for transition in transitions if since <= transition.at <= until]
+    period_transitions = [transition for transition in transitions if since <= transition.at <= until]
     if earlier_count := sum(transition.at < since for transition in transitions):
         previous_transition = transitions[earlier_count - 1]
         if previous_transition.is_opening:
-            within.insert(0, previous_transition)
+            period_transitions.insert(0, previous_transition)
     impact = sanitize_text(fault.harm or fault.summary or fault.title, 400)
-    common = {
+    common_fields = {
         "hosts": (fault.host,),
         "severity": fault.severity,
         "finding": fault.id,
@@ -118,10 +118,14 @@ def list_fault_events(fault: Fault, since: datetime, until: datetime) -> Iterato
         end_text = sanitize_text(fault.relief, 400) or f"resolved: {impact}"
 
     def event(at: datetime, event_type: str, text: str) -> TimelineEvent:
-        return TimelineEvent(at, EventKind.FAULT, event_type, text, **common)  # type: ignore[arg-type]
+        return TimelineEvent(at, EventKind.FAULT, event_type, text, **common_fields)  # type: ignore[arg-type]
 
-    shown = within if len(within) <= MAX_TRANSITIONS else [within[0], within[-1]]
-    for at, is_opening in shown:
+    shown_transitions = (
+        period_transitions
+        if len(period_transitions) <= MAX_TRANSITIONS
+        else [period_transitions[0], period_transitions[-1]]
+    )
+    for at, is_opening in shown_transitions:
         if is_opening:
             prefix = ALREADY_OPEN_PREFIX if at < since else ""
             yield event(at, "opened", f"{prefix}{impact}")
@@ -129,8 +133,8 @@ def list_fault_events(fault: Fault, since: datetime, until: datetime) -> Iterato
             yield event(at, "left", end_text)
         else:
             yield event(at, "resolved", end_text)
-    if shown is not within:
-        yield event(within[1].at, "flapped", f"flapped {len(within) // 2} times: {impact}")
+    if shown_transitions is not period_transitions:
+        yield event(period_transitions[1].at, "flapped", f"flapped {len(period_transitions) // 2} times: {impact}")
     for at in fault.shifts:
         if since <= at <= until:
             label = f"now {fault.severity}" if at == fault.shifts[-1] else "severity changed"
@@ -191,7 +195,7 @@ LOGGED_KINDS: Mapping[str, EventKind] = {
     ),
 }
 """The audit entries that appear in a timeline. The others concern netdiag itself."""
-_ABOUT_ALL_STEPS = frozenset({"ChangeProposed", "VoteCast", "ChangeApproved", "ChangeDenied", "EffectObserved"})
+_WHOLE_FIX_KINDS = frozenset({"ChangeProposed", "VoteCast", "ChangeApproved", "ChangeDenied", "EffectObserved"})
 """The entries that, for the first step of a fix, concern the whole fix."""
 
 
@@ -215,35 +219,39 @@ def list_audit_events(
         kind = LOGGED_KINDS.get(event.kind)
         affected_hosts = _concerned_hosts(event, hosts)
         is_sweep = kind is EventKind.DIAGNOSIS and event.actor.startswith("schedule:")
-        unmeasured = event.data.get("effect") == "not-checked"  # a rollback: the original change has its own entry
-        if kind is None or affected_hosts is None or is_sweep or unmeasured:
+        is_unmeasured = event.data.get("effect") == "not-checked"  # a rollback: the original change has its own entry
+        if kind is None or affected_hosts is None or is_sweep or is_unmeasured:
             continue
-        reported = brief = event
+        filtered_event = brief_event = event
         if isinstance(logged_hosts := event.data.get("hosts"), Mapping):
-            selected = {name: value for name, value in logged_hosts.items() if name in hosts}
-            reported = AuditEvent(event.kind, event.actor, event.at, event.change, {**event.data, "hosts": selected})
+            selected_hosts = {name: value for name, value in logged_hosts.items() if name in hosts}
+            filtered_event = AuditEvent(
+                event.kind, event.actor, event.at, event.change, {**event.data, "hosts": selected_hosts}
+            )
             statuses = {
-                name: {"status": item.get("status")} for name, item in selected.items() if isinstance(item, Mapping)
+                name: {"status": item.get("status")}
+                for name, item in selected_hosts.items()
+                if isinstance(item, Mapping)
             }
             if kind is EventKind.DIAGNOSIS:
-                brief = replace(reported, data={**event.data, "hosts": statuses})
+                brief_event = replace(filtered_event, data={**event.data, "hosts": statuses})
             else:
-                brief = reported
+                brief_event = filtered_event
         if event.data.get("effect") == "resolved":  # the finding's own event has the same sentence
-            brief = replace(event, data={**event.data, "note": ""})
-        ident = event.change or ""
-        include_id = ident not in mentioned_changes or title_counts[names.changes.get(ident, "")] > 1
-        mentioned_changes.add(ident)
+            brief_event = replace(event, data={**event.data, "note": ""})
+        change_id = event.change or ""
+        include_id = change_id not in mentioned_changes or title_counts[names.changes.get(change_id, "")] > 1
+        mentioned_changes.add(change_id)
         steps = event.data.get("steps") if event.kind == "IntentWritten" else ()
         yield TimelineEvent(
             at=parse_timestamp(event.at),
             kind=kind,
             what=event.kind,
-            text=format_sentence(reported, names, format_actor, include_id=include_id),
+            text=format_sentence(filtered_event, names, format_actor, include_id=include_id),
             brief=format_sentence(
-                brief, fix_names if event.kind in _ABOUT_ALL_STEPS else names, format_actor, include_id=False
+                brief_event, fix_names if event.kind in _WHOLE_FIX_KINDS else names, format_actor, include_id=False
             ),
-            importance=_rate_entry(event, later_steps),
+            importance=_classify_importance(event, later_steps),
             hosts=affected_hosts,
             actor=event.actor,
             change=event.change or "",
@@ -252,10 +260,10 @@ def list_audit_events(
         )
 
 
-def _rate_entry(event: AuditEvent, later_steps: Collection[str]) -> Importance:
+def _classify_importance(event: AuditEvent, later_steps: Collection[str]) -> Importance:
     if event.kind == "HostsRead" and event.data.get("view") not in (None, "path"):
         return Importance.MINOR
-    if event.kind == "ChangeReplaced" or (event.change in later_steps and event.kind in _ABOUT_ALL_STEPS):
+    if event.kind == "ChangeReplaced" or (event.change in later_steps and event.kind in _WHOLE_FIX_KINDS):
         return Importance.MINOR
     is_applied = event.kind == "ChangeSettled" and event.data.get("state") == "done"
     if is_applied or event.kind in ("ChangeProposed", "IntentWritten", "ClaimReleased"):
@@ -279,9 +287,9 @@ def _concerned_hosts(event: AuditEvent, hosts: Mapping[str, Host]) -> tuple[str,
 def list_config_events(host: str, changes: Iterable[ConfigChange], until: datetime) -> Iterator[TimelineEvent]:
     for at, group in groupby(changes, key=lambda change: change.at):
         if at <= until:
-            found = list(group)
-            importance = Importance.MINOR if all(change.by for change in found) else Importance.KEY
-            text = format_first_names([change.text for change in found], MAX_CHANGES)
+            group_changes = list(group)
+            importance = Importance.MINOR if all(change.by for change in group_changes) else Importance.KEY
+            text = format_first_names([change.text for change in group_changes], MAX_CHANGES)
             yield TimelineEvent(
                 at, EventKind.CONFIG, "changed", f"configuration changed: {text}", (host,), importance=importance
             )
@@ -296,20 +304,22 @@ def list_gap_events(runs: Iterable[SweepRun], until: datetime) -> Iterator[Timel
 
 
 def list_open_faults(events: Iterable[TimelineEvent]) -> list[TimelineEvent]:
-    last: dict[tuple[object, ...], TimelineEvent] = {}
+    latest_by_fault: dict[tuple[object, ...], TimelineEvent] = {}
     for event in events:
         if event.kind is EventKind.FAULT and event.what in ("opened", "resolved", "left"):
-            last[event.finding, event.hosts, event.key] = event
-    return [replace(event, text=event.impact or event.text) for event in last.values() if event.what == "opened"]
+            latest_by_fault[event.finding, event.hosts, event.key] = event
+    return [
+        replace(event, text=event.impact or event.text) for event in latest_by_fault.values() if event.what == "opened"
+    ]
 
 
 def merge_events(events: Iterable[TimelineEvent], hosts: Collection[str]) -> tuple[TimelineEvent, ...]:
     """Sort the events, merging the same fault or alert across hosts, and consecutive repeats."""
-    moments: dict[tuple[object, ...], list[TimelineEvent]] = {}
+    events_by_merge_key: dict[tuple[object, ...], list[TimelineEvent]] = {}
     for event in sorted(events, key=lambda event: event.at):  # stable: entries of the same second keep their order
-        moments.setdefault(_merge_key(event), []).append(event)
-    merged = [_merge_hosts(group, hosts) for group in moments.values()]
-    repeats = groupby(merged, key=attrgetter("kind", "what", "text", "hosts"))
+        events_by_merge_key.setdefault(_merge_key(event), []).append(event)
+    merged_events = [_merge_hosts(group, hosts) for group in events_by_merge_key.values()]
+    repeats = groupby(merged_events, key=attrgetter("kind", "what", "text", "hosts"))
     return tuple(_merge_repeats(list(group)) for _, group in repeats)
 
 
@@ -322,15 +332,15 @@ def _merge_key(event: TimelineEvent) -> tuple[object, ...]:
 def _merge_hosts(events: Sequence[TimelineEvent], hosts: Collection[str]) -> TimelineEvent:
     affected_hosts = {host for event in events for host in event.hosts}
     names = tuple(host for host in hosts if host in affected_hosts)
-    first = min(events, key=lambda event: SEVERITY_RANK[event.severity] if event.severity else 0)
-    text = first.text
-    if len(hosts) > 1 and names and first.kind in (EventKind.FAULT, EventKind.ALERT, EventKind.CONFIG):
-        where = format_first_names([sanitize_text(name) for name in names], MAX_HOSTS)
+    worst_event = min(events, key=lambda event: SEVERITY_RANK[event.severity] if event.severity else 0)
+    text = worst_event.text
+    if len(hosts) > 1 and names and worst_event.kind in (EventKind.FAULT, EventKind.ALERT, EventKind.CONFIG):
+        host_list = format_first_names([sanitize_text(name) for name in names], MAX_HOSTS)
         if len(names) <= MAX_HOSTS:
-            text = f"{where}: {text}"
+            text = f"{host_list}: {text}"
         else:
-            text = f"{format_count(len(names), 'host')} ({where}): {text}"
-    return replace(first, hosts=names, text=text, brief=first.brief if text == first.text else "")
+            text = f"{format_count(len(names), 'host')} ({host_list}): {text}"
+    return replace(worst_event, hosts=names, text=text, brief=worst_event.brief if text == worst_event.text else "")
 
 
 def _merge_repeats(events: Sequence[TimelineEvent]) -> TimelineEvent:

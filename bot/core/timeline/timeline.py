@@ -16,7 +16,7 @@ from bot.core.timestamps import format_timestamp, format_utc
 
 SEVERITY_SYMBOLS: Mapping[str, str] = {Severity.CRITICAL: "✖", Severity.WARNING: "▲"}
 MAX_NAMES = 12
-_CLOCK = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)")
+_TIME_OF_DAY = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,27 +43,29 @@ class Timeline:
 
 def parse_moment(text: str, now: datetime) -> datetime:
     """Parse `2h` (ago), `15:44` (the last one) or `2030-05-13 15:44`; the default zone is UTC. Raises RequestError."""
-    stripped = "00:00" if text.strip().lower() == "today" else text.strip()
-    if clock := _CLOCK.fullmatch(stripped):
-        today = now.astimezone(UTC).replace(hour=int(clock[1]), minute=int(clock[2]), second=0, microsecond=0)
-        return today if today <= now else today - timedelta(days=1)
+    time_text = "00:00" if text.strip().lower() == "today" else text.strip()
+    if time_match := _TIME_OF_DAY.fullmatch(time_text):
+        time_today = now.astimezone(UTC).replace(
+            hour=int(time_match[1]), minute=int(time_match[2]), second=0, microsecond=0
+        )
+        return time_today if time_today <= now else time_today - timedelta(days=1)
     try:
-        at = datetime.fromisoformat(stripped)
+        at = datetime.fromisoformat(time_text)
     except ValueError:
         try:
-            return now - timedelta(seconds=parse_duration(stripped))
+            return now - timedelta(seconds=parse_duration(time_text))
         except RequestError:
             raise RequestError(
-                f'"{sanitize_text(stripped, 40)}" is not a time; use 2h, '
+                f'"{sanitize_text(time_text, 40)}" is not a time; use 2h, '
                 f'15:44 or "{now.astimezone(UTC):%Y-%m-%d %H:%M}"'
             ) from None
     return at if at.tzinfo else at.replace(tzinfo=UTC)
 
 
 def format_event(event: TimelineEvent) -> str:
-    last = event.last or event.at
+    last_at = event.last or event.at
     if event.times > 1:
-        return f"{event.text} ({event.times} times, last at {last:%H:%M})"
+        return f"{event.text} ({event.times} times, last at {last_at:%H:%M})"
     return event.text
 
 
@@ -80,10 +82,10 @@ def event_symbol(event: TimelineEvent) -> str:
 
 
 def group_by_day(timeline: Timeline) -> Iterator[tuple[str, list[TimelineEvent]]]:
-    days: dict[str, list[TimelineEvent]] = {}
+    events_by_day: dict[str, list[TimelineEvent]] = {}
     for event in timeline.events:
-        days.setdefault(f"{event.at.astimezone(UTC):%Y-%m-%d}", []).append(event)
-    yield from days.items()
+        events_by_day.setdefault(f"{event.at.astimezone(UTC):%Y-%m-%d}", []).append(event)
+    yield from events_by_day.items()
 
 
 def timeline_document(timeline: Timeline) -> Mapping[str, Any]:

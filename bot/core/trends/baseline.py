@@ -12,23 +12,23 @@ MIN_VISITS = 30
 MIN_PERIOD = timedelta(days=1)
 """Minimum time from the first to the last visit, because load differs between day and night."""
 MIN_HOSTS = 3
-LOW = 0.05
-MIDDLE = 0.5
-HIGH = 0.95
+LOW_QUANTILE = 0.05
+MEDIAN_QUANTILE = 0.5
+HIGH_QUANTILE = 0.95
 
 
 def compute_baseline(subject: str, key: str, points: Sequence[Point], now: datetime) -> Baseline | None:
     if describe_missing_data(points):
         return None
-    weighted = sorted(part for point in points for part in weigh_point(point))
-    low, middle, high = weighted_quantiles(weighted, (LOW, MIDDLE, HIGH))
+    weighted_values = sorted(weighted_value for point in points for weighted_value in weigh_point(point))
+    low, middle, high = weighted_quantiles(weighted_values, (LOW_QUANTILE, MEDIAN_QUANTILE, HIGH_QUANTILE))
     return Baseline(subject, key, low, middle, high, sum(point.count for point in points), now)
 
 
 def compute_role_baseline(subject: str, key: str, sketch: QuantileSketch, now: datetime) -> Baseline | None:
     if describe_missing_role_data(sketch):
         return None
-    low, middle, high = sketch.quantiles((LOW, MIDDLE, HIGH))
+    low, middle, high = sketch.quantiles((LOW_QUANTILE, MEDIAN_QUANTILE, HIGH_QUANTILE))
     return Baseline(subject, key, low, middle, high, sketch.count, now)
 
 
@@ -45,8 +45,10 @@ def describe_missing_role_data(sketch: QuantileSketch) -> str:
     return "no samples are stored"
 
 
-def _describe_shortage(visits: int, time_span: timedelta) -> str:
-    if visits >= MIN_VISITS and time_span >= MIN_PERIOD:
+def _describe_shortage(visit_count: int, time_span: timedelta) -> str:
+    if visit_count >= MIN_VISITS and time_span >= MIN_PERIOD:
         return ""
-    needed = f"{MIN_VISITS} samples over {format_duration(MIN_PERIOD.total_seconds())} are needed"
-    return f"{format_count(visits, 'sample')} within {format_duration(time_span.total_seconds())}; {needed}"
+    requirement_text = f"{MIN_VISITS} samples over {format_duration(MIN_PERIOD.total_seconds())} are needed"
+    return (
+        f"{format_count(visit_count, 'sample')} within {format_duration(time_span.total_seconds())}; {requirement_text}"
+    )

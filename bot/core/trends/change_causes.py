@@ -52,18 +52,18 @@ def is_learned(change: ConfigChange) -> bool:
 
 def removes_silent_address(change: ConfigChange, failure: Finding) -> bool:
     """Whether a change in any namespace removed the address of the next hop or backend that is not responding."""
-    unresponsive = failure.scope.get("next_hop", failure.scope.get("server"))
+    unresponsive_address = failure.scope.get("next_hop", failure.scope.get("server"))
     is_removal = change.kind == "address" and change.after is None
-    return is_removal and change.key.partition("/")[0] == unresponsive
+    return is_removal and change.key.partition("/")[0] == unresponsive_address
 
 
 def find_disabled_link(change: ConfigChange, others: Sequence[ConfigChange]) -> str:
     """The interface that went down and took this route or IPv6 address with it; "" if none did."""
-    device = re.search(r"\bdev (\S+)", change.before or "")
+    device_match = re.search(r"\bdev (\S+)", change.before or "")
     is_lost_with_link = change.kind == "route" or change.part == "ipv6 address"
-    if device is None or change.after is not None or not is_lost_with_link:
+    if device_match is None or change.after is not None or not is_lost_with_link:
         return ""
-    interface = device[1]
+    interface = device_match[1]
     states = [other.after for other in others if other.kind == "link" and other.key == f"{interface} state"]
     return interface if states and states[-1] == "down" else ""
 
@@ -78,18 +78,22 @@ def removes_unannounced_route(change: ConfigChange, failure: Finding) -> bool:
 
 def exceeds_path_mtu(change: ConfigChange, failure: Finding) -> bool:
     """Whether a change on any hop raised an MTU above that of the link where large packets are now lost."""
-    narrowest = failure.evidence.get("mtu")
-    if not isinstance(narrowest, int) or not change.key.endswith(" mtu"):
+    path_mtu = failure.evidence.get("mtu")
+    if not isinstance(path_mtu, int) or not change.key.endswith(" mtu"):
         return False
     old_mtu = change.before or ""
     new_mtu = change.after or ""
-    return old_mtu.isdecimal() and new_mtu.isdecimal() and int(old_mtu) <= narrowest < int(new_mtu)
+    return old_mtu.isdecimal() and new_mtu.isdecimal() and int(old_mtu) <= path_mtu < int(new_mtu)
 
 
 def find_removed_snat(changes: Sequence[ConfigChange], flow: Flow, interface: str) -> ConfigChange | None:
     """The SNAT rule that applied to the connection on its outgoing interface, unless another one replaced it."""
-    firewall = (change for change in changes if change.kind == "firewall")
-    rules = [change for change in firewall if _translates_source(change.before or change.after or "", flow, interface)]
+    firewall_changes = (change for change in changes if change.kind == "firewall")
+    rules = [
+        change
+        for change in firewall_changes
+        if _translates_source(change.before or change.after or "", flow, interface)
+    ]
     return rules[-1] if rules and rules[-1].after is None else None
 
 
@@ -114,13 +118,15 @@ def plan_fix(change: ConfigChange, others: Sequence[ConfigChange]) -> Offer | No
     """The revert of a change, if that alone restores its namespace. `others` are the namespace's recent changes."""
     if change.namespace != "host":  # a user can imitate a container's name, and so choose its earlier values
         return None
-    removed = [
+    simultaneous_removals = [
         other
         for other in others
         if other.at == change.at and other.kind in ("route", "address") and other.after is None
     ]
     # A link that goes down loses its static routes and IPv6 addresses, and they do not return with it.
-    if change.by or any(config_change is not change and not is_learned(config_change) for config_change in removed):
+    if change.by or any(
+        config_change is not change and not is_learned(config_change) for config_change in simultaneous_removals
+    ):
         return None
     return plan_revert(change)
 

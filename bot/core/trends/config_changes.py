@@ -27,8 +27,8 @@ RETENTION = timedelta(days=90)
 MAX_STORE_DELAY = timedelta(minutes=5)
 """The longest that a run takes from its end to being stored. Another process can store a later reading meanwhile."""
 MAX_STORED_CHANGES = 400
-MAX_PER_PART = 40
-DROPPED = "dropped"
+MAX_CHANGES_PER_PART = 40
+EVICTED_PART = "dropped"
 """The part of an entry that stands for changes which no longer fitted in the history. Its key is their kind."""
 DEFAULT_ROUTES_SUFFIX = " defaults"
 """Ends the name of the part with the default routes, which is read even if there are too many routes to compare."""
@@ -58,19 +58,19 @@ class ConfigChange:
 
     @property
     def text(self) -> str:
-        if self.part == DROPPED:
+        if self.part == EVICTED_PART:
             return f"some {self.key} changes up to {format_utc(self.at)} were dropped, because there were too many"
         label = self.kind if self.kind in ("route", "address") else self.part
         name = f"{label} {self.key}"
-        where = "" if self.namespace == "host" else f"in {self.namespace}: "
-        by = f" (netdiag change {self.by})" if self.by else ""
+        namespace_prefix = "" if self.namespace == "host" else f"in {self.namespace}: "
+        attribution = f" (netdiag change {self.by})" if self.by else ""
         if self.after is None:
             difference = f"removed: {self.before}"
         elif self.before is None:
             difference = f"added: {self.after}"
         else:
             difference = f"{self.before} → {self.after}"
-        return f"{where}{name} {difference}{by}".replace("\n", "; ")
+        return f"{namespace_prefix}{name} {difference}{attribution}".replace("\n", "; ")
 
 
 @dataclass(frozen=True, slots=True)
@@ -110,33 +110,33 @@ def merge_reading(
     stored: StoredSettings, reading: Mapping[str, str], at: int, taken: datetime
 ) -> tuple[StoredSettings, list[ConfigChange]]:
     """The new state and the changes. Unread entries are kept while their namespace exists; new ones are no change."""
-    live = set(list_namespaces(reading).values())
-    merged: StoredSettings = {}
+    existing_namespaces = set(list_namespaces(reading).values())
+    merged_settings: StoredSettings = {}
     for key, entry in stored.items():
         label, _ = _split_key(key)
-        if not live or label in live:
-            merged[key] = entry
+        if not existing_namespaces or label in existing_namespaces:
+            merged_settings[key] = entry
     changes: list[ConfigChange] = []
     for key, value in reading.items():
-        before = None
+        stored_value = None
         if key in stored:
-            before, _, _ = stored[key]
+            stored_value, _, _ = stored[key]
         label, name = _split_key(key)
-        if before == value or key in (NAMESPACES_KEY, SKIPPED_KEY, TAKEN_KEY):
+        if stored_value == value or key in (NAMESPACES_KEY, SKIPPED_KEY, TAKEN_KEY):
             continue
         is_packed_part = "\t" in key
-        merged[key] = (value, at, None if is_packed_part else before)
-        if before is None:
+        merged_settings[key] = (value, at, None if is_packed_part else stored_value)
+        if stored_value is None:
             continue
         if is_packed_part:
             part = name.removesuffix(DEFAULT_ROUTES_SUFFIX)
             has_separate_defaults = key + DEFAULT_ROUTES_SUFFIX in stored
-            for entry_key, old_entry, new_entry in _compare_part(name, before, value):
+            for entry_key, old_entry, new_entry in _compare_part(name, stored_value, value):
                 if not (has_separate_defaults and is_default_route(entry_key)):
                     changes.append(ConfigChange(taken, label, part, entry_key, old_entry, new_entry))
-        elif not is_same_value(key, before, value):
-            changes.append(ConfigChange(taken, label, "sysctl", name, before, value))
-    return merged, _limit_per_part(_collapse_interfaces(changes))
+        elif not is_same_value(key, stored_value, value):
+            changes.append(ConfigChange(taken, label, "sysctl", name, stored_value, value))
+    return merged_settings, _limit_per_part(_collapse_interfaces(changes))
 
 
 def _split_key(key: str) -> tuple[str, str]:
@@ -145,19 +145,19 @@ def _split_key(key: str) -> tuple[str, str]:
 
 
 def _compare_part(part: str, packed: str, new_packed: str) -> Iterator[tuple[str, str | None, str | None]]:
-    old = unpack_part(packed)
-    new = unpack_part(new_packed)
-    for key in old | new:
-        before = old.get(key)
-        after = new.get(key)
+    old_entries = unpack_part(packed)
+    new_entries = unpack_part(new_packed)
+    for key in old_entries | new_entries:
+        old_value = old_entries.get(key)
+        new_value = new_entries.get(key)
         # Sysctls and offloads come and go with their interface or kernel module.
-        if before == after or (part in ("sysctl", "offload") and None in (before, after)):
+        if old_value == new_value or (part in ("sysctl", "offload") and None in (old_value, new_value)):
             continue
         if not (part.startswith("firewall") or part.endswith("rule") or part == "resolver"):
-            yield key, before, after
+            yield key, old_value, new_value
             continue
-        old_lines = (before or "").splitlines()
-        new_lines = (after or "").splitlines()
+        old_lines = (old_value or "").splitlines()
+        new_lines = (new_value or "").splitlines()
         for tag, begin, end, new_begin, new_end in SequenceMatcher(None, old_lines, new_lines).get_opcodes():
             if tag != "equal":
                 yield from ((key, line, None) for line in old_lines[begin:end])
@@ -174,7 +174,7 @@ def _collapse_interfaces(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
     by_interface: dict[tuple[str, str], list[str]] = {
         (change.namespace, change.key): [] for change in changes if _is_whole_interface(change)
     }
-    rest = []
+    remaining_changes = []
     for change in changes:
         value = f" {change.before or change.after} "
         if change.part == "link":
@@ -183,7 +183,7 @@ def _collapse_interfaces(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
             name = value.partition(" dev ")[2].partition(" ")[0]
         is_modification = change.before is not None and change.after is not None
         if (change.namespace, name) not in by_interface or is_modification or change.key == name:
-            rest.append(change)
+            remaining_changes.append(change)
         elif change.part != "link" and "proto kernel" not in value:
             by_interface[change.namespace, name].append(change.key)
 
@@ -193,39 +193,43 @@ def _collapse_interfaces(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
         after = ", ".join((link.after, *related_keys)) if link.after else link.after
         return replace(link, part="interface", before=before, after=after)
 
-    return [summarize(change) if _is_whole_interface(change) else change for change in rest]
+    return [summarize(change) if _is_whole_interface(change) else change for change in remaining_changes]
 
 
 def _limit_per_part(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
     """Limit each part, so that a reloaded firewall cannot push everything else out of the history."""
-    parts: dict[tuple[str, str], list[ConfigChange]] = {}
+    changes_by_part: dict[tuple[str, str], list[ConfigChange]] = {}
     for change in changes:
-        parts.setdefault((change.namespace, change.part), []).append(change)
-    for group in parts.values():
-        if (excess := len(group) - MAX_PER_PART) > 1:
-            group[MAX_PER_PART:] = [replace(group[0], key="…", before=None, after=f"{excess:,} more changes")]
-    return [change for group in parts.values() for change in group]
+        changes_by_part.setdefault((change.namespace, change.part), []).append(change)
+    for group in changes_by_part.values():
+        if (excess := len(group) - MAX_CHANGES_PER_PART) > 1:
+            group[MAX_CHANGES_PER_PART:] = [replace(group[0], key="…", before=None, after=f"{excess:,} more changes")]
+    return [change for group in changes_by_part.values() for change in group]
 
 
 def limit_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
-    """The changes to keep, oldest first, with a `DROPPED` entry for each kind that lost some.
+    """The changes to keep, oldest first, with a `EVICTED_PART` entry for each kind that lost some.
 
     The source with the most changes loses its oldest, so that container churn cannot push out anything else.
     """
-    recent = [change for change in changes if change.at > changes[-1].at - RETENTION]
-    dropped = {change.key: change.at for change in recent if change.part == DROPPED}
-    sources: dict[tuple[bool, str, bool], deque[int]] = defaultdict(deque)
-    for number, change in enumerate(recent):
-        if change.part != DROPPED:
+    recent_changes = [change for change in changes if change.at > changes[-1].at - RETENTION]
+    evicted_until_by_kind = {change.key: change.at for change in recent_changes if change.part == EVICTED_PART}
+    indexes_by_source: dict[tuple[bool, str, bool], deque[int]] = defaultdict(deque)
+    for index, change in enumerate(recent_changes):
+        if change.part != EVICTED_PART:
             # Container engines keep their rules in chains of their own.
-            built_in = change.key.upper().endswith((" INPUT", " OUTPUT", " FORWARD"))
-            sources[change.namespace == "host", change.part, built_in].append(number)
-    excess_count = sum(map(len, sources.values())) - MAX_STORED_CHANGES
+            is_builtin_chain = change.key.upper().endswith((" INPUT", " OUTPUT", " FORWARD"))
+            indexes_by_source[change.namespace == "host", change.part, is_builtin_chain].append(index)
+    excess_count = sum(map(len, indexes_by_source.values())) - MAX_STORED_CHANGES
     for _ in range(excess_count):
-        largest_source = max(sources.values(), key=len)
-        evicted = recent[largest_source.popleft()]
-        dropped[evicted.kind] = max(evicted.at, dropped.get(evicted.kind, evicted.at))
-    retained_indexes = sorted(number for source in sources.values() for number in source)
-    retained = [recent[number] for number in retained_indexes]
-    retained += [ConfigChange(at, "host", DROPPED, kind, None, None) for kind, at in dropped.items()]
-    return sorted(retained, key=lambda change: change.at)
+        largest_source = max(indexes_by_source.values(), key=len)
+        evicted_change = recent_changes[largest_source.popleft()]
+        evicted_until_by_kind[evicted_change.kind] = max(
+            evicted_change.at, evicted_until_by_kind.get(evicted_change.kind, evicted_change.at)
+        )
+    retained_indexes = sorted(index for source in indexes_by_source.values() for index in source)
+    retained_changes = [recent_changes[index] for index in retained_indexes]
+    retained_changes += [
+        ConfigChange(at, "host", EVICTED_PART, kind, None, None) for kind, at in evicted_until_by_kind.items()
+    ]
+    return sorted(retained_changes, key=lambda change: change.at)

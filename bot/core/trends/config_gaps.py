@@ -14,39 +14,41 @@ def describe_unread_parts(config: Mapping[str, str]) -> Iterator[str]:
     """What is missing from a reading of all namespaces."""
     labels = list_namespaces(config)
     read_labels = {key.partition("\t")[0] for key in config}
-    if unread := sorted(set(labels.values()) - read_labels):
-        yield f"not compared, because they were not read or their name is not unique: {format_first_names(unread)}"
-    skipped: list[str] = []
+    if unread_labels := sorted(set(labels.values()) - read_labels):
+        yield (
+            f"not compared, because they were not read or their name is not unique: {format_first_names(unread_labels)}"
+        )
+    skipped_parts: list[str] = []
     for netns, parts in json.loads(config.get(SKIPPED_KEY, "{}")).items():
         for part in parts:
             if not part.endswith(DEFAULT_ROUTES_SUFFIX):
                 has_defaults = part.endswith(" route") and part + DEFAULT_ROUTES_SUFFIX not in parts
                 name = f"{part}s other than the default routes" if has_defaults else part
-                skipped.append(_format_part(labels.get(netns, netns), name))
-    if skipped:
-        yield f"not compared, because they are too large or could not be listed: {format_first_names(skipped)}"
+                skipped_parts.append(_format_part(labels.get(netns, netns), name))
+    if skipped_parts:
+        yield f"not compared, because they are too large or could not be listed: {format_first_names(skipped_parts)}"
 
 
 def describe_new_parts(
     stored: Sequence[KernelSetting], changes: Sequence[ConfigChange], since: datetime
 ) -> Iterator[str]:
     """What was first read after `since`: it was stored later than that, and not because it changed."""
-    changed = {(change.namespace, change.part) for change in changes}
+    changed_parts = {(change.namespace, change.part) for change in changes}
     # An interface that is added or removed changes most parts of its namespace, but is listed as one change.
     with_interface_changes = {change.namespace for change in changes if change.part == "interface"}
-    earlier: set[str] = set()
-    later: dict[str, list[str]] = {}
+    labels_with_snapshot: set[str] = set()
+    new_parts_by_label: dict[str, list[str]] = {}
     for entry in stored:
         label, is_part, part = entry.key.partition("\t")
         if not is_part or part.endswith(DEFAULT_ROUTES_SUFFIX):
             continue
-        if entry.since <= since or (label, part) in changed or label in with_interface_changes:
-            earlier.add(label)
+        if entry.since <= since or (label, part) in changed_parts or label in with_interface_changes:
+            labels_with_snapshot.add(label)
         else:
-            later.setdefault(label, []).append(part)
-    names = [label for label in later if label not in earlier]
-    for label, parts in later.items():
-        if label in earlier:
+            new_parts_by_label.setdefault(label, []).append(part)
+    names = [label for label in new_parts_by_label if label not in labels_with_snapshot]
+    for label, parts in new_parts_by_label.items():
+        if label in labels_with_snapshot:
             names += [_format_part(label, part) for part in parts]
     if names:
         yield f"no snapshot from the start of the period: {format_first_names(names)}"

@@ -56,7 +56,7 @@ def find_changed_settings(
     applied_settings: Sequence[AppliedSetting],
     now: datetime,
 ) -> Sequence[ChangedSetting]:
-    changed = []
+    changed_settings = []
     for setting in stored:
         value = current.get(setting.key)
         if setting.host != host or value is None:
@@ -69,14 +69,16 @@ def find_changed_settings(
             since = now
         if old_value is not None and not is_same_value(setting.key, old_value, value) and since > now - REPORT_DURATION:
             applied_by = _find_applied_setting(host, setting.key, value, applied_settings)
-            changed.append(ChangedSetting(setting.key, old_value, value, since, applied_by))
-    return sorted(changed, key=lambda drift: drift.key)
+            changed_settings.append(ChangedSetting(setting.key, old_value, value, since, applied_by))
+    return sorted(changed_settings, key=lambda drift: drift.key)
 
 
-def _find_applied_setting(host: str, key: str, value: str, applied: Sequence[AppliedSetting]) -> AppliedSetting | None:
-    matching = [setting for setting in applied if (setting.host, setting.key) == (host, key)]
-    last = max(matching, key=lambda setting: setting.at, default=None)
-    return last if last is not None and is_same_value(key, last.value, value) else None
+def _find_applied_setting(
+    host: str, key: str, value: str, applied_settings: Sequence[AppliedSetting]
+) -> AppliedSetting | None:
+    matching_settings = [setting for setting in applied_settings if (setting.host, setting.key) == (host, key)]
+    latest_setting = max(matching_settings, key=lambda setting: setting.at, default=None)
+    return latest_setting if latest_setting is not None and is_same_value(key, latest_setting.value, value) else None
 
 
 def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSetting]:
@@ -106,26 +108,26 @@ def attribute_netdiag_changes(
     changes: Sequence[ConfigChange], records: Iterable[ChangeRecord]
 ) -> Sequence[ConfigChange]:
     """Mark the changes (oldest first) that netdiag made: the first of an entry after netdiag set that value."""
-    marked = list(changes)
+    attributed_changes = list(changes)
     for record in sorted(records, key=lambda record: record.intent_at or ""):
         params = record.change.with_
         kind = record.change.action.partition(".")[0]
         check = record.change.plan.verify[-1]
-        entry = " ".join(str(params.get(name)) for name in _KEY_PARAMS_BY_KIND.get(kind, ()))
+        entry_key = " ".join(str(params.get(name)) for name in _KEY_PARAMS_BY_KIND.get(kind, ()))
         sent_at = record.intent_at or record.change.created
         for index, change in enumerate(changes):
             is_same_kind = change.kind.replace("offload", "link") == kind
-            is_same_entry = change.namespace == check.namespace and f"{change.key} ".startswith(f"{entry} ")
+            is_same_entry = change.namespace == check.namespace and f"{change.key} ".startswith(f"{entry_key} ")
             if is_same_kind and is_same_entry and change.at >= parse_timestamp(sent_at):
                 if _has_result(change, check.expect):
-                    marked[index] = replace(change, by=record.change.id)
+                    attributed_changes[index] = replace(change, by=record.change.id)
                 break
-    return marked
+    return attributed_changes
 
 
-def _has_result(change: ConfigChange, verified: str) -> bool:
+def _has_result(change: ConfigChange, expected_output: str) -> bool:
     if change.kind == "rule":
-        return (change.after is None) == (verified == "0")
+        return (change.after is None) == (expected_output == "0")
     if change.kind == "route":
-        return set(verified.split()) <= {"unicast", *(change.after or "absent").split()}
-    return change.after == verified
+        return set(expected_output.split()) <= {"unicast", *(change.after or "absent").split()}
+    return change.after == expected_output

@@ -20,8 +20,8 @@ PLAYBOOK_NAMES: Mapping[str, str] = {CHANGED: "trends", SETTING_DIFFERS: "fleet"
 A finding about a measure has the playbook that defines the measure, so a run without that playbook does not resolve it.
 """
 
-_MAX_SUMMARY = 600
-_MAX_CAUSE = 1_200
+_MAX_SUMMARY_LENGTH = 600
+_MAX_CAUSE_LENGTH = 1_200
 
 
 def make_trend_finding(
@@ -44,10 +44,10 @@ def make_trend_finding(
         playbook=playbook_name,
         severity=severity,
         title=title,
-        harm=sanitize_text(impact, _MAX_SUMMARY),
+        harm=sanitize_text(impact, _MAX_SUMMARY_LENGTH),
         scope=clean_values(scope),
-        summary=sanitize_text(summary, _MAX_SUMMARY),
-        cause=sanitize_text(cause, _MAX_CAUSE),
+        summary=sanitize_text(summary, _MAX_SUMMARY_LENGTH),
+        cause=sanitize_text(cause, _MAX_CAUSE_LENGTH),
         evidence=clean_values(evidence),
         fingerprint=compute_fingerprint(playbook_name, name, host, scope),
         explained_by=explained_by,

@@ -24,7 +24,7 @@ def _compare_hosts(  # noqa: PLR0917
     applied_settings: Sequence[AppliedSetting],
     forecasts: Mapping[str, Sequence[Finding]],
 ) -> Mapping[str, Sequence[Finding | str]]:
-    reachable = [host for host in hosts if host.failure is None]
+    reachable_hosts = [host for host in hosts if host.failure is None]
     stored_settings = _group_settings_by_host(history)
     results: dict[str, list[Finding | str]] = {
         host.host: [
@@ -32,9 +32,9 @@ def _compare_hosts(  # noqa: PLR0917
             *find_limit_forecasts(host, history, now, horizon),
             *_find_setting_changes(host, stored_settings.get(host.host, ()), now, applied_settings),
         ]
-        for host in reachable
+        for host in reachable_hosts
     }
-    for role, group in outliers.group_by_role(reachable, roles).items():
+    for role, group in outliers.group_by_role(reachable_hosts, roles).items():
         for name, finding in (
             *outliers.compare_measures(role, group, history.baselines),
             *outliers.compare_settings(role, group, applied_settings),
@@ -47,14 +47,14 @@ def hosts_with_drift(
     hosts: Sequence[HostReport], history: TrendHistory, roles: Mapping[str, str], now: datetime
 ) -> Sequence[str]:
     """The hosts with a changed or differing kernel setting. netdiag's own changes are loaded only for these."""
-    reachable = [host for host in hosts if host.failure is None]
+    reachable_hosts = [host for host in hosts if host.failure is None]
     stored_settings = _group_settings_by_host(history)
     names = {
         host.host
-        for host in reachable
+        for host in reachable_hosts
         if find_changed_settings(host.host, host.settings, stored_settings.get(host.host, ()), (), now)
     }
-    for role, group in outliers.group_by_role(reachable, roles).items():
+    for role, group in outliers.group_by_role(reachable_hosts, roles).items():
         names |= {name for name, _ in outliers.find_differing_settings(role, group, ())}
     return sorted(names)
 
@@ -84,14 +84,14 @@ def add_trend_findings(
     """
     results = _compare_hosts(hosts, history, roles, now, horizon, applied_settings, forecasts)
     groups = outliers.group_by_role([host for host in hosts if host.failure is None], roles)
-    compared = {host.host for group in groups.values() if len(group) > MIN_PEERS for host in group}
+    compared_hosts = {host.host for group in groups.values() if len(group) > MIN_PEERS for host in group}
     return tuple(
-        host if host.failure else _add_findings(host, results.get(host.host, ()), compared=host.host in compared)
+        host if host.failure else _add_findings(host, results.get(host.host, ()), has_peers=host.host in compared_hosts)
         for host in hosts
     )
 
 
-def _add_findings(host: HostReport, results: Sequence[Finding | str], *, compared: bool) -> HostReport:
+def _add_findings(host: HostReport, results: Sequence[Finding | str], *, has_peers: bool) -> HostReport:
     """A check is healthy only with complete evidence, so that a known fault is never resolved without it."""
     findings = [result for result in results if isinstance(result, Finding)]
     missing_reason = next(
@@ -100,12 +100,12 @@ def _add_findings(host: HostReport, results: Sequence[Finding | str], *, compare
     has_settings = bool(host.settings)
     has_evidence = {
         LIMIT_FORECAST: not missing_reason,
-        OUTLIER: not missing_reason and compared,
+        OUTLIER: not missing_reason and has_peers,
         CHANGED: has_settings,
-        SETTING_DIFFERS: has_settings and compared,
+        SETTING_DIFFERS: has_settings and has_peers,
     }
     ids = {finding.id for finding in findings}
-    healthy = [name for name, enough in has_evidence.items() if enough and name not in ids]
+    healthy_ids = [name for name, is_sufficient in has_evidence.items() if is_sufficient and name not in ids]
     # The same fault may also exist in a place that could not be read.
     undecided_checks = {
         (finding.id, finding.playbook): None for finding in findings if not has_evidence[finding.id] and missing_reason
@@ -123,7 +123,7 @@ def _add_findings(host: HostReport, results: Sequence[Finding | str], *, compare
         update={
             "status": status,
             "findings": (*host.findings, *findings),
-            "healthy": intern_value((*host.healthy, *healthy)),
+            "healthy": intern_value((*host.healthy, *healthy_ids)),
             "undecided": (*host.undecided, *undecided),
             "unclear": tuple(result for result in results if isinstance(result, str)),
         }
@@ -131,22 +131,25 @@ def _add_findings(host: HostReport, results: Sequence[Finding | str], *, compare
 
 
 def _find_setting_changes(
-    host: HostReport, stored_settings: Sequence[KernelSetting], now: datetime, applied: Sequence[AppliedSetting]
+    host: HostReport,
+    stored_settings: Sequence[KernelSetting],
+    now: datetime,
+    applied_settings: Sequence[AppliedSetting],
 ) -> Iterator[Finding]:
-    for drift in find_changed_settings(host.host, host.settings, stored_settings, applied, now):
+    for drift in find_changed_settings(host.host, host.settings, stored_settings, applied_settings, now):
         yield _setting_change_finding(host.host, drift)
 
 
 def _setting_change_finding(host: str, drift: ChangedSetting) -> Finding:
     namespace, _, name = drift.key.rpartition(" ")
-    applied = drift.applied_by
-    if applied:
-        attribution = f"netdiag change {applied.change}, requested by {applied.requester}"
+    applied_setting = drift.applied_by
+    if applied_setting:
+        attribution = f"netdiag change {applied_setting.change}, requested by {applied_setting.requester}"
     else:
         attribution = "not by netdiag"
-    if applied and applied.voters:
-        attribution += f" and approved by {applied.voters}"
-    if applied:
+    if applied_setting and applied_setting.voters:
+        attribution += f" and approved by {applied_setting.voters}"
+    if applied_setting:
         cause = f"It was set by {attribution}. It will be lost at reboot unless it was made persistent."
     else:
         cause = (
@@ -157,7 +160,7 @@ def _setting_change_finding(host: str, drift: ChangedSetting) -> Finding:
         CHANGED,
         host,
         title="Kernel setting changed",
-        severity=Severity.INFO if applied else Severity.WARNING,
+        severity=Severity.INFO if applied_setting else Severity.WARNING,
         # Each change is a separate fault, so the same change on another day is notified again.
         scope={"namespace": namespace, "setting": name, "since": drift.since.isoformat(timespec="seconds")},
         summary=f"{name} in {namespace} changed from {drift.before} to {drift.value} ({attribution})",
@@ -165,7 +168,7 @@ def _setting_change_finding(host: str, drift: ChangedSetting) -> Finding:
         evidence={
             "before": drift.before,
             "now": drift.value,
-            "change": applied.change if applied else "",
-            "requester": applied.requester if applied else "",
+            "change": applied_setting.change if applied_setting else "",
+            "requester": applied_setting.requester if applied_setting else "",
         },
     )

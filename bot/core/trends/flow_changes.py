@@ -12,7 +12,7 @@ from bot.core.report.report import EvidenceUnit, Finding, Offer
 from bot.core.timestamps import format_utc
 from bot.core.trends.config_changes import ConfigChange
 
-FLOW_SCOPE = frozenset({"netns", "to", "port", "protocol"})
+FLOW_SCOPE_KEYS = frozenset({"netns", "to", "port", "protocol"})
 MAX_EVIDENCE = 4
 DIRECT_RELEVANCE = 60
 """The minimum relevance of a change that names the flow's own address, port or interface."""
@@ -47,7 +47,7 @@ def add_related_changes(
 ) -> Finding:
     scope = finding.scope
     labels = list_namespaces(config)
-    if not (changes and scope.keys() >= FLOW_SCOPE):
+    if not (changes and scope.keys() >= FLOW_SCOPE_KEYS):
         return finding
     label = labels.get(str(scope["netns"]), "host")
     endpoints = (str(scope.get("source", "")), str(scope["to"]))
@@ -55,12 +55,14 @@ def add_related_changes(
         (namespace, name) for namespace in (label, "host") for name in _list_interfaces(config, namespace, endpoints)
     }
     interfaces.add((label, str(scope.get("interface", ""))))
-    related = find_related_changes(changes, Flow(label, *endpoints, int(scope["port"]), scope["protocol"], interfaces))
-    if not related or "changed" in finding.evidence:  # following the flow has found the change that explains it
+    related_changes = find_related_changes(
+        changes, Flow(label, *endpoints, int(scope["port"]), scope["protocol"], interfaces)
+    )
+    if not related_changes or "changed" in finding.evidence:  # following the flow has found the change that explains it
         return finding
     evidence = dict(finding.evidence)
     units = dict(finding.units)
-    for number, related_change in enumerate(related[:MAX_EVIDENCE], 1):
+    for number, related_change in enumerate(related_changes[:MAX_EVIDENCE], 1):
         key = f"changed_{number}"
         evidence[key] = related_change.change.text
         units[key] = EvidenceUnit(label=f"Changed (seen {format_utc(related_change.change.at, now)})")
@@ -69,12 +71,14 @@ def add_related_changes(
 
 def find_related_changes(changes: Sequence[ConfigChange], flow: Flow) -> list[RelatedChange]:
     """The `changes` (oldest first) that are still in effect and affect the flow: direct ones first, then newest."""
-    current = list_current_changes(changes)
-    related = [
-        RelatedChange(change, score, plan_revert(change)) for change in current if (score := _score(change, flow))
+    current_changes = list_current_changes(changes)
+    related_changes = [
+        RelatedChange(change, score, plan_revert(change))
+        for change in current_changes
+        if (score := _score_relevance(change, flow))
     ]
     return sorted(
-        related,
+        related_changes,
         key=lambda change: (change.relevance >= DIRECT_RELEVANCE, change.change.at, change.relevance),
         reverse=True,
     )
@@ -82,23 +86,23 @@ def find_related_changes(changes: Sequence[ConfigChange], flow: Flow) -> list[Re
 
 def list_current_changes(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
     """The `changes` that are still in effect. Both are oldest first."""
-    entries: dict[tuple[str | None, ...], list[ConfigChange]] = {}
+    history_by_entry: dict[tuple[str | None, ...], list[ConfigChange]] = {}
     for change in changes:
         if change.kind in ("rule", "firewall", "resolver"):
             line = change.before or change.after
         else:
             line = ""
-        entries.setdefault((change.namespace, change.part, change.key, line), []).append(change)
+        history_by_entry.setdefault((change.namespace, change.part, change.key, line), []).append(change)
     # An entry that is back at its first known value has been repaired. A removal always counts.
-    current = [
+    current_changes = [
         history[-1]
-        for history in entries.values()
+        for history in history_by_entry.values()
         if history[-1].after is None or history[-1].after != history[0].before
     ]
-    return sorted(current, key=lambda change: change.at)
+    return sorted(current_changes, key=lambda change: change.at)
 
 
-def _score(change: ConfigChange, flow: Flow) -> int:
+def _score_relevance(change: ConfigChange, flow: Flow) -> int:
     other_family = "ipv4" if ":" in flow.to else "ipv6"
     if change.namespace not in (flow.namespace, "host") or change.part.startswith(other_family):
         return 0
@@ -133,9 +137,9 @@ def _score(change: ConfigChange, flow: Flow) -> int:
 
 
 def _score_firewall_rule(text: str, flow: Flow, addresses_match: bool | None) -> int:
-    ranges = [span for ports in _PORTS.findall(text) for span in re.findall(r"(\d{1,5})(?:[-:](\d{1,5}))?", ports)]
-    if ranges:
-        ports_match = any(int(low) <= flow.port <= int(high or low) for low, high in ranges)
+    port_ranges = [span for ports in _PORTS.findall(text) for span in re.findall(r"(\d{1,5})(?:[-:](\d{1,5}))?", ports)]
+    if port_ranges:
+        ports_match = any(int(low) <= flow.port <= int(high or low) for low, high in port_ranges)
     else:
         ports_match = None
     if ports_match is None and addresses_match is None:  # the rule names no port or address
@@ -154,8 +158,8 @@ def _score_sysctl(change: ConfigChange, flow: Flow) -> int:
             return 70 if is_on_path else 0
         case [_, "ipv4", "ip_forward"] | [_, "bridge", _]:
             return 72
-        case [*_, last] if last.startswith(("tcp_", "udp_")):
-            affects_flow = last.startswith(flow.protocol) and change.namespace == flow.namespace
+        case [*_, setting_name] if setting_name.startswith(("tcp_", "udp_")):
+            affects_flow = setting_name.startswith(flow.protocol) and change.namespace == flow.namespace
             return 30 if affects_flow else 0
     return 30
 
@@ -191,7 +195,7 @@ def plan_revert(change: ConfigChange) -> Offer | None:
 
 def _list_interfaces(config: Mapping[str, str], namespace: str, endpoints: Sequence[str]) -> set[str]:
 
-    def read(part: str) -> dict[str, str]:
+    def read_part(part: str) -> dict[str, str]:
         if packed := config.get(f"{namespace}\t{part}"):
             return unpack_part(packed)
         return {}
@@ -199,13 +203,13 @@ def _list_interfaces(config: Mapping[str, str], namespace: str, endpoints: Seque
     interfaces: set[str] = set()
     for endpoint in endpoints:
         family = "ipv6" if ":" in endpoint else "ipv4"
-        entries = read(f"{family} route") | read(f"{family} address")
-        lengths = {key: match_prefix(key.split()[0], endpoint) for key in entries}
-        best = max((0, *lengths.values()))
+        entries = read_part(f"{family} route") | read_part(f"{family} address")
+        prefix_lengths = {key: match_prefix(key.split()[0], endpoint) for key in entries}
+        longest_prefix = max((0, *prefix_lengths.values()))
         for key, entry in entries.items():
-            if lengths[key] == best:
+            if prefix_lengths[key] == longest_prefix:
                 interfaces.update(re.findall(r"dev (\S+)", entry))
-    links = read("link")
+    links = read_part("link")
     interfaces |= {links.get(f"{name} parent", name) for name in interfaces}
     member_ports = {key.split()[0] for key, value in links.items() if key.endswith(" master") and value in interfaces}
     return interfaces | member_ports

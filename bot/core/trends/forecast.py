@@ -45,7 +45,7 @@ HISTORY_WINDOW = timedelta(days=9)
 """How much history is read: the same time a week ago, and what followed."""
 
 
-_NOISE_BEND = 1.65
+_SECOND_DIFFERENCE_SCALE = 1.65
 """Median of the second differences of noise, in standard deviations of the noise."""
 
 
@@ -86,21 +86,21 @@ def forecast_limit(points: Sequence[Point], limit: float, now: datetime) -> Fore
     if len(samples) < MIN_POINTS:
         return _no_forecast(f"only {len(samples)} of the {MIN_POINTS} samples needed so far")
     values = [value for _, value in samples]
-    starts = _find_resets(values)
-    objection = _reason_out_of_reach(values, limit) or _reason_dropped(values, starts, limit)
-    if objection:
-        return _no_forecast(objection)
-    since_reset = samples[starts[-1] :]
-    rise, slowing = _find_rise(since_reset)
+    rise_start_indexes = _find_resets(values)
+    rejection_reason = _reason_out_of_reach(values, limit) or _reason_dropped(values, rise_start_indexes, limit)
+    if rejection_reason:
+        return _no_forecast(rejection_reason)
+    since_reset = samples[rise_start_indexes[-1] :]
+    rise, is_slowing = _find_rise(since_reset)
     if rise is None:
-        return _no_forecast("it has stopped rising" if slowing else "it is not rising")
-    lag, share = _find_earlier_rise(since_reset, rise)
-    if SIMILAR_SHARE <= share <= 1 / SIMILAR_SHARE:
+        return _no_forecast("it has stopped rising" if is_slowing else "it is not rising")
+    lag, earlier_rise_ratio = _find_earlier_rise(since_reset, rise)
+    if SIMILAR_SHARE <= earlier_rise_ratio <= 1 / SIMILAR_SHARE:
         return _forecast_from_earlier_rise(since_reset, rise, limit, lag)
-    uncertain = slowing or len(starts) > 1 or share > 1
+    is_uncertain = is_slowing or len(rise_start_indexes) > 1 or earlier_rise_ratio > 1
     first_sample_at, _ = since_reset[0]
     is_first_day = -first_sample_at < DAY + rise.span
-    return _extrapolate_line(rise, limit, uncertain=uncertain, first_day=is_first_day)
+    return _extrapolate_line(rise, limit, is_uncertain=is_uncertain, first_day=is_first_day)
 
 
 def _no_forecast(reason: str) -> Forecast:
@@ -112,36 +112,36 @@ def _to_sample(point: Point, now: datetime) -> Sample:
 
 
 def _reason_out_of_reach(values: Sequence[float], limit: float) -> str | None:
-    gap = limit - values[-1]
-    if gap <= 0:
+    headroom = limit - values[-1]
+    if headroom <= 0:
         return "it is at the limit"
-    if gap > 2 * MAX_EXTRAPOLATION * (max(values) - min(values)):
+    if headroom > 2 * MAX_EXTRAPOLATION * (max(values) - min(values)):
         return "it is far from the limit"
     return None
 
 
 def _find_resets(values: Sequence[float]) -> Sequence[int]:
     """The indexes at which a new rise starts: 0, and after each reset. A single spike is not a reset."""
-    smoothed = [median(values[max(0, at - 1) : at + 2]) for at in range(len(values))]
+    smoothed = [median(values[max(0, index - 1) : index + 2]) for index in range(len(values))]
     steps = [after - before for before, after in pairwise(smoothed)]
-    typical = median(steps)
-    spread = median(abs(step - typical) for step in steps)
+    median_step = median(steps)
+    spread = median(abs(step - median_step) for step in steps)
     min_drop = max(RESET_FACTOR * spread, 0.25 * (max(smoothed) - min(smoothed)))
-    return [0, *(at + 1 for at, step in enumerate(steps) if step < 0 and -step >= min_drop)]
+    return [0, *(index + 1 for index, step in enumerate(steps) if step < 0 and -step >= min_drop)]
 
 
-def _reason_dropped(values: Sequence[float], starts: Sequence[int], limit: float) -> str | None:
+def _reason_dropped(values: Sequence[float], rise_start_indexes: Sequence[int], limit: float) -> str | None:
     """Why a rise is not extrapolated: it dropped on its own at least twice and is not above its earlier peaks."""
-    falls = len(starts) - 1
-    if falls <= 1:
+    drop_count = len(rise_start_indexes) - 1
+    if drop_count <= 1:
         return None
-    earlier = values[: starts[-1]]
-    peak = max(earlier)
+    earlier_values = values[: rise_start_indexes[-1]]
+    peak = max(earlier_values)
     floor = min(values)
     margin = 0.1 * (peak - floor)
     if limit - peak <= margin or values[-1] > peak + margin:
         return None
-    return f"it has dropped back {falls} times"
+    return f"it has dropped back {drop_count} times"
 
 
 def _find_rise(samples: Sequence[Sample]) -> tuple[Slope | None, bool]:
@@ -151,50 +151,50 @@ def _find_rise(samples: Sequence[Sample]) -> tuple[Slope | None, bool]:
     """
     if len(samples) < MIN_POINTS:  # just after a reset
         return None, False
-    slowing = False
-    jitter = _measure_noise(samples)
+    is_slowing = False
+    sample_noise = _measure_noise(samples)
     min_rate_ratio, max_rate_ratio = STEADY_RANGE
     best_rise: Slope | None = None
     best_signal_to_noise = 0.0
-    size = len(samples)
-    while size >= MIN_POINTS:
-        recent = samples[-size:]
-        overall = fit_slope(recent)
-        recent_fit = fit_slope(recent[-max(MIN_POINTS - 2, size // 3) :])
-        shortest = size * 3 // 4 < MIN_POINTS
-        size = size * 3 // 4
-        if overall is None or recent_fit is None:
+    sample_count = len(samples)
+    while sample_count >= MIN_POINTS:
+        recent_samples = samples[-sample_count:]
+        overall_fit = fit_slope(recent_samples)
+        recent_fit = fit_slope(recent_samples[-max(MIN_POINTS - 2, sample_count // 3) :])
+        is_shortest_period = sample_count * 3 // 4 < MIN_POINTS
+        sample_count = sample_count * 3 // 4
+        if overall_fit is None or recent_fit is None:
             continue
-        if overall.low <= 0 or overall.kendall_z < MIN_KENDALL_Z:
+        if overall_fit.low <= 0 or overall_fit.kendall_z < MIN_KENDALL_Z:
             continue
-        total_rise = overall.rate * overall.span
-        level_tolerance = max(LEVELLING_NOISE * overall.noise, LEVELLING_SHARE * total_rise)
-        is_below_line = recent_fit.level < overall.level - level_tolerance
-        is_steady = shortest or recent_fit.low <= max_rate_ratio * overall.rate
-        if recent_fit.high < min_rate_ratio * overall.rate or is_below_line:
-            slowing = True
-        elif is_steady and total_rise >= MIN_RISE_TO_NOISE * overall.noise:
-            signal_to_noise = total_rise / max(overall.noise, jitter, total_rise / MAX_RISE_TO_NOISE)
+        total_rise = overall_fit.rate * overall_fit.span
+        level_tolerance = max(LEVELLING_NOISE * overall_fit.noise, LEVELLING_SHARE * total_rise)
+        is_below_line = recent_fit.level < overall_fit.level - level_tolerance
+        is_steady = is_shortest_period or recent_fit.low <= max_rate_ratio * overall_fit.rate
+        if recent_fit.high < min_rate_ratio * overall_fit.rate or is_below_line:
+            is_slowing = True
+        elif is_steady and total_rise >= MIN_RISE_TO_NOISE * overall_fit.noise:
+            signal_to_noise = total_rise / max(overall_fit.noise, sample_noise, total_rise / MAX_RISE_TO_NOISE)
             if best_rise is None or signal_to_noise > SHORTER_PERIOD_FACTOR * best_signal_to_noise:
-                best_rise = _widen_interval(overall, recent_fit)
+                best_rise = _widen_interval(overall_fit, recent_fit)
                 best_signal_to_noise = signal_to_noise
-    return best_rise, slowing
+    return best_rise, is_slowing
 
 
 def _measure_noise(samples: Sequence[Sample]) -> float:
     """The noise between neighboring samples, whatever their curve. Few samples may lie on a line by chance."""
     values = [value for _, value in samples]
-    bends = [abs(a - 2 * b + c) for a, b, c in zip(values, values[1:], values[2:], strict=False)]
-    return median(bends) / _NOISE_BEND
+    second_differences = [abs(a - 2 * b + c) for a, b, c in zip(values, values[1:], values[2:], strict=False)]
+    return median(second_differences) / _SECOND_DIFFERENCE_SCALE
 
 
-def _widen_interval(overall: Slope, recent_fit: Slope) -> Slope:
+def _widen_interval(overall_fit: Slope, recent_fit: Slope) -> Slope:
     if recent_fit.low <= 0:
-        return overall
-    return replace(overall, low=min(overall.low, recent_fit.rate), high=max(overall.high, recent_fit.rate))
+        return overall_fit
+    return replace(overall_fit, low=min(overall_fit.low, recent_fit.rate), high=max(overall_fit.high, recent_fit.rate))
 
 
-def _extrapolate_line(rise: Slope, limit: float, *, uncertain: bool, first_day: bool) -> Forecast:
+def _extrapolate_line(rise: Slope, limit: float, *, is_uncertain: bool, first_day: bool) -> Forecast:
     """Extrapolate the line. On its first day the daily pattern is unknown, so the range is shorter."""
     soonest = max(0.0, (limit - rise.level - rise.noise) / rise.high)
     latest = (limit - rise.level + rise.noise) / rise.low
@@ -204,8 +204,8 @@ def _extrapolate_line(rise: Slope, limit: float, *, uncertain: bool, first_day: 
         max_horizon = min(HOUR, rise.span / 2 * MAX_EXTRAPOLATION)
     else:
         max_horizon = MAX_EXTRAPOLATION * rise.span
-    if uncertain or latest > max_horizon:
-        if uncertain:
+    if is_uncertain or latest > max_horizon:
+        if is_uncertain:
             reason = "the rise is slowing or has been reset"
         else:
             reason = "it has only been rising for a short time"
@@ -219,10 +219,10 @@ def _find_earlier_rise(samples: Sequence[Sample], rise: Slope) -> tuple[float, f
     first_sample_at, _ = samples[0]
     for lag in (WEEK, DAY):
         # Only the part of the rise that the history also covers one lag earlier can be compared.
-        started = max(-rise.span, first_sample_at + lag)
-        if started <= -0.3 * min(rise.span, lag):
-            earlier_rise = _value_near(samples, -lag) - _value_near(samples, started - lag)
-            total_rise = _value_near(samples, 0.0) - _value_near(samples, started)
+        rise_start = max(-rise.span, first_sample_at + lag)
+        if rise_start <= -0.3 * min(rise.span, lag):
+            earlier_rise = _value_near(samples, -lag) - _value_near(samples, rise_start - lag)
+            total_rise = _value_near(samples, 0.0) - _value_near(samples, rise_start)
             if earlier_rise >= SIMILAR_SHARE * total_rise > 0:
                 return lag, earlier_rise / total_rise
     return DAY, 0.0
@@ -235,27 +235,29 @@ def _value_near(samples: Sequence[Sample], at: float) -> float:
 
 def _forecast_from_earlier_rise(samples: Sequence[Sample], rise: Slope, limit: float, lag: float) -> Forecast:
     """Forecast from the previous day or week: assume the same course, raised by the current difference to it."""
-    recent = [(x, y) for x, y in samples if x >= -min(rise.span, lag / 4)]
+    recent_samples = [(at, value) for at, value in samples if at >= -min(rise.span, lag / 4)]
     first_sample_at, _ = samples[0]
-    offsets = [y - _value_near(samples, x - lag) for x, y in recent if x - lag >= first_sample_at]
-    name = "a week" if lag == WEEK else "a day"
-    path = [(x + lag, y) for x, y in samples if x > -lag]
-    if len(offsets) < MIN_POINTS // 2 or not path:
-        return _no_forecast(f"it rose just as much {name} ago")
-    low, typical, high = quantiles(offsets, n=4)
+    offsets = [value - _value_near(samples, at - lag) for at, value in recent_samples if at - lag >= first_sample_at]
+    lag_text = "a week" if lag == WEEK else "a day"
+    projected_samples = [(at + lag, value) for at, value in samples if at > -lag]
+    if len(offsets) < MIN_POINTS // 2 or not projected_samples:
+        return _no_forecast(f"it rose just as much {lag_text} ago")
+    low_offset, median_offset, high_offset = quantiles(offsets, n=4)
     cycles = 1 if lag == WEEK else 3
-    soonest = _time_to_limit(path, lag, typical, limit - (high - typical), cycles)
-    latest = _time_to_limit(path, lag, typical, limit - (low - typical), cycles)
+    soonest = _time_to_limit(projected_samples, lag, median_offset, limit - (high_offset - median_offset), cycles)
+    latest = _time_to_limit(projected_samples, lag, median_offset, limit - (low_offset - median_offset), cycles)
     if soonest is None:
-        return _no_forecast(f"it rose just as much {name} ago, then dropped again")
+        return _no_forecast(f"it rose just as much {lag_text} ago, then dropped again")
     confidence = Confidence.POSSIBLE if latest is None else Confidence.LIKELY
-    return Forecast(confidence, f"each peak is higher than {name} earlier", rise, soonest, latest)
+    return Forecast(confidence, f"each peak is higher than {lag_text} earlier", rise, soonest, latest)
 
 
-def _time_to_limit(path: Sequence[Sample], lag: float, offset: float, limit: float, cycles: int) -> float | None:
+def _time_to_limit(
+    projected_samples: Sequence[Sample], lag: float, offset: float, limit: float, cycles: int
+) -> float | None:
     """When the path reaches the limit, if it repeats and is raised by `offset` each time; None if it does not."""
     for cycle in range(cycles):
-        for seconds_ahead, value in path:
+        for seconds_ahead, value in projected_samples:
             if value + (cycle + 1) * offset >= limit:
                 return max(0.0, seconds_ahead + cycle * lag)
     return None

@@ -57,11 +57,13 @@ def measure_histories(history: HostHistory, pattern: str = "*") -> Sequence[Meas
 
 def narrow_history(history: HostHistory, matches: FindingMatches, playbooks: Mapping[str, Playbook]) -> HostHistory:
     """Keep the faults and events of the matching findings, and the measures of their playbooks."""
-    selected = [playbooks[candidate.playbook] for candidate in matches.candidates if candidate.playbook in playbooks]
-    measures = {rule.id for playbook in selected for rule in playbook.measures}
+    selected_playbooks = [
+        playbooks[candidate.playbook] for candidate in matches.candidates if candidate.playbook in playbooks
+    ]
+    measure_ids = {rule.id for playbook in selected_playbooks for rule in playbook.measures}
     return replace(
         history,
-        curves=[curve for curve in history.curves if split_measure_key(curve.key)[0] in measures],
+        curves=[curve for curve in history.curves if split_measure_key(curve.key)[0] in measure_ids],
         faults=[fault for fault in history.faults if fault.id in matches.ids],
         events=[event for event in history.events if event.id in matches.ids],
         finding_ids=tuple(candidate.id for candidate in matches.candidates),
@@ -98,16 +100,16 @@ def draw_sparkline(
         if 0 <= index <= width:
             cells[min(index, width - 1)].append(point.mean)
     values = [sum(cell) / len(cell) if cell else None for cell in cells]
-    present = [value for value in values if value is not None]
-    low = min(present, default=0.0)
-    high = max(present, default=0.0)
+    known_values = [value for value in values if value is not None]
+    low = min(known_values, default=0.0)
+    high = max(known_values, default=0.0)
     if from_zero:
         low = min(low, 0.0)
     value_range = (high - low) or 1.0
 
     def draw(value: float) -> str:
-        lowest = 1 if from_zero and value > 0 else 0
-        bar_index = max(lowest, int((value - low) / value_range * len(BARS)))
+        min_bar_index = 1 if from_zero and value > 0 else 0
+        bar_index = max(min_bar_index, int((value - low) / value_range * len(BARS)))
         return BARS[min(bar_index, len(BARS) - 1)]
 
     return "".join(GAP if value is None else draw(value) for value in values)

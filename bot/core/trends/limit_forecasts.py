@@ -59,7 +59,7 @@ def _limit_forecast_finding(host: HostReport, measure: Measure, limit: float, fo
         severity = Severity.CRITICAL
     else:
         severity = Severity.WARNING
-    when = format_duration_range(forecast.soonest, forecast.latest)
+    time_range_text = format_duration_range(forecast.soonest, forecast.latest)
     related_ids = [finding.id for finding in _findings_of_same_process(host, measure)]
     return make_trend_finding(
         LIMIT_FORECAST,
@@ -69,7 +69,7 @@ def _limit_forecast_finding(host: HostReport, measure: Measure, limit: float, fo
         severity=severity,
         playbook=measure.playbook,
         scope={"measure": measure.id, **measure.scope},
-        summary=f"{_describe_usage(measure, limit)}: will reach the limit in {when} ({forecast.confidence})",
+        summary=f"{_describe_usage(measure, limit)}: will reach the limit in {time_range_text} ({forecast.confidence})",
         cause=_explain_forecast(measure, rise, forecast, related_ids),
         evidence={
             "value": measure.value,

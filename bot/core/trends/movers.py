@@ -14,9 +14,9 @@ from bot.core.trends.limit_forecasts import measures_to_forecast, with_current_v
 from bot.core.trends.outlook import MovedMeasure
 
 DAY = timedelta(days=1)
-MIN_CHANGE = 0.05
+MIN_CHANGE_SHARE = 0.05
 """Minimum change within a day, as a share of the limit."""
-MAX_MOVED = 4
+MAX_MOVED_MEASURES = 4
 MAX_POINTS = 96
 
 
@@ -27,19 +27,23 @@ def find_moved_measures(
     for host in hosts:
         for measure in measures_to_forecast(host):
             series = history.series.get((host.host, measure.key), ())
-            before = _daily_median(series, now)
-            if measure.limit is None or before is None:
+            previous_median = _daily_median(series, now)
+            if measure.limit is None or previous_median is None:
                 continue
-            difference = abs(measure.value - before)
-            if difference >= MIN_CHANGE * measure.limit:
-                candidates.append((difference / measure.limit, (host.host, measure, series, before)))
-    largest = nlargest(MAX_MOVED, candidates, key=itemgetter(0))  # forecasts are slow: make them only for these
-    return tuple(_make_moved_measure(*candidate, now, horizon) for _, candidate in largest)
+            difference = abs(measure.value - previous_median)
+            if difference >= MIN_CHANGE_SHARE * measure.limit:
+                candidates.append((difference / measure.limit, (host.host, measure, series, previous_median)))
+    largest_moves = nlargest(
+        MAX_MOVED_MEASURES, candidates, key=itemgetter(0)
+    )  # forecasts are slow: make them only for these
+    return tuple(_make_moved_measure(*candidate, now, horizon) for _, candidate in largest_moves)
 
 
 def choose_largest_moves(moved: Iterable[MovedMeasure]) -> tuple[MovedMeasure, ...]:
     return tuple(
-        nlargest(MAX_MOVED, moved, key=lambda measure: abs(measure.now - measure.before) / (measure.limit or 1))
+        nlargest(
+            MAX_MOVED_MEASURES, moved, key=lambda measure: abs(measure.now - measure.before) / (measure.limit or 1)
+        )
     )
 
 
@@ -49,7 +53,7 @@ def _daily_median(series: Sequence[Point], now: datetime) -> float | None:
 
 
 def _make_moved_measure(  # noqa: PLR0917
-    host: str, measure: Measure, series: Sequence[Point], before: float, now: datetime, horizon: int
+    host: str, measure: Measure, series: Sequence[Point], previous_median: float, now: datetime, horizon: int
 ) -> MovedMeasure:
     points = with_current_value(measure, series, now)
     until = now + timedelta(seconds=horizon)
@@ -62,7 +66,7 @@ def _make_moved_measure(  # noqa: PLR0917
         key=measure.key,
         title=measure.title or measure.id,
         unit=measure.unit,
-        before=before,
+        before=previous_median,
         now=measure.value,
         limit=measure.limit,
         points=tuple((point.at, point.mean) for point in points[-MAX_POINTS:]),

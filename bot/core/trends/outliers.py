@@ -31,7 +31,7 @@ MAJORITY = 0.8
 and more than `MIN_PEERS` hosts, stand out on a measure, the role is considered bimodal."""
 NOTABLE_SHARE = 0.05
 """Values below this share of the limit are ignored, unless the playbook sets `notable`."""
-_SCALE = 1.4826
+_MAD_TO_STDDEV = 1.4826
 """Converts a median absolute deviation to a standard deviation."""
 
 HostFinding = tuple[str, Finding]
@@ -48,33 +48,35 @@ def group_by_role(hosts: Sequence[HostReport], roles: Mapping[str, str]) -> Mapp
 
 def compare_measures(role: str, group: Sequence[HostReport], baselines: Sequence[Baseline]) -> Iterator[HostComparison]:
     """Findings for hosts at ten times their peers' value and above their own baseline; undecided if many are."""
-    by_subject = {(baseline.subject, baseline.key): baseline for baseline in baselines}
-    values: dict[str, list[float]] = {}
-    notable: dict[str, list[tuple[str, Measure]]] = {}
+    baselines_by_subject = {(baseline.subject, baseline.key): baseline for baseline in baselines}
+    values_by_key: dict[str, list[float]] = {}
+    notable_by_key: dict[str, list[tuple[str, Measure]]] = {}
     for host in group:
         for measure in host.measures:
             key = measure.key
-            values.setdefault(key, []).append(measure.value)
-            key_values = notable.setdefault(key, [])
-            if measure.value > 0 and measure.value >= _notable_value(measure):
+            values_by_key.setdefault(key, []).append(measure.value)
+            key_values = notable_by_key.setdefault(key, [])
+            if measure.value > 0 and measure.value >= _get_notable_threshold(measure):
                 key_values.append((host.host, measure))
-    for key, candidates in notable.items():
-        peers = _PeerValues(sorted(values[key]), sorted(measure.value for _, measure in candidates))
-        for name, measure in candidates:
-            host_baseline = by_subject.get((f"host:{name}", key))
+    for key, candidates in notable_by_key.items():
+        peers = _PeerValues(sorted(values_by_key[key]), sorted(measure.value for _, measure in candidates))
+        for host_name, measure in candidates:
+            host_baseline = baselines_by_subject.get((f"host:{host_name}", key))
             if host_baseline is None and measure.container_id:
-                by_id = make_measure_key(measure.id, {**measure.scope, "namespace": measure.container_id})
-                host_baseline = by_subject.get((f"host:{name}", by_id))
+                container_id_key = make_measure_key(measure.id, {**measure.scope, "namespace": measure.container_id})
+                host_baseline = baselines_by_subject.get((f"host:{host_name}", container_id_key))
             if host_baseline is not None and measure.value <= BASELINE_FACTOR * host_baseline.high:
                 continue
-            reference = _compare_value(measure, peers, role, by_subject.get((f"role:{role}", key)), host_baseline)
+            reference = _compare_value(
+                measure, peers, role, baselines_by_subject.get((f"role:{role}", key)), host_baseline
+            )
             if isinstance(reference, Unknown):
-                yield name, compute_fingerprint(measure.playbook, OUTLIER, name, _measure_scope(measure))
+                yield host_name, compute_fingerprint(measure.playbook, OUTLIER, host_name, _measure_scope(measure))
             elif reference is not None:
-                yield name, _outlier_finding(name, measure, role, *reference)
+                yield host_name, _outlier_finding(host_name, measure, role, *reference)
 
 
-def _notable_value(measure: Measure) -> float:
+def _get_notable_threshold(measure: Measure) -> float:
     if measure.notable > 0:
         return measure.notable
     return float("inf") if measure.limit is None else NOTABLE_SHARE * measure.limit
@@ -82,19 +84,19 @@ def _notable_value(measure: Measure) -> float:
 
 @dataclass(slots=True)
 class _PeerValues:
-    ordered: Sequence[float]
-    notable: Sequence[float]
+    sorted_values: Sequence[float]
+    notable_values: Sequence[float]
     _distances: dict[float, Sequence[float]] = field(default_factory=dict)
     """Sorted distances, by the median they are measured from. There are at most three medians for any role size."""
 
     def spread_around(self, peer_median: float, value: float) -> float:
         if peer_median not in self._distances:
-            self._distances[peer_median] = sorted(abs(other - peer_median) for other in self.ordered)
-        return _SCALE * _median_without(self._distances[peer_median], value - peer_median)
+            self._distances[peer_median] = sorted(abs(other - peer_median) for other in self.sorted_values)
+        return _MAD_TO_STDDEV * _median_without(self._distances[peer_median], value - peer_median)
 
     def is_bimodal(self, threshold: float) -> bool:
-        above = len(self.notable) - bisect_left(self.notable, threshold)
-        return above > MIN_PEERS and len(self.ordered) - above < MAJORITY * len(self.ordered)
+        count_above = len(self.notable_values) - bisect_left(self.notable_values, threshold)
+        return count_above > MIN_PEERS and len(self.sorted_values) - count_above < MAJORITY * len(self.sorted_values)
 
 
 def _compare_value(
@@ -107,14 +109,14 @@ def _compare_value(
     whole role, including this host.
     """
     value = measure.value
-    peers = len(values.ordered) - 1
-    if peers >= MIN_PEERS:
-        peer_median = _median_without(values.ordered, value)
+    peer_count = len(values.sorted_values) - 1
+    if peer_count >= MIN_PEERS:
+        peer_median = _median_without(values.sorted_values, value)
         is_near_peers = value < OUTLIER_FACTOR * peer_median
         if is_near_peers or value - peer_median < MIN_SPREADS_APART * values.spread_around(peer_median, value):
             return None
         if not values.is_bimodal(OUTLIER_FACTOR * peer_median):
-            return peer_median, f"the median of its {peers} peers in role {role}"
+            return peer_median, f"the median of its {peer_count} peers in role {role}"
         if role_baseline is None and host_baseline is None:
             return Unknown(f"the hosts of role {role} fall into two clusters")
     if role_baseline is not None:
@@ -127,17 +129,17 @@ def _compare_value(
     return None
 
 
-def _median_without(ordered: Sequence[float], value: float) -> float:
+def _median_without(sorted_values: Sequence[float], value: float) -> float:
     """The median of the sorted values without one `value`, which must be among them."""
-    skipped = bisect_left(ordered, value)
-    remaining = len(ordered) - 1
+    excluded_index = bisect_left(sorted_values, value)
+    remaining_count = len(sorted_values) - 1
 
     def value_at(index: int) -> float:
-        return ordered[index] if index < skipped else ordered[index + 1]
+        return sorted_values[index] if index < excluded_index else sorted_values[index + 1]
 
-    low = value_at((remaining - 1) // 2)
-    high = value_at(remaining // 2)
-    return low if remaining % 2 else (low + high) / 2
+    low = value_at((remaining_count - 1) // 2)
+    high = value_at(remaining_count // 2)
+    return low if remaining_count % 2 else (low + high) / 2
 
 
 def _measure_scope(measure: Measure) -> Mapping[str, Any]:
@@ -186,11 +188,11 @@ def compare_settings(
     """Findings for hosts whose kernel setting differs from the majority in their role; undecided without a majority."""
     for key in _list_differing_keys(group):
         values = {host.host: host.settings[key] for host in group if key in host.settings}
-        common, _ = Counter(values.values()).most_common(1)[0]
-        agreeing = {host: None for host, value in values.items() if is_same_value(key, value, common)}
-        has_majority = len(agreeing) >= MIN_PEERS and len(agreeing) >= MAJORITY * len(values)
+        majority_value, _ = Counter(values.values()).most_common(1)[0]
+        agreeing_hosts = {host: None for host, value in values.items() if is_same_value(key, value, majority_value)}
+        has_majority = len(agreeing_hosts) >= MIN_PEERS and len(agreeing_hosts) >= MAJORITY * len(values)
         for name, value in values.items():
-            if name in agreeing:
+            if name in agreeing_hosts:
                 continue
             if not has_majority:
                 yield (
@@ -198,7 +200,7 @@ def compare_settings(
                     compute_fingerprint(PLAYBOOK_NAMES[SETTING_DIFFERS], SETTING_DIFFERS, name, _setting_scope(key)),
                 )
             else:
-                applied = next(
+                applied_setting = next(
                     (
                         setting
                         for setting in applied_settings
@@ -207,21 +209,27 @@ def compare_settings(
                     None,
                 )
                 finding = _differing_setting_finding(
-                    name, key, host_value=value, peer_value=common, role=role, agreeing=tuple(agreeing), applied=applied
+                    name,
+                    key,
+                    host_value=value,
+                    peer_value=majority_value,
+                    role=role,
+                    agreeing_hosts=tuple(agreeing_hosts),
+                    applied_setting=applied_setting,
                 )
                 yield name, finding
 
 
 def _list_differing_keys(group: Sequence[HostReport]) -> Sequence[str]:
     """The settings that differ between these hosts. Most hosts of a role share one mapping object."""
-    first: dict[str, str] = {}
-    differing: set[str] = set()
+    first_value_by_key: dict[str, str] = {}
+    differing_keys: set[str] = set()
     settings_by_identity = {id(host.settings): host.settings for host in group}
     for settings in settings_by_identity.values():
         for key, value in settings.items():
-            if first.setdefault(key, value) != value:
-                differing.add(key)
-    return [key for key in first if key in differing]
+            if first_value_by_key.setdefault(key, value) != value:
+                differing_keys.add(key)
+    return [key for key in first_value_by_key if key in differing_keys]
 
 
 def _setting_scope(key: str) -> Mapping[str, Any]:
@@ -236,12 +244,12 @@ def _differing_setting_finding(
     host_value: str,
     peer_value: str,
     role: str,
-    agreeing: Sequence[str],
-    applied: AppliedSetting | None,
+    agreeing_hosts: Sequence[str],
+    applied_setting: AppliedSetting | None,
 ) -> Finding:
     namespace, _, name = key.rpartition(" ")
-    if applied:
-        attribution = f"netdiag set it in change {applied.change}, requested by {applied.requester}."
+    if applied_setting:
+        attribution = f"netdiag set it in change {applied_setting.change}, requested by {applied_setting.requester}."
     else:
         attribution = "Likely causes are an older image, a missing or extra file in /etc/sysctl.d, or a manual change."
     return make_trend_finding(
@@ -252,7 +260,7 @@ def _differing_setting_finding(
         scope=_setting_scope(key),
         summary=(
             f"{name} in {namespace} is {host_value}; "
-            f"{format_count(len(agreeing), 'peer')} in role {role} have {peer_value}"
+            f"{format_count(len(agreeing_hosts), 'peer')} in role {role} have {peer_value}"
         ),
         cause="With a different setting, this host can fail in ways that its peers do not. "
         f"{attribution} Decide which value "
@@ -260,8 +268,8 @@ def _differing_setting_finding(
         evidence={
             "value": host_value,
             "peers_have": peer_value,
-            "peers": format_first_names(agreeing, 8),
+            "peers": format_first_names(agreeing_hosts, 8),
             "role": role,
-            "change": applied.change if applied else "",
+            "change": applied_setting.change if applied_setting else "",
         },
     )

@@ -71,27 +71,27 @@ class QuantileSketch:
                 yield from _expand_layer(layer)
 
     def _compact(self) -> None:
-        compacted = self._make_layer(0, sorted(zip(self._values, self._weights, strict=True)))
+        compacted_layer = self._make_layer(0, sorted(zip(self._values, self._weights, strict=True)))
         self._values = array("d")
         self._weights = array("d")
         for number, layer in enumerate(self._layers, 1):
             if layer is None:
-                self._layers[number - 1] = compacted
+                self._layers[number - 1] = compacted_layer
                 return
-            merged = _expand_layer(compacted) + _expand_layer(layer)
-            compacted = self._make_layer(number, sorted(merged))
+            merged_values = _expand_layer(compacted_layer) + _expand_layer(layer)
+            compacted_layer = self._make_layer(number, sorted(merged_values))
             self._layers[number - 1] = None
-        self._layers.append(compacted)
+        self._layers.append(compacted_layer)
 
     def _make_layer(self, layer: int, ordered: Sequence[WeightedValue]) -> tuple["array[float]", float]:
-        total = sum(weight for _, weight in ordered)
+        total_weight = sum(weight for _, weight in ordered)
         # With two values of equal weight, the middle gives the lower one and a point just above it the higher one.
         # Alternate between them; otherwise all values would drift downwards from layer to layer.
         self._offset_bits ^= 1 << layer
         offset = SHARE_OFFSET if self._offset_bits >> layer & 1 else -SHARE_OFFSET
-        self.max_rank_error += total / self.layer_size * (0.5 + SHARE_OFFSET)
-        middles = [(number + 0.5 + offset) / self.layer_size for number in range(self.layer_size)]
-        return array("d", weighted_quantiles(ordered, middles)), total / self.layer_size
+        self.max_rank_error += total_weight / self.layer_size * (0.5 + SHARE_OFFSET)
+        share_midpoints = [(number + 0.5 + offset) / self.layer_size for number in range(self.layer_size)]
+        return array("d", weighted_quantiles(ordered, share_midpoints)), total_weight / self.layer_size
 
 
 def _expand_layer(layer: tuple["array[float]", float]) -> list[WeightedValue]:
@@ -110,10 +110,10 @@ def weigh_point(point: Point) -> Sequence[WeightedValue]:
 
 
 def weighted_quantiles(ordered: Sequence[WeightedValue], shares: Sequence[float]) -> tuple[float, ...]:
-    totals = list(accumulate(weight for _, weight in ordered))
+    cumulative_weights = list(accumulate(weight for _, weight in ordered))
     quantiles = []
     for share in shares:
-        index = bisect_left(totals, share * totals[-1], hi=len(totals) - 1)
+        index = bisect_left(cumulative_weights, share * cumulative_weights[-1], hi=len(cumulative_weights) - 1)
         value, _weight = ordered[index]
         quantiles.append(value)
     return tuple(quantiles)

@@ -76,13 +76,13 @@ def find_removed_series(newest: Mapping[str, datetime], retention: Retention) ->
 
     Ages count from the host's last value, so that a host that was not checked for a while keeps its history.
     """
-    namespaces = {}
+    namespace_by_key = {}
     for key in newest:
         _, scope = split_measure_key(key)
-        namespaces[key] = str(scope.get("namespace", "host"))
+        namespace_by_key[key] = str(scope.get("namespace", "host"))
     cutoff = max(newest.values(), default=EPOCH) - timedelta(seconds=retention.removed)
-    present = {"host", *(namespaces[key] for key, at in newest.items() if at >= cutoff)}
-    return [key for key, namespace in namespaces.items() if namespace not in present]
+    existing_namespaces = {"host", *(namespace_by_key[key] for key, at in newest.items() if at >= cutoff)}
+    return [key for key, namespace in namespace_by_key.items() if namespace not in existing_namespaces]
 
 
 def floor_to_step(at: datetime, step: int) -> datetime:
@@ -90,21 +90,21 @@ def floor_to_step(at: datetime, step: int) -> datetime:
 
 
 def merge_points(points: Sequence[Point], at: datetime, step: int) -> Point:
-    ordered = sorted(points, key=attrgetter("at", "step"))
-    count = sum(point.count for point in ordered)
-    low = min(point.low for point in ordered)
-    high = max(point.high for point in ordered)
+    sorted_points = sorted(points, key=attrgetter("at", "step"))
+    count = sum(point.count for point in sorted_points)
+    low = min(point.low for point in sorted_points)
+    high = max(point.high for point in sorted_points)
     # Weighting before summing avoids overflow with very large values. The result is clamped against rounding errors.
-    mean = math.fsum(point.mean * (point.count / count) for point in ordered)
-    limits = [point.limit for point in ordered if point.limit is not None]
+    mean = math.fsum(point.mean * (point.count / count) for point in sorted_points)
+    limits = [point.limit for point in sorted_points if point.limit is not None]
     return Point(at, step, count, low, high, min(max(mean, low), high), limits[-1] if limits else None)
 
 
 def downsample_points(points: Iterable[Point], step: int) -> list[Point]:
-    ordered = sorted(points, key=attrgetter("at"))
+    sorted_points = sorted(points, key=attrgetter("at"))
     return [
         merge_points(list(group), at, step)
-        for at, group in groupby(ordered, key=lambda point: floor_to_step(point.at, step))
+        for at, group in groupby(sorted_points, key=lambda point: floor_to_step(point.at, step))
     ]
 
 

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from typing import Any
 
 _CERTIFICATE = re.compile(r"(certificate \d{1,5}) (\S.*)")
-_LIST = re.compile(r'\{"kind":"(?:ServiceList|EndpointSliceList)"')
+_KUBERNETES_LIST = re.compile(r'\{"kind":"(?:ServiceList|EndpointSliceList)"')
 _USED_FIELDS = frozenset(
     {
         *("kind", "items", "metadata", "name", "namespace", "labels", "kubernetes.io/service-name"),
@@ -23,7 +23,7 @@ def replace_documents(line: str, rename: Callable[[str], str]) -> str:
     """Rebuild the certificate or Kubernetes list in a line. Other lines are returned unchanged."""
     if match := _CERTIFICATE.fullmatch(line):
         return f"{match[1]} {_replace_certificate(match[2], rename)}"
-    return _shorten_list(line) if _LIST.match(line) else line
+    return _shorten_list(line) if _KUBERNETES_LIST.match(line) else line
 
 
 def _shorten_list(text: str) -> str:
@@ -46,7 +46,7 @@ def _replace_certificate(text: str, rename: Callable[[str], str]) -> str:
     from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey  # noqa: PLC0415
     from cryptography.hazmat.primitives.serialization import Encoding  # noqa: PLC0415
 
-    def name_of(common_name: str) -> x509.Name:
+    def build_pseudonymous_name(common_name: str) -> x509.Name:
         host = common_name.removeprefix("*.")
         if _DEFAULT_CERTIFICATE.search(common_name):
             pseudonym = common_name
@@ -57,13 +57,19 @@ def _replace_certificate(text: str, rename: Callable[[str], str]) -> str:
 
     pem = f"-----BEGIN CERTIFICATE-----\n{text.replace(' ', chr(10))}\n-----END CERTIFICATE-----\n"
     try:
-        old = x509.load_pem_x509_certificate(pem.encode())
-        common_names = [str(part.value) for part in old.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)]
-        subject = name_of(common_names[0]) if common_names else x509.Name([])
-        issuer = subject if old.subject == old.issuer else name_of(old.issuer.rfc4514_string())
-        dates = old.not_valid_before_utc, old.not_valid_after_utc
+        certificate = x509.load_pem_x509_certificate(pem.encode())
+        common_names = [
+            str(part.value) for part in certificate.subject.get_attributes_for_oid(x509.NameOID.COMMON_NAME)
+        ]
+        subject = build_pseudonymous_name(common_names[0]) if common_names else x509.Name([])
+        issuer = (
+            subject
+            if certificate.subject == certificate.issuer
+            else build_pseudonymous_name(certificate.issuer.rfc4514_string())
+        )
+        dates = certificate.not_valid_before_utc, certificate.not_valid_after_utc
         alt_names: Any = (
-            [] if common_names else old.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+            [] if common_names else certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
         )
         hosts = [x509.DNSName(rename(str(name.value))) for name in alt_names if isinstance(name, x509.DNSName)]
     except Exception:

@@ -36,13 +36,13 @@ It can call:
 from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
 
-AWK = READ_RECORDS + read_script(__name__, "gather_library.awk")
+AWK_LIBRARY = READ_RECORDS + read_script(__name__, "gather_library.awk")
 
-FILES = read_script(__name__, "expand_files.sh")
-SIZES = "sizes"
+EXPAND_FILES_SCRIPT = read_script(__name__, "expand_files.sh")
+DESCRIPTOR_COUNTS_SCRIPT = "sizes"
 """For `Gather.extra_script`: prints the descriptor count of every process, as `/proc/sizes:NUMBER /proc/PID/fd`."""
 
-GATHER_ALONE = FILES + read_script(__name__, "gather_alone.sh")
+GATHER_ALONE = EXPAND_FILES_SCRIPT + read_script(__name__, "gather_alone.sh")
 """Runs before the script of a probe that is run alone: reads the files of its `Gather`."""
 
 SKIP_NOTHING = "^ never $"

@@ -39,18 +39,24 @@ class NamePseudonyms:
     """A deterministic mapping from names to pseudonyms. A domain keeps its number of labels."""
 
     def __init__(self) -> None:
-        self._mapping: dict[str, str] = {}
+        self._pseudonym_by_name: dict[str, str] = {}
 
     def replace(self, name: str) -> str:
-        dot = "." if name.endswith(".") else ""
-        plain = name.removesuffix(".").lower()
-        if not plain or _WELL_KNOWN.fullmatch(plain):
+        trailing_dot = "." if name.endswith(".") else ""
+        normalized_name = name.removesuffix(".").lower()
+        if not normalized_name or _WELL_KNOWN.fullmatch(normalized_name):
             return name
-        _, _, parent = plain.partition(".")
+        _, _, parent = normalized_name.partition(".")
         if not parent:
-            return self._mapping.setdefault(plain, f"name-{len(self._mapping) + 1}") + dot
+            return (
+                self._pseudonym_by_name.setdefault(normalized_name, f"name-{len(self._pseudonym_by_name) + 1}")
+                + trailing_dot
+            )
         parent_pseudonym = "example" if "." not in parent else self.replace(parent)
-        return self._mapping.setdefault(plain, f"name-{len(self._mapping) + 1}") + f".{parent_pseudonym}{dot}"
+        return (
+            self._pseudonym_by_name.setdefault(normalized_name, f"name-{len(self._pseudonym_by_name) + 1}")
+            + f".{parent_pseudonym}{trailing_dot}"
+        )
 
 
 def collect_names(text: str) -> set[str]:
@@ -64,12 +70,12 @@ def collect_names(text: str) -> set[str]:
 
 def _is_name(name: str) -> bool:
     """Whether it is neither an address nor a keyword of probe output."""
-    plain = name.strip(".")
+    normalized_name = name.strip(".")
     return (
-        re.fullmatch(rf"{_LABEL}(?:\.{_LABEL})*", plain) is not None
-        and not re.fullmatch(r"[\d.]+", plain)
-        and (bool(re.search(r"[\d.-]", plain)) or len(plain) > 3)  # noqa: PLR2004 - short words are everywhere
-        and not _WELL_KNOWN.fullmatch(plain)
+        re.fullmatch(rf"{_LABEL}(?:\.{_LABEL})*", normalized_name) is not None
+        and not re.fullmatch(r"[\d.]+", normalized_name)
+        and (bool(re.search(r"[\d.-]", normalized_name)) or len(normalized_name) > 3)  # noqa: PLR2004 - short words are everywhere
+        and not _WELL_KNOWN.fullmatch(normalized_name)
     )
 
 

@@ -29,20 +29,20 @@ def repair_split_names(text: str, *, is_clean: bool = False) -> str:
 
 
 def _join_broken_lines(text: str) -> Iterator[str]:
-    file = ""
-    pending = ""
+    file_prefix = ""
+    pending_line = ""
     for line in text.split("\n"):
         match = _ONE_LINE_FILE.match(line)
-        if match and match[0] == file and not _COMPLETE_STAT.search(pending):
-            pending = pending.rstrip("\r") + " " + line[match.end() :]
+        if match and match[0] == file_prefix and not _COMPLETE_STAT.search(pending_line):
+            pending_line = pending_line.rstrip("\r") + " " + line[match.end() :]
             continue
-        if file:
-            yield pending
+        if file_prefix:
+            yield pending_line
         if match:
-            file = match[0]
-            pending = line
+            file_prefix = match[0]
+            pending_line = line
         else:
-            file = pending = ""
+            file_prefix = pending_line = ""
             yield line
-    if file:
-        yield pending
+    if file_prefix:
+        yield pending_line

@@ -23,7 +23,7 @@ from bot.core.visit.probe import (
     Unknown,
 )
 from bot.core.visit.program import sample_numbers, section_seconds
-from bot.core.visit.quotes import QUOTE, QuotedLine, find_quotes, remove_quotes
+from bot.core.visit.quotes import QUOTED_LINE_KEYWORD, QuotedLine, find_quotes, remove_quotes
 from bot.core.visit.snapshot import ProbeOutcome
 
 _Title = tuple[bytes, ...]
@@ -52,20 +52,20 @@ def split_sections(
 
     `visit_span` is the start and end of the visit by the bot's clock, in Unix seconds.
     """
-    expected = _index_by_title(probes)
-    sections, ended = _find_sections(stdout, expected, nonce)
+    expected_titles = _index_by_title(probes)
+    sections, ran_to_end = _find_sections(stdout, expected_titles, nonce)
     span = _measure_span(sections.values(), visit_span)
     readings: dict[str, dict[int, Reading]] = {}
     for title, section in sections.items():
-        probe, sample = expected[title]
+        probe, sample = expected_titles[title]
         readings.setdefault(probe.name, {})[sample] = _make_reading(probe, section, span)
     text = stdout.decode(errors="replace")
-    return VisitOutput(readings, ended, is_clean=escape_false_breaks(text) is text)
+    return VisitOutput(readings, ran_to_end, is_clean=escape_false_breaks(text) is text)
 
 
 def collect_quotes(stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str) -> tuple[QuotedLine, ...]:
     """Return the quoted lines of the probes that read logs. In other sections, a user's text can imitate them."""
-    if QUOTE.encode() not in stdout:
+    if QUOTED_LINE_KEYWORD.encode() not in stdout:
         return ()
     titles = _index_by_title([probe for probe in probes if probe.quotes_logs])
     sections, _ = _find_sections(stdout, titles, nonce)
@@ -79,40 +79,42 @@ def _index_by_title(probes: Sequence[Probe[Any]]) -> dict[_Title, tuple[Probe[An
     }
 
 
-def _find_sections(stdout: bytes, expected: Collection[_Title], nonce: str) -> tuple[dict[_Title, _Section], bool]:
+def _find_sections(
+    stdout: bytes, expected_titles: Collection[_Title], nonce: str
+) -> tuple[dict[_Title, _Section], bool]:
     """Return the first section with each known title, and whether the program ran to its end."""
     sections: dict[_Title, _Section] = {}
-    ended = False
-    opened = closed = b""
+    ran_to_end = False
+    opening_piece = closing_piece = b""
     # After the nonce, "+" begins a section, "-" begins its status, "=" completes it, and "." ends the program.
     for piece in (b"\n" + stdout).split(f"\n@{nonce}".encode())[1:]:
         match piece[:1]:
             case b"+":
-                opened = piece
-                closed = b""
-            case b"-" if opened and not closed:
-                closed = piece
-            case b"=" if closed:
-                title, section = _parse_section(opened, closed)
-                if title in expected:
+                opening_piece = piece
+                closing_piece = b""
+            case b"-" if opening_piece and not closing_piece:
+                closing_piece = piece
+            case b"=" if closing_piece:
+                title, section = _parse_section(opening_piece, closing_piece)
+                if title in expected_titles:
                     sections.setdefault(title, section)
-                opened = closed = b""
+                opening_piece = closing_piece = b""
             case b".":
-                ended = True
+                ran_to_end = True
             case _:
-                opened = closed = b""
-    return sections, ended
+                opening_piece = closing_piece = b""
+    return sections, ran_to_end
 
 
-def _parse_section(opened: bytes, closed: bytes) -> tuple[_Title, _Section]:
+def _parse_section(opening_piece: bytes, closing_piece: bytes) -> tuple[_Title, _Section]:
     """Parse the text between two markers. Without a title, they are garbled or belong to different sections."""
     try:
-        _, name, sample, text = opened.split(b" ", 3)
-        _, end_name, number, trailer = closed.split(b" ", 3)
-        began, _, text = text.partition(b"\n")
-        ended, _, trailer = trailer.partition(b" ")
-        title = (name, sample) if name == end_name and sample == number else ()
-        return title, (float(began), float(ended), text, trailer)
+        _, name, sample, text = opening_piece.split(b" ", 3)
+        _, end_name, end_sample, trailer = closing_piece.split(b" ", 3)
+        start_uptime, _, text = text.partition(b"\n")
+        end_uptime, _, trailer = trailer.partition(b" ")
+        title = (name, sample) if name == end_name and sample == end_sample else ()
+        return title, (float(start_uptime), float(end_uptime), text, trailer)
     except ValueError:
         return (), (0.0, 0.0, b"", b"")
 
@@ -125,32 +127,37 @@ def _measure_span(sections: Collection[_Section], visit_span: tuple[float, float
     """None if it is not known, or if the host's clock counted more time than the visit took."""
     if visit_span is None or not sections:
         return None
-    first = min([start for start, _, _, _ in sections])
-    last = max([end for _, end, _, _ in sections])
-    began, visit_end = visit_span
-    if 0 <= last - first <= visit_end - began:
-        return (first, last, began, visit_end)
+    first_uptime = min([start for start, _, _, _ in sections])
+    last_uptime = max([end for _, end, _, _ in sections])
+    visit_start, visit_end = visit_span
+    if 0 <= last_uptime - first_uptime <= visit_end - visit_start:
+        return (first_uptime, last_uptime, visit_start, visit_end)
     return None
 
 
 def _make_reading(probe: Probe[Any], section: _Section, span: _Span | None) -> Reading:
-    began, ended, text, trailer = section
+    start_uptime, end_uptime, text, trailer = section
     time_bounds = None
     if span:
-        first, last, start, visit_end = span
-        time_bounds = start + (began - first), visit_end - (last - ended)  # the earliest start and the latest end
-    complete = len(text) < probe.max_bytes
-    reading = Reading(remove_quotes(text).decode(errors="replace"), "", 0, complete, False, began, time_bounds)
+        first_uptime, last_uptime, visit_start, visit_end = span
+        time_bounds = (
+            visit_start + (start_uptime - first_uptime),
+            visit_end - (last_uptime - end_uptime),
+        )  # the earliest start and the latest end
+    is_complete = len(text) < probe.max_bytes
+    reading = Reading(
+        remove_quotes(text).decode(errors="replace"), "", 0, is_complete, False, start_uptime, time_bounds
+    )
     if trailer in _SUCCESS_STATUSES:
         return reading
-    head, _, errors = trailer.partition(b"\n")
+    status_text, _, errors = trailer.partition(b"\n")
     try:
-        status = int(head)
+        status = int(status_text)
     except ValueError:
         status = -1  # the section's shell was killed before it reported a status
     # timeout exits with 124, or 137 after KILL; busybox exits with 143, the status for TERM
     was_stopped = status in (124, 137, 143, -1)
-    timed_out = was_stopped and ended - began >= float(section_seconds(probe)) - 0.1
+    timed_out = was_stopped and end_uptime - start_uptime >= float(section_seconds(probe)) - 0.1
     stderr = errors.decode(errors="replace").strip("\n")
     return replace(reading, exit_status=status, timed_out=timed_out, stderr=stderr)
 
@@ -190,21 +197,21 @@ def parse_readings(
 @lru_cache(maxsize=64)
 def _order_probes(probes: tuple[Probe[Any], ...]) -> tuple[tuple[Probe[Any], Sequence[int], tuple[str, ...]], ...]:
     by_name = {probe.name: probe for probe in probes}
-    needs = {
+    dependencies_by_probe = {
         name: tuple(other for other in (*probe.after, *probe.optional_after) if other in by_name)
         for name, probe in by_name.items()
     }
-    order = TopologicalSorter(needs).static_order()
-    return tuple((by_name[name], sample_numbers(by_name[name]), needs[name]) for name in order)
+    order = TopologicalSorter(dependencies_by_probe).static_order()
+    return tuple((by_name[name], sample_numbers(by_name[name]), dependencies_by_probe[name]) for name in order)
 
 
 def _parse_probe(
     probe: Probe[Any], samples: Sequence[int], output: VisitOutput, joined_facts: Mapping[str, Facts | Unknown]
 ) -> ProbeOutcome:
-    by_sample = output.readings.get(probe.name, {})
+    reading_by_sample = output.readings.get(probe.name, {})
     readings: list[Reading] = []
     for sample in samples:
-        reading = by_sample.get(sample)
+        reading = reading_by_sample.get(sample)
         if reading is None:
             return Unknown("no answer" if output.ended else f"no answer: {output.abort_reason}")
         if reading.exit_status or reading.timed_out or not reading.complete:
@@ -235,9 +242,9 @@ def _parse_readings(probe: Probe[Any], readings: Sequence[Reading], joined_facts
     except ParseError as error:
         return Unknown(sanitize_text(f"cannot parse: {error}"))
     except ValidationError as error:
-        first = error.errors()[0]
-        field = ".".join(map(str, (error.title, *first["loc"])))
-        return Unknown(sanitize_text(f"cannot parse: {field}: {first['msg']}"))
+        first_error = error.errors()[0]
+        field = ".".join(map(str, (error.title, *first_error["loc"])))
+        return Unknown(sanitize_text(f"cannot parse: {field}: {first_error['msg']}"))
     except Exception as error:
         return Unknown(sanitize_text(f"cannot parse, because of a bug in the probe: {error!r}"))
 
@@ -249,11 +256,11 @@ def _explain_failure(probe: Probe[Any], reading: Reading) -> str:
         return f"truncated at {probe.max_bytes} bytes"
     if _SIGNAL_BASE < reading.exit_status < _SIGNAL_BASE + 65:
         return f"killed by signal {reading.exit_status - _SIGNAL_BASE}"
-    missing = re.search(r"(?:^|[\s:/])([\w.+-]{1,40}): (?:command )?not found", reading.stderr)
-    if not missing:
-        missing = re.search(r"failed to execute ([\w.+/-]{1,60}): No such file", reading.stderr)
-    if missing:
-        return f"{missing[1]}: not found"
+    missing_command = re.search(r"(?:^|[\s:/])([\w.+-]{1,40}): (?:command )?not found", reading.stderr)
+    if not missing_command:
+        missing_command = re.search(r"failed to execute ([\w.+/-]{1,60}): No such file", reading.stderr)
+    if missing_command:
+        return f"{missing_command[1]}: not found"
     stderr_lines = reading.stderr.strip().splitlines()
     if stderr_lines:
         return sanitize_text(stderr_lines[-1])

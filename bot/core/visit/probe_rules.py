@@ -11,7 +11,7 @@ from typing import Any, get_args
 
 from bot.core.visit.probe import Facts, Probe
 
-_WRITES = re.compile(
+_MODIFYING_COMMANDS = re.compile(
     r"\b(sysctl\s+(-w|\S+=)|ipvsadm(?!\s+-Ln\s+--timeout\b)|modprobe(?!\.d\b)|insmod|conntrack\s+-[DFU]|ss\s[^|;\n]*(-K|--kill)\b"
     r"|tc\s[^|;\n]*\b(add|del|replace|change)\b|ip\s[^|;\n]*\b(set|add|del|delete|flush|replace|change)\b"
     r"|(?<!nf-call-)ip6?tables(?!\S*-save\b|\|)|ethtool\s+-[A-RT-Z]"  # before `|`, it has no arguments
@@ -28,7 +28,7 @@ _NAME = re.compile(r"[a-z][a-z0-9_]*")
 @lru_cache(1_000)
 def find_host_change(script: str) -> str:
     """The first command in a script that would change the host, or ""."""
-    match = _WRITES.search(script)
+    match = _MODIFYING_COMMANDS.search(script)
     return match[0].strip() if match else ""
 
 
@@ -45,23 +45,23 @@ def list_probe_problems(probe: Probe[Any]) -> Iterator[str]:
 
 
 def list_models(model: type[Facts]) -> Iterator[type[Facts]]:
-    todo: list[Any] = [model]
+    pending_types: list[Any] = [model]
     seen = set[Any]()
-    while todo:
-        kind = todo.pop()
+    while pending_types:
+        kind = pending_types.pop()
         if kind in seen:
             continue
         seen.add(kind)
         if isinstance(kind, type) and issubclass(kind, Facts):
             yield kind
-            todo += [field.annotation for field in kind.model_fields.values()]
-        todo += get_args(kind)
+            pending_types += [field.annotation for field in kind.model_fields.values()]
+        pending_types += get_args(kind)
 
 
 def list_undocumented_fields(model: type[Facts]) -> Iterator[str]:
     """The fields of a model that have no docstring. Raises OSError if there is no source to read."""
     (class_node,) = ast.parse(textwrap.dedent(inspect.getsource(model))).body
     assert isinstance(class_node, ast.ClassDef)
-    for field, text in pairwise([*class_node.body, None]):
-        if isinstance(field, ast.AnnAssign) and not isinstance(text, ast.Expr):
+    for field, next_statement in pairwise([*class_node.body, None]):
+        if isinstance(field, ast.AnnAssign) and not isinstance(next_statement, ast.Expr):
             yield ast.unparse(field.target)

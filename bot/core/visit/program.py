@@ -39,14 +39,14 @@ from functools import lru_cache
 from shlex import quote
 from typing import Any
 
-from bot.core.visit.file_reads import SIZES, SKIP_NOTHING
+from bot.core.visit.file_reads import DESCRIPTOR_COUNTS_SCRIPT, SKIP_NOTHING
 from bot.core.visit.probe import SAMPLES, Gather, Probe, Sampling
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 from bot.core.visit.shell import GATHER, LIB, RUN_BATCH, RUN_VISIT
 from bot.core.visit.unprivileged import UNPRIVILEGED
 
-_SECTION_OVERHEAD = 4_096  # marks and the head of standard error
+_SECTION_OVERHEAD_BYTES = 4_096  # marks and the head of standard error
 _BATCH_SECONDS = 8
 _KILL_SECONDS = 1.5  # seconds that `timeout -k 1` may need beyond its limit
 _OVERHEAD_SECONDS = 10.0  # seconds for everything without a limit of its own, on a busy host and a slow network
@@ -54,22 +54,22 @@ _OVERHEAD_SECONDS = 10.0  # seconds for everything without a limit of its own, o
 
 def with_dependencies(names: Iterable[str], catalog: Mapping[str, Probe[Any]]) -> tuple[Probe[Any], ...]:
     """The named probes and their dependencies (`after`), dependencies first. Raises KeyError for an unknown name."""
-    order: dict[str, Probe[Any]] = {}
+    ordered_probes: dict[str, Probe[Any]] = {}
     requested = dict.fromkeys(names)
 
     def add(name: str, ancestors: tuple[str, ...]) -> None:
-        if name in order:
+        if name in ordered_probes:
             return
         if name in ancestors:
             raise ValueError(f"probes have a circular dependency: {' > '.join((*ancestors, name))}")
         optional_dependencies = [other for other in catalog[name].optional_after if other in requested]
         for dependency in (*catalog[name].after, *optional_dependencies):
             add(dependency, (*ancestors, name))
-        order[name] = catalog[name]
+        ordered_probes[name] = catalog[name]
 
     for name in requested:
         add(name, ())
-    return tuple(order.values())
+    return tuple(ordered_probes.values())
 
 
 CACHE_MARKER = "#kept\n"
@@ -98,10 +98,10 @@ def _compose_cached_part(probes: Sequence[Probe[Any]], window: float) -> str:
 def compose_library() -> str:
     """The code that precedes the probe files. A gate host has the same text installed."""
     schedule = read_script(__name__, "schedule.sh", BATCH_SECONDS=_BATCH_SECONDS, SKIP_NOTHING=SKIP_NOTHING)
-    shared = _assign(
+    library_assignments = _format_assignments(
         (f"sent_{name}", text) for name, text in {"lib": LIB, "UNPRIVILEGED": UNPRIVILEGED, **GATHER}.items()
     )
-    return f"{shared}batch_lib={quote(RUN_BATCH)}\n{RUN_VISIT}{schedule}"
+    return f"{library_assignments}batch_lib={quote(RUN_BATCH)}\n{RUN_VISIT}{schedule}"
 
 
 @lru_cache(maxsize=256)
@@ -110,20 +110,22 @@ def compose_probe_file(probe: Probe[Any]) -> str:
     gather = probe.gather or Gather((), "")
     name = probe.name
     # A dozen probes include the same long helper. The library has it, so that it is uploaded only once.
-    script = probe.script.removeprefix(_assign(probe.parameters)).replace(UNPRIVILEGED, 'eval "$UNPRIVILEGED"\n')
-    code = {"ask": guarded_script(replace(probe, script=script))}
+    script = probe.script.removeprefix(_format_assignments(probe.parameters)).replace(
+        UNPRIVILEGED, 'eval "$UNPRIVILEGED"\n'
+    )
+    code_by_kind = {"ask": guarded_script(replace(probe, script=script))}
     if probe.idle:
-        code |= {"word": probe.idle.word, "idle": probe.idle.line}
+        code_by_kind |= {"word": probe.idle.word, "idle": probe.idle.line}
     if probe.gather:
-        code |= {"awk": gather.awk}
-    variables = {f"sent_{kind}_{name}": text for kind, text in code.items()}
+        code_by_kind |= {"awk": gather.awk}
+    variables = {f"sent_{kind}_{name}": text for kind, text in code_by_kind.items()}
     files = dict.fromkeys(gather.files)
     first_sample_files = [file for file in dict.fromkeys(gather.first_sample_files) if file not in files]
     traits = {
         "g": probe.gather,
         "n": _needs_namespaces(probe),
         "r": probe.root,
-        "s": gather.extra_script == SIZES,
+        "s": gather.extra_script == DESCRIPTOR_COUNTS_SCRIPT,
         "a": probe.runs_alone,
     }
     trait_letters = "".join(letter for letter, applies in traits.items() if applies)
@@ -146,15 +148,15 @@ def compose_probe_file(probe: Probe[Any]) -> str:
         gather.extra_script,
         " ".join(variables),
     )
-    return f"{_assign(variables.items())}add_probe {' '.join(map(quote, words))}\n"
+    return f"{_format_assignments(variables.items())}add_probe {' '.join(map(quote, words))}\n"
 
 
 def with_parameters(probe: Probe[Any], **values: object) -> Probe[Any]:
     """The probe with parameters, which the visit exports as variables. Its `script` still works on its own."""
     merged_parameters = dict(probe.parameters) | {name: str(value) for name, value in values.items()}
     parameters = tuple(merged_parameters.items())
-    script_body = probe.script.removeprefix(_assign(probe.parameters))
-    return replace(probe, parameters=parameters, script=_assign(parameters) + script_body)
+    script_body = probe.script.removeprefix(_format_assignments(probe.parameters))
+    return replace(probe, parameters=parameters, script=_format_assignments(parameters) + script_body)
 
 
 def list_parameters(probes: Sequence[Probe[Any]]) -> Mapping[str, str]:
@@ -166,7 +168,7 @@ def sample_interval(window: float) -> int:
     return round(window * 100 / (SAMPLES - 1))
 
 
-def _assign(variables: Iterable[tuple[str, str]]) -> str:
+def _format_assignments(variables: Iterable[tuple[str, str]]) -> str:
     return "".join(f"{name}={quote(text)}\n" for name, text in variables)
 
 
@@ -195,12 +197,12 @@ def program_limits(probes: Sequence[Probe[Any]], window: float = 3.0) -> tuple[f
 @lru_cache(maxsize=16)
 def _compute_limits(probes: Sequence[Probe[Any]], window: float) -> tuple[float, int]:
     seconds = sum((float(section_seconds(probe)) + _KILL_SECONDS) * len(sample_numbers(probe)) for probe in probes)
-    size = sum((probe.max_bytes + _SECTION_OVERHEAD) * len(sample_numbers(probe)) for probe in probes)
+    total_bytes = sum((probe.max_bytes + _SECTION_OVERHEAD_BYTES) * len(sample_numbers(probe)) for probe in probes)
     if probes:
         max_seconds, max_bytes = _batch_limits(probes, window)
         seconds = seconds + max_seconds + _KILL_SECONDS
-        size = size + max_bytes
-    return window * 1.5 + _OVERHEAD_SECONDS + seconds, size + _SECTION_OVERHEAD
+        total_bytes = total_bytes + max_bytes
+    return window * 1.5 + _OVERHEAD_SECONDS + seconds, total_bytes + _SECTION_OVERHEAD_BYTES
 
 
 def idle_timeout(probes: Sequence[Probe[Any]], window: float = 3.0) -> float:
@@ -210,8 +212,8 @@ def idle_timeout(probes: Sequence[Probe[Any]], window: float = 3.0) -> float:
 
 @lru_cache(maxsize=16)
 def _compute_idle_timeout(probes: Sequence[Probe[Any]], window: float) -> float:
-    limits = [float(section_seconds(probe)) for probe in probes]
-    return window + max([window + _BATCH_SECONDS, *limits]) + _KILL_SECONDS + _OVERHEAD_SECONDS
+    section_timeouts = [float(section_seconds(probe)) for probe in probes]
+    return window + max([window + _BATCH_SECONDS, *section_timeouts]) + _KILL_SECONDS + _OVERHEAD_SECONDS
 
 
 def _needs_namespaces(probe: Probe[Any]) -> bool:

@@ -9,10 +9,10 @@ from dataclasses import dataclass
 
 from bot.core.text import sanitize_text
 
-QUOTE = "quoted-line"
-MAX_LOG_NAME = 120
+QUOTED_LINE_KEYWORD = "quoted-line"
+MAX_LOG_NAME_LENGTH = 120
 
-_PREFIX = f"{QUOTE} ".encode()
+_PREFIX = f"{QUOTED_LINE_KEYWORD} ".encode()
 _RECORD = re.compile(rb"^%b.*\n?" % _PREFIX, re.MULTILINE)
 
 
@@ -37,6 +37,8 @@ def find_quotes(output: bytes) -> tuple[QuotedLine, ...]:
             message, _, line = rest.rstrip("\n").partition("\t")
             if message and line:
                 quotes.append(
-                    QuotedLine(sanitize_text(log, MAX_LOG_NAME), sanitize_text(message), sanitize_text(line, 300))
+                    QuotedLine(
+                        sanitize_text(log, MAX_LOG_NAME_LENGTH), sanitize_text(message), sanitize_text(line, 300)
+                    )
                 )
     return tuple(quotes)

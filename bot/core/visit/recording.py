@@ -18,7 +18,7 @@ from bot.core.visit.output import split_sections
 from bot.core.visit.probe import SAMPLES, Probe, Reading
 
 MAX_FILE_LENGTH = 32_000_000
-_MAX_DEPTH = 20
+_MAX_YAML_DEPTH = 20
 _MAX_ELEMENTS = 200_000
 
 
@@ -65,7 +65,7 @@ def make_recording(
 
 
 _MARK = re.compile(r"^mark=@([a-z0-9]{20,128})$", re.MULTILINE)
-_PROBE = re.compile(r"\nadd_probe ([a-z_0-9]+) [0-3] ([1-3]+) ([0-9]+) ([0-9]+) (\S+) ")
+_ADD_PROBE_CALL = re.compile(r"\nadd_probe ([a-z_0-9]+) [0-3] ([1-3]+) ([0-9]+) ([0-9]+) (\S+) ")
 
 
 def replay_recording(recording: Recording, program: str) -> bytes:
@@ -77,17 +77,21 @@ def replay_recording(recording: Recording, program: str) -> bytes:
     if mark is None:
         raise ValueError("a recording can only replay a visit: this program has no mark")
     marker = f"\n@{mark[1]}".encode()
-    out: list[bytes] = []
-    for name, samples, seconds, size, traits in _PROBE.findall(program):
+    sections: list[bytes] = []
+    for name, samples, timeout_seconds, max_bytes, traits in _ADD_PROBE_CALL.findall(program):
         needs_root = "r" in traits
         if needs_root and not recording.root:
             continue
         readings = recording.probes.get(name, ())
         for position, sample in enumerate(samples):
-            number = _choose_reading(int(sample), position, len(readings))
-            if number is not None:
-                out.append(_render_section(f"{name} {sample}", readings[number], float(seconds), int(size), marker))
-    return b"".join(out) + marker + b".\n"
+            reading_index = _choose_reading(int(sample), position, len(readings))
+            if reading_index is not None:
+                sections.append(
+                    _render_section(
+                        f"{name} {sample}", readings[reading_index], float(timeout_seconds), int(max_bytes), marker
+                    )
+                )
+    return b"".join(sections) + marker + b".\n"
 
 
 def _choose_reading(sample: int, position: int, reading_count: int) -> int | None:
@@ -97,14 +101,14 @@ def _choose_reading(sample: int, position: int, reading_count: int) -> int | Non
     return reading_count - 1 if sample == SAMPLES and reading_count > 1 else None
 
 
-def _render_section(title: str, reading: Reading, seconds: float, size: int, marker: bytes) -> bytes:
+def _render_section(title: str, reading: Reading, timeout_seconds: float, max_bytes: int, marker: bytes) -> bytes:
     text = reading.text.encode()
     if not reading.complete:
-        text = text.ljust(size)
-    end = reading.uptime + (seconds if reading.timed_out else 0.01)
+        text = text.ljust(max_bytes)
+    end = reading.uptime + (timeout_seconds if reading.timed_out else 0.01)
     return b"".join(
         (
-            marker, f"+ {title} {reading.uptime:.2f}\n".encode(), text[:size],
+            marker, f"+ {title} {reading.uptime:.2f}\n".encode(), text[:max_bytes],
             marker, f"- {title} {end:.2f} {reading.exit_status}\n{reading.stderr}".encode(),
             marker, b"=\n",
         )
@@ -156,9 +160,9 @@ def load_recording(text: str, file: str = "recording") -> Recording:
                 depth += 1
             elif isinstance(event, yaml.CollectionEndEvent):
                 depth -= 1
-            if depth > _MAX_DEPTH:  # stop early: parsing time is quadratic in the depth
+            if depth > _MAX_YAML_DEPTH:  # stop early: parsing time is quadratic in the depth
                 line = event.start_mark.line + 1 if event.start_mark else 0
-                raise ConfigError(f"{file}:{line}: nested deeper than {_MAX_DEPTH} levels; a recording needs four")
+                raise ConfigError(f"{file}:{line}: nested deeper than {_MAX_YAML_DEPTH} levels; a recording needs four")
             if isinstance(event, yaml.AliasEvent) or getattr(event, "anchor", None) or getattr(event, "tag", None):
                 line = event.start_mark.line + 1 if event.start_mark else 0
                 raise ConfigError(f"{file}:{line}: anchors, aliases and tags are not allowed")
@@ -185,9 +189,9 @@ _Loader.yaml_implicit_resolvers = {
 
 # --- redaction --------------------------------------------------------------------------------------------------------
 
-_COMMAND = re.compile(r"(?<=:)(\d{1,10}) \((.{1,64})\) (?=[A-Z] )")
+_STAT_PROCESS_NAME = re.compile(r"(?<=:)(\d{1,10}) \((.{1,64})\) (?=[A-Z] )")
 _BOOT_ID = re.compile(r"(?m)^boot_id=.*$")
-_VERSIONS = ("kernel=", "VERSION_ID=", "PRETTY_NAME=")
+_VERSION_LINE_PREFIXES = ("kernel=", "VERSION_ID=", "PRETTY_NAME=")
 
 
 def redact_recording(
@@ -206,21 +210,21 @@ def redact_recording(
     if hostname_pattern:
         all_text = hostname_pattern.sub(name, all_text)
     secret = secret or hashlib.blake2b(recording.model_dump_json().encode()).digest()
-    addresses = AddressPseudonyms.from_text(all_text, secret[:32])
-    names = NamePseudonyms()
-    rename = compile_names(collect_names(all_text) - {name}, names.replace)
-    commands: dict[str, str] = {}
+    address_pseudonyms = AddressPseudonyms.from_text(all_text, secret[:32])
+    name_pseudonyms = NamePseudonyms()
+    rename = compile_names(collect_names(all_text) - {name}, name_pseudonyms.replace)
+    pseudonym_by_command: dict[str, str] = {}
 
     def redact_command(match: re.Match[str]) -> str:
         pid, command = match.groups()
-        pseudonym = commands.setdefault(command, f"process-{len(commands) + 1}")
+        pseudonym = pseudonym_by_command.setdefault(command, f"process-{len(pseudonym_by_command) + 1}")
         return f"{pid} ({pseudonym}) "
 
     def redact_line(line: str) -> str:
-        if line.startswith(_VERSIONS):
+        if line.startswith(_VERSION_LINE_PREFIXES):
             return line
-        line = replace_addresses(rename(replace_documents(line, names.replace)), addresses)
-        return _COMMAND.sub(redact_command, line) if processes else line
+        line = replace_addresses(rename(replace_documents(line, name_pseudonyms.replace)), address_pseudonyms)
+        return _STAT_PROCESS_NAME.sub(redact_command, line) if processes else line
 
     def redact_text(text: str) -> str:
         text = _BOOT_ID.sub("boot_id=00000000-0000-4000-8000-000000000000", text)
@@ -245,7 +249,7 @@ def _hostname_pattern(recording: Recording) -> "re.Pattern[str] | None":
     hostnames = {recording.host}
     for reading in recording.probes.get("identity", ()):
         hostnames |= set(re.findall(r"(?m)^hostname=(\S+)$", reading.text))
-    hostnames |= {full.split(".")[0] for full in hostnames}
+    hostnames |= {hostname.split(".")[0] for hostname in hostnames}
     # a name of one or two letters also occurs as part of other texts
     alternatives = sorted((re.escape(word) for word in hostnames if len(word) > 2), key=len, reverse=True)  # noqa: PLR2004
     if alternatives:

@@ -1,6 +1,6 @@
 """Loads the shell code around the probes: `RUN_BATCH` runs them together, `RUN_VISIT` one by one. Both use `LIB`."""
 
-from bot.core.visit.file_reads import AWK, FILES, GATHER_ALONE
+from bot.core.visit.file_reads import AWK_LIBRARY, EXPAND_FILES_SCRIPT, GATHER_ALONE
 from bot.core.visit.records import RECORD_FUNCTIONS
 from bot.core.visit.scripts import read_script
 
@@ -11,10 +11,10 @@ _CLOCK = read_script(__name__, "clock.sh")
 
 _NETNS = read_script(__name__, "find_namespaces.sh", MAX_NETNS=MAX_NETNS)
 
-LIB = _CLOCK + _NETNS + FILES
+LIB = _CLOCK + _NETNS + EXPAND_FILES_SCRIPT
 
 RUN_BATCH = RECORD_FUNCTIONS + read_script(__name__, "run_batch.sh")
 
 RUN_VISIT = read_script(__name__, "run_visit.sh")
 
-GATHER = {"awk_lib": AWK, "gather_alone": GATHER_ALONE}
+GATHER = {"awk_lib": AWK_LIBRARY, "gather_alone": GATHER_ALONE}

@@ -15,11 +15,11 @@ from pydantic import Field
 
 from bot.core.frozen_model import FrozenModel
 
-MAX_TOTALS = 12
+MAX_TOTALS_PER_HOST = 12
 """Sets of totals per host. The oldest are deleted first, and those of sweeps last."""
 TOTALS_RETENTION = timedelta(days=35)
 """Long enough for a monthly sweep."""
-SWEEP_KEY = "sweep "
+SWEEP_KEY_PREFIX = "sweep "
 
 
 class NamespaceOwner(FrozenModel):
@@ -87,9 +87,9 @@ class Comparison:
 def totals_key(sweep: str, playbooks: Sequence[str], params: Mapping[str, Any]) -> str:
     """The key under which a run keeps its totals."""
     if sweep:
-        return f"{SWEEP_KEY}{sweep}"
-    checked = repr((sorted(playbooks), sorted(params.items())))
-    return f"run {zlib.crc32(checked.encode()):08x}"
+        return f"{SWEEP_KEY_PREFIX}{sweep}"
+    run_signature = repr((sorted(playbooks), sorted(params.items())))
+    return f"run {zlib.crc32(run_signature.encode()):08x}"
 
 
 def choose_previous_totals(
@@ -101,10 +101,10 @@ def choose_previous_totals(
     """
     earlier = [totals for totals in stored if totals.fixed is None and precedes(totals, current)]
     same_key = [totals for totals in earlier if totals.key == current.key]
-    if same_key and current.key.startswith(SWEEP_KEY):
+    if same_key and current.key.startswith(SWEEP_KEY_PREFIX):
         return same_key[0]
-    covering = [totals for totals in earlier if set(playbooks) <= set(totals.playbooks)]
-    return max((*same_key, *covering), key=lambda totals: totals.uptime, default=None)
+    covering_totals = [totals for totals in earlier if set(playbooks) <= set(totals.playbooks)]
+    return max((*same_key, *covering_totals), key=lambda totals: totals.uptime, default=None)
 
 
 def precedes(earlier: VisitTotals, later: VisitTotals) -> bool:

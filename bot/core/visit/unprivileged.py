@@ -8,21 +8,25 @@ import re
 
 from bot.core.visit.scripts import read_script
 
-LIMITS = "/etc/netdiag/limits"
+LIMITS_PATH = "/etc/netdiag/limits"
 NOBODY = 65_534
 UNUSED_GROUP = 65_531
 """Distributions leave this id unassigned. With nobody's own group, any process of nobody could inspect the script, and
 reach a container's files through it."""
 DENIED_STATUS = 13
 MAX_SECONDS = 3
-MAX_KILOBYTES = 262_144
+MAX_MEMORY_KILOBYTES = 262_144
 MAX_BYTES = 4 * 1024 * 1024
 
 IDENTIFY_PROCESS = read_script(__name__, "identify_process.sh")
 """Shell functions `read_process_ids` and `may_manage_network`, which tell a daemon from an imitation."""
 
 _SUPERVISE = read_script(
-    __name__, "unprivileged.supervise.sh", MAX_SECONDS=MAX_SECONDS, MAX_KILOBYTES=MAX_KILOBYTES, MAX_BYTES=MAX_BYTES
+    __name__,
+    "unprivileged.supervise.sh",
+    MAX_SECONDS=MAX_SECONDS,
+    MAX_KILOBYTES=MAX_MEMORY_KILOBYTES,
+    MAX_BYTES=MAX_BYTES,
 )
 _FILE_FUNCTIONS = read_script(
     __name__,
@@ -35,19 +39,19 @@ UNPRIVILEGED = IDENTIFY_PROCESS + read_script(
     "unprivileged.run.sh",
     NOBODY=NOBODY,
     UNUSED_GROUP=UNUSED_GROUP,
-    LIMITS_FILE=LIMITS,
+    LIMITS_FILE=LIMITS_PATH,
     DENIED=DENIED_STATUS,
     SUPERVISE=_SUPERVISE,
     FILE_FUNCTIONS=_FILE_FUNCTIONS,
 )
 """Shell functions that run a script without privileges: `run_as_process`, `run_as_owner` and `run_as_nobody`."""
 
-CANNOT_DROP = "the host needs setsid, and a setpriv or nsenter that can drop privileges"
+CANNOT_DROP_PRIVILEGES = "the host needs setsid, and a setpriv or nsenter that can drop privileges"
 _NOT_READ = re.compile(r"^not-read (logs|configuration|files) (denied|unsafe|private)(?:\n|\Z)", re.MULTILINE)
 _SUBJECTS = {"logs": "logs were", "configuration": "configuration files were", "files": "files of other users were"}
 _REASONS = {
     "denied": "{subject} not read: the host's limits have the line `deny {kind}`",
-    "unsafe": "{subject} not read: " + CANNOT_DROP,
+    "unsafe": "{subject} not read: " + CANNOT_DROP_PRIVILEGES,
     "private": "{subject} not read: they are missing, or not readable without privileges",
 }
 

@@ -31,19 +31,21 @@ class HostAddresses:
     async def find(
         self, alerts: Iterable[tuple[Alert, AlertRoute]], inventory: Inventory
     ) -> Mapping[str, Sequence[str]]:
-        unmatched: set[str] = set()
+        unmatched_addresses: set[str] = set()
         for alert, route in alerts:
             has_no_host = isinstance(hosts_of_alert(route, alert, inventory), str)
             if has_no_host:
                 targets = list_host_references(route, alert)
-                unmatched.update(normalize_address(target.host) for target in targets if is_ip_address(target.host))
-        if not unmatched:
+                unmatched_addresses.update(
+                    normalize_address(target.host) for target in targets if is_ip_address(target.host)
+                )
+        if not unmatched_addresses:
             return {}
         named_hosts = [host for host in inventory.hosts.values() if not is_ip_address(host.address)]
         await self._look_up({host.address for host in named_hosts})
         hosts_by_address: dict[str, list[str]] = {}
         for host in named_hosts:
-            for address in unmatched.intersection(self._addresses_of(host)):
+            for address in unmatched_addresses.intersection(self._addresses_of(host)):
                 hosts_by_address.setdefault(address, []).append(host.name)
         return hosts_by_address
 
@@ -61,12 +63,12 @@ class HostAddresses:
 
     async def _look_up(self, names: Collection[str]) -> None:
         now = asyncio.get_running_loop().time()
-        stale = [name for name in names if self._is_stale(name, now)]
+        stale_names = [name for name in names if self._is_stale(name, now)]
 
         async def resolve_one(name: str) -> None:
             self._cache[name] = now, await self.resolve(name)
 
         with suppress(TimeoutError):
             async with asyncio.timeout(LOOKUP_TIMEOUT_SECONDS), asyncio.TaskGroup() as tasks:
-                for name in stale:
+                for name in stale_names:
                     tasks.create_task(resolve_one(name))

@@ -74,13 +74,13 @@ class AlertDiagnoser:
             "outcome": diagnosis_outcome(report),
             "critical": has_critical_host(report),
         }
-        current = await self._update_diagnosis(name, group, diagnosis, result) or group
-        if not current.ts and not result["critical"]:
+        current_group = await self._update_diagnosis(name, group, diagnosis, result) or group
+        if not current_group.ts and not result["critical"]:
             return  # the alert comes first
-        location = MessageLocation(current.posted_in or group.channel, current.ts)
+        location = MessageLocation(current_group.posted_in or group.channel, current_group.ts)
         if await self.notifier.post_diagnosis(location, report, partial(self.claim_message, group.channel, report_key)):
             await self.on_posted(report, group.channel)
-            if current.ts:
+            if current_group.ts:
                 await self._update_diagnosis(name, group, diagnosis, {"step": DiagnosisStep.POSTED})
                 await self.store.put_value(value_kinds.ALERT_REPORT, report_key, {})
             else:
@@ -96,8 +96,12 @@ class AlertDiagnoser:
             is_unposted = diagnosis.step is DiagnosisStep.DIAGNOSED and diagnosis.critical and not diagnosis.heard
             if is_unposted or (should_run and await self._remaining_diagnoses() > 0):
                 await self.process(name, group, diagnosis)
-        stored = await self.groups.inbox.group(name)
-        return stored is not None and stored.key == group.key and any(diagnosis.critical for diagnosis in stored.looks)
+        stored_group = await self.groups.inbox.group(name)
+        return (
+            stored_group is not None
+            and stored_group.key == group.key
+            and any(diagnosis.critical for diagnosis in stored_group.looks)
+        )
 
     async def _remaining_diagnoses(self) -> int:
         index = await self.groups.inbox.index()
@@ -128,9 +132,9 @@ class AlertDiagnoser:
 
     async def _give_up(self, name: str, group: AlertGroup, diagnosis: AlertDiagnosis, reason: str) -> None:
         """Record why there is no diagnosis. A change that an attempt proposed still gets its card in the thread."""
-        current = await self.groups.inbox.group(name)
-        if current is not None and current.key == group.key:
-            is_adopted = await self._adopt_changes(current, diagnosis_run_id(group, diagnosis))
+        current_group = await self.groups.inbox.group(name)
+        if current_group is not None and current_group.key == group.key:
+            is_adopted = await self._adopt_changes(current_group, diagnosis_run_id(group, diagnosis))
             if not is_adopted:
                 return  # retried once there is a thread
         self.meter.count("alert_diagnoses", outcome="refused")
@@ -186,8 +190,8 @@ class AlertDiagnoser:
         self, name: str, group: AlertGroup, diagnosis: AlertDiagnosis, update: Mapping[str, object]
     ) -> AlertGroup | None:
 
-        def apply_update(current: AlertGroup) -> AlertGroup:
-            stored = next(other for other in current.looks if other.number == diagnosis.number)
-            return current.with_diagnosis(stored.model_copy(update=dict(update)))
+        def apply_update(current_group: AlertGroup) -> AlertGroup:
+            stored_diagnosis = next(other for other in current_group.looks if other.number == diagnosis.number)
+            return current_group.with_diagnosis(stored_diagnosis.model_copy(update=dict(update)))
 
         return await self.groups.update(name, group, apply_update)

@@ -40,8 +40,8 @@ class UnpostedAlerts(BaseModel):
     names: tuple[str, ...] = ()
 
     def with_names(self, names: Sequence[str]) -> "UnpostedAlerts":
-        merged = tuple(dict.fromkeys((*self.names, *names)))[:MAX_NAMES]
-        return self.model_copy(update={"count": self.count + 1, "names": merged})
+        merged_names = tuple(dict.fromkeys((*self.names, *names)))[:MAX_NAMES]
+        return self.model_copy(update={"count": self.count + 1, "names": merged_names})
 
 
 class InboxIndex(BaseModel):
@@ -62,8 +62,8 @@ class InboxIndex(BaseModel):
     """The settled groups that are still firing, and when Alertmanager last sent each."""
 
     def reopen(self, before: datetime) -> "InboxIndex":
-        lapsed = [name for name, last_sent in self.firing.items() if last_sent < before]
-        return self.model_copy(update={"groups": tuple(dict.fromkeys((*self.groups, *lapsed)))})
+        lapsed_groups = [name for name, last_sent in self.firing.items() if last_sent < before]
+        return self.model_copy(update={"groups": tuple(dict.fromkeys((*self.groups, *lapsed_groups)))})
 
     @property
     def idle(self) -> bool:
@@ -179,12 +179,12 @@ class AlertInbox:
 
     async def release(self, slot: int, groups: Sequence[str]) -> None:
 
-        def free(index: InboxIndex) -> InboxIndex:
+        def free_slot(index: InboxIndex) -> InboxIndex:
             slots = tuple(number for number in index.slots if number != slot)
             open_groups = tuple(dict.fromkeys((*index.groups, *groups)))
             return index.model_copy(update={"slots": slots, "groups": open_groups})
 
-        await self.update_index(free)
+        await self.update_index(free_slot)
 
     async def close_group(self, group: str, firing: datetime | None = None) -> None:
         """Remove a settled group from the work in progress. If it is `firing`, give the time of its last delivery."""
@@ -205,8 +205,8 @@ class AlertInbox:
         def replace(values: Values) -> Values:
             index = InboxIndex.model_validate(values.get(INDEX_KEY, {}))
             self._require_lease(index)
-            changed = transform(index)
-            return {} if changed == index else {INDEX_KEY: changed.model_dump(mode="json")}
+            new_index = transform(index)
+            return {} if new_index == index else {INDEX_KEY: new_index.model_dump(mode="json")}
 
         return await self._update_values(replace)
 

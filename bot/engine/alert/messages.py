@@ -35,10 +35,10 @@ class AlertMessages:
 
     async def post_within_limit(self, name: str, group: AlertGroup, *, critical: bool = False) -> bool:
         """Post the message. Returns False if the hourly limit is reached. Diagnoses do not wait for the chat."""
-        allowed = await self.claim_quota(group.channel, group.key, critical=critical)
-        if allowed:
+        is_allowed = await self.claim_quota(group.channel, group.key, critical=critical)
+        if is_allowed:
             await self.publish(name, group)
-        return allowed
+        return is_allowed
 
     async def claim_quota(self, channel: str, key: str, *, critical: bool = False) -> bool:
         async with self.groups.lock(f"say:{channel}"):
@@ -70,42 +70,42 @@ class AlertMessages:
     async def post_summaries(self) -> None:
         index = await self.groups.inbox.index()
         now = self.clock.now()
-        deferred: dict[tuple[str, str], list[str]] = {}
+        lines_by_channel_hour: dict[tuple[str, str], list[str]] = {}
         for name in index.groups:
             group = await self.groups.inbox.group(name)
             if group is not None and not group.ts and await self._is_limit_reached(group.channel):
                 title, _ = format_alert_message(group)
-                deferred.setdefault((group.channel, hour_key(now)), []).append(f"waiting: {title}")
+                lines_by_channel_hour.setdefault((group.channel, hour_key(now)), []).append(f"waiting: {title}")
         for key, unposted in index.untold.items():
             channel = key.partition(" ")[0]
             line = f"never posted: {unposted.count} ({', '.join(unposted.names)})"
-            deferred.setdefault((channel, unposted.hour), []).append(line)
-        for (channel, hour), lines in deferred.items():
-            posted = await self._post_summary(channel, hour, lines)
-            if posted and hour != hour_key(now):
+            lines_by_channel_hour.setdefault((channel, unposted.hour), []).append(line)
+        for (channel, hour), lines in lines_by_channel_hour.items():
+            is_posted = await self._post_summary(channel, hour, lines)
+            if is_posted and hour != hour_key(now):
                 await self.groups.inbox.update_index(lambda current, key=f"{channel} {hour}": current.without(key))  # type: ignore[misc]
 
     async def _post_summary(self, channel: str, hour: str, lines: Sequence[str]) -> bool:
         key = f"alerts-held:{channel}:{hour}"
-        shown = list(lines)
+        summary_lines = list(lines)
         if len(lines) > MAX_SUMMARY_LINES:
             # The last line may be the count of unposted alerts, which must survive the truncation.
-            shown = [lines[-1], *lines[: MAX_SUMMARY_LINES - 1], f"and {len(lines) - MAX_SUMMARY_LINES} more"]
-        if self._summaries.get(key) == tuple(shown):
+            summary_lines = [lines[-1], *lines[: MAX_SUMMARY_LINES - 1], f"and {len(lines) - MAX_SUMMARY_LINES} more"]
+        if self._summaries.get(key) == tuple(summary_lines):
             return True
         title = "Alerts suppressed: this channel has reached its hourly message limit"
-        if await self.notifier.post_message(channel, key, title, shown) is None:
+        if await self.notifier.post_message(channel, key, title, summary_lines) is None:
             return False
         self._summaries.pop(key, None)
-        self._summaries[key] = tuple(shown)
+        self._summaries[key] = tuple(summary_lines)
         if len(self._summaries) > MAX_CACHED_SUMMARIES:
             del self._summaries[next(iter(self._summaries))]  # the oldest one: at worst its message is edited once more
         return True
 
     async def _is_limit_reached(self, channel: str, factor: int = 1) -> bool:
         """Whether the channel has reached its hourly limit. Messages of sweeps and alerts count together."""
-        used = await self.quota.count_recent(channel, self.clock.now())
-        return used >= factor * self.routes.routing().messages_per_hour
+        message_count = await self.quota.count_recent(channel, self.clock.now())
+        return message_count >= factor * self.routes.routing().messages_per_hour
 
 
 def hour_key(now: datetime) -> str:

@@ -56,7 +56,7 @@ class AlertWorker:
     """A name that is unique among the bots on this store, and stable across restarts."""
     inbox: AlertInbox = field(init=False)
     wake: asyncio.Event = field(init=False, default_factory=asyncio.Event)
-    _running: "dict[str, asyncio.Task[None]]" = field(init=False, default_factory=dict)
+    _tasks_by_group: "dict[str, asyncio.Task[None]]" = field(init=False, default_factory=dict)
     _summary_task: "asyncio.Task[bool] | None" = field(init=False, default=None)
     """Posts the summary of rate-limited alerts. That can take minutes, and must not delay new alerts."""
     _groups: AlertGroups = field(init=False)
@@ -79,15 +79,15 @@ class AlertWorker:
 
         Acknowledge it only after this. Raises AlertInboxFull, StoreUnavailable, ConfigError.
         """
-        routed = sum(
+        routed_count = sum(
             len(routed_alerts) for routed_alerts in alerts_by_channel(delivery, self.routes.routing()).values()
         )
-        self.meter.count("alerts_received", routed, routed="yes")
-        self.meter.count("alerts_received", len(delivery.alerts) - routed, routed="no")
-        if routed:
+        self.meter.count("alerts_received", routed_count, routed="yes")
+        self.meter.count("alerts_received", len(delivery.alerts) - routed_count, routed="no")
+        if routed_count:
             await self.inbox.enqueue(delivery)
             self.wake.set()
-        log.info("alerts.taken", alerts=len(delivery.alerts), routed=routed, receiver=delivery.receiver)
+        log.info("alerts.taken", alerts=len(delivery.alerts), routed=routed_count, receiver=delivery.receiver)
 
     async def run(self) -> None:
         """Process alerts until cancelled. If another bot takes over, abandon the current work and start again."""
@@ -162,22 +162,22 @@ class AlertWorker:
         return True
 
     async def _process_deliveries(self) -> None:
-        while (queued := await self.inbox.peek()) is not None:
-            slot, delivery = queued
-            opened: list[str] = []
+        while (next_delivery := await self.inbox.peek()) is not None:
+            slot, delivery = next_delivery
+            opened_groups: list[str] = []
             if delivery is None:
                 log.error("alerts.unreadable", slot=slot)
             else:
                 routing = self.routes.routing()
                 for channel, routed_alerts in alerts_by_channel(delivery, routing).items():
-                    opened += await self._add_to_group(delivery, channel, routed_alerts, routing)
-            await self.inbox.release(slot, opened)
+                    opened_groups += await self._add_to_group(delivery, channel, routed_alerts, routing)
+            await self.inbox.release(slot, opened_groups)
 
     async def _add_to_group(
         self, delivery: Delivery, channel: str, routed_alerts: Sequence[tuple[Alert, AlertRoute]], routing: AlertRouting
     ) -> Sequence[str]:
         name = alert_group_id(delivery, channel)
-        resolved = await self.addresses.find(routed_alerts, self.inventory)
+        hosts_by_address = await self.addresses.find(routed_alerts, self.inventory)
         async with self._groups.lock(name):
             previous = await self.inbox.group(name)
             now = self.clock.now()
@@ -191,7 +191,7 @@ class AlertWorker:
                 routing=routing,
                 inventory=self.inventory,
                 now=now,
-                resolved=resolved,
+                resolved=hosts_by_address,
             )
             if group is None:
                 return ()
@@ -215,14 +215,14 @@ class AlertWorker:
 
     async def _start_groups(self, tasks: asyncio.TaskGroup, retries: RetrySchedule) -> None:
         index = await self.inbox.index()
-        running = self._running
+        group_tasks = self._tasks_by_group
         retries.retain(set(index.groups))
         now = asyncio.get_running_loop().time()
-        for name in [name for name, task in running.items() if task.done()]:
-            del running[name]
+        for name in [name for name, task in group_tasks.items() if task.done()]:
+            del group_tasks[name]
         for name in index.groups:
-            if len(running) < MAX_CONCURRENT_GROUPS and name not in running and retries.is_due(name, now):
-                running[name] = tasks.create_task(self._run_group(name, retries))
+            if len(group_tasks) < MAX_CONCURRENT_GROUPS and name not in group_tasks and retries.is_due(name, now):
+                group_tasks[name] = tasks.create_task(self._run_group(name, retries))
         if self._summary_task is None or self._summary_task.done():
             self._summary_task = tasks.create_task(self.run_guarded(self._messages.post_summaries))
 

@@ -57,9 +57,9 @@ class Operation:
 
 async def _list_hosts(context: AssistantContext, args: questions.AskHosts) -> values.HostsAnswer:
     hosts = select_hosts(context.operations.inventory, args.target)
-    shown = hosts[:MAX_HOSTS]
+    listed_hosts = hosts[:MAX_HOSTS]
     states = await read_host_states(
-        context.history, context.sweeps, [host.name for host in shown], context.operations.store
+        context.history, context.sweeps, [host.name for host in listed_hosts], context.operations.store
     )
     return values.HostsAnswer(
         hosts=tuple(
@@ -70,7 +70,7 @@ async def _list_hosts(context: AssistantContext, args: questions.AskHosts) -> va
                 status=states[host.name].status if host.name in states else "",
                 read=format_timestamp(states[host.name].at) if host.name in states else "",
             )
-            for host in shown
+            for host in listed_hosts
         ),
         left_out=f"{len(hosts) - MAX_HOSTS} more hosts: select a group" if len(hosts) > MAX_HOSTS else "",
     )
@@ -97,19 +97,19 @@ async def _read_pods(context: AssistantContext, args: questions.AskPods) -> valu
 async def _list_findings(context: AssistantContext, args: questions.AskFindings) -> values.FaultsAnswer:
     hosts = [host.name for host in select_hosts(context.operations.inventory, args.target)]
     since = context.operations.clock.now() - ENDED_FAULTS_WINDOW if args.ended else None
-    current = map(current_fault, await read_findings(context.history, context.operations.store, hosts, since))
-    faults = [fault for fault in current if fault and (args.ended or fault.stage not in ENDED_STAGES)]
+    current_faults = map(current_fault, await read_findings(context.history, context.operations.store, hosts, since))
+    faults = [fault for fault in current_faults if fault and (args.ended or fault.stage not in ENDED_STAGES)]
     return answers.answer_faults(faults, _finding_titles(context))
 
 
 async def _read_history(context: AssistantContext, args: questions.AskHistory) -> values.HistoryAnswer:
-    host, *others = select_hosts(context.operations.inventory, args.host)
-    if others:
-        raise RequestError(f"history covers one host, but {args.host} selects {1 + len(others)}")
+    host, *other_hosts = select_hosts(context.operations.inventory, args.host)
+    if other_hosts:
+        raise RequestError(f"history covers one host, but {args.host} selects {1 + len(other_hosts)}")
     now = context.operations.clock.now()
     since = now - timedelta(seconds=parse_duration(args.since))
-    names = titles_by_measure(context.operations.playbooks.values())
-    history = await load_host_history(context.history, host.name, since, now, names)
+    measure_titles = titles_by_measure(context.operations.playbooks.values())
+    history = await load_host_history(context.history, host.name, since, now, measure_titles)
     return answers.answer_history(history, measure_histories(history, args.measure), _finding_titles(context))
 
 
@@ -121,11 +121,11 @@ async def _list_changes(context: AssistantContext, args: questions.AskChanges) -
         if record is None or record.change.host not in hosts:
             raise RequestError(f'there is no change "{args.change}": call `changes` without an ID to list them')
         return answers.answer_changes([record], await read_related(store, [record]), context.operations.clock.now())
-    selected = {host.name for host in select_hosts(context.operations.inventory, args.host or "all")}
+    selected_hosts = {host.name for host in select_hosts(context.operations.inventory, args.host or "all")}
     states = [ChangeState.PENDING] if args.waiting else []
-    only_host = next(iter(selected)) if len(selected) == 1 else None
+    only_host = next(iter(selected_hosts)) if len(selected_hosts) == 1 else None
     records = await store.list(states=states, host=only_host)
-    records = [record for record in records if record.change.host in selected]
+    records = [record for record in records if record.change.host in selected_hosts]
     return answers.answer_changes(records, await read_related(store, records), context.operations.clock.now())
 
 

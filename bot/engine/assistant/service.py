@@ -101,14 +101,14 @@ class AssistantService:
         store = self.operations.store
         now = self.operations.clock.now()
         key = (value_kinds.ASSISTANT_REQUESTS, caller.person)
-        second = int(now.timestamp())
+        epoch_second = int(now.timestamp())
 
         def admit(stored: Values) -> Values:
-            since = second - HOUR.total_seconds()
-            counts = Counter({at: count for at, count in stored.get(key, {}).items() if int(at) >= since})
-            if counts.total() < rules.requests_per_hour:
-                counts[str(second)] += 1
-                return {key: counts}
+            since = epoch_second - HOUR.total_seconds()
+            counts_by_second = Counter({at: count for at, count in stored.get(key, {}).items() if int(at) >= since})
+            if counts_by_second.total() < rules.requests_per_hour:
+                counts_by_second[str(epoch_second)] += 1
+                return {key: counts_by_second}
             return {}
 
         # Checking and counting share one transaction, so the limit holds for parallel requests and across bots.
@@ -154,13 +154,13 @@ def _describe_field(operation: Operation, name: str) -> str:
 
 
 def limit_inventory(inventory: Inventory, selector: str) -> Inventory:
-    pinned = pin_inventory(inventory)
-    hosts = {name: host for name, host in pinned.hosts.items() if selector_includes(selector, host)}
-    if len(hosts) == len(pinned.hosts):
-        return pinned
+    pinned_inventory = pin_inventory(inventory)
+    hosts = {name: host for name, host in pinned_inventory.hosts.items() if selector_includes(selector, host)}
+    if len(hosts) == len(pinned_inventory.hosts):
+        return pinned_inventory
     groups = {}
-    for name, members in pinned.groups.items():
+    for name, members in pinned_inventory.groups.items():
         allowed_members = tuple(member for member in members if member in hosts)
         if allowed_members:
             groups[name] = allowed_members
-    return pinned.model_copy(update={"hosts": hosts, "groups": groups})
+    return pinned_inventory.model_copy(update={"hosts": hosts, "groups": groups})

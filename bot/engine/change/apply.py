@@ -14,7 +14,7 @@ from datetime import timedelta
 from bot.core.change import approval, host_program, host_response
 from bot.core.change.approval import ChangeOutcome, ChangeRecord, ChangeState, Conditions, Decision, Declined
 from bot.core.change.change import Change
-from bot.core.change.host_program import MAX_BYTES, MAX_SKEW_SECONDS, START_WINDOW_SECONDS
+from bot.core.change.host_program import MAX_RESPONSE_BYTES, MAX_SKEW_SECONDS, START_WINDOW_SECONDS
 from bot.core.change.script_output import SCRIPT_CHANGED, describe_failed_script
 from bot.core.errors import ConfigError, RequestError
 from bot.core.gate.change_requests import format_change_request
@@ -51,22 +51,22 @@ async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord |
         raise RequestError(f'no change "{change_id}"')
     if record.state is not ChangeState.APPROVED:
         return Postponed(record, f"it is {record.state}")
-    if cooldown := approval.seconds_until_ready(record, context.clock.now()):
-        return Postponed(record, approval.explain_stability_wait(record, cooldown), retry_after=cooldown)
+    if wait_seconds := approval.seconds_until_ready(record, context.clock.now()):
+        return Postponed(record, approval.explain_stability_wait(record, wait_seconds), retry_after=wait_seconds)
     host = context.host(record.change.host)
     accounts = await context.read_voter_accounts(record)
     conditions = await context.read_conditions(host)
-    claimed = await context.store.transact(
+    claim_decision = await context.store.transact(
         change_id,
         lambda current: approval.claim_change(
             current, accounts, _with_current_time(context, conditions), owner=context.owner
         ),
     )
-    if isinstance(claimed, Declined):
-        return Postponed(claimed.record, claimed.reason)
-    if claimed.record.state is not ChangeState.CLAIMED:
-        return claimed.record
-    return await _send_change(context, claimed.record, host)
+    if isinstance(claim_decision, Declined):
+        return Postponed(claim_decision.record, claim_decision.reason)
+    if claim_decision.record.state is not ChangeState.CLAIMED:
+        return claim_decision.record
+    return await _send_change(context, claim_decision.record, host)
 
 
 async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:
@@ -89,7 +89,7 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
             change, nonce=nonce, now=int(started.timestamp()), layout=context.layout
         )
     output = await context.shell.run(
-        host, program, deadline=host_program.max_duration(change, context.layout), max_bytes=MAX_BYTES
+        host, program, deadline=host_program.max_duration(change, context.layout), max_bytes=MAX_RESPONSE_BYTES
     )
     answer = interpret_output(output, nonce, change)
     if isinstance(output, ProgramOutput) and output.timed_out and isinstance(answer, host_response.NoResponse):
@@ -108,9 +108,11 @@ async def _write_intent(context: ChangeContext, record: ChangeRecord, host: Host
         return await _release_change(context, record, str(error))
 
     def decide(current: ChangeRecord) -> Decision:
-        refreshed = _with_current_time(context, conditions)
-        deadline = refreshed.now + timedelta(seconds=START_WINDOW_SECONDS + MAX_SKEW_SECONDS)
-        return approval.record_intent(current, refreshed, fence=record.fence, deadline=deadline, accounts=accounts)
+        current_conditions = _with_current_time(context, conditions)
+        deadline = current_conditions.now + timedelta(seconds=START_WINDOW_SECONDS + MAX_SKEW_SECONDS)
+        return approval.record_intent(
+            current, current_conditions, fence=record.fence, deadline=deadline, accounts=accounts
+        )
 
     decision = await context.store.transact(record.change.id, decide)
     if not isinstance(decision, Declined):
@@ -137,11 +139,13 @@ async def _check_host_identity(context: ChangeContext, host: Host, change: Chang
     """None if this is the diagnosed host, a reason if it should be retried later, or the outcome if it is another."""
     nonce = context.clock.token()
     if host.uses_gate:
-        hello = format_script_request("greet", nonce)
+        hello_program = format_script_request("greet", nonce)
     else:
-        hello = f"printf 'netdiag-hello %s\\n' {nonce}\n"
+        hello_program = f"printf 'netdiag-hello %s\\n' {nonce}\n"
     deadline = SLOW_LOGIN_SECONDS + HELLO_TIMEOUT_SECONDS
-    output = await context.shell.run(host, hello, deadline=deadline, max_bytes=4096, silence=HELLO_TIMEOUT_SECONDS)
+    output = await context.shell.run(
+        host, hello_program, deadline=deadline, max_bytes=4096, silence=HELLO_TIMEOUT_SECONDS
+    )
     if isinstance(output, HostFailure):
         return f"{host.name} is unreachable: {output.reason}"
     if output.status != 0 or f"netdiag-hello {nonce}".encode() not in output.stdout:
@@ -154,11 +158,11 @@ async def _check_host_identity(context: ChangeContext, host: Host, change: Chang
 
 async def _release_change(context: ChangeContext, record: ChangeRecord, reason: str) -> ChangeRecord | Postponed:
     message = f"{reason}; nothing was sent; retrying until {record.change.expires}"
-    released = await context.store.transact(
+    release_decision = await context.store.transact(
         record.change.id,
         lambda current: approval.release_claim(current, context.clock.now(), fence=record.fence, reason=message),
     )
-    return Postponed(released.record, reason)
+    return Postponed(release_decision.record, reason)
 
 
 async def confirm_change(context: ChangeContext, host: Host, change: Change) -> ChangeOutcome:
@@ -176,7 +180,7 @@ async def confirm_change(context: ChangeContext, host: Host, change: Change) -> 
             program = host_program.compose_confirm_program(change, nonce=nonce, layout=context.layout)
         # Give a slow login nearly all the time, but leave enough for one retry if it hangs.
         timeout = max(LAST_ATTEMPT_SECONDS, deadline - loop.time() - LAST_ATTEMPT_SECONDS)
-        output = await context.shell.run(host, program, deadline=timeout, max_bytes=MAX_BYTES, fresh=True)
+        output = await context.shell.run(host, program, deadline=timeout, max_bytes=MAX_RESPONSE_BYTES, fresh=True)
         answer = interpret_output(output, nonce, change)
         if not isinstance(answer, host_response.NoResponse | host_response.RefusedOnHost):
             break
@@ -278,5 +282,5 @@ def to_readback(checks: tuple[host_response.CheckResult, ...]) -> tuple[tuple[st
 
 
 def format_readings(checks: tuple[host_response.CheckResult, ...]) -> str:
-    ordered = sorted(checks, key=lambda check: check.passed)
-    return "; ".join(f"{check.subject} is {check.output!r}" for check in ordered) or "nothing could be read"
+    failed_first = sorted(checks, key=lambda check: check.passed)
+    return "; ".join(f"{check.subject} is {check.output!r}" for check in failed_first) or "nothing could be read"

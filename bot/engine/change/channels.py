@@ -27,20 +27,20 @@ class HostChannels:
         sweeps that cover the host, smallest sweep first. Last are the alert channels, starting with the catch-all
         route.
         """
-        notified = [
+        notifications = [
             (fault.fingerprint == change.fingerprint, notification.at, channel)
             for fault in await self.history.faults(hosts=[change.host])
             for channel, notification in fault.told.items()
         ]
-        sweeps = []
+        sweep_channels = []
         for sweep in self.sweep_config.get_config().sweeps.values():
             hosts = [name for name, host in self.inventory.hosts.items() if selector_includes(sweep.target, host)]
             if sweep.enabled and change.host in hosts:
-                sweeps.append((len(hosts), sweep.channel))
-        alerts = [route.channel for route in reversed(self.routing().routes)]
-        ranked = [
-            *(channel for _, _, channel in sorted(notified, reverse=True)),
-            *(channel for _, channel in sorted(sweeps)),
-            *alerts,
+                sweep_channels.append((len(hosts), sweep.channel))
+        alert_channels = [route.channel for route in reversed(self.routing().routes)]
+        ranked_channels = [
+            *(channel for _, _, channel in sorted(notifications, reverse=True)),
+            *(channel for _, channel in sorted(sweep_channels)),
+            *alert_channels,
         ]
-        return [channel for channel in dict.fromkeys(ranked) if channel]
+        return [channel for channel in dict.fromkeys(ranked_channels) if channel]

@@ -104,10 +104,10 @@ class ChangeContext:
 
     async def read_conditions(self, host: Host) -> Conditions:
         """The current conditions. Raises ConfigError for an invalid policy, StoreUnavailable if it cannot be logged."""
-        policy, halted = await asyncio.gather(
+        policy, halt_reason = await asyncio.gather(
             current_policy(self.policy, self.store, self.clock), self.store.read_halt_reason()
         )
-        return Conditions(self.clock.now(), policy, host, halted)
+        return Conditions(self.clock.now(), policy, host, halt_reason)
 
     async def read_voter_accounts(self, record: ChangeRecord) -> Mapping[str, AccountStatus]:
         return {vote.actor: await self.directory.get_account(vote.actor) for vote in record.votes}

@@ -24,10 +24,10 @@ async def start_covered_change(
     StoreUnavailable.
     """
     # Only a transaction verifies a stored change against the audit log, and an edited one must not approve anything.
-    verified = (await context.store.transact(first.change.id, lambda value: Declined(value, ""))).record
-    if not first.change.digest == first.digest == verified.digest:
+    verified_record = (await context.store.transact(first.change.id, lambda value: Declined(value, ""))).record
+    if not first.change.digest == first.digest == verified_record.digest:
         return "the stored change is not the one that was approved"
-    first = verified
+    first = verified_record
     try:
         conditions = await context.read_conditions(context.host(change.host))
     except RequestError as error:
@@ -35,8 +35,8 @@ async def start_covered_change(
     if not change.created:
         requirement = approval.required_approval(change, conditions)
         ttl = 0 if isinstance(requirement, PolicyDenial) else requirement.ttl
-        times = {"created": conditions.now, "expires": conditions.now + timedelta(seconds=ttl)}
-        change = change.model_copy(update={name: format_timestamp(value) for name, value in times.items()})
+        timestamps = {"created": conditions.now, "expires": conditions.now + timedelta(seconds=ttl)}
+        change = change.model_copy(update={name: format_timestamp(value) for name, value in timestamps.items()})
     decision = approval.create_proposal(change, conditions, requester=first.asker, run=first.run, finding=finding)
     if not isinstance(decision, Transitioned):
         await context.store.append(decision.events)
@@ -74,9 +74,9 @@ async def start_covered_change(
 async def continue_each(records: Iterable[ChangeRecord], advance: Callable[[ChangeRecord], Awaitable[object]]) -> None:
     """Continue each change. A failure does not block the others; the last error is raised at the end."""
     last_error: StoreUnavailable | NetdiagError | None = None
-    for first in records:
+    for record in records:
         try:
-            await advance(first)
+            await advance(record)
         except (StoreUnavailable, NetdiagError) as error:
             last_error = error
     if last_error is not None:

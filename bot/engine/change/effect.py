@@ -68,12 +68,12 @@ async def verify_effect(context: ChangeContext, record: ChangeRecord, *, abort_r
         return await _store_effect(context, record, Effect.NOT_CHECKED, rollback_note, abort_reason=abort_reason)
     if not change.playbook:
         return await _store_effect(context, record, Effect.NOT_MEASURED, NOTHING_TO_MEASURE, abort_reason=abort_reason)
-    run = await read_run_data(context, record)
+    run_data = await read_run_data(context, record)
     try:
-        if question := read_question(change, run):
+        if question := read_question(change, run_data):
             effect, note, follow_up = await verify_by_path(context, record, question)
             return await _store_effect(context, record, effect, note, follow_up, abort_reason=abort_reason)
-        symptom = await _observe_symptom(context, record, run.get("params", {}))
+        symptom = await _observe_symptom(context, record, run_data.get("params", {}))
     except NetdiagError as error:
         symptom = SymptomState(Effect.UNKNOWN, f"not checked: {error}")
     effect = symptom.effect
@@ -149,16 +149,16 @@ async def _save_totals(context: ChangeContext, change: Change, scope: Mapping[st
     """Store the counters after a fix, so that later visits do not report the drops from before it."""
     totals = read_totals(snapshot, f"fix {change.fingerprint}")
     if totals and context.history:
-        fixed = totals.model_copy(update={"fixed": FixedFinding(id=change.finding, scope=scope)})
-        await context.history.put_totals(change.host, fixed.pack(), context.clock.now())
+        totals_after_fix = totals.model_copy(update={"fixed": FixedFinding(id=change.finding, scope=scope)})
+        await context.history.put_totals(change.host, totals_after_fix.pack(), context.clock.now())
 
 
 def _evaluate_symptom(
     playbook: Playbook, change: Change, stored_finding: Mapping[str, Any], snapshot: Snapshot, params: Mapping[str, Any]
 ) -> SymptomState:
     report = diagnose_snapshot([playbook], snapshot, params)
-    after = measure_evidence(playbook, change.finding, change.fingerprint, snapshot, params) or {}
-    measures = describe_measures(stored_finding.get("evidence", {}), after, units_of(playbook, change.finding))
+    new_evidence = measure_evidence(playbook, change.finding, change.fingerprint, snapshot, params) or {}
+    measures = describe_measures(stored_finding.get("evidence", {}), new_evidence, units_of(playbook, change.finding))
     comparison = join_measures(measures)
     finding = next((item for item in report.findings if item.fingerprint == change.fingerprint), None)
     if finding is not None:
@@ -166,15 +166,19 @@ def _evaluate_symptom(
     unknown_reason = next((check.reason for check in report.undecided if check.id == change.finding), None)
     if unknown_reason is not None:
         return SymptomState(Effect.UNKNOWN, f"not verified: {unknown_reason}")
-    impact = find_remaining_impact(playbook, change.finding, stored_finding.get("scope", {}), after, report.findings)
+    impact = find_remaining_impact(
+        playbook, change.finding, stored_finding.get("scope", {}), new_evidence, report.findings
+    )
     if impact:
-        remaining = find_remaining_measure(playbook, change.finding, after)
-        is_shown = remaining is not None and remaining[0].label in dict(measures)
+        remaining_measure = find_remaining_measure(playbook, change.finding, new_evidence)
+        is_shown = remaining_measure is not None and remaining_measure[0].label in dict(measures)
         return SymptomState(Effect.PERSISTS, comparison if is_shown else _join_sentences(impact, comparison), measures)
     causes = causes_of(playbook, change.finding)
     unknown_reason = next((check.reason for check in report.undecided if check.id in causes), None)
     if not unknown_reason:
-        unknown_reason = find_missing_evidence(playbook, change.finding, stored_finding.get("evidence", {}), after)
+        unknown_reason = find_missing_evidence(
+            playbook, change.finding, stored_finding.get("evidence", {}), new_evidence
+        )
     if unknown_reason:
         return SymptomState(Effect.UNKNOWN, f"the finding is gone, but recovery is not verified: {unknown_reason}")
     recovery_note = _join_sentences(stored_finding.get("relief", ""), comparison)
@@ -204,7 +208,7 @@ async def _propose_next_step(
     return Effect.NEEDS_FOLLOW_UP, reason, proposal.change
 
 
-async def _evaluate_result(context: ChangeContext, change: Change) -> str:
+async def _find_result_caveat(context: ChangeContext, change: Change) -> str:
     action = context.actions.get(change.action)
     if action is None or action.evaluate_result is None or not change.plan.takes or change.reverts:
         return ""
@@ -225,7 +229,7 @@ async def _store_effect(
     measures: Measures = (),
     abort_reason: str = "",
 ) -> ChangeRecord:
-    if caveat := await _evaluate_result(context, record.change):
+    if caveat := await _find_result_caveat(context, record.change):
         note = _join_sentences(note, caveat)
         measures = (*measures, (WATCH, caveat))
     if abort_reason:

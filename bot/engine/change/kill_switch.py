@@ -22,7 +22,7 @@ async def set_kill_switch(
     """Set the kill switch, or refuse with the reason in `message`. Raises ConfigError (policy) and StoreUnavailable."""
     active_policy = await current_policy(policy, store, clock)
     return await store.update_kill_switch(
-        lambda current: switch.set_kill_switch(current, account, reason, active_policy, clock.now())
+        lambda current_switch: switch.set_kill_switch(current_switch, account, reason, active_policy, clock.now())
     )
 
 
@@ -32,7 +32,7 @@ async def clear_kill_switch(
     """Vote to clear the kill switch. Raises the same errors as `set_kill_switch`."""
     active_policy = await current_policy(policy, store, clock)
     decision = await store.update_kill_switch(
-        lambda current: switch.clear_kill_switch(current, account, active_policy, clock.now())
+        lambda current_switch: switch.clear_kill_switch(current_switch, account, active_policy, clock.now())
     )
     if decision.cleared_switch is not None:
         await store.put_value(*LAST_CLEARED_KEY, decision.cleared_switch.model_dump())
@@ -42,10 +42,10 @@ async def clear_kill_switch(
 async def read_halt(store: StorePort) -> HaltStatus:
     """Why changes are stopped, and the kill switch if that is the cause. Raises StoreUnavailable."""
     reason = await store.read_halt_reason()
-    stored = await store.get_value(*KILL_SWITCH_KEY) if reason else None
-    current = KillSwitch.model_validate(stored) if stored else None
-    if current and current.description == reason:
-        return HaltStatus(reason, current)
+    stored_switch = await store.get_value(*KILL_SWITCH_KEY) if reason else None
+    current_switch = KillSwitch.model_validate(stored_switch) if stored_switch else None
+    if current_switch and current_switch.description == reason:
+        return HaltStatus(reason, current_switch)
     return HaltStatus(reason, None)  # a halt file takes precedence over the switch
 
 
@@ -64,5 +64,5 @@ async def read_halt_status(store: StorePort, policy: PolicySource, clock: Clock)
 
 async def read_cleared_switch(store: StorePort) -> KillSwitch | None:
     """The last cleared kill switch, with everyone who voted to clear it. Raises StoreUnavailable."""
-    stored = await store.get_value(*LAST_CLEARED_KEY)
-    return KillSwitch.model_validate(stored) if stored else None
+    stored_switch = await store.get_value(*LAST_CLEARED_KEY)
+    return KillSwitch.model_validate(stored_switch) if stored_switch else None

@@ -79,9 +79,9 @@ class NoticeService:
                 return await self._notify(record, state, step, rules, already_notified, on_card=on_card)
 
     async def _list_notified(self, record: ChangeRecord, step: NoticeStep) -> frozenset[str]:
-        pending = await self.store.list(states=[ChangeState.PENDING], limit=MAX_PENDING_CHANGES)
+        pending_records = await self.store.list(states=[ChangeState.PENDING], limit=MAX_PENDING_CHANGES)
         names: set[str] = set()
-        for other in notice_rules.list_similar_pending(record, pending, self.clock.now()):
+        for other in notice_rules.list_similar_pending(record, pending_records, self.clock.now()):
             state = await self.state(other.change.id)
             names.update(notice.name for notice in state.notices if notice.step is step and not notice.quiet)
         return frozenset(names)
@@ -119,8 +119,8 @@ class NoticeService:
             if last_notified is not None and now < last_notified + MIN_REMINDER_INTERVAL:
                 minutes = math.ceil((last_notified + MIN_REMINDER_INTERVAL - now).total_seconds() / 60)
                 return f"the approvers were just notified; try again in {minutes} min"
-            updated = await self._notify(record, state, NoticeStep.REMIND, self.source.rules())
-            new_notices = updated.notices[len(state.notices) :]
+            new_state = await self._notify(record, state, NoticeStep.REMIND, self.source.rules())
+            new_notices = new_state.notices[len(state.notices) :]
             if any(not notice.quiet for notice in new_notices):
                 return new_notices
             return "there is nobody to remind right now"
@@ -144,20 +144,22 @@ class NoticeService:
         except ConfigError as error:
             log.warning("notices.policy", change=record.change.id, error=str(error))
             return state
-        duties, members = await self._find_escalation_levels(record, policy, rules)
-        voters = notice_rules.list_voters(record, policy, members)
+        escalation_levels, members_by_group = await self._find_escalation_levels(record, policy, rules)
+        voters = notice_rules.list_voters(record, policy, members_by_group)
         recipients = tuple(
             Approver(approver.name, approver.slack) for approver in notice_rules.list_notified(record, state, voters)
         )
         levels_reached: tuple[str, ...] = ()
         if step in (NoticeStep.INITIAL, NoticeStep.ESCALATE) or not recipients:
-            needed = max(1, record.people - len(record.votes))
-            recipients, levels_reached = notice_rules.choose_next_approvers(policy, voters, duties, state.asked, needed)
+            approvals_needed = max(1, record.people - len(record.votes))
+            recipients, levels_reached = notice_rules.choose_next_approvers(
+                policy, voters, escalation_levels, state.asked, approvals_needed
+            )
         now = format_timestamp(self.clock.now())
-        quiet = record.asker.startswith("schedule:") and not rules.notify_for_sweeps
+        is_muted_sweep = record.asker.startswith("schedule:") and not rules.notify_for_sweeps
         notices = []
         for approver in recipients:
-            is_quiet = quiet or approver.name in already_notified
+            is_quiet = is_muted_sweep or approver.name in already_notified
             if not is_quiet:
                 is_quiet = not await self._claim_quota(record, step, approver, rules)
             notices.append(
@@ -169,12 +171,12 @@ class NoticeService:
             "since": state.since if step is NoticeStep.REMIND else now,
             "votes": len(record.votes),
         }
-        updated = state.model_copy(update=update)
-        await self._save_state(record, updated)
+        new_state = state.model_copy(update=update)
+        await self._save_state(record, new_state)
         log.info(
             "notices.told", change=record.change.id, step=str(step), people=[approver.name for approver in recipients]
         )
-        return updated
+        return new_state
 
     async def _claim_quota(
         self, record: ChangeRecord, step: NoticeStep, approver: Approver, rules: NoticeRules
@@ -195,26 +197,28 @@ class NoticeService:
         """The on-call levels in order, then the whole groups; and the members of Slack-backed groups."""
         levels = zip_longest(*(rules.on_call.get(group, ()) for group in record.groups))
         sources = [source for level in levels for source in level if source is not None]
-        duties = []
+        escalation_levels = []
         for source in sources:
             if people := await self.find_people(source, policy, rules):
                 usergroup_id = source.id if source.kind is OnCallKind.SLACK else ""
-                duties.append(EscalationLevel(str(source), people, usergroup_id))
-        members: dict[str, Sequence[str]] = {}
+                escalation_levels.append(EscalationLevel(str(source), people, usergroup_id))
+        members_by_group: dict[str, Sequence[str]] = {}
         for name in record.groups:
             group = policy.groups.get(name)
             if group is None:
                 continue
             if group.slack_usergroup:
                 usergroup = OnCallSource(OnCallKind.SLACK, group.slack_usergroup)
-                members[name] = await self.find_people(usergroup, policy, rules) or ()
-            duties.append(EscalationLevel(name, (*group.people, *members.get(name, ())), group.slack_usergroup or ""))
-        return duties, members
+                members_by_group[name] = await self.find_people(usergroup, policy, rules) or ()
+            escalation_levels.append(
+                EscalationLevel(name, (*group.people, *members_by_group.get(name, ())), group.slack_usergroup or "")
+            )
+        return escalation_levels, members_by_group
 
     async def needs_vote_from(self, record: ChangeRecord, key: str) -> bool:
         policy = self._read_policy()
-        _, members = await self._find_escalation_levels(record, policy, NoticeRules())
-        return find_person(policy, key) in notice_rules.list_voters(record, policy, members)
+        _, members_by_group = await self._find_escalation_levels(record, policy, NoticeRules())
+        return find_person(policy, key) in notice_rules.list_voters(record, policy, members_by_group)
 
     def name(self, key: str) -> str:
         return find_person(self._read_policy(), key) or ""

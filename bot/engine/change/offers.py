@@ -58,11 +58,13 @@ async def propose_offers(  # noqa: PLR0917
             key = _fix_key(offer)
             if key in proposals:
                 continue
-            existing = (pending or {}).get(_offer_key(host.name, finding.fingerprint, offer.action, offer.params))
+            pending_proposal = (pending or {}).get(
+                _offer_key(host.name, finding.fingerprint, offer.action, offer.params)
+            )
             request = ProposalRequest(
                 finding, offer, snapshot, host, actor, run, revision, hold_reason=reason, renews=step
             )
-            proposals[key] = existing or await propose_change(change_service, request)
+            proposals[key] = pending_proposal or await propose_change(change_service, request)
     return tuple(proposals.values())
 
 
@@ -79,13 +81,13 @@ async def _list_open_steps(change_service: ChangeService, host: Host) -> Sequenc
     try:
         open_records = await change_service.store.list(states=OPEN_STATES, host=host.name)
         if open_records:
-            applied = await change_service.store.list(states=[ChangeState.DONE], host=host.name)
+            applied_records = await change_service.store.list(states=[ChangeState.DONE], host=host.name)
         else:
-            applied = ()
+            applied_records = ()
     except StoreUnavailable:
         return ()  # proposing will fail too, and each proposal will say why
     later_ids = set()
-    for record in applied:
+    for record in applied_records:
         later_ids.add(record.follow_up)
         later_ids.update(step.change for step in record.change.later)
     return [record for record in open_records if record.change.id in later_ids]

@@ -52,11 +52,11 @@ async def add_flow_proposals(
         fixes = proposals_for(report, finding)
         is_remote = path_report.broken_at != report.host
         if is_remote and finding.severity is not Severity.INFO and find_proven_cause(path_report):
-            remote = await _propose_fixes(context, path_report, actor, run)
-            for fix in remote:
+            remote_fixes = await _propose_fixes(context, path_report, actor, run)
+            for fix in remote_fixes:
                 title = f"{fix.title} on {path_report.broken_at}"
                 proposals.append(fix.model_copy(update={"fingerprint": finding.fingerprint, "title": title}))
-            fixes += remote
+            fixes += remote_fixes
         for fix in fixes:
             await _store_question(context, f"{run}/{fix.fingerprint}", replace(question, attempts=2), [fix])
     return report.model_copy(update={"proposals": tuple(proposals)})

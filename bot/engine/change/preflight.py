@@ -22,7 +22,7 @@ from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.context import ChangeContext
 
 TIMEOUT_SECONDS = 30.0
-_MAX_BYTES = 16_384
+_MAX_OUTPUT_BYTES = 16_384
 
 
 async def add_planning_facts(context: ChangeContext, host: Host, offer: Offer, snapshot: Snapshot) -> Snapshot:
@@ -30,11 +30,11 @@ async def add_planning_facts(context: ChangeContext, host: Host, offer: Offer, s
     if context.kubernetes and any("endpoints" in action.may_read for action in actions):
         snapshot = await context.kubernetes.add_endpoints(host, snapshot, always=True)
     late_probes = dict.fromkeys(name for action in actions for name in action.reads_late)
-    names = [name for name in late_probes if name not in snapshot.outcomes]
+    probe_names = [name for name in late_probes if name not in snapshot.outcomes]
     if host.transport is Transport.REPLAY:
         return snapshot
-    if names:
-        snapshot = _add_visit(snapshot, names, await context.observer.quick_visit(host, names))
+    if probe_names:
+        snapshot = _add_visit(snapshot, probe_names, await context.observer.quick_visit(host, probe_names))
     # Each has its own visit, because an older gate refuses a whole visit for one parameter that it does not know.
     for probe in _list_target_probes(actions, offer):
         snapshot = _add_visit(snapshot, [probe.name], await context.observer.run_probe(host, probe))
@@ -52,8 +52,8 @@ def _list_target_probes(actions: Sequence[Action[Any]], offer: Offer) -> Iterato
                 yield probe
 
 
-def _add_visit(snapshot: Snapshot, names: Sequence[str], visit: VisitResult) -> Snapshot:
-    outcomes = dict.fromkeys(names, Unknown(visit.reason)) if isinstance(visit, HostFailure) else visit.outcomes
+def _add_visit(snapshot: Snapshot, probe_names: Sequence[str], visit: VisitResult) -> Snapshot:
+    outcomes = dict.fromkeys(probe_names, Unknown(visit.reason)) if isinstance(visit, HostFailure) else visit.outcomes
     return replace(snapshot, outcomes={**outcomes, **snapshot.outcomes})
 
 
@@ -63,7 +63,7 @@ async def find_gate_refusal(context: ChangeContext, host: Host, change: Change) 
     if host.uses_gate:
         for step in list_steps(change):
             request = format_change_request("check", step, context.actions)
-            output = await context.shell.run(host, request, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
+            output = await context.shell.run(host, request, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_OUTPUT_BYTES)
             if isinstance(output, HostFailure):
                 return f"the preflight check on {host.name} failed: {output.reason}"
             if output.status != 0:
@@ -80,7 +80,7 @@ async def find_preflight_error(context: ChangeContext, host: Host, change: Chang
         program = format_script_request("preflight", *tools)
     else:
         program = compose_preflight_program(tools, context.layout)
-    output = await context.shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
+    output = await context.shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_OUTPUT_BYTES)
     if isinstance(output, HostFailure):
         return f"the preflight check on {host.name} failed: {output.reason}"
     preflight = parse_preflight(output.stdout, tools)

@@ -145,10 +145,12 @@ async def submit_change(
     if not isinstance(decision, Transitioned):
         await context.store.append(decision.events)
         return _proposal_of_change(change, refused=decision.reason)
-    offered = () if finding is None else [(offer.action, _to_json_params(offer.params)) for offer in finding.offers]
+    offered_actions = (
+        () if finding is None else [(offer.action, _to_json_params(offer.params)) for offer in finding.offers]
+    )
 
     def admit(open_records: Sequence[ChangeRecord]) -> Admission:
-        return approval.admit_proposal(decision, open_records, context.clock.now(), offered=offered)
+        return approval.admit_proposal(decision, open_records, context.clock.now(), offered=offered_actions)
 
     # A check without the lock shows what to prepare. It is repeated under the lock if anything must be stored.
     preview = admit(await context.store.list(states=OPEN_STATES, host=change.host))
@@ -184,10 +186,10 @@ def plan_offer(context: ChangeContext, offer: Offer, snapshot: Snapshot) -> Plan
 def _build_draft(context: ChangeContext, request: ProposalRequest, plan: Plan, policy: Policy) -> Change:
     follow_up = _plan_follow_up(context, request.offer.then, request.snapshot)
     if request.renews:
-        step = request.renews.step
-        steps = request.renews.steps
+        step_number = request.renews.step
+        step_count = request.renews.steps
     else:
-        step, steps = number_steps(follow_up, request.previous_step)
+        step_number, step_count = number_steps(follow_up, request.previous_step)
     return Change(
         id=new_change_id(context),
         nonce=context.clock.token(),
@@ -209,8 +211,8 @@ def _build_draft(context: ChangeContext, request: ProposalRequest, plan: Plan, p
         then=follow_up,
         because=request.finding.harm,
         say=request.offer.say,
-        step=step,
-        steps=steps,
+        step=step_number,
+        steps=step_count,
         reason=request.reason,
     )
 
@@ -224,13 +226,13 @@ def _add_later_steps(
     planned afterwards, and every step gets its own approval. If a step can never run, the whole fix is refused, because
     the earlier steps would change the host for nothing.
     """
-    later: list[LaterStep] = []
+    later_steps: list[LaterStep] = []
     follow_up = draft.then
     while follow_up is not None and follow_up.together:
         plan = plan_offer(context, offer_of_follow_up(follow_up), request.snapshot)
         if reason := _explain_impossible_step(follow_up.action, plan, conditions):
             return Refused(f"this fix also needs {follow_up.action}, but {reason}")
-        earlier_plans = [draft.plan, *(step.plan for step in later)]
+        earlier_plans = [draft.plan, *(step.plan for step in later_steps)]
         if isinstance(plan, Refused) or any(invalidates(earlier, plan) for earlier in earlier_plans):
             return draft
         step = LaterStep(
@@ -241,11 +243,13 @@ def _add_later_steps(
             say=follow_up.say,
             again=context.actions[follow_up.action].activates_settings,
         )
-        later.append(step)
+        later_steps.append(step)
         follow_up = follow_up.then
-    combined = draft.model_copy(update={"later": tuple(later), "then": follow_up, "keeps": request.offer.keeps})
-    if later and not isinstance(approval.required_approval(combined, conditions), PolicyDenial):
-        return combined
+    multi_step_draft = draft.model_copy(
+        update={"later": tuple(later_steps), "then": follow_up, "keeps": request.offer.keeps}
+    )
+    if later_steps and not isinstance(approval.required_approval(multi_step_draft, conditions), PolicyDenial):
+        return multi_step_draft
     return draft
 
 

@@ -12,7 +12,12 @@ from datetime import timedelta
 from bot.core.change import approval, host_response
 from bot.core.change.approval import CLOCK_TOLERANCE, ChangeOutcome, ChangeRecord, ChangeState, Transitioned
 from bot.core.change.change import Change
-from bot.core.change.host_program import MAX_BYTES, MAX_SKEW_SECONDS, START_WINDOW_SECONDS, compose_inquiry_program
+from bot.core.change.host_program import (
+    MAX_RESPONSE_BYTES,
+    MAX_SKEW_SECONDS,
+    START_WINDOW_SECONDS,
+    compose_inquiry_program,
+)
 from bot.core.errors import RequestError
 from bot.core.gate.change_requests import format_change_request
 from bot.core.hosts.host import HostFailure
@@ -25,7 +30,7 @@ INQUIRY_TIMEOUT_SECONDS = 60.0
 MAX_START_DELAY = timedelta(seconds=START_WINDOW_SECONDS + MAX_SKEW_SECONDS)
 """How long after sending the host may still start a change. A later deadline means the clock was set back."""
 
-MAX_CONCURRENT = 8
+MAX_CONCURRENT_INQUIRIES = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +48,7 @@ async def reconcile_changes(context: ChangeContext) -> None:
             await context.store.transact(
                 record.change.id, lambda current: approval.end_expired_claim(current, context.clock.now())
             )
-    semaphore = asyncio.Semaphore(MAX_CONCURRENT)
+    semaphore = asyncio.Semaphore(MAX_CONCURRENT_INQUIRIES)
 
     async def settle(record: ChangeRecord) -> None:
         async with semaphore:
@@ -96,7 +101,7 @@ async def query_outcome(context: ChangeContext, change: Change) -> ChangeOutcome
         program = format_change_request("inquire", change, context.actions, nonce)
     else:
         program = compose_inquiry_program(change, nonce=nonce, layout=context.layout)
-    output = await context.shell.run(host, program, deadline=INQUIRY_TIMEOUT_SECONDS, max_bytes=MAX_BYTES)
+    output = await context.shell.run(host, program, deadline=INQUIRY_TIMEOUT_SECONDS, max_bytes=MAX_RESPONSE_BYTES)
     if isinstance(output, HostFailure):
         return StillUnknown(f"{host.name} cannot be read: {output.reason}")
     answer = interpret_output(output, nonce, change)
@@ -111,14 +116,14 @@ async def query_outcome(context: ChangeContext, change: Change) -> ChangeOutcome
     needs_persisting = bool(change.plan.lasting) and not is_persisted
     needs_confirmation = answer.state == "applied" or (answer.state == "confirmed" and needs_persisting)
     if is_applied and needs_confirmation:
-        confirmed = await confirm_change(context, host, change)
-        if confirmed.state is ChangeState.UNKNOWN:
-            return StillUnknown(confirmed.reason, in_progress=answer.armed)
-        return confirmed
-    settled = settle_outcome(answer)
-    if isinstance(settled, ChangeOutcome):
-        return replace(settled, output=answer.output)
-    return settled
+        confirm_outcome = await confirm_change(context, host, change)
+        if confirm_outcome.state is ChangeState.UNKNOWN:
+            return StillUnknown(confirm_outcome.reason, in_progress=answer.armed)
+        return confirm_outcome
+    outcome = settle_outcome(answer)
+    if isinstance(outcome, ChangeOutcome):
+        return replace(outcome, output=answer.output)
+    return outcome
 
 
 def settle_outcome(answer: host_response.InquiryResponse) -> ChangeOutcome | StillUnknown:
@@ -166,8 +171,8 @@ def _settle_by_state(
         return ChangeOutcome(state, message, readback)
     if has_new_state and not has_old_state:
         message = "the host did not record its completion, but the change is in effect"
-        if not_persisted := [check for check in answer.persistence_results if not check.passed]:
-            message += f"; it will NOT survive a reboot: {format_readings(tuple(not_persisted))}"
+        if failed_checks := [check for check in answer.persistence_results if not check.passed]:
+            message += f"; it will NOT survive a reboot: {format_readings(tuple(failed_checks))}"
         return ChangeOutcome(ChangeState.DONE, message, readback)
     return StillUnknown(
         f"the host recorded it as {answer.state!r}, but its state is inconclusive: "

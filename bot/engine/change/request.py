@@ -59,21 +59,21 @@ async def request_direct_change(
         raise NotProposed(refusal)
     playbooks = [playbook for playbook in context.playbooks.values() if _may_offer(playbook, action, raw_params)]
 
-    async def plan(host: Host) -> ProposalRequest:
+    async def build_request(host: Host) -> ProposalRequest:
         snapshot = await _read_host(context, host, action, playbooks, (account.actor, run))
-        requested = Offer(action=action.name, params=_complete_parameters(action, raw_params, snapshot))
-        finding, offer = _find_symptom(playbooks, action, requested, snapshot)
+        requested_offer = Offer(action=action.name, params=_complete_parameters(action, raw_params, snapshot))
+        finding, offer = _find_symptom(playbooks, action, requested_offer, snapshot)
         if finding is not NO_FINDING:
             revision = context.playbooks[finding.playbook].revision
         else:
             revision = ""
         return ProposalRequest(finding, offer, snapshot, host, account.actor, run, revision, reason=reason)
 
-    planned = await asyncio.gather(*map(plan, hosts), return_exceptions=True)
-    for result in planned:
+    plan_results = await asyncio.gather(*map(build_request, hosts), return_exceptions=True)
+    for result in plan_results:
         if isinstance(result, BaseException):
             raise result
-    requests = [item for item in planned if isinstance(item, ProposalRequest)]
+    requests = [item for item in plan_results if isinstance(item, ProposalRequest)]
     if len(hosts) > 1:
         proposal = await propose_rollout(context, requests)
     else:
@@ -145,17 +145,17 @@ def _find_namespace(name: str, snapshot: Snapshot) -> str:
     """Resolve a namespace id, label or owner name to its id. Unknown or ambiguous input is returned unchanged."""
     facts = snapshot.facts("netns")
     namespaces = facts.namespaces.values() if isinstance(facts, NetnsFacts) else ()
-    exact = [
+    exact_matches = [
         namespace.id
         for namespace in namespaces
         if name in (namespace.id, namespace.label) or (namespace.host and name == "host")
     ]
-    by_owner = [
+    owner_matches = [
         namespace.id
         for namespace in namespaces
         if name in (namespace.pod.rpartition("/")[2], namespace.container, namespace.container_id, namespace.process)
     ]
-    for matches in (exact, by_owner):
+    for matches in (exact_matches, owner_matches):
         if len(matches) == 1:
             return matches[0]
     return name
@@ -182,28 +182,28 @@ def _may_match(rule: OfferRule, action: Action[Any], raw_params: Mapping[str, An
 
 
 def _find_symptom(
-    playbooks: Sequence[Playbook], action: Action[Any], requested: Offer, snapshot: Snapshot
+    playbooks: Sequence[Playbook], action: Action[Any], requested_offer: Offer, snapshot: Snapshot
 ) -> tuple[Finding, Offer]:
     """The most severe finding that offers the same change (root causes first), and the offer with its follow-up."""
     findings = diagnose_snapshot(playbooks, snapshot, {}).findings if playbooks else ()
     for finding in sorted(findings, key=lambda item: (item.explained_by is not None, SEVERITY_RANK[item.severity])):
         steps = (step for offer in finding.offers for step in follow_chain(offer))
         for step in steps:
-            if step.action == action.name and _is_same_change(action, step, requested, snapshot):
+            if step.action == action.name and _is_same_change(action, step, requested_offer, snapshot):
                 # Only the requested step is proposed now. Its follow-up gets a separate approval.
                 follow_up = step.then.model_copy(update={"together": False}) if step.then else None
-                return finding, requested.model_copy(update={"then": follow_up})
-    return NO_FINDING, requested
+                return finding, requested_offer.model_copy(update={"then": follow_up})
+    return NO_FINDING, requested_offer
 
 
-def _is_same_change(action: Action[Any], offered: Offer, requested: Offer, snapshot: Snapshot) -> bool:
+def _is_same_change(action: Action[Any], finding_offer: Offer, requested_offer: Offer, snapshot: Snapshot) -> bool:
     """Whether both change the same target. The value may differ: verification shows whether it is enough."""
     try:
-        offered_params = _complete_parameters(action, offered.params, snapshot)
+        offered_params = _complete_parameters(action, finding_offer.params, snapshot)
     except RequestError:
         return False
     value_params = action.guide.value_params if action.guide else frozenset()
     offered_target = {name: value for name, value in offered_params.items() if name not in value_params}
-    requested_target = {name: value for name, value in requested.params.items() if name not in value_params}
-    sets_offered_values = all(name in requested.params for name in offered_params if name in value_params)
+    requested_target = {name: value for name, value in requested_offer.params.items() if name not in value_params}
+    sets_offered_values = all(name in requested_offer.params for name in offered_params if name in value_params)
     return offered_target == requested_target and sets_offered_values

@@ -27,39 +27,40 @@ async def propose_revert(context: ChangeContext, steps: Sequence[ChangeRecord], 
     Raises RequestError if nothing can be rolled back, or if the action, gate or policy refuses. Also raises ConfigError
     and StoreUnavailable.
     """
-    first = steps[0].change
+    first_step = steps[0].change
     if account.ineligible_reason:
         raise RequestError(f"{account.actor.key} may not request changes: {account.ineligible_reason}")
-    unfinished = next((record for record in steps[1:] if record.state not in FINAL_STATES), None)
-    if unfinished:
-        is_waiting = unfinished.state in {ChangeState.PENDING, ChangeState.APPROVED}
+    unfinished_step = next((record for record in steps[1:] if record.state not in FINAL_STATES), None)
+    if unfinished_step:
+        is_waiting = unfinished_step.state in {ChangeState.PENDING, ChangeState.APPROVED}
         if is_waiting:
-            hint = f"; to stop it: netdiag deny {unfinished.change.id} --reason ..."
+            hint = f"; to stop it: netdiag deny {unfinished_step.change.id} --reason ..."
         else:
             hint = ""
         raise RequestError(
-            f"{first.id} has not finished: {format_step_name(unfinished.change)} is {unfinished.state}{hint}"
+            f"{first_step.id} has not finished: "
+            f"{format_step_name(unfinished_step.change)} is {unfinished_step.state}{hint}"
         )
-    applied = [record.change for record in steps if record.state is ChangeState.DONE]
-    if not applied:
-        raise RequestError(f"{first.id} is {steps[0].state}: only an applied change can be rolled back")
-    if not any(step.plan.inverse for step in applied):
-        raise RequestError(f"{first.id} cannot be rolled back: {first.plan.summary} is irreversible")
-    if reason := explain_unsafe_undos(context, applied):
-        raise RequestError(f"{first.id} cannot be rolled back: {reason}")
-    conditions = await context.read_conditions(context.host(first.host))
+    applied_steps = [record.change for record in steps if record.state is ChangeState.DONE]
+    if not applied_steps:
+        raise RequestError(f"{first_step.id} is {steps[0].state}: only an applied change can be rolled back")
+    if not any(step.plan.inverse for step in applied_steps):
+        raise RequestError(f"{first_step.id} cannot be rolled back: {first_step.plan.summary} is irreversible")
+    if reason := explain_unsafe_rollbacks(context, applied_steps):
+        raise RequestError(f"{first_step.id} cannot be rolled back: {reason}")
+    conditions = await context.read_conditions(context.host(first_step.host))
     requester = find_person(conditions.policy, account.actor) or account.actor.key
     new_ids = iter(lambda: new_change_id(context), "")  # endless, because an ID is never empty
-    draft = build_rollback(applied, new_ids, context.clock.token(), requester, conditions.policy.version)
-    later = tuple([await _replan_step(context, first.host, step) for step in draft.later])
-    draft = draft.model_copy(update={"later": later})
+    draft = build_rollback(applied_steps, new_ids, context.clock.token(), requester, conditions.policy.version)
+    later_steps = tuple([await _replan_step(context, first_step.host, step) for step in draft.later])
+    draft = draft.model_copy(update={"later": later_steps})
     if isinstance(required_approval(draft, conditions), PolicyDenial):
         draft = draft.model_copy(update={"later": ()})
-    if reason := await find_gate_refusal(context, context.host(first.host), draft):
-        raise RequestError(f"{first.id} cannot be reverted: {reason}")
+    if reason := await find_gate_refusal(context, context.host(first_step.host), draft):
+        raise RequestError(f"{first_step.id} cannot be reverted: {reason}")
     proposal = await submit_change(context, draft, account.actor, run=steps[0].run, finding=None)
     if proposal.refused is not None:
-        raise RequestError(f"{first.id} cannot be rolled back: {proposal.refused}")
+        raise RequestError(f"{first_step.id} cannot be rolled back: {proposal.refused}")
     return proposal.change
 
 
@@ -76,12 +77,12 @@ async def _replan_step(context: ChangeContext, host: str, step: LaterStep) -> La
     return step.model_copy(update={"plan": plan}) if isinstance(plan, Plan) else step
 
 
-def explain_unsafe_undos(context: ChangeContext, applied: Sequence[Change]) -> str | None:
-    reasons = (explain_unsafe_undo(context, step) for step in applied if step.plan.inverse)
+def explain_unsafe_rollbacks(context: ChangeContext, applied: Sequence[Change]) -> str | None:
+    reasons = (explain_unsafe_rollback(context, step) for step in applied if step.plan.inverse)
     return next(filter(None, reasons), None)
 
 
-def explain_unsafe_undo(context: ChangeContext, change: Change) -> str | None:
+def explain_unsafe_rollback(context: ChangeContext, change: Change) -> str | None:
     """Why the previous state must not be restored, or None. The action decides (`Action.evaluate_undo`)."""
     action = context.actions.get(change.action)
     if action is None:
@@ -92,8 +93,8 @@ def explain_unsafe_undo(context: ChangeContext, change: Change) -> str | None:
         params = action.params.model_validate(dict(change.with_))
     except ValidationError as error:
         return f"{change.action} no longer accepts its parameters: {error.errors()[0]['msg']}"
-    refused = action.evaluate_undo(params, change.plan)
-    return refused.reason if isinstance(refused, Refused) else None
+    refusal = action.evaluate_undo(params, change.plan)
+    return refusal.reason if isinstance(refusal, Refused) else None
 
 
 def inverse_change(change: Change, new_id: str, nonce: str, requester: str, policy_version: str) -> Change:
@@ -158,16 +159,16 @@ def build_rollback(
     applied: Sequence[Change], new_ids: Iterator[str], nonce: str, requester: str, policy_version: str
 ) -> Change:
     """Roll back `applied` in reverse order, then repeat activating steps such as a reload. One must have an inverse."""
-    first, *rest = [
+    first_step, *other_steps = [
         inverse_change(step, next(new_ids), nonce, requester, policy_version)
         for step in reversed(applied)
         if step.plan.inverse
     ]
     repeated_ids = {step.id for step in list_repeated_steps(applied[0])}
-    repeated = [
+    repeated_steps = [
         step.model_copy(update={"id": next(new_ids), "reverts": step.id}) for step in applied if step.id in repeated_ids
     ]
-    later = tuple(
+    later_steps = tuple(
         LaterStep(
             change=step.id,
             action=step.action,
@@ -176,6 +177,6 @@ def build_rollback(
             reverts=step.reverts,
             again=step.reverts in repeated_ids,
         )
-        for step in (*rest, *repeated)
+        for step in (*other_steps, *repeated_steps)
     )
-    return first.model_copy(update={"later": later, "keeps": bool(later)})
+    return first_step.model_copy(update={"later": later_steps, "keeps": bool(later_steps)})

@@ -14,7 +14,7 @@ from bot.core.change.change import Change, OtherHost
 from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial
 from bot.core.report.report import Finding, Proposal
-from bot.core.status.change import GOOD_EFFECTS, SETTLED, change_status, find_phase, is_finished, is_past_expiry
+from bot.core.status.change import GOOD_EFFECTS, SETTLED_STATES, change_status, find_phase, is_finished, is_past_expiry
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.covered import continue_each, start_covered_change
@@ -35,26 +35,34 @@ BATCH_SIZE = 5
 async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalRequest]) -> Proposal:
     """Propose the same change on all hosts, with the first as the canary. Raises NotProposed if any host refuses."""
     drafts = [await draft_change(context, request) for request in requests]
-    planned = [(request.host.name, draft) for request, draft in zip(requests, drafts, strict=True)]
-    refused = {host: draft.refused for host, draft in planned if isinstance(draft, Proposal)}
-    if refused:
-        remaining = ",".join(request.host.name for request in requests if request.host.name not in refused)
-        details = "; ".join(f"{host}: {reason}" for host, reason in list(refused.items())[:5])
-        advice = f"Request it for the other hosts: {remaining}" if remaining else "No hosts remain"
+    host_drafts = [(request.host.name, draft) for request, draft in zip(requests, drafts, strict=True)]
+    refusals_by_host = {host: draft.refused for host, draft in host_drafts if isinstance(draft, Proposal)}
+    if refusals_by_host:
+        remaining_hosts = ",".join(
+            request.host.name for request in requests if request.host.name not in refusals_by_host
+        )
+        details = "; ".join(f"{host}: {reason}" for host, reason in list(refusals_by_host.items())[:5])
+        advice = f"Request it for the other hosts: {remaining_hosts}" if remaining_hosts else "No hosts remain"
         raise NotProposed(f"{details}. {advice}")
-    first, *rest = [draft for draft in drafts if isinstance(draft, Change)]
-    requirement = await _find_common_approval(context, (first, *rest))
+    canary, *other_drafts = [draft for draft in drafts if isinstance(draft, Change)]
+    requirement = await _find_common_approval(context, (canary, *other_drafts))
     now = context.clock.now()
-    times = {"created": format_timestamp(now), "expires": format_timestamp(now + timedelta(seconds=requirement.ttl))}
-    later = [draft.model_copy(update={**times, "follows": first.id}) for draft in rest]
-    for change in later:
+    timestamps = {
+        "created": format_timestamp(now),
+        "expires": format_timestamp(now + timedelta(seconds=requirement.ttl)),
+    }
+    other_changes = [draft.model_copy(update={**timestamps, "follows": canary.id}) for draft in other_drafts]
+    for change in other_changes:
         check_programs(context, change)
     findings = [
         None if request.finding is NO_FINDING else request.finding.model_dump(mode="json") for request in requests[1:]
     ]
-    stored = {"changes": [change.model_dump(mode="json", by_alias=True) for change in later], "findings": findings}
-    await context.store.put_value(value_kinds.ROLLOUT, first.id, stored)
-    others = tuple(
+    rollout_data = {
+        "changes": [change.model_dump(mode="json", by_alias=True) for change in other_changes],
+        "findings": findings,
+    }
+    await context.store.put_value(value_kinds.ROLLOUT, canary.id, rollout_data)
+    other_hosts = tuple(
         OtherHost(
             host=change.host,
             change=change.id,
@@ -62,9 +70,9 @@ async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalReq
             summary=change.plan.summary,
             steps=change.plan.shown_steps,
         )
-        for change in later
+        for change in other_changes
     )
-    return await submit_draft(context, requests[0], first.model_copy(update={"others": others}))
+    return await submit_draft(context, requests[0], canary.model_copy(update={"others": other_hosts}))
 
 
 async def _find_common_approval(context: ChangeContext, changes: Sequence[Change]) -> ApprovalRequirement:
@@ -79,12 +87,12 @@ async def _find_common_approval(context: ChangeContext, changes: Sequence[Change
     if len(set(risks.values())) > 1:
         details = ", ".join(f"{risk} on {host}" for host, risk in risks.items())
         raise NotProposed(f"the risk differs between hosts ({details}); request them separately")
-    (host, first), *rest = requirements
-    for other, requirement in rest:
-        if (requirement.quorum, requirement.groups) != (first.quorum, first.groups):
+    (host, first_requirement), *rest = requirements
+    for other_host, requirement in rest:
+        if (requirement.quorum, requirement.groups) != (first_requirement.quorum, first_requirement.groups):
             raise NotProposed(
-                f"{host} needs {first.description}, "
-                f"but {other} needs {requirement.description}; request them separately"
+                f"{host} needs {first_requirement.description}, "
+                f"but {other_host} needs {requirement.description}; request them separately"
             )
     return min((requirement for _, requirement in requirements), key=lambda requirement: requirement.ttl)
 
@@ -101,16 +109,18 @@ class Rollout:
 async def read_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
     """Raises StoreUnavailable."""
     records = [await context.store.get(other.change) for other in first.change.others]
-    started = (first, *(record for record in records if record is not None))
-    if not all(map(is_finished, started)):
-        return Rollout(started)
-    stored = await context.store.get_value(value_kinds.ROLLOUT, first.change.id)
-    all_succeeded = all(record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS for record in started)
-    missing = tuple(index for index, record in enumerate(records) if record is None)
-    is_stopped = stored is None or bool(stored.get("ended"))
+    started_records = (first, *(record for record in records if record is not None))
+    if not all(map(is_finished, started_records)):
+        return Rollout(started_records)
+    rollout_data = await context.store.get_value(value_kinds.ROLLOUT, first.change.id)
+    all_succeeded = all(
+        record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS for record in started_records
+    )
+    unstarted_indexes = tuple(index for index, record in enumerate(records) if record is None)
+    is_stopped = rollout_data is None or bool(rollout_data.get("ended"))
     can_continue = not is_past_expiry(first, context.clock.now()) and all_succeeded and not is_stopped
-    is_over = not can_continue or not missing
-    return Rollout(started, () if is_over else missing[:BATCH_SIZE], is_over)
+    is_over = not can_continue or not unstarted_indexes
+    return Rollout(started_records, () if is_over else unstarted_indexes[:BATCH_SIZE], is_over)
 
 
 async def continue_rollout(context: ChangeContext, first: ChangeRecord) -> Rollout:
@@ -127,53 +137,55 @@ async def continue_rollout(context: ChangeContext, first: ChangeRecord) -> Rollo
     return rollout
 
 
-async def _record_early_end(context: ChangeContext, first: ChangeRecord, started: Sequence[ChangeRecord]) -> None:
+async def _record_early_end(
+    context: ChangeContext, canary: ChangeRecord, started_records: Sequence[ChangeRecord]
+) -> None:
     """Store why a rollout that is over did not succeed on every host. A later rollback is not an early end."""
     now = context.clock.now()
-    is_incomplete = len(started) <= len(first.change.others)
-    failed = [
+    is_incomplete = len(started_records) <= len(canary.change.others)
+    failed_records = [
         record
-        for record in started
+        for record in started_records
         if record.effect not in GOOD_EFFECTS or (is_incomplete and record.state is not ChangeState.DONE)
     ]
-    if first.stopped or not (failed or is_incomplete):
+    if canary.stopped or not (failed_records or is_incomplete):
         return
-    stored = await context.store.get_value(value_kinds.ROLLOUT, first.change.id) or {}
-    reason = stored.get("ended") or f"the approval expired at {first.change.expires}"
-    if failed:
-        if failed[0].state is ChangeState.DONE:
-            detail = failed[0].effect_note
+    rollout_data = await context.store.get_value(value_kinds.ROLLOUT, canary.change.id) or {}
+    reason = rollout_data.get("ended") or f"the approval expired at {canary.change.expires}"
+    if failed_records:
+        if failed_records[0].state is ChangeState.DONE:
+            detail = failed_records[0].effect_note
         else:
-            detail = failed[0].reason
-        reason = f"{failed[0].change.host}: {detail or find_phase(failed[0], now).label}"
-    status = change_status(first, {record.change.id: record for record in started}, now)
+            detail = failed_records[0].reason
+        reason = f"{failed_records[0].change.host}: {detail or find_phase(failed_records[0], now).label}"
+    status = change_status(canary, {record.change.id: record for record in started_records}, now)
     summary = f"{status.progress_text}: {status.describe_hosts()}"
-    await context.store.transact(first.change.id, lambda current: stop_rollout(current, reason, summary, now))
+    await context.store.transact(canary.change.id, lambda current: stop_rollout(current, reason, summary, now))
 
 
-async def _start_change(context: ChangeContext, first: ChangeRecord, index: int) -> None:
+async def _start_change(context: ChangeContext, canary: ChangeRecord, index: int) -> None:
     """Store one host's change with the first one's votes. If the policy now forbids it, the rollout ends."""
-    stored = await context.store.get_value(value_kinds.ROLLOUT, first.change.id) or {}
-    if stored.get("ended"):
+    rollout_data = await context.store.get_value(value_kinds.ROLLOUT, canary.change.id) or {}
+    if rollout_data.get("ended"):
         return
-    change = Change.model_validate(stored["changes"][index])
-    finding = stored["findings"][index]
+    change = Change.model_validate(rollout_data["changes"][index])
+    finding = rollout_data["findings"][index]
     parsed_finding = Finding.model_validate(finding) if finding else None
-    digest_matches = change.digest == first.change.others[index].digest
+    digest_matches = change.digest == canary.change.others[index].digest
     if digest_matches:
-        error = await start_covered_change(context, first, change, parsed_finding)
+        error = await start_covered_change(context, canary, change, parsed_finding)
     else:
         error = "it is not what was approved"
     if error:
         await context.store.put_value(
-            value_kinds.ROLLOUT, first.change.id, {**stored, "ended": f"{change.host}: {error}"}
+            value_kinds.ROLLOUT, canary.change.id, {**rollout_data, "ended": f"{change.host}: {error}"}
         )
 
 
 async def continue_rollouts(context: ChangeContext) -> None:
-    started = [
+    canaries = [
         record
-        for record in await context.store.list(states=SETTLED, limit=50)
+        for record in await context.store.list(states=SETTLED_STATES, limit=50)
         if record.change.others and not record.stopped
     ]
-    await continue_each(started, lambda first: continue_rollout(context, first))
+    await continue_each(canaries, lambda first: continue_rollout(context, first))

@@ -14,13 +14,13 @@ from bot.core.status.change import is_finished
 from bot.engine.change.context import ChangeContext
 from bot.engine.change.covered import continue_each, start_covered_change
 from bot.engine.change.effect import verify_effect
-from bot.engine.change.revert import build_rollback, explain_unsafe_undos
+from bot.engine.change.revert import build_rollback, explain_unsafe_rollbacks
 from bot.engine.ports import value_kinds
 
 
 async def read_steps(context: ChangeContext, first: ChangeRecord) -> tuple[ChangeRecord, ...]:
-    later = [await context.store.get(step.change) for step in first.change.later]
-    return (first, *(record for record in later if record is not None))
+    later_records = [await context.store.get(step.change) for step in first.change.later]
+    return (first, *(record for record in later_records if record is not None))
 
 
 async def find_first_step(context: ChangeContext, record: ChangeRecord) -> ChangeRecord:
@@ -59,56 +59,58 @@ async def continue_sequence(context: ChangeContext, first: ChangeRecord) -> Chan
 
 async def _start_next_step(context: ChangeContext, first: ChangeRecord) -> str:
     steps = await read_steps(context, first)
-    last = steps[-1]
-    if last.state is ChangeState.DONE and last.change.later:
+    last_step = steps[-1]
+    if last_step.state is ChangeState.DONE and last_step.change.later:
         next_step = list_steps(first.change)[len(steps)]
         if reason := await start_covered_change(context, first, next_step, await _read_finding(context, first)):
             return f"{format_step_name(next_step)} was not started: {reason}"
         context.wake.set()
-        last = await context.store.get(next_step.id) or last  # it may already have expired
-    failed = last.state in FINAL_STATES and last.state is not ChangeState.DONE
-    if last.change.step and last.change.plan.title:
-        title = f" ({last.change.plan.title})"
+        last_step = await context.store.get(next_step.id) or last_step  # it may already have expired
+    has_failed = last_step.state in FINAL_STATES and last_step.state is not ChangeState.DONE
+    if last_step.change.step and last_step.change.plan.title:
+        title = f" ({last_step.change.plan.title})"
     else:
         title = ""
-    if failed:
-        return f"{format_step_name(last.change)}{title} was not applied: {last.reason}"
+    if has_failed:
+        return f"{format_step_name(last_step.change)}{title} was not applied: {last_step.reason}"
     return ""
 
 
 async def continue_sequences(context: ChangeContext) -> None:
-    started: dict[str, ChangeRecord] = {}
+    first_steps_by_id: dict[str, ChangeRecord] = {}
     for record in await context.store.list(states=[ChangeState.DONE]):
         if record.change.later and not record.effect_note:
             first = await find_first_step(context, record)
-            started.setdefault(first.change.id, first)
+            first_steps_by_id.setdefault(first.change.id, first)
     # newest first, so that a rollback finishes before the change that it reverts
-    await continue_each(started.values(), lambda first: continue_sequence(context, first))
+    await continue_each(first_steps_by_id.values(), lambda first: continue_sequence(context, first))
 
 
 async def _start_rollback(context: ChangeContext, first: ChangeRecord, explanation: str) -> str:
     """Roll back the applied steps under the original approval. Returns why the sequence ended and what remains."""
     states = {record.change.id: record.state for record in await read_steps(context, first)}
     # Use the steps as approved: the stored copies have not been verified against the audit log.
-    applied = [step for step in list_steps(first.change) if states.get(step.id) is ChangeState.DONE]
-    if first.change.keeps or not applied:
+    applied_steps = [step for step in list_steps(first.change) if states.get(step.id) is ChangeState.DONE]
+    if first.change.keeps or not applied_steps:
         return explanation
-    irreversible = [step.plan.summary for step in applied if not step.plan.inverse]
-    if len(irreversible) < len(applied):
-        refusal = explain_unsafe_undos(context, applied)
+    irreversible_summaries = [step.plan.summary for step in applied_steps if not step.plan.inverse]
+    if len(irreversible_summaries) < len(applied_steps):
+        refusal = explain_unsafe_rollbacks(context, applied_steps)
     else:
-        refusal = f"{', '.join(irreversible)} is irreversible"
+        refusal = f"{', '.join(irreversible_summaries)} is irreversible"
     if not refusal:
         remaining_titles = [
-            step.plan.title or step.plan.summary for step in list_irreversible_steps(first.change) if step in applied
+            step.plan.title or step.plan.summary
+            for step in list_irreversible_steps(first.change)
+            if step in applied_steps
         ]
         if remaining_titles:
             reason = f"{explanation}; irreversible steps stay applied: {', '.join(remaining_titles)}"
         else:
             reason = explanation
-        new_ids = (_rollback_id(first.change, number) for number in range(len(applied)))
+        new_ids = (_rollback_id(first.change, number) for number in range(len(applied_steps)))
         rollback = build_rollback(
-            applied, new_ids, context.clock.token(), first.change.requester, first.change.policy_version
+            applied_steps, new_ids, context.clock.token(), first.change.requester, first.change.policy_version
         )
         change = rollback.model_copy(update={"follows": first.change.id, "reason": reason, "created": ""})
         refusal = await start_covered_change(context, first, change)
@@ -122,21 +124,23 @@ async def _record_overall_effect(
     context: ChangeContext, steps: Sequence[ChangeRecord], reason: str
 ) -> ChangeRecord | None:
     """Store the overall effect with each applied step. `reason` is the reason for an early end."""
-    applied = [record for record in steps if record.state is ChangeState.DONE]
-    if not applied:
+    applied_steps = [record for record in steps if record.state is ChangeState.DONE]
+    if not applied_steps:
         return None
-    last = applied[-1]
-    if not is_finished(last):
-        last = await verify_effect(context, last, abort_reason=reason)
-    if not is_finished(last):
-        return last
+    last_step = applied_steps[-1]
+    if not is_finished(last_step):
+        last_step = await verify_effect(context, last_step, abort_reason=reason)
+    if not is_finished(last_step):
+        return last_step
 
     def copy_effect(current: ChangeRecord) -> Decision:
         now = context.clock.now()
-        note = last.effect_note
-        return record_effect(current, last.effect, note, now, follow_up=last.follow_up, measures=last.measures)
+        note = last_step.effect_note
+        return record_effect(
+            current, last_step.effect, note, now, follow_up=last_step.follow_up, measures=last_step.measures
+        )
 
-    for record in applied[:-1]:
+    for record in applied_steps[:-1]:
         if not record.effect_note:
             await verify_effect(context, record)  # a process may have died between a rollback and recording it
             await context.store.transact(record.change.id, copy_effect)

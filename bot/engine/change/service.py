@@ -44,18 +44,18 @@ class ChangeService(ChangeContext):
 
     async def approve(self, change_id: str, account: AccountStatus, reason: str = "") -> Decision:
         """Cast a vote, with an optional reason. Raises RequestError (unknown change), ConfigError, StoreUnavailable."""
-        target, conditions = await self._find_change(change_id)
+        change, conditions = await self._find_change(change_id)
         decision = await self.store.transact(
-            target.id, lambda current: approval.approve_change(current, account, conditions, reason)
+            change.id, lambda current: approval.approve_change(current, account, conditions, reason)
         )
         self.wake.set()
         return decision
 
     async def deny(self, change_id: str, account: AccountStatus, reason: str) -> Decision:
         """Deny a change, or withdraw it. Raises RequestError for an unknown change, ConfigError, StoreUnavailable."""
-        target, conditions = await self._find_change(change_id, require_host=False)
+        change, conditions = await self._find_change(change_id, require_host=False)
         return await self.store.transact(
-            target.id, lambda current: approval.deny_change(current, account, reason, conditions)
+            change.id, lambda current: approval.deny_change(current, account, reason, conditions)
         )
 
     async def settle(self, change_id: str, account: AccountStatus, outcome: ChangeState, reason: str) -> Decision:
@@ -64,8 +64,8 @@ class ChangeService(ChangeContext):
         Raises RequestError, ConfigError, StoreUnavailable.
         """
         record = await self.get_record(change_id)
-        target, conditions = await self._find_change(change_id, require_host=False)
-        in_inventory = target.host in self.inventory.hosts
+        change, conditions = await self._find_change(change_id, require_host=False)
+        in_inventory = change.host in self.inventory.hosts
 
         def decide(current: ChangeRecord, busy_reason: str = "") -> Decision:
             return approval.settle_manually(
@@ -78,7 +78,7 @@ class ChangeService(ChangeContext):
             still_unknown = await reconcile.settle_unknown(self, record)
             if still_unknown is not None and still_unknown.in_progress:
                 busy_reason = still_unknown.reason
-        return await self.store.transact(target.id, lambda current: decide(current, busy_reason))
+        return await self.store.transact(change.id, lambda current: decide(current, busy_reason))
 
     async def revert(self, change_id: str, account: AccountStatus) -> ChangeRecord:
         """Propose the rollback of an applied change and its steps. Raises the same errors as `propose_revert`."""
@@ -104,7 +104,7 @@ class ChangeService(ChangeContext):
     async def reconcile(self) -> None:
         await reconcile.reconcile_changes(self)
 
-    async def settle_abandoned(self) -> str | None:
+    async def try_settle_abandoned(self) -> str | None:
         """Settle abandoned changes unless a bot is running.
 
         Returns any error, so that a read-only store stays usable.
@@ -128,9 +128,9 @@ class ChangeService(ChangeContext):
 
         Unless `require_host` is set, its host may have left the inventory.
         """
-        target = (await self.get_record(change_id)).change
+        change = (await self.get_record(change_id)).change
         if require_host:
-            host = self.host(target.host)
+            host = self.host(change.host)
         else:
-            host = self.inventory.hosts.get(target.host) or Host(name=target.host, address="")
-        return target, await self.read_conditions(host)
+            host = self.inventory.hosts.get(change.host) or Host(name=change.host, address="")
+        return change, await self.read_conditions(host)

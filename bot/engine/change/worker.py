@@ -8,7 +8,14 @@ from typing import Any
 
 import structlog
 
-from bot.core.change.approval import IN_FLIGHT_STATES, ChangeRecord, ChangeState, Effect, expire_change, explain_expiry
+from bot.core.change.approval import (
+    IN_FLIGHT_STATES,
+    ChangeRecord,
+    ChangeState,
+    Effect,
+    expire_change,
+    find_expiry_reason,
+)
 from bot.core.errors import NetdiagError, RequestError
 from bot.core.status.change import is_finished
 from bot.core.timestamps import format_timestamp, parse_timestamp
@@ -31,7 +38,7 @@ HEARTBEAT_TIMEOUT_SECONDS = 20.0
 RECONCILE_INTERVAL = 10.0
 LOOP_NAMES = frozenset({"heartbeat", "settle", "start", "steps", "rollouts"})
 """The parts of the loop, as `ChangeContext.errors` names them."""
-MAX_CONCURRENT = 8
+MAX_CONCURRENT_CHANGES = 8
 EFFECT_CHECK_WINDOW = timedelta(days=1)
 """How long after a change its effect is still checked, if that did not happen at once."""
 
@@ -98,8 +105,8 @@ async def _run_loop(context: ChangeContext, retries: RetrySchedule) -> None:
                         await context.wake.wait()
         except asyncio.CancelledError:
             # Let the changes that are being applied finish: that is faster than settling them afterwards.
-            if running := [task for task in tasks_by_host.values() if not task.done()]:
-                await asyncio.wait(running, timeout=SHUTDOWN_GRACE_SECONDS)
+            if running_tasks := [task for task in tasks_by_host.values() if not task.done()]:
+                await asyncio.wait(running_tasks, timeout=SHUTDOWN_GRACE_SECONDS)
             raise
 
 
@@ -111,17 +118,17 @@ async def _start_ready_changes(
 ) -> None:
     await expire_old_changes(context)
     records = await context.store.list(states=sorted({ChangeState.APPROVED} | IN_FLIGHT_STATES))
-    waiting = [record for record in records if record.state is ChangeState.APPROVED]
-    retries.retain({record.change.id for record in waiting})
-    for stale_key in context.errors.keys() - {record.change.id for record in waiting} - LOOP_NAMES:
+    approved_records = [record for record in records if record.state is ChangeState.APPROVED]
+    retries.retain({record.change.id for record in approved_records})
+    for stale_key in context.errors.keys() - {record.change.id for record in approved_records} - LOOP_NAMES:
         del context.errors[stale_key]
     busy_hosts = {record.change.host for record in records if record.state in IN_FLIGHT_STATES}
     busy_hosts |= {host for host, task in tasks_by_host.items() if not task.done()}
     now = asyncio.get_running_loop().time()
-    for record in reversed(waiting):  # the oldest first
+    for record in reversed(approved_records):  # the oldest first
         host = record.change.host
         running_count = sum(not task.done() for task in tasks_by_host.values())
-        if host in busy_hosts or running_count >= MAX_CONCURRENT:
+        if host in busy_hosts or running_count >= MAX_CONCURRENT_CHANGES:
             continue
         if retries.is_due(record.change.id, now):
             busy_hosts.add(host)
@@ -191,13 +198,13 @@ async def wait_until_finished(context: ChangeContext, change_id: str) -> ChangeR
 
 async def _wait_for_steps(context: ChangeContext, record: ChangeRecord) -> bool:
     """Apply a change's later steps. Returns False if one needs an approval or a manual check."""
-    awaited = await continue_sequence(context, await find_first_step(context, record))
-    if awaited is None:
+    awaited_step = await continue_sequence(context, await find_first_step(context, record))
+    if awaited_step is None:
         return True
-    if awaited.change.id == record.change.id:  # another process is verifying it
+    if awaited_step.change.id == record.change.id:  # another process is verifying it
         await asyncio.sleep(context.poll_interval)
         return True
-    return is_finished(await wait_until_finished(context, awaited.change.id))
+    return is_finished(await wait_until_finished(context, awaited_step.change.id))
 
 
 async def _is_host_busy(context: ChangeContext, record: ChangeRecord) -> bool:
@@ -214,8 +221,8 @@ async def finish_rollout(context: ChangeContext, first: ChangeRecord) -> None:
         if rollout.is_over:
             await continue_rollout(context, first)  # records an early end, if the running bot has not done so yet
             return
-        waiting = [record.change.id for record in rollout.started if not is_finished(record)]
-        results = await asyncio.gather(*(wait_until_finished(context, change_id) for change_id in waiting))
+        unfinished_ids = [record.change.id for record in rollout.started if not is_finished(record)]
+        results = await asyncio.gather(*(wait_until_finished(context, change_id) for change_id in unfinished_ids))
         if not all(map(is_finished, results)):
             return  # a host needs an approval or a manual check
         await asyncio.sleep(0 if results else context.poll_interval)
@@ -226,17 +233,19 @@ async def settle_unfinished(context: ChangeContext) -> None:
         await store_outcome(context, record, result)
     await reconcile_changes(context)
     for record in await context.store.list(states=[ChangeState.DONE], limit=50):
-        settled = parse_timestamp(record.settled_at or record.change.created)
-        age = context.clock.now() - settled
-        recent = age < EFFECT_CHECK_WINDOW or record.change.reverts  # a rollback only marks the original change
-        if not record.effect_note and record.effect is Effect.NOT_CHECKED and recent:
+        settled_at = parse_timestamp(record.settled_at or record.change.created)
+        age = context.clock.now() - settled_at
+        is_worth_checking = (
+            age < EFFECT_CHECK_WINDOW or record.change.reverts
+        )  # a rollback only marks the original change
+        if not record.effect_note and record.effect is Effect.NOT_CHECKED and is_worth_checking:
             await verify_effect(context, record)
 
 
 async def expire_old_changes(context: ChangeContext) -> None:
     now = context.clock.now()
     for record in await context.store.list(states=[ChangeState.PENDING, ChangeState.APPROVED]):
-        if explain_expiry(record.change, now):
+        if find_expiry_reason(record.change, now):
             await context.store.transact(record.change.id, lambda current: expire_change(current, now))
 
 

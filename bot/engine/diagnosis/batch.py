@@ -60,9 +60,17 @@ def is_remote(host: Host) -> bool:
 
 def hash_hosts(hosts: Iterable[Host], inventory: Inventory) -> Mapping[str, str]:
     """Hash everything that each host's report depends on. Login settings are excluded: they may vary by worker."""
-    common = json.dumps((dict(inventory.expect), locate_destinations(inventory)), default=str)
+    shared_inputs = json.dumps((dict(inventory.expect), locate_destinations(inventory)), default=str)
     inputs = {
-        host.name: (host.transport, host.address, host.port, dict(host.labels), host.groups, dict(host.expect), common)
+        host.name: (
+            host.transport,
+            host.address,
+            host.port,
+            dict(host.labels),
+            host.groups,
+            dict(host.expect),
+            shared_inputs,
+        )
         for host in hosts
     }
     return {name: _short_hash(json.dumps(fields, default=str)) for name, fields in inputs.items()}
@@ -98,19 +106,21 @@ class BatchReader:
 
     async def start(self, batch: Batch, tasks: asyncio.TaskGroup, on_result: OnResult) -> None:
         """Start a task for each host as slots become free. Returns once the last one has started."""
-        pinned = pin_files(self)
-        playbooks = [pinned.playbooks[name] for name in batch.playbooks if name in pinned.playbooks]
+        pinned_reader = pin_files(self)
+        playbooks = [pinned_reader.playbooks[name] for name in batch.playbooks if name in pinned_reader.playbooks]
         playbooks_match = {playbook.name: hash_playbook(playbook) for playbook in playbooks} == batch.playbooks
-        reader = ComparingReader(self._get_reader(batch.run, pinned.inventory, playbooks), self.history, batch.sweep)
-        hosts = {name: host for name in batch.hosts if (host := pinned.inventory.hosts.get(name))}
-        hashes = hash_hosts(hosts.values(), pinned.inventory)
+        reader = ComparingReader(
+            self._get_reader(batch.run, pinned_reader.inventory, playbooks), self.history, batch.sweep
+        )
+        hosts = {name: host for name in batch.hosts if (host := pinned_reader.inventory.hosts.get(name))}
+        hashes = hash_hosts(hosts.values(), pinned_reader.inventory)
         for name, digest in batch.hosts.items():
             if not playbooks_match or hashes.get(name) != digest:
                 tasks.create_task(on_result(name, None))
                 continue
-            started = asyncio.Event()
-            tasks.create_task(self._read(reader, hosts[name], playbooks, batch.params, started, on_result))
-            await started.wait()
+            slot_acquired = asyncio.Event()
+            tasks.create_task(self._read(reader, hosts[name], playbooks, batch.params, slot_acquired, on_result))
+            await slot_acquired.wait()
 
     def _get_reader(self, run: str, inventory: Inventory, playbooks: Iterable[Playbook]) -> ExpectedPaths:
         """The run's host reader. All batches of a run share it, because it limits the number of path tests."""
@@ -131,11 +141,11 @@ class BatchReader:
         host: Host,
         playbooks: list[Playbook],
         params: Mapping[str, Any],
-        started: asyncio.Event,
+        slot_acquired: asyncio.Event,
         on_result: OnResult,
     ) -> None:
         async with self._slots.acquire():
-            started.set()
+            slot_acquired.set()
             result = None
             try:
                 visit = await reader.visit(host, list_visit_probes(playbooks))
@@ -153,5 +163,7 @@ def drop_unneeded_facts(snapshot: Snapshot, report: HostReport, playbooks: Itera
     """Drop the facts that the leader does not need; see `bot.engine.ports.readers.OnVisit`."""
     if any(finding.offers for finding in report.findings):
         return snapshot
-    needed = probes_to_keep(playbooks) | collect_unread_parts(snapshot).keys()
-    return replace(snapshot, outcomes={name: outcome for name, outcome in snapshot.outcomes.items() if name in needed})
+    needed_probes = probes_to_keep(playbooks) | collect_unread_parts(snapshot).keys()
+    return replace(
+        snapshot, outcomes={name: outcome for name, outcome in snapshot.outcomes.items() if name in needed_probes}
+    )

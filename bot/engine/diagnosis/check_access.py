@@ -27,15 +27,15 @@ OPTIONAL_TOOLS = ("conntrack", "ethtool", "ipvsadm", "journalctl", "systemctl", 
 """Needed only on hosts that use the corresponding feature."""
 
 TIMEOUT_SECONDS = 30.0
-_MAX_BYTES = 131_072
+_MAX_OUTPUT_BYTES = 131_072
 
-_PROGRAM = f"""\
+_ACCESS_SCRIPT = f"""\
 date +%s.%N
 for tool in {" ".join(REQUIRED_TOOLS + OPTIONAL_TOOLS)}; do command -v "$tool" >/dev/null 2>&1 && echo "$tool"; done
 :"""
 _SERVICES_SCRIPT = UNPRIVILEGED + read_script(__name__, "check_access.find_services.sh")
 """Prints the systemd version, and the services with a TCP listener that do not support reload."""
-SCRIPTS = {"access": _PROGRAM, "services": _SERVICES_SCRIPT}
+SCRIPTS = {"access": _ACCESS_SCRIPT, "services": _SERVICES_SCRIPT}
 """The scripts that a gate host has installed for these checks."""
 _SYSTEMD = re.compile(r"^systemd ([0-9]{1,4})", re.MULTILINE)
 _NO_RELOAD = re.compile(r"^no-reload (.+)", re.MULTILINE)
@@ -134,16 +134,16 @@ class _TimedOutput:
 
 async def check_host_access(shell: Shell, host: Host, clock: Clock) -> AccessResult:
     """Measure one host: first with a new connection (an open one is replaced), then on the open connection."""
-    cold = await _run_test_program(shell, host, clock)
+    cold_run = await _run_test_program(shell, host, clock)
     # A single round trip means that an open connection was reused.
-    if not isinstance(cold, HostFailure) and cold.output.round_trips == 1:
-        cold = await _run_test_program(shell, host, clock, fresh=True)
-    if isinstance(cold, HostFailure):
-        return cold
-    warm = await _run_test_program(shell, host, clock)
-    if isinstance(warm, HostFailure):
-        return warm
-    access = _build_access(host, cold, warm)
+    if not isinstance(cold_run, HostFailure) and cold_run.output.round_trips == 1:
+        cold_run = await _run_test_program(shell, host, clock, fresh=True)
+    if isinstance(cold_run, HostFailure):
+        return cold_run
+    warm_run = await _run_test_program(shell, host, clock)
+    if isinstance(warm_run, HostFailure):
+        return warm_run
+    access = _build_access(host, cold_run, warm_run)
     if isinstance(access, HostFailure):
         return access
     return await _add_change_limits(shell, host, access)
@@ -160,7 +160,7 @@ async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> Ac
         programs = [_SERVICES_SCRIPT + compose_preflight_program(PROGRAM_TOOLS)]
     stdout = b""
     for program in programs:
-        output = await shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_BYTES)
+        output = await shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_OUTPUT_BYTES)
         if isinstance(output, HostFailure):
             return output
         if output.status is None:
@@ -183,19 +183,19 @@ async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> Ac
 
 
 async def _check_gate(shell: Shell, host: Host, text: str) -> GateAccess:
-    def find(word: str) -> list[str]:
+    def find_values(word: str) -> list[str]:
         return [sanitize_text(rest, 300) for rest in re.findall(rf"^{word} (.+)", text, re.MULTILINE)]
 
-    ungated = host.model_copy(update={"gate": False})
+    host_without_gate = host.model_copy(update={"gate": False})
     result = await shell.run(
-        ungated, ":", deadline=SLOW_LOGIN_SECONDS + TIMEOUT_SECONDS, max_bytes=_MAX_BYTES, fresh=True
+        host_without_gate, ":", deadline=SLOW_LOGIN_SECONDS + TIMEOUT_SECONDS, max_bytes=_MAX_OUTPUT_BYTES, fresh=True
     )
     return GateAccess(
-        rules=tuple(find("allow")),
-        error="".join(find("error")),
+        rules=tuple(find_values("allow")),
+        error="".join(find_values("error")),
         grants_shell=isinstance(result, ProgramOutput),
-        installed=frozenset(find("has")),
-        privacy=tuple(sorted(find("privacy"))),
+        installed=frozenset(find_values("has")),
+        privacy=tuple(sorted(find_values("privacy"))),
     )
 
 
@@ -205,12 +205,12 @@ async def _run_test_program(
     loop = asyncio.get_running_loop()
     sent_at = clock.now()
     started = loop.time()
-    program = format_script_request("access") if host.uses_gate else _PROGRAM
+    program = format_script_request("access") if host.uses_gate else _ACCESS_SCRIPT
     output = await shell.run(
         host,
         program,
         deadline=SLOW_LOGIN_SECONDS + TIMEOUT_SECONDS,
-        max_bytes=_MAX_BYTES,
+        max_bytes=_MAX_OUTPUT_BYTES,
         fresh=fresh,
         silence=TIMEOUT_SECONDS,
     )
@@ -223,28 +223,28 @@ async def _run_test_program(
     return _TimedOutput(output, sent_at, clock.now(), loop.time() - started)
 
 
-def _build_access(host: Host, cold: _TimedOutput, warm: _TimedOutput) -> AccessResult:
-    first, *rest = warm.output.stdout.decode("utf-8", "replace").splitlines() or [""]
-    match = _CLOCK.match(first)
+def _build_access(host: Host, cold_run: _TimedOutput, warm_run: _TimedOutput) -> AccessResult:
+    date_line, *tool_lines = warm_run.output.stdout.decode("utf-8", "replace").splitlines() or [""]
+    match = _CLOCK.match(date_line)
     if match is None:
-        return _protocol_failure(host, f"date +%s printed {sanitize_text(first, 40)!r}")
+        return _protocol_failure(host, f"date +%s printed {sanitize_text(date_line, 40)!r}")
     seconds, nanoseconds = match.groups()
     has_fraction = nanoseconds is not None
     host_time = float(f"{seconds}.{nanoseconds}") if has_fraction else int(seconds) + 0.5
-    midpoint = (warm.sent_at.timestamp() + warm.received_at.timestamp()) / 2
-    tools = tuple(tool for tool in REQUIRED_TOOLS + OPTIONAL_TOOLS if tool in rest)
+    midpoint = (warm_run.sent_at.timestamp() + warm_run.received_at.timestamp()) / 2
+    tools = tuple(tool for tool in REQUIRED_TOOLS + OPTIONAL_TOOLS if tool in tool_lines)
     return HostAccess(
-        host_key=warm.output.host_key,
+        host_key=warm_run.output.host_key,
         auth=_describe_login(host),
-        root=warm.output.root,
-        root_reason=warm.output.root_reason,
-        root_remedy="" if warm.output.root else advise_root(host, warm.output),
+        root=warm_run.output.root,
+        root_reason=warm_run.output.root_reason,
+        root_remedy="" if warm_run.output.root else advise_root(host, warm_run.output),
         tools=tools,
         missing_tools=tuple(tool for tool in REQUIRED_TOOLS if tool not in tools),
         clock_skew=round(host_time - midpoint, 3),
-        clock_within=round(warm.seconds / 2 + (0 if has_fraction else 0.5), 3),
-        cold=round(cold.seconds, 4),
-        warm=round(warm.seconds, 4),
+        clock_within=round(warm_run.seconds / 2 + (0 if has_fraction else 0.5), 3),
+        cold=round(cold_run.seconds, 4),
+        warm=round(warm_run.seconds, 4),
     )
 
 

@@ -36,14 +36,14 @@ class ComparingReader:
         if not isinstance(visit, Snapshot):
             return visit
         try:
-            stored = await self.history.totals(host.name)
+            stored_totals = await self.history.totals(host.name)
         except StoreUnavailable as error:
             # The report then covers only the sample, and the stored totals stay for the next visit.
             # The outage is reported once for the whole run, when it cannot be stored.
             log.debug("totals.not.read", host=host.name, why=str(error))
             return visit
         return await compare_traffic(
-            self.reader, host, visit, Comparison([totals.unpack() for totals in stored], self.sweep)
+            self.reader, host, visit, Comparison([totals.unpack() for totals in stored_totals], self.sweep)
         )
 
 
@@ -51,5 +51,5 @@ async def add_stored_events(
     history: FleetHistory, hosts: Sequence[HostReport], now: datetime
 ) -> tuple[HostReport, ...]:
     """Add the recent events that earlier visits found. Raises StoreUnavailable."""
-    stored = await history.events([host.host for host in hosts], since=now - RECENT_WINDOW)
-    return tuple(add_recent_events(host, stored.get(host.host, ()), now) for host in hosts)
+    events_by_host = await history.events([host.host for host in hosts], since=now - RECENT_WINDOW)
+    return tuple(add_recent_events(host, events_by_host.get(host.host, ()), now) for host in hosts)

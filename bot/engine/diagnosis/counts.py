@@ -23,22 +23,22 @@ def count_host(kind: CountedThing, host: Host, visit: VisitResult, match: str = 
     """The rows of one host, or why it could not be read. `match` selects a sysctl or an IPVS address."""
     if isinstance(visit, HostFailure):
         return HostCounts(host=host.name, failure=visit)
-    counted = TABLE_SPECS[kind].count(visit, match)
+    host_counts = TABLE_SPECS[kind].count(visit, match)
     root_note = [f"read without root: {sanitize_text(visit.not_root_reason, 300)}"] if visit.not_root_reason else []
-    return counted.model_copy(
-        update={"host": host.name, "unread": (*root_note, *counted.unread), "seconds": round(visit.seconds, 3)}
+    return host_counts.model_copy(
+        update={"host": host.name, "unread": (*root_note, *host_counts.unread), "seconds": round(visit.seconds, 3)}
     )
 
 
 def _count_sockets(snapshot: Snapshot, _match: str) -> HostCounts:
     facts = snapshot.facts("socket_fds")
-    counts = snapshot.facts("sockstat")
+    sockstat = snapshot.facts("sockstat")
     if not isinstance(facts, SocketFdsFacts):
         return _explain_unreadable("socket_fds", facts)
     coverage = None
-    if isinstance(counts, SockstatFacts):
-        known_counts = [namespace.used for namespace in counts.namespaces.values() if namespace.used is not None]
-        if len(known_counts) == len(counts.namespaces):
+    if isinstance(sockstat, SockstatFacts):
+        known_counts = [namespace.used for namespace in sockstat.namespaces.values() if namespace.used is not None]
+        if len(known_counts) == len(sockstat.namespaces):
             coverage = min(1.0, round(facts.total / max(1, sum(known_counts)), 3))
     session_pids = _find_session_pids(snapshot, facts)
     rows = [
@@ -105,9 +105,11 @@ def _list_sysctls(snapshot: Snapshot, match: str) -> HostCounts:
     netns_facts = snapshot.facts("netns")
     if not isinstance(facts, SysctlFacts) or not isinstance(netns_facts, NetnsFacts):
         return _explain_unreadable("sysctl_net", facts)
-    readable = [namespace for namespace in netns_facts.namespaces.values() if namespace.id in facts.namespaces]
+    readable_namespaces = [
+        namespace for namespace in netns_facts.namespaces.values() if namespace.id in facts.namespaces
+    ]
     labels_by_value: dict[tuple[str, str], list[str]] = {}
-    for namespace in sorted(readable, key=lambda namespace: not namespace.host):
+    for namespace in sorted(readable_namespaces, key=lambda namespace: not namespace.host):
         values = facts.namespaces[namespace.id]
         if match in values:
             matching_keys = [match]
@@ -123,7 +125,7 @@ def _list_sysctls(snapshot: Snapshot, match: str) -> HostCounts:
     hint: tuple[str, ...] = ()
     if not rows and not match.startswith("net."):
         hint = (f'no common sysctl matches "{match}"; use the full net.* key',)
-    coverage = round(len(readable) / len(netns_facts.namespaces), 3)
+    coverage = round(len(readable_namespaces) / len(netns_facts.namespaces), 3)
     return HostCounts(
         host="", rows=tuple(rows[:MAX_LISTED_ROWS]), left_out=len(rows[MAX_LISTED_ROWS:]), read=coverage, unread=hint
     )

@@ -22,8 +22,8 @@ ATTEMPTS = 2
 """One lost request must not raise an alert, or lead to a restart."""
 MAX_ADDRESSES = 2
 """`localhost` usually has two, and a server may listen on either."""
-_NOT_CONNECTED = ("refused", "unreachable", "failed")
-_PROBLEMS = {
+_CONNECT_FAILURES = ("refused", "unreachable", "failed")
+_PROBLEM_BY_OUTCOME = {
     "refused": "connection refused",
     "unreachable": "no route to host",
     "forbidden": "the connection is not permitted (EPERM)",
@@ -57,19 +57,21 @@ class HttpChecker:
         if self.host.transport is Transport.REPLAY:
             return Unknown("a recording has no HTTP checks", applies=False)
         results = []
-        skipped = []
+        skip_reasons = []
         for name, check in checks.items():
             try:
                 results.append(await self._run_check(sanitize_text(name, 60), check, snapshot))
             except _NotRunError as error:
-                skipped.append(f"the check {sanitize_text(name, 60)} was not run: {error}")
-        return (HttpFacts(checks=results, unseen=skipped),)
+                skip_reasons.append(f"the check {sanitize_text(name, 60)} was not run: {error}")
+        return (HttpFacts(checks=results, unseen=skip_reasons),)
 
     async def _run_check(self, name: str, check: HttpCheck, snapshot: Snapshot) -> HttpResult:
-        failed = HttpResult(name=name, url=str(check.url), container=sanitize_text(check.container, 120), ok=False)
+        base_result = HttpResult(name=name, url=str(check.url), container=sanitize_text(check.container, 120), ok=False)
         pid = _find_container(check.container, snapshot) if check.container else 0
         if pid is None:
-            return failed.model_copy(update={"problem": f"no container or pod named {failed.container} is running"})
+            return base_result.model_copy(
+                update={"problem": f"no container or pod named {base_result.container} is running"}
+            )
         flow = Flow(check.server, check.port, pid=pid)
         for _ in range(ATTEMPTS):
             request = await self._request(check, flow)
@@ -80,10 +82,10 @@ class HttpChecker:
             if not problem:
                 break
         if request is None:
-            return failed.model_copy(update={"problem": problem})
+            return base_result.model_copy(update={"problem": problem})
         milliseconds = round(request.total, 1) if request.outcome == "complete" else None
-        observed = {"status": request.status, "matched": request.matched, "milliseconds": milliseconds}
-        return failed.model_copy(update={"ok": not problem, "problem": problem or "", **observed})
+        response_fields = {"status": request.status, "matched": request.matched, "milliseconds": milliseconds}
+        return base_result.model_copy(update={"ok": not problem, "problem": problem or "", **response_fields})
 
     async def _request(self, check: HttpCheck, flow: Flow) -> Request | None:
         """The request to the first address that accepts a connection. None if the name does not resolve."""
@@ -94,10 +96,10 @@ class HttpChecker:
             request = _require_facts(visit, probe.name, FlowRequestFacts).requests[0]
             if request.outcome == "unverified":
                 raise _NotRunError("the host does not trust the server's certificate, so the query string was not sent")
-            if request.outcome not in _NOT_CONNECTED:
+            if request.outcome not in _CONNECT_FAILURES:
                 return request
             requests.append(request)
-        return min(requests, key=lambda request: _NOT_CONNECTED.index(request.outcome), default=None)
+        return min(requests, key=lambda request: _CONNECT_FAILURES.index(request.outcome), default=None)
 
     async def _resolve(self, flow: Flow) -> Sequence[str]:
         if is_address(flow.to):
@@ -113,7 +115,7 @@ def find_problem(check: HttpCheck, request: Request) -> str | None:
             return "connection timed out"
         return f"no complete response in {check.seconds} s"
     if request.outcome != "complete":
-        return _PROBLEMS[request.outcome]
+        return _PROBLEM_BY_OUTCOME[request.outcome]
     if request.status not in check.statuses:
         return f"status {request.status}"
     return "the body does not match" if check.body and not request.matched else None

@@ -73,12 +73,12 @@ class Observer:
         probes, nonce, started, output = await self.run_probes(host, probe_names)
         if isinstance(output, HostFailure):
             return output
-        finished = self.clock.now()
+        finished_at = self.clock.now()
         # A recording's timestamps are from the past, so they cannot be compared with our clock.
         if host.transport is Transport.REPLAY:
             time_range = None
         else:
-            time_range = (started.timestamp(), finished.timestamp())
+            time_range = (started.timestamp(), finished_at.timestamp())
         hang_reason = ""
         abort_reason = ""
         if output.hung:
@@ -100,18 +100,18 @@ class Observer:
             reason = f"login to {host.name} succeeded, but the host then {hang_reason}"
             advice = f"look for hung processes on the host: {FIND_HUNG_COMMAND}"
             return HostFailure(cause=FailureCause.TIMEOUT, reason=reason, remedy=advice)
-        seconds = (finished - started).total_seconds()
+        seconds = (finished_at - started).total_seconds()
         if output.root:
-            not_root = ""
+            not_root_reason = ""
         else:
-            not_root = explain_missing_root(host, output.root_reason, advise_root(host, output))
+            not_root_reason = explain_missing_root(host, output.root_reason, advise_root(host, output))
         snapshot = Snapshot(
             host.name,
             started,
             seconds,
             output.host_key,
             outcomes,
-            not_root_reason=not_root,
+            not_root_reason=not_root_reason,
             login_seconds=output.login_seconds,
             quotes=collect_quotes(output.stdout, probes, nonce=nonce),
         )
@@ -135,10 +135,10 @@ class Observer:
     async def run_probes(self, host: Host, probe_names: Sequence[str]) -> RawVisit:
         probes = visit.with_dependencies(probe_names, self.probes)
         if task := self.early_visits.pop(host.name, None):
-            early = await task
-            early_probes, _, _, _ = early
+            early_visit = await task
+            early_probes, _, _, _ = early_visit
             if {probe.name for probe in early_probes} == {probe.name for probe in probes}:
-                return early
+                return early_visit
         return await run_visit(self.shell, self.clock, host, probes, self.window)
 
 
@@ -166,8 +166,8 @@ def advise_root(host: Host, output: ProgramOutput) -> str:
     if not output.sudo_options:
         return _advise_sudo_rule(host, user)
     # The last matching Defaults line wins, so the file has to sort after the one that sets the option.
-    exempt = ", ".join(f"!{option}" for option in output.sudo_options)
-    return f"add this line to /etc/sudoers.d/zz-netdiag on the host: Defaults:{user} {exempt}"
+    negated_options = ", ".join(f"!{option}" for option in output.sudo_options)
+    return f"add this line to /etc/sudoers.d/zz-netdiag on the host: Defaults:{user} {negated_options}"
 
 
 def _advise_sudo_rule(host: Host, user: str) -> str:

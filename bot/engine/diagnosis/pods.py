@@ -70,14 +70,14 @@ def build_pods_table(host: Host, visit: VisitResult) -> HostPods:
 
 def _probe_coverage(name: str, facts: Facts | Unknown) -> ProbeCoverage:
     if isinstance(facts, Unknown):
-        missing = [facts.reason]
+        gap_reasons = [facts.reason]
     elif isinstance(facts, PartialFacts):
-        missing = facts.unseen
+        gap_reasons = facts.unseen
     else:
-        missing = []
-    if not missing:
+        gap_reasons = []
+    if not gap_reasons:
         return ProbeCoverage(probe=name, state="ok")
-    return ProbeCoverage(probe=name, state="unknown", reason=sanitize_text("; ".join(missing), 300))
+    return ProbeCoverage(probe=name, state="unknown", reason=sanitize_text("; ".join(gap_reasons), 300))
 
 
 def _facts_or_unknown(snapshot: Snapshot, probe: str, kind: type[F]) -> F | Unknown:
@@ -99,7 +99,7 @@ class _VisitFacts:
     samples: Sequence[ListenFacts]
     queues_error: str
     host_netns: str
-    inaccessible: Collection[str] = ()
+    inaccessible_netns: Collection[str] = ()
     """Namespaces that this login may not enter."""
     processes_by_owner: Mapping[tuple[str, str], Sequence[ProcessSockets]] = field(default_factory=dict)
 
@@ -125,7 +125,7 @@ class _VisitFacts:
             samples=samples,
             queues_error=queues.reason if isinstance(queues, Unknown) else "",
             host_netns=host_netns,
-            inaccessible=netns_facts.nameless,
+            inaccessible_netns=netns_facts.nameless,
             processes_by_owner=processes_by_owner,
         )
 
@@ -146,7 +146,7 @@ class _VisitFacts:
 
         A listener that is in only one of several samples is short-lived and left out.
         """
-        by_listener: dict[object, list[Listener]] = {}
+        samples_by_listener: dict[object, list[Listener]] = {}
         for sample in self.samples:
             for listener in sample.listeners:
                 if listener.netns != netns:
@@ -154,14 +154,16 @@ class _VisitFacts:
                 if netns == self.host_netns and (listener.pod or listener.container) != pod_name:
                     continue
                 key = listener.inode or (listener.local, listener.pid)
-                by_listener.setdefault(key, []).append(listener)
-        return [samples for samples in by_listener.values() if len(samples) >= min(MIN_SAMPLES, len(self.samples))]
+                samples_by_listener.setdefault(key, []).append(listener)
+        return [
+            samples for samples in samples_by_listener.values() if len(samples) >= min(MIN_SAMPLES, len(self.samples))
+        ]
 
 
 def _namespace_row(visit_facts: _VisitFacts, namespace: Namespace) -> PodsRow:
     values = _socket_counts(visit_facts, namespace.id) | _counter_rates(visit_facts, namespace.id)
     descriptors, is_lower_bound = _descriptor_counts(visit_facts, namespace.id, "")
-    queues, fullest = _accept_queues(visit_facts, namespace.id, "")
+    queues, fullest_listener = _accept_queues(visit_facts, namespace.id, "")
     return _build_row(
         "namespace",
         {**values, **descriptors, **queues},
@@ -174,7 +176,7 @@ def _namespace_row(visit_facts: _VisitFacts, namespace: Namespace) -> PodsRow:
         process=namespace.process,
         pid=namespace.pid,
         processes=namespace.processes,
-        fullest=fullest,
+        fullest=fullest_listener,
         holders=_largest_holders(visit_facts.processes_by_owner.get((namespace.id, ""), ())),
     )
 
@@ -182,38 +184,38 @@ def _namespace_row(visit_facts: _VisitFacts, namespace: Namespace) -> PodsRow:
 def _host_network_pod_row(visit_facts: _VisitFacts, pod_name: str) -> PodsRow:
     """The row of a host-network pod. It has its own descriptors and listeners, but shares the kernel counters."""
     processes = visit_facts.processes_by_owner[visit_facts.host_netns, pod_name]
-    shared: Cells = {
+    shared_cells: Cells = {
         name: Unknown(SHARED_NAMESPACE)
         for name in ("sockets", "tcp", "time_wait", "udp", *_RATE_COUNTERS, "retransmit_share")
     }
     descriptors, is_lower_bound = _descriptor_counts(visit_facts, visit_facts.host_netns, pod_name)
-    queues, fullest = _accept_queues(visit_facts, visit_facts.host_netns, pod_name)
-    first = processes[0]
+    queues, fullest_listener = _accept_queues(visit_facts, visit_facts.host_netns, pod_name)
+    first_process = processes[0]
     return _build_row(
         "pod",
-        {**shared, **descriptors, **queues},
+        {**shared_cells, **descriptors, **queues},
         is_lower_bound,
         label=f"{pod_name} (host network)",
         netns=visit_facts.host_netns,
-        pod=first.pod,
-        container=first.container,
-        unit=first.unit,
-        process=first.process,
-        pid=first.pid,
-        fullest=fullest,
+        pod=first_process.pod,
+        container=first_process.container,
+        unit=first_process.unit,
+        process=first_process.process,
+        pid=first_process.pid,
+        fullest=fullest_listener,
         holders=_largest_holders(processes),
     )
 
 
 def _build_row(kind: str, cells: Cells, is_lower_bound: bool, **fields: object) -> PodsRow:
     values = {name: None if isinstance(value, Unknown) else value for name, value in cells.items()}
-    unknown = {name: value.reason for name, value in cells.items() if isinstance(value, Unknown)}
-    bounds = ("descriptors", "close_wait", "detached") if is_lower_bound else ()
-    at_least = tuple(name for name in bounds if values[name] is not None)
+    reasons_by_column = {name: value.reason for name, value in cells.items() if isinstance(value, Unknown)}
+    lower_bound_columns = ("descriptors", "close_wait", "detached") if is_lower_bound else ()
+    at_least = tuple(name for name in lower_bound_columns if values[name] is not None)
     row = {
         "kind": kind,
         "values": values,
-        "unknown": unknown,
+        "unknown": reasons_by_column,
         "at_least": at_least,
         "hurts": find_row_problems(values),
         **fields,
@@ -228,8 +230,8 @@ def _socket_counts(visit_facts: _VisitFacts, netns: str) -> Cells:
     stats = visit_facts.sockstat.namespaces.get(netns)
     if stats is None:
         return dict.fromkeys(columns, Unknown(NAMESPACE_CHANGED))
-    used = Unknown(COUNT_UNDERFLOWED) if stats.used is None else stats.used
-    counts = (used, stats.tcp_inuse + stats.tcp6_inuse, stats.tcp_tw, stats.udp_inuse + stats.udp6_inuse)
+    socket_count = Unknown(COUNT_UNDERFLOWED) if stats.used is None else stats.used
+    counts = (socket_count, stats.tcp_inuse + stats.tcp6_inuse, stats.tcp_tw, stats.udp_inuse + stats.udp6_inuse)
     return dict(zip(columns, counts, strict=True))
 
 
@@ -243,16 +245,20 @@ def _counter_rates(visit_facts: _VisitFacts, netns: str) -> Cells:
     rates: Cells = {}
     for column, name in _RATE_COUNTERS.items():
         if name in stats.value:
-            missing = f"{name} went backwards: the counters were reset"
+            unknown_reason = f"{name} went backwards: the counters were reset"
         else:
-            missing = f"no counter {name}"
-        rates[column] = stats.rate.get(name, Unknown(missing))
-    retransmitted = stats.delta.get("RetransSegs")
-    sent = stats.delta.get("OutSegs")
+            unknown_reason = f"no counter {name}"
+        rates[column] = stats.rate.get(name, Unknown(unknown_reason))
+    retransmitted_segments = stats.delta.get("RetransSegs")
+    sent_segments = stats.delta.get("OutSegs")
     # OutSegs does not count retransmitted segments, so the total is the sum of both
     share: Number | Unknown = Unknown("RetransSegs or OutSegs was reset, or is not counted")
-    if retransmitted is not None and sent is not None:
-        share = round(retransmitted / (retransmitted + sent), 4) if retransmitted else 0.0
+    if retransmitted_segments is not None and sent_segments is not None:
+        share = (
+            round(retransmitted_segments / (retransmitted_segments + sent_segments), 4)
+            if retransmitted_segments
+            else 0.0
+        )
     return {**rates, "retransmit_share": share}
 
 
@@ -265,13 +271,13 @@ def _descriptor_counts(visit_facts: _VisitFacts, netns: str, pod_name: str) -> t
     if not processes:
         reason = "; ".join(visit_facts.sockets.unseen) or PROCESSES_NOT_READ
         return dict.fromkeys(columns, 0 if visit_facts.is_complete else Unknown(sanitize_text(reason, 300))), False
-    fills = [process.sockets / process.fd_limit for process in processes if process.fd_limit]
+    fd_usage_ratios = [process.sockets / process.fd_limit for process in processes if process.fd_limit]
     unknown_limit = Unknown("the file descriptor limit of its processes is unknown")
     cells: Cells = {
         "descriptors": sum(process.sockets for process in processes),
         "close_wait": sum(process.by_state.get("close_wait", 0) for process in processes),
         "detached": sum(process.detached for process in processes),
-        "fd_fill": round(max(fills), 4) if fills else unknown_limit,
+        "fd_fill": round(max(fd_usage_ratios), 4) if fd_usage_ratios else unknown_limit,
     }
     return cells, not visit_facts.is_complete
 
@@ -281,24 +287,29 @@ def _accept_queues(visit_facts: _VisitFacts, netns: str, pod_name: str) -> tuple
     columns = ("listeners", "queue", "queue_limit", "full_queues")
     if visit_facts.queues_error:
         return dict.fromkeys(columns, Unknown(visit_facts.queues_error)), ""
-    medians = [
+    median_queues = [
         (samples[-1], median_low([sample.recv_q for sample in samples]))
         for samples in visit_facts.listeners(netns, pod_name)
     ]
-    if not medians:
-        skipped = (
+    if not median_queues:
+        was_skipped = (
             all(netns in sample.skipped for sample in visit_facts.samples)
             and _socket_counts(visit_facts, netns)["tcp"] != 0
         )
-        if netns in visit_facts.inaccessible:
+        if netns in visit_facts.inaccessible_netns:
             return dict.fromkeys(columns, Unknown(NAMESPACE_INACCESSIBLE)), ""
-        if skipped:
+        if was_skipped:
             return dict.fromkeys(columns, Unknown(LISTENERS_NOT_READ)), ""
         return dict.fromkeys(columns, 0), ""
-    fullest, queue_length = max(medians, key=lambda pair: _rank_by_fill(*pair))
-    full = sum(queue > listener.send_q for listener, queue in medians)
-    name = f"{fullest.process or 'a process'} on {fullest.local}" if queue_length else ""
-    return {"listeners": len(medians), "queue": queue_length, "queue_limit": fullest.send_q, "full_queues": full}, name
+    fullest_listener, queue_length = max(median_queues, key=lambda pair: _rank_by_fill(*pair))
+    full_count = sum(queue > listener.send_q for listener, queue in median_queues)
+    name = f"{fullest_listener.process or 'a process'} on {fullest_listener.local}" if queue_length else ""
+    return {
+        "listeners": len(median_queues),
+        "queue": queue_length,
+        "queue_limit": fullest_listener.send_q,
+        "full_queues": full_count,
+    }, name
 
 
 def _rank_by_fill(listener: Listener, queue_length: int) -> tuple[float, int]:
@@ -306,7 +317,7 @@ def _rank_by_fill(listener: Listener, queue_length: int) -> tuple[float, int]:
 
 
 def _largest_holders(processes: Iterable[ProcessSockets]) -> tuple[SocketHolder, ...]:
-    largest = sorted(processes, key=lambda process: (-process.sockets, process.pid))[:MAX_HOLDERS]
+    top_processes = sorted(processes, key=lambda process: (-process.sockets, process.pid))[:MAX_HOLDERS]
     return tuple(
         SocketHolder(
             process=process.process,
@@ -317,7 +328,7 @@ def _largest_holders(processes: Iterable[ProcessSockets]) -> tuple[SocketHolder,
             detached=process.detached,
             fd_limit=process.fd_limit,
         )
-        for process in largest
+        for process in top_processes
     )
 
 

@@ -66,10 +66,10 @@ def plan_run(  # noqa: PLR0917
 ) -> PlannedRun:
     """Resolve a request's hosts and playbooks. Raises RequestError for an unknown target, playbook or parameter."""
     hosts = select_hosts(inventory, request.target)
-    expected = frozenset(inventory.expect).union(*(host.expect for host in hosts))
-    selected = select_playbooks(playbooks, request.playbooks, expected)
-    check_parameters(selected, request.params)
-    return PlannedRun(run, request, hosts, selected, started, timeout)
+    expect_keys = frozenset(inventory.expect).union(*(host.expect for host in hosts))
+    selected_playbooks = select_playbooks(playbooks, request.playbooks, expect_keys)
+    check_parameters(selected_playbooks, request.params)
+    return PlannedRun(run, request, hosts, selected_playbooks, started, timeout)
 
 
 def select_playbooks(
@@ -82,12 +82,12 @@ def select_playbooks(
     for name in names:
         if name not in playbooks:
             raise RequestError(f'no playbook "{name}"{suggest_name(name, playbooks)}; see `netdiag playbooks list`')
-    defaults = (
+    default_names = (
         name
         for name, playbook in playbooks.items()
         if not playbook.on_request or not playbook.expects.keys().isdisjoint(expected)
     )
-    return tuple(playbooks[name] for name in dict.fromkeys(names or defaults))
+    return tuple(playbooks[name] for name in dict.fromkeys(names or default_names))
 
 
 async def read_hosts(
@@ -107,7 +107,7 @@ async def read_hosts(
     with the previous one: that of the `sweep`, if the run is one.
     """
     run = plan.run
-    total = len(plan.hosts)
+    host_count = len(plan.hosts)
     playbooks = plan.playbooks
     params = plan.request.params
     shared_probes = probes_to_keep(playbooks)
@@ -115,7 +115,7 @@ async def read_hosts(
     reader = ComparingReader(observer, history, sweep) if history else observer
     reports: dict[str, HostReport] = {}
     cpu_lock = CpuWorkLock()  # many hosts respond at once; interactive requests get a turn between them
-    on_progress(RunProgress(run, 0, total, "reading " + shorten_names([host.name for host in plan.hosts])))
+    on_progress(RunProgress(run, 0, host_count, "reading " + shorten_names([host.name for host in plan.hosts])))
 
     async def on_visit(host: Host, visit: VisitResult, diagnosed: HostReport | None = None) -> None:
         async with cpu_lock.acquire():
@@ -124,13 +124,13 @@ async def read_hosts(
                 index.add(retain_visit(host, visit, shared_probes, observer.clock.now()))
         report = await on_report(host, visit, diagnosed)
         reports[host.name] = report
-        on_progress(RunProgress(run, len(reports), total, f"{host.name}: {report.status}"))
+        on_progress(RunProgress(run, len(reports), host_count, f"{host.name}: {report.status}"))
 
     try:
         async with asyncio.timeout(plan.timeout):
-            remaining = await readers.read(run, plan.hosts, playbooks, params, on_visit, sweep=sweep)
+            unread_hosts = await readers.read(run, plan.hosts, playbooks, params, on_visit, sweep=sweep)
             await visit_hosts(
-                reader, remaining, list_visit_probes(playbooks), concurrency=concurrency, on_visit=on_visit
+                reader, unread_hosts, list_visit_probes(playbooks), concurrency=concurrency, on_visit=on_visit
             )
             await _read_simultaneously(observer, plan, index, on_progress, concurrency=concurrency)
     except TimeoutError:
@@ -157,13 +157,15 @@ async def _read_simultaneously(
     """
     playbooks = [playbook for playbook in plan.playbooks if any(check.same_moment for check in playbook.checks)]
     shared_probes = probes_to_keep(playbooks)
-    total = len(plan.hosts)
+    host_count = len(plan.hosts)
 
     async def on_visit(host: Host, visit: VisitResult) -> None:
         index.add(index.visits[host.name].merge_newer(retain_visit(host, visit, shared_probes, observer.clock.now())))
 
     for names in index.list_reread_batches(concurrency):
-        on_progress(RunProgress(plan.run, total, total, f"re-reading {shorten_names(sorted(names))} simultaneously"))
+        on_progress(
+            RunProgress(plan.run, host_count, host_count, f"re-reading {shorten_names(sorted(names))} simultaneously")
+        )
         hosts = [host for host in plan.hosts if host.name in names]
         await visit_hosts(observer, hosts, required_by_playbooks(playbooks), concurrency=len(hosts), on_visit=on_visit)
 
@@ -229,16 +231,16 @@ def host_key_events(actor: Actor, report: Report | PodsReport | CountsReport | P
         failures = report.failures
     else:
         failures = {host.host: host.failure for host in report.hosts if host.failure is not None}
-    refused = {
+    reasons_by_host = {
         host: sanitize_text(failure.reason, 300)
         for host, failure in failures.items()
         if failure.cause in IDENTITY_FAILURES
     }
-    if not refused:
+    if not reasons_by_host:
         return []
-    data: dict[str, Any] = {"run": report.run, "hosts": dict(list(refused.items())[:MAX_LOGGED_HOSTS])}
-    if len(refused) > MAX_LOGGED_HOSTS:
-        data["more"] = len(refused) - MAX_LOGGED_HOSTS
+    data: dict[str, Any] = {"run": report.run, "hosts": dict(list(reasons_by_host.items())[:MAX_LOGGED_HOSTS])}
+    if len(reasons_by_host) > MAX_LOGGED_HOSTS:
+        data["more"] = len(reasons_by_host) - MAX_LOGGED_HOSTS
     return [AuditEvent("HostKeyRefused", actor.key, report.started, None, data)]
 
 

@@ -39,22 +39,27 @@ async def compare_traffic(reader: object, host: Host, snapshot: Snapshot, compar
     """Return the snapshot with its comparison, which then holds the memory to store."""
     facts = snapshot.facts(PROBE.name)
     identity = snapshot.facts("identity")
-    stored = [totals for totals in comparison.stored if PROBE.name in totals.memory]
+    stored_totals = [totals for totals in comparison.stored if PROBE.name in totals.memory]
     boot_id = identity.boot_id if isinstance(identity, IdentityFacts) else ""
-    current_boot_totals = [totals for totals in stored if totals.boot == boot_id]
+    current_boot_totals = [totals for totals in stored_totals if totals.boot == boot_id]
     # Uptime is immune to clock changes, but is only comparable within one boot.
-    latest = max(current_boot_totals, key=lambda totals: totals.uptime, default=None)
-    if latest is None:
-        latest = max(stored, key=lambda totals: totals.taken.timestamp(), default=None)
-    memory = TrafficMemory.model_validate(latest.memory[PROBE.name]) if latest else TrafficMemory()
+    latest_totals = max(current_boot_totals, key=lambda totals: totals.uptime, default=None)
+    if latest_totals is None:
+        latest_totals = max(stored_totals, key=lambda totals: totals.taken.timestamp(), default=None)
+    memory = TrafficMemory.model_validate(latest_totals.memory[PROBE.name]) if latest_totals else TrafficMemory()
     if not isinstance(facts, FailingFlowsFacts) or not isinstance(identity, IdentityFacts):
         # The counters would be compared over the wrong period, but what worked must outlive this visit.
-        return _attach(snapshot, comparison, memory.model_copy(update={"totals": {}}) if latest else None)
-    seconds = None
-    if latest and latest.boot == boot_id and latest.uptime < identity.uptime:
-        seconds = identity.uptime - latest.uptime
+        return _attach_memory(snapshot, comparison, memory.model_copy(update={"totals": {}}) if latest_totals else None)
+    seconds_since_last_visit = None
+    if latest_totals and latest_totals.boot == boot_id and latest_totals.uptime < identity.uptime:
+        seconds_since_last_visit = identity.uptime - latest_totals.uptime
     visit = TrafficVisit(
-        facts, _list_listeners(snapshot), _read_totals(snapshot), snapshot.taken.timestamp(), memory, seconds
+        facts,
+        _list_listeners(snapshot),
+        _read_totals(snapshot),
+        snapshot.taken.timestamp(),
+        memory,
+        seconds_since_last_visit,
     )
     rare_failures = logs = None
     if isinstance(reader, VariantReader) and host.transport is not Transport.REPLAY:
@@ -65,12 +70,12 @@ async def compare_traffic(reader: object, host: Host, snapshot: Snapshot, compar
     facts, memory = visit.conclude(rare_failures if isinstance(rare_failures, RareFailures) else None)
     if logs:
         facts = facts.model_copy(update={name: getattr(logs, name) for name in LOG_FIELDS})
-    return _attach(replace(snapshot, outcomes={**snapshot.outcomes, PROBE.name: (facts,)}), comparison, memory)
+    return _attach_memory(replace(snapshot, outcomes={**snapshot.outcomes, PROBE.name: (facts,)}), comparison, memory)
 
 
-def _attach(snapshot: Snapshot, comparison: Comparison, memory: TrafficMemory | None) -> Snapshot:
-    stored = {PROBE.name: memory.model_dump(mode="json")} if memory else {}
-    return replace(snapshot, comparison=replace(comparison, memory=stored))
+def _attach_memory(snapshot: Snapshot, comparison: Comparison, memory: TrafficMemory | None) -> Snapshot:
+    memory_by_probe = {PROBE.name: memory.model_dump(mode="json")} if memory else {}
+    return replace(snapshot, comparison=replace(comparison, memory=memory_by_probe))
 
 
 async def _run_variant(reader: VariantReader, host: Host, variant: Probe[Any]) -> Facts | None:

@@ -50,7 +50,7 @@ def _describe_so_far(visits: list[Report]) -> str:
         for finding in findings
         if finding.severity is not Severity.INFO and not finding.explained_by
     }
-    failed = sum(any(host.failure for host in visit.hosts) for visit in visits)
+    failed_count = sum(any(host.failure for host in visit.hosts) for visit in visits)
     summary = format_count(len(problems), "problem") if problems else "no problems"
-    failure_note = f" ({failed} failed)" if failed else ""
+    failure_note = f" ({failed_count} failed)" if failed_count else ""
     return f"{format_count(len(visits), 'visit')}{failure_note}, {summary} so far"

@@ -85,18 +85,20 @@ class FaultHistory:
 
         `trend_playbooks` names the trend playbooks that were run.
         """
-        expected = _find_expected(faults, plan.hosts, hosts, silences, at)
-        faults = [close_expected_fault(fault, at) if fault.fingerprint in expected else fault for fault in faults]
-        by_host: dict[str, list[Fault]] = {}
+        expected_fingerprints = _find_expected(faults, plan.hosts, hosts, silences, at)
+        faults = [
+            close_expected_fault(fault, at) if fault.fingerprint in expected_fingerprints else fault for fault in faults
+        ]
+        faults_by_host: dict[str, list[Fault]] = {}
         for fault in faults:
-            if fault.fingerprint not in expected:
-                by_host.setdefault(fault.host, []).append(fault)
-        in_maintenance = self.find_maintenance(plan.hosts, at)
+            if fault.fingerprint not in expected_fingerprints:
+                faults_by_host.setdefault(fault.host, []).append(fault)
+        maintenance_by_host = self.find_maintenance(plan.hosts, at)
         scope = checked_scope(plan, trend_playbooks)
         observations: list[Observation] = [
-            replace(observe_faults(report, scope, by_host.get(report.host, ())), started=plan.started)
+            replace(observe_faults(report, scope, faults_by_host.get(report.host, ())), started=plan.started)
             for report in hosts
-            if report.host not in in_maintenance
+            if report.host not in maintenance_by_host
         ]
         return update_faults(faults, observations, at, tuning)
 
@@ -110,12 +112,12 @@ class FaultHistory:
 
         Raises StoreUnavailable.
         """
-        in_maintenance = self.find_maintenance(hosts, at)
+        maintenance_by_host = self.find_maintenance(hosts, at)
         silences = await self.history.silences(now=at)
 
         def hold_reason(host: Host, finding: str) -> str:
-            if host.name in in_maintenance:
-                return f"maintenance: {in_maintenance[host.name]}"
+            if host.name in maintenance_by_host:
+                return f"maintenance: {maintenance_by_host[host.name]}"
             silence = find_silence(silences, host, finding, at)
             return f"silenced by {silence.owner}: {silence.why}" if silence is not None else ""
 
@@ -133,15 +135,15 @@ class FaultHistory:
                 for observed_fault in observe_faults(host, CheckedScope({}), ()).observed_faults.values():
                     if not observed_fault.cause_fingerprint:
                         root_causes[host.host, observed_fault.fingerprint] = observed_fault
-            stored = await self.read_faults([host.host for host in report.hosts], at)
-            posted = []
-            for fault in stored:
+            stored_faults = await self.read_faults([host.host for host in report.hosts], at)
+            posted_faults = []
+            for fault in stored_faults:
                 cause = root_causes.get((fault.host, fault.fingerprint))
                 if cause is None:
                     continue
                 if fault.stage not in ENDED_STAGES or (cause.occurrence and fault.event):
-                    posted.append(fault)
-            await self.history.put_faults(mark_shown(posted, channel, at))
+                    posted_faults.append(fault)
+            await self.history.put_faults(mark_shown(posted_faults, channel, at))
 
     async def record_result(self, plan: PlannedRun, report: Report) -> None:
         """Store the result of an interactive run, and record that its channel was notified.
@@ -158,14 +160,16 @@ class FaultHistory:
     async def _store_result(self, plan: PlannedRun, report: Report) -> None:
         at = self.clock.now()
         try:
-            stored = await self.read_faults([host.name for host in plan.hosts], at)
+            stored_faults = await self.read_faults([host.name for host in plan.hosts], at)
             silences = await self.history.silences(now=at)
-            updated = self.apply_run(stored, plan, report.hosts, (), at, self._strictest_tuning(), silences)
+            updated_faults = self.apply_run(
+                stored_faults, plan, report.hosts, (), at, self._strictest_tuning(), silences
+            )
             if plan.request.channel:
-                updated = mark_answered(updated, plan.request.channel, at)
+                updated_faults = mark_answered(updated_faults, plan.request.channel, at)
             kind = PARTIAL_RUNS if report.partial else ""
             await self.history.save_results(
-                VisitResults(at, plan.run, report.hosts, changed_faults(stored, updated), kind)
+                VisitResults(at, plan.run, report.hosts, changed_faults(stored_faults, updated_faults), kind)
             )
         except StoreUnavailable as error:
             self.on_store_error(plan.run, str(error))
@@ -185,10 +189,10 @@ def exclude_expected_findings(
 ) -> list[HostReport]:
     """The reports of a run, without the findings that are marked as expected."""
     hosts_by_name = {host.name: host for host in plan.hosts}
-    filtered = [
+    filtered_reports = [
         separate_expected(report, hosts_by_name[report.host], silences, plan.playbooks, at) for report in reports
     ]
-    return list(detach_orphans(filtered))
+    return list(detach_orphans(filtered_reports))
 
 
 def _find_expected(
@@ -200,12 +204,12 @@ def _find_expected(
 ) -> set[str]:
     """The fingerprints of the expected faults, whether or not this run saw them."""
     hosts_by_name = {host.name: host for host in hosts}
-    present = {accepted.fingerprint for report in reports for accepted in report.expected}
-    reported = {finding.fingerprint for report in reports for finding in report.findings}
-    return present | {
+    seen_expected = {accepted.fingerprint for report in reports for accepted in report.expected}
+    reported_fingerprints = {finding.fingerprint for report in reports for finding in report.findings}
+    return seen_expected | {
         fault.fingerprint
         for fault in faults
-        if fault.fingerprint not in reported
+        if fault.fingerprint not in reported_fingerprints
         and fault.host in hosts_by_name
         and is_expected_fault(fault, hosts_by_name[fault.host], silences, at)
     }
@@ -222,5 +226,5 @@ def checked_scope(plan: PlannedRun, trend_playbooks: Sequence[str] = ()) -> Chec
 
 
 def changed_faults(before: Sequence[Fault], after: Sequence[Fault]) -> tuple[Fault, ...]:
-    previous = {(fault.host, fault.fingerprint): fault for fault in before}
-    return tuple(fault for fault in after if previous.get((fault.host, fault.fingerprint)) != fault)
+    previous_by_key = {(fault.host, fault.fingerprint): fault for fault in before}
+    return tuple(fault for fault in after if previous_by_key.get((fault.host, fault.fingerprint)) != fault)

@@ -14,7 +14,7 @@ async def list_manual_faults(
     history: FleetHistory, playbooks: Mapping[str, Playbook], store: StorePort | None = None
 ) -> Sequence[Fault]:
     """Open root causes that no action fixes, worst first. Raises StoreUnavailable."""
-    fixable = {
+    fixable_checks = {
         (check.playbook, check.id) for playbook in playbooks.values() for check in playbook.checks if check.offers
     }
     open_faults = []
@@ -23,6 +23,6 @@ async def list_manual_faults(
         if not fault or status.state in ABSENT_STATES or fault.stage is FaultStage.UNCONFIRMED:
             continue
         needs_action = not fault.under and fault.severity is not Severity.INFO and fault.id != CHECKS_UNKNOWN
-        if needs_action and (fault.playbook, fault.id) not in fixable:
+        if needs_action and (fault.playbook, fault.id) not in fixable_checks:
             open_faults.append(fault)
     return sorted(open_faults, key=lambda fault: (SEVERITY_RANK[fault.severity], fault.since))

@@ -44,51 +44,59 @@ class SilenceService:
             hosts = select_hosts(self.inventory, request.hosts)
             silence_id = f"s{self.clock.token(32)[-6:]}"
             index = index_findings(self.playbooks.values())
-            created, event = silence.add_silence(
+            new_silence, event = silence.add_silence(
                 request, account, policy, self._list_findings(), now, silence_id, index
             )
         except RequestError as error:
             await self.store.append([silence.silence_refused_event(account, str(error), now)])
             raise
         await self.store.append([event])
-        await self.history.silence(created)
-        if created.is_expected:
-            await self._close_faults(created, hosts)
-        return created
+        await self.history.silence(new_silence)
+        if new_silence.is_expected:
+            await self._close_faults(new_silence, hosts)
+        return new_silence
 
     def _list_findings(self) -> KnownFindings:
         checks = (check for playbook in self.playbooks.values() for check in playbook.checks)
-        keys = {check.id: list_subject_keys(check.id, check.scope) for check in checks}
-        return dict.fromkeys(known_finding_ids(self.playbooks)) | dict.fromkeys(HOST_FAULT_IDS, frozenset[str]()) | keys
+        subject_keys = {check.id: list_subject_keys(check.id, check.scope) for check in checks}
+        return (
+            dict.fromkeys(known_finding_ids(self.playbooks))
+            | dict.fromkeys(HOST_FAULT_IDS, frozenset[str]())
+            | subject_keys
+        )
 
-    async def _close_faults(self, expected: Silence, hosts: Sequence[Host]) -> None:
+    async def _close_faults(self, expected_entry: Silence, hosts: Sequence[Host]) -> None:
         """The next run would close them too, but until then they would be listed as open."""
         hosts_by_name = {host.name: host for host in hosts}
-        now = expected.begun
+        now = expected_entry.begun
         faults = await self.history.faults(hosts=tuple(hosts_by_name), since=now - REOPEN_WINDOW)
-        accepted = [fault for fault in faults if is_expected_fault(fault, hosts_by_name[fault.host], [expected], now)]
-        closed = [close_expected_fault(fault, now) for fault in accepted]
-        await self.history.save_results(VisitResults(now, expected.id, (), closed))
+        expected_faults = [
+            fault for fault in faults if is_expected_fault(fault, hosts_by_name[fault.host], [expected_entry], now)
+        ]
+        closed_faults = [close_expected_fault(fault, now) for fault in expected_faults]
+        await self.history.save_results(VisitResults(now, expected_entry.id, (), closed_faults))
 
     async def list(self) -> Sequence[Silence]:
-        active = await self.history.silences(now=self.clock.now())
-        return sorted(active, key=lambda entry: (entry.until, entry.id))
+        active_silences = await self.history.silences(now=self.clock.now())
+        return sorted(active_silences, key=lambda entry: (entry.until, entry.id))
 
     async def end(self, silence_id: str, account: AccountStatus) -> Silence:
         policy = await current_policy(self.policy, self.store, self.clock)
         now = self.clock.now()
-        active = {entry.id: entry for entry in await self.history.silences(now=now)}
-        if silence_id not in active:
+        active_silences = {entry.id: entry for entry in await self.history.silences(now=now)}
+        if silence_id not in active_silences:
             commands = "`netdiag silence list` or `netdiag expected list`"
-            raise RequestError(f'no active silence "{silence_id}"{suggest_name(silence_id, active)}; see {commands}')
+            raise RequestError(
+                f'no active silence "{silence_id}"{suggest_name(silence_id, active_silences)}; see {commands}'
+            )
         try:
-            ended, event = silence.end_silence(active[silence_id], account, policy, now)
+            ended_silence, event = silence.end_silence(active_silences[silence_id], account, policy, now)
         except RequestError as error:
             await self.store.append([silence.silence_refused_event(account, str(error), now)])
             raise
         await self.store.append([event])
-        await self.history.silence(ended)
-        return ended
+        await self.history.silence(ended_silence)
+        return ended_silence
 
 
 def known_finding_ids(playbooks: Mapping[str, Playbook]) -> Iterable[str]:

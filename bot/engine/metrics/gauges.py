@@ -37,9 +37,9 @@ class GaugeUpdater:
     history: FleetHistory | None = None
     sweeps: Callable[[], Collection[str]] = tuple
     maintenance: Callable[[], Collection[MaintenanceTask]] = tuple
-    _states: dict[str, str] = field(init=False, default_factory=dict)
-    _serial: int = field(init=False, default=0)
-    _seq: int | None = field(init=False, default=None)
+    _state_by_change: dict[str, str] = field(init=False, default_factory=dict)
+    _last_change_serial: int = field(init=False, default=0)
+    _last_audit_seq: int | None = field(init=False, default=None)
 
     async def start(self) -> None:
         """Start counting at the end of the log.
@@ -47,7 +47,7 @@ class GaugeUpdater:
         Raises StoreUnavailable; counting then starts at the first `refresh`.
         """
         checkpoint = await self.checkpoint()
-        self._seq = checkpoint.seq if checkpoint is not None else 0
+        self._last_audit_seq = checkpoint.seq if checkpoint is not None else 0
 
     async def refresh(self) -> None:
         """Update all gauges.
@@ -74,10 +74,10 @@ class GaugeUpdater:
         checkpoint = await self.checkpoint()
         seq = checkpoint.seq if checkpoint is not None else 0
         self.meter.set("audit_seq", seq)
-        if self._seq is None:
-            self._seq = seq
-        async for entry in self.store.entries(first=self._seq + 1):
-            self._seq = entry.seq
+        if self._last_audit_seq is None:
+            self._last_audit_seq = seq
+        async for entry in self.store.entries(first=self._last_audit_seq + 1):
+            self._last_audit_seq = entry.seq
             try:
                 kind = entry.event().kind
             except (ValueError, KeyError):
@@ -89,10 +89,10 @@ class GaugeUpdater:
                 self.meter.count("refusals", what=kind.removesuffix("Refused").lower())
 
     async def _update_changes(self) -> None:
-        for serial, record in await self.store.changed_since(self._serial):
-            self._serial = max(self._serial, serial)
-            self._states[record.change.id] = record.state.value
-        self.meter.replace("changes", {(state,): n for state, n in Counter(self._states.values()).items()})
+        for serial, record in await self.store.changed_since(self._last_change_serial):
+            self._last_change_serial = max(self._last_change_serial, serial)
+            self._state_by_change[record.change.id] = record.state.value
+        self.meter.replace("changes", {(state,): n for state, n in Counter(self._state_by_change.values()).items()})
 
     async def _update_faults(self, history: FleetHistory) -> None:
         faults = await history.faults()
@@ -104,17 +104,17 @@ class GaugeUpdater:
         self.meter.replace("findings_open", {labels: number for labels, number in open_counts.items()})  # noqa: C416 - typed
 
     async def _update_sweeps(self, history: FleetHistory) -> None:
-        newest: dict[str, SweepRun] = {}
+        latest_by_sweep: dict[str, SweepRun] = {}
         for name in self.sweeps():  # one row per sweep: a week of digests would be a hundred times more data
             runs = await history.list_runs(name, phases=(RunPhase.EVALUATED, RunPhase.POSTED), limit=1, whole=False)
             for run in runs:
-                newest[name] = run
-        missed = await history.list_runs(
+                latest_by_sweep[name] = run
+        missed_runs = await history.list_runs(
             phases=(RunPhase.MISSED,), since=self.clock.now() - WEEK, limit=MAX_MISSED_RUNS
         )
-        digests = [(name, run.digest) for name, run in newest.items() if run.digest is not None]
+        digests = [(name, run.digest) for name, run in latest_by_sweep.items() if run.digest is not None]
         self.meter.replace(
-            "sweep_last_run_timestamp_seconds", {(name,): run.due.timestamp() for name, run in newest.items()}
+            "sweep_last_run_timestamp_seconds", {(name,): run.due.timestamp() for name, run in latest_by_sweep.items()}
         )
         self.meter.replace("sweep_last_seconds", {(name,): digest.seconds for name, digest in digests})
         host_counts: dict[tuple[str, ...], float] = {}
@@ -122,5 +122,5 @@ class GaugeUpdater:
             for status, count in digest.hosts.items():
                 host_counts[name, status.value] = count
         self.meter.replace("hosts", host_counts)
-        missed_counts = Counter(run.sweep for run in missed)
+        missed_counts = Counter(run.sweep for run in missed_runs)
         self.meter.replace("sweep_missed", {(name,): missed_counts[name] for name in self.sweeps()})

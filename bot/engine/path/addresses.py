@@ -52,7 +52,7 @@ class OwnerSearch:
     engines: dict[str, ContainerEngineFacts] = field(default_factory=dict)
     """The state of Docker and Podman on the hosts that were asked and have containers."""
     _facts_by_host: dict[str, HostAddressesFacts] = field(default_factory=dict)
-    _queried: set[str] = field(default_factory=set)
+    _queried_hosts: set[str] = field(default_factory=set)
 
     async def query_hosts(self, hosts: Sequence[Host]) -> None:
         """Ask hosts for their addresses, each once."""
@@ -70,11 +70,13 @@ class OwnerSearch:
             elif isinstance(facts, Unknown):
                 self.read_errors.append(f"{host.name}: {facts.reason}")
 
-        pending = [host for host in hosts if host.name not in self._queried]
-        if pending:
-            self._queried.update(host.name for host in pending)
+        pending_hosts = [host for host in hosts if host.name not in self._queried_hosts]
+        if pending_hosts:
+            self._queried_hosts.update(host.name for host in pending_hosts)
             observer = replace(self.observer, window=0.02)
-            await visit_hosts(observer, pending, ["host_addresses"], concurrency=self.concurrency, on_visit=on_visit)
+            await visit_hosts(
+                observer, pending_hosts, ["host_addresses"], concurrency=self.concurrency, on_visit=on_visit
+            )
             self.owners = AddressOwners.of(self._facts_by_host)
 
     async def find(self, address: str, mac: str, sender: NamespaceRef) -> tuple[NamespaceRef, str] | None:
@@ -98,21 +100,25 @@ class OwnerSearch:
     async def _search(self, address: str, mac: str, sender: NamespaceRef) -> tuple[NamespaceRef, str] | None:
         if owner := self.owners.find_next_hop_owner(address, mac, sender):
             return owner
-        recent = self.cache.find_recent(self.clock.now())
-        mac_owners = AddressOwners.of(recent).by_mac.get(mac, ()) if mac else ()
+        cached_facts = self.cache.find_recent(self.clock.now())
+        mac_owners = AddressOwners.of(cached_facts).by_mac.get(mac, ()) if mac else ()
         if len(mac_owners) == 1:
             return mac_owners[0]
         previous_owners = [
-            self.hosts[name] for name, facts in recent.items() if name in self.hosts and _has_address(facts, address)
+            self.hosts[name]
+            for name, facts in cached_facts.items()
+            if name in self.hosts and _has_address(facts, address)
         ]
         await self.query_hosts(previous_owners)
         if owner := self.owners.find_next_hop_owner(address, mac, sender):
             return owner
         # if the address has moved, those that did not have it may have it now
-        others = sorted(self._list_unqueried({} if previous_owners else recent), key=_distance_key(address))
-        capacity = max(0, MAX_QUERIED_HOSTS - len(self._queried))
+        candidate_hosts = sorted(
+            self._list_unqueried({} if previous_owners else cached_facts), key=_distance_key(address)
+        )
+        queries_left = max(0, MAX_QUERIED_HOSTS - len(self._queried_hosts))
         for size in BATCH_SIZES:
-            await self.query_hosts(others[: min(size, capacity)])
+            await self.query_hosts(candidate_hosts[: min(size, queries_left)])
             if owner := self.owners.find_next_hop_owner(address, mac, sender):
                 return owner
         return None
@@ -127,8 +133,8 @@ class OwnerSearch:
         if name not in self._facts_by_host:  # there is no evidence that the address is wrong
             return {address}
         namespaces = self._facts_by_host[name].namespaces.values()
-        configured = filter(is_address, [self.hosts[name].address])  # the inventory may give the host by name
-        return {*configured, *(other for namespace in namespaces for other in namespace.addresses)}
+        inventory_addresses = filter(is_address, [self.hosts[name].address])  # the inventory may give the host by name
+        return {*inventory_addresses, *(other for namespace in namespaces for other in namespace.addresses)}
 
     def list_nearest(self, address: str) -> Sequence[Host]:
         """All hosts, those with the most similar address first."""
@@ -143,8 +149,10 @@ class OwnerSearch:
                 caveats.append(f"{len(unqueried_hosts)} more hosts were not asked for their addresses")
         return caveats
 
-    def _list_unqueried(self, recent: Mapping[str, HostAddressesFacts]) -> Sequence[Host]:
-        return [host for name, host in self.hosts.items() if name not in self._queried and name not in recent]
+    def _list_unqueried(self, cached_facts: Mapping[str, HostAddressesFacts]) -> Sequence[Host]:
+        return [
+            host for name, host in self.hosts.items() if name not in self._queried_hosts and name not in cached_facts
+        ]
 
 
 def _has_address(facts: HostAddressesFacts, address: str) -> bool:
@@ -155,7 +163,7 @@ def _distance_key(address: str) -> Callable[[Host], int]:
     """A sort key for hosts: the number of bits after the prefix that their address shares with `address`."""
     target = ipaddress.ip_address(address)
 
-    def measure(host: Host) -> int:
+    def distance_bits(host: Host) -> int:
         try:
             host_address = ipaddress.ip_address(host.address)
         except ValueError:
@@ -165,4 +173,4 @@ def _distance_key(address: str) -> Callable[[Host], int]:
             return (int(host_address) ^ int(target)).bit_length()
         return target.max_prefixlen + 1
 
-    return measure
+    return distance_bits

@@ -73,16 +73,16 @@ async def find_bottlenecks(
     inspector: HopInspector, hops: Sequence[InspectedHop], readings: Readings, traffic: Traffic
 ) -> Mapping[int, Sequence[Bottleneck]]:
     """The bottlenecks by the index of their hop."""
-    by_hop = {
+    bottlenecks_by_hop = {
         index: list(_check_interfaces(hop, before, after, traffic))
         for index, (hop, before, after) in enumerate(zip(hops, readings.before, readings.after, strict=True))
     }
     if traffic.has_loss:
         for index, rules in enumerate(await asyncio.gather(*(_check_firewall(inspector, hop) for hop in hops))):
-            by_hop[index] += rules
+            bottlenecks_by_hop[index] += rules
         for sender, loss in _check_links(hops, readings):
-            by_hop[sender].append(loss)
-    return {index: bottlenecks for index, bottlenecks in by_hop.items() if bottlenecks}
+            bottlenecks_by_hop[sender].append(loss)
+    return {index: bottlenecks for index, bottlenecks in bottlenecks_by_hop.items() if bottlenecks}
 
 
 def _list_directions(hop: InspectedHop) -> Sequence[RouteAnswer]:
@@ -103,25 +103,27 @@ def _subtract_link(before: FlowCountersFacts | None, after: FlowCountersFacts | 
     """The increase of an interface's counters. None if it was not read twice, or its counters were reset."""
     if before is None or after is None:
         return None
-    old = next((link for link in before.links if link.name == name), None)
-    new = next((link for link in after.links if link.name == name), None)
-    if old is None or new is None:
+    old_link = next((link for link in before.links if link.name == name), None)
+    new_link = next((link for link in after.links if link.name == name), None)
+    if old_link is None or new_link is None:
         return None
     counters = ("rx_bytes", "rx_packets", "rx_errors", "tx_bytes", "tx_packets", "tx_errors")
-    increase = {counter: getattr(new, counter) - getattr(old, counter) for counter in counters}
+    increase = {counter: getattr(new_link, counter) - getattr(old_link, counter) for counter in counters}
     if min(increase.values()) < 0:
         return None
-    neighbors = sorted({*old.neighbors, *new.neighbors})
-    return new.model_copy(update={**increase, "neighbors": neighbors, "queues": list(_subtract_queues(old, new))})
+    neighbors = sorted({*old_link.neighbors, *new_link.neighbors})
+    return new_link.model_copy(
+        update={**increase, "neighbors": neighbors, "queues": list(_subtract_queues(old_link, new_link))}
+    )
 
 
 def _subtract_queues(old: LinkCounters, new: LinkCounters) -> Iterator[QueueCounters]:
-    earlier = {(queue.kind, queue.handle, queue.root): queue for queue in old.queues}
+    old_queues = {(queue.kind, queue.handle, queue.root): queue for queue in old.queues}
     for queue in new.queues:
         # the kernel's default qdiscs all have the handle "0:", and the root has their sum
         if queue.handle == "0:" and not queue.root:
             continue
-        if previous := earlier.get((queue.kind, queue.handle, queue.root)):
+        if previous := old_queues.get((queue.kind, queue.handle, queue.root)):
             counters = ("sent", "packets", "drops", "overlimits")
             yield queue.model_copy(update={name: getattr(queue, name) - getattr(previous, name) for name in counters})
 
@@ -134,34 +136,34 @@ def _check_interfaces(
     for direction in _list_directions(hop):
         for name in _list_interfaces(direction):
             if route and direction is route.forth:
-                size = traffic.forward_bytes
+                byte_count = traffic.forward_bytes
             else:
-                size = traffic.return_bytes
-            flow_bytes[name] = flow_bytes.get(name, 0) + size
-    for name, size in flow_bytes.items():
+                byte_count = traffic.return_bytes
+            flow_bytes[name] = flow_bytes.get(name, 0) + byte_count
+    for name, byte_count in flow_bytes.items():
         if link := _subtract_link(before, after, name):
-            yield from check_link_counters(link, size, traffic)
+            yield from check_link_counters(link, byte_count, traffic)
 
 
 def check_link_counters(link: LinkCounters, flow_bytes: int, traffic: Traffic) -> Iterator[Bottleneck]:
     """`link` has the increase of its counters, while it sent at least `flow_bytes` of the test traffic."""
-    total = max((queue.sent for queue in link.queues), default=0)
+    total_bytes = max((queue.sent for queue in link.queues), default=0)
     # Filters may have put the connection into another class, unless the others sent too little for that.
-    queues = [queue for queue in link.queues if queue.root or total - queue.sent < flow_bytes]
+    queues = [queue for queue in link.queues if queue.root or total_bytes - queue.sent < flow_bytes]
     shapers = [queue for queue in queues if _is_saturated(queue, traffic.seconds)]
     if shapers:
         yield _describe_queue("shaper", link, min(shapers, key=lambda queue: queue.rate))
     if not traffic.has_loss:
         return
-    dropping = [queue for queue in queues if _is_lossy(queue.drops, queue.packets)]
-    if dropping and not shapers:
-        yield _describe_queue("queue", link, dropping[-1])
-    for kind, lost, passed in (
+    lossy_queues = [queue for queue in queues if _is_lossy(queue.drops, queue.packets)]
+    if lossy_queues and not shapers:
+        yield _describe_queue("queue", link, lossy_queues[-1])
+    for kind, lost, passed_packets in (
         ("transmit", link.tx_errors, link.tx_packets),
         ("receive", link.rx_errors, link.rx_packets),
     ):
-        if _is_lossy(lost, passed):
-            yield Bottleneck(kind=kind, interface=link.name, packets=passed + lost, lost=lost)
+        if _is_lossy(lost, passed_packets):
+            yield Bottleneck(kind=kind, interface=link.name, packets=passed_packets + lost, lost=lost)
 
 
 def _is_saturated(queue: QueueCounters, seconds: float) -> bool:
@@ -172,8 +174,8 @@ def _is_saturated(queue: QueueCounters, seconds: float) -> bool:
     return busy_seconds >= SHAPER_BUSY_SHARE * seconds
 
 
-def _is_lossy(lost: int, passed: int) -> bool:
-    return lost >= max(MIN_LOST_PACKETS, MIN_LOSS_SHARE * (lost + passed))
+def _is_lossy(lost: int, passed_packets: int) -> bool:
+    return lost >= max(MIN_LOST_PACKETS, MIN_LOSS_SHARE * (lost + passed_packets))
 
 
 def _describe_queue(kind: str, link: LinkCounters, queue: QueueCounters) -> Bottleneck:
@@ -208,35 +210,41 @@ async def _check_firewall(inspector: HopInspector, hop: InspectedHop) -> list[Bo
 
 def _check_links(hops: Sequence[InspectedHop], readings: Readings) -> Iterator[tuple[int, Bottleneck]]:
     """Compare what each host sent to its neighbor on the path with what the neighbor received, in both directions."""
-    for near, far in pairwise(range(len(hops))):
-        near_route = hops[near].facts("flow_route", FlowRouteFacts)
-        far_route = hops[far].facts("flow_route", FlowRouteFacts)
+    for near_index, far_index in pairwise(range(len(hops))):
+        near_route = hops[near_index].facts("flow_route", FlowRouteFacts)
+        far_route = hops[far_index].facts("flow_route", FlowRouteFacts)
         if near_route is None or far_route is None or far_route.back is None:
             continue
-        endpoints = (near, near_route.forth), (far, far_route.back)
+        endpoints = (near_index, near_route.forth), (far_index, far_route.back)
         for (sender, outgoing), (receiver, incoming) in (endpoints, endpoints[::-1]):
-            sent = _subtract_link(readings.before[sender], readings.after[sender], outgoing.interface)
-            received = _subtract_link(
+            sender_counters = _subtract_link(readings.before[sender], readings.after[sender], outgoing.interface)
+            receiver_counters = _subtract_link(
                 readings.outer_before[receiver], readings.outer_after[receiver], incoming.interface
             )
             # With a second neighbor, the missing packets may have been for that one.
-            if not sent or not received or sent.neighbors != [incoming.own_mac]:
+            if not sender_counters or not receiver_counters or sender_counters.neighbors != [incoming.own_mac]:
                 continue
-            if lost := count_missing(sent, received):
+            if lost_packets := count_missing(sender_counters, receiver_counters):
                 peer = format_hop(hops[receiver].result)
                 yield (
                     sender,
-                    Bottleneck(kind="link", interface=sent.name, name=peer, packets=sent.tx_packets, lost=lost),
+                    Bottleneck(
+                        kind="link",
+                        interface=sender_counters.name,
+                        name=peer,
+                        packets=sender_counters.tx_packets,
+                        lost=lost_packets,
+                    ),
                 )
 
 
 def count_missing(sent: LinkCounters, received: LinkCounters) -> int:
     """The packets that one interface sent and the other did not receive, or 0 if offloading can explain it."""
-    packets = sent.tx_packets - received.rx_packets - received.rx_errors
+    missing_packets = sent.tx_packets - received.rx_packets - received.rx_errors
     # Some drivers do not count the Ethernet header of the packets that they receive.
     missing_bytes = sent.tx_bytes - received.rx_bytes - 18 * received.rx_packets
-    is_significant = packets >= max(MIN_LOST_PACKETS, MIN_LINK_LOSS_SHARE * sent.tx_packets)
-    small_packets = sent.tx_bytes < 200 * sent.tx_packets  # too small for GRO to have merged many
-    if is_significant and (small_packets or missing_bytes >= MIN_LINK_LOSS_SHARE * sent.tx_bytes):
-        return packets
+    is_significant = missing_packets >= max(MIN_LOST_PACKETS, MIN_LINK_LOSS_SHARE * sent.tx_packets)
+    has_small_packets = sent.tx_bytes < 200 * sent.tx_packets  # too small for GRO to have merged many
+    if is_significant and (has_small_packets or missing_bytes >= MIN_LINK_LOSS_SHARE * sent.tx_bytes):
+        return missing_packets
     return 0

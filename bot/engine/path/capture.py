@@ -33,7 +33,7 @@ async def capture_path(inspector: HopInspector, path: NetworkPath, question: Pat
     """Try the connection while every hop captures its headers, and describe what happened to the packets."""
     legs = _list_legs(path)
     next_hops = list(_list_next_hops(path))
-    steps = {step.namespace: step for step in reversed(path.steps)}  # the first step in each namespace
+    step_by_namespace = {step.namespace: step for step in reversed(path.steps)}  # the first step in each namespace
     namespaces = list(dict.fromkeys(step.namespace for step in path.steps))
     hosts = list(dict.fromkeys(namespace.host for namespace in namespaces))
     started = inspector.clock.now()
@@ -46,7 +46,9 @@ async def capture_path(inspector: HopInspector, path: NetworkPath, question: Pat
         return await observer.quick_visit(inspector.hosts[host], [PROBE.name])
 
     visits = dict(zip(hosts, await asyncio.gather(*map(capture_on, hosts)), strict=True))
-    captures = align_clocks([_read_capture(steps[namespace], visits[namespace.host]) for namespace in namespaces], legs)
+    captures = align_clocks(
+        [_read_capture(step_by_namespace[namespace], visits[namespace.host]) for namespace in namespaces], legs
+    )
     notes = list(_list_notes(captures, visits))
     if len(legs) > MAX_ADDRESS_PAIRS:
         notes.append(
@@ -73,8 +75,8 @@ async def capture_path(inspector: HopInspector, path: NetworkPath, question: Pat
 
 def _list_legs(path: NetworkPath) -> Sequence[Leg]:
     """The addresses that the connection has along its path."""
-    first = path.steps[0].route
-    source = first.forth.source if isinstance(first, FlowRouteFacts) else ""
+    client_route = path.steps[0].route
+    source = client_route.forth.source if isinstance(client_route, FlowRouteFacts) else ""
     endpoints = [(step.flow.source or source, step.flow.to, step.flow.port) for step in path.steps]
     endpoints += [(endpoint.source, endpoint.server, endpoint.port) for endpoint in path.endpoints]
     # a host without a route has no source

@@ -53,12 +53,16 @@ async def compare_with_history(
     causes: list[_LocatedChange] = []
     if hop and failure:
         causes = [(hop.namespace, change) for change in _list_related(hop, changes) if explains(change, failure)]
-    related = [(hop.namespace, item) for hop in hops for item in _list_related(hop, changes) if not is_learned(item)]
+    related_changes = [
+        (hop.namespace, item) for hop in hops for item in _list_related(hop, changes) if not is_learned(item)
+    ]
     # Such a change is a better cause than the smaller MTU, which has worked before.
-    raised_mtus = [(namespace, item) for namespace, item in related if failure and exceeds_path_mtu(item, failure)]
+    raised_mtus = [
+        (namespace, item) for namespace, item in related_changes if failure and exceeds_path_mtu(item, failure)
+    ]
     # A neighbor need not announce a route that was a static one.
     removed_routes = [
-        (namespace, item) for namespace, item in related if failure and removes_unannounced_route(item, failure)
+        (namespace, item) for namespace, item in related_changes if failure and removes_unannounced_route(item, failure)
     ]
     causes = raised_mtus or removed_routes or causes
     is_specific = failure is not None and _is_specific(failure) and not raised_mtus and not removed_routes
@@ -68,16 +72,18 @@ async def compare_with_history(
     if not is_proven and all(result.outcome == "silent" for result in list_results(attempts)):
         causes += _find_removed_snat(hops, changes)
     if not causes:
-        return hops, _format_notes(related, now)
+        return hops, _format_notes(related_changes, now)
 
     namespace, change = causes[0]
     local_changes = changes[namespace.host, namespace.label]
-    disabled = find_disabled_link(change, local_changes)
+    disabled_link = find_disabled_link(change, local_changes)
     if not is_specific:
-        actual = f"{disabled} is down, which removed {change.kind} {change.key}" if disabled else _describe(change)
-        defect = Defect(kind="change", actual=actual, detail=_describe_effect(hop, failure, namespace))
+        description = (
+            f"{disabled_link} is down, which removed {change.kind} {change.key}" if disabled_link else _describe(change)
+        )
+        defect = Defect(kind="change", actual=description, detail=_describe_effect(hop, failure, namespace))
         hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], attempts))
-    revert = plan_fix(change, local_changes) if len(causes) == 1 and not disabled else None
+    revert = plan_fix(change, local_changes) if len(causes) == 1 and not disabled_link else None
     other_changes = causes if is_specific else causes[1:]
     return _amend_cause(hops, change, revert, now), _format_notes(other_changes, now)
 
@@ -86,10 +92,10 @@ async def _read_changes(inspector: HopInspector, recent: RecentChanges, hops: Se
     """Read the hosts on the path, and the neighbors that were compared with them."""
     namespaces = [*(hop.namespace for hop in hops), *(namespace for namespace, _ in inspector.configs)]
     hosts = dict.fromkeys(namespace.host for namespace in namespaces)
-    names = [host for host in hosts if host not in inspector.failures][:MAX_HOSTS]
-    by_host = await asyncio.gather(*(recent.read(inspector.hosts[name]) for name in names))
+    host_names = [host for host in hosts if host not in inspector.failures][:MAX_HOSTS]
+    changes_per_host = await asyncio.gather(*(recent.read(inspector.hosts[name]) for name in host_names))
     changes: dict[tuple[str, str], list[ConfigChange]] = {}
-    for name, host_changes in zip(names, by_host, strict=True):
+    for name, host_changes in zip(host_names, changes_per_host, strict=True):
         for change in list_current_changes(host_changes):
             changes.setdefault((name, change.namespace), []).append(change)
     return changes
@@ -155,11 +161,11 @@ def _describe(change: ConfigChange) -> str:
     return replace(change, namespace=HOST_NAMESPACE).text
 
 
-def _describe_effect(hop: InspectedHop | None, failure: Finding | None, changed: NamespaceRef) -> str:
+def _describe_effect(hop: InspectedHop | None, failure: Finding | None, changed_namespace: NamespaceRef) -> str:
     if hop is None or failure is None or not is_certain(failure):
         return "the connection gets no reply"
     observation = failure.summary.partition(". ")[0]  # further sentences list possible causes, which are now ruled out
-    subject = "it" if hop.namespace == changed else hop.namespace.name
+    subject = "it" if hop.namespace == changed_namespace else hop.namespace.name
     return f"{subject} {observation}"
 
 
@@ -174,7 +180,7 @@ def _amend_cause(
     offers = cause.offers
     if not offers and revert and is_certain(cause):
         offers = (revert,)
-    amended = cause.model_copy(
+    amended_cause = cause.model_copy(
         update={
             "cause": f"{cause.cause} {label}: {_describe(change)}.",
             "evidence": {**cause.evidence, "changed": _describe(change)},
@@ -182,6 +188,6 @@ def _amend_cause(
             "offers": offers,
         }
     )
-    details = tuple(amended if finding is cause else finding for finding in culprit.details)
+    details = tuple(amended_cause if finding is cause else finding for finding in culprit.details)
     result = culprit.model_copy(update={"details": details})
     return [replace(hop, hop=result) if hop.result is culprit else hop for hop in hops]

@@ -37,19 +37,19 @@ def add_comparison(inspector: HopInspector, hop: InspectedHop, **fields: object)
     attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
     if attempts is None:
         return hop
-    compared = attempts.compared.model_copy(update=fields)
-    return inspector.replace_facts(hop, "flow_attempts", attempts.model_copy(update={"compared": compared}))
+    comparison = attempts.compared.model_copy(update=fields)
+    return inspector.replace_facts(hop, "flow_attempts", attempts.model_copy(update={"compared": comparison}))
 
 
 def add_service_names(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
     """Add the name of its Kubernetes Service to each backend pod."""
     service = ""
-    updated = []
+    updated_hops = []
     for hop in hops:
         rules = hop.facts("flow_filter", FlowFilterFacts)
         step = hop.step
         is_backend = service and step.role is Role.SERVER and OBJECT_NAME.fullmatch(step.namespace.label)
-        updated.append(add_comparison(inspector, hop, service=service) if is_backend else hop)
+        updated_hops.append(add_comparison(inspector, hop, service=service) if is_backend else hop)
         if rules:
             comments = [backend.comment for backend in rules.backends if OBJECT_NAME.fullmatch(backend.comment)]
         else:
@@ -58,17 +58,17 @@ def add_service_names(inspector: HopInspector, hops: Sequence[InspectedHop]) -> 
             service = comments[0]
         elif step.role is Role.DIRECTOR and not service:
             service = f"{step.flow.to}:{step.flow.port}"
-    return updated
+    return updated_hops
 
 
 def add_destination_name(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
     """Add to the last router the destination's name, and whether an inventory host has its address."""
-    client = hops[0].facts("flow_route", FlowRouteFacts)
-    last = hops[-1].facts("flow_route", FlowRouteFacts)
-    if client is None or last is None or len(hops) == 1 or last.forth.next_hop != client.to:
+    client_route = hops[0].facts("flow_route", FlowRouteFacts)
+    last_route = hops[-1].facts("flow_route", FlowRouteFacts)
+    if client_route is None or last_route is None or len(hops) == 1 or last_route.forth.next_hop != client_route.to:
         return list(hops)
-    updated = last.model_copy(update={"name": client.name, "strange": client.strange})
-    return [*hops[:-1], inspector.replace_facts(hops[-1], "flow_route", updated)]
+    named_route = last_route.model_copy(update={"name": client_route.name, "strange": client_route.strange})
+    return [*hops[:-1], inspector.replace_facts(hops[-1], "flow_route", named_route)]
 
 
 async def compare_hops(
@@ -76,20 +76,20 @@ async def compare_hops(
 ) -> list[InspectedHop]:
     """Add to each hop what the next one has seen of the connection. This sends no packets."""
     servers = [hop for hop in hops if hop.step.role is Role.SERVER and not _has_dnat(hop)]
-    closed = [
+    closed_backends = [
         f"{server.step.flow.to}:{server.step.flow.port}"
         for server in servers
         if NOT_LISTENING in server.result.findings
     ]
-    keys = {peer.key for hop in hops for peer in _list_wireguard_peers(hop) if peer.local}
-    hops = [_check_allowed_ips(inspector, hop, keys) for hop in hops]
+    wireguard_keys = {peer.key for hop in hops for peer in _list_wireguard_peers(hop) if peer.local}
+    hops = [_check_allowed_ips(inspector, hop, wireguard_keys) for hop in hops]
     hops = [await _check_tunnel(inspector, hop) for hop in hops]
     hops = [await _check_return_route(inspector, hop) for hop in hops]
-    compared = list(hops)
+    compared_hops = list(hops)
     for index, (hop, next_hop) in enumerate(pairwise(hops)):
         if hop.step.role is Role.SERVER and not _has_dnat(hop):
             continue  # the next one is another backend
-        fields: dict[str, object] = {"closed": closed if len(closed) < len(servers) else []}
+        fields: dict[str, object] = {"closed": closed_backends if len(closed_backends) < len(servers) else []}
         is_balanced = len(servers) > 1 or _count_backends(hop) > 1
         if not is_balanced or hop.step.role in (Role.CLIENT, Role.ROUTER):  # else it may have chosen another
             fields |= {
@@ -99,8 +99,8 @@ async def compare_hops(
                 "foreign_mac": await _has_foreign_mac(search, hop, next_hop),
                 "other_port": _find_other_port(hop, next_hop),
             }
-        compared[index] = add_comparison(inspector, compared[index], **fields)
-    return compared
+        compared_hops[index] = add_comparison(inspector, compared_hops[index], **fields)
+    return compared_hops
 
 
 def _count_backends(hop: InspectedHop) -> int:
@@ -121,13 +121,13 @@ async def _check_tunnel(inspector: HopInspector, hop: InspectedHop) -> Inspected
     route = hop.facts("flow_route", FlowRouteFacts)
     if route is None:
         return hop
-    remote = route.forth.tunnel_remote
-    if not remote and route.back:
-        remote = route.back.tunnel_remote
-    if not remote:
+    tunnel_remote = route.forth.tunnel_remote
+    if not tunnel_remote and route.back:
+        tunnel_remote = route.back.tunnel_remote
+    if not tunnel_remote:
         return hop
-    outer = await inspector.look_up_route_cached(hop.namespace, Flow(remote, pid=hop.namespace.pid))
-    if isinstance(outer, FlowRouteFacts) and outer.forth.outcome == "local":
+    underlay_route = await inspector.look_up_route_cached(hop.namespace, Flow(tunnel_remote, pid=hop.namespace.pid))
+    if isinstance(underlay_route, FlowRouteFacts) and underlay_route.forth.outcome == "local":
         return add_comparison(inspector, hop, tunnel_to_self=True)
     return hop
 
@@ -137,9 +137,9 @@ async def _check_return_route(inspector: HopInspector, hop: InspectedHop) -> Ins
     route = hop.facts("flow_route", FlowRouteFacts)
     if route is None or route.forth.outcome != "refused" or not hop.step.flow.source or hop.step.is_misdelivered:
         return hop
-    back = await inspector.look_up_route(hop.namespace, Flow(hop.step.source, pid=hop.namespace.pid))
-    if isinstance(back, FlowRouteFacts) and back.forth.outcome == "refused":
-        return inspector.replace_facts(hop, "flow_route", route.model_copy(update={"back": back.forth}))
+    return_route = await inspector.look_up_route(hop.namespace, Flow(hop.step.source, pid=hop.namespace.pid))
+    if isinstance(return_route, FlowRouteFacts) and return_route.forth.outcome == "refused":
+        return inspector.replace_facts(hop, "flow_route", route.model_copy(update={"back": return_route.forth}))
     return hop
 
 
@@ -168,10 +168,14 @@ async def _is_refused_by_others(inspector: HopInspector, hops: Sequence[Inspecte
     # A reset has the server's address whoever sends it, so only a host's own counter can rule it out.
     # A host that translates the address answers for it itself if its DNAT rule no longer applies.
     senders = [hop for hop in hops if hop is server or _has_dnat(hop) or hop.step.role is Role.DIRECTOR]
-    before = await asyncio.gather(*map(inspector.count_sent_resets, senders))
-    retry = list_results(await inspector.try_connections(client.step, 1, test_mtu=False))
-    after = await asyncio.gather(*map(inspector.count_sent_resets, senders))
-    return None not in before and before == after and [result.outcome for result in retry] == ["refused"]
+    resets_before = await asyncio.gather(*map(inspector.count_sent_resets, senders))
+    retry_results = list_results(await inspector.try_connections(client.step, 1, test_mtu=False))
+    resets_after = await asyncio.gather(*map(inspector.count_sent_resets, senders))
+    return (
+        None not in resets_before
+        and resets_before == resets_after
+        and [result.outcome for result in retry_results] == ["refused"]
+    )
 
 
 def _list_own_addresses(hop: InspectedHop) -> Iterator[str]:
@@ -191,7 +195,7 @@ def _list_wireguard_peers(hop: InspectedHop) -> Sequence[WireGuardPeer]:
     return state.wireguard if state else ()
 
 
-def _find_disallowed_address(hop: InspectedHop, keys: Collection[str]) -> str:
+def _find_disallowed_address(hop: InspectedHop, wireguard_keys: Collection[str]) -> str:
     """An endpoint that WireGuard assigns to no peer, or to a peer other than the host on the path."""
     route = hop.facts("flow_route", FlowRouteFacts)
     if route is None:
@@ -202,10 +206,12 @@ def _find_disallowed_address(hop: InspectedHop, keys: Collection[str]) -> str:
         peers = [peer for peer in _list_wireguard_peers(hop) if peer.interface == direction.interface]
         ranges = ((ip_network(ip, strict=False), peer.key) for peer in peers for ip in peer.allowed_ips)
         # WireGuard chooses the peer with the longest matching prefix.
-        _, owner = max(((item.prefixlen, key) for item, key in ranges if ip_address(endpoint) in item), default=(0, ""))
-        on_path = [peer.key for peer in peers if peer.key in keys and not peer.local]
-        is_other_peer = bool(on_path) and owner not in on_path
-        if peers and (not owner or is_other_peer):
+        _, owner_key = max(
+            ((item.prefixlen, key) for item, key in ranges if ip_address(endpoint) in item), default=(0, "")
+        )
+        path_peer_keys = [peer.key for peer in peers if peer.key in wireguard_keys and not peer.local]
+        is_other_peer = bool(path_peer_keys) and owner_key not in path_peer_keys
+        if peers and (not owner_key or is_other_peer):
             return endpoint
     return ""
 
@@ -251,16 +257,20 @@ def is_listening(hop: InspectedHop) -> bool | None:
     state = hop.facts("flow_seen", FlowSeenFacts)
     if state is None:
         return None
-    to = hop.step.flow.to
-    bind_addresses = (f"[{to}]", "[::]") if ":" in to else (to, f"[::ffff:{to}]", "0.0.0.0")  # noqa: S104
+    destination = hop.step.flow.to
+    bind_addresses = (
+        (f"[{destination}]", "[::]") if ":" in destination else (destination, f"[::ffff:{destination}]", "0.0.0.0")  # noqa: S104
+    )
     return any(listener.dual_stack or listener.address in bind_addresses for listener in state.listeners)
 
 
 def _is_accepting(hop: InspectedHop) -> bool:
     state = hop.facts("flow_seen", FlowSeenFacts)
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    listens = hop.step.role is Role.SERVER and state is not None and bool(state.listeners) and not hop.result.findings
-    return listens and rules is not None and rules.verdict == "accept" and not rules.rate_limits
+    has_listener = (
+        hop.step.role is Role.SERVER and state is not None and bool(state.listeners) and not hop.result.findings
+    )
+    return has_listener and rules is not None and rules.verdict == "accept" and not rules.rate_limits
 
 
 async def _has_foreign_mac(search: OwnerSearch, hop: InspectedHop, owner: InspectedHop) -> bool:
@@ -282,48 +292,54 @@ async def compare_origins(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], budget: int
 ) -> list[InspectedHop]:
     """Try the destination from the host that should masquerade the connection, and from another of its containers."""
-    first = hops[0].step
-    host = NamespaceRef(first.namespace.host)
+    client_step = hops[0].step
+    host = NamespaceRef(client_step.namespace.host)
     if _is_missing_source_nat(hops):
         host = hops[-1].namespace
     index = next((index for index, hop in enumerate(hops) if hop.namespace == host), None)
     if index is None or hops[index].step.role is not Role.ROUTER:
         return list(hops)
     origins = [host]
-    from_container = bool(first.namespace.pid) and host.host == first.namespace.host
+    from_container = bool(client_step.namespace.pid) and host.host == client_step.namespace.host
     if from_container:
-        on_path = {hop.namespace for hop in hops}
+        path_namespaces = {hop.namespace for hop in hops}
         origins += [
-            sibling for sibling in search.owners.list_on_host(host.host) if sibling.pid and sibling not in on_path
+            sibling
+            for sibling in search.owners.list_on_host(host.host)
+            if sibling.pid and sibling not in path_namespaces
         ]
     origins = origins[: min(budget, MAX_ORIGINS)]
-    outcomes = await asyncio.gather(*(can_connect(inspector, namespace, first.flow) for namespace in origins))
+    outcomes = await asyncio.gather(*(can_connect(inspector, namespace, client_step.flow) for namespace in origins))
     results = dict(zip(("host_connects", "sibling_connects"), outcomes, strict=False))
-    compared = add_comparison(inspector, hops[index], from_container=from_container, **results)
-    return [*hops[:index], compared, *hops[index + 1 :]]
+    compared_hop = add_comparison(inspector, hops[index], from_container=from_container, **results)
+    return [*hops[:index], compared_hop, *hops[index + 1 :]]
 
 
 def _is_missing_source_nat(hops: Sequence[InspectedHop]) -> bool:
     """Whether the last hop is a router that sends a private source address to the internet, if it has no NAT rule."""
-    last = hops[-1]
-    rules = last.facts("flow_filter", FlowFilterFacts)
-    is_outbound = is_internal(last.step.source) and not is_internal(last.step.flow.to)
-    route = last.facts("flow_route", FlowRouteFacts)
+    last_hop = hops[-1]
+    rules = last_hop.facts("flow_filter", FlowFilterFacts)
+    is_outbound = is_internal(last_hop.step.source) and not is_internal(last_hop.step.flow.to)
+    route = last_hop.facts("flow_route", FlowRouteFacts)
     has_public_address = route is not None and not is_internal(route.forth.next_hop)
     is_untranslated = rules is not None and rules.source_nat == ""
-    return last.step.role is Role.ROUTER and is_outbound and has_public_address and is_untranslated
+    return last_hop.step.role is Role.ROUTER and is_outbound and has_public_address and is_untranslated
 
 
 async def compare_addresses(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
     """Try another address of the destination's name, of the other family if it has one."""
-    first = hops[0].step
+    client_step = hops[0].step
     # Only the first lookup resolved the name. Later ones were given the address.
-    addresses = first.route.addresses if isinstance(first.route, FlowRouteFacts) else ()
-    others = [address for address in addresses if address != first.flow.to]
-    other = min(others, key=lambda address: (":" in address) == (":" in first.flow.to), default="")
-    if not other or not await can_connect(inspector, first.namespace, replace(first.flow, to=other)):
+    addresses = client_step.route.addresses if isinstance(client_step.route, FlowRouteFacts) else ()
+    other_addresses = [address for address in addresses if address != client_step.flow.to]
+    other_address = min(
+        other_addresses, key=lambda address: (":" in address) == (":" in client_step.flow.to), default=""
+    )
+    if not other_address or not await can_connect(
+        inspector, client_step.namespace, replace(client_step.flow, to=other_address)
+    ):
         return list(hops)
-    return [add_comparison(inspector, hops[0], working_address=other), *hops[1:]]
+    return [add_comparison(inspector, hops[0], working_address=other_address), *hops[1:]]
 
 
 async def can_connect(inspector: HopInspector, namespace: NamespaceRef, flow: Flow) -> bool | None:
@@ -347,10 +363,10 @@ def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
             yield f"{name}: {dead_end}."
             continue
         if route and route.forth.outcome == "sent":
-            resolves = ", which resolves" if route.forth.mac else ""
+            neighbor_note = ", which resolves" if route.forth.mac else ""
             if route.forth.neighbour == "PERMANENT":
-                resolves = f", with a static neighbor entry for {route.forth.mac} that may be stale"
-            notes.append(f"routes it to {route.forth.next_hop} on {route.forth.interface}{resolves}")
+                neighbor_note = f", with a static neighbor entry for {route.forth.mac} that may be stale"
+            notes.append(f"routes it to {route.forth.next_hop} on {route.forth.interface}{neighbor_note}")
         if rules and rules.verdict == rules.reply_verdict == "accept":
             notes.append("its firewall accepts it")
         if state and hop.step.role is Role.SERVER and state.listeners:

@@ -30,23 +30,23 @@ async def follow_proxy(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], attempts: Attempts
 ) -> list[InspectedHop]:
     """Append the container to which docker-proxy, rootlessport or pasta on the last hop passes the connection."""
-    last = hops[-1]
-    published = await _find_published(search, last) if is_listening(last) else None
-    if published is None:
+    last_hop = hops[-1]
+    publisher = await _find_publisher(search, last_hop) if is_listening(last_hop) else None
+    if publisher is None:
         return list(hops)
-    container, port = published
-    if not port.active or not containers.is_published_on(port, last.step.flow.to):
+    container, port = publisher
+    if not port.active or not containers.is_published_on(port, last_hop.step.flow.to):
         return list(hops)
-    namespace = containers.find_namespace(search.owners, last.namespace.host, container)
+    namespace = containers.find_namespace(search.owners, last_hop.namespace.host, container)
     addresses = [address for address, owners in search.owners.by_address.items() if namespace in owners]
-    if namespace is None or not addresses or not _has_proxy(search.engines[last.namespace.host], container):
+    if namespace is None or not addresses or not _has_proxy(search.engines[last_hop.namespace.host], container):
         return list(hops)
     flow = Flow(addresses[0], port.target_port, port.protocol)
     if container.user:  # the forwarder connects from inside the container's namespace
         flow = Flow(flow.to, flow.port, flow.protocol, pid=namespace.pid)
         step = RouteStep(namespace, flow, Role.SERVER, await inspector.look_up_route(namespace, flow))
     else:
-        step = (await find_path(inspector.look_up_route, search.find, last.namespace, flow)).steps[-1]
+        step = (await find_path(inspector.look_up_route, search.find, last_hop.namespace, flow)).steps[-1]
     if step.namespace != namespace:
         return list(hops)
     return [*hops, *await inspector.inspect([inspector.build_hop(step, attempts)])]
@@ -61,7 +61,7 @@ def may_be_proxy(hop: InspectedHop) -> bool:
     return state is not None and any(listener.waiting for listener in state.listeners)
 
 
-async def _find_published(search: OwnerSearch, hop: InspectedHop) -> tuple[Container, PublishedPort] | None:
+async def _find_publisher(search: OwnerSearch, hop: InspectedHop) -> tuple[Container, PublishedPort] | None:
     """The container that publishes the port, if the connection is addressed to this hop and it is a host."""
     route = hop.step.route
     if hop.namespace.pid or not isinstance(route, FlowRouteFacts) or route.forth.outcome != "local" or route.virtual:
@@ -82,8 +82,8 @@ async def find_container_defects(
         if defect:
             return [defect]
     for index, hop in enumerate(hops):
-        if published := await _find_published(search, hop):
-            return await _check_published(inspector, search, hops[index:], *published)
+        if publisher := await _find_publisher(search, hop):
+            return await _check_published(inspector, search, hops[index:], *publisher)
     return []
 
 
@@ -100,9 +100,9 @@ def _check_client(
         defect = Defect(kind="separate-networks", target=destination, container=describe_container(server))
         if network not in networks and is_isolated:
             server_networks = containers.list_networks(engines, server)
-            shared = [other.name for other in networks if other.dns and other in server_networks]
-            missing = containers.describe_missing_network(network, client)
-            yield namespace, defect.model_copy(update={**missing, "expected": next(iter(shared), "")})
+            shared_networks = [other.name for other in networks if other.dns and other in server_networks]
+            defect_fields = containers.describe_missing_network(network, client)
+            yield namespace, defect.model_copy(update={**defect_fields, "expected": next(iter(shared_networks), "")})
         if network in networks and not network.icc and is_isolated:
             yield namespace, defect.model_copy(update={"kind": "icc-off", "actual": network.name})
         return
@@ -110,13 +110,13 @@ def _check_client(
         yield namespace, _describe_internal(client, networks, destination)
     if cause is None or layer_order(get_traits(cause).layer) <= layer_order(Layer.ROUTE):
         yield from _check_bridges(search, namespace.host, client, networks)
-    outbound = next((network for network in networks if not network.internal and network.masquerade), None)
+    outbound_network = next((network for network in networks if not network.internal and network.masquerade), None)
     lacks_masquerade = cause is not None and cause.id == "path-not-masqueraded"
     local_hops = [hop for hop in hops if hop.namespace.host == namespace.host]
     lacks_forward_rules = client.engine == "docker" and any(map(_is_denied_by_policy, local_hops))
     rules_are_gone = lacks_masquerade or lacks_forward_rules
-    if outbound and rules_are_gone and _manages_firewall(engines, client):
-        detail = f"that let the network {outbound.name} connect out"
+    if outbound_network and rules_are_gone and _manages_firewall(engines, client):
+        detail = f"that let the network {outbound_network.name} connect out"
         yield (
             NamespaceRef(namespace.host),
             Defect(kind="engine-rules", detail=detail, container=describe_container(client)),
@@ -199,9 +199,9 @@ async def _describe_closed_target(
     else:
         listeners = ()
     listeners = [listener for listener in listeners if listener.address != EMBEDDED_DNS]
-    reachable = {listener.port for listener in listeners if not _is_loopback(listener.address)}
+    reachable_ports = {listener.port for listener in listeners if not _is_loopback(listener.address)}
     has_target = any(listener.port == port.target_port for listener in listeners)
-    suggested_port = str(min(reachable)) if len(reachable) == 1 and not has_target else ""
+    suggested_port = str(min(reachable_ports)) if len(reachable_ports) == 1 and not has_target else ""
     return {
         "kind": "target-closed",
         "detail": ", ".join(sorted({listener.local for listener in listeners})[:3]),

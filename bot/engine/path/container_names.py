@@ -33,8 +33,8 @@ def check_container_name(engines: ContainerEngineFacts, client: Container, name:
     shares_dns_network = any(network.dns for network in client_networks if network in server_networks)
     if is_unread or "unknown" in (client.state, server.state) or shares_dns_network:
         return None
-    if with_dns := [network for network in server_networks if network.dns]:
-        return defect.model_copy(update=containers.describe_missing_network(with_dns[0], client))
+    if dns_networks := [network for network in server_networks if network.dns]:
+        return defect.model_copy(update=containers.describe_missing_network(dns_networks[0], client))
     if server_networks:
         return defect.model_copy(update={"kind": "no-dns", "actual": server_networks[0].name})
     return None
@@ -57,15 +57,19 @@ def forwards_from_host(engines: ContainerEngineFacts, client: Container, server:
 
 def compare_with_host(client: Container, failing: Sequence[DnsAnswer], host: FlowDnsFacts) -> Defect | None:
     """Whether the host resolves the name through other DNS servers than those that fail the container."""
-    working = [answer.server for answer in (*host.upstreams, *host.answers) if answer.addresses]
-    reachable = [server for server in working if not server.startswith("127.") and server != "::1"]
-    if not failing or not working or any(answer.addresses or answer.server in working for answer in failing):
+    working_servers = [answer.server for answer in (*host.upstreams, *host.answers) if answer.addresses]
+    reachable_servers = [server for server in working_servers if not server.startswith("127.") and server != "::1"]
+    if (
+        not failing
+        or not working_servers
+        or any(answer.addresses or answer.server in working_servers for answer in failing)
+    ):
         return None
     return Defect(
         kind="container-dns",
         target=host.name,
         actual=failing[0].server,
-        expected=next(iter(reachable), ""),
+        expected=next(iter(reachable_servers), ""),
         detail=f"answers {failing[0].rcode}" if failing[0].rcode else "does not answer",
         container=describe_container(client),
     )

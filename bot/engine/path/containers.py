@@ -10,7 +10,7 @@ from bot.probes.container_engine.records import make_label
 from bot.probes.flow_route import FlowContainer, FlowRouteFacts
 
 NO_ENGINE = ContainerEngineFacts()
-_ALL_ADDRESSES = ("", "0.0.0.0", "::")  # noqa: S104 - compared, not bound
+_WILDCARD_ADDRESSES = ("", "0.0.0.0", "::")  # noqa: S104 - compared, not bound
 
 
 def match_containers(engines: ContainerEngineFacts, query: str) -> Sequence[Container]:
@@ -19,11 +19,13 @@ def match_containers(engines: ContainerEngineFacts, query: str) -> Sequence[Cont
     A rootless container matches only with its `@USER`, or by an ID that no container of root has.
     """
     containers = engines.containers
-    by_name = [container for container in containers if container.label == query]
-    by_service = [container for container in containers if query in _list_service_names(container)]
-    by_id = [container for container in containers if len(query) >= SHORT_ID_LENGTH and container.id.startswith(query)]
-    root_by_id = [container for container in by_id if not container.user]
-    for matches in (by_name, by_service, root_by_id, by_id):
+    name_matches = [container for container in containers if container.label == query]
+    service_matches = [container for container in containers if query in _list_service_names(container)]
+    id_matches = [
+        container for container in containers if len(query) >= SHORT_ID_LENGTH and container.id.startswith(query)
+    ]
+    root_id_matches = [container for container in id_matches if not container.user]
+    for matches in (name_matches, service_matches, root_id_matches, id_matches):
         if matches:
             running_matches = [match for match in matches if not is_down(match)]
             return running_matches or matches
@@ -57,8 +59,10 @@ def find_container_in(engines: ContainerEngineFacts, namespace: NamespaceRef) ->
 
 
 def list_networks(engines: ContainerEngineFacts, container: Container) -> Sequence[Network]:
-    joined = {network.network for network in container.networks}
-    return [network for network in engines.networks if network.name in joined and is_same_engine(network, container)]
+    attached_names = {network.network for network in container.networks}
+    return [
+        network for network in engines.networks if network.name in attached_names and is_same_engine(network, container)
+    ]
 
 
 def is_same_engine(item: OfEngine, other: Container) -> bool:
@@ -95,7 +99,7 @@ def list_published(engines: ContainerEngineFacts, flow: Flow) -> Sequence[tuple[
 
 
 def is_published_on(port: PublishedPort, address: str) -> bool:
-    return port.address in (*_ALL_ADDRESSES, address)
+    return port.address in (*_WILDCARD_ADDRESSES, address)
 
 
 def describe_container(container: Container) -> FlowContainer:

@@ -22,25 +22,25 @@ async def stop_at_dataplane(
             continue
         if not await _may_be_cluster_ip(search, path, node, hops[index + 1 :]):
             break
-        marked = replace(node, step=replace(node.step, may_translate=True))
-        kept = [*hops[:index], inspector.replace_facts(marked, "flow_route", route)]
+        marked_node = replace(node, step=replace(node.step, may_translate=True))
+        known_hops = [*hops[:index], inspector.replace_facts(marked_node, "flow_route", route)]
         gap = (
             f"{route.to} may be a ClusterIP that {route.dataplane} translates in eBPF, so the path after "
             f"{node.namespace.host} is unknown. If it is, trace the address of one of the Service's pods"
         )
-        return NetworkPath([hop.step for hop in kept], [gap]), kept
+        return NetworkPath([hop.step for hop in known_hops], [gap]), known_hops
     return path, hops
 
 
 async def _may_be_cluster_ip(
-    search: OwnerSearch, path: NetworkPath, node: InspectedHop, later: Sequence[InspectedHop]
+    search: OwnerSearch, path: NetworkPath, node: InspectedHop, later_hops: Sequence[InspectedHop]
 ) -> bool:
     """A ClusterIP is on no interface and in no connected subnet, and never leaves the node."""
     address = node.step.flow.to
     has_dnat_rule = any(end.server != address for end in path.endpoints)
     if has_dnat_rule or not is_internal(address):
         return False
-    if any(map(_is_on_link, (node, *later))) or any(map(_has_tracked, later)):
+    if any(map(_is_on_link, (node, *later_hops))) or any(map(_has_conntrack_entry, later_hops)):
         return False
     owner = await search.find(address, "", node.namespace)
     return owner is None and address not in search.owners.by_address  # `find` gives none of several owners
@@ -51,6 +51,6 @@ def _is_on_link(hop: InspectedHop) -> bool:
     return route is not None and (route.forth.outcome == "local" or route.forth.next_hop == route.to)
 
 
-def _has_tracked(hop: InspectedHop) -> bool:
+def _has_conntrack_entry(hop: InspectedHop) -> bool:
     state = hop.facts("flow_seen", FlowSeenFacts)
     return state is not None and any(flow.source == hop.step.source for flow in state.tracked)

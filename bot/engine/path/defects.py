@@ -33,8 +33,8 @@ async def add_defects(
     if not is_address(destination):
         return list(hops)
     survey = await survey_path(inspector, search, hops)
-    suspects = [leg for leg in (*survey.legs, *survey.reverse_legs) if _is_suspect(leg, search.owners)]
-    namespaces = [*survey.list_namespaces(), *await _list_neighbors(search, suspects)]
+    suspect_legs = [leg for leg in (*survey.legs, *survey.reverse_legs) if _is_suspect(leg, search.owners)]
+    namespaces = [*survey.list_namespaces(), *await _list_neighbors(search, suspect_legs)]
     layout = await read_layout(inspector, search, namespaces, destination)
     located_defects = [*find_link_defects(layout, survey), *find_route_defects(layout, survey)]
     if not located_defects:
@@ -54,16 +54,16 @@ async def _find_missing_route(
         _, defect = node_defect
         if defect.actual not in DAEMON_PROTOCOLS:
             return [node_defect]
-    missing = [node_defect] if node_defect else list(find_missing_route(layout, survey))
-    unrouted = [(namespace, defect.target) for namespace, defect in missing]
-    unrouted += [(leg.namespace, leg.target) for leg in survey.legs if _has_no_route(layout, leg)]
-    if not unrouted:
-        return missing
-    namespace, target = unrouted[0]
+    missing_routes = [node_defect] if node_defect else list(find_missing_route(layout, survey))
+    unrouted_targets = [(namespace, defect.target) for namespace, defect in missing_routes]
+    unrouted_targets += [(leg.namespace, leg.target) for leg in survey.legs if _has_no_route(layout, leg)]
+    if not unrouted_targets:
+        return missing_routes
+    namespace, target = unrouted_targets[0]
     daemon_defect = await find_daemon_defect(inspector, search, layout, namespace, target)
     if daemon_defect is None:
-        return missing
-    return [daemon_defect] if node_defect else [*missing, daemon_defect]
+        return missing_routes
+    return [daemon_defect] if node_defect else [*missing_routes, daemon_defect]
 
 
 def _has_no_route(layout: Layout, leg: Leg) -> bool:
@@ -77,21 +77,25 @@ def _has_no_route(layout: Layout, leg: Leg) -> bool:
 async def read_layout(
     inspector: HopInspector, search: OwnerSearch, namespaces: Iterable[NamespaceRef], destination: str
 ) -> Layout:
-    unique = list(dict.fromkeys(namespaces))
-    configs = await asyncio.gather(*(inspector.read_config(namespace, destination) for namespace in unique))
-    complete = {namespace: facts for namespace, facts in zip(unique, configs, strict=True) if facts and facts.complete}
-    inventory = {name: host.address for name, host in search.hosts.items() if is_address(host.address)}
-    return Layout(complete, inventory, search.owners)
+    unique_namespaces = list(dict.fromkeys(namespaces))
+    configs = await asyncio.gather(*(inspector.read_config(namespace, destination) for namespace in unique_namespaces))
+    complete_configs = {
+        namespace: facts
+        for namespace, facts in zip(unique_namespaces, configs, strict=True)
+        if facts and facts.complete
+    }
+    address_by_host = {name: host.address for name, host in search.hosts.items() if is_address(host.address)}
+    return Layout(complete_configs, address_by_host, search.owners)
 
 
 async def attach_defects(
     inspector: HopInspector, hops: Sequence[InspectedHop], located_defects: Iterable[LocatedDefect], attempts: Attempts
 ) -> list[InspectedHop]:
-    by_namespace: dict[NamespaceRef, dict[str, Defect]] = {}
+    defects_by_namespace: dict[NamespaceRef, dict[str, Defect]] = {}
     for namespace, defect in located_defects:
-        by_namespace.setdefault(namespace, {}).setdefault(defect.kind, defect)
+        defects_by_namespace.setdefault(namespace, {}).setdefault(defect.kind, defect)
     result = list(hops)
-    for namespace, defects in by_namespace.items():
+    for namespace, defects in defects_by_namespace.items():
         index = next((index for index, hop in enumerate(result) if hop.namespace == namespace), len(result))
         if index == len(result):
             flow = Flow(hops[0].step.flow.to, pid=namespace.pid)
@@ -111,27 +115,27 @@ def _is_suspect(leg: Leg, owners: AddressOwners) -> bool:
     return leg.route.outcome == "refused" or leg.is_unresolved or is_static or is_lost or leaves_cluster
 
 
-async def _list_neighbors(search: OwnerSearch, suspects: Sequence[Leg]) -> Sequence[NamespaceRef]:
+async def _list_neighbors(search: OwnerSearch, suspect_legs: Sequence[Leg]) -> Sequence[NamespaceRef]:
     """The namespaces that are most likely on the same links: other containers, and hosts with near addresses."""
-    if not suspects:
+    if not suspect_legs:
         return ()
-    hosts = [search.hosts[leg.namespace.host] for leg in suspects]
-    addresses = [leg.route.next_hop for leg in suspects if leg.route.next_hop]
-    addresses += [leg.target for leg in suspects] + [host.address for host in hosts if is_address(host.address)]
+    hosts = [search.hosts[leg.namespace.host] for leg in suspect_legs]
+    addresses = [leg.route.next_hop for leg in suspect_legs if leg.route.next_hop]
+    addresses += [leg.target for leg in suspect_legs] + [host.address for host in hosts if is_address(host.address)]
     rankings = [search.list_nearest(str(parse_address(address))) for address in dict.fromkeys(addresses)]
     # Interleave the rankings, so that the nearest hosts of every address come first.
-    nearest = list({host.name: host for tier in zip(*rankings, strict=True) for host in tier}.values())
-    others = [host for host in nearest if host not in hosts][:MAX_NEARBY_HOSTS]
-    await search.query_hosts([*{host.name: host for host in hosts}.values(), *others])
-    neighbors = [NamespaceRef(host.name) for host in (*hosts, *others) if host.name not in search.failures]
-    for leg in suspects:
+    nearest_hosts = list({host.name: host for tier in zip(*rankings, strict=True) for host in tier}.values())
+    nearby_hosts = [host for host in nearest_hosts if host not in hosts][:MAX_NEARBY_HOSTS]
+    await search.query_hosts([*{host.name: host for host in hosts}.values(), *nearby_hosts])
+    neighbors = [NamespaceRef(host.name) for host in (*hosts, *nearby_hosts) if host.name not in search.failures]
+    for leg in suspect_legs:
         if leg.namespace.pid or leg.route.kind in ("bridge", "veth") or leg.is_misrouted:
-            with_address = search.owners.list_on_host(leg.namespace.host)
+            addressed_namespaces = search.owners.list_on_host(leg.namespace.host)
             containers = [
                 namespace
                 for namespace in search.owners.namespaces
                 if namespace.pid and namespace.host == leg.namespace.host
             ]
-            neighbors += [container for container in containers if container in with_address][:MAX_SIBLINGS]
-            neighbors += [container for container in containers if container not in with_address][:MAX_SIBLINGS]
+            neighbors += [container for container in containers if container in addressed_namespaces][:MAX_SIBLINGS]
+            neighbors += [container for container in containers if container not in addressed_namespaces][:MAX_SIBLINGS]
     return neighbors

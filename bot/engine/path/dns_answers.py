@@ -22,7 +22,7 @@ MAX_PEERS = 3
 UNUSED_NAME = "netdiag.invalid"
 _FINAL_CODES = ("NOERROR", "NXDOMAIN")
 """After any other response, the C library asks the next server."""
-_FAILURES = {
+_TEXT_BY_OUTCOME = {
     "silent": f"does not answer within {WAIT_SECONDS} s",
     "refused": "refuses the query (port unreachable)",
     "unreachable": "is unreachable",
@@ -60,14 +60,14 @@ def _describe_result(answer: DnsAnswer, name: str) -> str:
         return f"has no record with an address for {names}"
     if answer.rcode:
         return f"answers {answer.rcode} for {names}"
-    return _FAILURES[answer.outcome]
+    return _TEXT_BY_OUTCOME[answer.outcome]
 
 
 def find_dns_host(path: NetworkPath) -> RouteStep | None:
     """The end of a query's path, if that is in the inventory."""
-    last = path.steps[-1]
-    if isinstance(last.route, FlowRouteFacts) and last.route.forth.outcome == "local":
-        return last
+    last_step = path.steps[-1]
+    if isinstance(last_step.route, FlowRouteFacts) and last_step.route.forth.outcome == "local":
+        return last_step
     return None
 
 
@@ -77,30 +77,39 @@ async def compare_resolvers(
     """The line of resolv.conf in which a client differs from all of its peers, if the name resolves for them."""
     result = _describe_result(answer, dns.name)
     peers = await _query_peers(inspector, search, client, dns, only_different=answer.outcome != "answered")
-    working = {peer: facts for peer, facts in peers.items() if _has_resolved(facts)}
+    working_peers = {peer: facts for peer, facts in peers.items() if _has_resolved(facts)}
     if not dns.listed_servers and answer.outcome == "refused":
-        servers = [server for facts in working.values() for server in facts.listed_servers]
-        expected = next(iter(servers), "")
-        return [(client, Defect(kind="nameserver", target=dns.name, expected=expected, witnesses=list_names(working)))]
-    if not working or len(working) < len(peers):
+        servers = [server for facts in working_peers.values() for server in facts.listed_servers]
+        expected_server = next(iter(servers), "")
+        return [
+            (
+                client,
+                Defect(
+                    kind="nameserver", target=dns.name, expected=expected_server, witnesses=list_names(working_peers)
+                ),
+            )
+        ]
+    if not working_peers or len(working_peers) < len(peers):
         return []
-    peer_dns = next(iter(working.values()))
+    peer_dns = next(iter(working_peers.values()))
     peer_answer = pick_answer(peer_dns)
     assert peer_answer is not None
-    defect = Defect(kind="nameserver", target=dns.name, witnesses=list_names(working))
+    defect = Defect(kind="nameserver", target=dns.name, witnesses=list_names(working_peers))
     domain = peer_answer.names[0].removeprefix(f"{dns.name.lower()}.")
     if answer.rcode and domain in peer_dns.search and domain not in dns.search:
         update = {"kind": "search", "expected": domain, "detail": peer_answer.addresses[0]}
         return [(client, defect.model_copy(update=update))]
     client_servers = _list_effective_servers(dns)
-    if any(set(client_servers) & set(_list_effective_servers(facts)) for facts in working.values()):
+    if any(set(client_servers) & set(_list_effective_servers(facts)) for facts in working_peers.values()):
         return []
-    actual = answer.server if is_remote(answer.server) else client_servers[0]
+    actual_server = answer.server if is_remote(answer.server) else client_servers[0]
     if is_remote(peer_answer.server):
-        expected = peer_answer.server
+        expected_server = peer_answer.server
     else:
-        expected = _list_effective_servers(peer_dns)[0]
-    return [(client, defect.model_copy(update={"actual": actual, "expected": expected, "detail": result}))]
+        expected_server = _list_effective_servers(peer_dns)[0]
+    return [
+        (client, defect.model_copy(update={"actual": actual_server, "expected": expected_server, "detail": result}))
+    ]
 
 
 def _has_resolved(dns: FlowDnsFacts) -> bool:
@@ -122,14 +131,14 @@ async def compare_servers(
         return [(client, Defect(kind="nameserver"))] if answer.outcome == "refused" else []
     peers = await _query_peers(inspector, search, client, dns, only_different=True)
     answers = [pick_answer(peer) for peer in peers.values()]
-    working = [
+    working_servers = [
         answer.server for answer in answers if answer and answer.rcode in _FINAL_CODES and is_remote(answer.server)
     ]
     # Of two hosts that differ, either may have the intended server.
-    if len(working) < max(2, len(peers)) or len(set(working)) > 1:
+    if len(working_servers) < max(2, len(peers)) or len(set(working_servers)) > 1:
         return []
-    defect = Defect(kind="nameserver", actual=server, expected=working[0], witnesses=list_names(peers))
-    return [(client, defect.model_copy(update={"detail": _FAILURES[answer.outcome]}))]
+    defect = Defect(kind="nameserver", actual=server, expected=working_servers[0], witnesses=list_names(peers))
+    return [(client, defect.model_copy(update={"detail": _TEXT_BY_OUTCOME[answer.outcome]}))]
 
 
 def is_remote(server: str) -> bool:
@@ -147,21 +156,23 @@ async def _query_peers(
     """Look up the name on similar hosts. With `only_different`, on none if one shares the client's silent server."""
     host = search.hosts[client.host]
     if is_address(host.address):
-        nearest = search.list_nearest(host.address)
+        nearest_hosts = search.list_nearest(host.address)
     else:
-        nearest = list(search.hosts.values())
-    others = (other.name for other in nearest if other.name != host.name and other.name not in search.failures)
-    peers = [NamespaceRef(name) for name in others][:MAX_PEERS]
+        nearest_hosts = list(search.hosts.values())
+    other_hosts = (
+        other.name for other in nearest_hosts if other.name != host.name and other.name not in search.failures
+    )
+    peers = [NamespaceRef(name) for name in other_hosts][:MAX_PEERS]
     if client.pid:
         host_config = await inspector.read_config(NamespaceRef(host.name), dns.name)
         # If the engine chose the container's DNS servers, only other containers are comparable.
         if host_config is None or host_config.dns_servers != dns.listed_servers:
             peers = [ref for ref in search.owners.list_on_host(host.name) if ref.pid and ref != client][:MAX_PEERS]
     configs = await asyncio.gather(*(inspector.read_config(peer, dns.name) for peer in peers))
-    servers = {peer: config.dns_servers for peer, config in zip(peers, configs, strict=True) if config}
-    peers = [peer for peer, configured in servers.items() if configured]
-    shared = {server for peer in peers for server in servers[peer] or ()} & set(dns.listed_servers)
-    if only_different and shared:
+    servers_by_peer = {peer: config.dns_servers for peer, config in zip(peers, configs, strict=True) if config}
+    peers = [peer for peer, peer_servers in servers_by_peer.items() if peer_servers]
+    shared_servers = {server for peer in peers for server in servers_by_peer[peer] or ()} & set(dns.listed_servers)
+    if only_different and shared_servers:
         return {}
     results = await asyncio.gather(*(inspector.look_up_name(peer, dns.name) for peer in peers))
     return {peer: facts for peer, facts in zip(peers, results, strict=True) if facts}
@@ -241,6 +252,6 @@ async def _list_own_addresses(search: OwnerSearch, namespace: NamespaceRef) -> S
     """A namespace's addresses, with the one from the inventory first."""
     host = search.hosts[namespace.host]
     await search.query_hosts([host])
-    reported = [address for address, owners in search.owners.by_address.items() if namespace in owners]
-    configured = [host.address] if is_address(host.address) and not namespace.pid else []
-    return [*configured, *reported]
+    reported_addresses = [address for address, owners in search.owners.by_address.items() if namespace in owners]
+    inventory_addresses = [host.address] if is_address(host.address) and not namespace.pid else []
+    return [*inventory_addresses, *reported_addresses]

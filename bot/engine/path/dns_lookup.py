@@ -69,12 +69,12 @@ class LookupTracer:
             return path, lookup
         flow = replace(client.flow, to=lookup.addresses[0], name="")
         path = await find_path(self.inspector.look_up_route, self.search.find, client.namespace, flow)
-        first = path.steps[0]
+        first_step = path.steps[0]
         name = client.flow.to
-        if isinstance(first.route, FlowRouteFacts):
-            route = first.route.model_copy(update={"name": name, "addresses": list(lookup.addresses)})
-            first = replace(first, flow=replace(first.flow, name=name), route=route)
-        return replace(path, steps=[first, *path.steps[1:]]), lookup
+        if isinstance(first_step.route, FlowRouteFacts):
+            route = first_step.route.model_copy(update={"name": name, "addresses": list(lookup.addresses)})
+            first_step = replace(first_step, flow=replace(first_step.flow, name=name), route=route)
+        return replace(path, steps=[first_step, *path.steps[1:]]), lookup
 
     async def _trace(self, client: RouteStep) -> Lookup:
         namespace = client.namespace
@@ -96,8 +96,10 @@ class LookupTracer:
                 await prefetch(self.inspector, self.search, path.steps, query_task, has_timed_out=_is_silent)
         dns = query_task.result()
         if dns and (addresses := find_addresses(dns)):
-            silent = (answer for answer in dns.answers if answer.outcome == "silent")
-            return Lookup(addresses, notes=[f"{namespace.name}: {describe_answer(answer, name)}" for answer in silent])
+            silent_answers = (answer for answer in dns.answers if answer.outcome == "silent")
+            return Lookup(
+                addresses, notes=[f"{namespace.name}: {describe_answer(answer, name)}" for answer in silent_answers]
+            )
         answer = pick_answer(dns) if dns else None
         if dns is None or answer is None:
             return Lookup(hops=[self.inspector.build_hop(client, NOT_REQUESTED)])
@@ -180,12 +182,12 @@ class LookupTracer:
         attempts = _as_attempts(answer)
         if answer.outcome == "answered":
             return path, [self.inspector.build_hop(step, attempts, evaluate=False) for step in path.steps]
-        is_limited = any(rules.rate_limits for rules in self.inspector.firewalls.values())
-        may_send = not is_limited and self.may_send(find_dns_host(path) is not None)
-        budget = BURST_SIZE + MAX_ORIGINS if may_send else 0
+        is_rate_limited = any(rules.rate_limits for rules in self.inspector.firewalls.values())
+        may_send = not is_rate_limited and self.may_send(find_dns_host(path) is not None)
+        max_connections = BURST_SIZE + MAX_ORIGINS if may_send else 0
         # The route of the first hop is from before the queries, which have resolved its next hop since.
         path = await self._find_path(path.steps[0].namespace, answer.server)
-        return await investigate(self.inspector, self.search, path, attempts, budget=budget, sample=sample)
+        return await investigate(self.inspector, self.search, path, attempts, budget=max_connections, sample=sample)
 
     async def _find_path(self, origin: NamespaceRef, server: str) -> NetworkPath:
         query = _build_query(origin, server)

@@ -77,9 +77,9 @@ class ExpectedPaths:
 
     async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         """Visit a host. If the probe of expected paths is wanted, test them afterwards."""
-        others = [name for name in probe_names if name != PROBE.name]
-        visit = await self.service.observer.visit(host, others)
-        if len(others) == len(probe_names) or isinstance(visit, HostFailure):
+        other_probes = [name for name in probe_names if name != PROBE.name]
+        visit = await self.service.observer.visit(host, other_probes)
+        if len(other_probes) == len(probe_names) or isinstance(visit, HostFailure):
             return visit
         return replace(visit, outcomes={**visit.outcomes, PROBE.name: await self._test_paths(host)})
 
@@ -126,13 +126,13 @@ class ExpectedPaths:
         if self.follower:
             report = await self.follower.follow(host, report)
         questions = {question.target: question for question in self.questions.get(host.name, ())}
-        per_finding = [
+        finding_questions = [
             questions.get(str(finding.scope.get("to"))) if finding.playbook == PLAYBOOK else None
             for finding in report.findings
         ]
-        if not any(per_finding):
+        if not any(finding_questions):
             return report
-        findings = await asyncio.gather(*map(self._add_cause, report.findings, per_finding))
+        findings = await asyncio.gather(*map(self._add_cause, report.findings, finding_questions))
         return report.model_copy(update={"findings": tuple(findings)})
 
     def link_causes(self, hosts: Sequence[HostReport]) -> Sequence[HostReport]:
@@ -149,8 +149,10 @@ class ExpectedPaths:
         report = await self._trace_once(question)
         if report and report.from_ == question.source:
             self.traces[finding.fingerprint] = question, report
-        explained = add_path_report(finding, question.host, report) if report else finding
-        return explained.model_copy(update={"through": find_other_hosts(question, report, self.service.inventory)})
+        explained_finding = add_path_report(finding, question.host, report) if report else finding
+        return explained_finding.model_copy(
+            update={"through": find_other_hosts(question, report, self.service.inventory)}
+        )
 
     async def _trace_once(self, question: PathQuestion) -> PathReport | None:
         """Trace a path, or reuse the trace to the same destination. None once `MAX_TRACED` is reached."""

@@ -59,23 +59,23 @@ async def investigate(
     if attempts is NOT_REQUESTED:
         return await _inspect_without_attempts(inspector, search, path)
     results = list_results(attempts)
-    healthy = bool(results) and all(
+    is_healthy = bool(results) and all(
         result.outcome in REACHED_OUTCOMES and result.milliseconds < SLOW_MS for result in results
     )
-    large_lost = isinstance(attempts, FlowAttemptsFacts) and attempts.large == "lost"
-    hops = [inspector.build_hop(step, attempts, evaluate=not healthy) for step in path.steps]
+    large_packets_lost = isinstance(attempts, FlowAttemptsFacts) and attempts.large == "lost"
+    hops = [inspector.build_hop(step, attempts, evaluate=not is_healthy) for step in path.steps]
     is_observed = isinstance(attempts, FlowAttemptsFacts) and bool(attempts.compared.observed)
     may_send_arp = bool(budget) or (is_observed and inspector.observer.test_connections)
     may_be_duplicate = may_send_arp and has_unexpected_mac(path.steps)
-    is_simple = not (large_lost or path.gaps or inspect_all or may_be_duplicate)
-    if healthy and is_simple and path.steps[0].flow.protocol == "tcp":
+    is_simple = not (large_packets_lost or path.gaps or inspect_all or may_be_duplicate)
+    if is_healthy and is_simple and path.steps[0].flow.protocol == "tcp":
         endpoints = await _inspect_endpoints(inspector, hops, attempts)
         if not any(map(find_translations, endpoints.values())):
             hops = [endpoints.get(index, hop) for index, hop in enumerate(hops)]
             return path, await _inspect_behind_listener(inspector, search, hops, attempts)
     hops[0] = replace(hops[0], step=await _add_known_addresses(hops[0].step, search))
     path, hops = await follow_translations(inspector, search, path, await inspector.inspect(hops), attempts)
-    if healthy:
+    if is_healthy:
         if may_be_duplicate:
             defects = await find_duplicates(inspector, search, hops, is_failing=False)
         else:
@@ -208,11 +208,11 @@ def _has_several_addresses(client: RouteStep) -> bool:
     return isinstance(client.route, FlowRouteFacts) and len(client.route.addresses) > 1
 
 
-def _add_failing_hops(hops: Sequence[InspectedHop], others: Sequence[InspectedHop]) -> list[InspectedHop]:
+def _add_failing_hops(hops: Sequence[InspectedHop], off_path_hops: Sequence[InspectedHop]) -> list[InspectedHop]:
     """The hops of the path, plus the hosts off the path that are proven to block the connection."""
-    failing = {hop.namespace: hop for hop in others if find_certain_cause([hop])}
-    merged = [failing.pop(hop.namespace, hop) for hop in hops]
-    return [*merged, *failing.values()]
+    failing_hops = {hop.namespace: hop for hop in off_path_hops if find_certain_cause([hop])}
+    merged_hops = [failing_hops.pop(hop.namespace, hop) for hop in hops]
+    return [*merged_hops, *failing_hops.values()]
 
 
 def _needs_more_evidence(hops: Sequence[InspectedHop]) -> bool:
@@ -221,8 +221,10 @@ def _needs_more_evidence(hops: Sequence[InspectedHop]) -> bool:
     return cause is None or get_traits(cause).rank not in (Rank.ROOT, Rank.CAUSE)
 
 
-async def _add_known_addresses(first: RouteStep, search: OwnerSearch) -> RouteStep:
-    if not isinstance(first.route, FlowRouteFacts) or not first.route.name:
-        return first
-    addresses = await search.list_addresses(first.route.name, first.flow.to)
-    return replace(first, flow=replace(first.flow, known=join_known_addresses(addresses, first.flow.to)))
+async def _add_known_addresses(client_step: RouteStep, search: OwnerSearch) -> RouteStep:
+    if not isinstance(client_step.route, FlowRouteFacts) or not client_step.route.name:
+        return client_step
+    addresses = await search.list_addresses(client_step.route.name, client_step.flow.to)
+    return replace(
+        client_step, flow=replace(client_step.flow, known=join_known_addresses(addresses, client_step.flow.to))
+    )

@@ -25,8 +25,8 @@ from bot.engine.diagnosis.run import record_path
 from bot.engine.path.service import PathService, UnknownNamespace
 from bot.engine.ports.store import StorePort
 
-MAX_PER_HOST = 3
-MAX_PER_RUN = 24
+MAX_FLOWS_PER_HOST = 3
+MAX_FLOWS_PER_RUN = 24
 """Limits on the flows that are traced. Each gets at most one test connection."""
 MAX_CONCURRENT_TRACES = 6
 
@@ -55,21 +55,23 @@ class FlowFollower:
             return report
         traces = await asyncio.gather(*map(self._get_trace, questions.values()))
         self.traces_by_finding.update(zip(questions, traces, strict=True))
-        followed = (
+        followed_findings = (
             self._explain(finding, report) if finding.fingerprint in questions else finding
             for finding in report.findings
         )
-        findings = sort_findings([finding for finding in followed if finding])
-        worst = min((finding.severity for finding in findings), key=SEVERITY_RANK.__getitem__, default=Severity.INFO)
-        status = report.status if worst is Severity.INFO else Status(worst)
+        findings = sort_findings([finding for finding in followed_findings if finding])
+        worst_severity = min(
+            (finding.severity for finding in findings), key=SEVERITY_RANK.__getitem__, default=Severity.INFO
+        )
+        status = report.status if worst_severity is Severity.INFO else Status(worst_severity)
         return report.model_copy(update={"findings": tuple(findings), "status": status})
 
     def _select_flows(self, host: Host, report: HostReport) -> dict[str, PathQuestion]:
         if host.transport is Transport.REPLAY:
             return {}
         observations = {finding.fingerprint for finding in report.findings if is_observation(finding)}
-        flows: dict[str, PathQuestion] = {}
-        routes: dict[str, PathQuestion] = {}
+        flow_questions: dict[str, PathQuestion] = {}
+        route_questions: dict[str, PathQuestion] = {}
         for finding in report.findings:
             if finding.id not in TRACED_FINDINGS or finding.period:
                 continue
@@ -78,15 +80,15 @@ class FlowFollower:
                 continue
             if finding.explained_by and finding.explained_by not in observations:
                 continue
-            unexplained = finding.model_copy(update={"explained_by": None})
+            root_finding = finding.model_copy(update={"explained_by": None})
             may_connect = self.service.observer.test_connections
-            if question := question_for_finding(host.name, unexplained, may_connect=may_connect):
-                flows[finding.fingerprint] = question
+            if question := question_for_finding(host.name, root_finding, may_connect=may_connect):
+                flow_questions[finding.fingerprint] = question
             elif question := question_for_routing(host, finding, self.service.inventory):
-                routes[finding.fingerprint] = question
-        questions = flows | routes
-        chosen = list(dict.fromkeys(map(_flow_key, questions.values())))[:MAX_PER_HOST]
-        return {key: question for key, question in questions.items() if _flow_key(question) in chosen}
+                route_questions[finding.fingerprint] = question
+        questions = flow_questions | route_questions
+        selected_keys = list(dict.fromkeys(map(_flow_key, questions.values())))[:MAX_FLOWS_PER_HOST]
+        return {key: question for key, question in questions.items() if _flow_key(question) in selected_keys}
 
     async def _get_trace(self, question: PathQuestion) -> Trace | None:
         """Trace a flow, unless another trace to its destination has the answer."""
@@ -96,17 +98,17 @@ class FlowFollower:
             async with self.locks[destination]:  # many hosts often fail at one destination for one reason
                 if all(traced.endpoint != destination for traced, _ in filter(None, self.traces.values())):
                     await self._trace(flow, question)
-            shared = [trace for trace in self.traces.values() if trace and is_shared_cause(*trace, question)]
-            if not shared:
+            shared_traces = [trace for trace in self.traces.values() if trace and is_shared_cause(*trace, question)]
+            if not shared_traces:
                 await self._trace(flow, question)
-        trace = self.traces.get(flow) or next(iter(shared), None)
+        trace = self.traces.get(flow) or next(iter(shared_traces), None)
         if trace is None:
             return None
         _, path_report = trace
         return question, path_report
 
     async def _trace(self, flow: FlowKey, question: PathQuestion) -> None:
-        if flow in self.traces or len(self.traces) >= MAX_PER_RUN:
+        if flow in self.traces or len(self.traces) >= MAX_FLOWS_PER_RUN:
             return
         self.traces[flow] = None
         async with self.slots:
@@ -126,35 +128,41 @@ class FlowFollower:
         if question.observed is None and not self._is_explained_by_lookup(finding, path_report):
             self.traces_by_finding[finding.fingerprint] = None
             return finding
-        explained = add_path(finding, question, path_report)
-        located = locate_cause(path_report)
-        if explained is None or explained is finding or located is None:
-            return explained
-        hop, cause = located
+        explained_finding = add_path(finding, question, path_report)
+        hop_and_cause = locate_cause(path_report)
+        if explained_finding is None or explained_finding is finding or hop_and_cause is None:
+            return explained_finding
+        hop, cause = hop_and_cause
         if hop.host == report.host:
-            matching = find_same_cause(hop, cause, report.findings, self.service.playbooks)
+            same_cause_finding = find_same_cause(hop, cause, report.findings, self.service.playbooks)
         else:
-            matching = None
-        if matching:
-            root = matching.explained_by or matching.fingerprint
-            if root != finding.fingerprint and (_is_better_root(matching) or root == finding.explained_by):
-                return explained.model_copy(update={"explained_by": root, "severity": finding.severity})
+            same_cause_finding = None
+        if same_cause_finding:
+            root_fingerprint = same_cause_finding.explained_by or same_cause_finding.fingerprint
+            if root_fingerprint != finding.fingerprint and (
+                _is_better_root(same_cause_finding) or root_fingerprint == finding.explained_by
+            ):
+                return explained_finding.model_copy(
+                    update={"explained_by": root_fingerprint, "severity": finding.severity}
+                )
         if hop.host == report.host and find_proven_cause(path_report):
             offers = cause.offers
         else:
             offers = ()
-        return explained.model_copy(update={"explained_by": None, "offers": (*finding.offers, *offers)})
+        return explained_finding.model_copy(update={"explained_by": None, "offers": (*finding.offers, *offers)})
 
     def _is_explained_by_lookup(self, finding: Finding, path_report: PathReport) -> bool:
         """Whether the route lookup failed in the way that the finding reports, and the trace found out why."""
-        first = path_report.hops[0]
-        located = find_proven_cause(path_report)
-        if located is None:
+        first_hop = path_report.hops[0]
+        hop_and_cause = find_proven_cause(path_report)
+        if hop_and_cause is None:
             return False
-        _, cause = located
+        _, cause = hop_and_cause
         playbooks = self.service.playbooks
-        repeated = [detail for detail in first.details if find_same_cause(first, detail, [finding], playbooks)]
-        return bool(repeated) and cause not in repeated
+        repeated_findings = [
+            detail for detail in first_hop.details if find_same_cause(first_hop, detail, [finding], playbooks)
+        ]
+        return bool(repeated_findings) and cause not in repeated_findings
 
 
 def _flow_key(question: PathQuestion) -> FlowKey:

@@ -103,7 +103,7 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
         for finding in report.findings
         if affects_flow(finding, step) and premises_hold(finding, step, results, has_dnat=bool(backends))
     )
-    reached = any(result.outcome in REACHED_OUTCOMES for result in results)
+    was_reached = any(result.outcome in REACHED_OUTCOMES for result in results)
     problems = [finding for finding in findings if finding.severity is not Severity.INFO]
     if isinstance(visit, HostFailure):
         state = HopState.UNKNOWN
@@ -114,12 +114,12 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
     elif problems:
         state = HopState.BAD
         summary = problems[0].summary
-    elif not backends and not reached and (dead_end := describe_dead_end(step)):
+    elif not backends and not was_reached and (dead_end := describe_dead_end(step)):
         state = HopState.UNKNOWN
         summary = dead_end
-    elif undecided := [finding.reason for finding in report.undecided if finding.playbook == PLAYBOOK]:
+    elif unknown_reasons := [finding.reason for finding in report.undecided if finding.playbook == PLAYBOOK]:
         state = HopState.UNKNOWN
-        summary = f"only partly checked: {undecided[0]}"
+        summary = f"only partly checked: {unknown_reasons[0]}"
     else:
         state = HopState.OK
         summary = describe_route(route, backends)
@@ -152,8 +152,8 @@ def _target_container(finding: Finding, namespace: NamespaceRef, container: Flow
     if not namespace.pid or finding.playbook != PLAYBOOK:
         return finding
     if get_traits(finding).fix_in == "host":
-        on_host = (step.model_copy(update={"on": step.on or namespace.host}) for step in finding.by_hand)
-        return finding.model_copy(update={"by_hand": tuple(on_host)})
+        host_steps = (step.model_copy(update={"on": step.on or namespace.host}) for step in finding.by_hand)
+        return finding.model_copy(update={"by_hand": tuple(host_steps)})
 
     def wrap_command(command: str) -> str:
         if get_traits(finding).layer is Layer.NAME:

@@ -140,11 +140,11 @@ class HopInspector:
         if isinstance(attempts, Unknown) or (flow.protocol, flow.port) != ("udp", DNS_PORT):
             return attempts
         # every DNS server answers the query that was sent, so silence is a failure here
-        corrected = [
+        corrected_attempts = [
             attempt.model_copy(update={"outcome": "silent"}) if attempt.outcome == "sent" else attempt
             for attempt in attempts.attempts
         ]
-        return attempts.model_copy(update={"attempts": corrected})
+        return attempts.model_copy(update={"attempts": corrected_attempts})
 
     async def _run_attempts(self, client: RouteStep, flow: Flow) -> FlowAttemptsFacts | Unknown:
         facts = read_facts(await self._visit(client.namespace, flow, ["flow_attempts"]), "flow_attempts")
@@ -181,9 +181,11 @@ class HopInspector:
 
     async def find_rate_limit(self, steps: Sequence[RouteStep]) -> int | None:
         """The lowest number of new connections at which a firewall on the path begins to deny them, if one does."""
-        readable = [step for step in steps if isinstance(step.route, FlowRouteFacts)]
-        visits = await asyncio.gather(*(self._visit(step.namespace, step.flow, ["flow_filter"]) for step in readable))
-        for step, visit in zip(readable, visits, strict=True):
+        readable_steps = [step for step in steps if isinstance(step.route, FlowRouteFacts)]
+        visits = await asyncio.gather(
+            *(self._visit(step.namespace, step.flow, ["flow_filter"]) for step in readable_steps)
+        )
+        for step, visit in zip(readable_steps, visits, strict=True):
             rules = read_facts(visit, "flow_filter")
             if isinstance(rules, FlowFilterFacts):
                 self.firewalls[step.namespace, step.flow] = rules
@@ -206,16 +208,20 @@ class HopInspector:
                 rules[namespace] = facts
         if not rules:
             return list(hops)
-        sent = await self._send_burst(hops)
-        if not sent:
+        packets_per_server = await self._send_burst(hops)
+        if not packets_per_server:
             return list(hops)
 
         async def count(hop: InspectedHop) -> InspectedHop:
-            before = rules.get(hop.namespace)
-            if before is None or isinstance(hop.visit, HostFailure):
+            rules_before = rules.get(hop.namespace)
+            if rules_before is None or isinstance(hop.visit, HostFailure):
                 return hop
-            after = read_facts(await self._visit(hop.namespace, hop.step.flow, ["flow_filter"]), "flow_filter")
-            delta = subtract_counters(before, after, sent) if isinstance(after, FlowFilterFacts) else after
+            rules_after = read_facts(await self._visit(hop.namespace, hop.step.flow, ["flow_filter"]), "flow_filter")
+            delta = (
+                subtract_counters(rules_before, rules_after, packets_per_server)
+                if isinstance(rules_after, FlowFilterFacts)
+                else rules_after
+            )
             outcomes = {**hop.visit.outcomes, "flow_filter": as_outcome(delta)}
             return self._diagnose(hop.step, replace(hop.visit, outcomes=outcomes))
 
@@ -225,9 +231,9 @@ class HopInspector:
         """Open many connections at once. Returns how many each server gets."""
         client = hops[0].step
         burst = await self._run_attempts(client, replace(client.flow, attempts=BURST_SIZE, together=BURST_SIZE))
-        servers = sum(hop.step.role is Role.SERVER for hop in hops)
+        server_count = sum(hop.step.role is Role.SERVER for hop in hops)
         if isinstance(burst, FlowAttemptsFacts):
-            return len(burst.attempts) // max(1, servers)
+            return len(burst.attempts) // max(1, server_count)
         return 0
 
     async def count_sent_resets(self, hop: InspectedHop) -> int | None:
@@ -260,13 +266,13 @@ class HopInspector:
     async def _read_probes(
         self,
         hop: InspectedHop,
-        names: Sequence[str],
+        probe_names: Sequence[str],
         other_playbooks: Sequence[Playbook] = (),
         window: float = SHORT_WINDOW_SECONDS,
     ) -> InspectedHop:
-        if not names or isinstance(hop.visit, HostFailure) or isinstance(hop.step.route, Unknown):
+        if not probe_names or isinstance(hop.visit, HostFailure) or isinstance(hop.step.route, Unknown):
             return hop
-        key = hop.namespace, hop.step.flow, tuple(names)
+        key = hop.namespace, hop.step.flow, tuple(probe_names)
         visit = self.samples.get(key) or await self._visit(*key, window)
         if isinstance(visit, Snapshot):
             if window == FULL_WINDOW_SECONDS:
@@ -275,12 +281,12 @@ class HopInspector:
         return self._diagnose(hop.step, visit, other_playbooks)
 
     async def _visit(
-        self, namespace: NamespaceRef, flow: Flow, names: Sequence[str], window: float = SHORT_WINDOW_SECONDS
+        self, namespace: NamespaceRef, flow: Flow, probe_names: Sequence[str], window: float = SHORT_WINDOW_SECONDS
     ) -> VisitResult:
         probes = self.observer.probes
-        flow_probes = {name: bind_flow(probes[name], flow) for name in names if name.startswith("flow_")}
+        flow_probes = {name: bind_flow(probes[name], flow) for name in probe_names if name.startswith("flow_")}
         observer = replace(self.observer, window=window, probes={**probes, **flow_probes})
-        visit = await observer.visit(self.hosts[namespace.host], names)
+        visit = await observer.visit(self.hosts[namespace.host], probe_names)
         if isinstance(visit, HostFailure):
             self.failures[namespace.host] = visit
         return visit

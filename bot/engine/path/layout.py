@@ -63,9 +63,9 @@ class Layout:
     def find_owner(self, address: str, near: NamespaceRef) -> InterfaceAddress | None:
         """The owner of an address. Every host can have the same container network, so that of `near` is preferred."""
         candidates = [attachment for attachment in self.attachments if attachment.ip == address]
-        local = [candidate for candidate in candidates if candidate.namespace.host == near.host]
-        if local:
-            return local[0]
+        same_host_owners = [candidate for candidate in candidates if candidate.namespace.host == near.host]
+        if same_host_owners:
+            return same_host_owners[0]
         return candidates[0] if len(candidates) == 1 else None
 
     def is_owned(self, address: str) -> bool:

@@ -91,8 +91,8 @@ async def survey_path(inspector: HopInspector, search: OwnerSearch, hops: Sequen
     """Look up the routes that the hops do not show."""
     surveyor = _Surveyor(inspector, search)
     steps = [replace(hop.step, route=hop.facts("flow_route", FlowRouteFacts) or hop.step.route) for hop in hops]
-    routed = _list_routed_steps(steps, [_find_backend(hop) for hop in hops])
-    await asyncio.gather(surveyor.add_requests(routed), surveyor.add_replies(routed))
+    routed_steps = _list_routed_steps(steps, [_find_backend(hop) for hop in hops])
+    await asyncio.gather(surveyor.add_requests(routed_steps), surveyor.add_replies(routed_steps))
     tunnels = {(leg.namespace, leg.route.tunnel_remote): leg for leg in surveyor.survey.legs if leg.route.tunnel_remote}
     await asyncio.gather(*map(surveyor.add_tunnel, list(tunnels.values())[:MAX_TUNNELS]))
     return surveyor.survey
@@ -104,55 +104,85 @@ class _Surveyor:
     search: OwnerSearch
     survey: RoutingSurvey = field(default_factory=RoutingSurvey)
 
-    async def add_requests(self, routed: Sequence[_RoutedStep]) -> None:
-        dead_end = _find_dead_end(routed)
-        reverse = await self._trace_reverse(routed[dead_end]) if dead_end is not None else ()
-        self._add(routed, reverse)
-        self.survey.reverse_legs += _list_legs(reverse, routed)
-        self.survey.addresses += _list_addresses(reverse)
+    async def add_requests(self, routed_steps: Sequence[_RoutedStep]) -> None:
+        dead_end = _find_dead_end(routed_steps)
+        reverse_steps = await self._trace_reverse(routed_steps[dead_end]) if dead_end is not None else ()
+        self._add(routed_steps, reverse_steps)
+        self.survey.reverse_legs += _list_legs(reverse_steps, routed_steps)
+        self.survey.addresses += _list_addresses(reverse_steps)
         # A router that the requests should pass may be why they never get there, if it no longer announces its subnet.
-        reached = {node.step.namespace for node in routed}
-        for node in reverse:
-            if node.step.namespace not in reached and node.facts.back and _replies_elsewhere(node):
+        reached_namespaces = {routed_step.step.namespace for routed_step in routed_steps}
+        for routed_step in reverse_steps:
+            if (
+                routed_step.step.namespace not in reached_namespaces
+                and routed_step.facts.back
+                and _replies_elsewhere(routed_step)
+            ):
                 leg = Leg(
-                    node.step.namespace, node.step.source, node.facts.back, node.target, reverse_arrival=node.arrival
+                    routed_step.step.namespace,
+                    routed_step.step.source,
+                    routed_step.facts.back,
+                    routed_step.target,
+                    reverse_arrival=routed_step.arrival,
                 )
                 self.survey.legs.append(replace(leg, is_misrouted=True))
 
-    async def add_replies(self, routed: Sequence[_RoutedStep]) -> None:
-        for node in routed:
-            source = node.step.flow.source
-            forth = node.facts.forth
-            if source and (node.facts.back or forth.outcome == "refused"):
+    async def add_replies(self, routed_steps: Sequence[_RoutedStep]) -> None:
+        for routed_step in routed_steps:
+            source = routed_step.step.flow.source
+            forward_route = routed_step.facts.forth
+            if source and (routed_step.facts.back or forward_route.outcome == "refused"):
                 leg = Leg(
-                    node.step.namespace, source, node.facts.back or REFUSED, node.target, reverse_arrival=node.arrival
+                    routed_step.step.namespace,
+                    source,
+                    routed_step.facts.back or REFUSED,
+                    routed_step.target,
+                    reverse_arrival=routed_step.arrival,
                 )
-                if forth.outcome == "local":
-                    leg = replace(leg, min_routers=len(routed) - 2, is_endpoint=node.step.flow.protocol == "tcp")
-                self.survey.legs.append(replace(leg, ingress=forth.interface if forth.outcome == "sent" else ""))
-        divergent = next((node for node in reversed(routed) if _replies_elsewhere(node)), None)
-        divergent = divergent or _find_container_behind_tunnel(routed)
-        if divergent is None or divergent.facts.back is None:
+                if forward_route.outcome == "local":
+                    leg = replace(
+                        leg, min_routers=len(routed_steps) - 2, is_endpoint=routed_step.step.flow.protocol == "tcp"
+                    )
+                self.survey.legs.append(
+                    replace(leg, ingress=forward_route.interface if forward_route.outcome == "sent" else "")
+                )
+        asymmetric_step = next(
+            (routed_step for routed_step in reversed(routed_steps) if _replies_elsewhere(routed_step)), None
+        )
+        asymmetric_step = asymmetric_step or _find_container_behind_tunnel(routed_steps)
+        if asymmetric_step is None or asymmetric_step.facts.back is None:
             return
-        return_steps = await find_return_path(self.inspector.look_up_route_cached, self.search.find, divergent.step)
-        replies = Flow(divergent.step.flow.source, source=divergent.target, pid=divergent.step.namespace.pid)
-        route = divergent.facts.model_copy(update={"forth": divergent.facts.back, "card": ""})
-        self._add(_list_routed_steps([replace(divergent.step, flow=replies, route=route), *return_steps]), routed)
+        return_steps = await find_return_path(
+            self.inspector.look_up_route_cached, self.search.find, asymmetric_step.step
+        )
+        reply_flow = Flow(
+            asymmetric_step.step.flow.source, source=asymmetric_step.target, pid=asymmetric_step.step.namespace.pid
+        )
+        route = asymmetric_step.facts.model_copy(update={"forth": asymmetric_step.facts.back, "card": ""})
+        self._add(
+            _list_routed_steps([replace(asymmetric_step.step, flow=reply_flow, route=route), *return_steps]),
+            routed_steps,
+        )
 
     async def add_tunnel(self, leg: Leg) -> None:
-        outer = Flow(leg.route.tunnel_remote, leg.route.tunnel_port, "udp", pid=leg.namespace.pid)
-        path = await find_path(self.inspector.look_up_route_cached, self.search.find, leg.namespace, outer)
-        routed = _list_routed_steps(path.steps)
-        await self.add_requests(routed)
-        for node in routed[1:]:  # rp_filter needs a route to the source, although a tunnel has no replies
-            if node.facts.forth.outcome == "refused":
+        underlay_flow = Flow(leg.route.tunnel_remote, leg.route.tunnel_port, "udp", pid=leg.namespace.pid)
+        path = await find_path(self.inspector.look_up_route_cached, self.search.find, leg.namespace, underlay_flow)
+        routed_steps = _list_routed_steps(path.steps)
+        await self.add_requests(routed_steps)
+        for routed_step in routed_steps[1:]:  # rp_filter needs a route to the source, although a tunnel has no replies
+            if routed_step.facts.forth.outcome == "refused":
                 self.survey.legs.append(
-                    Leg(node.step.namespace, node.step.source, REFUSED, reverse_arrival=node.arrival)
+                    Leg(
+                        routed_step.step.namespace,
+                        routed_step.step.source,
+                        REFUSED,
+                        reverse_arrival=routed_step.arrival,
+                    )
                 )
 
-    def _add(self, routed: Sequence[_RoutedStep], reverse: Sequence[_RoutedStep]) -> None:
-        self.survey.legs += _list_legs(routed, reverse)
-        self.survey.addresses += _list_addresses(routed)
+    def _add(self, routed_steps: Sequence[_RoutedStep], reverse_steps: Sequence[_RoutedStep]) -> None:
+        self.survey.legs += _list_legs(routed_steps, reverse_steps)
+        self.survey.addresses += _list_addresses(routed_steps)
 
     async def _trace_reverse(self, dead_end: _RoutedStep) -> Sequence[_RoutedStep]:
         """The path from the owner of the destination to the source, which shows where the requests should go."""
@@ -171,45 +201,49 @@ def _find_backend(hop: InspectedHop) -> str:
 
 
 def _list_routed_steps(steps: Sequence[RouteStep], backends: Sequence[str] = ()) -> Sequence[_RoutedStep]:
-    routed: list[_RoutedStep] = []
+    routed_steps: list[_RoutedStep] = []
     for step, backend in zip(steps, backends or [""] * len(steps), strict=True):
         if not isinstance(step.route, FlowRouteFacts) or not step.route.addresses:
             continue
-        senders = [node for node in routed if step.flow.via and node.facts.forth.next_hop == step.flow.via]
+        senders = [
+            routed_step
+            for routed_step in routed_steps
+            if step.flow.via and routed_step.facts.forth.next_hop == step.flow.via
+        ]
         arrival = None
         if senders:
             arrival = Arrival(step.route.card, senders[-1].step.namespace, senders[-1].facts.forth.interface)
-        routed.append(_RoutedStep(step, step.route, backend or step.flow.to, arrival))
-    return routed
+        routed_steps.append(_RoutedStep(step, step.route, backend or step.flow.to, arrival))
+    return routed_steps
 
 
-def _find_dead_end(routed: Sequence[_RoutedStep]) -> int | None:
+def _find_dead_end(routed_steps: Sequence[_RoutedStep]) -> int | None:
     """The index of the last hop that the packets are known to reach, unless that is their destination."""
-    for index, node in enumerate(routed):
-        if node.facts.forth.outcome == "local":
+    for index, routed_step in enumerate(routed_steps):
+        if routed_step.facts.forth.outcome == "local":
             return None
-        if index + 1 == len(routed) or routed[index + 1].arrival is None:
+        if index + 1 == len(routed_steps) or routed_steps[index + 1].arrival is None:
             return index
     return None
 
 
-def _list_legs(routed: Sequence[_RoutedStep], reverse: Sequence[_RoutedStep]) -> Iterator[Leg]:
-    dead_end = _find_dead_end(routed)
-    arrivals = {node.step.namespace: node.arrival for node in reverse}
-    for index, node in enumerate(routed):
-        namespace = node.step.namespace
-        route = node.facts.forth
-        flow = node.step.flow
+def _list_legs(routed_steps: Sequence[_RoutedStep], reverse_steps: Sequence[_RoutedStep]) -> Iterator[Leg]:
+    dead_end = _find_dead_end(routed_steps)
+    arrivals = {routed_step.step.namespace: routed_step.arrival for routed_step in reverse_steps}
+    for index, routed_step in enumerate(routed_steps):
+        namespace = routed_step.step.namespace
+        route = routed_step.facts.forth
+        flow = routed_step.step.flow
         min_routers = 0
-        if index == 0 and not node.facts.card:
-            uses_gateway = route.next_hop not in ("", node.target)
-            min_routers = max(len(routed) - 2, 1 if uses_gateway else 0)
+        if index == 0 and not routed_step.facts.card:
+            uses_gateway = route.next_hop not in ("", routed_step.target)
+            min_routers = max(len(routed_steps) - 2, 1 if uses_gateway else 0)
         yield Leg(
             namespace,
-            node.target,
+            routed_step.target,
             route,
-            node.step.source,
-            node.facts.card,
+            routed_step.step.source,
+            routed_step.facts.card,
             arrivals.get(namespace),
             is_misrouted=dead_end is not None and index <= dead_end,
             is_endpoint=not flow.source and flow.protocol == "tcp" and bool(flow.port),
@@ -217,19 +251,29 @@ def _list_legs(routed: Sequence[_RoutedStep], reverse: Sequence[_RoutedStep]) ->
         )
 
 
-def _list_addresses(routed: Sequence[_RoutedStep]) -> Iterator[tuple[NamespaceRef, str]]:
-    return ((node.step.namespace, node.step.flow.via) for node in routed if node.step.flow.via)
+def _list_addresses(routed_steps: Sequence[_RoutedStep]) -> Iterator[tuple[NamespaceRef, str]]:
+    return (
+        (routed_step.step.namespace, routed_step.step.flow.via)
+        for routed_step in routed_steps
+        if routed_step.step.flow.via
+    )
 
 
-def _find_container_behind_tunnel(routed: Sequence[_RoutedStep]) -> _RoutedStep | None:
+def _find_container_behind_tunnel(routed_steps: Sequence[_RoutedStep]) -> _RoutedStep | None:
     """A tunnel route without a gateway, as WireGuard's, hides the container's host, which routes the replies."""
-    for sender, node in pairwise(routed):
-        is_remote_container = node.step.namespace.pid and node.step.namespace.host != sender.step.namespace.host
+    for sender, routed_step in pairwise(routed_steps):
+        is_remote_container = (
+            routed_step.step.namespace.pid and routed_step.step.namespace.host != sender.step.namespace.host
+        )
         if is_remote_container and sender.facts.forth.kind in TUNNEL_KINDS:
-            return node
+            return routed_step
     return None
 
 
-def _replies_elsewhere(node: _RoutedStep) -> bool:
-    back = node.facts.back
-    return node.arrival is not None and back is not None and back.interface not in ("", node.facts.card)
+def _replies_elsewhere(routed_step: _RoutedStep) -> bool:
+    return_route = routed_step.facts.back
+    return (
+        routed_step.arrival is not None
+        and return_route is not None
+        and return_route.interface not in ("", routed_step.facts.card)
+    )

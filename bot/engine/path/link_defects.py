@@ -35,10 +35,10 @@ def list_names(namespaces: Iterable[NamespaceRef]) -> list[str]:
 
 def check_ingress_link(layout: Layout, namespace: NamespaceRef, address: str) -> Iterator[LocatedDefect]:
     """Whether the interface that has the address can receive."""
-    holders = [item.link for item in layout.list_attachments(namespace) if item.ip == address]
-    if not holders or any(link.carrier or link.kind == "dummy" for link in holders):
+    links_with_address = [item.link for item in layout.list_attachments(namespace) if item.ip == address]
+    if not links_with_address or any(link.carrier or link.kind == "dummy" for link in links_with_address):
         return
-    link = holders[0]
+    link = links_with_address[0]
     if not link.up:
         yield namespace, Defect(kind="link-down", interface=link.name, actual=address)
     elif not namespace.pid and link.kind != "bridge":  # these two only reflect the state of a container's veth
@@ -52,16 +52,23 @@ def check_ingress_link(layout: Layout, namespace: NamespaceRef, address: str) ->
 
 def _check_egress_link(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """The kernel deletes the routes of an interface that is down, so only its address shows that it is needed."""
-    local = [item for item in layout.list_attachments(leg.namespace) if item.link.name != "lo"]
-    down = [item for item in local if not item.link.up]
-    if leg.route.outcome == "local" or not down:
+    own_addresses = [item for item in layout.list_attachments(leg.namespace) if item.link.name != "lo"]
+    down_addresses = [item for item in own_addresses if not item.link.up]
+    if leg.route.outcome == "local" or not down_addresses:
         return
-    if len(down) < len(local):
-        is_connected = any(item.link.up and item.is_in_subnet(leg.target) for item in local)
+    if len(down_addresses) < len(own_addresses):
+        is_connected = any(item.link.up and item.is_in_subnet(leg.target) for item in own_addresses)
         has_route = leg.route.outcome == "sent" and not leg.uses_default_route
-        down = [item for item in down if item.is_in_subnet(leg.target) and not is_connected and not has_route]
-    if down:
-        yield leg.namespace, Defect(kind="link-down", target=leg.target, interface=down[0].link.name, actual=down[0].ip)
+        down_addresses = [
+            item for item in down_addresses if item.is_in_subnet(leg.target) and not is_connected and not has_route
+        ]
+    if down_addresses:
+        yield (
+            leg.namespace,
+            Defect(
+                kind="link-down", target=leg.target, interface=down_addresses[0].link.name, actual=down_addresses[0].ip
+            ),
+        )
 
 
 def _check_own_address(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
@@ -83,37 +90,47 @@ def _check_own_address(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
 
 def _check_prefix(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """Whether a prefix length that no neighbor shares puts a needed address on the wrong side of the subnet's edge."""
-    for local in layout.list_attachments(leg.namespace):
-        peers = layout.list_peers(local)
-        if not local.has_subnet or not peers or any(peer.address.network == local.address.network for peer in peers):
+    for own_address in layout.list_attachments(leg.namespace):
+        peers = layout.list_peers(own_address)
+        if (
+            not own_address.has_subnet
+            or not peers
+            or any(peer.address.network == own_address.address.network for peer in peers)
+        ):
             continue
         [(network, _)] = Counter(peer.address.network for peer in peers).most_common(1)
-        agreeing = [peer for peer in peers if peer.address.network == network]
-        if network.prefixlen > local.address.network.prefixlen:
-            stays_on_link = leg.route.interface == local.link.name and leg.route.next_hop == leg.target
-            is_cause = stays_on_link and not leg.route.mac and not agreeing[0].is_in_subnet(leg.target)
+        agreeing_peers = [peer for peer in peers if peer.address.network == network]
+        if network.prefixlen > own_address.address.network.prefixlen:
+            stays_on_link = leg.route.interface == own_address.link.name and leg.route.next_hop == leg.target
+            is_cause = stays_on_link and not leg.route.mac and not agreeing_peers[0].is_in_subnet(leg.target)
         else:
-            is_cause = _excludes_neighbor(layout, leg, local, agreeing)
+            is_cause = _excludes_neighbor(layout, leg, own_address, agreeing_peers)
         if is_cause:
             defect = Defect(
                 kind="prefix",
                 target=leg.target,
-                interface=local.link.name,
-                actual=str(local.address),
+                interface=own_address.link.name,
+                actual=str(own_address.address),
                 expected=str(network),
-                witnesses=list_names(peer.namespace for peer in agreeing),
+                witnesses=list_names(peer.namespace for peer in agreeing_peers),
             )
             yield leg.namespace, defect
 
 
-def _excludes_neighbor(layout: Layout, leg: Leg, local: InterfaceAddress, peers: Sequence[InterfaceAddress]) -> bool:
-    outside = [peer for peer in peers if not local.is_in_subnet(peer.ip)]
+def _excludes_neighbor(
+    layout: Layout, leg: Leg, own_address: InterfaceAddress, peers: Sequence[InterfaceAddress]
+) -> bool:
+    excluded_peers = [peer for peer in peers if not own_address.is_in_subnet(peer.ip)]
     if leg.route.outcome == "refused":  # without a gateway in the subnet, the default route cannot be added
-        return bool(outside) and not _has_route(layout, leg)
+        return bool(excluded_peers) and not _has_route(layout, leg)
     # A single neighbor with a wider subnet may be the one that is wrong.
-    is_outvoted = len(peers) > 1 or peers[0].namespace in layout.list_gateway_users(local.ip, local.namespace)
-    is_detoured = leg.uses_default_route and peers[0].is_in_subnet(leg.target) and not local.is_in_subnet(leg.target)
-    return is_outvoted and is_detoured and leg.route.interface != local.link.name
+    is_outvoted = len(peers) > 1 or peers[0].namespace in layout.list_gateway_users(
+        own_address.ip, own_address.namespace
+    )
+    is_detoured = (
+        leg.uses_default_route and peers[0].is_in_subnet(leg.target) and not own_address.is_in_subnet(leg.target)
+    )
+    return is_outvoted and is_detoured and leg.route.interface != own_address.link.name
 
 
 def _has_route(layout: Layout, leg: Leg) -> bool:
@@ -124,19 +141,19 @@ def _check_static_entry(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """Whether a permanent neighbor entry contradicts the owner of the address, or what other hosts have learned."""
     route = leg.route
     known_macs = {link.mac for config in layout.configs.values() for link in config.links} | set(layout.owners.by_mac)
-    local = layout.find_attachment(leg.namespace, route.interface, route.next_hop) if route.next_hop else None
-    if local is None or route.neighbour != "PERMANENT" or route.mac in ("", AZURE_MAC, *known_macs):
+    own_address = layout.find_attachment(leg.namespace, route.interface, route.next_hop) if route.next_hop else None
+    if own_address is None or route.neighbour != "PERMANENT" or route.mac in ("", AZURE_MAC, *known_macs):
         return
     if owner := layout.find_owner(route.next_hop, leg.namespace):
-        learned = {owner.namespace: owner.link.mac}
+        mac_by_witness = {owner.namespace: owner.link.mac}
     else:
-        learned = {
+        mac_by_witness = {
             peer.namespace: entry.mac
-            for peer in layout.list_peers(local)
+            for peer in layout.list_peers(own_address)
             for entry in layout.configs[peer.namespace].neighbors
             if entry.address == route.next_hop and entry.mac and entry.state != "PERMANENT"
         }
-    macs = set(learned.values())
+    macs = set(mac_by_witness.values())
     if len(macs) == 1 and not macs & {"", route.mac}:
         defect = Defect(
             kind="neighbor",
@@ -144,7 +161,7 @@ def _check_static_entry(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
             interface=route.interface,
             actual=route.mac,
             expected=macs.pop(),
-            witnesses=list_names(learned),
+            witnesses=list_names(mac_by_witness),
             detail="owner" if owner else "",
         )
         yield leg.namespace, defect
@@ -159,8 +176,8 @@ def _check_next_hop(layout: Layout, leg: Leg, survey: RoutingSurvey) -> Iterator
         yield from check_ingress_link(layout, owner.namespace, next_hop)
     elif bridge is None and layout.is_owned(next_hop):
         return
-    elif former := list(_find_former_owner(layout, leg)):
-        yield from former
+    elif former_owners := list(_find_former_owner(layout, leg)):
+        yield from former_owners
     elif not _is_silent(layout, leg):
         return
     elif next_hop == leg.target:
@@ -178,11 +195,15 @@ def _is_silent(layout: Layout, leg: Leg) -> bool:
 
 def _find_container_bridge(layout: Layout, leg: Leg) -> ConfiguredLink | None:
     """The bridge that a container is attached to, if nothing but containers is, so that its host is the gateway."""
-    host = layout.configs.get(NamespaceRef(leg.namespace.host))
+    host_config = layout.configs.get(NamespaceRef(leg.namespace.host))
     name = leg.route.port.master if leg.namespace.pid and leg.route.port else ""
-    if host is None or not name or any(link.master == name and link.kind != "veth" for link in host.links):
+    if (
+        host_config is None
+        or not name
+        or any(link.master == name and link.kind != "veth" for link in host_config.links)
+    ):
         return None
-    return next((link for link in host.links if link.name == name), None)
+    return next((link for link in host_config.links if link.name == name), None)
 
 
 def _check_learned_entry(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
@@ -229,39 +250,43 @@ def _find_former_owner(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
 
 def _find_unaddressed_container(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """The only container of this host that has an interface but no address."""
-    unaddressed = []
+    containers = []
     for namespace, config in layout.configs.items():
         is_local_container = namespace.pid and namespace.host == leg.namespace.host
         if not is_local_container or layout.list_attachments(namespace):
             continue
         if links := list_unaddressed_links(config):
-            unaddressed.append((namespace, links[0]))
-    if len(unaddressed) == 1 and leg.route.kind in ("bridge", "veth") and not leg.namespace.pid:
-        [(namespace, link)] = unaddressed
+            containers.append((namespace, links[0]))
+    if len(containers) == 1 and leg.route.kind in ("bridge", "veth") and not leg.namespace.pid:
+        [(namespace, link)] = containers
         yield namespace, Defect(kind="no-address", interface=link.name, expected=leg.target)
 
 
-def _find_unaddressed_router(layout: Layout, reverse: Leg, legs: Sequence[Leg]) -> Iterator[LocatedDefect]:
+def _find_unaddressed_router(layout: Layout, reverse_leg: Leg, legs: Sequence[Leg]) -> Iterator[LocatedDefect]:
     """The destination's gateway does not exist, and the requests end at or next to a router that lacks an address."""
-    gateway = reverse.route.next_hop
+    gateway = reverse_leg.route.next_hop
     dead_ends = [leg.namespace for leg in legs if leg.is_misrouted and leg.ingress and not leg.namespace.pid]
     candidates = list(dead_ends)
     for dead_end in dead_ends:
-        for local in layout.list_attachments(dead_end):
-            candidates += [peer.namespace for peer in layout.list_peers(local)]
-    routers = [namespace for namespace in dict.fromkeys(candidates) if _may_have_lost(layout, namespace, gateway)]
-    if len(routers) == 1 and gateway != reverse.target and not reverse.ingress:
+        for own_address in layout.list_attachments(dead_end):
+            candidates += [peer.namespace for peer in layout.list_peers(own_address)]
+    routers = [
+        namespace for namespace in dict.fromkeys(candidates) if _may_have_lost_gateway(layout, namespace, gateway)
+    ]
+    if len(routers) == 1 and gateway != reverse_leg.target and not reverse_leg.ingress:
         yield _report_lost_gateway(layout, routers[0], gateway)
 
 
-def _may_have_lost(layout: Layout, namespace: NamespaceRef, gateway: str) -> bool:
+def _may_have_lost_gateway(layout: Layout, namespace: NamespaceRef, gateway: str) -> bool:
     """Whether a namespace forwards on an interface without an address, and has none in the gateway's subnet."""
     config = layout.configs.get(namespace)
     if config is None:
         return False
     links = list_unaddressed_links(config)
     is_forwarding = any(config.sysctls.get(f"ipv4/conf/{link.name}/forwarding") == "1" for link in links)
-    return is_forwarding and not any(local.is_in_subnet(gateway) for local in layout.list_attachments(namespace))
+    return is_forwarding and not any(
+        own_address.is_in_subnet(gateway) for own_address in layout.list_attachments(namespace)
+    )
 
 
 def _compare_gateway(
@@ -269,7 +294,7 @@ def _compare_gateway(
 ) -> Iterator[LocatedDefect]:
     """Nobody has the gateway's address. Either the route or the router is wrong, and the other hosts show which."""
     gateway = leg.route.next_hop
-    others = [user for user in layout.list_gateway_users(gateway, leg.namespace) if user != leg.namespace]
+    other_users = [user for user in layout.list_gateway_users(gateway, leg.namespace) if user != leg.namespace]
     host = NamespaceRef(leg.namespace.host)
     if bridge and not bridge.addresses:
         yield _report_lost_gateway(layout, host, gateway, bridge.name)
@@ -279,24 +304,26 @@ def _compare_gateway(
         router = layout.find_attachment(host, bridge.name, gateway)
     elif leg.reverse_arrival and leg.reverse_arrival.interface == leg.route.interface:
         router = layout.find_attachment(leg.reverse_arrival.sender, leg.reverse_arrival.sender_interface, gateway)
-    elif local := layout.find_attachment(leg.namespace, leg.route.interface, gateway):
+    elif own_address := layout.find_attachment(leg.namespace, leg.route.interface, gateway):
         # Behind NAT, the replies take another path, but they still pass the router that is nearest to the target.
-        traversed = {item.namespace for item in survey.reverse_legs if item.ingress and item.source == leg.target}
-        peers = [peer for peer in layout.list_peers(local) if peer.namespace in traversed]
+        traversed_routers = {
+            item.namespace for item in survey.reverse_legs if item.ingress and item.source == leg.target
+        }
+        peers = [peer for peer in layout.list_peers(own_address) if peer.namespace in traversed_routers]
         router = peers[0] if len(peers) == 1 else None
-    expected = router.ip if router else _find_common_gateway(layout, leg)
-    users = layout.list_gateway_users(expected, leg.namespace)
-    if others:
-        if router and router.namespace not in others and not users:
+    expected_gateway = router.ip if router else _find_common_gateway(layout, leg)
+    gateway_users = layout.list_gateway_users(expected_gateway, leg.namespace)
+    if other_users:
+        if router and router.namespace not in other_users and not gateway_users:
             yield _report_lost_gateway(layout, router.namespace, gateway, router.link.name)
-    elif users or (router and _is_address_confirmed(layout, leg, router)):
+    elif gateway_users or (router and _is_address_confirmed(layout, leg, router)):
         defect = Defect(
             kind="gateway",
             target=leg.target,
             interface=leg.route.interface,
             actual=gateway,
-            expected=expected,
-            witnesses=list_names(user for user in users if user != leg.namespace),
+            expected=expected_gateway,
+            witnesses=list_names(user for user in gateway_users if user != leg.namespace),
             detail=router.namespace.name if router else "",
         )
         yield leg.namespace, defect
@@ -311,21 +338,23 @@ def _is_address_confirmed(layout: Layout, leg: Leg, router: InterfaceAddress) ->
 
 def _find_common_gateway(layout: Layout, leg: Leg) -> str:
     """The default gateway of all neighbors on the subnet that have one there; "" if they differ."""
-    local = layout.find_attachment(leg.namespace, leg.route.interface, leg.route.next_hop)
-    if local is None or not leg.uses_default_route:
+    own_address = layout.find_attachment(leg.namespace, leg.route.interface, leg.route.next_hop)
+    if own_address is None or not leg.uses_default_route:
         return ""
     gateways: set[str] = set()
-    for peer in layout.list_peers(local):
+    for peer in layout.list_peers(own_address):
         for route in layout.configs[peer.namespace].routes:
             if route.network.endswith("/0"):
-                gateways.update(filter(local.is_in_subnet, route.gateways))
-    gateways.discard(local.ip)
+                gateways.update(filter(own_address.is_in_subnet, route.gateways))
+    gateways.discard(own_address.ip)
     return gateways.pop() if len(gateways) == 1 else ""
 
 
 def _report_lost_gateway(layout: Layout, router: NamespaceRef, gateway: str, interface: str = "") -> LocatedDefect:
-    users = list_names(layout.list_gateway_users(gateway, router))
-    reason = f"{format_first_names(users, 3)} {'uses as its' if len(users) == 1 else 'use as their'} gateway"
+    gateway_users = list_names(layout.list_gateway_users(gateway, router))
+    reason = (
+        f"{format_first_names(gateway_users, 3)} {'uses as its' if len(gateway_users) == 1 else 'use as their'} gateway"
+    )
     return _report_lost_address(layout, router, gateway, reason, interface)
 
 
@@ -334,10 +363,10 @@ def _report_lost_address(
 ) -> LocatedDefect:
     """`reason` continues the words "the address, which"."""
     replacement = next((item for item in layout.list_attachments(namespace) if item.is_in_subnet(address)), None)
-    unaddressed = list_unaddressed_links(layout.configs[namespace])
+    unaddressed_links = list_unaddressed_links(layout.configs[namespace])
     if replacement:
         interface = replacement.link.name
-    elif len(unaddressed) == 1:
-        interface = interface or unaddressed[0].name
+    elif len(unaddressed_links) == 1:
+        interface = interface or unaddressed_links[0].name
     actual = str(replacement.address) if replacement else ""
     return namespace, Defect(kind="address", interface=interface, actual=actual, expected=address, detail=reason)

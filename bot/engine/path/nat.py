@@ -34,12 +34,12 @@ async def follow_translations(
     while index < len(hops) < MAX_INSPECTED_HOPS:  # behind one translation there may be another
         hop = hops[index]
         if endpoints := find_translations(hop):
-            upstream = [hop.step for hop in hops[: index + 1]]
-            translated = await follow_nat(inspector.look_up_route_cached, search.find, upstream, endpoints)
-            path = replace(translated, endpoints=[*path.endpoints, *translated.endpoints])
-            downstream = [inspector.build_hop(step, attempts) for step in path.steps[index + 1 :]]
-            downstream = await inspector.inspect(downstream)
-            hops = [*hops[:index], await _reroute(inspector, hop, endpoints), *downstream]
+            upstream_steps = [hop.step for hop in hops[: index + 1]]
+            translated_path = await follow_nat(inspector.look_up_route_cached, search.find, upstream_steps, endpoints)
+            path = replace(translated_path, endpoints=[*path.endpoints, *translated_path.endpoints])
+            downstream_hops = [inspector.build_hop(step, attempts) for step in path.steps[index + 1 :]]
+            downstream_hops = await inspector.inspect(downstream_hops)
+            hops = [*hops[:index], await _reroute(inspector, hop, endpoints), *downstream_hops]
         index += 1
     return path, hops
 
@@ -55,27 +55,33 @@ def find_translations(hop: InspectedHop) -> Sequence[NatEndpoint]:
     source = hop.step.source
     if state is None or hop.step.role is Role.DIRECTOR:
         return ()
-    tracked = sorted((entry for entry in state.tracked if entry.source == source), key=lambda entry: entry.answered)
+    conntrack_entries = sorted(
+        (entry for entry in state.tracked if entry.source == source), key=lambda entry: entry.answered
+    )
     if flow.protocol == "tcp" and rules and rules.verdict == "accept" and not rules.backends:
         # a connection that a deleted DNAT rule once translated says nothing about new ones
         destination = (flow.to, flow.port)
-        tracked = [entry for entry in tracked if not entry.answered or (entry.server, entry.server_port) == destination]
+        conntrack_entries = [
+            entry
+            for entry in conntrack_entries
+            if not entry.answered or (entry.server, entry.server_port) == destination
+        ]
     if rules and rules.verdict == "accept" and rules.source_nat == "":
         # these were masqueraded while another route or rule applied
-        tracked = [entry for entry in tracked if entry.client == source]
+        conntrack_entries = [entry for entry in conntrack_entries if entry.client == source]
     # Reversed, so that an unanswered entry wins over an answered one for the same server.
     endpoints = {
         (entry.server, entry.server_port): NatEndpoint(entry.client, entry.server, entry.server_port)
-        for entry in reversed(tracked)
+        for entry in reversed(conntrack_entries)
     }
     for endpoint in list_backends(hop.step, rules):
         endpoints.setdefault((endpoint.server, endpoint.port), endpoint)
-    failing = {(entry.server, entry.server_port) for entry in tracked if not entry.answered}
-    ordered = [endpoints[key] for key in sorted(endpoints, key=lambda key: key not in failing)]
-    untranslated = NatEndpoint(source, flow.to, flow.port)
-    if all(endpoint == untranslated for endpoint in ordered):
+    failing_servers = {(entry.server, entry.server_port) for entry in conntrack_entries if not entry.answered}
+    sorted_endpoints = [endpoints[key] for key in sorted(endpoints, key=lambda key: key not in failing_servers)]
+    original_endpoint = NatEndpoint(source, flow.to, flow.port)
+    if all(endpoint == original_endpoint for endpoint in sorted_endpoints):
         return ()
-    return ordered
+    return sorted_endpoints
 
 
 def list_backends(step: RouteStep, rules: FlowFilterFacts | None) -> Sequence[NatEndpoint]:
@@ -119,14 +125,16 @@ async def _reroute(inspector: HopInspector, hop: InspectedHop, endpoints: Sequen
     """Re-evaluate a DNAT hop with its route to the translated destination, which is the one that packets take."""
     flow = hop.step.flow
     route = hop.facts("flow_route", FlowRouteFacts)
-    translated = [
+    dnat_endpoints = [
         endpoint for endpoint in endpoints[:MAX_BACKENDS] if (endpoint.server, endpoint.port) != (flow.to, flow.port)
     ]
-    if route is None or not translated:
+    if route is None or not dnat_endpoints:
         return hop
-    hop = add_comparison(inspector, hop, backends=list(dict.fromkeys(endpoint.server for endpoint in translated)))
-    new_route = await inspector.look_up_route(hop.namespace, replace(flow, to=translated[0].server, name="", known=""))
+    hop = add_comparison(inspector, hop, backends=list(dict.fromkeys(endpoint.server for endpoint in dnat_endpoints)))
+    new_route = await inspector.look_up_route(
+        hop.namespace, replace(flow, to=dnat_endpoints[0].server, name="", known="")
+    )
     if isinstance(new_route, Unknown):
         return hop
-    rerouted = route.model_copy(update={"forth": new_route.forth, "back": new_route.back})
-    return inspector.replace_facts(hop, "flow_route", rerouted)
+    updated_route = route.model_copy(update={"forth": new_route.forth, "back": new_route.back})
+    return inspector.replace_facts(hop, "flow_route", updated_route)

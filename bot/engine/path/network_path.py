@@ -84,9 +84,9 @@ async def find_path(look_up_route: LookUpRoute, find_owner: FindOwner, start: Na
     else:
         role = Role.ROUTER
     # Only the client resolves the name. On the server it may lead elsewhere, such as to Debian's 127.0.1.1.
-    first = RouteStep(start, replace(flow, to=route.to, name=route.name), role, route)
+    first_step = RouteStep(start, replace(flow, to=route.to, name=route.name), role, route)
     return await _follow(
-        look_up_route, find_owner, [first], replace(first.flow, source=first.source, name="", local="")
+        look_up_route, find_owner, [first_step], replace(first_step.flow, source=first_step.source, name="", local="")
     )
 
 
@@ -94,32 +94,36 @@ async def follow_nat(
     look_up_route: LookUpRoute, find_owner: FindOwner, steps: Sequence[RouteStep], endpoints: Sequence[NatEndpoint]
 ) -> NetworkPath:
     """Follow a connection on from the last of these hosts, which translates it or spreads it over servers."""
-    current = steps[-1]
+    nat_step = steps[-1]
     downstream: list[RouteStep] = []
     gaps: list[str] = []
     for endpoint in endpoints[:MAX_BACKENDS]:
-        translated = endpoint.translate(current.flow)
-        start = replace(current, flow=translated, route=await look_up_route(current.namespace, translated))
-        outgoing = replace(translated, source=endpoint.source, local="")
-        path = await _follow(look_up_route, find_owner, [*steps[:-1], start], outgoing)
+        translated_flow = endpoint.translate(nat_step.flow)
+        start = replace(nat_step, flow=translated_flow, route=await look_up_route(nat_step.namespace, translated_flow))
+        outgoing_flow = replace(translated_flow, source=endpoint.source, local="")
+        path = await _follow(look_up_route, find_owner, [*steps[:-1], start], outgoing_flow)
         new_steps = path.steps[len(steps) :]
-        if not new_steps and _is_local(start) and translated != current.flow:  # redirected to a server on this host
+        if (
+            not new_steps and _is_local(start) and translated_flow != nat_step.flow
+        ):  # redirected to a server on this host
             new_steps = [replace(start, role=Role.SERVER)]
-        downstream += [step for step in new_steps if not any(_is_same(step, route_step) for route_step in downstream)]
+        downstream += [
+            step for step in new_steps if not any(_is_same_hop(step, route_step) for route_step in downstream)
+        ]
         gaps += path.gaps
-    skipped = len(endpoints) - MAX_BACKENDS
-    if skipped > 0:
-        gaps.append(f"{skipped} more real servers of {current.flow.to}:{current.flow.port} were not checked")
-    if downstream and current.role is Role.SERVER:
-        current = replace(current, role=Role.DIRECTOR)
-    return NetworkPath([*steps[:-1], current, *downstream], gaps, endpoints)
+    skipped_count = len(endpoints) - MAX_BACKENDS
+    if skipped_count > 0:
+        gaps.append(f"{skipped_count} more real servers of {nat_step.flow.to}:{nat_step.flow.port} were not checked")
+    if downstream and nat_step.role is Role.SERVER:
+        nat_step = replace(nat_step, role=Role.DIRECTOR)
+    return NetworkPath([*steps[:-1], nat_step, *downstream], gaps, endpoints)
 
 
 def _is_local(step: RouteStep) -> bool:
     return isinstance(step.route, FlowRouteFacts) and step.route.forth.outcome == "local" and not step.route.servers
 
 
-def _is_same(step: RouteStep, other: RouteStep) -> bool:
+def _is_same_hop(step: RouteStep, other: RouteStep) -> bool:
     """Whether both steps are the same hop. One server may have several backends on different ports."""
     return step.namespace == other.namespace and (step.role is not Role.SERVER or step.flow.port == other.flow.port)
 
@@ -132,30 +136,32 @@ async def find_return_path(
     source = last_step.flow.source
     if isinstance(route, Unknown) or route.back is None or route.back.outcome != "sent" or not source:
         return ()
-    replies = Flow(to=source, protocol=last_step.flow.protocol, source=last_step.flow.to, pid=last_step.namespace.pid)
-    start = replace(last_step, flow=replies, route=route.model_copy(update={"forth": route.back}))
-    return (await _follow(look_up_route, find_owner, [start], replies)).steps[1:]
+    reply_flow = Flow(
+        to=source, protocol=last_step.flow.protocol, source=last_step.flow.to, pid=last_step.namespace.pid
+    )
+    start = replace(last_step, flow=reply_flow, route=route.model_copy(update={"forth": route.back}))
+    return (await _follow(look_up_route, find_owner, [start], reply_flow)).steps[1:]
 
 
 async def _follow(look_up_route: LookUpRoute, find_owner: FindOwner, steps: list[RouteStep], flow: Flow) -> NetworkPath:
     gaps: list[str] = []
     while len(steps) < MAX_HOPS:
-        current = steps[-1].namespace
+        sender = steps[-1].namespace
         route = steps[-1].route
         if isinstance(route, Unknown) or route.forth.outcome == "refused":
             break
         if route.forth.outcome == "local":
-            rest = await _follow_real_servers(look_up_route, find_owner, steps, flow, route)
-            return NetworkPath(rest.steps, [*gaps, *rest.gaps], rest.endpoints)
+            remaining_path = await _follow_real_servers(look_up_route, find_owner, steps, flow, route)
+            return NetworkPath(remaining_path.steps, [*gaps, *remaining_path.gaps], remaining_path.endpoints)
         next_hop = route.forth.next_hop
-        namespace, interface = await find_owner(next_hop, route.forth.mac, current) or (None, "")
+        namespace, interface = await find_owner(next_hop, route.forth.mac, sender) or (None, "")
         visited = {step.namespace for step in steps}
         if namespace is None or namespace in visited:
             if namespace is None:
-                gap = f"{next_hop}, the next hop of {current.host}, is not in the inventory"
+                gap = f"{next_hop}, the next hop of {sender.host}, is not in the inventory"
             else:
-                gap = f"{current.host} sends it back to {namespace.host}"
-            destination = await find_owner(flow.to, "", current) if next_hop != flow.to else None
+                gap = f"{sender.host} sends it back to {namespace.host}"
+            destination = await find_owner(flow.to, "", sender) if next_hop != flow.to else None
             namespace, _ = destination or (None, "")
             if namespace is None or namespace in visited:
                 gaps.append(gap)

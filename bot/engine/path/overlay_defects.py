@@ -14,7 +14,7 @@ from bot.probes.flow_route import Defect
 
 _FLOOD_MAC = "00:00:00:00:00:00"
 """The FDB entry for broadcasts and unknown MAC addresses."""
-_AGENTS = {
+_AGENT_BY_PREFIX = {
     "flannel": "flanneld",
     "vxlan.calico": "calico-node",
     "vxlan-v6.calico": "calico-node",
@@ -29,14 +29,14 @@ _AGENTS = {
 def find_tunnel_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     """The entry or setting of a VXLAN interface that keeps packets from reaching the peer."""
     # Any user can create a namespace that looks like a tunnel's peer, so a host is compared only with hosts.
-    hosts = replace(
+    host_layout = replace(
         layout, configs={namespace: facts for namespace, facts in layout.configs.items() if not namespace.pid}
     )
     for leg in survey.legs:
-        trusted = layout if leg.namespace.pid else hosts
-        if tunnel := _find_tunnel(trusted, leg):
-            yield from _check_entries(trusted, leg, tunnel)
-            yield from _check_settings(trusted, leg, tunnel)
+        trusted_layout = layout if leg.namespace.pid else host_layout
+        if tunnel := _find_tunnel(trusted_layout, leg):
+            yield from _check_entries(trusted_layout, leg, tunnel)
+            yield from _check_settings(trusted_layout, leg, tunnel)
 
 
 def find_node_route_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
@@ -83,29 +83,29 @@ def _check_entries(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[Locate
     link = tunnel.link
     peer = tunnel.peer
     entry = tunnel.entry
-    floods = any(entry.mac == _FLOOD_MAC for entry in tunnel.fdb)
+    has_flood_entry = any(entry.mac == _FLOOD_MAC for entry in tunnel.fdb)
     peer_label = f"({peer.namespace.name}) on {link.name}"
     endpoint = peer.link.tunnel_local
-    others = {namespace: facts for namespace, facts in layout.configs.items() if namespace != leg.namespace}
-    using_endpoint = [
+    other_configs = {namespace: facts for namespace, facts in layout.configs.items() if namespace != leg.namespace}
+    endpoint_users = [
         namespace
-        for namespace, config in others.items()
+        for namespace, config in other_configs.items()
         if any(entry.mac == peer.link.mac and entry.remote == endpoint for entry in config.fdb or ())
     ]
-    if leg.is_unresolved and not floods:  # an ARP request has nowhere to go
-        with_entry = [
+    if leg.is_unresolved and not has_flood_entry:  # an ARP request has nowhere to go
+        nodes_with_entry = [
             namespace
-            for namespace, config in others.items()
+            for namespace, config in other_configs.items()
             if any(neighbor.address == peer.ip and neighbor.mac == peer.link.mac for neighbor in config.neighbors)
         ]
-        yield _report(layout, leg, f"has no neighbor entry for {peer.ip} {peer_label}", with_entry)
+        yield _build_defect(layout, leg, f"has no neighbor entry for {peer.ip} {peer_label}", nodes_with_entry)
     elif leg.route.mac != peer.link.mac:
         return
-    elif entry is None and not floods:
-        yield _report(layout, leg, f"has no FDB entry for {peer.link.mac} {peer_label}", using_endpoint)
-    elif entry and entry.remote and _is_wrong_endpoint(layout, leg, peer, entry.remote, using_endpoint):
+    elif entry is None and not has_flood_entry:
+        yield _build_defect(layout, leg, f"has no FDB entry for {peer.link.mac} {peer_label}", endpoint_users)
+    elif entry and entry.remote and _is_wrong_endpoint(layout, leg, peer, entry.remote, endpoint_users):
         sentence = f"has an FDB entry for {peer.link.mac} {peer_label} with the remote endpoint {entry.remote}"
-        yield _report(layout, leg, f"{sentence} instead of {endpoint}", using_endpoint)
+        yield _build_defect(layout, leg, f"{sentence} instead of {endpoint}", endpoint_users)
 
 
 def _is_wrong_endpoint(
@@ -143,15 +143,15 @@ def _check_settings(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[Locat
         other = tunnel.peer.namespace
     actual = _describe_settings(endpoints[culprit])
     expected = _describe_settings(endpoints[other])
-    agreeing = list_names([other, *(namespace for namespace, item in settings.items() if item == expected)])
+    agreeing_names = list_names([other, *(namespace for namespace, item in settings.items() if item == expected)])
     sentence = (
         f"has {actual} on {endpoints[culprit].name}, "
-        f"while the tunnel has {expected} on {format_first_names(agreeing, 3)}"
+        f"while the tunnel has {expected} on {format_first_names(agreeing_names, 3)}"
     )
     defect = Defect(
-        kind="overlay", target=leg.target, interface=endpoints[culprit].name, witnesses=agreeing, detail=sentence
+        kind="overlay", target=leg.target, interface=endpoints[culprit].name, witnesses=agreeing_names, detail=sentence
     )
-    yield culprit, defect.model_copy(update={"expected": _name_agent(layout.configs[culprit])})
+    yield culprit, defect.model_copy(update={"expected": _find_cni_agent(layout.configs[culprit])})
 
 
 def _describe_settings(link: ConfiguredLink) -> str:
@@ -216,21 +216,21 @@ def _report_missing_route(
         for ip, owners in layout.owners.by_address.items()
         if [owner.host for owner in owners if owner.pid] == [leg.namespace.host]
     ]
-    reverse = None
+    return_route = None
     for address in inner_addresses:
         candidate = find_specific_route(layout.configs[node], address)
         if candidate and candidate.protocol != "kernel" and _leads_to(layout, node, candidate, leg.namespace):
-            reverse = candidate
+            return_route = candidate
             break
-    if reverse is None:
+    if return_route is None:
         return
     if routes:
         route = next(iter(routes.values()))
         sentence = f"has no route to {route.network} on {node.name} ({_describe_next_hop(route)})"
-        yield _report(layout, leg, sentence, list(routes), route)
+        yield _build_defect(layout, leg, sentence, list(routes), route)
     else:
-        comparison = f"although {node.name} routes {reverse.network} to it ({_describe_next_hop(reverse)})"
-        yield _report(layout, leg, f"has no route to {leg.target} on {node.name}, {comparison}", (), reverse)
+        comparison = f"although {node.name} routes {return_route.network} to it ({_describe_next_hop(return_route)})"
+        yield _build_defect(layout, leg, f"has no route to {leg.target} on {node.name}, {comparison}", (), return_route)
 
 
 def _report_other_gateway(
@@ -241,18 +241,18 @@ def _report_other_gateway(
     routes: dict[NamespaceRef, ConfiguredRoute],
 ) -> Iterator[LocatedDefect]:
     """A tunnel such as IPIP has no ARP, so nothing but the comparison shows that its gateway does not exist."""
-    similar = {
+    similar_routes = {
         name: route
         for name, route in routes.items()
         if (route.network, route.interface) == (own_route.network, own_route.interface)
     }
-    gateways = {gateway for route in similar.values() for gateway in route.gateways}
+    gateways = {gateway for route in similar_routes.values() for gateway in route.gateways}
     if own_route.gateways and len(gateways) == 1 and (leg.is_silent or leg.route.kind in TUNNEL_KINDS):
         sentence = (
             f"routes {own_route.network} to the gateway {own_route.gateways[0]} "
             f"instead of {gateways.pop()} ({node.name})"
         )
-        yield _report(layout, leg, sentence, list(similar))
+        yield _build_defect(layout, leg, sentence, list(similar_routes))
 
 
 def _describe_next_hop(route: ConfiguredRoute) -> str:
@@ -265,10 +265,10 @@ def _find_link(config: FlowConfigFacts, name: str) -> ConfiguredLink | None:
     return next((link for link in config.links if link.name == name), None)
 
 
-def _name_agent(config: FlowConfigFacts) -> str:
+def _find_cni_agent(config: FlowConfigFacts) -> str:
     """The program that should supply a node's entries; empty if nothing shows which it is."""
     for link in config.links:
-        for prefix, agent in _AGENTS.items():
+        for prefix, agent in _AGENT_BY_PREFIX.items():
             if link.name.startswith(prefix):
                 return agent
     uses_bird = any(route.protocol == "bird" for route in config.routes)
@@ -276,7 +276,7 @@ def _name_agent(config: FlowConfigFacts) -> str:
     return "calico-node" if is_calico else ""
 
 
-def _report(
+def _build_defect(
     layout: Layout,
     leg: Leg,
     sentence: str,
@@ -293,7 +293,7 @@ def _report(
         target=leg.target,
         interface=example_route.interface if example_route else leg.route.interface,
         actual=example_route.protocol if example_route else "",
-        expected=_name_agent(layout.configs[leg.namespace]),
+        expected=_find_cni_agent(layout.configs[leg.namespace]),
         witnesses=witnesses,
         detail=f"{sentence}, unlike {format_first_names(witnesses, 3)}" if witnesses else sentence,
     )

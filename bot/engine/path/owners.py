@@ -61,9 +61,11 @@ class AddressOwners:
         if len(owners) == 1:
             return owners[0]
         candidates = self.by_address.get(address, ())
-        local = [namespace for namespace in candidates if namespace.host == sender.host and namespace != sender]
-        if local:
-            return local[0], ""
+        same_host_owners = [
+            namespace for namespace in candidates if namespace.host == sender.host and namespace != sender
+        ]
+        if same_host_owners:
+            return same_host_owners[0], ""
         if len(candidates) == 1:
             return candidates[0], ""
         return None
@@ -78,8 +80,8 @@ class AddressOwners:
         # A namespace that has lost its address must still be found.
         all_on_host = [namespace for namespace in self.namespaces if namespace.host == host]
         for candidates in (self.list_on_host(host), all_on_host):
-            exact = [namespace for namespace in candidates if namespace.label == name]
-            matches = exact or [namespace for namespace in candidates if name in namespace.label]
+            exact_matches = [namespace for namespace in candidates if namespace.label == name]
+            matches = exact_matches or [namespace for namespace in candidates if name in namespace.label]
             if matches:
                 return matches[0] if len(matches) == 1 else None
         return None

@@ -49,10 +49,10 @@ async def prefetch(
     if not send_task.done():
         steps = await _follow_nat_rules(inspector, search, steps)
     if not send_task.done():
-        others = [step for step in steps if step.namespace.host != steps[0].namespace.host]
-        await _read_configs(inspector, search, steps, others)
+        remote_steps = [step for step in steps if step.namespace.host != steps[0].namespace.host]
+        await _read_configs(inspector, search, steps, remote_steps)
         async with asyncio.TaskGroup() as tasks:
-            sample_task = tasks.create_task(_sample(inspector, others))
+            sample_task = tasks.create_task(_sample_counters(inspector, remote_steps))
             if not has_timed_out(await send_task):
                 sample_task.cancel()
     for key, route in list(inspector.routes.items()):
@@ -78,24 +78,24 @@ async def _follow_nat_rules(
 
 
 async def _read_configs(
-    inspector: HopInspector, search: OwnerSearch, steps: Sequence[RouteStep], others: Sequence[RouteStep]
+    inspector: HopInspector, search: OwnerSearch, steps: Sequence[RouteStep], remote_steps: Sequence[RouteStep]
 ) -> None:
     """Read the configuration of the other hops, and of the destination if the path ends before it."""
     destination = steps[0].flow.to
     if not is_address(destination) or any(rules.decided_by for rules in inspector.firewalls.values()):
         return
     destination_hosts = [NamespaceRef(host.name) for host in search.hosts.values() if host.address == destination]
-    namespaces = {step.namespace for step in others}
+    namespaces = {step.namespace for step in remote_steps}
     namespaces |= {host for host in destination_hosts if host.host != steps[0].namespace.host}
     await asyncio.gather(*(inspector.read_config(namespace, destination) for namespace in namespaces))
 
 
-async def _sample(inspector: HopInspector, steps: Sequence[RouteStep]) -> None:
+async def _sample_counters(inspector: HopInspector, steps: Sequence[RouteStep]) -> None:
     """Sample each host's counters once, unless a route, firewall or listener already explains the failure."""
     hops = [inspector.build_hop(step, NOT_REQUESTED) for step in steps]
-    denied = any(rules.decided_by for rules in inspector.firewalls.values())
+    is_denied = any(rules.decided_by for rules in inspector.firewalls.values())
     servers = [hop for hop in hops if hop.step.role is Role.SERVER]
-    if denied or find_certain_cause(hops) or find_certain_cause(await inspector.inspect(servers)):
+    if is_denied or find_certain_cause(hops) or find_certain_cause(await inspector.inspect(servers)):
         return
     one_per_host = {hop.namespace.host: hop for hop in hops}
     await inspector.run_other_playbooks(list(one_per_host.values()), FULL_WINDOW_SECONDS)

@@ -67,14 +67,15 @@ class UrlClient:
         for mtu in sorted({min_mtu, min(min_mtu, SAFE_MTU)}, reverse=True):
             if mtu >= stalled.largest:
                 continue
-            small = await self._send_twice(mss=mtu - header_bytes, seconds=RETRY_SECONDS)
+            small_mss_requests = await self._send_twice(mss=mtu - header_bytes, seconds=RETRY_SECONDS)
             all_succeeded = all(
-                request.outcome == "complete" and (request.tls or request.received > mtu) for request in small
+                request.outcome == "complete" and (request.tls or request.received > mtu)
+                for request in small_mss_requests
             )
-            if small and all_succeeded:
-                seconds = min(RETRY_SECONDS, math.ceil(3 * max(request.total for request in small) / 1000))
-                full = await self._send_twice(mss=0, seconds=max(1, seconds))
-                return mtu if full and all(map(has_stalled, full)) else 0
+            if small_mss_requests and all_succeeded:
+                seconds = min(RETRY_SECONDS, math.ceil(3 * max(request.total for request in small_mss_requests) / 1000))
+                full_mss_requests = await self._send_twice(mss=0, seconds=max(1, seconds))
+                return mtu if full_mss_requests and all(map(has_stalled, full_mss_requests)) else 0
         return 0
 
     async def _send_twice(self, *, mss: int, seconds: int) -> Sequence[Request]:
@@ -92,7 +93,7 @@ def has_stalled(request: Request) -> bool:
 def is_server_waiting(samples: Sequence[SendQueue], requests: Sequence[Request]) -> bool | None:
     """Whether the server mostly had data that the network had not delivered yet. None with too few samples."""
     ports = {request.source_port for request in requests}
-    queued = [sample.queued > 0 for sample in samples if sample.peer_port in ports]
-    if len(queued) < MIN_SAMPLES:
+    had_queued_data = [sample.queued > 0 for sample in samples if sample.peer_port in ports]
+    if len(had_queued_data) < MIN_SAMPLES:
         return None
-    return sum(queued) > len(queued) / 2
+    return sum(had_queued_data) > len(had_queued_data) / 2

@@ -85,7 +85,7 @@ class _ResponseCheck:
     async def request(self, url: Url, count: int) -> PathReport:
         client = UrlClient(self.inspector, self.hops[0].step, url)
         outer_before = await self._read_counters()
-        before = await self._read_counters()
+        counters_before = await self._read_counters()
         facts, queues = await client.send_and_watch(count, self.hops)
         if isinstance(facts, Unknown):
             return self._report_unsent(facts.reason)
@@ -93,11 +93,13 @@ class _ResponseCheck:
         if verdict.problem is None and self.report.status is PathStatus.OK:
             return _apply_verdict(self.report, verdict)
 
-        after = await self._read_counters()
-        readings = Readings(outer_before, before, after, await self._read_counters())
-        delayed = [request for request in facts.requests if request.total >= SLOW_MS]
+        counters_after = await self._read_counters()
+        readings = Readings(outer_before, counters_before, counters_after, await self._read_counters())
+        slow_requests = [request for request in facts.requests if request.total >= SLOW_MS]
         verdict = evaluate_requests(
-            self.question, facts, self._build_server_view(before, after, is_server_waiting(queues, delayed))
+            self.question,
+            facts,
+            self._build_server_view(counters_before, counters_after, is_server_waiting(queues, slow_requests)),
         )
         if black_hole := await self._find_black_hole(client, facts.requests, verdict):
             return black_hole
@@ -108,15 +110,17 @@ class _ResponseCheck:
                 seconds=sum(request.total for request in facts.requests) / 1000,
                 forward_bytes=SYN_BYTES * len(facts.requests),
                 return_bytes=sum(request.received + SYN_BYTES for request in facts.requests),
-                has_loss=self._has_lost_handshakes or shows_loss(facts.requests) or any(map(has_stalled, delayed)),
+                has_loss=self._has_lost_handshakes
+                or shows_loss(facts.requests)
+                or any(map(has_stalled, slow_requests)),
             )
-            if delayed or self._has_lost_handshakes:
-                bottleneck_report = await self._locate(verdict, readings, traffic)
+            if slow_requests or self._has_lost_handshakes:
+                bottleneck_report = await self._locate_bottleneck(verdict, readings, traffic)
                 if bottleneck_report:
                     return bottleneck_report
         if verdict.problem is None or _has_cause(self.report):
             return self.report.model_copy(update={"request": _with_side(verdict.request, None)})
-        report = self._note_missing_tc(after) if verdict.problem.side is Side.NETWORK else self.report
+        report = self._note_missing_tc(counters_after) if verdict.problem.side is Side.NETWORK else self.report
         return _apply_verdict(report, verdict)
 
     def _note_missing_tc(self, reading: Reading) -> PathReport:
@@ -157,29 +161,31 @@ class _ResponseCheck:
     async def _read_counters(self) -> Reading:
         return await read_counters(self.inspector, self.hops)
 
-    def _build_server_view(self, before: Reading, after: Reading, waiting: bool | None) -> ServerView:
+    def _build_server_view(
+        self, counters_before: Reading, counters_after: Reading, has_queued_data: bool | None
+    ) -> ServerView:
         indexes = [index for index, hop in enumerate(self.hops) if hop.step.role is Role.SERVER]
         indexes = [index for index in indexes if not _has_dnat(self.hops[index])]
         if not indexes and _is_local(self.hops[0]):
             indexes = [0]
         if len(indexes) != 1:
-            return ServerView(has_queued_data=waiting)
+            return ServerView(has_queued_data=has_queued_data)
         [index] = indexes
-        old, new = (before[index], after[index]) if before else (None, None)
+        old, new = (counters_before[index], counters_after[index]) if counters_before else (None, None)
         if old and new and old.resets is not None and new.resets is not None:
             resets = new.resets - old.resets
         else:
             resets = None
-        return ServerView(format_hop(self.hops[index].result), waiting, resets)
+        return ServerView(format_hop(self.hops[index].result), has_queued_data, resets)
 
     async def _count_resets(self) -> ServerView | None:
         """Repeat the test connections between two readings. None if they were not closed again."""
-        before = await self._read_counters()
+        counters_before = await self._read_counters()
         retry = await self.inspector.try_connections(self.hops[0].step, len(self.attempts.attempts), test_mtu=False)
-        after = await self._read_counters()
+        counters_after = await self._read_counters()
         if isinstance(retry, Unknown) or all(attempt.outcome != "closed" for attempt in retry.attempts):
             return None
-        return self._build_server_view(before, after, None)
+        return self._build_server_view(counters_before, counters_after, None)
 
     async def _test_mtu(self) -> PathReport | None:
         """Pings cannot show a black hole for the responses. If the path is narrower than the MSS, request `/`."""
@@ -198,41 +204,43 @@ class _ResponseCheck:
     async def _find_black_hole(
         self, client: UrlClient, requests: Sequence[Request], verdict: ResponseVerdict
     ) -> PathReport | None:
-        stalled = next(filter(has_stalled, requests), None)
-        if stalled is None or (verdict.problem and verdict.problem.side is Side.APPLICATION):
+        stalled_request = next(filter(has_stalled, requests), None)
+        if stalled_request is None or (verdict.problem and verdict.problem.side is Side.APPLICATION):
             return None
-        working_mtu = await client.find_working_mtu(stalled, self._min_mtu)
+        working_mtu = await client.find_working_mtu(stalled_request, self._min_mtu)
         if not working_mtu:
             return None
-        lost = {"large": "lost", "largest": stalled.largest}
+        loss_fields = {"large": "lost", "largest": stalled_request.largest}
         # If packets as small as the narrowest known MTU are lost too, that interface is not the cause.
-        narrow = [index for index, hop in enumerate(self.hops) if working_mtu in _list_mtus(hop)]
-        located = self._report_finding(verdict, dict.fromkeys(narrow, lost))
-        problem = describe_black_hole(self.question, stalled.largest, working_mtu)
-        return located or _apply_verdict(self.report, replace(verdict, problem=problem))
+        narrow_hop_indexes = [index for index, hop in enumerate(self.hops) if working_mtu in _list_mtus(hop)]
+        located_report = self._report_finding(verdict, dict.fromkeys(narrow_hop_indexes, loss_fields))
+        problem = describe_black_hole(self.question, stalled_request.largest, working_mtu)
+        return located_report or _apply_verdict(self.report, replace(verdict, problem=problem))
 
     async def _locate_with_burst(self) -> PathReport | None:
         client = self.hops[0].step
         probe = with_handshakes_only(self.inspector.observer.probes["flow_attempts"])
         outer_before = await self._read_counters()
-        before = await self._read_counters()
+        counters_before = await self._read_counters()
         flow = replace(client.flow, attempts=BURST_SIZE, together=BURST_SIZE)
         burst = await read_variant(self.inspector, client.namespace, flow, probe)
-        after = await self._read_counters()
-        readings = Readings(outer_before, before, after, await self._read_counters())
+        counters_after = await self._read_counters()
+        readings = Readings(outer_before, counters_before, counters_after, await self._read_counters())
         if not isinstance(burst, FlowAttemptsFacts):
             return None
-        lost = any(
+        has_loss = any(
             attempt.outcome not in REACHED_OUTCOMES or attempt.milliseconds >= SLOW_MS for attempt in burst.attempts
         )
         seconds = max(BURST_SECONDS, *(attempt.milliseconds / 1000 for attempt in burst.attempts))
-        traffic = Traffic(seconds, SYN_BYTES * BURST_SIZE, SYN_BYTES * BURST_SIZE, has_loss=lost)
+        traffic = Traffic(seconds, SYN_BYTES * BURST_SIZE, SYN_BYTES * BURST_SIZE, has_loss=has_loss)
         verdict = ResponseVerdict(self.report.status, _read_headline(self.report))
         if self.report.status is PathStatus.OK:
             verdict = ResponseVerdict(PathStatus.SLOW, f"{verdict.headline}, but some connections are slow")
-        return await self._locate(verdict, readings, traffic)
+        return await self._locate_bottleneck(verdict, readings, traffic)
 
-    async def _locate(self, verdict: ResponseVerdict, readings: Readings, traffic: Traffic) -> PathReport | None:
+    async def _locate_bottleneck(
+        self, verdict: ResponseVerdict, readings: Readings, traffic: Traffic
+    ) -> PathReport | None:
         bottlenecks = await find_bottlenecks(self.inspector, self.hops, readings, traffic)
         return self._report_finding(
             verdict, {index: {"bottlenecks": list(item)} for index, item in bottlenecks.items()}
@@ -240,21 +248,21 @@ class _ResponseCheck:
 
     def _report_finding(self, verdict: ResponseVerdict, facts: Mapping[int, Mapping[str, object]]) -> PathReport | None:
         """Re-evaluate hops with these fields of `flow_attempts`. None unless that yields a cause."""
-        evaluated = {}
+        results_by_index = {}
         for index, fields in facts.items():
             hop = self.hops[index]
             if attempts := hop.facts("flow_attempts", FlowAttemptsFacts):
-                updated = attempts.model_copy(update=fields)
-                evaluated[index] = self.inspector.replace_facts(hop, "flow_attempts", updated).result
-        culprit, finding = find_cause_despite(Outcome.DEGRADED, list(evaluated.values()))
+                updated_attempts = attempts.model_copy(update=fields)
+                results_by_index[index] = self.inspector.replace_facts(hop, "flow_attempts", updated_attempts).result
+        culprit, finding = find_cause_despite(Outcome.DEGRADED, list(results_by_index.values()))
         if culprit is None or finding is None:
             return None
         hops = []
         for index, original_hop in enumerate(self.report.hops):
-            if evaluated.get(index) is culprit:
+            if results_by_index.get(index) is culprit:
                 hops.append(culprit.model_copy(update={"summary": finding.summary}))
             else:
-                hops.append(evaluated.get(index, original_hop))
+                hops.append(results_by_index.get(index, original_hop))
         parts = SummaryParts(headline=verdict.headline, detail=f"{format_hop(culprit)} {finding.summary}")
         update = {
             "status": verdict.status,

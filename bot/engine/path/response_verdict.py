@@ -73,8 +73,10 @@ class ResponseVerdict:
 
 def evaluate_requests(question: PathQuestion, facts: FlowRequestFacts, server: ServerView) -> ResponseVerdict:
     requests = facts.requests
-    failed = [request for request in requests if request.outcome != "complete" or request.status >= SERVER_ERROR]
-    slow = [request for request in requests if request.total >= SLOW_MS]
+    failed_requests = [
+        request for request in requests if request.outcome != "complete" or request.status >= SERVER_ERROR
+    ]
+    slow_requests = [request for request in requests if request.total >= SLOW_MS]
     reach_text = f"{question.source} reaches {question.target}"
     if facts.certificate_error in INVALID_CERTIFICATES:
         sample = requests[0]
@@ -84,31 +86,33 @@ def evaluate_requests(question: PathQuestion, facts: FlowRequestFacts, server: S
     elif requests[0].outcome == "unverified":
         detail = f"the query string was not sent, because the certificate {describe_certificate(facts)}"
         return ResponseVerdict(PathStatus.UNKNOWN, f"it is unknown whether {reach_text}", detail)
-    elif failed and all(map(_is_stream, failed)) and not server.has_queued_data:
-        sample = failed[0]
+    elif failed_requests and all(map(_is_stream, failed_requests)) and not server.has_queued_data:
+        sample = failed_requests[0]
         status = PathStatus.UNKNOWN
         headline = f"{reach_text}, but the response does not end"
-        arrived = f"{format_count(sample.received, 'byte')} arrived in {format_milliseconds(sample.total)}"
+        transfer_note = f"{format_count(sample.received, 'byte')} arrived in {format_milliseconds(sample.total)}"
         problem = RequestProblem(
-            "path-response-endless", f"{arrived} without packet loss, which is normal for a stream"
+            "path-response-endless", f"{transfer_note} without packet loss, which is normal for a stream"
         )
-    elif failed:
-        sample = failed[0]
+    elif failed_requests:
+        sample = failed_requests[0]
         status = PathStatus.BROKEN
-        problem = _explain_failure(question, failed, server)
-        if len(failed) == len(requests):
+        problem = _explain_failure(question, failed_requests, server)
+        if len(failed_requests) == len(requests):
             headline = f"requests from {question.source} to {question.target} are failing"
         else:
-            headline = f"{len(failed)} of {len(requests)} requests from {question.source} to {question.target} failed"
-    elif 3 * len(slow) >= len(requests):
-        sample = _pick_typical(slow)
+            headline = (
+                f"{len(failed_requests)} of {len(requests)} requests from {question.source} to {question.target} failed"
+            )
+    elif 3 * len(slow_requests) >= len(requests):
+        sample = _pick_typical(slow_requests)
         status = PathStatus.SLOW
         problem = _explain_delay(sample, requests, server)
-        if len(slow) == len(requests):
-            share = "a request takes"
+        if len(slow_requests) == len(requests):
+            subject_text = "a request takes"
         else:
-            share = f"{len(slow)} of {len(requests)} requests took"
-        headline = f"{reach_text}, but {share} {format_milliseconds(sample.total)}"
+            subject_text = f"{len(slow_requests)} of {len(requests)} requests took"
+        headline = f"{reach_text}, but {subject_text} {format_milliseconds(sample.total)}"
     elif facts.dns and facts.dns >= SLOW_MS:
         sample = _pick_typical(requests)
         status = PathStatus.SLOW
@@ -116,7 +120,7 @@ def evaluate_requests(question: PathQuestion, facts: FlowRequestFacts, server: S
         headline = f"{reach_text}, but only after {format_milliseconds(facts.dns + sample.total)}"
     else:
         sample = _pick_typical(requests)
-        detail = _describe_success(question, facts, sample, slow)
+        detail = _describe_success(question, facts, sample, slow_requests)
         return ResponseVerdict(PathStatus.OK, reach_text, detail, request=_summarize(facts, sample, None))
     return ResponseVerdict(status, headline, problem=problem, request=_summarize(facts, sample, problem.side))
 
@@ -128,35 +132,38 @@ def evaluate_bare_port(question: PathQuestion, facts: FlowAttemptsFacts, server:
     if facts.large_data_lost:
         problem = describe_black_hole(question, facts.largest, 0)
         return ResponseVerdict(PathStatus.BROKEN, f"{connect_text}, but traffic is failing", problem=problem)
-    closed = [attempt for attempt in attempts if attempt.outcome == "closed"]
-    if closed and all(attempt.closed_by == "declined" for attempt in closed):
+    closed_attempts = [attempt for attempt in attempts if attempt.outcome == "closed"]
+    if closed_attempts and all(attempt.closed_by == "declined" for attempt in closed_attempts):
         detail = "the server closes the connection in reply to a request without a host name, which may be deliberate"
         step = f"Test it with a URL, such as http://{question.endpoint}/"
         return ResponseVerdict(PathStatus.UNKNOWN, f"{connect_text}, but gets no response", f"{detail}. {step}")
-    if closed:
-        if len(closed) == len(attempts):
-            share = "every connection is"
+    if closed_attempts:
+        if len(closed_attempts) == len(attempts):
+            subject_text = "every connection is"
         else:
-            share = f"{len(closed)} of {len(attempts)} were"
-        by_fin = all(attempt.closed_by for attempt in closed)
-        problem = _explain_close(question, "right after the handshake", 0 if by_fin else len(closed), server)
-        return ResponseVerdict(PathStatus.BROKEN, f"{connect_text}, but {share} closed at once", problem=problem)
-    wait = median_high(attempt.wait for attempt in attempts)
-    if wait >= SLOW_MS:
+            subject_text = f"{len(closed_attempts)} of {len(attempts)} were"
+        closed_by_fin = all(attempt.closed_by for attempt in closed_attempts)
+        problem = _explain_close(
+            question, "right after the handshake", 0 if closed_by_fin else len(closed_attempts), server
+        )
+        return ResponseVerdict(PathStatus.BROKEN, f"{connect_text}, but {subject_text} closed at once", problem=problem)
+    wait_ms = median_high(attempt.wait for attempt in attempts)
+    if wait_ms >= SLOW_MS:
         handshake = format_milliseconds(median_high(attempt.milliseconds for attempt in attempts))
         text = f"the handshake takes only {handshake}, so the wait is for {server.name} to respond"
         problem = RequestProblem("path-slow-response", text, step=_suggest_server_check(server))
         return ResponseVerdict(
-            PathStatus.SLOW, f"{connect_text}, but a response takes {format_milliseconds(wait)}", "", problem
+            PathStatus.SLOW, f"{connect_text}, but a response takes {format_milliseconds(wait_ms)}", "", problem
         )
     return None
 
 
 def describe_black_hole(question: PathQuestion, largest: int, working_mtu: int) -> RequestProblem:
     """For a black hole that no known interface explains. `working_mtu` is a packet size that gets through, or 0."""
-    smaller = f"packets of {working_mtu} bytes" if working_mtu else "small ones"
+    working_size_text = f"packets of {working_mtu} bytes" if working_mtu else "small ones"
     text = (
-        f"packets of {largest} bytes are lost, while {smaller} arrive: a path MTU black hole, whose location is unknown"
+        f"packets of {largest} bytes are lost, while {working_size_text} arrive: "
+        "a path MTU black hole, whose location is unknown"
     )
     advice = "Find the hop with the smaller MTU, and clamp the MSS there"
     step = ManualStep(say=advice, on=question.source, run=f"tracepath -n {quote(question.destination)}")
@@ -196,12 +203,17 @@ def _summarize(facts: FlowRequestFacts, sample: Request, side: Side | None) -> P
     )
 
 
-def _describe_success(question: PathQuestion, facts: FlowRequestFacts, sample: Request, slow: Sequence[Request]) -> str:
+def _describe_success(
+    question: PathQuestion, facts: FlowRequestFacts, sample: Request, slow_requests: Sequence[Request]
+) -> str:
     redirect = " (redirect not followed)" if sample.status in REDIRECTS else ""
     count = format_count(len(facts.requests), "request")
     text = f"HTTP {sample.status}{redirect} in {format_milliseconds(sample.total)}, {count}"
-    if slow:
-        text += f", of which {len(slow)} took up to {format_milliseconds(max(request.total for request in slow))}"
+    if slow_requests:
+        text += (
+            f", of which {len(slow_requests)} took up to "
+            f"{format_milliseconds(max(request.total for request in slow_requests))}"
+        )
     if facts.certificate_error:
         text += f". {question.host} does not trust the certificate, which {describe_certificate(facts)}"
     return text
@@ -216,64 +228,66 @@ def _explain_certificate(question: PathQuestion, facts: FlowRequestFacts, server
     return RequestProblem("path-certificate-invalid", text, Side.APPLICATION, step=_suggest_tls_check(question))
 
 
-def _explain_failure(question: PathQuestion, failed: Sequence[Request], server: ServerView) -> RequestProblem:
-    first = failed[0]
-    if first.status >= SERVER_ERROR:
-        if first.status in GATEWAY_ERRORS:
-            upstream = ". If it is a proxy, check its upstream"
+def _explain_failure(question: PathQuestion, failed_requests: Sequence[Request], server: ServerView) -> RequestProblem:
+    first_failure = failed_requests[0]
+    if first_failure.status >= SERVER_ERROR:
+        if first_failure.status in GATEWAY_ERRORS:
+            proxy_hint = ". If it is a proxy, check its upstream"
         else:
-            upstream = ""
-        text = f"the network works, but {server.name} responds with HTTP {first.status}{upstream}"
+            proxy_hint = ""
+        text = f"the network works, but {server.name} responds with HTTP {first_failure.status}{proxy_hint}"
         return RequestProblem("path-http-error", text, Side.APPLICATION, server.host, _suggest_server_check(server))
-    if first.phase == "connect" and first.outcome != "reset":
-        return _explain_failed_handshake(first, failed)
-    if first.outcome == "timeout":
-        return _explain_delay(first, failed, server)
-    if first.outcome in ("reset", "closed"):
-        if first.phase == "connect":
-            when = "right after the handshake"
+    if first_failure.phase == "connect" and first_failure.outcome != "reset":
+        return _explain_failed_handshake(first_failure, failed_requests)
+    if first_failure.outcome == "timeout":
+        return _explain_delay(first_failure, failed_requests, server)
+    if first_failure.outcome in ("reset", "closed"):
+        if first_failure.phase == "connect":
+            phase_text = "right after the handshake"
         else:
-            when = _PHASE_DESCRIPTIONS[first.phase]
-        return _explain_close(question, when, sum(request.outcome == "reset" for request in failed), server)
-    return _explain_protocol_error(question, first)
+            phase_text = _PHASE_DESCRIPTIONS[first_failure.phase]
+        return _explain_close(
+            question, phase_text, sum(request.outcome == "reset" for request in failed_requests), server
+        )
+    return _explain_protocol_error(question, first_failure)
 
 
-def _explain_protocol_error(question: PathQuestion, first: Request) -> RequestProblem:
-    if first.outcome == "tls":
-        if first.tls_error == "WRONG_VERSION_NUMBER":
+def _explain_protocol_error(question: PathQuestion, first_failure: Request) -> RequestProblem:
+    if first_failure.outcome == "tls":
+        if first_failure.tls_error == "WRONG_VERSION_NUMBER":
             hint = ". The port probably serves plain HTTP"
         else:
             hint = ""
-        text = f"the connection works, but TLS fails with {first.tls_error}{hint}"
+        text = f"the connection works, but TLS fails with {first_failure.tls_error}{hint}"
         return RequestProblem("path-tls-failed", text, Side.APPLICATION, step=_suggest_tls_check(question))
-    if first.outcome == "malformed":
+    if first_failure.outcome == "malformed":
         text = "the connection works, but the response is not valid HTTP/1.1"
         return RequestProblem("path-not-http", text, Side.APPLICATION)
     return RequestProblem(
-        "path-request-failed", f"the connection fails {_PHASE_DESCRIPTIONS[first.phase]}; the cause is unknown"
+        "path-request-failed", f"the connection fails {_PHASE_DESCRIPTIONS[first_failure.phase]}; the cause is unknown"
     )
 
 
-def _explain_failed_handshake(first: Request, failed: Sequence[Request]) -> RequestProblem:
-    if first.outcome == "timeout":
+def _explain_failed_handshake(first_failure: Request, failed_requests: Sequence[Request]) -> RequestProblem:
+    if first_failure.outcome == "timeout":
         return RequestProblem(
-            "path-silent", f"{format_count(len(failed), 'connection')} timed out; the cause is unknown"
+            "path-silent", f"{format_count(len(failed_requests), 'connection')} timed out; the cause is unknown"
         )
-    text = f"the test connections work, but those of the unprivileged HTTP client fail ({first.outcome})"
+    text = f"the test connections work, but those of the unprivileged HTTP client fail ({first_failure.outcome})"
     return RequestProblem(
         "path-request-failed", f"{text}; the cause is unknown. A firewall rule may depend on the user"
     )
 
 
-def _explain_close(question: PathQuestion, when: str, resets: int, server: ServerView) -> RequestProblem:
+def _explain_close(question: PathQuestion, phase_text: str, resets: int, server: ServerView) -> RequestProblem:
     """A reset has the server's address whoever sends it, so only the server's own counter shows the sender."""
     step = _suggest_server_check(server)
     if not resets:
-        text = f"the network works, but {server.name} closes the connection {when}"
+        text = f"the network works, but {server.name} closes the connection {phase_text}"
         return RequestProblem("path-closed", text, Side.APPLICATION, server.host, step)
     if server.resets == 0:
         text = (
-            f"the connection is reset {when}, but not by the TCP stack of {server.name}: "
+            f"the connection is reset {phase_text}, but not by the TCP stack of {server.name}: "
             "a firewall or another device on the path is sending the reset"
         )
         capture = ManualStep(
@@ -282,23 +296,30 @@ def _explain_close(question: PathQuestion, when: str, resets: int, server: Serve
         return RequestProblem("path-reset-in-transit", text, Side.NETWORK, step=capture)
     # Packets that were in flight draw further resets. Far more than that means that others get resets too.
     if server.resets is not None and resets <= server.resets <= 4 * (resets + question.attempts):
-        text = f"the network works, but {server.name} resets the connection {when}"
+        text = f"the network works, but {server.name} resets the connection {phase_text}"
         return RequestProblem("path-reset", text, Side.APPLICATION, server.host, step)
-    return RequestProblem("path-reset", f"the server, or a device on the path, ends the connection {when}", step=step)
+    return RequestProblem(
+        "path-reset", f"the server, or a device on the path, ends the connection {phase_text}", step=step
+    )
 
 
 def _explain_delay(sample: Request, requests: Sequence[Request], server: ServerView) -> RequestProblem:
     """Explain the phase that timed out, or else the longest one."""
-    times = {"connect": sample.connect, "tls": sample.tls, "first_byte": sample.first_byte, "transfer": sample.transfer}
+    ms_by_phase = {
+        "connect": sample.connect,
+        "tls": sample.tls,
+        "first_byte": sample.first_byte,
+        "transfer": sample.transfer,
+    }
     timed_out = sample.outcome == "timeout"
-    phase = sample.phase if timed_out else max(times, key=lambda name: times[name] or 0)
-    elapsed_ms = times[phase] or 0
+    phase = sample.phase if timed_out else max(ms_by_phase, key=lambda name: ms_by_phase[name] or 0)
+    elapsed_ms = ms_by_phase[phase] or 0
     duration = format_milliseconds(elapsed_ms)
-    idle_server = server.has_queued_data is False
-    undelivered = phase == "first_byte" and (sample.acknowledged is None or sample.acknowledged > elapsed_ms / 2)
+    is_server_idle = server.has_queued_data is False
+    is_undelivered = phase == "first_byte" and (sample.acknowledged is None or sample.acknowledged > elapsed_ms / 2)
     # Loss cannot explain the wait for a first byte that the server had not written yet.
-    lossy = shows_loss([sample]) and not (idle_server and phase == "first_byte")
-    if phase == "connect" or undelivered or server.has_queued_data or lossy:
+    is_lossy = shows_loss([sample]) and not (is_server_idle and phase == "first_byte")
+    if phase == "connect" or is_undelivered or server.has_queued_data or is_lossy:
         return _describe_slow_network(sample, requests, phase, duration)
     if not timed_out and phase != "transfer" and 3 * sample.rtt >= elapsed_ms:
         return RequestProblem("path-latency", f"the round-trip time is {format_milliseconds(sample.rtt)}", Side.NETWORK)
@@ -307,12 +328,12 @@ def _explain_delay(sample: Request, requests: Sequence[Request], server: ServerV
             delay_text = f"has not responded after {duration}"
         else:
             delay_text = f"takes {duration} to respond"
-        if timed_out and not idle_server:  # the response may have been lost
+        if timed_out and not is_server_idle:  # the response may have been lost
             text = (
                 f"{server.name} acknowledges the request, but no response arrives in {duration}; the cause is unknown"
             )
             return RequestProblem("path-no-response", text, step=_suggest_server_check(server))
-    elif not idle_server:
+    elif not is_server_idle:
         text = f"{_describe_phase(sample, phase, duration)}, with no sign of packet loss; the cause is unknown"
         return RequestProblem("path-slow-unexplained", text, step=_suggest_server_check(server))
     elif phase == "tls":

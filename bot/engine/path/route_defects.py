@@ -31,15 +31,15 @@ def find_route_defects(layout: Layout, survey: RoutingSurvey) -> Iterator[Locate
 def find_missing_route(layout: Layout, survey: RoutingSurvey) -> Iterator[LocatedDefect]:
     """The namespace that has no route to a target, or only a default route that leads away from it."""
     # Packets that a later hop has a route for, but refuses, are filtered, not misrouted.
-    filtered = set()
+    filtered_targets = set()
     for leg in survey.legs:
         config = layout.configs.get(leg.namespace)
         is_refused = leg.is_misrouted and leg.route.outcome == "refused"
         if config and is_refused and match_route(config, leg.target, leg.source):
-            filtered.add(leg.target)
+            filtered_targets.add(leg.target)
     for leg in survey.legs:
         config = layout.configs.get(leg.namespace)
-        if config is None or not leg.is_misrouted or leg.target in filtered:
+        if config is None or not leg.is_misrouted or leg.target in filtered_targets:
             continue
         if leg.route.outcome == "refused" and match_route(config, leg.target, leg.source) is None:
             yield leg.namespace, Defect(kind="no-route", target=leg.target, detail=_describe_idle_links(config))
@@ -72,9 +72,9 @@ def _explain_detour(layout: Layout, config: FlowConfigFacts, leg: Leg, legs: Seq
 
 def _describe_idle_links(config: FlowConfigFacts) -> str:
     """The interfaces that cannot have routes, one of which may be the reason."""
-    down = [f"{link.name} is down" for link in config.links if not link.up and link.addresses]
-    unaddressed = [f"{link.name} has no address" for link in list_unaddressed_links(config)]
-    return "".join(f"; {text}" for text in [*down, *unaddressed][:3])
+    down_notes = [f"{link.name} is down" for link in config.links if not link.up and link.addresses]
+    no_address_notes = [f"{link.name} has no address" for link in list_unaddressed_links(config)]
+    return "".join(f"; {text}" for text in [*down_notes, *no_address_notes][:3])
 
 
 def _list_arp_replies(layout: Layout, leg: Leg) -> Iterator[Leg]:
@@ -148,15 +148,21 @@ def _check_sysctls(config: FlowConfigFacts, leg: Leg) -> Iterator[Defect]:
     def is_zero(path: str) -> bool:
         return config.sysctls.get(path) == "0"
 
-    forwarding = f"ipv4/conf/{leg.ingress}/forwarding"
+    forwarding_sysctl = f"ipv4/conf/{leg.ingress}/forwarding"
     is_router = config.sysctls.get("ipv4/conf/all/forwarding") == "1"
     is_own = any(address.startswith(f"{leg.target}/") for link in config.links for address in link.addresses)
-    if leg.route.outcome == "refused" and is_router and not is_own and is_zero(forwarding):
-        yield report(forwarding, "1", f"is not forwarding packets that arrive on {leg.ingress}")
+    if leg.route.outcome == "refused" and is_router and not is_own and is_zero(forwarding_sysctl):
+        yield report(forwarding_sysctl, "1", f"is not forwarding packets that arrive on {leg.ingress}")
     family = "ipv6" if ":" in leg.target else "ipv4"
-    neighbors = f"{family}/neigh/{leg.route.interface}"
-    if leg.is_unresolved and is_zero(f"{neighbors}/mcast_solicit") and is_zero(f"{neighbors}/app_solicit"):
-        yield report(f"{neighbors}/mcast_solicit", "3", f"never asks for the MAC address of {leg.route.next_hop}")
+    neigh_sysctl_dir = f"{family}/neigh/{leg.route.interface}"
+    if (
+        leg.is_unresolved
+        and is_zero(f"{neigh_sysctl_dir}/mcast_solicit")
+        and is_zero(f"{neigh_sysctl_dir}/app_solicit")
+    ):
+        yield report(
+            f"{neigh_sysctl_dir}/mcast_solicit", "3", f"never asks for the MAC address of {leg.route.next_hop}"
+        )
     ttl = config.sysctls.get(_DEFAULT_TTL_SYSCTL, "")
     if ":" not in leg.target and ttl.isdecimal() and int(ttl) <= leg.min_routers:
         yield report(_DEFAULT_TTL_SYSCTL, "64", f"is sending packets whose TTL expires before they reach {leg.target}")

@@ -28,23 +28,25 @@ async def find_daemon_defect(
 ) -> LocatedDefect | None:
     """Why a namespace has no route to the target, if a routing daemon is involved."""
     reader = _RouterReader(inspector, search, layout, target)
-    first = await reader.read(namespace)
-    if first is None or first.route:
+    first_router = await reader.read(namespace)
+    if first_router is None or first_router.route:
         return None
     # A neighbor that lacks the route too cannot announce it, so the search continues there.
-    without_route = [first]
+    routers_without_route = [first_router]
     read_error = ""
-    for router in without_route:
+    for router in routers_without_route:
         neighbors = await reader.read_neighbors(router)
         if defect := next(_explain_missing_route(router, neighbors), None):
             return defect
-        connected = [neighbor for neighbor in neighbors if _is_connected(router, neighbor)]
+        connected_peers = [neighbor for neighbor in neighbors if _is_connected(router, neighbor)]
         if not read_error:
-            read_error = next((other.read_error for other in (router, *connected) if other.read_error), "")
-        seen = {other.namespace for other in without_route}
+            read_error = next((other.read_error for other in (router, *connected_peers) if other.read_error), "")
+        seen = {other.namespace for other in routers_without_route}
         # Extending the list that is being iterated makes this a breadth-first search.
-        without_route += [other for other in connected if not other.prefix and other.namespace not in seen]
-        del without_route[MAX_ROUTERS:]
+        routers_without_route += [
+            other for other in connected_peers if not other.prefix and other.namespace not in seen
+        ]
+        del routers_without_route[MAX_ROUTERS:]
     if read_error:
         return (namespace, Defect(kind="routing-unread", target=target, detail=read_error))
     return None
@@ -91,8 +93,8 @@ def _describe_unread(namespace: NamespaceRef, daemons: FlowRoutingFacts | Unknow
         if daemons.unseen and not daemons.running:
             return f"the configuration of a routing daemon on {namespace.name} could not be read"
         return ""
-    forwards = any(path.endswith("/all/forwarding") and value == "1" for path, value in config.sysctls.items())
-    if daemons.applies and (forwards or any(route.protocol in DAEMON_PROTOCOLS for route in config.routes)):
+    is_forwarding = any(path.endswith("/all/forwarding") and value == "1" for path, value in config.sysctls.items())
+    if daemons.applies and (is_forwarding or any(route.protocol in DAEMON_PROTOCOLS for route in config.routes)):
         return f"{namespace.name} could not be checked for a routing daemon ({daemons.reason})"
     return ""
 
@@ -116,9 +118,9 @@ def _explain_missing_route(router: Router, neighbors: Sequence[Router]) -> Itera
     if not suppliers and not router.any_route and not router.has_learned_routes:
         # Its default route may be a learned one too. With other learned routes, a static one is as likely to be lost.
         suppliers = [neighbor for neighbor in neighbors if neighbor.any_route and not _routes_through(neighbor, router)]
-    compared = [defect for supplier in suppliers for defect in compare_peers(router, supplier)]
+    peer_defects = [defect for supplier in suppliers for defect in compare_peers(router, supplier)]
     # A "routing-session" defect blames neither side, so it comes last.
-    yield from sorted(compared, key=lambda defect: defect[1].kind == "routing-session")
+    yield from sorted(peer_defects, key=lambda defect: defect[1].kind == "routing-session")
     # With a session that is up, it is unknown whether the route would have come through one that is down.
     sessions = router.daemons.sessions
     if sessions and not any(session.up for session in sessions):

@@ -34,7 +34,7 @@ def _check_link(router: Router, peer: Router) -> Iterator[LocatedDefect]:
         yield from check_ingress_link(router.layout, router.namespace, link.ip)
 
 
-def _name_prefix(supplier: Router) -> str:
+def _describe_prefix(supplier: Router) -> str:
     return supplier.prefix or "a default route"
 
 
@@ -58,10 +58,12 @@ def _report_problems(
         yield router.report_daemon(daemon, f"has no route to {router.target}: {problem}")
     if remote:
         daemon, problem = remote
-        yield supplier.report_daemon(daemon, f"is not announcing {_name_prefix(supplier)} to {router.name}: {problem}")
+        yield supplier.report_daemon(
+            daemon, f"is not announcing {_describe_prefix(supplier)} to {router.name}: {problem}"
+        )
 
 
-def _find_stopped(router: Router, daemons: tuple[str, ...]) -> DaemonProblem | None:
+def _find_stopped_daemon(router: Router, daemons: tuple[str, ...]) -> DaemonProblem | None:
     daemon = router.stopped_daemon
     if daemon in daemons:
         return (daemon, f"its routing daemon {daemon} is not running")
@@ -70,50 +72,55 @@ def _find_stopped(router: Router, daemons: tuple[str, ...]) -> DaemonProblem | N
 
 def _compare_bgp(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
     session = router.find_session(supplier, "BGP")
-    reverse = supplier.find_session(router, "BGP")
+    peer_session = supplier.find_session(router, "BGP")
     if session and session.up:
-        if reverse and reverse.announced:
+        if peer_session and peer_session.announced:
             rejection = f"{supplier.name} announces {supplier.prefix}, but {session.daemon} is not importing it"
             yield router.report_daemon(session.daemon, f"has no route to {router.target}: {rejection}")
-        elif reverse and supplier.prefix:
+        elif peer_session and supplier.prefix:
             # The route may have been a static one, so the missing announcement does not prove the neighbor wrong.
-            unannounced = f"{supplier.name} is not announcing {supplier.prefix}, and there is no static route for it"
-            yield router.report_session(session.daemon, supplier.name, f"the BGP session is up, but {unannounced}")
-    elif any_session := session or reverse:
+            announcement_note = (
+                f"{supplier.name} is not announcing {supplier.prefix}, and there is no static route for it"
+            )
+            yield router.report_session(
+                session.daemon, supplier.name, f"the BGP session is up, but {announcement_note}"
+            )
+    elif any_session := session or peer_session:
         yield from _report_problems(
             router, supplier, _check_bgp_side(router, supplier), _check_bgp_side(supplier, router)
         )
-        views = f"{_describe_bgp_side(router, supplier)}; {_describe_bgp_side(supplier, router)}"
-        observation = f"the BGP session between {router.name} and {supplier.name} is down ({views})"
+        side_descriptions = f"{_describe_bgp_side(router, supplier)}; {_describe_bgp_side(supplier, router)}"
+        observation = f"the BGP session between {router.name} and {supplier.name} is down ({side_descriptions})"
         yield router.report_session(next(iter(router.daemons.running), any_session.daemon), supplier.name, observation)
 
 
 def _check_bgp_side(router: Router, peer: Router) -> DaemonProblem | None:
     """What is provably wrong at this end of a session that is down."""
-    if stopped := _find_stopped(router, ("bird", "bgpd", "zebra")):
-        return stopped
+    if stopped_problem := _find_stopped_daemon(router, ("bird", "bgpd", "zebra")):
+        return stopped_problem
     daemon = next((item for item in router.daemons.running if item != "ospfd"), "")
     if router.read_error or not daemon:
         return None
     if router.daemons.no_device_protocol and not any(session.up for session in router.daemons.sessions):
         return _NO_DEVICE
     session = router.find_session(peer, "BGP")
-    reverse = peer.find_session(router, "BGP")
+    peer_session = peer.find_session(router, "BGP")
     if session is None:
         return _explain_missing_session(router, peer, daemon)
     if session.state == "Disabled":
         return session.daemon, f"the BGP session of {session.daemon} with {peer.name} is disabled"
-    return _check_as_number(session, reverse, peer) if reverse else None
+    return _check_as_number(session, peer_session, peer) if peer_session else None
 
 
-def _check_as_number(session: RoutingSession, reverse: RoutingSession, peer: Router) -> DaemonProblem | None:
+def _check_as_number(session: RoutingSession, peer_session: RoutingSession, peer: Router) -> DaemonProblem | None:
     """Either AS number could be the mistake, unless the peer's works in another session."""
     is_confirmed = any(
-        routing_session.up and routing_session.local_as == reverse.local_as for routing_session in peer.daemons.sessions
+        routing_session.up and routing_session.local_as == peer_session.local_as
+        for routing_session in peer.daemons.sessions
     )
-    if not is_confirmed or not _expects_other_as(session, reverse):
+    if not is_confirmed or not _expects_other_as(session, peer_session):
         return None
-    mismatch = f"AS {session.neighbor_as} for the neighbor {peer.name}, which is in AS {reverse.local_as}"
+    mismatch = f"AS {session.neighbor_as} for the neighbor {peer.name}, which is in AS {peer_session.local_as}"
     return session.daemon, f"{session.daemon} is configured with {mismatch}"
 
 
@@ -123,15 +130,15 @@ def _explain_missing_session(router: Router, peer: Router, daemon: str) -> Daemo
     are_comparable = all(_is_comparable(session.neighbor, router.target) for session in sessions)
     if len(sessions) >= MAX_SESSIONS or not are_comparable:
         return None
-    unmatched = _list_stray_sessions(router, peer)
-    if not unmatched:
+    stray_sessions = _list_stray_sessions(router, peer)
+    if not stray_sessions:
         return daemon, f"{daemon} has no BGP session with {peer.name} configured"
     link = peer.find_link(router)
-    if len(unmatched) > 1 or link is None or not peer.is_address_confirmed(link.ip):
+    if len(stray_sessions) > 1 or link is None or not peer.is_address_confirmed(link.ip):
         return None  # the peer may be the one that has the wrong address
     return (
         daemon,
-        f"{daemon} is configured with the BGP neighbor {unmatched[0].neighbor} instead of {link.ip} ({peer.name})",
+        f"{daemon} is configured with the BGP neighbor {stray_sessions[0].neighbor} instead of {link.ip} ({peer.name})",
     )
 
 
@@ -142,23 +149,23 @@ def _is_comparable(neighbor: str, target: str) -> bool:
 
 def _list_stray_sessions(router: Router, peer: Router) -> list[RoutingSession]:
     """The sessions that may be meant for the peer: they expect its AS, at an address that no known host has."""
-    reverse = peer.find_session(router, "BGP")
+    peer_session = peer.find_session(router, "BGP")
     return [
         session
         for session in router.list_sessions("BGP")
         if not session.up
         and not router.layout.is_owned(session.neighbor)
-        and not (reverse and _expects_other_as(session, reverse))
+        and not (peer_session and _expects_other_as(session, peer_session))
     ]
 
 
-def _expects_other_as(session: RoutingSession, reverse: RoutingSession) -> bool:
-    return bool(session.neighbor_as and reverse.local_as) and session.neighbor_as != reverse.local_as
+def _expects_other_as(session: RoutingSession, peer_session: RoutingSession) -> bool:
+    return bool(session.neighbor_as and peer_session.local_as) and session.neighbor_as != peer_session.local_as
 
 
 def _describe_bgp_side(router: Router, peer: Router) -> str:
     session = router.find_session(peer, "BGP")
-    reverse = peer.find_session(router, "BGP")
+    peer_session = peer.find_session(router, "BGP")
     if session is None:
         if router.read_error:
             return router.read_error
@@ -166,8 +173,8 @@ def _describe_bgp_side(router: Router, peer: Router) -> str:
         if stray_sessions := _list_stray_sessions(router, peer):
             text += f", but one with {stray_sessions[0].neighbor}"
         return text
-    if reverse and _expects_other_as(session, reverse):
-        return f"{router.name} expects AS {session.neighbor_as}, but {peer.name} uses AS {reverse.local_as}"
+    if peer_session and _expects_other_as(session, peer_session):
+        return f"{router.name} expects AS {session.neighbor_as}, but {peer.name} uses AS {peer_session.local_as}"
     return f"{router.name}: {_describe(session)}"
 
 
@@ -177,8 +184,10 @@ def _compare_ospf(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
     session = router.find_session(supplier, "OSPF")
     if session and session.up:
         if not supplier.read_error:
-            missing = _name_prefix(supplier)
-            observation = f"its OSPF adjacency with {supplier.name} is up, but {missing} is not arriving from there"
+            missing_prefix = _describe_prefix(supplier)
+            observation = (
+                f"its OSPF adjacency with {supplier.name} is up, but {missing_prefix} is not arriving from there"
+            )
             yield router.report_session(session.daemon, supplier.name, observation)
     elif any(interface and not interface.passive for interface in (local, remote)):
         problems = _check_ospf_side(router, supplier), _check_ospf_side(supplier, router)
@@ -201,8 +210,8 @@ def _find_ospf_interface(router: Router, peer: Router) -> OspfInterface | None:
 
 def _check_ospf_side(router: Router, peer: Router) -> DaemonProblem | None:
     """What keeps this end from sending hellos on a link where its peer does."""
-    if stopped := _find_stopped(router, ("bird", "ospfd", "zebra")):
-        return stopped
+    if stopped_problem := _find_stopped_daemon(router, ("bird", "ospfd", "zebra")):
+        return stopped_problem
     sessions = router.list_sessions("OSPF")
     link = router.find_link(peer)
     if router.read_error or not sessions or link is None or len(router.daemons.ospf_interfaces) >= MAX_SESSIONS:

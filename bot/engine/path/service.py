@@ -111,19 +111,21 @@ class PathService:
             engines=search.engines,
         )
         path, lookup = await self._find_path(question, search, inspector, may_leave)
-        resolved = isinstance(path.steps[0].route, FlowRouteFacts) and path.steps[0].route.addresses
-        count = question.attempts if question.port and resolved else 0
-        limit = await inspector.find_rate_limit(path.steps) if count else None
-        budget = _max_test_connections(question, path, limit)
-        count = min(count, budget)
+        is_resolved = isinstance(path.steps[0].route, FlowRouteFacts) and path.steps[0].route.addresses
+        count = question.attempts if question.port and is_resolved else 0
+        rate_limit = await inspector.find_rate_limit(path.steps) if count else None
+        max_connections = _max_test_connections(question, path, rate_limit)
+        count = min(count, max_connections)
         progress.report(1, f"trying {count} connections" if count else "inspecting the hosts on the path")
         attempts: FlowAttemptsFacts | Unknown
         if question.observed:
-            allowed = count if limit is None else 0
-            attempts, remaining = await _observe_attempts(inspector, path.steps[0], question.observed, allowed)
+            allowed_count = count if rate_limit is None else 0
+            attempts, connections_left = await _observe_attempts(
+                inspector, path.steps[0], question.observed, allowed_count
+            )
         else:
             attempts = await connect_and_prefetch(inspector, search, path.steps, count)
-            remaining = budget - count
+            connections_left = max_connections - count
         progress.report(2, f"inspecting {len(path.steps)} hosts")
         if lookup.hops:
             path = replace(path, gaps=lookup.gaps)
@@ -135,7 +137,7 @@ class PathService:
                 path,
                 attempts,
                 inspect_all=question.capture,
-                budget=remaining,
+                budget=connections_left,
                 allow_external=may_leave,
             )
         hops = await check_dns_server(inspector, search, question, hops, attempts)
@@ -150,11 +152,11 @@ class PathService:
         if path.gaps or verdict.status is not PathStatus.OK:
             caveats += [*path.gaps, *search.list_caveats(has_gaps=bool(path.gaps))]
         capture = None
-        if question.capture and resolved:
+        if question.capture and is_resolved:
             progress.report(3, f"capturing headers for up to {MAX_CAPTURE_SECONDS} seconds")
             capture = await capture_path(inspector, path, question)
-        unexplained = verdict.status is PathStatus.BROKEN and verdict.broken_at is None
-        hop_notes = list_observations(hops) if unexplained or _is_fallback_cause(verdict) else ()
+        is_unexplained = verdict.status is PathStatus.BROKEN and verdict.broken_at is None
+        hop_notes = list_observations(hops) if is_unexplained or _is_fallback_cause(verdict) else ()
         report = PathReport(
             run=run,
             started=format_timestamp(started),
@@ -173,10 +175,10 @@ class PathService:
             unknown=tuple(caveats),
             capture=capture,
             observations=(*lookup.notes, *change_notes, *hop_notes),
-            next_step=_suggest_capture(hops) if unexplained else None,
+            next_step=_suggest_capture(hops) if is_unexplained else None,
             failures={**search.failures, **inspector.failures},
         )
-        report = await check_response(inspector, question, report, hops, may_send_more=budget > MAX_ATTEMPTS)
+        report = await check_response(inspector, question, report, hops, may_send_more=max_connections > MAX_ATTEMPTS)
         return report.model_copy(update={"seconds": round((self.clock.now() - started).total_seconds(), 3)})
 
     async def _find_path(
@@ -241,12 +243,12 @@ class PathService:
 
 def _max_test_connections(question: PathQuestion, path: NetworkPath, rate_limit: int | None) -> int:
     """How many test connections the whole trace may open."""
-    budget = MAX_ATTEMPTS + BURST_SIZE + MAX_ORIGINS
+    max_connections = MAX_ATTEMPTS + BURST_SIZE + MAX_ORIGINS
     if rate_limit is not None:  # the application's own connections count against the limit too
-        budget = max(1, rate_limit // 4)
+        max_connections = max(1, rate_limit // 4)
     if question.port == SSH_PORT and path.gaps:  # a server that cannot be read often has `ufw limit` or fail2ban
-        budget = min(budget, 2)
-    return budget
+        max_connections = min(max_connections, 2)
+    return max_connections
 
 
 def _evaluate(
@@ -269,7 +271,7 @@ def _reaches_destination(path: NetworkPath) -> bool:
 
 
 async def _observe_attempts(
-    inspector: HopInspector, first: RouteStep, observed: ObservedFlow, count: int
+    inspector: HopInspector, client_step: RouteStep, observed: ObservedFlow, count: int
 ) -> tuple[FlowAttemptsFacts, int]:
     """What new connections of a failing flow experience, and how many test connections are left.
 
@@ -277,7 +279,7 @@ async def _observe_attempts(
     """
     attempts: FlowAttemptsFacts | Unknown = NOT_REQUESTED
     if observed.direction == "outbound" and observed.kind in NEEDS_FRESH_CONNECTION:
-        attempts = await inspector.try_connections(first, count)
+        attempts = await inspector.try_connections(client_step, count)
         count = 0
     if isinstance(attempts, Unknown):
         if observed.direction == "forwarded":
@@ -286,19 +288,19 @@ async def _observe_attempts(
             outcome = OUTCOMES.get(observed.kind, "silent")
         attempt = Attempt(outcome=outcome, milliseconds=0, sender=observed.rejected_by, source_port=0)
         attempts = FlowAttemptsFacts(attempts=[attempt], largest=0, large="")
-    remaining = count if observed.kind == "unanswered" else 0
-    return attempts.model_copy(update={"compared": Comparison(observed=observed.kind)}), remaining
+    connections_left = count if observed.kind == "unanswered" else 0
+    return attempts.model_copy(update={"compared": Comparison(observed=observed.kind)}), connections_left
 
 
 def _suggest_capture(hops: Sequence[InspectedHop]) -> ManualStep:
-    last = next((hop for hop in reversed(hops) if hop.result.state is not HopState.UNKNOWN), hops[0])
-    flow = last.step.flow
-    pid = last.namespace.pid
+    last_known_hop = next((hop for hop in reversed(hops) if hop.result.state is not HopState.UNKNOWN), hops[0])
+    flow = last_known_hop.step.flow
+    pid = last_known_hop.namespace.pid
     prefix = f"nsenter -t {pid} -n " if pid else ""
     capture_filter = f"icmp or icmp6 or (host {flow.to} and port {flow.port})"
     return ManualStep(
         say="See whether the packets leave and what comes back. Repeat on the next device to find where they stop",
-        on=last.result.host,
+        on=last_known_hop.result.host,
         run=f"{prefix}tcpdump -ni any -c 40 {quote(capture_filter)}",
     )
 
@@ -320,12 +322,14 @@ def _find_pod(host: str, name: str, search: OwnerSearch) -> NamespaceRef:
             return match
         raise UnknownNamespace(f"the container {containers[0].label} on {host} is not running")
     # A user must not be able to make a name or a part of one lead to their own container.
-    rootless = {container.label for container in engines.containers if container.user and container.label != name}
+    rootless_labels = {
+        container.label for container in engines.containers if container.user and container.label != name
+    }
     if containers:
         candidates = [container.label for container in containers]
     else:
         match = owners.find_by_label(host, name)
-        if match and match.label not in rootless:
+        if match and match.label not in rootless_labels:
             return match
         candidates = [label for label in labels if name in label]
     if candidates:

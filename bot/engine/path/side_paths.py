@@ -32,16 +32,16 @@ async def inspect_side_paths(
     steps: list[RouteStep] = []
     if hops[0].step.role is not Role.CLIENT or not _is_symmetric(hops):
         steps += await find_return_path(inspector.look_up_route, search.find, hops[-1].step)
-    others = [inspector.build_hop(step, attempts) for step in steps]
+    side_hops = [inspector.build_hop(step, attempts) for step in steps]
     for hop in hops:
         route = hop.facts("flow_route", FlowRouteFacts)
         if route and route.forth.tunnel_remote and route.forth.tunnel_port:
-            outer = Flow(route.forth.tunnel_remote, route.forth.tunnel_port, "udp", pid=hop.namespace.pid)
-            tunnel = await find_path(inspector.look_up_route, search.find, hop.namespace, outer)
-            others += await inspector.inspect([inspector.build_hop(step, attempts) for step in tunnel.steps])
+            underlay_flow = Flow(route.forth.tunnel_remote, route.forth.tunnel_port, "udp", pid=hop.namespace.pid)
+            tunnel = await find_path(inspector.look_up_route, search.find, hop.namespace, underlay_flow)
+            side_hops += await inspector.inspect([inspector.build_hop(step, attempts) for step in tunnel.steps])
         elif route and route.forth.port and route.forth.next_hop == route.to and hop.namespace.pid:
-            others += await _inspect_bridge(inspector, hop.step, route.forth.port.master, attempts)
-    return others
+            side_hops += await _inspect_bridge(inspector, hop.step, route.forth.port.master, attempts)
+    return side_hops
 
 
 async def _inspect_bridge(
@@ -55,34 +55,38 @@ async def _inspect_bridge(
     route = await inspector.look_up_route(namespace, flow)
     if isinstance(route, Unknown) or route.bridge_filter != "1":
         return []
-    inspected = await inspector.inspect([inspector.build_hop(RouteStep(namespace, flow, Role.ROUTER, route), attempts)])
-    cause = find_certain_cause(inspected)
-    return inspected if cause and get_traits(cause).intent is Intent.POLICY else []
+    inspected_hops = await inspector.inspect(
+        [inspector.build_hop(RouteStep(namespace, flow, Role.ROUTER, route), attempts)]
+    )
+    cause = find_certain_cause(inspected_hops)
+    return inspected_hops if cause and get_traits(cause).intent is Intent.POLICY else []
 
 
 async def inspect_hypervisors(
     inspector: HopInspector, search: OwnerSearch, hops: Sequence[InspectedHop], attempts: Attempts
 ) -> list[InspectedHop]:
     """Hosts that bridge the server's subnet and drop the connection. Routes do not show them, so counters must."""
-    last = hops[-1].step
-    on_path = {hop.namespace.host for hop in hops}
-    if len(hops) == 1 or last.role is not Role.SERVER or last.namespace.pid:
+    server_step = hops[-1].step
+    path_hosts = {hop.namespace.host for hop in hops}
+    if len(hops) == 1 or server_step.role is not Role.SERVER or server_step.namespace.pid:
         return []
 
     async def inspect(host: str) -> list[InspectedHop]:
-        route = await inspector.look_up_route(NamespaceRef(host), Flow(last.flow.to))
+        route = await inspector.look_up_route(NamespaceRef(host), Flow(server_step.flow.to))
         if isinstance(route, Unknown) or route.forth.kind != "bridge" or route.forth.next_hop != route.to:
             return []
         return await _inspect_bridge(
-            inspector, replace(last, namespace_ref=NamespaceRef(host)), route.forth.interface, attempts
+            inspector, replace(server_step, namespace_ref=NamespaceRef(host)), route.forth.interface, attempts
         )
 
-    nearby = [host.name for host in search.list_nearest(last.flow.to) if host.name not in on_path][:MAX_HYPERVISORS]
-    suspects = [hop for inspected in await asyncio.gather(*map(inspect, nearby)) for hop in inspected]
+    nearby_hosts = [host.name for host in search.list_nearest(server_step.flow.to) if host.name not in path_hosts][
+        :MAX_HYPERVISORS
+    ]
+    suspects = [hop for inspected_hops in await asyncio.gather(*map(inspect, nearby_hosts)) for hop in inspected_hops]
     if not suspects:
         return []
-    _client, *counted = await inspector.count_denied_packets([hops[0], *suspects])
-    return [hop for hop in counted if _counted_the_burst(hop)]
+    _client, *counted_hops = await inspector.count_denied_packets([hops[0], *suspects])
+    return [hop for hop in counted_hops if _counted_the_burst(hop)]
 
 
 def _counted_the_burst(hop: InspectedHop) -> bool:

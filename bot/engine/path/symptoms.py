@@ -20,21 +20,21 @@ def dismiss_symptoms(hops: Sequence[InspectedHop]) -> list[InspectedHop]:
 
 
 def _keep_independent(hop: InspectedHop, cause: Finding) -> InspectedHop:
-    independent = tuple(finding for finding in hop.result.details if _is_independent(finding, hop, cause))
+    independent_findings = tuple(finding for finding in hop.result.details if _is_independent(finding, hop, cause))
     route = hop.facts("flow_route", FlowRouteFacts)
-    if route is None or len(independent) == len(hop.result.details):
+    if route is None or len(independent_findings) == len(hop.result.details):
         return hop
     attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
     state = hop.result.state
     summary = hop.result.summary
-    if problems := [finding for finding in independent if finding.severity is not Severity.INFO]:
+    if problems := [finding for finding in independent_findings if finding.severity is not Severity.INFO]:
         summary = problems[0].summary
     elif state is HopState.BAD:
         state = HopState.UNKNOWN if route.forth.outcome == "refused" else HopState.OK
         summary = describe_route(route, attempts.compared.backends if attempts else ())
     update = {
-        "details": independent,
-        "findings": tuple(finding.id for finding in independent),
+        "details": independent_findings,
+        "findings": tuple(finding.id for finding in independent_findings),
         "state": state,
         "summary": summary,
     }

@@ -37,7 +37,9 @@ async def find_missed_failover(
     if address in ("", host.address) or not (is_closed or is_cut_off):
         return []
     instances = await inspector.read_vrrp(host.name)
-    instance = next((instance for instance in instances if _is_genuine(instance) and address in instance.held), None)
+    instance = next(
+        (instance for instance in instances if _is_host_keepalived(instance) and address in instance.held), None
+    )
     if instance is None:
         return []
     for backup, standby in await _list_backups(inspector, search, host.name, instance):
@@ -56,8 +58,8 @@ async def find_missed_failover(
 async def _list_backups(
     inspector: HopInspector, search: OwnerSearch, master: str, instance: VrrpInstance
 ) -> list[tuple[NamespaceRef, VrrpInstance]]:
-    nearest = search.list_nearest(next(iter(instance.peers), instance.held[0]))
-    names = [host.name for host in nearest if host.name != master][:MAX_NEARBY_HOSTS]
+    nearest_hosts = search.list_nearest(next(iter(instance.peers), instance.held[0]))
+    names = [host.name for host in nearest_hosts if host.name != master][:MAX_NEARBY_HOSTS]
     results = await asyncio.gather(*map(inspector.read_vrrp, names))
     backups = []
     for name, instances in zip(names, results, strict=True):
@@ -65,7 +67,7 @@ async def _list_backups(
     return backups
 
 
-def _is_genuine(instance: VrrpInstance) -> bool:
+def _is_host_keepalived(instance: VrrpInstance) -> bool:
     """Whether it is the host's own running keepalived. Any user can imitate one in a namespace."""
     return bool(instance.pid) and instance.uid == 0 and instance.netns_label == "host"
 
@@ -73,7 +75,7 @@ def _is_genuine(instance: VrrpInstance) -> bool:
 def _is_backup(other: VrrpInstance, master: VrrpInstance) -> bool:
     is_same_group = other.vrid == master.vrid and set(other.addresses) == set(master.addresses)
     shares_network = not other.networks or not set(other.networks).isdisjoint(master.networks)
-    is_standby = _is_genuine(other) and not other.held and not other.passing
+    is_standby = _is_host_keepalived(other) and not other.held and not other.passing
     return is_same_group and shares_network and is_standby
 
 
@@ -94,15 +96,22 @@ async def _describe_backup_advantage(inspector: HopInspector, master: InspectedH
 def _has_route(route: object) -> bool:
     if not isinstance(route, FlowRouteFacts):
         return False
-    forth = route.forth
-    return forth.outcome == "sent" and not forth.no_carrier and forth.neighbour not in ("FAILED", "INCOMPLETE")
+    forward_route = route.forth
+    return (
+        forward_route.outcome == "sent"
+        and not forward_route.no_carrier
+        and forward_route.neighbour not in ("FAILED", "INCOMPLETE")
+    )
 
 
 def _explain_no_failover(master: VrrpInstance, standby: VrrpInstance, backup: NamespaceRef) -> str:
     """What the configuration shows. The results of checks and their weights are not known."""
     if not master.tracked:
         return f"the instance {master.name} tracks no script, process or interface"
-    tracked = f"the instance {master.name} tracks {', '.join(master.tracked[:3])}"
+    tracking_note = f"the instance {master.name} tracks {', '.join(master.tracked[:3])}"
     if not standby.preempt:
-        return f"{tracked}, but {backup.name} has nopreempt, so a lower priority causes no failover"
-    return f"{tracked}, and its configured priority is {master.priority}, against {standby.priority} on {backup.name}"
+        return f"{tracking_note}, but {backup.name} has nopreempt, so a lower priority causes no failover"
+    return (
+        f"{tracking_note}, and its configured priority is {master.priority}, "
+        f"against {standby.priority} on {backup.name}"
+    )

@@ -57,35 +57,35 @@ async def claim_due_run(context: SweepContext, sweep: Sweep, due: datetime) -> S
     """
     now = context.clock.now()
     candidate = SweepRun(sweep.name, due, RunPhase.RUNNING, owner=context.owner, beat=now, begun=now)
-    claimed = await context.history.claim(candidate, lease=LEASE_SECONDS)
-    if claimed is None:
+    claimed_run = await context.history.claim(candidate, lease=LEASE_SECONDS)
+    if claimed_run is None:
         return None
     # Another process may have started a run just before this claim: the later one is skipped.
-    running = await context.history.list_runs(sweep.name, phases=(RunPhase.RUNNING,))
-    active = find_active_run(running, now)
-    if active is not None and active.due != claimed.due:
-        reason = f"the run of {format_clock_time(active.due, sweep.zone)} was still in progress"
-        await context.history.update_run(replace(claimed, phase=RunPhase.SKIPPED, why=reason, ended=now))
+    running_runs = await context.history.list_runs(sweep.name, phases=(RunPhase.RUNNING,))
+    active_run = find_active_run(running_runs, now)
+    if active_run is not None and active_run.due != claimed_run.due:
+        reason = f"the run of {format_clock_time(active_run.due, sweep.zone)} was still in progress"
+        await context.history.update_run(replace(claimed_run, phase=RunPhase.SKIPPED, why=reason, ended=now))
         return None
-    return claimed
+    return claimed_run
 
 
 async def claim_manual_run(context: SweepContext, sweep: Sweep) -> SweepRun:
     """Claim a manually started run. Raises RequestError if one is in progress, and StoreUnavailable."""
     now = context.clock.now()
-    running = find_active_run(await context.history.list_runs(sweep.name, phases=(RunPhase.RUNNING,)), now)
-    if running is None:
+    active_run = find_active_run(await context.history.list_runs(sweep.name, phases=(RunPhase.RUNNING,)), now)
+    if active_run is None:
         due = floor_to_second(now)
-        stored = await context.history.list_runs(sweep.name, since=due)
-        if any(run.due == due and run.phase is not RunPhase.MISSED for run in stored):
+        stored_runs = await context.history.list_runs(sweep.name, since=due)
+        if any(run.due == due and run.phase is not RunPhase.MISSED for run in stored_runs):
             due += timedelta(seconds=1)  # due times are keys, and this second is taken
         sweep_run = await claim_due_run(context, sweep, due)
         if sweep_run is not None:
             return sweep_run
-    if running is None:
+    if active_run is None:
         since = "just now"
     else:
-        since = f"since {format_clock_time(running.begun or running.due, sweep.zone)}"
+        since = f"since {format_clock_time(active_run.begun or active_run.due, sweep.zone)}"
     raise RequestError(f"a run of {sweep.name} is in progress ({since}); the result will be posted when it finishes")
 
 
@@ -99,14 +99,14 @@ async def execute_claimed_run(
     """
     try:
         async with asyncio.TaskGroup() as tasks:
-            work = tasks.create_task(_execute_run(context, sweep, sweep_run, on_progress))
-            heartbeat = tasks.create_task(_send_heartbeats(context, sweep_run, work))
-            work.add_done_callback(lambda _: heartbeat.cancel())
+            run_task = tasks.create_task(_execute_run(context, sweep, sweep_run, on_progress))
+            heartbeat = tasks.create_task(_send_heartbeats(context, sweep_run, run_task))
+            run_task.add_done_callback(lambda _: heartbeat.cancel())
     except asyncio.CancelledError:
         with suppress(StoreUnavailable):
             await context.history.heartbeat(sweep_run.sweep, sweep_run.due, context.owner, CLEAN_SHUTDOWN)
         raise
-    return None if work.cancelled() else work.result()
+    return None if run_task.cancelled() else run_task.result()
 
 
 async def _execute_run(
@@ -133,8 +133,8 @@ async def _execute_run(
     return None
 
 
-async def _send_heartbeats(context: SweepContext, run: SweepRun, work: "asyncio.Task[SweepRun | None]") -> None:
-    """Keep the claim on the run alive, and cancel `work` if another process has taken the run over."""
+async def _send_heartbeats(context: SweepContext, run: SweepRun, run_task: "asyncio.Task[SweepRun | None]") -> None:
+    """Keep the claim on the run alive, and cancel `run_task` if another process has taken the run over."""
     while True:
         await asyncio.sleep(HEARTBEAT_INTERVAL)
         # The next heartbeat retries. If the store is down for too long, another process takes the run over.
@@ -142,7 +142,7 @@ async def _send_heartbeats(context: SweepContext, run: SweepRun, work: "asyncio.
             is_renewed = await context.history.heartbeat(run.sweep, run.due, context.owner, context.clock.now())
             if not is_renewed and not await _is_still_owned(context, run):
                 log.warning("sweep.taken.over", sweep=run.sweep, due=format_timestamp(run.due))
-                work.cancel()
+                run_task.cancel()
                 return
 
 
@@ -153,8 +153,8 @@ async def load_run(context: SweepContext, sweep_run: SweepRun) -> SweepRun | Non
 
 async def _is_still_owned(context: SweepContext, run: SweepRun) -> bool:
     """Whether the run has ended but still belongs to this process. Its last steps may then finish."""
-    current = await load_run(context, run)
-    return current is not None and (current.owner, current.attempt) == (run.owner, run.attempt)
+    stored_run = await load_run(context, run)
+    return stored_run is not None and (stored_run.owner, stored_run.attempt) == (run.owner, run.attempt)
 
 
 async def record_failure(
@@ -165,14 +165,14 @@ async def record_failure(
     `notify_failure` then notifies the channel, unless the previous run failed for the same reason. A run whose digest
     was stored in the meantime has not failed: the digest will be posted.
     """
-    current = await load_run(context, sweep_run)
-    if current is not None and current.phase is RunPhase.EVALUATED and sweep is not None:
-        return current
+    stored_run = await load_run(context, sweep_run)
+    if stored_run is not None and stored_run.phase is RunPhase.EVALUATED and sweep is not None:
+        return stored_run
     log.error("sweep.failed", sweep=sweep_run.sweep, due=format_timestamp(sweep_run.due), why=reason)
-    previous = await context.history.list_runs(sweep_run.sweep, phases=(RunPhase.FAILED, RunPhase.POSTED), limit=1)
-    is_repeat = any(run.phase is RunPhase.FAILED and run.why == reason and run.told for run in previous)
-    failed = replace(sweep_run, phase=RunPhase.FAILED, why=reason, ended=context.clock.now(), told=is_repeat)
-    return failed if await context.history.update_run(failed) else None
+    previous_runs = await context.history.list_runs(sweep_run.sweep, phases=(RunPhase.FAILED, RunPhase.POSTED), limit=1)
+    is_repeat = any(run.phase is RunPhase.FAILED and run.why == reason and run.told for run in previous_runs)
+    failed_run = replace(sweep_run, phase=RunPhase.FAILED, why=reason, ended=context.clock.now(), told=is_repeat)
+    return failed_run if await context.history.update_run(failed_run) else None
 
 
 async def notify_failure(context: SweepContext, sweep: Sweep, sweep_run: SweepRun) -> SweepRun:
@@ -183,7 +183,7 @@ async def notify_failure(context: SweepContext, sweep: Sweep, sweep_run: SweepRu
     lines = (sweep_run.why, "It will run again at the next scheduled time.")
     if await context.notifier.post_message(sweep.channel, run_message_key(sweep_run), title, lines) is None:
         return sweep_run
-    notified = replace(sweep_run, told=True)
+    notified_run = replace(sweep_run, told=True)
     with suppress(StoreUnavailable):
-        await context.history.update_run(notified)
-    return notified
+        await context.history.update_run(notified_run)
+    return notified_run

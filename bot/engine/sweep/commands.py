@@ -37,15 +37,15 @@ class SweepCommands:
         """Raises StoreUnavailable."""
         now = self.context.clock.now()
         history = self.context.history
-        ended = await history.list_runs(sweep.name, phases=FINISHED_PHASES, limit=1)
-        running = await history.list_runs(sweep.name, phases=(RunPhase.RUNNING,))
+        finished_runs = await history.list_runs(sweep.name, phases=FINISHED_PHASES, limit=1)
+        running_runs = await history.list_runs(sweep.name, phases=(RunPhase.RUNNING,))
         pauses = [pause for pause in await history.pauses(now=now) if pause.sweep == sweep.name]
         return SweepStatus(
             sweep,
             describe_schedule(sweep),
             next_due(sweep, now) if sweep.enabled else None,
-            last_run=ended[0] if ended else None,
-            running=find_active_run(running, now),
+            last_run=finished_runs[0] if finished_runs else None,
+            running=find_active_run(running_runs, now),
             pause=pauses[0] if pauses else None,
         )
 

@@ -39,7 +39,7 @@ from bot.engine.sweep.message_cap import MessageCap
 from bot.engine.trends.load_history import host_roles, load_applied_settings, load_series, load_settings_and_baselines
 
 NOT_RUN_PHASES = (RunPhase.MISSED, RunPhase.SKIPPED, RunPhase.FAILED)
-MAX_NOT_RUN = 500
+MAX_UNREPORTED_RUNS = 500
 HOST_BATCH_SIZE = 200
 """The number of hosts whose history is loaded at a time."""
 TREND_PLAYBOOKS = tuple(sorted(set(PLAYBOOK_NAMES.values())))
@@ -74,18 +74,20 @@ class RunEvaluator:
             silences = await self.fault_history.history.silences(now=at)
             hosts = exclude_expected_findings(plan, hosts, silences, at)
             report = build_report(plan, hosts, at)
-            after, changed = await self._update_faults(sweep, plan, report, at, silences)
-            digest_input = await self._collect_digest_input(sweep, sweep_run, plan, report, after, at)
+            all_faults, modified_faults = await self._update_faults(sweep, plan, report, at, silences)
+            digest_input = await self._collect_digest_input(sweep, sweep_run, plan, report, all_faults, at)
             digest = build_digest(replace(digest_input, moved=moved_measures))
             digest = add_canaries(digest, _faults_with_offers(report, snapshots))
             report = await self._propose_changes(plan, report, digest, snapshots)
             if sweep.channel:  # stored first, so that a stored digest always has its evidence
                 await sweep_evidence.store_evidence(self.store, sweep_run, report, digest)
-            evaluated = replace(sweep_run, phase=RunPhase.EVALUATED, digest=digest)
-            results = VisitResults(at, plan.run, report.hosts, changed, sweep.name, settings_compared=compared_at)
-            if not await self.fault_history.history.save_evaluation(evaluated, results):
+            evaluated_run = replace(sweep_run, phase=RunPhase.EVALUATED, digest=digest)
+            results = VisitResults(
+                at, plan.run, report.hosts, modified_faults, sweep.name, settings_compared=compared_at
+            )
+            if not await self.fault_history.history.save_evaluation(evaluated_run, results):
                 return None, report
-            return evaluated, report
+            return evaluated_run, report
 
     async def _update_faults(
         self, sweep: Sweep, plan: PlannedRun, report: Report, at: datetime, silences: Sequence[Silence]
@@ -95,23 +97,27 @@ class RunEvaluator:
         Hosts are processed in batches, so that the old and new faults of a whole fleet are never in memory together.
         """
         disabled_ids = list_disabled(report.tuned)
-        after: list[Fault] = []
-        changed: list[Fault] = []
+        all_faults: list[Fault] = []
+        modified_faults: list[Fault] = []
         for start in range(0, len(plan.hosts), HOST_BATCH_SIZE):
-            span = slice(start, start + HOST_BATCH_SIZE)
-            batch = replace(plan, hosts=plan.hosts[span])
-            before = await self.fault_history.read_faults([host.name for host in batch.hosts], at)
-            updated = self.fault_history.apply_run(
-                before, batch, report.hosts[span], TREND_PLAYBOOKS, at, sweep.tuning, silences
+            batch_slice = slice(start, start + HOST_BATCH_SIZE)
+            batch = replace(plan, hosts=plan.hosts[batch_slice])
+            stored_faults = await self.fault_history.read_faults([host.name for host in batch.hosts], at)
+            updated_faults = self.fault_history.apply_run(
+                stored_faults, batch, report.hosts[batch_slice], TREND_PLAYBOOKS, at, sweep.tuning, silences
             )
-            updated = tuple(update_removed_fault(fault, at) if fault.id in disabled_ids else fault for fault in updated)
-            after += updated
-            changed += changed_faults(before, updated)
-        if closed := [fault for fault in changed if fault.expected]:
-            await self.fault_history.history.put_faults(closed)  # storing the run does not update what channels know
-        orphaned = await self.fault_history.read_removed_host_faults(self.inventory, at)
-        removed = [update_removed_fault(fault, at) for fault in orphaned]
-        return [*after, *removed], [*changed, *changed_faults(orphaned, removed)]
+            updated_faults = tuple(
+                update_removed_fault(fault, at) if fault.id in disabled_ids else fault for fault in updated_faults
+            )
+            all_faults += updated_faults
+            modified_faults += changed_faults(stored_faults, updated_faults)
+        if expected_faults := [fault for fault in modified_faults if fault.expected]:
+            await self.fault_history.history.put_faults(
+                expected_faults
+            )  # storing the run does not update what channels know
+        orphaned_faults = await self.fault_history.read_removed_host_faults(self.inventory, at)
+        removed_faults = [update_removed_fault(fault, at) for fault in orphaned_faults]
+        return [*all_faults, *removed_faults], [*modified_faults, *changed_faults(orphaned_faults, removed_faults)]
 
     async def _add_trend_findings(
         self, sweep: Sweep, plan: PlannedRun, hosts: Sequence[HostReport], at: datetime
@@ -123,7 +129,7 @@ class RunEvaluator:
         # This takes seconds for a large fleet, so it runs in a thread and does not block the event loop.
         outliers = await asyncio.to_thread(hosts_with_drift, hosts, trend_history, roles, at)
         applied_settings = await load_applied_settings(self.store, outliers)
-        with_trends = await asyncio.to_thread(
+        reports_with_trends = await asyncio.to_thread(
             add_trend_findings,
             hosts,
             trend_history,
@@ -133,7 +139,7 @@ class RunEvaluator:
             applied_settings=applied_settings,
             forecasts=forecasts,
         )
-        return with_trends, moved_measures
+        return reports_with_trends, moved_measures
 
     async def _forecast(
         self, hosts: Sequence[HostReport], at: datetime, horizon: int
@@ -186,9 +192,11 @@ class RunEvaluator:
 
     async def _list_previous_runs(self, sweep: Sweep, sweep_run: SweepRun) -> Sequence[SweepRun]:
         """The last run, and those before it if its digest was suppressed."""
-        ended = (RunPhase.POSTED, RunPhase.EVALUATED)
+        finished_phases = (RunPhase.POSTED, RunPhase.EVALUATED)
         for limit in (1, HEAT_MAP_COLUMNS):
-            runs = await self.fault_history.history.list_runs(sweep.name, phases=ended, limit=limit, whole=False)
+            runs = await self.fault_history.history.list_runs(
+                sweep.name, phases=finished_phases, limit=limit, whole=False
+            )
             previous_runs = [run for run in runs if run.due != sweep_run.due and run.digest is not None]
             if previous_runs and not _was_suppressed(previous_runs[0]):
                 break
@@ -222,7 +230,7 @@ class RunEvaluator:
 async def unreported_runs(history: FleetHistory, sweep: Sweep, sweep_run: SweepRun) -> Sequence[SweepRun]:
     """Earlier runs that did not happen and that the channel was not notified of yet. Raises StoreUnavailable."""
     runs = await history.list_runs(
-        sweep.name, phases=NOT_RUN_PHASES, since=sweep_run.due - REOPEN_WINDOW, limit=MAX_NOT_RUN
+        sweep.name, phases=NOT_RUN_PHASES, since=sweep_run.due - REOPEN_WINDOW, limit=MAX_UNREPORTED_RUNS
     )
     return [run for run in runs if not run.told and run.due <= sweep_run.due]
 

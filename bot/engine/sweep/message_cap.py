@@ -46,7 +46,7 @@ class MessageCap:
 
     async def has_capacity(self, sweep: Sweep, key: str, now: datetime, *, divisor: int = 1) -> bool:
         """Whether the rate cap allows one more message. One that may be empty uses `divisor=2`: half of the cap."""
-        used = await self.quota.count_recent(sweep.channel, now)
-        if used * divisor < self.sweep_config.get_config().messages_per_hour:
+        message_count = await self.quota.count_recent(sweep.channel, now)
+        if message_count * divisor < self.sweep_config.get_config().messages_per_hour:
             return True
         return await self.quota.is_counted(sweep.channel, key, now)

@@ -47,7 +47,7 @@ log = structlog.get_logger()
 
 
 @dataclass(frozen=True, slots=True)
-class _CheckTime:
+class _PollTime:
     """The time of the last successful check, by the system clock and by the event loop's monotonic clock."""
 
     wall: datetime
@@ -72,7 +72,7 @@ class Scheduler:
     _active_runs: dict[RunKey, SweepRun] = field(init=False, default_factory=dict)
     """The runs in progress in this process."""
     _retries: DigestRetries = field(init=False, default_factory=DigestRetries)
-    _last_poll: _CheckTime | None = field(init=False, default=None)
+    _last_poll: _PollTime | None = field(init=False, default=None)
     _reported_stopped: tuple[StoppedSweep, ...] | None = field(init=False, default=None)
     """The invalid sweeps that channels have been notified of."""
     _is_notifying: bool = field(init=False, default=False)
@@ -140,7 +140,7 @@ class Scheduler:
             self.last_error = str(error)
         else:
             self.last_error = ""
-            self._last_poll = _CheckTime(now, monotonic)
+            self._last_poll = _PollTime(now, monotonic)
         return config
 
     async def _report_stopped_sweeps(self, config: SweepConfig) -> None:
@@ -158,9 +158,9 @@ class Scheduler:
             return "the bot was not running"
         if self.last_error:
             return "the store could not be reached"
-        drift = (now - self._last_poll.wall).total_seconds() - (monotonic - self._last_poll.monotonic)
-        if drift > CLOCK_TOLERANCE_SECONDS:
-            jump = format_exact_duration(60 * max(1, round(drift / 60)))
+        drift_seconds = (now - self._last_poll.wall).total_seconds() - (monotonic - self._last_poll.monotonic)
+        if drift_seconds > CLOCK_TOLERANCE_SECONDS:
+            jump = format_exact_duration(60 * max(1, round(drift_seconds / 60)))
             return f"the clock was set forward by {jump}, or this machine was suspended"
         return "the bot was delayed"
 
@@ -168,14 +168,14 @@ class Scheduler:
         history = self.context.history
         pauses = {pause.sweep: pause for pause in await history.pauses(now=now)}
         await self._resume_abandoned_runs(config, now)
-        running = await history.list_runs(phases=(RunPhase.RUNNING,), limit=MAX_RUNS)
+        running_runs = await history.list_runs(phases=(RunPhase.RUNNING,), limit=MAX_RUNS)
         for sweep in self._selected_sweeps(config):
             if any(run.phase is RunPhase.EVALUATED for run in self._runs_in_progress(sweep)):
                 continue  # post the older digest first, so that the next one does not repeat it
             if own_runs := self._runs_in_progress(sweep):
                 active_run: SweepRun | None = own_runs[0]
             else:
-                active_run = find_active_run([run for run in running if run.sweep == sweep.name], now)
+                active_run = find_active_run([run for run in running_runs if run.sweep == sweep.name], now)
             await self._process_due_runs(sweep, now, active_run, pauses.get(sweep.name), missed_reason)
         if not self.only_sweep and (self._pruned_at is None or abs(now - self._pruned_at) > DOWNSAMPLE_INTERVAL):
             if any((await history.prune(now)).values()):
@@ -187,9 +187,9 @@ class Scheduler:
         return [run for (name, _), run in self._active_runs.items() if name == sweep.name]
 
     async def _resume_abandoned_runs(self, config: SweepConfig, now: datetime) -> None:
-        unfinished = await self.context.history.list_runs(phases=UNFINISHED_PHASES, limit=MAX_RUNS)
-        self._retries.retain(unfinished)
-        for run in reversed(unfinished):  # oldest first
+        unfinished_runs = await self.context.history.list_runs(phases=UNFINISHED_PHASES, limit=MAX_RUNS)
+        self._retries.retain(unfinished_runs)
+        for run in reversed(unfinished_runs):  # oldest first
             is_owner = run.owner == self.context.owner and run.phase is RunPhase.EVALUATED
             if (run.sweep, run.due) in self._active_runs or self.only_sweep not in ("", run.sweep):
                 continue
@@ -201,36 +201,38 @@ class Scheduler:
                 await self._take_over_run(config.sweeps.get(run.sweep), run, now, is_owner=is_owner)
 
     async def _take_over_run(self, sweep: Sweep | None, run: SweepRun, now: datetime, *, is_owner: bool) -> None:
-        claimed: SweepRun | None = run
+        claimed_run: SweepRun | None = run
         if not is_owner:
-            claimed = await self.context.history.claim(
+            claimed_run = await self.context.history.claim(
                 replace(run, owner=self.context.owner, beat=now), lease=LEASE_SECONDS
             )
-        if claimed is None:
+        if claimed_run is None:
             return
-        reason = reason_to_give_up(sweep, claimed, now)
+        reason = reason_to_give_up(sweep, claimed_run, now)
         if reason or sweep is None:
-            failed = await record_failure(self.context, sweep, claimed, reason)
-            if failed is not None and sweep is not None:
-                self._notify_in_background(notify_failure(self.context, sweep, failed))
+            failed_run = await record_failure(self.context, sweep, claimed_run, reason)
+            if failed_run is not None and sweep is not None:
+                self._notify_in_background(notify_failure(self.context, sweep, failed_run))
             return
         log.info(
             "sweep.taken.up",
             sweep=run.sweep,
             due=format_timestamp(run.due),
-            phase=claimed.phase,
-            attempt=claimed.attempt,
+            phase=claimed_run.phase,
+            attempt=claimed_run.attempt,
         )
-        self.start(sweep, claimed)
+        self.start(sweep, claimed_run)
 
     async def _execute_run(self, sweep: Sweep, run: SweepRun) -> None:
         try:
-            finished = await execute_claimed_run(self.context, sweep, run, lambda step: self.on_progress(sweep, step))
+            finished_run = await execute_claimed_run(
+                self.context, sweep, run, lambda step: self.on_progress(sweep, step)
+            )
         finally:
             self._active_runs.pop((run.sweep, run.due), None)
             self._wake.set()
-        if finished is not None and finished.phase is not RunPhase.RUNNING:
-            self.on_finished(sweep, await notify_failure(self.context, sweep, finished))
+        if finished_run is not None and finished_run.phase is not RunPhase.RUNNING:
+            self.on_finished(sweep, await notify_failure(self.context, sweep, finished_run))
 
     async def _process_due_runs(
         self, sweep: Sweep, now: datetime, active_run: SweepRun | None, pause: Pause | None, missed_reason: str
@@ -245,23 +247,23 @@ class Scheduler:
             step = decide_next_step(
                 sweep, now, watermark, stored_runs, active_run=active_run, pause=pause, missed_reason=missed_reason
             )
-            skipped = await self.context.history.record_skipped_runs(step.unstarted_runs)
-            if skipped:
-                first = skipped[0]
-                last = skipped[-1]
+            skipped_runs = await self.context.history.record_skipped_runs(step.unstarted_runs)
+            if skipped_runs:
+                first = skipped_runs[0]
+                last = skipped_runs[-1]
                 log.warning(
                     "sweep.not.run",
                     sweep=sweep.name,
-                    runs=len(skipped),
+                    runs=len(skipped_runs),
                     first=format_timestamp(first.due),
                     last=format_timestamp(last.due),
                     phase=last.phase,
                     why=last.why,
                 )
             if step.due is not None:
-                claimed = await claim_due_run(self.context, sweep, step.due)
-                if claimed is not None:
-                    self.start(sweep, claimed)
+                claimed_run = await claim_due_run(self.context, sweep, step.due)
+                if claimed_run is not None:
+                    self.start(sweep, claimed_run)
             if step.watermark != watermark:
                 await save_watermark(self.context, sweep, step.watermark)
                 watermark = step.watermark

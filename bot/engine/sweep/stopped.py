@@ -16,26 +16,26 @@ async def notify_stopped_sweeps(context: SweepContext, config: SweepConfig) -> b
     """
     if context.notifier is None:
         return True
-    notified = dict(await context.store.get_value(*NOTIFIED_KEY) or {})
+    message_by_sweep = dict(await context.store.get_value(*NOTIFIED_KEY) or {})
     has_failed = False
     for sweep in config.stopped:
-        if not sweep.channel or sweep.name in notified:
+        if not sweep.channel or sweep.name in message_by_sweep:
             continue
         key = f"sweep-stopped:{sweep.name}:{format_timestamp(context.clock.now())}"
         lines = (*sweep.why.split("\n"), "It will resume once its entry is fixed.")
         if await context.notifier.post_message(sweep.channel, key, f"Sweep {sweep.name} is not running", lines) is None:
             has_failed = True
             continue
-        notified[sweep.name] = [sweep.channel, key]
-        await context.store.put_value(*NOTIFIED_KEY, dict(notified))
+        message_by_sweep[sweep.name] = [sweep.channel, key]
+        await context.store.put_value(*NOTIFIED_KEY, dict(message_by_sweep))
     if context.sweep_config.error_message and not (config.sweeps or config.stopped):
         return False  # the file is unreadable, so the state of the other sweeps is unknown
-    for name in sorted(notified.keys() - {sweep.name for sweep in config.stopped}):
-        channel, key = notified[name]
+    for name in sorted(message_by_sweep.keys() - {sweep.name for sweep in config.stopped}):
+        channel, key = message_by_sweep[name]
         title = f"Sweep {name} is running again" if name in config.sweeps else f"Sweep {name} is no longer configured"
         if await context.notifier.post_message(channel, key, title, ()) is None:
             has_failed = True
             continue
-        del notified[name]
-        await context.store.put_value(*NOTIFIED_KEY, dict(notified))
+        del message_by_sweep[name]
+        await context.store.put_value(*NOTIFIED_KEY, dict(message_by_sweep))
     return not has_failed

@@ -95,15 +95,17 @@ class Sweeper:
         started = sweep_run.begun or self.clock.now()
         actor = Actor("schedule", sweep.name, sweep.title or sweep.name, sweep.owner)
         request = RunRequest(actor, sweep.target, sweep.playbooks, sweep.params, sweep.channel)
-        pinned = pin_files(self)
-        plan = plan_run(pinned.inventory, pinned.playbooks, request, run, started, sweep.timeout)
+        pinned_sweeper = pin_files(self)
+        plan = plan_run(pinned_sweeper.inventory, pinned_sweeper.playbooks, request, run, started, sweep.timeout)
         try:
-            finished = await pinned._execute_run(sweep, replace(sweep_run, run=run, begun=started), plan, tell)
+            finished_run = await pinned_sweeper._execute_run(
+                sweep, replace(sweep_run, run=run, begun=started), plan, tell
+            )
         except StoreUnavailable as error:
             await self.notify_store_down(sweep, str(error))
             raise
         await self._notify_store_recovered(sweep)
-        return finished
+        return finished_run
 
     async def repost_digest(self, sweep: Sweep, sweep_run: SweepRun) -> SweepRun:
         """Post the stored digest of an EVALUATED run. Returns it as POSTED, or unchanged. Raises StoreUnavailable."""
@@ -137,14 +139,19 @@ class Sweeper:
         location = await self._post_parent_message(sweep, run, plan)
         snapshots: dict[str, Snapshot] = {}
         planning_probes = list_planning_probes(self.change_service)
-        configs = ConfigHistory(self.observer, self.fault_history.history, self.store)
+        config_history = ConfigHistory(self.observer, self.fault_history.history, self.store)
         service = PathService(
-            self.inventory, self.playbooks, self.observer, self.clock, self.concurrency, changes=RecentChanges(configs)
+            self.inventory,
+            self.playbooks,
+            self.observer,
+            self.clock,
+            self.concurrency,
+            changes=RecentChanges(config_history),
         )
         paths = ExpectedPaths.of(service, self.store, self.fault_history.history, plan)
 
         async def on_report(host: Host, visit: VisitResult, report: HostReport) -> HostReport:
-            report = await configs.add_evidence(host, await paths.find_causes(host, report))
+            report = await config_history.add_evidence(host, await paths.find_causes(host, report))
             if isinstance(visit, Snapshot) and any(finding.offers for finding in root_causes(report)):
                 snapshots[host.name] = pack_snapshot(visit, planning_probes)  # a change may be proposed from it
             return report
@@ -163,13 +170,15 @@ class Sweeper:
                 sweep=sweep.name,
             )
             progress_task.cancel()
-        evaluated, report = await self._store_result(sweep, run, plan, paths.link_causes(hosts), snapshots, on_progress)
-        if evaluated is None:
+        evaluated_run, report = await self._store_result(
+            sweep, run, plan, paths.link_causes(hosts), snapshots, on_progress
+        )
+        if evaluated_run is None:
             log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(run.due))
             return run
         await record_run(self.store, plan.request, report)
         async with self._post_lock:
-            return await self._post_digest(sweep, evaluated, report)
+            return await self._post_digest(sweep, evaluated_run, report)
 
     async def _store_result(  # noqa: PLR0917
         self,
@@ -184,17 +193,17 @@ class Sweeper:
 
         The channel is notified only at the second failure, because a backup can lock the store for a few seconds.
         """
-        failures = 0
+        failure_count = 0
         while True:
             try:
                 return await self.evaluator.evaluate(sweep, run, plan, hosts, snapshots)
             except StoreUnavailable as error:
                 reason = str(error)
-                failures += 1
+                failure_count += 1
             log.warning("sweep.not.stored", sweep=sweep.name, due=format_timestamp(run.due), fault=reason)
             if on_progress is not None:
                 on_progress(RunProgress(plan.run, len(hosts), len(hosts), f"waiting for the store: {reason}"))
-            if failures > 1:
+            if failure_count > 1:
                 await self.notify_store_down(sweep, reason)
             await asyncio.sleep(self.store_retry_seconds)
 
@@ -204,8 +213,8 @@ class Sweeper:
         if not await self.message_cap.can_post_start(sweep, key, now):
             return None
         await self.message_cap.quota.record(sweep.channel, key, now)
-        start = RunProgress(plan.run, 0, len(plan.hosts), f"reading {format_count(len(plan.hosts), 'host')}")
-        return await self.notifier.post_start(sweep, plan.run, key, start)
+        initial_progress = RunProgress(plan.run, 0, len(plan.hosts), f"reading {format_count(len(plan.hosts), 'host')}")
+        return await self.notifier.post_start(sweep, plan.run, key, initial_progress)
 
     async def _post_digest(self, sweep: Sweep, sweep_run: SweepRun, report: Report | None) -> SweepRun:
         """Post the stored digest, minus updates that the channel already has. Returns the run unchanged on failure.
@@ -229,13 +238,13 @@ class Sweeper:
         if digest.missed:
             for run in await unreported_runs(history, sweep, sweep_run):
                 await history.update_run(replace(run, told=True))
-        finished = replace(sweep_run, phase=RunPhase.POSTED, ended=now)
-        await history.update_run(finished)
+        finished_run = replace(sweep_run, phase=RunPhase.POSTED, ended=now)
+        await history.update_run(finished_run)
         log.info(
             "sweep.told", sweep=sweep.name, due=format_timestamp(sweep_run.due), items=len(digest.items),
             quiet=digest.quiet, posted=should_post,
         )  # fmt: skip
-        return finished
+        return finished_run
 
     async def _draw_pictures(self, sweep: Sweep, digest: Digest) -> Sequence[Picture]:
         if self.chart_renderer is None or digest.quiet:

@@ -59,15 +59,16 @@ async def save_watermark(context: SweepContext, sweep: Sweep, watermark: datetim
 async def report_clock_set_back(context: SweepContext, sweep: Sweep, now: datetime, watermark: datetime) -> None:
     """Notify the channel that the clock was set back and that past runs are not repeated. Raises StoreUnavailable."""
     future_runs = await context.history.list_runs(sweep.name, since=now, limit=MAX_RUNS)
-    completed = [run for run in future_runs if run.phase is not RunPhase.MISSED and is_due(sweep, run.due)]
+    completed_runs = [run for run in future_runs if run.phase is not RunPhase.MISSED and is_due(sweep, run.due)]
     log.warning(
-        "sweep.clock.back", sweep=sweep.name, seconds=round((watermark - now).total_seconds()), runs=len(completed)
+        "sweep.clock.back", sweep=sweep.name, seconds=round((watermark - now).total_seconds()), runs=len(completed_runs)
     )
-    if completed and sweep.channel and context.notifier is not None:
+    if completed_runs and sweep.channel and context.notifier is not None:
         title = f"The bot's clock was set back by {format_exact_duration(round((watermark - now).total_seconds()))}"
-        until = format_clock_time(completed[0].due, sweep.zone)
+        until = format_clock_time(completed_runs[0].due, sweep.zone)
         message = (
-            f"Sweep {sweep.name} will not repeat {format_count(len(completed), 'completed run')}, due up to {until}."
+            f"Sweep {sweep.name} will not repeat {format_count(len(completed_runs), 'completed run')}, "
+            f"due up to {until}."
         )
         await context.notifier.post_message(
             sweep.channel, f"clock-back:{sweep.name}:{format_timestamp(watermark)}", title, (message,)

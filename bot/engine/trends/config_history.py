@@ -15,10 +15,10 @@ from bot.core.hosts.host import Host, HostFailure
 from bot.core.people import Actor
 from bot.core.report.report import HostReport
 from bot.core.timestamps import format_timestamp, format_utc
-from bot.core.trends.config_changes import DROPPED, RETENTION, ConfigChange, ConfigDiff
+from bot.core.trends.config_changes import EVICTED_PART, RETENTION, ConfigChange, ConfigDiff
 from bot.core.trends.config_gaps import describe_new_parts, describe_unread_parts
 from bot.core.trends.drift import REPORT_DURATION, attribute_netdiag_changes
-from bot.core.trends.flow_changes import FLOW_SCOPE, add_related_changes
+from bot.core.trends.flow_changes import FLOW_SCOPE_KEYS, add_related_changes
 from bot.core.visit.probe import Unknown
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.run import new_run_id
@@ -33,11 +33,13 @@ async def load_changes(
     history: FleetHistory, store: StorePort, hosts: Sequence[str], since: datetime
 ) -> Mapping[str, Sequence[ConfigChange]]:
     """The stored changes by host, with netdiag's own marked. Raises StoreUnavailable."""
-    by_host = {}
+    changes_by_host = {}
     for host, changes in (await history.config_changes(hosts, since=since)).items():
-        applied = await store.list(states=APPLIED_STATES, host=host, limit=MAX_CHANGES_PER_HOST)
-        by_host[host] = [change for change in attribute_netdiag_changes(changes, applied) if change.at >= since]
-    return by_host
+        applied_records = await store.list(states=APPLIED_STATES, host=host, limit=MAX_CHANGES_PER_HOST)
+        changes_by_host[host] = [
+            change for change in attribute_netdiag_changes(changes, applied_records) if change.at >= since
+        ]
+    return changes_by_host
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,16 +65,16 @@ class ConfigHistory:
             gaps += describe_unread_parts(report.config)
             if report.not_root:
                 gaps.append(f"reading the firewall and containers requires root: {report.not_root}")
-        stored = await self._load_host_changes(host, since)
-        changes = [change for change in stored if change.part != DROPPED]
-        gaps += [change.text for change in stored if change.part == DROPPED]
+        stored_changes = await self._load_host_changes(host, since)
+        changes = [change for change in stored_changes if change.part != EVICTED_PART]
+        gaps += [change.text for change in stored_changes if change.part == EVICTED_PART]
         if first_snapshot is None:
             gaps.append("there is no earlier snapshot")
         else:
             if first_snapshot > since:
                 gaps.append(f"the first snapshot is from {format_utc(first_snapshot)}")
             parts = await self.history.settings([host.name], include_parts=True)
-            gaps += describe_new_parts(parts, stored, max(first_snapshot, since))
+            gaps += describe_new_parts(parts, stored_changes, max(first_snapshot, since))
             if max(first_snapshot, since) < now - RETENTION:
                 gaps.append(f"changes are kept for {RETENTION.days} days")
         return ConfigDiff(host.name, since, not isinstance(report, str), changes, gaps)
@@ -104,16 +106,16 @@ class ConfigHistory:
             return ()
 
     async def add_evidence(self, host: Host, report: HostReport) -> HostReport:
-        flows = [finding.scope for finding in report.findings if finding.scope.keys() >= FLOW_SCOPE]
+        flows = [finding.scope for finding in report.findings if finding.scope.keys() >= FLOW_SCOPE_KEYS]
         if not flows:
             return report
         labels = list_namespaces(report.config)
         now = self.observer.clock.now()
         # A visit skips most containers, and a large firewall.
         if not all(f"{labels.get(str(flow['netns']))}\tfirewall iptables" in report.config for flow in flows):
-            full = await self._read(host)
-            if not isinstance(full, str):
-                report = report.model_copy(update={"config": full.config})
+            full_report = await self._read(host)
+            if not isinstance(full_report, str):
+                report = report.model_copy(update={"config": full_report.config})
         try:
             await self.history.record_config([report], self.observer.clock.now())
             changes = await self._load_host_changes(host, now - HISTORY_WINDOW)

@@ -32,8 +32,10 @@ async def load_host_history(
     faults = tuple(await history.faults(hosts=[host], since=since))
     events = drop_repeats((await history.events([host], since=since)).get(host, ()))
     start_times = [curve.points[0].at for curve in curves if curve.points] + [fault.first for fault in faults]
-    first = min(start_times, default=since)
-    return HostHistory(host, max(since, min(first, until - MIN_CHART_PERIOD)), until, tuple(curves), faults, events)
+    earliest_time = min(start_times, default=since)
+    return HostHistory(
+        host, max(since, min(earliest_time, until - MIN_CHART_PERIOD)), until, tuple(curves), faults, events
+    )
 
 
 @dataclass(frozen=True, slots=True)

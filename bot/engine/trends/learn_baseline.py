@@ -45,7 +45,7 @@ async def learn_baselines(
     selected_hosts = set(hosts)
     sketches_by_role: dict[str, dict[str, QuantileSketch]] = {}
     baselines: list[Baseline] = []
-    missing: dict[str, str] = {}
+    reasons_by_subject: dict[str, str] = {}
     selected_roles = {roles[host] for host in hosts if host in roles}
     for host in dict.fromkeys([*hosts, *(host for host, role in roles.items() if role in selected_roles)]):
         series = {key: points for (_, key), points in (await history.series_for_hosts([host], since=since)).items()}
@@ -55,21 +55,23 @@ async def learn_baselines(
             for key, points in series.items():
                 sketches.setdefault(key, QuantileSketch()).add_points(points)
         if host in selected_hosts:
-            computed = (compute_baseline(f"host:{host}", key, points, now) for key, points in sorted(series.items()))
-            learned = [baseline for baseline in computed if baseline is not None]
-            baselines += learned
-            if not learned:
-                longest = max(series.values(), key=lambda points: sum(point.count for point in points), default=())
-                missing[f"host:{host}"] = describe_missing_data(longest)
+            candidates = (compute_baseline(f"host:{host}", key, points, now) for key, points in sorted(series.items()))
+            new_baselines = [baseline for baseline in candidates if baseline is not None]
+            baselines += new_baselines
+            if not new_baselines:
+                longest_series = max(
+                    series.values(), key=lambda points: sum(point.count for point in points), default=()
+                )
+                reasons_by_subject[f"host:{host}"] = describe_missing_data(longest_series)
     for role, sketches in sketches_by_role.items():
-        eligible = ((key, sketch) for key, sketch in sorted(sketches.items()) if sketch.hosts >= MIN_HOSTS)
-        computed = (compute_role_baseline(f"role:{role}", key, sketch, now) for key, sketch in eligible)
-        learned = [baseline for baseline in computed if baseline is not None]
-        baselines += learned
-        if not learned:
-            missing[f"role:{role}"] = _describe_missing_role(role, sketches)
+        eligible_sketches = ((key, sketch) for key, sketch in sorted(sketches.items()) if sketch.hosts >= MIN_HOSTS)
+        candidates = (compute_role_baseline(f"role:{role}", key, sketch, now) for key, sketch in eligible_sketches)
+        new_baselines = [baseline for baseline in candidates if baseline is not None]
+        baselines += new_baselines
+        if not new_baselines:
+            reasons_by_subject[f"role:{role}"] = _describe_missing_role(role, sketches)
     await history.save_baselines(baselines)
-    return LearnedBaselines(tuple(baselines), missing)
+    return LearnedBaselines(tuple(baselines), reasons_by_subject)
 
 
 def _describe_missing_role(role: str, sketches: Mapping[str, QuantileSketch]) -> str:

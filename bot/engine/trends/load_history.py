@@ -42,9 +42,9 @@ async def load_series(
     history: FleetHistory, hosts: Sequence[HostReport], now: datetime
 ) -> Mapping[tuple[str, str], Sequence[Point]]:
     """Load the measures that are near enough to their limit, by host and key. Raises StoreUnavailable."""
-    near_limit = {(host.host, measure.key) for host in hosts for measure in measures_to_forecast(host)}
-    if near_limit:
-        return await history.series_for_keys(near_limit, since=now - HISTORY_WINDOW)
+    near_limit_keys = {(host.host, measure.key) for host in hosts for measure in measures_to_forecast(host)}
+    if near_limit_keys:
+        return await history.series_for_keys(near_limit_keys, since=now - HISTORY_WINDOW)
     return {}
 
 
@@ -54,12 +54,14 @@ async def load_settings_and_baselines(
     """Load the settings that changed, and the baselines. Raises StoreUnavailable."""
     current_settings = {host.host: host.settings for host in hosts if host.failure is None}
     names = list(current_settings)
-    changed = []
+    changed_settings = []
     for start in range(0, len(names), HOST_BATCH_SIZE):
-        stored = await history.settings(names[start : start + HOST_BATCH_SIZE])
-        changed += [setting for setting in stored if may_have_changed(setting, current_settings[setting.host])]
+        stored_settings = await history.settings(names[start : start + HOST_BATCH_SIZE])
+        changed_settings += [
+            setting for setting in stored_settings if may_have_changed(setting, current_settings[setting.host])
+        ]
     subjects = [f"host:{name}" for name in names] + sorted({f"role:{roles[name]}" for name in names if name in roles})
-    return TrendHistory(settings=changed, baselines=await history.baselines(subjects))
+    return TrendHistory(settings=changed_settings, baselines=await history.baselines(subjects))
 
 
 async def load_applied_settings(store: StorePort, hosts: Sequence[str]) -> Sequence[AppliedSetting]:

@@ -45,8 +45,8 @@ SCRIPT = UNPRIVILEGED + read_script(
 _SOURCE = re.compile(r"docker|podman|[1-9][0-9]{0,9}")
 _USER = re.compile(r"[A-Za-z_][A-Za-z0-9_.@-]{0,63}")
 _NAMESPACE = re.compile(r"netns ([0-9]{1,10}) ([0-9]{1,20})")
-_KINDS = ("name", "container", "network", "settings")
-_PROBLEMS = {
+_RECORD_KINDS = ("name", "container", "network", "settings")
+_PROBLEM_BY_STATE = {
     "hung": f"did not answer within {WAIT_SECONDS} s",
     "stopped": "is not running, so its networks were not read",
     "unreadable": "could not be read completely",
@@ -58,17 +58,17 @@ class _Listing:
     """The lines of one engine."""
 
     state: str = "unreadable"
-    partial: bool = False
+    is_truncated: bool = False
     objects: list[tuple[str, dict[tuple[str, ...], str]]] = field(default_factory=list)
 
     def add_line(self, line: str) -> None:
         """Never raises, because a user writes the lines of a rootless engine."""
         *path, value = line.split(" ")
-        if line in _KINDS:
+        if line in _RECORD_KINDS:
             self.objects.append((line, {}))
         elif line == "partial":
-            self.partial = True
-        elif path == ["state"] and value in ("ok", *_PROBLEMS):
+            self.is_truncated = True
+        elif path == ["state"] and value in ("ok", *_PROBLEM_BY_STATE):
             self.state = value
         elif path and self.objects:
             _, current_record = self.objects[-1]
@@ -83,25 +83,25 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerEn
     text, unseen = split_not_read(readings[-1].text)
     if text.strip() == "needs root":
         return ContainerEngineFacts(unseen=[f"the state of Docker or Podman cannot be read: {DENIED}"])
-    listings, users, namespaces = _split_listings(text)
+    listings, user_by_uid, netns_by_pid = _split_listings(text)
     engines = []
     containers = []
     networks = []
     # Root's engines come first.
     for source in sorted(listings, key=lambda source: (source.isdigit(), source)):
         listing = listings[source]
-        engine = _build_engine(source, listing, users)
+        engine = _build_engine(source, listing, user_by_uid)
         engines.append(engine)
-        containers += _list_containers(listing, engine, namespaces)
-        built = (records.build_network(record, engine) for record in listing.list_records("network"))
-        networks += sorted(filter(None, built), key=lambda network: network.name)
+        containers += _list_containers(listing, engine, netns_by_pid)
+        engine_networks = (records.build_network(record, engine) for record in listing.list_records("network"))
+        networks += sorted(filter(None, engine_networks), key=lambda network: network.name)
         title = engine.engine.capitalize()
         if engine.user:
             title += f" of user {engine.user}"
-        if listing.partial:
+        if listing.is_truncated:
             unseen.append(f"{title} was read only in part: there are too many containers")
         elif engine.state != "ok":
-            unseen.append(f"{title} {_PROBLEMS[engine.state]}")
+            unseen.append(f"{title} {_PROBLEM_BY_STATE[engine.state]}")
     return ContainerEngineFacts(
         engines=engines, containers=list(_make_unique(containers)), networks=networks, unseen=unseen
     )
@@ -110,27 +110,32 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerEn
 def _split_listings(text: str) -> tuple[dict[str, _Listing], dict[str, str], dict[str, str]]:
     """Return the listings by engine or uid, the user names by uid, and the network namespaces by pid."""
     listings: dict[str, _Listing] = {}
-    users: dict[str, str] = {}
-    namespaces: dict[str, str] = {}
+    user_by_uid: dict[str, str] = {}
+    netns_by_pid: dict[str, str] = {}
     for line in filter(None, text.split("\n")):
         source, _, rest = line.partition(" ")
         if source == "user":
             uid, _, name = rest.partition(" ")
-            users[uid] = name if _USER.fullmatch(name) else uid
-        elif link := _NAMESPACE.fullmatch(line):
-            pid, netns = link.groups()
-            namespaces[pid] = netns
+            user_by_uid[uid] = name if _USER.fullmatch(name) else uid
+        elif netns_match := _NAMESPACE.fullmatch(line):
+            pid, netns = netns_match.groups()
+            netns_by_pid[pid] = netns
         elif _SOURCE.fullmatch(source):
             listings.setdefault(source, _Listing()).add_line(rest)
         else:
             raise ParseError(f"expected a line of an engine, got {line[:60]!r}")
-    return listings, users, namespaces
+    return listings, user_by_uid, netns_by_pid
 
 
-def _build_engine(source: str, listing: _Listing, users: dict[str, str]) -> Engine:
+def _build_engine(source: str, listing: _Listing, user_by_uid: dict[str, str]) -> Engine:
     if source.isdigit():
-        rootless = {"engine": "podman", "user": users.get(source, source), "uid": source, "state": listing.state}
-        return Engine.model_validate(rootless)
+        rootless_fields = {
+            "engine": "podman",
+            "user": user_by_uid.get(source, source),
+            "uid": source,
+            "state": listing.state,
+        }
+        return Engine.model_validate(rootless_fields)
     settings = next(listing.list_records("settings"), {})
     return Engine.model_validate(
         {
@@ -143,11 +148,11 @@ def _build_engine(source: str, listing: _Listing, users: dict[str, str]) -> Engi
     )
 
 
-def _list_containers(listing: _Listing, engine: Engine, namespaces: dict[str, str]) -> list[Container]:
+def _list_containers(listing: _Listing, engine: Engine, netns_by_pid: dict[str, str]) -> list[Container]:
     """Podman's storage also lists the containers of image builds, so it counts only if there is nothing better."""
     kinds = ("container",) if engine.state == "ok" else ("name", "container")
-    built = (records.build_container(record, engine, namespaces) for record in listing.list_records(*kinds))
-    by_id = {container.id: container for container in built if container}
+    containers = (records.build_container(record, engine, netns_by_pid) for record in listing.list_records(*kinds))
+    by_id = {container.id: container for container in containers if container}
     return sorted(by_id.values(), key=lambda container: container.name)
 
 

@@ -15,17 +15,18 @@ from bot.probes.container_engine.facts import Attachment, Container, Engine, Net
 Record = Mapping[tuple[str, ...], str]
 """The values of one JSON object by their paths."""
 
-_COMPOSE = "com.docker.compose"
+_COMPOSE_LABEL_PREFIX = "com.docker.compose"
 _BRIDGE_OPTION = "com.docker.network.bridge"
 _BINDING = "[^ ]+ [0-9]+ Host(Ip|Port)"
 NAME_PATHS = "id|names 0"
 CONTAINER_PATHS = (
-    f"I[Dd]|Name|State (Running|Paused|Restarting|Pid)|Config Labels {_COMPOSE}.(project|service)"
+    f"I[Dd]|Name|State (Running|Paused|Restarting|Pid)|Config Labels {_COMPOSE_LABEL_PREFIX}.(project|service)"
     f"|NetworkSettings (Networks [^ ]+ (NetworkID|IPAddress|GlobalIPv6Address|Aliases [0-9]+)|Ports {_BINDING})"
     f"|HostConfig (NetworkMode|RestartPolicy Name|Dns [0-9]+|PortBindings {_BINDING})"
 )
 NETWORK_PATHS = (
-    f"Id|[Nn]ame|[Dd]river|[Ii]nternal|[Ll]abels {_COMPOSE}.(project|network)|IPAM Config [0-9]+ (Subnet|Gateway)"
+    "Id|[Nn]ame|[Dd]river|[Ii]nternal|[Ll]abels "
+    f"{_COMPOSE_LABEL_PREFIX}.(project|network)|IPAM Config [0-9]+ (Subnet|Gateway)"
     f"|Options {_BRIDGE_OPTION}.(name|default_bridge|enable_icc|inhibit_ipv4|enable_ip_masquerade)"
     "|network_interface|dns_enabled|subnets [0-9]+ (subnet|gateway)"
 )
@@ -38,13 +39,13 @@ _PORT = re.compile(r"([0-9]{1,5})/(tcp|udp|sctp)")
 _MODES_WITHOUT_NETWORKS = ("host", "none", "container", "pasta", "slirp4netns")
 
 
-def build_container(record: Record, engine: Engine, namespaces: Mapping[str, str]) -> Container | None:
+def build_container(record: Record, engine: Engine, netns_by_pid: Mapping[str, str]) -> Container | None:
     """Build a container from `inspect`, or from its entry in Podman's storage. None if it has no valid ID and name."""
-    container_id = _match(_ID, _get(record, "ID") or _get(record, "Id") or _get(record, "id"))
-    name = _match(_NAME, (_get(record, "Name") or _get(record, "names", "0")).removeprefix("/"))
+    container_id = _value_if_valid(_ID, _get(record, "ID") or _get(record, "Id") or _get(record, "id"))
+    name = _value_if_valid(_NAME, (_get(record, "Name") or _get(record, "names", "0")).removeprefix("/"))
     if not container_id or not name:
         return None
-    mode, _, shared = _get(record, "HostConfig", "NetworkMode").partition(":")
+    mode, _, network_owner_id = _get(record, "HostConfig", "NetworkMode").partition(":")
     has_networks = mode not in _MODES_WITHOUT_NETWORKS
     return Container(
         engine=engine.engine,
@@ -55,12 +56,12 @@ def build_container(record: Record, engine: Engine, namespaces: Mapping[str, str
         label=make_label(name, engine.user),
         state=_read_state(record),
         pid=_read_number(_get(record, "State", "Pid")),
-        netns=namespaces.get(_get(record, "State", "Pid"), ""),
-        project=_match(_NAME, _get(record, "Config", "Labels", f"{_COMPOSE}.project")),
-        service=_match(_NAME, _get(record, "Config", "Labels", f"{_COMPOSE}.service")),
-        restart_policy=_match(_NAME, _get(record, "HostConfig", "RestartPolicy", "Name")) or "no",
+        netns=netns_by_pid.get(_get(record, "State", "Pid"), ""),
+        project=_value_if_valid(_NAME, _get(record, "Config", "Labels", f"{_COMPOSE_LABEL_PREFIX}.project")),
+        service=_value_if_valid(_NAME, _get(record, "Config", "Labels", f"{_COMPOSE_LABEL_PREFIX}.service")),
+        restart_policy=_value_if_valid(_NAME, _get(record, "HostConfig", "RestartPolicy", "Name")) or "no",
         network_mode="bridge" if has_networks else mode,
-        shares_network_of=_match(_ID, shared),
+        shares_network_of=_value_if_valid(_ID, network_owner_id),
         networks=list(_read_attachments(record)) if has_networks else [],
         ports=_read_ports(record),
         dns_servers=filter_addresses(select(record, "HostConfig", "Dns").values()),
@@ -71,19 +72,19 @@ def build_network(record: Record, engine: Engine) -> Network | None:
     """None if it has no valid name, or is one of Docker's placeholders `host` and `none`."""
     # Podman writes the same keys in lower case.
     record = {tuple(key.lower() for key in path): value for path, value in record.items()}
-    name = _match(_NAME, _get(record, "name"))
-    driver = _match(_NAME, _get(record, "driver"))
+    name = _value_if_valid(_NAME, _get(record, "name"))
+    driver = _value_if_valid(_NAME, _get(record, "driver"))
     if not name or driver in ("host", "null"):
         return None
     if engine.engine == "docker":
-        default = _get(record, "options", f"{_BRIDGE_OPTION}.default_bridge") == "true"
+        is_default = _get(record, "options", f"{_BRIDGE_OPTION}.default_bridge") == "true"
         bridge = _get(record, "options", f"{_BRIDGE_OPTION}.name") or f"br-{_get(record, 'id')[:SHORT_ID_LENGTH]}"
-        dns = not default
+        has_dns = not is_default
         ranges = select(record, "ipam", "config")
     else:
-        default = name == "podman"
+        is_default = name == "podman"
         bridge = _get(record, "network_interface")
-        dns = _get(record, "dns_enabled") == "true"
+        has_dns = _get(record, "dns_enabled") == "true"
         ranges = select(record, "subnets")
     return Network(
         engine=engine.engine,
@@ -91,16 +92,16 @@ def build_network(record: Record, engine: Engine) -> Network | None:
         uid=engine.uid,
         name=name,
         driver=driver,
-        bridge=_match(_NAME, bridge) if driver == "bridge" else "",
+        bridge=_value_if_valid(_NAME, bridge) if driver == "bridge" else "",
         subnets=list(_read_subnets(ranges)),
-        dns=dns,
-        default=default,
+        dns=has_dns,
+        default=is_default,
         internal=_get(record, "internal") == "true",
         icc=_get(record, "options", f"{_BRIDGE_OPTION}.enable_icc") != "false",
         addressed=_get(record, "options", f"{_BRIDGE_OPTION}.inhibit_ipv4") != "true",
         masquerade=_get(record, "options", f"{_BRIDGE_OPTION}.enable_ip_masquerade") != "false",
-        project=_match(_NAME, _get(record, "labels", f"{_COMPOSE}.project")),
-        compose_name=_match(_NAME, _get(record, "labels", f"{_COMPOSE}.network")),
+        project=_value_if_valid(_NAME, _get(record, "labels", f"{_COMPOSE_LABEL_PREFIX}.project")),
+        compose_name=_value_if_valid(_NAME, _get(record, "labels", f"{_COMPOSE_LABEL_PREFIX}.network")),
     )
 
 
@@ -137,7 +138,7 @@ def _read_state(record: Record) -> Literal["running", "paused", "restarting", "s
 
 
 def _read_attachments(record: Record) -> Iterator[Attachment]:
-    for name, network in _split(select(record, "NetworkSettings", "Networks")).items():
+    for name, network in _split_members(select(record, "NetworkSettings", "Networks")).items():
         if _NAME.fullmatch(name):
             yield Attachment(
                 network=name,
@@ -148,20 +149,22 @@ def _read_attachments(record: Record) -> Iterator[Attachment]:
 
 def _read_ports(record: Record) -> list[PublishedPort]:
     # Podman lists the ports of a stopped container as if they were published.
-    stopped = _read_state(record) == "stopped"
-    if stopped:
-        active = []
+    is_stopped = _read_state(record) == "stopped"
+    if is_stopped:
+        active_ports = []
     else:
-        active = list(_read_bindings(select(record, "NetworkSettings", "Ports"), active=True))
-    published = {(port.target_port, port.protocol) for port in active}
-    configured = _read_bindings(select(record, "HostConfig", "PortBindings"), active=False)
-    return active + [port for port in configured if (port.target_port, port.protocol) not in published]
+        active_ports = list(_read_bindings(select(record, "NetworkSettings", "Ports"), active=True))
+    published_targets = {(port.target_port, port.protocol) for port in active_ports}
+    configured_ports = _read_bindings(select(record, "HostConfig", "PortBindings"), active=False)
+    return active_ports + [
+        port for port in configured_ports if (port.target_port, port.protocol) not in published_targets
+    ]
 
 
 def _read_bindings(ports: Record, *, active: bool) -> Iterator[PublishedPort]:
-    for target, bindings in _split(ports).items():
+    for target, bindings in _split_members(ports).items():
         if match := _PORT.fullmatch(target):
-            for binding in _split(bindings).values():
+            for binding in _split_members(bindings).values():
                 yield PublishedPort(
                     address="".join(filter_addresses([_get(binding, "HostIp")])),
                     port=_read_number(_get(binding, "HostPort")),
@@ -172,7 +175,7 @@ def _read_bindings(ports: Record, *, active: bool) -> Iterator[PublishedPort]:
 
 
 def _read_subnets(ranges: Record) -> Iterator[Subnet]:
-    for item in _split(ranges).values():
+    for item in _split_members(ranges).values():
         try:
             subnet = ipaddress.ip_network(_get(item, "subnet").partition("%")[0], strict=False)
         except ValueError:
@@ -181,7 +184,7 @@ def _read_subnets(ranges: Record) -> Iterator[Subnet]:
         yield Subnet(subnet=str(subnet), gateway="".join(filter_addresses([gateway])))
 
 
-def _split(record: Record) -> Mapping[str, Record]:
+def _split_members(record: Record) -> Mapping[str, Record]:
     """The members of an object or a list, by key or index."""
     members: dict[str, dict[tuple[str, ...], str]] = {}
     for path, value in record.items():
@@ -194,9 +197,9 @@ def _get(record: Record, *path: str) -> str:
     return record.get(path, "")
 
 
-def _match(pattern: re.Pattern[str], value: str) -> str:
+def _value_if_valid(pattern: re.Pattern[str], value: str) -> str:
     return value if pattern.fullmatch(value) else ""
 
 
 def _read_number(value: str) -> int:
-    return int(_match(_NUMBER, value) or 0)
+    return int(_value_if_valid(_NUMBER, value) or 0)

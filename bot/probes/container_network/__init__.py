@@ -53,7 +53,7 @@ class _KernelState:
     markers: set[str] = field(default_factory=set)
     bridges: dict[str, _Device] = field(default_factory=dict)
     addresses: dict[str, list[str]] = field(default_factory=dict)
-    targets: dict[str, list[range]] = field(default_factory=dict)
+    dnat_ports_by_address: dict[str, list[range]] = field(default_factory=dict)
     listeners: dict[int, set[tuple[int, bool]]] = field(default_factory=dict)
 
     def add_line(self, line: str) -> None:
@@ -67,7 +67,7 @@ class _KernelState:
             ports = range(_LAST_PORT + 1)  # a target without a port covers all ports
             if first_port:
                 ports = range(int(first_port), int(last_port or first_port) + 1)
-            self.targets.setdefault(address, []).append(ports)
+            self.dnat_ports_by_address.setdefault(address, []).append(ports)
         elif match := _LISTENER.fullmatch(line):
             pid, address_hex, port_hex = match.groups()
             listener = int(port_hex, 16), parse_socket_address(address_hex).is_loopback
@@ -89,35 +89,39 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ContainerNet
     engines = get_engines(other_facts)
     for line in filter(None, readings[-1].text.splitlines()):
         kernel.add_line(line)
-    running = [container for container in engines.containers if container.state == "running"]
+    running_containers = [container for container in engines.containers if container.state == "running"]
     return ContainerNetworkFacts(
-        bridges=[bridge for network in engines.networks for bridge in _compare_bridge(network, running, kernel)],
+        bridges=[
+            bridge for network in engines.networks for bridge in _compare_bridge(network, running_containers, kernel)
+        ],
         publishers=[
             _compare_ports(container, engines, kernel)
-            for container in running
+            for container in running_containers
             if f"listed {container.pid}" in kernel.markers and _has_own_namespace(container, other_facts)
         ],
     )
 
 
-def _compare_bridge(network: Network, running: Sequence[Container], kernel: _KernelState) -> Iterator[Bridge]:
-    members = [container for container in running if _has_joined(container, network)]
+def _compare_bridge(
+    network: Network, running_containers: Sequence[Container], kernel: _KernelState
+) -> Iterator[Bridge]:
+    members = [container for container in running_containers if _has_joined(container, network)]
     if not members:
         return
     for subnet in network.list_bridge_subnets():
-        addresses = ip_network(subnet.subnet)
+        subnet_range = ip_network(subnet.subnet)
         # Docker omits the gateway if it is the default one.
-        gateway = subnet.gateway or str(next(iter(addresses.hosts())))
-        assigned = [ip_interface(address).ip for address in kernel.addresses.get(network.bridge, ())]
+        gateway = subnet.gateway or str(next(iter(subnet_range.hosts())))
+        assigned_addresses = [ip_interface(address).ip for address in kernel.addresses.get(network.bridge, ())]
         if subnet.gateway:
-            has_address = gateway in map(str, assigned)
+            has_address = gateway in map(str, assigned_addresses)
         else:
-            has_address = any(item in addresses for item in assigned)
+            has_address = any(item in subnet_range for item in assigned_addresses)
         yield Bridge(
             engine=network.engine,
             network=network.name,
             name=network.bridge,
-            address=f"{gateway}/{addresses.prefixlen}",
+            address=f"{gateway}/{subnet_range.prefixlen}",
             state=_evaluate_bridge(network.bridge, kernel, has_address=has_address),
             containers=[member.label for member in members],
         )
@@ -152,8 +156,8 @@ def _has_own_namespace(container: Container, other_facts: JoinedFacts) -> bool:
 
 def _compare_ports(container: Container, engines: ContainerEngineFacts, kernel: _KernelState) -> Publisher:
     listeners = kernel.listeners.get(container.pid, set())
-    active = [port for port in container.ports if port.active and port.port]
-    targets = {port.target_port for port in active if port.protocol == "tcp"}
+    active_ports = [port for port in container.ports if port.active and port.port]
+    target_ports = {port.target_port for port in active_ports if port.protocol == "tcp"}
     return Publisher(
         engine=container.engine,
         name=container.name,
@@ -168,10 +172,10 @@ def _compare_ports(container: Container, engines: ContainerEngineFacts, kernel: 
                 rule=_evaluate_rule(container, port, engines, kernel),
                 listener=_evaluate_listener(port, listeners),
             )
-            for port in active
+            for port in active_ports
             if ":" not in port.address
         ],
-        unpublished=sorted({port for port, is_loopback in listeners if not is_loopback} - targets),
+        unpublished=sorted({port for port, is_loopback in listeners if not is_loopback} - target_ports),
     )
 
 
@@ -181,7 +185,9 @@ def _evaluate_rule(
     addresses = [address for network in container.networks for address in network.addresses if ":" not in address]
     if container.user or container.network_mode != "bridge":
         return "unneeded"
-    if any(port.target_port in ports for address in addresses for ports in kernel.targets.get(address, ())):
+    if any(
+        port.target_port in ports for address in addresses for ports in kernel.dnat_ports_by_address.get(address, ())
+    ):
         return "present"
     is_firewall_unmanaged = any(
         engine.engine == container.engine and not engine.manages_firewall for engine in engines.engines

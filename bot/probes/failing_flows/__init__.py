@@ -37,7 +37,7 @@ from bot.probes.kernel_tables import KernelTablesFacts
 from bot.probes.netns import get_namespaces, label_namespaces
 from bot.probes.silent_peers import SilentPeersFacts
 
-MIN_CONNECTIONS = 3
+MIN_FAILING_CONNECTIONS = 3
 """Fewer failing connections may be one health checker whose backend is down on purpose."""
 CLOSING_TOLERANCE = 1
 """Connections that a full server has accepted, but not yet closed, at the moment of a listing."""
@@ -52,7 +52,7 @@ MIN_WINDOWS_PER_RTT = {"own": 0.6, "peer": 0.2, "buffer": 0.2}
 MAX_WINDOWS_PER_RTT = 3
 
 SAMPLE_COUNT = 3
-_NO_REPLY = {"ignored": "inbound", "unanswered": "forwarded"}
+_DIRECTION_BY_UNANSWERED_KIND = {"ignored": "inbound", "unanswered": "forwarded"}
 _WORKING_LINE = re.compile(r"uses ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
 MAX_IDLE_TICKS = 3
 """Clock ticks of CPU time in 0.3 s up to which a server is idle."""
@@ -61,12 +61,12 @@ MAX_IDLE_TICKS = 3
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlowsFacts:
     """Parse the last reading. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    text, inaccessible = split_inaccessible(readings[-1].text)
+    text, inaccessible_netns = split_inaccessible(readings[-1].text)
     if not text.startswith("read "):
         raise ParseError(f"expected the number of namespaces, got {text[:60]!r}")
-    lines, logs = split_logs(text)
-    namespaces, unreplied = parse_rows(line for line in lines[1:] if not _WORKING_LINE.fullmatch(line))
-    working = {
+    lines, log_fields = split_logs(text)
+    namespaces, unreplied_entries = parse_rows(line for line in lines[1:] if not _WORKING_LINE.fullmatch(line))
+    working_destinations = {
         (str(parse_socket_address(row[1])), int(row[2], 16)) for row in map(_WORKING_LINE.fullmatch, lines) if row
     }
     labels = label_namespaces(other_facts)
@@ -76,13 +76,13 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
         for key, namespace in known_namespaces.items()
     }
     flows: list[FailingFlow] = []
-    unanswered: list[FailingFlow] = []
+    unanswered_flows: list[FailingFlow] = []
     listeners: list[StalledListener] = []
     transfers: list[LimitedTransfer] = []
-    full: list[FullServer] = []
-    closing: list[ClosingServer] = []
-    queued: list[QueuedTransfer] = []
-    closed: list[FailingFlow] = []
+    full_servers: list[FullServer] = []
+    closing_servers: list[ClosingServer] = []
+    queued_transfers: list[QueuedTransfer] = []
+    closed_port_flows: list[FailingFlow] = []
     for netns, rows in namespaces.items():
         scope = scopes.get(netns) or NamespaceScope(netns, labels[netns], 0)
         for group in rows.groups.values():
@@ -90,39 +90,43 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
                 listeners.append(_describe_listener(scope, group, rows))
             elif flow := _evaluate_sockets(scope, group, rows, other_facts):
                 flows.append(flow)
-        flows += filter(None, (_evaluate_packets(scope, observed, rows, other_facts) for observed in rows.observed))
-        closed += list_closed_ports(scope, rows, other_facts, rare=False)
+        flows += filter(
+            None, (_evaluate_packets(scope, observed, rows, other_facts) for observed in rows.observed_packets)
+        )
+        closed_port_flows += list_closed_ports(scope, rows, other_facts, rare=False)
         if not scope.pid:
-            working |= list_working(rows)
-        unanswered += _list_unanswered(scope, rows)
+            working_destinations |= list_working(rows)
+        unanswered_flows += _list_unanswered(scope, rows)
         flows += _list_queries(scope, rows)
-        full += _list_full_servers(scope, rows)
-        closing += _list_closing_servers(scope, rows)
-        queued += _list_queued(scope, rows)
+        full_servers += _list_full_servers(scope, rows)
+        closing_servers += _list_closing_servers(scope, rows)
+        queued_transfers += _list_queued(scope, rows)
         transfers += {(transfer.peer, transfer.port): transfer for transfer in _list_transfers(scope, rows)}.values()
-    flows += (flow for flow in closed if flow.confirmed)
-    flows += filter(None, (_evaluate_unreplied(list(scopes.values()), entries, other_facts) for entries in unreplied))
+    flows += (flow for flow in closed_port_flows if flow.confirmed)
+    flows += filter(
+        None, (_evaluate_unreplied(list(scopes.values()), entries, other_facts) for entries in unreplied_entries)
+    )
     destinations = {(flow.to, flow.port) for flow in flows}  # sockets and conntrack entries are better evidence
-    flows += (flow for flow in unanswered if (flow.to, flow.port) not in destinations)
-    unseen = explain_inaccessible("the connections", inaccessible, labels)
+    flows += (flow for flow in unanswered_flows if (flow.to, flow.port) not in destinations)
+    unseen = explain_inaccessible("the connections", inaccessible_netns, labels)
     unseen += _explain_skipped(namespaces, labels)
     return FailingFlowsFacts(
         flows=_deduplicate(flows)[:MAX_FLOWS],
         listeners=listeners,
         transfers=transfers,
-        full_servers=full,
-        closing_servers=closing,
-        queued=queued,
-        working=[format_destination(*item) for item in sorted(working)],
-        closed_ports=[flow for flow in closed if not flow.confirmed and not flow.pid][:MAX_FLOWS],
+        full_servers=full_servers,
+        closing_servers=closing_servers,
+        queued=queued_transfers,
+        working=[format_destination(*item) for item in sorted(working_destinations)],
+        closed_ports=[flow for flow in closed_port_flows if not flow.confirmed and not flow.pid][:MAX_FLOWS],
         unseen=unseen,
-        **logs,
+        **log_fields,
     )
 
 
 def _explain_skipped(namespaces: Mapping[str, NamespaceRows], labels: Mapping[str, str]) -> Iterator[str]:
     for reason, template in SKIP_REASONS.items():
-        names = [labels[netns] for netns, rows in namespaces.items() if reason in rows.skipped]
+        names = [labels[netns] for netns, rows in namespaces.items() if reason in rows.skip_reasons]
         if names:
             yield template.format(format_first_names(names, 3))
 
@@ -131,25 +135,25 @@ def _evaluate_sockets(
     scope: NamespaceScope, group: SocketGroup, rows: NamespaceRows, other_facts: JoinedFacts
 ) -> FailingFlow | None:
     """The group as a failing flow, or None if it is what every server sees of scanners and vanished clients."""
-    has_enough = group.size >= MIN_CONNECTIONS
+    has_enough_failures = group.size >= MIN_FAILING_CONNECTIONS
     process = rows.process_name(group.pid)
     if group.kind == "half-open":
         # asymmetric routing works on many hosts, so it only counts if most connections to the port are failing
-        diverted = group.peer in rows.diverted and has_enough and group.size > group.accepted
-        confirmed = diverted or group.peer in rows.unresolved
-        if not confirmed and not is_internal(group.peer):
+        is_diverted = group.peer in rows.diverted_clients and has_enough_failures and group.size > group.accepted
+        is_confirmed = is_diverted or group.peer in rows.unresolved_clients
+        if not is_confirmed and not is_internal(group.peer):
             return None
     elif group.inbound:
         # in a minority of a server's connections, the client is what failed
-        confirmed = has_enough and 2 * group.size > group.accepted
-        if not confirmed:
+        is_confirmed = has_enough_failures and 2 * group.size > group.accepted
+        if not is_confirmed:
             return None
     else:
-        earlier = _find_earlier_seconds(scope, group, other_facts)
-        is_persistent = group.kind == "stalled" or earlier is not None or group.seconds > 1
-        has_waited_long = max(group.seconds, earlier or 0) >= LONG_WAIT_SECONDS
-        is_significant = (has_enough and is_persistent) or has_waited_long
-        confirmed = is_significant and not is_mail_delivery(process, group.peer, group.port)
+        earlier_silence_seconds = _find_earlier_seconds(scope, group, other_facts)
+        is_persistent = group.kind == "stalled" or earlier_silence_seconds is not None or group.seconds > 1
+        has_waited_long = max(group.seconds, earlier_silence_seconds or 0) >= LONG_WAIT_SECONDS
+        is_significant = (has_enough_failures and is_persistent) or has_waited_long
+        is_confirmed = is_significant and not is_mail_delivery(process, group.peer, group.port)
     if group.inbound:
         endpoints = (group.peer, group.local, group.port)
     else:
@@ -162,14 +166,14 @@ def _evaluate_sockets(
         seconds=group.seconds,
         idle=group.idle,
         process=process,
-        confirmed=confirmed,
+        confirmed=is_confirmed,
     )
 
 
 def _find_earlier_seconds(scope: NamespaceScope, group: SocketGroup, other_facts: JoinedFacts) -> float | None:
     """For how long the peer had been silent in the first sample. None if it was not."""
-    first = get_known_facts(other_facts, "silent_peers")
-    peers = first.peers if isinstance(first, SilentPeersFacts) else []
+    silent_peer_facts = get_known_facts(other_facts, "silent_peers")
+    peers = silent_peer_facts.peers if isinstance(silent_peer_facts, SilentPeersFacts) else []
     matches = (peer for peer in peers if (peer.netns, peer.address, peer.port) == (scope.netns, group.peer, group.port))
     return next((match.seconds for match in matches), None)
 
@@ -178,24 +182,24 @@ def _evaluate_packets(
     scope: NamespaceScope, observed: ObservedPackets, rows: NamespaceRows, other_facts: JoinedFacts
 ) -> FailingFlow | None:
     """The failing flow that these packets show, or None for connections that a listener takes and for scans."""
-    has_enough = observed.packets >= MIN_CONNECTIONS
+    has_enough_failures = observed.packets >= MIN_FAILING_CONNECTIONS
     if observed.kind == "closed":
         # A sender of logs or metrics often outlives its receiver, so this is only a suspicion.
         endpoints = observed.peer, observed.local, observed.port
-        if has_enough:
+        if has_enough_failures:
             return scope.build_flow("refused", "inbound", endpoints, observed.packets, protocol="udp")
         return None
     if observed.kind in ("refused", "rejected", "reset"):
         endpoints = observed.local, observed.peer, observed.port
-        extra = {"protocol": observed.protocol, "rejected_by": observed.sender, "confirmed": has_enough}
+        extra = {"protocol": observed.protocol, "rejected_by": observed.sender, "confirmed": has_enough_failures}
         flow = scope.build_flow(observed.kind, "outbound", endpoints, observed.packets, **extra)
         if observed.kind == "reset":
             return flow
         return mark_total_failure(flow, rows, other_facts)
     endpoints = observed.peer, observed.local, observed.port
-    bound = {address for address, port in rows.listeners if port == observed.port}
+    bound_addresses = {address for address, port in rows.listeners if port == observed.port}
     wildcard = "::" if ":" in observed.local else "0.0.0.0"  # noqa: S104
-    has_listener = not bound.isdisjoint({observed.local, "*", wildcard})
+    has_listener = not bound_addresses.isdisjoint({observed.local, "*", wildcard})
     if observed.kind == "unroutable":
         return scope.build_flow("unroutable", "inbound", endpoints, observed.packets, confirmed=has_listener)
     is_unserved = observed.kind == "attempted" and not has_listener
@@ -206,10 +210,12 @@ def _evaluate_packets(
 
 def _list_unanswered(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[FailingFlow]:
     """The SYNs of internal clients that arrived and got no reply. Firewalls drop external ones all the time."""
-    for observed in rows.observed:
-        if observed.kind in _NO_REPLY and is_internal(observed.peer):
+    for observed in rows.observed_packets:
+        if observed.kind in _DIRECTION_BY_UNANSWERED_KIND and is_internal(observed.peer):
             endpoints = observed.peer, observed.local, observed.port
-            yield scope.build_flow("unanswered", _NO_REPLY[observed.kind], endpoints, observed.packets, confirmed=True)
+            yield scope.build_flow(
+                "unanswered", _DIRECTION_BY_UNANSWERED_KIND[observed.kind], endpoints, observed.packets, confirmed=True
+            )
 
 
 def _list_queries(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[FailingFlow]:
@@ -234,13 +240,13 @@ def _evaluate_unreplied(
             table = None
         # A local client's own sockets are better evidence. If replies bypass this host, as with direct server return,
         # conntrack counts the rest of each working connection as invalid.
-        if entries.pid or (table and table.delta.get("invalid", 0) >= 2 * entries.recent):
+        if entries.pid or (table and table.delta.get("invalid", 0) >= 2 * entries.recent_count):
             return None
     return scope.build_flow(
         "dns" if entries.protocol == "udp" else "unanswered",
         "outbound" if entries.pid else "forwarded",
         (entries.source, entries.to, entries.port),
-        entries.recent,
+        entries.recent_count,
         protocol=entries.protocol,
         seconds=entries.seconds,
         confirmed=True,
@@ -249,11 +255,11 @@ def _evaluate_unreplied(
 
 def _deduplicate(flows: Sequence[FailingFlow]) -> list[FailingFlow]:
     """Keep the strongest evidence for each flow. A container's inbound view of a local client's flow is left out."""
-    ranked = sorted(flows, key=lambda flow: (not flow.confirmed, -flow.connections, not flow.process))
+    ranked_flows = sorted(flows, key=lambda flow: (not flow.confirmed, -flow.connections, not flow.process))
     outages = {(flow.netns, flow.to, flow.port) for flow in flows if flow.closed and flow.confirmed}
     outbound_targets = {(flow.to, flow.port) for flow in flows if flow.direction == "outbound" and flow.confirmed}
     unique: dict[tuple[object, ...], FailingFlow] = {}
-    for flow in ranked:
+    for flow in ranked_flows:
         is_closed_container_port = flow.pid != 0 and flow.closed and flow.direction == "inbound"
         if is_closed_container_port and (flow.to, flow.port) in outbound_targets:
             continue
@@ -266,10 +272,10 @@ def _deduplicate(flows: Sequence[FailingFlow]) -> list[FailingFlow]:
 
 
 def _describe_listener(scope: NamespaceScope, group: SocketGroup, rows: NamespaceRows) -> StalledListener:
-    pids = sorted(rows.acceptors.get(group.port, ()))
+    pids = sorted(rows.acceptor_pids_by_port.get(group.port, ()))
     samples = [rows.processes.get(pid, []) for pid in pids]
     is_sampled = bool(pids) and all(len(states) > 1 for states in samples)
-    asleep = is_sampled and all(state.asleep for states in samples for state in states)
+    are_all_asleep = is_sampled and all(state.asleep for states in samples for state in states)
     return StalledListener(
         netns=scope.netns,
         netns_label=scope.label,
@@ -280,58 +286,61 @@ def _describe_listener(scope: NamespaceScope, group: SocketGroup, rows: Namespac
         process=rows.process_name(pids[0]) if pids else "",
         pid=pids[0] if pids else 0,
         workers=len(pids),
-        idle=asleep and sum(states[-1].ticks - states[0].ticks for states in samples) <= MAX_IDLE_TICKS,
-        logged=next((rows.messages[pid] for pid in pids if pid in rows.messages), ""),
+        idle=are_all_asleep and sum(states[-1].cpu_ticks - states[0].cpu_ticks for states in samples) <= MAX_IDLE_TICKS,
+        logged=next((rows.log_message_by_pid[pid] for pid in pids if pid in rows.log_message_by_pid), ""),
     )
 
 
 def _list_closing_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[ClosingServer]:
-    for port, (client, closed, attempts) in rows.closing.items():
+    for port, (client, closed_count, attempts) in rows.closed_early_by_port.items():
         # Prefer a process that has logged something.
-        pid = max(rows.acceptors.get(port) or {0}, key=lambda candidate: candidate in rows.messages)
+        pid = max(
+            rows.acceptor_pids_by_port.get(port) or {0}, key=lambda candidate: candidate in rows.log_message_by_pid
+        )
         yield ClosingServer(
             netns=scope.netns,
             netns_label=scope.label,
             port=port,
             process=rows.process_name(pid),
-            closed=closed,
+            closed=closed_count,
             attempts=attempts,
             client=client,
             internal=is_internal(client) or client.startswith("127.") or client == "::1",
-            logged=rows.messages.get(pid, ""),
+            logged=rows.log_message_by_pid.get(pid, ""),
         )
 
 
 def _list_queued(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[QueuedTransfer]:
     """The transfer that had a standing queue in all listings. A burst drains in between."""
-    if len(rows.queued) >= SAMPLE_COUNT and len({queued.peer for queued in rows.queued}) == 1:
-        before = rows.queued[0]
-        after = rows.queued[-1]
+    if len(rows.queued_samples) >= SAMPLE_COUNT and len({queued.peer for queued in rows.queued_samples}) == 1:
+        first_sample = rows.queued_samples[0]
+        last_sample = rows.queued_samples[-1]
         yield QueuedTransfer(
             netns=scope.netns,
-            peer=after.peer,
-            port=after.port,
-            process=rows.process_name(after.pid) or scope.label,
-            sending=after.sending,
+            peer=last_sample.peer,
+            port=last_sample.port,
+            process=rows.process_name(last_sample.pid) or scope.label,
+            sending=last_sample.sending,
             bytes_per_second=round(
-                max(0, after.transferred - before.transferred) / max(0.01, after.uptime - before.uptime)
+                max(0, last_sample.transferred - first_sample.transferred)
+                / max(0.01, last_sample.uptime - first_sample.uptime)
             ),
-            delay=after.delay,
-            others=sum(queued.others for queued in rows.queued),
-            delayed=sum(queued.delayed for queued in rows.queued),
+            delay=last_sample.delay,
+            others=sum(queued.other_connections for queued in rows.queued_samples),
+            delayed=sum(queued.delayed_connections for queued in rows.queued_samples),
         )
 
 
 def _list_full_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[FullServer]:
     """The servers that get most of the namespace's new connections, and keep none of them."""
-    arrivals = [heard for heard in rows.observed if heard.kind == "attempted"]
+    arrivals = [packets for packets in rows.observed_packets if packets.kind == "attempted"]
     for port, samples in rows.connections.items():
         attempts = sum(arrival.packets for arrival in arrivals if arrival.port == port)
         counts = [sample.accepted for sample in samples]
         connections = samples[-1]._replace(accepted=min(counts))
-        steady = len(samples) > 1 and max(counts) - min(counts) <= CLOSING_TOLERANCE
+        is_steady = len(samples) > 1 and max(counts) - min(counts) <= CLOSING_TOLERANCE
         gets_most_attempts = 2 * attempts > sum(arrival.packets for arrival in arrivals)
-        if steady and attempts >= MIN_CONNECTIONS and gets_most_attempts:
+        if is_steady and attempts >= MIN_FAILING_CONNECTIONS and gets_most_attempts:
             yield FullServer(
                 netns=scope.netns,
                 netns_label=scope.label,
@@ -350,25 +359,28 @@ def _list_transfers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[Limi
     for samples in rows.transfers.values():
         if len(samples) < SAMPLE_COUNT:
             continue
-        before = samples[0]
-        after = samples[-1]
-        rate = (after.sent - before.sent) / max(0.01, after.uptime - before.uptime)
-        steady = len({sample.window for sample in samples}) == 1 or after.limit == "buffer"
+        first_sample = samples[0]
+        last_sample = samples[-1]
+        rate = (last_sample.sent_bytes - first_sample.sent_bytes) / max(0.01, last_sample.uptime - first_sample.uptime)
+        is_steady = len({sample.window for sample in samples}) == 1 or last_sample.limit == "buffer"
         # the rate is an average, while one delayed packet can multiply the round-trip time of a listing
-        windows = [rate * sample.rtt / 1000 / max(1, after.window) for sample in samples]
-        one_window = max(windows) >= MIN_WINDOWS_PER_RTT[after.limit] and min(windows) <= MAX_WINDOWS_PER_RTT
-        if steady and 0 < after.window <= MAX_WINDOW_BYTES and one_window:
+        windows_per_rtt = [rate * sample.rtt / 1000 / max(1, last_sample.window) for sample in samples]
+        is_window_limited = (
+            max(windows_per_rtt) >= MIN_WINDOWS_PER_RTT[last_sample.limit]
+            and min(windows_per_rtt) <= MAX_WINDOWS_PER_RTT
+        )
+        if is_steady and 0 < last_sample.window <= MAX_WINDOW_BYTES and is_window_limited:
             yield LimitedTransfer(
                 netns=scope.netns,
                 netns_label=scope.label,
-                peer=after.peer,
-                port=after.port,
-                process=rows.process_name(after.pid),
-                limit=after.limit,
-                window=after.window,
-                rtt=after.rtt,
+                peer=last_sample.peer,
+                port=last_sample.port,
+                process=rows.process_name(last_sample.pid),
+                limit=last_sample.limit,
+                window=last_sample.window,
+                rtt=last_sample.rtt,
                 bytes_per_second=round(rate),
-                scaled=after.scaled,
+                scaled=last_sample.scaled,
             )
 
 

@@ -24,8 +24,8 @@ from bot.probes.failing_flows.script import FLOW_FUNCTIONS, READ_LOGS
 from bot.probes.netns import get_namespaces
 
 WATCH_SECONDS = 15
-_SUCCEEDED = re.compile(r"^succeeded (\S{2,45}) ([0-9]{1,9})\n", re.MULTILINE)
-_OUTBOUND = {"refused": "refused", "rejected": "rejected", "silent": "unanswered"}
+_LAST_SUCCESS_LINE = re.compile(r"^succeeded (\S{2,45}) ([0-9]{1,9})\n", re.MULTILINE)
+_FLOW_KIND_BY_PACKET_KIND = {"refused": "refused", "rejected": "rejected", "silent": "unanswered"}
 
 
 class RareFailures(FailingFlowsFacts):
@@ -40,28 +40,28 @@ class RareFailures(FailingFlowsFacts):
 def _parse_rare_failures(readings: Sequence[Reading], other_facts: JoinedFacts) -> RareFailures:
     require_evidence(other_facts, "netns")
     text = readings[-1].text + "\n"
-    namespaces, _ = parse_rows(_SUCCEEDED.sub("", text).splitlines())
-    host = next((namespace for namespace in get_namespaces(other_facts).values() if namespace.host), None)
-    if host is None or host.id not in namespaces or namespaces[host.id].skipped:
+    namespaces, _ = parse_rows(_LAST_SUCCESS_LINE.sub("", text).splitlines())
+    host_namespace = next((namespace for namespace in get_namespaces(other_facts).values() if namespace.host), None)
+    if host_namespace is None or host_namespace.id not in namespaces or namespaces[host_namespace.id].skip_reasons:
         raise NoEvidence("the host's packets could not be watched")
-    scope = NamespaceScope(host.id, host.label, 0)
-    rows = namespaces[host.id]
-    outbound = [mark_total_failure(flow, rows, other_facts) for flow in _list_outbound(scope, rows)]
-    closed = list(list_closed_ports(scope, rows, other_facts, rare=True))
-    ignored = [
+    scope = NamespaceScope(host_namespace.id, host_namespace.label, 0)
+    rows = namespaces[host_namespace.id]
+    outbound_flows = [mark_total_failure(flow, rows, other_facts) for flow in _list_outbound(scope, rows)]
+    closed_port_flows = list(list_closed_ports(scope, rows, other_facts, rare=True))
+    unanswered_flows = [
         scope.build_flow(
             "unanswered", "inbound", (item.peer, item.local, item.port), item.packets, confirmed=True, total=True
         )
-        for item in rows.observed
+        for item in rows.observed_packets
         if item.kind == "ignored" and is_internal(item.peer)
     ]
     return RareFailures(
-        flows=[flow for flow in (*outbound, *closed, *ignored) if flow.total],
+        flows=[flow for flow in (*outbound_flows, *closed_port_flows, *unanswered_flows) if flow.total],
         listeners=[],
         transfers=[],
         working=[format_destination(*item) for item in sorted(list_working(rows))],
         listening=[format_destination(*item) for item in sorted(rows.listeners)],
-        last_success={parse_ip(address): int(age) for address, age in _SUCCEEDED.findall(text)},
+        last_success={parse_ip(address): int(age) for address, age in _LAST_SUCCESS_LINE.findall(text)},
     )
 
 
@@ -69,15 +69,15 @@ def _list_outbound(scope: NamespaceScope, rows: NamespaceRows) -> Sequence[Faili
     """One flow for each destination. Sockets take precedence over packets, because they name the process."""
     flows = [
         scope.build_flow(
-            _OUTBOUND[item.kind],
+            _FLOW_KIND_BY_PACKET_KIND[item.kind],
             "outbound",
             (item.local, item.peer, item.port),
             item.packets,
             protocol=item.protocol,
             rejected_by=item.sender,
         )
-        for item in rows.observed
-        if item.kind in _OUTBOUND
+        for item in rows.observed_packets
+        if item.kind in _FLOW_KIND_BY_PACKET_KIND
     ]
     flows += (
         scope.build_flow(

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from bot.core.text import sanitize_text
-from bot.core.visit.quotes import MAX_LOG_NAME
+from bot.core.visit.quotes import MAX_LOG_NAME_LENGTH
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._logs import are_logs_denied
 from bot.probes.failing_flows.facts import LoggedLimit
@@ -20,36 +20,36 @@ _MESSAGE = re.compile(r"(?:earlier ([0-9]{1,6}) )?(logged|erring|gateway) (\S+) 
 
 def split_logs(output: str) -> tuple[list[str], Mapping[str, Any]]:
     """Return the lines that are not about logs, and the fields of `FailingFlowsFacts` that are."""
-    text, not_read = split_not_read(output)
-    ongoing: dict[str, list[LoggedLimit]] = {"logged": [], "erring": [], "gateway": []}
-    earlier: dict[str, list[LoggedLimit]] = {kind: [] for kind in ongoing}
-    unreadable: list[str] = []
-    others: list[str] = []
+    text, not_read_reasons = split_not_read(output)
+    ongoing_messages: dict[str, list[LoggedLimit]] = {"logged": [], "erring": [], "gateway": []}
+    earlier_messages: dict[str, list[LoggedLimit]] = {kind: [] for kind in ongoing_messages}
+    unreadable_logs: list[str] = []
+    other_lines: list[str] = []
     is_idle = False
     for line in text.splitlines():
         if match := _MESSAGE.fullmatch(line):
             age, kind, log, count, message = match.groups()
             entry = LoggedLimit(
-                log=sanitize_text(log, MAX_LOG_NAME),
+                log=sanitize_text(log, MAX_LOG_NAME_LENGTH),
                 count=int(count),
                 message=sanitize_text(message, 200),
                 seconds_ago=None if age is None else float(age),
             )
-            messages_by_kind = ongoing if age is None else earlier
+            messages_by_kind = ongoing_messages if age is None else earlier_messages
             messages_by_kind[kind].append(entry)
         elif line.startswith("unreadable "):
-            unreadable.append(sanitize_text(line.removeprefix("unreadable "), MAX_LOG_NAME))
+            unreadable_logs.append(sanitize_text(line.removeprefix("unreadable "), MAX_LOG_NAME_LENGTH))
         elif line == "idle":
             is_idle = True
         else:
-            others.append(line)
-    return others, {
-        "logged_limits": ongoing["logged"],
-        "logged_errors": ongoing["erring"] or ongoing["gateway"],
-        "earlier_limits": earlier["logged"],
-        "earlier_errors": earlier["erring"],
-        "unreadable_logs": sorted(unreadable),
-        "logs_not_read": IDLE_REASON if is_idle else "; ".join(not_read),
+            other_lines.append(line)
+    return other_lines, {
+        "logged_limits": ongoing_messages["logged"],
+        "logged_errors": ongoing_messages["erring"] or ongoing_messages["gateway"],
+        "earlier_limits": earlier_messages["logged"],
+        "earlier_errors": earlier_messages["erring"],
+        "unreadable_logs": sorted(unreadable_logs),
+        "logs_not_read": IDLE_REASON if is_idle else "; ".join(not_read_reasons),
         "logs_denied": are_logs_denied(output),
         "idle": is_idle,
     }

@@ -12,17 +12,17 @@ from pydantic import Field
 from bot.core.durations import DAY, MINUTE
 from bot.core.frozen_model import FrozenModel
 from bot.core.path.internal import is_internal
-from bot.probes.failing_flows import MAX_FLOWS, MIN_CONNECTIONS
+from bot.probes.failing_flows import MAX_FLOWS, MIN_FAILING_CONNECTIONS
 from bot.probes.failing_flows.facts import FailingFlow, FailingFlowsFacts
 from bot.probes.failing_flows.follow_up import WATCH_SECONDS, RareFailures
 from bot.probes.failing_flows.outages import format_destination
 
-MAX_REMEMBERED = 200
+MAX_REMEMBERED_DESTINATIONS = 200
 MAX_OUTAGES = 5
 RETENTION_SECONDS = 7 * DAY
 OUTAGE_RETENTION_SECONDS = 30 * MINUTE
 """A client may retry less often than it is watched, so one visit without an attempt does not end an outage."""
-SHORT_PERIOD = 2 * MINUTE
+SHORT_PERIOD_SECONDS = 2 * MINUTE
 
 # It takes three more failures than usual to visit again, or fewer if they came this close together.
 MIN_FAILURES = 3
@@ -36,7 +36,7 @@ SLOW_DECAY = 0.98
 
 MIN_LOCAL_ATTEMPTS = 6
 """A proxy passes health checks on to a local backend while that restarts."""
-MIN_ARRIVALS = 10
+MIN_INBOUND_CONNECTIONS = 10
 """Fewer new connections may be netdiag's own logins."""
 FAILURE_COUNTERS = ("outbound", "refused", "dropped")
 
@@ -80,7 +80,9 @@ class TrafficVisit:
     seconds: float | None
 
     def has_missed_logs(self) -> bool:
-        return self.facts.idle and self.seconds is not None and self._counter_delta("accepted") >= MIN_ARRIVALS
+        return (
+            self.facts.idle and self.seconds is not None and self._counter_delta("accepted") >= MIN_INBOUND_CONNECTIONS
+        )
 
     def needs_follow_up(self) -> bool:
         outages = [flow for flow in self._evaluate_sample() if flow.confirmed and not flow.pid]
@@ -90,42 +92,46 @@ class TrafficVisit:
             return True
         if self.seconds is None:  # the totals may be months old, so refusals have to be most of what happened
             refusals = self._counter_delta("refused")
-            return refusals > 0 and refusals >= self._counter_delta("accepted") - MIN_ARRIVALS / 2
+            return refusals > 0 and refusals >= self._counter_delta("accepted") - MIN_INBOUND_CONNECTIONS / 2
         min_excess = min(MIN_FAILURES, self.seconds / SECONDS_PER_FAILURE)
-        expected = {
+        expected_failures = {
             name: BASELINE_FACTOR * self.memory.usual.get(name, 0.0) * self.seconds for name in FAILURE_COUNTERS
         }
         return not self.memory.was_failing and any(
-            self._counter_delta(name) >= expected[name] + min_excess for name in expected
+            self._counter_delta(name) >= expected_failures[name] + min_excess for name in expected_failures
         )
 
     def conclude(self, follow_up: RareFailures | None) -> tuple[FailingFlowsFacts, TrafficMemory]:
         """The facts with every total failure confirmed, and the memory for the next visit."""
-        sampled = [
+        sampled_flows = [
             flow for flow in self._evaluate_sample() if not (follow_up and flow.total and _is_working(flow, follow_up))
         ]
-        confirmed = [flow for flow in sampled if flow.confirmed and not flow.pid]
+        confirmed_flows = [flow for flow in sampled_flows if flow.confirmed and not flow.pid]
         if follow_up:
-            watched = [flow for flow in follow_up.flows if self._is_outage(flow, follow_up)]
+            follow_up_outages = [flow for flow in follow_up.flows if self._is_outage(flow, follow_up)]
         else:
-            watched = []
-        outages = self._list_outages([*watched, *(flow for flow in confirmed if _is_rare(flow))], follow_up)
+            follow_up_outages = []
+        outages = self._list_outages(
+            [*follow_up_outages, *(flow for flow in confirmed_flows if _is_rare(flow))], follow_up
+        )
         # An outage keeps the kind and process that it was first seen with, and so stays the same finding.
         outage_flows = {_flow_key(outage.flow): outage.flow for outage in outages}
-        flows = [*outage_flows.values(), *(flow for flow in sampled if _flow_key(flow) not in outage_flows)]
-        failing = [flow for flow in flows if flow.confirmed and flow.total and not flow.pid]
-        in_use = list(self.facts.working)
+        flows = [*outage_flows.values(), *(flow for flow in sampled_flows if _flow_key(flow) not in outage_flows)]
+        failing_flows = [flow for flow in flows if flow.confirmed and flow.total and not flow.pid]
+        used_destinations = list(self.facts.working)
         if follow_up:
-            in_use += follow_up.working
-        in_use += (_destination_name(flow) for flow in failing if flow.direction == "outbound")
-        closed = [_destination_name(flow) for flow in failing if flow.closed]
+            used_destinations += follow_up.working
+        used_destinations += (_destination_name(flow) for flow in failing_flows if flow.direction == "outbound")
+        closed_destinations = [_destination_name(flow) for flow in failing_flows if flow.closed]
         memory = TrafficMemory(
-            working=_refresh(self.memory.working, in_use, self.now),
-            listening=_refresh(self.memory.listening, [*self.listening, *closed], self.now),
+            working=_refresh(self.memory.working, used_destinations, self.now),
+            listening=_refresh(self.memory.listening, [*self.listening, *closed_destinations], self.now),
             outages=outages,
             totals=self.totals,
-            usual=self._learn_rates(is_harmless=follow_up is not None and not failing and not self.memory.outages),
-            was_failing=bool(confirmed),
+            usual=self._learn_rates(
+                is_harmless=follow_up is not None and not failing_flows and not self.memory.outages
+            ),
+            was_failing=bool(confirmed_flows),
             was_calm=self._counter_delta("outbound") <= (self.seconds or 0) // MINUTE,
         )
         flows.sort(key=lambda flow: not flow.confirmed)
@@ -157,20 +163,20 @@ class TrafficVisit:
         age = follow_up.last_success.get(flow.to)
         if flow.direction != "outbound" or age is None or self.seconds is None or not self.memory.was_calm:
             return False
-        return WATCH_SECONDS <= age <= self.seconds + SHORT_PERIOD
+        return WATCH_SECONDS <= age <= self.seconds + SHORT_PERIOD_SECONDS
 
-    def _list_outages(self, failing: Sequence[FailingFlow], follow_up: RareFailures | None) -> list[Outage]:
-        outages = {_flow_key(flow): Outage(flow=_confirm(flow), seen=self.now) for flow in reversed(failing)}
+    def _list_outages(self, failing_flows: Sequence[FailingFlow], follow_up: RareFailures | None) -> list[Outage]:
+        outages = {_flow_key(flow): Outage(flow=_confirm(flow), seen=self.now) for flow in reversed(failing_flows)}
         may_continue = self.seconds is not None and (
-            self.seconds < SHORT_PERIOD or any(map(self._counter_delta, FAILURE_COUNTERS))
+            self.seconds < SHORT_PERIOD_SECONDS or any(map(self._counter_delta, FAILURE_COUNTERS))
         )
         for outage in self.memory.outages:
             flow = outage.flow
             key = _flow_key(outage.flow)
             is_recent = self.now - outage.seen < OUTAGE_RETENTION_SECONDS
             if key in outages:
-                updated = flow.model_copy(update={"connections": outages[key].flow.connections})
-                outages[key] = Outage(flow=updated, seen=self.now)
+                updated_flow = flow.model_copy(update={"connections": outages[key].flow.connections})
+                outages[key] = Outage(flow=updated_flow, seen=self.now)
             elif follow_up and may_continue and is_recent and not _is_working(flow, follow_up):
                 outages[key] = outage
         return sorted(outages.values(), key=lambda outage: _flow_key(outage.flow))[:MAX_OUTAGES]
@@ -178,13 +184,13 @@ class TrafficVisit:
     def _learn_rates(self, *, is_harmless: bool) -> Mapping[str, float]:
         if self.seconds is None:
             return self.memory.usual
-        learned = {}
+        baseline_rates = {}
         for name in FAILURE_COUNTERS:
             rate = self._counter_delta(name) / self.seconds
             baseline = self.memory.usual.get(name, 0.0)
-            decayed = min(SLOW_DECAY * baseline, max(rate, FAST_DECAY * baseline))
-            learned[name] = max(rate, decayed) if is_harmless else decayed
-        return learned
+            decayed_baseline = min(SLOW_DECAY * baseline, max(rate, FAST_DECAY * baseline))
+            baseline_rates[name] = max(rate, decayed_baseline) if is_harmless else decayed_baseline
+        return baseline_rates
 
 
 def _confirm(flow: FailingFlow) -> FailingFlow:
@@ -193,7 +199,7 @@ def _confirm(flow: FailingFlow) -> FailingFlow:
 
 def _is_rare(flow: FailingFlow) -> bool:
     is_local = flow.closed and flow.direction == "outbound"
-    min_attempts = MIN_LOCAL_ATTEMPTS if is_local else MIN_CONNECTIONS
+    min_attempts = MIN_LOCAL_ATTEMPTS if is_local else MIN_FAILING_CONNECTIONS
     return flow.total and flow.connections < min_attempts
 
 
@@ -218,7 +224,11 @@ def _is_working(flow: FailingFlow, follow_up: RareFailures) -> bool:
 
 def _refresh(previous: Mapping[str, float], active: Iterable[str], now: float) -> Mapping[str, float]:
     """Keep the most recent entries. Public addresses come and go in large numbers, so they are dropped first."""
-    entries = {name: min(at, now) for name, at in previous.items() if now - at < RETENTION_SECONDS}
-    entries |= dict.fromkeys(active, now)
-    ranked = sorted(entries, key=lambda name: (not is_internal(name.partition(" ")[0]), -entries[name], name))
-    return {name: float(round(entries[name])) for name in ranked[:MAX_REMEMBERED]}
+    last_used_by_name = {
+        name: min(last_used, now) for name, last_used in previous.items() if now - last_used < RETENTION_SECONDS
+    }
+    last_used_by_name |= dict.fromkeys(active, now)
+    ranked_names = sorted(
+        last_used_by_name, key=lambda name: (not is_internal(name.partition(" ")[0]), -last_used_by_name[name], name)
+    )
+    return {name: float(round(last_used_by_name[name])) for name in ranked_names[:MAX_REMEMBERED_DESTINATIONS]}

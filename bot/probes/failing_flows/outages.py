@@ -18,7 +18,7 @@ MIN_SCANNED_PORTS = 5
 MIN_ATTEMPTS = 2
 MIN_UNCERTAIN_ATTEMPTS = 3
 
-MIN_SHARE = 0.75
+MIN_PORT_ATTEMPT_SHARE = 0.75
 """Scanners spread over many ports, so external peers count as clients only if one port gets this share of attempts."""
 MONITORS = frozenset({"prometheus", "vmagent", "blackbox_export"})
 BALANCERS = frozenset({"haproxy", "nginx", "envoy", "traefik", "keepalived"})
@@ -32,14 +32,25 @@ MAX_PORT_DISTANCE = 10
 def mark_total_failure(flow: FailingFlow, rows: NamespaceRows, other_facts: JoinedFacts) -> FailingFlow:
     """Mark an outbound flow if no attempt succeeded while packets were watched. At the host itself that confirms it."""
     destination = flow.to, flow.port
-    working = list_working(rows)
-    if flow.protocol != "tcp" or destination in working or _is_health_check(flow, rows.health_checkers, working):
+    working_destinations = list_working(rows)
+    if (
+        flow.protocol != "tcp"
+        or destination in working_destinations
+        or _is_health_check(flow, rows.health_checkers, working_destinations)
+    ):
         return flow
-    closed = any((heard.local, heard.port) == destination for heard in rows.observed if heard.kind == "unserved")
-    is_local = flow.pid == 0 and (closed or _is_local(flow.source, flow.to))
-    virtual = closed and flow.to in _list_virtual_addresses(flow.netns, other_facts)
+    is_port_closed = any(
+        (packets.local, packets.port) == destination for packets in rows.observed_packets if packets.kind == "unserved"
+    )
+    is_local = flow.pid == 0 and (is_port_closed or _is_local(flow.source, flow.to))
+    is_virtual_address = is_port_closed and flow.to in _list_virtual_addresses(flow.netns, other_facts)
     return flow.model_copy(
-        update={"total": True, "closed": closed, "virtual": virtual, "confirmed": flow.confirmed or is_local}
+        update={
+            "total": True,
+            "closed": is_port_closed,
+            "virtual": is_virtual_address,
+            "confirmed": flow.confirmed or is_local,
+        }
     )
 
 
@@ -54,15 +65,17 @@ def format_destination(address: str, port: int) -> str:
 
 def list_working(rows: NamespaceRows) -> set[tuple[str, int]]:
     """The addresses and ports that accepted a connection from this namespace while packets were watched."""
-    return {(heard.peer, heard.port) for heard in rows.observed if heard.kind == "working"}
+    return {(packets.peer, packets.port) for packets in rows.observed_packets if packets.kind == "working"}
 
 
-def _is_health_check(flow: FailingFlow, running: Collection[str], working: Collection[tuple[str, int]]) -> bool:
-    """A refused connection leaves no socket, so its client may be any of the `running` programs."""
-    clients = {flow.process} if flow.process else set(running)
+def _is_health_check(
+    flow: FailingFlow, running_programs: Collection[str], working_destinations: Collection[tuple[str, int]]
+) -> bool:
+    """A refused connection leaves no socket, so its client may be any of the `running_programs` programs."""
+    clients = {flow.process} if flow.process else set(running_programs)
     has_other_backend = any(
         port == flow.port or (address == flow.to and abs(port - flow.port) <= MAX_PORT_DISTANCE)
-        for address, port in working
+        for address, port in working_destinations
     )
     if clients & MONITORS and (flow.process or flow.port in EXPORTER_PORTS):
         return True
@@ -77,16 +90,20 @@ def list_closed_ports(
     scope: NamespaceScope, rows: NamespaceRows, other_facts: JoinedFacts, *, rare: bool
 ) -> Iterator[FailingFlow]:
     """One flow for each closed port that others tried. With `rare`, counters have shown that the attempts repeat."""
-    attempts = [heard for heard in rows.observed if heard.kind == "unserved" and not _is_local(heard.peer, heard.local)]
-    ports_tried = Counter(attempt.peer for attempt in attempts)
+    attempts = [
+        packets
+        for packets in rows.observed_packets
+        if packets.kind == "unserved" and not _is_local(packets.peer, packets.local)
+    ]
+    port_count_by_peer = Counter(attempt.peer for attempt in attempts)
     by_port: defaultdict[tuple[str, int], list[ObservedPackets]] = defaultdict(list)
     for attempt in attempts:
-        if ports_tried[attempt.peer] < MIN_SCANNED_PORTS:
+        if port_count_by_peer[attempt.peer] < MIN_SCANNED_PORTS:
             by_port[attempt.local, attempt.port].append(attempt)
     total_packets = _count_packets(attempts)
     for (address, port), clients in by_port.items():
-        virtual = address in _list_virtual_addresses(scope.netns, other_facts)
-        internal = [client for client in clients if is_internal(client.peer)]
+        is_virtual_address = address in _list_virtual_addresses(scope.netns, other_facts)
+        internal_clients = [client for client in clients if is_internal(client.peer)]
         if scope.pid:
             min_attempts = MIN_UNCERTAIN_ATTEMPTS
         elif rare:
@@ -94,23 +111,23 @@ def list_closed_ports(
         else:
             min_attempts = MIN_ATTEMPTS
         # Scanners also return to one port within the longer time that is given to rare attempts.
-        if virtual:
-            enough = _count_packets(clients) >= MIN_ATTEMPTS
+        if is_virtual_address:
+            has_enough_attempts = _count_packets(clients) >= MIN_ATTEMPTS
         else:
-            enough = not rare and _count_packets(clients) >= MIN_UNCERTAIN_ATTEMPTS
-        is_main_target = _count_packets(clients) >= MIN_SHARE * total_packets
-        confirmed = _count_packets(internal) >= min_attempts or (enough and is_main_target)
-        example_client = internal[0] if internal else clients[0]
+            has_enough_attempts = not rare and _count_packets(clients) >= MIN_UNCERTAIN_ATTEMPTS
+        is_main_target = _count_packets(clients) >= MIN_PORT_ATTEMPT_SHARE * total_packets
+        is_confirmed = _count_packets(internal_clients) >= min_attempts or (has_enough_attempts and is_main_target)
+        example_client = internal_clients[0] if internal_clients else clients[0]
         endpoints = example_client.peer, address, port
         yield scope.build_flow(
             "refused",
             "inbound",
             endpoints,
             _count_packets(clients),
-            confirmed=confirmed,
+            confirmed=is_confirmed,
             total=True,
             closed=True,
-            virtual=virtual,
+            virtual=is_virtual_address,
         )
 
 

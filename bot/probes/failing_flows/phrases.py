@@ -4,7 +4,7 @@
 in the spelling given here. Where two begin at the same place, the longer one is used.
 """
 
-_LIMITS = (
+_LIMIT_PHRASES = (
     "worker_connections are not enough", "Too many open files", "Too many open files in system", "too many connections",
     "too many clients already", "remaining connection slots are reserved", "max number of clients reached",
     "Maximum number of concurrent DNS queries reached", "no more connections allowed", "past MaxStartups",
@@ -14,7 +14,7 @@ _LIMITS = (
     "children", "workers", "too many", "maximum", "limit", "quota", "reached", "exceeded", "not enough", "exhausted",
     "no more", "are reserved",
 )  # fmt: skip
-_BACKENDS = (
+_BACKEND_PHRASES = (
     "no live upstreams", "no healthy upstream", "no available server", "has no server available", "no server available",
     "No server is available", "no live", "no healthy", "no available", "<NOSRV>", "upstream timed out",
     "upstream prematurely closed connection", "upstream sent too big header", "upstream sent invalid header",
@@ -24,7 +24,7 @@ _BACKENDS = (
     "Layer7 wrong status", "Layer7 invalid response", "Layer7 timeout", "health check", "probe", "check", "upstream",
     "backend", "limiting requests", "limiting connections", "too big", "invalid", "prematurely", "down",
 )  # fmt: skip
-_SOCKETS = (
+_SOCKET_PHRASES = (
     "connect()", "bind()", "accept()", "accept4()", "socket()", "send()", "sendto()", "recv()", "dial tcp", "dial udp",
     "dial unix", "cannot connect", "could not connect", "connect", "bind", "send", "dial", "Connection refused",
     "Connection timed out", "Connection reset by peer", "Broken pipe", "i/o timeout", "Permission denied",
@@ -33,7 +33,7 @@ _SOCKETS = (
     "No such file or directory", "not permitted", "not allowed", "already in use", "refused", "timed out", "failed",
     "failure", "unix",
 )  # fmt: skip
-_NAMES = (
+_DNS_PHRASES = (
     "could not be resolved", "could not resolve", "cannot resolve", "not resolve", "Host not found", "Server failure",
     "Temporary failure in name resolution", "Name or service not known", "no such host", "server misbehaving", "lookup",
 )  # fmt: skip
@@ -45,7 +45,7 @@ _TLS_AND_ACCESS = (
     "no encryption", "certificate is valid for",
 )  # fmt: skip
 
-PHRASES = (*_LIMITS, *_BACKENDS, *_SOCKETS, *_NAMES, *_TLS_AND_ACCESS)
+PHRASES = (*_LIMIT_PHRASES, *_BACKEND_PHRASES, *_SOCKET_PHRASES, *_DNS_PHRASES, *_TLS_AND_ACCESS)
 
 SERVICES = (
     "apache2", "caddy", "containerd", "coredns", "dnsmasq", "dockerd", "dovecot", "envoy", "etcd", "gunicorn",

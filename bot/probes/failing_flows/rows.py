@@ -29,7 +29,7 @@ class UnrepliedEntries(NamedTuple):
     protocol: str
     to: str
     port: int
-    recent: int
+    recent_count: int
     seconds: int
     source: str
     translated: bool
@@ -37,13 +37,13 @@ class UnrepliedEntries(NamedTuple):
 
 
 class Transfer(NamedTuple):
-    """One connection in one listing. `sent` counts bytes in the limited direction."""
+    """One connection in one listing. `sent_bytes` counts bytes in the limited direction."""
 
     uptime: float
     limit: str
     peer: str
     port: int
-    sent: int
+    sent_bytes: int
     window: int
     rtt: float
     scaled: bool
@@ -51,7 +51,10 @@ class Transfer(NamedTuple):
 
 
 class QueuedSample(NamedTuple):
-    """The bulk transfer with the longest queueing delay in one listing. `others` are connections to other peers."""
+    """The bulk transfer with the longest queueing delay in one listing.
+
+    `other_connections` are connections to other peers.
+    """
 
     uptime: float
     sending: bool
@@ -59,8 +62,8 @@ class QueuedSample(NamedTuple):
     port: int
     transferred: int
     delay: float
-    others: int
-    delayed: int
+    other_connections: int
+    delayed_connections: int
     pid: int
 
 
@@ -79,7 +82,7 @@ class ProcessState(NamedTuple):
 
     name: str
     asleep: bool
-    ticks: int
+    cpu_ticks: int
 
 
 @dataclass(slots=True)
@@ -88,19 +91,19 @@ class NamespaceRows:
 
     groups: dict[tuple[object, ...], SocketGroup] = field(default_factory=dict)
     listeners: set[tuple[str, int]] = field(default_factory=set)
-    acceptors: defaultdict[int, set[int]] = field(default_factory=lambda: defaultdict(set))
+    acceptor_pids_by_port: defaultdict[int, set[int]] = field(default_factory=lambda: defaultdict(set))
     processes: defaultdict[int, list[ProcessState]] = field(default_factory=lambda: defaultdict(list))
     transfers: defaultdict[tuple[str, ...], list[Transfer]] = field(default_factory=lambda: defaultdict(list))
     connections: defaultdict[int, list[AcceptedConnections]] = field(default_factory=lambda: defaultdict(list))
-    queued: list[QueuedSample] = field(default_factory=list)
-    closing: dict[int, tuple[str, int, int]] = field(default_factory=dict)
+    queued_samples: list[QueuedSample] = field(default_factory=list)
+    closed_early_by_port: dict[int, tuple[str, int, int]] = field(default_factory=dict)
     """By port: the client that was turned away most, the connections closed at once, and all new ones."""
-    messages: dict[int, str] = field(default_factory=dict)
-    skipped: set[str] = field(default_factory=set)
-    unresolved: set[str] = field(default_factory=set)
-    diverted: set[str] = field(default_factory=set)
+    log_message_by_pid: dict[int, str] = field(default_factory=dict)
+    skip_reasons: set[str] = field(default_factory=set)
+    unresolved_clients: set[str] = field(default_factory=set)
+    diverted_clients: set[str] = field(default_factory=set)
     """Clients whose replies leave by another interface than the one that has the contacted address."""
-    observed: list[ObservedPackets] = field(default_factory=list)
+    observed_packets: list[ObservedPackets] = field(default_factory=list)
     health_checkers: set[str] = field(default_factory=set)
     """Running programs that keep trying servers which are down on purpose."""
     queries: set[tuple[str, str]] = field(default_factory=set)
@@ -122,7 +125,7 @@ class NamespaceRows:
             case ["listener", address, port]:
                 self.listeners.add((address, parse_number(port)))
             case ["acceptor", port, pid]:
-                self.acceptors[parse_number(port)].add(parse_number(pid))
+                self.acceptor_pids_by_port[parse_number(port)].add(parse_number(pid))
             case ["held", port, accepted, idle, peer, from_peer, pid]:
                 connections = AcceptedConnections(
                     accepted=parse_number(accepted),
@@ -133,7 +136,7 @@ class NamespaceRows:
                 )
                 self.connections[parse_number(port)].append(connections)
             case ["unresolved" | "diverted" as problem, address]:
-                clients = self.unresolved if problem == "unresolved" else self.diverted
+                clients = self.unresolved_clients if problem == "unresolved" else self.diverted_clients
                 clients.add(parse_ip(address))
             case ["query", local, server]:
                 self.queries.add((local, server))
@@ -141,8 +144,19 @@ class NamespaceRows:
                 if (local, server) in self.queries:
                     self.waiting_queries.append((_strip_port(local), _strip_port(server)))
             case ["says", pid, *words]:
-                self.messages[parse_number(pid)] = sanitize_text(" ".join(words), 410)
-            case ["transfer", "queued", sending, peer, port, transferred, delay, others, delayed, pid]:
+                self.log_message_by_pid[parse_number(pid)] = sanitize_text(" ".join(words), 410)
+            case [
+                "transfer",
+                "queued",
+                sending,
+                peer,
+                port,
+                transferred,
+                delay,
+                other_connections,
+                delayed_connections,
+                pid,
+            ]:
                 sample = QueuedSample(
                     uptime=self.uptime,
                     sending=sending == "1",
@@ -150,21 +164,32 @@ class NamespaceRows:
                     port=parse_number(port),
                     transferred=parse_number(transferred),
                     delay=parse_seconds(delay),
-                    others=parse_number(others),
-                    delayed=parse_number(delayed),
+                    other_connections=parse_number(other_connections),
+                    delayed_connections=parse_number(delayed_connections),
                     pid=parse_number(pid),
                 )
-                self.queued.append(sample)
-            case ["transfer", limit, inbound, peer, peer_port, local, own_port, sent, window, rtt, scaled, pid] if (
-                limit in _LIMITS
-            ):
+                self.queued_samples.append(sample)
+            case [
+                "transfer",
+                limit,
+                inbound,
+                peer,
+                peer_port,
+                local,
+                own_port,
+                sent_bytes,
+                window,
+                rtt,
+                scaled,
+                pid,
+            ] if limit in _WINDOW_LIMIT_KINDS:
                 port = own_port if inbound == "1" else peer_port
                 transfer = Transfer(
                     uptime=self.uptime,
                     limit=limit,
                     peer=parse_ip(peer),
                     port=parse_number(port),
-                    sent=parse_number(sent),
+                    sent_bytes=parse_number(sent_bytes),
                     window=parse_number(window),
                     rtt=parse_seconds(rtt),
                     scaled=scaled == "1",
@@ -173,26 +198,26 @@ class NamespaceRows:
                 self.transfers[limit, peer, peer_port, local, own_port].append(transfer)
             case _:
                 _, _, stat_line = parse_process_line(line)
-                owner, name, fields = parse_process_stat(stat_line)
-                ticks = parse_number(fields[11]) + parse_number(fields[12])  # utime and stime
-                self.processes[owner].append(ProcessState(sanitize_text(name, 64), fields[0] == "S", ticks))
+                stat_pid, name, fields = parse_process_stat(stat_line)
+                cpu_ticks = parse_number(fields[11]) + parse_number(fields[12])  # utime and stime
+                self.processes[stat_pid].append(ProcessState(sanitize_text(name, 64), fields[0] == "S", cpu_ticks))
 
 
 def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[UnrepliedEntries]]:
     """Return the rows by namespace id, and the unreplied conntrack entries. Raises ParseError."""
     namespaces: defaultdict[str, NamespaceRows] = defaultdict(NamespaceRows)
     unreplied: list[UnrepliedEntries] = []
-    current: NamespaceRows | None = None
+    current_rows: NamespaceRows | None = None
     for line in filter(None, lines):
         match line.split():
             case ["in", netns] if netns.isdecimal():
-                current = namespaces[netns]
+                current_rows = namespaces[netns]
             case ["skipped", netns, reason] if reason in SKIP_REASONS:
-                namespaces[netns].skipped.add(reason)
+                namespaces[netns].skip_reasons.add(reason)
             case ["runs", netns, program]:
                 namespaces[netns].health_checkers.add(sanitize_text(program, 16))
             case ["closing", netns, port, peer, closed, total]:
-                namespaces[netns].closing[parse_number(port)] = (
+                namespaces[netns].closed_early_by_port[parse_number(port)] = (
                     parse_ip(peer),
                     parse_number(closed),
                     parse_number(total),
@@ -207,12 +232,12 @@ def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[Unr
                     sender="" if sender == "-" else parse_ip(sender),
                     packets=parse_number(count),
                 )
-                namespaces[netns].observed.append(packets)
-            case ["unreplied", "tcp" | "udp" as protocol, to, port, recent, age, source, translated, pid]:
+                namespaces[netns].observed_packets.append(packets)
+            case ["unreplied", "tcp" | "udp" as protocol, to, port, recent_count, age, source, translated, pid]:
                 entries = UnrepliedEntries(
                     protocol=protocol,
                     port=parse_number(port),
-                    recent=parse_number(recent),
+                    recent_count=parse_number(recent_count),
                     seconds=parse_number(age),
                     source=parse_ip(source),
                     translated=translated == "1",
@@ -220,14 +245,14 @@ def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[Unr
                     to=parse_ip(to),
                 )
                 unreplied.append(entries)
-            case _ if current is not None:
-                current.add(line)
+            case _ if current_rows is not None:
+                current_rows.add(line)
             case _:
                 raise ParseError(f"expected a namespace, got {line[:60]!r}")
     return namespaces, unreplied
 
 
-_LIMITS = frozenset({"own", "peer", "buffer"})
+_WINDOW_LIMIT_KINDS = frozenset({"own", "peer", "buffer"})
 SKIP_REASONS = {
     "python3": "connections of {} are being refused or reset, but netdiag needs python3 on the host to see which",
     "namespaces": "the connections of {} were not checked: too many network namespaces have TCP errors",

@@ -220,34 +220,40 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> IpvsFacts:
         )
     if readings[0].text.strip() == "absent":
         raise NoEvidence("IPVS was loaded during the visit: run the diagnosis again")
-    first_text, not_read = split_not_read(readings[0].text)
+    first_text, not_read_reasons = split_not_read(readings[0].text)
     texts = [split_inaccessible(text) for text in (first_text, *(reading.text for reading in readings[1:]))]
     samples = [parse_reading(text) for text, _ in texts]
-    last = samples[-1]
+    last_sample = samples[-1]
     inaccessible_pids = [int(pid) for _, pids in texts for pid in pids]
-    inaccessible = [last.netns_ids[pid] for pid in inaccessible_pids if pid in last.netns_ids]
-    names = label_namespaces(other_facts)
-    labels = {pid: names[inode] for pid, inode in last.netns_ids.items()}
-    index = ReadingsIndex.of(samples, labels)
-    real_servers = [_build_real_server(key, samples, labels[key[0]], index) for key in last.servers]
+    inaccessible_netns = [last_sample.netns_ids[pid] for pid in inaccessible_pids if pid in last_sample.netns_ids]
+    label_by_netns = label_namespaces(other_facts)
+    label_by_pid = {pid: label_by_netns[inode] for pid, inode in last_sample.netns_ids.items()}
+    index = ReadingsIndex.of(samples, label_by_pid)
+    real_servers = [_build_real_server(key, samples, label_by_pid[key[0]], index) for key in last_sample.servers]
     seconds = readings[-1].uptime - readings[0].uptime
-    tables = {last.netns_ids[pid]: _build_table(pid, samples, labels[pid], seconds, index) for pid in index.services}
+    tables = {
+        last_sample.netns_ids[pid]: _build_table(pid, samples, label_by_pid[pid], seconds, index)
+        for pid in index.service_counts
+    }
     proxy = other_facts.get("kube_proxy")
     if isinstance(proxy, KubeProxyFacts) and proxy.stalled:
-        stalled = {"stalled": proxy.stalled}
+        stall_update = {"stalled": proxy.stalled}
         tables |= {
-            netns: table.model_copy(update=stalled) for netns, table in tables.items() if table.owner == "kube-proxy"
+            netns: table.model_copy(update=stall_update)
+            for netns, table in tables.items()
+            if table.owner == "kube-proxy"
         }
     return IpvsFacts(
         loaded=True,
         tables=tables,
-        services=[_build_service(pid, row, last, labels[pid], index) for pid, row in last.services],
+        services=[_build_service(pid, row, last_sample, label_by_pid[pid], index) for pid, row in last_sample.services],
         real_servers=real_servers,
         suspects=[server for server in real_servers if server.suspect],
         drained=[server for server in real_servers if server.weight == 0],
-        members=_collect_members(last, real_servers),
-        left_flows=_list_stale_flows(last, labels, tables),
-        unseen=explain_inaccessible("the IPVS settings and addresses", inaccessible, names) + not_read,
+        members=_collect_members(last_sample, real_servers),
+        left_flows=_list_stale_flows(last_sample, label_by_pid, tables),
+        unseen=explain_inaccessible("the IPVS settings and addresses", inaccessible_netns, label_by_netns)
+        + not_read_reasons,
     )
 
 
@@ -267,7 +273,9 @@ def _list_stale_flows(sample: IpvsReading, labels: Mapping[int, str], tables: Ma
                 service=service,
                 address=address,
                 removed=server is None,
-                flows=sum(count for state, count in sample.states.get(key, {}).items() if state != "NONE"),
+                flows=sum(
+                    count for state, count in sample.state_counts_by_server.get(key, {}).items() if state != "NONE"
+                ),
                 lasts=ttl,
                 idle=max(0, table.udp - ttl) if table and table.udp is not None else None,
             )
@@ -276,45 +284,45 @@ def _list_stale_flows(sample: IpvsReading, labels: Mapping[int, str], tables: Ma
 
 
 def _collect_members(sample: IpvsReading, servers: Sequence[RealServer]) -> dict[str, Members]:
-    tables = Counter(row.name for _pid, row in sample.services if row.endpoint is not None)
-    members = {name: Members(every=[], weighted=[]) for name, count in tables.items() if count == 1}
+    table_count_by_service = Counter(row.name for _pid, row in sample.services if row.endpoint is not None)
+    members = {name: Members(every=[], weighted=[]) for name, count in table_count_by_service.items() if count == 1}
     for server in sorted(servers, key=lambda server: server.address):
-        if entry := members.get(server.service):
-            entry.every.append(server.address)
+        if service_members := members.get(server.service):
+            service_members.every.append(server.address)
             if server.weight > 0:
-                entry.weighted.append(server.address)
+                service_members.weighted.append(server.address)
     return members
 
 
 def _build_real_server(key: ServerKey, samples: Sequence[IpvsReading], label: str, index: ReadingsIndex) -> RealServer:
     pid, service, address = key
-    last = samples[-1]
-    server = last.servers[key]
-    state_counts = [sample.states.get(key, {}) for sample in samples]
+    last_sample = samples[-1]
+    server = last_sample.servers[key]
+    state_counts = [sample.state_counts_by_server.get(key, {}) for sample in samples]
     test_results = [sample.test_results[key] for sample in samples if key in sample.test_results]
     group = index.groups[pid, service]
-    weighted = server.weight > 0
-    established = max(states.get("ESTABLISHED", 0) for states in state_counts)
-    if pid in last.truncated:
-        established = max(established, server.active)
-    failed = state_counts[-1].get("SYN_RECV", 0) + state_counts[-1].get("CLOSE", 0)
-    entries = sum(count for state, count in state_counts[-1].items() if state != "NONE")
+    has_weight = server.weight > 0
+    established_count = max(states.get("ESTABLISHED", 0) for states in state_counts)
+    if pid in last_sample.truncated_tables:
+        established_count = max(established_count, server.active)
+    failed_count = state_counts[-1].get("SYN_RECV", 0) + state_counts[-1].get("CLOSE", 0)
+    entry_count = sum(count for state, count in state_counts[-1].items() if state != "NONE")
     same_address_ports = group.ports_by_address.get(server.endpoint.address, [])[: _MAX_PORTS + 1]
     other_ports = sorted(port for port in same_address_ports if port != server.endpoint.port)
-    disagrees = weighted and group.is_minority_port(server.endpoint.port)
-    by_mark = service.startswith("mark ")
-    needs_family = by_mark and ":" in server.endpoint.address
-    excluded = index.excluded.get(pid)
+    has_minority_port = has_weight and group.is_minority_port(server.endpoint.port)
+    is_fwmark_service = service.startswith("mark ")
+    needs_family = is_fwmark_service and ":" in server.endpoint.address
+    excluded_addresses = index.excluded_addresses.get(pid)
     service_endpoint, _, protocol = service.rpartition("/")
     vip = service_endpoint.rpartition(":")[0].strip("[]")
-    mostly_fails = not established and failed * 2 > entries
-    suspect = not by_mark and (bool(other_ports) or disagrees or mostly_fails)
-    needs_test = suspect and weighted and server.forward == "Masq" and service.endswith("/tcp")
-    not_tried = _explain_missing_test(test_results, samples) if needs_test else ""
-    configured = (config.find_server(service, server) for config in index.configs.get(pid, ()))
-    entry = next(filter(None, configured), ConfiguredServer())
+    mostly_fails = not established_count and failed_count * 2 > entry_count
+    is_suspect = not is_fwmark_service and (bool(other_ports) or has_minority_port or mostly_fails)
+    needs_test = is_suspect and has_weight and server.forward == "Masq" and service.endswith("/tcp")
+    untested_reason = _explain_missing_test(test_results, samples) if needs_test else ""
+    configured_servers = (config.find_server(service, server) for config in index.configs.get(pid, ()))
+    configured_server = next(filter(None, configured_servers), ConfiguredServer())
     return RealServer(
-        netns=last.netns_ids[pid],
+        netns=last_sample.netns_ids[pid],
         netns_label=label,
         service=service,
         address=address,
@@ -322,25 +330,25 @@ def _build_real_server(key: ServerKey, samples: Sequence[IpvsReading], label: st
         weight=server.weight,
         active=server.active,
         inactive=server.inactive,
-        established=established,
+        established=established_count,
         syn_recv=min(states.get("SYN_RECV", 0) for states in state_counts),
-        failed=failed,
-        entries=entries,
+        failed=failed_count,
+        entries=entry_count,
         other_ports=other_ports,
-        port_disagrees=disagrees,
-        others_weighted=group.weighted - 1 if weighted else group.weighted,
+        port_disagrees=has_minority_port,
+        others_weighted=group.weighted_count - 1 if has_weight else group.weighted_count,
         appeared=key not in samples[0].servers,
-        left_alone=not by_mark and excluded is not None and bool(excluded.contains(vip)),
-        suspect=suspect,
+        left_alone=not is_fwmark_service and excluded_addresses is not None and bool(excluded_addresses.contains(vip)),
+        suspect=is_suspect,
         attempts=len(test_results),
-        refused=None if not_tried else test_results.count("refused"),
+        refused=None if untested_reason else test_results.count("refused"),
         accepted=test_results.count("accepted"),
         unanswered=test_results.count("silent") + test_results.count("unreachable"),
-        sibling_accepts=any(sibling != address for sibling in group.accepting),
-        not_tried=not_tried,
-        configured_at=entry.location,
-        health_check_at=entry.check_location,
-        inhibit_on_failure=entry.inhibit_on_failure,
+        sibling_accepts=any(sibling != address for sibling in group.accepting_servers),
+        not_tried=untested_reason,
+        configured_at=configured_server.location,
+        health_check_at=configured_server.check_location,
+        inhibit_on_failure=configured_server.inhibit_on_failure,
         service_option=_SERVICE_OPTIONS.get(protocol, "-f"),
         service_address=service.removeprefix("mark ").partition("/")[0],
         forward_option=_FORWARD_OPTIONS.get(server.forward, "-g") + ("6" if needs_family else ""),
@@ -372,41 +380,43 @@ def _build_service(
         mark=row.mark,
         scheduler=sanitize_text(row.scheduler, 20),
         persistent="persistent" in row.flags,
-        real_servers=group.servers,
-        weighted=group.weighted,
-        bound=index.local[pid].contains(row.endpoint.address) if row.endpoint and pid in index.local else None,
+        real_servers=group.server_count,
+        weighted=group.weighted_count,
+        bound=index.local_addresses[pid].contains(row.endpoint.address)
+        if row.endpoint and pid in index.local_addresses
+        else None,
     )
 
 
 def _build_table(pid: int, samples: Sequence[IpvsReading], label: str, seconds: float, index: ReadingsIndex) -> Table:
-    last = samples[-1]
-    states = last.table_states.get(pid, {})
+    last_sample = samples[-1]
+    states = last_sample.state_counts_by_table.get(pid, {})
     tcp = tcpfin = udp = None
-    unread = "they were not read"
+    unread_reason = "they were not read"
     for output in (sample.timeouts[pid] for sample in samples if pid in sample.timeouts):
         try:
             (tcp, tcpfin, udp) = _ipvs.parse_timeouts(output)
-            unread = ""
+            unread_reason = ""
         except ParseError as error:
-            unread = sanitize_text(str(error))
-    totals = [sample.totals[pid] for sample in samples if pid in sample.totals]
+            unread_reason = sanitize_text(str(error))
+    totals = [sample.connection_totals[pid] for sample in samples if pid in sample.connection_totals]
     increase = totals[-1] - totals[0] if len(totals) == len(samples) else -1
     configs = index.configs.get(pid) or [LvsConfig(0, "", complete=False)]
     config = next((config for config in configs if config.timeouts_location), configs[0])
     return Table(
         netns_label=label,
         owner=next((sample.owners[pid] for sample in samples if pid in sample.owners), ""),
-        services=index.services[pid],
-        real_servers=index.servers.get(pid, 0),
-        buckets=last.buckets.get(pid, 0),
+        services=index.service_counts[pid],
+        real_servers=index.server_counts.get(pid, 0),
+        buckets=last_sample.buckets.get(pid, 0),
         entries=sum(states.values()),
-        unread_entries=_count_unread(last, pid, sum(states.values())),
+        unread_entries=_count_unread(last_sample, pid, sum(states.values())),
         states=states,
         connections_per_second=round(increase / seconds, 2) if seconds > 0 and increase >= 0 else None,
         tcp=tcp,
         tcpfin=tcpfin,
         udp=udp,
-        unread=unread,
+        unread=unread_reason,
         sysctls=next((sample.sysctls[pid] for sample in samples if pid in sample.sysctls), {}),
         keepalived_pid=config.pid,
         keepalived_config=config.path,
@@ -415,14 +425,14 @@ def _build_table(pid: int, samples: Sequence[IpvsReading], label: str, seconds: 
     )
 
 
-def _count_unread(sample: IpvsReading, pid: int, read: int) -> int:
+def _count_unread(sample: IpvsReading, pid: int, entries_read: int) -> int:
     """Estimate the skipped entries from the real servers' own connection counts."""
-    if pid not in sample.truncated:
+    if pid not in sample.truncated_tables:
         return 0
     connection_count = sum(
         row.active + row.inactive for (table_pid, _, _), row in sample.servers.items() if table_pid == pid
     )
-    return max(1, connection_count - read)
+    return max(1, connection_count - entries_read)
 
 
 PROBE = Probe(

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from bot.core.visit.probe import ParseError
-from bot.probes._keepalived_files import Budget
+from bot.probes._keepalived_files import ParseBudget
 from bot.probes.ipvs.keepalived import LvsConfig, parse_config
 from bot.probes.ipvs.reading import IpvsReading
 
@@ -17,15 +17,15 @@ _MAX_NETWORKS = 32
 class ServerGroup:
     """Real servers of one service. Ports are counted only for servers with a weight above 0."""
 
-    servers: int = 0
-    weighted: int = 0
-    ports: Counter[int] = field(default_factory=Counter)
+    server_count: int = 0
+    weighted_count: int = 0
+    server_count_by_port: Counter[int] = field(default_factory=Counter)
     ports_by_address: dict[str, list[int]] = field(default_factory=dict)
-    accepting: set[str] = field(default_factory=set)
+    accepting_servers: set[str] = field(default_factory=set)
 
     def is_minority_port(self, port: int) -> bool:
         """Return whether at least half of the servers with weight use another port."""
-        return self.weighted > 1 and self.ports[port] * 2 <= self.weighted
+        return self.weighted_count > 1 and self.server_count_by_port[port] * 2 <= self.weighted_count
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,13 +62,13 @@ class AddressSet:
 
 @dataclass(frozen=True, slots=True)
 class ReadingsIndex:
-    """Lookup tables by pid. `excluded` holds the addresses that the table's owner does not manage."""
+    """Lookup tables by pid. `excluded_addresses` holds the addresses that the table's owner does not manage."""
 
     groups: Mapping[tuple[int, str], ServerGroup]
-    local: Mapping[int, AddressSet]
-    excluded: Mapping[int, AddressSet]
-    services: Mapping[int, int]
-    servers: Mapping[int, int]
+    local_addresses: Mapping[int, AddressSet]
+    excluded_addresses: Mapping[int, AddressSet]
+    service_counts: Mapping[int, int]
+    server_counts: Mapping[int, int]
     configs: Mapping[int, Sequence[LvsConfig]] = field(default_factory=dict)
 
     @staticmethod
@@ -78,30 +78,35 @@ class ReadingsIndex:
         groups: dict[tuple[int, str], ServerGroup] = {(pid, row.name): ServerGroup() for pid, row in last.services}
         for (pid, service, _at), server in last.servers.items():
             group = groups.setdefault((pid, service), ServerGroup())
-            group.servers += 1
+            group.server_count += 1
             if server.weight > 0:
-                group.weighted += 1
-                group.ports[server.endpoint.port] += 1
+                group.weighted_count += 1
+                group.server_count_by_port[server.endpoint.port] += 1
                 group.ports_by_address.setdefault(server.endpoint.address, []).append(server.endpoint.port)
         for sample in samples:
             for (pid, service, address), verdict in sample.test_results.items():
                 if verdict == "accepted" and (pid, service) in groups:
-                    groups[pid, service].accepting.add(address)
+                    groups[pid, service].accepting_servers.add(address)
         # Addresses and configurations are only read in the first sample.
         return ReadingsIndex(
             groups=groups,
-            local={pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.local.items()},
-            excluded={pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.excluded.items()},
-            services=Counter(pid for pid, _row in last.services),
-            servers=Counter(pid for pid, _, _ in last.servers),
+            local_addresses={
+                pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.local_addresses.items()
+            },
+            excluded_addresses={
+                pid: AddressSet.of(entries) for sample in samples for pid, entries in sample.excluded_cidrs.items()
+            },
+            service_counts=Counter(pid for pid, _row in last.services),
+            server_counts=Counter(pid for pid, _, _ in last.servers),
             configs=_parse_configs(samples[0], labels or {}),
         )
 
 
 def _parse_configs(sample: IpvsReading, labels: Mapping[int, str]) -> dict[int, list[LvsConfig]]:
     """Parse the host's own configurations first, so that those in a user's namespace cannot use up their budget."""
-    budget = Budget()
-    tables = sorted(sample.configs, key=lambda table: labels.get(table) != "host")
+    budget = ParseBudget()
+    table_pids = sorted(sample.configs, key=lambda table_pid: labels.get(table_pid) != "host")
     return {
-        table: [parse_config(pid, files, budget) for pid, files in sample.configs[table].items()] for table in tables
+        table_pid: [parse_config(pid, files, budget) for pid, files in sample.configs[table_pid].items()]
+        for table_pid in table_pids
     }

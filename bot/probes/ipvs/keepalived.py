@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.scripts import read_script
-from bot.probes._keepalived_files import MAX_DEPTH, UNRESOLVED, Budget, Statement, read_statements
+from bot.probes._keepalived_files import MAX_INCLUDE_DEPTH, UNRESOLVED, ParseBudget, Statement, read_statements
 from bot.probes.ipvs.tables import RealServerRow, SocketAddress
 
 FILTER = read_script(__name__, "filter_keepalived.awk")
@@ -19,19 +19,19 @@ _IPV6_RANGE = re.compile(r"([0-9a-f:]*:)([0-9a-f]{1,4})-(?:\1)?([0-9a-f]{1,4})",
 
 @dataclass(slots=True)
 class _Block:
-    head: Statement
+    statement: Statement
     body: list["_Block"] = field(default_factory=list)
 
     def find(self, *keywords: str) -> list["_Block"]:
-        return [block for block in self.body if block.head.words[0] in keywords]
+        return [block for block in self.body if block.statement.words[0] in keywords]
 
     def argument(self, index: int) -> str:
-        words = self.head.words
+        words = self.statement.words
         return words[index] if index < len(words) else ""
 
     @property
     def location(self) -> str:
-        return f"{sanitize_text(self.head.path, 200)}:{self.head.line}"
+        return f"{sanitize_text(self.statement.path, 200)}:{self.statement.line}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -65,11 +65,11 @@ class LvsConfig:
         return next(iter(entries.values()), None)
 
 
-def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budget: Budget) -> LvsConfig:
+def parse_config(pid: int, files: Mapping[str, Sequence[tuple[int, str]]], budget: ParseBudget) -> LvsConfig:
     """Parse the filtered files of one keepalived; the first is the main file. Raises ParseError."""
-    main = next(iter(files))
-    root, complete = _build_tree(read_statements(files, main, budget))
-    config = LvsConfig(pid, sanitize_text(main, 200), complete=complete)
+    main_path = next(iter(files))
+    root, complete = _build_tree(read_statements(files, main_path, budget))
+    config = LvsConfig(pid, sanitize_text(main_path, 200), complete=complete)
     for section in root.body:
         for line in section.find("lvs_timeouts"):
             config.timeouts_location = line.location
@@ -95,7 +95,7 @@ def _build_tree(statements: Iterable[Statement]) -> tuple[_Block, bool]:
         words = statement.words
         if words == ["}"] and len(stack) > 1:
             stack.pop()
-        elif words in (["}"], [UNRESOLVED]) or len(stack) > MAX_DEPTH:
+        elif words in (["}"], [UNRESOLVED]) or len(stack) > MAX_INCLUDE_DEPTH:
             complete = False
         elif words[-1] == "{":
             block = _Block(statement._replace(words=words[:-1] or ["block"]))
@@ -109,32 +109,34 @@ def _build_tree(statements: Iterable[Statement]) -> tuple[_Block, bool]:
 def _list_servers(block: _Block, groups: Mapping[str, _Block]) -> Iterator[tuple[str, str, ConfiguredServer]]:
     """Return service, address and entry for each server of a `virtual_server`. Raises KeyError or ValueError."""
     protocol = next((line.argument(1).lower() for line in block.find("protocol")), "udp")
-    grouped = block.argument(1) == "group"
-    if grouped:
+    uses_group = block.argument(1) == "group"
+    if uses_group:
         members = groups[block.argument(2)].body
     else:
-        members = [_Block(block.head._replace(words=block.head.words[1:]))]
-    inherited = _inhibits(block, default=False)
+        members = [_Block(block.statement._replace(words=block.statement.words[1:]))]
+    inhibits_by_default = _inhibits(block, default=False)
     for server in block.find("real_server", "sorry_server"):
         address = str(ipaddress.ip_address(server.argument(1)))
-        check = next((other.location for other in server.body if _CHECKER.fullmatch(other.head.words[0])), "")
-        inhibit_on_failure = _inhibits(server, default=inherited)
+        check_location = next(
+            (other.location for other in server.body if _CHECKER.fullmatch(other.statement.words[0])), ""
+        )
+        inhibit_on_failure = _inhibits(server, default=inhibits_by_default)
         for member in members:
-            for service, service_port in _list_services(member.head.words, protocol):
+            for service, service_port in _list_services(member.statement.words, protocol):
                 port = int(server.argument(2) or 0) or service_port
-                yield service, address, ConfiguredServer(port, server.location, check, inhibit_on_failure)
+                yield service, address, ConfiguredServer(port, server.location, check_location, inhibit_on_failure)
 
 
 def _list_services(words: Sequence[str], protocol: str) -> Iterator[tuple[str, int]]:
     """Return name and port for `ADDRESS [PORT]`, `FIRST-LAST [PORT]` or `fwmark N`. Raises ValueError."""
     target = words[0] if words else "0"
-    number = words[1] if len(words) > 1 else "0"
+    port_or_mark = words[1] if len(words) > 1 else "0"
     if target == "fwmark":
-        yield f"mark {int(number)}", 0
+        yield f"mark {int(port_or_mark)}", 0
         return
-    span = _IPV4_RANGE.fullmatch(target) or _IPV6_RANGE.fullmatch(target)
-    if span:
-        prefix, first_suffix, last_suffix = span.groups()
+    range_match = _IPV4_RANGE.fullmatch(target) or _IPV6_RANGE.fullmatch(target)
+    if range_match:
+        prefix, first_suffix, last_suffix = range_match.groups()
         first = ipaddress.ip_address(prefix + first_suffix)
         last = ipaddress.ip_address(prefix + last_suffix)
     else:
@@ -142,7 +144,7 @@ def _list_services(words: Sequence[str], protocol: str) -> Iterator[tuple[str, i
     if int(last) < int(first):  # it has no entries, so the budget would not limit the work
         raise ValueError(f"the range {target} is reversed")
     for offset in range(int(last) - int(first) + 1):
-        yield f"{SocketAddress(str(first + offset), int(number))}/{protocol}", int(number)
+        yield f"{SocketAddress(str(first + offset), int(port_or_mark))}/{protocol}", int(port_or_mark)
 
 
 def _inhibits(block: _Block, *, default: bool) -> bool:

@@ -22,18 +22,18 @@ class IpvsReading:
     services: list[tuple[int, _ipvs.VirtualServiceRow]] = field(default_factory=list)
     servers: dict[ServerKey, _ipvs.RealServerRow] = field(default_factory=dict)
     buckets: dict[int, int] = field(default_factory=dict)
-    states: dict[ServerKey, dict[str, int]] = field(default_factory=dict)
-    table_states: dict[int, dict[str, int]] = field(default_factory=dict)
+    state_counts_by_server: dict[ServerKey, dict[str, int]] = field(default_factory=dict)
+    state_counts_by_table: dict[int, dict[str, int]] = field(default_factory=dict)
     udp_ttls: dict[ServerKey, int] = field(default_factory=dict)
-    truncated: set[int] = field(default_factory=set)
+    truncated_tables: set[int] = field(default_factory=set)
     """Tables whose connections were only sampled."""
-    totals: dict[int, int] = field(default_factory=dict)
+    connection_totals: dict[int, int] = field(default_factory=dict)
     test_results: dict[ServerKey, str] = field(default_factory=dict)
     owners: dict[int, str] = field(default_factory=dict)
     timeouts: dict[int, str] = field(default_factory=dict)
     sysctls: dict[int, dict[str, str]] = field(default_factory=dict)
-    local: dict[int, list[str]] = field(default_factory=dict)
-    excluded: dict[int, list[str]] = field(default_factory=dict)
+    local_addresses: dict[int, list[str]] = field(default_factory=dict)
+    excluded_cidrs: dict[int, list[str]] = field(default_factory=dict)
     has_test_client: bool = True
     configs: dict[int, dict[int, dict[str, list[tuple[int, str]]]]] = field(default_factory=dict)
     """Numbered lines of keepalived's configuration by table, pid of keepalived and path."""
@@ -82,15 +82,17 @@ def _parse_detail(reading: IpvsReading, words: list[str], netns_ids: Mapping[int
 
 
 def _add_connections(reading: IpvsReading, pid: int, rest: list[str]) -> None:
-    protocol, vip, vport, dip, dport, state, count = rest
+    protocol, vip, vport, server_address, server_port, state, count = rest
     if state != "NONE":  # the template of a persistent service is not a connection
-        table_counts = reading.table_states.setdefault(pid, {})
+        table_counts = reading.state_counts_by_table.setdefault(pid, {})
         name = sanitize_text(state, 20)
         table_counts[name] = table_counts.get(name, 0) + parse_number(count)
     if protocol not in _ipvs.PROTOCOLS:
         return
     service = f"{_ipvs.parse_address_columns(vip, vport)}/{_ipvs.PROTOCOLS[protocol]}"
-    server_counts = reading.states.setdefault((pid, service, str(_ipvs.parse_address_columns(dip, dport))), {})
+    server_counts = reading.state_counts_by_server.setdefault(
+        (pid, service, str(_ipvs.parse_address_columns(server_address, server_port))), {}
+    )
     server_counts[state] = server_counts.get(state, 0) + parse_number(count)
 
 
@@ -113,13 +115,15 @@ def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> N
         case "conn":
             _add_connections(reading, pid, rest)
         case "lasts":
-            vip, vport, dip, dport, seconds = rest
+            vip, vport, server_address, server_port, seconds = rest
             service = f"{_ipvs.parse_address_columns(vip, vport)}/udp"
-            reading.udp_ttls[pid, service, str(_ipvs.parse_address_columns(dip, dport))] = parse_number(seconds)
+            reading.udp_ttls[pid, service, str(_ipvs.parse_address_columns(server_address, server_port))] = (
+                parse_number(seconds)
+            )
         case "cut":
-            reading.truncated.add(pid)
+            reading.truncated_tables.add(pid)
         case "total":
-            reading.totals[pid] = _ipvs.parse_connection_total(rest)
+            reading.connection_totals[pid] = _ipvs.parse_connection_total(rest)
         case "owner":  # the first one was found by its own network device, which is the most reliable sign
             reading.owners.setdefault(pid, sanitize_text(" ".join(rest), 40))
         case "timeout":
@@ -127,9 +131,9 @@ def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> N
         case "sysctl":
             reading.sysctls.setdefault(pid, {})[sanitize_text(rest[0], 60)] = sanitize_text(rest[1], 40)
         case "local" | "excluded":
-            addresses_by_pid = reading.local if kind == "local" else reading.excluded
+            addresses_by_pid = reading.local_addresses if kind == "local" else reading.excluded_cidrs
             addresses_by_pid.setdefault(pid, []).append(rest[0])
         case "connect":
-            vip, dip, result = rest
+            vip, server_address, result = rest
             service = f"{_ipvs.parse_socket_address(vip)}/tcp"
-            reading.test_results[pid, service, str(_ipvs.parse_socket_address(dip))] = result
+            reading.test_results[pid, service, str(_ipvs.parse_socket_address(server_address))] = result

@@ -11,11 +11,11 @@ from bot.probes._text import format_socket, parse_number
 FORWARDING_METHODS = ("Masq", "Route", "Tunnel", "Local", "FullNat")
 PROTOCOLS = {"TCP": "tcp", "UDP": "udp", "SCTP": "sctp"}
 
-_HEX4 = re.compile(r"([0-9A-F]{8}):([0-9A-F]{4})")
-_HEX6 = re.compile(r"\[((?:[0-9a-f]{4}:){7}[0-9a-f]{4})\]:([0-9A-F]{4})")
-_DECIMAL = re.compile(r"(?:\[([0-9a-f:.]{2,45})\]|([0-9.]{7,15})):([0-9]{1,5})")
+_HEX_ENDPOINT4 = re.compile(r"([0-9A-F]{8}):([0-9A-F]{4})")
+_HEX_ENDPOINT6 = re.compile(r"\[((?:[0-9a-f]{4}:){7}[0-9a-f]{4})\]:([0-9A-F]{4})")
+_DECIMAL_ENDPOINT = re.compile(r"(?:\[([0-9a-f:.]{2,45})\]|([0-9.]{7,15})):([0-9]{1,5})")
 _TIMEOUT = re.compile(r"Timeout \(tcp tcpfin udp\): (\d{1,9}) (\d{1,9}) (\d{1,9})")
-_SIZE = re.compile(r"IP Virtual Server version [\d.]{1,12} \(size=(\d{1,12})\)")
+_TABLE_SIZE_LINE = re.compile(r"IP Virtual Server version [\d.]{1,12} \(size=(\d{1,12})\)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,11 +66,11 @@ def _parse_address(text: str) -> str:
 @lru_cache(maxsize=65_536)  # the same few endpoints appear in many rows
 def parse_socket_address(text: str) -> SocketAddress:
     """Parse `0A090001:18EB` or `[fd00:…]:0050` (hexadecimal), `10.9.0.1:6379` or `[fd00::1]:80`. Raises ParseError."""
-    if match := _HEX4.fullmatch(text):
+    if match := _HEX_ENDPOINT4.fullmatch(text):
         return SocketAddress(".".join(map(str, bytes.fromhex(match[1]))), int(match[2], 16))
-    if match := _HEX6.fullmatch(text):
+    if match := _HEX_ENDPOINT6.fullmatch(text):
         return SocketAddress(_parse_address(match[1]), int(match[2], 16))
-    match = _DECIMAL.fullmatch(text)
+    match = _DECIMAL_ENDPOINT.fullmatch(text)
     if match is None or int(match[3]) > 65535:  # noqa: PLR2004 - the last port
         raise ParseError(f"expected a numeric address and port, got {text[:60]!r}")
     ipv6_address, ipv4_address, port = match.groups()
@@ -112,7 +112,7 @@ def parse_real_server(line: str) -> RealServerRow:
 
 def parse_table_size(line: str) -> int | None:
     """Return the number of hash buckets if this is the title line, otherwise None."""
-    match = _SIZE.match(line)
+    match = _TABLE_SIZE_LINE.match(line)
     return int(match[1]) if match else None
 
 

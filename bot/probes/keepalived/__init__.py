@@ -23,7 +23,7 @@ from bot.core.visit.probe import (
 from bot.core.visit.units import ClockTicks, Seconds, Share
 from bot.core.visit.unprivileged import split_not_read
 from bot.probes._cgroup import parse_cgroup
-from bot.probes._keepalived_files import Budget
+from bot.probes._keepalived_files import ParseBudget
 from bot.probes._text import InNamespace, elapsed_seconds, parse_number, parse_start_time, require_evidence
 from bot.probes.keepalived.config import STANDARD_GROUPS, VirtualRouter, parse_routers
 from bot.probes.keepalived.reading import (
@@ -146,54 +146,68 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
         return KeepalivedFacts(running=False, seconds=seconds, steal=0.0, cpu_pressure=0.0, instances=[])
     require_evidence(other_facts, "netns")
     seconds = elapsed_seconds(readings)
-    first_text, not_read = split_not_read(readings[0].text)
-    if not_read:
-        raise NoEvidence(not_read[0])
-    first = parse_reading(first_text)
-    last = parse_reading(readings[-1].text)
-    if first.has_other_vrrp_socket:  # keepalived.conf can rename the processes
+    first_text, not_read_reasons = split_not_read(readings[0].text)
+    if not_read_reasons:
+        raise NoEvidence(not_read_reasons[0])
+    first_reading = parse_reading(first_text)
+    last_reading = parse_reading(readings[-1].text)
+    if first_reading.has_other_vrrp_socket:  # keepalived.conf can rename the processes
         raise NoEvidence("a process has a VRRP socket, but none is named keepalived")
-    parents = {pid: parse_number(fields[1]) for pid, (_, fields) in first.stats.items()}
-    daemons = [pid for pid in first.stats if parents[pid] not in first.stats]
-    unread = {pid: reason for pid in daemons if (reason := _explain_unread(pid, first))}
-    daemons = [pid for pid in daemons if pid not in unread]
-    if unread and not daemons:
-        raise NoEvidence(next(iter(unread.values())))
+    parent_by_pid = {pid: parse_number(fields[1]) for pid, (_, fields) in first_reading.stats.items()}
+    daemon_pids = [pid for pid in first_reading.stats if parent_by_pid[pid] not in first_reading.stats]
+    unread_reason_by_pid = {pid: reason for pid in daemon_pids if (reason := _explain_unread(pid, first_reading))}
+    daemon_pids = [pid for pid in daemon_pids if pid not in unread_reason_by_pid]
+    if unread_reason_by_pid and not daemon_pids:
+        raise NoEvidence(next(iter(unread_reason_by_pid.values())))
     instances: dict[int, list[VrrpInstance]] = {}
-    remaining = MAX_INSTANCES
-    budget = Budget()
+    instances_left = MAX_INSTANCES
+    budget = ParseBudget()
     # Pid 0 stands for a keepalived that is configured but not running.
-    for pid in _sort_by_trust(daemons, first) or [0]:
-        router_pid = _find_vrrp_process(pid, first, parents) if pid else 0
+    for pid in _sort_by_trust(daemon_pids, first_reading) or [0]:
+        router_pid = _find_vrrp_process(pid, first_reading, parent_by_pid) if pid else 0
         try:
-            configured = parse_routers(first.files.get(pid, {}), first.main_config.get(pid, ""), budget)
+            configured_routers = parse_routers(
+                first_reading.files.get(pid, {}), first_reading.main_config.get(pid, ""), budget
+            )
         except ParseError as error:
-            if len(daemons) <= 1:
+            if len(daemon_pids) <= 1:
                 raise
-            unread[pid] = f"the configuration of keepalived[{pid}] cannot be parsed: {error}"
+            unread_reason_by_pid[pid] = f"the configuration of keepalived[{pid}] cannot be parsed: {error}"
             continue
-        if budget.lines < 0 or any(router.truncated for router in configured):
-            unread[pid] = f"the configuration of keepalived[{pid}] was only partly read"
-        selected = configured[: min(remaining, MAX_DAEMON_INSTANCES)]
-        remaining -= len(selected)
-        if len(selected) < len(configured):
-            unread[pid] = f"only {len(selected)} of the {len(configured)} VRRP instances of keepalived[{pid}] were read"
-        instances[pid] = [_build_instance(router, router_pid, first, last, other_facts) for router in selected]
+        if budget.lines < 0 or any(router.truncated for router in configured_routers):
+            unread_reason_by_pid[pid] = f"the configuration of keepalived[{pid}] was only partly read"
+        selected_routers = configured_routers[: min(instances_left, MAX_DAEMON_INSTANCES)]
+        instances_left -= len(selected_routers)
+        if len(selected_routers) < len(configured_routers):
+            unread_reason_by_pid[pid] = (
+                f"only {len(selected_routers)} of the {len(configured_routers)} "
+                f"VRRP instances of keepalived[{pid}] were read"
+            )
+        instances[pid] = [
+            _build_instance(router, router_pid, first_reading, last_reading, other_facts) for router in selected_routers
+        ]
     return KeepalivedFacts(
-        running=bool(first.stats),
+        running=bool(first_reading.stats),
         seconds=round(seconds, 2),
-        steal=_compute_steal(first.cpu, last.cpu),
-        stolen_since_boot=last.cpu[_STEAL_INDEX] / _TICKS_PER_SECOND if len(last.cpu) > _STEAL_INDEX else 0.0,
-        cpu_pressure=round(min(1.0, max(0, last.pressure - first.pressure) / 1e6 / seconds), 3),
+        steal=_compute_steal(first_reading.cpu_times, last_reading.cpu_times),
+        stolen_since_boot=last_reading.cpu_times[_STEAL_INDEX] / _TICKS_PER_SECOND
+        if len(last_reading.cpu_times) > _STEAL_INDEX
+        else 0.0,
+        cpu_pressure=round(
+            min(
+                1.0, max(0, last_reading.cpu_stall_microseconds - first_reading.cpu_stall_microseconds) / 1e6 / seconds
+            ),
+            3,
+        ),
         instances=[instance for pid in sorted(instances) for instance in instances[pid]],
-        unseen=list(unread.values()),
+        unseen=list(unread_reason_by_pid.values()),
     )
 
 
-def _sort_by_trust(daemons: Sequence[int], reading: KeepalivedReading) -> list[int]:
+def _sort_by_trust(daemon_pids: Sequence[int], reading: KeepalivedReading) -> list[int]:
     """Put root's daemons first. Otherwise keep the script's order, which begins with those that manage the host."""
     position = {pid: number for number, pid in enumerate(reading.files)}
-    return sorted(daemons, key=lambda pid: (reading.uids.get(pid, 0) != 0, position[pid]))
+    return sorted(daemon_pids, key=lambda pid: (reading.uids.get(pid, 0) != 0, position[pid]))
 
 
 def _explain_unread(daemon: int, reading: KeepalivedReading) -> str | None:
@@ -210,40 +224,46 @@ def _explain_unread(daemon: int, reading: KeepalivedReading) -> str | None:
     return None
 
 
-def _find_vrrp_process(daemon: int, reading: KeepalivedReading, parents: Mapping[int, int]) -> int:
+def _find_vrrp_process(daemon: int, reading: KeepalivedReading, parent_by_pid: Mapping[int, int]) -> int:
     """Return the child with VRRP sockets, else the one named keepalived_vrrp, else the youngest, else the daemon."""
-    children = [pid for pid in reading.stats if parents[pid] == daemon]
-    holders = {reading.holders[inode] for inode in reading.drops_by_inode if inode in reading.holders}
-    with_sockets = [pid for pid in children if pid in holders]
-    named = [pid for pid in children if reading.stats[pid][0] == "keepalived_vrrp"]
-    candidates = with_sockets or named
+    children = [pid for pid in reading.stats if parent_by_pid[pid] == daemon]
+    socket_holder_pids = {
+        reading.pid_by_socket_inode[inode] for inode in reading.drops_by_inode if inode in reading.pid_by_socket_inode
+    }
+    with_sockets = [pid for pid in children if pid in socket_holder_pids]
+    named_children = [pid for pid in children if reading.stats[pid][0] == "keepalived_vrrp"]
+    candidates = with_sockets or named_children
     return candidates[0] if candidates else max(children, default=daemon)
 
 
 def _build_instance(
-    router: VirtualRouter, pid: int, first: KeepalivedReading, last: KeepalivedReading, other_facts: JoinedFacts
+    router: VirtualRouter,
+    pid: int,
+    first_reading: KeepalivedReading,
+    last_reading: KeepalivedReading,
+    other_facts: JoinedFacts,
 ) -> VrrpInstance:
-    netns = first.netns_by_pid.get(pid, "") if pid else next(iter(first.addresses), "")
-    membership = parse_cgroup(first.cgroups.get(pid, ()))
-    local_addresses = first.addresses.get(netns, NO_ADDRESSES)
+    netns = first_reading.netns_by_pid.get(pid, "") if pid else next(iter(first_reading.addresses), "")
+    membership = parse_cgroup(first_reading.cgroups.get(pid, ()))
+    local_addresses = first_reading.addresses.get(netns, NO_ADDRESSES)
     # With use_vmac, the addresses are on a macvlan interface.
     links = {router.interface, router.vmac, f"vrrp.{router.vrid}", f"vrrp1.{router.vrid}"}
     held_before = _find_assigned_vips(local_addresses, router, links)
-    held_after = _find_assigned_vips(last.addresses.get(netns, NO_ADDRESSES), router, links)
-    joined = (last.groups_joined6 if router.ipv6 else last.groups_joined).get(pid, set())
-    prefix = "Ip6" if router.ipv6 else ""
+    held_after = _find_assigned_vips(last_reading.addresses.get(netns, NO_ADDRESSES), router, links)
+    joined_interfaces = (last_reading.groups_joined6 if router.ipv6 else last_reading.groups_joined).get(pid, set())
+    counter_prefix = "Ip6" if router.ipv6 else ""
     addresses = sorted(router.addresses, key=lambda address: address.startswith("fe80:"))
-    _, first_stat = first.stats.get(pid, ("", []))
-    _, stat = last.stats.get(pid, ("", []))
+    _, first_stat = first_reading.stats.get(pid, ("", []))
+    _, stat = last_reading.stats.get(pid, ("", []))
     is_same_process = first_stat[19:20] == stat[19:20]  # the start time, if the process exists
-    runs = wait = None
+    time_slices = run_delay_ns = None
     if is_same_process:
-        wait = _compute_increase(first.run_delays, last.run_delays, pid)
-        runs = _compute_increase(first.time_slices, last.time_slices, pid)
-        if runs is None:
-            runs = _compute_increase(first.context_switches, last.context_switches, pid)
-    before = first.multicast.get(pid, {})
-    after = last.multicast.get(pid, {})
+        run_delay_ns = _compute_increase(first_reading.run_delays, last_reading.run_delays, pid)
+        time_slices = _compute_increase(first_reading.time_slices, last_reading.time_slices, pid)
+        if time_slices is None:
+            time_slices = _compute_increase(first_reading.context_switches, last_reading.context_switches, pid)
+    multicast_before = first_reading.multicast_counters.get(pid, {})
+    multicast_after = last_reading.multicast_counters.get(pid, {})
     return VrrpInstance(
         name=sanitize_text(router.name, 64),
         netns=netns,
@@ -268,20 +288,24 @@ def _build_instance(
         networks=_find_own_networks(local_addresses, router),
         peers=router.peers,
         tracked=[sanitize_text(name, 64) for name in router.tracked],
-        joined=bool(router.peers) or router.multicast_group not in STANDARD_GROUPS or not joined.isdisjoint(links),
-        multicast_in=_compute_increase(before, after, f"{prefix}InMcastPkts"),
-        multicast_out=_compute_increase(before, after, f"{prefix}OutMcastPkts"),
-        adverts_dropped=max(0, last.drops.get(pid, 0) - first.drops.get(pid, 0)),
-        runs=runs,
-        waited=None if wait is None else round(wait / 1e9, 3),
-        waited_since_start=round(last.run_delays[pid] / 1e9, 3) if is_same_process and pid in last.run_delays else None,
-        slices_since_start=last.time_slices.get(pid) if is_same_process else None,
-        stopped=_is_stopped(first, pid) and _is_stopped(last, pid),
-        throttled=_compute_increase(first.throttled_by_pid, last.throttled_by_pid, pid)
-        or max(0, last.throttled - first.throttled),
-        realtime_denied=pid in last.no_realtime,
-        config=sanitize_text(first.main_config.get(pid, "keepalived.conf"), 200),
-        uid=first.uids.get(pid, 0),
+        joined=bool(router.peers)
+        or router.multicast_group not in STANDARD_GROUPS
+        or not joined_interfaces.isdisjoint(links),
+        multicast_in=_compute_increase(multicast_before, multicast_after, f"{counter_prefix}InMcastPkts"),
+        multicast_out=_compute_increase(multicast_before, multicast_after, f"{counter_prefix}OutMcastPkts"),
+        adverts_dropped=max(0, last_reading.drops_by_pid.get(pid, 0) - first_reading.drops_by_pid.get(pid, 0)),
+        runs=time_slices,
+        waited=None if run_delay_ns is None else round(run_delay_ns / 1e9, 3),
+        waited_since_start=round(last_reading.run_delays[pid] / 1e9, 3)
+        if is_same_process and pid in last_reading.run_delays
+        else None,
+        slices_since_start=last_reading.time_slices.get(pid) if is_same_process else None,
+        stopped=_is_stopped(first_reading, pid) and _is_stopped(last_reading, pid),
+        throttled=_compute_increase(first_reading.throttled_by_pid, last_reading.throttled_by_pid, pid)
+        or max(0, last_reading.throttled_periods - first_reading.throttled_periods),
+        realtime_denied=pid in last_reading.realtime_denied_pids,
+        config=sanitize_text(first_reading.main_config.get(pid, "keepalived.conf"), 200),
+        uid=first_reading.uids.get(pid, 0),
     )
 
 
@@ -330,9 +354,9 @@ def _find_own_networks(local_addresses: NamespaceAddresses, router: VirtualRoute
     vip_networks = (
         local_addresses.network_of.get((router.interface, address), ()) for address in dict.fromkeys(router.addresses)
     )
-    virtual = Counter(network for networks in vip_networks for network in networks)
+    vip_count_by_network = Counter(network for networks in vip_networks for network in networks)
     network_counts = local_addresses.networks.get(router.interface, Counter())
-    return sorted(network for network, count in network_counts.items() if count > virtual[network])
+    return sorted(network for network, count in network_counts.items() if count > vip_count_by_network[network])
 
 
 PROBE = Probe(

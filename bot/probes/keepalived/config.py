@@ -5,15 +5,22 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 
-from bot.probes._keepalived_files import MAX_DEPTH, MAX_FILES, MAX_LINES, UNRESOLVED, Budget, read_statements
+from bot.probes._keepalived_files import (
+    MAX_FILES,
+    MAX_INCLUDE_DEPTH,
+    MAX_LINES,
+    UNRESOLVED,
+    ParseBudget,
+    read_statements,
+)
 
-__all__ = ["MAX_DEPTH", "MAX_FILES", "MAX_LINES", "VirtualRouter", "parse_routers"]
+__all__ = ["MAX_FILES", "MAX_INCLUDE_DEPTH", "MAX_LINES", "VirtualRouter", "parse_routers"]
 
 MAX_LIST_ENTRIES = 256
 """Limit on the virtual addresses of one instance, on its peers, and on what it tracks."""
 STANDARD_GROUPS = ("224.0.0.18", "ff02::12")
-_VIPS = frozenset({"virtual_ipaddress", "virtual_ipaddress_excluded"})
-_TRACKS = frozenset({"track_script", "track_process", "track_interface", "track_file", "track_bfd"})
+_VIP_BLOCKS = frozenset({"virtual_ipaddress", "virtual_ipaddress_excluded"})
+_TRACK_BLOCKS = frozenset({"track_script", "track_process", "track_interface", "track_file", "track_bfd"})
 
 
 @dataclass(slots=True)
@@ -55,47 +62,47 @@ class VirtualRouter:
         return 3 * self.interval + skew
 
 
-def parse_routers(files: Mapping[str, str], main: str, budget: Budget | None = None) -> list[VirtualRouter]:
+def parse_routers(files: Mapping[str, str], main: str, budget: ParseBudget | None = None) -> list[VirtualRouter]:
     """Return the instances in `files`, which has the text by path. Raises ParseError if there are too many files."""
-    numbered = {name: list(enumerate(text.splitlines(), 1)) for name, text in files.items()}
+    numbered_lines = {name: list(enumerate(text.splitlines(), 1)) for name, text in files.items()}
     routers: list[VirtualRouter] = []
     version = 2
     groups: dict[str, list[str]] = {}
     block_stack: list[str] = []
-    current: VirtualRouter | None = None
-    for line, _, _ in read_statements(numbered, main, budget or Budget()):
+    current_router: VirtualRouter | None = None
+    for line, _, _ in read_statements(numbered_lines, main, budget or ParseBudget()):
         if line in (["{"], [UNRESOLVED]):
             continue
         if line == ["}"]:
             if block_stack and block_stack.pop() == "vrrp_instance":
-                current = None
+                current_router = None
             continue
         opens_block = line[-1] == "{"
         words = line[:-1] if opens_block else line
         keyword = words[0] if words else ""
-        if current is not None and not opens_block:
-            _apply_setting(current, block_stack[-1] if block_stack else "", words)
+        if current_router is not None and not opens_block:
+            _apply_setting(current_router, block_stack[-1] if block_stack else "", words)
         elif keyword == "vrrp_version":
             version = _parse_number(words[1:], 2)
         elif keyword in ("vrrp_mcast_group4", "vrrp_mcast_group6"):
             groups[keyword] = _parse_address(words[-1])
-        if opens_block and len(block_stack) < MAX_DEPTH:
+        if opens_block and len(block_stack) < MAX_INCLUDE_DEPTH:
             block_stack.append(keyword)
             if keyword == "vrrp_instance":
-                current = VirtualRouter(name=words[1] if len(words) > 1 else "", version=version)
-                current.groups = [group for other in groups.values() for group in other]
-                routers.append(current)
+                current_router = VirtualRouter(name=words[1] if len(words) > 1 else "", version=version)
+                current_router.groups = [group for family_groups in groups.values() for group in family_groups]
+                routers.append(current_router)
     return routers
 
 
 def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> None:
     key = words[0]
     rest = words[1:]
-    if block in _VIPS:
+    if block in _VIP_BLOCKS:
         _extend_list(router, router.addresses, _parse_address(key))
     elif block == "unicast_peer":
         _extend_list(router, router.peers, _parse_address(key))
-    elif block in _TRACKS:
+    elif block in _TRACK_BLOCKS:
         _extend_list(router, router.tracked, [key])
     elif block == "vrrp_instance":
         match key:
@@ -117,11 +124,11 @@ def _apply_setting(router: VirtualRouter, block: str, words: Sequence[str]) -> N
                 router.preempt = False
 
 
-def _extend_list(router: VirtualRouter, entries: list[str], extra: Sequence[str]) -> None:
-    if len(entries) + len(extra) > MAX_LIST_ENTRIES:
+def _extend_list(router: VirtualRouter, entries: list[str], new_entries: Sequence[str]) -> None:
+    if len(entries) + len(new_entries) > MAX_LIST_ENTRIES:
         router.truncated = True
     else:
-        entries.extend(extra)
+        entries.extend(new_entries)
 
 
 def _parse_address(word: str) -> list[str]:

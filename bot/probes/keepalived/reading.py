@@ -48,24 +48,27 @@ class KeepalivedReading:
     context_switches: dict[int, int] = field(default_factory=dict)
     cgroups: dict[int, list[str]] = field(default_factory=dict)
     netns_by_pid: dict[int, str] = field(default_factory=dict)
-    holders: dict[str, int] = field(default_factory=dict)
-    drops: dict[int, int] = field(default_factory=dict)
+    pid_by_socket_inode: dict[str, int] = field(default_factory=dict)
+    drops_by_pid: dict[int, int] = field(default_factory=dict)
     """Packets dropped at the VRRP sockets of each process, by pid."""
     drops_by_inode: dict[str, int] = field(default_factory=dict)
     """Packets dropped by inode of the VRRP socket."""
-    multicast: dict[int, dict[str, int]] = field(default_factory=dict)
+    multicast_counters: dict[int, dict[str, int]] = field(default_factory=dict)
     groups_joined: dict[int, set[str]] = field(default_factory=dict)
     """Interfaces that joined VRRP's IPv4 multicast group, by pid."""
     addresses: dict[str, NamespaceAddresses] = field(default_factory=dict)
     """Addresses by namespace id."""
-    cpu: list[int] = field(default_factory=list)
-    pressure: int = 0
-    throttled: int = 0
+    cpu_times: list[int] = field(default_factory=list)
+    cpu_stall_microseconds: int = 0
+    throttled_periods: int = 0
     frozen: bool = False
-    """Like `throttled`, this is for all processes. Only the probes of earlier releases do not name the process."""
+    """Like `throttled_periods`, this is for all processes.
+
+    Only the probes of earlier releases do not name the process.
+    """
     files: dict[int, dict[str, str]] = field(default_factory=dict)
     main_config: dict[int, str] = field(default_factory=dict)
-    no_realtime: set[int] = field(default_factory=set)
+    realtime_denied_pids: set[int] = field(default_factory=set)
     """Processes whose cgroup has no real-time budget."""
     groups_joined6: dict[int, set[str]] = field(default_factory=dict)
     uids: dict[int, int] = field(default_factory=dict)
@@ -90,17 +93,17 @@ def parse_reading(text: str) -> KeepalivedReading:
             lines.append(line)
             continue
         _parse_section(reading, section, arguments, lines)
-        head = _SECTION_HEADER.fullmatch(line)
-        if head is None:
+        header = _SECTION_HEADER.fullmatch(line)
+        if header is None:
             raise ParseError(f"expected a section header, got {line[:60]!r}")
-        section, subject_id, path = head.groups(default="")
+        section, subject_id, path = header.groups(default="")
         arguments = (subject_id, path)
         lines = []
-    if not section or not reading.cpu:
+    if not section or not reading.cpu_times:
         raise ParseError(f"expected processes and the host's CPU times, got {text[:60]!r}")
-    for inode, drops in reading.drops_by_inode.items():
-        if holder := reading.holders.get(inode):
-            reading.drops[holder] = reading.drops.get(holder, 0) + drops
+    for inode, drop_count in reading.drops_by_inode.items():
+        if holder := reading.pid_by_socket_inode.get(inode):
+            reading.drops_by_pid[holder] = reading.drops_by_pid.get(holder, 0) + drop_count
     return reading
 
 
@@ -153,7 +156,7 @@ _VRRP_GROUP6_HEX = "ff020000000000000000000000000012"
 
 def _parse_network_files(reading: KeepalivedReading, lines: Sequence[str]) -> None:
     headers: dict[int, list[str]] = {}
-    interface: dict[tuple[int, str], str] = {}
+    current_interfaces: dict[tuple[int, str], str] = {}
     for pid, file, text in parse_process_lines(line for line in lines if line):
         words = text.split()
         match file:
@@ -161,17 +164,19 @@ def _parse_network_files(reading: KeepalivedReading, lines: Sequence[str]) -> No
                 headers[pid] = words
             case "net/netstat" if len(words) == len(headers[pid]):
                 values = zip(headers[pid][1:], words[1:], strict=True)
-                reading.multicast[pid] = {name: parse_number(value) for name, value in values if "McastPkts" in name}
+                reading.multicast_counters[pid] = {
+                    name: parse_number(value) for name, value in values if "McastPkts" in name
+                }
             case "net/snmp6" if len(words) > 1:
-                reading.multicast.setdefault(pid, {})[words[0]] = parse_number(words[1])
+                reading.multicast_counters.setdefault(pid, {})[words[0]] = parse_number(words[1])
             case "net/igmp6" if words[2:3] == [_VRRP_GROUP6_HEX]:
                 reading.groups_joined6.setdefault(pid, set()).add(words[1])
             case "net/raw" | "net/raw6" if len(words) > 12:  # noqa: PLR2004 - sl … inode ref pointer drops
                 reading.drops_by_inode[words[9]] = parse_number(words[12])
             case "net/igmp" if text[:1].isdigit() and len(words) > 1:
-                interface[pid, file] = words[1]
-            case "net/igmp" if words and words[0] == _VRRP_GROUP4_HEX and (pid, file) in interface:
-                reading.groups_joined.setdefault(pid, set()).add(interface[pid, file])
+                current_interfaces[pid, file] = words[1]
+            case "net/igmp" if words and words[0] == _VRRP_GROUP4_HEX and (pid, file) in current_interfaces:
+                reading.groups_joined.setdefault(pid, set()).add(current_interfaces[pid, file])
 
 
 def _parse_host_state(reading: KeepalivedReading, lines: Sequence[str]) -> None:
@@ -179,11 +184,11 @@ def _parse_host_state(reading: KeepalivedReading, lines: Sequence[str]) -> None:
         words = line.split()
         match words:
             case ["cpu", *times]:
-                reading.cpu = [parse_number(word) for word in times]
+                reading.cpu_times = [parse_number(word) for word in times]
             case ["some", *_, total] if total.startswith("total="):
-                reading.pressure = parse_number(total.removeprefix("total="))
+                reading.cpu_stall_microseconds = parse_number(total.removeprefix("total="))
             case ["nr_throttled", count]:
-                reading.throttled += parse_number(count)
+                reading.throttled_periods += parse_number(count)
             case ["frozen", "1"] | ["FROZEN"]:
                 reading.frozen = True
             case ["nr_throttled", count, pid]:
@@ -193,14 +198,14 @@ def _parse_host_state(reading: KeepalivedReading, lines: Sequence[str]) -> None:
             case ["vrrp-socket"]:
                 reading.has_other_vrrp_socket = True
             case ["no-realtime", *pids]:
-                reading.no_realtime.update(map(parse_number, pids))
+                reading.realtime_denied_pids.update(map(parse_number, pids))
 
 
 def _parse_links(reading: KeepalivedReading, lines: Sequence[str]) -> None:
     for line in lines:
         match line.split():
             case ["holds", pid, inode]:
-                reading.holders.setdefault(inode, parse_number(pid))
+                reading.pid_by_socket_inode.setdefault(inode, parse_number(pid))
             case [pid, inode]:
                 reading.netns_by_pid[parse_number(pid)] = str(parse_number(inode))
 
@@ -213,7 +218,7 @@ def _find_network(address: str) -> str:
     return str(network)
 
 
-POLICIES = ("other", "fifo", "rr", "batch", "", "idle", "deadline", "ext")
+SCHEDULING_POLICIES = ("other", "fifo", "rr", "batch", "", "idle", "deadline", "ext")
 """Scheduling policies by their number in the kernel; 4 is unused."""
 
 
@@ -222,8 +227,8 @@ def parse_scheduling_policy(fields: Sequence[str]) -> str:
     if len(fields) <= 38:  # noqa: PLR2004 - field 41 is the 39th from there
         return ""
     number = parse_number(fields[38])
-    if 0 <= number < len(POLICIES) and POLICIES[number]:
-        return POLICIES[number]
+    if 0 <= number < len(SCHEDULING_POLICIES) and SCHEDULING_POLICIES[number]:
+        return SCHEDULING_POLICIES[number]
     return f"policy {number}"
 
 

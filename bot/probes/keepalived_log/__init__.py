@@ -105,19 +105,19 @@ GATHER = Gather((), awk=read_script(__name__, "gather.awk"))
 REDUCE = LOG_VALUES + read_script(__name__, "reduce.awk", EVENT_PATTERN=_EVENT_PATTERN)
 SCRIPT = LOG_FUNCTIONS + read_script(__name__, "read_log.sh", REDUCE=REDUCE, MAX_OTHER_PROCESSES=8)
 
-_NOW = re.compile(r"now (\d{1,11}) ([+-])(\d\d)(\d\d)")
+_HOST_TIME_LINE = re.compile(r"now (\d{1,11}) ([+-])(\d\d)(\d\d)")
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLogFacts:
     """Compute the history of each router. Raises ParseError, or NoEvidence if the log is missing or too short."""
     reading = readings[-1]
     require_logs(reading.text)
-    head, _, rest = reading.text.partition("\n")
-    if head.strip() == "absent":
+    time_line, _, rest = reading.text.partition("\n")
+    if time_line.strip() == "absent":
         return KeepalivedLogFacts(source="", reaches=HORIZON_SECONDS, routers=[])
-    clock = _NOW.fullmatch(head.strip())
+    clock = _HOST_TIME_LINE.fullmatch(time_line.strip())
     if clock is None:
-        raise ParseError(f"expected the host's time, got {head[:60]!r}")
+        raise ParseError(f"expected the host's time, got {time_line[:60]!r}")
     require_evidence(other_facts, "keepalived")
     facts = get_known_facts(other_facts, "keepalived")
     if isinstance(facts, KeepalivedFacts):
@@ -126,54 +126,55 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLo
         instances = []
     epoch, sign, hours, minutes = clock.groups()
     now = float(epoch)
-    offset = int(hours) * 3600 + int(minutes) * 60
+    utc_offset = int(hours) * 3600 + int(minutes) * 60
     if sign == "-":
-        offset = -offset
-    rest, _, others = rest.partition("\n-- others\n")
+        utc_offset = -utc_offset
+    rest, _, other_programs_log = rest.partition("\n-- others\n")
     logs = _split_logs(rest.splitlines())
     if instances:  # any user can name a process keepalived, and its log says nothing about the routers
-        used = {instance.pid if instance.pid in logs else 0 for instance in instances}
-        logs = {pid: log for pid, log in logs.items() if pid in used}
+        log_pids = {instance.pid if instance.pid in logs else 0 for instance in instances}
+        logs = {pid: log for pid, log in logs.items() if pid in log_pids}
     if not logs:
         raise NoEvidence(
             "no keepalived log was found in the journal, in /var/log, or in a file that keepalived writes to"
         )
-    logged: dict[int, list[LogEvent]] = {}
-    coverage = HORIZON_SECONDS
+    events_by_pid: dict[int, list[LogEvent]] = {}
+    covered_seconds = HORIZON_SECONDS
     for pid, (source, lines) in logs.items():
-        logged[pid] = parse_events((line for line in lines if not line.startswith("from ")), now, offset)
-        coverage = min(coverage, _compute_coverage(source, lines, logged[pid], now, offset))
+        events_by_pid[pid] = parse_events((line for line in lines if not line.startswith("from ")), now, utc_offset)
+        covered_seconds = min(covered_seconds, _compute_coverage(source, lines, events_by_pid[pid], now, utc_offset))
     stalls = [
         (now - event.at, event.detail)
-        for event in parse_events(others.splitlines(), now, offset)
+        for event in parse_events(other_programs_log.splitlines(), now, utc_offset)
         if event.kind == "standstill"
     ]
     routers = [
-        _summarize_router(instance, _select_events(instance, instances, logged), stalls, now) for instance in instances
+        _summarize_router(instance, _select_events(instance, instances, events_by_pid), stalls, now)
+        for instance in instances
     ]
-    if coverage < HORIZON_SECONDS and not any(r.flapping or r.late_now for r in routers):
-        raise NoEvidence(f"the keepalived log covers only {coverage:.0f} s; {HORIZON_SECONDS:.0f} s are needed")
+    if covered_seconds < HORIZON_SECONDS and not any(router.flapping or router.late_now for router in routers):
+        raise NoEvidence(f"the keepalived log covers only {covered_seconds:.0f} s; {HORIZON_SECONDS:.0f} s are needed")
     source = ", ".join(dict.fromkeys(sanitize_text(source, 120) for source, _ in logs.values()))
-    return KeepalivedLogFacts(source=source, reaches=round(coverage, 1), routers=routers)
+    return KeepalivedLogFacts(source=source, reaches=round(covered_seconds, 1), routers=routers)
 
 
 def _split_logs(lines: Sequence[str]) -> dict[int, tuple[str, list[str]]]:
     """Return the source and lines of each log by the pid that writes it, or 0 if the lines contain the pid."""
     logs: dict[int, tuple[str, list[str]]] = {}
-    current: list[str] | None = None
+    current_lines: list[str] | None = None
     for line in lines:
         match line.split(" ", 2):
             case ["--", pid, source] if pid.isdecimal():
-                _, current = logs.setdefault(parse_number(pid), (source, []))
-            case _ if current is not None:
-                current.append(line)
+                _, current_lines = logs.setdefault(parse_number(pid), (source, []))
+            case _ if current_lines is not None:
+                current_lines.append(line)
             case _ if line.strip():
                 raise ParseError(f"expected the source of a log, got {line[:60]!r}")
     return logs
 
 
 def _compute_coverage(
-    source: str, lines: Sequence[str], logged: Sequence[LogEvent], now: float, offset: float
+    source: str, lines: Sequence[str], events: Sequence[LogEvent], now: float, utc_offset: float
 ) -> float:
     """Return how many seconds a log covers. One that includes keepalived's startup is complete."""
     if source == "journal":
@@ -183,10 +184,10 @@ def _compute_coverage(
         if not line.startswith("from "):
             continue
         # A dummy program name makes the timestamp parse as a log line.
-        if parsed_line := parse_log_line(line.removeprefix("from ") + " x: ", now, offset):
+        if parsed_line := parse_log_line(line.removeprefix("from ") + " x: ", now, utc_offset):
             timestamp, _, _ = parsed_line
             start_times.append(timestamp)
-    if any(event.kind == "start" for event in logged):
+    if any(event.kind == "start" for event in events):
         return HORIZON_SECONDS
     if not start_times:
         return 0.0
@@ -194,19 +195,19 @@ def _compute_coverage(
 
 
 def _select_events(
-    instance: VrrpInstance, others: Sequence[VrrpInstance], logged: Mapping[int, Sequence[LogEvent]]
+    instance: VrrpInstance, all_instances: Sequence[VrrpInstance], events_by_pid: Mapping[int, Sequence[LogEvent]]
 ) -> list[LogEvent]:
     """Return the events of a router's own process, and those of exited processes if its name is unique."""
-    own_events = logged.get(instance.pid)
+    own_events = events_by_pid.get(instance.pid)
     if own_events is not None:
         return [event for event in own_events if event.name in ("", instance.name)]
-    alive = {other.pid for other in others}
-    has_unique_name = sum(other.name == instance.name for other in others) == 1
+    running_pids = {other.pid for other in all_instances}
+    has_unique_name = sum(other.name == instance.name for other in all_instances) == 1
     return [
         event
-        for event in logged.get(0, ())
+        for event in events_by_pid.get(0, ())
         if event.name in ("", instance.name)
-        and (event.pid == instance.pid or (has_unique_name and event.pid not in alive))
+        and (event.pid == instance.pid or (has_unique_name and event.pid not in running_pids))
     ]
 
 
@@ -216,19 +217,19 @@ def _summarize_router(
     history: RouterHistory = build_history(
         events, now, interval=instance.advert_interval, master_down=instance.master_down
     )
-    extended = build_history(
+    extended_history = build_history(
         events, now, interval=instance.advert_interval, master_down=instance.master_down, horizon=LOG_WINDOW_SECONDS
     )
     event_ages = (*history.stalls, *history.moves)
     pause_messages = [
-        message for ago, message in stalls if any(abs(ago - other) <= SAME_PAUSE_SECONDS for other in event_ages)
+        message for age, message in stalls if any(abs(age - other) <= SAME_PAUSE_SECONDS for other in event_ages)
     ]
     return VrrpHistory(
         **{name: getattr(instance, name) for name in VrrpRouter.model_fields},
         state=history.state,
         moves=len(history.moves),
         last_move=history.moves[-1] if history.moves else None,
-        earlier_move=extended.moves[-1] if extended.moves and not history.moves else None,
+        earlier_move=extended_history.moves[-1] if extended_history.moves and not history.moves else None,
         flapping=is_ongoing(history.moves),
         cause=history.cause,
         late=len(history.missed_adverts),

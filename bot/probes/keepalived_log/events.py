@@ -23,7 +23,7 @@ _RELATED_SECONDS = 2.5
 """Maximum seconds between related log lines. Most timestamps are whole seconds."""
 _ELECTION_MERGE_SECONDS = 3.5
 _INFERRED = "inferred"
-_TIME = attrgetter("at")
+_BY_TIME = attrgetter("at")
 
 _MONTHS = ("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec")
 _PROGRAM = r"(?P<program>[^\s\[\]:]{1,64})(?:\[(?P<pid>\d{1,10})\])?: (?P<said>.{0,400})"
@@ -75,7 +75,7 @@ _DAEMON_EVENTS = (
         re.compile(r"(Forward time jump|soft lockup.{0,40}|\S{1,20} detected stalls?|clocksource .{1,60} unstable)"),
     ),
 )
-_FROM = re.compile(r" from ([0-9a-fA-F.:]{3,45})")
+_SENDER_ADDRESS = re.compile(r" from ([0-9a-fA-F.:]{3,45})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -135,8 +135,8 @@ def parse_events(lines: Iterable[str], now: float, offset: float) -> list[LogEve
         if parsed is None:
             continue
         at, pid, message = parsed
-        if repeated := _REPEATED.fullmatch(message):
-            message = repeated[1]
+        if repeat_match := _REPEATED.fullmatch(message):
+            message = repeat_match[1]
         events += _classify_text(at, pid, message)
     return sorted(events, key=lambda event: event.at)
 
@@ -150,7 +150,7 @@ def _classify_text(at: float, pid: int, message: str) -> list[LogEvent]:
         return []
     for kind, pattern in _ROUTER_EVENTS:
         if match := pattern.search(instance["said"]):
-            sender = _FROM.search(instance["said"])
+            sender = _SENDER_ADDRESS.search(instance["said"])
             detail = match[1] if match.groups() else ""
             return [LogEvent(at, pid, kind, instance["name"], detail, sender[1] if sender else "")]
     return []
@@ -178,11 +178,11 @@ class RouterHistory:
     @property
     def cause(self) -> str:
         """Most frequent cause of the latest moves."""
-        latest = self.causes[-_RECENT_MOVE_COUNT:]
-        if not latest:
+        latest_causes = self.causes[-_RECENT_MOVE_COUNT:]
+        if not latest_causes:
             return ""
-        failures = [cause for cause in latest if cause not in ("handover", "preempted", "unknown")]
-        count_by_cause = Counter(failures or latest)
+        failures = [cause for cause in latest_causes if cause not in ("handover", "preempted", "unknown")]
+        count_by_cause = Counter(failures or latest_causes)
         return max(count_by_cause, key=lambda cause: count_by_cause[cause])
 
 
@@ -199,47 +199,49 @@ class _Timeline:
 
     def __init__(self, events: Iterable[LogEvent]) -> None:
         self._events: defaultdict[str, list[LogEvent]] = defaultdict(list)
-        for event in sorted(events, key=_TIME):
+        for event in sorted(events, key=_BY_TIME):
             self._events[event.kind].append(event)
             if event.kind == "enter" and event.detail == "FAULT":
                 self._events["fault"].append(event)
 
-    def has_near(self, event: LogEvent, kind: str, before: float, after: float) -> bool:
+    def has_near(self, event: LogEvent, kind: str, seconds_before: float, seconds_after: float) -> bool:
         events = self._events[kind]
-        first = bisect_left(events, event.at - before, key=_TIME)
-        return first < len(events) and events[first].at <= event.at + after
+        first_index = bisect_left(events, event.at - seconds_before, key=_BY_TIME)
+        return first_index < len(events) and events[first_index].at <= event.at + seconds_after
 
     def repeats_state(self, event: LogEvent) -> bool:
-        entered = self._events["enter"]
-        end = bisect_right(entered, event.at, key=_TIME)
-        before = [other for other in entered[max(0, end - 2) : end] if other is not event]
-        return bool(before) and before[-1].detail == event.detail
+        state_events = self._events["enter"]
+        end = bisect_right(state_events, event.at, key=_BY_TIME)
+        earlier_events = [other for other in state_events[max(0, end - 2) : end] if other is not event]
+        return bool(earlier_events) and earlier_events[-1].detail == event.detail
 
 
 def build_history(
     events: Sequence[LogEvent], now: float, *, interval: float, master_down: float, horizon: float = HORIZON_SECONDS
 ) -> RouterHistory:
-    recent = [event for event in _add_timeouts(events) if now - horizon <= event.at <= now + _RELATED_SECONDS]
+    recent_events = [event for event in _add_timeouts(events) if now - horizon <= event.at <= now + _RELATED_SECONDS]
     # the first result of a check after a start is not a change
-    starts = _Timeline(event for event in recent if event.kind == "start")
-    relevant = [
+    starts = _Timeline(event for event in recent_events if event.kind == "start")
+    relevant_events = [
         event
-        for event in recent
+        for event in recent_events
         if event.kind != "check" or not starts.has_near(event, "start", 2 * _RELATED_SECONDS, 0)
     ]
-    timeline = _Timeline(relevant)
+    timeline = _Timeline(relevant_events)
     state = next((event.detail for event in reversed(events) if event.kind == "enter"), "")
-    late = [
-        event for event in relevant if event.kind == "timeout" and not _has_local_reason(event, timeline, master_down)
+    unexplained_timeouts = [
+        event
+        for event in relevant_events
+        if event.kind == "timeout" and not _has_local_reason(event, timeline, master_down)
     ]
-    timeouts = _Timeline(late)
+    timeouts = _Timeline(unexplained_timeouts)
     moves: list[tuple[float, str]] = []
     elections = _merge_close_times(
-        [event.at for event in relevant if event.kind == "election"], max(_ELECTION_MERGE_SECONDS, 2 * interval)
+        [event.at for event in relevant_events if event.kind == "election"], max(_ELECTION_MERGE_SECONDS, 2 * interval)
     )
-    state_changes = [event for event in relevant if event.kind == "enter"]
+    state_changes = [event for event in relevant_events if event.kind == "enter"]
     previous_cause = ""
-    for event in sorted([*state_changes, *elections], key=_TIME):
+    for event in sorted([*state_changes, *elections], key=_BY_TIME):
         if timeline.has_near(event, "init", 1.0, 1.0) or (event.kind == "enter" and timeline.repeats_state(event)):
             continue
         cause = _find_cause(event, timeline, timeouts, master_down, previous_cause)
@@ -250,35 +252,37 @@ def build_history(
             moves.append((event.at, cause))
         moves.append((event.at, cause))
         previous_cause = cause
-    stalls = [event for event in relevant if event.kind == "stall"]
+    stalls = [event for event in relevant_events if event.kind == "stall"]
     return RouterHistory(
         state=state,
         moves=tuple(round(now - at, 1) for at, _ in moves),
         causes=tuple(cause for _, cause in moves),
-        missed_adverts=tuple(round(now - event.at, 1) for event in late),
+        missed_adverts=tuple(round(now - event.at, 1) for event in unexplained_timeouts),
         stalls=tuple(round(now - event.at, 1) for event in _merge_close_times([event.at for event in stalls], 1.0)),
         longest_stall=max((float(event.detail) for event in stalls), default=0.0),
-        checks=tuple(sorted({event.detail for event in relevant if event.kind == "check" and event.detail})),
-        link_changes=sum(event.kind == "link" for event in relevant),
-        refused=sum(event.kind == "refused" for event in relevant),
-        rivals=tuple(dict.fromkeys(event.sender for event in relevant if event.sender)),
-        late_inferred=any(event.detail == _INFERRED for event in late),
-        last_start=next((round(now - event.at, 1) for event in reversed(relevant) if event.kind == "start"), None),
+        checks=tuple(sorted({event.detail for event in relevant_events if event.kind == "check" and event.detail})),
+        link_changes=sum(event.kind == "link" for event in relevant_events),
+        refused=sum(event.kind == "refused" for event in relevant_events),
+        rivals=tuple(dict.fromkeys(event.sender for event in relevant_events if event.sender)),
+        late_inferred=any(event.detail == _INFERRED for event in unexplained_timeouts),
+        last_start=next(
+            (round(now - event.at, 1) for event in reversed(relevant_events) if event.kind == "start"), None
+        ),
     )
 
 
 def _add_timeouts(events: Iterable[LogEvent]) -> Iterator[LogEvent]:
     """Add the timeouts that were not logged. A backup becomes master only when its master-down timer expires."""
     state = ""
-    is_logged = False
+    is_timeout_logged = False
     for event in events:
         if event.kind == "timeout":
-            is_logged = True
+            is_timeout_logged = True
         elif event.kind in ("enter", "init"):
-            if event.detail == "MASTER" and state != "MASTER" and not is_logged:
+            if event.detail == "MASTER" and state != "MASTER" and not is_timeout_logged:
                 yield replace(event, kind="timeout", detail=_INFERRED)
             state = event.detail
-            is_logged = False
+            is_timeout_logged = False
         yield event
 
 
@@ -290,29 +294,29 @@ def _merge_close_times(times: Sequence[float], gap: float) -> list[LogEvent]:
 
 def _has_local_reason(event: LogEvent, timeline: _Timeline, master_down: float) -> bool:
     """Return whether the log has a reason other than missing adverts before a timeout."""
-    before = master_down + 1.0
+    lookback_seconds = master_down + 1.0
     reasons = ("lower", "goodbye", "refused", "start", "init", "link", "fault")
-    if any(timeline.has_near(event, kind, before, 0) for kind in reasons):
+    if any(timeline.has_near(event, kind, lookback_seconds, 0) for kind in reasons):
         return True
     return timeline.has_near(event, "stall", 1.0, _RELATED_SECONDS)
 
 
 def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, master_down: float, last_cause: str) -> str:
     """Return the cause of a move: the first kind of event found near enough to it."""
-    before = master_down + 2.0
+    lookback_seconds = master_down + 2.0
     leaves_backup = event.detail != "BACKUP"
-    check_changed = timeline.has_near(event, "check", before, 1.0)
+    check_changed = timeline.has_near(event, "check", lookback_seconds, 1.0)
     # A failed check without a weight leads to the FAULT state too.
     is_link_fault = event.detail == "FAULT" and not check_changed
     candidates = {
         "stall": timeline.has_near(event, "stall", _RELATED_SECONDS, _RELATED_SECONDS),
-        "interface": is_link_fault or timeline.has_near(event, "link", before, 1.0),
+        "interface": is_link_fault or timeline.has_near(event, "link", lookback_seconds, 1.0),
         "check": check_changed,
-        "restart": timeline.has_near(event, "start", before, 0),
+        "restart": timeline.has_near(event, "start", lookback_seconds, 0),
         "adverts": timeouts.has_near(event, "timeout", 1.0, 1.0),
-        "refused": leaves_backup and timeline.has_near(event, "refused", before, 0),
-        "handover": leaves_backup and timeline.has_near(event, "goodbye", before, 0),
-        "peer": leaves_backup and timeline.has_near(event, "lower", before, 0),
+        "refused": leaves_backup and timeline.has_near(event, "refused", lookback_seconds, 0),
+        "handover": leaves_backup and timeline.has_near(event, "goodbye", lookback_seconds, 0),
+        "peer": leaves_backup and timeline.has_near(event, "lower", lookback_seconds, 0),
         "election": event.kind == "election",
     }
     for cause, applies in candidates.items():

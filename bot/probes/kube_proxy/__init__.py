@@ -59,12 +59,12 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KubeProxyFac
         for match in filter(None, map(_METRIC.fullmatch, lines)):
             queued_prefix, family, timestamp = match.groups()
             ages[bool(queued_prefix), family] = now - float(timestamp)
-        endpoints, empty = parse_services(lines, other_facts)
+        endpoints, empty_services = parse_services(lines, other_facts)
     except ValueError as error:
         raise ParseError(f"expected Services, sockets and metrics: {error}"[:200]) from None
     if fields.get("dataplane") and "process" not in fields and not ages:
         return KubeProxyFacts(replaced_by=sanitize_text(fields["dataplane"], 20))
-    synced = [age for (queued, _), age in ages.items() if not queued and age < now]
+    sync_ages = [age for (is_queued, _), age in ages.items() if not is_queued and age < now]
     mode = next(
         (candidate for candidate in ("iptables", "nftables", "ipvs") if fields.get("mode", "").startswith(candidate)),
         "",
@@ -72,9 +72,9 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KubeProxyFac
     return KubeProxyFacts(
         mode=mode,
         stalled=_explain_stall(fields, ages) if mode else "",
-        synced_ago=max(0, round(min(synced))) if synced else None,
+        synced_ago=max(0, round(min(sync_ages))) if sync_ages else None,
         endpoints=endpoints,
-        empty=empty,
+        empty=empty_services,
         unseen=_list_gaps(fields),
     )
 
@@ -92,13 +92,15 @@ def _list_gaps(fields: Mapping[str, str]) -> list[str]:
 
 def _explain_stall(fields: Mapping[str, str], ages: Mapping[tuple[bool, str], float]) -> str | None:
     """`ages` has the seconds since the last queued change (True) and the last sync (False), for each IP family."""
-    waiting = [age for (queued, family), age in ages.items() if queued and age < ages.get((False, family), 0)]
+    pending_change_ages = [
+        age for (is_queued, family), age in ages.items() if is_queued and age < ages.get((False, family), 0)
+    ]
     reasons = (
         (fields.get("process") == "T", "its process is stopped"),
         (fields.get("ports") == "closed" and not ages, "it is not running"),
         (fields.get("connections") == "0", "it has no connection to the API server"),
         (
-            "unhealthy" in fields or max(waiting, default=0) > MAX_SYNC_DELAY_SECONDS,
+            "unhealthy" in fields or max(pending_change_ages, default=0) > MAX_SYNC_DELAY_SECONDS,
             "it has changes that it cannot apply",
         ),
     )

@@ -56,8 +56,8 @@ class _Namespace:
     def list_open_ports(self, address: Address) -> set[int]:
         # A listener on :: accepts IPv4 too, unless it has set IPV6_V6ONLY, which /proc does not show.
         return {
-            p
-            for addr, p in self.listeners
+            port
+            for addr, port in self.listeners
             if addr == address or (addr.is_unspecified and addr.version >= address.version)
         }
 
@@ -66,73 +66,83 @@ def parse_services(lines: Iterable[str], other_facts: JoinedFacts) -> tuple[list
     """Return the local endpoints, and the Services without endpoints that are in use. Raises ValueError, ParseError."""
     labels = label_namespaces(other_facts)
     namespaces = list[_Namespace]()
-    claims: defaultdict[Address, dict[str, _Namespace]] = defaultdict(dict)
-    peers: defaultdict[tuple[str, bool], set[str]] = defaultdict(set)
-    routes: list[tuple[EmptyService, tuple[Address, int] | None]] = []
+    namespaces_by_address: defaultdict[Address, dict[str, _Namespace]] = defaultdict(dict)
+    clients_by_destination: defaultdict[tuple[str, bool], set[str]] = defaultdict(set)
+    service_targets: list[tuple[EmptyService, tuple[Address, int] | None]] = []
     for line in lines:
         match line.split():
             case ["namespace", netns] if netns.isdecimal():
                 namespaces.append(_Namespace(netns, labels[netns]))
             case ["address", address] if namespaces:
-                claims[ip_address(address)][namespaces[-1].id] = namespaces[-1]
+                namespaces_by_address[ip_address(address)][namespaces[-1].id] = namespaces[-1]
             case ["listens", socket] if namespaces:
                 namespaces[-1].listeners.add(decode_socket(socket))
             case ["peer", netns, socket, state] if netns.isdecimal():
                 peer, port = decode_socket(socket)
-                peers[f"{format_socket(peer, port)}/tcp", state == "waiting"].add(labels[netns])
+                clients_by_destination[f"{format_socket(peer, port)}/tcp", state == "waiting"].add(labels[netns])
             case ["service", name, frontends, *endpoint]:
                 target = _parse_endpoint(endpoint[0]) if endpoint else None
-                routes.append((_parse_service(name, frontends), target))
+                service_targets.append((_parse_service(name, frontends), target))
 
     def list_clients(sockets: Iterable[str], *, only_waiting: bool) -> list[str]:
         clients: set[str] = set()
         for socket_address in sockets:
-            clients |= peers[socket_address, True]
+            clients |= clients_by_destination[socket_address, True]
             if not only_waiting:
-                clients |= peers[socket_address, False]
+                clients |= clients_by_destination[socket_address, False]
         return sorted(clients)
 
-    owners = _find_owners(claims, other_facts)
-    routes.sort(key=lambda route: route[0].name == "hostPort")  # a Service is the more familiar name
-    local = [(service, *addr) for service, addr in routes if addr and service.frontends[0].endswith("/tcp")]
-    local = [(service, address, port) for service, address, port in local if address in owners]
-    working = {
-        (_service_key(service), addr) for service, addr, port in local if port in owners[addr].list_open_ports(addr)
+    pod_by_address = _find_owners(namespaces_by_address, other_facts)
+    service_targets.sort(key=lambda route: route[0].name == "hostPort")  # a Service is the more familiar name
+    local_endpoints = [
+        (service, *addr) for service, addr in service_targets if addr and service.frontends[0].endswith("/tcp")
+    ]
+    local_endpoints = [
+        (service, address, port) for service, address, port in local_endpoints if address in pod_by_address
+    ]
+    reachable_endpoints = {
+        (_service_key(service), addr)
+        for service, addr, port in local_endpoints
+        if port in pod_by_address[addr].list_open_ports(addr)
     }
     endpoints = [
         LocalEndpoint(
             name=service.name,
             frontends=service.frontends,
             clients=list_clients([*service.frontends, f"{format_socket(address, port)}/tcp"], only_waiting=False),
-            netns=owners[address].id,
-            pod=owners[address].label,
+            netns=pod_by_address[address].id,
+            pod=pod_by_address[address].label,
             port=port,
-            bound=sorted(str(addr) for addr, listening in owners[address].listeners if listening == port),
-            accepts=port in owners[address].list_open_ports(address),
-            other_ports=sorted(owners[address].list_open_ports(address) - {port})[:10],
-            useless=(_service_key(service), address) not in working,
+            bound=sorted(
+                str(addr) for addr, listening_port in pod_by_address[address].listeners if listening_port == port
+            ),
+            accepts=port in pod_by_address[address].list_open_ports(address),
+            other_ports=sorted(pod_by_address[address].list_open_ports(address) - {port})[:10],
+            useless=(_service_key(service), address) not in reachable_endpoints,
         )
-        for service, address, port in local
+        for service, address, port in local_endpoints
     ]
-    empty = (
+    empty_services = (
         service.model_copy(update={"clients": list_clients(service.frontends, only_waiting=True)})
-        for service, endpoint in routes
+        for service, endpoint in service_targets
         if endpoint is None
     )
-    return endpoints, [service for service in empty if service.clients]
+    return endpoints, [service for service in empty_services if service.clients]
 
 
 def _find_owners(
-    claims: Mapping[Address, Mapping[str, _Namespace]], other_facts: JoinedFacts
+    namespaces_by_address: Mapping[Address, Mapping[str, _Namespace]], other_facts: JoinedFacts
 ) -> dict[Address, _Namespace]:
     """Return the pod of each address that only one pod has. Any user can add an address to a namespace of their own."""
     # Only root can mount a namespace on the host, as a CNI runtime does.
-    pods = {namespace.id for namespace in get_namespaces(other_facts).values() if namespace.pod or namespace.mounted}
-    holders = {
-        address: [namespace for namespace in namespaces.values() if namespace.id in pods]
-        for address, namespaces in claims.items()
+    pod_netns_ids = {
+        namespace.id for namespace in get_namespaces(other_facts).values() if namespace.pod or namespace.mounted
     }
-    return {address: namespaces[0] for address, namespaces in holders.items() if len(namespaces) == 1}
+    pods_by_address = {
+        address: [namespace for namespace in namespaces.values() if namespace.id in pod_netns_ids]
+        for address, namespaces in namespaces_by_address.items()
+    }
+    return {address: namespaces[0] for address, namespaces in pods_by_address.items() if len(namespaces) == 1}
 
 
 def _service_key(service: EmptyService) -> str:
@@ -149,13 +159,17 @@ def _parse_endpoint(text: str) -> tuple[Address, int]:
 
 
 def _parse_service(name: str, frontends: str) -> EmptyService:
-    formatted = []
+    formatted_frontends = []
     for frontend in frontends.split(","):
         endpoint, _, protocol = frontend.rpartition("/")
         if not endpoint.startswith(":"):  # a port of the node has no address
             endpoint = format_socket(*_parse_endpoint(endpoint))
-        formatted.append(f"{endpoint}/{protocol}")
-    formatted = sorted((sanitize_text(item, 60) for item in formatted), key=lambda item: item.startswith(":"))
+        formatted_frontends.append(f"{endpoint}/{protocol}")
+    formatted_frontends = sorted(
+        (sanitize_text(item, 60) for item in formatted_frontends), key=lambda item: item.startswith(":")
+    )
     return EmptyService(
-        name="" if name == "-" else sanitize_text(name.partition(":")[0], 130), frontends=formatted, clients=[]
+        name="" if name == "-" else sanitize_text(name.partition(":")[0], 130),
+        frontends=formatted_frontends,
+        clients=[],
     )

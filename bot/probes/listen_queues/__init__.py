@@ -79,24 +79,24 @@ class ListenFacts(PartialFacts, CounterFacts):
     def list_totals(self) -> Totals:
         # An empty item records that a namespace was considered: a listener that is missing there had no drops.
         namespaces = (*self.skipped, *(listener.netns for listener in self.listeners))
-        dropping = {
+        drop_totals = {
             make_item_key(listener.netns, listener.inode): {"drops": listener.drops}
             for listener in self.listeners
             if listener.drops
         }
-        return {netns: {} for netns in namespaces} | dropping
+        return {netns: {} for netns in namespaces} | drop_totals
 
     def with_increase(self, increase: Increase) -> Self:
         listeners = []
         for listener in self.listeners:
             drops = increase.items.get(make_item_key(listener.netns, listener.inode), {}).get("drops", 0)
-            restated = {"drops_now": drops, "dropped_per_second": drops / increase.seconds}
-            listeners.append(listener.model_copy(update=restated))
+            field_updates = {"drops_now": drops, "dropped_per_second": drops / increase.seconds}
+            listeners.append(listener.model_copy(update=field_updates))
         return self.model_copy(update={"listeners": listeners})
 
 
 _NAMESPACE = re.compile(r"in (\d{1,20})(?: [\d.]{1,20})?")
-_WAITS = "waits "
+_WAITS_PREFIX = "waits "
 _INODE = re.compile(r"ino:(?<!\Sino:)(\d{1,12})(?!\S)")
 _DROPS = re.compile(r"skmem:\([^()]{0,200},d(\d{1,20})\)")
 
@@ -104,45 +104,47 @@ _DROPS = re.compile(r"skmem:\([^()]{0,200},d(\d{1,20})\)")
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ListenFacts:
     """Return the listeners, each namespace as of its latest reading. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    last, configs = split_server_configs(readings[-1].text)
-    samples = [_parse_sample(text) for text in (*(reading.text for reading in readings[:-1]), last)]
+    last_text, configs = split_server_configs(readings[-1].text)
+    samples = [_parse_sample(text) for text in (*(reading.text for reading in readings[:-1]), last_text)]
     peaks = _find_peaks([by_namespace for by_namespace, _ in samples])
-    latest: dict[str, _Queues] = {}
-    inaccessible: dict[str, None] = {}
-    for by_namespace, denied in samples:
-        latest.update(by_namespace)
-        inaccessible |= dict.fromkeys(denied)
+    latest_queues: dict[str, _Queues] = {}
+    inaccessible_netns: dict[str, None] = {}
+    for by_namespace, denied_netns in samples:
+        latest_queues.update(by_namespace)
+        inaccessible_netns |= dict.fromkeys(denied_netns)
     first_queues, _ = samples[0]
-    before = [listener for queues in first_queues.values() for listener in queues.listeners]
-    drops = {listener.inode: listener.drops for listener in before if listener.inode}
-    initially_busy = _find_busy_ports(before)
+    first_listeners = [listener for queues in first_queues.values() for listener in queues.listeners]
+    first_drops_by_inode = {listener.inode: listener.drops for listener in first_listeners if listener.inode}
+    initially_busy = _find_busy_ports(first_listeners)
     seconds = readings[-1].uptime - readings[0].uptime
     namespaces = get_namespaces(other_facts)
     owners = _list_owners(other_facts)
     proxy = other_facts.get("kube_proxy")
     endpoints = proxy.endpoints if isinstance(proxy, KubeProxyFacts) else []
     listeners = []
-    for inode, queues in latest.items():
-        busy = initially_busy & _find_busy_ports(queues.listeners)
+    for inode, queues in latest_queues.items():
+        busy_ports = initially_busy & _find_busy_ports(queues.listeners)
         for listener in queues.listeners:
             owner = _describe_owner(namespaces.get(inode), owners.get(str(listener.inode)))
-            description = describe_server(owner, listener.local, namespaces.get(inode), configs, other_facts)
-            description["peak"] = peaks[listener.inode] if listener.inode else listener.recv_q
+            field_updates = describe_server(owner, listener.local, namespaces.get(inode), configs, other_facts)
+            field_updates["peak"] = peaks[listener.inode] if listener.inode else listener.recv_q
             client_lists = (
                 endpoint.clients for endpoint in endpoints if (endpoint.netns, endpoint.port) == (inode, listener.port)
             )
-            description["clients"] = sorted(set().union(*client_lists))
-            description |= _measure_drops(drops.get(listener.inode), listener.drops, seconds)
+            field_updates["clients"] = sorted(set().union(*client_lists))
+            field_updates |= _measure_drops(first_drops_by_inode.get(listener.inode), listener.drops, seconds)
             if listener.recv_q and listener.port in queues.waits:
-                description |= queues.waits[listener.port]
-            elif listener.recv_q and (inode, listener.port) in busy:
-                description["wait"] = None
-            listeners.append(listener.model_copy(update=description))
+                field_updates |= queues.waits[listener.port]
+            elif listener.recv_q and (inode, listener.port) in busy_ports:
+                field_updates["wait"] = None
+            listeners.append(listener.model_copy(update=field_updates))
     return ListenFacts(
-        listeners=sorted(listeners, key=lambda q: (q.netns_label != "host", q.netns, q.port, q.local)),
-        skipped=[netns for netns in namespaces if netns not in latest],
+        listeners=sorted(
+            listeners, key=lambda queue: (queue.netns_label != "host", queue.netns, queue.port, queue.local)
+        ),
+        skipped=[netns for netns in namespaces if netns not in latest_queues],
         unseen=explain_inaccessible(
-            "the limits of the accept queues", list(inaccessible), label_namespaces(other_facts)
+            "the limits of the accept queues", list(inaccessible_netns), label_namespaces(other_facts)
         ),
     )
 
@@ -174,32 +176,32 @@ def _measure_drops(first_total: int | None, last_total: int | None, seconds: flo
 
 def _parse_sample(text: str) -> tuple[Mapping[str, _Queues], Sequence[str]]:
     """Return the queues of a sample by namespace, and the namespaces that could not be entered."""
-    text, denied = split_inaccessible(text)
+    text, denied_netns = split_inaccessible(text)
     by_namespace: dict[str, list[str]] = {}
-    current: list[str] | None = None
+    current_rows: list[str] | None = None
     for line in text.splitlines():
         if header := _NAMESPACE.fullmatch(line):
-            current = by_namespace.setdefault(header[1], [])
+            current_rows = by_namespace.setdefault(header[1], [])
         elif line.strip():
-            if current is None:
+            if current_rows is None:
                 raise ParseError(f"expected a namespace, got {line[:60]!r}")
-            current.append(line)
-    return {inode: _parse_queues(rows, inode) for inode, rows in by_namespace.items()}, denied
+            current_rows.append(line)
+    return {inode: _parse_queues(rows, inode) for inode, rows in by_namespace.items()}, denied_netns
 
 
 def _parse_queues(rows: Sequence[str], inode: str) -> _Queues:
-    socket_rows = join_wrapped_rows([row for row in rows if not row.startswith(_WAITS)])
-    waits = dict(_parse_waits(row) for row in rows if row.startswith(_WAITS))
+    socket_rows = join_wrapped_rows([row for row in rows if not row.startswith(_WAITS_PREFIX)])
+    waits = dict(_parse_waits(row) for row in rows if row.startswith(_WAITS_PREFIX))
     return _Queues([parse_listener(row, inode) for row in socket_rows], waits)
 
 
 def _find_busy_ports(listeners: Sequence[Listener]) -> set[tuple[str, int]]:
     """Return the namespace and port of each queue that is too long to ignore."""
-    waiting: Counter[tuple[str, int]] = Counter()
+    queue_length_by_port: Counter[tuple[str, int]] = Counter()
     for listener in listeners:
         if listener.recv_q:
-            waiting[listener.netns, listener.port] += listener.recv_q
-    return {port for port, count in waiting.items() if count > MAX_IGNORED_CONNECTIONS}
+            queue_length_by_port[listener.netns, listener.port] += listener.recv_q
+    return {port for port, count in queue_length_by_port.items() if count > MAX_IGNORED_CONNECTIONS}
 
 
 def _parse_waits(row: str) -> tuple[int, dict[str, float | None]]:
@@ -208,14 +210,16 @@ def _parse_waits(row: str) -> tuple[int, dict[str, float | None]]:
     if len(words) != 7 or not re.fullmatch(r"\d{1,9}\.\d\d", words[3]):  # noqa: PLR2004 - its columns
         raise ParseError(f"expected a wait time, got {row[:60]!r}")
     _, port_text, first_text, seconds_text, *count_texts = words
-    port, first, waiting, still_waiting, longest_ms = map(parse_number, (port_text, first_text, *count_texts))
-    accepted = max(0, first - still_waiting) / max(0.01, float(seconds_text))
-    wait = longest_ms / 1000
+    port, initially_waiting, waiting, still_waiting, longest_ms = map(
+        parse_number, (port_text, first_text, *count_texts)
+    )
+    accept_rate = max(0, initially_waiting - still_waiting) / max(0.01, float(seconds_text))
+    wait_seconds = longest_ms / 1000
     if not still_waiting:  # the queue drained, so the accept rate may be higher than measured
-        return port, {"wait": wait}
-    if accepted:
-        wait = max(wait, waiting / accepted)
-    return port, {"wait": round(wait, 1), "accepted_per_second": round(accepted, 1)}
+        return port, {"wait": wait_seconds}
+    if accept_rate:
+        wait_seconds = max(wait_seconds, waiting / accept_rate)
+    return port, {"wait": round(wait_seconds, 1), "accepted_per_second": round(accept_rate, 1)}
 
 
 def join_wrapped_rows(lines: Sequence[str]) -> list[str]:
@@ -262,15 +266,17 @@ def parse_listener(row: str, netns: str = "") -> Listener:
 
 
 def _describe_owner(namespace: Namespace | None, owner: ProcessSockets | None) -> dict[str, object]:
-    names: dict[str, object] = {}
+    owner_fields: dict[str, object] = {}
     if namespace is not None:
-        names["netns_label"] = namespace.label
+        owner_fields["netns_label"] = namespace.label
         if not namespace.host:
-            names |= {"container": namespace.container, "pod": namespace.pod, "unit": namespace.unit}
+            owner_fields |= {"container": namespace.container, "pod": namespace.pod, "unit": namespace.unit}
     if owner is not None:
-        names |= {"pid": owner.pid, "process": owner.process, "engine": owner.engine}
-        names |= {key: value for key in ("container", "container_id", "pod", "unit") if (value := getattr(owner, key))}
-    return names
+        owner_fields |= {"pid": owner.pid, "process": owner.process, "engine": owner.engine}
+        owner_fields |= {
+            key: value for key in ("container", "container_id", "pod", "unit") if (value := getattr(owner, key))
+        }
+    return owner_fields
 
 
 def _list_owners(other_facts: JoinedFacts) -> dict[str, ProcessSockets]:

@@ -10,7 +10,7 @@ from bot.probes._text import REPORT_INACCESSIBLE, require_tools
 MAX_IGNORED_CONNECTIONS = 12
 """A namespace without drops is skipped if it has at most this many connections. Backlogs below 16 are small by design,
 and it takes 13 connections to nearly fill one of 16."""
-MAX_WITH_DROPS = 16
+MAX_NAMESPACES_WITH_DROPS = 16
 """Namespaces that are entered only because they have had drops."""
 TLS_PORTS = (
     "443$|^(465|563|636|853|99[0-5]|2376|2379|2380|3269|4433|5061|5671|5986|6514|6697|8501|8883|10250|10257|10259)$"
@@ -18,7 +18,7 @@ TLS_PORTS = (
 """Ports that usually start with a TLS handshake: *443, mail, LDAP, DNS, messaging, Docker, etcd and Kubernetes."""
 MAX_TIMED_PORTS = 8
 """Ports per host for which the wait time is measured."""
-MAX_SERVERS = 4
+MAX_SERVER_CONFIGS_READ = 4
 """Servers whose backlog setting is read: those with the most drops and waiting connections."""
 MAX_OPEN_CONNECTIONS = 50_000
 """The wait time is not measured in a namespace with more open connections than this."""
@@ -31,7 +31,7 @@ FIRST_ROW_BYTES = 290
 
 def select_namespaces(max_ignored: int) -> Gather:
     """Skip the namespaces in which at most `max_ignored` connections can be waiting. With -1, none is skipped."""
-    limits = {"LISTEN_QUEUES_MAX_IGNORED": max_ignored, "LISTEN_QUEUES_MAX_WITH_DROPS": MAX_WITH_DROPS}
+    limits = {"LISTEN_QUEUES_MAX_IGNORED": max_ignored, "LISTEN_QUEUES_MAX_WITH_DROPS": MAX_NAMESPACES_WITH_DROPS}
     return Gather(
         (), resample_triggers=("record:waiting", "record:drops"), awk=read_script(__name__, "gather.awk", **limits)
     )
@@ -57,7 +57,7 @@ SCRIPT = (
     + MEASURE_WAITS
     + REPORT_INACCESSIBLE
     + PRINT_SERVER_CONFIG
-    + read_script(__name__, "find_busy_servers.sh", READ_RECORDS=READ_RECORDS, MAX_SERVERS=MAX_SERVERS)
+    + read_script(__name__, "find_busy_servers.sh", READ_RECORDS=READ_RECORDS, MAX_SERVERS=MAX_SERVER_CONFIGS_READ)
     + read_script(
         __name__,
         "read_listeners.sh",

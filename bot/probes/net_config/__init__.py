@@ -74,14 +74,14 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFac
         raise ParseError(f"expected a network namespace, got {readings[-1].text[:60]!r}")
     by_namespace: dict[str, dict[str, Entries]] = {}
     parts: dict[str, Entries] = {}
-    attempted: dict[str, list[str]] = {}
+    expected_parts_by_netns: dict[str, list[str]] = {}
     netns = ""
     for name, text in zip(sections[::2], sections[1::2], strict=True):
         if name.startswith("in "):
             netns = name.removeprefix("in ")
             parts = by_namespace.setdefault(netns, {})
         else:
-            attempted.setdefault(netns, []).extend(_list_expected_parts(name))
+            expected_parts_by_netns.setdefault(netns, []).extend(_list_expected_parts(name))
             parts.update(_parse_sysctls(text) if name == "sysctl" else _parse_section(name, text.split("\n")))
     queues = other_facts.get("listen_queues")
     if isinstance(queues, ListenFacts) and not queues.unseen:
@@ -93,10 +93,13 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFac
             if listener.netns == host_netns and listener.port < FIRST_EPHEMERAL_PORT
         )
         by_namespace[host_netns]["listener"] = dict.fromkeys(ports, "tcp")
-    skipped = {netns: [name for name in names if name not in by_namespace[netns]] for netns, names in attempted.items()}
+    missing_parts_by_netns = {
+        netns: [name for name in names if name not in by_namespace[netns]]
+        for netns, names in expected_parts_by_netns.items()
+    }
     return NetConfigFacts(
         namespaces={netns: parts for netns, parts in by_namespace.items() if parts},
-        skipped={netns: names for netns, names in skipped.items() if names},
+        skipped={netns: names for netns, names in missing_parts_by_netns.items() if names},
     )
 
 
@@ -122,10 +125,10 @@ def _parse_section(name: str, lines: Sequence[str]) -> Iterator[tuple[str, Entri
 @lru_cache(64)  # hundreds of lines, and the same on most hosts of a fleet
 def _parse_sysctls(text: str) -> dict[str, Entries]:
     pairs = (line.partition(":") for line in text.split("\n") if line)
-    dotted = str.maketrans("/.", "./")  # as sysctl(8) writes the dot in eth0.100
-    values = join_entries((f"net.{path.translate(dotted)}", value) for path, _, value in pairs)
-    tuning = {key: values.pop(key) for key in KEYS if key in values}
-    return {"sysctl": values, "tuning": tuning} if values else {}
+    path_to_key = str.maketrans("/.", "./")  # as sysctl(8) writes the dot in eth0.100
+    values = join_entries((f"net.{path.translate(path_to_key)}", value) for path, _, value in pairs)
+    tuning_values = {key: values.pop(key) for key in KEYS if key in values}
+    return {"sysctl": values, "tuning": tuning_values} if values else {}
 
 
 PROBE = Probe(

@@ -30,7 +30,7 @@ _ROUTE_NOISE = re.compile(
     r" (proto boot|scope global|pref medium|expires \S+|error \S+|linkdown|dead|(rt_)?(offload|trap)\w*|\\)(?= |$)"
 )
 _COUNTERS = re.compile(r" \[\d+:\d+\]$| counter\b")
-_GENERATED = re.compile(
+_GENERATED_CHAIN = re.compile(
     r"KUBE-(SVC|SEP|EXT|SVL|FW|XLB)-|cali-(fw|tw|pri|pro)-|(service|endpoint|external)-[A-Z0-9]{8}|f2b-"
 )
 """Chains that kube-proxy, Calico and fail2ban rewrite all the time."""
@@ -115,11 +115,11 @@ def list_firewall_rules(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
                 chain = name if kind == "chain" else ""
             case [name, policy] if name.startswith(":") and policy not in ("-", "ACCEPT"):
                 yield f"{table} {name[1:]}", f"policy {policy}"
-            case ["-A", name, *rule] if not _GENERATED.search(line):
+            case ["-A", name, *rule] if not _GENERATED_CHAIN.search(line):
                 yield f"{table} {name}", " ".join(rule)
             case ["type", *_, "policy", "accept;"]:
                 pass  # iptables-nft creates a built-in chain with its first rule
-            case rule if rule and chain and line.startswith("\t\t") and not _GENERATED.search(chain + line):
+            case rule if rule and chain and line.startswith("\t\t") and not _GENERATED_CHAIN.search(chain + line):
                 yield f"{table} {chain}", " ".join(rule)
 
 

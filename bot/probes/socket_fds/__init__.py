@@ -72,54 +72,56 @@ class SocketFdsFacts(PartialFacts):
 
 
 _TICKS_PER_SECOND = 100  # USER_HZ, the time unit of /proc: 100 on every architecture except Alpha
-_HOLDS = re.compile(r"holds (\d{1,20})((?: [a-z][a-z0-9_]{0,30}=\d{1,12})*)")
-_TABLE = re.compile(r"d\S{9,11} +\d{1,6} +\d{1,10} +\d{1,10} +(\d{1,10}) .{0,40} /proc/(\d{1,10})/fd")
-_LINK = re.compile(r"/proc/(\d{1,10})/ns/net -> net:\[(\d{1,20})\]$", re.MULTILINE)
+_SOCKET_COUNTS_LINE = re.compile(r"holds (\d{1,20})((?: [a-z][a-z0-9_]{0,30}=\d{1,12})*)")
+_FD_DIRECTORY_ROW = re.compile(r"d\S{9,11} +\d{1,6} +\d{1,10} +\d{1,10} +(\d{1,10}) .{0,40} /proc/(\d{1,10})/fd")
+_NETNS_SYMLINK = re.compile(r"/proc/(\d{1,10})/ns/net -> net:\[(\d{1,20})\]$", re.MULTILINE)
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFacts:
     """Combine the socket counts with the files of each process. Raises ParseError."""
     require_evidence(other_facts, "netns")
-    head, separator, rest = readings[-1].text.partition("\n\n")
-    if not separator or not head.startswith("unwalked "):
-        raise ParseError(f"expected a line 'unwalked' and the processes, got {head[:60]!r}")
-    summary, owners, states_by_pid = _parse_holders(head.splitlines())
+    holders_text, separator, rest = readings[-1].text.partition("\n\n")
+    if not separator or not holders_text.startswith("unwalked "):
+        raise ParseError(f"expected a line 'unwalked' and the processes, got {holders_text[:60]!r}")
+    summary, pid_by_listener, states_by_pid = _parse_holders(holders_text.splitlines())
     details, _, links = rest.partition("\n\n")
-    netns_by_pid = {int(pid): netns for pid, netns in _LINK.findall(links)}
-    tables = [_TABLE.fullmatch(line) for line in links.splitlines() if line.endswith("/fd")]
-    sizes = {int(table[2]): int(table[1]) for table in tables if table}
+    netns_by_pid = {int(pid): netns for pid, netns in _NETNS_SYMLINK.findall(links)}
+    tables = [_FD_DIRECTORY_ROW.fullmatch(line) for line in links.splitlines() if line.endswith("/fd")]
+    fd_count_by_pid = {int(table[2]): int(table[1]) for table in tables if table}
     lines = details.strip("\n").splitlines()
     stats, cgroups = parse_process_files(lines)
-    limits = {pid: parse_open_file_limit(text) for pid, file, text in parse_process_lines(lines) if file == "limits"}
+    fd_limit_by_pid = {
+        pid: parse_open_file_limit(text) for pid, file, text in parse_process_lines(lines) if file == "limits"
+    }
     netns_facts = get_known_facts(other_facts, "netns")
     units = get_known_facts(other_facts, "units")
     pod_containers = netns_facts.pod_containers if isinstance(netns_facts, NetnsFacts) else {}
     engines = netns_facts.container_engines if isinstance(netns_facts, NetnsFacts) else {}
-    services = units.of_pid if isinstance(units, UnitsFacts) else {}
+    unit_by_pid = units.of_pid if isinstance(units, UnitsFacts) else {}
     if isinstance(units, UnitsFacts):
         main_pids = {unit.main_pid for unit in units.units.values()}
     else:
         main_pids = set()
     processes = []
-    unseen = _explain_denied(summary.denied, stats)
+    unseen = _explain_denied(summary.denied_count_and_pids, stats)
     for pid, states in states_by_pid.items():
         if pid not in stats:
             continue  # it exited while it was being read
-        command, started = stats[pid]
-        unlisted = states.pop("detached", 0)
-        port = states.pop("close_wait_port", 0)
-        sockets = sum(states.values()) + unlisted
+        command, start_time = stats[pid]
+        unlisted_count = states.pop("detached", 0)
+        close_wait_port = states.pop("close_wait_port", 0)
+        socket_count = sum(states.values()) + unlisted_count
         netns = netns_by_pid.get(pid, "")
-        detached, at_most = summary.estimate_disconnected(unlisted, netns) if unlisted else (0, 0)
-        if detached < unlisted:
-            states["other"] = unlisted - detached
-        if detached <= LARGE_FD_COUNT < at_most:
+        min_detached, max_detached = summary.estimate_disconnected(unlisted_count, netns) if unlisted_count else (0, 0)
+        if min_detached < unlisted_count:
+            states["other"] = unlisted_count - min_detached
+        if min_detached <= LARGE_FD_COUNT < max_detached:
             name = f"{sanitize_text(command, 64)}[{pid}]"
-            unseen.append(f"{unlisted} sockets of {name} are in no kernel table, and may or may not be leaked")
+            unseen.append(f"{unlisted_count} sockets of {name} are in no kernel table, and may or may not be leaked")
         membership = parse_cgroup(cgroups.get(pid, ()))
         # A process in a container does not belong to the runtime's unit, unless it is that unit's main process.
         in_container = (membership.container or membership.pod) and pid not in main_pids
-        unit = "" if in_container else (services.get(str(pid)) or membership.unit)
+        unit = "" if in_container else (unit_by_pid.get(str(pid)) or membership.unit)
         owner = describe_workload(netns, membership, unit, other_facts)
         if names := pod_containers.get(membership.container):
             pod, container = names
@@ -130,25 +132,25 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
             ProcessSockets(
                 pid=pid,
                 process=sanitize_text(command, 64),
-                start_time=started,
-                age=max(0.0, round(readings[-1].uptime - started / _TICKS_PER_SECOND, 1)),
-                sockets=sockets,
+                start_time=start_time,
+                age=max(0.0, round(readings[-1].uptime - start_time / _TICKS_PER_SECOND, 1)),
+                sockets=socket_count,
                 by_state=states,
-                detached=detached,
-                close_wait_port=port,
-                descriptors=max(sizes.get(pid, 0), sockets),
-                fd_limit=limits.get(pid, 0),
+                detached=min_detached,
+                close_wait_port=close_wait_port,
+                descriptors=max(fd_count_by_pid.get(pid, 0), socket_count),
+                fd_limit=fd_limit_by_pid.get(pid, 0),
                 survives_restart=survives_restart(units, unit, pid),
                 **owner,
             )
         )
-    processes.sort(key=lambda p: (-p.sockets, p.pid))
+    processes.sort(key=lambda process: (-process.sockets, process.pid))
     return SocketFdsFacts(
         processes=processes,
         total=summary.counts["total"],
         unwalked=summary.counts.get("unwalked", 0),
         tuns=summary.counts.get("tuns", 0),
-        listeners=owners,
+        listeners=pid_by_listener,
         unseen=unseen,
     )
 
@@ -157,30 +159,30 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
 class _Summary:
     counts: dict[str, int] = field(default_factory=dict)
     """`detached`: sockets in none of the tables that were read. `spare`: unlisted TCP sockets by the kernel's count."""
-    ended: dict[str, tuple[int, int]] = field(default_factory=dict)
+    ended_connections: dict[str, tuple[int, int]] = field(default_factory=dict)
     """By namespace: connections that ended, and how many of them failed. Recordings of netdiag 0.1 lack this."""
-    denied: tuple[int, ...] = ()
+    denied_count_and_pids: tuple[int, ...] = ()
     """The number of processes that this user may not inspect, followed by the first few pids."""
 
-    def estimate_disconnected(self, unlisted: int, netns: str) -> tuple[int, int]:
+    def estimate_disconnected(self, unlisted_count: int, netns: str) -> tuple[int, int]:
         """Return a lower and an upper bound for the disconnected TCP sockets among a process's unlisted ones."""
         unlisted_tcp = self.counts.get("spare")
-        total_detached = self.counts.get("detached", unlisted)
+        total_detached = self.counts.get("detached", unlisted_count)
         if unlisted_tcp is None:
-            return unlisted, unlisted
-        ended, broken = self.ended.get(netns, (unlisted, unlisted))
+            return unlisted_count, unlisted_count
+        ended_connections, failed_count = self.ended_connections.get(netns, (unlisted_count, unlisted_count))
         # The disconnected TCP sockets that the kernel counts may belong to the other processes.
         if total_detached <= unlisted_tcp:
-            share = unlisted
+            attributed_count = unlisted_count
         else:
-            share = max(0, unlisted_tcp - max(0, total_detached - unlisted))
-        return min(unlisted, broken, share), min(unlisted, ended, unlisted_tcp)
+            attributed_count = max(0, unlisted_tcp - max(0, total_detached - unlisted_count))
+        return min(unlisted_count, failed_count, attributed_count), min(unlisted_count, ended_connections, unlisted_tcp)
 
 
-def _explain_denied(denied: Sequence[int], stats: Mapping[int, tuple[str, int]]) -> list[str]:
-    if not denied:
+def _explain_denied(denied_count_and_pids: Sequence[int], stats: Mapping[int, tuple[str, int]]) -> list[str]:
+    if not denied_count_and_pids:
         return []
-    count, *pids = denied
+    count, *pids = denied_count_and_pids
     names = ", ".join(f"{sanitize_text(stats[pid][0], 64)}[{pid}]" if pid in stats else str(pid) for pid in pids)
     owners = names if count == len(pids) else f"{count} processes ({names}, …)"
     return [f"the open sockets of {owners} cannot be read: {DENIED}"]
@@ -191,18 +193,18 @@ def _parse_holders(lines: Sequence[str]) -> tuple[_Summary, dict[str, int], dict
     owners: dict[str, int] = {}
     states_by_pid: dict[int, dict[str, int]] = {}
     for line in lines:
-        if row := _HOLDS.fullmatch(line):
+        if row := _SOCKET_COUNTS_LINE.fullmatch(line):
             pid, counts_text = row.groups()
             pairs = (pair.split("=") for pair in counts_text.split())
             states_by_pid[int(pid)] = {state: int(count) for state, count in pairs}
             continue
         match line.split():
-            case ["unwalked" | "detached" | "spare" | "tuns" | "lost" | "total" as name, n]:
-                summary.counts[name] = summary.counts.get(name, 0) + parse_number(n)
-            case ["ended", netns, ended, broken]:
-                summary.ended[netns] = parse_number(ended), parse_number(broken)
-            case ["closed", n, pid, *more]:
-                summary.denied = tuple(map(parse_number, [n, pid, *more]))
+            case ["unwalked" | "detached" | "spare" | "tuns" | "lost" | "total" as name, count_text]:
+                summary.counts[name] = summary.counts.get(name, 0) + parse_number(count_text)
+            case ["ended", netns, ended_connections, failed_count]:
+                summary.ended_connections[netns] = parse_number(ended_connections), parse_number(failed_count)
+            case ["closed", count_text, pid, *more]:
+                summary.denied_count_and_pids = tuple(map(parse_number, [count_text, pid, *more]))
             case ["owner", inode, pid]:
                 owners[str(parse_number(inode))] = parse_number(pid)
             case ["apart", *_]:

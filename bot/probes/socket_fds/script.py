@@ -1,6 +1,6 @@
 """Shell program of the `socket_fds` probe: `GATHER` selects the descriptor tables, and `SCRIPT` reads them."""
 
-from bot.core.visit.file_reads import SIZES
+from bot.core.visit.file_reads import DESCRIPTOR_COUNTS_SCRIPT
 from bot.core.visit.probe import Gather
 from bot.core.visit.records import READ_RECORDS
 from bot.core.visit.scripts import read_script
@@ -20,7 +20,7 @@ MAX_LISTED = 128
 _SELECT_TABLES = read_script(
     __name__, "gather.awk", SOCKET_FDS_LARGE=LARGE_FD_COUNT, SOCKET_FDS_HUGE=HUGE_FD_COUNT, SOCKET_FDS_SHOWN=MAX_LISTED
 )
-GATHER = Gather(("pid/stat",), extra_script=SIZES, awk=_SELECT_TABLES)
+GATHER = Gather(("pid/stat",), extra_script=DESCRIPTOR_COUNTS_SCRIPT, awk=_SELECT_TABLES)
 
 SCRIPT = (
     require_tools("awk", "grep", "find", "ls")

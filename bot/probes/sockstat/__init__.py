@@ -27,7 +27,7 @@ from bot.probes.sockstat.holders import MemoryHolder, parse_memory_holders
 from bot.probes.sockstat.limits import Limits, parse_limits
 from bot.probes.sockstat.script import GATHER, SCRIPT
 
-_UNDERFLOW = 1 << 31
+_UNDERFLOW_THRESHOLD = 1 << 31
 _PER_NAMESPACE_SINCE = (4, 16)
 """First kernel release in which `used` counts only the namespace's own sockets."""
 
@@ -96,20 +96,20 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SockstatFact
     last = readings[-1]
     seconds = elapsed_seconds(readings)
     _, _, first_body = first.text.partition("\n\n")
-    before, host_values = _parse_counts(first_body, first.text)
-    text, idle = split_idle(last.text)
-    text, inaccessible = split_inaccessible(text)
+    first_counts, host_values = _parse_counts(first_body, first.text)
+    text, idle_netns = split_idle(last.text)
+    text, inaccessible_netns = split_inaccessible(text)
     _, _, last_body = text.partition("\n\n")
     counts, separator, holder_text = last_body.partition("\n\n")
-    after, _ = _parse_counts(counts, last.text)
+    last_counts, _ = _parse_counts(counts, last.text)
     per_namespace = _parse_kernel_release(host_values) >= _PER_NAMESPACE_SINCE
     # Every namespace shows the same kernel-wide totals.
-    totals = next(iter(after.values()))
-    totals_before = next(iter(before.values()))
-    after |= {inode: before[inode] for inode in idle if inode in before}
+    totals = next(iter(last_counts.values()))
+    totals_before = next(iter(first_counts.values()))
+    last_counts |= {inode: first_counts[inode] for inode in idle_netns if inode in first_counts}
     namespaces = {
-        inode: _build_sockstat(groups, before.get(inode), per_namespace=per_namespace)
-        for inode, groups in after.items()
+        inode: _build_sockstat(counts_by_protocol, first_counts.get(inode), per_namespace=per_namespace)
+        for inode, counts_by_protocol in last_counts.items()
     }
     return SockstatFacts(
         seconds=round(seconds, 2),
@@ -124,7 +124,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SockstatFact
         limits=parse_limits(host_values),
         holders=parse_memory_holders(holder_text.splitlines(), other_facts) if separator else [],
         holders_known=bool(separator),
-        unseen=explain_inaccessible("the holders of TCP memory", inaccessible, label_namespaces(other_facts)),
+        unseen=explain_inaccessible("the holders of TCP memory", inaccessible_netns, label_namespaces(other_facts)),
     )
 
 
@@ -133,7 +133,7 @@ CountsByProtocol = dict[str, dict[str, int]]
 
 def _parse_counts(body: str, text: str) -> tuple[dict[str, CountsByProtocol], dict[str, str]]:
     """Return the rows of each namespace by protocol, and the machine's values by file name."""
-    pids, _ = split_netns(text)
+    netns_by_pid, _ = split_netns(text)
     rows: dict[str, CountsByProtocol] = {}
     host_values: dict[str, str] = {}
     for line in body.splitlines():
@@ -150,19 +150,19 @@ def _parse_counts(body: str, text: str) -> tuple[dict[str, CountsByProtocol], di
             name, _, rest = line.partition(" ")
             host_values[name] = rest
             continue
-        pid, _, counted = parse_process_line(line)
-        group, values = parse_row(counted)
-        rows.setdefault(get_namespace_id(pids, pid), {}).setdefault(group, {}).update(values)
+        pid, _, row_text = parse_process_line(line)
+        group, values = parse_row(row_text)
+        rows.setdefault(get_namespace_id(netns_by_pid, pid), {}).setdefault(group, {}).update(values)
     if not rows:
         raise ParseError("no socket counts")
     return keep_complete(rows, _require_counts), host_values
 
 
-def _require_counts(groups: CountsByProtocol) -> None:
-    require_keys(groups, "sockets", "TCP", "UDP")
-    require_keys(groups["TCP"], "inuse", "tw", "alloc", "orphan", "mem")
-    require_keys(groups["UDP"], "inuse", "mem")
-    require_keys(groups["sockets"], "used")
+def _require_counts(counts_by_protocol: CountsByProtocol) -> None:
+    require_keys(counts_by_protocol, "sockets", "TCP", "UDP")
+    require_keys(counts_by_protocol["TCP"], "inuse", "tw", "alloc", "orphan", "mem")
+    require_keys(counts_by_protocol["UDP"], "inuse", "mem")
+    require_keys(counts_by_protocol["sockets"], "used")
 
 
 def parse_row(line: str) -> tuple[str, dict[str, int]]:
@@ -181,33 +181,35 @@ def _parse_kernel_release(host_values: Mapping[str, str]) -> tuple[int, int]:
     return int(match[1]), int(match[2])
 
 
-def _build_sockstat(groups: CountsByProtocol, before: CountsByProtocol | None, *, per_namespace: bool) -> Sockstat:
-    tcp = groups["TCP"]
-    sockets = groups["sockets"]
-    listed = sockets.get("listed")
-    first_groups = before or groups
-    used = _get_used_sockets(groups, per_namespace=per_namespace)
+def _build_sockstat(
+    counts_by_protocol: CountsByProtocol, first_counts: CountsByProtocol | None, *, per_namespace: bool
+) -> Sockstat:
+    tcp = counts_by_protocol["TCP"]
+    sockets = counts_by_protocol["sockets"]
+    listed_count = sockets.get("listed")
+    first_groups = first_counts or counts_by_protocol
+    used_count = _get_used_sockets(counts_by_protocol, per_namespace=per_namespace)
     used_before = _get_used_sockets(first_groups, per_namespace=per_namespace)
     listed_before = first_groups["sockets"].get("listed")
     return Sockstat(
-        used=used,
-        used_grown=0 if used is None or used_before is None else used - used_before,
-        listed=listed,
-        adrift=None if used is None or listed is None else used - listed,
+        used=used_count,
+        used_grown=0 if used_count is None or used_before is None else used_count - used_before,
+        listed=listed_count,
+        adrift=None if used_count is None or listed_count is None else used_count - listed_count,
         adrift_before=None if used_before is None or listed_before is None else used_before - listed_before,
         counted=per_namespace,
         tcp_inuse=tcp["inuse"],
         tcp_tw=tcp["tw"],
         # sockstat6 exists whenever the kernel has IPv6; without it there are no IPv6 sockets
-        tcp6_inuse=groups.get("TCP6", {}).get("inuse", 0),
-        udp_inuse=groups["UDP"]["inuse"],
-        udp6_inuse=groups.get("UDP6", {}).get("inuse", 0),
+        tcp6_inuse=counts_by_protocol.get("TCP6", {}).get("inuse", 0),
+        udp_inuse=counts_by_protocol["UDP"]["inuse"],
+        udp6_inuse=counts_by_protocol.get("UDP6", {}).get("inuse", 0),
     )
 
 
-def _get_used_sockets(groups: CountsByProtocol, *, per_namespace: bool) -> int | None:
-    count = groups["sockets"]["used"]
-    return count if per_namespace and 0 <= count < _UNDERFLOW else None
+def _get_used_sockets(counts_by_protocol: CountsByProtocol, *, per_namespace: bool) -> int | None:
+    count = counts_by_protocol["sockets"]["used"]
+    return count if per_namespace and 0 <= count < _UNDERFLOW_THRESHOLD else None
 
 
 PROBE = Probe(

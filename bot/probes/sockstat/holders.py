@@ -54,17 +54,17 @@ def _build_holder(
         raise ParseError(f"expected a namespace and six numbers, got {' '.join(words)[:60]!r}")
     pid, sockets, used_bytes, unread, unsent, close_wait = map(parse_number, words[1:])
     membership = parse_cgroup(cgroups.get(pid, ()))
-    command, started = stats.get(pid, ("", 0))
+    command, start_time = stats.get(pid, ("", 0))
     units = get_known_facts(other_facts, "units")
-    services = units.of_pid if isinstance(units, UnitsFacts) else {}
+    unit_by_pid = units.of_pid if isinstance(units, UnitsFacts) else {}
     if membership.container or membership.pod:
         unit = ""
     else:
-        unit = services.get(str(pid), "") or membership.unit
+        unit = unit_by_pid.get(str(pid), "") or membership.unit
     return MemoryHolder(
         pid=pid if pid in stats else 0,
         process=sanitize_text(command, 64) if pid >= 0 else HIDDEN_PROCESS,
-        start_time=started,
+        start_time=start_time,
         **describe_workload(words[0], membership, unit, other_facts),
         survives_restart=survives_restart(units, unit, pid),
         sockets=sockets,

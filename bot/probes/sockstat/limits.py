@@ -35,17 +35,17 @@ def parse_limits(host_values: Mapping[str, str]) -> Limits | None:
     if "tcp_mem" not in host_values and "tcp_rmem" in host_values:
         return None  # inside a container: the kernel shows its limits only in the machine's own namespace
     require_keys(host_values, "tcp_mem", "udp_mem", "tcp_max_orphans", "page", "MemTotal")
-    tcp = [parse_number(word) for word in host_values["tcp_mem"].split()]
-    udp = [parse_number(word) for word in host_values["udp_mem"].split()]
-    if len(tcp) != 3 or len(udp) != 3:  # noqa: PLR2004 - low, pressure, most
+    tcp_pages = [parse_number(word) for word in host_values["tcp_mem"].split()]
+    udp_pages = [parse_number(word) for word in host_values["udp_mem"].split()]
+    if len(tcp_pages) != 3 or len(udp_pages) != 3:  # noqa: PLR2004 - low, pressure, most
         raise ParseError(f"expected three numbers in tcp_mem and udp_mem, got {host_values['tcp_mem'][:60]!r}")
     return Limits(
-        tcp_pressure=tcp[1],
-        tcp_max=tcp[2],
-        udp_max=udp[0],
+        tcp_pressure=tcp_pages[1],
+        tcp_max=tcp_pages[2],
+        udp_max=udp_pages[0],
         max_orphans=parse_number(host_values["tcp_max_orphans"]),
-        tcp_mem=" ".join(map(str, tcp)),
-        udp_mem=" ".join(map(str, udp)),
+        tcp_mem=" ".join(map(str, tcp_pages)),
+        udp_mem=" ".join(map(str, udp_pages)),
         page_size=_compute_page_size(host_values["page"]),
         memory=_parse_kilobytes(host_values["MemTotal"]),
         available=_parse_kilobytes(host_values.get("MemAvailable", "0 kB")),
@@ -57,9 +57,9 @@ _PAGE_SIZES = (4096, 8192, 16_384, 32_768, 65_536)
 
 def _compute_page_size(text: str) -> int:
     """Divide a process's size in kB by its size in pages, rounding because it may have grown. Raises ParseError."""
-    size, _, pages = text.partition(" ")
-    ratio = parse_number(size) / max(1, parse_number(pages))
-    page_size = next((page for page in _PAGE_SIZES if page * 0.75 <= ratio * 1024 < page * 1.5), 0)
+    kilobytes, _, pages = text.partition(" ")
+    kilobytes_per_page = parse_number(kilobytes) / max(1, parse_number(pages))
+    page_size = next((page for page in _PAGE_SIZES if page * 0.75 <= kilobytes_per_page * 1024 < page * 1.5), 0)
     if not page_size:
         raise ParseError(f"expected a size in kilobytes and in pages, got {text[:40]!r}")
     return page_size

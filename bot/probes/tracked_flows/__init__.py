@@ -66,16 +66,16 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> TrackedFlow
 
     Raises ParseError, or NotApplicable if the table is unreadable, or was only partly read and shows nothing stale.
     """
-    head, *lines = readings[-1].text.splitlines() or [""]
-    if not head.startswith("size "):
-        raise ParseError(f"expected the number of conntrack entries, got {head[:60]!r}")
-    size = parse_number(head.removeprefix("size "))
+    size_line, *lines = readings[-1].text.splitlines() or [""]
+    if not size_line.startswith("size "):
+        raise ParseError(f"expected the number of conntrack entries, got {size_line[:60]!r}")
+    entry_count = parse_number(size_line.removeprefix("size "))
     if "unlisted" in lines:
         raise NotApplicable("conntrack entries cannot be listed through /proc or the conntrack command")
     prefixes = ("flow ", *_RULE_PREFIXES.values())
-    unexpected = next((line for line in lines if not line.startswith(prefixes) and line not in _MARKERS), None)
-    if unexpected:
-        raise ParseError(f"expected a flow or a rule, got {unexpected[:60]!r}")
+    unexpected_line = next((line for line in lines if not line.startswith(prefixes) and line not in _MARKERS), None)
+    if unexpected_line:
+        raise ParseError(f"expected a flow or a rule, got {unexpected_line[:60]!r}")
     rulesets = {}
     if "rules cut" not in lines:
         for version, prefix in _RULE_PREFIXES.items():
@@ -83,14 +83,14 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> TrackedFlow
                 line.removeprefix(prefix)[:_MAX_RULE_LENGTH] for line in lines if line.startswith(prefix)
             )
             rulesets[version] = Ruleset.of(list(rules)[:MAX_RULES])
-    flows = [line for line in lines if line.startswith("flow ")][:MAX_GROUPS]
-    groups = [_build_flows(line, rulesets, complete="all rules" in lines) for line in flows]
+    flow_lines = [line for line in lines if line.startswith("flow ")][:MAX_GROUPS]
+    groups = [_build_flows(line, rulesets, has_all_rules="all rules" in lines) for line in flow_lines]
     if "cut" in lines and not any(group.stale for group in groups):
-        raise NotApplicable(f"only a part of the {size} conntrack entries was read")
-    return TrackedFlowsFacts(size=size, command="command" in lines, translated=groups)
+        raise NotApplicable(f"only a part of the {entry_count} conntrack entries was read")
+    return TrackedFlowsFacts(size=entry_count, command="command" in lines, translated=groups)
 
 
-def _build_flows(line: str, rulesets: Mapping[int, Ruleset], *, complete: bool) -> TranslatedFlows:
+def _build_flows(line: str, rulesets: Mapping[int, Ruleset], *, has_all_rules: bool) -> TranslatedFlows:
     row = _FLOW.fullmatch(line)
     try:
         addresses = [ip_address(row[item]) for item in (1, 3, 8)] if row else []
@@ -107,7 +107,7 @@ def _build_flows(line: str, rulesets: Mapping[int, Ruleset], *, complete: bool) 
     elif (service, service_port) == (backend, backend_port):
         stale = rules.translates(client, service, int(service_port))
     else:
-        stale = bool(current_rules or complete) and not rules.mentions(backend, int(backend_port))
+        stale = bool(current_rules or has_all_rules) and not rules.mentions(backend, int(backend_port))
     targets = dict.fromkeys(
         _format_endpoint(to, port or service_port) for rule in current_rules for to, port in rule.targets
     )

@@ -16,7 +16,7 @@ _UDP = re.compile(r"(?<!! )-p (?:udp|17) ")
 _DESTINATION = re.compile(rf"-d {_ADDRESS}(?:/(\d{{1,3}}))? ")
 _DESTINATION_PORTS = re.compile(r"--dports? ([\d:,]{1,200}) ")
 _NFT = re.compile(r"\budp dport (\{[^{}]{1,200}\}|[\d-]{1,11}) .{0,200}\bdnat\b")
-_NFT_TO = re.compile(r"\bip6? daddr (\{[^{}]{1,300}\}|[\da-f.:/]{2,43}) ")
+_NFT_DESTINATION = re.compile(r"\bip6? daddr (\{[^{}]{1,300}\}|[\da-f.:/]{2,43}) ")
 _NFT_ELEMENT = re.compile(rf"{_ADDRESS} \. udp \. (\d{{1,5}})\b.{{0,200}}: (?:goto|jump) ")
 _TARGET = re.compile(rf"(?:--to-destination |\bdnat (?:ip6? )?to ){_ADDRESS}(?::(\d{{1,5}}))?")
 _NETWORK = re.compile(rf"{_ADDRESS}(?:/(\d{{1,3}}))?")
@@ -80,11 +80,11 @@ class Ruleset:
         """Whether any rule mentions the address, alone or in a range, and not with a different port."""
         text = re.escape(str(address))
         other_port = rf":(?!{port}\b)\d"
-        ipv4 = rf"(?<![\d.]){text}(?!\.?\d|{other_port})"
-        ipv6 = rf"(?<![\da-f:]){text}(?![\da-f:]|\]{other_port})"
+        ipv4_pattern = rf"(?<![\d.]){text}(?!\.?\d|{other_port})"
+        ipv6_pattern = rf"(?<![\da-f:]){text}(?![\da-f:]|\]{other_port})"
         return (
             self.has_implicit_target
-            or re.search(ipv6 if ":" in text else ipv4, self.text) is not None
+            or re.search(ipv6_pattern if ":" in text else ipv4_pattern, self.text) is not None
             or any(int(first) <= int(address) <= int(last) for first, last in self.ranges)
         )
 
@@ -105,31 +105,32 @@ class Ruleset:
 
 
 def _parse_rule(line: str) -> TranslationRule | None:
-    targets = tuple((parsed[1], parsed[2] or "") for parsed in _TARGET.finditer(line))
-    if parsed := _IPTABLES.match(line):
-        match, jump_target = parsed.groups()
-        ports = _DESTINATION_PORTS.search(match)
-        if jump_target in _NON_DNAT_TARGETS or not _UDP.search(match) or ports is None:
+    targets = tuple((rule_match[1], rule_match[2] or "") for rule_match in _TARGET.finditer(line))
+    if rule_match := _IPTABLES.match(line):
+        conditions, jump_target = rule_match.groups()
+        ports = _DESTINATION_PORTS.search(conditions)
+        if jump_target in _NON_DNAT_TARGETS or not _UDP.search(conditions) or ports is None:
             return None
-        networks = _parse_networks(_DESTINATION.findall(match))
+        networks = _parse_networks(_DESTINATION.findall(conditions))
         return TranslationRule(
             _parse_ports(ports[1]),
             networks,
-            "! -d " in match,
+            "! -d " in conditions,
             targets,
-            restricts_clients=re.search(r"-s |(?<!! )-i | -m (?!udp |comment |multiport )", f" {match}") is not None,
-            excludes_interface="! -i " in match,
+            restricts_clients=re.search(r"-s |(?<!! )-i | -m (?!udp |comment |multiport )", f" {conditions}")
+            is not None,
+            excludes_interface="! -i " in conditions,
         )
-    if parsed := _NFT.search(line):
-        to = _NFT_TO.search(line)
+    if rule_match := _NFT.search(line):
+        destination_match = _NFT_DESTINATION.search(line)
         return TranslationRule(
-            _parse_ports(parsed[1]),
-            _parse_networks(_NETWORK.findall(to[1]) if to else ()),
+            _parse_ports(rule_match[1]),
+            _parse_networks(_NETWORK.findall(destination_match[1]) if destination_match else ()),
             targets=targets,
             restricts_clients=re.search(r"\b(saddr|iif|iifname|mark)\b", line) is not None,
         )
-    if parsed := _NFT_ELEMENT.search(line):
-        address, port = parsed.groups()
+    if rule_match := _NFT_ELEMENT.search(line):
+        address, port = rule_match.groups()
         networks = _parse_networks([(address, "")])
         return TranslationRule(_parse_ports(port), networks) if networks else None
     return None

@@ -86,7 +86,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnixQueueFac
     require_evidence(other_facts, "netns")
     rows: dict[tuple[str, str], list[_Row]] = {}
     owners: dict[str, dict[str, Any]] = {}
-    unmanaged: set[str] = set()
+    unmanaged_inodes: set[str] = set()
     configs: ServerConfigs = {}
     for reading in readings:
         text, configs = split_server_configs(reading.text)
@@ -99,14 +99,16 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnixQueueFac
                 inode, pid, process = owner.groups()
                 owners[inode] = _describe_owner(int(pid), process, other_facts)
             elif socket := _UNMANAGED.fullmatch(line):
-                unmanaged.add(socket[1])
+                unmanaged_inodes.add(socket[1])
             else:
                 raise ParseError(f"expected a queue or its owner, got {line[:60]!r}")
-    without_units = {name: facts for name, facts in other_facts.items() if name != "units"}
+    facts_without_units = {name: facts for name, facts in other_facts.items() if name != "units"}
     listeners = []
     for (netns, inode), socket_rows in rows.items():
         path = sanitize_text(socket_rows[-1].path, 120)
-        usable_facts = without_units if inode in unmanaged else other_facts  # its path says nothing about a socket unit
+        usable_facts = (
+            facts_without_units if inode in unmanaged_inodes else other_facts
+        )  # its path says nothing about a socket unit
         listeners.append(
             UnixListener(
                 netns=netns,

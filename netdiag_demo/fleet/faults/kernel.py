@@ -37,9 +37,9 @@ def _sysctl_fault(
     guest_cleanup: str = "",
 ) -> InjectedFault:
     """Return a fault that changes one sysctl of the guest and restores the old value."""
-    saved = f"/run/was-{key}"
-    inject = f"[ -e {saved} ] || sysctl -n {key} >{saved}\nsysctl -qw '{key}={value}'\n"
-    heal = f'[ ! -e {saved} ] || sysctl -qw "{key}=$(cat {saved})"\nrm -f {saved}\n{guest_cleanup}\n'
+    backup_file = f"/run/was-{key}"
+    inject = f"[ -e {backup_file} ] || sysctl -n {key} >{backup_file}\nsysctl -qw '{key}={value}'\n"
+    heal = f'[ ! -e {backup_file} ] || sysctl -qw "{key}=$(cat {backup_file})"\nrm -f {backup_file}\n{guest_cleanup}\n'
     if load:
         inject = f"{inject}load {name} {load}\n"
         heal = f"unload {name}\n{heal}"
@@ -47,7 +47,7 @@ def _sysctl_fault(
 
 
 # SSH connections are not tracked, so that they keep working. The guest's kernel has no nftables support for IPv4.
-TRACK: Final = """\
+LIMIT_CONNTRACK: Final = """\
 iptables-legacy -t raw -F
 iptables-legacy -t raw -A PREROUTING -p tcp --dport 22 -j CT --notrack
 iptables-legacy -t raw -A OUTPUT -p tcp --sport 22 -j CT --notrack
@@ -55,7 +55,7 @@ iptables-legacy -F INPUT
 iptables-legacy -A INPUT -m conntrack --ctstate INVALID
 sysctl -qw net.netfilter.nf_conntrack_max=64
 """
-UNTRACK: Final = """\
+RESTORE_CONNTRACK: Final = """\
 [ ! -e /proc/sys/net/netfilter/nf_conntrack_max ] || {
     sysctl -qw net.netfilter.nf_conntrack_max=65536
     iptables-legacy -t raw -F
@@ -76,13 +76,13 @@ sysctl -qw net.ipv4.neigh.default.gc_thresh3=1024 net.ipv4.neigh.default.gc_thre
     net.ipv4.neigh.default.gc_thresh1=128
 ip neigh flush dev eth1
 """
-SKEW: Final = """\
+SKEW_CLOCK: Final = """\
 [ -e /run/was-clock ] || {
     echo $(($(date +%s) - $(cut -d. -f1 /proc/uptime))) >/run/was-clock
     date -s "@$(($(date +%s) + 300))" >/dev/null
 }
 """
-UNSKEW: Final = """\
+RESTORE_CLOCK: Final = """\
 [ ! -e /run/was-clock ] || date -s "@$(($(cat /run/was-clock) + $(cut -d. -f1 /proc/uptime)))" >/dev/null
 rm -f /run/was-clock
 """
@@ -91,8 +91,8 @@ FAULTS: Final = (
     _guest_fault(
         "conntrack-full",
         "nf_conntrack_count at nf_conntrack_max, drops in /proc/net/stat/nf_conntrack, 'table full' in the log",
-        TRACK,
-        UNTRACK,
+        LIMIT_CONNTRACK,
+        RESTORE_CONNTRACK,
         traffic="sources @NET@.237 9 200",
     ),
     _guest_fault(
@@ -157,7 +157,7 @@ FAULTS: Final = (
         "1",
         load="bursts 127.0.0.1 80",
     ),
-    _guest_fault("clock-off", "the clock is five minutes ahead", SKEW, UNSKEW),
+    _guest_fault("clock-off", "the clock is five minutes ahead", SKEW_CLOCK, RESTORE_CLOCK),
     InjectedFault(
         "mtu-black-hole",
         "kernel",

@@ -70,7 +70,9 @@ tc qdisc del dev eth1 root 2>/dev/null || :
         "queue",
         "queue-1",
         "carrier_changes of eth1 rises: its link flaps",
-        inject=(SupervisorCommand("pulse", {"host": "queue-1", "kind": "carrier", "on": 0.5, "off": 0.5}),),
-        heal=(SupervisorCommand("still", {"host": "queue-1", "kind": "carrier"}),),
+        inject=(
+            SupervisorCommand("start_recurring_fault", {"host": "queue-1", "kind": "carrier", "on": 0.5, "off": 0.5}),
+        ),
+        heal=(SupervisorCommand("stop_recurring_fault", {"host": "queue-1", "kind": "carrier"}),),
     ),
 )

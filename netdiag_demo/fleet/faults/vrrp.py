@@ -13,8 +13,8 @@ def _recurring_fault(name: str, host: str, symptoms: str, kind: str) -> Injected
         "vrrp",
         host,
         symptoms,
-        (SupervisorCommand("pulse", arguments),),
-        (SupervisorCommand("still", {"host": host, "kind": kind}),),
+        (SupervisorCommand("start_recurring_fault", arguments),),
+        (SupervisorCommand("stop_recurring_fault", {"host": host, "kind": kind}),),
     )
 
 
@@ -66,8 +66,8 @@ FAULTS: Final = (
         "gw-1",
         "takeovers in both logs; 'A thread timer expired' on gw-1, and keepalived's run delay grows: its control group"
         " uses up its CPU quota in bursts (nr_throttled)",
-        inject=(SupervisorCommand("ration", {"host": "gw-1"}), ScriptStep("gw-1", STARVE_KEEPALIVED)),
-        heal=(ScriptStep("gw-1", END_STARVATION), SupervisorCommand("unration", {"host": "gw-1"})),
+        inject=(SupervisorCommand("add_cpu_quota", {"host": "gw-1"}), ScriptStep("gw-1", STARVE_KEEPALIVED)),
+        heal=(ScriptStep("gw-1", END_STARVATION), SupervisorCommand("remove_cpu_quota", {"host": "gw-1"})),
     ),
     _recurring_fault(
         "vrrp-adverts-lost",
@@ -81,12 +81,12 @@ FAULTS: Final = (
         "gw-2",
         "both routers are master and have the address: neither receives the other's advertisements",
         inject=(
-            SupervisorCommand("deafen", {"host": "gw-1", "deaf": True}),
-            SupervisorCommand("deafen", {"host": "gw-2", "deaf": True}),
+            SupervisorCommand("block_multicast", {"host": "gw-1", "deaf": True}),
+            SupervisorCommand("block_multicast", {"host": "gw-2", "deaf": True}),
         ),
         heal=(
-            SupervisorCommand("deafen", {"host": "gw-1", "deaf": False}),
-            SupervisorCommand("deafen", {"host": "gw-2", "deaf": False}),
+            SupervisorCommand("block_multicast", {"host": "gw-1", "deaf": False}),
+            SupervisorCommand("block_multicast", {"host": "gw-2", "deaf": False}),
         ),
     ),
     InjectedFault(

@@ -55,24 +55,26 @@ def main(path: str) -> None:
             while buffer:
                 buffer = buffer[os.write(tty_fd, buffer) :]
 
-    def answer(number: int, text: str) -> None:
-        send({"id": number, **run_command(json.loads(text))})
+    def answer(request_id: int, text: str) -> None:
+        send({"id": request_id, **run_command(json.loads(text))})
 
     send({"ready": True})
     buffer = b""
-    requests = dict[int, str]()
+    partial_requests = dict[int, str]()
     while True:
         *lines, buffer = (buffer + os.read(tty_fd, 65536)).split(b"\n")
         for raw_line in lines:
             try:
-                part = json.loads(raw_line)
+                frame = json.loads(raw_line)
             except ValueError:
                 continue  # the end of a line whose start was sent before this program ran
-            number = part["id"]
-            requests[number] = requests.get(number, "") + part["piece"]
-            send({"id": number, "read": True})
-            if part["last"]:
-                threading.Thread(target=answer, args=(number, requests.pop(number)), daemon=True).start()
+            request_id = frame["id"]
+            partial_requests[request_id] = partial_requests.get(request_id, "") + frame["piece"]
+            send({"id": request_id, "read": True})
+            if frame["last"]:
+                threading.Thread(
+                    target=answer, args=(request_id, partial_requests.pop(request_id)), daemon=True
+                ).start()
 
 
 if __name__ == "__main__":

@@ -12,7 +12,7 @@ import socket
 import sys
 
 BACKLOG = 511
-DESCRIPTORS = 4096
+FD_LIMIT = 4096
 POLL_SECONDS = 0.05  # seconds between two checks of the accept queue
 
 
@@ -47,8 +47,8 @@ def main(port: int) -> None:
     with open("/proc/self/comm", "w") as comm:  # without pathlib, the start takes a third less time
         comm.write("api")
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (min(DESCRIPTORS, hard), hard))
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (min(FD_LIMIT, hard_limit), hard_limit))
     listener = socket.socket()
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     listener.bind(("0.0.0.0", port))  # noqa: S104 - a server, in a network namespace of its own

@@ -26,7 +26,7 @@ Address = tuple[str, int]
 
 BATCH_SIZE = 40  # connections opened at once; fewer than the smallest backlog
 TIMEOUT = 10.0  # seconds within which a healthy server answers
-RETRY = 0.5  # seconds before another attempt if the server is not available
+RETRY_SECONDS = 0.5  # seconds before another attempt if the server is not available
 
 
 def report_ready() -> None:
@@ -76,13 +76,13 @@ def hold_connections(address: Address, count: int) -> None:
                 connection.recv(64)
         except OSError:
             connections = [connection for connection in connections if is_open(connection)]
-        time.sleep(RETRY)
+        time.sleep(RETRY_SECONDS)
 
 
 # --- dial: more clients than an accept queue of 128 can hold, fewer than 4096 --------------------------------------
 
 RESPONSE_TIMEOUT = 240.0  # seconds that a client waits for its answer; more than the longest queue takes
-TICK = 0.05  # seconds between checks of the clients' deadlines
+TICK_SECONDS = 0.05  # seconds between checks of the clients' deadlines
 CONNECT_TIMEOUT = 1.0  # seconds; a free slot in the accept queue is taken within milliseconds
 # A full queue also drops the last ACK of a handshake. Without a limit, that client would fail long after the fix.
 UNACKNOWLEDGED_MS = 2000
@@ -148,8 +148,8 @@ def dial_repeatedly(address: Address, count: int) -> None:
         for key, _ in selector.select(0.1):
             handle_event(key.data, key.data.sock)
         now = time.monotonic()
-        if now < last_tick + TICK:  # each tick scans all clients, and events come by the hundred a second
-            time.sleep(TICK / 4)
+        if now < last_tick + TICK_SECONDS:  # each tick scans all clients, and events come by the hundred a second
+            time.sleep(TICK_SECONDS / 4)
             continue
         last_tick = now
         for client in clients:
@@ -183,19 +183,19 @@ def connect_and_reset(address: Address) -> None:
     peer.close()
 
 
-def leak_connections(address: Address, count: int, more: int) -> None:
-    """Close and reset `count` connections each at once, then `more` each, one every two seconds.
+def leak_connections(address: Address, count: int, slow_count: int) -> None:
+    """Close and reset `count` connections each at once, then `slow_count` each, one every two seconds.
 
     After that it stops, so that restarting the server solves the problem for good.
     """
-    for number in range(count + more):
+    for number in range(count + slow_count):
         for method in (connect_and_close, connect_and_reset):
             while True:
                 try:
                     method(address)
                     break
                 except OSError:
-                    time.sleep(RETRY)
+                    time.sleep(RETRY_SECONDS)
         if number == count - 1:
             report_ready()
         if number < count:
@@ -209,8 +209,8 @@ def leak_connections(address: Address, count: int, more: int) -> None:
 def main(kind: str, address: str, port: str, *numbers: str) -> None:
     """Simulate one kind of clients forever."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (min(8192, hard), hard))
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (min(8192, hard_limit), hard_limit))
     kinds: dict[str, Callable[..., None]] = {
         "hold": hold_connections,
         "dial": dial_repeatedly,

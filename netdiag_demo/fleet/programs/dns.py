@@ -12,12 +12,12 @@ ANSWER_ADDRESS = socket.inet_aton("192.0.2.80")
 
 def answer_query(query: bytes) -> bytes:
     """Return the answer to a query: one address for type A, no records for other types."""
-    end = 12  # the question follows the 12-byte header
-    while query[end]:
-        end += query[end] + 1
-    end += 5  # the root label, QTYPE and QCLASS
-    question = query[12:end]
-    is_type_a = query[end - 4 : end - 2] == b"\0\1"
+    question_end = 12  # the question follows the 12-byte header
+    while query[question_end]:
+        question_end += query[question_end] + 1
+    question_end += 5  # the root label, QTYPE and QCLASS
+    question = query[12:question_end]
+    is_type_a = query[question_end - 4 : question_end - 2] == b"\0\1"
     is_root_name = question[0] == 0
     answer = b""
     if is_type_a and not is_root_name:

@@ -20,16 +20,16 @@ def main(name: str, port: int, descriptors: int, backlog: int, address: str = "0
     with open("/proc/self/comm", "w") as comm:  # without pathlib, the start takes a third less time
         comm.write(name)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (min(descriptors, hard), hard))
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (min(descriptors, hard_limit), hard_limit))
     listener = socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET)
     listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     listener.bind((address, port))
     listener.listen(backlog)
-    leaked = []
+    leaked_sockets = []
     while True:
         with contextlib.suppress(OSError):
-            leaked.append(listener.accept()[0])
+            leaked_sockets.append(listener.accept()[0])
             continue
         time.sleep(RETRY_SECONDS)
 

@@ -159,9 +159,9 @@ def strangers(net: str, port: str) -> None:
     reported_ready = False
     sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
     while True:
-        for last in range(10, 110):
+        for last_octet in range(10, 110):
             with contextlib.suppress(OSError):
-                sock.sendto(b"x", (f"{net}.{last}", int(port)))
+                sock.sendto(b"x", (f"{net}.{last_octet}", int(port)))
         if not reported_ready:
             report_ready()
             reported_ready = True
@@ -214,32 +214,34 @@ def bursts(address: str, port: str) -> None:
 
 def internet_checksum(data: bytes) -> int:
     """Return the Internet checksum (RFC 1071)."""
-    words: int = sum(struct.unpack(f"!{len(data) // 2}H", data))
-    words = (words >> 16) + (words & 0xFFFF)
-    return ~(words + (words >> 16)) & 0xFFFF
+    total: int = sum(struct.unpack(f"!{len(data) // 2}H", data))
+    total = (total >> 16) + (total & 0xFFFF)
+    return ~(total + (total >> 16)) & 0xFFFF
 
 
 def syns(address: str, port: str, per_second: str) -> None:
     """Send SYN packets from addresses of hosts that do not exist, and never complete a handshake."""
-    raw = socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_RAW)
+    raw_socket = socket.socket(socket.AF_INET, socket.SOCK_RAW, socket.IPPROTO_RAW)
     destination = socket.inet_aton(address)
     number = 0
-    began = time.monotonic()
+    started = time.monotonic()
     while True:
         source = bytes((10, 99, number >> 8 & 0xFF, number & 0xFF))
         syn = struct.pack("!HHIIBBHHH", 1024 + number % 60000, int(port), number, 0, 5 << 4, 2, 64240, 0, 0)
-        check = internet_checksum(source + destination + struct.pack("!BBH", 0, 6, len(syn)) + syn)
-        syn = syn[:16] + struct.pack("!H", check) + syn[18:]
-        head = struct.pack("!BBHHHBBH4s4s", 0x45, 0, 20 + len(syn), number & 0xFFFF, 0, 64, 6, 0, source, destination)
+        checksum = internet_checksum(source + destination + struct.pack("!BBH", 0, 6, len(syn)) + syn)
+        syn = syn[:16] + struct.pack("!H", checksum) + syn[18:]
+        ip_header = struct.pack(
+            "!BBHHHBBH4s4s", 0x45, 0, 20 + len(syn), number & 0xFFFF, 0, 64, 6, 0, source, destination
+        )
         with contextlib.suppress(OSError):
-            raw.sendto(head + syn, (address, 0))
+            raw_socket.sendto(ip_header + syn, (address, 0))
         number += 1
         if number == int(per_second):
             report_ready()
-        time.sleep(max(0.0, began + number / int(per_second) - time.monotonic()))
+        time.sleep(max(0.0, started + number / int(per_second) - time.monotonic()))
 
 
-def greed(group: str, program: str, on: str, off: str) -> None:
+def greed(group: str, program: str, busy_seconds: str, idle_seconds: str) -> None:
     """Use all CPU time of a control group for ON seconds and rest for OFF, with a program in the same group.
 
     Processes of the program that start later are moved to the group too. Only real-time processes run before this load.
@@ -250,7 +252,7 @@ def greed(group: str, program: str, on: str, off: str) -> None:
         for processor in list(os.sched_getaffinity(0)) * BUSY_PROCESSES:
             child = os.fork()
             if not child:
-                use_cpu(procs_file, processor, float(on), float(off))
+                use_cpu(procs_file, processor, float(busy_seconds), float(idle_seconds))
             children.append(child)
         report_ready()
         while True:
@@ -270,15 +272,15 @@ def join_group(procs_file: str, pid: int) -> None:
         group.write(str(pid))
 
 
-def use_cpu(procs_file: str, processor: int, on: float, off: float) -> None:
+def use_cpu(procs_file: str, processor: int, busy_seconds: float, idle_seconds: float) -> None:
     """Alternate between busy and idle forever, at the same time as the other children."""
     signal.signal(signal.SIGTERM, signal.SIG_DFL)
     os.setpriority(os.PRIO_PROCESS, 0, -20)
     os.sched_setaffinity(0, [processor])
     join_group(procs_file, os.getpid())
     while True:
-        if time.monotonic() % (on + off) >= on:
-            time.sleep(on + off - time.monotonic() % (on + off))
+        if time.monotonic() % (busy_seconds + idle_seconds) >= busy_seconds:
+            time.sleep(busy_seconds + idle_seconds - time.monotonic() % (busy_seconds + idle_seconds))
 
 
 KINDS: dict[str, Callable[..., None]] = {
@@ -303,12 +305,12 @@ KINDS: dict[str, Callable[..., None]] = {
 }
 
 
-def main(kind: str, *words: str) -> None:
+def main(kind: str, *args: str) -> None:
     """Generate one kind of load forever."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
-    _, hard = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (min(8192, hard), hard))
-    KINDS[kind](*words)
+    _, hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (min(8192, hard_limit), hard_limit))
+    KINDS[kind](*args)
 
 
 if __name__ == "__main__":

@@ -14,7 +14,7 @@ from types import FrameType
 BACKLOG = 4096  # the requested queue length; net.core.somaxconn of the namespace limits it
 CLOSE_TIMEOUT = 2.0  # seconds that a served client has to close the connection first
 POLL_SECONDS = 0.05  # seconds between two checks of the served clients
-ANSWER = b"HTTP/1.0 200 OK\r\nContent-Length: 5\r\n\r\nsold\n"
+HTTP_RESPONSE = b"HTTP/1.0 200 OK\r\nContent-Length: 5\r\n\r\nsold\n"
 
 
 class SlowServer:
@@ -23,7 +23,7 @@ class SlowServer:
     def __init__(self, port: int) -> None:
         self.port = port
         self.listener = self.listen()
-        self.closing: deque[tuple[float, socket.socket]] = deque()
+        self.served_clients: deque[tuple[float, socket.socket]] = deque()
 
     def listen(self) -> socket.socket:
         """Open a listener. Its queue is as long as the namespace currently allows."""
@@ -40,8 +40,8 @@ class SlowServer:
             try:
                 client, _ = self.listener.accept()
                 client.setblocking(False)
-                self.closing.append((time.monotonic() + CLOSE_TIMEOUT, client))
-                client.send(ANSWER)
+                self.served_clients.append((time.monotonic() + CLOSE_TIMEOUT, client))
+                client.send(HTTP_RESPONSE)
             except BlockingIOError:
                 return  # no client is waiting
             except OSError:
@@ -49,11 +49,11 @@ class SlowServer:
 
     def close_finished(self) -> None:
         """Close finished connections."""
-        while self.closing:
-            deadline, client = self.closing[0]
+        while self.served_clients:
+            deadline, client = self.served_clients[0]
             if deadline >= time.monotonic() and not has_disconnected(client):
                 break
-            self.closing.popleft()
+            self.served_clients.popleft()
             client.close()
 
     def on_hangup(self, _signal: int, _frame: FrameType | None) -> None:
@@ -80,13 +80,13 @@ def main(port: int, per_second: float, pause: float = 0.0) -> None:
     shop = SlowServer(port)
     signal.signal(signal.SIGHUP, shop.on_hangup)
     pause = pause or 1 / per_second
-    due = time.monotonic() + pause
+    next_batch_at = time.monotonic() + pause
     while True:
         shop.close_finished()
-        if time.monotonic() >= due:
+        if time.monotonic() >= next_batch_at:
             shop.serve(max(1, round(per_second * pause)))
-            due = time.monotonic() + pause
-        time.sleep(min(POLL_SECONDS, max(0.0, due - time.monotonic())))
+            next_batch_at = time.monotonic() + pause
+        time.sleep(min(POLL_SECONDS, max(0.0, next_batch_at - time.monotonic())))
 
 
 if __name__ == "__main__":

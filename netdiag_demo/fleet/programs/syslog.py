@@ -11,8 +11,8 @@ import sys
 from pathlib import Path
 
 SOCKET = Path("/dev/log")
-FILE = "/var/log/syslog"
-STAMPED = re.compile(r"(?:<\d+>)?([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d) (.*)", re.DOTALL)
+LOG_FILE = "/var/log/syslog"
+TIMESTAMPED_MESSAGE = re.compile(r"(?:<\d+>)?([A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d) (.*)", re.DOTALL)
 LOG_MAX = 4 << 20  # maximum size of the log in bytes; then it is truncated
 
 
@@ -25,9 +25,9 @@ def main() -> None:
     listener.bind(str(SOCKET))
     SOCKET.chmod(0o666)
     host = socket.gethostname()
-    log = open(FILE, "a", buffering=1)  # noqa: SIM115 - stays open
+    log = open(LOG_FILE, "a", buffering=1)  # noqa: SIM115 - stays open
     while True:
-        match = STAMPED.fullmatch(listener.recv(65536).decode(errors="replace").rstrip("\n\0"))
+        match = TIMESTAMPED_MESSAGE.fullmatch(listener.recv(65536).decode(errors="replace").rstrip("\n\0"))
         if match:
             log.write(f"{match[1]} {host} {match[2]}\n")
         if log.tell() > LOG_MAX:

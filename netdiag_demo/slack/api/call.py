@@ -95,10 +95,12 @@ def check_scopes(state: WorkspaceState, method: ApiMethod, call: ApiCall) -> Non
         families = [SCOPE_FAMILIES[conversation.kind]]
     else:
         families = list(SCOPE_FAMILIES.values())
-    needed = [scope.format(family) for scope in method.scopes for family in families]
-    if state.manifest.scopes.isdisjoint(needed):
+    accepted_scopes = [scope.format(family) for scope in method.scopes for family in families]
+    if state.manifest.scopes.isdisjoint(accepted_scopes):
         raise ApiError(
-            "missing_scope", needed=",".join(dict.fromkeys(needed)), provided=",".join(sorted(state.manifest.scopes))
+            "missing_scope",
+            needed=",".join(dict.fromkeys(accepted_scopes)),
+            provided=",".join(sorted(state.manifest.scopes)),
         )
 
 
@@ -133,10 +135,10 @@ def raise_violations(problems: Sequence[Problem], error: str, too_long: str | No
     """
     if not problems:
         return
-    size = next((too_long or problem.code for problem in problems if problem.code in SIZE_CODES), None)
+    size_error = next((too_long or problem.code for problem in problems if problem.code in SIZE_CODES), None)
     messages = [f"[ERROR] {problem.message} [json-pointer:{problem.pointer or '/'}]" for problem in problems]
     raise ApiError(
-        size or error,
+        size_error or error,
         errors=[problem.message for problem in problems],
         response_metadata={"messages": messages},
     )

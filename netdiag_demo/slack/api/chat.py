@@ -68,10 +68,10 @@ def read_message_fields(state: WorkspaceState, call: ApiCall, too_long: str | No
 
 def _find_parent_ts(state: WorkspaceState, call: ApiCall, conversation: Conversation) -> str | None:
     """Return the ts of the parent message. As on Slack, the ts of a reply selects the parent of that reply."""
-    wanted = call.text("thread_ts")
-    if not wanted:
+    thread_ts = call.text("thread_ts")
+    if not thread_ts:
         return None
-    parent = state.workspace.message(conversation.id, wanted)
+    parent = state.workspace.message(conversation.id, thread_ts)
     if parent is None:
         raise ApiError("cannot_reply_to_message")
     return parent.thread_ts or parent.ts
@@ -141,32 +141,32 @@ def _find_own_message(state: WorkspaceState, call: ApiCall, error: str) -> Store
 
 def update_message(state: WorkspaceState, call: ApiCall) -> Json:
     """Change a message of the bot. Blocks and attachments are kept if they are not given; `[]` removes them."""
-    old = _find_own_message(state, call, "cant_update_message")
+    old_message = _find_own_message(state, call, "cant_update_message")
     if len(call.text("text")) > UPDATE_TEXT_MAX:
         raise ApiError("msg_too_long")
     fields = read_message_fields(state, call, "msg_too_long")
     if not fields:
         raise ApiError("no_text")
-    new = replace(old, **fields)
-    if not (new.text or new.blocks or new.attachments or new.files):
+    new_message = replace(old_message, **fields)
+    if not (new_message.text or new_message.blocks or new_message.attachments or new_message.files):
         raise ApiError("no_text")
     # Slack marks a message as edited only if it is plain text.
-    if "blocks" not in fields and "attachments" not in fields and new.text != old.text:
-        new = replace(new, edited=state.ids.ts())
-    state.edit(new)
+    if "blocks" not in fields and "attachments" not in fields and new_message.text != old_message.text:
+        new_message = replace(new_message, edited=state.ids.ts())
+    state.edit(new_message)
     return {
-        "channel": new.channel,
-        "ts": new.ts,
-        "text": new.text,
-        "message": message_json(new, state.workspace, state.app, metadata=True),
+        "channel": new_message.channel,
+        "ts": new_message.ts,
+        "text": new_message.text,
+        "message": message_json(new_message, state.workspace, state.app, metadata=True),
     }
 
 
 def delete_message(state: WorkspaceState, call: ApiCall) -> Json:
     """Delete a message of the bot."""
-    old = _find_own_message(state, call, "cant_delete_message")
-    state.delete(old)
-    return {"channel": old.channel, "ts": old.ts}
+    old_message = _find_own_message(state, call, "cant_delete_message")
+    state.delete(old_message)
+    return {"channel": old_message.channel, "ts": old_message.ts}
 
 
 def get_permalink(state: WorkspaceState, call: ApiCall) -> Json:
@@ -175,9 +175,9 @@ def get_permalink(state: WorkspaceState, call: ApiCall) -> Json:
     message = state.workspace.message(conversation.id, call.text("message_ts"))
     if message is None:
         raise ApiError("message_not_found")
-    thread = f"?thread_ts={message.thread_ts}&cid={conversation.id}" if message.is_reply else ""
-    address = f"{state.app.origin}/archives/{conversation.id}/p{message.ts.replace('.', '')}{thread}"
-    return {"channel": conversation.id, "permalink": address}
+    thread_query = f"?thread_ts={message.thread_ts}&cid={conversation.id}" if message.is_reply else ""
+    permalink = f"{state.app.origin}/archives/{conversation.id}/p{message.ts.replace('.', '')}{thread_query}"
+    return {"channel": conversation.id, "permalink": permalink}
 
 
 METHODS = (

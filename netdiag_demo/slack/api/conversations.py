@@ -7,7 +7,7 @@ from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod, find_conve
 from netdiag_demo.slack.model import ConversationKind, Json, StoredMessage
 from netdiag_demo.slack.state import PageUpdate, WorkspaceState
 
-TYPES = {
+KIND_BY_TYPE = {
     "public_channel": ConversationKind.PUBLIC,
     "private_channel": ConversationKind.PRIVATE,
     "im": ConversationKind.IM,
@@ -21,16 +21,16 @@ def get_conversation(state: WorkspaceState, call: ApiCall) -> Json:
 
 def list_conversations(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the conversations of the requested types that the bot can see."""
-    wanted = {item.strip() for item in call.text("types", "public_channel").split(",")}
-    if not wanted <= {*TYPES, "mpim"}:
+    requested_types = {item.strip() for item in call.text("types", "public_channel").split(",")}
+    if not requested_types <= {*KIND_BY_TYPE, "mpim"}:
         raise ApiError("invalid_types")
-    kinds = {TYPES[item] for item in wanted if item in TYPES}
-    visible = [
+    kinds = {KIND_BY_TYPE[item] for item in requested_types if item in KIND_BY_TYPE}
+    visible_channels = [
         channel
         for channel in state.workspace.channels.values()
         if channel.kind in kinds and (channel.kind is ConversationKind.PUBLIC or state.app.user_id in channel.members)
     ]
-    page, cursor = paginate(visible, call)
+    page, cursor = paginate(visible_channels, call)
     return {
         "channels": [json_shapes.channel_json(conversation, state.workspace, state.app) for conversation in page],
         "response_metadata": {"next_cursor": cursor},
@@ -57,9 +57,9 @@ def open_direct_message(state: WorkspaceState, call: ApiCall) -> Json:
         raise ApiError("invalid_user_combination")
     if users[0] not in state.workspace.people:
         raise ApiError("user_not_found")
-    already = "D" + users[0][1:] in state.workspace.channels
+    already_open = "D" + users[0][1:] in state.workspace.channels
     conversation = state.im(users[0])
-    return {"no_op": already, "already_open": already, "channel": {"id": conversation.id}}
+    return {"no_op": already_open, "already_open": already_open, "channel": {"id": conversation.id}}
 
 
 def join_channel(state: WorkspaceState, call: ApiCall) -> Json:
@@ -99,11 +99,11 @@ def get_history(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the messages of a conversation, newest first, without thread replies."""
     channel = find_conversation(state, call)
     require_membership(state, channel)
-    top = [
+    top_level_messages = [
         message for message in state.workspace.messages.get(channel.id, ()) if not message.is_reply or message.broadcast
     ]
-    page, cursor = paginate(_filter_by_time(top, call)[::-1], call)
-    out: Json = {
+    page, cursor = paginate(_filter_by_time(top_level_messages, call)[::-1], call)
+    reply: Json = {
         "messages": [
             json_shapes.message_json(message, state.workspace, state.app, metadata=call.flag("include_all_metadata"))
             for message in page
@@ -114,8 +114,8 @@ def get_history(state: WorkspaceState, call: ApiCall) -> Json:
         "channel_actions_count": 0,
     }
     if cursor:
-        out["response_metadata"] = {"next_cursor": cursor}
-    return out
+        reply["response_metadata"] = {"next_cursor": cursor}
+    return reply
 
 
 def get_replies(state: WorkspaceState, call: ApiCall) -> Json:
@@ -127,7 +127,7 @@ def get_replies(state: WorkspaceState, call: ApiCall) -> Json:
         raise ApiError("thread_not_found")
     thread = [parent, *_filter_by_time(state.workspace.replies(channel.id, parent.ts), call)]
     page, cursor = paginate(thread, call, 1_000)
-    out: Json = {
+    reply: Json = {
         "messages": [
             json_shapes.message_json(message, state.workspace, state.app, metadata=call.flag("include_all_metadata"))
             for message in page
@@ -135,8 +135,8 @@ def get_replies(state: WorkspaceState, call: ApiCall) -> Json:
         "has_more": bool(cursor),
     }
     if cursor:
-        out["response_metadata"] = {"next_cursor": cursor}
-    return out
+        reply["response_metadata"] = {"next_cursor": cursor}
+    return reply
 
 
 METHODS = (

@@ -12,10 +12,10 @@ from netdiag_demo.slack.api.call import ApiCall, ApiError, ApiMethod, find_conve
 from netdiag_demo.slack.model import FILES_MAX, Json, StoredFile, StoredMessage, with_entry
 from netdiag_demo.slack.state import WorkspaceState
 
-BYTES_MAX = 20 * 1024 * 1024
+MAX_FILE_BYTES = 20 * 1024 * 1024
 """Maximum size of a file in bytes. Slack allows 1 GB, but this server keeps files in memory."""
 UPLOADS_MAX = 100
-ALT_MAX = 1_000
+MAX_ALT_TEXT_CHARS = 1_000
 """Maximum length of the alternative text of an image, in characters."""
 SNIPPET_MAX = 1_000_000
 """Maximum size of a code snippet in bytes."""
@@ -27,12 +27,12 @@ def create_upload_url(state: WorkspaceState, call: ApiCall) -> Json:
     length = call.number("length", 0, "missing_argument")
     if length <= 0:
         raise ApiError("missing_argument")
-    if len(call.text("alt_txt")) > ALT_MAX:
+    if len(call.text("alt_txt")) > MAX_ALT_TEXT_CHARS:
         raise ApiError("alt_txt_too_large")
     if call.text("snippet_type"):
         if length > SNIPPET_MAX:
             raise ApiError("snippet_too_large")
-    elif length > BYTES_MAX:
+    elif length > MAX_FILE_BYTES:
         raise ApiError("file_upload_size_restricted")
     mimetype = mimetypes.guess_type(name)[0] or "text/plain"
     file = StoredFile(
@@ -47,29 +47,33 @@ def create_upload_url(state: WorkspaceState, call: ApiCall) -> Json:
     )
     ticket = state.ids.secret()
     state.uploads[ticket] = file
-    for old in list(state.uploads)[:-UPLOADS_MAX]:
-        del state.uploads[old]
+    for old_ticket in list(state.uploads)[:-UPLOADS_MAX]:
+        del state.uploads[old_ticket]
     return {"file_id": file.id, "upload_url": f"{state.app.origin}/upload/v1/{ticket}"}
 
 
 def complete_upload(state: WorkspaceState, call: ApiCall) -> Json:
     """Complete the upload. If a channel is given, share all files there in one message."""
-    wanted = call.json("files", "file_not_found")
-    uploaded = {file.id: (ticket, file) for ticket, file in state.uploads.items() if file.content}
-    if not isinstance(wanted, list) or not wanted or any(item.get("id") not in uploaded for item in wanted):
+    requested_files = call.json("files", "file_not_found")
+    uploads_by_file_id = {file.id: (ticket, file) for ticket, file in state.uploads.items() if file.content}
+    if (
+        not isinstance(requested_files, list)
+        or not requested_files
+        or any(item.get("id") not in uploads_by_file_id for item in requested_files)
+    ):
         raise ApiError("file_not_found")
     channel = call.text("channel_id") or call.text("channels").split(",")[0]
     conversation = find_conversation(state, ApiCall({"channel": channel})) if channel else None
     if conversation is not None:
         require_membership(state, conversation)
     blocks = read_blocks(call)
-    thread = call.text("thread_ts")
-    if conversation is not None and thread and state.workspace.message(conversation.id, thread) is None:
+    thread_ts = call.text("thread_ts")
+    if conversation is not None and thread_ts and state.workspace.message(conversation.id, thread_ts) is None:
         raise ApiError("invalid_channel")
     ts = state.ids.ts()
     files = []
-    for item in wanted:
-        ticket, file = uploaded[item["id"]]
+    for item in requested_files:
+        ticket, file = uploads_by_file_id[item["id"]]
         del state.uploads[ticket]
         shares = ((conversation.id, ts),) if conversation is not None else ()
         files.append(replace(file, title=item.get("title") or file.name, shares=shares))
@@ -86,7 +90,7 @@ def complete_upload(state: WorkspaceState, call: ApiCall) -> Json:
                 text=call.text("initial_comment"),
                 blocks=block_kit.normalize_blocks(blocks or (), state.ids.short_id),
                 files=tuple(file.id for file in files),
-                thread_ts=thread or None,
+                thread_ts=thread_ts or None,
             )
         )
     return {"files": [json_shapes.file_json(file, state.app) for file in files]}
@@ -97,10 +101,10 @@ def get_file(state: WorkspaceState, call: ApiCall) -> Json:
     file = state.workspace.files.get(call.text("file"))
     if file is None:
         raise ApiError("file_not_found")
-    out: Json = {"file": json_shapes.file_json(file, state.app), "comments": []}
+    reply: Json = {"file": json_shapes.file_json(file, state.app), "comments": []}
     if file.mimetype.startswith("text/"):
-        out["content"] = file.content.decode("utf-8", "replace")
-    return out
+        reply["content"] = file.content.decode("utf-8", "replace")
+    return reply
 
 
 METHODS = (

@@ -33,8 +33,10 @@ def auth_test(state: WorkspaceState, _call: ApiCall) -> Json:
 
 def list_teams(state: WorkspaceState, _call: ApiCall) -> Json:
     """Return the workspaces in which the app is installed."""
-    others = state.organization.teams.values() if state.organization and state.organization.org_wide_install else ()
-    teams = [team for team in dict.fromkeys((*others, state.workspace.team_id)) if team.startswith("T")]
+    other_teams = (
+        state.organization.teams.values() if state.organization and state.organization.org_wide_install else ()
+    )
+    teams = [team for team in dict.fromkeys((*other_teams, state.workspace.team_id)) if team.startswith("T")]
     return {"teams": [{"id": team, "name": team} for team in teams], "response_metadata": {"next_cursor": ""}}
 
 
@@ -75,8 +77,8 @@ def bots_info(state: WorkspaceState, call: ApiCall) -> Json:
 
 def blocks_validate(_state: WorkspaceState, call: ApiCall) -> Json:
     """Check one of `blocks`, `message` or `view` against the Block Kit rules."""
-    given = [name for name in ("blocks", "message", "view") if call.args.get(name) not in (None, "")]
-    if len(given) != 1:
+    provided_arguments = [name for name in ("blocks", "message", "view") if call.args.get(name) not in (None, "")]
+    if len(provided_arguments) != 1:
         message = "must provide exactly one of `blocks`, `view`, or `message`"
         raise ApiError("invalid_arguments", response_metadata={"messages": [message]})
     checks: dict[str, Callable[[Any], list[Problem]]] = {
@@ -84,7 +86,7 @@ def blocks_validate(_state: WorkspaceState, call: ApiCall) -> Json:
         "message": check_message,
         "view": check_view,
     }
-    (argument,) = given
+    (argument,) = provided_arguments
     problems = checks[argument](call.json(argument, f"invalid_{argument}"))
     if problems:
         raise ApiError(f"invalid_{argument}", errors=[problem.to_json() for problem in problems])

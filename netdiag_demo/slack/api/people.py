@@ -8,10 +8,10 @@ from netdiag_demo.slack.state import WorkspaceState
 
 def get_person(state: WorkspaceState, call: ApiCall) -> Json:
     """Return one person."""
-    found = state.workspace.people.get(call.text("user"))
-    if found is None:
+    person = state.workspace.people.get(call.text("user"))
+    if person is None:
         raise ApiError("user_not_found")
-    return {"user": json_shapes.person_json(found, state.workspace.team_id)}
+    return {"user": json_shapes.person_json(person, state.workspace.team_id)}
 
 
 def list_people(state: WorkspaceState, call: ApiCall) -> Json:
@@ -51,10 +51,10 @@ def list_group_members(state: WorkspaceState, call: ApiCall) -> Json:
     """Return the members of one user group."""
     if state.organization is not None and state.organization.org_wide_install and not call.text("team_id"):
         raise ApiError("missing_argument")
-    found = state.workspace.usergroups.get(call.text("usergroup"))
-    if found is None or call.text("team_id", state.workspace.team_id) != state.workspace.team_id:
+    group = state.workspace.usergroups.get(call.text("usergroup"))
+    if group is None or call.text("team_id", state.workspace.team_id) != state.workspace.team_id:
         raise ApiError("no_such_subteam")
-    return {"users": list(found.users)}
+    return {"users": list(group.users)}
 
 
 METHODS = (

@@ -30,9 +30,9 @@ def create_view(state: WorkspaceState, user: str, body: Json, parent: View | Non
     return View(id_, user, body, _create_hash(state), root_id=parent.root_id, previous_id=parent.id)
 
 
-def replace_body(state: WorkspaceState, old: View, body: Json) -> View:
+def replace_body(state: WorkspaceState, old_view: View, body: Json) -> View:
     """Return the same view with a new body."""
-    return View(old.id, old.user, body, _create_hash(state), old.root_id, old.previous_id)
+    return View(old_view.id, old_view.user, body, _create_hash(state), old_view.root_id, old_view.previous_id)
 
 
 def _create_hash(state: WorkspaceState) -> str:
@@ -76,19 +76,25 @@ def push_modal(state: WorkspaceState, call: ApiCall) -> Json:
 def update_view(state: WorkspaceState, call: ApiCall) -> Json:
     """Replace the body of an open modal or a Home tab, selected by view_id or external_id."""
     view_id = call.text("view_id")
-    external = call.text("external_id")
-    open_ = (view for stack in state.workspace.modals.values() for view in stack)
-    everything = (*open_, *state.workspace.homes.values())
-    old = next(
-        (view for view in everything if view.id == view_id or (external and view.body.get("external_id") == external)),
+    external_id = call.text("external_id")
+    open_modals = (view for stack in state.workspace.modals.values() for view in stack)
+    all_views = (*open_modals, *state.workspace.homes.values())
+    old_view = next(
+        (
+            view
+            for view in all_views
+            if view.id == view_id or (external_id and view.body.get("external_id") == external_id)
+        ),
         None,
     )
-    if old is None:
+    if old_view is None:
         raise ApiError("not_found")
     expected_hash = call.text("hash")
-    if expected_hash and expected_hash != old.hash:
+    if expected_hash and expected_hash != old_view.hash:
         raise ApiError("hash_conflict")
-    view = replace_body(state, old, validate_view(state, call.json("view", "invalid_arguments"), (old.body["type"],)))
+    view = replace_body(
+        state, old_view, validate_view(state, call.json("view", "invalid_arguments"), (old_view.body["type"],))
+    )
     show_view(state, view)
     return _format_reply(state, view)
 
@@ -110,12 +116,12 @@ def publish_home(state: WorkspaceState, call: ApiCall) -> Json:
     if user not in state.workspace.people:
         raise ApiError("invalid_arguments", response_metadata={"messages": ["[ERROR] invalid `user_id`"]})
     body = validate_view(state, call.json("view", "invalid_arguments"), ("home",))
-    old = state.workspace.homes.get(user)
+    old_view = state.workspace.homes.get(user)
     expected_hash = call.text("hash")
-    if expected_hash and old is not None and expected_hash != old.hash:
+    if expected_hash and old_view is not None and expected_hash != old_view.hash:
         raise ApiError("hash_conflict")
-    if old is not None:
-        view = replace_body(state, old, body)
+    if old_view is not None:
+        view = replace_body(state, old_view, body)
     else:
         view = create_view(state, user, body)
     state.publish(view)

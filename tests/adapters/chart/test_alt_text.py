@@ -29,37 +29,37 @@ def make_digest(grid: dict[str, tuple[Status, ...]], **fields: object) -> Digest
 def make_digest_item(
     host: str, title: str, severity: Severity = Severity.CRITICAL, news: UpdateKind = UpdateKind.NEW
 ) -> DigestItem:
-    place = AffectedHost(host=host, fingerprint="f", summary="s", since=NOW, severity=severity)
-    return DigestItem(news=news, id="x", playbook="p", title=title, severity=severity, places=(place,))
+    affected_host = AffectedHost(host=host, fingerprint="f", summary="s", since=NOW, severity=severity)
+    return DigestItem(news=news, id="x", playbook="p", title=title, severity=severity, places=(affected_host,))
 
 
 GRID = {"a": (O, O, O), "b": (O, W, W), "c": (O, O, C), "d": (U, U, U), "e": (O, C, O), "f": (O,)}
 
 
 def test_heat_map_sorts_worst_hosts_first_and_pads_new_hosts() -> None:
-    shown = layout.build_heat_map(make_digest(GRID))
-    assert [row.host for row in shown.rows] == ["c", "b", "d", "e", "a", "f"]
-    assert shown.rows[-1].history == (None, None, O)
+    heat_map = layout.build_heat_map(make_digest(GRID))
+    assert [row.host for row in heat_map.rows] == ["c", "b", "d", "e", "a", "f"]
+    assert heat_map.rows[-1].history == (None, None, O)
 
 
 def test_large_heat_map_packs_healthy_hosts_into_squares() -> None:
     grid = {f"n{n}": (O, O) for n in range(200)} | {"n7": (O, C), "n9": (W, O)}
-    shown = layout.build_heat_map(make_digest(grid))
-    assert [row.host for row in shown.rows] == ["n7", "n9"]
-    assert len(shown.packed) == 198
-    assert shown.total == 200
-    assert shown.counts == {C: 1, O: 199}
+    heat_map = layout.build_heat_map(make_digest(grid))
+    assert [row.host for row in heat_map.rows] == ["n7", "n9"]
+    assert len(heat_map.packed) == 198
+    assert heat_map.total == 200
+    assert heat_map.counts == {C: 1, O: 199}
 
 
 def test_heat_map_counts_the_hosts_it_omits() -> None:
     grid = {f"n{n}": (C,) for n in range(layout.MAX_SQUARES + 500)}
-    shown = layout.build_heat_map(make_digest(grid))
-    assert shown.total == len(grid)
-    assert shown.omitted == 500 - layout.MAX_ROWS
+    heat_map = layout.build_heat_map(make_digest(grid))
+    assert heat_map.total == len(grid)
+    assert heat_map.omitted == 500 - layout.MAX_ROWS
 
 
 def test_heat_map_row_shows_the_most_severe_current_cause() -> None:
-    made = make_digest(
+    digest = make_digest(
         GRID,
         items=(
             make_digest_item("c", "small", Severity.WARNING),
@@ -72,14 +72,14 @@ def test_heat_map_row_shows_the_most_severe_current_cause() -> None:
             UnknownHosts(reason="sudo", hosts=("a",), whole=False),
         ),
     )
-    assert {row.host: row.cause for row in layout.build_heat_map(made).rows} == {
+    assert {row.host: row.cause for row in layout.build_heat_map(digest).rows} == {
         "c": "grave", "b": "old", "d": "no route", "e": "", "a": "", "f": "",
     }  # fmt: skip
 
 
 def test_heat_map_alt_text_summarizes_host_statuses() -> None:
-    made = make_digest(GRID, items=(make_digest_item("c", "Accept queue overflows"),), sighted=("f",))
-    assert words.describe_heat_map(layout.build_heat_map(made), made) == (
+    digest = make_digest(GRID, items=(make_digest_item("c", "Accept queue overflows"),), sighted=("f",))
+    assert words.describe_heat_map(layout.build_heat_map(digest), digest) == (
         "Heat map of 6 hosts over the last 3 sweeps: 1 critical, 1 warning, 1 unknown, 3 ok. "
         "Critical: c (Accept queue overflows). Warning: b. Unknown: d. "
         "OK now, but not in every sweep shown: e. Reachable again: f."
@@ -88,10 +88,10 @@ def test_heat_map_alt_text_summarizes_host_statuses() -> None:
 
 @given(st.dictionaries(st.text(max_size=30), st.lists(st.sampled_from(Status), max_size=20).map(tuple), max_size=60))
 def test_any_grid_has_a_layout_and_alt_text_within_the_slack_limit(grid: dict[str, tuple[Status, ...]]) -> None:
-    made = make_digest(grid)
-    shown = layout.build_heat_map(made)
-    assert shown.total == len([past for past in grid.values() if past])
-    assert len(words.describe_heat_map(shown, made)) <= 1_000
+    digest = make_digest(grid)
+    heat_map = layout.build_heat_map(digest)
+    assert heat_map.total == len([history for history in grid.values() if history])
+    assert len(words.describe_heat_map(heat_map, digest)) <= 1_000
 
 
 @pytest.mark.parametrize(
@@ -122,8 +122,8 @@ def make_moved_measure(**fields: object) -> MovedMeasure:
 
 
 def make_outlook(soonest: int | None, latest: int | None) -> Outlook:
-    at = [None if hours is None else NOW + timedelta(hours=hours) for hours in (soonest, latest)]
-    return Outlook(until=NOW + timedelta(days=1), low=3500, high=4500, soonest=at[0], latest=at[1])
+    limit_times = [None if hours is None else NOW + timedelta(hours=hours) for hours in (soonest, latest)]
+    return Outlook(until=NOW + timedelta(days=1), low=3500, high=4500, soonest=limit_times[0], latest=limit_times[1])
 
 
 @pytest.mark.parametrize(
@@ -156,33 +156,33 @@ def test_history_alt_text_describes_faults_and_measures() -> None:
         host="node-3", fingerprint="f", id="x", playbook="p", severity=Severity.WARNING, title="It drops",
         stage=FaultStage.OPEN, first=NOW - timedelta(days=2), since=NOW - timedelta(days=1), last=NOW, times=2,
     )  # fmt: skip
-    past = HostHistory(
+    history = HostHistory(
         "node-3",
         NOW - timedelta(days=14),
         NOW,
         (MeasureCurve("k", "Sockets", "sockets", (point,), "netns 7"),),
         (fault,),
     )
-    assert words.describe_history(past, BERLIN) == (
+    assert words.describe_history(history, BERLIN) == (
         "History of node-3 over 14 days until Mon 13 May 2030 11:00 CEST. "
         "warning It drops: still open, since Sun 12 May 2030 11:00 CEST, opened 2 times. "
         "Sockets (netns 7): 20 sockets now, between 10 sockets and 30 sockets, limit 100 sockets."
     )
 
 
-def make_curve(title: str, *values: float, limit: float | None = None, place: str = "") -> MeasureCurve:
+def make_curve(title: str, *values: float, limit: float | None = None, scope: str = "") -> MeasureCurve:
     points = tuple(Point(NOW, 0, 1, value, value, value, limit) for value in values)
-    return MeasureCurve(f"{title} {place}", title, "", points, place)
+    return MeasureCurve(f"{title} {scope}", title, "", points, scope)
 
 
 def test_curves_are_ranked_by_relevance_and_all_zero_curves_are_omitted() -> None:
-    near = make_curve("a", 90, limit=100, place="1")
-    far = make_curve("a", 10, limit=100, place="2")
+    near_limit = make_curve("a", 90, limit=100, scope="1")
+    far_from_limit = make_curve("a", 10, limit=100, scope="2")
     moving = make_curve("b", 1, 9)
     flat = make_curve("c", 5, 5)
     zero = make_curve("d", 0, 0)
-    shown = layout.choose_curves([zero, flat, far, moving, near, make_curve("e")])
-    assert [(curve.title, curve.scope) for curve in shown] == [("a", "1"), ("b", ""), ("c", ""), ("a", "2")]
+    curves = layout.choose_curves([zero, flat, far_from_limit, moving, near_limit, make_curve("e")])
+    assert [(curve.title, curve.scope) for curve in curves] == [("a", "1"), ("b", ""), ("c", ""), ("a", "2")]
     assert layout.choose_curves([zero]) == [zero]
 
 
@@ -204,14 +204,14 @@ def test_measure_scope_is_derived_from_its_key(key: str, expected: str) -> None:
 def test_axis_ticks_are_limited_sorted_and_within_range(hours: int, most: int) -> None:
     until = datetime(2030, 3, 31, 12, 7, tzinfo=UTC)  # daylight saving time starts in Berlin on this day
     since = until - timedelta(hours=hours)
-    marks = words.choose_ticks(since, until, BERLIN, most)
-    assert 1 <= len(marks) <= most + 1
-    assert all(since <= at <= until for at, _ in marks)
-    assert all(a.astimezone(UTC) < b.astimezone(UTC) for (a, _), (b, _) in pairwise(marks))
+    ticks = words.choose_ticks(since, until, BERLIN, most)
+    assert 1 <= len(ticks) <= most + 1
+    assert all(since <= at <= until for at, _ in ticks)
+    assert all(a.astimezone(UTC) < b.astimezone(UTC) for (a, _), (b, _) in pairwise(ticks))
 
 
 def test_day_ticks_stay_at_local_midnight_across_a_dst_change() -> None:
     until = datetime(2030, 4, 2, 0, 0, tzinfo=UTC)
-    marks = words.choose_ticks(until - timedelta(days=4), until, BERLIN, 6)
-    assert [label for _, label in marks] == ["30 Mar", "31 Mar", "01 Apr", "02 Apr"]
-    assert {at.astimezone(BERLIN).hour for at, _ in marks} == {0}
+    ticks = words.choose_ticks(until - timedelta(days=4), until, BERLIN, 6)
+    assert [label for _, label in ticks] == ["30 Mar", "31 Mar", "01 Apr", "02 Apr"]
+    assert {at.astimezone(BERLIN).hour for at, _ in ticks} == {0}

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-PRIVATE = "名前"
+CJK_NAME = "名前"
 FAMILY = "Netdiag Test Sans"
 
 
@@ -42,12 +42,12 @@ def cjk_font_installed(tmp_path: Path) -> Iterator[None]:
 
     from bot.adapters.chart.fonts import find_family
 
-    before = list(fontManager.ttflist)
-    build_font(tmp_path / "test.ttf", FAMILY, PRIVATE)
+    original_fonts = list(fontManager.ttflist)
+    build_font(tmp_path / "test.ttf", FAMILY, CJK_NAME)
     fontManager.addfont(tmp_path / "test.ttf")
     find_family.cache_clear()
     yield
-    fontManager.ttflist = before
+    fontManager.ttflist = original_fonts
     fontManager._findfont_cached.cache_clear()
     find_family.cache_clear()
 
@@ -59,11 +59,11 @@ def no_system_fonts() -> Iterator[None]:
 
     from bot.adapters.chart.fonts import find_family
 
-    before = list(fontManager.ttflist)
-    fontManager.ttflist = [font for font in before if "mpl-data" in str(font.fname)]
+    original_fonts = list(fontManager.ttflist)
+    fontManager.ttflist = [font for font in original_fonts if "mpl-data" in str(font.fname)]
     find_family.cache_clear()
     yield
-    fontManager.ttflist = before
+    fontManager.ttflist = original_fonts
     find_family.cache_clear()
 
 
@@ -72,20 +72,20 @@ def test_a_name_is_drawn_with_an_installed_font_that_has_it() -> None:
     from bot.adapters.chart.canvas import Canvas, measure_width
     from bot.adapters.chart.fonts import BUNDLED_FAMILY, make_drawable, make_font
 
-    assert make_drawable(f"db-{PRIVATE}") == f"db-{PRIVATE}"
-    assert make_font(8, text=f"db-{PRIVATE}").get_family() == [BUNDLED_FAMILY, FAMILY]
-    assert measure_width(PRIVATE, 72) == pytest.approx(2.0, abs=0.25), "each square is as wide as the font says"
+    assert make_drawable(f"db-{CJK_NAME}") == f"db-{CJK_NAME}"
+    assert make_font(8, text=f"db-{CJK_NAME}").get_family() == [BUNDLED_FAMILY, FAMILY]
+    assert measure_width(CJK_NAME, 72) == pytest.approx(2.0, abs=0.25), "each square is as wide as the font says"
     canvas = Canvas(1)
-    empty = canvas.png()
-    canvas.write(1, 0.5, PRIVATE)
-    assert canvas.png() != empty
+    blank_png = canvas.png()
+    canvas.write(1, 0.5, CJK_NAME)
+    assert canvas.png() != blank_png
 
 
 @pytest.mark.usefixtures("no_system_fonts")
 def test_a_character_without_a_font_is_written_as_its_code() -> None:
     from bot.adapters.chart.fonts import make_drawable
 
-    assert make_drawable(f"db-{PRIVATE} Zürich") == r"db-\u540d\u524d Zürich"
+    assert make_drawable(f"db-{CJK_NAME} Zürich") == r"db-\u540d\u524d Zürich"
     assert make_drawable("👩") == r"\U0001f469"
 
 

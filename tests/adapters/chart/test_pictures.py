@@ -26,7 +26,7 @@ from bot.engine.ports.chat import Picture
 from tests.adapters.chart.test_alt_text import GRID, NOW, make_digest, make_digest_item, make_moved_measure
 
 ROOT = Path(__file__).parents[3]
-HOSTILE = ("$\\frac{1}{", "<!channel>", "名前\u202e👩\u200d👧", "n\n\x1b[31m", "x" * 300, "")
+HOSTILE_NAMES = ("$\\frac{1}{", "<!channel>", "名前\u202e👩\u200d👧", "n\n\x1b[31m", "x" * 300, "")
 
 
 @pytest.fixture(autouse=True)
@@ -37,18 +37,18 @@ def no_warning() -> object:
         yield
 
 
-def size(picture: Picture) -> tuple[int, int]:
+def read_png_size(picture: Picture) -> tuple[int, int]:
     """Width and height in pixels, from the PNG itself."""
     assert picture.png.startswith(b"\x89PNG\r\n\x1a\n")
     width, height = struct.unpack(">II", picture.png[16:24])
-    place = os.environ.get("CHART_SHOTS")
-    if place:
-        (Path(place) / f"{len(list(Path(place).iterdir())):02d}-{picture.name[:40]}").write_bytes(picture.png)
+    output_dir = os.environ.get("CHART_SHOTS")
+    if output_dir:
+        (Path(output_dir) / f"{len(list(Path(output_dir).iterdir())):02d}-{picture.name[:40]}").write_bytes(picture.png)
     return int(width), int(height)
 
 
 def assert_within_limits(picture: Picture) -> None:
-    width, height = size(picture)
+    width, height = read_png_size(picture)
     assert width == 1_300
     assert 200 < height <= 1_800
     assert len(picture.png) < 1_000_000
@@ -61,19 +61,19 @@ FLEETS = {
     "two hundred": {f"node-{n:03}": (Status.OK,) * 11 + (list(Status)[n % 4 if n < 20 else 2],) for n in range(200)},
     "all down": {f"node-{n:03}": (Status.CRITICAL,) * 14 for n in range(200)},
     "three thousand": {f"node-{n}": (Status.OK, Status.UNKNOWN) for n in range(3_000)},
-    "hostile names": {f"{name}{n}": (Status.OK, Status.CRITICAL) for n, name in enumerate(HOSTILE)},
+    "hostile names": {f"{name}{n}": (Status.OK, Status.CRITICAL) for n, name in enumerate(HOSTILE_NAMES)},
 }
 
 
 @pytest.mark.parametrize("name", FLEETS)
 async def test_a_fleet_of_any_size_is_one_picture_of_bounded_size(name: str) -> None:
     grid = FLEETS[name]
-    made = make_digest(grid, items=tuple(make_digest_item(host, f"{host} is sick") for host in list(grid)[:20]))
-    (picture,) = await ChartPainter().draw_digest(made, title=f"Nightly {HOSTILE[0]}", zone="Europe/Berlin")
+    digest = make_digest(grid, items=tuple(make_digest_item(host, f"{host} is sick") for host in list(grid)[:20]))
+    (picture,) = await ChartPainter().draw_digest(digest, title=f"Nightly {HOSTILE_NAMES[0]}", zone="Europe/Berlin")
     assert_within_limits(picture)
 
 
-MOVES = {
+MEASURE_CASES = {
     "one": (make_moved_measure(),),
     "forecast": (
         make_moved_measure(outlook=Outlook(until=NOW + timedelta(days=1), low=3_500, high=5_000, soonest=NOW)),
@@ -89,27 +89,30 @@ MOVES = {
     "tiny": (make_moved_measure(limit=None, points=((NOW - timedelta(minutes=2), 1e-7), (NOW, 3e-7))),),
     "huge": (make_moved_measure(limit=2**63, points=((NOW - timedelta(days=900), 1), (NOW, 2**63))),),
     "many": tuple(make_moved_measure(host=f"node-{n}", key=f'k {{"netns":"{n}"}}') for n in range(20)),
-    "hostile": tuple(make_moved_measure(host=name, title=name, unit=name[:40], key=name) for name in HOSTILE),
+    "hostile": tuple(make_moved_measure(host=name, title=name, unit=name[:40], key=name) for name in HOSTILE_NAMES),
 }
 
 
-@pytest.mark.parametrize("name", MOVES)
+@pytest.mark.parametrize("name", MEASURE_CASES)
 async def test_changed_measures_are_drawn_as_one_picture(name: str) -> None:
-    (picture,) = await ChartPainter().draw_digest(make_digest({}, moved=MOVES[name]), title="Nightly", zone="UTC")
+    (picture,) = await ChartPainter().draw_digest(
+        make_digest({}, moved=MEASURE_CASES[name]), title="Nightly", zone="UTC"
+    )
     assert_within_limits(picture)
 
 
 async def test_series_with_fewer_than_two_points_is_not_drawn() -> None:
-    made = make_digest({}, moved=(make_moved_measure(points=()), make_moved_measure(points=((NOW, 1),))))
-    assert await ChartPainter().draw_digest(made, title="Nightly", zone="UTC") == []
+    digest = make_digest({}, moved=(make_moved_measure(points=()), make_moved_measure(points=((NOW, 1),))))
+    assert await ChartPainter().draw_digest(digest, title="Nightly", zone="UTC") == []
     assert await ChartPainter().draw_digest(make_digest({}), title="Nightly", zone="UTC") == []
 
 
 def make_fault(number: int, stage: FaultStage, *days: float, title: str = "") -> Fault:
-    turns = tuple(NOW - timedelta(days=day) for day in days)
+    transition_times = tuple(NOW - timedelta(days=day) for day in days)
     return Fault(
         host="node-3", fingerprint=f"f{number}", id="x", playbook="p", severity=list(Severity)[number % 3],
-        title=title, stage=stage, first=turns[0], since=turns[-1], last=turns[-1], changes=turns,
+        title=title, stage=stage, first=transition_times[0], since=transition_times[-1],
+        last=transition_times[-1], changes=transition_times,
     )  # fmt: skip
 
 
@@ -146,9 +149,9 @@ PASTS = {
         tuple(map(make_curve, range(30))), tuple(make_fault(n, FaultStage.OPEN, n + 1) for n in range(40))
     ),
     "hostile": make_history(
-        tuple(make_curve(n, title=name) for n, name in enumerate(HOSTILE)),
-        tuple(make_fault(n, FaultStage.OPEN, 3, title=name) for n, name in enumerate(HOSTILE)),
-        HOSTILE[2],
+        tuple(make_curve(n, title=name) for n, name in enumerate(HOSTILE_NAMES)),
+        tuple(make_fault(n, FaultStage.OPEN, 3, title=name) for n, name in enumerate(HOSTILE_NAMES)),
+        HOSTILE_NAMES[2],
     ),
 }
 
@@ -172,8 +175,8 @@ async def test_one_failed_picture_does_not_prevent_the_others(monkeypatch: pytes
     from bot.adapters.chart import heat_map as heat
 
     monkeypatch.setattr(heat, "draw", lambda *_: 1 / 0)
-    made = make_digest(GRID, moved=MOVES["one"])
-    (picture,) = await ChartPainter().draw_digest(made, title="Nightly", zone="UTC")
+    digest = make_digest(GRID, moved=MEASURE_CASES["one"])
+    (picture,) = await ChartPainter().draw_digest(digest, title="Nightly", zone="UTC")
     assert picture.name.startswith("moved")
 
 
@@ -183,15 +186,15 @@ async def test_drawing_stays_serialized_after_a_caller_is_cancelled(
     """A cancelled caller does not end its drawing thread, and matplotlib is not thread-safe."""
     from bot.adapters.chart import heat_map as heat
 
-    started, go, at_once, most = threading.Event(), threading.Event(), 0, 0
+    started, may_finish, active_draws, max_active_draws = threading.Event(), threading.Event(), 0, 0
 
     def draw(*_: object) -> bytes:
-        nonlocal at_once, most
-        at_once += 1
-        most = max(most, at_once)
+        nonlocal active_draws, max_active_draws
+        active_draws += 1
+        max_active_draws = max(max_active_draws, active_draws)
         started.set()
-        go.wait(10)
-        at_once -= 1
+        may_finish.wait(10)
+        active_draws -= 1
         return b"PNG"
 
     monkeypatch.setattr(heat, "draw", draw)
@@ -202,12 +205,12 @@ async def test_drawing_stays_serialized_after_a_caller_is_cancelled(
         first.cancel()
         second = tasks.create_task(ChartPainter().draw_digest(make_digest(GRID), title="Nightly", zone="UTC"))
         assert not await asyncio.to_thread(started.wait, 0.3)
-        go.set()
+        may_finish.set()
     assert len(second.result()) == 1
-    assert most == 1
+    assert max_active_draws == 1
 
 
-ALONE = """
+STANDALONE_SCRIPT = """
 import asyncio, sys
 from tests.adapters.chart.test_pictures import PASTS, ChartPainter
 assert "matplotlib" not in sys.modules, "it is imported with the first picture"
@@ -219,12 +222,18 @@ sys.exit(0 if picture else 1)
 def test_it_draws_without_a_home_directory_and_leaves_nothing_behind(tmp_path: Path) -> None:
     temp = tmp_path / "tmp"
     temp.mkdir()
-    bare = {"PATH": os.environ["PATH"], "TMPDIR": str(temp), "HOME": "/nonexistent", "PYTHONPATH": str(ROOT)}
-    done = subprocess.run(
-        [sys.executable, "-c", ALONE], env=bare, cwd=tmp_path, capture_output=True, text=True, timeout=120, check=False
+    minimal_env = {"PATH": os.environ["PATH"], "TMPDIR": str(temp), "HOME": "/nonexistent", "PYTHONPATH": str(ROOT)}
+    result = subprocess.run(
+        [sys.executable, "-c", STANDALONE_SCRIPT],
+        env=minimal_env,
+        cwd=tmp_path,
+        capture_output=True,
+        text=True,
+        timeout=120,
+        check=False,
     )
-    assert done.returncode == 0, done.stderr
-    assert "Warning" not in done.stderr
+    assert result.returncode == 0, result.stderr
+    assert "Warning" not in result.stderr
     assert list(temp.iterdir()) == []
 
 
@@ -244,16 +253,16 @@ def test_fault_bands_cover_the_periods_when_it_was_open(
 ) -> None:
     from bot.adapters.chart.history import list_open_periods
 
-    found = list_open_periods(make_fault(0, stage, *days), NOW - timedelta(days=14), NOW)
-    assert [((NOW - started).days, (NOW - ended).days) for started, ended in found] == expected
+    periods = list_open_periods(make_fault(0, stage, *days), NOW - timedelta(days=14), NOW)
+    assert [((NOW - started).days, (NOW - ended).days) for started, ended in periods] == expected
 
 
 def test_severity_change_does_not_split_an_open_period() -> None:
     from bot.adapters.chart.history import list_open_periods
 
-    known: Fault | None = None
+    fault: Fault | None = None
     for hour, severity in enumerate((Severity.WARNING, Severity.CRITICAL, Severity.WARNING, Severity.WARNING)):
-        sight = ObservedFault("f1", "backlog-capped", "listen-queue", severity)
-        known = update_seen_fault(known, "node-1", sight, NOW - timedelta(hours=8 - hour), FaultTuning())
-    assert known is not None
-    assert [*list_open_periods(known, NOW - timedelta(days=1), NOW)] == [(NOW - timedelta(hours=8), NOW)]
+        observation = ObservedFault("f1", "backlog-capped", "listen-queue", severity)
+        fault = update_seen_fault(fault, "node-1", observation, NOW - timedelta(hours=8 - hour), FaultTuning())
+    assert fault is not None
+    assert [*list_open_periods(fault, NOW - timedelta(days=1), NOW)] == [(NOW - timedelta(hours=8), NOW)]

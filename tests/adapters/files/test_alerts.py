@@ -9,7 +9,7 @@ from bot.core.alert.route import AlertRouting
 from bot.core.errors import ConfigError
 from tests import phrases
 
-SOUND = """\
+VALID_YAML = """\
 channel: C0ALERTS
 owner: alice
 messages_per_hour: 5
@@ -23,7 +23,7 @@ routes:
 default: {}
 """
 
-FAULTS: dict[str, tuple[str, str]] = {
+ERROR_CASES: dict[str, tuple[str, str]] = {
     "an unknown key": ("channel: C0A\nruotes: []\n", 'f:2: unknown key "ruotes"; did you mean "routes"?'),
     "an unknown key of a route": (
         "channel: C0A\nroutes:\n  - {name: a, match: {a: b}, playbook: [x]}\n",
@@ -78,7 +78,7 @@ FAULTS: dict[str, tuple[str, str]] = {
 
 
 def test_valid_file_is_parsed() -> None:
-    routing = read_alerts(SOUND.encode(), "f", "1")
+    routing = read_alerts(VALID_YAML.encode(), "f", "1")
     first, second, last = routing.routes
     assert [(match.label, match.equal) for match in first.match] == [
         ("alertname", "NearlyFull"),
@@ -92,19 +92,19 @@ def test_valid_file_is_parsed() -> None:
     assert (routing.messages_per_hour, routing.cooldown_seconds) == (5, 3_600)
 
 
-@pytest.mark.parametrize("name", FAULTS)
+@pytest.mark.parametrize("name", ERROR_CASES)
 def test_error_is_reported_with_its_line_and_advice(name: str) -> None:
-    text, expected = FAULTS[name]
-    with pytest.raises(ConfigError) as fault:
+    text, expected = ERROR_CASES[name]
+    with pytest.raises(ConfigError) as raised:
         read_alerts(text.encode(), "f", "1")
-    assert expected in str(fault.value)
+    assert expected in str(raised.value)
 
 
 def test_all_errors_are_reported_together_in_line_order() -> None:
     text = "again: x\nroutes:\n  - {name: a}\n  - {name: a, match: {a-b: c}, host: '}'}\n"
-    with pytest.raises(ConfigError) as fault:
+    with pytest.raises(ConfigError) as raised:
         read_alerts(text.encode(), "f", "1")
-    lines = [int(line.split(":")[1]) for line in str(fault.value).splitlines()]
+    lines = [int(line.split(":")[1]) for line in str(raised.value).splitlines()]
     assert lines == sorted(lines)
     assert len(lines) == 7
 
@@ -113,7 +113,7 @@ def test_routes_stay_active_while_the_file_is_being_replaced(tmp_path: Path) -> 
     """Alertmanager would not send again what is refused for want of a file."""
     file = tmp_path / "alerts.yaml"
     routes = FileAlerts(tmp_path)
-    file.write_text(SOUND)
+    file.write_text(VALID_YAML)
     routes.start()
     file.unlink()
     assert (routes.exists, len(routes.routing().routes)) == (True, 3)
@@ -125,7 +125,7 @@ def test_the_file_is_read_again_when_it_changed(tmp_path: Path) -> None:
     file = tmp_path / "alerts.yaml"
     routes = FileAlerts(tmp_path)
     assert (routes.exists, routes.routing()) == (False, AlertRouting())
-    file.write_text(SOUND)
+    file.write_text(VALID_YAML)
     assert (routes.exists, len(routes.routing().routes)) == (True, 3)
     assert routes.routing() is routes.routing()
     file.write_text("channel: [")
@@ -141,9 +141,9 @@ def test_file_that_was_never_valid_raises_a_config_error(tmp_path: Path) -> None
         FileAlerts(tmp_path).routing()
 
 
-def test_a_file_that_everybody_may_write_is_refused(tmp_path: Path) -> None:
+def test_world_writable_file_is_rejected(tmp_path: Path) -> None:
     file = tmp_path / "alerts.yaml"
-    file.write_text(SOUND)
+    file.write_text(VALID_YAML)
     file.chmod(0o666)
     with pytest.raises(ConfigError, match=f"{phrases.WORLD_WRITABLE}; run chmod o-w"):
         FileAlerts(tmp_path).routing()

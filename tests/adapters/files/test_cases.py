@@ -11,7 +11,7 @@ from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from tests import phrases
 from tests.fakes.playbooks import ACTIONS, HEAD, PROBES, make_playbook
 
-BOOK = make_playbook(
+PLAYBOOK = make_playbook(
     """
 - id: full
   each: queues.rows
@@ -39,7 +39,7 @@ facts:
   sysctl_net: {}
   queues: {rows: [{port: 80, recv_q: 2, send_q: 1, process: web}]}
 """
-PASSES = """
+PASSING_EXPECTATION = """
 expect:
   status: warning
   findings:
@@ -52,14 +52,14 @@ expect:
 """
 
 
-def run(tmp_path: Path, text: str) -> tuple[str, ...]:
+def run_case_text(tmp_path: Path, text: str) -> tuple[str, ...]:
     file = tmp_path / "case.yaml"
     file.write_text("about: x\n" + text)
-    return run_case(file, BOOK, PROBES)
+    return run_case(file, PLAYBOOK, PROBES)
 
 
 def test_a_case_passes(tmp_path: Path) -> None:
-    assert run(tmp_path, FACTS + PASSES) == ()
+    assert run_case_text(tmp_path, FACTS + PASSING_EXPECTATION) == ()
 
 
 DIFFERENCES = {
@@ -68,7 +68,11 @@ DIFFERENCES = {
     "scope": ("port: 80}\n      ev", "port: 81}\n      ev", "full: scope.port is 80, not 81"),
     "evidence": ("recv_q: 2}\n      su", "recv_q: 3}\n      su", "full: evidence.recv_q is 2, not 3"),
     "summary": ("web is full", "db is full", "full: summary is 'web is full', which does not contain 'db is full'"),
-    "another finding": (PASSES[PASSES.index("  findings:") :], "", "full was found, but was not expected: web is full"),
+    "another finding": (
+        PASSING_EXPECTATION[PASSING_EXPECTATION.index("  findings:") :],
+        "",
+        "full was found, but was not expected: web is full",
+    ),
     "a missing finding": ("id: full", "id: empty\n    - id: full", "empty was not found"),
     "the cause": ("severity: warning", "explained_by: full", "full: is explained by nothing, not by full"),
     "the offer": ("unit: web", "unit: db", "full: offer service.restart: unit is 'web', not 'db'"),
@@ -86,44 +90,46 @@ DIFFERENCES = {
 
 @pytest.mark.parametrize(("old", "new", "expected"), DIFFERENCES.values(), ids=DIFFERENCES)
 def test_every_difference_fails_a_case(tmp_path: Path, old: str, new: str, expected: str) -> None:
-    text = FACTS + PASSES
+    text = FACTS + PASSING_EXPECTATION
     assert old in text
     if "undecided: [x]" in new:  # remove the offers with the rest of their line
         text = "\n".join(line for line in text.splitlines() if "offers:" not in line)
-    assert expected in run(tmp_path, text.replace(old, new))
+    assert expected in run_case_text(tmp_path, text.replace(old, new))
 
 
 def test_unexpected_unknown_probe_fails_a_case(tmp_path: Path) -> None:
     unknown = FACTS.replace("units: {}", "units: {unknown: tool missing}")
-    assert run(tmp_path, unknown + PASSES) == ("units is unexpectedly unknown: tool missing",)
-    lost = FACTS.replace("queues: {rows: [{port: 80, recv_q: 2, send_q: 1, process: web}]}", "queues: {unknown: gone}")
-    output = run(tmp_path, lost + PASSES)
+    assert run_case_text(tmp_path, unknown + PASSING_EXPECTATION) == ("units is unexpectedly unknown: tool missing",)
+    unknown_queues = FACTS.replace(
+        "queues: {rows: [{port: 80, recv_q: 2, send_q: 1, process: web}]}", "queues: {unknown: gone}"
+    )
+    output = run_case_text(tmp_path, unknown_queues + PASSING_EXPECTATION)
     assert "full is unexpectedly undecided: queues: gone" in output
     assert "status is unknown, not warning" in output
 
 
-FAULTS = {
-    "a probe that is not asked": (FACTS.replace("units:", "unit:") + PASSES, 'does not use the probe "unit"; did you mean "units"?'),
-    "facts that do not fit": (FACTS.replace("recv_q: 2", "recv_q: many") + PASSES, "facts.queues.rows.0.recv_q"),
-    "facts nobody knows": (FACTS.replace("recv_q: 2", "recvq: 2") + PASSES, "facts.queues.rows.0.recvq"),
+ERROR_CASES = {
+    "a probe that is not asked": (FACTS.replace("units:", "unit:") + PASSING_EXPECTATION, 'does not use the probe "unit"; did you mean "units"?'),
+    "facts that do not fit": (FACTS.replace("recv_q: 2", "recv_q: many") + PASSING_EXPECTATION, "facts.queues.rows.0.recv_q"),
+    "facts nobody knows": (FACTS.replace("recv_q: 2", "recvq: 2") + PASSING_EXPECTATION, "facts.queues.rows.0.recvq"),
     "a recording in the place of a case": ("taken: now\nprobes: {}", 'write a case with "recording: recordings/case.yaml"'),
-    "a recording that is not there": ("recording: no.yaml" + PASSES, "no recording"),
+    "a recording that is not there": ("recording: no.yaml" + PASSING_EXPECTATION, "no recording"),
     "evidence that the finding does not have": (
-        FACTS + PASSES.replace("recv_q: 2}\n      su", "rec_q: 2}\n      su"),
+        FACTS + PASSING_EXPECTATION.replace("recv_q: 2}\n      su", "rec_q: 2}\n      su"),
         'case.yaml:15: expect.findings.0.evidence.rec_q: full has no evidence "rec_q"; did you mean "recv_q"?',
     ),
-    "an unknown key": (FACTS + PASSES.replace("status", "stauts"), 'unknown key "stauts" in expect; did you mean "status"?'),
-    "a parameter nobody has": ("params: {port: 80}" + FACTS + PASSES, 'no parameter "port"'),
+    "an unknown key": (FACTS + PASSING_EXPECTATION.replace("status", "stauts"), 'unknown key "stauts" in expect; did you mean "status"?'),
+    "a parameter nobody has": ("params: {port: 80}" + FACTS + PASSING_EXPECTATION, 'no parameter "port"'),
     "no YAML": ("[", "invalid YAML"),
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("text", "expected"), FAULTS.values(), ids=FAULTS)
+@pytest.mark.parametrize(("text", "expected"), ERROR_CASES.values(), ids=ERROR_CASES)
 def test_invalid_case_reports_its_error(tmp_path: Path, text: str, expected: str) -> None:
-    assert any(expected in line for line in run(tmp_path, text)), run(tmp_path, text)
+    assert any(expected in line for line in run_case_text(tmp_path, text)), run_case_text(tmp_path, text)
 
 
-WRITES = [
+MUTATING_COMMANDS = [
     "sysctl -w net.core.somaxconn=1",
     "sysctl net.core.somaxconn=1",
     "ipvsadm -Ln",
@@ -144,28 +150,35 @@ WRITES = [
 ]
 
 
-@pytest.mark.parametrize("script", WRITES)
+@pytest.mark.parametrize("script", MUTATING_COMMANDS)
 def test_a_visit_that_would_change_the_host_is_refused(tmp_path: Path, script: str) -> None:
     file = tmp_path / "case.yaml"
-    file.write_text("about: x\n" + FACTS + PASSES)
-    output = run_case(file, BOOK, {**PROBES, "queues": replace(PROBES["queues"], script=script)})
+    file.write_text("about: x\n" + FACTS + PASSING_EXPECTATION)
+    output = run_case(file, PLAYBOOK, {**PROBES, "queues": replace(PROBES["queues"], script=script)})
     assert any(phrases.PROBE_WRITES in line for line in output)
 
 
 def test_omitted_dependency_probe_is_empty_unless_expected_to_be_unknown(tmp_path: Path) -> None:
-    without = FACTS.replace("  units: {}\n", "")
-    assert run(tmp_path, without + PASSES) == ()
-    assert run(tmp_path, without + PASSES.replace("expect:\n", "expect:\n  unknown: [units]\n")) == ()
-    lacks = without.replace("  tcp_ext: {}\n", "")
-    assert "tcp_ext is unexpectedly unknown: no answer" in run(tmp_path, lacks + PASSES)
+    partial_facts = FACTS.replace("  units: {}\n", "")
+    assert run_case_text(tmp_path, partial_facts + PASSING_EXPECTATION) == ()
+    assert (
+        run_case_text(
+            tmp_path, partial_facts + PASSING_EXPECTATION.replace("expect:\n", "expect:\n  unknown: [units]\n")
+        )
+        == ()
+    )
+    facts_without_tcp_ext = partial_facts.replace("  tcp_ext: {}\n", "")
+    assert "tcp_ext is unexpectedly unknown: no answer" in run_case_text(
+        tmp_path, facts_without_tcp_ext + PASSING_EXPECTATION
+    )
 
 
 def test_readings_go_through_the_parser(tmp_path: Path) -> None:
-    full = '{"rows": [{"netns": "1", "port": 80, "recv_q": 2, "send_q": 1, "process": "web"}]}'
-    readings = f"readings:\n  queues: [{', '.join([f'''{{text: '{full}', uptime: 1}}'''] * 3)}]\n"
-    without = FACTS.replace("  queues: {rows: [{port: 80, recv_q: 2, send_q: 1, process: web}]}\n", "")
-    assert run(tmp_path, readings + without + PASSES) == ()
-    assert "queues is unexpectedly unknown: no answer" in run(tmp_path, without + PASSES)
+    full_queue_json = '{"rows": [{"netns": "1", "port": 80, "recv_q": 2, "send_q": 1, "process": "web"}]}'
+    readings = f"readings:\n  queues: [{', '.join([f'''{{text: '{full_queue_json}', uptime: 1}}'''] * 3)}]\n"
+    partial_facts = FACTS.replace("  queues: {rows: [{port: 80, recv_q: 2, send_q: 1, process: web}]}\n", "")
+    assert run_case_text(tmp_path, readings + partial_facts + PASSING_EXPECTATION) == ()
+    assert "queues is unexpectedly unknown: no answer" in run_case_text(tmp_path, partial_facts + PASSING_EXPECTATION)
 
 
 def test_all_cases_in_a_directory_are_run(tmp_path: Path) -> None:
@@ -175,9 +188,9 @@ def test_all_cases_in_a_directory_are_run(tmp_path: Path) -> None:
     ]
     (tmp_path / "cases" / "test").mkdir(parents=True)
     (tmp_path / "cases" / "tset").mkdir()
-    good = "about: x\n" + FACTS + "expect: {status: ok, findings: [{id: x}]}\n"
-    (tmp_path / "cases" / "test" / "good.yaml").write_text(good)
-    (tmp_path / "cases" / "test" / "wrong.yaml").write_text(good.replace("ok", "critical"))
+    passing_case = "about: x\n" + FACTS + "expect: {status: ok, findings: [{id: x}]}\n"
+    (tmp_path / "cases" / "test" / "good.yaml").write_text(passing_case)
+    (tmp_path / "cases" / "test" / "wrong.yaml").write_text(passing_case.replace("ok", "critical"))
     assert {verdict.name: verdict.differences for verdict in run_cases(tmp_path, PROBES, ACTIONS)} == {
         "test/good": (),
         "test/wrong": ("status is ok, not critical",),
@@ -186,13 +199,13 @@ def test_all_cases_in_a_directory_are_run(tmp_path: Path) -> None:
 
 
 def test_empty_overlay_directory_still_runs_the_packaged_cases(tmp_path: Path) -> None:
-    below = tmp_path / "below"
-    own = tmp_path / "own"
-    own.mkdir()
-    (below / "cases" / "test").mkdir(parents=True)
-    (below / "test.yaml").write_text(HEAD + "  - {id: x, when: 'true', severity: info, say: x}\n")
-    (below / "cases" / "test" / "good.yaml").write_text(
+    packaged_dir = tmp_path / "below"
+    overlay_dir = tmp_path / "own"
+    overlay_dir.mkdir()
+    (packaged_dir / "cases" / "test").mkdir(parents=True)
+    (packaged_dir / "test.yaml").write_text(HEAD + "  - {id: x, when: 'true', severity: info, say: x}\n")
+    (packaged_dir / "cases" / "test" / "good.yaml").write_text(
         "about: x\n" + FACTS + "expect: {status: ok, findings: [{id: x}]}\n"
     )
-    place = PlaybookDirectories((below, own), packaged=below)
-    assert [verdict.name for verdict in run_cases(place, PROBES, ACTIONS)] == ["test/good"]
+    directories = PlaybookDirectories((packaged_dir, overlay_dir), packaged=packaged_dir)
+    assert [verdict.name for verdict in run_cases(directories, PROBES, ACTIONS)] == ["test/good"]

@@ -35,19 +35,19 @@ expect: {workers: 1, ntp: true}
 """
 
 
-def read(directory: Path, text: str, name: str = "hosts.yaml") -> Inventory:
+def write_and_load(directory: Path, text: str, name: str = "hosts.yaml") -> Inventory:
     (directory / name).write_text(text)
     return load_inventory(directory / name)
 
 
-def expected_of(inventory: Inventory) -> Mapping[str, Any]:
+def get_expectations_by_host(inventory: Inventory) -> Mapping[str, Any]:
     return {name: merge_expected(inventory.expect, host.expect) for name, host in inventory.hosts.items()}
 
 
 def test_most_specific_expectation_wins_and_mappings_are_merged(tmp_path: Path) -> None:
-    inventory = read(tmp_path, HOSTS)
+    inventory = write_and_load(tmp_path, HOSTS)
     files = {"nginx": 65536, "sshd": 10}
-    assert expected_of(inventory) == {
+    assert get_expectations_by_host(inventory) == {
         "web-1": {"workers": 16, "ntp": True, "files": files},
         "web-2": {"workers": 8, "ntp": True, "files": files},
         "db-1": {"workers": 1, "ntp": True},
@@ -73,12 +73,12 @@ def test_most_specific_expectation_wins_and_mappings_are_merged(tmp_path: Path) 
 )  # fmt: skip
 def test_conflicting_expectations_are_rejected_with_their_line(tmp_path: Path, text: str, expected: str) -> None:
     with pytest.raises(ConfigError) as error:
-        read(tmp_path, text)
+        write_and_load(tmp_path, text)
     assert expected in str(error.value)
 
 
 def test_label_that_matches_no_host_produces_a_note(tmp_path: Path) -> None:
-    (note,) = read(tmp_path, HOSTS.replace("role=ingress:", "role=ingres:")).notes
+    (note,) = write_and_load(tmp_path, HOSTS.replace("role=ingress:", "role=ingres:")).notes
     assert note.endswith(f"hosts.yaml:11: {phrases.unknown_target('role=ingres', 'role=ingress')}")
 
 
@@ -94,8 +94,8 @@ all:
 
 
 def test_expectations_in_ansible_variables_follow_ansible_precedence(tmp_path: Path) -> None:
-    inventory = read(tmp_path, ANSIBLE, "fleet.yml")
-    assert expected_of(inventory) == {
+    inventory = write_and_load(tmp_path, ANSIBLE, "fleet.yml")
+    assert get_expectations_by_host(inventory) == {
         "web-1": {"workers": 1, "files": {"nginx": 65536}},
         "web-2": {"workers": 8},
         **{name: {"workers": 1} for name in ("db-1", "db-2", "db-3")},
@@ -107,22 +107,24 @@ def test_expectations_in_ansible_variables_follow_ansible_precedence(tmp_path: P
 
 
 def test_native_inventory_can_set_expectations_for_an_ansible_group(tmp_path: Path) -> None:
-    own = tmp_path / "hosts.yaml"
-    theirs = tmp_path / "fleet.yml"
-    own.write_text("groups: {web: {expect: {workers: 9}}}\nlabels: {tier=db: {expect: {workers: 3}}}\n")
-    theirs.write_text("all: {children: {web: {hosts: {web-1: }}, db: {hosts: {db-1: {netdiag_labels: {tier: db}}}}}}\n")
-    inventory = load_inventory(Path(f"{own},{theirs}"))
-    assert expected_of(inventory) == {"web-1": {"workers": 9}, "db-1": {"workers": 3}}
+    native_file = tmp_path / "hosts.yaml"
+    ansible_file = tmp_path / "fleet.yml"
+    native_file.write_text("groups: {web: {expect: {workers: 9}}}\nlabels: {tier=db: {expect: {workers: 3}}}\n")
+    ansible_file.write_text(
+        "all: {children: {web: {hosts: {web-1: }}, db: {hosts: {db-1: {netdiag_labels: {tier: db}}}}}}\n"
+    )
+    inventory = load_inventory(Path(f"{native_file},{ansible_file}"))
+    assert get_expectations_by_host(inventory) == {"web-1": {"workers": 9}, "db-1": {"workers": 3}}
 
 
 def test_on_request_playbook_runs_on_hosts_that_have_its_expectations(tmp_path: Path) -> None:
     finding = "- {id: a, when: expect.workers > 0, severity: info, say: x}\n"
-    book = make_playbook(finding, head="on_request: true\nexpects: {workers: {type: integer}}\n" + HEAD)
-    inventory = read(tmp_path, HOSTS.replace("expect: {workers: 1, ntp: true}", ""))
+    playbook = make_playbook(finding, head="on_request: true\nexpects: {workers: {type: integer}}\n" + HEAD)
+    inventory = write_and_load(tmp_path, HOSTS.replace("expect: {workers: 1, ntp: true}", ""))
 
     def run_for(target: str) -> int:
         request = RunRequest(target=target, actor=Actor("terminal", "alice"))
-        return len(plan_run(inventory, {"test": book}, request, "r1", datetime.now(UTC)).playbooks)
+        return len(plan_run(inventory, {"test": playbook}, request, "r1", datetime.now(UTC)).playbooks)
 
     assert (run_for("web-2"), run_for("db-1")) == (1, 0)
 
@@ -130,32 +132,32 @@ def test_on_request_playbook_runs_on_hosts_that_have_its_expectations(tmp_path: 
 def test_two_playbooks_may_not_give_a_key_two_types(tmp_path: Path) -> None:
     for name, kind in (("one", "type: integer"), ("two", "type: list, of: integer")):
         finding = f"- {{id: {name}, when: has(expect.workers), severity: info, say: x}}\n"
-        declared = f"expects: {{workers: {{{kind}}}}}\n"
-        (tmp_path / f"{name}.yaml").write_text(declared + HEAD.replace("name: test", f"name: {name}") + finding)
-    (fault,) = lint_playbooks(tmp_path, PROBES, ACTIONS)
-    assert 'two.yaml:1: expects.workers: playbook "one" declares workers as integer' in fault
+        expects_yaml = f"expects: {{workers: {{{kind}}}}}\n"
+        (tmp_path / f"{name}.yaml").write_text(expects_yaml + HEAD.replace("name: test", f"name: {name}") + finding)
+    (problem,) = lint_playbooks(tmp_path, PROBES, ACTIONS)
+    assert 'two.yaml:1: expects.workers: playbook "one" declares workers as integer' in problem
 
 
 def test_unrecognized_expectation_is_reported_once_with_line_and_advice(tmp_path: Path) -> None:
-    declares = make_playbook(
+    declaring_playbook = make_playbook(
         "- {id: a, when: expect.workers > 0, severity: info, say: x}\n",
         head="expects: {workers: {type: integer, about: how many run}}\n" + HEAD,
     )
-    written_for_the_first_release = make_playbook(
+    legacy_playbook = make_playbook(
         '- {id: b, when: \'"ntp" in expect && expect.ntp && host.labels.rol == "a"\', severity: info, say: x}\n'
         "- {id: c, when: 'host.labels.role == \"ingres\"', severity: info, say: x}\n"
     )
     text = HOSTS.replace("workers: 8", "wrokers: 8").replace("workers: 16", "workers: many")
-    found = find_inventory_problems(read(tmp_path, text), [declares, written_for_the_first_release])
-    output = [(fault.message.rpartition("/")[2], fault.advice, fault.is_error) for fault in found]
-    undeclared = "declare it under `expects` in the playbook that needs it, or remove it"
+    problems = find_inventory_problems(write_and_load(tmp_path, text), [declaring_playbook, legacy_playbook])
+    output = [(problem.message.rpartition("/")[2], problem.advice, problem.is_error) for problem in problems]
+    undeclared_advice = "declare it under `expects` in the playbook that needs it, or remove it"
     assert output == [
         (
             f'hosts.yaml:2: expect.workers: "many" {phrases.WRONG_TYPE} integer',
             "correct the value (how many run)",
             True,
         ),
-        (f"hosts.yaml:11: {phrases.UNUSED_EXPECTATION} expect.files", undeclared, False),
+        (f"hosts.yaml:11: {phrases.UNUSED_EXPECTATION} expect.files", undeclared_advice, False),
         (
             f"hosts.yaml:11: {phrases.UNUSED_EXPECTATION} expect.wrokers",
             'write "workers", or declare it under `expects` in your playbook',

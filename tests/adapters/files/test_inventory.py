@@ -18,7 +18,7 @@ from tests import phrases
 
 KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIPB0Oc0hYvS7wJ8sK5wEo9j7G8iU3fJp0z3m3S2v8b6V"
 
-OURS = f"""\
+NATIVE_YAML = f"""\
 defaults: {{user: netdiag, port: 22, sudo: true, known_hosts: known_hosts, key: ~/.ssh/id_ed25519, jump: bastion}}
 hosts:
   bastion: {{address: 203.0.113.1}}
@@ -34,7 +34,7 @@ expect:
 """
 
 
-def read(directory: Path, files: Mapping[str, str]) -> Inventory:
+def write_and_load(directory: Path, files: Mapping[str, str]) -> Inventory:
     for name, text in files.items():
         path = directory / name
         path.parent.mkdir(parents=True, exist_ok=True)
@@ -44,13 +44,13 @@ def read(directory: Path, files: Mapping[str, str]) -> Inventory:
 
 def load_errors(directory: Path, files: Mapping[str, str]) -> list[str]:
     with pytest.raises(ConfigError) as refusal:
-        read(directory, files)
+        write_and_load(directory, files)
     return str(refusal.value).replace(f"{directory}/", "").splitlines()
 
 
-def test_our_own_format_applies_defaults_groups_and_hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_native_format_applies_defaults_groups_and_hosts(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("HOME", "/home/op")
-    inventory = read(tmp_path, {"hosts.yaml": OURS})
+    inventory = write_and_load(tmp_path, {"hosts.yaml": NATIVE_YAML})
     assert list(inventory.hosts) == ["bastion", "node-3", "node-4", "here", "tape"]
     node = inventory.hosts["node-3"]
     assert (node.address, node.port, node.user, node.sudo, node.jump) == ("192.0.2.13", 22, "netdiag", True, "bastion")
@@ -68,18 +68,18 @@ def test_our_own_format_applies_defaults_groups_and_hosts(tmp_path: Path, monkey
 
 def test_all_unknown_hosts_are_reported_and_the_first_twenty_get_a_suggestion(tmp_path: Path) -> None:
     numbers = range(100, 130)
-    written = {"hosts": {f"node-{number}": {} for number in numbers}, "groups": {"web": [f"nod-{n}" for n in numbers]}}
-    problems = load_errors(tmp_path, {"hosts.yaml": json.dumps(written, indent=1)})
+    document = {"hosts": {f"node-{number}": {} for number in numbers}, "groups": {"web": [f"nod-{n}" for n in numbers]}}
+    problems = load_errors(tmp_path, {"hosts.yaml": json.dumps(document, indent=1)})
     assert ["did you mean" in line for line in problems] == [True] * 20 + [False] * 10
     assert problems[-1].endswith('group "web" has an unknown host "nod-129"')
 
 
 def test_invalid_host_names_are_sanitized_to_unique_names(tmp_path: Path) -> None:
-    inventory = read(tmp_path, {"hosts": "'db one'\ndb_one_2\n'数据'\n'服务'\n'db?one'\n"})
+    inventory = write_and_load(tmp_path, {"hosts": "'db one'\ndb_one_2\n'数据'\n'服务'\n'db?one'\n"})
     assert list(inventory.hosts) == ["db_one", "db_one_2", "__", "___2", "db_one_3"]
 
 
-def test_our_own_format_may_be_json_and_name_a_jump_host_as_ssh_does(tmp_path: Path) -> None:
+def test_native_format_accepts_json_and_ssh_style_jump_hosts(tmp_path: Path) -> None:
     hosts = {"web1": {"address": "192.0.2.1", "jump": "ops@203.0.113.9:2222", "ssh_args": "-o ConnectTimeout=5"}}
     for name in ("hosts.yaml", "hosts.json"):
         (tmp_path / name).write_text(json.dumps({"hosts": hosts, "groups": {"web": ["web1"]}}, indent="\t"))
@@ -90,11 +90,11 @@ def test_our_own_format_may_be_json_and_name_a_jump_host_as_ssh_does(tmp_path: P
 
 def test_known_hosts_defaults_to_the_file_beside_the_inventory(tmp_path: Path) -> None:
     hosts = {"hosts.yaml": "hosts: {a: }\n"}
-    assert read(tmp_path, hosts).hosts["a"].known_hosts == str(Path("~/.ssh/known_hosts").expanduser())
-    assert read(tmp_path, {"known_hosts": ""}).hosts["a"].known_hosts == str(tmp_path / "known_hosts")
+    assert write_and_load(tmp_path, hosts).hosts["a"].known_hosts == str(Path("~/.ssh/known_hosts").expanduser())
+    assert write_and_load(tmp_path, {"known_hosts": ""}).hosts["a"].known_hosts == str(tmp_path / "known_hosts")
 
 
-REFUSED = {
+NATIVE_ERROR_CASES = {
     "unknown keys": (
         "hots: {}\nhosts:\n  a: {adress: b}\ndefaults: {address: x}\n",
         [
@@ -208,13 +208,13 @@ REFUSED = {
 }
 
 
-@pytest.mark.parametrize("name", REFUSED)
+@pytest.mark.parametrize("name", NATIVE_ERROR_CASES)
 def test_native_format_reports_every_error_with_its_line(name: str, tmp_path: Path) -> None:
-    text, expected = REFUSED[name]
-    found = load_errors(tmp_path, {"hosts.yaml": text})
-    for fault in expected:
-        assert any(fault in line for line in found), (fault, found)
-    assert len(found) == len(expected), found
+    text, expected = NATIVE_ERROR_CASES[name]
+    errors = load_errors(tmp_path, {"hosts.yaml": text})
+    for expected_error in expected:
+        assert any(expected_error in line for line in errors), (expected_error, errors)
+    assert len(errors) == len(expected), errors
 
 
 def test_expected_paths_begin_at_each_host_of_a_selector(tmp_path: Path) -> None:
@@ -223,19 +223,19 @@ def test_expected_paths_begin_at_each_host_of_a_selector(tmp_path: Path) -> None
         "  - {from: 'role=web, !web-2', to: db-1:5432}\n  - from: web-*\n    to: dns.example.org:53\n    udp: true\n"
     )
     text = "hosts:\n  web-1: {labels: {role: web}}\n  web-2: {labels: {role: web}}\n  db-1:\nexpect:\n  reach:\n"
-    found = read_expected_paths(read(tmp_path, {"hosts.yaml": text + reach}))
-    named = {host: [question.target for question in questions] for host, questions in found.items()}
-    assert named == {"web-1": ["db-1:5432", "dns.example.org:53/udp"], "web-2": ["dns.example.org:53/udp"]}
-    assert not read_expected_paths(read(tmp_path, {"hosts.yaml": text}))
+    paths_by_host = read_expected_paths(write_and_load(tmp_path, {"hosts.yaml": text + reach}))
+    targets_by_host = {host: [question.target for question in questions] for host, questions in paths_by_host.items()}
+    assert targets_by_host == {"web-1": ["db-1:5432", "dns.example.org:53/udp"], "web-2": ["dns.example.org:53/udp"]}
+    assert not read_expected_paths(write_and_load(tmp_path, {"hosts.yaml": text}))
 
 
-def test_a_missing_inventory_and_two_of_them_are_refused(tmp_path: Path) -> None:
+def test_missing_or_ambiguous_inventory_is_rejected(tmp_path: Path) -> None:
     assert "no inventory; create " in load_errors(tmp_path, {})[0]
     refusal = load_errors(tmp_path, {"hosts.yaml": "hosts: {a: }", "hosts.ini": "b"})[0]
     assert "several inventories (hosts.yaml and hosts.ini); keep only one, or pass all of them: " in refusal
-    named = [Path(word) for word in refusal.split(" ") if word.startswith("hosts.")][-2:]
-    both = load_inventory(Path(",".join(str(tmp_path / name) for name in named)))
-    assert set(both.hosts) == {"a", "b"}
+    suggested_files = [Path(word) for word in refusal.split(" ") if word.startswith("hosts.")][-2:]
+    merged_inventory = load_inventory(Path(",".join(str(tmp_path / name) for name in suggested_files)))
+    assert set(merged_inventory.hosts) == {"a", "b"}
 
 
 INI = """\
@@ -291,7 +291,7 @@ all:
 """
 
 
-def as_list() -> str:
+def make_ansible_list_json() -> str:
     """The same fleet as the output of `ansible-inventory --list`, with all variables merged into hostvars."""
     app = {"ansible_ssh_private_key_file": "keys/fleet"}
     web = {f"web0{n}.example.org": {"ansible_user": "deploy", **app} for n in (1, 2, 3)}
@@ -318,11 +318,17 @@ def as_list() -> str:
 
 @pytest.mark.parametrize(
     ("name", "text"),
-    [("hosts.ini", INI), ("hosts", INI), ("hosts.yml", YAML), ("hosts", "---\n" + YAML), ("hosts.json", as_list())],
+    [
+        ("hosts.ini", INI),
+        ("hosts", INI),
+        ("hosts.yml", YAML),
+        ("hosts", "---\n" + YAML),
+        ("hosts.json", make_ansible_list_json()),
+    ],
     ids=["ini", "hosts-ini", "yaml", "hosts-yaml", "json"],
 )
 def test_all_three_ansible_formats_yield_the_same_inventory(name: str, text: str, tmp_path: Path) -> None:
-    hosts = read(tmp_path, {name: text}).hosts
+    hosts = write_and_load(tmp_path, {name: text}).hosts
     groups = load_inventory(tmp_path).groups
     web = [f"web0{n}.example.org" for n in (1, 2, 3)]
     assert set(hosts) == {"lone.example.org", *web, "web04", "db-a", "db-b", "db-c", "bastion"}
@@ -336,8 +342,13 @@ def test_all_three_ansible_formats_yield_the_same_inventory(name: str, text: str
     assert {hosts[host].user for host in web} == {"deploy"}
     assert {hosts[host].key for host in web} == {str(tmp_path / "keys/fleet")}
     assert (hosts["db-b"].port, hosts["db-b"].user) == (2222, "app user")
-    through = hosts["web04"]
-    assert (through.address, through.sudo, through.jump, through.user) == ("192.0.2.4", False, "bastion", "app user")
+    proxied_host = hosts["web04"]
+    assert (proxied_host.address, proxied_host.sudo, proxied_host.jump, proxied_host.user) == (
+        "192.0.2.4",
+        False,
+        "bastion",
+        "app user",
+    )
     assert hosts["bastion"].sudo is True
 
 
@@ -350,7 +361,7 @@ def test_group_vars_and_host_vars_follow_ansible_precedence(tmp_path: Path) -> N
         "host_vars/b.yml": "ansible_port: '2204'\nansible_become: \"no\"\n",
         "host_vars/c.yml": "$ANSIBLE_VAULT;1.1;AES256\n3130\n",
     }
-    hosts = read(tmp_path, files).hosts
+    hosts = write_and_load(tmp_path, files).hosts
     assert [(host.user, host.port, host.sudo) for host in hosts.values()] == [
         ("inline", 2203, True),
         ("top", 2204, False),
@@ -359,22 +370,22 @@ def test_group_vars_and_host_vars_follow_ansible_precedence(tmp_path: Path) -> N
     assert hosts["a"].labels == {"role": "web"}
 
 
-PLAIN = "[web]\nweb1 ansible_port=2222\n[web:vars]\nansible_user=ops\n"
-TYPED = "all:\n  hosts:\n    web1: {ansible_port: 2222}\n  vars:\n    ansible_user: ops\n"
+MINIMAL_INI = "[web]\nweb1 ansible_port=2222\n[web:vars]\nansible_user=ops\n"
+MINIMAL_YAML = "all:\n  hosts:\n    web1: {ansible_port: 2222}\n  vars:\n    ansible_user: ops\n"
 
 
 @pytest.mark.parametrize(
     "data",
     [
-        PLAIN.replace("\n", "\r\n").encode(),
-        PLAIN.replace("\n", "\r").encode(),
-        PLAIN.encode("utf-16"),
-        PLAIN.replace("ops", "ops  # who logs in").encode(),
-        b"# M\xfcller's hosts\n" + PLAIN.encode(),
-        TYPED.encode("utf-8-sig"),
-        TYPED.replace("user: ", "user:\u00a0").encode(),
-        TYPED.replace("ops", "!unsafe ops").encode(),
-        b"%YAML 1.1\n---\n" + TYPED.encode() + b"...\n",
+        MINIMAL_INI.replace("\n", "\r\n").encode(),
+        MINIMAL_INI.replace("\n", "\r").encode(),
+        MINIMAL_INI.encode("utf-16"),
+        MINIMAL_INI.replace("ops", "ops  # who logs in").encode(),
+        b"# M\xfcller's hosts\n" + MINIMAL_INI.encode(),
+        MINIMAL_YAML.encode("utf-8-sig"),
+        MINIMAL_YAML.replace("user: ", "user:\u00a0").encode(),
+        MINIMAL_YAML.replace("ops", "!unsafe ops").encode(),
+        b"%YAML 1.1\n---\n" + MINIMAL_YAML.encode() + b"...\n",
     ],
 )
 def test_inventory_tolerates_editor_and_copy_paste_artifacts(data: bytes, tmp_path: Path) -> None:
@@ -386,19 +397,19 @@ def test_inventory_tolerates_editor_and_copy_paste_artifacts(data: bytes, tmp_pa
 
 def test_netdiag_variables_override_ansible_values_that_cannot_be_evaluated(tmp_path: Path) -> None:
     secret = "\"{{ lookup('vault', 'x') }}\""
-    theirs = ("host", "port", "user", "private_key_file", "connection", "become", "ssh_common_args")
-    ours = "address=192.0.2.1 port=22 user=ops key=/k transport=ssh sudo=no ssh_args='-J gate'"
-    given = [f"ansible_{name}={secret}" for name in theirs]
-    text = f"web1 {' '.join(given)} " + " ".join(f"netdiag_{word}" for word in ours.split(" ", 6))
-    (host,) = read(tmp_path, {"fleet": text}).hosts.values()
+    ansible_keys = ("host", "port", "user", "private_key_file", "connection", "become", "ssh_common_args")
+    netdiag_overrides = "address=192.0.2.1 port=22 user=ops key=/k transport=ssh sudo=no ssh_args='-J gate'"
+    ansible_vars = [f"ansible_{name}={secret}" for name in ansible_keys]
+    text = f"web1 {' '.join(ansible_vars)} " + " ".join(f"netdiag_{word}" for word in netdiag_overrides.split(" ", 6))
+    (host,) = write_and_load(tmp_path, {"fleet": text}).hosts.values()
     assert (host.address, host.user, host.key, host.sudo, host.jump) == ("192.0.2.1", "ops", "/k", False, "gate")
 
 
 def test_multiple_inventories_are_merged(tmp_path: Path) -> None:
     """What netdiag's own file says of a host counts more, and its paths start where it lies."""
     (tmp_path / "own").mkdir()
-    own = "defaults: {user: late, key: k}\nhosts: {web1: {port: 1}, db1: }\ngroups: {x: [web2]}\n"
-    (tmp_path / "own/hosts.yaml").write_text(own)
+    native_yaml = "defaults: {user: late, key: k}\nhosts: {web1: {port: 1}, db1: }\ngroups: {x: [web2]}\n"
+    (tmp_path / "own/hosts.yaml").write_text(native_yaml)
     (tmp_path / "fleet").write_text("[web]\nweb1 ansible_user=ops ansible_port=2\nweb2\n")
     inventory = load_inventory(Path(f"{tmp_path}/fleet, {tmp_path}/own"))
     assert {host.name: (host.user, host.port, host.key) for host in inventory.hosts.values()} == {
@@ -409,7 +420,7 @@ def test_multiple_inventories_are_merged(tmp_path: Path) -> None:
     assert inventory.groups == {"web": ("web1", "web2"), "x": ("web2",)}
 
 
-REFUSED_ANSIBLE = {
+ANSIBLE_ERROR_CASES = {
     "vault": (
         "hosts.yml",
         "all: {hosts: {a: {ansible_host: !vault x}}}\n",
@@ -436,10 +447,10 @@ REFUSED_ANSIBLE = {
 }
 
 
-@pytest.mark.parametrize("case", REFUSED_ANSIBLE.values(), ids=REFUSED_ANSIBLE)
+@pytest.mark.parametrize("case", ANSIBLE_ERROR_CASES.values(), ids=ANSIBLE_ERROR_CASES)
 def test_inventory_that_only_ansible_can_evaluate_is_rejected(case: tuple[str, str, str], tmp_path: Path) -> None:
-    name, text, fault = case
-    assert any(fault in line for line in load_errors(tmp_path, {name: text}))
+    name, text, expected_error = case
+    assert any(expected_error in line for line in load_errors(tmp_path, {name: text}))
 
 
 @given(first=st.integers(0, 300), count=st.integers(0, 50), width=st.integers(1, 5), step=st.integers(1, 7))
@@ -447,8 +458,8 @@ def test_host_range_expands_with_step_and_zero_padding(first: int, count: int, w
     low = str(first).zfill(width)
     high = str(first + count).zfill(len(low))
     names = expand_ranges(f"w[{low}:{high}:{step}].x")
-    padded = len(low) if low[0] == "0" else 0
-    assert names == [f"w{str(n).zfill(padded)}.x" for n in range(first, first + count + 1, step)] or len(low) != len(
+    pad_width = len(low) if low[0] == "0" else 0
+    assert names == [f"w{str(n).zfill(pad_width)}.x" for n in range(first, first + count + 1, step)] or len(low) != len(
         high
     )
 
@@ -458,7 +469,7 @@ def test_host_range_expands_with_step_and_zero_padding(first: int, count: int, w
     name=st.sampled_from(["hosts.yaml", "hosts.ini", "hosts", "hosts.json"]),
     cut=st.integers(0, 900),
     noise=st.text(max_size=12),
-    text=st.sampled_from([OURS, INI, YAML, as_list()]),
+    text=st.sampled_from([NATIVE_YAML, INI, YAML, make_ansible_list_json()]),
 )
 def test_corrupted_inventory_loads_or_raises_a_config_error(
     name: str, cut: int, noise: str, text: str, tmp_path_factory: pytest.TempPathFactory
@@ -488,15 +499,15 @@ def test_corrupted_inventory_loads_or_raises_a_config_error(
 def test_lenient_load_skips_only_the_invalid_host_with_a_note(
     tmp_path: Path, right: str, wrong: str, gone: str
 ) -> None:
-    whole = read(tmp_path, {"hosts.yaml": OURS})
+    full_inventory = write_and_load(tmp_path, {"hosts.yaml": NATIVE_YAML})
     with pytest.raises(ConfigError):
-        read(tmp_path, {"hosts.yaml": OURS.replace(right, wrong)})
-    found = load_inventory(tmp_path, lenient=True)
-    assert whole.hosts.keys() - found.hosts.keys() == {gone} - {""}
-    assert any(f"hosts.yaml:{line}: " in found.notes[-1] for line in range(1, 14))
+        write_and_load(tmp_path, {"hosts.yaml": NATIVE_YAML.replace(right, wrong)})
+    inventory = load_inventory(tmp_path, lenient=True)
+    assert full_inventory.hosts.keys() - inventory.hosts.keys() == {gone} - {""}
+    assert any(f"hosts.yaml:{line}: " in inventory.notes[-1] for line in range(1, 14))
     if gone:
         with pytest.raises(RequestError, match=f"{gone} was skipped: "):
-            select_hosts(found, gone)
+            select_hosts(inventory, gone)
 
 
 def test_relative_ssh_config_is_found_from_another_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -37,11 +37,11 @@ def write_case(file: Path, directory: Path, monkeypatch: pytest.MonkeyPatch) -> 
     return case
 
 
-def check(inventory: Inventory, case: Mapping[str, Any], directory: Path) -> None:
+def assert_matches_case(inventory: Inventory, case: Mapping[str, Any], directory: Path) -> None:
     text = json.dumps(case["hosts"]).replace("FOLDER", str(directory)).replace("HOME", str(directory / "home"))
     expected = json.loads(text)
-    found = {name: {key: getattr(inventory.hosts[name], key) for key in fields} for name, fields in expected.items()}
-    assert found == expected
+    actual = {name: {key: getattr(inventory.hosts[name], key) for key in fields} for name, fields in expected.items()}
+    assert actual == expected
     assert set(inventory.hosts) == set(expected)
     assert {name: set(hosts) for name, hosts in inventory.groups.items()} == {
         name: set(hosts) for name, hosts in case["groups"].items()
@@ -57,13 +57,13 @@ def test_inventory_is_parsed_without_ansible_installed(
     if which("ansible") is not None:
         pytest.skip("Ansible is a package of this system")
     inventory = load_inventory(Path(case["inventory"]))
-    check(inventory, case, tmp_path)
-    for words in case.get("notes", []):
-        assert any(words in note for note in inventory.notes), inventory.notes
+    assert_matches_case(inventory, case, tmp_path)
+    for expected_note in case.get("notes", []):
+        assert any(expected_note in note for note in inventory.notes), inventory.notes
     assert bool(inventory.notes) == bool(case.get("notes"))
 
 
-RECORDER = """#!/bin/sh
+FAKE_SSH = """#!/bin/sh
 # Stands in for ssh: keeps its arguments, and reaches nothing.
 for word; do printf '%s\\n' "$word"; done > "$RECORDED/$$"
 exit 255
@@ -77,21 +77,21 @@ def test_ssh_logins_match_those_that_ansible_uses(file: Path, tmp_path: Path, mo
         pytest.skip("Ansible reads only a part of it")
     monkeypatch.setenv("PATH", sysconfig.get_path("scripts"), prepend=os.pathsep)  # where ansible-core is installed
     inventory = load_inventory(Path(case["inventory"]))
-    check(inventory, {**case, **case.get("with_ansible", {})}, tmp_path)
+    assert_matches_case(inventory, {**case, **case.get("with_ansible", {})}, tmp_path)
 
     (tmp_path / "recorded").mkdir()
-    (tmp_path / "fake-ssh").write_text(RECORDER)
+    (tmp_path / "fake-ssh").write_text(FAKE_SSH)
     (tmp_path / "fake-ssh").chmod(0o755)
-    added = {"ANSIBLE_SSH_EXECUTABLE": str(tmp_path / "fake-ssh"), "RECORDED": str(tmp_path / "recorded")}
+    extra_env = {"ANSIBLE_SSH_EXECUTABLE": str(tmp_path / "fake-ssh"), "RECORDED": str(tmp_path / "recorded")}
     # only the command line is of interest: no host is there
     subprocess.run(
         ["ansible", "all", "-i", case["inventory"], "-m", "raw", "-a", "true", "--forks", "4"],
-        env={**os.environ, **added}, capture_output=True, check=False,
+        env={**os.environ, **extra_env}, capture_output=True, check=False,
     )  # fmt: skip
     logins = [read_login(path.read_text().split("\n")) for path in sorted((tmp_path / "recorded").iterdir())]
-    by_ssh = {host.name: host for host in inventory.hosts.values() if host.transport == "ssh"}
-    assert len({login["address"] for login in logins}) == len(by_ssh)
-    for host in by_ssh.values():
+    ssh_hosts = {host.name: host for host in inventory.hosts.values() if host.transport == "ssh"}
+    assert len({login["address"] for login in logins}) == len(ssh_hosts)
+    for host in ssh_hosts.values():
         login = next(login for login in logins if login["address"] == host.address)
         assert (login["port"] or "22") == str(host.port), host.name
         assert (login["user"] or "netdiag") == host.user, host.name
@@ -102,17 +102,17 @@ def test_ssh_logins_match_those_that_ansible_uses(file: Path, tmp_path: Path, mo
         assert login["jump"] == jump, host.name
 
 
-def read_login(words: list[str]) -> dict[str, str | None]:
+def read_login(argv: list[str]) -> dict[str, str | None]:
     """What a command line of ssh says: the last word but one is the host, and the command follows."""
-    parsed = parse_ssh_arguments(shlex.join(words))
+    parsed = parse_ssh_arguments(shlex.join(argv))
     proxy = next((option for option in parsed.options if option[0] in ("proxyjump", "proxycommand")), ("", "none"))
     command = parse_jump_command(proxy[1]) if proxy[0] == "proxycommand" else None
     jump = command.destination if command else proxy[1] if proxy[0] == "proxyjump" else "none"
-    given = {key: re.sub(r'^"|"$', "", parsed.get(key) or "") for key in ("port", "user", "identityfile")}
+    options = {key: re.sub(r'^"|"$', "", parsed.get(key) or "") for key in ("port", "user", "identityfile")}
     return {
         "address": parsed.destination,
-        "port": given["port"],
-        "user": given["user"],
-        "key": given["identityfile"],
+        "port": options["port"],
+        "user": options["user"],
+        "key": options["identityfile"],
         "jump": None if jump == "none" else jump,
     }

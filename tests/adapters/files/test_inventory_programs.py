@@ -9,12 +9,12 @@ from bot.adapters.files.inventory import load_inventory, programs
 from bot.core.errors import ConfigError
 
 # Stand in for ansible-core, which the usual tests go without: test_any_inventory.py asks the real one.
-LISTS = """#!/bin/sh
+FAKE_ANSIBLE_INVENTORY = """#!/bin/sh
 [ "$1" = -i ] && [ "$3" = --list ] || exit 9
 grep -q '^plugin:' "$2" || { echo "[ERROR]: no inventory: $2" >&2; exit 1; }
 echo '{"_meta": {"hostvars": {"web1": {"ansible_host": "192.0.2.1"}}}, "cloud": {"hosts": ["web1"]}}'
 """
-COMPUTES = """#!/bin/sh
+FAKE_ANSIBLE = """#!/bin/sh
 echo 'web1 | SUCCESS => {
     "msg": {"ansible_user": "ops", "ansible_host": "192.0.2.9", "ansible_port": null}
 }
@@ -46,7 +46,7 @@ def test_plugin_inventory_uses_ansible_or_suggests_an_export_command(directory: 
     with pytest.raises(ConfigError, match="Install ansible-core, or run it elsewhere: ") as refusal:
         load_inventory(file)
     command = str(refusal.value).rpartition("elsewhere: ")[2]
-    write(directory / "bin/ansible-inventory", LISTS)
+    write(directory / "bin/ansible-inventory", FAKE_ANSIBLE_INVENTORY)
     subprocess.run(command, shell=True, check=True)
     (directory / "bin/ansible-inventory").rename(directory / "gone")
     assert load_inventory(Path("hosts.json")).hosts["web1"].address == "192.0.2.1"
@@ -70,12 +70,12 @@ def test_vault_and_lookup_values_are_evaluated_by_ansible(directory: Path) -> No
         f"all:\n  hosts:\n    web1: {{ansible_user: !vault '{secret}', ansible_host: \"{address}\"}}\n"
         f"    web2: {{ansible_user: !vault '{secret}'}}\n    web3: {{ansible_user: root}}\n",
     )
-    alone = load_inventory(file)
-    assert list(alone.hosts) == ["web3"]
-    assert [note.rpartition("; ")[2] for note in alone.notes] == [
+    without_ansible = load_inventory(file)
+    assert list(without_ansible.hosts) == ["web3"]
+    assert [note.rpartition("; ")[2] for note in without_ansible.notes] == [
         "set netdiag_address next to it", "set netdiag_user next to it",
     ]  # fmt: skip
-    write(directory / "bin/ansible", COMPUTES)
+    write(directory / "bin/ansible", FAKE_ANSIBLE)
     inventory = load_inventory(file)
     assert {host.name: (host.user, host.address) for host in inventory.hosts.values()} == {
         "web1": ("ops", "192.0.2.9"),

@@ -10,7 +10,7 @@ from bot.core.errors import ConfigError
 from bot.core.people import explain_unknown_person
 from tests.fakes.approval import POLICY
 
-WHOLE = b"""
+FULL_YAML = b"""
 on_call:
   net-oncall:
     - slack_usergroup: S0614TZR7
@@ -26,8 +26,8 @@ mentions:
 """
 
 
-def test_the_whole_file_is_read() -> None:
-    assert read_on_call(WHOLE, "oncall.yaml", "v1", POLICY) == NoticeRules(
+def test_every_setting_is_parsed() -> None:
+    assert read_on_call(FULL_YAML, "oncall.yaml", "v1", POLICY) == NoticeRules(
         on_call={
             "net-oncall": (
                 OnCallSource(OnCallKind.SLACK, "S0614TZR7"),
@@ -73,11 +73,11 @@ def test_error_is_reported_with_its_line_and_advice(text: str, expected: str) ->
 
 
 def test_invalid_file_keeps_the_previous_rules_active(tmp_path: Path) -> None:
-    files = FileOnCall(tmp_path, lambda: POLICY)
-    assert files.rules() == NoticeRules()
+    on_call_file = FileOnCall(tmp_path, lambda: POLICY)
+    assert on_call_file.rules() == NoticeRules()
     (tmp_path / "oncall.yaml").write_text("mentions: {per_hour: 2}")
-    assert files.rules().max_per_hour == 2
+    assert on_call_file.rules().max_per_hour == 2
     (tmp_path / "oncall.yaml").write_text("mentions: {per_hours: 3}")
-    assert (files.rules().max_per_hour, "did you mean" in files.error_message) == (2, True)
+    assert (on_call_file.rules().max_per_hour, "did you mean" in on_call_file.error_message) == (2, True)
     (tmp_path / "oncall.yaml").write_text("")
-    assert (files.rules().max_per_hour, files.error_message) == (10, "")
+    assert (on_call_file.rules().max_per_hour, on_call_file.error_message) == (10, "")

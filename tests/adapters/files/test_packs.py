@@ -35,7 +35,7 @@ findings:
 """
 
 
-def write(directory: Path, name: str, finding: str = "", say: str = "x", explains: str = "") -> None:
+def write_playbook(directory: Path, name: str, finding: str = "", say: str = "x", explains: str = "") -> None:
     directory.mkdir(exist_ok=True)
     text = PLAYBOOK.format(name=name, finding=finding or f"{name}-full", say=say, explains=explains)
     (directory / f"{name}.yaml").write_text(text)
@@ -45,7 +45,7 @@ def write(directory: Path, name: str, finding: str = "", say: str = "x", explain
 def directories(tmp_path: Path) -> PlaybookDirectories:
     """netdiag's own playbooks, one and two, and a folder of somebody's on top."""
     for name in ("one", "two"):
-        write(tmp_path / "packaged", name)
+        write_playbook(tmp_path / "packaged", name)
     (tmp_path / "own").mkdir()
     return PlaybookDirectories((tmp_path / "packaged", tmp_path / "own"), tmp_path / "packaged", tmp_path / "fetched")
 
@@ -58,58 +58,58 @@ def lint(directories: PlaybookDirectories) -> list[str]:
 
 
 def test_custom_playbook_is_added_or_replaces_the_packaged_one_of_its_name(directories: PlaybookDirectories) -> None:
-    write(directories.user_layers[0], "three", explains="one-full")
-    write(directories.user_layers[0], "two", say="mine")
+    write_playbook(directories.user_layers[0], "three", explains="one-full")
+    write_playbook(directories.user_layers[0], "two", say="mine")
     (directories.user_layers[0] / "one.yaml").write_bytes((directories.layers[0] / "one.yaml").read_bytes())
-    loaded = load_playbooks(directories, PROBES, ACTIONS)
-    assert list(loaded) == ["one", "three", "two"]
-    assert {name: book.replaces for name, book in loaded.items() if book.replaces} == {
+    playbooks = load_playbooks(directories, PROBES, ACTIONS)
+    assert list(playbooks) == ["one", "three", "two"]
+    assert {name: playbook.replaces for name, playbook in playbooks.items() if playbook.replaces} == {
         "two": str(directories.layers[0] / "two.yaml")
     }, "an equal copy replaces nothing"
-    assert loaded["two"].checks[0].message.source == "mine"
+    assert playbooks["two"].checks[0].message.source == "mine"
 
 
 def test_duplicate_finding_id_in_one_layer_is_rejected_with_both_locations(directories: PlaybookDirectories) -> None:
-    write(directories.user_layers[0], "also", finding="one-full")
-    write(directories.user_layers[0], "mine", finding="one-full")
-    (fault,) = lint(directories)
-    assert fault.startswith('own/mine.yaml:7: findings.one-full.id: playbook "also" already has a finding "one-full"')
-    assert fault.endswith("(own/also.yaml:7)")
+    write_playbook(directories.user_layers[0], "also", finding="one-full")
+    write_playbook(directories.user_layers[0], "mine", finding="one-full")
+    (problem,) = lint(directories)
+    assert problem.startswith('own/mine.yaml:7: findings.one-full.id: playbook "also" already has a finding "one-full"')
+    assert problem.endswith("(own/also.yaml:7)")
 
 
 def test_a_finding_shadows_that_of_a_lower_layer_and_is_the_one_that_is_tuned(directories: PlaybookDirectories) -> None:
-    write(directories.user_layers[0], "mine", finding="one-full")
+    write_playbook(directories.user_layers[0], "mine", finding="one-full")
     (directories.user_layers[0] / "pack.yaml").write_text("tune: {one-full: info}")
-    loaded = load_playbooks(directories, PROBES, ACTIONS)
-    assert (loaded["one"].checks, loaded["mine"].checks[0].max_severity) == ((), "info")
-    assert loaded["one"].shadowed == {"finding one-full": str(directories.user_layers[0] / "mine.yaml")}
+    playbooks = load_playbooks(directories, PROBES, ACTIONS)
+    assert (playbooks["one"].checks, playbooks["mine"].checks[0].max_severity) == ((), "info")
+    assert playbooks["one"].shadowed == {"finding one-full": str(directories.user_layers[0] / "mine.yaml")}
     assert (lint(directories), len(list_all_notes(directories, PROBES, ACTIONS))) == ([], 1)
 
 
 def test_a_measure_shadows_that_of_a_lower_layer(directories: PlaybookDirectories) -> None:
-    write(directories.user_layers[0], "mine")
+    write_playbook(directories.user_layers[0], "mine")
     for file in (directories.layers[0] / "one.yaml", directories.user_layers[0] / "mine.yaml"):
         file.write_text(file.read_text() + "measures: [{id: rows, title: Rows, value: size(queues.rows)}]")
-    loaded = load_playbooks(directories, PROBES, ACTIONS)
-    assert [rule.playbook for book in loaded.values() for rule in book.measures] == ["mine"]
-    assert (list(loaded["one"].shadowed), loaded["one"].check_ids) == (["measure rows"], {"one-full"})
+    playbooks = load_playbooks(directories, PROBES, ACTIONS)
+    assert [rule.playbook for playbook in playbooks.values() for rule in playbook.measures] == ["mine"]
+    assert (list(playbooks["one"].shadowed), playbooks["one"].check_ids) == (["measure rows"], {"one-full"})
 
 
 def test_cycle_across_layers_drops_the_explains_link_of_the_lower_layer(directories: PlaybookDirectories) -> None:
-    write(directories.layers[0], "one", explains="two-full")
-    write(directories.user_layers[0], "mine", finding="two-full", explains="one-full")
-    loaded = load_playbooks(directories, PROBES, ACTIONS)
-    assert [loaded[name].checks[0].explains for name in ("one", "mine")] == [(), ("one-full",)]
+    write_playbook(directories.layers[0], "one", explains="two-full")
+    write_playbook(directories.user_layers[0], "mine", finding="two-full", explains="one-full")
+    playbooks = load_playbooks(directories, PROBES, ACTIONS)
+    assert [playbooks[name].checks[0].explains for name in ("one", "mine")] == [(), ("one-full",)]
 
 
 def test_expect_key_takes_its_type_from_the_higher_layer(directories: PlaybookDirectories) -> None:
-    write(directories.user_layers[0], "mine")
-    reads_it = "  - {id: one-deep, when: expect.depth > 3, severity: warning, say: x}\n"
-    for file, more in (
-        (directories.layers[0] / "one.yaml", reads_it + "expects: {depth: {type: integer}}"),
+    write_playbook(directories.user_layers[0], "mine")
+    finding_yaml = "  - {id: one-deep, when: expect.depth > 3, severity: warning, say: x}\n"
+    for file, extra_yaml in (
+        (directories.layers[0] / "one.yaml", finding_yaml + "expects: {depth: {type: integer}}"),
         (directories.user_layers[0] / "mine.yaml", "expects: {depth: {type: string}}"),
     ):
-        file.write_text(file.read_text() + more)
+        file.write_text(file.read_text() + extra_yaml)
     playbook = load_playbooks(directories, PROBES, ACTIONS)["one"]
     assert (list(playbook.shadowed), dict(playbook.expects)) == (["expect.depth"], {})
     report = diagnose_snapshot([playbook], make_snapshot(), {})
@@ -132,10 +132,10 @@ def test_pack_tunes_playbooks_in_lower_layers(
     directories: PlaybookDirectories, tune: str, off: bool, severity: str | None, most: int
 ) -> None:
     (directories.user_layers[0] / "pack.yaml").write_text(f"tune:\n  {tune}\n")
-    book = load_playbooks(directories, PROBES, ACTIONS)["one"]
-    assert [check.default_severity for check in book.checks] == ([] if off else [severity])
-    assert bind_parameters(book, {}) == {"most": most}
-    assert book.tuned.get("one-full") == ("off" if off else severity if severity != "warning" else None)
+    playbook = load_playbooks(directories, PROBES, ACTIONS)["one"]
+    assert [check.default_severity for check in playbook.checks] == ([] if off else [severity])
+    assert bind_parameters(playbook, {}) == {"most": most}
+    assert playbook.tuned.get("one-full") == ("off" if off else severity if severity != "warning" else None)
     assert load_playbooks(directories, PROBES, ACTIONS, tuned=False)["one"].tuned == {}
 
 
@@ -158,12 +158,12 @@ def test_tuning_error_is_reported_with_its_line_and_advice(
     directories: PlaybookDirectories, tune: str, expected: str
 ) -> None:
     (directories.user_layers[0] / "pack.yaml").write_text(f"tune:\n  {tune}\n")
-    (fault,) = lint(directories)
-    assert fault.startswith("own/pack.yaml:2: ")
-    assert expected in fault
+    (problem,) = lint(directories)
+    assert problem.startswith("own/pack.yaml:2: ")
+    assert expected in problem
 
 
-def test_a_pack_file_that_is_not_understood_says_how_to_write_it(directories: PlaybookDirectories) -> None:
+def test_malformed_pack_file_is_reported_with_advice(directories: PlaybookDirectories) -> None:
     (directories.user_layers[0] / "pack.yaml").write_text("tune:\n  - one-full: off\n")
     assert lint(directories) == ['own/pack.yaml:1: tune: must be a mapping, not a list: "softnet-drops: off"']
     (directories.user_layers[0] / "pack.yaml").rename(directories.user_layers[0] / "tune.yaml")
@@ -171,17 +171,17 @@ def test_a_pack_file_that_is_not_understood_says_how_to_write_it(directories: Pl
 
 
 def test_standalone_directory_can_refer_to_packaged_findings(directories: PlaybookDirectories) -> None:
-    write(directories.user_layers[0], "mine", explains="one-full")
+    write_playbook(directories.user_layers[0], "mine", explains="one-full")
     (directories.user_layers[0] / "pack.yaml").write_text("tune: {two-full: off}\n")
-    alone = PlaybookDirectories(directories.user_layers, directories.packaged)
-    assert list(load_playbooks(alone, PROBES, ACTIONS)) == ["mine"]
-    write(directories.user_layers[0], "mine", explains="one-ful")
-    assert 'unknown finding "one-ful"' in lint(alone)[0]
+    standalone = PlaybookDirectories(directories.user_layers, directories.packaged)
+    assert list(load_playbooks(standalone, PROBES, ACTIONS)) == ["mine"]
+    write_playbook(directories.user_layers[0], "mine", explains="one-ful")
+    assert 'unknown finding "one-ful"' in lint(standalone)[0]
 
 
-PLAY = "---\n# the site\n- hosts: all\n  roles: [web]\n"
-ANSIBLE = {
-    "site.yml": PLAY,
+ANSIBLE_PLAY = "---\n# the site\n- hosts: all\n  roles: [web]\n"
+ANSIBLE_FILES = {
+    "site.yml": ANSIBLE_PLAY,
     "tasks.yml": "- name: install\n  apt: {name: nginx}\n  when: x is defined\n",
     "vars.yml": "blackbox:\n  probes: [a]\n",
     "secret.yml": "$ANSIBLE_VAULT;1.1;AES256\n6162\n",
@@ -189,28 +189,28 @@ ANSIBLE = {
 
 
 def test_ansible_files_are_skipped_with_one_note(directories: PlaybookDirectories) -> None:
-    own = directories.user_layers[0]
-    for name, text in ANSIBLE.items():
-        (own / name).write_text(text)
+    user_dir = directories.user_layers[0]
+    for name, text in ANSIBLE_FILES.items():
+        (user_dir / name).write_text(text)
     assert list(load_playbooks(directories, PROBES, ACTIONS)) == ["one", "two"]
     assert list(read_layers(directories).notes()) == [
-        f"{own}: skipped 4 Ansible files (secret.yml, site.yml, tasks.yml and 1 more)"
+        f"{user_dir}: skipped 4 Ansible files (secret.yml, site.yml, tasks.yml and 1 more)"
     ]
-    write(own, "mine")
+    write_playbook(user_dir, "mine")
     assert "mine" in load_playbooks(directories, PROBES, ACTIONS), "beside them"
-    (own / "mine.yaml").unlink()
-    assert "Ansible files" in lint(PlaybookDirectories((own,)))[0], "nothing is left to check"
+    (user_dir / "mine.yaml").unlink()
+    assert "Ansible files" in lint(PlaybookDirectories((user_dir,)))[0], "nothing is left to check"
 
 
 @pytest.mark.parametrize("text", ["- name: mine\n  probes: [queues]\n", "name: mine\nfindings: []\n"])
 def test_broken_playbook_is_not_mistaken_for_an_ansible_file(directories: PlaybookDirectories, text: str) -> None:
-    (directories.user_layers[0] / "site.yml").write_text(PLAY)
+    (directories.user_layers[0] / "site.yml").write_text(ANSIBLE_PLAY)
     (directories.user_layers[0] / "mine.yaml").write_text(text)
     assert lint(directories)[0].startswith("own/mine.yaml:")
 
 
 def test_custom_cases_are_run_and_packaged_cases_are_not(directories: PlaybookDirectories) -> None:
-    write(directories.user_layers[0], "mine")
+    write_playbook(directories.user_layers[0], "mine")
     cases = directories.user_layers[0] / "cases" / "one"
     cases.mkdir(parents=True)
     (cases / "calm.yaml").write_text(
@@ -221,7 +221,7 @@ def test_custom_cases_are_run_and_packaged_cases_are_not(directories: PlaybookDi
     assert results == {"mine": (f"mine {phrases.NO_CASE} {directories.user_layers[0]}/cases/mine",), "one/calm": ()}
 
 
-def test_a_change_of_the_tuning_is_a_new_version(directories: PlaybookDirectories) -> None:
+def test_tuning_change_updates_the_version(directories: PlaybookDirectories) -> None:
     source = FilePlaybooks(directories, lambda: load_playbooks(directories, PROBES, ACTIONS))
     source.load()
     before = source.version()
@@ -233,30 +233,30 @@ def test_a_change_of_the_tuning_is_a_new_version(directories: PlaybookDirectorie
 # --- packs from Git ---------------------------------------------------------------------------------------------------
 
 
-def git(directory: Path, *words: str) -> str:
-    who = ("-c", "user.name=x", "-c", "user.email=x@example.com", "-c", "commit.gpgsign=false")
+def git(directory: Path, *args: str) -> str:
+    identity_options = ("-c", "user.name=x", "-c", "user.email=x@example.com", "-c", "commit.gpgsign=false")
     return subprocess.run(
-        ["git", "-C", directory, *who, *words], check=True, capture_output=True, text=True
+        ["git", "-C", directory, *identity_options, *args], check=True, capture_output=True, text=True
     ).stdout.strip()
 
 
 @pytest.fixture(scope="module")
 def repository(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Playbooks in `net/ops`, and beside them a link, a large file and a folder without playbooks."""
-    here = tmp_path_factory.mktemp("ops.git")
-    (here / "net").mkdir()
-    write(here / "net/ops", "three")
-    (here / "net/ops/pack.yaml").write_text("tune: {one-full: off}\n")
+    repo_dir = tmp_path_factory.mktemp("ops.git")
+    (repo_dir / "net").mkdir()
+    write_playbook(repo_dir / "net/ops", "three")
+    (repo_dir / "net/ops/pack.yaml").write_text("tune: {one-full: off}\n")
     for name in ("links", "large", "empty", "nested"):
-        (here / name).mkdir()
-    (here / "links" / "four.yaml").symlink_to("/etc/hostname")
-    (here / "large" / "five.yaml").write_text(Random(0).randbytes(135_000).hex())
-    (here / "empty" / "README.md").write_text("x")
-    (here / "nested" / "pack.yaml").write_text(f"packs: [{{git: /x, commit: {'a' * 40}}}]\n")
-    git(here, "init", "--quiet")
-    git(here, "add", ".")
-    git(here, "commit", "--quiet", "-m", "x")
-    return here
+        (repo_dir / name).mkdir()
+    (repo_dir / "links" / "four.yaml").symlink_to("/etc/hostname")
+    (repo_dir / "large" / "five.yaml").write_text(Random(0).randbytes(135_000).hex())
+    (repo_dir / "empty" / "README.md").write_text("x")
+    (repo_dir / "nested" / "pack.yaml").write_text(f"packs: [{{git: /x, commit: {'a' * 40}}}]\n")
+    git(repo_dir, "init", "--quiet")
+    git(repo_dir, "add", ".")
+    git(repo_dir, "commit", "--quiet", "-m", "x")
+    return repo_dir
 
 
 def include_git_pack(directories: PlaybookDirectories, repository: Path, directory: str = "net/ops") -> None:
@@ -272,14 +272,14 @@ def test_git_pack_is_fetched_once_and_layered_below_its_including_directory(
     assert "run `netdiag playbooks fetch`" in lint(directories)[0]
     files = FilePlaybooks(directories, dict).files
     before = stat_files(files())
-    assert [new for _, new in fetch_packs(directories)] == [True]
+    assert [was_fetched for _, was_fetched in fetch_packs(directories)] == [True]
     assert stat_files(files()) != before, "a running bot looks at it again"
-    assert [new for _, new in fetch_packs(directories)] == [False]
-    loaded = load_playbooks(directories, PROBES, ACTIONS)
-    assert list(loaded) == ["one", "three", "two"]
-    assert re.fullmatch(r"ops\.git.*@[0-9a-f]{12}/net/ops", describe_origin(Path(loaded["three"].file), directories))
-    assert loaded["one"].tuned == {"one-full": "off"}
-    write(directories.user_layers[0], "three", say="mine")
+    assert [was_fetched for _, was_fetched in fetch_packs(directories)] == [False]
+    playbooks = load_playbooks(directories, PROBES, ACTIONS)
+    assert list(playbooks) == ["one", "three", "two"]
+    assert re.fullmatch(r"ops\.git.*@[0-9a-f]{12}/net/ops", describe_origin(Path(playbooks["three"].file), directories))
+    assert playbooks["one"].tuned == {"one-full": "off"}
+    write_playbook(directories.user_layers[0], "three", say="mine")
     assert load_playbooks(directories, PROBES, ACTIONS)["three"].checks[0].message.source == "mine"
 
 
@@ -307,7 +307,7 @@ def test_modified_git_pack_file_is_rejected_and_fetched_again(
         ("net/oops", 'no directory "net/oops"'),
     ],
 )
-def test_a_pack_that_cannot_be_used_is_not_kept(
+def test_unusable_git_pack_is_not_cached(
     directories: PlaybookDirectories, repository: Path, directory: str, expected: str
 ) -> None:
     include_git_pack(directories, repository, directory)
@@ -321,7 +321,7 @@ def test_a_repository_that_is_too_large_is_not_fetched(
     directories: PlaybookDirectories, repository: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     include_git_pack(directories, repository)
-    monkeypatch.setattr("bot.adapters.files.playbooks.git_packs.MAX_REPOSITORY", 20_000)
+    monkeypatch.setattr("bot.adapters.files.playbooks.git_packs.MAX_COMMIT_BYTES", 20_000)
     with pytest.raises(ConfigError, match="is larger than"):
         fetch_packs(directories)
 
@@ -347,9 +347,9 @@ def test_git_pack_cannot_include_other_packs(directories: PlaybookDirectories, r
 )
 def test_unsafe_git_pack_source_is_rejected(directories: PlaybookDirectories, pack: str, expected: str) -> None:
     (directories.user_layers[0] / "pack.yaml").write_text(f"packs:\n  - {{{pack.replace('COMMIT', 'a' * 40)}}}\n")
-    (fault,) = lint(directories)
-    assert fault.startswith("own/pack.yaml:2: ")
-    assert expected in fault
+    (problem,) = lint(directories)
+    assert problem.startswith("own/pack.yaml:2: ")
+    assert expected in problem
 
 
 @pytest.mark.parametrize(
@@ -362,14 +362,14 @@ def test_common_git_url_formats_are_accepted(directories: PlaybookDirectories, a
 
 
 def test_a_playbook_that_reads_its_own_expect_http_overrides_the_built_in_one(directories: PlaybookDirectories) -> None:
-    write(directories.user_layers[0], "mine")
-    for file, more in (
+    write_playbook(directories.user_layers[0], "mine")
+    for file, extra_yaml in (
         (directories.layers[0] / "one.yaml", "expects: {http: {type: map, of: http_check}}"),
         (
             directories.user_layers[0] / "mine.yaml",
             "  - {id: mine-port, when: expect.http == 80, severity: warning, say: x}\n",
         ),
     ):
-        file.write_text(file.read_text() + more)
+        file.write_text(file.read_text() + extra_yaml)
     playbook = load_playbooks(directories, PROBES, ACTIONS)["one"]
     assert (list(playbook.shadowed), dict(playbook.expects)) == (["expect.http"], {})

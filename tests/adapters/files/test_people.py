@@ -58,19 +58,21 @@ def find_names(value: Any) -> set[str]:
 
 
 def test_find_locates_every_kind_of_reference_to_a_user(directory: Path) -> None:
-    found = PeopleFiles(directory).find("alice")
-    kinds = {re.sub(r" (?:ingress|links|net-oncall|laptop)\b", " {}", place.description) for place in found}
+    references = PeopleFiles(directory).find("alice")
+    kinds = {
+        re.sub(r" (?:ingress|links|net-oncall|laptop)\b", " {}", reference.description) for reference in references
+    }
     assert kinds == {pattern.description for patterns in REFERENCE_PATTERNS.values() for pattern in patterns}
 
 
 def test_removed_user_is_replaced_by_the_successor_in_every_file(directory: Path) -> None:
     write_atomically(PeopleFiles(directory).remove("alice", "carol"))
-    after = PeopleFiles(directory)
-    assert all("alice" not in find_names(document.value) for document in after.documents.values())
-    assert after.documents["sweeps.yaml"].value["defaults"]["owner"] == "carol"
-    asked = after.documents["oncall.yaml"].value
-    assert asked["on_call"] == {"net-oncall": [{"people": ["carol"]}, {"people": ["bob", "carol"]}]}
-    assert asked["pagerduty"] == {"bob": "PT23IWY"}
+    updated_files = PeopleFiles(directory)
+    assert all("alice" not in find_names(document.value) for document in updated_files.documents.values())
+    assert updated_files.documents["sweeps.yaml"].value["defaults"]["owner"] == "carol"
+    on_call_config = updated_files.documents["oncall.yaml"].value
+    assert on_call_config["on_call"] == {"net-oncall": [{"people": ["carol"]}, {"people": ["bob", "carol"]}]}
+    assert on_call_config["pagerduty"] == {"bob": "PT23IWY"}
     assert load_policy(directory).groups["net-oncall"].people == ("bob", "carol")
     assert load_policy(directory).assistants is not None, "assistants may still ask for others"
     assert "Alice" not in (directory / "policy.yaml").read_text()
@@ -79,9 +81,9 @@ def test_removed_user_is_replaced_by_the_successor_in_every_file(directory: Path
 def test_removal_changes_only_lines_that_name_the_user(directory: Path) -> None:
     for change in PeopleFiles(directory).remove("alice", "bob"):
         before, after = ((part or b"").decode().splitlines() for part in (change.before, change.after))
-        gone = [line for line in before if line not in after and line != "  tokens:"]  # which has `{}` now
-        assert gone
-        assert all("alice" in line.lower() for line in gone)
+        removed_lines = [line for line in before if line not in after and line != "  tokens:"]  # which has `{}` now
+        assert removed_lines
+        assert all("alice" in line.lower() for line in removed_lines)
 
 
 COMMENTS = {
@@ -97,12 +99,12 @@ def test_comment_is_removed_only_if_it_is_about_the_removed_user_alone(tmp_path:
     file = tmp_path / "policy.yaml"
     file.write_text(f"people:\n  {comment}\n  alice: {{slack: U0ALICE}}\n  bob: {{slack: U0BOB}}\n")
     (change,) = changes = PeopleFiles(tmp_path).remove("alice")
-    left, expected = COMMENTS[comment]
-    assert (comment in change.after.decode()) == (left == "stays")
+    comment_outcome, expected = COMMENTS[comment]
+    assert (comment in change.after.decode()) == (comment_outcome == "stays")
     assert find_comments(changes, "alice") == ([f"{file}{expected}"] if expected else [])
 
 
-REFUSED = {
+INVALID_REMOVALS = {
     "an owner": ("alice", "", r"alice is default owner of .*sweeps\.yaml:\d+.*--successor"),
     "an unknown successor": ("alice", "bert", 'successor "bert" is not in the policy.*'),
     "nobody": ("alise", "", 'no file refers to "alise"; see `netdiag people list`'),
@@ -110,7 +112,7 @@ REFUSED = {
 }
 
 
-@pytest.mark.parametrize(("name", "successor", "expected"), REFUSED.values(), ids=REFUSED)
+@pytest.mark.parametrize(("name", "successor", "expected"), INVALID_REMOVALS.values(), ids=INVALID_REMOVALS)
 def test_invalid_removal_is_rejected_with_advice(directory: Path, name: str, successor: str, expected: str) -> None:
     with pytest.raises(RequestError, match=expected):
         PeopleFiles(directory).remove(name, successor)
@@ -153,10 +155,10 @@ def test_added_user_joins_groups_and_can_gain_more_accounts(directory: Path) -> 
 
 
 def test_multi_file_write_is_atomic(tmp_path: Path) -> None:
-    old, new, taken = (tmp_path / name for name in ("old", "new", "taken"))
+    old, new, existing_file = (tmp_path / name for name in ("old", "new", "taken"))
     old.write_text("1")
-    taken.write_text("mine")
-    changes = [FileChange(old, b"1", b"2"), FileChange(new, None, b"2"), FileChange(taken, None, b"2")]
+    existing_file.write_text("mine")
+    changes = [FileChange(old, b"1", b"2"), FileChange(new, None, b"2"), FileChange(existing_file, None, b"2")]
     with pytest.raises(ConfigError, match=r"taken: cannot be written \(it already exists\); nothing was changed"):
         write_atomically(changes)
     with pytest.raises(ConfigError, match="modified concurrently"):

@@ -12,8 +12,8 @@ from bot.adapters.files.playbooks.cases import run_case
 from bot.adapters.files.playbooks.load import lint_playbooks, list_all_notes, load_playbooks
 from tests import snapshots
 
-FILE = Path(__file__).with_name("mistakes.yaml")
-MISTAKES: Mapping[str, Any] = yaml.safe_load(FILE.read_text("utf-8"))
+MISTAKES_FILE = Path(__file__).with_name("mistakes.yaml")
+MISTAKES: Mapping[str, Any] = yaml.safe_load(MISTAKES_FILE.read_text("utf-8"))
 PROBES = probes.catalog()
 ACTIONS = actions.catalog()
 
@@ -36,24 +36,24 @@ def run_test_case(directory: Path, text: str) -> Sequence[str]:
     return [line.replace(f"{file.parent}/", "") for line in run_case(file, playbook, PROBES)]
 
 
-WAYS = {"in playbooks": ("playbook", lint), "in cases": ("case", run_test_case)}
+CHECKERS_BY_SECTION = {"in playbooks": ("playbook", lint), "in cases": ("case", run_test_case)}
 
 
-@pytest.mark.parametrize(("base", "ask"), WAYS.values(), ids=WAYS)
+@pytest.mark.parametrize(("base", "ask"), CHECKERS_BY_SECTION.values(), ids=CHECKERS_BY_SECTION)
 def test_valid_input_produces_no_message(tmp_path: Path, base: str, ask: Any) -> None:
     assert ask(tmp_path, MISTAKES[base]) == []
 
 
-@pytest.mark.parametrize(("part", "mistake"), [(part, name) for part in WAYS for name in MISTAKES[part]])
+@pytest.mark.parametrize(("part", "mistake"), [(part, name) for part in CHECKERS_BY_SECTION for name in MISTAKES[part]])
 def test_mistake_is_reported_with_location_cause_and_advice(tmp_path: Path, part: str, mistake: str) -> None:
-    base, ask = WAYS[part]
+    base, list_problems = CHECKERS_BY_SECTION[part]
     row = MISTAKES[part][mistake]
     old, new = row["write"]
     assert old in MISTAKES[base]
-    problems = list(ask(tmp_path, MISTAKES[base].replace(old, new, 1)))
+    problems = list(list_problems(tmp_path, MISTAKES[base].replace(old, new, 1)))
     assert problems, "updating the snapshot must not accept a mistake that is no longer reported"
     snapshots.check_entry(
-        FILE, [part, mistake, "told"], row.get("told", ""), problems[0] if len(problems) == 1 else problems
+        MISTAKES_FILE, [part, mistake, "told"], row.get("told", ""), problems[0] if len(problems) == 1 else problems
     )
 
 

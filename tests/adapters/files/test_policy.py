@@ -17,11 +17,11 @@ from tests.fakes.approval import HOST
 EXAMPLE = Path(__file__).parents[3] / "inventory" / "policy.yaml"
 
 
-def read(text: str) -> Policy:
+def parse_policy(text: str) -> Policy:
     return read_policy(text.encode(), "policy.yaml", "v1")
 
 
-GOOD = """\
+VALID_YAML = """\
 people:
   alice: {slack: U0ALICE, terminal: alice}
   bob: {slack: [U0BOB, T0TEAM:W0BOB]}
@@ -37,13 +37,13 @@ rules:
 def test_shipped_example_policy_is_valid(tmp_path: Path) -> None:
     shutil.copy(EXAMPLE, tmp_path / "policy.yaml")
     policy = load_policy(tmp_path)
-    need = access.find_requirement(policy, HOST, Risk.HIGH, reversible=True, action="sockets.kill")
-    assert not isinstance(need, PolicyDenial)
-    assert need.description == "2 of net-oncall within 15 min"
+    requirement = access.find_requirement(policy, HOST, Risk.HIGH, reversible=True, action="sockets.kill")
+    assert not isinstance(requirement, PolicyDenial)
+    assert requirement.description == "2 of net-oncall within 15 min"
 
 
 def test_valid_policy_is_parsed() -> None:
-    policy = read(GOOD)
+    policy = parse_policy(VALID_YAML)
     assert policy.people["bob"] == {"slack:U0BOB", "slack:T0TEAM:W0BOB"}
     assert policy.groups["duty"].slack_usergroup == "S0614TZR7"
     assert [(rule.hosts, rule.location) for rule in policy.rules] == [
@@ -54,7 +54,7 @@ def test_valid_policy_is_parsed() -> None:
     assert access.slack_usergroups(policy) == {"S0614TZR7"}
 
 
-FAULTS = [
+ERROR_CASES = [
     ("people: {bob: {slack: '@bob'}}", f'1: bob: "@bob" {phrases.INVALID_MEMBER_ID}'),
     ("people: {bob: {slack: bob@example.org}}", f'1: bob: "bob@example.org" {phrases.INVALID_MEMBER_ID}'),
     ("people: {bob: {slack: Bob}}", f'"Bob" {phrases.INVALID_MEMBER_ID}'),
@@ -103,83 +103,85 @@ FAULTS = [
 
 def test_invalid_approve_value_reports_only_the_relevant_error() -> None:
     with pytest.raises(ConfigError) as caught:
-        read("rules: [{risk: [low], approve: {people: 1, from: ops, ttl: 30m}}]")
+        parse_policy("rules: [{risk: [low], approve: {people: 1, from: ops, ttl: 30m}}]")
     assert str(caught.value) == 'policy.yaml:1: rules.0.approve.from: must be a list, not "ops": write [ops]'
 
 
-@pytest.mark.parametrize(("text", "expected"), FAULTS)
+@pytest.mark.parametrize(("text", "expected"), ERROR_CASES)
 def test_error_is_reported_with_its_line(text: str, expected: str) -> None:
     with pytest.raises(ConfigError) as error:
-        read(text)
+        parse_policy(text)
     assert f"policy.yaml:{expected}" in str(error.value) or expected in str(error.value)
     assert str(error.value).startswith("policy.yaml:")
 
 
 def test_all_errors_are_reported_together() -> None:
     with pytest.raises(ConfigError) as error:
-        read("people: {bob: {slack: '@bob'}}\ngroups: {g: [eve]}\nrules: [{risk: [low], approve: never}]")
+        parse_policy("people: {bob: {slack: '@bob'}}\ngroups: {g: [eve]}\nrules: [{risk: [low], approve: never}]")
     assert len(str(error.value).splitlines()) == 2
 
 
 def test_requiring_more_approvers_than_the_group_has_is_an_error() -> None:
-    text = GOOD.replace("people: 2, from: [net-oncall]", "people: 3, from: [net-oncall]")
+    text = VALID_YAML.replace("people: 2, from: [net-oncall]", "people: 3, from: [net-oncall]")
     with pytest.raises(
         ConfigError, match=r"policy\.yaml:9: 3 approvals are required, but net-oncall has only 2 people"
     ):
-        read(text)
+        parse_policy(text)
 
 
 @pytest.mark.parametrize("content", [None, "", "# nothing yet\n", "{}", "people: {}", "rules: []"])
-def test_without_rules_every_change_is_refused_with_what_to_write(tmp_path: Path, content: str | None) -> None:
+def test_policy_without_rules_denies_changes_with_advice(tmp_path: Path, content: str | None) -> None:
     if content is not None:
         (tmp_path / "policy.yaml").write_text(content)
-    need = access.find_requirement(load_policy(tmp_path), HOST, Risk.LOW, reversible=True, action="sysctl.set")
-    assert isinstance(need, PolicyDenial)
-    assert "policy.yaml" in need.reason
+    requirement = access.find_requirement(load_policy(tmp_path), HOST, Risk.LOW, reversible=True, action="sysctl.set")
+    assert isinstance(requirement, PolicyDenial)
+    assert "policy.yaml" in requirement.reason
 
 
 def test_policy_retains_the_rule_location_and_source_text() -> None:
-    policy = read(GOOD)
-    need = access.find_requirement(policy, HOST, Risk.HIGH, reversible=True, action="service.restart")
-    assert not isinstance(need, PolicyDenial)
-    assert need.location.endswith("policy.yaml:9")
-    assert policy.text == GOOD
+    policy = parse_policy(VALID_YAML)
+    requirement = access.find_requirement(policy, HOST, Risk.HIGH, reversible=True, action="service.restart")
+    assert not isinstance(requirement, PolicyDenial)
+    assert requirement.location.endswith("policy.yaml:9")
+    assert policy.text == VALID_YAML
 
 
-def test_a_changed_file_is_a_new_version_at_once(tmp_path: Path) -> None:
+def test_changed_file_is_reloaded_immediately(tmp_path: Path) -> None:
     path = tmp_path / "policy.yaml"
-    path.write_text(GOOD)
+    path.write_text(VALID_YAML)
     source = FilePolicy(tmp_path)
     first = source.policy()
     assert source.policy() is first
-    path.write_text(GOOD.replace("30m", "20m"))
+    path.write_text(VALID_YAML.replace("30m", "20m"))
     assert source.policy().version != first.version
     path.unlink()
     assert source.policy().rules == ()
 
 
-def test_a_file_that_breaks_is_refused_and_recovers(tmp_path: Path) -> None:
+def test_broken_file_is_rejected_until_it_is_fixed(tmp_path: Path) -> None:
     path = tmp_path / "policy.yaml"
-    path.write_text(GOOD)
+    path.write_text(VALID_YAML)
     source = FilePolicy(tmp_path)
-    good = source.policy()
+    valid_policy = source.policy()
     path.write_text("rules: [")
     with pytest.raises(ConfigError):
         source.policy()
-    path.write_text(GOOD)
-    assert source.policy() == good
+    path.write_text(VALID_YAML)
+    assert source.policy() == valid_policy
 
 
-def test_a_file_that_everybody_may_write_is_refused(tmp_path: Path) -> None:
+def test_world_writable_file_is_rejected(tmp_path: Path) -> None:
     path = tmp_path / "policy.yaml"
-    path.write_text(GOOD)
+    path.write_text(VALID_YAML)
     path.chmod(0o666)
     with pytest.raises(ConfigError, match="chmod o-w"):
         load_policy(tmp_path)
 
 
 def test_freeze_windows_are_read_in_their_zone() -> None:
-    policy = read("freeze:\n  - {from: 2030-12-20T18:00, until: 2031-01-02T08:00, zone: Europe/Berlin, why: year end}")
+    policy = parse_policy(
+        "freeze:\n  - {from: 2030-12-20T18:00, until: 2031-01-02T08:00, zone: Europe/Berlin, why: year end}"
+    )
     (window,) = policy.freezes
     assert window.start == datetime(2030, 12, 20, 17, 0, tzinfo=UTC)
 

@@ -49,11 +49,11 @@ SCALARS = {
 
 @pytest.mark.parametrize(("text", "value"), SCALARS.items())
 def test_scalars_follow_the_core_schema(text: str, value: object) -> None:
-    found = load(f"key: {text}\n", "f.yaml").value["key"]
-    assert (found, type(found)) == (value, type(value))
+    result = load(f"key: {text}\n", "f.yaml").value["key"]
+    assert (result, type(result)) == (value, type(value))
 
 
-REFUSED = {
+ERROR_CASES = {
     "alias bomb": (ALIAS_BOMB, 1, "anchors"),
     "merge key bomb": (MERGE_BOMB, 1, "anchors"),
     "merge key": ("x: 1\na:\n  <<: {k: v}\n", 3, "merge keys"),
@@ -80,12 +80,12 @@ REFUSED = {
 }
 
 
-@pytest.mark.parametrize(("text", "line", "words"), REFUSED.values(), ids=REFUSED)
+@pytest.mark.parametrize(("text", "line", "words"), ERROR_CASES.values(), ids=ERROR_CASES)
 def test_unsupported_yaml_features_are_rejected_with_their_line(text: str, line: int, words: str) -> None:
-    with pytest.raises(ConfigError) as refused:
+    with pytest.raises(ConfigError) as raised:
         load(text, "f.yaml")
-    assert str(refused.value).startswith(f"f.yaml:{line}: ")
-    assert words in str(refused.value)
+    assert str(raised.value).startswith(f"f.yaml:{line}: ")
+    assert words in str(raised.value)
 
 
 def test_bytes_that_are_not_utf8_are_refused_with_their_line() -> None:
@@ -139,13 +139,13 @@ class Outer(BaseModel):
     either: tuple[str | Inner, ...] = ()
 
 
-def read(text: str) -> Outer:
+def parse_model(text: str) -> Outer:
     return validate_document(Outer, load(text, "f.yaml"))
 
 
 def test_valid_document_is_converted_to_the_model() -> None:
     text = "name: x\ninner: {port: 80, words: [a]}\nmany:\n  a: {port: 2}\nwith: no\neither: [a, {port: 3}]\n"
-    assert read(text).model_dump(by_alias=True) == {
+    assert parse_model(text).model_dump(by_alias=True) == {
         "name": "x",
         "inner": {"port": 80, "words": ("a",)},
         "many": {"a": {"port": 2, "words": ()}},
@@ -155,9 +155,9 @@ def test_valid_document_is_converted_to_the_model() -> None:
 
 
 def test_all_errors_are_reported_with_lines_and_suggestions() -> None:
-    with pytest.raises(ConfigError) as refused:
-        read('inner:\n  port: "80"\n  word: [a]\nmany:\n  a:\n    prot: 2\nwiht: x\ninnner: {}\n')
-    assert str(refused.value).splitlines() == [
+    with pytest.raises(ConfigError) as raised:
+        parse_model('inner:\n  port: "80"\n  word: [a]\nmany:\n  a:\n    prot: 2\nwiht: x\ninnner: {}\n')
+    assert str(raised.value).splitlines() == [
         'f.yaml:1: "name" is missing',
         'f.yaml:2: inner.port: must be an integer, not "80": write 80 without quotes',
         'f.yaml:3: unknown key "word" in inner; did you mean "words"?',
@@ -168,24 +168,24 @@ def test_all_errors_are_reported_with_lines_and_suggestions() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "5", "[]", "null", "x"])
-def test_a_document_of_another_shape_is_refused(text: str) -> None:
+def test_document_that_is_not_a_mapping_is_rejected(text: str) -> None:
     with pytest.raises(ConfigError, match=r"^f\.yaml:1: "):
-        read(text)
+        parse_model(text)
 
 
-WORDS = st.text(alphabet="abc:-[]{}&*!|>%#'\"\n\t ?,~0123<.é\ud800\x00", max_size=80)
+YAML_LIKE_TEXT = st.text(alphabet="abc:-[]{}&*!|>%#'\"\n\t ?,~0123<.é\ud800\x00", max_size=80)
 
 
-@given(st.one_of(st.text(max_size=200), WORDS, st.binary(max_size=200)))
+@given(st.one_of(st.text(max_size=200), YAML_LIKE_TEXT, st.binary(max_size=200)))
 def test_arbitrary_text_loads_or_raises_a_config_error(text: str | bytes) -> None:
     try:
-        found: Document | str = load(text, "f.yaml")
+        result: Document | str = load(text, "f.yaml")
     except ConfigError as error:
-        found = str(error)
-    assert isinstance(found, Document) or found.startswith("f.yaml:")
+        result = str(error)
+    assert isinstance(result, Document) or result.startswith("f.yaml:")
 
 
-DATA = st.recursive(
+JSON_VALUES = st.recursive(
     st.none() | st.booleans() | st.integers(-(2**63), 2**63 - 1) | st.text(alphabet="ab: #'\"\\-\n{}[]é", max_size=12),
     lambda inner: (
         st.lists(inner, max_size=4) | st.dictionaries(st.text(alphabet="abcno1 -", max_size=4), inner, max_size=4)
@@ -194,7 +194,7 @@ DATA = st.recursive(
 )
 
 
-@given(DATA)
+@given(JSON_VALUES)
 def test_json_round_trips(value: object) -> None:
     import json
 

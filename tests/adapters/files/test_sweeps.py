@@ -38,18 +38,18 @@ def references(playbooks: Mapping[str, Playbook]) -> SweepReferences:
     return SweepReferences(INVENTORY, playbooks, ("alice", "bob", "carol"))
 
 
-def read(text: str, references: SweepReferences) -> SweepConfig:
+def parse_config(text: str, references: SweepReferences) -> SweepConfig:
     return read_sweep_config(text.encode(), "sweeps.yaml", "v1", references)
 
 
 def test_shipped_sweeps_file_is_valid_for_the_shipped_inventory(playbooks: Mapping[str, Playbook]) -> None:
     policy = FilePolicy(ROOT / "inventory")
-    plan = FileSweepConfig(ROOT / "inventory", INVENTORY, playbooks, policy.policy).load()
-    assert list(plan.sweeps) == ["fleet", "ingress", "morning"]
-    assert all(sweep.owner in policy.policy().people for sweep in plan.sweeps.values())
+    config = FileSweepConfig(ROOT / "inventory", INVENTORY, playbooks, policy.policy).load()
+    assert list(config.sweeps) == ["fleet", "ingress", "morning"]
+    assert all(sweep.owner in policy.policy().people for sweep in config.sweeps.values())
 
 
-GOOD = """\
+VALID_YAML = """\
 defaults: {zone: Europe/Berlin, owner: alice, channel: C024BE7LH, jitter: 20s, quiet_hours: [daily 22:00 - 07:00]}
 sweeps:
   ports:
@@ -69,8 +69,8 @@ messages_per_hour: 5
 
 
 def test_valid_sweeps_file_is_parsed(references: SweepReferences) -> None:
-    plan = read(GOOD, references)
-    ports, morning = plan.sweeps.values()
+    config = parse_config(VALID_YAML, references)
+    ports, morning = config.sweeps.values()
     assert ports == Sweep(
         "ports",
         IntervalSchedule(600),
@@ -88,12 +88,12 @@ def test_valid_sweeps_file_is_parsed(references: SweepReferences) -> None:
     )
     assert (morning.when, morning.jitter, morning.enabled) == (CronSchedule("0 7 * * mon-fri"), 0, False)
     assert len(morning.quiet_hours) == 7
-    assert plan.messages_per_hour == 5
-    assert is_window_open(plan.maintenance[0], datetime(2030, 1, 6, 2, 0, tzinfo=UTC), INVENTORY.hosts["node-1"])
-    assert not is_window_open(plan.maintenance[0], datetime(2030, 1, 6, 2, 0, tzinfo=UTC), INVENTORY.hosts["node-2"])
+    assert config.messages_per_hour == 5
+    assert is_window_open(config.maintenance[0], datetime(2030, 1, 6, 2, 0, tzinfo=UTC), INVENTORY.hosts["node-1"])
+    assert not is_window_open(config.maintenance[0], datetime(2030, 1, 6, 2, 0, tzinfo=UTC), INVENTORY.hosts["node-2"])
 
 
-QUIET = [
+QUIET_HOURS_CASES = [
     # as written, times inside, times outside (the time zone is UTC)
     ("daily 22:00 - 07:00", ["mon 22:00", "tue 06:59", "sun 23:00", "mon 03:00"], ["mon 07:00", "wed 21:59"]),
     ("mon-fri 18:00-08:00", ["fri 19:00", "sat 07:59", "mon 18:00"], ["sat 08:00", "sun 20:00", "mon 07:59"]),
@@ -107,71 +107,80 @@ QUIET = [
 DAYS = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 
 
-@pytest.mark.parametrize(("text", "quiet", "loud"), QUIET)
+@pytest.mark.parametrize(("text", "quiet", "loud"), QUIET_HOURS_CASES)
 def test_quiet_hours_cover_the_configured_times(
     text: str, quiet: list[str], loud: list[str], references: SweepReferences
 ) -> None:
-    (sweep,) = read(f"sweeps: {{x: {{every: 1h, target: all, quiet_hours: ['{text}']}}}}", references).sweeps.values()
+    (sweep,) = parse_config(
+        f"sweeps: {{x: {{every: 1h, target: all, quiet_hours: ['{text}']}}}}", references
+    ).sweeps.values()
 
-    def at(moment: str) -> datetime:
+    def parse_time(moment: str) -> datetime:
         day, _, hour = moment.partition(" ")
         return datetime.fromisoformat(f"2030-01-{7 + DAYS.index(day):02} {hour}").replace(tzinfo=UTC)
 
-    found = {
-        moment: any(is_window_open(window, at(moment)) for window in sweep.quiet_hours) for moment in (*quiet, *loud)
+    is_quiet_by_time = {
+        moment: any(is_window_open(window, parse_time(moment)) for window in sweep.quiet_hours)
+        for moment in (*quiet, *loud)
     }
-    assert found == dict.fromkeys(quiet, True) | dict.fromkeys(loud, False)
+    assert is_quiet_by_time == dict.fromkeys(quiet, True) | dict.fromkeys(loud, False)
 
 
-def one(**keys: str) -> str:
+def make_yaml(**keys: str) -> str:
     """The content of a file with one valid sweep; the arguments replace or add keys."""
     lines = {"every": "15m", "target": "all"} | keys
     return "sweeps:\n  fleet:\n" + "".join(f"    {key}: {value}\n" for key, value in lines.items() if value)
 
 
-FAULTS = [
+ERROR_CASES = [
     ("sweep: {}", '1: unknown key "sweep"; did you mean "sweeps"?'),
     ("sweeps:\n  fleet: {every: 15m}", '2: sweeps.fleet: "target" is missing'),
     ("sweeps:\n  fleet: {target: all}", "2: fleet: set either `every: 15m` or `cron:"),
-    (one(cron="'0 7 * * mon'"), "2: fleet: set either"),
-    (one(every="soon"), '3: every: "soon" is not a duration; use 90s, 15m, 2h or 1d'),
-    (one(every="60"), "3: sweeps.fleet.every: a duration needs a unit, such as 60s or 60m, not 60"),
-    (one(every="1s"), "3: every: 1s is not between 10 s and "),
-    (one(every="", cron="'0 7 * * 8'"), "4: weekday 8 is not within 0-7"),
-    (one(every="", cron="'0 25 * * *'"), "4: hour 25 is not within 0-23"),
-    (one(every="", cron="'@every 5m'"), '4: "@every 5m" is not a cron schedule; use `every: 5m` instead of `cron`'),
-    (one(zone="Europe/Berlim"), '5: unknown time zone "Europe/Berlim"; did you mean "Europe/Berlin"?'),
-    (one(zone="../../etc/passwd"), "5: unknown time zone"),
-    (one(target="ingres"), f"4: {phrases.unknown_target('ingres', 'ingress')}"),
-    (one(target="role=wörker"), f"4: {phrases.unknown_target('role=wörker', 'role=worker')}"),
-    (one(target="'all,!all'"), "4: no hosts match"),
-    (one(playbooks="[listen-queu]"), '5: no playbook "listen-queu"; did you mean "listen-queue"?'),
-    (one(playbooks="[ports, ports]"), '5: playbook "ports" is listed twice; keep one'),
-    (one(playbooks="[ports]", params="{prot: 80}"), '6: no parameter "prot" in ports'),
-    (one(playbooks="[listen-queue]", params="{port: web}"), f'6: port: "web" {phrases.WRONG_TYPE} integer'),
-    (one(owner="alise"), f"5: owner: {explain_unknown_person('alise')}"),
-    (one(channel="'#netops'"), '5: "#netops" is not a channel ID; use one like C024BE7LH'),
-    (one(jitter="10m"), "5: jitter: 10 min exceeds half the shortest interval (15 min)"),
+    (make_yaml(cron="'0 7 * * mon'"), "2: fleet: set either"),
+    (make_yaml(every="soon"), '3: every: "soon" is not a duration; use 90s, 15m, 2h or 1d'),
+    (make_yaml(every="60"), "3: sweeps.fleet.every: a duration needs a unit, such as 60s or 60m, not 60"),
+    (make_yaml(every="1s"), "3: every: 1s is not between 10 s and "),
+    (make_yaml(every="", cron="'0 7 * * 8'"), "4: weekday 8 is not within 0-7"),
+    (make_yaml(every="", cron="'0 25 * * *'"), "4: hour 25 is not within 0-23"),
     (
-        one(every="", cron="'*/10 7 * * *'", jitter="6m"),
+        make_yaml(every="", cron="'@every 5m'"),
+        '4: "@every 5m" is not a cron schedule; use `every: 5m` instead of `cron`',
+    ),
+    (make_yaml(zone="Europe/Berlim"), '5: unknown time zone "Europe/Berlim"; did you mean "Europe/Berlin"?'),
+    (make_yaml(zone="../../etc/passwd"), "5: unknown time zone"),
+    (make_yaml(target="ingres"), f"4: {phrases.unknown_target('ingres', 'ingress')}"),
+    (make_yaml(target="role=wörker"), f"4: {phrases.unknown_target('role=wörker', 'role=worker')}"),
+    (make_yaml(target="'all,!all'"), "4: no hosts match"),
+    (make_yaml(playbooks="[listen-queu]"), '5: no playbook "listen-queu"; did you mean "listen-queue"?'),
+    (make_yaml(playbooks="[ports, ports]"), '5: playbook "ports" is listed twice; keep one'),
+    (make_yaml(playbooks="[ports]", params="{prot: 80}"), '6: no parameter "prot" in ports'),
+    (make_yaml(playbooks="[listen-queue]", params="{port: web}"), f'6: port: "web" {phrases.WRONG_TYPE} integer'),
+    (make_yaml(owner="alise"), f"5: owner: {explain_unknown_person('alise')}"),
+    (make_yaml(channel="'#netops'"), '5: "#netops" is not a channel ID; use one like C024BE7LH'),
+    (make_yaml(jitter="10m"), "5: jitter: 10 min exceeds half the shortest interval (15 min)"),
+    (
+        make_yaml(every="", cron="'*/10 7 * * *'", jitter="6m"),
         "5: jitter: 6 min exceeds half the shortest interval (10 min)",
     ),
-    (one(jitter="a bit"), '5: jitter: "a bit" is not a duration'),
-    (one(timeout="2s"), "5: timeout: 2s is not between 10 s and 24 h"),
-    (one(catch_up="30d"), "5: catch_up: 30d is not between 0 s and 168 h"),
-    (one(overlap="both"), "5: sweeps.fleet.overlap: must be skip or wait"),
-    (one(quiet="yes"), "5: sweeps.fleet.quiet: must be digest, line or silent"),
+    (make_yaml(jitter="a bit"), '5: jitter: "a bit" is not a duration'),
+    (make_yaml(timeout="2s"), "5: timeout: 2s is not between 10 s and 24 h"),
+    (make_yaml(catch_up="30d"), "5: catch_up: 30d is not between 0 s and 168 h"),
+    (make_yaml(overlap="both"), "5: sweeps.fleet.overlap: must be skip or wait"),
+    (make_yaml(quiet="yes"), "5: sweeps.fleet.quiet: must be digest, line or silent"),
     (
-        one(quiet_hours="[nightly]"),
+        make_yaml(quiet_hours="[nightly]"),
         f'5: "nightly" {phrases.INVALID_WINDOW}; use "fri 16:00 - mon 07:00", "daily 22:00',
     ),
-    (one(quiet_hours="[mo 22:00 - 07:00]"), phrases.INVALID_WINDOW),
-    (one(quiet_hours="[mon-fry 22:00 - 07:00]"), 'unknown day "fry"; did you mean "fri"?'),
-    (one(quiet_hours="22:00 - 07:00"), "5: sweeps.fleet.quiet_hours: must be a list"),
-    (one(thresholds="{open_after: 0}"), "5: sweeps.fleet.thresholds.open_after: must be at least"),
-    (one(thresholds="{horizon: two days}"), '5: horizon: "two days" is not a duration'),
-    (one(thresholds="{horison: 2d}"), 'unknown key "horison" in sweeps.fleet.thresholds; did you mean "horizon"?'),
-    (one(chanel="C024BE7LH"), '5: unknown key "chanel" in sweeps.fleet; did you mean "channel"?'),
+    (make_yaml(quiet_hours="[mo 22:00 - 07:00]"), phrases.INVALID_WINDOW),
+    (make_yaml(quiet_hours="[mon-fry 22:00 - 07:00]"), 'unknown day "fry"; did you mean "fri"?'),
+    (make_yaml(quiet_hours="22:00 - 07:00"), "5: sweeps.fleet.quiet_hours: must be a list"),
+    (make_yaml(thresholds="{open_after: 0}"), "5: sweeps.fleet.thresholds.open_after: must be at least"),
+    (make_yaml(thresholds="{horizon: two days}"), '5: horizon: "two days" is not a duration'),
+    (
+        make_yaml(thresholds="{horison: 2d}"),
+        'unknown key "horison" in sweeps.fleet.thresholds; did you mean "horizon"?',
+    ),
+    (make_yaml(chanel="C024BE7LH"), '5: unknown key "chanel" in sweeps.fleet; did you mean "channel"?'),
     ("sweeps:\n  Fleet One: {every: 15m, target: all}", '2: "Fleet One" is not a valid name'),
     ("sweeps:\n  a: {every: 1h, target: all}\n  a: {every: 2h, target: all}", '3: duplicate key "a"'),
     ("defaults: {owner: alise}\nsweeps:\n  a: {every: 1h, target: all}", '1: owner: no person "alise"'),
@@ -188,20 +197,20 @@ FAULTS = [
 ]
 
 
-@pytest.mark.parametrize(("text", "expected"), FAULTS)
+@pytest.mark.parametrize(("text", "expected"), ERROR_CASES)
 def test_error_is_reported_with_its_line_and_advice(text: str, expected: str, references: SweepReferences) -> None:
-    with pytest.raises(ConfigError) as fault:
-        read(text, references)
+    with pytest.raises(ConfigError) as raised:
+        parse_config(text, references)
     line = next(
-        (line for line in str(fault.value).splitlines() if expected.partition(": ")[2] in line), str(fault.value)
+        (line for line in str(raised.value).splitlines() if expected.partition(": ")[2] in line), str(raised.value)
     )
     assert f"sweeps.yaml:{expected}" in line if expected[0].isdigit() else expected in line
 
 
 def test_all_errors_are_reported_together(references: SweepReferences) -> None:
-    with pytest.raises(ConfigError) as fault:
-        read(one(every="soon", target="nowhere", owner="eve", zone="Mars/Base"), references)
-    assert [line.split(": ")[0] for line in str(fault.value).splitlines()] == [
+    with pytest.raises(ConfigError) as raised:
+        parse_config(make_yaml(every="soon", target="nowhere", owner="eve", zone="Mars/Base"), references)
+    assert [line.split(": ")[0] for line in str(raised.value).splitlines()] == [
         f"sweeps.yaml:{line}" for line in (6, 3, 5, 4)
     ]
 
@@ -216,22 +225,22 @@ def test_missing_or_empty_file_defines_no_sweeps(tmp_path: Path, references: Swe
 
 def test_invalid_file_keeps_the_previous_config_until_it_is_fixed(tmp_path: Path, references: SweepReferences) -> None:
     file = tmp_path / FILE
-    file.write_text(one())
+    file.write_text(make_yaml())
     source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks)
     assert source.load().sweeps["fleet"].when == IntervalSchedule(900)
-    file.write_text(one(every="soon"))
+    file.write_text(make_yaml(every="soon"))
     assert source.get_config().sweeps["fleet"].when == IntervalSchedule(900)
     assert f"{file}:3:" in source.error_message
     assert f"the sweep fleet keeps its previous settings {phrases.UNTIL_CORRECTED}" in source.error_message
-    file.write_text(one(every="20m"))
+    file.write_text(make_yaml(every="20m"))
     assert source.get_config().sweeps["fleet"].when == IntervalSchedule(1200)
     assert source.error_message == ""
     file.unlink()
     assert not source.get_config().sweeps
 
 
-BOTH = "sweeps:\n  a: {every: 1h, target: all, channel: C0OPS}\n  b: {every: 2h, target: all, owner: bob}\n"
-PARTLY = [
+TWO_SWEEPS_YAML = "sweeps:\n  a: {every: 1h, target: all, channel: C0OPS}\n  b: {every: 2h, target: all, owner: bob}\n"
+PARTIAL_LOAD_CASES = [
     # what replaces what in the file, the sweeps that run, and what people are told
     ("every: 1h", "every: soon", "b", "the sweep a does not run"),
     ("every: 1h", "evry: 1h", "b", "the sweep a does not run"),
@@ -244,11 +253,11 @@ PARTLY = [
 ]
 
 
-@pytest.mark.parametrize(("right", "wrong", "running", "expected"), PARTLY, ids=lambda text: text[:20])
+@pytest.mark.parametrize(("right", "wrong", "running", "expected"), PARTIAL_LOAD_CASES, ids=lambda text: text[:20])
 def test_error_at_startup_disables_only_the_affected_sweep(  # noqa: PLR0917 - fixtures and a case
     tmp_path: Path, references: SweepReferences, right: str, wrong: str, running: str, expected: str
 ) -> None:
-    (tmp_path / FILE).write_text(BOTH.replace(right, wrong))
+    (tmp_path / FILE).write_text(TWO_SWEEPS_YAML.replace(right, wrong))
     policy = Policy(version="1", people={"bob": frozenset({"terminal:bob"})})
     source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks, lambda: policy)
     assert "".join(source.get_config().sweeps) == running
@@ -260,16 +269,20 @@ def test_error_at_startup_disables_only_the_affected_sweep(  # noqa: PLR0917 - f
 
 def test_reverted_file_is_fully_applied_again(tmp_path: Path, references: SweepReferences) -> None:
     source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks)
-    for text, running in ((one(), ["fleet"]), (BOTH.replace("1h", "soon"), ["b"]), (one(), ["fleet"])):
+    for text, running in (
+        (make_yaml(), ["fleet"]),
+        (TWO_SWEEPS_YAML.replace("1h", "soon"), ["b"]),
+        (make_yaml(), ["fleet"]),
+    ):
         (tmp_path / FILE).write_text(text.replace(", owner: bob", ""))
         assert list(source.get_config().sweeps) == running
 
 
 def test_new_sweep_is_loaded_while_another_has_an_error(tmp_path: Path, references: SweepReferences) -> None:
-    (tmp_path / FILE).write_text(BOTH.replace(", owner: bob", ""))
+    (tmp_path / FILE).write_text(TWO_SWEEPS_YAML.replace(", owner: bob", ""))
     source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks)
     assert list(source.get_config().sweeps) == ["a", "b"]
-    (tmp_path / FILE).write_text(BOTH.replace("1h", "soon").replace("b:", "c:").replace(", owner: bob", ""))
+    (tmp_path / FILE).write_text(TWO_SWEEPS_YAML.replace("1h", "soon").replace("b:", "c:").replace(", owner: bob", ""))
     assert {name: sweep.when for name, sweep in source.get_config().sweeps.items()} == {
         "a": IntervalSchedule(3600),
         "c": IntervalSchedule(7200),
@@ -286,15 +299,15 @@ def test_file_that_was_never_valid_runs_no_sweeps_and_reports_it(tmp_path: Path,
         source.load()
 
 
-def test_a_file_that_everybody_may_write_is_refused(tmp_path: Path, references: SweepReferences) -> None:
-    (tmp_path / FILE).write_text(one())
+def test_world_writable_file_is_rejected(tmp_path: Path, references: SweepReferences) -> None:
+    (tmp_path / FILE).write_text(make_yaml())
     (tmp_path / FILE).chmod(0o666)
     with pytest.raises(ConfigError, match="chmod o-w"):
         FileSweepConfig(tmp_path, INVENTORY, references.playbooks).load()
 
 
 def test_owner_removed_from_the_policy_is_reported_as_an_error(tmp_path: Path, references: SweepReferences) -> None:
-    (tmp_path / FILE).write_text(one(owner="alice"))
+    (tmp_path / FILE).write_text(make_yaml(owner="alice"))
     policy = Policy(version="1", people={"alice": frozenset({"terminal:alice"})})
     source = FileSweepConfig(tmp_path, INVENTORY, references.playbooks, lambda: policy)
     assert source.get_config().sweeps

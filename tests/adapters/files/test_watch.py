@@ -19,8 +19,8 @@ from bot.core.playbook.playbook import Playbook
 from bot.engine.pinned import pin_inventory
 from tests import phrases
 
-ONE = "hosts: {node-1: {}}\n"
-TWO = "hosts: {node-1: {}, node-2: {}}\n"
+ONE_HOST_YAML = "hosts: {node-1: {}}\n"
+TWO_HOSTS_YAML = "hosts: {node-1: {}, node-2: {}}\n"
 SWEEPS = "sweeps: {fleet: {every: 1h, target: TARGET}}\n"
 
 
@@ -29,7 +29,7 @@ class WatchedFiles:
 
     def __init__(self, directory: Path) -> None:
         self.directory = directory
-        self.write("hosts.yaml", ONE)
+        self.write("hosts.yaml", ONE_HOST_YAML)
         self.hosts = FileInventory(directory, lambda: load_inventory(directory))
         self.policy = FilePolicy(directory)
         self.sweeps = FileSweepConfig(directory, self.hosts.live(), {}, self.policy.policy)
@@ -41,29 +41,29 @@ class WatchedFiles:
     def write(self, name: str, text: str) -> None:
         (self.directory / name).write_text(text)
 
-    async def poll(self, times: int = 2, **how: Any) -> list[tuple[str, str]]:
+    async def poll(self, times: int = 2, **options: Any) -> list[tuple[str, str]]:
         """What the log says of some looks."""
         with capture_logs() as logs:
             for _ in range(times):
-                await self.watcher.poll(**how)
+                await self.watcher.poll(**options)
         return [(line["event"], line["about"]) for line in logs]
 
 
 @pytest.fixture
 async def files(tmp_path: Path) -> WatchedFiles:
-    found = WatchedFiles(tmp_path)
-    assert await found.poll() == []
-    return found
+    watched_files = WatchedFiles(tmp_path)
+    assert await watched_files.poll() == []
+    return watched_files
 
 
 async def test_new_host_and_its_sweep_load_once_the_files_stop_changing(files: WatchedFiles) -> None:
-    seen = files.hosts.live()
-    files.write("hosts.yaml", TWO)
+    live_inventory = files.hosts.live()
+    files.write("hosts.yaml", TWO_HOSTS_YAML)
     files.write("sweeps.yaml", SWEEPS.replace("TARGET", "node-2"))
     assert await files.poll(1) == []
-    assert (list(seen.hosts), dict(files.sweeps.get_config().sweeps)) == (["node-1"], {})
+    assert (list(live_inventory.hosts), dict(files.sweeps.get_config().sweeps)) == (["node-1"], {})
     assert await files.poll(1) == [("files.taken", "inventory"), ("files.taken", "sweeps")]
-    assert (list(seen.hosts), list(files.sweeps.get_config().sweeps)) == (["node-1", "node-2"], ["fleet"])
+    assert (list(live_inventory.hosts), list(files.sweeps.get_config().sweeps)) == (["node-1", "node-2"], ["fleet"])
 
 
 async def test_partially_written_file_is_not_loaded(files: WatchedFiles) -> None:
@@ -84,16 +84,16 @@ async def test_invalid_version_is_reported_once_and_the_previous_one_stays_activ
     assert "hosts.yaml:2: " in files.hosts.error_message
     assert f"{files.hosts.loaded_at:%H:%M} UTC" in files.hosts.consequence
     assert files.hosts.consequence in files.hosts.error_message
-    files.write("hosts.yaml", ONE)
+    files.write("hosts.yaml", ONE_HOST_YAML)
     assert await files.poll() == [("files.taken", "inventory")]
     assert files.hosts.error_message == ""
 
 
 async def test_sweep_targeting_a_removed_host_is_reported(files: WatchedFiles) -> None:
-    files.write("hosts.yaml", TWO)
+    files.write("hosts.yaml", TWO_HOSTS_YAML)
     files.write("sweeps.yaml", SWEEPS.replace("TARGET", "node-2"))
     await files.poll()
-    files.write("hosts.yaml", ONE)
+    files.write("hosts.yaml", ONE_HOST_YAML)
     assert await files.poll() == [("files.taken", "inventory"), ("files.refused", "sweeps")]
     assert phrases.unknown_target("node-2") in files.sweeps.error_message
 
@@ -121,7 +121,7 @@ async def test_emptied_file_is_rejected_and_deleted_file_clears_the_config(files
 
 
 async def test_reload_signal_applies_changes_immediately(files: WatchedFiles) -> None:
-    files.write("hosts.yaml", TWO)
+    files.write("hosts.yaml", TWO_HOSTS_YAML)
     assert await files.poll(1, force=True) == [("files.taken", "inventory")]
 
 
@@ -130,23 +130,23 @@ async def test_unexpected_load_error_is_logged_and_keeps_the_old_inventory(files
         raise RecursionError
 
     files.hosts._load = fail
-    files.write("hosts.yaml", TWO)
+    files.write("hosts.yaml", TWO_HOSTS_YAML)
     assert await files.poll() == [("files.unreadable", "inventory"), ("files.refused", "inventory")]
     assert list(files.hosts.live().hosts) == ["node-1"]
 
 
 async def test_watcher_survives_a_temporarily_missing_directory(files: WatchedFiles) -> None:
-    hidden = files.directory.rename(files.directory.with_name("hidden"))
+    moved_directory = files.directory.rename(files.directory.with_name("hidden"))
     assert ("files.refused", "inventory") in await files.poll()
     assert list(files.hosts.live().hosts) == ["node-1"]
-    hidden.rename(files.directory)
+    moved_directory.rename(files.directory)
     assert ("files.taken", "inventory") in await files.poll()
 
 
 async def test_pinned_inventory_is_unaffected_by_a_reload(files: WatchedFiles) -> None:
     live = files.hosts.live()
     pinned = pin_inventory(live)
-    files.write("hosts.yaml", TWO)
+    files.write("hosts.yaml", TWO_HOSTS_YAML)
     await files.poll()
     assert (len(pinned.hosts), len(live.hosts)) == (1, 2)
     assert pin_inventory(pinned) == pinned
@@ -169,17 +169,17 @@ def test_watched_inventory_files_include_ansible_vars_but_not_the_policy(tmp_pat
         file = tmp_path / name
         file.parent.mkdir(parents=True, exist_ok=True)
         file.touch()
-    found = {
+    watched_files = {
         str(file.relative_to(tmp_path)) for file in list_inventory_files(tmp_path / "inventory") if file.is_absolute()
     }
-    assert {"inventory/hosts", "inventory/host_vars/web1.yml", "group_vars/all.yml", "ansible.cfg"} < found
-    assert "inventory/policy.yaml" not in found
+    assert {"inventory/hosts", "inventory/host_vars/web1.yml", "group_vars/all.yml", "ansible.cfg"} < watched_files
+    assert "inventory/policy.yaml" not in watched_files
 
 
 @pytest.mark.parametrize("name", ["sweeps.yaml", "sweeps.yml"])
 def test_yml_extension_is_accepted_unless_the_yaml_file_also_exists(tmp_path: Path, name: str) -> None:
     (tmp_path / name).write_text(SWEEPS.replace("TARGET", "node-1"))
-    (tmp_path / "hosts.yml").write_text(ONE)
+    (tmp_path / "hosts.yml").write_text(ONE_HOST_YAML)
     source: FileSource[Any] = FileSweepConfig(tmp_path, load_inventory(tmp_path), {})
     assert list(source.load().sweeps) == ["fleet"]
     for other in ("sweeps.yaml", "sweeps.yml"):

@@ -10,7 +10,7 @@ from bot.core.errors import ConfigError
 
 ROOT = Path(__file__).parents[3]
 
-REMOVED = {
+REMOVE_CASES = {
     "an item in brackets": ("g: [ann, bob,  cid]  # all\n", ("g", 1), "g: [ann, cid]  # all\n"),
     "the last one in brackets": ("g: [ann, 'bob' ]\n", ("g", 1), "g: [ann ]\n"),
     "the only one": ("g: [bob]\n", ("g", 0), "g: []\n"),
@@ -39,15 +39,15 @@ REMOVED = {
 
 
 @pytest.mark.parametrize("end", ["\n", "\r\n"], ids=ascii)
-@pytest.mark.parametrize(("before", "path", "after"), REMOVED.values(), ids=REMOVED)
+@pytest.mark.parametrize(("before", "path", "after"), REMOVE_CASES.values(), ids=REMOVE_CASES)
 def test_remove_leaves_the_remaining_text_unchanged(before: str, path: Any, after: str, end: str) -> None:
-    for mark in ("", "\ufeff"):
-        given = f"{mark}{before.replace(chr(10), end)}".encode()
-        found = YamlText.read(given, "f.yaml").remove(path, lambda comment: comment.startswith("Bob"))
-        assert found.content.decode() == f"{mark}{after.replace(chr(10), end)}"
+    for bom in ("", "\ufeff"):
+        content = f"{bom}{before.replace(chr(10), end)}".encode()
+        edited = YamlText.read(content, "f.yaml").remove(path, lambda comment: comment.startswith("Bob"))
+        assert edited.content.decode() == f"{bom}{after.replace(chr(10), end)}"
 
 
-ADDED = {
+ADD_CASES = {
     "in brackets": ("g: [ann]  # all\n", ("g",), "bob", "", "g: [ann, bob]  # all\n"),
     "in empty brackets": ("g: []\n", ("g",), "bob", "", "g: [bob]\n"),
     "a line": ("g:\n  - ann  # a\n\nh: 1\n", ("g",), "bob", "", "g:\n  - ann  # a\n  - bob\n\nh: 1\n"),
@@ -66,11 +66,11 @@ ADDED = {
 
 
 @pytest.mark.parametrize("end", ["\n", "\r\n"], ids=ascii)
-@pytest.mark.parametrize("case", ADDED.values(), ids=ADDED)
+@pytest.mark.parametrize("case", ADD_CASES.values(), ids=ADD_CASES)
 def test_added_item_matches_the_surrounding_style(case: Any, end: str) -> None:
     before, path, item, key, after = case
-    found = YamlText.read(before.replace("\n", end).encode(), "f.yaml").add(path, item, key)
-    assert found.text == after.replace("\n", end)
+    edited = YamlText.read(before.replace("\n", end).encode(), "f.yaml").add(path, item, key)
+    assert edited.text == after.replace("\n", end)
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,7 @@ from bot.core.change.policy import AssistantRules
 from bot.core.errors import ConfigError, RequestError
 from bot.engine.assistant.operations import OPERATIONS
 from bot.engine.assistant.service import Caller
-from tests.engine.assistant.test_service import service
+from tests.engine.assistant.test_service import make_service
 from tests.fakes.fleet import FakeFleet, make_full_queues
 
 TOKEN = "a-token-that-a-portal-has"
@@ -33,31 +33,37 @@ RULES = AssistantRules(
 async def base() -> AsyncIterator[str]:
     fleet = FakeFleet(hosts=2)
     fleet.observer.hosts["node-2"] = make_full_queues(80, host="node-2")
-    served = service(fleet, RULES)
-    async with serve_http("127.0.0.1:0", api_routes(served.find_caller, served.call_as_json), Metrics()) as port:
+    assistant_service = make_service(fleet, RULES)
+    async with serve_http(
+        "127.0.0.1:0", api_routes(assistant_service.find_caller, assistant_service.call_as_json), Metrics()
+    ) as port:
         yield f"http://127.0.0.1:{port}"
 
 
-async def post(base: str, name: str, asked: Any = None, token: str = TOKEN) -> tuple[int, Any]:
+async def post(base: str, name: str, payload: Any = None, token: str = TOKEN) -> tuple[int, Any]:
     headers = {"Authorization": f"Bearer {token}"} if token else {}
-    if isinstance(asked, bytes):
-        asked = io.BytesIO(asked)  # aiohttp warns about a large body that is not a stream
+    if isinstance(payload, bytes):
+        payload = io.BytesIO(payload)  # aiohttp warns about a large body that is not a stream
     url = f"{base}/api/v1/{name}"
-    body = {} if asked is None else {"data": asked}
+    body = {} if payload is None else {"data": payload}
     async with aiohttp.ClientSession(headers=headers) as session, session.post(url, **body) as reply:
         return reply.status, await reply.json()
 
 
 async def test_api_requires_a_token_and_its_responses_match_the_schema(base: str) -> None:
     assert (await post(base, "hosts", token=""))[0] == (await post(base, "hosts", token="wrong"))[0] == 401
-    status, found = await post(base, "diagnose", '{"target": "all"}')
-    assert (status, found["status"], found["faults"][0]["host"]) == (200, "warning", "node-2")
+    status, diagnosis = await post(base, "diagnose", '{"target": "all"}')
+    assert (status, diagnosis["status"], diagnosis["faults"][0]["host"]) == (200, "warning", "node-2")
     async with aiohttp.ClientSession() as session, session.get(f"{base}/api/v1/openapi.json") as reply:
-        described = await reply.json()
-    assert set(described["paths"]) == {f"/api/v1/{name}" for name in OPERATIONS}
-    answer = described["paths"]["/api/v1/diagnose"]["post"]["responses"]["200"]["content"]["application/json"]["schema"]
-    jsonschema.validate(found, {**answer, "components": described["components"]})
-    jsonschema.validate({**found, "of a later version": 1}, {**answer, "components": described["components"]})
+        openapi_spec = await reply.json()
+    assert set(openapi_spec["paths"]) == {f"/api/v1/{name}" for name in OPERATIONS}
+    response_schema = openapi_spec["paths"]["/api/v1/diagnose"]["post"]["responses"]["200"]["content"][
+        "application/json"
+    ]["schema"]
+    jsonschema.validate(diagnosis, {**response_schema, "components": openapi_spec["components"]})
+    jsonschema.validate(
+        {**diagnosis, "of a later version": 1}, {**response_schema, "components": openapi_spec["components"]}
+    )
 
 
 @pytest.mark.parametrize(
@@ -75,15 +81,15 @@ async def test_api_requires_a_token_and_its_responses_match_the_schema(base: str
     ids=lambda value: str(value)[:40],
 )
 async def test_invalid_request_gets_an_explanatory_error(base: str, asked: Any, status: int, reason: str) -> None:
-    found, response_body = await post(base, "diagnose", asked)
-    assert found == status
+    actual_status, response_body = await post(base, "diagnose", asked)
+    assert actual_status == status
     assert reason in response_body["error"]
 
 
 async def test_host_text_in_errors_is_separated_and_long_responses_arrive_complete(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    async def refuse(_caller: Caller, name: str, _asked: Mapping[str, Any]) -> Mapping[str, Any]:
+    async def refuse(_caller: Caller, name: str, _arguments: Mapping[str, Any]) -> Mapping[str, Any]:
         if name == "propose":
             raise NotProposed("there is no service 'x'; known: approve-c123")
         if name == "diagnose":
@@ -93,27 +99,27 @@ async def test_host_text_in_errors_is_separated_and_long_responses_arrive_comple
     async with serve_http(
         "127.0.0.1:0", api_routes(lambda _hash: Caller("alice", "portal"), refuse), Metrics()
     ) as port:
-        ask = make_bot_client(f"http://127.0.0.1:{port}", TOKEN)
-        assert len((await ask("hosts", {}))["hosts"]) == 10_000
-        with pytest.raises(RequestError) as refused:
-            await ask("propose", {})
+        call_api = make_bot_client(f"http://127.0.0.1:{port}", TOKEN)
+        assert len((await call_api("hosts", {}))["hosts"]) == 10_000
+        with pytest.raises(RequestError) as raised:
+            await call_api("propose", {})
         monkeypatch.setattr(api, "TIMEOUT_SECONDS", 0.01)
         with pytest.raises(RequestError, match="select fewer hosts"):
-            await ask("diagnose", {})
-    assert answer_refusal(refused.value) == {
+            await call_api("diagnose", {})
+    assert answer_refusal(raised.value) == {
         "error": "the change was not proposed",
         "from_host": {"reason": "there is no service 'x'; known: approve-c123"},
     }
 
 
 async def test_api_client_returns_results_and_raises_on_errors(base: str) -> None:
-    ask = make_bot_client(base, TOKEN)
-    assert len((await ask("hosts", {}))["hosts"]) == 2
+    call_api = make_bot_client(base, TOKEN)
+    assert len((await call_api("hosts", {}))["hosts"]) == 2
     with pytest.raises(RequestError, match="no host"):
-        await ask("pods", {"target": "db"})
-    await ask("playbooks", {})
-    await ask("findings", {})
+        await call_api("pods", {"target": "db"})
+    await call_api("playbooks", {})
+    await call_api("findings", {})
     with pytest.raises(RequestError, match="limit of 4 requests"):
-        await ask("hosts", {})
+        await call_api("hosts", {})
     with pytest.raises(ConfigError, match="no valid netdiag response"):
         await make_bot_client("http://127.0.0.1:1", TOKEN)("hosts", {})

@@ -28,8 +28,8 @@ async def run_server(env: dict[str, str], url: str) -> AsyncIterator[asyncio.sub
         async with asyncio.timeout(60), aiohttp.ClientSession() as session:
             while bot.returncode is None:
                 try:
-                    async with session.get(f"{url}/healthz") as answer:
-                        if answer.status == 200:
+                    async with session.get(f"{url}/healthz") as response:
+                        if response.status == 200:
                             break
                 except aiohttp.ClientError:
                     pass
@@ -45,8 +45,11 @@ async def run_server(env: dict[str, str], url: str) -> AsyncIterator[asyncio.sub
 
 async def post(url: str, data: bytes) -> int:
     headers = {"Content-Type": "application/json", "Authorization": f"Bearer {TOKEN}"}
-    async with aiohttp.ClientSession() as session, session.post(f"{url}/alerts", data=data, headers=headers) as answer:
-        return answer.status
+    async with (
+        aiohttp.ClientSession() as session,
+        session.post(f"{url}/alerts", data=data, headers=headers) as response,
+    ):
+        return response.status
 
 
 @pytest.mark.parametrize("after", [0.0, 0.5])
@@ -82,19 +85,19 @@ async def test_alert_accepted_before_a_kill_is_posted_once_after_restart(
             await bot.wait()
         async with run_server(env, url):
             parent = await _wait_for_diagnosis(slack)
-        assert len(_alerts(slack)) == 1
+        assert len(_list_alert_messages(slack)) == 1
         reply_texts = [reply.text + str(reply.blocks) for reply in slack.thread("netops", parent.ts)]
         assert len(reply_texts) == len(set(reply_texts)), "no reply is there twice"
 
 
-def _alerts(slack: LocalSlack) -> list[StoredMessage]:
+def _list_alert_messages(slack: LocalSlack) -> list[StoredMessage]:
     return [message for message in slack.messages("netops") if "Down" in message.text]
 
 
 async def _wait_for_diagnosis(slack: LocalSlack) -> StoredMessage:
     async with asyncio.timeout(60):
         while True:
-            for message in _alerts(slack):
+            for message in _list_alert_messages(slack):
                 if "by these checks" in message.text + str(message.blocks):
                     return message
             await asyncio.sleep(0.1)

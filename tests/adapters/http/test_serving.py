@@ -38,14 +38,14 @@ class RunningBot:
     reload: asyncio.Event
 
     async def get(self, path: str) -> tuple[int, str]:
-        async with aiohttp.ClientSession() as session, session.get(self.base + path) as answer:
-            return answer.status, await answer.text()
+        async with aiohttp.ClientSession() as session, session.get(self.base + path) as response:
+            return response.status, await response.text()
 
     async def post(self, body: bytes) -> int:
         headers = {"Content-Type": "application/json", "Authorization": f"Bearer {TOKEN}"}
         url = f"{self.base}/alerts"
-        async with aiohttp.ClientSession() as session, session.post(url, data=body, headers=headers) as answer:
-            return answer.status
+        async with aiohttp.ClientSession() as session, session.post(url, data=body, headers=headers) as response:
+            return response.status
 
 
 def make_settings(tmp_path: Path, slack: LocalSlack, port: int) -> Settings:
@@ -54,14 +54,15 @@ def make_settings(tmp_path: Path, slack: LocalSlack, port: int) -> Settings:
     (inventory / "hosts.yaml").write_text(HOSTS)
     (inventory / "alerts.yaml").write_text(ALERTS.replace("CHANNEL", slack.channels["netops"]))
     tokens = {"slack_bot_token": slack.bot_token, "slack_app_token": slack.app_token, "slack_api_url": slack.api_url}
-    more = {"http_listen": f"127.0.0.1:{port}", "alerts_token": TOKEN, "window": 0.2}
+    http_settings = {"http_listen": f"127.0.0.1:{port}", "alerts_token": TOKEN, "window": 0.2}
     return load_settings(
-        {"state": tmp_path / "state", "inventory": inventory, **tokens, **more}, environ={"HOME": str(tmp_path)}
+        {"state": tmp_path / "state", "inventory": inventory, **tokens, **http_settings},
+        environ={"HOME": str(tmp_path)},
     )
 
 
 @asynccontextmanager
-async def running(tmp_path: Path, slack: LocalSlack, port: int) -> AsyncIterator[RunningBot]:
+async def start_bot(tmp_path: Path, slack: LocalSlack, port: int) -> AsyncIterator[RunningBot]:
     settings = make_settings(tmp_path, slack, port)
     stop = asyncio.Event()
     ready = asyncio.Event()
@@ -78,7 +79,7 @@ async def running(tmp_path: Path, slack: LocalSlack, port: int) -> AsyncIterator
 
 @pytest.fixture
 async def bot(tmp_path: Path, unused_tcp_port: int) -> AsyncIterator[RunningBot]:
-    async with await LocalSlack.start(rates=False) as slack, running(tmp_path, slack, unused_tcp_port) as bot:
+    async with await LocalSlack.start(rates=False) as slack, start_bot(tmp_path, slack, unused_tcp_port) as bot:
         yield bot
 
 
@@ -97,24 +98,24 @@ async def test_bot_serves_health_readiness_and_metrics(bot: RunningBot) -> None:
 async def test_shutdown_starts_no_new_change_and_finishes_those_in_progress(
     tmp_path: Path, unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    notified = asyncio.Event()
+    apply_cancelled = asyncio.Event()
     finished = asyncio.Event()
 
-    async def drive(_service: ChangeService) -> None:
+    async def fake_apply_approved(_service: ChangeService) -> None:
         try:
             await asyncio.Event().wait()
         finally:
-            notified.set()
+            apply_cancelled.set()
             await asyncio.sleep(0.3)  # longer than people are answered
             finished.set()
 
-    async def answer_people(_front: SlackFront) -> None:
+    async def fake_wait_for_jobs(_front: SlackFront) -> None:
         async with asyncio.timeout(10):
-            await notified.wait()
+            await apply_cancelled.wait()
 
-    monkeypatch.setattr(ChangeService, "apply_approved", drive)
-    monkeypatch.setattr(SlackFront, "_wait_for_jobs", answer_people)
-    async with await LocalSlack.start(rates=False) as slack, running(tmp_path, slack, unused_tcp_port):
+    monkeypatch.setattr(ChangeService, "apply_approved", fake_apply_approved)
+    monkeypatch.setattr(SlackFront, "_wait_for_jobs", fake_wait_for_jobs)
+    async with await LocalSlack.start(rates=False) as slack, start_bot(tmp_path, slack, unused_tcp_port):
         pass
     assert finished.is_set()
 
@@ -122,14 +123,14 @@ async def test_shutdown_starts_no_new_change_and_finishes_those_in_progress(
 async def test_callers_without_a_token_never_see_the_text_of_a_policy_error(bot: RunningBot) -> None:
     (bot.inventory / "policy.yaml").write_text("people: {alice: {slack: alice@example.com}}\n")
     async with asyncio.timeout(60):
-        while (answer := await bot.get("/readyz"))[0] == 200:
+        while (response := await bot.get("/readyz"))[0] == 200:
             await asyncio.sleep(0.2)
     url = f"http://{bot.app.settings.http_listen}/api/v1/hosts"
     async with aiohttp.ClientSession() as session, session.post(url) as reply:
         refusal = reply.status, (await reply.json())["error"]
-    assert refusal == (503, json.loads(answer[1])["checks"]["policy"]["why"])
+    assert refusal == (503, json.loads(response[1])["checks"]["policy"]["why"])
     assert refusal[1] == "the policy has an error: see `netdiag doctor`"
-    assert "alice" not in answer[1] + (await bot.get("/metrics"))[1]
+    assert "alice" not in response[1] + (await bot.get("/metrics"))[1]
 
 
 async def test_changed_files_are_reloaded_and_a_broken_one_is_reported(bot: RunningBot) -> None:
@@ -142,10 +143,10 @@ async def test_changed_files_are_reloaded_and_a_broken_one_is_reported(bot: Runn
     (bot.inventory / "hosts.yaml").write_text("hosts:\n  there: {adress: localhost}\n")
     bot.reload.set()
     async with asyncio.timeout(60):
-        while (answer := await bot.get("/readyz"))[0] == 200:
+        while (response := await bot.get("/readyz"))[0] == 200:
             await asyncio.sleep(0.1)
-    assert not json.loads(answer[1])["checks"]["inventory"]["ok"]
-    assert "hosts.yaml" not in answer[1]
+    assert not json.loads(response[1])["checks"]["inventory"]["ok"]
+    assert "hosts.yaml" not in response[1]
     assert "hosts.yaml:2" in dict(await bot.app.read_status())["Refused: inventory"]
     assert len(bot.app.inventory.hosts) == 2
 
@@ -225,16 +226,16 @@ async def test_no_secret_is_logged_whatever_happens(
     """Log level debug, every kind of refused request, and errors from Slack."""
     async with await LocalSlack.start(rates=False) as slack:
         secrets = (*SECRETS, slack.bot_token, slack.app_token)
-        loud = {"log_level": "debug", "log_format": "json"}
-        configure_logging(make_settings(tmp_path, slack, unused_tcp_port).model_copy(update=loud))
-        async with running(tmp_path, slack, unused_tcp_port) as bot:
+        debug_settings = {"log_level": "debug", "log_format": "json"}
+        configure_logging(make_settings(tmp_path, slack, unused_tcp_port).model_copy(update=debug_settings))
+        async with start_bot(tmp_path, slack, unused_tcp_port) as bot:
             await bot.post(b"{")
             await bot.post(make_body(make_raw_alert(instance="here")))
             async with aiohttp.ClientSession() as session:
                 headers = {"Authorization": "Bearer guessed-by-somebody"}
                 await session.post(f"{bot.base}/alerts", data=b"{}", headers=headers)
             await wait_for_message(bot, slack.channels["netops"], "▲ 1 alert firing")
-    notified = capfd.readouterr().err
-    lines = [json.loads(line) for line in notified.splitlines()]
+    stderr = capfd.readouterr().err
+    lines = [json.loads(line) for line in stderr.splitlines()]
     assert {"http.listening", "http.refused", "alerts.taken"} <= {line["event"] for line in lines}
-    assert not [secret for secret in secrets if secret in notified]
+    assert not [secret for secret in secrets if secret in stderr]

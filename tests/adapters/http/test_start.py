@@ -20,7 +20,7 @@ from bot.engine.retry import Backoff
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack
 from tests import phrases
-from tests.adapters.store.databases import cluster, frozen_server, missing
+from tests.adapters.store.databases import cluster, explain_missing_postgresql, frozen_server
 from tests.fakes.alerts import make_body, make_raw_alert
 from tests.fakes.notifications import message_text
 
@@ -29,31 +29,36 @@ FILES = {
     "hosts.yaml": "hosts: {here: {address: localhost, transport: local, sudo: false}}\n",
     "alerts.yaml": "channel: C0NETOPS\ndefault: {host: '{instance}', playbooks: [clock]}\n",
 }
-QUICK = Backoff(0.05, 0.05)
+SHORT_BACKOFF = Backoff(0.05, 0.05)
 
 
-def configure(tmp_path: Path, slack: LocalSlack, port: int, files: Mapping[str, str], **more: Any) -> Settings:
+def configure(tmp_path: Path, slack: LocalSlack, port: int, files: Mapping[str, str], **overrides: Any) -> Settings:
     for name, text in files.items():
         file = tmp_path / "inventory" / name
         file.parent.mkdir(parents=True, exist_ok=True)
         file.write_text(text)
-    books = tmp_path / "inventory" / "books"
-    books.mkdir(exist_ok=True)
+    playbook_dir = tmp_path / "inventory" / "books"
+    playbook_dir.mkdir(exist_ok=True)
     tokens = {"slack_bot_token": slack.bot_token, "slack_app_token": slack.app_token, "slack_api_url": slack.api_url}
-    given = {"state": tmp_path / "state", "inventory": tmp_path / "inventory", "window": 0.2, "alerts_token": TOKEN}
+    base_settings = {
+        "state": tmp_path / "state",
+        "inventory": tmp_path / "inventory",
+        "window": 0.2,
+        "alerts_token": TOKEN,
+    }
     listen = {"http_listen": f"127.0.0.1:{port}"}
-    environ = {"HOME": str(tmp_path), "NETDIAG_PLAYBOOKS": str(books)}
-    return load_settings({**given, **tokens, **listen, **more}, environ=environ)
+    environ = {"HOME": str(tmp_path), "NETDIAG_PLAYBOOKS": str(playbook_dir)}
+    return load_settings({**base_settings, **tokens, **listen, **overrides}, environ=environ)
 
 
 @asynccontextmanager
-async def started(settings: Settings, ready: asyncio.Event) -> AsyncIterator[App]:
+async def start_bot(settings: Settings, ready: asyncio.Event) -> AsyncIterator[App]:
     """The bot, as soon as it answers health checks."""
     stop = asyncio.Event()
     async with open_app(settings, is_service=True) as app, asyncio.TaskGroup() as tasks:
-        tasks.create_task(run_bot(app, stop=stop, ready=ready, backoff=QUICK))
+        tasks.create_task(run_bot(app, stop=stop, ready=ready, backoff=SHORT_BACKOFF))
         try:
-            await until_ready(
+            await wait_until_ready(
                 settings, {"slack", "store", *(source.name.replace(" ", "_") for source in app.file_watcher.sources)}
             )
             yield app
@@ -61,26 +66,26 @@ async def started(settings: Settings, ready: asyncio.Event) -> AsyncIterator[App
             stop.set()
 
 
-async def until_ready(settings: Settings, but: Collection[str] = ()) -> Mapping[str, str]:
+async def wait_until_ready(settings: Settings, ignored_checks: Collection[str] = ()) -> Mapping[str, str]:
     """Wait until no other part has trouble; returns why those that have some are not ready."""
     async with asyncio.timeout(60), aiohttp.ClientSession() as session:
         while True:
             await asyncio.sleep(0.05)
             try:
-                async with session.get(f"http://{settings.http_listen}/readyz") as answer:
-                    checks = json.loads(await answer.text())["checks"]
+                async with session.get(f"http://{settings.http_listen}/readyz") as response:
+                    checks = json.loads(await response.text())["checks"]
             except aiohttp.ClientError:
                 continue
-            found = {name: check["why"] for name, check in checks.items() if not check["ok"]}
-            if found.keys() <= set(but):
-                return found
+            failing_checks = {name: check["why"] for name, check in checks.items() if not check["ok"]}
+            if failing_checks.keys() <= set(ignored_checks):
+                return failing_checks
 
 
-async def ask(slack: LocalSlack, typed: str) -> str:
+async def send_command(slack: LocalSlack, text: str) -> str:
     """The answer that only alice sees."""
-    before = len(slack.ephemerals("alice"))
-    await slack.command("alice", "#netops", f"/netdiag {typed}")
-    await slack.wait_until(lambda: len(slack.ephemerals("alice")) > before)
+    initial_count = len(slack.ephemerals("alice"))
+    await slack.command("alice", "#netops", f"/netdiag {text}")
+    await slack.wait_until(lambda: len(slack.ephemerals("alice")) > initial_count)
     return message_text(slack.ephemerals("alice")[-1])
 
 
@@ -89,9 +94,9 @@ async def post_alert(settings: Settings) -> int:
     url = f"http://{settings.http_listen}/alerts"
     async with (
         aiohttp.ClientSession() as session,
-        session.post(url, data=make_body(make_raw_alert()), headers=headers) as answer,
+        session.post(url, data=make_body(make_raw_alert()), headers=headers) as response,
     ):
-        return answer.status
+        return response.status
 
 
 async def test_bot_starts_before_slack_and_the_database_are_available(
@@ -99,60 +104,63 @@ async def test_bot_starts_before_slack_and_the_database_are_available(
 ) -> None:
     """As after a reboot of everything: nothing is lost, and people are answered without a restart."""
     monkeypatch.setattr("bot.adapters.store.store.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
-    if reason := missing():
+    if reason := explain_missing_postgresql():
         pytest.skip(reason)
-    sockets = tmp_path / "pg"
+    socket_dir = tmp_path / "pg"
     ready = asyncio.Event()
-    store = f"postgresql+asyncpg://netdiag@/postgres?host={sockets}"
+    store = f"postgresql+asyncpg://netdiag@/postgres?host={socket_dir}"
     async with await LocalSlack.start(rates=False) as slack:
         settings = configure(tmp_path, slack, unused_tcp_port, FILES, store=store)
         slack.faults.arm("status", "auth.test", 10_000, status=503)
         with ExitStack() as server:
-            async with started(settings, ready):
+            async with start_bot(settings, ready):
                 async with asyncio.timeout(60):  # the first answer may be older than the first attempt
                     while (
-                        "http_503" not in (away := await until_ready(settings, {"slack", "store", "alerts"}))["slack"]
+                        "http_503"
+                        not in (failing_checks := await wait_until_ready(settings, {"slack", "store", "alerts"}))[
+                            "slack"
+                        ]
                     ):
                         pass
-                assert phrases.STORE_UNAVAILABLE in away["store"]
+                assert phrases.STORE_UNAVAILABLE in failing_checks["store"]
                 assert await post_alert(settings) == 503, "Alertmanager sends it again"
                 slack.faults.disarm()
                 async with asyncio.timeout(60):
                     await ready.wait()
-                assert STORE_DOWN_TEXT in await ask(slack, "status")
-                sockets.symlink_to((await asyncio.to_thread(server.enter_context, cluster())).rpartition("=")[2])
-                assert await until_ready(settings) == {}
+                assert STORE_DOWN_TEXT in await send_command(slack, "status")
+                socket_dir.symlink_to((await asyncio.to_thread(server.enter_context, cluster())).rpartition("=")[2])
+                assert await wait_until_ready(settings) == {}
                 assert await post_alert(settings) == 200
-                assert "1 in the inventory" in await ask(slack, "status")
-                server.enter_context(frozen_server(sockets.resolve()))
-                stopped = asyncio.get_running_loop().time()
-            assert asyncio.get_running_loop().time() - stopped < 30, "it waits for a database that never answers"
+                assert "1 in the inventory" in await send_command(slack, "status")
+                server.enter_context(frozen_server(socket_dir.resolve()))
+                stop_time = asyncio.get_running_loop().time()
+            assert asyncio.get_running_loop().time() - stop_time < 30, "it waits for a database that never answers"
 
 
 async def test_bot_stops_promptly_while_waiting_for_its_dependencies(tmp_path: Path, unused_tcp_port: int) -> None:
     """Slack and the database accept connections and say nothing, and another program has the address."""
     pytest.importorskip("asyncpg")
-    silent = socket.create_server(("127.0.0.1", unused_tcp_port))  # the kernel completes the handshakes
+    unresponsive_server = socket.create_server(("127.0.0.1", unused_tcp_port))  # the kernel completes the handshakes
     slack: Any = SimpleNamespace(
         bot_token="xoxb-1", app_token="xapp-1", api_url=f"http://127.0.0.1:{unused_tcp_port}/api/"
     )
     store = f"postgresql+asyncpg://netdiag@127.0.0.1:{unused_tcp_port}/netdiag"
-    with silent, pytest.MonkeyPatch.context() as patch:
+    with unresponsive_server, pytest.MonkeyPatch.context() as patch:
         patch.setattr("bot.adapters.store.server.CONNECT_TIMEOUT", 0.2)
         settings = configure(tmp_path, slack, unused_tcp_port, FILES, store=store)
         stop = asyncio.Event()
         async with asyncio.timeout(60), open_app(settings, is_service=True) as app:
             assert "timed out" in app.store.reopen_reason
             async with asyncio.TaskGroup() as tasks:
-                work = tasks.create_task(run_bot(app, stop=stop, ready=asyncio.Event(), backoff=QUICK))
+                bot_task = tasks.create_task(run_bot(app, stop=stop, ready=asyncio.Event(), backoff=SHORT_BACKOFF))
                 await asyncio.sleep(1)
-                assert not work.done()
+                assert not bot_task.done()
                 stop.set()
                 async with asyncio.timeout(20):
-                    await work
+                    await bot_task
 
 
-WRONG = {
+INVALID_FILES = {
     # a file with an error, and what its check says of it
     "hosts.yaml": (
         "hosts:\n  here: {address: localhost, transport: local, sudo: false}\n  db-1: {adress: x}\n",
@@ -172,26 +180,26 @@ async def test_bot_starts_with_invalid_files_and_recovers_when_they_are_fixed(
     tmp_path: Path, unused_tcp_port: int
 ) -> None:
     async with await LocalSlack.start(rates=False) as slack:
-        files = {name: text for name, (text, _) in WRONG.items()}
+        files = {name: text for name, (text, _) in INVALID_FILES.items()}
         ready = asyncio.Event()
         settings = configure(tmp_path, slack, unused_tcp_port, files)
         names = {"hosts.yaml": "inventory", "books/mine.yaml": "playbooks"}
-        checks = {name: names.get(name, name.removesuffix(".yaml")) for name in WRONG}
-        async with started(settings, ready) as app:
-            readiness = await until_ready(settings, {*checks.values(), "slack"})
+        checks = {name: names.get(name, name.removesuffix(".yaml")) for name in INVALID_FILES}
+        async with start_bot(settings, ready) as app:
+            readiness = await wait_until_ready(settings, {*checks.values(), "slack"})
             assert all(readiness[check].endswith("has an error: see `netdiag doctor`") for check in checks.values())
             async with asyncio.timeout(60):
                 await ready.wait()
-            status = await ask(slack, "status")
-            assert [name for name, (_, instead) in WRONG.items() if instead not in status] == []
-            assert "db-1 was skipped: unknown key" in await ask(slack, "hosts db-1")
+            status = await send_command(slack, "status")
+            assert [name for name, (_, consequence) in INVALID_FILES.items() if consequence not in status] == []
+            assert "db-1 was skipped: unknown key" in await send_command(slack, "hosts db-1")
             report = await app.operations.diagnose(
                 RunRequest(terminal_actor(), "here", ("clock",)), lambda _progress: None
             )
             assert report.hosts[0].failure is None
             assert await post_alert(settings) == 503, "Alertmanager sends it again"
-            for name in WRONG:
+            for name in INVALID_FILES:
                 (tmp_path / "inventory" / name).unlink()
             configure(tmp_path, slack, unused_tcp_port, FILES)
-            assert await until_ready(settings) == {}
+            assert await wait_until_ready(settings) == {}
             assert await post_alert(settings) == 200

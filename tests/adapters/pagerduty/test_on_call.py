@@ -13,7 +13,7 @@ from bot.adapters.pagerduty import PagerDutyOnCall
 from bot.engine.ports.on_call import OnCallUnknown
 
 
-def entry(user: str, schedule: str | None = "PI7DH85") -> dict[str, Any]:
+def make_on_call_entry(user: str, schedule: str | None = "PI7DH85") -> dict[str, Any]:
     """An entry with the fields of the reference of `GET /oncalls`."""
     return {
         "user": {"id": user, "type": "user_reference", "summary": "Bob", "self": None, "html_url": None},
@@ -25,25 +25,29 @@ def entry(user: str, schedule: str | None = "PI7DH85") -> dict[str, Any]:
     }
 
 
-def page(*entries: dict[str, Any]) -> str:
+def make_page_json(*entries: dict[str, Any]) -> str:
     return json.dumps({"oncalls": entries, "limit": 100, "offset": 0, "more": False, "total": None})
 
 
-ANSWERS: dict[str, tuple[int, str, tuple[str, ...] | str]] = {
-    "one": (200, page(entry("PT23IWX")), ("pagerduty:PT23IWX",)),
+RESPONSE_CASES: dict[str, tuple[int, str, tuple[str, ...] | str]] = {
+    "one": (200, make_page_json(make_on_call_entry("PT23IWX")), ("pagerduty:PT23IWX",)),
     "twice": (
         200,
-        page(entry("PT23IWX"), entry("PT23IWX"), entry("PCAROL1")),
+        make_page_json(make_on_call_entry("PT23IWX"), make_on_call_entry("PT23IWX"), make_on_call_entry("PCAROL1")),
         ("pagerduty:PT23IWX", "pagerduty:PCAROL1"),
     ),
-    "nobody": (200, page(), ()),
-    "in no escalation policy": (200, page(), ("pagerduty:PCAROL1",)),
-    "of another schedule": (200, page(entry("PT23IWX", "POTHER1"), entry("PCAROL1", None)), ()),
+    "nobody": (200, make_page_json(), ()),
+    "in no escalation policy": (200, make_page_json(), ("pagerduty:PCAROL1",)),
+    "of another schedule": (
+        200,
+        make_page_json(make_on_call_entry("PT23IWX", "POTHER1"), make_on_call_entry("PCAROL1", None)),
+        (),
+    ),
     "wrong token": (401, '{"error": {"message": "Unauthorized", "code": 2006}}', "401: the token is invalid"),
     "too often": (429, "", "429: too many requests"),
     "moved": (302, "", "302"),
     "no JSON": (200, "<html>", "does not say who is on call"),
-    "no user": (200, page({"schedule": {"id": "PI7DH85"}}), "does not say who is on call"),
+    "no user": (200, make_page_json({"schedule": {"id": "PI7DH85"}}), "does not say who is on call"),
     "another shape": (200, "[]", "does not say who is on call"),
 }
 
@@ -51,47 +55,47 @@ ANSWERS: dict[str, tuple[int, str, tuple[str, ...] | str]] = {
 @pytest.fixture
 async def server() -> AsyncIterator[tuple[str, list[web.Request]]]:
     """A local server. The token says what it answers."""
-    seen: list[web.Request] = []
+    requests: list[web.Request] = []
 
-    async def answer(request: web.Request) -> web.Response:
-        seen.append(request)
-        wanted = request.headers["Authorization"].removeprefix("Token token=")
-        if wanted == "late":
+    async def list_on_calls(request: web.Request) -> web.Response:
+        requests.append(request)
+        case_name = request.headers["Authorization"].removeprefix("Token token=")
+        if case_name == "late":
             await asyncio.sleep(5)
-        status, text, _ = ANSWERS[wanted]
+        status, text, _ = RESPONSE_CASES[case_name]
         return web.Response(status=status, text=text, headers={"Location": "/elsewhere"} if status == 302 else {})
 
     async def list_users(request: web.Request) -> web.Response:
         since, until = (datetime.fromisoformat(request.query[name]) for name in ("since", "until"))
         assert abs(since - datetime.now(UTC)) < timedelta(minutes=5)
         assert timedelta(0) < until - since <= timedelta(minutes=1)
-        listed = request.headers["Authorization"].endswith("escalation policy")
-        return web.json_response({"users": [{"id": "PCAROL1", "type": "user", "name": "Carol"}] * listed})
+        has_user = request.headers["Authorization"].endswith("escalation policy")
+        return web.json_response({"users": [{"id": "PCAROL1", "type": "user", "name": "Carol"}] * has_user})
 
     app = web.Application()
-    app.add_routes([web.get("/oncalls", answer), web.get("/schedules/PI7DH85/users", list_users)])
+    app.add_routes([web.get("/oncalls", list_on_calls), web.get("/schedules/PI7DH85/users", list_users)])
     runner = web.AppRunner(app, access_log=None, shutdown_timeout=0.1)
     await runner.setup()
     await web.TCPSite(runner, "127.0.0.1", 0).start()
-    yield f"http://127.0.0.1:{runner.addresses[0][1]}", seen
+    yield f"http://127.0.0.1:{runner.addresses[0][1]}", requests
     await runner.cleanup()
 
 
 async def test_each_response_is_parsed_or_reported_as_unknown(server: tuple[str, list[web.Request]]) -> None:
-    url, seen = server
-    for name, (_, _, expected) in ANSWERS.items():
-        found = await PagerDutyOnCall(name, url).list_on_call("PI7DH85")
+    url, requests = server
+    for name, (_, _, expected) in RESPONSE_CASES.items():
+        result = await PagerDutyOnCall(name, url).list_on_call("PI7DH85")
         if isinstance(expected, str):
-            assert isinstance(found, OnCallUnknown), name
-            assert expected in found.reason, name
+            assert isinstance(result, OnCallUnknown), name
+            assert expected in result.reason, name
         else:
-            assert found == expected, name
-    assert {request.query["schedule_ids[]"] for request in seen} == {"PI7DH85"}
-    assert {request.headers["Accept"] for request in seen} == {"application/vnd.pagerduty+json;version=2"}
+            assert result == expected, name
+    assert {request.query["schedule_ids[]"] for request in requests} == {"PI7DH85"}
+    assert {request.headers["Accept"] for request in requests} == {"application/vnd.pagerduty+json;version=2"}
 
 
-async def test_a_server_that_does_not_answer_is_not_waited_for(server: tuple[str, list[web.Request]]) -> None:
+async def test_unresponsive_server_is_reported_as_unknown(server: tuple[str, list[web.Request]]) -> None:
     for url, timeout in ((server[0], 0.05), ("http://127.0.0.1:1", 1.0)):
-        found = await PagerDutyOnCall("late", url, timeout=timeout).list_on_call("PI7DH85")
-        assert isinstance(found, OnCallUnknown)
-        assert found.reason.startswith("PagerDuty did not respond: ")
+        result = await PagerDutyOnCall("late", url, timeout=timeout).list_on_call("PI7DH85")
+        assert isinstance(result, OnCallUnknown)
+        assert result.reason.startswith("PagerDuty did not respond: ")

@@ -66,21 +66,23 @@ class DeliveryResult:
     seconds: float
 
 
-def keys_of(slack: LocalSlack) -> list[tuple[str, StoredMessage]]:
+def list_keyed_messages(slack: LocalSlack) -> list[tuple[str, StoredMessage]]:
     """The bot's messages with their keys."""
     messages = slack.state.workspace.messages["C0NETOPS"]
     return [(message.metadata["event_payload"]["key"], message) for message in messages if message.metadata]
 
 
-async def diagnose_and_approve(bot: Bot, person: str, before: int = 0) -> None:
-    """A person asks, after `before` earlier runs. Bob approves the first change, and it is applied."""
+async def diagnose_and_approve(bot: Bot, person: str, earlier_runs: int = 0) -> None:
+    """A person asks, after `earlier_runs` earlier runs. Bob approves the first change, and it is applied."""
     assert (await bot.slack.command(person, "#netops", "/netdiag all")).ok
     requester = f"T0LOCAL:{bot.slack.people[person]}"
     number = 0
     while not number:
         await asyncio.sleep(0.01)
         runs = [
-            n for n, request in enumerate(bot.operations.requests, 1) if n > before and request.actor.id == requester
+            n
+            for n, request in enumerate(bot.operations.requests, 1)
+            if n > earlier_runs and request.actor.id == requester
         ]
         number = runs[-1] if runs and f"c{runs[-1]}0aaaa" in bot.store.records else 0
     change = f"c{number}0aaaa"
@@ -96,11 +98,11 @@ async def diagnose_and_approve(bot: Bot, person: str, before: int = 0) -> None:
 async def wait_until_idle(bot: Bot, idle_seconds: float) -> None:
     """Wait until nothing waits any more, and the bot has not called Slack for `idle_seconds` seconds."""
     call_count = -1
-    since = time.monotonic()
-    while time.monotonic() - since < idle_seconds:
-        if (now := len(bot.slack.calls)) != call_count or bot.front.waiting or bot.front._api.queue.waiting:
-            call_count = now
-            since = time.monotonic()
+    last_activity = time.monotonic()
+    while time.monotonic() - last_activity < idle_seconds:
+        if (current_count := len(bot.slack.calls)) != call_count or bot.front.waiting or bot.front._api.queue.waiting:
+            call_count = current_count
+            last_activity = time.monotonic()
         await asyncio.sleep(0.01)
 
 
@@ -111,11 +113,14 @@ async def burst(speed: float = 1) -> DeliveryResult:
 
 
 async def _burst(speed: float) -> DeliveryResult:
-    begin = time.time()
+    start_timestamp = time.time()
     idle_seconds = max(12 / speed, 1.0)
     people = (*PEOPLE, Person("U0ERIN", "erin", "Erin Walsh"))
     async with await LocalSlack.start(
-        rates=False, people=people, app_manifest=MANIFEST, now=lambda: begin + (time.time() - begin) * speed
+        rates=False,
+        people=people,
+        app_manifest=MANIFEST,
+        now=lambda: start_timestamp + (time.time() - start_timestamp) * speed,
     ) as slack:
         clock = FakeClock()
         bot = make_bot(slack, MemoryStore(clock), clock, make_fast_queue(1000))
@@ -124,31 +129,31 @@ async def _burst(speed: float) -> DeliveryResult:
         await bot.start()
         await diagnose_and_approve(bot, REQUESTERS[0])  # alone and unhindered: what each of the others has to get, too
         await wait_until_idle(bot, 0.5)
-        baseline = dict(keys_of(slack))
-        paced = make_fast_queue(speed)
-        bot.front._api.queue = bot.front._api.client.queue = paced
+        baseline = dict(list_keyed_messages(slack))
+        rate_limited_queue = make_fast_queue(speed)
+        bot.front._api.queue = bot.front._api.client.queue = rate_limited_queue
         slack.limit_rates(True)
         for kind, method, options in FAULTS:
             slack.faults.arm(kind, method, **options)
         start = time.monotonic()
         async with asyncio.timeout(max(600 / speed, HANG_TIMEOUT)):
-            await asyncio.gather(*(diagnose_and_approve(bot, person, before=1) for person in REQUESTERS))
+            await asyncio.gather(*(diagnose_and_approve(bot, person, earlier_runs=1) for person in REQUESTERS))
             await wait_until_idle(bot, idle_seconds)
         seconds = (time.monotonic() - start - idle_seconds) * speed
-        posted = keys_of(slack)
+        keyed_messages = list_keyed_messages(slack)
         await bot.end()
-        messages = dict(posted)
+        messages = dict(keyed_messages)
         runs = range(2, 2 + len(REQUESTERS))
-        wanted = {
+        expected_texts = {
             key.replace("r1", f"r{run}").replace("c1", f"c{run}"): message.text.replace("r1-", f"r{run}-")
             for key, message in baseline.items()
             for run in runs
         }
         return DeliveryResult(
-            expected=len(wanted),
-            lost=tuple(sorted(wanted.keys() - messages.keys())),
-            duplicated=tuple(key for key, times in Counter(key for key, _ in posted).items() if times > 1),
-            stale=tuple(key for key, text in wanted.items() if key in messages and messages[key].text != text),
+            expected=len(expected_texts),
+            lost=tuple(sorted(expected_texts.keys() - messages.keys())),
+            duplicated=tuple(key for key, times in Counter(key for key, _ in keyed_messages).items() if times > 1),
+            stale=tuple(key for key, text in expected_texts.items() if key in messages and messages[key].text != text),
             refused=tuple(message.text for name in slack.people for message in slack.ephemerals(name)),
             seconds=seconds,
         )

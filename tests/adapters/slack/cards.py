@@ -21,7 +21,7 @@ from tests.fakes.approval import build_change, make_pending_record
 from tests.fakes.clock import START
 
 CARDS_FILE = Path(__file__).with_suffix(".yaml")
-_FILE: Mapping[str, Any] = yaml.safe_load(CARDS_FILE.read_text("utf-8"))
+_CARDS_DOCUMENT: Mapping[str, Any] = yaml.safe_load(CARDS_FILE.read_text("utf-8"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,19 +37,23 @@ class CardCase:
 
 def make_change(name: str) -> Change:
     """A change of the file. What it does not say is as in `tests.fakes.approval`."""
-    return Change.model_validate(_merged(build_change().model_dump(mode="json", by_alias=True), _FILE["changes"][name]))
+    return Change.model_validate(
+        _deep_merge(build_change().model_dump(mode="json", by_alias=True), _CARDS_DOCUMENT["changes"][name])
+    )
 
 
-def _merged(base: Mapping[str, Any], overrides: Mapping[str, Any]) -> dict[str, Any]:
-    mixed = {key: _merged(base[key], value) for key, value in overrides.items() if isinstance(base.get(key), Mapping)}
-    return {**base, **overrides, **mixed}
+def _deep_merge(base: Mapping[str, Any], overrides: Mapping[str, Any]) -> dict[str, Any]:
+    merged_children = {
+        key: _deep_merge(base[key], value) for key, value in overrides.items() if isinstance(base.get(key), Mapping)
+    }
+    return {**base, **overrides, **merged_children}
 
 
 def _read_case(case: Mapping[str, Any]) -> CardCase:
-    built = make_change(case.get("change", "queue"))
+    change = make_change(case.get("change", "queue"))
     record = ChangeRecord.model_validate(
         {
-            **make_pending_record(built, requester="slack:T0TEAM:U0ALICE").model_dump(mode="json", by_alias=True),
+            **make_pending_record(change, requester="slack:T0TEAM:U0ALICE").model_dump(mode="json", by_alias=True),
             **case.get("record", {}),
         }
     )
@@ -61,7 +65,7 @@ def _read_case(case: Mapping[str, Any]) -> CardCase:
         halted=switch.description if switch else context_fields.get("halted", ""),
         switch=switch,
         claimed_by=context_fields.get("taken_by", ""),
-        finding=Finding.model_validate(_FILE["finding"]),
+        finding=Finding.model_validate(_CARDS_DOCUMENT["finding"]),
         newer_url=context_fields.get("newer", ""),
         fixed_since=context_fields.get("fixed_since", False),
         partly_applied=context_fields.get("stays_in_part", False),
@@ -70,7 +74,7 @@ def _read_case(case: Mapping[str, Any]) -> CardCase:
     return CardCase(record, context, case.get("says", ""), case.get("note", ""))
 
 
-CASES: Mapping[str, CardCase] = {name: _read_case(case) for name, case in _FILE["cards"].items()}
+CASES: Mapping[str, CardCase] = {name: _read_case(case) for name, case in _CARDS_DOCUMENT["cards"].items()}
 
 
 def read_message(message: Message) -> str:
@@ -85,22 +89,24 @@ def _block_lines(block: Mapping[str, Any]) -> Iterator[str]:
         case "context":
             yield f"({' · '.join(part['text'] for part in block['elements'])})"
         case "actions":
-            yield " ".join(map(_control, block["elements"]))
+            yield " ".join(map(_format_control, block["elements"]))
         case "rich_text":
             for part in block["elements"]:
                 mark = {"rich_text_list": "- ", "rich_text_preformatted": "    "}.get(part["type"], "")
                 lines = part["elements"] if part["type"] == "rich_text_list" else [part]
-                yield from (mark + "".join(map(_inline, line["elements"])).replace("\n", f"\n{mark}") for line in lines)
+                yield from (
+                    mark + "".join(map(_format_inline, line["elements"])).replace("\n", f"\n{mark}") for line in lines
+                )
 
 
-def _control(element: Mapping[str, Any]) -> str:
+def _format_control(element: Mapping[str, Any]) -> str:
     options = [option["text"]["text"] for option in element.get("options", [])]
     confirm = element.get("confirm")
     question = f" ({confirm['title']['text']} {confirm['text']['text']})" if confirm else ""
     return f"[{'⋮ ' if options else ''}{' | '.join(options) or element['text']['text']}{question}]"
 
 
-def _inline(part: Mapping[str, Any]) -> str:
+def _format_inline(part: Mapping[str, Any]) -> str:
     match part["type"]:
         case "user" | "usergroup":
             return f"@{part.get('user_id') or part.get('usergroup_id')}"
@@ -116,12 +122,12 @@ def _inline(part: Mapping[str, Any]) -> str:
 
 def read_reply(case: CardCase) -> str:
     """The message in the thread that tells of this moment, or "" if nobody must hear of it."""
-    moment = (
+    phase = (
         describe_phase(case.record, case.context) if find_card_phase(case.record, case.context) != "pending" else None
     )
-    audience = list_recipients(case.record, moment.wording) if moment else ()
-    if moment is None or not audience:
+    recipients = list_recipients(case.record, phase.wording) if phase else ()
+    if phase is None or not recipients:
         return ""
     return read_message(
-        final_state_message(case.record, "", moment.head, moment.next_step, audience, moment.reply_lines())
+        final_state_message(case.record, "", phase.head, phase.next_step, recipients, phase.reply_lines())
     )

@@ -14,9 +14,9 @@ from tests.fakes.store import MemoryStore
 async def bot() -> AsyncIterator[Bot]:
     clock = FakeClock()
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
-        running = make_bot(slack, MemoryStore(clock), clock)
-        await running.start()
-        yield running
-        await running.end()
+        running_bot = make_bot(slack, MemoryStore(clock), clock)
+        await running_bot.start()
+        yield running_bot
+        await running_bot.end()
         assert slack.failures == ()
         assert slack.invalid_payloads == ()

@@ -152,12 +152,12 @@ class FakeOperations:
             PathHop(host=question.host, role=Role.CLIENT, state=HopState.OK, summary="sends it to 10.0.0.1 by eth0"),
             PathHop(host=router, role=Role.ROUTER, state=HopState.BAD, summary="has no route", details=(no_route,)),
         )
-        created = []
+        change_records = []
         if self.proposes_path_fix:
-            created.append(await self.propose(actor.key, "w1", id="cpath", fingerprint="f"))
+            change_records.append(await self.propose(actor.key, "w1", id="cpath", fingerprint="f"))
         parts = SummaryParts(headline=f"{question.source} cannot reach it", detail=f"{router} has no route")
         return PathReport(
-            proposals=tuple(map(proposal_of_record, created)),
+            proposals=tuple(map(proposal_of_record, change_records)),
             run="w1", started="2030-05-13T09:00:00Z", seconds=6, asker=actor.key,
             from_=question.source, to=question.target,
             protocol="tcp", status=PathStatus.BROKEN,
@@ -223,8 +223,8 @@ class FakeOperations:
         return [Target({"key": key}, "128") for key in ("net.core.somaxconn", "net.ipv4.tcp_fin_timeout")]
 
     async def propose(self, requester: str, run: str, /, **fields: Any) -> ChangeRecord:
-        created = build_change(**({"requester": requester, "now": self.clock.now()} | fields))
-        decision = approval.create_proposal(created, make_conditions(self.clock.now()), requester=requester, run=run)
+        change = build_change(**({"requester": requester, "now": self.clock.now()} | fields))
+        decision = approval.create_proposal(change, make_conditions(self.clock.now()), requester=requester, run=run)
         assert isinstance(decision, Transitioned), decision
         await self.store.create(decision.record, decision.events)
         return decision.record
@@ -397,11 +397,11 @@ class FakeSilences:
         if request.hosts == "nowhere":
             raise RequestError('no host "nowhere"; did you mean "node-3"?')
         until = FOREVER if request.seconds is None else NOW + timedelta(seconds=request.seconds)
-        created = Silence(
+        silence = Silence(
             f"s{len(self.silences) + 1}", request.hosts, request.findings, account.actor.key, request.reason, NOW, until
         )
-        self.silences.append(created)
-        return created
+        self.silences.append(silence)
+        return silence
 
     async def list(self) -> Sequence[Silence]:
         return tuple(self.silences)

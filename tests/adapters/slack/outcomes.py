@@ -24,10 +24,10 @@ ARROW = " => "
 def describe_command(command: Command) -> str:
     if command.word is CommandWord.FORM:
         return " ".join(("form: diagnose", *command.playbooks))
-    typed = command.to_text("diagnose" if command.word is CommandWord.RUN else "").strip()
+    command_text = command.to_text("diagnose" if command.word is CommandWord.RUN else "").strip()
     if command.word is CommandWord.PROPOSE and not is_complete_change_request(command):
-        return f"form: {typed}"
-    return f"{'change' if find_spec(command).changes_state else 'run'}: {typed}"
+        return f"form: {command_text}"
+    return f"{'change' if find_spec(command).changes_state else 'run'}: {command_text}"
 
 
 def describe_outcome(request: str, hosts: Sequence[str] = HOSTS) -> str:
@@ -48,9 +48,9 @@ def read_requests(file: Path) -> list[tuple[str, str]]:
 
 
 if __name__ == "__main__":
-    options = argparse.ArgumentParser(description=__doc__)
-    options.add_argument("file", type=Path, help="one request per line")
-    options.add_argument("--hosts", default=",".join(HOSTS), help="the inventory (default: %(default)s)")
-    args = options.parse_args()
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("file", type=Path, help="one request per line")
+    parser.add_argument("--hosts", default=",".join(HOSTS), help="the inventory (default: %(default)s)")
+    args = parser.parse_args()
     for text, _ in read_requests(args.file):
         print(f"{text}{ARROW}{describe_outcome(text, args.hosts.split(','))}")

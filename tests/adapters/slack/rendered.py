@@ -10,11 +10,11 @@ from bot.core.sweep.digest import Digest
 from bot.core.sweep.sweep import Sweep
 
 
-def report_message(report: Report, again: str = "") -> Message:
+def report_message(report: Report, rerun_command: str = "") -> Message:
     verdict = build_verdict(report)
-    return verdict_message(verdict, build_run_footer(verdict, report.run, again or report.target))
+    return verdict_message(verdict, build_run_footer(verdict, report.run, rerun_command or report.target))
 
 
 def digest_messages(sweep: Sweep, digest: Digest, key: str) -> tuple[Message, ...]:
-    verdict, since = digest_verdict(sweep, digest)
-    return split_digest(verdict_message(verdict, digest_footer(sweep, digest, key), since))
+    verdict, later_events = digest_verdict(sweep, digest)
+    return split_digest(verdict_message(verdict, digest_footer(sweep, digest, key), later_events))

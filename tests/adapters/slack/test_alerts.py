@@ -20,11 +20,11 @@ from tests.fakes.notifications import message_text
 from tests.fakes.store import MemoryStore
 
 EVENTS = [AuditEvent("ChangeProposed", "alert:net", "2030-05-13T09:00:00Z")]
-HARMED = "node-3: nginx is dropping about 40 connections/s."
+IMPACT_HEADLINE = "node-3: nginx is dropping about 40 connections/s."
 
 
 @dataclass
-class Alerts:
+class AlertChannel:
     """Alerts in one channel. `left` is how many new messages it may get."""
 
     bot: Bot
@@ -32,25 +32,27 @@ class Alerts:
     claimed: set[str] = field(default_factory=set)
 
     async def send_alert(self, name: str) -> MessageLocation:
-        receipt = await self.bot.front.notifier.post_message(
+        location = await self.bot.front.notifier.post_message(
             "C0NETOPS", f"alert:{name}", f"▲ 1 alert firing: {name}", [f"firing: {name}"]
         )
-        assert receipt is not None
-        return receipt
+        assert location is not None
+        return location
 
     async def resolve(self, name: str) -> None:
         assert await self.bot.front.notifier.post_message(
             "C0NETOPS", f"alert:{name}", f"✔ resolved: {name}", [], f"Resolved: {name}"
         )
 
-    async def diagnose(self, receipt: MessageLocation, run: str, *hosts: HostReport) -> None:
+    async def diagnose(self, location: MessageLocation, run: str, *hosts: HostReport) -> None:
         async def claim() -> bool:
             allowed = run in self.claimed or len(self.claimed) < self.left
             self.claimed |= {run} if allowed else set()
             return allowed
 
         target = ",".join(host.host for host in hosts)
-        assert await self.bot.front.notifier.post_diagnosis(receipt, make_report(*hosts, run=run, target=target), claim)
+        assert await self.bot.front.notifier.post_diagnosis(
+            location, make_report(*hosts, run=run, target=target), claim
+        )
 
     @property
     def notifications(self) -> list[str]:
@@ -65,13 +67,13 @@ def read_channel_message(bot: Bot, text: str) -> str:
 
 
 async def test_critical_impact_gets_its_own_message_that_is_kept_up_to_date(bot: Bot) -> None:
-    alerts = Alerts(bot)
-    receipt = await alerts.send_alert("Errors")
+    alerts = AlertChannel(bot)
+    location = await alerts.send_alert("Errors")
     await bot.operations.propose("carol", "r9", id="c0alert00", fingerprint="accept-queue-overflow")
     for _ in range(2):
-        await alerts.diagnose(receipt, "r9", make_faulty_host())
+        await alerts.diagnose(location, "r9", make_faulty_host())
     alert, impact = bot.slack.messages("#netops")
-    assert impact.text == f"{HARMED} {phrases.FIX_AWAITS_APPROVAL}."
+    assert impact.text == f"{IMPACT_HEADLINE} {phrases.FIX_AWAITS_APPROVAL}."
     assert actions(impact) == ["run.evidence", "run.again", "expected.open"]
     assert message_text(alert) == "▲ 1 alert firing: Errors firing: Errors node-3: See the diagnosis"
     assert f"p{impact.ts.replace('.', '')}" in str(alert.blocks)
@@ -85,58 +87,58 @@ async def test_critical_impact_gets_its_own_message_that_is_kept_up_to_date(bot:
         == 1
     )
     await bot.front._cards.verdicts.compare(make_report(make_faulty_host(), run="r8"), PostedMessage("C0NETOPS", "9.9"))
-    assert alerts.notifications[1].startswith(HARMED), "a sweep found that it is still so"
+    assert alerts.notifications[1].startswith(IMPACT_HEADLINE), "a sweep found that it is still so"
     await alerts.resolve("Errors")
     await alerts.send_alert("Errors")
-    assert alerts.notifications == ["▲ 1 alert firing: Errors", f"{HARMED} {phrases.FIX_AWAITS_APPROVAL}."]
+    assert alerts.notifications == ["▲ 1 alert firing: Errors", f"{IMPACT_HEADLINE} {phrases.FIX_AWAITS_APPROVAL}."]
 
-    well = host(healthy=("accept-queue-overflow",))
-    await alerts.diagnose(receipt, "r10", well)
+    healthy_host = host(healthy=("accept-queue-overflow",))
+    await alerts.diagnose(location, "r10", healthy_host)
     assert alerts.notifications[1].startswith("node-3: nginx accepts every connection again.")
     await alerts.diagnose(await alerts.send_alert("Again"), "r11", make_faulty_host())
-    assert alerts.notifications[3].startswith(HARMED), "it came back, which is news"
+    assert alerts.notifications[3].startswith(IMPACT_HEADLINE), "it came back, which is news"
 
 
 async def test_alert_storm_posts_one_message_per_impact(bot: Bot) -> None:
-    alerts = Alerts(bot)
+    alerts = AlertChannel(bot)
     for number in range(6):
-        receipt = await alerts.send_alert(f"Errors{number}")
+        location = await alerts.send_alert(f"Errors{number}")
         name = f"node-{number % 4}"
         if number < 4:  # after that, the same host again: its fix waits already
-            made = build_change(id=f"c-{name}", host=name, fingerprint="accept-queue-overflow")
-            record = ChangeRecord(change=made, digest=made.digest, state=ChangeState.PENDING, run=f"r{number}")
+            change = build_change(id=f"c-{name}", host=name, fingerprint="accept-queue-overflow")
+            record = ChangeRecord(change=change, digest=change.digest, state=ChangeState.PENDING, run=f"r{number}")
             await bot.store.create(record, EVENTS)
-        proposed = proposal_of_record(bot.store.records[f"c-{name}"])
+        proposal = proposal_of_record(bot.store.records[f"c-{name}"])
         await alerts.diagnose(
-            receipt, f"r{number}", make_faulty_host(name).model_copy(update={"proposals": (proposed,)})
+            location, f"r{number}", make_faulty_host(name).model_copy(update={"proposals": (proposal,)})
         )
     assert len(alerts.notifications) == 7
     impact = read_channel_message(bot, "4 hosts: nginx is dropping about 40 connections/s. 4 fixes need approval.")
     assert "On node-0, node-1, node-2, node-3." in impact
     assert len(bot.slack.thread("#netops", bot.slack.messages("#netops")[1].ts)) == 4
     for record in list(bot.store.records.values()):
-        cured = record.model_copy(update={"state": ChangeState.DONE, "effect": Effect.RESOLVED})
-        bot.store._put(cured, EVENTS)
+        resolved_record = record.model_copy(update={"state": ChangeState.DONE, "effect": Effect.RESOLVED})
+        bot.store._put(resolved_record, EVENTS)
     bot.front._cards.wake.set()
     await bot.slack.wait_until(
         lambda: "and 1 more: fixed. nginx accepts every connection again" in " ".join(alerts.notifications)
     )
 
-    other = make_finding("syn-flood", fingerprint="syn", harm="shop refuses every client")
-    receipt = await alerts.send_alert("Refused")
-    await alerts.diagnose(receipt, "r20", host("node-0", Status.CRITICAL, findings=(other,)))
+    other_finding = make_finding("syn-flood", fingerprint="syn", harm="shop refuses every client")
+    location = await alerts.send_alert("Refused")
+    await alerts.diagnose(location, "r20", host("node-0", Status.CRITICAL, findings=(other_finding,)))
     assert alerts.notifications[-1].startswith("node-0: shop refuses every client.")
 
 
 async def test_diagnosis_stays_in_the_alert_if_rate_limited_or_already_posted(bot: Bot) -> None:
-    alerts = Alerts(bot, left=0)
-    receipt = await alerts.send_alert("Errors")
-    await alerts.diagnose(receipt, "r9", make_faulty_host())
+    alerts = AlertChannel(bot, left=0)
+    location = await alerts.send_alert("Errors")
+    await alerts.diagnose(location, "r9", make_faulty_host())
     alerts.left = 10
-    await alerts.diagnose(receipt, "r9", make_faulty_host())
-    assert [text.startswith(HARMED) for text in alerts.notifications] == [True]
+    await alerts.diagnose(location, "r9", make_faulty_host())
+    assert [text.startswith(IMPACT_HEADLINE) for text in alerts.notifications] == [True]
     await alerts.diagnose(await alerts.send_alert("Later"), "r10", make_faulty_host())
-    assert alerts.notifications[1:] == ["▲ 1 alert firing: Later", f"{HARMED} {phrases.FIX_MANUALLY}."], (
+    assert alerts.notifications[1:] == ["▲ 1 alert firing: Later", f"{IMPACT_HEADLINE} {phrases.FIX_MANUALLY}."], (
         "nobody had heard it"
     )
 
@@ -148,10 +150,10 @@ async def test_diagnosis_stays_in_the_alert_if_rate_limited_or_already_posted(bo
 
 
 async def test_impact_is_posted_while_its_alert_is_held_by_the_rate_limit(bot: Bot) -> None:
-    alerts = Alerts(bot)
+    alerts = AlertChannel(bot)
     await alerts.diagnose(MessageLocation("C0NETOPS", ""), "r8", host("node-1"))
     await alerts.diagnose(MessageLocation("C0NETOPS", ""), "r9", make_faulty_host())
-    assert [text.startswith(HARMED) for text in alerts.notifications] == [True]
+    assert [text.startswith(IMPACT_HEADLINE) for text in alerts.notifications] == [True]
     await alerts.diagnose(await alerts.send_alert("Errors"), "r9", make_faulty_host())
     assert len(alerts.notifications) == 2
     assert "node-3: See the diagnosis" in read_channel_message(bot, "▲ 1 alert firing: Errors")
@@ -175,23 +177,23 @@ class CrashingStore:
 
 
 async def test_impact_is_posted_once_despite_a_crash_after_any_write(bot: Bot) -> None:
-    alerts = Alerts(bot, left=100)
+    alerts = AlertChannel(bot, left=100)
     api = bot.front._api
     writes = 0
-    died = True
-    while died:
+    has_crashed = True
+    while has_crashed:
         writes += 1
         impact = f"{'shop' * writes} is slow"  # another one each time: the same would join the message before
-        seen = host(status=Status.CRITICAL, findings=(make_finding(harm=impact),))
-        receipt = await alerts.send_alert("Errors")
+        host_report = host(status=Status.CRITICAL, findings=(make_finding(harm=impact),))
+        location = await alerts.send_alert("Errors")
         store = CrashingStore(bot.store, writes)
         bot.front.notifier = SlackSweepMessages(api, store, ChangeCards(api, store, bot.clock))
         try:
-            await alerts.diagnose(receipt, f"r{writes}", seen)
-            died = False
+            await alerts.diagnose(location, f"r{writes}", host_report)
+            has_crashed = False
         except Killed:
             bot.front.notifier = SlackSweepMessages(api, bot.store, bot.front._cards)
-            await alerts.diagnose(receipt, f"r{writes}", seen)
+            await alerts.diagnose(location, f"r{writes}", host_report)
         assert [text for text in alerts.notifications if impact in text] == [
             f"node-3: {impact}. {phrases.FIX_MANUALLY}."
         ], writes

@@ -13,19 +13,19 @@ from tests import phrases
 from tests.fakes.approval import BOB, build_change, make_pending_record
 from tests.fakes.clock import START
 
-AT = format_timestamp(START)
-BOBS = Vote(person="bob", actor=f"slack:{BOB}", at=AT)
+TIMESTAMP = format_timestamp(START)
+BOB_VOTE = Vote(person="bob", actor=f"slack:{BOB}", at=TIMESTAMP)
 IMPACT = "shop drops about 500 connections a second"
 RECORD = make_pending_record(build_change(because=IMPACT, requester="alice"))
 
 
 def make_context(*names: str, **fields: object) -> NoticeContext:
     """A scene in which these people are asked."""
-    notices = tuple(Notice(step=NoticeStep.INITIAL, name=name, slack="U0X", at=AT) for name in names)
+    notices = tuple(Notice(step=NoticeStep.INITIAL, name=name, slack="U0X", at=TIMESTAMP) for name in names)
     return NoticeContext(RECORD.model_copy(update=fields), NoticeState(notices=notices), START, requester_name="alice")
 
 
-def read(message: Message) -> str:
+def message_text(message: Message) -> str:
     lines = [line for block in message.blocks if block["type"] == "rich_text" for line in block["elements"]]
     parts = [part for line in lines for part in line["elements"]]
     return "".join(part.get("text") or part["fallback"] for part in parts)
@@ -49,7 +49,7 @@ def read(message: Message) -> str:
         (NoticeStep.INITIAL, replace(make_context("bob"), requester_name="bob"), "Your fix needs your approval."),
         (
             NoticeStep.MORE_APPROVALS,
-            make_context("carol", people=2, votes=(BOBS,)),
+            make_context("carol", people=2, votes=(BOB_VOTE,)),
             "bob approved a fix. It needs 1 more approval.",
         ),
         (
@@ -81,12 +81,14 @@ def read(message: Message) -> str:
         ),
         (
             NoticeStep.INITIAL,
-            make_context("bob", state=ChangeState.APPROVED, votes=(BOBS,)),
+            make_context("bob", state=ChangeState.APPROVED, votes=(BOB_VOTE,)),
             "You approved the fix on node-3. No action needed.",
         ),
         (
             NoticeStep.INITIAL,
-            replace(make_context("bob", state=ChangeState.DONE, effect=Effect.RESOLVED, votes=(BOBS,)), status="fixed"),
+            replace(
+                make_context("bob", state=ChangeState.DONE, effect=Effect.RESOLVED, votes=(BOB_VOTE,)), status="fixed"
+            ),
             "You approved the fix on node-3. Status: fixed.",
         ),
         (
@@ -99,25 +101,27 @@ def read(message: Message) -> str:
 def test_approver_notice_has_the_expected_text_at_each_step(
     step: NoticeStep, around: NoticeContext, expected: str
 ) -> None:
-    notice = Notice(step=step, name="carol" if step is NoticeStep.MORE_APPROVALS else "bob", slack="U0BOB", at=AT)
-    assert expected in read(build_direct_notice(around, notice))
+    notice = Notice(
+        step=step, name="carol" if step is NoticeStep.MORE_APPROVALS else "bob", slack="U0BOB", at=TIMESTAMP
+    )
+    assert expected in message_text(build_direct_notice(around, notice))
 
 
 def test_batched_notice_counts_the_similar_pending_changes() -> None:
-    notice = Notice(step=NoticeStep.INITIAL, name="bob", slack="U0BOB", at=AT)
-    asked = make_context("bob")
-    over = make_context("bob", state=ChangeState.APPROVED, votes=(BOBS,))
-    assert "11 similar changes are pending: see the Home tab." in read(
-        build_direct_notice(replace(asked, similar=11), notice)
+    notice = Notice(step=NoticeStep.INITIAL, name="bob", slack="U0BOB", at=TIMESTAMP)
+    pending_context = make_context("bob")
+    approved_context = make_context("bob", state=ChangeState.APPROVED, votes=(BOB_VOTE,))
+    assert "11 similar changes are pending: see the Home tab." in message_text(
+        build_direct_notice(replace(pending_context, similar=11), notice)
     )
-    notices = read(build_direct_notice(replace(over, similar=1), notice))
-    assert "You approved the fix on node-3." in notices
-    assert "1 similar change is pending: see the Home tab." in notices
-    assert "No action needed" not in notices
+    text = message_text(build_direct_notice(replace(approved_context, similar=1), notice))
+    assert "You approved the fix on node-3." in text
+    assert "1 similar change is pending: see the Home tab." in text
+    assert "No action needed" not in text
 
 
 def test_notification_text_states_the_impact() -> None:
-    notice = Notice(step=NoticeStep.INITIAL, name="bob", slack="U0BOB", at=AT)
+    notice = Notice(step=NoticeStep.INITIAL, name="bob", slack="U0BOB", at=TIMESTAMP)
     text = build_direct_notice(make_context("bob", "carol"), notice).text
     assert text == f"alice requested a fix. node-3: {IMPACT}."
     assert len(text) <= 100

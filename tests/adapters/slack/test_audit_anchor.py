@@ -14,20 +14,20 @@ from tests.fakes.store import EPOCH
 
 async def test_each_checkpoint_is_posted_once() -> None:
     first, second = (ChainHead(EPOCH, seq, "0" * 64) for seq in (1, 2))
-    heads = [None, first, first, StoreUnavailable("down"), second, second]
+    checkpoints = [None, first, first, StoreUnavailable("down"), second, second]
     posts = []
 
-    async def read_head() -> Any:
-        if isinstance(head := heads.pop(0), StoreUnavailable):
-            raise head
-        return head
+    async def read_checkpoint() -> Any:
+        if isinstance(checkpoint := checkpoints.pop(0), StoreUnavailable):
+            raise checkpoint
+        return checkpoint
 
     async def post(channel: str, message: Any, *, key: str) -> None:
-        posts.append((channel, key, [head.format_line() in str(message) for head in (first, second)]))
+        posts.append((channel, key, [checkpoint.format_line() in str(message) for checkpoint in (first, second)]))
         if len(posts) == 2:
             raise TimeoutError
 
-    anchor = AuditAnchor(SimpleNamespace(post=post), read_head, "C1")
+    anchor = AuditAnchor(SimpleNamespace(post=post), read_checkpoint, "C1")
     assert [await anchor.post() for _ in range(6)] == [True, True, True, False, False, True]
     assert posts == [("C1", f"head:{EPOCH}:1", [True, False]), *[("C1", f"head:{EPOCH}:2", [False, True])] * 2]
 
@@ -35,7 +35,7 @@ async def test_each_checkpoint_is_posted_once() -> None:
 async def test_a_checkpoint_without_a_finished_change_waits_for_its_interval() -> None:
     posts = []
 
-    async def read_head() -> ChainHead:
+    async def read_checkpoint() -> ChainHead:
         return ChainHead(EPOCH, 7, "0" * 64)
 
     async def read_activity(_after: int, _last: int) -> AuditActivity:
@@ -44,7 +44,7 @@ async def test_a_checkpoint_without_a_finished_change_waits_for_its_interval() -
     async def post(_channel: str, message: Any, **_: str) -> None:
         posts.append(message.text)
 
-    anchor = AuditAnchor(SimpleNamespace(post=post), read_head, "C1", activity=read_activity)
+    anchor = AuditAnchor(SimpleNamespace(post=post), read_checkpoint, "C1", activity=read_activity)
     await anchor.post(only_changes=True)
     assert not posts
     await anchor.post()

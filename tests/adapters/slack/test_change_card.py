@@ -35,24 +35,24 @@ from tests.fakes.approval import build_change, make_pending_record, make_plan
 from tests.fakes.clock import START
 from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup, join_runs, texts
 
-OWN = re.compile(r"a usergroup object|https://acme\.slack\.com")
+ALLOWED_MARKUP = re.compile(r"a usergroup object|https://acme\.slack\.com")
 """What netdiag itself puts on a card: whom to ask, and where the newer card is."""
 PEOPLE = frozenset({"U0ALICE", "U0BOB", "U0CAROL", "U0DAVE"})
 
 
-def record(made: Change | None = None, **fields: Any) -> ChangeRecord:
-    return make_pending_record(made).model_copy(update=fields)
+def make_record(change: Change | None = None, **fields: Any) -> ChangeRecord:
+    return make_pending_record(change).model_copy(update=fields)
 
 
-def rows(message: Message) -> list[list[dict[str, Any]]]:
+def list_action_rows(message: Message) -> list[list[dict[str, Any]]]:
     return [block["elements"] for block in message.blocks if block["type"] == "actions"]
 
 
-def buttons(message: Message) -> list[str]:
-    return [part["action_id"] for row in rows(message) for part in row]
+def list_action_ids(message: Message) -> list[str]:
+    return [part["action_id"] for row in list_action_rows(message) for part in row]
 
 
-def words(part: object) -> str:
+def extract_text(part: object) -> str:
     return "\n".join(texts(join_runs(part)))
 
 
@@ -65,42 +65,44 @@ def test_card_matches_its_snapshot_in_each_state(name: str) -> None:
     assert len(message.text) <= NOTIFICATION_MAX
     for view in (message.body(), build_change_details(case.record), build_change_summary(case.record, "token")):
         assert find_violations(view) == []
-        assert [fault for fault in find_unescaped_markup("", view, PEOPLE) if not OWN.search(fault)] == []
+        assert [
+            problem for problem in find_unescaped_markup("", view, PEOPLE) if not ALLOWED_MARKUP.search(problem)
+        ] == []
 
 
 def test_every_card_state_has_a_test_case() -> None:
-    moments = {find_card_phase(case.record, case.context) for case in CASES.values()}
-    assert moments == {"pending", *WORDINGS}
+    phases = {find_card_phase(case.record, case.context) for case in CASES.values()}
+    assert phases == {"pending", *WORDINGS}
     assert {case.record.state for case in CASES.values()} >= set(ChangeState) - {ChangeState.PENDING}
     assert {case.record.effect for case in CASES.values()} == set(Effect)
 
 
 @pytest.mark.parametrize("case", CASES.values(), ids=CASES)
 def test_rollback_button_never_takes_the_position_of_approve(case: CardCase) -> None:
-    card = rows(build_change_card(case.record, "token", case.context))
+    card = list_action_rows(build_change_card(case.record, "token", case.context))
     if find_card_phase(case.record, case.context) == "pending":
         assert [part["action_id"] for part in card[0][:2]] == [APPROVE, DENY]
     else:
         assert not {APPROVE, DENY} & {part["action_id"] for row in card for part in row if part["type"] == "button"}
         assert REVERT not in [row[0]["action_id"] for row in card]
-    assert "danger" not in words(card)
+    assert "danger" not in extract_text(card)
 
 
 @pytest.mark.parametrize("state", [ChangeState.PENDING, ChangeState.APPROVED])
 def test_expired_card_has_no_approve_button_before_the_store_is_updated(state: ChangeState) -> None:
-    late = START + timedelta(seconds=1800)
-    message = build_change_card(record(state=state), "token", late)
-    assert buttons(message) == ["run.again"]
+    expiry_time = START + timedelta(seconds=1800)
+    message = build_change_card(make_record(state=state), "token", expiry_time)
+    assert list_action_ids(message) == ["run.again"]
     assert "Nothing was changed." in message.text
 
 
 def test_every_state_has_a_status() -> None:
-    assert all(CardContext(START).status(record(state=state)).label for state in ChangeState)
+    assert all(CardContext(START).status(make_record(state=state)).label for state in ChangeState)
 
 
 def test_an_irreversible_change_offers_no_undo() -> None:
-    made = build_change(plan=make_plan(reversible=False), expires="2030-05-13T09:10:00Z")
-    assert not available_buttons(record(made, state=ChangeState.DONE), START).revert
+    change = build_change(plan=make_plan(reversible=False), expires="2030-05-13T09:10:00Z")
+    assert not available_buttons(make_record(change, state=ChangeState.DONE), START).revert
 
 
 def test_details_view_shows_every_field_covered_by_the_change_hash() -> None:
@@ -115,37 +117,42 @@ def test_details_view_shows_every_field_covered_by_the_change_hash() -> None:
         "lasts": [{"about": "the file", "argv": ["cat", "/etc/x"], "expect": "a line", "compare": "differs"}],
     }
     base["plan"]["undo"] |= {"not_fixed": "n", "risk": "medium"}
-    whole = make_change("kept").model_dump(mode="json", by_alias=True)
-    base |= {"reverts": "c0", "later": whole["later"], "keeps": True, "expires": whole["expires"]}
+    persistent_change = make_change("kept").model_dump(mode="json", by_alias=True)
+    base |= {
+        "reverts": "c0",
+        "later": persistent_change["later"],
+        "keeps": True,
+        "expires": persistent_change["expires"],
+    }
     base["then"]["then"] = {"action": "service.restart", "params": {"unit": "shop"}, "say": "s", "then": None}
     number = iter(range(1000))
 
-    def mark(part: Any, name: str = "") -> Any:
+    def add_markers(part: Any, name: str = "") -> Any:
         """The same with a number in every text that may be any text."""
         if isinstance(part, dict):
-            return {key: mark(value, key) for key, value in part.items()}
+            return {key: add_markers(value, key) for key, value in part.items()}
         if isinstance(part, list):
-            return [mark(value, name) for value in part]
-        fixed = {"risk", "compare", "schema", "created", "expires"}
-        return f"{part} #{next(number)}#" if isinstance(part, str) and name not in fixed else part
+            return [add_markers(value, name) for value in part]
+        unmarked_fields = {"risk", "compare", "schema", "created", "expires"}
+        return f"{part} #{next(number)}#" if isinstance(part, str) and name not in unmarked_fields else part
 
-    made = Change.model_validate(mark(base))
-    shown = words(build_change_details(record(made))["blocks"])
-    worded = {"low": "Low risk", "medium": "Medium risk", "differs": "any output except this", "equals": "$ "}
-    leaves = [worded.get(text, text) for text in texts(json.loads(made.canonical_json()))]
+    change = Change.model_validate(add_markers(base))
+    details_text = extract_text(build_change_details(make_record(change))["blocks"])
+    label_by_value = {"low": "Low risk", "medium": "Medium risk", "differs": "any output except this", "equals": "$ "}
+    leaves = [label_by_value.get(text, text) for text in texts(json.loads(change.canonical_json()))]
     assert next(number) > 40
-    assert [text for text in (*leaves, "41", "42", "43") if text not in shown] == []
+    assert [text for text in (*leaves, "41", "42", "43") if text not in details_text] == []
 
 
 def test_confirm_dialog_names_the_change_and_buttons_carry_only_the_token() -> None:
-    [(approve, deny, details, menu)] = rows(build_change_card(record(), "opaque", START))
+    [(approve, deny, details, menu)] = list_action_rows(build_change_card(make_record(), "opaque", START))
     assert "node-3: net.core.somaxconn 128 → 4096" in approve["confirm"]["text"]["text"]
     assert "confirm" not in deny, "it opens a form instead"
     assert (details["action_id"], menu["action_id"]) == (DETAILS, APPROVE_WITH_REASON)
     assert {approve["value"], deny["value"], details["value"], menu["options"][0]["value"]} == {"opaque"}
 
 
-TOO_MUCH: dict[str, dict[str, Any]] = {
+OVERSIZED_PLANS: dict[str, dict[str, Any]] = {
     "hundreds of steps": {"steps": tuple(("sysctl", "-w", f"net.x{n}={'v' * 60}") for n in range(200))},
     "a step that no phone shows, in a hundred parts": {"steps": tuple(("sh", "-c", "x" * 900) for _ in range(14))},
     "one endless step": {"steps": (("sh", "-c", "x" * 5_000),)},
@@ -156,30 +163,30 @@ TOO_MUCH: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.parametrize("fields", TOO_MUCH.values(), ids=TOO_MUCH)
+@pytest.mark.parametrize("fields", OVERSIZED_PLANS.values(), ids=OVERSIZED_PLANS)
 def test_oversized_change_is_not_approvable_instead_of_being_truncated(fields: dict[str, Any]) -> None:
-    made = build_change(plan=make_plan().model_copy(update=fields))
-    message = build_change_card(record(made), "token", START)
-    assert buttons(message) == []
-    assert "cannot be approved here" in words(message.blocks)
-    assert f"netdiag changes show {made.id}" in words(message.blocks)
+    change = build_change(plan=make_plan().model_copy(update=fields))
+    message = build_change_card(make_record(change), "token", START)
+    assert list_action_ids(message) == []
+    assert "cannot be approved here" in extract_text(message.blocks)
+    assert f"netdiag changes show {change.id}" in extract_text(message.blocks)
     assert find_violations(message.body()) == []
 
 
-@pytest.mark.parametrize("fields", TOO_MUCH.values(), ids=TOO_MUCH)
+@pytest.mark.parametrize("fields", OVERSIZED_PLANS.values(), ids=OVERSIZED_PLANS)
 @pytest.mark.parametrize("state", [state for state in ChangeState if state is not ChangeState.PENDING])
 def test_oversized_change_still_has_a_valid_outcome_card(state: ChangeState, fields: dict[str, Any]) -> None:
-    made = build_change(plan=make_plan().model_copy(update=fields))
-    message = build_change_card(record(made, state=state, reason="because"), "token", START)
+    change = build_change(plan=make_plan().model_copy(update=fields))
+    message = build_change_card(make_record(change, state=state, reason="because"), "token", START)
     assert find_violations(message.body()) == []
-    assert APPROVE not in buttons(message)
+    assert APPROVE not in list_action_ids(message)
 
 
 @pytest.mark.parametrize("text", HOSTILE_TEXTS, ids=range(len(HOSTILE_TEXTS)))
 def test_nothing_in_a_change_becomes_markup(text: str) -> None:
     check = HostCheck(about=text, argv=("cat", text or "x"), expect=text)
     try:
-        made = build_change(
+        change = build_change(
             host=text or "h",
             action=text,
             playbook=text,
@@ -206,10 +213,10 @@ def test_nothing_in_a_change_becomes_markup(text: str) -> None:
             say=text,
             **{"with": {"x": text}},
         )
-        made.canonical_json()
+        change.canonical_json()
     except CanonicalizationError:
         return  # a lone surrogate cannot be hashed, so no such change exists
-    digested = ChangeRecord(change=made, digest=made.digest)
+    base_record = ChangeRecord(change=change, digest=change.digest)
     for state in ChangeState:
         fields: dict[str, Any] = {
             "reason": text,
@@ -220,12 +227,12 @@ def test_nothing_in_a_change_becomes_markup(text: str) -> None:
             "follow_up": text,
             "reverted_by": text or None,
         }
-        around = CardContext(START, halted=text)
-        message = build_change_card(digested.model_copy(update={"state": state, **fields}), "token", around)
-        result = final_state_message(digested.model_copy(update={"state": state, **fields}), "✖", text)
-        for made_message in (message, result):
-            assert find_violations(made_message.body()) == []
-            assert find_unescaped_markup(made_message.text, made_message.blocks) == []
+        context = CardContext(START, halted=text)
+        message = build_change_card(base_record.model_copy(update={"state": state, **fields}), "token", context)
+        result = final_state_message(base_record.model_copy(update={"state": state, **fields}), "✖", text)
+        for rendered in (message, result):
+            assert find_violations(rendered.body()) == []
+            assert find_unescaped_markup(rendered.text, rendered.blocks) == []
 
 
 ARGV = st.lists(st.text(max_size=12), min_size=1, max_size=4).map(tuple)
@@ -239,17 +246,17 @@ def test_different_commands_are_never_formatted_identically(one: tuple[str, ...]
 
 
 @given(ARGV)
-def test_a_shown_command_reads_back_as_exactly_what_runs(argv: tuple[str, ...]) -> None:
+def test_formatted_command_parses_back_to_its_argv(argv: tuple[str, ...]) -> None:
     text = format_command(argv)
-    plain = all(" " <= char <= "~" for word in argv for char in word)
-    assert (tuple(shlex.split(text)) if plain else tuple(json.loads(text))) == argv
+    is_ascii = all(" " <= char <= "~" for word in argv for char in word)
+    assert (tuple(shlex.split(text)) if is_ascii else tuple(json.loads(text))) == argv
 
 
 def test_details_describes_a_long_command_and_the_full_program_shows_it() -> None:
     script = "sleep 1; " * 30
     fields = {"steps": (("sh", "-c", script),), "told": ("Waits for 30 s.",)}
-    waiting = record(build_change(plan=make_plan().model_copy(update=fields)))
-    details = words(build_change_summary(waiting, "token"))
+    pending_record = make_record(build_change(plan=make_plan().model_copy(update=fields)))
+    details = extract_text(build_change_summary(pending_record, "token"))
     assert "Waits for 30 s." in details
     assert script not in details
-    assert script in words(build_change_details(waiting))
+    assert script in extract_text(build_change_details(pending_record))

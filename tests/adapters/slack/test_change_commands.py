@@ -16,10 +16,10 @@ from tests.fakes.notifications import message_text
 ALICE = "slack:T0LOCAL:U0ALICE"
 
 
-async def ask(bot: Bot, text: str, person: str = "alice", channel: str = "#netops") -> StoredMessage:
-    before = len(bot.slack.ephemerals(person))
+async def send_command(bot: Bot, text: str, person: str = "alice", channel: str = "#netops") -> StoredMessage:
+    initial_count = len(bot.slack.ephemerals(person))
     await bot.slack.command(person, channel, f"/netdiag {text}")
-    await bot.slack.wait_until(lambda: bot.slack.ephemerals(person)[before:])
+    await bot.slack.wait_until(lambda: bot.slack.ephemerals(person)[initial_count:])
     return bot.slack.ephemerals(person)[-1]
 
 
@@ -28,15 +28,15 @@ async def test_revert_offers_the_rollback_and_only_the_button_requests_it(bot: B
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
     await bot.approved_card("c10aaaa")
     await bot.operations.apply("c10aaaa", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
-    assert actions(await ask(bot, "revert node-3", "dave")) == [], "guests see no changes"
-    assert actions(await ask(bot, "revert node-1")) == []
-    offer = await ask(bot, "revert node-3")
+    assert actions(await send_command(bot, "revert node-3", "dave")) == [], "guests see no changes"
+    assert actions(await send_command(bot, "revert node-1")) == []
+    offer = await send_command(bot, "revert node-3")
     assert (actions(offer), list(bot.store.records)) == ([ROLL_BACK], ["c10aaaa"])
     await bot.slack.click("alice", "#netops", offer.ts, ROLL_BACK)
     rollback = await bot.card("undoc10aaaa")
     assert (rollback.thread_ts, bot.store.records["undoc10aaaa"].state) == (parent.ts, ChangeState.PENDING)
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice")[-1].ts != offer.ts)
-    for answer in (bot.slack.ephemerals("alice")[-1], await ask(bot, "undo")):
+    for answer in (bot.slack.ephemerals("alice")[-1], await send_command(bot, "undo")):
         assert (f"p{rollback.ts.replace('.', '')}" in blocks_json(answer), actions(answer)) == (True, [])
     assert len(bot.operations.requests) == 1
 
@@ -46,15 +46,15 @@ async def test_a_long_audit_log_is_a_private_csv_file_in_which_no_cell_is_a_form
     for number, reason in enumerate(reasons):
         await bot.operations.propose(ALICE, "", id=f"c{number:06}", requester="alice", reason=reason)
     await bot.operations.propose("assistant:alice/portal", "", id="cportal", requester="alice")
-    assert message_text(await ask(bot, "audit")).count("requested by") == MAX_LINES
+    assert message_text(await send_command(bot, "audit")).count("requested by") == MAX_LINES
     [file] = [file for message in bot.slack.messages(bot.slack.dm("alice")) for file in message.files]
     rows = list(csv.DictReader(bot.slack.file(file).decode("utf-8-sig").splitlines()))
     assert len(rows) == len(reasons) + 1
     assert {"'=1+1", "'+1", "'-1", "'@SUM(A1)", "' =1", 'a,"b"'} <= {row["reason"] for row in rows}
     assert {row["requested_by"] for row in rows} == {"alice", "portal, an assistant of alice"}
     assert not any(message.files for message in bot.slack.messages("#netops")), "guests could read it there"
-    assert (await ask(bot, "audit by portal")).text.startswith("Audit log: 1 change ")
-    assert "is not a time" in (await ask(bot, "audit since never")).text
+    assert (await send_command(bot, "audit by portal")).text.startswith("Audit log: 1 change ")
+    assert "is not a time" in (await send_command(bot, "audit since never")).text
 
 
 async def test_diagnoses_past_the_limit_are_refused_while_the_others_still_run(bot: Bot) -> None:
@@ -65,7 +65,7 @@ async def test_diagnoses_past_the_limit_are_refused_while_the_others_still_run(b
     for _ in range(RUNS_PER_MINUTE):
         await bot.slack.command("dave", "#netops", "/netdiag node-3")
     assert bot.slack.ephemerals("dave") == ()
-    assert f"{RUNS_PER_MINUTE} diagnoses per person" in (await ask(bot, "node-3", "dave")).text
+    assert f"{RUNS_PER_MINUTE} diagnoses per person" in (await send_command(bot, "node-3", "dave")).text
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
     bot.clock.tick(60)
     await bot.slack.command("dave", "#netops", "/netdiag node-3")
@@ -87,18 +87,18 @@ async def test_a_private_answer_to_a_mention_is_visible_with_or_without_a_thread
 async def test_inaccessible_conversation_gets_the_same_advice_for_every_command(bot: Bot) -> None:
     for text in ("node-3", "set node-3 net.core.somaxconn=4096 because INC-1"):
         bot.slack.faults.arm("error", "conversations.info", error="channel_not_found")
-        answer = (await ask(bot, text)).text
+        answer = (await send_command(bot, text)).text
         assert ("ask in a channel" in answer, "channel_not_found" in answer) == (True, False)
 
 
 async def test_a_form_that_opens_with_host_and_action_shows_the_current_values(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag set node-3 net.core.somaxconn=4096")
 
-    def shown() -> str:
+    def view_json() -> str:
         return "".join(json.dumps(list(view.blocks)) for view in bot.slack.views("alice"))
 
-    await bot.slack.wait_until(lambda: "net.core.somaxconn: 128" in shown())
-    assert '"initial_value": "4096"' in shown()
+    await bot.slack.wait_until(lambda: "net.core.somaxconn: 128" in view_json())
+    assert '"initial_value": "4096"' in view_json()
     assert (await bot.slack.submit_view("alice", {"wish.why": {"wish.why": "INC-1"}})).ok
     await bot.card("cw1")
     assert bot.operations.change_requests[0].params == {"key": "net.core.somaxconn", "value": "4096"}

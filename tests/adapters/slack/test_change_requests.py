@@ -16,20 +16,20 @@ from bot.core.change.guide import Target
 from bot.core.people import AccountStatus, Actor
 from tests.adapters.slack.fake_slack import DONE
 from tests.adapters.slack.test_contract import CATALOGS
-from tests.adapters.slack.test_live import ACTIONS, CATALOG, OPEN, Bot, actions, blocks_json
+from tests.adapters.slack.test_live import ACTIONS, CATALOG, PENDING_ACTIONS, Bot, actions, blocks_json
 from tests.fakes.notifications import message_text
 
-TYPED = "/netdiag set node-3 net.core.somaxconn=4096 because INC-4711"
-VALUE = f"{form.PARAMETER}value"
+SET_COMMAND = "/netdiag set node-3 net.core.somaxconn=4096 because INC-4711"
+VALUE_FIELD = f"{form.PARAMETER}value"
 
 
 async def test_typed_change_request_posts_a_card_and_claims_no_measured_effect(bot: Bot) -> None:
-    assert (await bot.slack.command("alice", "#netops", TYPED)).ok
+    assert (await bot.slack.command("alice", "#netops", SET_COMMAND)).ok
     card = await bot.card("cw1")
-    assert (card.thread_ts, actions(card)) == (None, OPEN)
+    assert (card.thread_ts, actions(card)) == (None, PENDING_ACTIONS)
     assert "“INC-4711”" in message_text(card)
     assert "its effect is not measured" in message_text(card)
-    await bot.slack.command("carol", "#netops", TYPED)
+    await bot.slack.command("carol", "#netops", SET_COMMAND)
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("carol"))
     assert f"p{card.ts.replace('.', '')}" in blocks_json(bot.slack.ephemerals("carol")[-1]), "one wish has one card"
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
@@ -41,29 +41,29 @@ async def test_typed_change_request_posts_a_card_and_claims_no_measured_effect(b
 async def test_form_keeps_its_input_until_the_request_is_accepted(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag set node-3 net.core.somaxconn=1 because INC-1")
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
-    refused = bot.slack.ephemerals("alice")[-1]
-    assert "never sets net.core.somaxconn below 128" in refused.text
-    assert (await bot.slack.click("alice", "#netops", refused.ts, form.OPEN_CHANGE_FORM)).ok
+    refusal = bot.slack.ephemerals("alice")[-1]
+    assert "never sets net.core.somaxconn below 128" in refusal.text
+    assert (await bot.slack.click("alice", "#netops", refusal.ts, form.OPEN_CHANGE_FORM)).ok
     await bot.slack.wait_until(lambda: bot.slack.views("alice"))
 
-    def shown() -> str:
+    def view_json() -> str:
         return json.dumps(list(bot.slack.views("alice")[-1].blocks), ensure_ascii=False)
 
-    await bot.slack.wait_until(lambda: "Reading the current values" not in shown())
-    assert "INC-1" in shown()
+    await bot.slack.wait_until(lambda: "Reading the current values" not in view_json())
+    assert "INC-1" in view_json()
     await bot.slack.click_view("alice", form.ACTION, "ipvs.timeouts")
-    await bot.slack.wait_until(lambda: "tcpfin 120" in shown())
+    await bot.slack.wait_until(lambda: "tcpfin 120" in view_json())
     field = f"{form.PARAMETER}tcpfin"
-    wrong = await bot.slack.submit_view("alice", {field: {field: "99999"}})
-    assert "a number from 0 to 3600" in wrong.errors[field]
+    invalid_submission = await bot.slack.submit_view("alice", {field: {field: "99999"}})
+    assert "a number from 0 to 3600" in invalid_submission.errors[field]
     await bot.slack.click_view("alice", form.ACTION, "sysctl.set")
-    await bot.slack.wait_until(lambda: "net.core.somaxconn: 128" in shown())
-    chosen = {form.TARGET: {form.TARGET: "key=net.core.somaxconn"}}
-    assert (await bot.slack.submit_view("alice", chosen | {VALUE: {VALUE: "1"}})).ok
-    await bot.slack.wait_until(lambda: "below 128" in shown())
-    assert '"initial_value": "1"' in shown()
-    assert (await bot.slack.submit_view("alice", chosen | {VALUE: {VALUE: "4096"}})).ok
-    await bot.slack.wait_until(lambda: "is waiting for approval." in shown())
+    await bot.slack.wait_until(lambda: "net.core.somaxconn: 128" in view_json())
+    selection = {form.TARGET: {form.TARGET: "key=net.core.somaxconn"}}
+    assert (await bot.slack.submit_view("alice", selection | {VALUE_FIELD: {VALUE_FIELD: "1"}})).ok
+    await bot.slack.wait_until(lambda: "below 128" in view_json())
+    assert '"initial_value": "1"' in view_json()
+    assert (await bot.slack.submit_view("alice", selection | {VALUE_FIELD: {VALUE_FIELD: "4096"}})).ok
+    await bot.slack.wait_until(lambda: "is waiting for approval." in view_json())
     assert "INC-1" in message_text(await bot.card("cw3"))
     assert bot.operations.change_requests[-1].params == {"key": "net.core.somaxconn", "value": "4096"}
 
@@ -71,8 +71,8 @@ async def test_form_keeps_its_input_until_the_request_is_accepted(bot: Bot) -> N
 async def test_a_choice_made_just_before_the_current_values_arrive_is_shown(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag propose node-3 sysctl.set")
     await bot.slack.wait_until(lambda: any("somaxconn: 128" in str(view.blocks) for view in bot.slack.views("alice")))
-    outdated = replace(bot.slack.views("alice")[-1], hash="before-the-values")
-    await bot.slack.click_view("alice", form.ACTION, "ipvs.timeouts", view=outdated)
+    stale_view = replace(bot.slack.views("alice")[-1], hash="before-the-values")
+    await bot.slack.click_view("alice", form.ACTION, "ipvs.timeouts", view=stale_view)
     await bot.slack.wait_until(lambda: "tcpfin 120" in str(bot.slack.views("alice")[-1].blocks))
 
 
@@ -87,8 +87,8 @@ async def test_incomplete_request_in_a_mention_offers_the_form(bot: Bot) -> None
 
 def test_the_form_keeps_the_arguments_of_a_script() -> None:
     arguments = {"jail": "sshd", "address": "fd00::1"}
-    asked = Command(CommandWord.PROPOSE, "node-1", ("script.run",), {"script": "unban", **arguments}, "x")
-    view = form.build_change_request_form(CATALOG, RunFormOrigin("C1"), asked)
+    command = Command(CommandWord.PROPOSE, "node-1", ("script.run",), {"script": "unban", **arguments}, "x")
+    view = form.build_change_request_form(CATALOG, RunFormOrigin("C1"), command)
     (field,) = (block["element"] for block in view["blocks"] if block.get("block_id") == form.ARGUMENTS)
     state = {form.ARGUMENTS: {form.ARGUMENTS: {"value": field["initial_value"].replace("jail=", "jail = ")}}}
     assert form.read_change_request_form(state).params == arguments
@@ -105,11 +105,11 @@ async def test_sockets_query_is_answered_in_one_short_message(bot: Bot) -> None:
 def test_change_request_form_is_valid_block_kit(catalog: Catalog) -> None:
     for action, count in product(["", *ACTIONS], [None, 0, 2, 500]):
         targets = [Target({"key": f"net.{number}", "netns": "4"}, "x" * 99) for number in range(count or 0)]
-        chosen = Command(
+        selection = Command(
             CommandWord.PROPOSE, "node-1", (action,) if action else (), {"key": "net.1", "value": "4"}, "x"
         )
-        refused = f"It is refused: {'y' * 900}"
+        refusal = f"It is refused: {'y' * 900}"
         view = form.build_change_request_form(
-            catalog, RunFormOrigin(""), chosen, None if count is None else targets, refused
+            catalog, RunFormOrigin(""), selection, None if count is None else targets, refusal
         )
         assert find_violations(view) == []

@@ -26,7 +26,7 @@ def make_propose_command(action: str, params: dict[str, str], reason: str = "") 
     return Command(CommandWord.PROPOSE, "node-3", (action,), params, reason)
 
 
-READ: dict[str, Command] = {
+VALID_COMMANDS: dict[str, Command] = {
     "": Command(CommandWord.FORM),
     "   ": Command(CommandWord.FORM),
     "help": Command(CommandWord.HELP),
@@ -103,7 +103,7 @@ READ: dict[str, Command] = {
     "Resume": Command(CommandWord.RESUME),
 }
 
-REFUSED: dict[str, str] = {
+INVALID_COMMANDS: dict[str, str] = {
     "halt": "halt REASON",
     "resume now": 'unexpected "now"',
     "node-3 lisen-queue": "no playbook lisen-queue. Did you mean listen-queue",
@@ -141,7 +141,7 @@ REFUSED: dict[str, str] = {
 
 NODE_3 = Command(CommandWord.RUN, "node-3")
 NODES = Command(CommandWord.RUN, "node-3,node-4")
-MEANT: dict[str, Command] = {
+INFORMAL_COMMANDS: dict[str, Command] = {
     "Node-3": NODE_3,
     "`node-3`": NODE_3,
     "node-3.": NODE_3,
@@ -237,7 +237,7 @@ MEANT: dict[str, Command] = {
 }
 """What people type with their thumbs, and what they meant."""
 
-ASKED_BACK: dict[str, tuple[str, ...]] = {
+AMBIGUOUS_COMMANDS: dict[str, tuple[str, ...]] = {
     "nod-3": ("node-3",),
     "is nod-3 ok": ("node-3",),
     "node-2": ("node-1", "node-3", "node-4"),
@@ -263,16 +263,16 @@ ASKED_BACK: dict[str, tuple[str, ...]] = {
 """What is never guessed: a host that does not exist, and whatever changes something."""
 
 
-@pytest.mark.parametrize(("text", "command"), MEANT.items(), ids=MEANT)
+@pytest.mark.parametrize(("text", "command"), INFORMAL_COMMANDS.items(), ids=INFORMAL_COMMANDS)
 def test_sloppy_input_is_parsed_as_the_intended_command(text: str, command: Command) -> None:
     assert parse_command(text, PLAYBOOKS, TARGETS) == command
 
 
-@pytest.mark.parametrize(("text", "meant"), ASKED_BACK.items(), ids=ASKED_BACK)
+@pytest.mark.parametrize(("text", "meant"), AMBIGUOUS_COMMANDS.items(), ids=AMBIGUOUS_COMMANDS)
 def test_ambiguous_input_raises_with_suggestions(text: str, meant: tuple[str, ...]) -> None:
-    with pytest.raises(AmbiguousCommand) as asked:
+    with pytest.raises(AmbiguousCommand) as raised:
         parse_command(text, PLAYBOOKS, TARGETS)
-    assert set(asked.value.suggestions) == set(meant)
+    assert set(raised.value.suggestions) == set(meant)
 
 
 THREAD = ThreadSubject("node-3", "node-3 listen-queue port=1", "node-3")
@@ -304,14 +304,14 @@ def test_what_changed_in_a_thread_targets_its_host_and_is_not_a_diagnosis() -> N
 
 
 def test_a_thread_about_several_hosts_supplies_none_to_a_change() -> None:
-    several = ThreadSubject("all", "all")
-    assert parse_command("queues", PLAYBOOKS, TARGETS, several).target == "all"
-    assert parse_command("restart nginx because x", PLAYBOOKS, TARGETS, several).target == ""
+    multi_host_thread = ThreadSubject("all", "all")
+    assert parse_command("queues", PLAYBOOKS, TARGETS, multi_host_thread).target == "all"
+    assert parse_command("restart nginx because x", PLAYBOOKS, TARGETS, multi_host_thread).target == ""
     with pytest.raises(RequestError):
-        parse_command("silence for 2h because x", PLAYBOOKS, TARGETS, several)
+        parse_command("silence for 2h because x", PLAYBOOKS, TARGETS, multi_host_thread)
 
 
-SPANS: dict[str, tuple[int, str]] = {
+PAUSE_CASES: dict[str, tuple[int, str]] = {
     "2h the move": (7_200, "the move"),
     "for 2h because of the move": (7_200, "of the move"),
     "1h 30min 2 racks move": (5_400, "2 racks move"),
@@ -320,17 +320,17 @@ SPANS: dict[str, tuple[int, str]] = {
 }
 
 
-@pytest.mark.parametrize(("text", "expected"), SPANS.items(), ids=SPANS)
+@pytest.mark.parametrize(("text", "expected"), PAUSE_CASES.items(), ids=PAUSE_CASES)
 def test_pause_duration_and_reason_are_parsed(text: str, expected: tuple[int, str]) -> None:
     assert parse_pause(text) == expected
 
 
-@pytest.mark.parametrize(("text", "command"), READ.items(), ids=READ)
+@pytest.mark.parametrize(("text", "command"), VALID_COMMANDS.items(), ids=VALID_COMMANDS)
 def test_valid_commands_are_parsed(text: str, command: Command) -> None:
     assert parse_command(text, PLAYBOOKS, TARGETS) == command
 
 
-@pytest.mark.parametrize(("text", "hint"), REFUSED.items(), ids=lambda value: value[:20])
+@pytest.mark.parametrize(("text", "hint"), INVALID_COMMANDS.items(), ids=lambda value: value[:20])
 def test_invalid_command_is_rejected_with_a_hint(text: str, hint: str) -> None:
     with pytest.raises(RequestError, match=re.escape(hint)):
         parse_command(text, PLAYBOOKS, TARGETS)
@@ -345,13 +345,15 @@ def test_host_named_like_a_command_is_parsed_as_a_host() -> None:
     "word", ["set", "timeouts", "prune", "restart", "propose", "sockets", "queues", "undo", "sysctl"]
 )
 def test_hosts_and_playbooks_take_precedence_over_newer_command_names(word: str) -> None:
-    for typed in (word, word.title()):
-        assert parse_command(typed, PLAYBOOKS, (word,)) == Command(CommandWord.RUN, word)
-        found = parse_command(f"{typed} node-3", (word,), TARGETS)
-        assert found == Command(CommandWord.RUN, "node-3", (word,))
+    for spelling in (word, word.title()):
+        assert parse_command(spelling, PLAYBOOKS, (word,)) == Command(CommandWord.RUN, word)
+        command = parse_command(f"{spelling} node-3", (word,), TARGETS)
+        assert command == Command(CommandWord.RUN, "node-3", (word,))
 
 
-@pytest.mark.parametrize("text", [text for text, command in READ.items() if command.word is CommandWord.PROPOSE])
+@pytest.mark.parametrize(
+    "text", [text for text, command in VALID_COMMANDS.items() if command.word is CommandWord.PROPOSE]
+)
 def test_change_request_round_trips_through_format_and_parse(text: str) -> None:
     command = parse_command(text, PLAYBOOKS, TARGETS)
     assert parse_command(command.to_text().removeprefix("/netdiag "), PLAYBOOKS, TARGETS) == command
@@ -373,8 +375,8 @@ REFERENCES = {
 
 @pytest.mark.parametrize(("text", "expected"), REFERENCES.items(), ids=REFERENCES)
 def test_a_reason_keeps_names_instead_of_ids(text: str, expected: str) -> None:
-    shown = resolve_references(text, {"U0BOB": "bob", "C0NET": "netops"})
-    assert parse_command(f"halt {shown}", PLAYBOOKS, TARGETS) == Command(CommandWord.HALT, rest=expected)
+    resolved_text = resolve_references(text, {"U0BOB": "bob", "C0NET": "netops"})
+    assert parse_command(f"halt {resolved_text}", PLAYBOOKS, TARGETS) == Command(CommandWord.HALT, rest=expected)
 
 
 WORDS = st.text("abcxyz-.*0189", min_size=1, max_size=12)
@@ -392,7 +394,7 @@ def test_run_command_round_trips_through_format_and_parse(
 ADVICE = re.compile(
     r"did you mean|\b(write|use|give|shorten|close or remove|name a host|list them|needs|use set)\b", re.IGNORECASE
 )
-TYPED = st.lists(
+ARBITRARY_INPUT = st.lists(
     st.sampled_from(
         [*TARGETS, *PLAYBOOKS, *BY_NAME, "nod-3", "and", ",", "is", "ok?", "port=1", "`", "'", '"', "2h", "for"]
     )
@@ -401,10 +403,10 @@ TYPED = st.lists(
 ).map(" ".join)
 
 
-CHANGING = ("halt", "resume", "unsilence", "silence", "sweep")
+MUTATING_COMMANDS = ("halt", "resume", "unsilence", "silence", "sweep")
 
 
-@given(TYPED)
+@given(ARBITRARY_INPUT)
 def test_arbitrary_text_is_parsed_or_rejected_with_advice(text: str) -> None:
     try:
         word = parse_command(text, PLAYBOOKS, TARGETS).word
@@ -414,21 +416,21 @@ def test_arbitrary_text_is_parsed_or_rejected_with_advice(text: str) -> None:
     assert (
         not error_text or ADVICE.search(error_text) or any(spec.usage in error_text for spec in COMMANDS if spec.name)
     ), error_text
-    assert word not in CHANGING or word in text.lower().split()[0], "what changes something stands first"
+    assert word not in MUTATING_COMMANDS or word in text.lower().split()[0], "what changes something stands first"
 
 
-VALID = sorted({*READ, *MEANT, *IN_THREAD})
+VALID_INPUTS = sorted({*VALID_COMMANDS, *INFORMAL_COMMANDS, *IN_THREAD})
 NOISE = st.sampled_from([*"*_~`'\"=,!?<>|&[] ", "<http://a|", "because", "again"]) | st.text(max_size=3)
 THREADS = st.sampled_from([None, THREAD])
 
 
 @settings(derandomize=True, max_examples=600)
-@given(st.sampled_from(VALID), st.lists(st.tuples(st.integers(0, 60), NOISE), max_size=4), THREADS)
+@given(st.sampled_from(VALID_INPUTS), st.lists(st.tuples(st.integers(0, 60), NOISE), max_size=4), THREADS)
 def test_a_damaged_command_raises_nothing_but_a_request_error(
     text: str, edits: list[tuple[int, str]], thread: ThreadSubject | None
 ) -> None:
-    for place, noise in edits:
-        text = text[:place] + noise + text[place:]
+    for position, noise in edits:
+        text = text[:position] + noise + text[position:]
     with suppress(RequestError):
         assert parse_command(text, PLAYBOOKS, TARGETS, thread).to_text().startswith("/netdiag")
 
@@ -436,11 +438,11 @@ def test_a_damaged_command_raises_nothing_but_a_request_error(
 @pytest.mark.parametrize("extra", ["xylophone", "zq7", "zq=7", "77q"])
 def test_extra_word_is_never_silently_dropped(extra: str) -> None:
     dropped = []
-    for words, thread in product(map(str.split, VALID), [None, THREAD]):
-        for place in range(len(words) + 1):
-            text = " ".join([*words[:place], extra, *words[place:]])
+    for words, thread in product(map(str.split, VALID_INPUTS), [None, THREAD]):
+        for position in range(len(words) + 1):
+            text = " ".join([*words[:position], extra, *words[position:]])
             with suppress(RequestError):
                 command = parse_command(text, PLAYBOOKS, TARGETS, thread)
-                kept = (command.to_text(), *command.ignored, *map("=".join, command.params.items()))
-                dropped += [] if extra in " ".join(kept) else [text]
+                parsed_parts = (command.to_text(), *command.ignored, *map("=".join, command.params.items()))
+                dropped += [] if extra in " ".join(parsed_parts) else [text]
     assert dropped == []

@@ -25,7 +25,7 @@ from netdiag_demo.slack import LocalSlack
 from tests.adapters.slack import outcomes
 from tests.fakes.notifications import message_text
 
-NAMED = [spec for spec in COMMANDS if spec.name]
+NAMED_COMMANDS = [spec for spec in COMMANDS if spec.name]
 REQUESTS = outcomes.read_requests(Path(__file__).with_name("requests.txt"))
 NEW_USER_REQUESTS = yaml.safe_load(Path(__file__).with_name("new_user_requests.yaml").read_text("utf-8"))
 LABEL_ANSWERED_BY = {
@@ -62,12 +62,12 @@ def test_each_phrasing_has_the_expected_outcome(text: str, expected: str) -> Non
     assert outcomes.describe_outcome(text) == expected
 
 
-@pytest.mark.parametrize("spec", [spec for spec in NAMED if spec.name != "again"], ids=lambda spec: spec.name)
+@pytest.mark.parametrize("spec", [spec for spec in NAMED_COMMANDS if spec.name != "again"], ids=lambda spec: spec.name)
 def test_help_example_parses_as_its_own_command(spec: CommandSpec) -> None:
     assert find_spec(parse_command(spec.example, outcomes.PLAYBOOKS, outcomes.HOSTS, outcomes.THREAD)) is spec
 
 
-@pytest.mark.parametrize("spec", NAMED, ids=lambda spec: spec.name)
+@pytest.mark.parametrize("spec", NAMED_COMMANDS, ids=lambda spec: spec.name)
 def test_help_label_is_understood_as_its_own_command(spec: CommandSpec) -> None:
     thread = outcomes.THREAD if "thread" in spec.label else None
 
@@ -95,16 +95,22 @@ async def slack(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Local
     write_yaml(inventory / "sweeps.yaml", {"sweeps": {"nightly": {"every": "24h", "target": "all", "owner": "bob"}}})
     stop = asyncio.Event()
     ready = asyncio.Event()
-    async with await LocalSlack.start(rates=False) as local:
-        write_policy(inventory, {name: {"slack": local.people[name]} for name in ("alice", "bob")}, "never")
-        given = {"slack_bot_token": local.bot_token, "slack_app_token": local.app_token, "slack_api_url": local.api_url}
-        settings = load_settings({"state": home / "state", "inventory": inventory} | given, environ={"HOME": str(home)})
+    async with await LocalSlack.start(rates=False) as local_slack:
+        write_policy(inventory, {name: {"slack": local_slack.people[name]} for name in ("alice", "bob")}, "never")
+        slack_settings = {
+            "slack_bot_token": local_slack.bot_token,
+            "slack_app_token": local_slack.app_token,
+            "slack_api_url": local_slack.api_url,
+        }
+        settings = load_settings(
+            {"state": home / "state", "inventory": inventory} | slack_settings, environ={"HOME": str(home)}
+        )
         async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
             tasks.create_task(run_bot(app, stop=stop, ready=ready))
             async with asyncio.timeout(60):
                 await ready.wait()
             try:
-                yield local
+                yield local_slack
             finally:
                 stop.set()
 
@@ -123,7 +129,7 @@ async def find_answer(slack: LocalSlack, user: str, text: str) -> str:
 
 
 @pytest.mark.asyncio(loop_scope="module")
-@pytest.mark.parametrize("spec", NAMED, ids=lambda spec: spec.name)
+@pytest.mark.parametrize("spec", NAMED_COMMANDS, ids=lambda spec: spec.name)
 async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: LocalSlack, spec: CommandSpec) -> None:
     text = {
         "propose": "propose web-1 module.load module=tcp_bbr because INC-42",
@@ -132,15 +138,15 @@ async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: Loc
     }.get(spec.name, spec.example)
     if "{id}" in text:
         await find_answer(slack, "bob", "silence lb-1 for 1h because test")
-        listed = await find_answer(slack, "bob", "silences")
-        text = text.format(id=re.findall(r"\bs[0-9a-f]{6}\b", listed)[0])
+        silences_text = await find_answer(slack, "bob", "silences")
+        text = text.format(id=re.findall(r"\bs[0-9a-f]{6}\b", silences_text)[0])
     answers = {user: await find_answer(slack, user, text) for user in ("dave", "carol", "bob")}
     # A timeline's events quote the refusals of earlier commands.
     answers = {user: answer.partition(" Events ")[0] for user, answer in answers.items()}
     refusals = ("guest", "access policy", "approver")
-    admitted = {user for user, answer in answers.items() if not any(word in answer for word in refusals)}
+    allowed_users = {user for user, answer in answers.items() if not any(word in answer for word in refusals)}
     expected = {Access.GUEST: {"dave", "carol", "bob"}, Access.MEMBER: {"carol", "bob"}}.get(spec.access, {"bob"})
-    assert admitted == expected, answers
+    assert allowed_users == expected, answers
 
 
 @pytest.mark.asyncio(loop_scope="module")
@@ -153,5 +159,5 @@ async def test_a_command_admits_exactly_the_users_of_its_access_level(slack: Loc
         ("history web-1 somaxcon", "did you mean"),
     ],
 )
-async def test_the_usual_terms_are_answered(slack: LocalSlack, text: str, answer: str) -> None:
+async def test_common_technical_terms_get_a_relevant_answer(slack: LocalSlack, text: str, answer: str) -> None:
     assert answer in await find_answer(slack, "bob", text)

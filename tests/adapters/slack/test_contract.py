@@ -12,7 +12,7 @@ from jsonschema import Draft7Validator
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.outbound.api import SlackApi
-from bot.adapters.slack.outbound.call_queue import PER_MINUTE
+from bot.adapters.slack.outbound.call_queue import CALLS_PER_MINUTE
 from bot.adapters.slack.session import SCOPES, clean_environment
 from bot.adapters.slack.views import answers as talk
 from bot.adapters.slack.views import home
@@ -35,7 +35,7 @@ from tests.fakes.store import MemoryStore
 ROOT = Path(__file__).parents[3]
 CONTRACT = ROOT.parent / "shared" / "contract" / "slack"
 needs_contract = pytest.mark.skipif(not CONTRACT.exists(), reason="Slack's contract data is not beside this checkout")
-DOCUMENT: dict[str, Any] = yaml.safe_load(MANIFEST.read_text("utf-8"))
+MANIFEST_DATA: dict[str, Any] = yaml.safe_load(MANIFEST.read_text("utf-8"))
 
 METHODS: dict[str, frozenset[str]] = {
     # every Web API method that the bot calls, with the scopes requested for it
@@ -56,39 +56,39 @@ METHODS: dict[str, frozenset[str]] = {
     "views.update": frozenset(),
     "views.publish": frozenset(),
 }
-FEATURES = frozenset({"commands", "app_mentions:read"})
+FEATURE_SCOPES = frozenset({"commands", "app_mentions:read"})
 """Scopes that no Web API method needs, but the slash command and the mention event do."""
 
 
-def reference(method: str) -> dict[str, Any]:
-    found: dict[str, Any] = json.loads((CONTRACT / "api-ref" / "methods" / f"{method}.json").read_text("utf-8"))
-    return found
+def load_reference(method: str) -> dict[str, Any]:
+    document: dict[str, Any] = json.loads((CONTRACT / "api-ref" / "methods" / f"{method}.json").read_text("utf-8"))
+    return document
 
 
 def test_manifest_requests_exactly_the_scopes_checked_at_startup() -> None:
-    assert frozenset(DOCUMENT["oauth_config"]["scopes"]["bot"]) == SCOPES
+    assert frozenset(MANIFEST_DATA["oauth_config"]["scopes"]["bot"]) == SCOPES
 
 
 def test_the_scopes_are_exactly_what_the_calls_and_features_need() -> None:
-    assert frozenset().union(*METHODS.values(), FEATURES) == SCOPES
+    assert frozenset().union(*METHODS.values(), FEATURE_SCOPES) == SCOPES
 
 
 @needs_contract
 @pytest.mark.parametrize("method", METHODS)
-def test_each_scope_is_one_that_the_method_names(method: str) -> None:
-    assert METHODS[method] <= frozenset(reference(method)["scope"].get("bot", ()))
-    assert bool(METHODS[method]) == bool(reference(method)["scope"].get("bot"))
+def test_method_scopes_match_the_api_reference(method: str) -> None:
+    assert METHODS[method] <= frozenset(load_reference(method)["scope"].get("bot", ()))
+    assert bool(METHODS[method]) == bool(load_reference(method)["scope"].get("bot"))
 
 
 @needs_contract
-@pytest.mark.parametrize("method", PER_MINUTE)
+@pytest.mark.parametrize("method", CALLS_PER_MINUTE)
 def test_rate_limit_of_each_method_matches_its_tier(method: str) -> None:
-    assert PER_MINUTE[method] == {"t2": 20, "t3": 50, "t4": 100}[reference(method)["rate_limits"]]
+    assert CALLS_PER_MINUTE[method] == {"t2": 20, "t3": 50, "t4": 100}[load_reference(method)["rate_limits"]]
 
 
-def sample(name: str) -> dict[str, Any]:
-    found: dict[str, Any] = json.loads((CONTRACT / "java-samples" / f"{name}.json").read_text("utf-8"))
-    return found
+def load_sample(name: str) -> dict[str, Any]:
+    document: dict[str, Any] = json.loads((CONTRACT / "java-samples" / f"{name}.json").read_text("utf-8"))
+    return document
 
 
 @needs_contract
@@ -97,41 +97,41 @@ def test_simulated_enterprise_payloads_use_only_real_slack_fields(everywhere: bo
     acme = Organization(org_wide_install=everywhere, teams={"U0BOB": "T0SALES"})
     person = {"id": "U0BOB", "team_id": "T0LOCAL"}
     reply = acme.shape_reply("users.info", {"user": person})["user"]
-    known = sample("api/users.info")["user"]
-    assert reply.keys() <= known.keys()
-    assert reply["enterprise_user"].keys() <= known["enterprise_user"].keys()
-    assert acme.shape_reply("auth.test", {}).keys() <= sample("api/auth.test").keys()
-    assert acme.shape_payload("slash_commands", {}).keys() <= sample("app-backend/SlashCommandPayload").keys()
+    real_payload = load_sample("api/users.info")["user"]
+    assert reply.keys() <= real_payload.keys()
+    assert reply["enterprise_user"].keys() <= real_payload["enterprise_user"].keys()
+    assert acme.shape_reply("auth.test", {}).keys() <= load_sample("api/auth.test").keys()
+    assert acme.shape_payload("slash_commands", {}).keys() <= load_sample("app-backend/SlashCommandPayload").keys()
     click = acme.shape_payload("interactive", {"team": {"id": "T0LOCAL"}, "user": person})
-    known = sample("app-backend/BlockActionPayload") | {"is_enterprise_install": everywhere}
-    assert click.keys() <= known.keys()
-    assert click["enterprise"].keys() <= known["enterprise"].keys()
-    assert (click["team"] or {}).keys() <= known["team"].keys()
+    real_payload = load_sample("app-backend/BlockActionPayload") | {"is_enterprise_install": everywhere}
+    assert click.keys() <= real_payload.keys()
+    assert click["enterprise"].keys() <= real_payload["enterprise"].keys()
+    assert (click["team"] or {}).keys() <= real_payload["team"].keys()
     event = {"authorizations": [{"team_id": "T0LOCAL"}], "event": {"user": "U0BOB", "team": "T0LOCAL"}}
     mention = acme.shape_payload("events_api", event)
-    known = sample("events/AppMentionPayload")
-    assert mention.keys() <= known.keys()
-    assert mention["event"].keys() <= known["event"].keys()
-    assert mention["authorizations"][0].keys() <= known["authorizations"][0].keys()
+    real_payload = load_sample("events/AppMentionPayload")
+    assert mention.keys() <= real_payload.keys()
+    assert mention["event"].keys() <= real_payload["event"].keys()
+    assert mention["authorizations"][0].keys() <= real_payload["authorizations"][0].keys()
 
 
 @needs_contract
 def test_manifest_matches_the_slack_schema() -> None:
     schema = json.loads((CONTRACT / "manifest" / "schemas" / "manifest.schema.2.0.0.json").read_text("utf-8"))
-    assert [error.message for error in Draft7Validator(schema).iter_errors(DOCUMENT)] == []
+    assert [error.message for error in Draft7Validator(schema).iter_errors(MANIFEST_DATA)] == []
 
 
 def test_the_manifest_keeps_within_the_limits_of_slash_commands() -> None:
-    for command in DOCUMENT["features"]["slash_commands"]:
+    for command in MANIFEST_DATA["features"]["slash_commands"]:
         assert command["command"].startswith("/")
         assert len(command["command"]) <= 32
         assert len(command["description"]) <= 2000
-    assert DOCUMENT["settings"]["socket_mode_enabled"]
-    assert DOCUMENT["settings"]["interactivity"]["is_enabled"]
-    assert "message.channels" not in DOCUMENT["settings"]["event_subscriptions"]["bot_events"]
+    assert MANIFEST_DATA["settings"]["socket_mode_enabled"]
+    assert MANIFEST_DATA["settings"]["interactivity"]["is_enabled"]
+    assert "message.channels" not in MANIFEST_DATA["settings"]["event_subscriptions"]["bot_events"]
 
 
-async def exercise(slack: LocalSlack) -> None:
+async def exercise_all_features(slack: LocalSlack) -> None:
     """Use every feature of the bot, so that it makes every call it can."""
     clock = FakeClock()
     bot = make_bot(slack, MemoryStore(clock), clock, audit_channel="C0AUDIT")
@@ -167,14 +167,14 @@ async def test_every_argument_of_every_call_is_in_the_reference() -> None:
     groups = (UserGroup("S0GROUP", "oncall", "On call", ("U0BOB",)),)
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST, usergroups=groups) as slack:
         async with asyncio.timeout(60):
-            await exercise(slack)
+            await exercise_all_features(slack)
         calls = slack.calls
-    seen = {call.method for call in calls}
-    assert seen - set(METHODS) == set()
-    assert set(METHODS) - seen == set(), "not exercised"
+    called_methods = {call.method for call in calls}
+    assert called_methods - set(METHODS) == set()
+    assert set(METHODS) - called_methods == set(), "not exercised"
     for call in calls:
-        known = set(reference(call.method)["args"]["properties"])
-        assert set(call.args) - known == set(), call.method
+        documented_args = set(load_reference(call.method)["args"]["properties"])
+        assert set(call.args) - documented_args == set(), call.method
         if "chat.post" in call.method or call.method == "chat.update":
             assert call.args.get("text")
 
@@ -193,10 +193,10 @@ CATALOGS = {
 @pytest.mark.parametrize("catalog", CATALOGS.values(), ids=CATALOGS)
 @pytest.mark.parametrize("filled", [None, Command(CommandWord.RUN, "node-1", ("listen-queue",), {"port": "443"})])
 def test_form_is_valid_block_kit_for_any_inventory(catalog: talk.Catalog, filled: Command | None) -> None:
-    shown = form.build_run_form(catalog, form.RunFormOrigin("C1", "1.1"), filled)
-    assert find_violations(shown) == []
-    assert find_unescaped_markup("", shown["blocks"]) == []
-    assert form.read_form_origin(shown["private_metadata"]) == form.RunFormOrigin("C1", "1.1")
+    view = form.build_run_form(catalog, form.RunFormOrigin("C1", "1.1"), filled)
+    assert find_violations(view) == []
+    assert find_unescaped_markup("", view["blocks"]) == []
+    assert form.read_form_origin(view["private_metadata"]) == form.RunFormOrigin("C1", "1.1")
 
 
 def test_the_form_searches_where_there_are_too_many_targets_to_list() -> None:
@@ -245,16 +245,16 @@ def test_parameters_in_the_form_are_read_like_typed_ones() -> None:
 def test_pods_option_in_the_form_cannot_be_combined_with_others(
     playbooks: tuple[str, ...], params: str, expected: Command | str
 ) -> None:
-    shown = form.build_run_form(CATALOGS["small"], form.RunFormOrigin("C1"), Command(CommandWord.PODS, "node-1"))
-    assert "Equivalent command: /netdiag node-1 pods" in str(shown["blocks"])
-    assert shown["blocks"][1]["element"]["initial_options"][0]["value"] == "pods"
+    view = form.build_run_form(CATALOGS["small"], form.RunFormOrigin("C1"), Command(CommandWord.PODS, "node-1"))
+    assert "Equivalent command: /netdiag node-1 pods" in str(view["blocks"])
+    assert view["blocks"][1]["element"]["initial_options"][0]["value"] == "pods"
     state = {
         form.TARGET: {form.TARGET: {"selected_option": {"value": "node-1"}}},
         form.PLAYBOOKS: {form.PLAYBOOKS: {"selected_options": [{"value": name} for name in playbooks]}},
         form.PARAMS: {form.PARAMS: {"value": params}},
     }
-    filled = form.read_run_form(state, CATALOGS["small"])
-    assert filled.command == expected if isinstance(expected, Command) else expected in filled.errors
+    submission = form.read_run_form(state, CATALOGS["small"])
+    assert submission.command == expected if isinstance(expected, Command) else expected in submission.errors
 
 
 @pytest.mark.parametrize("metadata", ["", "null", "[]", '{"channel": 1, "x": 2}', "{"])
@@ -268,7 +268,7 @@ def test_home_view_is_valid_with_any_number_of_pending_changes() -> None:
         assert find_violations(home.build_home_view(records, runs if records else [], SweepList(), (), START)) == []
 
 
-def test_the_home_begins_with_the_fix_for_the_worst_fault() -> None:
+def test_home_tab_lists_the_fix_for_the_most_severe_fault_first() -> None:
     soon = format_timestamp(START + timedelta(minutes=10))
     leak = make_pending_record(
         build_change(id="c1", action="service.restart", because="legacy-api leaks connections", expires=soon)

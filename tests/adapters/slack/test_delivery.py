@@ -7,7 +7,7 @@ from math import ceil
 import pytest
 
 from bot.adapters.slack.errors import SlackBusy
-from bot.adapters.slack.outbound.call_queue import MESSAGE, RATE_LIMITS, CallQueue, Urgency
+from bot.adapters.slack.outbound.call_queue import POST_MESSAGE_METHOD, RATE_LIMITS, CallQueue, Urgency
 from bot.adapters.slack.outbound.throttle import EditThrottle
 from bot.core.report.request import RunProgress
 from netdiag_demo.slack import LocalSlack
@@ -19,43 +19,43 @@ from tests.fakes.store import MemoryStore
 
 
 async def test_burst_from_four_users_loses_and_duplicates_no_messages() -> None:
-    done = await burst(speed=100)
-    assert done.expected >= 20
-    assert (done.lost, done.duplicated, done.stale, done.refused) == ((), (), (), ())
+    result = await burst(speed=100)
+    assert result.expected >= 20
+    assert (result.lost, result.duplicated, result.stale, result.refused) == ((), (), (), ())
 
 
 async def test_delayed_result_is_delivered_after_a_restart() -> None:
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
         clock = FakeClock()
-        first = make_bot(slack, MemoryStore(clock), clock)
-        first.front._tuning = replace(first.front._tuning, drain_seconds=0)
+        first_bot = make_bot(slack, MemoryStore(clock), clock)
+        first_bot.front._tuning = replace(first_bot.front._tuning, drain_seconds=0)
 
-        async def put_off() -> None:
+        async def rate_limit_posts() -> None:
             await slack.wait_until(lambda: slack.messages("#netops"))
             for method in ("chat.update", "chat.postMessage"):
                 slack.faults.arm("rate_limit", method, retry_after=1_000_000)
 
-        first.operations.during_run = put_off
-        await first.start()
+        first_bot.operations.during_run = rate_limit_posts
+        await first_bot.start()
         try:
             await slack.command("alice", "#netops", "/netdiag node-3")
-            await slack.wait_until(lambda: first.store.memory.get(("slack-post", "run:r1")))
+            await slack.wait_until(lambda: first_bot.store.memory.get(("slack-post", "run:r1")))
         finally:
-            await first.end()
+            await first_bot.end()
         (progress,) = slack.messages("#netops")
         slack.faults.disarm()
-        second = make_bot(slack, first.store, clock)
-        await second.start()
+        restarted_bot = make_bot(slack, first_bot.store, clock)
+        await restarted_bot.start()
         try:
             await slack.wait_until(lambda: slack.messages("#netops") != (progress,))
             (result,) = slack.messages("#netops")
             assert "restarted" not in blocks_json(result)
-            await second.card("c10aaaa")
+            await restarted_bot.card("c10aaaa")
         finally:
-            await second.end()
+            await restarted_bot.end()
 
 
-class Time:
+class InstantClock:
     """A time that passes when somebody sleeps, and then at once."""
 
     def __init__(self) -> None:
@@ -68,97 +68,99 @@ class Time:
 
 
 @pytest.fixture
-def time() -> Time:
-    return Time()
+def time() -> InstantClock:
+    return InstantClock()
 
 
 @pytest.fixture
-def queue(time: Time) -> CallQueue:
+def queue(time: InstantClock) -> CallQueue:
     return CallQueue(lambda: time.now, time.sleep)
 
 
-async def test_a_channel_gets_a_short_burst_and_then_a_message_a_second(queue: CallQueue, time: Time) -> None:
-    burst_ = int(RATE_LIMITS[MESSAGE].burst)
-    for _ in range(burst_):
-        await queue.acquire(MESSAGE, "C1")
+async def test_a_channel_gets_a_short_burst_and_then_a_message_a_second(queue: CallQueue, time: InstantClock) -> None:
+    burst_size = int(RATE_LIMITS[POST_MESSAGE_METHOD].burst)
+    for _ in range(burst_size):
+        await queue.acquire(POST_MESSAGE_METHOD, "C1")
     assert time.now == 0
     for _ in range(10):
-        await queue.acquire(MESSAGE, "C1")
+        await queue.acquire(POST_MESSAGE_METHOD, "C1")
     assert time.now == pytest.approx(10)
-    await queue.acquire(MESSAGE, "C2")
+    await queue.acquire(POST_MESSAGE_METHOD, "C2")
     assert time.now == pytest.approx(10), "another channel does not wait"
 
 
 async def test_urgent_call_overtakes_queued_detail_calls() -> None:
-    ticks = ManualClock()
-    went = list[str]()
-    queue = CallQueue(lambda: ticks.now, ticks.sleep)
+    clock = ManualClock()
+    call_order = list[str]()
+    queue = CallQueue(lambda: clock.now, clock.sleep)
 
     async def call(name: str, urgency: Urgency) -> None:
-        await queue.acquire(MESSAGE, "C1", urgency)
-        went.append(name)
+        await queue.acquire(POST_MESSAGE_METHOD, "C1", urgency)
+        call_order.append(name)
 
-    for _ in range(int(RATE_LIMITS[MESSAGE].burst)):
-        await queue.acquire(MESSAGE, "C1")
+    for _ in range(int(RATE_LIMITS[POST_MESSAGE_METHOD].burst)):
+        await queue.acquire(POST_MESSAGE_METHOD, "C1")
     async with asyncio.TaskGroup() as tasks:
         for number in range(4):
             tasks.create_task(call(f"detail {number}", Urgency.DETAIL))
-        await ticks.advance(0)
+        await clock.advance(0)
         tasks.create_task(call("card", Urgency.RESULT))
-        while len(went) < 5:
-            await ticks.advance(0.5)
-    assert went == ["card", *(f"detail {number}" for number in range(4))]
+        while len(call_order) < 5:
+            await clock.advance(0.5)
+    assert call_order == ["card", *(f"detail {number}" for number in range(4))]
     assert queue.waiting == 0
 
 
-async def test_the_answer_to_a_click_does_not_wait_for_the_cards_of_many_changes(queue: CallQueue, time: Time) -> None:
+async def test_the_answer_to_a_click_does_not_wait_for_the_cards_of_many_changes(
+    queue: CallQueue, time: InstantClock
+) -> None:
     async with asyncio.TaskGroup() as tasks:
         cards = [tasks.create_task(queue.acquire("chat.update")) for _ in range(30)]
         while time.now == 0:
             await asyncio.sleep(0)
-        before = time.now
+        start_time = time.now
         await queue.acquire("chat.update", urgency=Urgency.ANSWER)
-        assert time.now == before
+        assert time.now == start_time
         assert not all(card.done() for card in cards)
 
 
-async def test_retry_after_blocks_only_the_affected_method(queue: CallQueue, time: Time) -> None:
+async def test_retry_after_blocks_only_the_affected_method(queue: CallQueue, time: InstantClock) -> None:
     queue.block_method("chat.update", "C1", 30)
     assert not queue.has_capacity("chat.update")
     with pytest.raises(SlackBusy):
         await queue.acquire("chat.update", "C2", max_wait=5)
-    await queue.acquire(MESSAGE, "C1")
+    await queue.acquire(POST_MESSAGE_METHOD, "C1")
     assert time.now == 0
     await queue.acquire("chat.update", "C2")
     assert time.now == pytest.approx(30)
 
 
 async def test_progress_uses_at_most_half_of_the_edit_budget(queue: CallQueue) -> None:
-    shown = 0
+    edit_count = 0
     while queue.has_capacity("chat.update"):
         await queue.acquire("chat.update")
-        shown += 1
-    assert shown == ceil(RATE_LIMITS["chat.update"].burst / 2)
+        edit_count += 1
+    assert edit_count == ceil(RATE_LIMITS["chat.update"].burst / 2)
 
 
-async def test_delayed_progress_edit_shows_the_latest_state(time: Time) -> None:
-    shown: list[int] = []
+async def test_delayed_progress_edit_shows_the_latest_state(time: InstantClock) -> None:
+    reported_progress: list[int] = []
 
     async def edit(progress: RunProgress) -> bool:
         if time.now < 5:
             return False
-        shown.append(progress.done)
+        reported_progress.append(progress.done)
         throttle.update(RunProgress("r", 99, 99, ""))
         return True
 
     throttle = EditThrottle(edit, interval=1, sleep=time.sleep)
     throttle.update(RunProgress("r", 1, 9, ""))
     async with asyncio.TaskGroup() as tasks:
-        running = tasks.create_task(throttle.run())
+        throttle_task = tasks.create_task(throttle.run())
         while time.now < 3:
             await asyncio.sleep(0)
         throttle.update(RunProgress("r", 2, 9, ""))
-        while len(shown) < 2:
+        while len(reported_progress) < 2:
             await asyncio.sleep(0)
-        running.cancel()
-    assert shown[:2] == [2, 99]
+        throttle_task.cancel()
+    assert reported_progress[:2] == [2, 99]

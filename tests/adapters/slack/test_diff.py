@@ -31,10 +31,10 @@ async def test_a_long_answer_keeps_the_latest_changes() -> None:
     now = datetime(2030, 5, 13, tzinfo=UTC)
     changes = [ConfigChange(now, "host", "link", f"eth{n} mtu", "1500", "1400") for n in range(40)]
 
-    async def read(host: str, _since: str, _actor: Actor) -> ConfigDiff:
+    async def read_diff(host: str, _since: str, _actor: Actor) -> ConfigDiff:
         return ConfigDiff(host, now, read=True, changes=changes, missing=())
 
-    answer = await answer_diff(read, Command(CommandWord.DIFF, "web-1"), Actor("slack", "U1"))
-    shown = json.dumps(join_runs(answer.blocks), ensure_ascii=False)
-    assert (changes[-1].text in shown, changes[0].text in shown) == (True, False)
-    assert "netdiag diff web-1" in shown
+    answer = await answer_diff(read_diff, Command(CommandWord.DIFF, "web-1"), Actor("slack", "U1"))
+    blocks_json = json.dumps(join_runs(answer.blocks), ensure_ascii=False)
+    assert (changes[-1].text in blocks_json, changes[0].text in blocks_json) == (True, False)
+    assert "netdiag diff web-1" in blocks_json

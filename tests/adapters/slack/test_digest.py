@@ -40,7 +40,7 @@ from tests.core.sweep.channel import default_fleet, host_report
 from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup, join_runs
 from tests.fakes.notifications import notification_problems
 
-NEW = ("node-3", "node-4")
+NEW_HOSTS = ("node-3", "node-4")
 KEY = "sweep:nightly:2030-05-13T09:00:00Z"
 
 
@@ -49,9 +49,9 @@ def message_text(message: Message) -> str:
 
     def texts(value: Any) -> str:
         if isinstance(value, dict):
-            own = value.get("text") if isinstance(value.get("text"), str) else ""
-            rest = [texts(part) for key, part in value.items() if key != "text" or not isinstance(part, str)]
-            return " ".join([own or "", *rest])
+            direct_text = value.get("text") if isinstance(value.get("text"), str) else ""
+            child_texts = [texts(part) for key, part in value.items() if key != "text" or not isinstance(part, str)]
+            return " ".join([direct_text or "", *child_texts])
         return " ".join(texts(part) for part in value) if isinstance(value, list | tuple) else ""
 
     return " ".join(texts(join_runs(message.blocks)).split())
@@ -61,7 +61,7 @@ def digest_text(digest: Digest) -> str:
     return message_text(digest_messages(SWEEP, digest, KEY)[0])
 
 
-FULL = make_digest(
+FULL_DIGEST = make_digest(
     hosts={Status.CRITICAL: 3, Status.WARNING: 2, Status.UNKNOWN: 2, Status.OK: 193},
     items=(
         make_digest_item(
@@ -84,7 +84,7 @@ FULL = make_digest(
 
 
 def test_digest_lists_new_problems_before_resolved_and_known_ones() -> None:
-    message = digest_text(FULL)
+    message = digest_text(FULL_DIGEST)
     order = [
         "14 hosts: nginx is dropping",
         "New, critical. ",
@@ -95,8 +95,8 @@ def test_digest_lists_new_problems_before_resolved_and_known_ones() -> None:
         "Fixed",
     ]
     order += ["2 runs missed", "Still open", "Unknown", "Nightly. 200 hosts", "Suppressed"]
-    places = [message.index(part) for part in order]
-    assert places == sorted(places)
+    positions = [message.index(part) for part in order]
+    assert positions == sorted(positions)
 
 
 @pytest.mark.parametrize(
@@ -116,7 +116,7 @@ def test_digest_lists_new_problems_before_resolved_and_known_ones() -> None:
     ],
 )
 def test_digest_contains_the_expected_text(expected: str) -> None:
-    assert expected.replace(" ", "") in digest_text(FULL).replace(" ", "")
+    assert expected.replace(" ", "") in digest_text(FULL_DIGEST).replace(" ", "")
 
 
 def test_one_cause_on_many_hosts_is_one_line() -> None:
@@ -127,8 +127,8 @@ def test_one_cause_on_many_hosts_is_one_line() -> None:
 
 
 def test_unreachable_host_is_reported_as_unknown() -> None:
-    lost = make_digest(blind=FULL.blind[:1])
-    (message,) = digest_messages(SWEEP, lost, KEY)
+    unreachable_digest = make_digest(blind=FULL_DIGEST.blind[:1])
+    (message,) = digest_messages(SWEEP, unreachable_digest, KEY)
     assert message.text.startswith("node-9: could not be checked, so the state is unknown.")
     assert message_text(message).count("no route to host") + message_text(message).count("No route to host") == 1
     assert "Diagnose node-9" in message_text(message)
@@ -140,27 +140,36 @@ def test_resolved_fault_is_reported_with_its_recovery_text() -> None:
 
 
 def test_resolved_fault_does_not_hide_open_findings() -> None:
-    known = (make_open_cause(id="a", harm="their tunnels break"), make_open_cause(id="b", harm="their tunnels break"))
-    (message,) = digest_messages(SWEEP, make_digest(items=(make_digest_item(UpdateKind.RESOLVED),), open=known), KEY)
+    already_open = (
+        make_open_cause(id="a", harm="their tunnels break"),
+        make_open_cause(id="b", harm="their tunnels break"),
+    )
+    (message,) = digest_messages(
+        SWEEP, make_digest(items=(make_digest_item(UpdateKind.RESOLVED),), open=already_open), KEY
+    )
     assert message.text == "node-3: nginx accepts every connection again. 1 other finding is still open."
     assert message_text(message).count("their tunnels break") == 1
 
 
 def test_the_worst_open_problem_leads_with_its_symptoms_and_the_notification_has_the_update() -> None:
     symptoms = (Symptom(harm="clients are waiting", hosts=("node-3",)),)
-    known = make_open_cause("node-3", severity=Severity.CRITICAL, places=(make_affected_host(),), symptoms=symptoms)
+    already_open = make_open_cause(
+        "node-3", severity=Severity.CRITICAL, places=(make_affected_host(),), symptoms=symptoms
+    )
     new = make_digest_item(
         severity=Severity.WARNING, places=(make_affected_host("node-4", harm="DNS lookups are slow"),)
     )
-    (message,) = digest_messages(SWEEP, make_digest(items=(new,), open=(known,)), KEY)
-    places = [message_text(message).index(part) for part in ("nginx is dropping", "clients are waiting", "DNS lookups")]
-    assert places == sorted(places)
+    (message,) = digest_messages(SWEEP, make_digest(items=(new,), open=(already_open,)), KEY)
+    positions = [
+        message_text(message).index(part) for part in ("nginx is dropping", "clients are waiting", "DNS lookups")
+    ]
+    assert positions == sorted(positions)
     assert message.text == "node-4: DNS lookups are slow. 1 other finding is still open."
 
 
 def test_an_unreadable_host_is_announced_although_a_known_problem_leads() -> None:
     (message,) = digest_messages(
-        SWEEP, make_digest(blind=FULL.blind[:1], open=(make_open_cause(places=(make_affected_host(),)),)), KEY
+        SWEEP, make_digest(blind=FULL_DIGEST.blind[:1], open=(make_open_cause(places=(make_affected_host(),)),)), KEY
     )
     assert message.text.startswith("node-9: could not be checked.")
     assert "no route to host" in message_text(message)
@@ -168,14 +177,19 @@ def test_an_unreadable_host_is_announced_although_a_known_problem_leads() -> Non
 
 def test_each_line_has_the_manual_steps_of_its_own_destination() -> None:
     hosts = {"node-3": "10.0.0.8", "node-4": "10.0.0.9"}
-    found = [
-        host(name, Status.CRITICAL, findings=(make_finding(fingerprint=f"f-{name}", by_hand=(ManualStep(say=to),)),))
-        for name, to in hosts.items()
+    host_reports = [
+        host(
+            name,
+            Status.CRITICAL,
+            findings=(make_finding(fingerprint=f"f-{name}", by_hand=(ManualStep(say=destination),)),),
+        )
+        for name, destination in hosts.items()
     ]
     items = tuple(
-        make_digest_item(places=(make_affected_host(name, harm=f"{to} is failing"),)) for name, to in hosts.items()
+        make_digest_item(places=(make_affected_host(name, harm=f"{destination} is failing"),))
+        for name, destination in hosts.items()
     )
-    verdict, _ = words.digest_verdict(SWEEP, make_digest(items=items), make_report(*found))
+    verdict, _ = words.digest_verdict(SWEEP, make_digest(items=items), make_report(*host_reports))
     assert [[step.say for step in cause.by_hand] for cause in verdict.causes] == [["10.0.0.8"], ["10.0.0.9"]]
 
 
@@ -186,31 +200,35 @@ def test_the_message_of_an_event_counts_the_later_ones_and_never_says_resolved()
     for _ in range(8):
         fleet.run_sweep(host_report("n1"))
     faults = {(fault.host, fault.fingerprint): fault for fault in fleet.faults}
-    visit = digests[0].due - timedelta(seconds=6)
-    text = message_text(verdict_message(verdict, (), EventsSinceDiagnosis(faults=faults, diagnosed_at={"n1": visit})))
+    visit_time = digests[0].due - timedelta(seconds=6)
+    text = message_text(
+        verdict_message(verdict, (), EventsSinceDiagnosis(faults=faults, diagnosed_at={"n1": visit_time}))
+    )
     assert "Past event, warning. Dropped 600. It has happened 2 more times since." in text
 
 
 def test_a_diagnosis_that_found_an_event_is_not_edited_to_say_resolved() -> None:
     fleet = default_fleet()
-    found = host_report("n1", fleet.since_last_sweep("n1", relief="no longer dropping"))
-    fleet.run_sweep(found)
-    verdict = build_verdict(make_report(found))
-    since = EventsSinceDiagnosis(faults={(fault.host, fault.fingerprint): fault for fault in fleet.faults})
-    assert verdict_message(verdict, (), since) == verdict_message(verdict)
+    host_result = host_report("n1", fleet.since_last_sweep("n1", relief="no longer dropping"))
+    fleet.run_sweep(host_result)
+    verdict = build_verdict(make_report(host_result))
+    later_events = EventsSinceDiagnosis(faults={(fault.host, fault.fingerprint): fault for fault in fleet.faults})
+    assert verdict_message(verdict, (), later_events) == verdict_message(verdict)
 
 
 def test_an_expected_problem_that_a_later_sweep_misses_is_not_called_resolved() -> None:
     fleet = default_fleet()
-    found = host_report("n1", make_finding())
-    fleet.run_sweep(found)
+    host_result = host_report("n1", make_finding())
+    fleet.run_sweep(host_result)
     faults = {(fault.host, fault.fingerprint): close_expected_fault(fault, fault.last) for fault in fleet.faults}
-    later = {fault.fingerprint: fault.last + timedelta(minutes=15) for fault in fleet.faults}
-    since = EventsSinceDiagnosis(faults=faults, absent=frozenset(faults), absent_at=later)
-    assert "Marked as expected." in message_text(verdict_message(build_verdict(make_report(found)), (), since))
+    absent_at = {fault.fingerprint: fault.last + timedelta(minutes=15) for fault in fleet.faults}
+    later_events = EventsSinceDiagnosis(faults=faults, absent=frozenset(faults), absent_at=absent_at)
+    assert "Marked as expected." in message_text(
+        verdict_message(build_verdict(make_report(host_result)), (), later_events)
+    )
 
 
-QUIET = {
+QUIET_CASES = {
     "all well": (
         make_digest(quiet=True, hosts={Status.OK: 200}),
         "200 of 200 hosts healthy in the nightly sweep, nothing new.",
@@ -221,7 +239,7 @@ QUIET = {
     ),
     "unknown": (make_digest(quiet=True, hosts={Status.OK: 1, Status.UNKNOWN: 2}), "2 hosts are unknown."),
     "suppressed": (
-        make_digest(quiet=True, held=FULL.held),
+        make_digest(quiet=True, held=FULL_DIGEST.held),
         "Suppressed: 3 findings (worst: critical), silenced by alice",
     ),
     "faults that were seen once": (
@@ -232,20 +250,20 @@ QUIET = {
 }
 
 
-@pytest.mark.parametrize("case", QUIET)
+@pytest.mark.parametrize("case", QUIET_CASES)
 def test_a_quiet_sweep_is_one_line_that_hides_neither_faults_nor_unknown_hosts(case: str) -> None:
-    made, expected = QUIET[case]
-    message = words.quiet_message(SWEEP, made)
+    digest, expected = QUIET_CASES[case]
+    message = words.quiet_message(SWEEP, digest)
     assert expected in message_text(message)
     assert len(message.blocks) == 1
     assert find_violations(message.body()) == []
 
 
-EVERYWHERE = tuple(make_affected_host(f"node-{n}.rack-{n % 9}.example") for n in range(200))
-CROWD = make_digest(
+ALL_HOSTS_AFFECTED = tuple(make_affected_host(f"node-{n}.rack-{n % 9}.example") for n in range(200))
+HUGE_DIGEST = make_digest(
     items=tuple(
-        make_digest_item(news, id=f"f{number}", title="t" * 140, places=EVERYWHERE)
-        for news in UpdateKind
+        make_digest_item(update_kind, id=f"f{number}", title="t" * 140, places=ALL_HOSTS_AFFECTED)
+        for update_kind in UpdateKind
         for number in range(25)
     ),
     open=tuple(
@@ -260,11 +278,11 @@ CROWD = make_digest(
 
 
 @pytest.mark.parametrize(
-    "made", [FULL, CROWD, make_digest(), make_digest(hosts={})], ids=["full", "crowd", "plain", "empty"]
+    "made", [FULL_DIGEST, HUGE_DIGEST, make_digest(), make_digest(hosts={})], ids=["full", "crowd", "plain", "empty"]
 )
 def test_every_digest_fits_into_slack(made: Digest) -> None:
-    whole = make_report(*(make_faulty_host(f"node-{n}.rack-{n % 9}.example") for n in range(200)))
-    messages = [*digest_messages(SWEEP, made, KEY), *words.build_digest_thread(SWEEP, made, whole).messages]
+    report = make_report(*(make_faulty_host(f"node-{n}.rack-{n % 9}.example") for n in range(200)))
+    messages = [*digest_messages(SWEEP, made, KEY), *words.build_digest_thread(SWEEP, made, report).messages]
     messages += words.build_digest_thread(SWEEP, made, None).messages
     for message in messages:
         assert find_violations(message.body()) == []
@@ -272,11 +290,11 @@ def test_every_digest_fits_into_slack(made: Digest) -> None:
 
 
 def test_truncated_digest_is_attached_in_full_as_a_file() -> None:
-    below = words.build_digest_thread(SWEEP, CROWD, None)
-    assert len(below.files) == 1
-    assert len(below.messages) < 30, "a thread of hundreds is read by nobody"
-    assert "node-199.rack-1.example" in below.files[0].text
-    assert "o59" in below.files[0].text
+    thread = words.build_digest_thread(SWEEP, HUGE_DIGEST, None)
+    assert len(thread.files) == 1
+    assert len(thread.messages) < 30, "a thread of hundreds is read by nobody"
+    assert "node-199.rack-1.example" in thread.files[0].text
+    assert "o59" in thread.files[0].text
     assert words.build_digest_thread(SWEEP, make_digest(items=(make_digest_item(),)), None).files == ()
 
 
@@ -285,25 +303,32 @@ def test_thread_has_manual_steps_only_for_new_findings() -> None:
     other = make_finding(
         "other", fingerprint="f-node-4", harm="clients wait", by_hand=(ManualStep(say="Look", run="ss"),)
     )
-    known = make_finding("known", fingerprint="k", harm="known", by_hand=(ManualStep(say="Wait", run="sleep 1"),))
-    whole = make_report(make_faulty_host("node-3"), host("node-4", Status.CRITICAL, findings=(other, known)))
-    news = (first, make_digest_item(UpdateKind.NEW, "node-4", id="other"))
-    message = [message.text for message in words.build_digest_thread(SWEEP, make_digest(items=news), whole).messages]
-    assert message == [f"{name}: nginx is dropping about 40 connections/s. {phrases.FIX_MANUALLY}." for name in NEW]
+    already_open = make_finding(
+        "known", fingerprint="k", harm="known", by_hand=(ManualStep(say="Wait", run="sleep 1"),)
+    )
+    report = make_report(make_faulty_host("node-3"), host("node-4", Status.CRITICAL, findings=(other, already_open)))
+    new_items = (first, make_digest_item(UpdateKind.NEW, "node-4", id="other"))
+    thread_texts = [
+        thread_texts.text
+        for thread_texts in words.build_digest_thread(SWEEP, make_digest(items=new_items), report).messages
+    ]
+    assert thread_texts == [
+        f"{name}: nginx is dropping about 40 connections/s. {phrases.FIX_MANUALLY}." for name in NEW_HOSTS
+    ]
 
 
 def test_removed_host_is_reported_as_no_longer_checked() -> None:
-    away = make_digest(items=(make_digest_item(UpdateKind.REMOVED, "node-8", severity=Severity.WARNING),))
-    assert "no longer checked: node-8 (Accept queue overflows, warning)" in digest_text(away)
-    assert words.silenceable_findings(away) == ()
+    digest = make_digest(items=(make_digest_item(UpdateKind.REMOVED, "node-8", severity=Severity.WARNING),))
+    assert "no longer checked: node-8 (Accept queue overflows, warning)" in digest_text(digest)
+    assert words.silenceable_findings(digest) == ()
 
 
 def test_only_unresolved_findings_can_be_silenced() -> None:
-    calm = make_digest(items=(make_digest_item(UpdateKind.RESOLVED),))
-    assert "Silence" not in digest_text(calm)
-    assert words.silenceable_findings(calm) == ()
-    assert [ident for ident, _, _ in words.silenceable_findings(FULL)][-1] == "rp-filter-drops"
-    assert "Silence…" in digest_text(FULL)
+    resolved_digest = make_digest(items=(make_digest_item(UpdateKind.RESOLVED),))
+    assert "Silence" not in digest_text(resolved_digest)
+    assert words.silenceable_findings(resolved_digest) == ()
+    assert [finding_id for finding_id, _, _ in words.silenceable_findings(FULL_DIGEST)][-1] == "rp-filter-drops"
+    assert "Silence…" in digest_text(FULL_DIGEST)
 
 
 @pytest.mark.parametrize("text", HOSTILE_TEXTS, ids=range(len(HOSTILE_TEXTS)))
@@ -311,13 +336,13 @@ def test_nothing_that_a_host_prints_becomes_markup_in_a_digest(text: str) -> Non
     hostile = make_digest(
         items=tuple(
             make_digest_item(
-                news,
+                update_kind,
                 text or "h",
                 "other",
                 title=text,
                 places=(make_digest_item().places[0].model_copy(update={"summary": text}),),
             )
-            for news in UpdateKind
+            for update_kind in UpdateKind
         ),
         open=(
             make_open_cause(text, title=text),
@@ -332,11 +357,11 @@ def test_nothing_that_a_host_prints_becomes_markup_in_a_digest(text: str) -> Non
         missed=(text,),
         sighted=(text,),
     )
-    whole = make_report(host("node-3", Status.CRITICAL, findings=(make_finding(summary=text, cause=text),)))
+    report = make_report(host("node-3", Status.CRITICAL, findings=(make_finding(summary=text, cause=text),)))
     for message in (
         *digest_messages(SWEEP, hostile, KEY),
         words.quiet_message(SWEEP, hostile),
-        *words.build_digest_thread(SWEEP, hostile, whole).messages,
+        *words.build_digest_thread(SWEEP, hostile, report).messages,
         *words.build_digest_thread(SWEEP, hostile, None).messages,
     ):
         assert find_violations(message.body()) == []
@@ -348,38 +373,40 @@ def test_nothing_that_a_host_prints_becomes_markup_in_a_digest(text: str) -> Non
 def test_sweep_and_silence_lists_are_valid_for_arbitrary_text(text: str) -> None:
     sweep_run = SweepRun("s", NOW, RunPhase.FAILED, why=text)
     sweep = SWEEP.__class__(text or "s", SWEEP.when, "all", title=text, zone=text)
-    lined = SweepStatus(sweep, text, NOW, last_run=sweep_run, pause=Pause(text, text, text, NOW))
-    silent = Silence(text, text, text, text, text, NOW, NOW)
+    sweep_status = SweepStatus(sweep, text, NOW, last_run=sweep_run, pause=Pause(text, text, text, NOW))
+    silence = Silence(text, text, text, text, text, NOW, NOW)
     for message in (
-        plans.format_sweep_table(SweepList((lined,) * 40, text), NOW),
-        plans.format_silences((silent,) * 90),
+        plans.format_sweep_table(SweepList((sweep_status,) * 40, text), NOW),
+        plans.format_silences((silence,) * 90),
     ):
         assert find_violations(message.body()) == []
         assert find_unescaped_markup(message.text, message.blocks) == []
-    assert find_violations(plans.confirm_silence(silent).body()) == []
-    assert find_violations(plans.confirm_pause(lined).body()) == []
+    assert find_violations(plans.confirm_silence(silence).body()) == []
+    assert find_violations(plans.confirm_pause(sweep_status).body()) == []
 
 
 def test_sweep_list_shows_the_schedule_and_the_last_run() -> None:
-    message = SweepRun("nightly", NOW - timedelta(hours=2), RunPhase.POSTED, digest=FULL)
-    listed = message_text(
-        plans.format_sweep_table(SweepList((SweepStatus(SWEEP, "every 1 h", NOW, last_run=message),)), NOW)
+    last_run = SweepRun("nightly", NOW - timedelta(hours=2), RunPhase.POSTED, digest=FULL_DIGEST)
+    table_text = message_text(
+        plans.format_sweep_table(SweepList((SweepStatus(SWEEP, "every 1 h", NOW, last_run=last_run),)), NOW)
     )
-    assert "nightly: every 1 h. Last run 2 h ago: 4 updates, 1 open, 1 host unknown. Next: " in " ".join(listed.split())
+    assert "nightly: every 1 h. Last run 2 h ago: 4 updates, 1 open, 1 host unknown. Next: " in " ".join(
+        table_text.split()
+    )
 
 
 def test_silence_form_produces_the_equivalent_command() -> None:
-    offered = hush.read_silence_choices({"choices": [["a", "A thing", ["n1", "n2"]], ["b", "B" * 300, ["n3"]]]})
-    view = hush.build_silence_form(offered, hush.DigestOrigin(KEY, "C1", "1.1"))
+    choices = hush.read_silence_choices({"choices": [["a", "A thing", ["n1", "n2"]], ["b", "B" * 300, ["n3"]]]})
+    view = hush.build_silence_form(choices, hush.DigestOrigin(KEY, "C1", "1.1"))
     assert find_violations(view) == []
     assert hush.read_digest_origin(view["private_metadata"]) == hush.DigestOrigin(KEY, "C1", "1.1")
     state = {name: {name: {"selected_option": {"value": value}}} for name, value in
              ((hush.FINDING, "0"), (hush.HOSTS, hush.AFFECTED), (hush.DURATION, "4h"))}  # fmt: skip
-    typed = {hush.REASON: {hush.REASON: {"value": "it's the\n move"}}}
-    command = hush.read_silence_form(state | typed, offered)
+    reason_input = {hush.REASON: {hush.REASON: {"value": "it's the\n move"}}}
+    command = hush.read_silence_form(state | reason_input, choices)
     assert not isinstance(command, dict)
     assert command.to_text() == "/netdiag silence n1,n2 a for 4h because it's the move"
-    everywhere = {hush.HOSTS: {hush.HOSTS: {"selected_option": {"value": hush.ALL}}}}
-    assert hush.read_silence_form(state | everywhere | typed, offered).rest.startswith("all a for")
-    assert hush.read_silence_form(state, offered) == {hush.REASON: "A reason is required."}
-    assert hush.FINDING in hush.read_silence_form(typed, offered)
+    all_hosts_input = {hush.HOSTS: {hush.HOSTS: {"selected_option": {"value": hush.ALL}}}}
+    assert hush.read_silence_form(state | all_hosts_input | reason_input, choices).rest.startswith("all a for")
+    assert hush.read_silence_form(state, choices) == {hush.REASON: "A reason is required."}
+    assert hush.FINDING in hush.read_silence_form(reason_input, choices)

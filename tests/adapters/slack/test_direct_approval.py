@@ -9,25 +9,25 @@ from bot.core.change.approval import ChangeState, Effect
 from bot.core.people import AccountStatus, Actor
 from netdiag_demo.slack import LocalSlack, StoredMessage
 from tests.adapters.slack.fake_slack import DONE
-from tests.adapters.slack.test_live import IN_FORCE, MANIFEST, Bot, actions, request_diagnosis
+from tests.adapters.slack.test_live import APPLIED_ACTIONS, MANIFEST, Bot, actions, request_diagnosis
 from tests.adapters.slack.test_notices import list_dms, make_bot
 from tests.fakes import approval
 from tests.fakes.clock import FakeClock
 from tests.fakes.notifications import message_text
 from tests.fakes.store import MemoryStore
 
-CHANGE = "c10aaaa"
+CHANGE_ID = "c10aaaa"
 
 
 @pytest.fixture
 async def bot() -> AsyncIterator[Bot]:
     clock = FakeClock()
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
-        running = make_bot(slack, MemoryStore(clock), clock)
-        await running.start()
-        await request_diagnosis(running)
-        yield running
-        await running.end()
+        running_bot = make_bot(slack, MemoryStore(clock), clock)
+        await running_bot.start()
+        await request_diagnosis(running_bot)
+        yield running_bot
+        await running_bot.end()
         assert slack.failures == ()
         assert slack.invalid_payloads == ()
 
@@ -48,16 +48,16 @@ async def read_private_answer(bot: Bot, person: str) -> str:
 
 
 async def test_an_approval_in_a_dm_updates_the_thread_and_every_dm(bot: Bot) -> None:
-    assert message_text(await bot.card(CHANGE)) in message_text(await wait_for_dm(bot, "bob"))
+    assert message_text(await bot.card(CHANGE_ID)) in message_text(await wait_for_dm(bot, "bob"))
     await click(bot, "bob", "change.approve")
-    card = await bot.approved_card(CHANGE)
-    assert [vote.person for vote in bot.store.records[CHANGE].votes] == ["bob"]
+    card = await bot.approved_card(CHANGE_ID)
+    assert [vote.person for vote in bot.store.records[CHANGE_ID].votes] == ["bob"]
     for person in ("bob", "carol"):
         message = await wait_for_dm(bot, person, lambda message: message_text(card) in message_text(message))
         assert "change.approve" not in actions(message)
 
-    await bot.operations.apply(CHANGE, AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
-    await wait_for_dm(bot, "carol", lambda message: actions(message) == [*IN_FORCE, "change.open"])
+    await bot.operations.apply(CHANGE_ID, AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
+    await wait_for_dm(bot, "carol", lambda message: actions(message) == [*APPLIED_ACTIONS, "change.open"])
     await click(bot, "bob", "change.revert")
     assert "Rollback requested" in await read_private_answer(bot, "bob")
 
@@ -68,18 +68,18 @@ async def test_a_denial_in_a_dm_asks_for_a_reason(bot: Bot) -> None:
     await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": "not during the sale"}})
     message = await wait_for_dm(bot, "carol", lambda message: "not during the sale" in message_text(message))
     assert actions(message) == ["change.open"]
-    assert bot.store.records[CHANGE].state is ChangeState.DENIED
+    assert bot.store.records[CHANGE_ID].state is ChangeState.DENIED
 
 
 async def test_a_dm_still_works_after_a_restart(bot: Bot) -> None:
     await wait_for_dm(bot, "bob")
     await wait_for_dm(bot, "carol")
     await bot.end()
-    restarted = make_bot(bot.slack, bot.store, bot.clock)
-    await restarted.start()
-    await click(restarted, "bob", "change.approve")
-    await restarted.approved_card(CHANGE)
-    await restarted.end()
+    restarted_bot = make_bot(bot.slack, bot.store, bot.clock)
+    await restarted_bot.start()
+    await click(restarted_bot, "bob", "change.approve")
+    await restarted_bot.approved_card(CHANGE_ID)
+    await restarted_bot.end()
 
 
 async def test_an_approver_who_became_a_guest_cannot_approve_in_a_dm(bot: Bot) -> None:
@@ -89,7 +89,7 @@ async def test_an_approver_who_became_a_guest_cannot_approve_in_a_dm(bot: Bot) -
     bot.slack.state.workspace = replace(bot.slack.state.workspace, people={**people, guest.id: guest})
     await click(bot, "bob", "change.approve")
     assert "is a guest" in await read_private_answer(bot, "bob")
-    assert bot.store.records[CHANGE].votes == ()
+    assert bot.store.records[CHANGE_ID].votes == ()
 
 
 async def test_a_copied_button_in_the_same_dm_is_rejected(bot: Bot) -> None:
@@ -97,15 +97,15 @@ async def test_a_copied_button_in_the_same_dm_is_rejected(bot: Bot) -> None:
     copy = await bot.front._api.client.chat_postMessage(channel="U0BOB", text="copy", blocks=list(message.blocks))
     await bot.slack.click("bob", message.channel, copy["ts"], "change.approve")
     assert "not on the card" in await read_private_answer(bot, "bob")
-    assert bot.store.records[CHANGE].votes == ()
+    assert bot.store.records[CHANGE_ID].votes == ()
     assert bot.store.events[-1].kind == "ClickRefused"
 
 
 async def test_the_kill_switch_and_expiry_remove_the_approve_button_from_a_dm(bot: Bot) -> None:
     await wait_for_dm(bot, "bob")
     await bot.operations.halt(approval.make_slack_account(approval.ALICE), "bad rollout")
-    held = await wait_for_dm(bot, "bob", lambda message: "bad rollout" in message_text(message))
-    assert "change.approve" not in actions(held)
+    on_hold_message = await wait_for_dm(bot, "bob", lambda message: "bad rollout" in message_text(message))
+    assert "change.approve" not in actions(on_hold_message)
     bot.clock.tick(3600)
-    expired = await wait_for_dm(bot, "bob", lambda message: message.text.startswith("Nobody approved"))
-    assert not {"change.approve", "change.deny"} & set(actions(expired))
+    expired_message = await wait_for_dm(bot, "bob", lambda message: message.text.startswith("Nobody approved"))
+    assert not {"change.approve", "change.deny"} & set(actions(expired_message))

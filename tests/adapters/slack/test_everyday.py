@@ -20,7 +20,7 @@ from tests.fakes.approval import build_change, make_conditions
 from tests.fakes.notifications import message_text
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
-HOSTS = {"node-3": "node-3", "node-30": "node-1", "edge-node-3": "node-2"}
+RECORDING_BY_HOST = {"node-3": "node-3", "node-30": "node-1", "edge-node-3": "node-2"}
 
 
 @dataclass
@@ -34,24 +34,26 @@ class Workspace:
 
     async def ask(self, text: str) -> StoredMessage:
         """The private answer to a slash command."""
-        before = len(self.slack.ephemerals("alice"))
+        initial_count = len(self.slack.ephemerals("alice"))
         await self.slack.command("alice", "#netops", f"/netdiag {text}")
-        await self.slack.wait_until(lambda: self.slack.ephemerals("alice")[before:])
+        await self.slack.wait_until(lambda: self.slack.ephemerals("alice")[initial_count:])
         return self.slack.ephemerals("alice")[-1]
 
     async def mention(self, text: str, expected: str, thread: str = "") -> StoredMessage:
         """Mention the bot in a thread, and wait for a new reply that contains `expected`."""
         root = thread or self.answer.ts
-        before = len(self.slack.thread("#netops", root)) + 1
+        initial_count = len(self.slack.thread("#netops", root)) + 1
         await self.slack.post_as("alice", "#netops", f"@netdiag {text}", root)
 
-        def find() -> list[StoredMessage]:
+        def find_replies() -> list[StoredMessage]:
             return [
-                message for message in self.slack.thread("#netops", root)[before:] if expected in blocks_json(message)
+                message
+                for message in self.slack.thread("#netops", root)[initial_count:]
+                if expected in blocks_json(message)
             ]
 
-        await self.slack.wait_until(find, 30)
-        return find()[0]
+        await self.slack.wait_until(find_replies, 30)
+        return find_replies()[0]
 
     async def list_reads(self) -> list[list[str]]:
         """The hosts of each diagnosis or table so far."""
@@ -68,10 +70,10 @@ async def diagnose_and_propose(app: App, slack: LocalSlack) -> Workspace:
     [answer] = slack.messages("#netops")
     [run] = [event.data["run"] async for entry in app.store.entries() if (event := entry.event()).kind == "HostsRead"]
     now = app.clock.now()
-    made = create_proposal(
+    decision = create_proposal(
         build_change(now=now, requester="alice"), make_conditions(now), requester="slack:T0LOCAL:U0ALICE", run=run
     )
-    await app.store.create(made.record, made.events)
+    await app.store.create(decision.record, decision.events)
     await slack.wait_until(lambda: slack.thread("#netops", answer.ts))
     return Workspace(app, slack, answer, slack.thread("#netops", answer.ts)[0])
 
@@ -81,14 +83,20 @@ async def work(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Worksp
     home = tmp_path_factory.mktemp("everyday")
     inventory = shutil.copytree(RECORDINGS, home / "inventory/recordings").parent
     replay = {"address": "recorded", "transport": "replay"}
-    hosts = {name: replay | {"recording": f"recordings/{file}.yaml"} for name, file in HOSTS.items()}
+    hosts = {name: replay | {"recording": f"recordings/{file}.yaml"} for name, file in RECORDING_BY_HOST.items()}
     write_yaml(inventory / "hosts.yaml", {"hosts": hosts})
     stop = asyncio.Event()
     ready = asyncio.Event()
     async with await LocalSlack.start(rates=False) as slack:
         write_policy(inventory, {name: {"slack": slack.people[name]} for name in ("alice", "bob", "carol")}, "never")
-        given = {"slack_bot_token": slack.bot_token, "slack_app_token": slack.app_token, "slack_api_url": slack.api_url}
-        settings = load_settings({"state": home / "state", "inventory": inventory} | given, environ={"HOME": str(home)})
+        slack_settings = {
+            "slack_bot_token": slack.bot_token,
+            "slack_app_token": slack.app_token,
+            "slack_api_url": slack.api_url,
+        }
+        settings = load_settings(
+            {"state": home / "state", "inventory": inventory} | slack_settings, environ={"HOME": str(home)}
+        )
         async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
             tasks.create_task(run_bot(app, stop=stop, ready=ready))
             async with asyncio.timeout(60):
@@ -105,7 +113,7 @@ async def test_host_name_pasted_in_bold_targets_only_that_host(work: Workspace) 
 
 
 async def test_approve_and_revert_commands_neither_visit_a_host_nor_vote(work: Workspace) -> None:
-    before = await work.list_reads()
+    earlier_reads = await work.list_reads()
     link = f"p{work.card.ts.replace('.', '')}"
     for text in ("approve", "approve node-3", "revert node-3", "undo", "roll back node-3"):
         answer = await work.ask(text)
@@ -113,15 +121,15 @@ async def test_approve_and_revert_commands_neither_visit_a_host_nor_vote(work: W
         assert ("nothing to roll back" in answer.text) is not text.startswith("approve"), text
     assert link not in blocks_json(await work.ask("approve node-30"))
     assert "node-3" in (await work.ask("undo nod-3")).text, "a misspelt host gets a suggestion"
-    assert await work.list_reads() == before
+    assert await work.list_reads() == earlier_reads
     assert [record.votes for record in await work.app.store.list()] == [()]
 
 
 async def test_an_unknown_verb_is_not_answered_with_a_diagnosis(work: Workspace) -> None:
-    before = await work.list_reads()
+    earlier_reads = await work.list_reads()
     answer = await work.ask("reboot node-3")
     assert ('"reboot"' in answer.text, actions(answer)) == (True, ["run.again"])
-    assert await work.list_reads() == before
+    assert await work.list_reads() == earlier_reads
 
 
 async def test_commands_in_a_thread_need_no_host(work: Workspace) -> None:
@@ -133,7 +141,7 @@ async def test_commands_in_a_thread_need_no_host(work: Workspace) -> None:
         await work.mention(text, "This thread is about node-3")
 
 
-async def test_the_words_of_a_question_that_were_not_understood_are_reported(work: Workspace) -> None:
+async def test_ignored_words_of_a_question_are_reported(work: Workspace) -> None:
     assert "Ignored: elephants" in (await work.ask("what about the elephants on node-30 listen-queue?")).text
 
 
@@ -141,8 +149,8 @@ async def test_the_audit_log_is_filtered_by_host_person_and_time(work: Workspace
     answer = await work.ask("audit node-3 by alice since 1h")
     assert answer.text.startswith("Audit log: 1 change on node-3 by alice since")
     assert all(part in message_text(answer) for part in ("somaxconn 128 → 4096", "requested by alice"))
-    for other in ("node-30", "by bob", "until 1h"):
-        assert (await work.ask(f"audit {other}")).text.startswith("Audit log: 0 changes"), other
+    for audit_filter in ("node-30", "by bob", "until 1h"):
+        assert (await work.ask(f"audit {audit_filter}")).text.startswith("Audit log: 0 changes"), audit_filter
 
 
 async def test_again_repeats_the_diagnosis_of_the_thread(work: Workspace) -> None:

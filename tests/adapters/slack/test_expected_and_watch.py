@@ -12,7 +12,7 @@ from tests.adapters.slack.fake_slack import FakeSilences, host
 from tests.adapters.slack.test_digest import message_text
 from tests.adapters.slack.test_live import Bot, actions
 
-NAMES = (("listen-queue",), ("node-3", "node-4"))
+PLAYBOOKS_AND_TARGETS = (("listen-queue",), ("node-3", "node-4"))
 
 
 @pytest.mark.parametrize(
@@ -28,14 +28,14 @@ NAMES = (("listen-queue",), ("node-3", "node-4"))
     ],
 )
 def test_expected_and_watch_commands_take_the_host_from_the_thread(text: str, command: Command) -> None:
-    assert parse_command(text, *NAMES, ThreadSubject("node-4", host="node-4")) == command
-    assert parse_command(command.to_text("").strip(), *NAMES) == command
+    assert parse_command(text, *PLAYBOOKS_AND_TARGETS, ThreadSubject("node-4", host="node-4")) == command
+    assert parse_command(command.to_text("").strip(), *PLAYBOOKS_AND_TARGETS) == command
 
 
 @pytest.mark.parametrize("span", ["11m", "1s"])
 def test_out_of_range_watch_duration_is_rejected_with_the_limits(span: str) -> None:
     with pytest.raises(RequestError, match="between 10 s and 10 min"):
-        parse_command(f"node-3 for {span}", *NAMES)
+        parse_command(f"node-3 for {span}", *PLAYBOOKS_AND_TARGETS)
 
 
 async def test_finding_is_marked_expected_by_a_form_and_unmarked_by_a_button(bot: Bot) -> None:
@@ -73,8 +73,8 @@ async def test_a_healthy_result_offers_a_watch(bot: Bot) -> None:
 
 
 async def test_watches_are_limited_per_person_and_never_delay_a_diagnosis(bot: Bot) -> None:
-    over = asyncio.Event()
-    bot.operations.changes, bot.operations.during_run = (), over.wait
+    may_finish = asyncio.Event()
+    bot.operations.changes, bot.operations.during_run = (), may_finish.wait
     for user in ("alice", "alice", "bob", "bob"):  # as many as there are workers for diagnoses
         await bot.slack.command(user, "#netops", "/netdiag node-3 for 10m")
     await bot.slack.wait_until(lambda: len(bot.operations.requests) == 4)
@@ -84,4 +84,4 @@ async def test_watches_are_limited_per_person_and_never_delay_a_diagnosis(bot: B
     )
     await bot.slack.command("bob", "#netops", "/netdiag node-3")
     await bot.slack.wait_until(lambda: len(bot.operations.requests) == 5)
-    over.set()
+    may_finish.set()

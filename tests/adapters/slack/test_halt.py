@@ -10,33 +10,33 @@ from tests.adapters.slack.test_digest import message_text
 from tests.adapters.slack.test_live import Bot, actions, make_bot, request_diagnosis
 
 
-async def ask(bot: Bot, person: str, typed: str) -> str:
+async def send_command(bot: Bot, person: str, typed: str) -> str:
     """The answer that the user gets."""
-    before = len(bot.slack.ephemerals(person))
+    initial_count = len(bot.slack.ephemerals(person))
     await bot.slack.command(person, "#netops", f"/netdiag {typed}")
-    await bot.slack.wait_until(lambda: len(bot.slack.ephemerals(person)) > before)
+    await bot.slack.wait_until(lambda: len(bot.slack.ephemerals(person)) > initial_count)
     return message_text(bot.slack.ephemerals(person)[-1])
 
 
 async def test_halt_needs_one_approver_and_resume_needs_two(bot: Bot) -> None:
-    assert f"{phrases.HALT_CONFIRMED}." in await ask(bot, "alice", "halt it's *bad* <!channel>")
+    assert f"{phrases.HALT_CONFIRMED}." in await send_command(bot, "alice", "halt it's *bad* <!channel>")
     assert (await bot.store.read_halt_reason()).startswith("it's *bad* <!channel> (alice, ")
-    assert "alice agreed. 1 more must agree: " in await ask(bot, "alice", "resume")
-    assert phrases.NEEDS_SECOND_PERSON in await ask(bot, "alice", "resume")
-    assert "Changes have resumed." in await ask(bot, "bob", "resume")
+    assert "alice agreed. 1 more must agree: " in await send_command(bot, "alice", "resume")
+    assert phrases.NEEDS_SECOND_PERSON in await send_command(bot, "alice", "resume")
+    assert "Changes have resumed." in await send_command(bot, "bob", "resume")
     assert await bot.store.read_halt_reason() == ""
 
 
 @pytest.mark.parametrize("typed", ["halt bad rollout", "resume"])
-async def test_a_guest_can_neither_stop_nor_resume(bot: Bot, typed: str) -> None:
-    answer = await ask(bot, "dave", typed)
+async def test_guest_can_neither_halt_nor_resume(bot: Bot, typed: str) -> None:
+    answer = await send_command(bot, "dave", typed)
     assert "Not done." in answer
     assert "guest" in answer
     assert await bot.store.read_halt_reason() == ""
 
 
-async def test_stopping_needs_a_reason(bot: Bot) -> None:
-    assert "halt REASON" in await ask(bot, "alice", "halt")
+async def test_halt_requires_a_reason(bot: Bot) -> None:
+    assert "halt REASON" in await send_command(bot, "alice", "halt")
     assert await bot.store.read_halt_reason() == ""
 
 
@@ -50,21 +50,21 @@ async def test_halt_by_mention_is_confirmed_in_the_thread(bot: Bot) -> None:
     assert (await bot.store.read_halt_reason()).startswith("everything is on fire")
 
 
-async def test_a_reason_names_people_and_channels_as_its_author_saw_them(bot: Bot) -> None:
-    posted = (
+async def test_halt_reason_resolves_user_and_channel_mentions(bot: Bot) -> None:
+    mention = (
         await bot.slack.post_as("alice", "#netops", "@netdiag halt ask @bob in #netops & <b> @here first")
     ).message
-    assert posted is not None
+    assert mention is not None
     await bot.slack.wait_until(
-        lambda: phrases.HALT_CONFIRMED in " ".join(map(message_text, bot.slack.thread("#netops", posted.ts)))
+        lambda: phrases.HALT_CONFIRMED in " ".join(map(message_text, bot.slack.thread("#netops", mention.ts)))
     )
     assert (await bot.store.read_halt_reason()).startswith("ask @bob in #netops & <b> @here first")
 
 
-async def wait_for_message(bot: Bot, words: str) -> StoredMessage:
+async def wait_for_message(bot: Bot, text: str) -> StoredMessage:
     """Wait until a message in the channel says something."""
-    await bot.slack.wait_until(lambda: any(words in message_text(message) for message in bot.slack.messages("#netops")))
-    return next(message for message in bot.slack.messages("#netops") if words in message_text(message))
+    await bot.slack.wait_until(lambda: any(text in message_text(message) for message in bot.slack.messages("#netops")))
+    return next(message for message in bot.slack.messages("#netops") if text in message_text(message))
 
 
 async def test_halt_is_announced_once_in_a_channel_with_a_waiting_change(bot: Bot) -> None:
@@ -85,23 +85,23 @@ async def test_halt_is_announced_once_in_a_channel_with_a_waiting_change(bot: Bo
         assert (
             len([message for message in bot.slack.messages("#netops") if phrases.HALTED in message_text(message)]) == 1
         )
-        assert phrases.HALTED in await ask(bot, "bob", "status")
+        assert phrases.HALTED in await send_command(bot, "bob", "status")
 
         await bot.slack.click("alice", "#netops", message.ts, "halt.resume")
         await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
-        shown = bot.slack.ephemerals("alice")[-1]
-        assert not shown.thread_ts
-        assert "1 approved change will start as soon as changes resume." in message_text(shown)
-        assert "Approved by bob." in message_text(shown)
-        assert actions(shown) == ["halt.cancel", "halt.resume"]
-        await bot.slack.click("alice", "#netops", shown.ts, "halt.resume")
+        reply = bot.slack.ephemerals("alice")[-1]
+        assert not reply.thread_ts
+        assert "1 approved change will start as soon as changes resume." in message_text(reply)
+        assert "Approved by bob." in message_text(reply)
+        assert actions(reply) == ["halt.cancel", "halt.resume"]
+        await bot.slack.click("alice", "#netops", reply.ts, "halt.resume")
         await wait_for_message(bot, "alice agreed. 1 more must agree: ")
         await bot.slack.wait_until(lambda: bot.slack.thread("#netops", message.ts))
         assert "alice asked to resume changes" in message_text(bot.slack.thread("#netops", message.ts)[-1])
 
-        assert "1 approved change will start" in await ask(bot, "bob", "resume")
-        shown = bot.slack.ephemerals("bob")[-1]
-        await bot.slack.click("bob", "#netops", shown.ts, "halt.cancel")
+        assert "1 approved change will start" in await send_command(bot, "bob", "resume")
+        reply = bot.slack.ephemerals("bob")[-1]
+        await bot.slack.click("bob", "#netops", reply.ts, "halt.cancel")
         await bot.slack.wait_until(
             lambda: "No approved changes are waiting" in message_text(bot.slack.ephemerals("bob")[-1])
         )

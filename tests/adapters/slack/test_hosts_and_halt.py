@@ -25,55 +25,61 @@ HOSTILE = "*x* <!channel> & `y`\u202e"
 SWITCH = KillSwitch(by="alice", at="2030-05-13T09:00:00Z", why="bad rollout")
 
 
-def inventory(count: int) -> Inventory:
+def make_inventory(count: int) -> Inventory:
     names = [f"web-{number}" for number in range(count)]
     return Inventory(hosts={name: Host(name=name, address=name) for name in names}, groups={"web": tuple(names)})
 
 
 def test_short_host_list_puts_unhealthy_hosts_first() -> None:
-    known = inventory(3)
+    web_inventory = make_inventory(3)
     states = {
         "web-1": HostState(Status.CRITICAL, START - timedelta(minutes=12), "Accept queue overflows"),
         "web-0": HostState(Status.OK, START),
     }
-    text = message_text(list_hosts(known, select_hosts(known, "all"), "", states, now=START, name="/netdiag"))
+    text = message_text(
+        list_hosts(web_inventory, select_hosts(web_inventory, "all"), "", states, now=START, name="/netdiag")
+    )
     assert "1 critical, 1 not checked recently, 1 healthy." in text
     assert text.index("web-1: critical (accept queue overflows), 12 min ago") < text.index("web-0: healthy, just now")
 
 
 def test_long_host_list_is_summarized_by_group() -> None:
-    known = inventory(500)
+    web_inventory = make_inventory(500)
     states = {"web-77": HostState(Status.WARNING, START)}
-    message = list_hosts(known, select_hosts(known, "all"), "", states, now=START, name="/netdiag")
+    message = list_hosts(web_inventory, select_hosts(web_inventory, "all"), "", states, now=START, name="/netdiag")
     assert "web : 500 hosts, 1 with findings" in message_text(message)
     assert "web-77" not in message_text(message).split("Diagnose")[0]
-    group = list_hosts(known, select_hosts(known, "web"), "web", states, now=START, name="/netdiag")
-    assert "web-77: warning" in message_text(group)
-    assert "and 480 more" in message_text(group)
-    assert [find_violations(message.body()) for message in (message, group)] == [[], []]
+    group_message = list_hosts(
+        web_inventory, select_hosts(web_inventory, "web"), "web", states, now=START, name="/netdiag"
+    )
+    assert "web-77: warning" in message_text(group_message)
+    assert "and 480 more" in message_text(group_message)
+    assert [find_violations(message.body()) for message in (message, group_message)] == [[], []]
 
 
 async def test_host_state_comes_from_the_latest_visit_of_any_kind() -> None:
     history = MemoryHistory(FakeClock())
     for minutes, sweep, status in ((0, "nightly", Status.OK), (5, "", Status.CRITICAL)):
-        at = START + timedelta(minutes=minutes)
+        visit_time = START + timedelta(minutes=minutes)
         reports = [host_report("node-3", status), *([host_report("node-1")] if sweep else [])]
-        await history.save_results(VisitResults(at, f"r{minutes}", reports, sweep=sweep))
-    found = await read_host_states(history, ["nightly"], ["node-1", "node-3", "node-9"])
-    assert {name: state.status for name, state in found.items()} == {"node-1": Status.OK, "node-3": Status.CRITICAL}
+        await history.save_results(VisitResults(visit_time, f"r{minutes}", reports, sweep=sweep))
+    states = await read_host_states(history, ["nightly"], ["node-1", "node-3", "node-9"])
+    assert {name: state.status for name, state in states.items()} == {"node-1": Status.OK, "node-3": Status.CRITICAL}
 
 
-READY = tuple(make_pending_record(build_change(id=f"c{number}aaaaaa")) for number in range(60))
-STANDSTILLS = {
+QUEUED_CHANGES = tuple(make_pending_record(build_change(id=f"c{number}aaaaaa")) for number in range(60))
+HALT_STATUSES = {
     "by nobody yet": HaltStatus("x", SWITCH, 2, (Approver("bob", "U0BOB"), Approver("oncall", "S0ONCALL"))),
-    "half": HaltStatus("x", SWITCH.model_copy(update={"clearing": ("alice",)}), 2, (Approver("bob"),), READY, READY),
-    "by one person": HaltStatus("x", SWITCH, 1, (), READY[:1]),
-    "by a file": HaltStatus(HOSTILE, None, 2, (), READY[:1]),
+    "half": HaltStatus(
+        "x", SWITCH.model_copy(update={"clearing": ("alice",)}), 2, (Approver("bob"),), QUEUED_CHANGES, QUEUED_CHANGES
+    ),
+    "by one person": HaltStatus("x", SWITCH, 1, (), QUEUED_CHANGES[:1]),
+    "by a file": HaltStatus(HOSTILE, None, 2, (), QUEUED_CHANGES[:1]),
     "for a hostile reason": HaltStatus("x", SWITCH.model_copy(update={"why": HOSTILE * 20, "by": HOSTILE}), 2),
 }
 
 
-@pytest.mark.parametrize("stop", STANDSTILLS.values(), ids=STANDSTILLS)
+@pytest.mark.parametrize("stop", HALT_STATUSES.values(), ids=HALT_STATUSES)
 def test_kill_switch_messages_are_valid_block_kit(stop: HaltStatus) -> None:
     messages = [
         halt.halted_message(stop),
@@ -97,6 +103,6 @@ def test_each_suggested_name_gets_a_button() -> None:
 
 
 def test_halt_file_message_explains_how_to_resume() -> None:
-    text = message_text(halt.halted_message(STANDSTILLS["by a file"]))
+    text = message_text(halt.halted_message(HALT_STATUSES["by a file"]))
     assert "Stopped by a halt file" in text
     assert "remove the halt file" in text

@@ -52,17 +52,17 @@ from tests.fakes.notifications import message_text
 from tests.fakes.store import MemoryStore
 
 MANIFEST = Path(__file__).parents[3] / "slack-manifest.yaml"
-OPEN = ["change.approve", "change.deny", "change.details", "change.approve-with-reason"]
+PENDING_ACTIONS = ["change.approve", "change.deny", "change.details", "change.approve-with-reason"]
 """The buttons and the menu of a card that waits for a decision."""
-STOPPABLE = ["change.details", "change.deny"]
-IN_FORCE = ["change.details", "change.revert"]
+CANCELLABLE_ACTIONS = ["change.details", "change.deny"]
+APPLIED_ACTIONS = ["change.details", "change.revert"]
 INVENTORY = Inventory(
     hosts={name: Host(name=name, address=f"{name}.example") for name in ("node-1", "node-3", "node-4")},
     groups={"ingress": ("node-1", "node-3")},
 )
 
 
-def check(command: Command) -> None:
+def validate_command(command: Command) -> None:
     """As the application does: the only parameter of a playbook is the port."""
     if command.word is CommandWord.PROPOSE:
         change_request = DirectChangeRequest(command.target, "".join(command.playbooks), command.params, command.rest)
@@ -73,8 +73,10 @@ def check(command: Command) -> None:
 
 
 ACTIONS = {name: describe_action(action) for name, action in actions_of_netdiag().items()}
-CATALOG = Catalog(("node-1", "node-3"), ("ingress",), {"listen-queue": "Accept queues"}, INVENTORY, check, ACTIONS)
-HEALTHY = "node-3 is healthy. No problems now; there is no earlier check. All 2 checks ran."
+CATALOG = Catalog(
+    ("node-1", "node-3"), ("ingress",), {"listen-queue": "Accept queues"}, INVENTORY, validate_command, ACTIONS
+)
+HEALTHY_TEXT = "node-3 is healthy. No problems now; there is no earlier check. All 2 checks ran."
 
 
 @dataclass
@@ -91,9 +93,9 @@ class Bot:
         ready = asyncio.Event()
         self.stop = asyncio.Event()
         self.task = asyncio.get_running_loop().create_task(self.front.run(self.stop, ready))
-        waiting = asyncio.get_running_loop().create_task(ready.wait())
-        await asyncio.wait({self.task, waiting}, return_when=asyncio.FIRST_COMPLETED)
-        waiting.cancel()
+        ready_task = asyncio.get_running_loop().create_task(ready.wait())
+        await asyncio.wait({self.task, ready_task}, return_when=asyncio.FIRST_COMPLETED)
+        ready_task.cancel()
         if self.task.done():
             self.task.result()
 
@@ -123,8 +125,8 @@ class Bot:
     async def card_in(self, change: str, moment: str) -> StoredMessage:
         """Wait until the card has a heading of this moment, such as "expired". `cards.yaml` pins the wording."""
         host = self.store.records[change].change.host
-        heads = [re.split(r"\{\w+\}", head.replace("{host}", host)) for head in WORDINGS[moment].headings]
-        pattern = "|".join(".+".join(map(re.escape, parts)) for parts in heads)
+        heading_parts = [re.split(r"\{\w+\}", head.replace("{host}", host)) for head in WORDINGS[moment].headings]
+        pattern = "|".join(".+".join(map(re.escape, parts)) for parts in heading_parts)
         return await self.card_where(change, lambda card: re.match(pattern, card.text))
 
     async def approved_card(self, change: str) -> StoredMessage:
@@ -163,19 +165,19 @@ def make_bot(
 
 @pytest.fixture
 async def slack() -> AsyncIterator[LocalSlack]:
-    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as local:
-        yield local
-        assert local.failures == ()
-        assert local.invalid_payloads == ()
+    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as local_slack:
+        yield local_slack
+        assert local_slack.failures == ()
+        assert local_slack.invalid_payloads == ()
 
 
 @pytest.fixture
 async def bot(slack: LocalSlack) -> AsyncIterator[Bot]:
     clock = FakeClock()
-    made = make_bot(slack, MemoryStore(clock), clock)
-    await made.start()
-    yield made
-    await made.end()
+    new_bot = make_bot(slack, MemoryStore(clock), clock)
+    await new_bot.start()
+    yield new_bot
+    await new_bot.end()
 
 
 def blocks_json(message: StoredMessage) -> str:
@@ -201,7 +203,7 @@ async def test_command_posts_the_impact_with_a_change_card_in_its_thread(bot: Bo
     assert parent.text.startswith("node-3: nginx is dropping about 40 connections/s.")
     assert "@U0ALICE" in message_text(parent), "an answer that must be heard is a new message that names the asker"
     assert [reply.ts for reply in bot.slack.thread("#netops", parent.ts)] == [card.ts]
-    assert actions(card) == OPEN
+    assert actions(card) == PENDING_ACTIONS
     assert "sysctl -w net.core.somaxconn=4096" in blocks_json(card)
     assert find_violations({"text": parent.text, "blocks": list(parent.blocks)}) == []
 
@@ -212,7 +214,9 @@ async def test_non_urgent_result_replaces_the_progress_message(bot: Bot) -> None
     bot.operations.during_run = lambda: bot.slack.wait_until(lambda: bot.slack.messages("#netops"))
     for _ in range(2):
         await bot.slack.command("alice", "#netops", "/netdiag node-3")
-    await bot.slack.wait_until(lambda: [message.text for message in bot.slack.messages("#netops")].count(HEALTHY) == 2)
+    await bot.slack.wait_until(
+        lambda: [message.text for message in bot.slack.messages("#netops")].count(HEALTHY_TEXT) == 2
+    )
     assert bot.store.memory["slack-pace", "1"] == {"seconds": 1.9}, "what the next first reply says"
 
 
@@ -220,15 +224,15 @@ async def test_evidence_view_and_full_report_work_after_a_restart(bot: Bot) -> N
     parent, _ = await request_diagnosis(bot)
     assert actions(parent) == ["run.evidence", "run.again", "expected.open"]
     await bot.end()
-    again = make_bot(bot.slack, bot.store, bot.clock)
-    await again.start()
+    restarted_bot = make_bot(bot.slack, bot.store, bot.clock)
+    await restarted_bot.start()
     await bot.slack.click("bob", "#netops", parent.ts, "run.evidence")
     await bot.slack.wait_until(lambda: bot.slack.views("bob"))
     assert "Dropped: 41.0 connections a second" in message_text(bot.slack.views("bob")[-1])
     await bot.slack.click_view("bob", "run.file")
     await bot.slack.wait_until(lambda: any(message.files for message in bot.slack.thread("#netops", parent.ts)))
     await bot.slack.wait_until(lambda: "The full report is in the thread." in message_text(bot.slack.views("bob")[-1]))
-    await again.end()
+    await restarted_bot.end()
 
 
 async def test_expired_evidence_suggests_diagnosing_again(bot: Bot) -> None:
@@ -249,37 +253,37 @@ async def test_run_again_posts_a_new_result_and_supersedes_the_old_one(bot: Bot)
     assert f"p{newer.ts.replace('.', '')}" in blocks_json(bot.slack.message("#netops", parent.ts))
     bot.operations.hosts = (host(healthy=("accept-queue-overflow",)),)
     await bot.slack.click("bob", "#netops", newer.ts, "run.again")
-    over = "node-3: nginx accepts every connection again."
-    await bot.slack.wait_until(lambda: bot.slack.message("#netops", newer.ts).text.startswith(over))
+    resolved_text = "node-3: nginx accepts every connection again."
+    await bot.slack.wait_until(lambda: bot.slack.message("#netops", newer.ts).text.startswith(resolved_text))
 
 
 async def test_later_of_two_concurrent_results_supersedes_the_earlier(bot: Bot) -> None:
     bot.operations.changes = ()
     impact = "node-3: nginx is dropping"
-    again = "node-3: diagnosed again"
+    superseded_text = "node-3: diagnosed again"
 
-    async def reads(*texts: str) -> None:
-        def same() -> bool:
-            found = [message.text for message in bot.slack.messages("#netops")]
-            return len(found) == len(texts) and all(map(str.startswith, found, texts))
+    async def wait_for_texts(*texts: str) -> None:
+        def texts_match() -> bool:
+            actual_texts = [message.text for message in bot.slack.messages("#netops")]
+            return len(actual_texts) == len(texts) and all(map(str.startswith, actual_texts, texts))
 
-        await bot.slack.wait_until(same)
+        await bot.slack.wait_until(texts_match)
 
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
-    await reads(impact)
+    await wait_for_texts(impact)
     await bot.slack.command("carol", "#netops", "/netdiag node-3")
-    await reads(again, impact)
+    await wait_for_texts(superseded_text, impact)
     older, _ = bot.slack.messages("#netops")
-    late = PostedMessage(older.channel, older.ts)
-    await bot.front._cards.verdicts.compare(make_report(make_faulty_host(), run="r1"), late, replaces=True)
-    await reads(again, impact)
+    older_location = PostedMessage(older.channel, older.ts)
+    await bot.front._cards.verdicts.compare(make_report(make_faulty_host(), run="r1"), older_location, replaces=True)
+    await wait_for_texts(superseded_text, impact)
 
 
 async def test_repeat_diagnosis_links_to_the_pending_fix_and_tracks_it(bot: Bot) -> None:
     bot.operations.changes = ({"fingerprint": "accept-queue-overflow"},)
     _, card = await request_diagnosis(bot)
-    waiting = proposal_of_record(bot.store.records["c10aaaa"])
-    bot.operations.hosts = (make_faulty_host().model_copy(update={"proposals": (waiting,)}),)
+    pending_proposal = proposal_of_record(bot.store.records["c10aaaa"])
+    bot.operations.hosts = (make_faulty_host().model_copy(update={"proposals": (pending_proposal,)}),)
     bot.operations.changes = ()
     await bot.slack.command("carol", "#netops", "/netdiag all")
     await bot.slack.wait_until(lambda: len(bot.slack.messages("#netops")) == 2)
@@ -309,8 +313,8 @@ async def test_a_question_about_a_path_is_answered_in_one_message(bot: Bot) -> N
     assert actions(parent) == ["path.again", "path.capture"]
     assert (await bot.slack.click("bob", "#netops", parent.ts, "path.capture")).ok
     await bot.slack.wait_until(lambda: any(message.files for message in bot.slack.thread("#netops", parent.ts)))
-    expected, file = bot.slack.thread("#netops", parent.ts)
-    assert "last seen coming to gw-1 by lan" in blocks_json(expected)
+    capture_reply, file = bot.slack.thread("#netops", parent.ts)
+    assert "last seen coming to gw-1 by lan" in blocks_json(capture_reply)
     assert bot.slack.file(file.files[0]) == b"\n\r\r\n"
 
 
@@ -319,18 +323,20 @@ async def test_path_fix_has_a_card_in_the_thread_and_updates_the_result(bot: Bot
     assert (await bot.slack.command("alice", "#netops", "/netdiag path web-1 db-1:5432")).ok
     card = await bot.card("cpath")
     [parent] = bot.slack.messages("#netops")
-    assert (card.thread_ts, actions(card)) == (parent.ts, OPEN)
+    assert (card.thread_ts, actions(card)) == (parent.ts, PENDING_ACTIONS)
     assert phrases.FIX_AWAITS_APPROVAL in parent.text
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("cpath")
     await bot.operations.apply("cpath", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
-    over = "web-1 can reach db-1:5432 again"
-    await bot.slack.wait_until(lambda: over in bot.slack.message("#netops", parent.ts).text)
+    resolved_text = "web-1 can reach db-1:5432 again"
+    await bot.slack.wait_until(lambda: resolved_text in bot.slack.message("#netops", parent.ts).text)
 
 
 async def test_the_evidence_of_a_connection_has_a_button_that_asks_for_its_path(bot: Bot) -> None:
-    lost = make_finding(scope={"server": "192.0.2.7:5432", "client": "web/shop"}, evidence={})
-    bot.operations.hosts = (host(status=Status.CRITICAL, findings=(lost, make_finding(fingerprint="other"))),)
+    connection_finding = make_finding(scope={"server": "192.0.2.7:5432", "client": "web/shop"}, evidence={})
+    bot.operations.hosts = (
+        host(status=Status.CRITICAL, findings=(connection_finding, make_finding(fingerprint="other"))),
+    )
     parent, _ = await request_diagnosis(bot)
     await bot.slack.click("bob", "#netops", parent.ts, "run.evidence")
     await bot.slack.wait_until(lambda: bot.slack.views("bob"))
@@ -357,21 +363,23 @@ async def test_card_is_edited_through_approval_and_apply_and_then_offers_rollbac
     _, card = await request_diagnosis(bot)
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     approved = await bot.approved_card("c10aaaa")
-    assert actions(approved) == STOPPABLE
+    assert actions(approved) == CANCELLABLE_ACTIONS
     assert bot.store.records["c10aaaa"].state is ChangeState.APPROVED
     bob = AccountStatus(Actor("slack", "T0LOCAL:U0BOB"))
     await bot.operations.apply("c10aaaa", bob, DONE, Effect.RESOLVED)
-    done = await bot.card_in("c10aaaa", "resolved")
-    assert actions(done) == IN_FORCE
+    resolved_card = await bot.card_in("c10aaaa", "resolved")
+    assert actions(resolved_card) == APPLIED_ACTIONS
     await bot.slack.wait_until(
-        lambda: "no new overflows" in blocks_json(bot.slack.thread("#netops", done.thread_ts or "")[-1])
+        lambda: "no new overflows" in blocks_json(bot.slack.thread("#netops", resolved_card.thread_ts or "")[-1])
     )
 
 
-async def test_a_step_with_the_same_approval_has_a_card_only_if_people_must_decide(bot: Bot) -> None:
+async def test_preapproved_step_gets_a_card_only_if_it_needs_a_new_approval(bot: Bot) -> None:
     await request_diagnosis(bot)
-    later = LaterStep(change="c2step", action="service.reload", with_={"unit": "nginx"}, plan=make_plan())
-    first = await bot.operations.propose("slack:T0LOCAL:U0ALICE", "r1", id="c1first", later=(later,), step=1, steps=2)
+    later_step = LaterStep(change="c2step", action="service.reload", with_={"unit": "nginx"}, plan=make_plan())
+    first = await bot.operations.propose(
+        "slack:T0LOCAL:U0ALICE", "r1", id="c1first", later=(later_step,), step=1, steps=2
+    )
     card = await bot.card("c1first")
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("c1first")
@@ -389,17 +397,23 @@ async def test_a_step_with_the_same_approval_has_a_card_only_if_people_must_deci
     )
     assert ("card", "c2step") not in bot.store.memory
     # nobody can look the approver up: somebody else has to decide
-    await bot.store.transact("c2step", lambda at: claim_change(at, {}, make_conditions(bot.clock.now()), owner="test"))
-    assert actions(await bot.card("c2step")) == OPEN
+    await bot.store.transact(
+        "c2step", lambda record: claim_change(record, {}, make_conditions(bot.clock.now()), owner="test")
+    )
+    assert actions(await bot.card("c2step")) == PENDING_ACTIONS
     await bot.card_says("c1first", "step 1 of 2 done, step 2 of 2 needs your attention")
     records = bot.store.records
-    lasting = first.change.model_copy(
-        update={"later": (later.model_copy(update={"plan": make_plan(reversible=False)}),)}
+    irreversible_change = first.change.model_copy(
+        update={"later": (later_step.model_copy(update={"plan": make_plan(reversible=False)}),)}
     )
-    undone = records["c1first"].model_copy(update={"state": ChangeState.REVERTED, "change": lasting})
-    for state, stays in ((ChangeState.EXPIRED, False), (ChangeState.DONE, True)):
+    reverted_record = records["c1first"].model_copy(
+        update={"state": ChangeState.REVERTED, "change": irreversible_change}
+    )
+    for state, is_partly_applied in ((ChangeState.EXPIRED, False), (ChangeState.DONE, True)):
         records["c2step"] = records["c2step"].model_copy(update={"state": state})
-        assert (await bot.front.notifier.cards.read_context(undone)).status(undone).partly_applied == stays
+        assert (await bot.front.notifier.cards.read_context(reverted_record)).status(
+            reverted_record
+        ).partly_applied == is_partly_applied
 
 
 async def test_the_parent_message_says_that_its_cause_is_resolved(bot: Bot) -> None:
@@ -409,8 +423,8 @@ async def test_the_parent_message_says_that_its_cause_is_resolved(bot: Bot) -> N
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("c10aaaa")
     await bot.operations.apply("c10aaaa", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
-    over = "node-3: fixed. nginx accepts every connection again."
-    await bot.slack.wait_until(lambda: bot.slack.message("#netops", parent.ts).text.startswith(over))
+    resolved_text = "node-3: fixed. nginx accepts every connection again."
+    await bot.slack.wait_until(lambda: bot.slack.message("#netops", parent.ts).text.startswith(resolved_text))
 
 
 async def test_late_click_response_does_not_overwrite_a_newer_card_state(
@@ -419,12 +433,12 @@ async def test_late_click_response_does_not_overwrite_a_newer_card_state(
     await request_diagnosis(bot)
     cards = bot.front.notifier.cards
     bob = AccountStatus(Actor("slack", "T0LOCAL:U0BOB"))
-    shown = []
-    go_on = asyncio.Event()
+    updates = []
+    may_continue = asyncio.Event()
 
     async def update(_posted: PostedMessage, message: Message, **_urgency: Any) -> None:
-        shown.append(json.dumps(message.blocks))
-        await go_on.wait()
+        updates.append(json.dumps(message.blocks))
+        await may_continue.wait()
 
     receipt = await CardReceipt.read(bot.store, "c10aaaa")
     approved = await bot.operations.approve("c10aaaa", bob)
@@ -433,12 +447,12 @@ async def test_late_click_response_does_not_overwrite_a_newer_card_state(
     monkeypatch.setattr(cards.api, "update", update)
     async with asyncio.TaskGroup() as tasks:
         tasks.create_task(cards.show(approved.record))  # it is denied by now
-        while not shown:
+        while not updates:
             await asyncio.sleep(0)
         tasks.create_task(cards.answer_click(approved.record, receipt))
         await asyncio.sleep(0)
-        go_on.set()
-    assert "not during the sale" in shown[-1]
+        may_continue.set()
+    assert "not during the sale" in updates[-1]
 
 
 async def test_the_revert_button_proposes_the_inverse_as_a_card_of_its_own(bot: Bot) -> None:
@@ -446,20 +460,20 @@ async def test_the_revert_button_proposes_the_inverse_as_a_card_of_its_own(bot: 
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
     await bot.approved_card("c10aaaa")
     await bot.operations.apply("c10aaaa", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
-    done = await bot.card_in("c10aaaa", "resolved")
-    assert actions(done) == IN_FORCE
+    resolved_card = await bot.card_in("c10aaaa", "resolved")
+    assert actions(resolved_card) == APPLIED_ACTIONS
     assert (await bot.slack.click("carol", "#netops", card.ts, "change.revert")).ok
-    inverse = await bot.card("undoc10aaaa")
-    assert "sysctl -w net.core.somaxconn=128" in blocks_json(inverse)
-    assert actions(inverse) == OPEN
+    rollback_card = await bot.card("undoc10aaaa")
+    assert "sysctl -w net.core.somaxconn=128" in blocks_json(rollback_card)
+    assert actions(rollback_card) == PENDING_ACTIONS
 
 
 async def test_requester_cannot_approve_and_is_shown_who_can(bot: Bot) -> None:
     _, card = await request_diagnosis(bot)
     await bot.slack.click("alice", "#netops", card.ts, "change.approve")
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
-    [expected] = bot.slack.ephemerals("alice")
-    assert expected.text == f"{phrases.OWN_CHANGE}, so another member of net-oncall must approve it."
+    [refusal] = bot.slack.ephemerals("alice")
+    assert refusal.text == f"{phrases.OWN_CHANGE}, so another member of net-oncall must approve it."
     assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
 
 
@@ -481,9 +495,9 @@ async def deny_with_reason(bot: Bot, person: str, ts: str, reason: str = "not du
 async def test_a_denied_card_has_no_buttons_and_says_why(bot: Bot) -> None:
     _, card = await request_diagnosis(bot)
     await deny_with_reason(bot, "bob", card.ts)
-    shown = await bot.card_says("c10aaaa", "not during the sale")
-    assert actions(shown) == []
-    assert "change.details" not in blocks_json(shown)
+    updated_card = await bot.card_says("c10aaaa", "not during the sale")
+    assert actions(updated_card) == []
+    assert "change.details" not in blocks_json(updated_card)
     assert bot.store.records["c10aaaa"].reason.endswith(": not during the sale")
 
 
@@ -492,8 +506,8 @@ async def test_a_denial_needs_a_reason(bot: Bot) -> None:
     await bot.slack.click("bob", "#netops", card.ts, "change.deny")
     await bot.slack.wait_until(lambda: bot.slack.views("bob"))
     assert "net.core.somaxconn 128 → 4096" in str(join_runs(bot.slack.views("bob")[0].blocks))
-    refused = await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": "  "}})
-    assert "deny.reason" in refused.errors
+    submission = await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": "  "}})
+    assert "deny.reason" in submission.errors
     assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
 
 
@@ -517,8 +531,8 @@ async def test_an_approval_may_have_a_reason_which_stays_on_the_card_and_in_the_
     assert "deny.reason" in (await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": " "}})).errors
     assert bot.store.records["c10aaaa"].state is ChangeState.PENDING
     assert (await bot.slack.submit_view("bob", {"deny.reason": {"deny.reason": "INC-4711,\nshop is down"}})).ok
-    shown = await bot.card_says("c10aaaa", ": INC-4711, shop is down")
-    assert actions(shown) == STOPPABLE
+    updated_card = await bot.card_says("c10aaaa", ": INC-4711, shop is down")
+    assert actions(updated_card) == CANCELLABLE_ACTIONS
     [entry] = [event for event in bot.store.events if event.kind == "ChangeApproved"]
     assert (entry.actor, entry.data["why"]) == ("slack:T0LOCAL:U0BOB", "INC-4711, shop is down")
 
@@ -549,14 +563,14 @@ async def test_details_open_in_a_modal_and_the_card_reflects_the_kill_switch(bot
     await bot.slack.wait_until(lambda: bot.slack.views("carol"))
     await bot.slack.click_view("carol", "change.program")
     await bot.slack.wait_until(lambda: len(bot.slack.views("carol")) == 2)
-    shown = json.dumps(join_runs(bot.slack.views("carol")[-1].blocks))
-    assert "sysctl -n net.core.somaxconn" in shown
-    assert bot.store.records["c10aaaa"].digest in shown
+    view_json = json.dumps(join_runs(bot.slack.views("carol")[-1].blocks))
+    assert "sysctl -n net.core.somaxconn" in view_json
+    assert bot.store.records["c10aaaa"].digest in view_json
     await bot.operations.halt(AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), "bad rollout")
-    assert actions(await bot.card_says("c10aaaa", "bob stopped all changes at")) == STOPPABLE
+    assert actions(await bot.card_says("c10aaaa", "bob stopped all changes at")) == CANCELLABLE_ACTIONS
     for person in ("U0BOB", "U0ALICE"):
         await bot.operations.resume(AccountStatus(Actor("slack", f"T0LOCAL:{person}")))
-    await bot.card_where("c10aaaa", lambda card: actions(card) == OPEN)
+    await bot.card_where("c10aaaa", lambda card: actions(card) == PENDING_ACTIONS)
 
 
 async def test_duplicate_requester_is_notified_and_a_replaced_card_links_to_the_new_one(bot: Bot) -> None:
@@ -565,16 +579,18 @@ async def test_duplicate_requester_is_notified_and_a_replaced_card_links_to_the_
     assert question is not None
     await RunThread("C0NETOPS", question.ts, "U0CAROL").save(bot.store, "r2")
     now = bot.clock.now()
-    await bot.store.transact("c10aaaa", lambda at: record_repeated_request(at, "slack:T0LOCAL:U0CAROL", "r2", now))
+    await bot.store.transact(
+        "c10aaaa", lambda record: record_repeated_request(record, "slack:T0LOCAL:U0CAROL", "r2", now)
+    )
     await deny_with_reason(bot, "bob", card.ts)
     await bot.slack.wait_until(lambda: bot.slack.thread("#netops", question.ts))
-    [expected] = bot.slack.thread("#netops", question.ts)
-    assert expected.text == "node-3: bob denied this change. Nothing was changed."
-    assert "U0CAROL" in blocks_json(expected)
+    [reply] = bot.slack.thread("#netops", question.ts)
+    assert reply.text == "node-3: bob denied this change. Nothing was changed."
+    assert "U0CAROL" in blocks_json(reply)
     older = await bot.operations.propose("slack:T0LOCAL:U0CAROL", "r2", id="c3older")
     newer = await bot.operations.propose("slack:T0LOCAL:U0CAROL", "r2", id="c4newer")
     await bot.card("c4newer")
-    await bot.store.transact(older.change.id, lambda at: replace_change(at, newer, "the host has changed", now))
+    await bot.store.transact(older.change.id, lambda record: replace_change(record, newer, "the host has changed", now))
     assert actions(await bot.card_says("c3older", "Open the newer card")) == []
 
 
@@ -602,12 +618,12 @@ async def test_a_lost_reply_does_not_post_twice(bot: Bot) -> None:
 
 async def test_click_is_not_acknowledged_while_the_store_is_down(bot: Bot) -> None:
     _, card = await request_diagnosis(bot)
-    link = bot.slack.state.socket_mode
-    generous = bot.slack.state.socket_mode.timing
-    bot.store.down, link.timing = "disk full", DeliveryTiming()  # Slack's own deadline
+    socket_mode = bot.slack.state.socket_mode
+    original_timing = bot.slack.state.socket_mode.timing
+    bot.store.down, socket_mode.timing = "disk full", DeliveryTiming()  # Slack's own deadline
     assert not (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     bot.store.down = ""
-    link.timing = generous
+    socket_mode.timing = original_timing
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.approved_card("c10aaaa")
 
@@ -708,14 +724,14 @@ async def test_host_history_shows_only_findings_of_that_host(bot: Bot) -> None:
         "node-1": {"status": "critical", "findings": ["accept-queue-overflow"]},
         "node-3": {"status": "warning", "findings": ["close-wait-leak"]},
     }
-    blocks_json = AuditEvent("HostsRead", "schedule:fleet", "2030-05-13T09:00:00Z", None, {"run": "r7", "hosts": hosts})
-    await bot.store.append([blocks_json])
+    event = AuditEvent("HostsRead", "schedule:fleet", "2030-05-13T09:00:00Z", None, {"run": "r7", "hosts": hosts})
+    await bot.store.append([event])
     await bot.slack.command("alice", "#netops", "/netdiag history node-3")
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
-    expected = json.dumps(join_runs(bot.slack.ephemerals("alice")[-1].blocks))
-    assert "close-wait-leak" in expected
-    assert "accept-queue-overflow" not in expected
-    assert "critical" not in expected
+    reply_json = json.dumps(join_runs(bot.slack.ephemerals("alice")[-1].blocks))
+    assert "close-wait-leak" in reply_json
+    assert "accept-queue-overflow" not in reply_json
+    assert "critical" not in reply_json
 
 
 async def test_a_mention_in_a_thread_is_answered_in_that_thread(bot: Bot) -> None:
@@ -734,15 +750,19 @@ async def test_run_form_validates_input_and_shows_the_equivalent_command(bot: Bo
     await bot.slack.wait_until(lambda: bot.slack.views("alice"))
     await bot.slack.click_view("alice", "form.target", "node-3")
     await bot.slack.wait_until(lambda: "/netdiag node-3" in json.dumps(join_runs(bot.slack.views("alice")[-1].blocks)))
-    chosen = {"form.target": {"form.target": "node-3"}}
-    wrong = await bot.slack.submit_view("alice", chosen | {"form.params": {"form.params": "prot=443"}})
-    assert 'did you mean "port"?' in wrong.errors["form.params"], "the form stays open, with what was typed"
-    done = await bot.slack.submit_view("alice", chosen | {"form.params": {"form.params": "port=443"}})
-    assert done.ok, done
+    target_input = {"form.target": {"form.target": "node-3"}}
+    invalid_submission = await bot.slack.submit_view(
+        "alice", target_input | {"form.params": {"form.params": "prot=443"}}
+    )
+    assert 'did you mean "port"?' in invalid_submission.errors["form.params"], (
+        "the form stays open, with what was typed"
+    )
+    submission = await bot.slack.submit_view("alice", target_input | {"form.params": {"form.params": "port=443"}})
+    assert submission.ok, submission
     assert (await bot.card("c10aaaa")).channel == "C0NETOPS"
 
 
-async def test_a_mention_without_words_offers_the_form(bot: Bot) -> None:
+async def test_empty_mention_offers_the_form(bot: Bot) -> None:
     await bot.slack.post_as("alice", "#netops", "@netdiag")
     [root] = bot.slack.messages("#netops")
     await bot.slack.wait_until(lambda: bot.slack.thread("#netops", root.ts))
@@ -770,7 +790,7 @@ async def test_bot_reconnects_after_a_rejected_socket_url(bot: Bot) -> None:
     await request_diagnosis(bot)
 
 
-async def test_a_click_taken_before_a_crash_is_carried_out_after_it(slack: LocalSlack) -> None:
+async def test_click_accepted_before_a_crash_is_processed_after_restart(slack: LocalSlack) -> None:
     clock = FakeClock()
     store = MemoryStore(clock)
     first = make_bot(slack, store, clock)
@@ -802,30 +822,30 @@ async def test_startup_retries_and_reports_why_slack_is_unavailable(
 ) -> None:
     slack.faults.arm(fault.pop("kind"), method, 5, **fault)
     clock = FakeClock()
-    made = make_bot(slack, MemoryStore(clock), clock, backoff=Backoff(0.02, 0.02))
-    starting = asyncio.get_running_loop().create_task(made.start())
-    while expected not in (await made.front.find_problem() or ""):
-        assert not starting.done(), "it connected without having said why it waited"
+    new_bot = make_bot(slack, MemoryStore(clock), clock, backoff=Backoff(0.02, 0.02))
+    start_task = asyncio.get_running_loop().create_task(new_bot.start())
+    while expected not in (await new_bot.front.find_problem() or ""):
+        assert not start_task.done(), "it connected without having said why it waited"
         await asyncio.sleep(0)
-    await starting
-    assert await made.front.find_problem() is None
-    await made.end()
+    await start_task
+    assert await new_bot.front.find_problem() is None
+    await new_bot.end()
 
 
 async def test_missing_scope_is_reported_and_other_features_keep_working(slack: LocalSlack) -> None:
     """As after an upgrade that needs another scope, until somebody reinstalls the app."""
-    whole = slack.state.manifest
-    slack.state.manifest = replace(whole, scopes=whole.scopes - {"files:write"})
+    full_manifest = slack.state.manifest
+    slack.state.manifest = replace(full_manifest, scopes=full_manifest.scopes - {"files:write"})
     clock = FakeClock()
-    made = make_bot(slack, MemoryStore(clock), clock)
-    await made.start()
-    assert "the bot token lacks files:write" in await made.front.find_problem()
+    new_bot = make_bot(slack, MemoryStore(clock), clock)
+    await new_bot.start()
+    assert "the bot token lacks files:write" in await new_bot.front.find_problem()
     await slack.command("alice", "#netops", "/netdiag help")
     await slack.wait_until(lambda: slack.ephemerals("alice"))
-    slack.state.manifest = whole
-    made.front._api._checked = -1e9
-    assert await made.front.find_problem() is None
-    await made.end()
+    slack.state.manifest = full_manifest
+    new_bot.front._api._bot_token_checked_at = -1e9
+    assert await new_bot.front.find_problem() is None
+    await new_bot.end()
 
 
 async def test_a_bot_that_waits_for_slack_can_be_stopped() -> None:

@@ -21,7 +21,7 @@ from tests.adapters.slack.fake_slack import FakeOperations
 from tests.adapters.slack.test_live import (
     CATALOG,
     MANIFEST,
-    OPEN,
+    PENDING_ACTIONS,
     Bot,
     actions,
     deny_with_reason,
@@ -39,10 +39,10 @@ PEOPLE = {name: frozenset({f"slack:U0{name.upper()}"}) for name in ("alice", "bo
 
 
 def make_bot(slack: LocalSlack, store: MemoryStore, clock: FakeClock, **rules: Any) -> Bot:
-    files = FakeConfig(replace(POLICY, people=PEOPLE), NoticeRules(escalate_after=0, **rules))
+    config = FakeConfig(replace(POLICY, people=PEOPLE), NoticeRules(escalate_after=0, **rules))
     api, directory = create_slack_clients(slack.bot_token, slack.app_token, slack.api_url, queue=make_fast_queue(50))
     operations = FakeOperations(store, clock)
-    notices = NoticeService(store, files, files, clock, {OnCallKind.SLACK: SlackUsergroups(api)})
+    notices = NoticeService(store, config, config, clock, {OnCallKind.SLACK: SlackUsergroups(api)})
     front = SlackFront(
         api, operations=operations, store=store, clock=clock, catalog=CATALOG, directory=directory,
         tuning=SlackTuning(drain_seconds=1.0), notices=notices,
@@ -58,16 +58,16 @@ async def wait_for_dms(bot: Bot, person: str, *texts: str) -> None:
     """Wait until the person's direct messages begin with these texts."""
     assert bot.front._notices is not None
     bot.front._notices.wake.set()
-    found: list[str] = []
+    dm_texts: list[str] = []
 
-    def same() -> bool:
-        found[:] = [message.text for message in list_dms(bot, person)]
-        return len(found) == len(texts) and all(map(str.startswith, found, texts))
+    def texts_match() -> bool:
+        dm_texts[:] = [message.text for message in list_dms(bot, person)]
+        return len(dm_texts) == len(texts) and all(map(str.startswith, dm_texts, texts))
 
     try:
-        await bot.slack.wait_until(same)
+        await bot.slack.wait_until(texts_match)
     except TimeoutError:
-        raise AssertionError(f"{person} reads {found}") from None
+        raise AssertionError(f"{person} reads {dm_texts}") from None
 
 
 async def test_approvers_are_reminded_until_someone_acts_and_then_see_the_outcome() -> None:
@@ -80,7 +80,7 @@ async def test_approvers_are_reminded_until_someone_acts_and_then_see_the_outcom
         assert "approval from bob or carol" in message_text(card), "who gets a direct message is not mentioned besides"
         await wait_for_dms(bot, "bob", "alice requested a fix. node-3: ")
         [first] = list_dms(bot, "bob")
-        assert actions(first) == [*OPEN, "change.open", "change.take"]
+        assert actions(first) == [*PENDING_ACTIONS, "change.open", "change.take"]
         link = first.blocks[-1]["elements"][0]["url"]
         permalink = await bot.front._api.client.chat_getPermalink(channel=card.channel, message_ts=card.ts)
         assert link == permalink["permalink"]
@@ -104,47 +104,50 @@ async def test_approvers_are_reminded_until_someone_acts_and_then_see_the_outcom
 
         await RunThread("C0NETOPS", parent.ts).save(bot.store, "r2")
         await bot.operations.propose("slack:T0LOCAL:U0ALICE", "r2", id="c2", requester="alice")
-        later = "alice requested a fix."  # which does not change what was said before
-        await wait_for_dms(bot, "bob", "You approved the fix on node-3. No action needed.", later)
+        next_request_text = "alice requested a fix."  # which does not change what was said before
+        await wait_for_dms(bot, "bob", "You approved the fix on node-3. No action needed.", next_request_text)
         await bot.end()
 
 
 async def test_on_call_user_is_mentioned_in_the_thread_if_dms_are_disabled() -> None:
     clock = FakeClock()
     manifest = replace(load_manifest(MANIFEST), messages_tab=False)
-    duty = UserGroup("S0DUTY", "on-duty", "On duty", ("U0DAVE", "U0CAROL"))
-    async with await LocalSlack.start(rates=False, app_manifest=manifest, usergroups=(duty,)) as slack:
+    on_call_group = UserGroup("S0DUTY", "on-duty", "On duty", ("U0DAVE", "U0CAROL"))
+    async with await LocalSlack.start(rates=False, app_manifest=manifest, usergroups=(on_call_group,)) as slack:
         bot = make_bot(
-            slack, MemoryStore(clock), clock, on_call={"net-oncall": (OnCallSource(OnCallKind.SLACK, duty.id),)}
+            slack,
+            MemoryStore(clock),
+            clock,
+            on_call={"net-oncall": (OnCallSource(OnCallKind.SLACK, on_call_group.id),)},
         )
         await bot.start()
         parent, card = await request_diagnosis(bot)
         clock.tick(1200)
         await wait_for_dms(bot, "bob")
 
-        def calls() -> list[StoredMessage]:
+        def list_mentions() -> list[StoredMessage]:
             replies = slack.thread("#netops", parent.ts)
             return [reply for reply in replies if reply.text.startswith("A fix needs your approval. node-3: ")]
 
-        await slack.wait_until(calls)
-        (called,) = calls()
-        assert [part["user_id"] for part in called.blocks[0]["elements"][1]["elements"] if part["type"] == "user"] == [
+        await slack.wait_until(list_mentions)
+        (mention,) = list_mentions()
+        assert [part["user_id"] for part in mention.blocks[0]["elements"][1]["elements"] if part["type"] == "user"] == [
             "U0CAROL"
         ]
         assert bot.store.memory["slack-notices", "refused"] == {"fault": "messages_tab_disabled"}
-        assert (await slack.click("carol", "#netops", called.ts, "change.take")).ok
-        await slack.wait_until(lambda: slack.message("#netops", called.ts).text.startswith(f"carol {phrases.TAKEN}."))
+        assert (await slack.click("carol", "#netops", mention.ts, "change.take")).ok
+        await slack.wait_until(lambda: slack.message("#netops", mention.ts).text.startswith(f"carol {phrases.TAKEN}."))
         assert (await slack.click("bob", "#netops", card.ts, "change.approve")).ok
-        ended = "bob approved the fix on node-3. No action needed. net.core.somaxconn 128 → 4096."
-        await slack.wait_until(lambda: slack.message("#netops", called.ts).text == ended)
+        outcome_text = "bob approved the fix on node-3. No action needed. net.core.somaxconn 128 → 4096."
+        await slack.wait_until(lambda: slack.message("#netops", mention.ts).text == outcome_text)
         await bot.end()
 
 
-async def home(bot: Bot, person: str, words: str) -> str:
+async def open_home(bot: Bot, person: str, text: str) -> str:
     """Open Home, and wait until it has these words."""
     await bot.slack.open_home(person)
     await bot.slack.wait_until(
-        lambda: (view := bot.slack.home(person)) is not None and words in str(join_runs(view.blocks))
+        lambda: (view := bot.slack.home(person)) is not None and text in str(join_runs(view.blocks))
     )
     view = bot.slack.home(person)
     assert view is not None
@@ -158,9 +161,9 @@ async def test_home_tab_lists_pending_approvals_first_and_can_diagnose_and_halt(
         bot = make_bot(slack, MemoryStore(clock), clock)
         await bot.start()
         await request_diagnosis(bot)
-        assert "/archives/C0NETOPS/p" in await home(bot, "bob", "1 fix needs your approval")
-        assert "Waiting for other approvers:" in await home(bot, "alice", "Nothing needs your approval")
-        assert "node-3" not in await home(bot, "dave", "Diagnose hosts")
+        assert "/archives/C0NETOPS/p" in await open_home(bot, "bob", "1 fix needs your approval")
+        assert "Waiting for other approvers:" in await open_home(bot, "alice", "Nothing needs your approval")
+        assert "node-3" not in await open_home(bot, "dave", "Diagnose hosts")
 
         assert (await slack.click_view("alice", "home.run", view=slack.home("alice"))).ok
         await slack.wait_until(lambda: slack.views("alice"))
@@ -181,12 +184,12 @@ async def test_change_requested_outside_slack_is_posted_in_the_channel_of_its_ho
     clock = FakeClock()
     channels = ["D0ALICE", "C0GENERAL", "C0NETOPS"]
 
-    async def rank(_change: Change) -> Sequence[str]:
+    async def rank_channels(_change: Change) -> Sequence[str]:
         return channels
 
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
         bot = make_bot(slack, MemoryStore(clock), clock)
-        bot.front.attach(channels=rank)
+        bot.front.attach(channels=rank_channels)
         await bot.start()
         for number, requester in enumerate(("assistant:alice/portal", "terminal:alice")):
             await bot.operations.propose(requester, f"r{number}", id=f"c{number}", requester="alice", reason="INC-1")
@@ -197,14 +200,16 @@ async def test_change_requested_outside_slack_is_posted_in_the_channel_of_its_ho
             assert "U0ALICE" in str(slack.thread("#netops", card.ts)[-1].blocks), "who asked hears the end"
         assert "Requested by alice's assistant portal" in message_text(await bot.card("c0"))
 
-        found = await bot.operations.propose("terminal:alice", "r2", id="c2", requester="alice")
+        terminal_record = await bot.operations.propose("terminal:alice", "r2", id="c2", requester="alice")
         await bot.operations.propose("terminal:alice", "r3", id="c3", requester="alice", reason="INC-3")
         await bot.card("c3")
         assert ("card", "c2") not in bot.store.memory, "what a diagnosis at a terminal offers is seen there"
         await RunThread("C0NETOPS", card.ts).save(bot.store, "r4")
-        await bot.store.transact("c2", lambda at: record_repeated_request(at, "slack:T0LOCAL:U0BOB", "r4", clock.now()))
+        await bot.store.transact(
+            "c2", lambda record: record_repeated_request(record, "slack:T0LOCAL:U0BOB", "r4", clock.now())
+        )
         assert (await bot.card("c2")).thread_ts == card.ts, "until somebody finds the same in Slack"
-        assert found.run == "r2"
+        assert terminal_record.run == "r2"
 
         channels.remove("C0NETOPS")
         await bot.operations.propose("terminal:alice", "r5", id="c5", requester="alice", reason="INC-5")

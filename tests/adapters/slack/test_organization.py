@@ -8,7 +8,7 @@ import pytest
 from bot.adapters.slack.inbound.requesters import RequesterCheck
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.on_call import SlackUsergroups
-from bot.adapters.slack.outbound.users import OPTIONAL_DENY_FLAGS, find_user_problem
+from bot.adapters.slack.outbound.users import OPTIONAL_DENY_FLAGS, explain_ineligible_user
 from bot.adapters.slack.preflight import check_workspace
 from bot.adapters.slack.session import BotIdentity
 from bot.core.change.approval import ChangeState
@@ -18,12 +18,12 @@ from netdiag_demo.slack.model import UserGroup
 from netdiag_demo.slack.organization import Organization
 from netdiag_demo.slack.seed import PEOPLE
 from tests import phrases
-from tests.adapters.slack.test_halt import ask
+from tests.adapters.slack.test_halt import send_command
 from tests.adapters.slack.test_live import Bot, blocks_json, deny_with_reason, make_bot, request_diagnosis
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
 
-TEAMS = {"U0ALICE": "E0ACME", "U0BOB": "T0SALES", "U0CAROL": "T0SALES", "U0EVE": "T0RIVAL"}
+TEAM_BY_USER = {"U0ALICE": "E0ACME", "U0BOB": "T0SALES", "U0CAROL": "T0SALES", "U0EVE": "T0RIVAL"}
 """Alice has the organisation for a team, Bob another workspace. Carol is in that one only, Eve in another company."""
 
 
@@ -32,29 +32,29 @@ async def bot(request: pytest.FixtureRequest) -> AsyncIterator[Bot]:
     clock = FakeClock()
     acme = Organization(
         org_wide_install=request.param,
-        teams=TEAMS,
+        teams=TEAM_BY_USER,
         other_workspace_users=frozenset({"U0CAROL"}),
         external_users=frozenset({"U0EVE"}),
     )
     people = (*PEOPLE, Person("U0EVE", "eve", "Eve Rival"))
     groups = [UserGroup(id="S0ONCALL", name="On call", handle="oncall", users=("U0BOB",))]
     async with await LocalSlack.start(rates=False, people=people, usergroups=groups, organization=acme) as slack:
-        running = make_bot(slack, MemoryStore(clock), clock)
-        await running.start()
-        yield running
-        await running.end()
+        running_bot = make_bot(slack, MemoryStore(clock), clock)
+        await running_bot.start()
+        yield running_bot
+        await running_bot.end()
         assert slack.failures == ()
 
 
-async def test_people_of_the_organisation_approve_deny_halt_and_are_answered(bot: Bot) -> None:
-    home = bot.front._api.me.team
+async def test_organization_members_can_approve_deny_halt_and_diagnose(bot: Bot) -> None:
+    home_team = bot.front._api.me.team
     _, card = await request_diagnosis(bot)
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.slack.wait_until(lambda: bot.store.records["c10aaaa"].state is ChangeState.APPROVED)
-    assert [vote.actor for vote in bot.store.records["c10aaaa"].votes] == [f"slack:{home}:U0BOB"]
+    assert [vote.actor for vote in bot.store.records["c10aaaa"].votes] == [f"slack:{home_team}:U0BOB"]
     await deny_with_reason(bot, "bob", card.ts)
     await bot.slack.wait_until(lambda: bot.store.records["c10aaaa"].state is ChangeState.DENIED)
-    assert f"{phrases.HALT_CONFIRMED}." in await ask(bot, "alice", "halt bad rollout")
+    assert f"{phrases.HALT_CONFIRMED}." in await send_command(bot, "alice", "halt bad rollout")
     mention = (await bot.slack.post_as("carol", "#netops", "@netdiag node-1")).message
     assert mention is not None
     assert (await bot.card("c20aaaa")).thread_ts == mention.ts
@@ -64,8 +64,8 @@ async def test_user_of_another_workspace_is_eligible_only_with_an_org_wide_insta
     _, card = await request_diagnosis(bot)
     await bot.slack.click("carol", "#netops", card.ts, "change.approve")
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("carol"))
-    refused = OPTIONAL_DENY_FLAGS["is_stranger"] in blocks_json(bot.slack.ephemerals("carol")[-1])
-    assert refused is (bot.front._api.me.team == "T0LOCAL"), "elsewhere only the policy keeps her from it"
+    is_refused = OPTIONAL_DENY_FLAGS["is_stranger"] in blocks_json(bot.slack.ephemerals("carol")[-1])
+    assert is_refused is (bot.front._api.me.team == "T0LOCAL"), "elsewhere only the policy keeps her from it"
 
 
 async def test_external_organization_user_is_rejected_with_an_explanation(bot: Bot) -> None:
@@ -107,14 +107,14 @@ async def test_workspace_check_reports_where_the_app_is_installed(everywhere: bo
 )
 async def test_without_an_organization_only_the_home_workspace_is_admitted(body: dict[str, Any], good: bool) -> None:
     api = SlackApi("x", "x")
-    passed = []
+    admitted_bodies = []
     api._me = BotIdentity("T0TEAM", "U0BOT", "B0BOT", "", None)  # type: ignore[arg-type]
 
     async def next_() -> None:
-        passed.append(body)
+        admitted_bodies.append(body)
 
     assert ((await RequesterCheck(api).admit(body, next_)) is None) is good
-    assert bool(passed) is good
+    assert bool(admitted_bodies) is good
 
 
 ACCOUNT = {"id": "U0BOB", "enterprise_id": "E0ACME", "teams": ["T0SALES", "T0TEAM"]}
@@ -135,4 +135,4 @@ ACCOUNTS: dict[str, tuple[str, dict[str, Any], bool]] = {
 @pytest.mark.parametrize(("team", "fields", "good"), ACCOUNTS.values(), ids=ACCOUNTS)
 def test_membership_is_determined_from_the_user_account_fields(team: str, fields: dict[str, Any], good: bool) -> None:
     user = {"id": "U0BOB", "team_id": "T0SALES"} | FLAGS | fields
-    assert (find_user_problem(user, team, "U0BOB", "E0ACME") is None) is good
+    assert (explain_ineligible_user(user, team, "U0BOB", "E0ACME") is None) is good

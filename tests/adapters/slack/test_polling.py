@@ -13,12 +13,12 @@ async def test_a_loop_that_is_woken_and_cancelled_at_the_same_moment_ends():
         updated.set()
 
     async with asyncio.TaskGroup() as tasks:
-        loop = tasks.create_task(poll("cards", update, lambda: 60, error_event="failed", wake=wake))
+        poll_task = tasks.create_task(poll("cards", update, lambda: 60, error_event="failed", wake=wake))
         await updated.wait()
         await asyncio.sleep(0)
         wake.set()
         await asyncio.sleep(0)
-        loop.cancel()
-        done, _ = await asyncio.wait([loop], timeout=5)
-        loop.cancel()
+        poll_task.cancel()
+        done, _ = await asyncio.wait([poll_task], timeout=5)
+        poll_task.cancel()
     assert done

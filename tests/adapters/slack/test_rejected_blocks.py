@@ -35,8 +35,8 @@ MESSAGE = Message("node-3 is failing", (rich_text_block(text_line(CONTENT)), act
 async def slack(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[LocalSlack]:
     """A Slack with a rule that netdiag does not know: it accepts no blocks at all."""
     monkeypatch.setattr(validation, "MAX_MESSAGE_BLOCKS", 0)
-    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as local:
-        yield local
+    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as local_slack:
+        yield local_slack
 
 
 @pytest.fixture
@@ -73,10 +73,10 @@ SENDERS: dict[str, Callable[[SlackApi, LocalSlack], Awaitable[object]]] = {
 @pytest.mark.parametrize("kind", SENDERS)
 async def test_each_kind_of_message_arrives_once_as_plain_text(api: SlackApi, slack: LocalSlack, kind: str) -> None:
     await SENDERS[kind](api, slack)
-    [shown] = [*slack.messages("#netops"), *slack.messages(slack.dm("alice")), *slack.ephemerals("alice")]
-    assert not shown.blocks
-    assert CONTENT in shown.text
-    assert EXPLANATION in shown.text
+    [message] = [*slack.messages("#netops"), *slack.messages(slack.dm("alice")), *slack.ephemerals("alice")]
+    assert not message.blocks
+    assert CONTENT in message.text
+    assert EXPLANATION in message.text
 
 
 async def test_a_diagnosis_and_its_card_are_readable_without_blocks(slack: LocalSlack) -> None:
@@ -99,9 +99,9 @@ async def test_a_rejected_edit_removes_the_old_buttons(
     posted = await api.post(CHANNEL, MESSAGE, key="k")
     slack.faults.arm("error", "chat.update", error="msg_too_long")
     await api.update(posted, short_answer("Denied."))
-    [shown] = slack.messages("#netops")
-    assert not shown.blocks
-    assert shown.text.startswith("Denied.")
+    [message] = slack.messages("#netops")
+    assert not message.blocks
+    assert message.text.startswith("Denied.")
 
 
 def test_host_text_cannot_mention_anyone_or_leave_the_code_block() -> None:
@@ -127,7 +127,7 @@ async def test_the_error_for_a_slash_command_is_readable_without_blocks(slack: L
     await bot.start()
     assert (await slack.command("alice", "#netops", "/netdiag frobnicate node-3")).ok
     await slack.wait_until(lambda: slack.ephemerals("alice"))
-    [shown] = slack.ephemerals("alice")
-    assert "is not a command" in shown.text
-    assert EXPLANATION in shown.text
+    [message] = slack.ephemerals("alice")
+    assert "is not a command" in message.text
+    assert EXPLANATION in message.text
     await bot.end()

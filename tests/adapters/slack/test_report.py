@@ -56,15 +56,15 @@ def make_proposal(**fields: Any) -> Proposal:
     return Proposal(**(values | fields))
 
 
-def render_all_messages(made: Report) -> list[Message]:
+def render_all_messages(report: Report) -> list[Message]:
     return [
-        report_message(made),
-        *render.build_report_thread(made).messages,
-        *(message for host in made.hosts[:2] for message in evidence.host_messages(host, made)),
+        report_message(report),
+        *render.build_report_thread(report).messages,
+        *(message for host in report.hosts[:2] for message in evidence.host_messages(host, report)),
     ]
 
 
-MANY = make_report(
+LARGE_REPORT = make_report(
     *(make_faulty_host(f"node-{n}") for n in range(60)),
     *(host(f"ok-{n}") for n in range(200)),
     *(make_unreachable_host(f"d{n}") for n in range(90)),
@@ -82,7 +82,7 @@ REPORTS: dict[str, Report] = {
             "node-5", Status.WARNING, findings=(make_finding("slow", severity=Severity.WARNING, harm="clients wait"),)
         ),
     ),
-    "hundreds": MANY,
+    "hundreds": LARGE_REPORT,
     "no host": Report(run="r", started="2030-01-01T00:00:00Z", seconds=0, hosts=()),
     "many findings": make_report(
         host(status=Status.CRITICAL, findings=tuple(make_finding(f"f{n}", fingerprint=f"f{n}") for n in range(90)))
@@ -109,21 +109,21 @@ def test_every_message_has_valid_blocks_and_notification_text(made: Report) -> N
 def make_hostile_report(text: str) -> Report:
     """A report with this text in every field that a host, a playbook or a person can fill."""
     step = ManualStep(say=text, on=text, run=text)
-    words = {"summary": text, "cause": text, "title": text, "harm": text, "relief": text, "short": text}
-    root = make_finding(evidence={text: text, "n": [text]}, scope={text: text}, by_hand=(step,), **words)
-    folded = make_finding("b", fingerprint="b", explained_by=root.fingerprint, **words)
-    part: dict[str, Any] = {
-        "findings": (root, folded),
+    text_fields = {"summary": text, "cause": text, "title": text, "harm": text, "relief": text, "short": text}
+    root = make_finding(evidence={text: text, "n": [text]}, scope={text: text}, by_hand=(step,), **text_fields)
+    symptom = make_finding("b", fingerprint="b", explained_by=root.fingerprint, **text_fields)
+    host_fields: dict[str, Any] = {
+        "findings": (root, symptom),
         "undecided": (UndecidedFinding(id=text, playbook=text, reason=text),),
         "coverage": (ProbeCoverage(probe=text, state="unknown", reason=text),),
         "healthy": (text,),
         "proposals": (make_proposal(summary=text, refused=text),),
         "not_root": text,
     }
-    lost = HostFailure(cause=FailureCause.UNREACHABLE, reason=text, remedy=text)
+    failure = HostFailure(cause=FailureCause.UNREACHABLE, reason=text, remedy=text)
     return make_report(
-        HostReport(host=text or "h", status=Status.CRITICAL, **part),
-        HostReport(host=text or "i", status=Status.UNKNOWN, failure=lost),
+        HostReport(host=text or "h", status=Status.CRITICAL, **host_fields),
+        HostReport(host=text or "i", status=Status.UNKNOWN, failure=failure),
         HostReport(host=text or "j", status=Status.OK, healthy=(text,)),
         asker=f"slack:T1:{text}",
         target=text,
@@ -133,17 +133,17 @@ def make_hostile_report(text: str) -> Report:
 
 
 def test_undecided_group_check_suggests_diagnosing_the_group() -> None:
-    alone = UndecidedFinding(id="vrrp-split-brain", playbook="vrrp", reason="gw-1 was read alone", ask="gateway")
-    message = report_message(make_report(host("gw-1", Status.UNKNOWN, undecided=(alone,))), "gw-1 vrrp")
+    undecided = UndecidedFinding(id="vrrp-split-brain", playbook="vrrp", reason="gw-1 was read alone", ask="gateway")
+    message = report_message(make_report(host("gw-1", Status.UNKNOWN, undecided=(undecided,))), "gw-1 vrrp")
     assert message.text.endswith("Diagnose gateway.")
     assert message.blocks[-2]["elements"][-1]["value"] == "gateway"
 
 
 @pytest.mark.parametrize("text", HOSTILE_TEXTS, ids=range(len(HOSTILE_TEXTS)))
 def test_nothing_that_a_host_prints_becomes_markup(text: str) -> None:
-    made = make_hostile_report(text)
+    report = make_hostile_report(text)
     messages = [
-        *render_all_messages(made),
+        *render_all_messages(report),
         render.run_progress_message(text, f"slack:T1:{text}", RunProgress("r", 1, 2, text), name=text),
         render.failure_message(text, text, text),
         talk.short_answer(text, text),
@@ -154,7 +154,7 @@ def test_nothing_that_a_host_prints_becomes_markup(text: str) -> None:
     for message in messages:
         assert find_violations(message.body()) == [], message_text(message)[:300]
         assert find_unescaped_markup(message.text, message.blocks) == []
-    view = evidence.evidence_view(made, ORIGIN)
+    view = evidence.evidence_view(report, ORIGIN)
     assert find_violations(view) == []
     assert find_unescaped_markup("", view["blocks"]) == []
 
@@ -189,9 +189,9 @@ def test_report_shows_impact_cause_fix_and_approvers_in_order() -> None:
 
 
 def test_multi_step_fix_is_described_in_one_sentence() -> None:
-    steps = make_proposal(title="raise the queue limit of shop", following=("reload shop",))
+    proposal = make_proposal(title="raise the queue limit of shop", following=("reload shop",))
     text = message_text(
-        report_message(make_report(host(status=Status.CRITICAL, findings=(make_finding(),), proposals=(steps,))))
+        report_message(make_report(host(status=Status.CRITICAL, findings=(make_finding(),), proposals=(proposal,))))
     )
     assert "Fix in 2 steps: raise the queue limit of shop, then reload shop. Step 1 needs approval" in text
 
@@ -205,11 +205,14 @@ def test_manual_steps_are_shown_in_full_if_there_is_no_fix() -> None:
 
 
 def test_unknown_status_shows_its_reason_and_is_never_called_healthy() -> None:
-    doubtful = make_report(
+    unknown_report = make_report(
         host(status=Status.UNKNOWN, undecided=(UndecidedFinding(id="x", playbook="p", reason="no sudo"),))
     )
-    for made, reason in ((doubtful, "No sudo."), (make_report(make_unreachable_host()), "No route to host. Is it up?")):
-        message = report_message(made)
+    for report, reason in (
+        (unknown_report, "No sudo."),
+        (make_report(make_unreachable_host()), "No route to host. Is it up?"),
+    ):
+        message = report_message(report)
         assert reason in message_text(message)
         assert "healthy" not in message_text(message) + message.text
     assert "No permission to read /proc/1/net." in message_text(report_message(make_report(make_faulty_host())))
@@ -218,19 +221,19 @@ def test_unknown_status_shows_its_reason_and_is_never_called_healthy() -> None:
 def test_a_healthy_host_says_how_much_was_checked_and_has_no_button() -> None:
     message = report_message(make_report(host()))
     assert message.text == "node-3 is healthy. No problems now; there is no earlier check. All 2 checks ran."
-    off = make_report(host()).model_copy(update={"tuned": {"vrrp-moved": "off", "conntrack-full": "info"}})
-    idle = host(healthy=(), idle={"ports": "it needs expect.ports in the inventory"})
-    assert report_message(make_report(idle)).text == "No checks apply: it needs expect.ports in the inventory."
+    tuned_report = make_report(host()).model_copy(update={"tuned": {"vrrp-moved": "off", "conntrack-full": "info"}})
+    idle_host = host(healthy=(), idle={"ports": "it needs expect.ports in the inventory"})
+    assert report_message(make_report(idle_host)).text == "No checks apply: it needs expect.ports in the inventory."
     text = "node-3 is healthy. No problems now; there is no earlier check. 2 checks ran (1 more disabled)."
-    assert report_message(off).text == text
+    assert report_message(tuned_report).text == text
     assert [block["type"] for block in message.blocks] == ["rich_text", "rich_text"]
 
 
 def test_info_cause_is_reported_with_the_impact_of_its_symptom() -> None:
     root = make_finding("root", severity=Severity.INFO, harm="nobody suffers")
     symptom = make_finding("symptom", explained_by="root", harm="clients are refused")
-    text = report_message(make_report(host(status=Status.CRITICAL, findings=(root, symptom))))
-    assert text.text.startswith("node-3: clients are refused.")
+    message = report_message(make_report(host(status=Status.CRITICAL, findings=(root, symptom))))
+    assert message.text.startswith("node-3: clients are refused.")
 
 
 def test_hosts_are_listed_worst_first_and_shared_causes_appear_once() -> None:
@@ -238,14 +241,14 @@ def test_hosts_are_listed_worst_first_and_shared_causes_appear_once() -> None:
     text = message_text(message)
     assert message.text.startswith("node-3: nginx is dropping about 40 connections/s.")
     assert text.index("Critical. ") < text.index("node-5: clients wait.") < text.index("The other host is healthy.")
-    crowd = message_text(
+    fleet_text = message_text(
         report_message(
             make_report(*(make_faulty_host(f"node-{n}") for n in range(14)), make_unreachable_host(), host("well"))
         )
     )
-    assert crowd.count("nginx is dropping") == 1
-    assert "14 hosts: nginx is dropping" in crowd
-    assert "On node-0, node-1, node-2" in crowd
+    assert fleet_text.count("nginx is dropping") == 1
+    assert "14 hosts: nginx is dropping" in fleet_text
+    assert "On node-0, node-1, node-2" in fleet_text
 
 
 def test_hosts_with_different_figures_are_listed_as_also_affected() -> None:
@@ -261,17 +264,17 @@ def test_thread_has_only_the_manual_steps_omitted_from_the_message() -> None:
     second = make_finding(
         "other", fingerprint="o", harm="clients wait", by_hand=(ManualStep(say="Wait", run="sleep 1"),)
     )
-    made = make_report(make_faulty_host(), host("node-4", Status.CRITICAL, findings=(second,)))
-    assert [message.text for message in render.build_report_thread(made).messages] == [
+    report = make_report(make_faulty_host(), host("node-4", Status.CRITICAL, findings=(second,)))
+    assert [message.text for message in render.build_report_thread(report).messages] == [
         f"node-3: nginx is dropping about 40 connections/s. {phrases.FIX_MANUALLY}.",
         f"node-4: clients wait. {phrases.FIX_MANUALLY}.",
     ]
-    assert "Manual steps: see the thread" in message_text(report_message(made))
+    assert "Manual steps: see the thread" in message_text(report_message(report))
     assert render.build_report_thread(make_report(make_faulty_host())).messages == (), (
         "a single cause has them in its message"
     )
     assert render.build_report_thread(REPORTS["fix"]).messages == ()
-    assert len(render.build_report_thread(MANY).messages) <= render.MAX_STEPS
+    assert len(render.build_report_thread(LARGE_REPORT).messages) <= render.MAX_STEPS
 
 
 def test_long_host_name_is_shortened_before_the_impact_text() -> None:
@@ -281,13 +284,13 @@ def test_long_host_name_is_shortened_before_the_impact_text() -> None:
 
 
 def test_progress_message_estimates_the_duration_and_mentions_nobody() -> None:
-    asked = ("/netdiag node-3", "slack:T0LOCAL:U0ALICE")
-    first = render.run_progress_message(*asked, RunProgress("r", 0, 1, "reading"), name="alice", seconds=4.6)
+    request_args = ("/netdiag node-3", "slack:T0LOCAL:U0ALICE")
+    first = render.run_progress_message(*request_args, RunProgress("r", 0, 1, "reading"), name="alice", seconds=4.6)
     text = "Checking node-3 for alice… This takes about 5 seconds. Cancel"
     assert message_text(first) == text
-    later = render.run_progress_message(*asked, RunProgress("r", 3, 12, "reading"))
+    later = render.run_progress_message(*request_args, RunProgress("r", 3, 12, "reading"))
     assert message_text(later) == "Checking node-3… 3 of 12 hosts have answered. Cancel"
-    for message in (first, later, render.failure_message(*asked, "x" * 900)):
+    for message in (first, later, render.failure_message(*request_args, "x" * 900)):
         assert notification_problems(message) == []
 
 
@@ -312,29 +315,31 @@ def test_the_evidence_has_units_the_cause_and_what_it_explains() -> None:
 
 
 def test_findings_in_an_explains_cycle_are_all_shown() -> None:
-    circle = (
+    cyclic_findings = (
         make_finding("a", fingerprint="a", explained_by="b", harm="A"),
         make_finding("b", fingerprint="b", explained_by="a", harm="B"),
     )
-    text = json.dumps(evidence.evidence_view(make_report(host(status=Status.CRITICAL, findings=circle)), ORIGIN))
+    text = json.dumps(
+        evidence.evidence_view(make_report(host(status=Status.CRITICAL, findings=cyclic_findings)), ORIGIN)
+    )
     assert "A." in text
     assert "B." in text
 
 
 def test_full_report_contains_the_evidence_that_the_view_truncates() -> None:
-    long = {f"k{n}": "v" * 400 + str(n) for n in range(300)}
-    made = make_report(host(status=Status.CRITICAL, findings=(make_finding(evidence=long),)))
-    assert "The full report has the rest" in json.dumps(evidence.evidence_view(made, ORIGIN))
-    whole = evidence.full_report_text(made)
-    many = evidence.full_report_text(MANY)
-    assert all(f"k{n}: {'v' * 400}{n}" in whole for n in range(300))
-    assert all(f"node-{n}:" in many for n in range(60))
+    long_evidence = {f"k{n}": "v" * 400 + str(n) for n in range(300)}
+    report = make_report(host(status=Status.CRITICAL, findings=(make_finding(evidence=long_evidence),)))
+    assert "The full report has the rest" in json.dumps(evidence.evidence_view(report, ORIGIN))
+    full_text = evidence.full_report_text(report)
+    fleet_text = evidence.full_report_text(LARGE_REPORT)
+    assert all(f"k{n}: {'v' * 400}{n}" in full_text for n in range(300))
+    assert all(f"node-{n}:" in fleet_text for n in range(60))
 
 
 def test_repeated_finding_is_detailed_once_and_then_summarized() -> None:
-    places = tuple(make_finding(fingerprint=f"f{n}", summary=f"queue of pod-{n:02} full") for n in range(30))
+    findings = tuple(make_finding(fingerprint=f"f{n}", summary=f"queue of pod-{n:02} full") for n in range(30))
     text = json.dumps(
-        join_runs(evidence.evidence_view(make_report(host(status=Status.CRITICAL, findings=places)), ORIGIN))
+        join_runs(evidence.evidence_view(make_report(host(status=Status.CRITICAL, findings=findings)), ORIGIN))
     )
     assert text.count("See what it waits for") == evidence.MAX_OCCURRENCES
     assert text.count("The process accepts more slowly") == 1
@@ -343,11 +348,11 @@ def test_repeated_finding_is_detailed_once_and_then_summarized() -> None:
     assert "queue of pod-11 full" not in text
 
 
-def test_offers_are_not_part_of_what_is_shown() -> None:
-    made = make_report(
+def test_offers_are_not_rendered() -> None:
+    report = make_report(
         host(status=Status.CRITICAL, findings=(make_finding(offers=(Offer(action="secret.action", params={}),)),))
     )
-    assert "secret.action" not in "".join(map(message_text, render_all_messages(made)))
+    assert "secret.action" not in "".join(map(message_text, render_all_messages(report)))
 
 
 def test_identical_impact_of_two_causes_is_shown_once() -> None:

@@ -27,7 +27,7 @@ from tests.adapters.slack.fake_slack import FakeOperations, host, make_finding
 from tests.adapters.slack.test_live import (
     CATALOG,
     MANIFEST,
-    OPEN,
+    PENDING_ACTIONS,
     Bot,
     actions,
     blocks_json,
@@ -45,18 +45,18 @@ GROUPS = (UserGroup("S0NET", "net-oncall", "Network on call", ("U0BOB",)),)
 
 @pytest.fixture
 async def slack() -> AsyncIterator[LocalSlack]:
-    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST, usergroups=GROUPS) as local:
-        yield local
-        assert local.failures == ()
+    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST, usergroups=GROUPS) as local_slack:
+        yield local_slack
+        assert local_slack.failures == ()
 
 
 @pytest.fixture
 async def bot(slack: LocalSlack) -> AsyncIterator[Bot]:
     clock = FakeClock()
-    made = make_bot(slack, MemoryStore(clock), clock)
-    await made.start()
-    yield made
-    await made.end()
+    new_bot = make_bot(slack, MemoryStore(clock), clock)
+    await new_bot.start()
+    yield new_bot
+    await new_bot.end()
 
 
 async def test_failed_edit_is_retried(bot: Bot) -> None:
@@ -106,22 +106,22 @@ async def test_busy_store_still_acks_requests_and_reports_the_outcome_later(
     bot: Bot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("bot.adapters.slack.inbound.accept.STORE_WAIT_SECONDS", 0.01)
-    free = asyncio.Event()
-    amend = bot.store.update_values
+    store_available = asyncio.Event()
+    original_update = bot.store.update_values
 
-    async def amend_later(places: Sequence[ValueKey], to: UpdateValues) -> Values:
-        await free.wait()
-        return await amend(places, to)
+    async def delayed_update(places: Sequence[ValueKey], to: UpdateValues) -> Values:
+        await store_available.wait()
+        return await original_update(places, to)
 
-    monkeypatch.setattr(bot.store, "update_values", amend_later)
+    monkeypatch.setattr(bot.store, "update_values", delayed_update)
     assert (await bot.slack.command("alice", "#netops", "/netdiag node-3")).ok
     assert not bot.slack.messages("#netops")
-    free.set()
+    store_available.set()
     card = await bot.card("c10aaaa")
-    free.clear()
+    store_available.clear()
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     bot.store.down = "disk full"
-    free.set()
+    store_available.set()
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
     assert STORE_DOWN_TEXT in bot.slack.ephemerals("bob")[-1].text
     bot.store.down = ""
@@ -131,23 +131,23 @@ async def test_a_mention_is_stored_before_it_is_acknowledged_and_counts_once_if_
     bot: Bot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(bot.slack.state.socket_mode, "timing", DeliveryTiming(ack=0.1, retries=(0.01, 0.01)))
-    amend = bot.store.update_values
-    before = list[str]()
+    original_update = bot.store.update_values
+    early_statuses = list[str]()
 
-    def fates() -> list[str]:
+    def list_delivery_statuses() -> list[str]:
         return [envelope.status for envelope in bot.slack.sent if envelope.envelope["type"] == "events_api"]
 
-    async def amend_late(places: Sequence[ValueKey], to: UpdateValues) -> Values:
+    async def delayed_update(places: Sequence[ValueKey], to: UpdateValues) -> Values:
         if any(key.startswith("mention:") for _, key in places):
-            await bot.slack.wait_until(fates)
-            before.extend(fates())
-        return await amend(places, to)
+            await bot.slack.wait_until(list_delivery_statuses)
+            early_statuses.extend(list_delivery_statuses())
+        return await original_update(places, to)
 
-    monkeypatch.setattr(bot.store, "update_values", amend_late)
+    monkeypatch.setattr(bot.store, "update_values", delayed_update)
     await bot.slack.post_as("alice", "#netops", "@netdiag node-3")
     await bot.card("c10aaaa")
-    await bot.slack.wait_until(lambda: "acked" in fates() or len(fates()) == 3)
-    assert set(before) == {"timeout"}
+    await bot.slack.wait_until(lambda: "acked" in list_delivery_statuses() or len(list_delivery_statuses()) == 3)
+    assert set(early_statuses) == {"timeout"}
     assert len(bot.operations.requests) == 1
 
 
@@ -155,24 +155,24 @@ async def test_click_lost_to_a_store_outage_is_reported_as_not_recorded(
     bot: Bot, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     _, card = await request_diagnosis(bot)
-    recall = bot.store.get_value
+    original_get = bot.store.get_value
 
-    async def lose_tokens(kind: str, key: str) -> Mapping[str, Any] | None:
+    async def fail_token_reads(kind: str, key: str) -> Mapping[str, Any] | None:
         if kind == value_kinds.SLACK_TOKEN:
             raise StoreUnavailable("the server is gone")
-        return await recall(kind, key)
+        return await original_get(kind, key)
 
-    monkeypatch.setattr(bot.store, "get_value", lose_tokens)
+    monkeypatch.setattr(bot.store, "get_value", fail_token_reads)
     assert (await bot.slack.click("bob", "#netops", card.ts, "change.approve")).ok
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("bob"))
     assert "Not recorded" in bot.slack.ephemerals("bob")[-1].text
 
 
 async def test_a_lost_reply_while_posting_a_card_leaves_one_card(bot: Bot) -> None:
-    async def break_the_next_reply() -> None:
+    async def wait_for_first_message() -> None:
         await bot.slack.wait_until(lambda: bot.slack.messages("#netops"))
 
-    bot.operations.during_run = break_the_next_reply
+    bot.operations.during_run = wait_for_first_message
     bot.operations.hosts = ()
     bot.slack.faults.arm("lost_reply", "chat.postMessage", times=5)
     _, card = await request_diagnosis(bot)
@@ -182,16 +182,16 @@ async def test_a_lost_reply_while_posting_a_card_leaves_one_card(bot: Bot) -> No
 
 async def test_stale_update_does_not_revert_a_card(bot: Bot) -> None:
     _, card = await request_diagnosis(bot)
-    before = bot.store.records["c10aaaa"]
+    stale_record = bot.store.records["c10aaaa"]
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
     await bot.approved_card("c10aaaa")
-    await bot.front._cards.show(before)
+    await bot.front._cards.show(stale_record)
     assert "change.approve" not in actions(bot.slack.message("#netops", card.ts))
 
 
 async def test_click_is_accepted_before_the_card_location_is_stored(bot: Bot, monkeypatch: pytest.MonkeyPatch) -> None:
-    replace_ = bot.store.put_value
-    recall = bot.store.get_value
+    original_put = bot.store.put_value
+    original_get = bot.store.get_value
     looked_up = asyncio.Event()
 
     def cards() -> list[StoredMessage]:
@@ -199,18 +199,18 @@ async def test_click_is_accepted_before_the_card_location_is_stored(bot: Bot, mo
             message for parent in bot.slack.messages("#netops") for message in bot.slack.thread("#netops", parent.ts)
         ]
 
-    async def replace_later(kind: str, key: str, value: Mapping[str, Any]) -> None:
+    async def delayed_put(kind: str, key: str, value: Mapping[str, Any]) -> None:
         if kind == value_kinds.CARD and value["ts"]:
             await looked_up.wait()
-        await replace_(kind, key, value)
+        await original_put(kind, key, value)
 
     async def look_up(kind: str, key: str) -> Mapping[str, Any] | None:
-        found = await recall(kind, key)
+        stored_value = await original_get(kind, key)
         if kind == value_kinds.CARD and cards():
             looked_up.set()
-        return found
+        return stored_value
 
-    monkeypatch.setattr(bot.store, "put_value", replace_later)
+    monkeypatch.setattr(bot.store, "put_value", delayed_put)
     monkeypatch.setattr(bot.store, "get_value", look_up)
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
     await bot.slack.wait_until(cards)
@@ -224,14 +224,14 @@ async def test_deleted_card_does_not_block_later_cards(bot: Bot) -> None:
     await bot.front._api.client.chat_delete(channel="C0NETOPS", ts=card.ts)
     await bot.operations.approve("c10aaaa", AccountStatus(_actor("U0BOB")))
     await bot.slack.command("bob", "#netops", "/netdiag node-1")
-    assert actions(await bot.card("c20aaaa")) == OPEN
+    assert actions(await bot.card("c20aaaa")) == PENDING_ACTIONS
 
 
 async def test_internal_error_of_a_run_is_shown_in_its_parent_message(bot: Bot) -> None:
-    async def break_() -> None:
+    async def raise_error() -> None:
         raise RuntimeError("a bug")
 
-    bot.operations.during_run = break_
+    bot.operations.during_run = raise_error
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
     await bot.slack.wait_until(lambda: any("did not finish" in m.text for m in bot.slack.messages("#netops")))
     bot.operations.during_run = None
@@ -239,7 +239,7 @@ async def test_internal_error_of_a_run_is_shown_in_its_parent_message(bot: Bot) 
     await bot.card("c20aaaa")
 
 
-async def test_a_lookup_that_fails_refuses_the_click(bot: Bot) -> None:
+async def test_click_is_refused_if_the_user_lookup_fails(bot: Bot) -> None:
     _, card = await request_diagnosis(bot)
     bot.slack.faults.arm("error", "users.info", error="fatal_error")
     await bot.slack.click("bob", "#netops", card.ts, "change.approve")
@@ -261,15 +261,15 @@ async def test_click_is_refused_if_the_channel_lookup_fails(bot: Bot) -> None:
 async def test_exhausted_response_url_falls_back_to_an_ephemeral_message(bot: Bot) -> None:
     _, card = await request_diagnosis(bot)
     bot.slack.faults.arm("delay", "interactive", seconds=0.3)
-    pressing = asyncio.get_running_loop().create_task(bot.slack.click("alice", "#netops", card.ts, "change.approve"))
+    click_task = asyncio.get_running_loop().create_task(bot.slack.click("alice", "#netops", card.ts, "change.approve"))
     await asyncio.sleep(0.1)
     bot.slack.exhaust_response_urls()
-    await pressing
+    await click_task
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
     assert phrases.OWN_CHANGE in bot.slack.ephemerals("alice")[-1].text
 
 
-async def test_a_form_whose_trigger_expired_says_what_to_type_instead_and_breaks_nothing(bot: Bot) -> None:
+async def test_expired_form_trigger_suggests_the_equivalent_command(bot: Bot) -> None:
     bot.slack.faults.arm("error", "views.open", error="expired_trigger_id")
     await bot.slack.command("alice", "#netops", "/netdiag")
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("alice"))
@@ -277,7 +277,7 @@ async def test_a_form_whose_trigger_expired_says_what_to_type_instead_and_breaks
     await request_diagnosis(bot)
 
 
-async def test_a_run_that_was_cut_off_by_a_restart_says_so_and_keeps_its_proposals(slack: LocalSlack) -> None:
+async def test_run_interrupted_by_a_restart_is_reported_and_keeps_its_proposals(slack: LocalSlack) -> None:
     clock = FakeClock()
     store = MemoryStore(clock)
     first = make_bot(slack, store, clock)
@@ -295,17 +295,17 @@ async def test_a_run_that_was_cut_off_by_a_restart_says_so_and_keeps_its_proposa
     second = make_bot(slack, store, clock)
     await second.start()
     await slack.wait_until(lambda: "restarted" in blocks_json(slack.messages("#netops")[-1]))
-    assert actions(await second.card("c10aaaa")) == OPEN
+    assert actions(await second.card("c10aaaa")) == PENDING_ACTIONS
     await second.end()
 
 
 async def test_stalled_bot_abandons_a_run_that_another_bot_took_over(bot: Bot) -> None:
-    async def sleep_long() -> None:
+    async def lose_lease() -> None:
         await bot.slack.wait_until(lambda: bot.store.memory.get(("thread", "r1")))
         bot.clock.tick(LEASE_SECONDS + 1)
         await Inbox(bot.store, {}, frozenset(), clock=bot.clock, bot="another").recover()
 
-    bot.operations.during_run = sleep_long
+    bot.operations.during_run = lose_lease
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
     await bot.slack.wait_until(lambda: bot.operations.requests and not bot.front.waiting)
     [parent] = bot.slack.messages("#netops")
@@ -321,17 +321,17 @@ async def test_full_report_file_contains_untruncated_evidence(bot: Bot) -> None:
     await bot.slack.wait_until(lambda: bot.slack.views("alice"))
     await bot.slack.click_view("alice", "run.file")
     await bot.slack.wait_until(lambda: any(m.files for m in bot.slack.thread("#netops", parent.ts)))
-    [shared] = [m for m in bot.slack.thread("#netops", parent.ts) if m.files]
-    assert bot.slack.file(shared.files[0]).count(b"x" * 300) == 400
+    [file_message] = [m for m in bot.slack.thread("#netops", parent.ts) if m.files]
+    assert bot.slack.file(file_message.files[0]).count(b"x" * 300) == 400
 
 
 async def test_signed_checkpoint_is_posted_after_a_change_and_can_be_parsed(slack: LocalSlack) -> None:
     clock = FakeClock()
     store = MemoryStore(clock)
-    head = ChainHead("00000000-0000-4000-8000-000000000000", 7, "a" * 64, "b" * 128)
+    checkpoint = ChainHead("00000000-0000-4000-8000-000000000000", 7, "a" * 64, "b" * 128)
 
-    async def signed() -> ChainHead:
-        return head
+    async def read_checkpoint() -> ChainHead:
+        return checkpoint
 
     api, directory = create_slack_clients(slack.bot_token, slack.app_token, slack.api_url)
     front = SlackFront(
@@ -341,7 +341,7 @@ async def test_signed_checkpoint_is_posted_after_a_change_and_can_be_parsed(slac
         clock=clock,
         catalog=CATALOG,
         directory=directory,
-        read_checkpoint=signed,
+        read_checkpoint=read_checkpoint,
     )
     front._anchor.channel = "C0AUDIT"
     with clean_environment(slack.api_url):
@@ -350,7 +350,7 @@ async def test_signed_checkpoint_is_posted_after_a_change_and_can_be_parsed(slac
         assert await front._anchor.post()
         await api.close()
     [posted] = slack.messages("#netdiag-audit")
-    assert find_anchors(json.dumps(posted.blocks)) == (head,)
+    assert find_anchors(json.dumps(posted.blocks)) == (checkpoint,)
 
 
 async def read_account_status(slack: LocalSlack, key: str, groups: tuple[str, ...] = ()) -> AccountStatus:
@@ -379,22 +379,24 @@ async def test_guests_external_users_and_unknown_users_are_ineligible(slack: Loc
 
 
 async def test_workspace_check_reports_problems_with_advice(slack: LocalSlack) -> None:
-    async def rows(*arguments: str) -> list[tuple[str, bool, str, str]]:
+    async def run_checks(*arguments: str) -> list[tuple[str, bool, str, str]]:
         return [row async for row in check_workspace(*arguments)]
 
-    good = await rows(slack.bot_token, slack.app_token, slack.api_url, "C0AUDIT")
-    assert [fault for _, fault, _, _ in good] == [False, False]
-    outside = await rows(slack.bot_token, slack.app_token, slack.api_url, "C0GENERAL")
-    assert outside[-1][1]
-    assert "/invite" in outside[-1][3]
+    healthy_rows = await run_checks(slack.bot_token, slack.app_token, slack.api_url, "C0AUDIT")
+    assert [is_problem for _, is_problem, _, _ in healthy_rows] == [False, False]
+    non_member_rows = await run_checks(slack.bot_token, slack.app_token, slack.api_url, "C0GENERAL")
+    assert non_member_rows[-1][1]
+    assert "/invite" in non_member_rows[-1][3]
     slack.change_channel("#netops", archived=True)
     sweeps = {"channel of sweep nightly": "C0NETOPS"}
-    *_, gone = [row async for row in check_workspace(slack.bot_token, slack.app_token, slack.api_url, "", sweeps)]
-    assert gone[:3] == ("channel of sweep nightly", True, "#netops is archived")
-    assert (await rows("xoxb-wrong", slack.app_token, slack.api_url, ""))[0][1]
+    *_, archived_row = [
+        row async for row in check_workspace(slack.bot_token, slack.app_token, slack.api_url, "", sweeps)
+    ]
+    assert archived_row[:3] == ("channel of sweep nightly", True, "#netops is archived")
+    assert (await run_checks("xoxb-wrong", slack.app_token, slack.api_url, ""))[0][1]
     with closed_port() as port:
-        nowhere = await rows("xoxb-x", "xapp-x", f"http://127.0.0.1:{port}/api/", "")
-    assert "not reachable" in nowhere[0][2]
+        unreachable_rows = await run_checks("xoxb-x", "xapp-x", f"http://127.0.0.1:{port}/api/", "")
+    assert "not reachable" in unreachable_rows[0][2]
 
 
 async def test_missing_scope_is_reported_at_startup(slack: LocalSlack) -> None:

@@ -28,7 +28,7 @@ SWEEP: Sweep = replace(fakes.SWEEP, channel="C0NETOPS", title="Fleet")
 
 
 @dataclass
-class Team:
+class SweepHarness:
     """A channel with the bot, and the host that its sweep reads."""
 
     fleet: FakeFleet
@@ -47,13 +47,13 @@ class Team:
 
 
 @pytest.fixture
-async def team(tmp_path: Path) -> AsyncIterator[Team]:
-    world = ChangeHarness(tmp_path / "host")
-    fleet = FakeFleet(playbooks={"values": world.playbook})
+async def team(tmp_path: Path) -> AsyncIterator[SweepHarness]:
+    change_harness = ChangeHarness(tmp_path / "host")
+    fleet = FakeFleet(playbooks={"values": change_harness.playbook})
     fleet.clock.time = datetime.now(UTC)  # the host's clock is this machine's clock, so the test must use it too
     fleet.inventory = INVENTORY
-    fleet.observer.hosts = {"node-3": lambda: replace(world.snapshot(), taken=fleet.clock.now())}
-    change_service = world.bot(store=fleet.store, clock=fleet.clock)
+    fleet.observer.hosts = {"node-3": lambda: replace(change_harness.snapshot(), taken=fleet.clock.now())}
+    change_service = change_harness.bot(store=fleet.store, clock=fleet.clock)
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
         api, directory = create_slack_clients(
             slack.bot_token, slack.app_token, slack.api_url, queue=make_fast_queue(50)
@@ -70,39 +70,39 @@ async def team(tmp_path: Path) -> AsyncIterator[Team]:
         ready = asyncio.Event()
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(front.run(stop, ready))
-            driving = tasks.create_task(change_service.apply_approved())
+            apply_task = tasks.create_task(change_service.apply_approved())
             await ready.wait()
-            yield Team(fleet, world, slack, front)
+            yield SweepHarness(fleet, change_harness, slack, front)
             stop.set()
-            driving.cancel()
+            apply_task.cancel()
         assert slack.failures == ()
 
 
-def buttons(thread: tuple[StoredMessage, ...]) -> list[StoredMessage]:
+def list_pending_cards(thread: tuple[StoredMessage, ...]) -> list[StoredMessage]:
     return [message for message in thread if "change.approve" in actions(message)]
 
 
-async def test_sweep_reports_a_fault_and_its_resolution_after_an_approved_fix(team: Team) -> None:
+async def test_sweep_reports_a_fault_and_its_resolution_after_an_approved_fix(team: SweepHarness) -> None:
     assert (await team.sweep()).phase is RunPhase.POSTED
     (root,) = team.slack.messages("#netops")
     assert re.match(
         r"0 of 1 host healthy in the \S+ sweep node-3: it serves an old value New, critical", message_text(root)
     )
-    await team.slack.wait_until(lambda: buttons(team.thread(root)))
+    await team.slack.wait_until(lambda: list_pending_cards(team.thread(root)))
     thread = team.thread(root)
     assert [team.slack.state.workspace.files[name].mimetype for name in thread[0].files] == ["image/png"]
-    assert thread[-1] == buttons(thread)[0], "the findings come first"
+    assert thread[-1] == list_pending_cards(thread)[0], "the findings come first"
 
-    await team.slack.click("bob", "#netops", buttons(team.thread(root))[0].ts, "change.approve")
-    (record,) = team.fleet.store.records
-    await team.slack.wait_until(lambda: team.fleet.store.records[record].state is ChangeState.DONE, 60)
+    await team.slack.click("bob", "#netops", list_pending_cards(team.thread(root))[0].ts, "change.approve")
+    (change_id,) = team.fleet.store.records
+    await team.slack.wait_until(lambda: team.fleet.store.records[change_id].state is ChangeState.DONE, 60)
     assert team.world.host.current_value == "new"
     await team.slack.wait_until(lambda: "node-3: fixed" in team.replies()[0], 60)
     await team.sweep()
     assert "Resolved: it serves an old value." in team.replies()[-1]
 
 
-async def test_persisting_fault_is_one_line_and_its_fix_is_not_proposed_again(team: Team) -> None:
+async def test_persisting_fault_is_one_line_and_its_fix_is_not_proposed_again(team: SweepHarness) -> None:
     await team.sweep()
     assert (await team.sweep()).phase is RunPhase.POSTED
     assert "nothing new. Still open for 1 min: node-3, it serves an old value." in team.replies()[-1]
@@ -110,32 +110,32 @@ async def test_persisting_fault_is_one_line_and_its_fix_is_not_proposed_again(te
     assert len(team.fleet.store.records) == 1
 
 
-async def test_the_owner_of_a_sweep_cannot_approve_what_it_proposes(team: Team) -> None:
+async def test_the_owner_of_a_sweep_cannot_approve_what_it_proposes(team: SweepHarness) -> None:
     await team.sweep()
     (root,) = team.slack.messages("#netops")
-    await team.slack.wait_until(lambda: buttons(team.thread(root)))
-    await team.slack.click("alice", "#netops", buttons(team.thread(root))[0].ts, "change.approve")
+    await team.slack.wait_until(lambda: list_pending_cards(team.thread(root)))
+    await team.slack.click("alice", "#netops", list_pending_cards(team.thread(root))[0].ts, "change.approve")
     await team.slack.wait_until(lambda: team.slack.ephemerals("alice"))
     assert team.world.host.current_value == "old"
 
 
-async def test_failed_post_is_retried_and_appears_once_with_its_card(team: Team) -> None:
+async def test_failed_post_is_retried_and_appears_once_with_its_card(team: SweepHarness) -> None:
     team.slack.faults.arm("error", "chat.postMessage", error="fatal_error", times=8)
-    evaluated = await team.sweep()
-    assert evaluated.phase is RunPhase.EVALUATED
+    evaluated_run = await team.sweep()
+    assert evaluated_run.phase is RunPhase.EVALUATED
     assert team.replies() == []
     team.slack.faults.disarm()
     for _ in range(2):
-        assert (await team.fleet.sweeper.repost_digest(SWEEP, evaluated)).phase is RunPhase.POSTED
+        assert (await team.fleet.sweeper.repost_digest(SWEEP, evaluated_run)).phase is RunPhase.POSTED
     (root,) = team.slack.messages("#netops")
     assert re.match(
         r"0 of 1 host healthy in the \S+ sweep node-3: it serves an old value New, critical", message_text(root)
     )
-    await team.slack.wait_until(lambda: buttons(team.thread(root)))
-    assert len(buttons(team.thread(root))) == 1
+    await team.slack.wait_until(lambda: list_pending_cards(team.thread(root)))
+    assert len(list_pending_cards(team.thread(root))) == 1
 
 
-async def test_store_outage_is_posted_although_nothing_can_be_stored(team: Team) -> None:
+async def test_store_outage_is_posted_although_nothing_can_be_stored(team: SweepHarness) -> None:
     team.fleet.store.down = "the disk is full"
     await team.fleet.sweeper.notify_store_down(SWEEP, "the disk is full")
     (replies,) = team.replies()
@@ -143,19 +143,19 @@ async def test_store_outage_is_posted_although_nothing_can_be_stored(team: Team)
     team.fleet.store.down = ""
 
 
-async def test_long_database_outage_is_posted_once(team: Team, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_long_database_outage_is_posted_once(team: SweepHarness, monkeypatch: pytest.MonkeyPatch) -> None:
     async def fail(*_: Any) -> None:
         raise StoreUnavailable("connection refused")
 
-    with monkeypatch.context() as away:
-        away.setattr(team.fleet.store, "get_value", fail)  # unlike a full disk, it cannot even be read
+    with monkeypatch.context() as patch:
+        patch.setattr(team.fleet.store, "get_value", fail)  # unlike a full disk, it cannot even be read
         for _ in range(3):
             await team.fleet.sweeper.notify_store_down(SWEEP, "connection refused")
             team.fleet.clock.time += timedelta(seconds=30)
     assert len(team.replies()) == 1
 
 
-async def test_silenced_finding_is_not_posted_until_the_silence_expires(team: Team) -> None:
+async def test_silenced_finding_is_not_posted_until_the_silence_expires(team: SweepHarness) -> None:
     fleet = team.fleet
     operations = SilenceService(
         fleet.history, fleet.store, fleet.policy, fleet.clock, fleet.inventory, {"values": team.world.playbook}

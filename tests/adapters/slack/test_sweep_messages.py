@@ -35,10 +35,10 @@ from tests.adapters.slack.fake_slack import (
 from tests.adapters.slack.test_digest import KEY, message_text
 from tests.adapters.slack.test_live import Bot, actions
 
-START = RunProgress("r1", 0, 3, "reading")
-NINE = datetime(2030, 5, 13, 9, 0, tzinfo=UTC)
+INITIAL_PROGRESS = RunProgress("r1", 0, 3, "reading")
+SWEEP_TIME = datetime(2030, 5, 13, 9, 0, tzinfo=UTC)
 PICTURE = Picture("fleet-r1.png", "Fleet", "Heat map of 3 hosts: 1 critical, 2 ok.", b"\x89PNG picture")
-NEWS = make_digest(items=(make_digest_item(),), open=(make_open_cause(),))
+DIGEST = make_digest(items=(make_digest_item(),), open=(make_open_cause(),))
 
 
 def notifier(bot: Bot) -> SlackSweepMessages:
@@ -49,34 +49,34 @@ def channel_texts(bot: Bot) -> list[str]:
     return [message_text(message) for message in bot.slack.messages("#netops")]
 
 
-async def post_digest(bot: Bot, **more: Any) -> bool:
+async def post_digest(bot: Bot, **overrides: Any) -> bool:
     values: dict[str, Any] = {"report": make_report(make_faulty_host()), "pictures": (PICTURE,)}
-    return await notifier(bot).post_digest(SWEEP, KEY, more.pop("digest", NEWS), **(values | more))
+    return await notifier(bot).post_digest(SWEEP, KEY, overrides.pop("digest", DIGEST), **(values | overrides))
 
 
 async def test_progress_message_is_edited_into_the_digest(bot: Bot) -> None:
-    receipt = await notifier(bot).post_start(SWEEP, "r1", KEY, START)
-    assert receipt is not None
+    location = await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
+    assert location is not None
     assert "0 of 3 hosts checked so far" in channel_texts(bot)[0]
     assert await post_digest(bot, digest=make_digest(items=(make_digest_item(severity=Severity.WARNING),)))
     (message,) = bot.slack.messages("#netops")
-    assert message.ts == receipt.ts
+    assert message.ts == location.ts
     assert "nginx is dropping" in message_text(message)
 
 
 async def test_critical_update_replaces_the_progress_message_with_a_new_post(bot: Bot) -> None:
-    receipt = await notifier(bot).post_start(SWEEP, "r1", KEY, START)
-    assert receipt is not None
+    location = await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
+    assert location is not None
     for _ in range(2):
         assert await post_digest(bot)
     (message,) = bot.slack.messages("#netops")
-    assert message.ts != receipt.ts
+    assert message.ts != location.ts
     assert message.text == "node-3: nginx is dropping about 40 connections/s."
 
 
 async def test_digest_thread_has_the_picture_and_an_approvable_card(bot: Bot) -> None:
-    receipt = await notifier(bot).post_start(SWEEP, "r1", KEY, START)
-    assert receipt is not None
+    location = await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
+    assert location is not None
     await bot.operations.propose("carol", "r1", id="c0sweep00", fingerprint="f-node-3")
     await bot.operations.propose("carol", "r0", id="c0earlier", fingerprint="other")
     assert await post_digest(bot)
@@ -94,34 +94,34 @@ async def test_digest_thread_has_the_picture_and_an_approvable_card(bot: Bot) ->
 
 
 async def test_cards_are_not_posted_before_the_digest(bot: Bot) -> None:
-    receipt = await notifier(bot).post_start(SWEEP, "r1", KEY, START)
-    assert receipt is not None
+    location = await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
+    assert location is not None
     await bot.operations.propose("carol", "r1", id="c0sweep00")
     bot.clock.tick(2)
     await asyncio.sleep(0.3)
-    assert bot.slack.thread("#netops", receipt.ts) == ()
+    assert bot.slack.thread("#netops", location.ts) == ()
 
 
 async def test_a_run_that_failed_leaves_the_cards_of_its_changes_in_its_thread(bot: Bot) -> None:
-    receipt = await notifier(bot).post_start(SWEEP, "r1", KEY, START)
-    assert receipt is not None
+    location = await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
+    assert location is not None
     await bot.operations.propose("carol", "r1", id="c0sweep00")
-    assert await notifier(bot).post_message(receipt.channel, KEY, "The sweep Nightly failed", ("no answer",))
+    assert await notifier(bot).post_message(location.channel, KEY, "The sweep Nightly failed", ("no answer",))
     assert await bot.card("c0sweep00")
-    await notifier(bot).update_progress(SWEEP, receipt, RunProgress("r1", 2, 3, "n2"))
+    await notifier(bot).update_progress(SWEEP, location, RunProgress("r1", 2, 3, "n2"))
     assert "failed" in channel_texts(bot)[0]
 
 
 async def test_edit_state_is_dropped_when_a_run_ends(bot: Bot) -> None:
     for number in range(3):
-        assert await notifier(bot).post_start(SWEEP, f"r{number}", f"{KEY}:{number}", START)
-    assert await notifier(bot).post_digest(SWEEP, f"{KEY}:0", NEWS, report=None, pictures=())
+        assert await notifier(bot).post_start(SWEEP, f"r{number}", f"{KEY}:{number}", INITIAL_PROGRESS)
+    assert await notifier(bot).post_digest(SWEEP, f"{KEY}:0", DIGEST, report=None, pictures=())
     assert await notifier(bot).post_message(SWEEP.channel, f"{KEY}:1", "The sweep Nightly failed", ("no answer",))
-    assert len(notifier(bot)._edited) == 1, "of the one that is under way"
+    assert len(notifier(bot)._progress_by_ts) == 1, "of the one that is under way"
 
 
 async def test_posting_a_digest_again_creates_no_duplicates(bot: Bot) -> None:
-    await notifier(bot).post_start(SWEEP, "r1", KEY, START)
+    await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
     for _ in range(3):
         assert await post_digest(bot)
     assert len(bot.slack.messages("#netops")) == 1
@@ -129,10 +129,10 @@ async def test_posting_a_digest_again_creates_no_duplicates(bot: Bot) -> None:
 
 
 async def test_a_second_attempt_after_a_restart_edits_the_same_message(bot: Bot) -> None:
-    first = await notifier(bot).post_start(SWEEP, "r1", KEY, START)
-    again = SlackSweepMessages(bot.front._api, bot.store, bot.front._cards)
-    assert await again.post_start(SWEEP, "r1", KEY, RunProgress("r1", 1, 3, "again")) == first
-    assert await again.post_digest(SWEEP, KEY, NEWS, report=None, pictures=())
+    first = await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
+    restarted_notifier = SlackSweepMessages(bot.front._api, bot.store, bot.front._cards)
+    assert await restarted_notifier.post_start(SWEEP, "r1", KEY, RunProgress("r1", 1, 3, "again")) == first
+    assert await restarted_notifier.post_digest(SWEEP, KEY, DIGEST, report=None, pictures=())
     assert len(bot.slack.messages("#netops")) == 1
 
 
@@ -153,19 +153,19 @@ async def test_digest_is_posted_without_a_prior_progress_message(bot: Bot) -> No
     ],
 )
 async def test_transient_slack_error_creates_no_duplicates(bot: Bot, fault: str, method: str) -> None:
-    more = {"retry_after": 1} if fault == "rate_limit" else {}
-    bot.slack.faults.arm(fault, method, times=1, **more)
-    await notifier(bot).post_start(SWEEP, "r1", KEY, START)
+    overrides = {"retry_after": 1} if fault == "rate_limit" else {}
+    bot.slack.faults.arm(fault, method, times=1, **overrides)
+    await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
     assert await post_digest(bot)
     assert len(bot.slack.messages("#netops")) == 1
     assert "nginx is dropping" in channel_texts(bot)[0]
 
 
 async def test_post_interrupted_by_a_crash_is_not_duplicated(bot: Bot) -> None:
-    await notifier(bot).post_start(SWEEP, "r1", KEY, START)
+    await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
     await bot.store.put_value("slack-post", KEY, {"channel": "C0NETOPS", "ts": "", "shown": ""})
-    again = SlackSweepMessages(bot.front._api, bot.store, bot.front._cards)
-    assert await again.post_digest(SWEEP, KEY, NEWS, report=None, pictures=())
+    restarted_notifier = SlackSweepMessages(bot.front._api, bot.store, bot.front._cards)
+    assert await restarted_notifier.post_digest(SWEEP, KEY, DIGEST, report=None, pictures=())
     assert len(bot.slack.messages("#netops")) == 1
 
 
@@ -187,7 +187,7 @@ async def test_rejected_picture_upload_falls_back_to_alt_text(bot: Bot) -> None:
 
 async def test_digest_can_be_retried_after_a_slack_outage(bot: Bot) -> None:
     bot.slack.faults.arm("error", "chat.postMessage", error="fatal_error", times=8)
-    assert await notifier(bot).post_start(SWEEP, "r1", KEY, START) is None
+    assert await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS) is None
     assert not await post_digest(bot)
     assert await post_digest(bot)
     assert len(bot.slack.messages("#netops")) == 1
@@ -202,7 +202,7 @@ async def test_digest_can_be_retried_after_a_store_outage(bot: Bot) -> None:
 
 
 async def test_deleted_message_is_posted_again(bot: Bot) -> None:
-    await notifier(bot).post_start(SWEEP, "r1", KEY, START)
+    await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
     bot.slack.state.delete(bot.slack.messages("#netops")[0])
     assert await post_digest(bot)
     assert "nginx is dropping" in channel_texts(bot)[0]
@@ -217,23 +217,23 @@ async def test_nothing_is_posted_if_the_channel_sharing_check_fails(bot: Bot) ->
 async def test_disconnected_notifier_reports_that_nothing_was_posted(bot: Bot) -> None:
     await bot.end()
     assert not await post_digest(bot)
-    assert await notifier(bot).post_start(SWEEP, "r1", KEY, START) is None
+    assert await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS) is None
     assert await notifier(bot).post_message("C0NETOPS", "k", "title", ()) is None
     bot.task = None
 
 
 async def test_progress_edits_are_throttled_and_never_overwrite_the_digest(bot: Bot) -> None:
-    receipt = await notifier(bot).post_start(SWEEP, "r1", KEY, START)
-    assert receipt is not None
-    before = len(bot.slack.calls)
+    location = await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
+    assert location is not None
+    call_count = len(bot.slack.calls)
     for done in range(50):
-        await notifier(bot).update_progress(SWEEP, receipt, RunProgress("r1", done, 50, "host"))
-    assert len(bot.slack.calls) == before, "it was just posted"
-    notifier(bot)._edited[receipt.ts].at -= 60
-    await notifier(bot).update_progress(SWEEP, receipt, RunProgress("r1", 42, 50, "host"))
+        await notifier(bot).update_progress(SWEEP, location, RunProgress("r1", done, 50, "host"))
+    assert len(bot.slack.calls) == call_count, "it was just posted"
+    notifier(bot)._progress_by_ts[location.ts].edited_at -= 60
+    await notifier(bot).update_progress(SWEEP, location, RunProgress("r1", 42, 50, "host"))
     assert "42 of 50" in channel_texts(bot)[0]
     assert await post_digest(bot)
-    await notifier(bot).update_progress(SWEEP, receipt, RunProgress("r1", 43, 50, "host"))
+    await notifier(bot).update_progress(SWEEP, location, RunProgress("r1", 43, 50, "host"))
     assert "nginx is dropping" in channel_texts(bot)[0]
 
 
@@ -255,9 +255,11 @@ async def test_quiet_sweep_message_follows_the_quiet_setting(
 
 
 async def test_a_sweep_without_a_channel_posts_nothing(bot: Bot) -> None:
-    silent = SWEEP.__class__(**{name: getattr(SWEEP, name) for name in SWEEP.__slots__} | {"channel": ""})
-    assert await notifier(bot).post_start(silent, "r1", KEY, START) is None
-    assert await notifier(bot).post_digest(silent, KEY, NEWS, report=None, pictures=())
+    sweep_without_channel = SWEEP.__class__(
+        **{name: getattr(SWEEP, name) for name in SWEEP.__slots__} | {"channel": ""}
+    )
+    assert await notifier(bot).post_start(sweep_without_channel, "r1", KEY, INITIAL_PROGRESS) is None
+    assert await notifier(bot).post_digest(sweep_without_channel, KEY, DIGEST, report=None, pictures=())
     assert bot.slack.messages("#netops") == ()
 
 
@@ -269,16 +271,16 @@ async def test_notice_with_the_same_key_is_edited_instead_of_reposted(bot: Bot) 
 
 async def test_diagnosis_is_embedded_in_its_alert_message_and_updated_with_it(bot: Bot) -> None:
     alert = ("C0NETOPS", "alert:1", "▲ 1 alert firing: Errors", ["firing: Errors on node-3"])
-    receipt = await notifier(bot).post_message(*alert)
-    assert receipt is not None
+    location = await notifier(bot).post_message(*alert)
+    assert location is not None
     await bot.operations.propose("carol", "r9", id="c0alert00", fingerprint="accept-queue-overflow")
-    found = make_report(make_faulty_host(), run="r9")
+    report = make_report(make_faulty_host(), run="r9")
     for _ in range(2):
-        assert await notifier(bot).post_diagnosis(receipt, found)
+        assert await notifier(bot).post_diagnosis(location, report)
     card = await bot.card("c0alert00")
-    assert [message.ts for message in bot.slack.thread("#netops", receipt.ts)] == [card.ts]
+    assert [message.ts for message in bot.slack.thread("#netops", location.ts)] == [card.ts]
     outcome = "node-3: critical: nginx on 0.0.0.0:80: accept queue full, 129/128, +41.0/s dropped"
-    assert await notifier(bot).post_message(*alert[:3], [*alert[3], outcome]) == receipt
+    assert await notifier(bot).post_message(*alert[:3], [*alert[3], outcome]) == location
     (message,) = bot.slack.messages("#netops")
     assert message.text.startswith("node-3: nginx is dropping about 40 connections/s.")
     assert "firing: Errors on node-3" in message_text(message)
@@ -290,40 +292,40 @@ async def test_diagnosis_is_embedded_in_its_alert_message_and_updated_with_it(bo
 
 
 async def test_further_alert_diagnoses_are_replies_unless_the_host_is_healthy(bot: Bot) -> None:
-    receipt = await notifier(bot).post_message("C0NETOPS", "alert:1", "▲ 2 alerts firing: Errors", [])
-    assert receipt is not None
-    for run, seen in (("r7", make_faulty_host()), ("r8", make_faulty_host("node-4")), ("r9", host("node-5"))):
-        assert await notifier(bot).post_diagnosis(receipt, make_report(seen, run=run))
+    location = await notifier(bot).post_message("C0NETOPS", "alert:1", "▲ 2 alerts firing: Errors", [])
+    assert location is not None
+    for run, host_report in (("r7", make_faulty_host()), ("r8", make_faulty_host("node-4")), ("r9", host("node-5"))):
+        assert await notifier(bot).post_diagnosis(location, make_report(host_report, run=run))
     assert channel_texts(bot)[0].startswith("node-3: nginx is dropping")
-    (reply,) = bot.slack.thread("#netops", receipt.ts)
+    (reply,) = bot.slack.thread("#netops", location.ts)
     assert reply.text.startswith("node-4: nginx is dropping")
 
 
 async def test_cards_of_an_abandoned_run_are_posted_in_the_alert_thread(bot: Bot) -> None:
-    receipt = await notifier(bot).post_message("C0NETOPS", "alert:1", "NodeDown", [])
-    assert receipt is not None
+    location = await notifier(bot).post_message("C0NETOPS", "alert:1", "NodeDown", [])
+    assert location is not None
     await bot.operations.propose("carol", "r9", id="c0alert00")
     for _ in range(2):
-        assert await notifier(bot).adopt_thread(receipt, "r9")
+        assert await notifier(bot).adopt_thread(location, "r9")
     card = await bot.card("c0alert00")
-    assert [message.ts for message in bot.slack.thread("#netops", receipt.ts)] == [card.ts]
+    assert [message.ts for message in bot.slack.thread("#netops", location.ts)] == [card.ts]
 
 
 async def test_sweep_marks_an_earlier_result_resolved_only_if_the_fault_is_gone(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag node-3")
     await bot.slack.wait_until(lambda: ("slack-verdict", "r1") in bot.store.memory)
-    for seen, heading in (
+    for host_report, heading in (
         (make_faulty_host(), "node-3: nginx is dropping about 40"),
         (host(healthy=("accept-queue-overflow",)), "node-3: nginx accepts every connection again"),
     ):
         assert await post_digest(
-            bot, digest=make_digest(quiet=True, run="r8"), report=make_report(seen, run="r8"), pictures=()
+            bot, digest=make_digest(quiet=True, run="r8"), report=make_report(host_report, run="r8"), pictures=()
         )
         assert channel_texts(bot)[0].startswith(heading)
 
 
 async def test_digest_is_updated_when_a_change_resolves_a_finding(bot: Bot) -> None:
-    await notifier(bot).post_start(SWEEP, "r1", KEY, START)
+    await notifier(bot).post_start(SWEEP, "r1", KEY, INITIAL_PROGRESS)
     await bot.operations.propose("carol", "r1", id="c0sweep00", fingerprint="f-node-3")
     assert await post_digest(bot)
     card = await bot.card("c0sweep00")
@@ -335,12 +337,12 @@ async def test_digest_is_updated_when_a_change_resolves_a_finding(bot: Bot) -> N
     await bot.slack.wait_until(lambda: "node-3: fixed. nginx accepts every connection again" in channel_texts(bot)[0])
 
 
-async def test_a_line_that_was_only_still_open_is_updated_when_a_fix_resolves_it(bot: Bot) -> None:
-    known = make_open_cause("node-3", severity=Severity.CRITICAL, places=(make_affected_host(),))
-    new = make_digest_item(
+async def test_still_open_line_is_updated_when_a_fix_resolves_it(bot: Bot) -> None:
+    open_cause = make_open_cause("node-3", severity=Severity.CRITICAL, places=(make_affected_host(),))
+    new_item = make_digest_item(
         severity=Severity.WARNING, places=(make_affected_host("node-4", harm="DNS lookups are slow"),)
     )
-    assert await post_digest(bot, digest=make_digest(run="r8", items=(new,), open=(known,)), report=None)
+    assert await post_digest(bot, digest=make_digest(run="r8", items=(new_item,), open=(open_cause,)), report=None)
     assert "node-3: nginx is dropping about 40 connections/s Still open for 3 d, critical" in channel_texts(bot)[0]
     await bot.operations.propose("carol", "r1", id="c0sweep00", fingerprint="f-node-3")
     await RunThread("C0NETOPS", bot.slack.messages("#netops")[0].ts).save(bot.store, "r1")
@@ -355,21 +357,25 @@ async def test_a_line_that_was_only_still_open_is_updated_when_a_fix_resolves_it
 
 
 @pytest.mark.parametrize("news", [UpdateKind.EVENT, UpdateKind.NEW])
-async def test_a_sweep_that_misses_an_event_or_a_fault_that_it_keeps_open_does_not_call_it_resolved(
+async def test_event_or_open_fault_absent_from_a_later_sweep_is_not_shown_as_resolved(
     bot: Bot, news: UpdateKind
 ) -> None:
-    missed = make_affected_host(fingerprint="accept-queue-overflow", last_seen=NINE)
+    affected_host = make_affected_host(fingerprint="accept-queue-overflow", last_seen=SWEEP_TIME)
     assert await post_digest(
         bot,
-        digest=make_digest(items=(make_digest_item(news, places=(missed.model_copy(update={"last_seen": None}),)),)),
+        digest=make_digest(
+            items=(make_digest_item(news, places=(affected_host.model_copy(update={"last_seen": None}),)),)
+        ),
     )
-    before = channel_texts(bot)[0]
-    later = make_digest(
-        quiet=True, run="r8", open=(make_open_cause("node-3", places=(missed,)),) if news is UpdateKind.NEW else ()
+    original_text = channel_texts(bot)[0]
+    later_digest = make_digest(
+        quiet=True,
+        run="r8",
+        open=(make_open_cause("node-3", places=(affected_host,)),) if news is UpdateKind.NEW else (),
     )
-    calm = make_report(host(healthy=("accept-queue-overflow",)), run="r8")
-    assert await notifier(bot).post_digest(SWEEP, f"{KEY}:later", later, report=calm, pictures=())
-    assert channel_texts(bot)[0] == before
+    healthy_report = make_report(host(healthy=("accept-queue-overflow",)), run="r8")
+    assert await notifier(bot).post_digest(SWEEP, f"{KEY}:later", later_digest, report=healthy_report, pictures=())
+    assert channel_texts(bot)[0] == original_text
 
 
 # --- orders ----------------------------------------------------------------------------------------------------------
@@ -386,7 +392,7 @@ def services(bot: Bot) -> tuple[FakeSweeps, FakeSilences]:
     async def timeline(target: str, since: str, _actor: Actor) -> Timeline:
         events = [
             TimelineEvent(
-                NINE,
+                SWEEP_TIME,
                 EventKind.CHANGE,
                 "x",
                 f"{since} event {n} at 25:61 UTC (change c0ffee{n})",
@@ -395,7 +401,7 @@ def services(bot: Bot) -> tuple[FakeSweeps, FakeSilences]:
             )
             for n in range(20)
         ]
-        return Timeline((target,), NINE, NINE, tuple(events), data_gaps=("all before",))
+        return Timeline((target,), SWEEP_TIME, SWEEP_TIME, tuple(events), data_gaps=("all before",))
 
     bot.front.attach(sweeps=sweeps, silences=silences, picture=picture, timeline=timeline)
     return sweeps, silences
@@ -497,9 +503,9 @@ async def test_the_home_shows_sweeps_and_silences(bot: Bot, services: tuple[Fake
     await bot.slack.wait_until(lambda: bot.slack.home("bob"))
     view = bot.slack.home("bob")
     assert view is not None
-    words = str(view.body)
-    assert "nightly" in words
-    assert "of the move" in words
+    view_text = str(view.body)
+    assert "nightly" in view_text
+    assert "of the move" in view_text
 
 
 async def test_sweep_commands_explain_the_missing_configuration(bot: Bot) -> None:
@@ -512,5 +518,7 @@ async def test_sweep_commands_explain_the_missing_configuration(bot: Bot) -> Non
 
 
 async def test_a_digest_is_posted_for_a_host_that_was_compared_with_an_earlier_visit(bot: Bot) -> None:
-    assert await post_digest(bot, report=make_report(make_faulty_host().model_copy(update={"covered_since": NINE})))
+    assert await post_digest(
+        bot, report=make_report(make_faulty_host().model_copy(update={"covered_since": SWEEP_TIME}))
+    )
     assert "nginx is dropping" in channel_texts(bot)[0]

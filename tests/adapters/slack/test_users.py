@@ -7,8 +7,8 @@ import pytest
 from bot.adapters.slack.inbound.clicks import (
     Click,
     describe_approvers,
+    explain_invalid_origin,
     explain_refusal,
-    find_origin_problem,
     read_click,
 )
 from bot.adapters.slack.outbound.api import SlackApi
@@ -16,8 +16,8 @@ from bot.adapters.slack.outbound.users import (
     OPTIONAL_DENY_FLAGS,
     REQUIRED_DENY_FLAGS,
     SlackDirectory,
-    find_sharing_problem,
-    find_user_problem,
+    explain_ineligible_user,
+    explain_shared_channel,
 )
 from bot.adapters.slack.receipts import CardReceipt
 from bot.adapters.slack.views.card_context import CardContext
@@ -43,35 +43,35 @@ MEMBER: dict[str, Any] = {
 
 def test_a_deactivated_account_is_recognized_without_the_guest_flags() -> None:
     user = {"id": "U0BOB", "team_id": "T0TEAM", "name": "bob", "deleted": True, "is_bot": False}
-    assert find_user_problem(user, "T0TEAM", "U0BOB") == "is deactivated"
+    assert explain_ineligible_user(user, "T0TEAM", "U0BOB") == "is deactivated"
 
 
 def test_a_full_member_may_decide() -> None:
-    assert find_user_problem(MEMBER, "T0TEAM", "U0BOB") is None
+    assert explain_ineligible_user(MEMBER, "T0TEAM", "U0BOB") is None
 
 
 @pytest.mark.parametrize("flag", [*REQUIRED_DENY_FLAGS, *OPTIONAL_DENY_FLAGS])
 @pytest.mark.parametrize("value", [True, None, "false", 1])
 def test_user_is_rejected_unless_each_flag_is_exactly_false(flag: str, value: object) -> None:
-    assert find_user_problem(MEMBER | {flag: value}, "T0TEAM", "U0BOB")
+    assert explain_ineligible_user(MEMBER | {flag: value}, "T0TEAM", "U0BOB")
 
 
 @pytest.mark.parametrize("field", ["id", "team_id", *REQUIRED_DENY_FLAGS])
 def test_user_is_rejected_if_a_required_field_is_missing(field: str) -> None:
-    assert find_user_problem({key: value for key, value in MEMBER.items() if key != field}, "T0TEAM", "U0BOB")
+    assert explain_ineligible_user({key: value for key, value in MEMBER.items() if key != field}, "T0TEAM", "U0BOB")
 
 
 @pytest.mark.parametrize("flag", OPTIONAL_DENY_FLAGS)
 def test_optional_user_flags_may_be_absent(flag: str) -> None:
     assert flag not in MEMBER
-    assert find_user_problem(MEMBER | {flag: False}, "T0TEAM", "U0BOB") is None
+    assert explain_ineligible_user(MEMBER | {flag: False}, "T0TEAM", "U0BOB") is None
 
 
 def test_another_team_another_user_and_slacks_own_bot_are_refused() -> None:
-    assert find_user_problem(MEMBER, "T0OTHER", "U0BOB")
-    assert find_user_problem(MEMBER | {"team_id": ""}, "", "U0BOB") is None
-    assert find_user_problem(MEMBER, "T0TEAM", "U0EVE")
-    assert find_user_problem(MEMBER | {"id": "USLACKBOT"}, "T0TEAM", "USLACKBOT")
+    assert explain_ineligible_user(MEMBER, "T0OTHER", "U0BOB")
+    assert explain_ineligible_user(MEMBER | {"team_id": ""}, "", "U0BOB") is None
+    assert explain_ineligible_user(MEMBER, "T0TEAM", "U0EVE")
+    assert explain_ineligible_user(MEMBER | {"id": "USLACKBOT"}, "T0TEAM", "USLACKBOT")
 
 
 CHANNELS: dict[str, tuple[dict[str, Any], bool]] = {
@@ -88,7 +88,7 @@ CHANNELS: dict[str, tuple[dict[str, Any], bool]] = {
 
 @pytest.mark.parametrize(("channel", "good"), CHANNELS.values(), ids=CHANNELS)
 def test_only_a_channel_known_to_be_unshared_is_accepted(channel: dict[str, Any], good: bool) -> None:
-    assert (find_sharing_problem(channel) is None) is good
+    assert (explain_shared_channel(channel) is None) is good
 
 
 @pytest.mark.parametrize("key", ["slack:U0BOB", "terminal:bob", "slack:T0TEAM:bob", "slack:T0TEAM:U0BOB x", ""])
@@ -111,10 +111,10 @@ BODY: dict[str, Any] = {
 
 
 def test_click_on_the_posted_card_is_accepted() -> None:
-    assert find_origin_problem(read_click(BODY), CARD, "T1", "A1") is None
+    assert explain_invalid_origin(read_click(BODY), CARD, "T1", "A1") is None
 
 
-TAMPERED: dict[str, dict[str, Any]] = {
+TAMPERED_CLICKS: dict[str, dict[str, Any]] = {
     "another team": {"team": {"id": "T2"}},
     "a user of another team": {"user": {"id": "U0BOB", "team_id": "T2"}},
     "a user of no team": {"user": {"id": "U0BOB"}},
@@ -134,30 +134,30 @@ TAMPERED: dict[str, dict[str, Any]] = {
 }
 
 
-@pytest.mark.parametrize("fields", TAMPERED.values(), ids=TAMPERED)
+@pytest.mark.parametrize("fields", TAMPERED_CLICKS.values(), ids=TAMPERED_CLICKS)
 def test_click_from_another_origin_is_rejected(fields: dict[str, Any]) -> None:
-    assert find_origin_problem(read_click(BODY | fields), CARD, "T1", "A1")
+    assert explain_invalid_origin(read_click(BODY | fields), CARD, "T1", "A1")
 
 
 @pytest.mark.parametrize("field", ["team", "user", "api_app_id", "channel", "container", "actions"])
 def test_click_with_a_missing_field_is_rejected(field: str) -> None:
-    assert find_origin_problem(
+    assert explain_invalid_origin(
         read_click({key: value for key, value in BODY.items() if key != field}), CARD, "T1", "A1"
     )
 
 
 def test_no_click_counts_before_the_app_id_is_known_or_a_card_was_posted() -> None:
-    assert find_origin_problem(read_click(BODY), CARD, "T1", "")
-    assert find_origin_problem(read_click(BODY), None, "T1", "A1")
-    assert find_origin_problem(read_click(BODY), CardReceipt("token"), "T1", "A1")
+    assert explain_invalid_origin(read_click(BODY), CARD, "T1", "")
+    assert explain_invalid_origin(read_click(BODY), None, "T1", "A1")
+    assert explain_invalid_origin(read_click(BODY), CardReceipt("token"), "T1", "A1")
 
 
 def test_click_key_is_stable_across_redelivery_and_differs_by_user() -> None:
-    again = read_click(BODY | {"trigger_id": "another", "response_url": "another"})
-    assert again.key == read_click(BODY).key
-    other = read_click(BODY | {"user": BODY["user"] | {"id": "U0EVE"}})
-    assert other.key != read_click(BODY).key
-    assert isinstance(other, Click)
+    redelivered_click = read_click(BODY | {"trigger_id": "another", "response_url": "another"})
+    assert redelivered_click.key == read_click(BODY).key
+    other_click = read_click(BODY | {"user": BODY["user"] | {"id": "U0EVE"}})
+    assert other_click.key != read_click(BODY).key
+    assert isinstance(other_click, Click)
 
 
 @pytest.mark.parametrize(
@@ -170,16 +170,16 @@ def test_click_key_is_stable_across_redelivery_and_differs_by_user() -> None:
         (Refusal.OTHER, DENY, {}, ()),
     ],
 )
-def test_a_refusal_names_who_may_approve_once_and_only_while_it_matters(
+def test_refusal_lists_the_approvers_only_when_relevant(
     kind: Refusal, action: str, fields: dict[str, Any], expected: tuple[str, ...]
 ) -> None:
     values: dict[str, Any] = {"approval": "1 of net-oncall within 30 min", **fields}
-    made = build_change()
-    declined = Declined(ChangeRecord(change=made, digest=made.digest, **values), "any text", kind=kind)
+    change = build_change()
+    declined = Declined(ChangeRecord(change=change, digest=change.digest, **values), "any text", kind=kind)
     assert describe_approvers(declined, action) == expected
 
 
-THREE = BOB, CAROL, _ = Approver("bob", "U0BOB"), Approver("carol"), Approver("dave")
+THREE_APPROVERS = BOB, CAROL, _ = Approver("bob", "U0BOB"), Approver("carol"), Approver("dave")
 
 
 @pytest.mark.parametrize(
@@ -190,7 +190,7 @@ THREE = BOB, CAROL, _ = Approver("bob", "U0BOB"), Approver("carol"), Approver("d
         (
             "schedule:nightly",
             1,
-            THREE,
+            THREE_APPROVERS,
             "Your sweep requested this fix, so bob, carol or dave must approve it.",
         ),
         ("slack:T1:U1", 1, (), f"{phrases.OWN_CHANGE}, so another member of net-oncall must approve it."),

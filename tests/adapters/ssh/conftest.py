@@ -17,20 +17,20 @@ def server(tmp_path: Path) -> Iterator[Sshd]:
     """A new sshd for one test."""
     if unavailable_reason():
         pytest.skip(unavailable_reason())
-    with sshd(tmp_path / "sshd") as running:
-        yield running
+    with sshd(tmp_path / "sshd") as running_server:
+        yield running_server
 
 
 @pytest.fixture
 async def make_shell() -> AsyncIterator[ShellFactory]:
     """Creates shells for hosts, and closes them after the test."""
-    created: list[HostShell] = []
+    shells: list[HostShell] = []
 
     def make(*hosts: Host) -> HostShell:
-        created.append(HostShell(make_inventory(*hosts)))
-        return created[-1]
+        shells.append(HostShell(make_inventory(*hosts)))
+        return shells[-1]
 
     yield make
-    for shell in created:
+    for shell in shells:
         await shell.close()
         await shell.close()  # safe to call twice

@@ -41,8 +41,8 @@ SetEnv HOME={directory}
 
 def unavailable_reason() -> str:
     """Why sshd cannot be started on this machine, or ""."""
-    tools = [tool for tool in (SSHD, "ssh-keygen") if shutil.which(tool) is None]
-    return f"{' and '.join(tools)} is not installed here" if tools else ""
+    missing_tools = [tool for tool in (SSHD, "ssh-keygen") if shutil.which(tool) is None]
+    return f"{' and '.join(missing_tools)} is not installed here" if missing_tools else ""
 
 
 def keygen(file: Path, *arguments: str, kind: str = "ed25519") -> Path:
@@ -92,13 +92,13 @@ def closed_port() -> Iterator[int]:
         yield sock.getsockname()[1]
 
 
-def children(pid: int) -> list[int]:
+def list_descendants(pid: int) -> list[int]:
     """Every running descendant of a process."""
     pids = []
     for task in Path(f"/proc/{pid}/task").glob("*/children"):
         with suppress(OSError):
             for child in map(int, task.read_text().split()):
-                pids += [child, *children(child)]
+                pids += [child, *list_descendants(child)]
     return pids
 
 
@@ -163,7 +163,7 @@ class Sshd:
     def sessions(self) -> list[int]:
         """The processes that serve connections, and their children."""
         assert self.process is not None
-        return children(self.process.pid)
+        return list_descendants(self.process.pid)
 
     def signal(self, number: int) -> None:
         for pid in self.sessions():

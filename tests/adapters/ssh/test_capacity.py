@@ -23,10 +23,10 @@ from bot.settings import load_settings
     ],
 )
 def test_default_concurrency(quota, descriptors, expected, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(capacity, "CPU_QUOTA", tmp_path / "cpu.max")
+    monkeypatch.setattr(capacity, "CPU_QUOTA_FILE", tmp_path / "cpu.max")
     monkeypatch.setattr(resource, "getrlimit", lambda _kind: (1_024, descriptors))
     if quota:
-        capacity.CPU_QUOTA.write_text(quota)
+        capacity.CPU_QUOTA_FILE.write_text(quota)
     assert load_settings({"state": tmp_path}, {}).concurrency == expected
     assert load_settings({"state": tmp_path}, {"NETDIAG_CONCURRENCY": "7"}).concurrency == 7
 

@@ -73,7 +73,7 @@ def _public_key(home: Home) -> dict[str, Any]:
     return {"key": str(home.write("chosen.pub", public_key(home.server.key))), "agent": True}
 
 
-def _agent_alone(home: Home) -> dict[str, Any]:
+def _agent_only_key(home: Home) -> dict[str, Any]:
     home.put_key("gone", added=True).unlink()
     return {}
 
@@ -97,7 +97,7 @@ def _alias(home: Home) -> dict[str, Any]:
     return {"address": "web", "port": None, "user": None}
 
 
-def _other_files(home: Home) -> dict[str, Any]:
+def _configured_known_hosts(home: Home) -> dict[str, Any]:
     home.put_key("work")
     home.write("hosts", f"w {public_key(home.server.host_key)}\n")
     (home.ssh / "known_hosts").unlink()
@@ -119,21 +119,21 @@ def _proxy_command(home: Home) -> dict[str, Any]:
     return {"address": "nowhere.invalid", "known_hosts": public_key(home.server.host_key)}
 
 
-HABITS: dict[str, Callable[[Home], dict[str, Any]]] = {
-    "a key that only the agent has": _agent_alone,
+CLIENT_SETUPS: dict[str, Callable[[Home], dict[str, Any]]] = {
+    "a key that only the agent has": _agent_only_key,
     "a default key with a passphrase, in the agent": _agent_and_locked_key,
     "the inventory's key with a passphrase, in the agent": _locked_key,
     "the public key of one in the agent": _public_key,
     "the second default key": _second_default_key,
     "two files with known hosts": _two_known_hosts,
     "an alias of the configuration": _alias,
-    "known hosts of the configuration": _other_files,
+    "known hosts of the configuration": _configured_known_hosts,
     "an agent of the configuration": _named_agent,
     "a proxy command of the configuration": _proxy_command,
 }
 
 
-def make_host(home: Home, **changes: Any) -> Host:
+def make_host(home: Home, **overrides: Any) -> Host:
     """A host of which the inventory says address, port and user, and `changes`; None: it does not say this."""
     fields = {
         "name": "node",
@@ -141,29 +141,29 @@ def make_host(home: Home, **changes: Any) -> Host:
         "port": home.server.port,
         "user": CURRENT_USER,
         "sudo": False,
-        **changes,
+        **overrides,
     }
     return Host(**{setting: value for setting, value in fields.items() if value is not None})
 
 
-@pytest.mark.parametrize("habit", HABITS)
+@pytest.mark.parametrize("habit", CLIENT_SETUPS)
 async def test_login_works_with_common_ssh_client_setups(habit: str, home: Home, make_shell: ShellFactory) -> None:
-    host = make_host(home, **HABITS[habit](home))
+    host = make_host(home, **CLIENT_SETUPS[habit](home))
     result = await make_shell(host).run(host, "echo fine", deadline=30, max_bytes=1000)
     assert isinstance(result, ProgramOutput), result
     assert (result.stdout, result.user) == (b"fine\n", CURRENT_USER)
 
 
-async def test_a_jump_host_that_only_ssh_knows_has_its_own_user_port_and_key(
+async def test_jump_host_from_ssh_config_uses_its_own_user_port_and_key(
     home: Home, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     home.put_key("work")
     with sshd(tmp_path / "inner") as inner:
         home.write("known_hosts", f"{home.server.known_hosts.read_text()}{inner.known_hosts.read_text()}")
         home.configure("Host bastion\n HostName 127.0.0.1\n User nobody\n IdentityFile ~/.ssh/work\n")
-        behind = {"port": inner.port, "key": str(inner.key)}
+        inner_settings = {"port": inner.port, "key": str(inner.key)}
         for jump in (f"{CURRENT_USER}@bastion:{home.server.port}", f"{CURRENT_USER}@127.0.0.1:{home.server.port}"):
-            host = make_host(home, jump=jump, **behind)
+            host = make_host(home, jump=jump, **inner_settings)
             result = await make_shell(host).run(host, "echo fine", deadline=30, max_bytes=1000)
             assert isinstance(result, ProgramOutput) == ("bastion" in jump), result
     assert home.server.logins() == 1
@@ -191,8 +191,8 @@ async def test_a_netcat_proxy_command_works_where_the_jump_host_forbids_forwardi
     netcat.write_text('#!/bin/bash\nexec 3<>"/dev/tcp/$1/$2"; cat <&3 & cat >&3; kill $!\n')
     netcat.chmod(0o755)
     # ssh finds its files through passwd, not $HOME.
-    gate = f"-F none -i {key} -o UserKnownHostsFile={home.ssh}/known_hosts -p PORT ME@127.0.0.1"
-    home.configure(f"Host node\n HostName 127.0.0.1\n ProxyCommand ssh {gate} {netcat} %h %p\n")
+    jump_args = f"-F none -i {key} -o UserKnownHostsFile={home.ssh}/known_hosts -p PORT ME@127.0.0.1"
+    home.configure(f"Host node\n HostName 127.0.0.1\n ProxyCommand ssh {jump_args} {netcat} %h %p\n")
     host = make_host(home, address="node")
     result = await make_shell(host).run(host, "echo fine", deadline=30, max_bytes=1000)
     assert isinstance(result, ProgramOutput), result
@@ -201,8 +201,8 @@ async def test_a_netcat_proxy_command_works_where_the_jump_host_forbids_forwardi
 async def test_jump_host_chain_from_ssh_config_works(home: Home, make_shell: ShellFactory, tmp_path: Path) -> None:
     home.put_key("id_ed25519")
     with sshd(tmp_path / "middle") as middle, sshd(tmp_path / "inner") as inner:
-        known = [server.known_hosts.read_text() for server in (home.server, middle, inner)]
-        home.write("known_hosts", "".join(known))
+        known_hosts_lines = [server.known_hosts.read_text() for server in (home.server, middle, inner)]
+        home.write("known_hosts", "".join(known_hosts_lines))
         for server in (middle, inner):
             server.authorize(home.server.key)
         home.configure(
@@ -216,14 +216,14 @@ async def test_jump_host_chain_from_ssh_config_works(home: Home, make_shell: She
 
 async def test_an_old_server_needs_the_same_option_as_for_ssh(home: Home, make_shell: ShellFactory) -> None:
     host = make_host(home, **_old_server(home))
-    refused = await make_shell(host).run(host, "echo fine", deadline=30, max_bytes=1000)
-    assert isinstance(refused, HostFailure)
-    assert "HostKeyAlgorithms +ssh-rsa" in refused.remedy
+    failure = await make_shell(host).run(host, "echo fine", deadline=30, max_bytes=1000)
+    assert isinstance(failure, HostFailure)
+    assert "HostKeyAlgorithms +ssh-rsa" in failure.remedy
     home.configure("HostKeyAlgorithms +ssh-rsa\n")
     assert isinstance(await make_shell(host).run(host, "echo fine", deadline=30, max_bytes=1000), ProgramOutput)
 
 
-async def test_a_certificate_of_the_configuration_is_used_with_a_key_of_the_agent(
+async def test_configured_certificate_is_used_with_an_agent_key(
     home: Home, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     authority = keygen(tmp_path / "users")
@@ -261,27 +261,27 @@ def _writable_config(home: Home) -> dict[str, Any]:
     return _unauthorized_key(home)
 
 
-def _other_user(home: Home) -> dict[str, Any]:
+def _default_user(home: Home) -> dict[str, Any]:
     home.put_key("id_ed25519")
     return {"user": None}
 
 
-def _own_known_hosts(home: Home) -> dict[str, Any]:
+def _inventory_known_hosts(home: Home) -> dict[str, Any]:
     return {"known_hosts": str(home.write("empty", ""))}
 
 
-def _other_name(home: Home) -> dict[str, Any]:
+def _host_key_alias(home: Home) -> dict[str, Any]:
     home.configure("HostKeyAlias w\n")
     return {}
 
 
-def _no_check(home: Home) -> dict[str, Any]:
+def _no_host_key_check(home: Home) -> dict[str, Any]:
     home.write("known_hosts", "")
     home.configure("StrictHostKeyChecking no\nUserKnownHostsFile /dev/null\n")
     return {}
 
 
-def _passwords(home: Home) -> dict[str, Any]:
+def _password_auth(home: Home) -> dict[str, Any]:
     home.server.stop()
     home.server.options = "PasswordAuthentication yes"
     home.server.start()
@@ -289,35 +289,35 @@ def _passwords(home: Home) -> dict[str, Any]:
 
 
 def _missing_user(home: Home) -> dict[str, Any]:
-    return {**_passwords(home), "user": "netdiag-to-be", "sudo": True}
+    return {**_password_auth(home), "user": "netdiag-to-be", "sudo": True}
 
 
 # What keeps netdiag out, the cause, and what the message must say of ssh.
-DIFFERENCES: dict[str, tuple[Callable[[Home], dict[str, Any]], FailureCause, str]] = {
+LOGIN_FAILURE_CASES: dict[str, tuple[Callable[[Home], dict[str, Any]], FailureCause, str]] = {
     "a passphrase": (_locked_default, FailureCause.AUTH, "id_ed25519 cannot be used: it has a passphrase"),
     "a security key": (_security_key, FailureCause.AUTH, "id_ed25519_sk cannot be used: it is on a security key"),
     "a configuration that others may write": (_writable_config, FailureCause.AUTH, "ssh also rejects: chmod go-w"),
-    "another default user": (_other_user, FailureCause.AUTH, f"`ssh` would log in as {CURRENT_USER}"),
-    "passwords": (_passwords, FailureCause.AUTH, "a password, but netdiag needs a key: ssh-copy-id"),
+    "another default user": (_default_user, FailureCause.AUTH, f"`ssh` would log in as {CURRENT_USER}"),
+    "passwords": (_password_auth, FailureCause.AUTH, "a password, but netdiag needs a key: ssh-copy-id"),
     "a user who is not there yet": (_missing_user, FailureCause.AUTH, "prints, which creates netdiag-to-be"),
     "a user who has no password yet": (
         _missing_user,
         FailureCause.AUTH,
         "a password; netdiag only supports public keys",
     ),
-    "its own known hosts": (_own_known_hosts, FailureCause.HOST_KEY_UNKNOWN, "`ssh` knows this host from"),
-    "another name in known_hosts": (_other_name, FailureCause.HOST_KEY_UNKNOWN, "| sed 's/^[^ ]*/w/' >> "),
-    "no check of host keys": (_no_check, FailureCause.HOST_KEY_UNKNOWN, "`ssh` would accept any key"),
+    "its own known hosts": (_inventory_known_hosts, FailureCause.HOST_KEY_UNKNOWN, "`ssh` knows this host from"),
+    "another name in known_hosts": (_host_key_alias, FailureCause.HOST_KEY_UNKNOWN, "| sed 's/^[^ ]*/w/' >> "),
+    "no check of host keys": (_no_host_key_check, FailureCause.HOST_KEY_UNKNOWN, "`ssh` would accept any key"),
 }
 
 
-@pytest.mark.parametrize("name", DIFFERENCES)
+@pytest.mark.parametrize("name", LOGIN_FAILURE_CASES)
 async def test_a_failed_login_says_what_ssh_does_differently(name: str, home: Home, make_shell: ShellFactory) -> None:
-    make, cause, words = DIFFERENCES[name]
-    host = make_host(home, **make(home))
+    set_up, cause, expected_advice = LOGIN_FAILURE_CASES[name]
+    host = make_host(home, **set_up(home))
     result = await make_shell(host).run(host, "true", deadline=30, max_bytes=1000)
     assert isinstance(result, HostFailure), result
-    assert (result.cause, words in result.remedy) == (cause, True), result.remedy
+    assert (result.cause, expected_advice in result.remedy) == (cause, True), result.remedy
     assert "Failed password" not in home.server.log()
 
 
@@ -342,9 +342,9 @@ async def test_inventory_proxy_command_runs_only_if_the_inventory_is_trusted(
     command = f"/usr/sbin/sshd -i -f {home.server.directory}/sshd_config"
     host = make_host(home, address="node.invalid", ssh_args=f"-o 'ProxyCommand={command}'",
                     known_hosts=public_key(home.server.host_key))  # fmt: skip
-    refused = await make_shell(host).run(host, "true", deadline=30, max_bytes=1000)
-    assert isinstance(refused, HostFailure)
-    assert "does not run a ProxyCommand from the inventory" in refused.reason
+    failure = await make_shell(host).run(host, "true", deadline=30, max_bytes=1000)
+    assert isinstance(failure, HostFailure)
+    assert "does not run a ProxyCommand from the inventory" in failure.reason
     shell = HostShell(make_inventory(host), trusts_inventory=True)
     assert isinstance(await shell.run(host, "true", deadline=30, max_bytes=1000), ProgramOutput)
     await shell.close()
@@ -355,8 +355,12 @@ async def test_ciphers_are_fast_ones_unless_the_configuration_names_others(home:
     home.server.stop()
     home.server.options = "Ciphers +aes128-cbc"
     home.server.start()
-    fast = "aes256-gcm@openssh.com"
-    for config, cipher in {"": fast, "Ciphers +aes128-cbc": fast, "Ciphers aes128-cbc": "aes128-cbc"}.items():
+    fast_cipher = "aes256-gcm@openssh.com"
+    for config, cipher in {
+        "": fast_cipher,
+        "Ciphers +aes128-cbc": fast_cipher,
+        "Ciphers aes128-cbc": "aes128-cbc",
+    }.items():
         home.configure(config)
         host = make_host(home)
         shell = RemoteShell(make_inventory(host))

@@ -11,7 +11,7 @@ from bot.adapters.ssh.local import _LocalProcess
 from bot.core.visit.program import CACHE_MARKER
 from tests.adapters.ssh.test_frame import SHELLS
 
-PARTS = {letter: f'echo "$of it\'s {letter}"\n: ' + "'x' " * 1000 for letter in "abcd"}
+PROGRAM_PARTS = {letter: f'echo "$of it\'s {letter}"\n: ' + "'x' " * 1000 for letter in "abcd"}
 
 
 class OpenShell:
@@ -33,8 +33,8 @@ class OpenShell:
 
 
 @asynccontextmanager
-async def open_shell(words: str) -> AsyncIterator[OpenShell]:
-    shell = OpenShell(await _LocalProcess.start(*words.split()))
+async def open_shell(command: str) -> AsyncIterator[OpenShell]:
+    shell = OpenShell(await _LocalProcess.start(*command.split()))
     try:
         assert await shell.process.dialogue.handshake(shell.write) is not None
         yield shell
@@ -46,18 +46,18 @@ async def open_shell(words: str) -> AsyncIterator[OpenShell]:
 @pytest.mark.parametrize("words", SHELLS)
 async def test_shell_caches_the_three_most_recently_used_program_parts(words: str) -> None:
     async with open_shell(words) as shell:
-        sent = ""
-        for turn, letter in enumerate("aabacadab"):
-            stdout, status, much = await shell.ask(f"of={turn}\n{CACHE_MARKER}{PARTS[letter]}")
-            assert (stdout, status) == (f"{turn} it's {letter}\n".encode(), 0), words
-            sent += letter if much else "-"
-        assert sent == "a-b-c-d-b", words
+        uploads = ""
+        for index, letter in enumerate("aabacadab"):
+            stdout, status, was_uploaded = await shell.ask(f"of={index}\n{CACHE_MARKER}{PROGRAM_PARTS[letter]}")
+            assert (stdout, status) == (f"{index} it's {letter}\n".encode(), 0), words
+            uploads += letter if was_uploaded else "-"
+        assert uploads == "a-b-c-d-b", words
         assert await shell.ask('echo "${of-unset}"') == (b"unset\n", 0, False)
 
 
 async def test_program_part_is_not_cached_after_a_failure() -> None:
     async with open_shell("sh") as shell:
-        program = f"status=3\n{CACHE_MARKER}{PARTS['a']}\nexit $status"
+        program = f"status=3\n{CACHE_MARKER}{PROGRAM_PARTS['a']}\nexit $status"
         assert [await shell.ask(program) for _ in range(2)] == [(b" it's a\n", 3, True)] * 2
         assert await shell.ask(program.replace("3", "0")) == (b" it's a\n", 0, True)
         assert await shell.ask(program) == (b" it's a\n", 3, False)

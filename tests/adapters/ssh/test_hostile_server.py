@@ -16,7 +16,7 @@ from tests.adapters.ssh.servers import keygen
 Process = asyncssh.SSHServerProcess[bytes]
 Serve = Callable[[Process], Awaitable[None]]
 
-_MARK = re.compile(rb"printf 'b%s\\n' ([a-z0-9]+); \( eval ")
+_NONCE_PATTERN = re.compile(rb"printf 'b%s\\n' ([a-z0-9]+); \( eval ")
 
 
 class NoAuthServer(asyncssh.SSHServer):
@@ -64,17 +64,17 @@ class MisbehavingServer:
     async def mark(self, process: Process) -> bytes:
         """Read the next program, and return its nonce."""
         text = b""
-        while not (found := _MARK.search(text)):
+        while not (match := _NONCE_PATTERN.search(text)):
             line = await process.stdin.readline()
             if not line:
                 raise asyncssh.ConnectionLost("client left")
             text += line
         self.programs += 1
-        return found[1]
+        return match[1]
 
     async def hello(self, process: Process, uid: bytes = b"0") -> None:
-        mark = await self.mark(process)
-        process.stdout.write(b"b" + mark + b"\n" + uid + b"\n\ne" + mark + b" 0\n")
+        nonce = await self.mark(process)
+        process.stdout.write(b"b" + nonce + b"\n" + uid + b"\n\ne" + nonce + b" 0\n")
 
 
 @pytest.fixture
@@ -86,18 +86,18 @@ async def rogue(tmp_path: Path) -> AsyncIterator[MisbehavingServer]:
         await server.acceptor.wait_closed()
 
 
-def answer(*parts: bytes | str, then: bool = True) -> Callable[[MisbehavingServer], Serve]:
+def make_responder(*parts: bytes | str, stays_open: bool = True) -> Callable[[MisbehavingServer], Serve]:
     """A shell that starts normally and answers every program with these parts; "m" stands for its nonce."""
 
     def make(rogue: MisbehavingServer) -> Serve:
         async def serve(process: Process) -> None:
             await rogue.hello(process)
             while True:
-                mark = await rogue.mark(process)
+                nonce = await rogue.mark(process)
                 for part in parts:
-                    process.stdout.write(mark if part == "m" else part)  # type: ignore[arg-type]
+                    process.stdout.write(nonce if part == "m" else part)  # type: ignore[arg-type]
                     await process.stdout.drain()
-                if not then:
+                if not stays_open:
                     return
 
         return serve
@@ -105,26 +105,26 @@ def answer(*parts: bytes | str, then: bool = True) -> Callable[[MisbehavingServe
     return make
 
 
-M = "m"
-DOUBTFUL = {
-    "nothing, and the end": answer(then=False),
-    "no first line": answer(b"hi\n\ne", M, b" 0\n", then=False),
-    "bytes before the first line": answer(b"x", b"b", M, b"\nhi\n\ne", M, b" 0\n"),
-    "bytes after the last line": answer(b"b", M, b"\nhi\n\ne", M, b" 0\nx"),
-    "the last line twice": answer(b"b", M, b"\nhi\n\ne", M, b" 0\n\ne", M, b" 0\n"),
-    "a status that is no number": answer(b"b", M, b"\nhi\n\ne", M, b" ok\n"),
-    "a status that never ends": answer(b"b", M, b"\nhi\n\ne", M, b" " + b"0" * 10_000),
-    "no last line": answer(b"b", M, b"\nhi\n", then=False),
-    "half a last line": answer(b"b", M, b"\nhi\n\ne", M, b" 0", then=False),
-    "an older mark": answer(b"b", b"0" * 32, b"\nhi\n\ne", b"0" * 32, b" 0\n", then=False),
+NONCE_SLOT = "m"
+MALFORMED_RESPONSES = {
+    "nothing, and the end": make_responder(stays_open=False),
+    "no first line": make_responder(b"hi\n\ne", NONCE_SLOT, b" 0\n", stays_open=False),
+    "bytes before the first line": make_responder(b"x", b"b", NONCE_SLOT, b"\nhi\n\ne", NONCE_SLOT, b" 0\n"),
+    "bytes after the last line": make_responder(b"b", NONCE_SLOT, b"\nhi\n\ne", NONCE_SLOT, b" 0\nx"),
+    "the last line twice": make_responder(b"b", NONCE_SLOT, b"\nhi\n\ne", NONCE_SLOT, b" 0\n\ne", NONCE_SLOT, b" 0\n"),
+    "a status that is no number": make_responder(b"b", NONCE_SLOT, b"\nhi\n\ne", NONCE_SLOT, b" ok\n"),
+    "a status that never ends": make_responder(b"b", NONCE_SLOT, b"\nhi\n\ne", NONCE_SLOT, b" " + b"0" * 10_000),
+    "no last line": make_responder(b"b", NONCE_SLOT, b"\nhi\n", stays_open=False),
+    "half a last line": make_responder(b"b", NONCE_SLOT, b"\nhi\n\ne", NONCE_SLOT, b" 0", stays_open=False),
+    "an older mark": make_responder(b"b", b"0" * 32, b"\nhi\n\ne", b"0" * 32, b" 0\n", stays_open=False),
 }
 
 
-@pytest.mark.parametrize("name", DOUBTFUL)
+@pytest.mark.parametrize("name", MALFORMED_RESPONSES)
 async def test_malformed_output_has_no_exit_status(
     name: str, rogue: MisbehavingServer, make_shell: ShellFactory
 ) -> None:
-    host = await rogue.listen(DOUBTFUL[name](rogue))
+    host = await rogue.listen(MALFORMED_RESPONSES[name](rogue))
     result = await make_shell(host).run(host, "echo hi", deadline=5, max_bytes=10_000)
     assert isinstance(result, ProgramOutput)
     assert result.status is None
@@ -134,8 +134,8 @@ async def test_malformed_output_has_no_exit_status(
 async def test_output_sent_byte_by_byte_is_parsed(rogue: MisbehavingServer, make_shell: ShellFactory) -> None:
     async def serve(process: Process) -> None:
         await rogue.hello(process)
-        mark = await rogue.mark(process)
-        for byte in b"b" + mark + b"\nhi\n\ne" + mark + b" 13\n":
+        nonce = await rogue.mark(process)
+        for byte in b"b" + nonce + b"\nhi\n\ne" + nonce + b" 13\n":
             process.stdout.write(bytes([byte]))
             await process.stdout.drain()
             await asyncio.sleep(0)
@@ -150,8 +150,8 @@ async def test_output_sent_byte_by_byte_is_parsed(rogue: MisbehavingServer, make
 async def test_a_flood_on_both_streams_is_cut_at_the_cap(rogue: MisbehavingServer, make_shell: ShellFactory) -> None:
     async def serve(process: Process) -> None:
         await rogue.hello(process)
-        mark = await rogue.mark(process)
-        process.stdout.write(b"b" + mark + b"\n")
+        nonce = await rogue.mark(process)
+        process.stdout.write(b"b" + nonce + b"\n")
         while True:
             process.stderr.write(b"e" * 30_000)
             process.stdout.write(b"x" * 30_000)
@@ -196,8 +196,8 @@ async def test_login_banner_is_ignored(rogue: MisbehavingServer, make_shell: She
     async def serve(process: Process) -> None:
         process.stdout.write(b"Welcome to rogue!\nb00\n\ne00 0\n")
         await rogue.hello(process)
-        mark = await rogue.mark(process)
-        process.stdout.write(b"b" + mark + b"\nhi\n\ne" + mark + b" 0\n")
+        nonce = await rogue.mark(process)
+        process.stdout.write(b"b" + nonce + b"\nhi\n\ne" + nonce + b" 0\n")
         await process.stdin.read()
 
     host = await rogue.listen(serve)
@@ -236,8 +236,8 @@ async def test_stray_bytes_between_programs_force_a_new_shell(
 ) -> None:
     async def serve(process: Process) -> None:
         await rogue.hello(process)
-        mark = await rogue.mark(process)
-        process.stdout.write(b"b" + mark + b"\nhi\n\ne" + mark + b" 0\n")
+        nonce = await rogue.mark(process)
+        process.stdout.write(b"b" + nonce + b"\nhi\n\ne" + nonce + b" 0\n")
         await asyncio.sleep(0.2)
         process.stdout.write(b"psst")
         await process.stdin.read()
@@ -255,12 +255,14 @@ async def test_stray_bytes_between_programs_force_a_new_shell(
 async def test_server_that_refuses_sessions_is_a_protocol_failure(
     rogue: MisbehavingServer, make_shell: ShellFactory
 ) -> None:
-    host = await rogue.listen(answer()(rogue))
+    host = await rogue.listen(make_responder()(rogue))
     assert rogue.acceptor is not None
     rogue.acceptor.close()
-    closed = await asyncssh.listen("127.0.0.1", 0, server_factory=NoAuthServer, server_host_keys=[str(rogue.key)])
-    host = host.model_copy(update={"port": closed.get_port()})
+    sessionless_server = await asyncssh.listen(
+        "127.0.0.1", 0, server_factory=NoAuthServer, server_host_keys=[str(rogue.key)]
+    )
+    host = host.model_copy(update={"port": sessionless_server.get_port()})
     result = await make_shell(host).run(host, "echo hi", deadline=20, max_bytes=10_000)
-    closed.close()
+    sessionless_server.close()
     assert isinstance(result, HostFailure)
     assert result.cause is FailureCause.PROTOCOL

@@ -20,8 +20,8 @@ from bot.core.visit.recording import dump_recording, make_recording
 from bot.engine.ports.hosts import ProgramOutput
 from tests.adapters.ssh.conftest import ShellFactory
 
-HERE = Host(name="here", address="localhost", transport="local", sudo=False)
-SMALL = 10_000
+LOCAL_HOST = Host(name="here", address="localhost", transport="local", sudo=False)
+MAX_BYTES = 10_000
 
 
 def wait_until(condition: Callable[[], bool]) -> bool:
@@ -32,13 +32,15 @@ def wait_until(condition: Callable[[], bool]) -> bool:
     return False
 
 
-def alive(pid: int) -> bool:
+def is_alive(pid: int) -> bool:
     stat = Path(f"/proc/{pid}/stat")
     return stat.exists() and stat.read_text().split()[2] != "Z"
 
 
-async def run_local(shells: ShellFactory, program: str, deadline: float = 20, max_bytes: int = SMALL) -> ProgramOutput:
-    result = await shells(HERE).run(HERE, program, deadline=deadline, max_bytes=max_bytes)
+async def run_local(
+    make_shell: ShellFactory, program: str, deadline: float = 20, max_bytes: int = MAX_BYTES
+) -> ProgramOutput:
+    result = await make_shell(LOCAL_HOST).run(LOCAL_HOST, program, deadline=deadline, max_bytes=max_bytes)
     assert isinstance(result, ProgramOutput), result
     return result
 
@@ -53,7 +55,7 @@ async def test_local_program_returns_its_output_and_exit_status(make_shell: Shel
 async def test_abnormally_ended_local_program_has_no_exit_status(program: str, make_shell: ShellFactory) -> None:
     result = await run_local(make_shell, program, deadline=2)
     assert result.status is None
-    assert len(result.stdout) <= SMALL
+    assert len(result.stdout) <= MAX_BYTES
 
 
 async def test_timed_out_local_program_is_killed_with_its_children(make_shell: ShellFactory, tmp_path: Path) -> None:
@@ -61,7 +63,7 @@ async def test_timed_out_local_program_is_killed_with_its_children(make_shell: S
     result = await run_local(make_shell, program, deadline=1)
     assert result.timed_out
     pid = int((tmp_path / "pid").read_text())
-    assert wait_until(lambda: not alive(pid)), "the sleep lives on"
+    assert wait_until(lambda: not is_alive(pid)), "the sleep lives on"
 
 
 async def test_detached_background_process_keeps_running(make_shell: ShellFactory, tmp_path: Path) -> None:
@@ -71,7 +73,7 @@ async def test_detached_background_process_keeps_running(make_shell: ShellFactor
 
 
 async def test_a_program_with_a_nul_is_refused(make_shell: ShellFactory) -> None:
-    result = await make_shell(HERE).run(HERE, "\0", deadline=5, max_bytes=1)
+    result = await make_shell(LOCAL_HOST).run(LOCAL_HOST, "\0", deadline=5, max_bytes=1)
     assert isinstance(result, HostFailure)
 
 
@@ -83,24 +85,26 @@ def test_asyncssh_is_not_imported_for_hosts_that_do_not_need_it() -> None:
 @pytest.fixture
 async def recorded_host(make_shell: ShellFactory, tmp_path: Path) -> Host:
     """A recording that contains only the identity of this machine."""
-    asked = [probes.catalog()["identity"]]
-    deadline, max_bytes = program_limits(asked, 0.2)
-    result = await make_shell(HERE).run(
-        HERE, compose_program(asked, nonce="n" * 32, window=0.2), deadline=deadline, max_bytes=max_bytes
+    selected_probes = [probes.catalog()["identity"]]
+    deadline, max_bytes = program_limits(selected_probes, 0.2)
+    result = await make_shell(LOCAL_HOST).run(
+        LOCAL_HOST, compose_program(selected_probes, nonce="n" * 32, window=0.2), deadline=deadline, max_bytes=max_bytes
     )
     assert isinstance(result, ProgramOutput)
-    kept = make_recording(result.stdout, asked, "n" * 32, host="here", taken="2026-01-01T00:00:00Z", root=True)
-    (tmp_path / "tape.yaml").write_text(dump_recording(kept))
+    recording = make_recording(
+        result.stdout, selected_probes, "n" * 32, host="here", taken="2026-01-01T00:00:00Z", root=True
+    )
+    (tmp_path / "tape.yaml").write_text(dump_recording(recording))
     return Host(name="tape", address="tape", transport="replay", recording=str(tmp_path / "tape.yaml"))
 
 
 async def test_recording_replays_its_probe_output(recorded_host: Host, make_shell: ShellFactory) -> None:
-    asked = [probes.catalog()["identity"]]
-    program = compose_program(asked, nonce="m" * 32, window=0.2)
+    selected_probes = [probes.catalog()["identity"]]
+    program = compose_program(selected_probes, nonce="m" * 32, window=0.2)
     result = await make_shell(recorded_host).run(recorded_host, program, deadline=5, max_bytes=1_000_000)
     assert isinstance(result, ProgramOutput)
     assert (result.status, result.host_key) == (0, "replay")
-    outcome = parse_output(result.stdout, asked, nonce="m" * 32, root=True, root_reason="")["identity"]
+    outcome = parse_output(result.stdout, selected_probes, nonce="m" * 32, root=True, root_reason="")["identity"]
     assert isinstance(outcome, tuple)
     assert outcome[0].model_dump()["hostname"] == os.uname().nodename
 
@@ -131,9 +135,9 @@ async def test_recorded_host_refuses_changes(recorded_host: Host, make_shell: Sh
     for attempt in (program, "true", f"mark=@{'m' * 32}\n{program}"):
         result = await make_shell(recorded_host).run(recorded_host, attempt, deadline=5, max_bytes=1_000_000)
         assert isinstance(result, HostFailure) or b"applied" not in result.stdout
-    refused = await make_shell(recorded_host).run(recorded_host, program, deadline=5, max_bytes=1_000_000)
-    assert isinstance(refused, HostFailure)
-    assert "is a recording, not a live host" in refused.reason
+    failure = await make_shell(recorded_host).run(recorded_host, program, deadline=5, max_bytes=1_000_000)
+    assert isinstance(failure, HostFailure)
+    assert "is a recording, not a live host" in failure.reason
 
 
 @pytest.mark.parametrize(

@@ -24,26 +24,26 @@ CASES = [
 ]
 
 
-def ask_ssh(config: Path, words: str) -> dict[str, list[str]]:
+def read_ssh_options(config: Path, words: str) -> dict[str, list[str]]:
     """What `ssh -G` prints, by option."""
     argv = ["ssh", "-G", "-F", str(config), *shlex.split(words)]
-    done = subprocess.run(argv, capture_output=True, text=True, stdin=subprocess.DEVNULL, check=False)
-    assert done.returncode == 0, done.stderr
-    found: dict[str, list[str]] = {}
-    for line in done.stdout.splitlines():
+    result = subprocess.run(argv, capture_output=True, text=True, stdin=subprocess.DEVNULL, check=False)
+    assert result.returncode == 0, result.stderr
+    values_by_option: dict[str, list[str]] = {}
+    for line in result.stdout.splitlines():
         key, _, value = line.partition(" ")
-        found.setdefault(key, []).append(value)
-    return found
+        values_by_option.setdefault(key, []).append(value)
+    return values_by_option
 
 
-def plan(config: Path, words: str) -> LoginPlan:
+def plan_login(config: Path, words: str) -> LoginPlan:
     """The same login from an inventory that has only these arguments."""
     *arguments, name = shlex.split(words)
     host = Host(name="x", address=name, ssh_args=f"-F {config} {shlex.join(arguments)}")
     return LoginPlanner(trusts_inventory=True).plan(host)
 
 
-def jump_of(options: ClientOptions) -> list[str]:
+def format_proxy_jump(options: ClientOptions) -> list[str]:
     text = options.get_text("proxyjump")
     return [",".join(str(parse_destination(hop)) for hop in text.split(","))] if text not in ("", "none") else []
 
@@ -60,9 +60,9 @@ def test_a_login_is_planned_as_ssh_plans_it(
     config = tmp_path / "config"
     config.write_text(text.replace("FOLDER", str(tmp_path)))
     words = words.replace("FOLDER", str(tmp_path))
-    theirs = ask_ssh(config, words)
-    ours = plan(config, words)
-    options = ours.options
+    ssh_options = read_ssh_options(config, words)
+    login_plan = plan_login(config, words)
+    options = login_plan.options
     user = options.get_text("user") or options.machine.user
     known_hosts = options.get("userknownhostsfile")
     files = known_hosts.words if known_hosts else KNOWN_HOSTS
@@ -71,25 +71,25 @@ def test_a_login_is_planned_as_ssh_plans_it(
         return [value.text for value in options.get_all(option)]
 
     expected: Mapping[str, list[str]] = {
-        "hostname": [ours.host.address.lower()],
-        "port": [str(ours.host.port)],
+        "hostname": [login_plan.host.address.lower()],
+        "port": [str(login_plan.host.port)],
         "user": [user],
-        "identityfile": texts("identityfile") or theirs["identityfile"],
+        "identityfile": texts("identityfile") or ssh_options["identityfile"],
         "certificatefile": texts("certificatefile"),
         "identitiesonly": ["yes" if options.get_text("identitiesonly") == "yes" else "no"],
         "identityagent": [options.expand_file(text) if "~" in text else text for text in texts("identityagent")],
         "hostkeyalias": texts("hostkeyalias"),
-        "proxyjump": jump_of(options),
+        "proxyjump": format_proxy_jump(options),
         "proxycommand": [text for text in texts("proxycommand") if text != "none"],
         "userknownhostsfile": [" ".join(options.expand_file(word) for word in files)],
         "addressfamily": texts("addressfamily") or ["any"],
         "bindaddress": texts("bindaddress"),
     }
-    assert {option: theirs.get(option, []) for option in expected} == expected
-    assert not ours.ignored
+    assert {option: ssh_options.get(option, []) for option in expected} == expected
+    assert not login_plan.ignored
 
 
-PROJECT = """\
+PROJECT_SSH_CONFIG = """\
 Host 10.0.*
  ProxyCommand ssh -F project.cfg -W %h:%p -i /k bastion
 Host bastion
@@ -98,19 +98,19 @@ Host bastion
 """
 
 
-def test_the_configuration_of_a_project_also_counts_for_its_jump_host(tmp_path: Path) -> None:
-    (tmp_path / "project.cfg").write_text(PROJECT)
+def test_project_ssh_config_also_applies_to_its_jump_host(tmp_path: Path) -> None:
+    (tmp_path / "project.cfg").write_text(PROJECT_SSH_CONFIG)
     planner = LoginPlanner()
-    behind = planner.plan(Host(name="web", address="10.0.0.1", ssh_args=f"-F {tmp_path}/project.cfg"))
-    jump = planner.plan(planner.plan_jump_host(behind, {}), target_plan=behind)
+    target_plan = planner.plan(Host(name="web", address="10.0.0.1", ssh_args=f"-F {tmp_path}/project.cfg"))
+    jump = planner.plan(planner.plan_jump_host(target_plan, {}), target_plan=target_plan)
     assert (jump.host.address, jump.host.user, jump.host.port, jump.keys) == ("203.0.113.9", "jump", 22, ("/k",))
 
 
 def test_inventory_jump_host_keeps_its_settings_except_user_and_port() -> None:
     planner = LoginPlanner("none")
-    listed = Host(name="bastion", address="192.0.2.1", user="ops", key="/k")
-    behind = planner.plan(Host(name="web", address="10.0.0.1", jump="root@192.0.2.1:2222"))
-    jump = planner.plan_jump_host(behind, {"bastion": listed, "192.0.2.1": listed})
+    bastion = Host(name="bastion", address="192.0.2.1", user="ops", key="/k")
+    target_plan = planner.plan(Host(name="web", address="10.0.0.1", jump="root@192.0.2.1:2222"))
+    jump = planner.plan_jump_host(target_plan, {"bastion": bastion, "192.0.2.1": bastion})
     assert (jump.name, jump.user, jump.port, jump.key) == ("bastion", "root", 2222, "/k")
 
 

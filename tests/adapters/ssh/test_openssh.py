@@ -22,7 +22,7 @@ from tests import phrases
 from tests.adapters.ssh.conftest import ShellFactory
 from tests.adapters.ssh.servers import CURRENT_USER, Sshd, closed_port, fingerprint, keygen, sshd
 
-SMALL = 100_000
+MAX_BYTES = 100_000
 
 
 def expect_output(result: ProgramOutput | HostFailure) -> ProgramOutput:
@@ -43,17 +43,17 @@ class SystemClock:
         return "0" * (bits // 4)
 
 
-async def until(true: "asyncio.Future[bool] | object", within: float = 10) -> None:
-    end = time.monotonic() + within
-    while not true():  # type: ignore[operator]
-        assert time.monotonic() < end, "it did not come to pass"
+async def wait_until(condition: "asyncio.Future[bool] | object", seconds: float = 10) -> None:
+    deadline = time.monotonic() + seconds
+    while not condition():  # type: ignore[operator]
+        assert time.monotonic() < deadline, "timed out"
         await asyncio.sleep(0.02)
 
 
 async def test_program_returns_its_output_exit_status_and_host_key(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     result = expect_output(
-        await make_shell(host).run(host, "echo out; echo err >&2; exit 7", deadline=20, max_bytes=SMALL)
+        await make_shell(host).run(host, "echo out; echo err >&2; exit 7", deadline=20, max_bytes=MAX_BYTES)
     )
     assert (result.stdout, result.status) == (b"out\n", 7)
     assert result.host_key == fingerprint(server.host_key)
@@ -66,8 +66,8 @@ async def test_program_returns_its_output_exit_status_and_host_key(server: Sshd,
 async def test_a_warm_connection_costs_one_round_trip_and_no_login(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
-    cold = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
-    warm = [expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL)) for _ in range(5)]
+    cold = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=MAX_BYTES))
+    warm = [expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=MAX_BYTES)) for _ in range(5)]
     assert cold.round_trips > 1
     assert [result.round_trips for result in warm] == [1] * 5
     assert {result.stdout for result in warm} == {cold.stdout}, "the shell lives on"
@@ -81,7 +81,7 @@ async def test_the_least_recently_used_connection_is_closed_at_the_descriptor_li
     hosts = {name: server.host().model_copy(update={"name": name}) for name in "abc"}
     shell = make_shell(*hosts.values())
     trips = [
-        expect_output(await shell.run(hosts[name], "true", deadline=20, max_bytes=SMALL)).round_trips
+        expect_output(await shell.run(hosts[name], "true", deadline=20, max_bytes=MAX_BYTES)).round_trips
         for name in "abacab"
     ]
     assert [count > 1 for count in trips] == [True, True, False, True, False, True]
@@ -129,13 +129,15 @@ async def test_programs_leave_the_shell_as_it_was_and_their_output_is_exact(
     server.start()
     host = server.host()
     shell = make_shell(host)
-    pid = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL)).stdout
+    pid = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=MAX_BYTES)).stdout
     for name, (program, stdout, status) in ODD_PROGRAMS.items():
-        result = expect_output(await shell.run(host, program, deadline=20, max_bytes=SMALL))
+        result = expect_output(await shell.run(host, program, deadline=20, max_bytes=MAX_BYTES))
         assert result.stdout == stdout, name
         assert result.status == status or (status is None and result.status not in (0, None)), name
-        after = expect_output(await shell.run(host, "pwd; echo $$ ${nothing_set-unset}", deadline=20, max_bytes=SMALL))
-        assert after.stdout == b"/\n" + pid.strip() + b" unset\n", name
+        next_result = expect_output(
+            await shell.run(host, "pwd; echo $$ ${nothing_set-unset}", deadline=20, max_bytes=MAX_BYTES)
+        )
+        assert next_result.stdout == b"/\n" + pid.strip() + b" unset\n", name
 
 
 async def test_program_text_is_not_visible_in_argv_or_environment(server: Sshd, make_shell: ShellFactory) -> None:
@@ -151,7 +153,7 @@ async def test_program_text_is_not_visible_in_argv_or_environment(server: Sshd, 
 async def test_invalid_program_is_rejected_before_login(program: str, server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     assert (
-        expect_failure(await make_shell(host).run(host, program, deadline=20, max_bytes=SMALL)).cause
+        expect_failure(await make_shell(host).run(host, program, deadline=20, max_bytes=MAX_BYTES)).cause
         is FailureCause.PROTOCOL
     )
     assert server.logins() == 0
@@ -163,11 +165,11 @@ async def test_output_flood_is_truncated_and_the_connection_stays_usable(
 ) -> None:
     host = server.host()
     shell = make_shell(host)
-    result = expect_output(await shell.run(host, flood, deadline=60, max_bytes=SMALL))
+    result = expect_output(await shell.run(host, flood, deadline=60, max_bytes=MAX_BYTES))
     assert (result.status, result.truncated, result.timed_out) == (None, True, False)
-    assert len(result.stdout) <= SMALL
-    after = expect_output(await shell.run(host, "echo fine", deadline=20, max_bytes=SMALL))
-    assert (after.stdout, after.status) == (b"fine\n", 0)
+    assert len(result.stdout) <= MAX_BYTES
+    next_result = expect_output(await shell.run(host, "echo fine", deadline=20, max_bytes=MAX_BYTES))
+    assert (next_result.stdout, next_result.status) == (b"fine\n", 0)
     assert server.logins() == 1
 
 
@@ -176,29 +178,29 @@ async def test_timed_out_program_returns_partial_output_without_a_status(
 ) -> None:
     host = server.host()
     shell = make_shell(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
-    result = expect_output(await shell.run(host, "echo begun; sleep 30", deadline=1, max_bytes=SMALL))
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
+    result = expect_output(await shell.run(host, "echo begun; sleep 30", deadline=1, max_bytes=MAX_BYTES))
     assert (result.stdout, result.status, result.timed_out) == (b"begun\n", None, True)
-    assert expect_output(await shell.run(host, "echo next", deadline=20, max_bytes=SMALL)).stdout == b"next\n"
+    assert expect_output(await shell.run(host, "echo next", deadline=20, max_bytes=MAX_BYTES)).stdout == b"next\n"
 
 
 async def test_many_hung_programs_never_use_up_the_sessions_of_a_host(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
-    for turn in range(16):  # sshd allows 10 sessions on a connection, and counts one until its program ends
-        await shell.run(host, "true", deadline=20, max_bytes=SMALL)
-        hung = expect_output(await shell.run(host, "sleep 30", deadline=0.2, max_bytes=SMALL))
-        assert hung.timed_out, turn
-    assert expect_output(await shell.run(host, "echo fine", deadline=20, max_bytes=SMALL)).stdout == b"fine\n"
+    for attempt in range(16):  # sshd allows 10 sessions on a connection, and counts one until its program ends
+        await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
+        hung = expect_output(await shell.run(host, "sleep 30", deadline=0.2, max_bytes=MAX_BYTES))
+        assert hung.timed_out, attempt
+    assert expect_output(await shell.run(host, "echo fine", deadline=20, max_bytes=MAX_BYTES)).stdout == b"fine\n"
     assert server.logins() == 1 + 16 // 7
 
 
 async def test_suspended_sshd_causes_a_timeout_without_a_status(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
     server.signal(signal.SIGSTOP)
-    result = expect_output(await shell.run(host, "echo hi", deadline=1, max_bytes=SMALL))
+    result = expect_output(await shell.run(host, "echo hi", deadline=1, max_bytes=MAX_BYTES))
     assert (result.status, result.timed_out) == (None, True)
 
 
@@ -207,14 +209,14 @@ async def test_keepalive_detects_a_suspended_sshd_before_the_deadline(
 ) -> None:
     host = server.host()
     shell = make_shell(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
     server.signal(signal.SIGSTOP)
-    with monkeypatch.context() as quick:
-        quick.setattr(remote, "KEEPALIVE", 0.5)
-        result = expect_output(await shell.run(host, "echo hi", deadline=120, max_bytes=SMALL))
+    with monkeypatch.context() as patch:
+        patch.setattr(remote, "KEEPALIVE", 0.5)
+        result = expect_output(await shell.run(host, "echo hi", deadline=120, max_bytes=MAX_BYTES))
     assert (result.status, result.timed_out) == (None, False), "keepalive found it before the deadline did"
-    after = expect_output(await shell.run(host, "echo again", deadline=20, max_bytes=SMALL))
-    assert (after.stdout, after.status) == (b"again\n", 0)
+    next_result = expect_output(await shell.run(host, "echo again", deadline=20, max_bytes=MAX_BYTES))
+    assert (next_result.stdout, next_result.status) == (b"again\n", 0)
 
 
 @pytest.mark.parametrize("prefix", [CACHE_MARKER, "# padding\n" * 10_000], ids=["visit", "large change"])
@@ -223,35 +225,35 @@ async def test_keepalives_do_not_end_an_upload_that_stalls(
 ) -> None:
     host = server.host()
     shell = make_shell(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
     monkeypatch.setattr(remote, "KEEPALIVE", 0.1)
     monkeypatch.setattr(remote, "_TIMER_PAUSE_SECONDS", 0.1)
     server.signal(signal.SIGSTOP)
     asyncio.get_running_loop().call_later(1.5, server.signal, signal.SIGCONT)
-    result = expect_output(await shell.run(host, f"{prefix}echo hi", deadline=60, max_bytes=SMALL, silence=30))
+    result = expect_output(await shell.run(host, f"{prefix}echo hi", deadline=60, max_bytes=MAX_BYTES, silence=30))
     assert (result.stdout, result.status) == (b"hi\n", 0)
 
 
 async def test_keepalives_are_frequent_only_while_a_long_program_runs(
     server: Sshd, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    paces: list[float] = []
+    intervals: list[float] = []
     set_keepalive = asyncssh.SSHClientConnection.set_keepalive
 
-    def note(connection: asyncssh.SSHClientConnection, pace: float) -> None:
-        paces.append(pace)
-        set_keepalive(connection, pace)
+    def record_keepalive(connection: asyncssh.SSHClientConnection, interval: float) -> None:
+        intervals.append(interval)
+        set_keepalive(connection, interval)
 
-    monkeypatch.setattr(asyncssh.SSHClientConnection, "set_keepalive", note)
+    monkeypatch.setattr(asyncssh.SSHClientConnection, "set_keepalive", record_keepalive)
     monkeypatch.setattr(remote, "_TIMER_PAUSE_SECONDS", 0.1)
     host = server.host()
     shell = make_shell(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
-    await until(lambda: paces[-1] == login.IDLE_KEEPALIVE)
-    await shell.run(host, "sleep 0.5", deadline=20, max_bytes=SMALL)
-    assert paces[-3:] == [0, login.KEEPALIVE, login.IDLE_KEEPALIVE]
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
+    await wait_until(lambda: intervals[-1] == login.IDLE_KEEPALIVE)
+    await shell.run(host, "sleep 0.5", deadline=20, max_bytes=MAX_BYTES)
+    assert intervals[-3:] == [0, login.KEEPALIVE, login.IDLE_KEEPALIVE]
     started = time.monotonic()
-    result = expect_output(await shell.run(host, "echo begun; sleep 30", deadline=0.5, max_bytes=SMALL))
+    result = expect_output(await shell.run(host, "echo begun; sleep 30", deadline=0.5, max_bytes=MAX_BYTES))
     assert (result.stdout, result.status, result.timed_out) == (b"begun\n", None, True)
     assert 0.5 <= time.monotonic() - started < 10, "its deadline came after the moment without timers"
 
@@ -261,28 +263,28 @@ async def test_a_connection_cut_in_the_middle_is_unknown_and_the_program_is_not_
 ) -> None:
     host = server.host()
     shell = make_shell(host)
-    ledger = tmp_path / "ledger"
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
-    serving = server.sessions()
+    marker_file = tmp_path / "ledger"
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
+    session_pids = server.sessions()
     async with asyncio.TaskGroup() as group:
-        running = group.create_task(
-            shell.run(host, f"echo ran >>{ledger}; sleep 30; echo done", deadline=60, max_bytes=SMALL)
+        run_task = group.create_task(
+            shell.run(host, f"echo ran >>{marker_file}; sleep 30; echo done", deadline=60, max_bytes=MAX_BYTES)
         )
-        await until(ledger.exists)
-        for pid in serving:
+        await wait_until(marker_file.exists)
+        for pid in session_pids:
             os.kill(pid, signal.SIGKILL)
-    result = expect_output(running.result())
+    result = expect_output(run_task.result())
     assert (result.status, result.timed_out) == (None, False)
-    again = expect_output(await shell.run(host, f"cat {ledger}", deadline=20, max_bytes=SMALL))
-    assert (again.stdout, again.status) == (b"ran\n", 0)
-    assert again.round_trips > 1
+    next_result = expect_output(await shell.run(host, f"cat {marker_file}", deadline=20, max_bytes=MAX_BYTES))
+    assert (next_result.stdout, next_result.status) == (b"ran\n", 0)
+    assert next_result.round_trips > 1
 
 
 async def test_dead_pooled_connection_is_reopened_once(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
     for _ in range(3):
-        result = expect_output(await shell.run(host, "echo hi", deadline=20, max_bytes=SMALL))
+        result = expect_output(await shell.run(host, "echo hi", deadline=20, max_bytes=MAX_BYTES))
         assert (result.stdout, result.status) == (b"hi\n", 0)
         server.signal(signal.SIGKILL)
         await asyncio.sleep(0.1)
@@ -292,51 +294,53 @@ async def test_dead_pooled_connection_is_reopened_once(server: Sshd, make_shell:
 async def test_a_program_that_kills_its_shell_has_no_status(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
-    result = expect_output(await shell.run(host, "echo a; kill -9 $$; sleep 1", deadline=20, max_bytes=SMALL))
+    result = expect_output(await shell.run(host, "echo a; kill -9 $$; sleep 1", deadline=20, max_bytes=MAX_BYTES))
     assert result.status is None
-    assert expect_output(await shell.run(host, "echo b", deadline=20, max_bytes=SMALL)).status == 0
+    assert expect_output(await shell.run(host, "echo b", deadline=20, max_bytes=MAX_BYTES)).status == 0
 
 
 async def test_background_output_cannot_leak_into_the_next_result(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
-    first = expect_output(await shell.run(host, "(sleep 0.3; echo LATE) & echo first", deadline=20, max_bytes=SMALL))
+    first = expect_output(
+        await shell.run(host, "(sleep 0.3; echo LATE) & echo first", deadline=20, max_bytes=MAX_BYTES)
+    )
     assert (first.stdout, first.status) == (b"first\n", 0)
     await asyncio.sleep(1)
-    second = expect_output(await shell.run(host, "echo second", deadline=20, max_bytes=SMALL))
+    second = expect_output(await shell.run(host, "echo second", deadline=20, max_bytes=MAX_BYTES))
     assert (second.stdout, second.status) == (b"second\n", 0)
-    babbling = "(while :; do echo LATE || exit; done) & echo third"
-    await shell.run(host, babbling, deadline=20, max_bytes=SMALL)
+    noisy_program = "(while :; do echo LATE || exit; done) & echo third"
+    await shell.run(host, noisy_program, deadline=20, max_bytes=MAX_BYTES)
     await asyncio.sleep(1)  # the loop is only noticed if it writes between two programs
-    fourth = expect_output(await shell.run(host, "echo fourth", deadline=20, max_bytes=SMALL))
+    fourth = expect_output(await shell.run(host, "echo fourth", deadline=20, max_bytes=MAX_BYTES))
     assert fourth.status is None or fourth.stdout == b"fourth\n"
 
 
-async def test_fresh_makes_a_connection_of_its_own_and_keeps_the_pooled_one(
+async def test_fresh_opens_a_separate_connection_and_keeps_the_pooled_one(
     server: Sshd, make_shell: ShellFactory
 ) -> None:
     host = server.host()
     shell = make_shell(host)
-    pooled = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
-    fresh = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL, fresh=True))
-    again = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=SMALL))
+    pooled = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=MAX_BYTES))
+    fresh = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=MAX_BYTES, fresh=True))
+    next_result = expect_output(await shell.run(host, "echo $$", deadline=20, max_bytes=MAX_BYTES))
     assert fresh.stdout != pooled.stdout
-    assert again.stdout == pooled.stdout
-    assert again.round_trips == 1
+    assert next_result.stdout == pooled.stdout
+    assert next_result.round_trips == 1
     assert server.logins() == 2
 
 
 async def test_fresh_does_not_wait_for_a_shell_that_is_busy(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
     async with asyncio.TaskGroup() as group:
-        busy = group.create_task(shell.run(host, "sleep 30", deadline=8, max_bytes=SMALL))
+        busy = group.create_task(shell.run(host, "sleep 30", deadline=8, max_bytes=MAX_BYTES))
         await asyncio.sleep(0.1)
-        fresh = expect_output(await shell.run(host, "echo now", deadline=6, max_bytes=SMALL, fresh=True))
-        waiting = await shell.run(host, "echo never", deadline=0.2, max_bytes=SMALL)
+        fresh = expect_output(await shell.run(host, "echo now", deadline=6, max_bytes=MAX_BYTES, fresh=True))
+        queued_result = await shell.run(host, "echo never", deadline=0.2, max_bytes=MAX_BYTES)
     assert (fresh.stdout, fresh.status) == (b"now\n", 0)
-    assert expect_failure(waiting).cause is FailureCause.TIMEOUT
+    assert expect_failure(queued_result).cause is FailureCause.TIMEOUT
     assert expect_output(busy.result()).timed_out
 
 
@@ -346,7 +350,7 @@ async def test_programs_for_one_host_run_one_after_the_other(
     host = server.host()
     shell = make_shell(host)
     program = f"mkdir {tmp_path}/lock && sleep 0.05 && rmdir {tmp_path}/lock"
-    results = await asyncio.gather(*(shell.run(host, program, deadline=30, max_bytes=SMALL) for _ in range(10)))
+    results = await asyncio.gather(*(shell.run(host, program, deadline=30, max_bytes=MAX_BYTES) for _ in range(10)))
     assert [expect_output(result).status for result in results] == [0] * 10
     assert server.logins() == 1
 
@@ -354,11 +358,11 @@ async def test_programs_for_one_host_run_one_after_the_other(
 async def test_cancelled_visit_does_not_affect_the_next_one(server: Sshd, make_shell: ShellFactory) -> None:
     host = server.host()
     shell = make_shell(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
     with pytest.raises(TimeoutError):
         async with asyncio.timeout(0.2):
-            await shell.run(host, "sleep 30; echo old", deadline=60, max_bytes=SMALL)
-    assert expect_output(await shell.run(host, "echo new", deadline=20, max_bytes=SMALL)).stdout == b"new\n"
+            await shell.run(host, "sleep 30; echo old", deadline=60, max_bytes=MAX_BYTES)
+    assert expect_output(await shell.run(host, "echo new", deadline=20, max_bytes=MAX_BYTES)).stdout == b"new\n"
 
 
 async def test_closed_port_or_unresolvable_name_is_unreachable(
@@ -367,16 +371,18 @@ async def test_closed_port_or_unresolvable_name_is_unreachable(
     (tmp_path / "kh").write_text(f"* {server.host_key.with_suffix('.pub').read_text()}")
     with closed_port() as port:
         host = server.host(port=port, known_hosts=str(tmp_path / "kh"))
-        refused = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=SMALL))
+        refused = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=MAX_BYTES))
     assert (refused.cause, "refused the connection" in refused.reason) == (FailureCause.UNREACHABLE, True)
     assert phrases.CHECK_SSHD in refused.remedy
 
-    def find_nothing(*_: object, **__: object) -> None:
+    def fail_lookup(*_: object, **__: object) -> None:
         raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
 
-    monkeypatch.setattr(socket, "getaddrinfo", find_nothing)  # no test asks a name server
-    nowhere = host.model_copy(update={"address": "host.invalid"})
-    unknown = expect_failure(await make_shell(nowhere).run(nowhere, "true", deadline=20, max_bytes=SMALL))
+    monkeypatch.setattr(socket, "getaddrinfo", fail_lookup)  # no test asks a name server
+    unresolvable_host = host.model_copy(update={"address": "host.invalid"})
+    unknown = expect_failure(
+        await make_shell(unresolvable_host).run(unresolvable_host, "true", deadline=20, max_bytes=MAX_BYTES)
+    )
     assert (unknown.cause, "cannot resolve" in unknown.reason) == (FailureCause.UNREACHABLE, True)
 
 
@@ -385,22 +391,22 @@ async def test_a_server_that_accepts_and_says_nothing_is_a_timeout(server: Sshd,
     server.process.send_signal(signal.SIGSTOP)
     host = server.host()
     try:
-        silent = expect_failure(await make_shell(host).run(host, "true", deadline=1, max_bytes=SMALL))
+        failure = expect_failure(await make_shell(host).run(host, "true", deadline=1, max_bytes=MAX_BYTES))
     finally:
         server.process.send_signal(signal.SIGCONT)
-    assert silent.cause is FailureCause.TIMEOUT
+    assert failure.cause is FailureCause.TIMEOUT
 
 
 async def test_a_server_that_does_not_speak_ssh_is_a_protocol_failure(server: Sshd, make_shell: ShellFactory) -> None:
-    async def babble(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def send_http_error(_: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         writer.write(b"HTTP/1.1 400 Bad Request\r\n\x1b[31m\r\n" + b"x" * 10_000)
         writer.close()
 
-    web = await asyncio.start_server(babble, "127.0.0.1", 0)
+    web = await asyncio.start_server(send_http_error, "127.0.0.1", 0)
     host = server.host(
         port=web.sockets[0].getsockname()[1], known_hosts=server.host_key.with_suffix(".pub").read_text()
     )
-    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=SMALL))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=MAX_BYTES))
     web.close()
     assert result.cause in {FailureCause.PROTOCOL, FailureCause.UNREACHABLE}
     assert "\x1b" not in result.reason
@@ -410,49 +416,49 @@ async def test_a_key_that_the_host_does_not_allow_is_an_auth_failure(
     server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     host = server.host(key=str(keygen(tmp_path / "stranger")))
-    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=SMALL))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=MAX_BYTES))
     assert result.cause is FailureCause.AUTH
     assert f"rejected user {CURRENT_USER} with key {tmp_path}/stranger" in result.reason
     assert "authorized_keys" in result.remedy
 
 
-KEY_FAULTS = {
+INVALID_KEY_CASES = {
     "missing": (lambda _: None, "No such file", "ssh-keygen -t ed25519"),
     "no key": (lambda file: file.write_text("hello\n"), "cannot be used", "without a passphrase"),
     "with a passphrase": (lambda file: keygen(file, "-N", "secret"), "cannot be used", "ssh-add"),
 }
 
 
-@pytest.mark.parametrize("name", KEY_FAULTS)
+@pytest.mark.parametrize("name", INVALID_KEY_CASES)
 async def test_unusable_private_key_is_reported_with_advice(
     name: str, server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
-    make, reason, advice = KEY_FAULTS[name]
-    make(tmp_path / "key")
+    write_key, reason, advice = INVALID_KEY_CASES[name]
+    write_key(tmp_path / "key")
     host = server.host(key=str(tmp_path / "key"))
-    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=SMALL))
+    result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=MAX_BYTES))
     assert (result.cause, reason in result.reason, advice in result.remedy) == (FailureCause.AUTH, True, True), result
 
 
 async def test_one_dead_host_does_not_affect_other_concurrent_hosts(
     tmp_path: Path, make_shell: ShellFactory, server: Sshd
 ) -> None:
-    known = tmp_path / "known_hosts"
-    known.write_text(f"* {server.host_key.with_suffix('.pub').read_text()}")
-    hosts = [server.host(f"node-{n}", known_hosts=str(known)) for n in range(20)]
+    known_hosts = tmp_path / "known_hosts"
+    known_hosts.write_text(f"* {server.host_key.with_suffix('.pub').read_text()}")
+    hosts = [server.host(f"node-{n}", known_hosts=str(known_hosts)) for n in range(20)]
     with closed_port() as port:
         hosts[7] = hosts[7].model_copy(update={"port": port})
         shell = make_shell(*hosts)
-        for trips in (False, True):
+        for is_warm in (False, True):
             results = await asyncio.gather(
-                *(shell.run(host, f"echo {host.name}", deadline=60, max_bytes=SMALL) for host in hosts)
+                *(shell.run(host, f"echo {host.name}", deadline=60, max_bytes=MAX_BYTES) for host in hosts)
             )
             for host, result in zip(hosts, results, strict=True):
                 if host is hosts[7]:
                     assert expect_failure(result).cause is FailureCause.UNREACHABLE
                 else:
                     assert expect_output(result).stdout == f"{host.name}\n".encode()
-                    assert (expect_output(result).round_trips == 1) is trips
+                    assert (expect_output(result).round_trips == 1) is is_warm
     assert server.logins() == 19
 
 
@@ -461,10 +467,10 @@ async def test_a_host_that_moved_in_the_inventory_gets_a_new_connection(
 ) -> None:
     host = server.host()
     shell = make_shell(host)
-    await shell.run(host, "true", deadline=20, max_bytes=SMALL)
+    await shell.run(host, "true", deadline=20, max_bytes=MAX_BYTES)
     with sshd(tmp_path / "other") as other:
-        moved: Host = other.host()
-        result = expect_output(await shell.run(moved, "true", deadline=20, max_bytes=SMALL))
+        moved_host: Host = other.host()
+        result = expect_output(await shell.run(moved_host, "true", deadline=20, max_bytes=MAX_BYTES))
         assert result.host_key == fingerprint(other.host_key)
 
 
@@ -473,9 +479,9 @@ async def test_a_real_host_is_inspected(server: Sshd, make_shell: ShellFactory) 
     with closed_port() as port:
         dead = server.host("dead", port=port, known_hosts=server.host_key.with_suffix(".pub").read_text())
         shell = make_shell(host, dead)
-        found = dict(await check_access(shell, [dead, host], SystemClock()))
-    assert isinstance(found["dead"], HostFailure)
-    access = found["node"]
+        access_by_host = dict(await check_access(shell, [dead, host], SystemClock()))
+    assert isinstance(access_by_host["dead"], HostFailure)
+    access = access_by_host["node"]
     assert isinstance(access, HostAccess)
     assert access.host_key == fingerprint(server.host_key)
     assert access.auth == f"key {server.key}"
@@ -497,7 +503,7 @@ async def test_a_login_that_takes_twelve_seconds_succeeds(tmp_path: Path, make_s
     with sshd(tmp_path / "slow", SLOW_LOGIN.format(6, tmp_path / "slow")) as server:
         started = time.monotonic()
         result = expect_output(
-            await make_shell(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=SMALL)
+            await make_shell(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=MAX_BYTES)
         )
         assert (result.stdout, result.status) == (b"hi\n", 0)
         assert time.monotonic() - started > 11
@@ -512,7 +518,7 @@ async def test_login_timeout_is_distinguished_from_a_dead_host(
         monkeypatch.setattr(module, "LOGIN_TIMEOUT", 2.0)
     with sshd(tmp_path / "slow", SLOW_LOGIN.format(30, tmp_path / "slow")) as server:
         failure = expect_failure(
-            await make_shell(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=SMALL)
+            await make_shell(server.host()).run(server.host(), "echo hi", deadline=60, max_bytes=MAX_BYTES)
         )
     assert failure.cause is FailureCause.TIMEOUT
     assert "responds, but the login did not complete within 2 s" in failure.reason
@@ -522,13 +528,15 @@ async def test_silent_host_times_out_quickly(
     tmp_path: Path, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(login, "_CONNECT_TIMEOUT", 0.5)
-    with socket.create_server(("127.0.0.1", 0)) as silent:
+    with socket.create_server(("127.0.0.1", 0)) as silent_server:
         key = keygen(tmp_path / "id")
-        known = key.with_suffix(".pub").read_text()
-        port = silent.getsockname()[1]
-        host = Host(name="mute", address="127.0.0.1", port=port, user=CURRENT_USER, known_hosts=known, key=str(key))
+        known_hosts = key.with_suffix(".pub").read_text()
+        port = silent_server.getsockname()[1]
+        host = Host(
+            name="mute", address="127.0.0.1", port=port, user=CURRENT_USER, known_hosts=known_hosts, key=str(key)
+        )
         started = time.monotonic()
-        failure = expect_failure(await make_shell(host).run(host, "echo hi", deadline=60, max_bytes=SMALL))
+        failure = expect_failure(await make_shell(host).run(host, "echo hi", deadline=60, max_bytes=MAX_BYTES))
         assert time.monotonic() - started < 5
     assert failure.cause is FailureCause.TIMEOUT
     assert "is not responding" in failure.reason

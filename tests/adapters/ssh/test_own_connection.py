@@ -23,22 +23,24 @@ from tests.adapters.ssh.servers import Sshd
 from tests.adapters.ssh.test_sudo import _skip_reason, sshd_with_users
 
 NONCE = "0123456789abcdef0123456789abcdef"
-ASKED = with_dependencies(["netns"], probes.catalog())
+SELECTED_PROBES = with_dependencies(["netns"], probes.catalog())
 
 
 @pytest.fixture(params=["!", ""], ids=["sudo", "sudo with a terminal of its own"])
 def server(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Sshd]:
     if _skip_reason():
         pytest.skip(_skip_reason())
-    with sshd_with_users(tmp_path / "world", pty=request.param) as running:
-        yield running
+    with sshd_with_users(tmp_path / "world", pty=request.param) as running_server:
+        yield running_server
 
 
-async def visit(shells: ShellFactory, server: Sshd, user: str) -> Snapshot:
+async def visit(make_shell: ShellFactory, server: Sshd, user: str) -> Snapshot:
     host = server.host(user=user, sudo=user != "root")
-    result = await shells(host).run(host, compose_program(ASKED, nonce=NONCE), deadline=60, max_bytes=10_000_000)
+    result = await make_shell(host).run(
+        host, compose_program(SELECTED_PROBES, nonce=NONCE), deadline=60, max_bytes=10_000_000
+    )
     assert isinstance(result, ProgramOutput), result
-    outcomes = parse_output(result.stdout, ASKED, nonce=NONCE, root=True)
+    outcomes = parse_output(result.stdout, SELECTED_PROBES, nonce=NONCE, root=True)
     return Snapshot("node", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "SHA256:abc", outcomes)
 
 
@@ -65,12 +67,12 @@ async def test_visit_records_its_ssh_port_and_ancestor_processes(
 
 async def test_killing_the_ssh_connection_of_the_visit_is_refused(make_shell: ShellFactory, server: Sshd) -> None:
     snapshot = await visit(make_shell, server, "nd-free")
-    here = make_namespace(get_ssh_connection(snapshot).netns, 1, "host", host=True)
-    spaces = NetnsFacts(namespaces={here.id: here}, pinned=[])
-    snapshot = replace(snapshot, outcomes={**snapshot.outcomes, "netns": (spaces,)})
+    host_namespace = make_namespace(get_ssh_connection(snapshot).netns, 1, "host", host=True)
+    netns_facts = NetnsFacts(namespaces={host_namespace.id: host_namespace}, pinned=[])
+    snapshot = replace(snapshot, outcomes={**snapshot.outcomes, "netns": (netns_facts,)})
     action = actions.catalog()["sockets.kill"]
-    for port, cut in ((server.port, False), (server.port + 1, True)):
-        asked = action.params.model_validate({"netns": "host", "state": "established", "port": port})
-        plan = action.plan(asked, snapshot)
-        assert isinstance(plan, Refused) != cut, plan
-        assert cut or f"on port {port}" in plan.reason
+    for port, is_allowed in ((server.port, False), (server.port + 1, True)):
+        params = action.params.model_validate({"netns": "host", "state": "established", "port": port})
+        plan = action.plan(params, snapshot)
+        assert isinstance(plan, Refused) != is_allowed, plan
+        assert is_allowed or f"on port {port}" in plan.reason

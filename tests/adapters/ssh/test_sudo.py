@@ -23,14 +23,14 @@ from tests.adapters.ssh.servers import Sshd, sshd, unavailable_reason
 from tests.fakes.permissions import make_world_readable
 
 # A mount namespace for sshd with its own users and sudoers, so that this machine stays unchanged.
-WORLD = """\
+MOUNT_USERS_SCRIPT = """\
 set -e
 mount --make-rprivate /
 for file in passwd shadow group sudoers pam.d/sudo; do mount --bind "$0/etc/$file" "/etc/$file"; done
 exec "$@"
 """
 PAM = "auth required pam_deny.so\naccount required pam_permit.so\nsession required pam_permit.so\n"
-USERS = {"nd-free": 4242, "nd-asked": 4243, "nd-stranger": 4244, "nd-tty": 4245, "nd-noexec": 4246}
+UID_BY_USER = {"nd-free": 4242, "nd-asked": 4243, "nd-stranger": 4244, "nd-tty": 4245, "nd-noexec": 4246}
 SUDOERS = """\
 Defaults env_reset, {pty}use_pty
 root ALL=(ALL) ALL
@@ -47,21 +47,21 @@ def _skip_reason() -> str:
         return unavailable_reason()
     if os.geteuid() != 0:
         return "only root can give sshd users and sudoers of its own"
-    lacking = [tool for tool in ("sudo", "unshare", "mount") if shutil.which(tool) is None]
-    if lacking:
-        return f"{lacking[0]} is not installed here"
-    tried = subprocess.run(["unshare", "--mount", "true"], capture_output=True, check=False)
-    return "" if tried.returncode == 0 else "this kernel or container lets nobody make a mount namespace"
+    missing_tools = [tool for tool in ("sudo", "unshare", "mount") if shutil.which(tool) is None]
+    if missing_tools:
+        return f"{missing_tools[0]} is not installed here"
+    result = subprocess.run(["unshare", "--mount", "true"], capture_output=True, check=False)
+    return "" if result.returncode == 0 else "this kernel or container lets nobody make a mount namespace"
 
 
 @contextmanager
 def sshd_with_users(directory: Path, options: str = "", pty: str = "!") -> Iterator[Sshd]:
-    prefix = prepare(directory, pty)
+    prefix = prepare_mount_namespace(directory, pty)
     with sshd(directory, options, prefix=prefix) as server:
         yield server
 
 
-def prepare(directory: Path, pty: str = "!") -> tuple[str, ...]:
+def prepare_mount_namespace(directory: Path, pty: str = "!") -> tuple[str, ...]:
     """Write the files of the namespace; return the command prefix that runs a program in it."""
     etc = directory / "etc"
     (etc / "pam.d").mkdir(parents=True)
@@ -70,13 +70,13 @@ def prepare(directory: Path, pty: str = "!") -> tuple[str, ...]:
         ("shadow", "{0}:*:19000::::::\n"),
         ("group", "{0}:x:{1}:\n"),
     ):
-        ours = "".join(line.format(user, uid) for user, uid in USERS.items())
-        (etc / name).write_text(Path("/etc", name).read_text() + ours)
+        test_entries = "".join(line.format(user, uid) for user, uid in UID_BY_USER.items())
+        (etc / name).write_text(Path("/etc", name).read_text() + test_entries)
     (etc / "sudoers").write_text(SUDOERS.replace("{pty}", pty))
     (etc / "sudoers").chmod(0o440)
     (etc / "pam.d/sudo").write_text(PAM)
     make_world_readable(directory)
-    return ("unshare", "--mount", "sh", "-c", WORLD, str(directory))
+    return ("unshare", "--mount", "sh", "-c", MOUNT_USERS_SCRIPT, str(directory))
 
 
 @pytest.fixture
@@ -88,9 +88,9 @@ def sudo_server(tmp_path: Path) -> Iterator[Callable[..., Sshd]]:
         yield lambda: server
 
 
-async def run_id(shells: ShellFactory, server: Sshd, user: str, *, sudo: bool = True) -> ProgramOutput:
+async def run_id(make_shell: ShellFactory, server: Sshd, user: str, *, sudo: bool = True) -> ProgramOutput:
     host = server.host(user=user, sudo=sudo)
-    result = await shells(host).run(host, "id -u", deadline=30, max_bytes=1000)
+    result = await make_shell(host).run(host, "id -u", deadline=30, max_bytes=1000)
     assert isinstance(result, ProgramOutput), result
     assert result.status == 0
     return result
@@ -105,11 +105,11 @@ REFUSALS = {"nd-asked": "a password is required", "nd-stranger": "password is re
 
 
 @pytest.mark.parametrize("user", REFUSALS)
-async def test_where_sudo_refuses_the_program_runs_unprivileged_and_says_why(
+async def test_sudo_refusal_runs_the_program_unprivileged_and_reports_the_reason(
     user: str, sudo_server: Callable[[], Sshd], make_shell: ShellFactory
 ) -> None:
     result = await run_id(make_shell, sudo_server(), user)
-    assert (result.stdout, result.root) == (f"{USERS[user]}\n".encode(), False)
+    assert (result.stdout, result.root) == (f"{UID_BY_USER[user]}\n".encode(), False)
     assert result.root_reason.startswith("sudo: ")
     assert REFUSALS[user] in result.root_reason
 
@@ -126,7 +126,7 @@ async def test_sudo_is_not_tried_unless_the_inventory_enables_it(
     sudo_server: Callable[[], Sshd], make_shell: ShellFactory
 ) -> None:
     result = await run_id(make_shell, sudo_server(), "nd-free", sudo=False)
-    assert (result.stdout, result.root) == (f"{USERS['nd-free']}\n".encode(), False)
+    assert (result.stdout, result.root) == (f"{UID_BY_USER['nd-free']}\n".encode(), False)
     assert result.root_reason == "not root: set sudo: true for this host"
 
 
@@ -136,15 +136,17 @@ async def test_unprivileged_login_still_reads_world_readable_facts(
     host = sudo_server().host(user="nd-stranger", sudo=True)
     visit = await Observer(make_shell(host), SystemClock(), catalog(), window=0.5).visit(host, list(catalog()))
     assert isinstance(visit, Snapshot), visit
-    lost = {name for name, outcome in visit.outcomes.items() if isinstance(outcome, Unknown) and outcome.applies}
+    unknown_probes = {
+        name for name, outcome in visit.outcomes.items() if isinstance(outcome, Unknown) and outcome.applies
+    }
     needs_root = {name for name, probe in catalog().items() if probe.root}
-    assert lost <= {"kernel_log", "keepalived", "keepalived_log", "packet_filter"} | needs_root, (
+    assert unknown_probes <= {"kernel_log", "keepalived", "keepalived_log", "packet_filter"} | needs_root, (
         "what some hosts keep from others"
     )
-    spaces = visit.facts("netns")
+    netns_facts = visit.facts("netns")
     sockets = visit.facts("socket_fds")
-    assert isinstance(spaces, NetnsFacts)
-    assert [space.pid for space in spaces.namespaces.values() if space.host] == [1]
+    assert isinstance(netns_facts, NetnsFacts)
+    assert [namespace.pid for namespace in netns_facts.namespaces.values() if namespace.host] == [1]
     assert isinstance(sockets, PartialFacts)
     assert "cannot be read: permission denied" in sockets.unseen[0]
     assert 'nd-stranger ALL=(root) NOPASSWD: /bin/sh ""' in visit.not_root_reason
@@ -161,14 +163,14 @@ async def test_sudo_use_pty_does_not_alter_the_output(tmp_path: Path, make_shell
     with sshd_with_users(tmp_path / "world", pty="") as server:  # the default since sudo 1.9.14
         host = server.host(user="nd-free", sudo=True)
         shell = make_shell(host)
-        for turn in range(3):
+        for attempt in range(3):
             program = "id -u; tty; printf 'a\\r\\nb\\n'; : " + "x" * 30_000
             result = await shell.run(host, program, deadline=30, max_bytes=1000)
             assert isinstance(result, ProgramOutput)
-            assert (result.stdout, result.status, result.root) == (b"0\nnot a tty\na\r\nb\n", 0, True), turn
+            assert (result.stdout, result.status, result.root) == (b"0\nnot a tty\na\r\nb\n", 0, True), attempt
 
 
-async def test_a_host_without_sudo_says_so(tmp_path: Path, make_shell: ShellFactory) -> None:
+async def test_missing_sudo_is_reported(tmp_path: Path, make_shell: ShellFactory) -> None:
     if _skip_reason():
         pytest.skip(_skip_reason())
     tools = tmp_path / "tools"
@@ -208,7 +210,7 @@ result = asyncio.run(LocalShell().run(host, "id -u", deadline=30, max_bytes=1000
 print(json.dumps([result.stdout.decode(), result.status, result.root, result.root_reason]))
 """
 
-LOCALLY = [
+LOCAL_SUDO_CASES = [
     ("nd-free", "sudo", "0\n", ""),
     ("nd-free", "plain", "4242\n", "not root: set sudo: true for this host"),
     ("nd-asked", "sudo", "4243\n", "sudo: a password is required"),
@@ -216,13 +218,13 @@ LOCALLY = [
 ]
 
 
-@pytest.mark.parametrize(("user", "sudo", "uid", "reason"), LOCALLY)
+@pytest.mark.parametrize(("user", "sudo", "uid", "reason"), LOCAL_SUDO_CASES)
 def test_local_transport_also_uses_sudo(user: str, sudo: str, uid: str, reason: str, tmp_path: Path) -> None:
     if _skip_reason():
         pytest.skip(_skip_reason())
-    argv = [*prepare(tmp_path / "world"), sys.executable, "-c", AS_USER, str(USERS[user]), sudo]
-    done = subprocess.run(argv, capture_output=True, text=True, timeout=60, check=False)
-    assert done.returncode == 0, done.stderr
-    assert json.loads(done.stdout) == [uid, 0, uid == "0\n", reason]
-    assert "Traceback" not in done.stderr
-    assert "is closed" not in done.stderr
+    argv = [*prepare_mount_namespace(tmp_path / "world"), sys.executable, "-c", AS_USER, str(UID_BY_USER[user]), sudo]
+    result = subprocess.run(argv, capture_output=True, text=True, timeout=60, check=False)
+    assert result.returncode == 0, result.stderr
+    assert json.loads(result.stdout) == [uid, 0, uid == "0\n", reason]
+    assert "Traceback" not in result.stderr
+    assert "is closed" not in result.stderr

@@ -21,26 +21,26 @@ def expect_failure(result: ProgramOutput | HostFailure) -> HostFailure:
     return result
 
 
-async def can_log_in(shells: ShellFactory, host: Host, *others: Host) -> bool:
-    result = await shells(host, *others).run(host, "echo $((6 * 7))", deadline=30, max_bytes=1000)
+async def can_log_in(make_shell: ShellFactory, host: Host, *others: Host) -> bool:
+    result = await make_shell(host, *others).run(host, "echo $((6 * 7))", deadline=30, max_bytes=1000)
     if isinstance(result, HostFailure):
         return False
     assert (result.stdout, result.status) == (b"42\n", 0)
     return True
 
 
-def _hashed(server: Sshd) -> None:
+def _hash_known_hosts(server: Sshd) -> None:
     subprocess.run(["ssh-keygen", "-q", "-H", "-f", server.known_hosts], check=True, capture_output=True)
     assert server.known_hosts.read_text().startswith("|1|")
 
 
-KNOWN: dict[str, Callable[[Sshd], None]] = {
+KNOWN_HOST_SETUPS: dict[str, Callable[[Sshd], None]] = {
     "by address and port": lambda _: None,
     "by address alone": lambda server: server.trust_host_key(server.host_key, "127.0.0.1"),
     "by the inventory's name": lambda server: server.trust_host_key(server.host_key, "node"),
     "by a pattern": lambda server: server.trust_host_key(server.host_key, "[127.0.0.*]:*,!*.example.org"),
     "by a network": lambda server: server.trust_host_key(server.host_key, "other,127.0.0.0/8"),
-    "by a hash": _hashed,
+    "by a hash": _hash_known_hosts,
     "among others, comments and junk": lambda server: server.known_hosts.write_text(
         f"# mine\n\nother {public_key(server.key)}\nold ssh-dss AAAA\n"
         f"[127.0.0.1]:{server.port} {public_key(server.host_key)} note\n"
@@ -48,11 +48,11 @@ KNOWN: dict[str, Callable[[Sshd], None]] = {
 }
 
 
-@pytest.mark.parametrize("name", KNOWN)
+@pytest.mark.parametrize("name", KNOWN_HOST_SETUPS)
 async def test_host_key_is_accepted_in_each_known_hosts_format(
     name: str, server: Sshd, make_shell: ShellFactory
 ) -> None:
-    KNOWN[name](server)
+    KNOWN_HOST_SETUPS[name](server)
     assert await can_log_in(make_shell, server.host())
 
 
@@ -60,7 +60,7 @@ async def test_inline_host_key_is_accepted(server: Sshd, make_shell: ShellFactor
     assert await can_log_in(make_shell, server.host(known_hosts=public_key(server.host_key)))
 
 
-UNKNOWN: dict[str, Callable[[Sshd], None]] = {
+UNKNOWN_HOST_SETUPS: dict[str, Callable[[Sshd], None]] = {
     "an empty file": lambda server: server.known_hosts.write_text(""),
     "no file": lambda server: server.known_hosts.unlink(),
     "another port": lambda server: server.trust_host_key(server.host_key, "[127.0.0.1]:1"),
@@ -70,9 +70,9 @@ UNKNOWN: dict[str, Callable[[Sshd], None]] = {
 }
 
 
-@pytest.mark.parametrize("name", UNKNOWN)
+@pytest.mark.parametrize("name", UNKNOWN_HOST_SETUPS)
 async def test_unknown_host_is_refused_before_connecting(name: str, server: Sshd, make_shell: ShellFactory) -> None:
-    UNKNOWN[name](server)
+    UNKNOWN_HOST_SETUPS[name](server)
     host = server.host()
     result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
     assert result.cause is FailureCause.HOST_KEY_UNKNOWN
@@ -90,14 +90,14 @@ async def test_a_host_without_any_known_hosts_is_refused(server: Sshd, make_shel
 async def test_changed_host_key_of_any_type_is_reported_with_both_fingerprints(
     kind: str, bits: str, server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
-    known = keygen(tmp_path / "known", "-b", bits, kind=kind)
-    server.trust_host_key(known)
+    trusted_key = keygen(tmp_path / "known", "-b", bits, kind=kind)
+    server.trust_host_key(trusted_key)
     host = server.host()
     result = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
     assert result.cause is FailureCause.HOST_KEY_CHANGED
     assert "CHANGED" in result.reason
     assert fingerprint(server.host_key) in result.reason
-    assert fingerprint(known) in result.reason
+    assert fingerprint(trusted_key) in result.reason
     assert f"ssh-keygen -R '[127.0.0.1]:{server.port}'" in result.remedy
     assert server.logins() == 0
 
@@ -127,8 +127,8 @@ def certified_server(tmp_path: Path, server: Sshd) -> Iterator[tuple[Path, Sshd]
     authority = keygen(tmp_path / "authority")
     certificate = sign(authority, keygen(directory / "host"), "-h", "-n", "node")
     keygen(directory / "id")
-    with sshd(directory, options=f"HostCertificate {certificate}") as running:
-        yield authority, running
+    with sshd(directory, options=f"HostCertificate {certificate}") as running_server:
+        yield authority, running_server
 
 
 @pytest.mark.parametrize("pattern", ["@cert-authority *", "@cert-authority node"])
@@ -196,13 +196,15 @@ async def test_user_certificate_logs_in_to_a_host_that_trusts_its_authority(
     certificate = sign(authority, keygen(tmp_path / "me"), "-n", server.host().user, "-V", "+5m")
     if where == "elsewhere":
         certificate = certificate.rename(tmp_path / "short-lived.pub")
-    with sshd(tmp_path / "ca", options=f"TrustedUserCAKeys {authority.with_suffix('.pub')}") as running:
-        host = running.host(key=str(tmp_path / "me"), certificate=str(certificate) if where == "elsewhere" else None)
+    with sshd(tmp_path / "ca", options=f"TrustedUserCAKeys {authority.with_suffix('.pub')}") as running_server:
+        host = running_server.host(
+            key=str(tmp_path / "me"), certificate=str(certificate) if where == "elsewhere" else None
+        )
         shell = make_shell(host)
         assert isinstance(await shell.run(host, "true", deadline=20, max_bytes=1000), ProgramOutput)
-        ((starts, ends),) = shell.certificates().values()
-        assert 0 < time() - starts < 300  # ssh-keygen backdates it by up to two minutes
-        assert 0 < ends - time() <= 300
+        ((valid_from, valid_until),) = shell.certificates().values()
+        assert 0 < time() - valid_from < 300  # ssh-keygen backdates it by up to two minutes
+        assert 0 < valid_until - time() <= 300
         certificate.unlink()
         assert not await can_log_in(make_shell, host)
         assert shell.certificates() == {}
@@ -223,15 +225,15 @@ async def test_ssh_agent_is_used_unless_the_inventory_disables_it(
     assert await can_log_in(make_shell, server.host(key=None, agent=True))
     assert await can_log_in(make_shell, server.host(key=str(keygen(tmp_path / "stranger"))))
     assert not await can_log_in(make_shell, server.host(key=str(tmp_path / "stranger"), agent=False))
-    silent = expect_failure(
+    no_key_failure = expect_failure(
         await make_shell().run(server.host(key=None, agent=False), "true", deadline=20, max_bytes=1000)
     )
-    assert (silent.cause, "no SSH key found" in silent.reason) == (FailureCause.AUTH, True)
+    assert (no_key_failure.cause, "no SSH key found" in no_key_failure.reason) == (FailureCause.AUTH, True)
     monkeypatch.setenv("SSH_AUTH_SOCK", str(tmp_path / "none"))
-    gone = expect_failure(
+    no_agent_failure = expect_failure(
         await make_shell().run(server.host(key=None, agent=True), "true", deadline=20, max_bytes=1000)
     )
-    assert (gone.cause, "ssh-agent" in gone.remedy) == (FailureCause.AUTH, True)
+    assert (no_agent_failure.cause, "ssh-agent" in no_agent_failure.remedy) == (FailureCause.AUTH, True)
 
 
 async def test_a_host_behind_a_jump_host_is_reached_through_one_shared_connection(
@@ -239,10 +241,10 @@ async def test_a_host_behind_a_jump_host_is_reached_through_one_shared_connectio
 ) -> None:
     with sshd(tmp_path / "inner") as inner:
         bastion = server.host("bastion")
-        behind = [inner.host(f"node-{n}", jump="bastion") for n in range(3)]
-        shell = make_shell(bastion, *behind)
+        inner_hosts = [inner.host(f"node-{n}", jump="bastion") for n in range(3)]
+        shell = make_shell(bastion, *inner_hosts)
         results = await asyncio.gather(
-            *(shell.run(host, "echo $SSH_CONNECTION", deadline=60, max_bytes=1000) for host in behind)
+            *(shell.run(host, "echo $SSH_CONNECTION", deadline=60, max_bytes=1000) for host in inner_hosts)
         )
         assert all(isinstance(result, ProgramOutput) and result.status == 0 for result in results), results
         assert (server.logins(), inner.logins()) == (1, 3)
@@ -250,10 +252,10 @@ async def test_a_host_behind_a_jump_host_is_reached_through_one_shared_connectio
         server.stop()
         server.start()
         await asyncio.sleep(0.5)
-        for host in behind:
-            again = await shell.run(host, "echo back", deadline=60, max_bytes=1000)
-            assert isinstance(again, ProgramOutput)
-            assert again.stdout == b"back\n"
+        for host in inner_hosts:
+            retry_result = await shell.run(host, "echo back", deadline=60, max_bytes=1000)
+            assert isinstance(retry_result, ProgramOutput)
+            assert retry_result.stdout == b"back\n"
 
 
 async def test_host_is_reached_through_two_chained_jump_hosts(
@@ -278,21 +280,26 @@ async def test_jump_host_that_is_added_to_the_inventory_is_used_without_a_restar
             await shell.close()
 
 
-async def test_a_jump_host_that_fails_says_which_and_why(
+async def test_jump_host_failure_names_the_host_and_the_cause(
     server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
     with sshd(tmp_path / "inner") as inner:
         host = inner.host(jump="bastion")
-        strange = server.host("bastion", key=str(keygen(tmp_path / "stranger")))
-        result = expect_failure(await make_shell(host, strange).run(host, "true", deadline=20, max_bytes=1000))
+        unauthorized_bastion = server.host("bastion", key=str(keygen(tmp_path / "stranger")))
+        result = expect_failure(
+            await make_shell(host, unauthorized_bastion).run(host, "true", deadline=20, max_bytes=1000)
+        )
         assert (result.cause, "cannot connect to jump host bastion" in result.reason) == (FailureCause.AUTH, True)
-        lost = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
-        assert "the host key of bastion (bastion) is not known" in lost.reason
+        unknown_key_failure = expect_failure(await make_shell(host).run(host, "true", deadline=20, max_bytes=1000))
+        assert "the host key of bastion (bastion) is not known" in unknown_key_failure.reason
         inner.stop()
-        closed = expect_failure(
+        unreachable_failure = expect_failure(
             await make_shell(host, server.host("bastion")).run(host, "true", deadline=20, max_bytes=1000)
         )
-        assert (closed.cause, "bastion cannot reach node" in closed.reason) == (FailureCause.UNREACHABLE, True)
+        assert (unreachable_failure.cause, "bastion cannot reach node" in unreachable_failure.reason) == (
+            FailureCause.UNREACHABLE,
+            True,
+        )
 
 
 async def test_host_key_is_verified_behind_a_jump_host(server: Sshd, make_shell: ShellFactory, tmp_path: Path) -> None:

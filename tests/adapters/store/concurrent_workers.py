@@ -29,11 +29,11 @@ def approve_and_claim(  # noqa: PLR0917 - a process takes its arguments by posit
     voter: AccountStatus,
     accounts: Sequence[AccountStatus],
     barrier: Barrier,
-    out: Queue,
+    result_queue: Queue,
     uid: int,
 ) -> None:
     """Approve each change and try to claim it. All processes start each round together."""
-    fresh = {account.actor.key: account for account in accounts}
+    accounts_by_key = {account.actor.key: account for account in accounts}
 
     owner = str(os.getpid())
 
@@ -48,11 +48,12 @@ def approve_and_claim(  # noqa: PLR0917 - a process takes its arguments by posit
                     )
                 )
             ] += 1
-            claimed = await store.transact(
-                change_id, lambda record: approval.claim_change(record, fresh, conditions_for(record), owner=owner)
+            claim_decision = await store.transact(
+                change_id,
+                lambda record: approval.claim_change(record, accounts_by_key, conditions_for(record), owner=owner),
             )
-            outcomes[_describe_decision(claimed)] += 1
-        out.put(dict(outcomes))
+            outcomes[_describe_decision(claim_decision)] += 1
+        result_queue.put(dict(outcomes))
 
     _run(state, barrier, uid, work)
 
@@ -69,10 +70,10 @@ def increment_repeatedly(state: Path, change_id: str, times: int, barrier: Barri
 
 def reopen_and_increment(state: Path, change_id: str, times: int, barrier: Barrier, uid: int) -> None:
     """Open the store, increment a number and close the store. All processes open it at the same time."""
-    group = state.stat().st_gid
+    gid = state.stat().st_gid
 
     async def main() -> None:
-        switch_user(uid, group)
+        switch_user(uid, gid)
         for _ in range(times):
             barrier.wait(TIMEOUT)
             store = await Store.open(state, FakeClock())
@@ -83,8 +84,10 @@ def reopen_and_increment(state: Path, change_id: str, times: int, barrier: Barri
 
 
 def _increment(record: ChangeRecord, change_id: str) -> Decision:
-    moved = record.model_copy(update={"fence": record.fence + 1})
-    return Transitioned(moved, (AuditEvent("Counted", f"system:{os.getpid()}", "2030-05-13T09:00:00Z", change_id),))
+    updated_record = record.model_copy(update={"fence": record.fence + 1})
+    return Transitioned(
+        updated_record, (AuditEvent("Counted", f"system:{os.getpid()}", "2030-05-13T09:00:00Z", change_id),)
+    )
 
 
 def _describe_decision(decision: Decision) -> str:
@@ -92,11 +95,11 @@ def _describe_decision(decision: Decision) -> str:
 
 
 def _run(state: Path, barrier: Barrier, uid: int, work: Callable) -> None:
-    group = state.stat().st_gid if uid else 0
+    gid = state.stat().st_gid if uid else 0
 
     async def main() -> None:
         if uid:
-            switch_user(uid, group)
+            switch_user(uid, gid)
         barrier.wait(TIMEOUT)
         store = await Store.open(state, FakeClock())
         await work(store)

@@ -6,10 +6,10 @@ import pytest
 import pytest_asyncio
 
 from bot.adapters.store import Store
-from tests.adapters.store.databases import KINDS, clear_store, open_new
+from tests.adapters.store.databases import DATABASE_KINDS, clear_store, open_empty_store
 
 
-@pytest_asyncio.fixture(scope="module", loop_scope="module", params=[*KINDS, "memory"])
+@pytest_asyncio.fixture(scope="module", loop_scope="module", params=[*DATABASE_KINDS, "memory"])
 async def shared_store(
     request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory
 ) -> AsyncIterator[Store | None]:
@@ -18,7 +18,7 @@ async def shared_store(
         yield None
         return
     url = request.getfixturevalue("postgresql") if request.param == "postgresql" else None
-    store = await open_new(tmp_path_factory.mktemp("shared") / "state", url)
+    store = await open_empty_store(tmp_path_factory.mktemp("shared") / "state", url)
     yield store
     await store.close()
 

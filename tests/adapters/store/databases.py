@@ -26,8 +26,8 @@ from bot.adapters.store.history.tables import metadata
 from tests.fakes.clock import FakeClock
 
 T = TypeVar("T")
-KINDS = ["sqlite", "postgresql"]
-DEBIAN = Path("/usr/lib/postgresql")
+DATABASE_KINDS = ["sqlite", "postgresql"]
+DEBIAN_POSTGRESQL_DIR = Path("/usr/lib/postgresql")
 """Debian installs the server programs here, in one folder per version, and not on PATH."""
 FAST_SETTINGS = {"fsync": "off", "synchronous_commit": "off", "full_page_writes": "off", "autovacuum": "off"}
 """Faster settings without durability, because the data is deleted after the tests."""
@@ -36,10 +36,10 @@ START_TIMEOUT = 60.0
 """Seconds to wait for the server to start."""
 TEMPLATE_DIR = Path(tempfile.gettempdir()) / f"pg-first-{os.getpid()}"
 """The folder of the first server, which all processes of `--workers` share: to make one takes a second."""
-LOCK = TEMPLATE_DIR.with_suffix(".lock")
+TEMPLATE_LOCK = TEMPLATE_DIR.with_suffix(".lock")
 
 
-def missing() -> str:
+def explain_missing_postgresql() -> str:
     """Why no PostgreSQL server can be started; "" if one can."""
     if importlib.util.find_spec("asyncpg") is None:
         return "no asyncpg here (pip install asyncpg)"
@@ -53,7 +53,7 @@ def find_bin_dir() -> Path | None:
     initdb = shutil.which("initdb")
     if initdb:
         return Path(initdb).resolve().parent
-    versions = [file for file in DEBIAN.glob("*/bin/initdb") if file.parts[-3].isdigit()]
+    versions = [file for file in DEBIAN_POSTGRESQL_DIR.glob("*/bin/initdb") if file.parts[-3].isdigit()]
     return max(versions, key=lambda file: int(file.parts[-3])).parent if versions else None
 
 
@@ -64,9 +64,9 @@ def cluster(**settings: object) -> Iterator[str]:
     assert bin_dir is not None
     home = Path(tempfile.mkdtemp(prefix="pg-"))  # not in pytest's folder, because another user must have access
     data = home / "data"
-    unprivileged: dict[str, Any] = {"cwd": home}
+    run_options: dict[str, Any] = {"cwd": home}
     if os.geteuid() == 0:
-        unprivileged |= {"user": "nobody", "group": "nogroup", "extra_groups": []}
+        run_options |= {"user": "nobody", "group": "nogroup", "extra_groups": []}
         shutil.chown(home, "nobody", "nogroup")
     options = {
         "unix_socket_directories": home,
@@ -75,12 +75,12 @@ def cluster(**settings: object) -> Iterator[str]:
         **FAST_SETTINGS,
         **settings,
     }
-    serve = [bin_dir / "postgres", "-D", data, *(f"--{name}={value}" for name, value in options.items())]
+    server_argv = [bin_dir / "postgres", "-D", data, *(f"--{name}={value}" for name, value in options.items())]
     try:
-        make_data(bin_dir, data, unprivileged)
+        create_data_dir(bin_dir, data, run_options)
         with (
             (home / "log").open("wb") as log,
-            subprocess.Popen(serve, stdout=log, stderr=log, **unprivileged) as server,
+            subprocess.Popen(server_argv, stdout=log, stderr=log, **run_options) as server,
         ):
             try:
                 wait_until_ready(bin_dir, home, server, options.get("port", 5432))
@@ -91,9 +91,9 @@ def cluster(**settings: object) -> Iterator[str]:
         shutil.rmtree(home, ignore_errors=True)
 
 
-def make_data(bin_dir: Path, data: Path, unprivileged: Mapping[str, Any]) -> None:
+def create_data_dir(bin_dir: Path, data: Path, run_options: Mapping[str, Any]) -> None:
     """Make the folder of a new server, as a copy of the first one."""
-    make = [
+    initdb_argv = [
         bin_dir / "initdb",
         "-D",
         TEMPLATE_DIR,
@@ -106,15 +106,15 @@ def make_data(bin_dir: Path, data: Path, unprivileged: Mapping[str, Any]) -> Non
         "--locale=C",
         "--no-sync",
     ]
-    with LOCK.open("w") as lock:
+    with TEMPLATE_LOCK.open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (TEMPLATE_DIR / "PG_VERSION").exists():  # initdb deletes what it could not finish
             TEMPLATE_DIR.mkdir(mode=0o700, exist_ok=True)
-            if "user" in unprivileged:
-                shutil.chown(TEMPLATE_DIR, unprivileged["user"], unprivileged["group"])
-            subprocess.run(make, check=True, capture_output=True, timeout=START_TIMEOUT, **unprivileged)
+            if "user" in run_options:
+                shutil.chown(TEMPLATE_DIR, run_options["user"], run_options["group"])
+            subprocess.run(initdb_argv, check=True, capture_output=True, timeout=START_TIMEOUT, **run_options)
     subprocess.run(
-        ["cp", "-r", "--preserve=mode", TEMPLATE_DIR, data], check=True, timeout=START_TIMEOUT, **unprivileged
+        ["cp", "-r", "--preserve=mode", TEMPLATE_DIR, data], check=True, timeout=START_TIMEOUT, **run_options
     )
 
 
@@ -123,17 +123,17 @@ def delete_template() -> None:
     """Delete the folder of the first server at the end of the test run, and not at the end of its other processes."""
     if TEMPLATE_DIR.name.endswith(f"-{os.getpid()}"):
         shutil.rmtree(TEMPLATE_DIR, ignore_errors=True)
-        LOCK.unlink(missing_ok=True)
+        TEMPLATE_LOCK.unlink(missing_ok=True)
 
 
 @contextmanager
 def frozen_server(home: Path) -> Iterator[None]:
     """While this context is open, the server in this folder accepts connections and never answers."""
-    first = (home / "data/postmaster.pid").read_text().split()[0]
-    others = Path(f"/proc/{first}/task/{first}/children").read_text().split()
+    postmaster_pid = (home / "data/postmaster.pid").read_text().split()[0]
+    child_pids = Path(f"/proc/{postmaster_pid}/task/{postmaster_pid}/children").read_text().split()
 
     def send(number: signal.Signals) -> None:
-        for process in (first, *others):
+        for process in (postmaster_pid, *child_pids):
             with suppress(ProcessLookupError):  # a session has just ended
                 os.kill(int(process), number)
 
@@ -155,7 +155,7 @@ def wait_until_ready(bin_dir: Path, home: Path, server: subprocess.Popen[bytes],
         time.sleep(0.05)
 
 
-async def open_new(state: Path, url: str | None = None) -> Store:
+async def open_empty_store(state: Path, url: str | None = None) -> Store:
     """Open an empty store on SQLite, or on the PostgreSQL server of this URL after deleting its data."""
     if url is None:
         return await Store.open(state, FakeClock())
@@ -181,16 +181,16 @@ def fill_once(fill: Callable[[Path], Awaitable[T]]) -> Callable[[Path], Awaitabl
     So they have the same log and key, and what the function returned.
     """
     files: dict[str, tuple[int, bytes]] = {}
-    returned: list[T] = []
+    cached_result: list[T] = []
 
     async def copy(state: Path) -> T:
-        if not returned:
+        if not cached_result:
             with tempfile.TemporaryDirectory() as directory:
-                returned.append(await fill(Path(directory) / "state"))
+                cached_result.append(await fill(Path(directory) / "state"))
                 for file in (Path(directory) / "state").iterdir():
                     files[file.name] = file.stat().st_mode, file.read_bytes()
         write_files(state, files)
-        return returned[0]
+        return cached_result[0]
 
     return copy
 

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 CLONE_NEWNS = 0x00020000
-NO_DISK = 77
+EXIT_CANNOT_MOUNT = 77
 TIMEOUT = 120
 
 
@@ -23,7 +23,7 @@ def run_on_disk(test: Callable[[Path], Awaitable[None]], disk: Path) -> None:
     process.join(TIMEOUT)
     if process.exitcode is None:
         process.kill()
-    if process.exitcode == NO_DISK:
+    if process.exitcode == EXIT_CANNOT_MOUNT:
         pytest.skip("no mount namespace here")
     assert process.exitcode == 0, "see what it printed"
 
@@ -35,8 +35,8 @@ def remount(disk: Path, access: str) -> None:
 
 def _mount_and_run(test: Callable[[Path], Awaitable[None]], disk: Path) -> None:
     if ctypes.CDLL(None).unshare(CLONE_NEWNS):
-        sys.exit(NO_DISK)
+        sys.exit(EXIT_CANNOT_MOUNT)
     for args in (["--make-rprivate", "/"], ["-t", "tmpfs", "none", disk]):
         if subprocess.run(["mount", *args], check=False).returncode:
-            sys.exit(NO_DISK)
+            sys.exit(EXIT_CANNOT_MOUNT)
     asyncio.run(test(disk))

@@ -24,16 +24,17 @@ def make_old_store(state: Path, schema: int = 1) -> None:
         database.execute("PRAGMA journal_mode=WAL")
         database.executescript(DUMPS[schema].read_text())
         (epoch,) = database.execute("SELECT value FROM meta WHERE key = 'epoch'").fetchone()
-        heads = [
+        checkpoints = [
             keys.sign(ChainHead(epoch, *row)) for row in database.execute("SELECT seq, hash FROM audit ORDER BY seq")
         ]
         database.executemany(
-            "INSERT INTO heads VALUES (?, ?, ?)", [(head.seq, head.hash, head.signature) for head in heads]
+            "INSERT INTO heads VALUES (?, ?, ?)",
+            [(checkpoint.seq, checkpoint.hash, checkpoint.signature) for checkpoint in checkpoints],
         )
         database.commit()
-    (state / "heads.log").write_text("".join(f"{head.format_line()}\n" for head in heads))
+    (state / "heads.log").write_text("".join(f"{checkpoint.format_line()}\n" for checkpoint in checkpoints))
 
 
 def dump(database: Path) -> list[str]:
-    with closing(sqlite3.connect(database)) as opened:
-        return list(opened.iterdump())
+    with closing(sqlite3.connect(database)) as connection:
+        return list(connection.iterdump())

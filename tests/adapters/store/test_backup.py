@@ -30,11 +30,11 @@ from tests.adapters.store.old_schemas import dump, make_old_store
 from tests.fakes.clock import START, FakeClock
 
 EVENT = AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z")
-MADE = "2030-05-13T09:00:00Z"
-ASIDE = "replaced-20300513T090000Z"
+CREATED_AT = "2030-05-13T09:00:00Z"
+REPLACED_DIR = "replaced-20300513T090000Z"
 
 
-async def fill(state: Path, entries: int = 5) -> None:
+async def populate_store(state: Path, entries: int = 5) -> None:
     store = await Store.open(state, FakeClock())
     for _ in range(entries):
         await store.append([EVENT])
@@ -43,32 +43,36 @@ async def fill(state: Path, entries: int = 5) -> None:
     await store.close()
 
 
-copy_filled = fill_once(fill)
+copy_populated_store = fill_once(populate_store)
 
 
 async def verify_store(state: Path) -> tuple[LogState, int]:
     store = await Store.open(state, FakeClock())
-    checked = await store.verify()
+    verification = await store.verify()
     await store.close()
-    return checked.verdict, checked.checked
+    return verification.verdict, verification.checked
 
 
-def files(state: Path) -> dict[str, bytes]:
+def read_files(state: Path) -> dict[str, bytes]:
     """The content of every file in a state directory."""
     return {str(path.relative_to(state)): path.read_bytes() for path in sorted(state.rglob("*")) if path.is_file()}
 
 
 def restore(file: Path, state: Path, *, force: bool = False) -> None:
-    restore_backup(file, state, force=force, name=ASIDE)
+    restore_backup(file, state, force=force, name=REPLACED_DIR)
 
 
 async def test_restored_backup_has_the_complete_log_and_history(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
-    made = create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
-    assert (made.store.entries, made.key) == (6, True)
-    assert made.size == (tmp_path / "b.tar").stat().st_size
-    done = restore_backup(tmp_path / "b.tar", tmp_path / "new", force=False, name=ASIDE)
-    assert (done.store, done.replaced, done.verification.verdict) == (made.store, None, LogState.OK)
+    await copy_populated_store(tmp_path / "state")
+    backup_info = create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=CREATED_AT)
+    assert (backup_info.store.entries, backup_info.key) == (6, True)
+    assert backup_info.size == (tmp_path / "b.tar").stat().st_size
+    restore_result = restore_backup(tmp_path / "b.tar", tmp_path / "new", force=False, name=REPLACED_DIR)
+    assert (restore_result.store, restore_result.replaced, restore_result.verification.verdict) == (
+        backup_info.store,
+        None,
+        LogState.OK,
+    )
     assert dump(tmp_path / "new" / "netdiag.db") == dump(tmp_path / "state" / "netdiag.db")
     store = await Store.open(tmp_path / "new", FakeClock())
     await store.append([EVENT])
@@ -78,13 +82,13 @@ async def test_restored_backup_has_the_complete_log_and_history(tmp_path: Path) 
 
 
 async def test_backup_taken_during_writes_is_consistent(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
+    await copy_populated_store(tmp_path / "state")
     store = await Store.open(tmp_path / "state", FakeClock())
-    backing = asyncio.Event()
+    backups_done = asyncio.Event()
 
     async def write() -> None:
         number = 0
-        while not backing.is_set() or number < 20:
+        while not backups_done.is_set() or number < 20:
             number += 1
             await store.append([EVENT, EVENT])
             host = HostReport(host=f"node-{number}", status=Status.OK)
@@ -92,21 +96,21 @@ async def test_backup_taken_during_writes_is_consistent(tmp_path: Path) -> None:
                 VisitResults(START + timedelta(seconds=number), "r", [host], sweep="fleet")
             )
 
-    async def back() -> None:
+    async def take_backups() -> None:
         for number in range(3):
             await asyncio.to_thread(
-                create_backup, tmp_path / "state", tmp_path / f"{number}.tar", key=True, created_at=MADE
+                create_backup, tmp_path / "state", tmp_path / f"{number}.tar", key=True, created_at=CREATED_AT
             )
-        backing.set()
+        backups_done.set()
 
-    await asyncio.gather(write(), back())
+    await asyncio.gather(write(), take_backups())
     await store.close()
     counts = []
     for number in range(3):
         restore(tmp_path / f"{number}.tar", tmp_path / f"new-{number}")
         verdict, entries = await verify_store(tmp_path / f"new-{number}")
-        heads = find_anchors((tmp_path / f"new-{number}" / "heads.log").read_text())
-        assert (verdict, max(head.seq for head in heads)) == (LogState.OK, entries)
+        checkpoints = find_anchors((tmp_path / f"new-{number}" / "heads.log").read_text())
+        assert (verdict, max(checkpoint.seq for checkpoint in checkpoints)) == (LogState.OK, entries)
         counts.append(entries)
     assert counts == sorted(counts)
     assert await verify_store(tmp_path / "state") >= (LogState.OK, counts[-1])
@@ -117,16 +121,16 @@ async def test_files_restored_by_root_belong_to_the_store_owner(tmp_path: Path) 
     state = tmp_path / "state"
     state.mkdir()
     os.chown(state, 54322, 54322)
-    await fill(state, 1)
-    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
+    await populate_store(state, 1)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=CREATED_AT)
     restore(tmp_path / "b.tar", state)
-    assert {path.stat().st_uid for path in (state / ASIDE, *state.rglob("*"))} == {54322}
+    assert {path.stat().st_uid for path in (state / REPLACED_DIR, *state.rglob("*"))} == {54322}
 
 
 async def test_backup_is_private_and_includes_the_key_only_on_request(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
+    await copy_populated_store(tmp_path / "state")
     for name, key in (("plain", False), ("key", True)):
-        create_backup(tmp_path / "state", tmp_path / name, key=key, created_at=MADE)
+        create_backup(tmp_path / "state", tmp_path / name, key=key, created_at=CREATED_AT)
         assert stat.S_IMODE((tmp_path / name).stat().st_mode) == 0o600
         with tarfile.open(tmp_path / name) as tar:
             assert ("audit.key" in tar.getnames()) is key
@@ -139,29 +143,29 @@ async def test_backup_is_private_and_includes_the_key_only_on_request(tmp_path: 
 
 
 async def test_backup_never_overwrites_a_file_and_cleans_up_on_failure(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
+    await copy_populated_store(tmp_path / "state")
     (tmp_path / "there").write_text("mine")
     with pytest.raises(ConfigError, match="already exists"):
-        create_backup(tmp_path / "state", tmp_path / "there", key=False, created_at=MADE)
+        create_backup(tmp_path / "state", tmp_path / "there", key=False, created_at=CREATED_AT)
     with pytest.raises(ConfigError, match="No such file or directory"):
-        create_backup(tmp_path / "state", tmp_path / "no" / "where", key=False, created_at=MADE)
+        create_backup(tmp_path / "state", tmp_path / "no" / "where", key=False, created_at=CREATED_AT)
     with pytest.raises(ConfigError, match=phrases.STORE_MISSING):
-        create_backup(tmp_path / "nothing", tmp_path / "b", key=False, created_at=MADE)
+        create_backup(tmp_path / "nothing", tmp_path / "b", key=False, created_at=CREATED_AT)
     (tmp_path / "state" / "audit.pub").rename(tmp_path / "pub")
     with pytest.raises(ConfigError, match=r"audit\.pub: the backup failed \(No such file"):
-        create_backup(tmp_path / "state", tmp_path / "b", key=False, created_at=MADE)
+        create_backup(tmp_path / "state", tmp_path / "b", key=False, created_at=CREATED_AT)
     assert sorted(os.listdir(tmp_path)) == ["pub", "state", "there"]
     assert (tmp_path / "there").read_text() == "mine"
 
 
 async def test_backup_of_a_damaged_store_fails(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
+    await copy_populated_store(tmp_path / "state")
     database = tmp_path / "state" / "netdiag.db"
     content = bytearray(database.read_bytes())
     content[20_000:40_000] = b"\xff" * 20_000
     database.write_bytes(content)
     with pytest.raises(ConfigError, match=r"damaged|cannot be made"):
-        create_backup(tmp_path / "state", tmp_path / "b", key=False, created_at=MADE)
+        create_backup(tmp_path / "state", tmp_path / "b", key=False, created_at=CREATED_AT)
     assert not (tmp_path / "b").exists()
 
 
@@ -188,11 +192,11 @@ def edit_manifest(**fields: object) -> Callable[[str, bytes], bytes]:
     return lambda name, content: json.dumps(json.loads(content) | fields).encode() if name == MANIFEST else content
 
 
-def drop_member(gone: str) -> Callable[[str, bytes], bytes | None]:
-    return lambda name, content: None if name == gone else content
+def drop_member(member_name: str) -> Callable[[str, bytes], bytes | None]:
+    return lambda name, content: None if name == member_name else content
 
 
-BROKEN: dict[str, tuple[Callable[[str, bytes], bytes | None], str]] = {
+CORRUPTIONS: dict[str, tuple[Callable[[str, bytes], bytes | None], str]] = {
     "a flipped bit": (flip_database_bit, "netdiag.db in this backup is corrupt"),
     "no manifest": (drop_member(MANIFEST), "not a netdiag backup"),
     "no database": (drop_member("netdiag.db"), r"not a complete netdiag backup \(netdiag.db\)"),
@@ -204,29 +208,29 @@ BROKEN: dict[str, tuple[Callable[[str, bytes], bytes | None], str]] = {
 }
 
 
-@pytest.mark.parametrize("name", BROKEN)
+@pytest.mark.parametrize("name", CORRUPTIONS)
 async def test_restore_of_a_corrupt_backup_changes_nothing(tmp_path: Path, name: str) -> None:
-    await copy_filled(tmp_path / "state")
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
-    before = files(tmp_path / "state")
-    edit, expected = BROKEN[name]
+    await copy_populated_store(tmp_path / "state")
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=CREATED_AT)
+    original_content = read_files(tmp_path / "state")
+    edit, expected = CORRUPTIONS[name]
     repack(tmp_path / "b.tar", edit)
     with pytest.raises(ConfigError, match=expected):
         restore(tmp_path / "b.tar", tmp_path / "state", force=True)
-    assert files(tmp_path / "state") == before
+    assert read_files(tmp_path / "state") == original_content
 
 
 async def test_restore_of_a_truncated_backup_changes_nothing(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
-    before = files(tmp_path / "state")
-    whole = (tmp_path / "b.tar").read_bytes()
-    end = whole.rstrip(b"\0")  # the padding at the end may be missing
-    for size in (0, 1, 300, 512, 700, 2000, len(whole) // 2, len(end) - 600):
-        (tmp_path / "b.tar").write_bytes(whole[:size])
+    await copy_populated_store(tmp_path / "state")
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=CREATED_AT)
+    original_content = read_files(tmp_path / "state")
+    archive = (tmp_path / "b.tar").read_bytes()
+    unpadded = archive.rstrip(b"\0")  # the padding at the end may be missing
+    for size in (0, 1, 300, 512, 700, 2000, len(archive) // 2, len(unpadded) - 600):
+        (tmp_path / "b.tar").write_bytes(archive[:size])
         with pytest.raises(ConfigError, match=r"not a|cannot be read"):
             restore(tmp_path / "b.tar", tmp_path / "state", force=True)
-    assert files(tmp_path / "state") == before
+    assert read_files(tmp_path / "state") == original_content
 
 
 def foreign_tar(file: Path) -> None:
@@ -250,15 +254,15 @@ def test_restore_rejects_a_file_that_is_not_a_backup(
     make(tmp_path / "b.tar")
     with pytest.raises(ConfigError, match=expected):
         restore(tmp_path / "b.tar", tmp_path / "state")
-    assert files(tmp_path / "state") == {}
+    assert read_files(tmp_path / "state") == {}
 
 
 async def test_a_backup_whose_log_was_tampered_with_is_refused(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
+    await copy_populated_store(tmp_path / "state")
     with closing(sqlite3.connect(tmp_path / "state" / "netdiag.db")) as database:
         database.execute("UPDATE audit SET body = replace(body, 'alice', 'mallo') WHERE seq = 4")
         database.commit()
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=MADE)
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=True, created_at=CREATED_AT)
     with pytest.raises(ConfigError, match="the audit log in this backup is tampered at entry 4"):
         restore(tmp_path / "b.tar", tmp_path / "new")
     assert not (tmp_path / "new" / "netdiag.db").exists()
@@ -268,8 +272,8 @@ async def test_a_backup_whose_log_was_tampered_with_is_refused(tmp_path: Path) -
 
 
 async def test_a_store_in_use_is_never_replaced(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, created_at=MADE)
+    await copy_populated_store(tmp_path / "state")
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, created_at=CREATED_AT)
     store = await Store.open(tmp_path / "state", FakeClock())
     for force in (False, True):
         with pytest.raises(ConfigError, match=phrases.STORE_IN_USE):
@@ -281,17 +285,17 @@ async def test_a_store_in_use_is_never_replaced(tmp_path: Path) -> None:
 
 async def test_newer_store_is_replaced_only_with_force_and_is_moved_aside(tmp_path: Path) -> None:
     state = tmp_path / "state"
-    await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
-    await fill(state, entries=3)
-    newer = dump(state / "netdiag.db")
+    await copy_populated_store(state)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=CREATED_AT)
+    await populate_store(state, entries=3)
+    newer_dump = dump(state / "netdiag.db")
     with pytest.raises(ConfigError, match=r"newer and has 3 log entries that the backup lacks: LogRead \(3\); --force"):
         restore(tmp_path / "b.tar", state)
-    assert dump(state / "netdiag.db") == newer
+    assert dump(state / "netdiag.db") == newer_dump
     restore(tmp_path / "b.tar", state, force=True)
     assert await verify_store(state) == (LogState.OK, 6)
-    assert dump(state / ASIDE / "netdiag.db") == newer
-    assert len(find_anchors((state / ASIDE / "heads.log").read_text())) == 9
+    assert dump(state / REPLACED_DIR / "netdiag.db") == newer_dump
+    assert len(find_anchors((state / REPLACED_DIR / "heads.log").read_text())) == 9
     store = await Store.open(state, FakeClock())
     await store.append([EVENT])  # heads.log was replaced with its log, so writing works
     await store.close()
@@ -303,15 +307,15 @@ async def test_restore_is_blocked_only_by_entries_that_would_be_lost(tmp_path: P
 
     async def append(*kinds: str) -> None:
         store = await Store.open(state, FakeClock())
-        await store.append([AuditEvent(kind, "terminal:alice", MADE) for kind in kinds])
+        await store.append([AuditEvent(kind, "terminal:alice", CREATED_AT) for kind in kinds])
         await store.close()
 
-    await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
+    await copy_populated_store(state)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=CREATED_AT)
     await append("StoreBackedUp")
     restore(tmp_path / "b.tar", state)
     await append("StoreRestored", "ChangeApproved")
-    create_backup(state, tmp_path / "other.tar", key=False, created_at=MADE)
+    create_backup(state, tmp_path / "other.tar", key=False, created_at=CREATED_AT)
     with pytest.raises(ConfigError, match=r"1 log entry that the backup lacks: ChangeApproved \(1\)"):
         restore_backup(tmp_path / "b.tar", state, force=False, name="again")
     restore_backup(tmp_path / "b.tar", state, force=True, name="again")
@@ -325,8 +329,8 @@ async def test_a_kill_switch_that_was_set_outlives_the_restore_of_an_older_backu
     tmp_path: Path, was_set: bool
 ) -> None:
     state = tmp_path / "state"
-    await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
+    await copy_populated_store(state)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=CREATED_AT)
     store = await Store.open(state, FakeClock())
     await store.put_value(
         *KILL_SWITCH_KEY, {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"} if was_set else {}
@@ -334,30 +338,30 @@ async def test_a_kill_switch_that_was_set_outlives_the_restore_of_an_older_backu
     await store.close()
     restore(tmp_path / "b.tar", state, force=True)
     store = await Store.open(state, FakeClock())
-    halted = await store.read_halt_reason()
+    halt_reason = await store.read_halt_reason()
     await store.close()
-    assert bool(halted) is was_set
-    assert ("bad rollout (alice" in (halted or "")) is was_set
+    assert bool(halt_reason) is was_set
+    assert ("bad rollout (alice" in (halt_reason or "")) is was_set
 
 
 async def test_store_with_a_different_log_needs_force_and_its_key_is_preserved(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "one")
-    await fill(tmp_path / "two", entries=1)
-    create_backup(tmp_path / "one", tmp_path / "plain", key=False, created_at=MADE)
-    create_backup(tmp_path / "one", tmp_path / "key", key=True, created_at=MADE)
-    other = (tmp_path / "two" / "audit.key").read_bytes()
+    await copy_populated_store(tmp_path / "one")
+    await populate_store(tmp_path / "two", entries=1)
+    create_backup(tmp_path / "one", tmp_path / "plain", key=False, created_at=CREATED_AT)
+    create_backup(tmp_path / "one", tmp_path / "key", key=True, created_at=CREATED_AT)
+    other_key = (tmp_path / "two" / "audit.key").read_bytes()
     with pytest.raises(ConfigError, match="contains a different audit log, with 2 entries"):
         restore(tmp_path / "key", tmp_path / "two")
     with pytest.raises(ConfigError, match="this key did not sign the log"):
         restore(tmp_path / "plain", tmp_path / "two", force=True)
     restore(tmp_path / "key", tmp_path / "two", force=True)
     assert await verify_store(tmp_path / "two") == (LogState.OK, 6)
-    assert (tmp_path / "two" / ASIDE / "audit.key").read_bytes() == other
+    assert (tmp_path / "two" / REPLACED_DIR / "audit.key").read_bytes() == other_key
 
 
 async def test_restore_requires_the_signing_key(tmp_path: Path) -> None:
-    await copy_filled(tmp_path / "state")
-    create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, created_at=MADE)
+    await copy_populated_store(tmp_path / "state")
+    create_backup(tmp_path / "state", tmp_path / "b.tar", key=False, created_at=CREATED_AT)
     with pytest.raises(ConfigError, match=r"audit.key: missing here and in the backup; first put"):
         restore(tmp_path / "b.tar", tmp_path / "new")
     shutil.copy(tmp_path / "state" / "audit.key", tmp_path / "new" / "audit.key")
@@ -367,37 +371,37 @@ async def test_restore_requires_the_signing_key(tmp_path: Path) -> None:
 
 async def test_damaged_store_is_replaced_and_moved_aside(tmp_path: Path) -> None:
     state = tmp_path / "state"
-    await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
+    await copy_populated_store(state)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=CREATED_AT)
     (state / "netdiag.db").write_bytes(b"rotten" * 4096)
     (state / "netdiag.db-wal").write_bytes(b"stale")
     restore(tmp_path / "b.tar", state)
     assert await verify_store(state) == (LogState.OK, 6)
-    assert (state / ASIDE / "netdiag.db").read_bytes().startswith(b"rotten")
-    assert (state / ASIDE / "netdiag.db-wal").read_bytes() == b"stale"
+    assert (state / REPLACED_DIR / "netdiag.db").read_bytes().startswith(b"rotten")
+    assert (state / REPLACED_DIR / "netdiag.db-wal").read_bytes() == b"stale"
 
 
 async def test_interrupted_restore_is_detected_and_can_be_repeated(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     state = tmp_path / "state"
-    await copy_filled(state)
-    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
-    await fill(state, entries=3)
+    await copy_populated_store(state)
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=CREATED_AT)
+    await populate_store(state, entries=3)
     replace = Path.replace
-    done = []
+    replaced_paths = []
 
-    def once(self: Path, target: Path) -> Path:
-        if done:
+    def replace_once(self: Path, target: Path) -> Path:
+        if replaced_paths:
             raise KeyboardInterrupt
-        done.append(target)
+        replaced_paths.append(target)
         return replace(self, target)
 
     with monkeypatch.context() as patch:
-        patch.setattr(Path, "replace", once)
+        patch.setattr(Path, "replace", replace_once)
         with pytest.raises(KeyboardInterrupt):
             restore(tmp_path / "b.tar", state, force=True)
-    assert done == [state / "netdiag.db"]
+    assert replaced_paths == [state / "netdiag.db"]
     store = await Store.open(state, FakeClock())
     with pytest.raises(StoreUnavailable, match="removed or rewritten, or an old backup"):
         await store.append([EVENT])
@@ -409,12 +413,12 @@ async def test_interrupted_restore_is_detected_and_can_be_repeated(
 # --- older schemas -------------------------------------------------------------------------------------------------
 
 
-async def test_a_store_of_an_older_schema_is_backed_up_as_it_is_and_upgraded_once_it_is_used(tmp_path: Path) -> None:
+async def test_old_schema_is_backed_up_unchanged_and_upgraded_on_first_use(tmp_path: Path) -> None:
     make_old_store(tmp_path / "old")
-    before = dump(tmp_path / "old" / "netdiag.db")
-    made = create_backup(tmp_path / "old", tmp_path / "b.tar", key=True, created_at=MADE)
-    assert made.store.schema == 1
-    assert dump(tmp_path / "old" / "netdiag.db") == before
+    original_content = dump(tmp_path / "old" / "netdiag.db")
+    backup_info = create_backup(tmp_path / "old", tmp_path / "b.tar", key=True, created_at=CREATED_AT)
+    assert backup_info.store.schema == 1
+    assert dump(tmp_path / "old" / "netdiag.db") == original_content
     restore(tmp_path / "b.tar", tmp_path / "new")
     assert summarize_store(tmp_path / "new" / "netdiag.db").schema == 1
     assert await verify_store(tmp_path / "new") == (LogState.OK, 5)

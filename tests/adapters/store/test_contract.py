@@ -50,15 +50,15 @@ def approve(record: ChangeRecord) -> approval.Decision:
 
 
 def claim(record: ChangeRecord) -> approval.Decision:
-    accounts = {f"slack:{who}": make_slack_account(who) for who in (ALICE, BOB)}
+    accounts = {f"slack:{user}": make_slack_account(user) for user in (ALICE, BOB)}
     return approval.claim_change(record, accounts, make_conditions_for(record), owner="one")
 
 
-def make_approved(ident: str, host: str = "node-3") -> ChangeRecord:
-    record = make_pending_record(build_change(id=ident, host=host))
-    moved = approve(record)
-    assert isinstance(moved, Transitioned)
-    return moved.record
+def make_approved(change_id: str, host: str = "node-3") -> ChangeRecord:
+    record = make_pending_record(build_change(id=change_id, host=host))
+    decision = approve(record)
+    assert isinstance(decision, Transitioned)
+    return decision.record
 
 
 async def test_change_record_round_trips(store: StorePort) -> None:
@@ -83,12 +83,14 @@ async def test_a_host_has_one_open_proposal_for_a_fix(store: StorePort) -> None:
     """Whoever asks at the same time gets the same one, and a newer one takes the place of the old in the same step."""
     await create_records(store, make_approved("c0ffee09", "node-4"))
 
-    async def propose(ident: str, **fields: Any) -> str:
-        made = approval.create_proposal(
-            build_change(id=ident, **fields), make_conditions(), requester=f"slack:{BOB}", run=ident
+    async def propose(change_id: str, **fields: Any) -> str:
+        proposal = approval.create_proposal(
+            build_change(id=change_id, **fields), make_conditions(), requester=f"slack:{BOB}", run=change_id
         )
-        assert isinstance(made, Transitioned)
-        admission = await store.admit("node-3", lambda known: approval.admit_proposal(made, known, START))
+        assert isinstance(proposal, Transitioned)
+        admission = await store.admit(
+            "node-3", lambda open_changes: approval.admit_proposal(proposal, open_changes, START)
+        )
         return admission.record.change.id
 
     [first] = set(await asyncio.gather(*map(propose, ("c0ffee01", "c0ffee02", "c0ffee03"))))
@@ -131,9 +133,9 @@ async def test_a_change_is_found_by_an_unambiguous_prefix_of_six(store: StorePor
     await create_records(
         store, make_pending_record(build_change(id="abcdef123")), make_pending_record(build_change(id="abcdeg123"))
     )
-    found = await store.get("abcdef")
-    assert found is not None
-    assert found.change.id == "abcdef123"
+    record = await store.get("abcdef")
+    assert record is not None
+    assert record.change.id == "abcdef123"
     assert await store.get("abcde") is None
     assert await store.get("abcde%") is None
 
@@ -160,13 +162,13 @@ async def test_changes_are_listed_newest_first_by_state_and_host(store: StorePor
 
 async def test_changed_since_returns_records_updated_after_a_serial(store: StorePort) -> None:
     await create_records(store, make_pending_record(build_change(id="a")), make_pending_record(build_change(id="b")))
-    seen = await store.changed_since(0)
-    assert [record.change.id for _, record in seen] == ["a", "b"]
-    last = seen[-1][0]
-    assert await store.changed_since(last) == []
+    updates = await store.changed_since(0)
+    assert [record.change.id for _, record in updates] == ["a", "b"]
+    last_serial = updates[-1][0]
+    assert await store.changed_since(last_serial) == []
     await store.transact("a", approve)
-    ((serial, record),) = await store.changed_since(last)
-    assert serial > last
+    ((serial, record),) = await store.changed_since(last_serial)
+    assert serial > last_serial
     assert (record.change.id, record.state) == ("a", ChangeState.APPROVED)
 
 
@@ -187,23 +189,23 @@ async def test_audit_chain_of_a_full_change_lifecycle_verifies(store: StorePort)
     await create_records(store, make_pending_record())
     await store.transact("c0ffee01", approve)
     await store.transact("c0ffee01", claim)
-    until = START + timedelta(seconds=60)
+    deadline = START + timedelta(seconds=60)
     await store.transact(
-        "c0ffee01", lambda record: approval.record_intent(record, make_conditions(), fence=1, deadline=until)
+        "c0ffee01", lambda record: approval.record_intent(record, make_conditions(), fence=1, deadline=deadline)
     )
     result = approval.ChangeOutcome(ChangeState.DONE, "read back 4096", (("net.core.somaxconn", "4096"),))
     await store.transact("c0ffee01", lambda record: approval.settle_change(record, result, START, fence=1))
     kinds = [entry.event().kind async for entry in store.entries()]
     assert kinds[-4:] == ["ChangeApproved", "ChangeClaimed", "IntentWritten", "ChangeSettled"]
-    checked = verify_log([entry async for entry in store.entries()])
-    assert checked.verdict is not LogState.TAMPERED, checked.reason
+    verification = verify_log([entry async for entry in store.entries()])
+    assert verification.verdict is not LogState.TAMPERED, verification.reason
 
 
-async def test_remember_logs_its_events_only_the_first_time(store: StorePort) -> None:
-    before = len([entry async for entry in store.entries()])
+async def test_put_if_absent_logs_its_events_only_the_first_time(store: StorePort) -> None:
+    initial_count = len([entry async for entry in store.entries()])
     assert await store.put_if_absent("policy", "text 1", {}, [EVENT])
     assert not await store.put_if_absent("policy", "text 1", {}, [EVENT])
-    assert [entry.event() async for entry in store.entries()][before:] == [EVENT]
+    assert [entry.event() async for entry in store.entries()][initial_count:] == [EVENT]
 
 
 async def test_the_recent_values_of_a_kind_are_found(store: StorePort) -> None:
@@ -214,12 +216,12 @@ async def test_the_recent_values_of_a_kind_are_found(store: StorePort) -> None:
     assert await store.list_recent_values("alert-group", since=START + 24 * 365 * hour) == []
 
 
-async def test_concurrent_amends_are_atomic(store: StorePort) -> None:
-    def count(values: Values) -> Values:
+async def test_concurrent_value_updates_are_atomic(store: StorePort) -> None:
+    def increment(values: Values) -> Values:
         number = values.get(("box", "count"), {"n": 0})["n"]
         return {("box", "count"): {"n": number + 1}, ("box", f"before {number + 1}"): {"n": number}}
 
-    await asyncio.gather(*(store.update_values([("box", "count"), ("box", "other")], count) for _ in range(5)))
+    await asyncio.gather(*(store.update_values([("box", "count"), ("box", "other")], increment) for _ in range(5)))
     assert await store.get_value("box", "count") == {"n": 5}
     assert await store.get_value("box", "before 5") == {"n": 4}
     assert await store.update_values([("box", "count")], lambda _: {}) == {}
@@ -228,7 +230,7 @@ async def test_concurrent_amends_are_atomic(store: StorePort) -> None:
     assert await store.get_value("box", "count") == {"n": 5}
 
 
-async def test_remember_keeps_the_first_value_and_replace_overwrites_it(store: StorePort) -> None:
+async def test_put_if_absent_keeps_the_first_value_and_put_value_overwrites_it(store: StorePort) -> None:
     assert await store.put_if_absent("inbox", "E1", {"n": 1})
     assert not await store.put_if_absent("inbox", "E1", {"n": 2})
     assert await store.get_value("inbox", "E1") == {"n": 1}
@@ -241,16 +243,16 @@ async def test_remember_keeps_the_first_value_and_replace_overwrites_it(store: S
 
 async def test_kill_switch_is_set_by_one_user_and_cleared_by_two(store: StorePort) -> None:
     assert await store.read_halt_reason() == ""
-    set_ = await store.update_kill_switch(
-        lambda now: halting.set_kill_switch(now, make_slack_account(ALICE), "bad rollout", POLICY, START)
+    halt_decision = await store.update_kill_switch(
+        lambda switch: halting.set_kill_switch(switch, make_slack_account(ALICE), "bad rollout", POLICY, START)
     )
-    assert set_.changed
+    assert halt_decision.changed
     assert await store.read_halt_reason() == "bad rollout (alice, 2030-05-13T09:00:00Z)"
-    for who, left in ((ALICE, "bad rollout"), (ALICE, "bad rollout"), (BOB, "")):
+    for user, expected_reason in ((ALICE, "bad rollout"), (ALICE, "bad rollout"), (BOB, "")):
         await store.update_kill_switch(
-            lambda now, who=who: halting.clear_kill_switch(now, make_slack_account(who), POLICY, START)
+            lambda switch, user=user: halting.clear_kill_switch(switch, make_slack_account(user), POLICY, START)
         )  # type: ignore[misc]
-        assert (await store.read_halt_reason()).startswith(left)
+        assert (await store.read_halt_reason()).startswith(expected_reason)
     assert await store.read_halt_reason() == ""
     kinds = [entry.event().kind async for entry in store.entries()]
     assert kinds[-4:] == ["ChangesHalted", "ResumeAsked", "HaltRefused", "ChangesResumed"]

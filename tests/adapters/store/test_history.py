@@ -30,7 +30,7 @@ from bot.core.sweep.run import RunPhase, SweepRun
 from bot.core.sweep.sweep import Pause
 from bot.core.trends.history import Baseline, KernelSetting, Point
 from bot.core.trends.retention import Retention
-from bot.core.visit.totals import MAX_TOTALS, PackedTotals
+from bot.core.visit.totals import MAX_TOTALS_PER_HOST, PackedTotals
 from bot.engine.ports.store import FleetHistory, StorePort, StoreUnavailable, ValueKey, VisitResults
 from bot.engine.ports.value_kinds import EXPIRING_KINDS, PERMANENT_KINDS
 from tests import phrases
@@ -42,7 +42,7 @@ from tests.fakes.store import MemoryStore
 
 DAY = timedelta(days=1)
 HOUR = timedelta(hours=1)
-LEASE = 60.0
+LEASE_SECONDS = 60.0
 
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
@@ -53,7 +53,7 @@ def history(emptied_store: Store | None) -> FleetHistory:
     return emptied_store.history if emptied_store else MemoryHistory()
 
 
-def after(seconds: float) -> datetime:
+def after_start(seconds: float) -> datetime:
     return START + timedelta(seconds=seconds)
 
 
@@ -93,134 +93,150 @@ def make_visit_results(
 
 
 async def test_a_run_is_claimed_once(history: FleetHistory) -> None:
-    mine = await history.claim(make_sweep_run(), lease=LEASE)
-    assert mine == make_sweep_run()
-    assert await history.claim(make_sweep_run(owner="two"), lease=LEASE) is None
-    assert await history.claim(make_sweep_run(), lease=LEASE) is None
+    claimed_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run == make_sweep_run()
+    assert await history.claim(make_sweep_run(owner="two"), lease=LEASE_SECONDS) is None
+    assert await history.claim(make_sweep_run(), lease=LEASE_SECONDS) is None
     assert await history.list_runs() == [make_sweep_run()]
 
 
 async def test_only_one_of_many_concurrent_claims_succeeds(history: FleetHistory) -> None:
-    claims = [history.claim(make_sweep_run(owner=f"process-{number}"), lease=LEASE) for number in range(12)]
-    taken = [found for found in await asyncio.gather(*claims) if found is not None]
-    assert len(taken) == 1
-    assert await history.list_runs() == taken
+    claims = [history.claim(make_sweep_run(owner=f"process-{number}"), lease=LEASE_SECONDS) for number in range(12)]
+    winning_claims = [claim for claim in await asyncio.gather(*claims) if claim is not None]
+    assert len(winning_claims) == 1
+    assert await history.list_runs() == winning_claims
 
 
 async def test_run_with_an_expired_lease_is_taken_over(history: FleetHistory) -> None:
-    await history.claim(make_sweep_run(), lease=LEASE)
-    assert await history.claim(make_sweep_run(owner="two", beat=after(LEASE), run="r2"), lease=LEASE) is None
-    taken = await history.claim(make_sweep_run(owner="two", beat=after(LEASE + 1), run="r2"), lease=LEASE)
-    assert taken == replace(make_sweep_run(), owner="two", beat=after(LEASE + 1), attempt=2)
-    assert await history.list_runs() == [taken]
+    await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert (
+        await history.claim(make_sweep_run(owner="two", beat=after_start(LEASE_SECONDS), run="r2"), lease=LEASE_SECONDS)
+        is None
+    )
+    winning_claim = await history.claim(
+        make_sweep_run(owner="two", beat=after_start(LEASE_SECONDS + 1), run="r2"), lease=LEASE_SECONDS
+    )
+    assert winning_claim == replace(make_sweep_run(), owner="two", beat=after_start(LEASE_SECONDS + 1), attempt=2)
+    assert await history.list_runs() == [winning_claim]
 
 
 async def test_heartbeat_extends_the_lease(history: FleetHistory) -> None:
-    await history.claim(make_sweep_run(), lease=LEASE)
-    assert await history.heartbeat("fleet", START, "one", after(50))
-    assert await history.claim(make_sweep_run(owner="two", beat=after(100)), lease=LEASE) is None
-    assert await history.claim(make_sweep_run(owner="two", beat=after(111)), lease=LEASE)
-    assert not await history.heartbeat("fleet", START, "one", after(112))
-    assert not await history.heartbeat("fleet", after(1), "two", after(112))
-    assert not await history.heartbeat("other", START, "two", after(112))
+    await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert await history.heartbeat("fleet", START, "one", after_start(50))
+    assert await history.claim(make_sweep_run(owner="two", beat=after_start(100)), lease=LEASE_SECONDS) is None
+    assert await history.claim(make_sweep_run(owner="two", beat=after_start(111)), lease=LEASE_SECONDS)
+    assert not await history.heartbeat("fleet", START, "one", after_start(112))
+    assert not await history.heartbeat("fleet", after_start(1), "two", after_start(112))
+    assert not await history.heartbeat("other", START, "two", after_start(112))
 
 
 async def test_run_can_be_taken_over_after_a_large_backward_clock_jump(history: FleetHistory) -> None:
-    await history.claim(make_sweep_run(beat=after(86_400)), lease=LEASE)
-    assert await history.claim(make_sweep_run(owner="two", beat=after(86_400 - 100)), lease=LEASE) is None
-    assert await history.claim(make_sweep_run(owner="two"), lease=LEASE)
+    await history.claim(make_sweep_run(beat=after_start(86_400)), lease=LEASE_SECONDS)
+    assert await history.claim(make_sweep_run(owner="two", beat=after_start(86_400 - 100)), lease=LEASE_SECONDS) is None
+    assert await history.claim(make_sweep_run(owner="two"), lease=LEASE_SECONDS)
 
 
 async def test_evaluated_run_is_taken_over_with_its_digest(history: FleetHistory) -> None:
-    mine = await history.claim(make_sweep_run(), lease=LEASE)
-    assert mine
-    assert await history.heartbeat("fleet", START, "one", after(300))
-    assert await history.save_evaluation(replace(mine, digest=make_digest()), make_visit_results())
-    assert await history.claim(make_sweep_run(owner="two", beat=after(360), run="r2"), lease=LEASE) is None, (
-        "its owner lives"
+    claimed_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run
+    assert await history.heartbeat("fleet", START, "one", after_start(300))
+    assert await history.save_evaluation(replace(claimed_run, digest=make_digest()), make_visit_results())
+    assert (
+        await history.claim(make_sweep_run(owner="two", beat=after_start(360), run="r2"), lease=LEASE_SECONDS) is None
+    ), "its owner lives"
+    winning_claim = await history.claim(
+        make_sweep_run(owner="two", beat=after_start(361), run="r2"), lease=LEASE_SECONDS
     )
-    taken = await history.claim(make_sweep_run(owner="two", beat=after(361), run="r2"), lease=LEASE)
-    assert taken is not None
-    assert (taken.phase, taken.run, taken.digest, taken.attempt) == (RunPhase.EVALUATED, "r1", make_digest(), 2)
+    assert winning_claim is not None
+    assert (winning_claim.phase, winning_claim.run, winning_claim.digest, winning_claim.attempt) == (
+        RunPhase.EVALUATED,
+        "r1",
+        make_digest(),
+        2,
+    )
 
 
 @pytest.mark.parametrize("phase", [RunPhase.POSTED, RunPhase.SKIPPED, RunPhase.FAILED])
 async def test_finished_run_cannot_be_claimed(history: FleetHistory, phase: RunPhase) -> None:
-    mine = await history.claim(make_sweep_run(), lease=LEASE)
-    assert mine
-    assert await history.update_run(replace(mine, phase=phase, ended=after(5), why="", told=True))
-    assert await history.claim(make_sweep_run(owner="two", beat=after(1000)), lease=LEASE) is None
+    claimed_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run
+    assert await history.update_run(replace(claimed_run, phase=phase, ended=after_start(5), why="", told=True))
+    assert await history.claim(make_sweep_run(owner="two", beat=after_start(1000)), lease=LEASE_SECONDS) is None
 
 
 async def test_missed_run_can_still_be_claimed(history: FleetHistory) -> None:
     await history.record_skipped_runs(
         [make_sweep_run(phase=RunPhase.MISSED, owner="", beat=None, why="the bot was down")]
     )
-    taken = await history.claim(make_sweep_run(owner="two"), lease=LEASE)
-    assert taken == make_sweep_run(owner="two")
+    winning_claim = await history.claim(make_sweep_run(owner="two"), lease=LEASE_SECONDS)
+    assert winning_claim == make_sweep_run(owner="two")
 
 
 async def test_claim_without_a_heartbeat_is_refused(history: FleetHistory) -> None:
     with pytest.raises(ValueError, match="no heartbeat"):
-        await history.claim(replace(make_sweep_run(), beat=None), lease=LEASE)
+        await history.claim(replace(make_sweep_run(), beat=None), lease=LEASE_SECONDS)
 
 
 async def test_missed_runs_are_recorded_once(history: FleetHistory) -> None:
-    missed = [make_sweep_run(after(n * 60), owner="", beat=None, phase=RunPhase.MISSED, why="down") for n in range(3)]
-    assert await history.record_skipped_runs(missed[:2]) == missed[:2]
-    assert await history.record_skipped_runs(missed) == missed[2:]
+    missed_runs = [
+        make_sweep_run(after_start(n * 60), owner="", beat=None, phase=RunPhase.MISSED, why="down") for n in range(3)
+    ]
+    assert await history.record_skipped_runs(missed_runs[:2]) == missed_runs[:2]
+    assert await history.record_skipped_runs(missed_runs) == missed_runs[2:]
     assert await history.record_skipped_runs([]) == []
-    assert await history.list_runs(phases=[RunPhase.MISSED]) == missed[::-1]
+    assert await history.list_runs(phases=[RunPhase.MISSED]) == missed_runs[::-1]
 
 
 async def test_missed_run_does_not_overwrite_a_claimed_run(history: FleetHistory) -> None:
-    await history.claim(make_sweep_run(), lease=LEASE)
+    await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
     assert await history.record_skipped_runs([make_sweep_run(phase=RunPhase.MISSED)]) == []
     assert (await history.list_runs())[0].phase is RunPhase.RUNNING
 
 
 async def test_runs_are_listed_newest_first_by_sweep_phase_and_time(history: FleetHistory) -> None:
     for number in range(4):
-        await history.claim(make_sweep_run(after(number * 60)), lease=LEASE)
-    other = make_sweep_run(after(90), sweep="other")
-    await history.claim(other, lease=LEASE)
-    assert [found.due for found in await history.list_runs()] == [after(n) for n in (180, 120, 90, 60, 0)]
-    assert [found.due for found in await history.list_runs("fleet", limit=2)] == [after(180), after(120)]
+        await history.claim(make_sweep_run(after_start(number * 60)), lease=LEASE_SECONDS)
+    other = make_sweep_run(after_start(90), sweep="other")
+    await history.claim(other, lease=LEASE_SECONDS)
+    assert [run.due for run in await history.list_runs()] == [after_start(n) for n in (180, 120, 90, 60, 0)]
+    assert [run.due for run in await history.list_runs("fleet", limit=2)] == [after_start(180), after_start(120)]
     assert await history.list_runs("other") == [other]
-    assert [found.due for found in await history.list_runs(since=after(120))] == [after(180), after(120)]
+    assert [run.due for run in await history.list_runs(since=after_start(120))] == [after_start(180), after_start(120)]
     assert await history.list_runs(phases=[RunPhase.POSTED, RunPhase.EVALUATED]) == []
 
 
 async def test_final_run_state_is_stored(history: FleetHistory) -> None:
-    mine = await history.claim(make_sweep_run(), lease=LEASE)
-    assert mine
-    done = replace(mine, phase=RunPhase.FAILED, why="nothing answered", ended=after(9), told=True)
-    assert await history.update_run(done)
-    assert await history.list_runs() == [done]
+    claimed_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run
+    failed_run = replace(claimed_run, phase=RunPhase.FAILED, why="nothing answered", ended=after_start(9), told=True)
+    assert await history.update_run(failed_run)
+    assert await history.list_runs() == [failed_run]
 
 
 async def test_previous_owner_cannot_update_a_run_after_takeover(history: FleetHistory) -> None:
-    lost = await history.claim(make_sweep_run(), lease=LEASE)
-    taken = await history.claim(make_sweep_run(owner="two", beat=after(61)), lease=LEASE)
-    assert lost
-    assert taken
-    assert not await history.update_run(replace(lost, phase=RunPhase.FAILED))
-    again = await history.claim(make_sweep_run(owner="one", beat=after(200)), lease=LEASE)
-    assert not await history.update_run(replace(lost, phase=RunPhase.FAILED)), "the same owner, but an attempt before"
-    assert await history.list_runs() == [again]
+    superseded_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    winning_claim = await history.claim(make_sweep_run(owner="two", beat=after_start(61)), lease=LEASE_SECONDS)
+    assert superseded_run
+    assert winning_claim
+    assert not await history.update_run(replace(superseded_run, phase=RunPhase.FAILED))
+    reclaimed_run = await history.claim(make_sweep_run(owner="one", beat=after_start(200)), lease=LEASE_SECONDS)
+    assert not await history.update_run(replace(superseded_run, phase=RunPhase.FAILED)), (
+        "the same owner, but an attempt before"
+    )
+    assert await history.list_runs() == [reclaimed_run]
 
 
 # --- one transaction -----------------------------------------------------------------------------------------------
 
 
 async def test_evaluated_run_is_stored_with_its_measures_and_settings(history: FleetHistory) -> None:
-    mine = await history.claim(make_sweep_run(), lease=LEASE)
-    assert mine
+    claimed_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run
     host = make_host_report(measures=(make_measure(5, limit=10),), settings={"host net.core.somaxconn": "128"})
-    evaluated = replace(mine, phase=RunPhase.EVALUATED, digest=make_digest(grid={"node-1": (Status.OK,)}))
-    assert await history.save_evaluation(evaluated, make_visit_results(host, faults=[make_fault()], sweep="fleet"))
-    assert await history.list_runs() == [evaluated]
-    assert await history.list_runs(whole=False) == [replace(evaluated, digest=make_digest())]
+    evaluated_run = replace(claimed_run, phase=RunPhase.EVALUATED, digest=make_digest(grid={"node-1": (Status.OK,)}))
+    assert await history.save_evaluation(evaluated_run, make_visit_results(host, faults=[make_fault()], sweep="fleet"))
+    assert await history.list_runs() == [evaluated_run]
+    assert await history.list_runs(whole=False) == [replace(evaluated_run, digest=make_digest())]
     assert await history.faults() == [make_fault()]
     assert await history.statuses(["node-1"], sweep="fleet", last=5) == {"node-1": [(START, "ok")]}
     assert await history.series("node-1", "tcp-sockets", since=START) == [Point(START, 0, 1, 5, 5, 5, 10)]
@@ -233,36 +249,36 @@ async def test_short_digest_is_parsed_without_reading_per_host_data() -> None:
 
 
 async def test_previous_owner_cannot_store_results_after_takeover(history: FleetHistory) -> None:
-    lost = await history.claim(make_sweep_run(), lease=LEASE)
-    taken = await history.claim(make_sweep_run(owner="two", beat=after(61)), lease=LEASE)
-    assert lost
+    superseded_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    winning_claim = await history.claim(make_sweep_run(owner="two", beat=after_start(61)), lease=LEASE_SECONDS)
+    assert superseded_run
     assert not await history.save_evaluation(
-        replace(lost, digest=make_digest()),
+        replace(superseded_run, digest=make_digest()),
         make_visit_results(make_host_report(), faults=[make_fault()], sweep="fleet"),
     )
-    assert await history.list_runs() == [taken]
+    assert await history.list_runs() == [winning_claim]
     assert await history.faults() == []
     assert await history.statuses(["node-1"], sweep="fleet", last=5) == {"node-1": []}
 
 
 async def test_storing_run_results_is_idempotent(history: FleetHistory) -> None:
-    mine = await history.claim(make_sweep_run(), lease=LEASE)
-    assert mine
-    evaluated = replace(mine, phase=RunPhase.EVALUATED, digest=make_digest())
+    claimed_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run
+    evaluated_run = replace(claimed_run, phase=RunPhase.EVALUATED, digest=make_digest())
     assert await history.save_evaluation(
-        evaluated, make_visit_results(make_host_report(), faults=[make_fault()], sweep="fleet")
+        evaluated_run, make_visit_results(make_host_report(), faults=[make_fault()], sweep="fleet")
     )
     await history.put_faults([make_fault(told={"C1": make_notified()})])
-    again = make_visit_results(
+    retried_results = make_visit_results(
         make_host_report(measures=(make_measure(5),)), faults=[make_fault(), make_fault("node-2")], sweep="fleet"
     )
-    assert await history.save_evaluation(evaluated, again)
+    assert await history.save_evaluation(evaluated_run, retried_results)
     assert await history.faults() == [make_fault(told={"C1": make_notified()})], "stored twice"
     assert await history.measure_keys("node-1") == ["tcp-sockets"], (
         "the answer to the first call was lost before its measures"
     )
-    await history.update_run(replace(evaluated, phase=RunPhase.POSTED))
-    assert not await history.save_evaluation(evaluated, make_visit_results())
+    await history.update_run(replace(evaluated_run, phase=RunPhase.POSTED))
+    assert not await history.save_evaluation(evaluated_run, make_visit_results())
 
 
 async def test_results_of_an_unclaimed_run_are_not_stored(history: FleetHistory) -> None:
@@ -282,7 +298,7 @@ def make_notified(stage: FaultStage = FaultStage.OPEN, at: datetime = START, by:
 async def test_faults_round_trip_and_can_be_filtered_by_host(history: FleetHistory) -> None:
     hostile = make_fault(
         summary='web\x1b[31m "quoted" \u202e 网络',
-        changes=(START, after(60)),
+        changes=(START, after_start(60)),
         told={"": make_notified(), "C1": make_notified()},
     )
     await history.save_results(make_visit_results(faults=[make_fault("node-2"), make_fault(fingerprint="f2"), hostile]))
@@ -293,21 +309,23 @@ async def test_faults_round_trip_and_can_be_filtered_by_host(history: FleetHisto
 
 
 async def test_resolved_faults_are_filtered_by_resolution_time(history: FleetHistory) -> None:
-    gone = make_fault(fingerprint="gone", stage=FaultStage.RESOLVED, changes=(START, after(100)))
-    going = make_fault(fingerprint="going", stage=FaultStage.RESOLVING, changes=(START,))
-    bare = make_fault(fingerprint="bare", stage=FaultStage.RESOLVED, last=after(50))
-    away = make_fault("node-2", "away", stage=FaultStage.UNTRACKED, changes=(START, after(40)))
-    await history.save_results(make_visit_results(faults=[gone, going, bare, away]))
-    assert await history.faults() == [going]
-    assert await history.faults(outside=["node-1"], since=after(39)) == [away]
-    assert await history.faults(since=after(99)) == [going, gone]
-    assert await history.faults(since=after(100)) == [going]
-    assert await history.faults(since=after(49)) == [bare, going, gone]
+    resolved_fault = make_fault(fingerprint="gone", stage=FaultStage.RESOLVED, changes=(START, after_start(100)))
+    resolving_fault = make_fault(fingerprint="going", stage=FaultStage.RESOLVING, changes=(START,))
+    fault_without_changes = make_fault(fingerprint="bare", stage=FaultStage.RESOLVED, last=after_start(50))
+    untracked_fault = make_fault("node-2", "away", stage=FaultStage.UNTRACKED, changes=(START, after_start(40)))
+    await history.save_results(
+        make_visit_results(faults=[resolved_fault, resolving_fault, fault_without_changes, untracked_fault])
+    )
+    assert await history.faults() == [resolving_fault]
+    assert await history.faults(outside=["node-1"], since=after_start(39)) == [untracked_fault]
+    assert await history.faults(since=after_start(99)) == [resolving_fault, resolved_fault]
+    assert await history.faults(since=after_start(100)) == [resolving_fault]
+    assert await history.faults(since=after_start(49)) == [fault_without_changes, resolving_fault, resolved_fault]
 
 
 async def test_later_visit_updates_the_stored_fault(history: FleetHistory) -> None:
     await history.save_results(make_visit_results(faults=[make_fault(stage=FaultStage.UNCONFIRMED)]))
-    worse = make_fault(severity=Severity.CRITICAL, streak=2, last=after(60))
+    worse = make_fault(severity=Severity.CRITICAL, streak=2, last=after_start(60))
     await history.save_results(make_visit_results(faults=[worse]))
     assert await history.faults() == [worse]
 
@@ -315,7 +333,7 @@ async def test_later_visit_updates_the_stored_fault(history: FleetHistory) -> No
 def make_notification(fingerprint: str = "f1", by: str = "r1", was: Notified | None = None) -> FaultNotification:
     before = was.at if was else None
     return FaultNotification(
-        host="node-1", fingerprint=fingerprint, told=make_notified(at=after(10), by=by), before=before, was=was
+        host="node-1", fingerprint=fingerprint, told=make_notified(at=after_start(10), by=by), before=before, was=was
     )
 
 
@@ -330,8 +348,8 @@ async def test_notification_claim_is_exclusive_and_idempotent(history: FleetHist
     )
     assert await history.mark_notified("C2", [make_notification(by="r2")]) == (make_notification(by="r2"),)
     assert await history.mark_notified("C1", []) == ()
-    found = {fault.fingerprint: fault.told for fault in await history.faults()}
-    assert found == {
+    notified_by_fault = {fault.fingerprint: fault.told for fault in await history.faults()}
+    assert notified_by_fault == {
         "f1": {"C1": make_notification().told, "C2": make_notification(by="r2").told},
         "f2": {"C1": make_notification(by="r2").told},
     }
@@ -341,46 +359,50 @@ async def test_notification_claim_is_released_unless_superseded(history: FleetHi
     await history.save_results(
         make_visit_results(faults=[make_fault(told={"C1": make_notified()}), make_fault(fingerprint="f2")])
     )
-    mine = [make_notification(was=make_notified()), make_notification("f2")]
-    assert await history.mark_notified("C1", mine) == tuple(mine)
-    await history.put_faults([make_fault(fingerprint="f2", told={"C1": make_notified(at=after(20))})])
-    await history.unmark_notified("C1", mine)
+    notifications = [make_notification(was=make_notified()), make_notification("f2")]
+    assert await history.mark_notified("C1", notifications) == tuple(notifications)
+    await history.put_faults([make_fault(fingerprint="f2", told={"C1": make_notified(at=after_start(20))})])
+    await history.unmark_notified("C1", notifications)
     assert [fault.told for fault in await history.faults()] == [
         {"C1": make_notified()},
-        {"C1": make_notified(at=after(20))},
+        {"C1": make_notified(at=after_start(20))},
     ]
-    assert await history.mark_notified("C1", mine) == (mine[0],)
+    assert await history.mark_notified("C1", notifications) == (notifications[0],)
 
 
 async def test_stale_run_does_not_restore_a_released_notification(history: FleetHistory) -> None:
     await history.save_results(make_visit_results(faults=[make_fault()]))
     await history.mark_notified("C1", [make_notification()])
-    (known,) = await history.faults()
+    (stored_fault,) = await history.faults()
     await history.unmark_notified("C1", [make_notification()])
-    mine = await history.claim(make_sweep_run(), lease=LEASE)
-    assert mine is not None
-    assert await history.save_evaluation(mine, make_visit_results(faults=[known.model_copy(update={"streak": 2})]))
+    claimed_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run is not None
+    assert await history.save_evaluation(
+        claimed_run, make_visit_results(faults=[stored_fault.model_copy(update={"streak": 2})])
+    )
     assert [(fault.streak, fault.told) for fault in await history.faults()] == [(2, {})]
 
 
 async def test_visit_keeps_the_newest_notification_of_each_channel(history: FleetHistory) -> None:
     await history.save_results(make_visit_results(faults=[make_fault()]))
-    await history.put_faults([make_fault(told={"C1": make_notified(at=after(10))})])
-    later = make_fault(last=after(60), told={"C2": make_notified(at=after(5)), "C1": make_notified(at=after(9))})
+    await history.put_faults([make_fault(told={"C1": make_notified(at=after_start(10))})])
+    later = make_fault(
+        last=after_start(60), told={"C2": make_notified(at=after_start(5)), "C1": make_notified(at=after_start(9))}
+    )
     await history.save_results(make_visit_results(faults=[later]))
-    (found,) = await history.faults()
-    assert found == later.model_copy(
-        update={"told": {"C1": make_notified(at=after(10)), "C2": make_notified(at=after(5))}}
+    (stored_fault,) = await history.faults()
+    assert stored_fault == later.model_copy(
+        update={"told": {"C1": make_notified(at=after_start(10)), "C2": make_notified(at=after_start(5))}}
     )
 
 
 async def test_recording_a_notification_does_not_change_the_fault_state(history: FleetHistory) -> None:
-    await history.save_results(make_visit_results(faults=[make_fault(last=after(60), streak=5)]))
+    await history.save_results(make_visit_results(faults=[make_fault(last=after_start(60), streak=5)]))
     await history.put_faults(
         [make_fault(streak=1, told={"C1": make_notified()}), make_fault("node-9", told={"C1": make_notified()})]
     )
     assert await history.faults() == [
-        make_fault(last=after(60), streak=5, told={"C1": make_notified()}),
+        make_fault(last=after_start(60), streak=5, told={"C1": make_notified()}),
         make_fault("node-9", told={"C1": make_notified()}),
     ]
 
@@ -391,14 +413,14 @@ async def test_recording_a_notification_does_not_change_the_fault_state(history:
 async def test_statuses_returns_the_latest_runs_of_one_sweep(history: FleetHistory) -> None:
     for number, status in enumerate([Status.OK, Status.CRITICAL, Status.UNKNOWN]):
         hosts = [make_host_report("node-1", status)] + ([make_host_report("node-2")] if number != 1 else [])
-        await history.save_results(make_visit_results(*hosts, at=after(number), sweep="fleet", run=f"r{number}"))
+        await history.save_results(make_visit_results(*hosts, at=after_start(number), sweep="fleet", run=f"r{number}"))
     await history.save_results(
-        make_visit_results(make_host_report("node-1", Status.WARNING), at=after(9), sweep="other")
+        make_visit_results(make_host_report("node-1", Status.WARNING), at=after_start(9), sweep="other")
     )
-    await history.save_results(make_visit_results(make_host_report("node-1", Status.WARNING), at=after(9)))
+    await history.save_results(make_visit_results(make_host_report("node-1", Status.WARNING), at=after_start(9)))
     assert await history.statuses(["node-1", "node-2", "node-9"], sweep="fleet", last=2) == {
-        "node-1": [(after(1), "critical"), (after(2), "unknown")],
-        "node-2": [(after(2), "ok")],
+        "node-1": [(after_start(1), "critical"), (after_start(2), "unknown")],
+        "node-2": [(after_start(2), "ok")],
         "node-9": [],
     }
     assert await history.statuses(["node-1"], sweep="fleet", last=0) == {"node-1": []}
@@ -420,19 +442,23 @@ async def test_failed_visit_is_stored_as_unknown_without_measures(history: Fleet
 async def test_measures_are_kept_by_their_key(history: FleetHistory) -> None:
     scoped = make_measure(3, "accept-queue", scope={"netns": "host", "pid": 7}, limit=128)
     await history.save_results(make_visit_results(make_host_report(measures=(make_measure(5), scoped))))
-    await history.save_results(make_visit_results(make_host_report("node-2", measures=(make_measure(7),)), at=after(1)))
+    await history.save_results(
+        make_visit_results(make_host_report("node-2", measures=(make_measure(7),)), at=after_start(1))
+    )
     key = 'accept-queue {"netns":"host"}'
     assert await history.measure_keys("node-1") == [key, "tcp-sockets"]
     assert await history.measure_keys("node-9") == []
-    found = await history.series_for_hosts(["node-1", "node-2", "node-9"], since=START)
-    assert found == {
+    series = await history.series_for_hosts(["node-1", "node-2", "node-9"], since=START)
+    assert series == {
         ("node-1", key): [Point(START, 0, 1, 3, 3, 3, 128)],
         ("node-1", "tcp-sockets"): [Point(START, 0, 1, 5, 5, 5)],
-        ("node-2", "tcp-sockets"): [Point(after(1), 0, 1, 7, 7, 7)],
+        ("node-2", "tcp-sockets"): [Point(after_start(1), 0, 1, 7, 7, 7)],
     }
-    some = [("node-1", key), ("node-2", "tcp-sockets"), ("node-2", key), ("node-9", key)]
-    assert await history.series_for_keys(some, since=START) == {name: found[name] for name in some[:2]}
-    assert await history.series_for_hosts(["node-1", "node-2"], since=after(2)) == {}
+    requested_keys = [("node-1", key), ("node-2", "tcp-sockets"), ("node-2", key), ("node-9", key)]
+    assert await history.series_for_keys(requested_keys, since=START) == {
+        name: series[name] for name in requested_keys[:2]
+    }
+    assert await history.series_for_hosts(["node-1", "node-2"], since=after_start(2)) == {}
     assert await history.series_for_hosts([], since=START) == {}
     assert await history.series("node-1", "none", since=START) in ([], ())
 
@@ -466,8 +492,8 @@ async def test_floats_round_trip_exactly(history: FleetHistory) -> None:
 
 
 async def test_timestamps_are_normalized_to_utc(history: FleetHistory) -> None:
-    there = datetime.fromisoformat("2030-05-13T11:00:00+02:00")
-    await history.save_results(make_visit_results(make_host_report(measures=(make_measure(1),)), at=there))
+    local_time = datetime.fromisoformat("2030-05-13T11:00:00+02:00")
+    await history.save_results(make_visit_results(make_host_report(measures=(make_measure(1),)), at=local_time))
     (point,) = await history.series("node-1", "tcp-sockets", since=START)
     assert (point.at, point.at.tzinfo) == (START, UTC)
 
@@ -476,19 +502,19 @@ async def test_timestamps_are_normalized_to_utc(history: FleetHistory) -> None:
 
 
 async def test_setting_records_its_change_time_and_previous_value(history: FleetHistory) -> None:
-    async def see(values: Mapping[str, str], seconds: float) -> Sequence[KernelSetting]:
-        await history.save_results(make_visit_results(make_host_report(settings=values), at=after(seconds)))
+    async def record_settings(values: Mapping[str, str], seconds: float) -> Sequence[KernelSetting]:
+        await history.save_results(make_visit_results(make_host_report(settings=values), at=after_start(seconds)))
         return await history.settings(["node-1"])
 
-    assert await see({"a": "1", "b": "x"}, 0) == [
+    assert await record_settings({"a": "1", "b": "x"}, 0) == [
         KernelSetting("node-1", "a", "1", START),
         KernelSetting("node-1", "b", "x", START),
     ]
-    assert (await see({"a": "1"}, 60))[0] == KernelSetting("node-1", "a", "1", START)
-    moved = KernelSetting("node-1", "a", "2", after(120), "1")
-    assert await see({"a": "2"}, 120) == [moved, KernelSetting("node-1", "b", "x", START)]
-    assert (await see({"a": "1"}, 90))[0] == moved, "what was seen before comes late"
-    assert (await see({}, 130))[0] == moved
+    assert (await record_settings({"a": "1"}, 60))[0] == KernelSetting("node-1", "a", "1", START)
+    changed_setting = KernelSetting("node-1", "a", "2", after_start(120), "1")
+    assert await record_settings({"a": "2"}, 120) == [changed_setting, KernelSetting("node-1", "b", "x", START)]
+    assert (await record_settings({"a": "1"}, 90))[0] == changed_setting, "what was seen before comes late"
+    assert (await record_settings({}, 130))[0] == changed_setting
     assert await history.settings(["node-2"]) == []
 
 
@@ -496,42 +522,45 @@ async def test_relearning_replaces_a_baseline(history: FleetHistory) -> None:
     baseline = Baseline("host:node-1", "tcp-sockets", 1, 2, 3.5, 40, START)
     role = replace(baseline, subject="role:ingress")
     await history.save_baselines([baseline, role])
-    await history.save_baselines([replace(baseline, high=9, learnt=after(1))])
+    await history.save_baselines([replace(baseline, high=9, learnt=after_start(1))])
     await history.save_baselines([])
-    assert await history.baselines(["host:node-1"]) == [replace(baseline, high=9, learnt=after(1))]
+    assert await history.baselines(["host:node-1"]) == [replace(baseline, high=9, learnt=after_start(1))]
     assert await history.baselines(["role:ingress", "host:node-1", "host:x"]) == [
-        replace(baseline, high=9, learnt=after(1)),
+        replace(baseline, high=9, learnt=after_start(1)),
         role,
     ]
 
 
 async def test_silence_is_active_between_its_start_and_end(history: FleetHistory) -> None:
-    silence = Silence("s1", "all", "tcp-*", "slack:U1", "deploy \0", after(10), after(100))
-    other = replace(silence, id="s0", begun=after(20))
+    silence = Silence("s1", "all", "tcp-*", "slack:U1", "deploy \0", after_start(10), after_start(100))
+    other = replace(silence, id="s0", begun=after_start(20))
     await history.silence(silence)
     await history.silence(other)
-    ids = {t: [found.id for found in await history.silences(now=after(t))] for t in (9, 10, 20, 99, 100)}
+    ids = {
+        t: [active_silence.id for active_silence in await history.silences(now=after_start(t))]
+        for t in (9, 10, 20, 99, 100)
+    }
     assert ids == {9: [], 10: ["s1"], 20: ["s1", "s0"], 99: ["s1", "s0"], 100: []}
-    await history.silence(replace(silence, ended=after(50)))
-    assert [found.id for found in await history.silences(now=after(49))] == ["s1", "s0"]
-    assert [found.id for found in await history.silences(now=after(50))] == ["s0"]
+    await history.silence(replace(silence, ended=after_start(50)))
+    assert [active_silence.id for active_silence in await history.silences(now=after_start(49))] == ["s1", "s0"]
+    assert [active_silence.id for active_silence in await history.silences(now=after_start(50))] == ["s0"]
 
 
 async def test_pause_is_active_until_it_expires_or_is_shortened(history: FleetHistory) -> None:
-    pause = Pause("fleet", "alice", "moving racks", after(100))
+    pause = Pause("fleet", "alice", "moving racks", after_start(100))
     await history.pause(pause)
-    await history.pause(Pause("fleet-2", "bob", "", after(50)))
-    assert await history.pauses(now=START) == [pause, Pause("fleet-2", "bob", "", after(50))]
-    assert await history.pauses(now=after(50)) == [pause]
-    await history.pause(replace(pause, until=after(60)))
-    assert await history.pauses(now=after(60)) == []
+    await history.pause(Pause("fleet-2", "bob", "", after_start(50)))
+    assert await history.pauses(now=START) == [pause, Pause("fleet-2", "bob", "", after_start(50))]
+    assert await history.pauses(now=after_start(50)) == [pause]
+    await history.pause(replace(pause, until=after_start(60)))
+    assert await history.pauses(now=after_start(60)) == []
 
 
 async def test_a_late_reading_is_ignored_but_one_after_a_clock_jump_is_not(history: FleetHistory) -> None:
-    async def record(mtu: str, taken: datetime, now: datetime) -> list[str | None]:
-        spaces = {"1": {"label": "host"}}
+    async def record(mtu: str, winning_claim: datetime, now: datetime) -> list[str | None]:
+        namespaces = {"1": {"label": "host"}}
         config = {"1": {"link": {"eth0 mtu": mtu}}}
-        reading = pack_config({"namespaces": spaces}, {"namespaces": config}, taken)
+        reading = pack_config({"namespaces": namespaces}, {"namespaces": config}, winning_claim)
         await history.record_config([make_host_report(config=reading)], now)
         return [change.after for change in (await history.config_changes(["node-1"], since=START)).get("node-1", ())]
 
@@ -561,11 +590,14 @@ async def test_old_measures_are_downsampled(history: FleetHistory) -> None:
     assert (await history.prune(START + 8 * DAY))["measures"] == 0
     await history.prune(START + 98 * DAY)
     midnight = START.replace(hour=0)
-    days = await history.series("node-1", "tcp-sockets", since=START)
-    assert [(point.at, point.step, point.count) for point in days] == [(midnight, 86400, 4), (midnight + DAY, 86400, 1)]
-    assert await history.series("node-1", "tcp-sockets", since=midnight + DAY) == days[1:]
-    gone = await history.prune(START + 800 * DAY)
-    assert gone["measures"] == 2
+    daily_points = await history.series("node-1", "tcp-sockets", since=START)
+    assert [(point.at, point.step, point.count) for point in daily_points] == [
+        (midnight, 86400, 4),
+        (midnight + DAY, 86400, 1),
+    ]
+    assert await history.series("node-1", "tcp-sockets", since=midnight + DAY) == daily_points[1:]
+    pruned_counts = await history.prune(START + 800 * DAY)
+    assert pruned_counts["measures"] == 2
     assert await history.measure_keys("node-1") == []
 
 
@@ -576,15 +608,15 @@ def in_namespace(label: str, id_: str = "tcp-sockets", **scope: str) -> Measure:
 async def test_only_the_series_of_a_removed_pod_expire(
     history: FleetHistory,
 ) -> None:
-    staying = (in_namespace("host"), in_namespace("shop/db-0"))
+    ongoing_measures = (in_namespace("host"), in_namespace("shop/db-0"))
     occasional = (in_namespace("shop/db-0", "accept-queue"), in_namespace("host", "descriptors", process="backup"))
     removed = in_namespace("shop/web-x2k4p")
-    await history.save_results(make_visit_results(make_host_report(measures=(*staying, *occasional, removed))))
+    await history.save_results(make_visit_results(make_host_report(measures=(*ongoing_measures, *occasional, removed))))
     await history.prune(START + 30 * DAY)
     assert removed.key in await history.measure_keys("node-1"), "a host that is not checked keeps its history"
-    await history.save_results(make_visit_results(make_host_report(measures=staying), at=START + 30 * DAY))
+    await history.save_results(make_visit_results(make_host_report(measures=ongoing_measures), at=START + 30 * DAY))
     await history.prune(START + 30 * DAY)
-    assert await history.measure_keys("node-1") == sorted(measure.key for measure in (*staying, *occasional))
+    assert await history.measure_keys("node-1") == sorted(measure.key for measure in (*ongoing_measures, *occasional))
 
 
 @pytest.mark.parametrize(
@@ -595,58 +627,58 @@ async def test_the_series_of_workloads_age_faster(history: FleetHistory, days: i
         make_visit_results(make_host_report(measures=(in_namespace("host"), in_namespace("shop/db-0"))))
     )
     await history.prune(START + days * DAY)
-    found = await history.series_for_hosts(["node-1"], since=START - DAY)
-    assert [points[0].step for _, points in sorted(found.items())] == steps
+    series = await history.series_for_hosts(["node-1"], since=START - DAY)
+    assert [points[0].step for _, points in sorted(series.items())] == steps
 
 
 async def test_late_sample_is_merged_into_a_downsampled_point(history: FleetHistory) -> None:
     await history.save_results(make_visit_results(make_host_report(measures=(make_measure(2),))))
     await history.prune(START + 9 * DAY)
-    await history.save_results(make_visit_results(make_host_report(measures=(make_measure(4),)), at=after(60)))
+    await history.save_results(make_visit_results(make_host_report(measures=(make_measure(4),)), at=after_start(60)))
     await history.prune(START + 9 * DAY)
     assert await history.series("node-1", "tcp-sockets", since=START) == [Point(START, 3600, 2, 2, 4, 3)]
 
 
 async def test_pruning_deletes_old_records_and_keeps_open_faults(history: FleetHistory) -> None:
-    mine = await history.claim(make_sweep_run(), lease=LEASE)
-    assert mine
-    gone = make_fault(fingerprint="gone", stage=FaultStage.RESOLVED)
+    claimed_run = await history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run
+    resolved_fault = make_fault(fingerprint="gone", stage=FaultStage.RESOLVED)
     await history.save_evaluation(
-        replace(mine, digest=make_digest()),
-        make_visit_results(make_host_report(), faults=[make_fault(), gone], sweep="fleet"),
+        replace(claimed_run, digest=make_digest()),
+        make_visit_results(make_host_report(), faults=[make_fault(), resolved_fault], sweep="fleet"),
     )
-    await history.silence(Silence("s1", "all", "*", "slack:U1", "", START, after(60)))
-    await history.pause(Pause("fleet", "alice", "", after(60)))
+    await history.silence(Silence("s1", "all", "*", "slack:U1", "", START, after_start(60)))
+    await history.pause(Pause("fleet", "alice", "", after_start(60)))
     await history.save_baselines([Baseline("host:node-1", "k", 1, 2, 3, 4, START)])
     await history.save_results(make_visit_results(make_host_report("node-2", settings={"a": "1"})))
-    quiet = await history.prune(START + 89 * DAY)
-    assert not any(quiet.values()), quiet
-    assert (await history.prune(START + 91 * DAY)) == {**quiet, "visits": 2, "digests": 1}
+    zero_counts = await history.prune(START + 89 * DAY)
+    assert not any(zero_counts.values()), zero_counts
+    assert (await history.prune(START + 91 * DAY)) == {**zero_counts, "visits": 2, "digests": 1}
     assert await history.statuses(["node-1"], sweep="fleet", last=1) == {"node-1": []}
-    assert [(found.phase, found.digest) for found in await history.list_runs()] == [(RunPhase.EVALUATED, None)]
+    assert [(run.phase, run.digest) for run in await history.list_runs()] == [(RunPhase.EVALUATED, None)]
     one_each = {"faults": 1, "fires": 1, "silences": 1, "pauses": 1, "settings": 1}
-    assert (await history.prune(START + 366 * DAY)) == {**quiet, **one_each}
+    assert (await history.prune(START + 366 * DAY)) == {**zero_counts, **one_each}
     assert await history.faults(since=START - DAY) == [make_fault()]
     assert await history.list_runs() == []
-    assert (await history.prune(START + 731 * DAY)) == {**quiet, "norms": 1}
+    assert (await history.prune(START + 731 * DAY)) == {**zero_counts, "norms": 1}
 
 
-Ageing = tuple[StorePort, FleetHistory, FakeClock]
+PruningSetup = tuple[StorePort, FleetHistory, FakeClock]
 
 
 @pytest.fixture
-def pruning_setup(emptied_store: Store | None, monkeypatch: pytest.MonkeyPatch) -> Ageing:
+def pruning_setup(emptied_store: Store | None, monkeypatch: pytest.MonkeyPatch) -> PruningSetup:
     """A journal with its history and clock. Each call of `thin` deletes at most two rows per kind."""
     clock = FakeClock()
-    keep = Retention(batch=2)
+    retention = Retention(batch=2)
     if emptied_store is None:
         store = MemoryStore(clock)
-        return store, MemoryHistory(keep, store), clock
+        return store, MemoryHistory(retention, store), clock
     monkeypatch.setattr(emptied_store, "_clock", clock)
-    return emptied_store, HistoryStore(emptied_store._transactions, keep), clock
+    return emptied_store, HistoryStore(emptied_store._transactions, retention), clock
 
 
-async def test_pruning_deletes_only_expiring_kinds_of_values(pruning_setup: Ageing) -> None:
+async def test_pruning_deletes_only_expiring_kinds_of_values(pruning_setup: PruningSetup) -> None:
     store, history, clock = pruning_setup
     kinds = [*EXPIRING_KINDS, *PERMANENT_KINDS, "of a newer netdiag"]
 
@@ -661,19 +693,21 @@ async def test_pruning_deletes_only_expiring_kinds_of_values(pruning_setup: Agei
     assert (await history.prune(clock.now()))["memory"] == 0, "a year, and no more"
     clock.tick(1)
     await store.put_value("thread", "old", {"n": "set again"})
-    gone = 0
-    while went := (await history.prune(clock.now()))["memory"]:
-        gone += went
-    assert gone == len(EXPIRING_KINDS)
-    left: dict[ValueKey, object] = {}
-    everything = [(kind, key) for kind in kinds for key in ("old", "said once", "young")]
-    await store.update_values(everything, lambda found: left.update(found) or {})
-    passed = {(kind, "old") for kind in EXPIRING_KINDS if kind != "thread"}
-    assert left.keys() == {(kind, key) for kind in kinds for key in ("old", "young")} - passed | {("card", "said once")}
+    total_pruned = 0
+    while pruned_count := (await history.prune(clock.now()))["memory"]:
+        total_pruned += pruned_count
+    assert total_pruned == len(EXPIRING_KINDS)
+    remaining_values: dict[ValueKey, object] = {}
+    all_keys = [(kind, key) for kind in kinds for key in ("old", "said once", "young")]
+    await store.update_values(all_keys, lambda values: remaining_values.update(values) or {})
+    expired_keys = {(kind, "old") for kind in EXPIRING_KINDS if kind != "thread"}
+    assert remaining_values.keys() == {(kind, key) for kind in kinds for key in ("old", "young")} - expired_keys | {
+        ("card", "said once")
+    }
     assert await store.put_if_absent("slack-inbox", "old", {}), "its id may be used again"
 
 
-async def test_pruning_never_clears_the_kill_switch(pruning_setup: Ageing) -> None:
+async def test_pruning_never_clears_the_kill_switch(pruning_setup: PruningSetup) -> None:
     store, history, clock = pruning_setup
     await store.update_kill_switch(
         lambda now: halting.set_kill_switch(now, make_slack_account(ALICE), "bad rollout", POLICY, START)
@@ -692,8 +726,8 @@ async def test_expired_values_are_deleted_in_batches(tmp_path: Path) -> None:
         database.executemany("INSERT INTO memory VALUES (?, ?, ?, ?)", old)
     database.close()
     store = await Store.open(tmp_path, clock, retention=Retention(batch=ROWS_PER_TRANSACTION))
-    went = [(await store.history.prune(clock.now()))["memory"] for _ in range(4)]
-    assert went == [ROWS_PER_TRANSACTION, ROWS_PER_TRANSACTION, 1, 0]
+    pruned_counts = [(await store.history.prune(clock.now()))["memory"] for _ in range(4)]
+    assert pruned_counts == [ROWS_PER_TRANSACTION, ROWS_PER_TRANSACTION, 1, 0]
     await store.close()
 
 
@@ -721,16 +755,16 @@ async def test_real_and_in_memory_history_are_pruned_identically(
     await clear_store(shared_store)
     for minutes, host, values in visits:
         measures = tuple(make_measure(value, name, limit=limit, scope=SCOPES[name]) for name, value, limit in values)
-        left = make_visit_results(make_host_report(host, measures=measures), at=START + timedelta(minutes=minutes))
-        await memory.save_results(left)
-        await history.save_results(left)
+        results = make_visit_results(make_host_report(host, measures=measures), at=START + timedelta(minutes=minutes))
+        await memory.save_results(results)
+        await history.save_results(results)
     for day in sorted(days):
         await memory.prune(START + day * DAY)
         while any((await history.prune(START + day * DAY)).values()):
             pass
-        found = await history.series_for_hosts(["node-1", "node-2"], since=START - DAY)
+        actual = await history.series_for_hosts(["node-1", "node-2"], since=START - DAY)
         expected = await memory.series_for_hosts(["node-1", "node-2"], since=START - DAY)
-        assert {key: list(points) for key, points in found.items()} == expected
+        assert {key: list(points) for key, points in actual.items()} == expected
 
 
 # --- the disk ------------------------------------------------------------------------------------------------------
@@ -743,25 +777,25 @@ async def test_pruning_works_in_batches_across_calls(tmp_path: Path) -> None:
         await store.history.save_results(
             make_visit_results(make_host_report(measures=measures), at=START + timedelta(minutes=minute))
         )
-    went = [(await store.history.prune(START + 9 * DAY))["measures"] for _ in range(4)]
-    assert went == [120, 120, 60, 0], "some series' whole day is one transaction"
-    found = await store.history.series_for_hosts(["node-1"], since=START)
-    assert {(len(points), points[0].count, points[0].mean) for points in found.values()} == {(1, 3, 1.0)}
-    assert len(found) == 100
+    pruned_counts = [(await store.history.prune(START + 9 * DAY))["measures"] for _ in range(4)]
+    assert pruned_counts == [120, 120, 60, 0], "some series' whole day is one transaction"
+    series = await store.history.series_for_hosts(["node-1"], since=START)
+    assert {(len(points), points[0].count, points[0].mean) for points in series.values()} == {(1, 3, 1.0)}
+    assert len(series) == 100
     await store.close()
 
 
 async def test_store_failure_raises_and_leaves_no_partial_write(tmp_path: Path) -> None:
     store = await Store.open(tmp_path, FakeClock())
-    mine = await store.history.claim(make_sweep_run(), lease=LEASE)
-    assert mine
+    claimed_run = await store.history.claim(make_sweep_run(), lease=LEASE_SECONDS)
+    assert claimed_run
     with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database, database:
         database.execute("CREATE TRIGGER full BEFORE INSERT ON faults BEGIN SELECT RAISE(ABORT, 'disk is full'); END")
     database.close()
-    left = make_visit_results(make_host_report(measures=(make_measure(1),)), faults=[make_fault()], sweep="fleet")
+    results = make_visit_results(make_host_report(measures=(make_measure(1),)), faults=[make_fault()], sweep="fleet")
     with pytest.raises(StoreUnavailable, match=rf"{phrases.STORE_READ_ONLY} .*disk is full"):
-        await store.history.save_evaluation(replace(mine, digest=make_digest()), left)
-    assert await store.history.list_runs() == [mine]
+        await store.history.save_evaluation(replace(claimed_run, digest=make_digest()), results)
+    assert await store.history.list_runs() == [claimed_run]
     assert await store.history.measure_keys("node-1") == []
     with closing(sqlite3.connect(tmp_path / "netdiag.db")) as database, database:
         database.execute("DROP TRIGGER full")
@@ -811,7 +845,7 @@ async def test_a_host_keeps_a_limited_number_of_totals_and_events(history: Fleet
     for number in range(1, MAX_EVENTS + 1):
         at = START + number * HOUR
         await history.save_results(VisitResults(at, f"r{number}", [report_event(at, f"run {number}")]))
-    newest = {f"run {MAX_EVENTS - back}" for back in range(MAX_TOTALS - 1)}
+    newest = {f"run {MAX_EVENTS - offset}" for offset in range(MAX_TOTALS_PER_HOST - 1)}
     assert {totals.key for totals in await history.totals("node-1")} == {"sweep nightly", *newest}
-    kept = (await history.events(["node-1"], since=START))["node-1"]
-    assert (len(kept), kept[0]) == (MAX_EVENTS, *report_event(START + HOUR).findings)
+    stored_events = (await history.events(["node-1"], since=START))["node-1"]
+    assert (len(stored_events), stored_events[0]) == (MAX_EVENTS, *report_event(START + HOUR).findings)

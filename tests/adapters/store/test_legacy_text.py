@@ -8,30 +8,30 @@ from bot.core.audit import AuditEvent
 from bot.core.change.approval import ChangeState
 from bot.core.report.report import Severity
 from bot.core.sweep.digest import Suppressed
-from tests.adapters.store.test_history import LEASE, make_digest, make_sweep_run, make_visit_results
+from tests.adapters.store.test_history import LEASE_SECONDS, make_digest, make_sweep_run, make_visit_results
 from tests.fakes.approval import make_pending_record
 from tests.fakes.clock import FakeClock
 
 
 async def test_old_records_get_their_fields_when_they_are_loaded(tmp_path: Path) -> None:
-    denied = {"state": ChangeState.DENIED, "denied_by": "bob", "reason": "denied by bob: not today"}
-    record = make_pending_record().model_copy(update=denied)
+    denial_fields = {"state": ChangeState.DENIED, "denied_by": "bob", "reason": "denied by bob: not today"}
+    record = make_pending_record().model_copy(update=denial_fields)
     reasons = ("rate cap: 4 messages", "silenced by slack:T1:U1: known", "quiet hours: night")
-    old = make_digest(held=[Suppressed(why=reason, count=1, worst=Severity.WARNING) for reason in reasons])
+    legacy_digest = make_digest(held=[Suppressed(why=reason, count=1, worst=Severity.WARNING) for reason in reasons])
     store = await Store.open(tmp_path, FakeClock())
     try:
         await store.create(record, [AuditEvent("ChangeDenied", "slack:U1", record.change.created, record.change.id)])
-        loaded = await store.get(record.change.id)
-        run = await store.history.claim(make_sweep_run(), lease=LEASE)
+        loaded_record = await store.get(record.change.id)
+        run = await store.history.claim(make_sweep_run(), lease=LEASE_SECONDS)
         assert run is not None
-        assert await store.history.save_evaluation(replace(run, digest=old), make_visit_results())
-        (found,) = await store.history.list_runs()
+        assert await store.history.save_evaluation(replace(run, digest=legacy_digest), make_visit_results())
+        (stored_run,) = await store.history.list_runs()
     finally:
         await store.close()
-    assert loaded is not None
-    assert (loaded.denial, loaded.change.digest) == ("not today", record.digest)
-    assert found.digest is not None
-    assert [(suppressed.rate_capped, suppressed.brief) for suppressed in found.digest.held] == [
+    assert loaded_record is not None
+    assert (loaded_record.denial, loaded_record.change.digest) == ("not today", record.digest)
+    assert stored_run.digest is not None
+    assert [(suppressed.rate_capped, suppressed.brief) for suppressed in stored_run.digest.held] == [
         (True, ""),
         (False, "silenced: known"),
         (False, ""),

@@ -30,24 +30,24 @@ from tests.fakes.approval import ALICE, BOB, CAROL, build_change, make_pending_r
 from tests.fakes.clock import FakeClock
 from tests.fakes.permissions import make_world_readable
 
-APART = multiprocessing.get_context("fork")  # all is imported already, also for users who may not read the files
-GROUP = 54321
-USERS = (54322, 54323)
+FORK_CONTEXT = multiprocessing.get_context("fork")  # all is imported already, also for users who may not read the files
+SHARED_GID = 54321
+UIDS = (54322, 54323)
 PEOPLE = (make_slack_account(ALICE), make_slack_account(BOB), make_slack_account(CAROL))
 
 
-def run_in_processes(jobs: Sequence[tuple[Callable[..., None], tuple[Any, ...]]], end_with: int = 0) -> None:
+def run_in_processes(jobs: Sequence[tuple[Callable[..., None], tuple[Any, ...]]], exit_code: int = 0) -> None:
     """Run each job in a process of its own, all at the same time."""
-    workers = [APART.Process(target=target, args=args) for target, args in jobs]
+    workers = [FORK_CONTEXT.Process(target=target, args=args) for target, args in jobs]
     for worker in workers:
         worker.start()
-    end = time.monotonic() + TIMEOUT
+    deadline = time.monotonic() + TIMEOUT
     for worker in workers:
-        worker.join(max(0.0, end - time.monotonic()))
+        worker.join(max(0.0, deadline - time.monotonic()))
     for worker in workers:
         if worker.is_alive():
             worker.kill()
-    assert [worker.exitcode for worker in workers] == [end_with] * len(workers)
+    assert [worker.exitcode for worker in workers] == [exit_code] * len(workers)
 
 
 async def propose(state: Path, records: Sequence[ChangeRecord]) -> None:
@@ -63,25 +63,28 @@ def _event(record: ChangeRecord) -> Any:
     return AuditEvent("ChangeProposed", record.asker, "2030-05-13T09:00:00Z", record.change.id)
 
 
-async def outcome(state: Path) -> tuple[Sequence[ChangeRecord], Counter[str]]:
+async def read_verified_store(state: Path) -> tuple[Sequence[ChangeRecord], Counter[str]]:
     store = await Store.open(state, FakeClock())
-    kinds = Counter([entry.event().kind async for entry in store.entries()])
+    event_counts = Counter([entry.event().kind async for entry in store.entries()])
     records = await store.list(limit=10_000)
-    checked = await store.verify()
-    assert checked.verdict is LogState.OK, checked.reason
+    verification = await store.verify()
+    assert verification.verdict is LogState.OK, verification.reason
     await store.close()
-    return records, kinds
+    return records, event_counts
 
 
 def approve_concurrently(state: Path, ids: Sequence[str], people: Sequence[Any], uids: Sequence[int]) -> Counter[str]:
-    gate = APART.Barrier(len(people))
-    out = APART.Queue()
+    barrier = FORK_CONTEXT.Barrier(len(people))
+    result_queue = FORK_CONTEXT.Queue()
     run_in_processes(
-        [(approve_and_claim, (state, ids, me, PEOPLE, gate, out, uid)) for me, uid in zip(people, uids, strict=True)]
+        [
+            (approve_and_claim, (state, ids, voter, PEOPLE, barrier, result_queue, uid))
+            for voter, uid in zip(people, uids, strict=True)
+        ]
     )
     outcomes: Counter[str] = Counter()
     for _ in people:
-        outcomes.update(out.get(timeout=TIMEOUT))
+        outcomes.update(result_queue.get(timeout=TIMEOUT))
     return outcomes
 
 
@@ -89,47 +92,50 @@ async def test_two_approvers_at_once_make_one_approval_and_one_claim(tmp_path: P
     """One approval is enough: of two simultaneous clicks one approves, and the other gets the name of the first."""
     ids = [f"change-{number:04}" for number in range(30)]
     await propose(
-        tmp_path / "state", [make_pending_record(build_change(id=ident, host=f"host-{ident}")) for ident in ids]
+        tmp_path / "state",
+        [make_pending_record(build_change(id=change_id, host=f"host-{change_id}")) for change_id in ids],
     )
     outcomes = approve_concurrently(tmp_path / "state", ids, PEOPLE[:2], (0, 0))
-    records, kinds = await outcome(tmp_path / "state")
+    records, event_counts = await read_verified_store(tmp_path / "state")
     assert {record.state for record in records} == {ChangeState.CLAIMED}
     assert {len(record.votes) for record in records} == {1}
     assert {record.fence for record in records} == {1}
-    assert (kinds["ChangeApproved"], kinds["ChangeClaimed"]) == (30, 30)
+    assert (event_counts["ChangeApproved"], event_counts["ChangeClaimed"]) == (30, 30)
     assert (outcomes["ChangeApproved"], outcomes["ChangeClaimed"]) == (30, 30)
-    assert kinds["ApprovalRefused"] == 30
+    assert event_counts["ApprovalRefused"] == 30
 
 
 async def test_both_votes_of_two_approvers_at_once_count(tmp_path: Path) -> None:
     """Two approvals are needed: no vote is lost, and the change is claimed once."""
     ids = [f"change-{number:04}" for number in range(20)]
-    high = [
-        make_pending_record(build_change(Risk.HIGH, id=ident, host=f"host-{ident}", expires="2030-05-13T09:15:00Z"))
-        for ident in ids
+    high_risk_records = [
+        make_pending_record(
+            build_change(Risk.HIGH, id=change_id, host=f"host-{change_id}", expires="2030-05-13T09:15:00Z")
+        )
+        for change_id in ids
     ]
-    await propose(tmp_path / "state", high)
+    await propose(tmp_path / "state", high_risk_records)
     approve_concurrently(tmp_path / "state", ids, PEOPLE[:2], (0, 0))
-    records, kinds = await outcome(tmp_path / "state")
+    records, event_counts = await read_verified_store(tmp_path / "state")
     assert {frozenset(vote.person for vote in record.votes) for record in records} == {frozenset({"alice", "bob"})}
-    assert (kinds["VoteCast"], kinds["ChangeApproved"]) == (20, 20)
+    assert (event_counts["VoteCast"], event_counts["ChangeApproved"]) == (20, 20)
     assert {record.fence for record in records} == {1}
 
 
 async def test_no_update_of_several_processes_is_lost(tmp_path: Path) -> None:
     await propose(tmp_path / "state", [make_pending_record()])
-    gate = APART.Barrier(3)
-    run_in_processes([(increment_repeatedly, (tmp_path / "state", "c0ffee01", 20, gate, 0)) for _ in range(3)])
-    ((record,), kinds) = await outcome(tmp_path / "state")
+    barrier = FORK_CONTEXT.Barrier(3)
+    run_in_processes([(increment_repeatedly, (tmp_path / "state", "c0ffee01", 20, barrier, 0)) for _ in range(3)])
+    ((record,), event_counts) = await read_verified_store(tmp_path / "state")
     assert record.fence == 60
-    assert kinds["Counted"] == 60
+    assert event_counts["Counted"] == 60
 
 
 async def test_concurrent_first_opens_create_a_single_store(tmp_path: Path) -> None:
-    gate = APART.Barrier(4)
-    run_in_processes([(increment_repeatedly, (tmp_path / "state", "nothing", 0, gate, 0)) for _ in range(4)])
-    records, kinds = await outcome(tmp_path / "state")
-    assert (list(records), kinds) == ([], Counter({"LogOpened": 1}))
+    barrier = FORK_CONTEXT.Barrier(4)
+    run_in_processes([(increment_repeatedly, (tmp_path / "state", "nothing", 0, barrier, 0)) for _ in range(4)])
+    records, event_counts = await read_verified_store(tmp_path / "state")
+    assert (list(records), event_counts) == ([], Counter({"LogOpened": 1}))
     assert not list((tmp_path / "state").glob("audit.key.*"))
 
 
@@ -138,7 +144,7 @@ def make_shared_state(directory: Path) -> Path:
     make_world_readable(directory)
     state = directory / "state"
     state.mkdir()
-    os.chown(state, USERS[0], GROUP)
+    os.chown(state, UIDS[0], SHARED_GID)
     state.chmod(0o2770)
     return state
 
@@ -148,11 +154,11 @@ async def test_concurrent_users_do_not_lock_each_other_out(tmp_path: Path) -> No
     """The first process creates SQLite's journal files, and the group can write them from the start."""
     state = make_shared_state(tmp_path)
     await propose(state, [make_pending_record()])
-    gate = APART.Barrier(len(USERS))
+    barrier = FORK_CONTEXT.Barrier(len(UIDS))
     times = 12
-    run_in_processes([(reopen_and_increment, (state, "c0ffee01", times, gate, uid)) for uid in USERS])
-    ((record,), kinds) = await outcome(state)
-    assert record.fence == kinds["Counted"] == times * len(USERS)
+    run_in_processes([(reopen_and_increment, (state, "c0ffee01", times, barrier, uid)) for uid in UIDS])
+    ((record,), event_counts) = await read_verified_store(state)
+    assert record.fence == event_counts["Counted"] == times * len(UIDS)
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
@@ -160,14 +166,16 @@ async def test_users_of_one_group_share_a_state_directory(tmp_path: Path) -> Non
     """The bot's user owns the directory; an approver in its group approves at the terminal at the same time."""
     state = make_shared_state(tmp_path)
     ids = [f"change-{number:04}" for number in range(10)]
-    await propose(state, [make_pending_record(build_change(id=ident, host=f"host-{ident}")) for ident in ids])
-    outcomes = approve_concurrently(state, ids, PEOPLE[:2], USERS)
-    _, kinds = await outcome(state)
-    assert (outcomes["ChangeApproved"], kinds["ChangeClaimed"]) == (10, 10)
+    await propose(
+        state, [make_pending_record(build_change(id=change_id, host=f"host-{change_id}")) for change_id in ids]
+    )
+    outcomes = approve_concurrently(state, ids, PEOPLE[:2], UIDS)
+    _, event_counts = await read_verified_store(state)
+    assert (outcomes["ChangeApproved"], event_counts["ChangeClaimed"]) == (10, 10)
     modes = {path.name: (stat.S_IMODE(path.stat().st_mode), path.stat().st_uid) for path in state.iterdir()}
-    assert modes["netdiag.db"] == (0o660, USERS[0])
-    assert modes["audit.key"] == (0o600, USERS[0])
-    assert all(owner == USERS[0] for name, (_, owner) in modes.items() if name in {"heads.log", "audit.pub"})
+    assert modes["netdiag.db"] == (0o660, UIDS[0])
+    assert modes["audit.key"] == (0o600, UIDS[0])
+    assert all(owner == UIDS[0] for name, (_, owner) in modes.items() if name in {"heads.log", "audit.pub"})
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
@@ -177,39 +185,39 @@ async def test_store_becomes_group_writable_after_its_directory_is_shared(
     make_world_readable(tmp_path)
     state = tmp_path / "state"
     state.mkdir(0o700)
-    os.chown(state, USERS[0], USERS[0])
+    os.chown(state, UIDS[0], UIDS[0])
     await propose(state, [make_pending_record()])  # by root: the files belong to the owner of the directory
 
-    def access() -> dict[str, tuple[int, int]]:
+    def read_permissions() -> dict[str, tuple[int, int]]:
         return {path.name: (stat.S_IMODE(path.stat().st_mode), path.stat().st_gid) for path in state.iterdir()}
 
-    private = access()
+    private_permissions = read_permissions()
     for mode in (0o2750, 0o0770):  # not shared: the group may not write, or new files would get another one
         state.chmod(mode)
         await propose(state, [])
-        assert access() == private
-    os.chown(state, -1, GROUP)
+        assert read_permissions() == private_permissions
+    os.chown(state, -1, SHARED_GID)
     state.chmod(0o2770)
     (tmp_path / "id_ed25519").touch(0o600)
-    os.chown(tmp_path / "id_ed25519", USERS[0], -1)
+    os.chown(tmp_path / "id_ed25519", UIDS[0], -1)
     (state / "netdiag.db-journal").symlink_to(tmp_path / "id_ed25519")  # as anybody in the group may
     share_database_files(find_state_dir(state))  # by root
     (state / "netdiag.db").chmod(0o600)
-    os.chown(state / "netdiag.db", -1, USERS[0])
-    gate = APART.Barrier(1)
-    run_in_processes([(increment_repeatedly, (state, "c0ffee01", 1, gate, USERS[0]))])
-    run_in_processes([(increment_repeatedly, (state, "c0ffee01", 1, gate, USERS[1]))])
+    os.chown(state / "netdiag.db", -1, UIDS[0])
+    barrier = FORK_CONTEXT.Barrier(1)
+    run_in_processes([(increment_repeatedly, (state, "c0ffee01", 1, barrier, UIDS[0]))])
+    run_in_processes([(increment_repeatedly, (state, "c0ffee01", 1, barrier, UIDS[1]))])
     assert stat.S_IMODE((tmp_path / "id_ed25519").stat().st_mode) == 0o600
     (state / "netdiag.db-journal").unlink()
-    assert access() == private | {"netdiag.db": (0o660, GROUP)}
+    assert read_permissions() == private_permissions | {"netdiag.db": (0o660, SHARED_GID)}
 
 
 @pytest.fixture(params=[0o022, 0o077], ids=["022", "077"])
 def umask(request: pytest.FixtureRequest) -> Iterator[int]:
     """Set the umask of a typical login, and restore the old one afterwards."""
-    before = os.umask(request.param)
+    old_umask = os.umask(request.param)
     yield request.param
-    os.umask(before)
+    os.umask(old_umask)
 
 
 async def test_umask_is_relaxed_only_while_opening_a_shared_database(umask: int, tmp_path: Path) -> None:

@@ -11,13 +11,13 @@ from bot.adapters.store.find import FIRST_RUN_HINT
 from bot.core.audit import LogState
 from bot.core.errors import NoStore
 from bot.engine.ports.store import StoreUnavailable
-from tests.adapters.store.databases import KINDS, open_new
+from tests.adapters.store.databases import DATABASE_KINDS, open_empty_store
 from tests.adapters.store.old_schemas import dump, make_old_store
 from tests.adapters.store.test_store_failures import EVENT
 from tests.fakes.clock import FakeClock
 
 
-@pytest.mark.parametrize("kind", KINDS)
+@pytest.mark.parametrize("kind", DATABASE_KINDS)
 async def test_read_only_open_creates_and_writes_nothing(
     tmp_path: Path, kind: str, request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -34,10 +34,10 @@ async def test_read_only_open_creates_and_writes_nothing(
     assert not (tmp_path / "state").exists()
     if url:
         async with engine.begin() as connection:
-            assert await connection.run_sync(lambda at: inspect(at).get_table_names()) == []
+            assert await connection.run_sync(lambda sync_connection: inspect(sync_connection).get_table_names()) == []
         await engine.dispose()
 
-    await (await open_new(tmp_path / "state", url)).close()
+    await (await open_empty_store(tmp_path / "state", url)).close()
     store = await Store.open_read_only(tmp_path / "state", FakeClock(), url=url)
     assert (await store.verify()).verdict is LogState.OK
     with pytest.raises(StoreUnavailable, match="opened read-only"):
@@ -47,9 +47,9 @@ async def test_read_only_open_creates_and_writes_nothing(
 
 async def test_an_older_store_is_not_upgraded(tmp_path: Path) -> None:
     make_old_store(tmp_path)
-    before = dump(tmp_path / "netdiag.db")
+    original_dump = dump(tmp_path / "netdiag.db")
     store = await Store.open_read_only(tmp_path, FakeClock())
     assert (await store.get("c0ffee01")) is not None
     assert store.outdated_reason.startswith("schema 1: ")
     await store.close()
-    assert dump(tmp_path / "netdiag.db") == before
+    assert dump(tmp_path / "netdiag.db") == original_dump

@@ -19,7 +19,7 @@ from bot.adapters.store.connect import READ_OPTIONS, connect_database, sqlite_ur
 from bot.adapters.store.write_lock import WriteLock
 from bot.engine.priority import prioritized
 
-COUNT = text("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < :most) SELECT i FROM n")
+SEQUENCE_QUERY = text("WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < :most) SELECT i FROM n")
 
 
 @pytest.fixture
@@ -34,22 +34,22 @@ async def engine(tmp_path: Path) -> AsyncIterator[AsyncEngine]:
 @pytest.mark.parametrize("most", [1, 1_000])
 async def test_buffered_and_streamed_queries_return_all_rows(engine: AsyncEngine, most: int) -> None:
     async with engine.execution_options(**READ_OPTIONS).begin() as connection:
-        whole = (await connection.execute(COUNT, {"most": most})).scalars().all()
-        parts = await connection.stream(COUNT, {"most": most}, execution_options={"yield_per": 30})
-        assert whole == [row.i async for row in parts] == list(range(1, most + 1))
-        unfinished = await connection.stream(COUNT, {"most": most}, execution_options={"yield_per": 30})
+        buffered_rows = (await connection.execute(SEQUENCE_QUERY, {"most": most})).scalars().all()
+        stream = await connection.stream(SEQUENCE_QUERY, {"most": most}, execution_options={"yield_per": 30})
+        assert buffered_rows == [row.i async for row in stream] == list(range(1, most + 1))
+        unfinished = await connection.stream(SEQUENCE_QUERY, {"most": most}, execution_options={"yield_per": 30})
         await unfinished.close()
 
 
 async def test_read_transaction_is_isolated_from_concurrent_writes(engine: AsyncEngine) -> None:
     count = text("SELECT count(*) FROM kept")
-    async with engine.execution_options(**READ_OPTIONS).begin() as reading:
-        before = (await reading.execute(count)).scalar_one()
-        async with engine.begin() as writing:
-            await writing.execute(text("INSERT INTO kept VALUES (1)"))
-        assert (await reading.execute(count)).scalar_one() == before == 0
-    async with engine.execution_options(**READ_OPTIONS).begin() as reading:
-        assert (await reading.execute(count)).scalar_one() == 1
+    async with engine.execution_options(**READ_OPTIONS).begin() as read_connection:
+        before = (await read_connection.execute(count)).scalar_one()
+        async with engine.begin() as write_connection:
+            await write_connection.execute(text("INSERT INTO kept VALUES (1)"))
+        assert (await read_connection.execute(count)).scalar_one() == before == 0
+    async with engine.execution_options(**READ_OPTIONS).begin() as read_connection:
+        assert (await read_connection.execute(count)).scalar_one() == 1
 
 
 async def test_a_writer_takes_the_lock_before_its_first_statement(
@@ -86,7 +86,7 @@ async def test_a_cancelled_transaction_stores_all_or_nothing_and_releases_its_lo
         try:
             async with engine.begin() as connection:
                 await connection.execute(text("INSERT INTO kept VALUES (1)"))
-                await connection.execute(COUNT, {"most": 5})
+                await connection.execute(SEQUENCE_QUERY, {"most": 5})
                 await connection.execute(text("INSERT INTO kept VALUES (1)"))
         except asyncio.CancelledError as error:
             errors.append(error)  # its traceback keeps the cursor alive
@@ -100,8 +100,8 @@ async def test_a_cancelled_transaction_stores_all_or_nothing_and_releases_its_lo
                 time.sleep(0.001)  # noqa: ASYNC251 - lets the driver's thread finish exactly one step
             writer.cancel()
         async with asyncio.timeout(10), engine.begin() as connection:
-            kept = (await connection.execute(text("SELECT count(*) FROM kept"))).scalar_one()
-            assert kept in ({0, 2} if writer.cancelled() else {2})
+            row_count = (await connection.execute(text("SELECT count(*) FROM kept"))).scalar_one()
+            assert row_count in ({0, 2} if writer.cancelled() else {2})
             await connection.execute(text("DELETE FROM kept"))
         if not writer.cancelled():
             break
@@ -109,65 +109,65 @@ async def test_a_cancelled_transaction_stores_all_or_nothing_and_releases_its_lo
 
 
 async def test_priority_writers_go_first() -> None:
-    turn = WriteLock()
-    wrote = list[str]()
+    lock = WriteLock()
+    write_order = list[str]()
 
-    async def write(who: str) -> None:
-        async with turn.hold():
-            wrote.append(who)
+    async def write(name: str) -> None:
+        async with lock.hold():
+            write_order.append(name)
             await asyncio.sleep(0)
 
     async with asyncio.TaskGroup() as tasks:
-        async with turn.hold():
+        async with lock.hold():
             sweep = tasks.create_task(write("sweep"))
             tasks.create_task(write("heartbeat"))
             await asyncio.sleep(0)
             with prioritized():
                 tasks.create_task(write("click"))
-                gone = tasks.create_task(write("a click that was broken off"))
+                cancelled_task = tasks.create_task(write("a click that was broken off"))
                 await asyncio.sleep(0)
-            gone.cancel()
+            cancelled_task.cancel()
         sweep.cancel()
-    assert wrote == ["click", "heartbeat"]
-    async with asyncio.timeout(10), turn.hold():
+    assert write_order == ["click", "heartbeat"]
+    async with asyncio.timeout(10), lock.hold():
         pass
 
 
 async def test_priority_writers_do_not_starve_the_others() -> None:
-    turn = WriteLock()
-    over = asyncio.Event()
+    lock = WriteLock()
+    stop = asyncio.Event()
 
-    async def write_again_and_again() -> None:
-        while not over.is_set():
-            async with turn.hold():
+    async def write_repeatedly() -> None:
+        while not stop.is_set():
+            async with lock.hold():
                 await asyncio.sleep(0)
 
     async def write_once() -> None:
-        async with turn.hold():
+        async with lock.hold():
             pass
 
     async with asyncio.timeout(10), asyncio.TaskGroup() as tasks:
         with prioritized():
             for _ in range(3):
-                tasks.create_task(write_again_and_again())
+                tasks.create_task(write_repeatedly())
             await asyncio.sleep(0)
-            sign_of_life = tasks.create_task(write_once(), context=Context())
-            await sign_of_life
-            over.set()
+            heartbeat = tasks.create_task(write_once(), context=Context())
+            await heartbeat
+            stop.set()
 
 
 async def test_cancelled_writer_passes_the_lock_to_the_next() -> None:
-    turn = WriteLock()
+    lock = WriteLock()
 
     async def write() -> None:
-        async with turn.hold():
+        async with lock.hold():
             pass
 
     async with asyncio.timeout(10), asyncio.TaskGroup() as tasks:
-        async with turn.hold():
-            broken = tasks.create_task(write())
+        async with lock.hold():
+            cancelled_task = tasks.create_task(write())
             tasks.create_task(write())
             await asyncio.sleep(0)
-        broken.cancel()
-    async with asyncio.timeout(10), turn.hold():
+        cancelled_task.cancel()
+    async with asyncio.timeout(10), lock.hold():
         pass

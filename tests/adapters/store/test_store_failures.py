@@ -42,10 +42,10 @@ async def create_store(state: Path) -> None:
     await store.close()
 
 
-copy_begun = fill_once(create_store)
+copy_initial_store = fill_once(create_store)
 
 
-def edit(state: Path, statement: str, *values: object) -> None:
+def edit_database(state: Path, statement: str, *values: object) -> None:
     with closing(sqlite3.connect(state / "netdiag.db")) as database, database:
         assert database.execute(statement, values).rowcount != 0
     database.close()
@@ -58,7 +58,7 @@ async def test_new_state_directory_is_private_to_its_owner(tmp_path: Path) -> No
     assert (modes["netdiag.db"], modes["audit.key"]) == (0o600, 0o600)
 
 
-async def test_a_state_directory_that_everybody_may_write_is_refused(tmp_path: Path) -> None:
+async def test_world_writable_state_directory_is_refused(tmp_path: Path) -> None:
     os.chmod(tmp_path, 0o777)
     with pytest.raises(ConfigError, match="chmod o-w"):
         await Store.open(tmp_path, FakeClock())
@@ -71,12 +71,17 @@ async def test_uncreatable_state_directory_raises_a_config_error(tmp_path: Path)
 
 
 async def test_audit_log_continues_after_the_store_is_reopened(tmp_path: Path) -> None:
-    await copy_begun(tmp_path)
+    await copy_initial_store(tmp_path)
     store = await Store.open(tmp_path, FakeClock())
     await store.append([EVENT])
-    checked = await store.verify()
+    verification = await store.verify()
     await store.close()
-    assert (checked.verdict, checked.checked, checked.signed, checked.anchored) == (LogState.OK, 6, 6, 6)
+    assert (verification.verdict, verification.checked, verification.signed, verification.anchored) == (
+        LogState.OK,
+        6,
+        6,
+        6,
+    )
 
 
 DAMAGE = {
@@ -88,9 +93,9 @@ DAMAGE = {
 
 @pytest.mark.parametrize("name", DAMAGE)
 async def test_unrecognized_store_is_refused(tmp_path: Path, name: str) -> None:
-    await copy_begun(tmp_path)
+    await copy_initial_store(tmp_path)
     statement, expected = DAMAGE[name]
-    edit(tmp_path, statement)
+    edit_database(tmp_path, statement)
     with pytest.raises(ConfigError, match=expected):
         await Store.open(tmp_path, FakeClock())
 
@@ -103,14 +108,14 @@ async def test_another_programs_database_is_refused(tmp_path: Path) -> None:
         await Store.open(tmp_path, FakeClock())
 
 
-async def test_a_file_that_is_no_database_is_refused(tmp_path: Path) -> None:
+async def test_file_that_is_not_a_database_is_refused(tmp_path: Path) -> None:
     (tmp_path / "netdiag.db").write_bytes(b"hello " * 4096)
     with pytest.raises(ConfigError, match="file is not a database"):
         await Store.open(tmp_path, FakeClock())
 
 
 async def test_damaged_database_blocks_changes(tmp_path: Path) -> None:
-    await copy_begun(tmp_path)
+    await copy_initial_store(tmp_path)
     database = tmp_path / "netdiag.db"
     content = bytearray(database.read_bytes())
     content[4096:] = b"\xff" * (len(content) - 4096)
@@ -131,8 +136,8 @@ FORGERIES = {
 
 @pytest.mark.parametrize("name", FORGERIES)
 async def test_change_edited_in_the_database_cannot_be_approved(tmp_path: Path, name: str) -> None:
-    await copy_begun(tmp_path)
-    edit(tmp_path, FORGERIES[name])
+    await copy_initial_store(tmp_path)
+    edit_database(tmp_path, FORGERIES[name])
     store = await Store.open(tmp_path, FakeClock())
     with pytest.raises(StoreUnavailable, match="edited outside netdiag"):
         await store.transact("c0ffee01", approve)
@@ -154,20 +159,20 @@ TAMPERING = {
 
 @pytest.mark.parametrize("name", TAMPERING)
 async def test_audit_log_edited_in_the_database_fails_verification(tmp_path: Path, name: str) -> None:
-    await copy_begun(tmp_path)
+    await copy_initial_store(tmp_path)
     statement, expected, seq = TAMPERING[name]
-    edit(tmp_path, statement)
+    edit_database(tmp_path, statement)
     store = await Store.open(tmp_path, FakeClock())
-    checked = await store.verify()
+    verification = await store.verify()
     await store.close()
-    assert (checked.verdict, checked.seq) == (LogState.TAMPERED, seq)
-    assert expected in checked.reason
+    assert (verification.verdict, verification.seq) == (LogState.TAMPERED, seq)
+    assert expected in verification.reason
 
 
 async def test_database_replaced_with_an_old_copy_blocks_changes(tmp_path: Path) -> None:
     state = tmp_path / "state"
     backup = tmp_path / "backup.db"
-    await copy_begun(state)
+    await copy_initial_store(state)
     shutil.copy(state / "netdiag.db", backup)
     store = await Store.open(state, FakeClock())
     await store.append([EVENT])
@@ -183,21 +188,21 @@ async def test_database_replaced_with_an_old_copy_blocks_changes(tmp_path: Path)
 
 async def test_fully_rewritten_log_is_detected_by_an_external_checkpoint(tmp_path: Path) -> None:
     """Somebody with the key and the directory can write a new log. The head in the channel still reveals that."""
-    await copy_begun(tmp_path / "old")
-    posted = find_anchors((tmp_path / "old" / "heads.log").read_text())
+    await copy_initial_store(tmp_path / "old")
+    posted_checkpoints = find_anchors((tmp_path / "old" / "heads.log").read_text())
     await create_store(tmp_path / "new")
     store = await Store.open(tmp_path / "new", FakeClock())
     assert (await store.verify()).verdict is LogState.OK
-    assert (await store.verify(posted)).verdict is LogState.TAMPERED
+    assert (await store.verify(posted_checkpoints)).verdict is LogState.TAMPERED
     await store.close()
 
 
 async def test_checkpoints_of_another_log_in_heads_log_are_ignored(tmp_path: Path) -> None:
-    await copy_begun(tmp_path / "old")
+    await copy_initial_store(tmp_path / "old")
     state = tmp_path / "new"
     await create_store(state)
-    heads = state / "heads.log"
-    heads.write_text((tmp_path / "old" / "heads.log").read_text() + heads.read_text())
+    checkpoint_file = state / "heads.log"
+    checkpoint_file.write_text((tmp_path / "old" / "heads.log").read_text() + checkpoint_file.read_text())
     store = await Store.open(state, FakeClock())
     try:
         await store.append([EVENT])
@@ -208,7 +213,7 @@ async def test_checkpoints_of_another_log_in_heads_log_are_ignored(tmp_path: Pat
 
 @pytest.mark.parametrize(("prefix", "changes"), [("c0f", {"c0ffee01"}), ("c_f", set()), ("%", set())])
 async def test_sql_wildcards_in_a_change_prefix_are_literal(tmp_path: Path, prefix: str, changes: set[str]) -> None:
-    await copy_begun(tmp_path)
+    await copy_initial_store(tmp_path)
     store = await Store.open(tmp_path, FakeClock())
     await store.transact("c0ffee01", approve)
     entries = await store.newest_entries(10, change=prefix)
@@ -216,19 +221,19 @@ async def test_sql_wildcards_in_a_change_prefix_are_literal(tmp_path: Path, pref
     assert {entry.event().change for entry in entries} == changes
 
 
-async def fill(store: Store) -> None:
+async def append_many_events(store: Store) -> None:
     for _ in range(200):
         await store.append([EVENT])
 
 
 async def test_full_disk_blocks_changes_but_allows_reads(tmp_path: Path) -> None:
-    await copy_begun(tmp_path)
+    await copy_initial_store(tmp_path)
     store = await Store.open(tmp_path, FakeClock())
     async with store._transactions.engine.connect() as connection:
         pages = (await connection.exec_driver_sql("PRAGMA page_count")).scalar()
         await connection.exec_driver_sql(f"PRAGMA max_page_count={pages}")
     with pytest.raises(StoreUnavailable, match=f"the disk is full: free some space in {tmp_path}"):
-        await fill(store)
+        await append_many_events(store)
     with pytest.raises(StoreUnavailable, match="full"):
         await store.transact("c0ffee01", approve)
     record = await store.get("c0ffee01")
@@ -241,7 +246,7 @@ async def test_full_disk_blocks_changes_but_allows_reads(tmp_path: Path) -> None
 async def test_a_store_that_a_full_disk_made_read_only_names_the_disk(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    await copy_begun(tmp_path)
+    await copy_initial_store(tmp_path)
     engine = connect_database(immutable_url(tmp_path / "netdiag.db"))  # as it is opened there
     for free, reason in ((0, f"the disk is full: free some space in {tmp_path}"), (1 << 30, "readonly database")):
         monkeypatch.setattr(shutil, "disk_usage", lambda _directory, free=free: SimpleNamespace(free=free))
@@ -252,16 +257,16 @@ async def test_a_store_that_a_full_disk_made_read_only_names_the_disk(
 
 
 async def test_writes_are_blocked_while_the_checkpoint_file_is_unwritable(tmp_path: Path) -> None:
-    await copy_begun(tmp_path)
-    heads = tmp_path / "heads.log"
+    await copy_initial_store(tmp_path)
+    checkpoint_file = tmp_path / "heads.log"
     store = await Store.open(tmp_path, FakeClock())
-    heads.rename(tmp_path / "aside")
-    heads.mkdir()
+    checkpoint_file.rename(tmp_path / "aside")
+    checkpoint_file.mkdir()
     await store.append([EVENT])
     with pytest.raises(StoreUnavailable, match=r"heads\.log"):
         await store.append([EVENT])
-    heads.rmdir()
-    (tmp_path / "aside").rename(heads)
+    checkpoint_file.rmdir()
+    (tmp_path / "aside").rename(checkpoint_file)
     assert isinstance(await store.transact("c0ffee01", approve), Transitioned)
     assert (await store.verify()).anchored == 7
     await store.close()
@@ -288,7 +293,7 @@ async def write_and_die(state: Path) -> None:
 @pytest.mark.parametrize("left", ["closed", "crashed"])
 def test_read_only_disk_blocks_changes_but_allows_reads(tmp_path: Path, left: str) -> None:
     async def test(disk: Path) -> None:
-        await copy_begun(disk / "state")
+        await copy_initial_store(disk / "state")
         if left == "crashed":
             run_in_processes([(lambda: asyncio.run(write_and_die(disk / "state")), ())])
         remount(disk, "ro")
@@ -305,7 +310,7 @@ def test_read_only_disk_blocks_changes_but_allows_reads(tmp_path: Path, left: st
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can mount a disk read-only")
 def test_a_store_on_a_disk_that_was_read_only_can_be_written_later_without_a_restart(tmp_path: Path) -> None:
     async def test(disk: Path) -> None:
-        await copy_begun(disk / "state")
+        await copy_initial_store(disk / "state")
         remount(disk, "ro")
         store = await Store.open(disk / "state", FakeClock())
         assert "the disk could not be written when the store was opened" in store.reopen_reason
@@ -322,9 +327,9 @@ async def test_unavailable_store_reports_why_until_it_is_opened(tmp_path: Path) 
     """The file that stops changes counts at once, and a full disk at the first start costs no signing key."""
     (tmp_path / "netdiag.db").touch()
     store = Store.placeholder(tmp_path, FakeClock(), "the database starts up")
-    for work in (store.head(), store.append([EVENT]), store.history.pauses(now=FakeClock().now())):
+    for operation in (store.head(), store.append([EVENT]), store.history.pauses(now=FakeClock().now())):
         with pytest.raises(StoreUnavailable, match="the database starts up"):
-            await work
+            await operation
     (tmp_path / "halt").write_text("bad rollout")
     assert "bad rollout" in await store.read_halt_reason()
     assert not store.is_open
@@ -335,7 +340,7 @@ async def test_unavailable_store_reports_why_until_it_is_opened(tmp_path: Path) 
     await store.close()
 
 
-URLS = {
+INVALID_URLS = {
     "no URL": "nonsense:hunter2",
     "an unknown database": "foo+bar://bot:hunter2@db/netdiag",
     "a driver that cannot wait": "sqlite:///hunter2.db",
@@ -343,10 +348,10 @@ URLS = {
 }
 
 
-@pytest.mark.parametrize("name", URLS)
+@pytest.mark.parametrize("name", INVALID_URLS)
 async def test_invalid_database_url_is_reported_without_its_password(tmp_path: Path, name: str) -> None:
     with pytest.raises(ConfigError, match=r"NETDIAG_STORE: .* postgresql") as caught:
-        await Store.open(tmp_path, FakeClock(), url=URLS[name])
+        await Store.open(tmp_path, FakeClock(), url=INVALID_URLS[name])
     assert "hunter2" not in str(caught.value)
 
 
@@ -354,11 +359,11 @@ async def test_invalid_database_url_is_reported_without_its_password(tmp_path: P
 @pytest.mark.parametrize("masked_by", [None, OSError("the rollback failed")])
 async def test_a_cancellation_that_is_lost_inside_a_transaction_is_raised_again(tmp_path, kind, masked_by):
     engine = create_async_engine(f"sqlite+aiosqlite:///{tmp_path}/store")
-    inside = asyncio.Event()
+    in_transaction = asyncio.Event()
 
     async def lose_cancellation():
         async with getattr(Transactions(engine), kind)():
-            inside.set()
+            in_transaction.set()
             with suppress(asyncio.CancelledError):
                 await asyncio.Event().wait()
             if masked_by:
@@ -366,7 +371,7 @@ async def test_a_cancellation_that_is_lost_inside_a_transaction_is_raised_again(
 
     async with asyncio.TaskGroup() as tasks:
         task = tasks.create_task(lose_cancellation())
-        await inside.wait()
+        await in_transaction.wait()
         task.cancel()
     await engine.dispose()
     assert task.cancelled()

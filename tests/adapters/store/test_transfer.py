@@ -30,12 +30,12 @@ from bot.core.report.report import HostReport, Status
 from bot.engine.ports.store import VisitResults
 from tests import phrases
 from tests.adapters.store.old_schemas import dump
-from tests.adapters.store.test_backup import MADE, copy_filled, fill
+from tests.adapters.store.test_backup import CREATED_AT, copy_populated_store, populate_store
 from tests.fakes.clock import START, FakeClock
 
 assert commands.__all__, "importing them registers them"
-OWN = {"meta", "tail", "alembic_version", "audit", "heads"}
-"""Tables that `fill` gives rows which must fit together."""
+AUDIT_TABLES = {"meta", "tail", "alembic_version", "audit", "heads"}
+"""Tables that `populate_store` gives rows which must fit together."""
 
 
 @pytest.fixture
@@ -52,18 +52,18 @@ async def empty_database(postgresql: str) -> str:
 @pytest.fixture
 async def state(tmp_path: Path) -> Path:
     """A state directory whose store has rows in every table, with values that databases write in their own ways."""
-    await copy_filled(tmp_path / "state")
+    await copy_populated_store(tmp_path / "state")
     with closing(sqlite3.connect(tmp_path / "state" / "netdiag.db")) as database:
         for table in metadata.sorted_tables:
-            marks = ", ".join("?" * len(table.columns))
-            for number in () if table.name in OWN else (2, 3):
-                row = [example(column, number) for column in table.columns]
-                database.execute(f"INSERT INTO {table.name} VALUES ({marks})", row)
+            placeholders = ", ".join("?" * len(table.columns))
+            for number in () if table.name in AUDIT_TABLES else (2, 3):
+                row = [make_sample_value(column, number) for column in table.columns]
+                database.execute(f"INSERT INTO {table.name} VALUES ({placeholders})", row)
         database.commit()
     return tmp_path / "state"
 
 
-def example(column: Column[object], number: int) -> object:
+def make_sample_value(column: Column[object], number: int) -> object:
     match column.type:
         case Boolean():
             return number == 2
@@ -79,19 +79,23 @@ def example(column: Column[object], number: int) -> object:
 
 
 async def test_a_store_moves_to_postgresql_and_back_with_every_row(state: Path, empty_database: str) -> None:
-    before = dump(state / "netdiag.db")
+    original_dump = dump(state / "netdiag.db")
     steps = []
-    moved = await move_store(state, None, empty_database, lambda *step: steps.append(step))
-    assert (moved.verification.verdict, moved.verification.checked, moved.verification.signed) == (LogState.OK, 6, 6)
+    move_result = await move_store(state, None, empty_database, lambda *step: steps.append(step))
+    assert (move_result.verification.verdict, move_result.verification.checked, move_result.verification.signed) == (
+        LogState.OK,
+        6,
+        6,
+    )
     assert steps[-1][0] == steps[-1][1] > 25
-    for old in (
+    for use_old_store in (
         lambda: Store.open(state, FakeClock()),
         lambda: move_store(state, None, empty_database, print),
     ):
         with pytest.raises(ConfigError, match=r"this store has moved to postgresql\+asyncpg://.*; set NETDIAG_STORE"):
-            await old()
+            await use_old_store()
     with pytest.raises(ConfigError, match="this store has moved to"):
-        create_backup(state, state / "b.tar", key=False, created_at=MADE)
+        create_backup(state, state / "b.tar", key=False, created_at=CREATED_AT)
     store = await Store.open(state, FakeClock(), url=empty_database, create=False)
     host = HostReport(host="new", status=Status.OK, measures=(Measure(id="tcp-sockets", playbook="p", value=7),))
     await store.history.save_results(VisitResults(START, "r2", [host]))  # its series gets the number after the last one
@@ -99,10 +103,10 @@ async def test_a_store_moves_to_postgresql_and_back_with_every_row(state: Path, 
     await move_store(state, empty_database, None, print)
     with pytest.raises(ConfigError, match=r"moved to SQLite in .*; remove NETDIAG_STORE"):
         await Store.open(state, FakeClock(), url=empty_database)
-    after = dump(state / "netdiag.db")
-    assert [line for line in before if line not in after] == []
+    final_dump = dump(state / "netdiag.db")
+    assert [line for line in original_dump if line not in final_dump] == []
     store = await Store.open(state, FakeClock())
-    await store.append([AuditEvent("LogRead", "terminal:alice", MADE)])
+    await store.append([AuditEvent("LogRead", "terminal:alice", CREATED_AT)])
     assert (await store.verify()).signed == 7
     await store.close()
 
@@ -110,7 +114,7 @@ async def test_a_store_moves_to_postgresql_and_back_with_every_row(state: Path, 
 async def test_a_move_that_fails_leaves_nothing_behind(
     state: Path, empty_database: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    before = dump(state / "netdiag.db")
+    original_dump = dump(state / "netdiag.db")
 
     def fail(done: int, total: int) -> None:
         if done > total / 2:
@@ -131,7 +135,7 @@ async def test_a_move_that_fails_leaves_nothing_behind(
         with pytest.raises(ConfigError, match=r"the old store is unchanged \(disk is full\)"):
             await move_store(state, None, empty_database, lambda *_: None)
         database.execute("DROP TRIGGER full")
-    assert dump(state / "netdiag.db") == before
+    assert dump(state / "netdiag.db") == original_dump
     store = await Store.open(state, FakeClock())
     with pytest.raises(ConfigError, match=phrases.STORE_IN_USE):
         await move_store(state, None, empty_database, print)
@@ -166,7 +170,7 @@ async def test_an_interrupted_move_is_finished_and_another_store_is_never_replac
     assert (await move_store(state, None, empty_database, print)).verification.checked == 6
     with pytest.raises(ConfigError, match="this store has moved to"):
         await Store.open(state, FakeClock())
-    await fill(tmp_path / "other")
+    await populate_store(tmp_path / "other")
     with pytest.raises(ConfigError, match="not empty; specify an empty database"):
         await move_store(tmp_path / "other", None, empty_database, print)
 
@@ -174,19 +178,21 @@ async def test_an_interrupted_move_is_finished_and_another_store_is_never_replac
 async def test_a_backup_of_postgresql_is_made_while_it_is_used_and_restored_to_either_database(
     state: Path, empty_database: str, tmp_path: Path
 ) -> None:
-    before = dump(state / "netdiag.db")
+    original_dump = dump(state / "netdiag.db")
     with pytest.raises(NoStore, match="no store in this database"):
-        await create_database_backup(empty_database, state, tmp_path / "b.tar", key=True, created_at=MADE)
-    away = f"postgresql+asyncpg://netdiag@/netdiag?host={tmp_path}"
+        await create_database_backup(empty_database, state, tmp_path / "b.tar", key=True, created_at=CREATED_AT)
+    unreachable_url = f"postgresql+asyncpg://netdiag@/netdiag?host={tmp_path}"
     with pytest.raises(ConfigError, match="the database is not responding"):
-        await create_database_backup(away, state, tmp_path / "b.tar", key=True, created_at=MADE)
+        await create_database_backup(unreachable_url, state, tmp_path / "b.tar", key=True, created_at=CREATED_AT)
     await move_store(state, None, empty_database, print)
     store = await Store.open(state, FakeClock(), url=empty_database)
-    made = await create_database_backup(empty_database, state, tmp_path / "b.tar", key=True, created_at=MADE)
+    backup_info = await create_database_backup(
+        empty_database, state, tmp_path / "b.tar", key=True, created_at=CREATED_AT
+    )
     await store.close()
-    assert made.store.entries == 6
+    assert backup_info.store.entries == 6
     restore_backup(tmp_path / "b.tar", tmp_path / "new", force=False, name="old")
-    assert dump(tmp_path / "new" / "netdiag.db") == before
+    assert dump(tmp_path / "new" / "netdiag.db") == original_dump
     with pytest.raises(ConfigError, match="not empty; set `store` to an empty database"):
         await restore_to_database(tmp_path / "b.tar", empty_database, tmp_path / "more", force=False, name="old")
     assert os.listdir(tmp_path / "more") == []
@@ -195,9 +201,9 @@ async def test_a_backup_of_postgresql_is_made_while_it_is_used_and_restored_to_e
         await connection.execute(text("CREATE SCHEMA public"))
     await restore_to_database(tmp_path / "b.tar", empty_database, tmp_path / "more", force=False, name="old")
     store = await Store.open(tmp_path / "more", FakeClock(), url=empty_database, create=False)
-    await store.append([AuditEvent("LogRead", "terminal:alice", MADE)])
-    checked = await store.verify()
-    assert (checked.verdict, checked.signed, checked.anchored) == (LogState.OK, 7, 7)
+    await store.append([AuditEvent("LogRead", "terminal:alice", CREATED_AT)])
+    verification = await store.verify()
+    assert (verification.verdict, verification.signed, verification.anchored) == (LogState.OK, 7, 7)
     await store.close()
 
 
@@ -206,21 +212,21 @@ async def test_leftover_wal_file_is_not_applied_to_another_database(
 ) -> None:
     """A bot that was killed leaves its last commits in a file of their own."""
     file = state / "netdiag.db"
-    ahead = state / "netdiag.db-wal"
-    create_backup(state, tmp_path / "b.tar", key=False, created_at=MADE)
-    before = dump(file)
+    wal_file = state / "netdiag.db-wal"
+    create_backup(state, tmp_path / "b.tar", key=False, created_at=CREATED_AT)
+    original_dump = dump(file)
     with closing(sqlite3.connect(file)) as database:
         database.execute("PRAGMA journal_mode=WAL")
         database.execute("UPDATE memory SET value = 'late'")
         database.commit()
-        killed = {path: path.read_bytes() for path in (file, ahead)}
-    for path, content in killed.items():
+        files_at_crash = {path: path.read_bytes() for path in (file, wal_file)}
+    for path, content in files_at_crash.items():
         path.write_bytes(content)
     await restore_to_database(tmp_path / "b.tar", empty_database, state, force=False, name="old")
-    assert {path: path.read_bytes() for path in killed} == killed
+    assert {path: path.read_bytes() for path in files_at_crash} == files_at_crash
     file.unlink()
     await move_store(state, empty_database, None, lambda *_: None)
-    assert dump(file) == before
+    assert dump(file) == original_dump
 
 
 def test_move_backup_and_restore_commands_work_and_are_logged(
@@ -228,25 +234,25 @@ def test_move_backup_and_restore_commands_work_and_are_logged(
 ) -> None:
     """Each is in the log, and each says what is left to do."""
 
-    def run(*words: str) -> Result:
-        return CliRunner().invoke(cli, words)
+    def run(*args: str) -> Result:
+        return CliRunner().invoke(cli, args)
 
     monkeypatch.setenv("NETDIAG_STATE", str(state))
     monkeypatch.setenv("NETDIAG_INVENTORY", str(tmp_path))
     (tmp_path / "hosts.yaml").write_text("hosts: {here: {address: localhost, transport: local}}")
     (tmp_path / "url").write_text(f"{empty_database}\n")
     assert "specify the database to move it to" in str(run("migrate").exception)
-    moved = run("migrate", f"file:{tmp_path}/url")
-    assert moved.exit_code == 0, moved.exception
-    assert "migration complete, 6 log entries verified" in moved.stdout
-    assert "before you start the bot, set `store` to it in /etc/netdiag/netdiag.toml\n" in moved.stdout
+    move_result = run("migrate", f"file:{tmp_path}/url")
+    assert move_result.exit_code == 0, move_result.exception
+    assert "migration complete, 6 log entries verified" in move_result.stdout
+    assert "before you start the bot, set `store` to it in /etc/netdiag/netdiag.toml\n" in move_result.stdout
     assert "this store has moved to" in str(run("changes", "list").exception)
     monkeypatch.setenv("NETDIAG_STORE", empty_database)
     assert "this store has moved to" in str(run("migrate").exception)
     assert run("backup", str(tmp_path / "b.tar")).exit_code == 0
-    back = run("migrate", "sqlite")
-    assert back.exit_code == 0, back.exception
-    assert "before you start the bot, unset NETDIAG_STORE\n" in back.stdout
+    move_back_result = run("migrate", "sqlite")
+    assert move_back_result.exit_code == 0, move_back_result.exception
+    assert "before you start the bot, unset NETDIAG_STORE\n" in move_back_result.stdout
     monkeypatch.delenv("NETDIAG_STORE")
     kinds = [entry["kind"] for entry in json.loads(run("audit", "list", "--format", "json").stdout)]
     assert kinds[6:] == ["StoreMoved", "StoreBackedUp", "StoreMoved"]

@@ -30,36 +30,47 @@ from bot.core.faults.fault import FaultStage
 from bot.core.report.report import Finding, Report, Risk, Status
 from bot.engine.ports.store import StoreUnavailable
 from tests.adapters.store.concurrent_workers import increment_repeatedly
-from tests.adapters.store.databases import open_new
+from tests.adapters.store.databases import open_empty_store
 from tests.adapters.store.disk import remount, run_on_disk
 from tests.adapters.store.old_schemas import OLD_SCHEMAS, dump, make_old_store
-from tests.adapters.store.test_processes import APART, run_in_processes
+from tests.adapters.store.test_processes import FORK_CONTEXT, run_in_processes
 from tests.fakes.approval import BOB, POLICY, make_conditions, make_slack_account
 from tests.fakes.clock import START, FakeClock
 
 EVENT = AuditEvent("LogRead", "terminal:alice", "2030-05-13T09:00:00Z")
 
 
-async def kinds(store: Store) -> list[str]:
+async def list_event_kinds(store: Store) -> list[str]:
     return [entry.event().kind async for entry in store.entries()]
 
 
 @pytest.mark.parametrize("schema", [1, 2])
-async def test_an_old_store_is_upgraded_and_nothing_of_it_is_lost(tmp_path: Path, schema: int) -> None:
+async def test_old_store_is_upgraded_without_data_loss(tmp_path: Path, schema: int) -> None:
     make_old_store(tmp_path, schema)
     store = await Store.open(tmp_path, FakeClock())
     record = await store.get("c0ffee01")
     assert record is not None
     assert (record.state, [vote.person for vote in record.votes]) == (ChangeState.APPROVED, ["alice"])
     assert await store.get_value("inbox", "E1") == {"n": 1}
-    assert await kinds(store) == ["LogOpened", "ChangeProposed", "ChangeApproved", "LogRead", "StoreUpgraded"]
+    assert await list_event_kinds(store) == [
+        "LogOpened",
+        "ChangeProposed",
+        "ChangeApproved",
+        "LogRead",
+        "StoreUpgraded",
+    ]
     (last,) = [entry.event() async for entry in store.entries(first=5)]
     assert (last.actor, last.data) == (
         "system:store",
         {"from": schema, "to": tables.SCHEMA, "copy": f"netdiag.db.schema-{schema}"},
     )
-    checked = await store.verify()
-    assert (checked.verdict, checked.checked, checked.signed, checked.anchored) == (LogState.OK, 5, 5, 5)
+    verification = await store.verify()
+    assert (verification.verdict, verification.checked, verification.signed, verification.anchored) == (
+        LogState.OK,
+        5,
+        5,
+        5,
+    )
     assert [sweep_run.run for sweep_run in await store.history.list_runs()] == ["r1"] * (schema - 1)
     await store.close()
 
@@ -73,25 +84,25 @@ async def test_store_from_the_first_release_keeps_its_records(tmp_path: Path) ->
     assert all([await store.get_value("card", change) for change in changes.values()])
     groups = {"ops": POLICY.groups["net-oncall"]}
     rules = (PolicyRule("all", frozenset({Risk.LOW}), RuleApproval(1, ("ops",), 43_200)),)
-    here = make_conditions(now, replace(POLICY, groups=groups, rules=rules))
+    conditions = make_conditions(now, replace(POLICY, groups=groups, rules=rules))
     approved = await store.transact(
-        changes[ChangeState.PENDING], lambda known: approve_change(known, make_slack_account(BOB), here)
+        changes[ChangeState.PENDING], lambda record: approve_change(record, make_slack_account(BOB), conditions)
     )
     assert isinstance(approved, Transitioned)
     assert approved.record.state is ChangeState.APPROVED
     assert await store.read_halt_reason() == "bad rollout (alice, 2026-12-24T01:54:58Z)"
-    past = store.history
-    assert [silence.why for silence in await past.silences(now=now)] == ["known"]
-    assert [(pause.sweep, pause.why) for pause in await past.pauses(now=now)] == [("nightly", "replacing switches")]
-    assert [(baseline.low, baseline.high) for baseline in await past.baselines(["host:node-3"])] == [(3, 7)]
-    assert {fault.id for fault in await past.faults() if fault.stage is FaultStage.OPEN} >= {"backlog-low"}
-    digests = [run.digest for run in await past.list_runs() if run.digest]
+    history = store.history
+    assert [silence.why for silence in await history.silences(now=now)] == ["known"]
+    assert [(pause.sweep, pause.why) for pause in await history.pauses(now=now)] == [("nightly", "replacing switches")]
+    assert [(baseline.low, baseline.high) for baseline in await history.baselines(["host:node-3"])] == [(3, 7)]
+    assert {fault.id for fault in await history.faults() if fault.stage is FaultStage.OPEN} >= {"backlog-low"}
+    digests = [run.digest for run in await history.list_runs() if run.digest]
     assert [digest.hosts[Status.WARNING] for digest in digests] == [1]
-    assert [run.digest for run in await past.list_runs(whole=False) if run.digest] == [
+    assert [run.digest for run in await history.list_runs(whole=False) if run.digest] == [
         digest.shorten() for digest in digests
     ]
-    checked = await store.verify()
-    assert (checked.verdict, checked.checked) == (LogState.OK, 20)
+    verification = await store.verify()
+    assert (verification.verdict, verification.checked) == (LogState.OK, 20)
     await store.close()
 
 
@@ -116,12 +127,12 @@ async def test_a_store_of_0_2_0_opens_with_all_its_records_and_hashes(tmp_path: 
     assert [len(run.digest.items) for run in await store.history.list_runs() if run.digest] == [1, 1, 1]
 
     approved = await store.transact(
-        records[0].change.id, lambda known: approve_change(known, make_slack_account(BOB), make_conditions(now))
+        records[0].change.id, lambda record: approve_change(record, make_slack_account(BOB), make_conditions(now))
     )
     assert approved.record.state is ChangeState.APPROVED
-    assert (await kinds(store))[-2:] == ["StoreUpgraded", "ChangeApproved"]
-    checked = await store.verify()
-    assert (checked.verdict, checked.checked, checked.signed) == (LogState.OK, 36, 36)
+    assert (await list_event_kinds(store))[-2:] == ["StoreUpgraded", "ChangeApproved"]
+    verification = await store.verify()
+    assert (verification.verdict, verification.checked, verification.signed) == (LogState.OK, 36, 36)
     await store.close()
 
 
@@ -157,10 +168,10 @@ def make_heartbeat(at: str) -> dict[str, str]:
     ],
 )
 async def test_upgrade_is_refused_while_a_bot_is_running(seen: list[dict[str, str] | None], runs: bool) -> None:
-    beats = iter(seen)
+    heartbeats = iter(seen)
 
     async def read() -> dict[str, str] | None:
-        return next(beats)
+        return next(heartbeats)
 
     async def pause(_: float) -> None:
         pass
@@ -170,8 +181,8 @@ async def test_upgrade_is_refused_while_a_bot_is_running(seen: list[dict[str, st
 
 
 def read_value_timestamps(database: Path) -> list[tuple[str, int | None]]:
-    with closing(sqlite3.connect(database)) as opened:
-        return opened.execute("SELECT kind, at FROM memory ORDER BY kind").fetchall()
+    with closing(sqlite3.connect(database)) as connection:
+        return connection.execute("SELECT kind, at FROM memory ORDER BY kind").fetchall()
 
 
 async def test_existing_values_are_timestamped_with_the_upgrade_time(tmp_path: Path) -> None:
@@ -198,10 +209,10 @@ async def test_value_without_a_timestamp_is_never_pruned(tmp_path: Path) -> None
 
 
 async def test_postgresql_upgrade_adds_the_value_timestamp_column(tmp_path: Path, postgresql: str) -> None:
-    def describe_table(on: Connection) -> str:
-        return f"{inspect(on).get_columns('memory')} {inspect(on).get_indexes('memory')}"
+    def describe_table(sync_connection: Connection) -> str:
+        return f"{inspect(sync_connection).get_columns('memory')} {inspect(sync_connection).get_indexes('memory')}"
 
-    store = await open_new(tmp_path, postgresql)
+    store = await open_empty_store(tmp_path, postgresql)
     await store.put_value("thread", "r1", {"n": 1})
     await store.put_value("of no known kind", "r1", {"n": 2})
     await store.close()
@@ -209,8 +220,10 @@ async def test_postgresql_upgrade_adds_the_value_timestamp_column(tmp_path: Path
     async with engine.begin() as connection:
         new = await connection.run_sync(describe_table)
         (in_flight,) = await connection.run_sync(
-            lambda on: [
-                index for index in inspect(on).get_indexes("changes") if index["name"] == "one_mutation_per_host"
+            lambda sync_connection: [
+                index
+                for index in inspect(sync_connection).get_indexes("changes")
+                if index["name"] == "one_mutation_per_host"
             ]
         )
         assert "'claimed'" in in_flight["dialect_options"]["postgresql_where"], "others may be many"
@@ -220,9 +233,9 @@ async def test_postgresql_upgrade_adds_the_value_timestamp_column(tmp_path: Path
         await connection.execute(text("DROP TABLE config_changes, counter_totals, events"))
         await connection.execute(text("UPDATE meta SET value = '2' WHERE key = 'schema'"))
         await connection.execute(text("UPDATE alembic_version SET version_num = '2'"))
-    later = FakeClock(START + timedelta(days=100))
-    store = await Store.open(tmp_path, later, url=postgresql)
-    assert await kinds(store) == ["LogOpened", "StoreUpgraded"]
+    later_clock = FakeClock(START + timedelta(days=100))
+    store = await Store.open(tmp_path, later_clock, url=postgresql)
+    assert await list_event_kinds(store) == ["LogOpened", "StoreUpgraded"]
     assert await store.get_value("thread", "r1") == {"n": 1}
     assert (await store.history.prune(START + timedelta(days=400)))["memory"] == 0
     assert (await store.history.prune(START + timedelta(days=466)))["memory"] == 1
@@ -238,16 +251,16 @@ async def test_the_upgrade_is_done_once(tmp_path: Path) -> None:
     make_old_store(tmp_path)
     for _ in range(2):
         store = await Store.open(tmp_path, FakeClock())
-        assert Counter(await kinds(store))["StoreUpgraded"] == 1
+        assert Counter(await list_event_kinds(store))["StoreUpgraded"] == 1
         await store.close()
 
 
 async def test_upgrade_leaves_a_copy_of_the_old_database(tmp_path: Path) -> None:
     make_old_store(tmp_path)
-    before = dump(tmp_path / "netdiag.db")
+    original_dump = dump(tmp_path / "netdiag.db")
     await (await Store.open(tmp_path, FakeClock())).close()
     copy = tmp_path / "netdiag.db.schema-1"
-    assert dump(copy) == before
+    assert dump(copy) == original_dump
     assert stat.S_IMODE(copy.stat().st_mode) == stat.S_IMODE((tmp_path / "netdiag.db").stat().st_mode)
     assert not [name for name in os.listdir(tmp_path) if name.startswith("netdiag.db.schema-1.")], "a draft is left"
 
@@ -255,24 +268,29 @@ async def test_upgrade_leaves_a_copy_of_the_old_database(tmp_path: Path) -> None
 def inspect_schema(database: Path) -> dict[str, Any]:
     """Tables, columns, keys and indexes, as the database reports them."""
     engine = create_engine(f"sqlite:///{database}")
-    seen = inspect(engine)
-    found = {
+    inspector = inspect(engine)
+    table_schemas = {
         name: (
-            [{**column, "type": str(column["type"])} for column in seen.get_columns(name)],
-            seen.get_pk_constraint(name),
+            [{**column, "type": str(column["type"])} for column in inspector.get_columns(name)],
+            inspector.get_pk_constraint(name),
             sorted(
-                (index["name"], index["column_names"], index["unique"], _words(index.get("dialect_options", {})))
-                for index in seen.get_indexes(name)
+                (
+                    index["name"],
+                    index["column_names"],
+                    index["unique"],
+                    _stringify_options(index.get("dialect_options", {})),
+                )
+                for index in inspector.get_indexes(name)
             ),
-            sorted(seen.get_unique_constraints(name), key=str),
+            sorted(inspector.get_unique_constraints(name), key=str),
         )
-        for name in seen.get_table_names()
+        for name in inspector.get_table_names()
     }
     engine.dispose()
-    return found
+    return table_schemas
 
 
-def _words(options: Any) -> list[tuple[str, str]]:
+def _stringify_options(options: Any) -> list[tuple[str, str]]:
     return sorted((name, str(value)) for name, value in options.items())
 
 
@@ -285,8 +303,8 @@ async def test_upgraded_schema_matches_a_new_store_and_the_table_definitions(tmp
     new = inspect_schema(tmp_path / "new" / "netdiag.db")
     upgraded = inspect_schema(tmp_path / "old" / "netdiag.db")
     assert new.keys() == upgraded.keys()
-    for name, what in new.items():
-        assert upgraded[name] == what, name
+    for name, table_schema in new.items():
+        assert upgraded[name] == table_schema, name
     for name in ("new", "old"):
         engine = create_engine(f"sqlite:///{tmp_path / name / 'netdiag.db'}")
         with engine.connect() as connection:
@@ -295,8 +313,10 @@ async def test_upgraded_schema_matches_a_new_store_and_the_table_definitions(tmp
             assert context.get_current_revision() == str(tables.SCHEMA)
         engine.dispose()
         with closing(sqlite3.connect(tmp_path / name / "netdiag.db")) as database:
-            rowless = database.execute("SELECT name FROM sqlite_master WHERE sql LIKE '%WITHOUT ROWID%' ORDER BY 1")
-            assert [row[0] for row in rowless] == ["points", "visits"], name
+            without_rowid = database.execute(
+                "SELECT name FROM sqlite_master WHERE sql LIKE '%WITHOUT ROWID%' ORDER BY 1"
+            )
+            assert [row[0] for row in without_rowid] == ["points", "visits"], name
 
 
 def test_there_is_a_script_for_every_schema_but_the_first() -> None:
@@ -308,12 +328,12 @@ def test_there_is_a_script_for_every_schema_but_the_first() -> None:
 # --- failed upgrades -----------------------------------------------------------------------------------------------
 
 
-def open_and_kill_at(state: Path, word: str) -> None:
+def open_and_kill_at(state: Path, statement_prefix: str) -> None:
     """Open a store in this process, and kill it after the first statement that begins with a word."""
 
     @event.listens_for(Engine, "after_cursor_execute")
     def stop(_connection: object, _cursor: object, statement: str, *_rest: object) -> None:
-        if statement.strip().startswith(word):
+        if statement.strip().startswith(statement_prefix):
             os.kill(os.getpid(), signal.SIGKILL)
 
     asyncio.run(Store.open(state, FakeClock()))
@@ -327,25 +347,23 @@ def open_and_kill_at(state: Path, word: str) -> None:
         *((2, word) for word in ("UPDATE meta", "INSERT INTO audit", "INSERT INTO heads")),
     ],
 )
-async def test_an_upgrade_that_is_interrupted_leaves_the_old_store_whole(
-    tmp_path: Path, schema: int, word: str
-) -> None:
+async def test_interrupted_upgrade_leaves_the_old_store_intact(tmp_path: Path, schema: int, word: str) -> None:
     make_old_store(tmp_path / "state", schema)
-    before = dump(tmp_path / "state" / "netdiag.db")
+    original_dump = dump(tmp_path / "state" / "netdiag.db")
     run_in_processes([(open_and_kill_at, (tmp_path / "state", word))], -signal.SIGKILL)
-    assert dump(tmp_path / "state" / "netdiag.db") == before
+    assert dump(tmp_path / "state" / "netdiag.db") == original_dump
     store = await Store.open(tmp_path / "state", FakeClock())
     assert (await store.verify()).verdict is LogState.OK
-    assert (await kinds(store))[-1] == "StoreUpgraded"
+    assert (await list_event_kinds(store))[-1] == "StoreUpgraded"
     await store.close()
 
 
 async def test_concurrent_processes_upgrade_the_store_once(tmp_path: Path) -> None:
     make_old_store(tmp_path)
-    gate = APART.Barrier(3)
-    run_in_processes([(increment_repeatedly, (tmp_path, "nothing", 0, gate, 0)) for _ in range(3)])
+    barrier = FORK_CONTEXT.Barrier(3)
+    run_in_processes([(increment_repeatedly, (tmp_path, "nothing", 0, barrier, 0)) for _ in range(3)])
     store = await Store.open(tmp_path, FakeClock())
-    assert Counter(await kinds(store))["StoreUpgraded"] == 1
+    assert Counter(await list_event_kinds(store))["StoreUpgraded"] == 1
     assert (await store.verify()).verdict is LogState.OK
     await store.close()
 
@@ -353,7 +371,7 @@ async def test_concurrent_processes_upgrade_the_store_once(tmp_path: Path) -> No
 async def assert_read_only(store: Store, reason: str) -> None:
     """Check that changes and the log can be read, and that writes and the history raise the reason."""
     assert await store.get("c0ffee01") is not None
-    assert len(await kinds(store)) == 4
+    assert len(await list_event_kinds(store)) == 4
     expected = (
         rf"the store has schema 1, this netdiag needs {tables.SCHEMA}, and cannot be upgraded \(.*{reason}.*read-only"
     )

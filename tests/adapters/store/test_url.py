@@ -14,7 +14,7 @@ from bot.adapters.store.connect import connect_database
 from bot.adapters.store.server import name_database
 from bot.core.errors import ConfigError, Unavailable
 from bot.core.store_url import parse_store_url, redact_url
-from tests.adapters.store.databases import cluster, missing
+from tests.adapters.store.databases import cluster, explain_missing_postgresql
 from tests.fakes.clock import FakeClock
 
 
@@ -48,25 +48,27 @@ def test_a_password_is_parsed_and_never_shown(url: str, password: str | None) ->
     ],
 )
 def test_an_invalid_url_is_refused_and_not_shown(url: str) -> None:
-    with pytest.raises(ConfigError, match="not a database URL") as refused:
+    with pytest.raises(ConfigError, match="not a database URL") as raised:
         connect_database(url)
-    assert "secret" not in f"{refused.value} {redact_url(url)}"
+    assert "secret" not in f"{raised.value} {redact_url(url)}"
 
 
-@pytest.mark.skipif(bool(missing()) or shutil.which("openssl") is None, reason="needs PostgreSQL and openssl")
+@pytest.mark.skipif(
+    bool(explain_missing_postgresql()) or shutil.which("openssl") is None, reason="needs PostgreSQL and openssl"
+)
 async def test_libpq_options_take_effect(tmp_path: Path, unused_tcp_port: int) -> None:
     with tempfile.TemporaryDirectory() as directory:
         key = Path(directory, "key")
         certificate = Path(directory, "crt")
-        create = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost"
-        subprocess.run([*create.split(), "-keyout", key, "-out", certificate], check=True, capture_output=True)  # noqa: ASYNC221
+        openssl_command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=localhost"
+        subprocess.run([*openssl_command.split(), "-keyout", key, "-out", certificate], check=True, capture_output=True)  # noqa: ASYNC221
         for path in (directory, key) if os.geteuid() == 0 else ():
             shutil.chown(path, "nobody")
         tls = {"ssl": "on", "ssl_key_file": key, "ssl_cert_file": certificate}
         with cluster(listen_addresses="127.0.0.1", port=unused_tcp_port, **tls):
             url = f"postgres://netdiag@localhost:{unused_tcp_port}/postgres?connect_timeout=30&application_name=nd"
-            verified = f"sslmode=verify-full&sslrootcert={certificate}"
-            for options, encrypted in {"sslmode=disable": False, "sslmode=require": True, verified: True}.items():
+            verify_options = f"sslmode=verify-full&sslrootcert={certificate}"
+            for options, encrypted in {"sslmode=disable": False, "sslmode=require": True, verify_options: True}.items():
                 engine = connect_database(f"{url}&{options}")
                 async with engine.connect() as connection:
                     query = "SELECT ssl, current_setting('application_name') FROM pg_stat_ssl"
@@ -74,7 +76,12 @@ async def test_libpq_options_take_effect(tmp_path: Path, unused_tcp_port: int) -
                     assert tuple((await connection.execute(text(query))).one()) == (encrypted, "nd")
                 await engine.dispose()
             with pytest.raises(Unavailable, match="CERTIFICATE_VERIFY_FAILED"):
-                await Store.open(tmp_path / "a", FakeClock(), url=f"{url.replace('localhost', '127.0.0.1')}&{verified}")
+                await Store.open(
+                    tmp_path / "a", FakeClock(), url=f"{url.replace('localhost', '127.0.0.1')}&{verify_options}"
+                )
             await (await Store.open(tmp_path / "b", FakeClock())).close()
-            moved = await move_store(tmp_path / "b", None, f"{url}&keepalives=1", lambda _done, _total: None)
-            assert (moved.location.partition(":")[0], moved.verification.checked) == ("postgresql+psycopg", 1)
+            move_result = await move_store(tmp_path / "b", None, f"{url}&keepalives=1", lambda _done, _total: None)
+            assert (move_result.location.partition(":")[0], move_result.verification.checked) == (
+                "postgresql+psycopg",
+                1,
+            )

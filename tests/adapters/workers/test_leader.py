@@ -17,11 +17,11 @@ from bot.engine.diagnosis.observe import diagnose_host
 from tests.fakes.fleet import FakeFleet, make_full_queues
 from tests.fakes.playbooks import PROBES
 
-HOSTS = 40
-BATCH = 8
+HOST_COUNT = 40
+BATCH_SIZE = 8
 
 
-class Database:
+class FlakyDatabase:
     """One worker that reads each batch at once. After each number of hosts in `lasts`, the database goes away.
 
     `back` is how often it is opened until the worker is back.
@@ -35,7 +35,7 @@ class Database:
         self.opened = 0
 
     @asynccontextmanager
-    async def open(self, _url: str) -> AsyncIterator["Database"]:
+    async def open(self, _url: str) -> AsyncIterator["FlakyDatabase"]:
         self.opened += 1
         yield self
 
@@ -45,15 +45,17 @@ class Database:
         return frozenset()
 
     async def list_workers(self) -> Sequence[Worker]:
-        books = {name: hash_playbook(playbook) for name, playbook in self._fleet.playbooks.items()}
-        return () if 1 < self.opened <= self._back else (Worker("a/1", "token", books),)
+        playbook_hashes = {name: hash_playbook(playbook) for name, playbook in self._fleet.playbooks.items()}
+        return () if 1 < self.opened <= self._back else (Worker("a/1", "token", playbook_hashes),)
 
     async def enqueue(self, _worker: Worker, batch: str) -> None:
-        books = tuple(self._fleet.playbooks.values())
+        playbooks = tuple(self._fleet.playbooks.values())
         for name in json.loads(batch)["hosts"]:
             visit = make_full_queues(80, host=name)
             assert isinstance(visit, Snapshot)
-            self._ready[name] = encode_result(visit, diagnose_host(self._fleet.inventory.hosts[name], visit, books, {}))
+            self._ready[name] = encode_result(
+                visit, diagnose_host(self._fleet.inventory.hosts[name], visit, playbooks, {})
+            )
 
     async def take_results(self, _run: str, _leader: str) -> AsyncIterator[tuple[str, bytes]]:
         while self._ready:
@@ -73,9 +75,9 @@ class Database:
         ([10], 0, 2, 0),
         ([10], 2, 3, 0),
         ([0, 10, 0], 0, 4, 0),
-        ([10, 0, 0], 0, 3, HOSTS - 10),
-        ([10], 9, 3, HOSTS - 10),
-        ([HOSTS - BATCH], 0, 1, BATCH),
+        ([10, 0, 0], 0, 3, HOST_COUNT - 10),
+        ([10], 9, 3, HOST_COUNT - 10),
+        ([HOST_COUNT - BATCH_SIZE], 0, 1, BATCH_SIZE),
     ],
     ids=["always there", "away once", "workers come later", "goes and comes", "gone", "no worker", "few are left"],
 )
@@ -83,13 +85,13 @@ async def test_leader_reconnects_to_workers_after_a_database_outage(
     monkeypatch: pytest.MonkeyPatch, lasts: Sequence[int], back: int, opened: int, left: int
 ) -> None:
     pytest.importorskip("procrastinate")
-    fleet = FakeFleet(HOSTS)
-    database = Database(fleet, lasts, back)
+    fleet = FakeFleet(HOST_COUNT)
+    database = FlakyDatabase(fleet, lasts, back)
     monkeypatch.setattr("bot.adapters.workers.database.open_database", database.open)
     monkeypatch.setattr(leader, "RETRY_PAUSE", 0)
     monkeypatch.setattr(leader, "POLL_INTERVAL", 0)
-    fleet.sweeper.workers = Workers("", fleet.inventory, PROBES, BATCH)
+    fleet.sweeper.workers = Workers("", fleet.inventory, PROBES, BATCH_SIZE)
     run = await fleet.sweep()
     assert run.digest is not None
-    assert sum(run.digest.hosts.values()) == HOSTS
+    assert sum(run.digest.hosts.values()) == HOST_COUNT
     assert (database.opened, fleet.observer.reads) == (opened, left)

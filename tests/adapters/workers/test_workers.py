@@ -36,12 +36,12 @@ from tests.adapters.store import databases
 from tests.fakes.fleet import SWEEP, FakeFleet, make_full_queues
 from tests.fakes.playbooks import PROBES, make_playbook
 
-HOSTS = 60
-BATCH = 8
+HOST_COUNT = 60
+BATCH_SIZE = 8
 Start = Callable[..., BaseProcess]
 
 
-OTHER = make_playbook("  - {id: never, title: Never, when: 'false', severity: info, say: x, because: x}\n")
+OTHER_PLAYBOOK = make_playbook("  - {id: never, title: Never, when: 'false', severity: info, say: x, because: x}\n")
 
 
 class SlowObserver:
@@ -62,8 +62,8 @@ class SlowObserver:
         with self._visits.open("a") as file:
             file.write(f"{os.getpid()} {host.name}\n")
         await asyncio.sleep(0.2)
-        seen: Any = make_full_queues(80, host=host.name)
-        return replace(seen, host_key=object()) if host.name == self._odd else seen
+        snapshot: Any = make_full_queues(80, host=host.name)
+        return replace(snapshot, host_key=object()) if host.name == self._odd else snapshot
 
 
 @pytest.fixture
@@ -78,7 +78,7 @@ def start(postgresql: str, visits: Path) -> Iterator[Start]:
     from bot.adapters.workers.worker import work
 
     execute(postgresql, "DROP SCHEMA IF EXISTS netdiag_workers CASCADE")
-    running: list[BaseProcess] = []
+    processes: list[BaseProcess] = []
 
     def run(
         machine: str,
@@ -88,23 +88,23 @@ def start(postgresql: str, visits: Path) -> Iterator[Start]:
         key: bool = True,
         odd: str = "",
     ) -> BaseProcess:
-        fleet = FakeFleet(HOSTS, playbooks=playbooks)
+        fleet = FakeFleet(HOST_COUNT, playbooks=playbooks)
         hosts = {
             name: host.model_copy(update={"address": "192.0.2.251"}) if name == moved else host
             for name, host in fleet.inventory.hosts.items()
         }
         fleet.inventory = Inventory(hosts=hosts)
-        eyes: Any = SlowObserver(fleet, visits, key=key, odd=odd)
-        reader = BatchReader(fleet.inventory, fleet.playbooks, eyes, fleet.store, fleet.history, BATCH)
+        observer: Any = SlowObserver(fleet, visits, key=key, odd=odd)
+        reader = BatchReader(fleet.inventory, fleet.playbooks, observer, fleet.store, fleet.history, BATCH_SIZE)
         process = multiprocessing.get_context("fork").Process(
             target=lambda: asyncio.run(work(postgresql, reader, machine))
         )
         process.start()
-        running.append(process)
+        processes.append(process)
         return process
 
     yield run
-    for process in running:
+    for process in processes:
         process.kill()
         process.join()
 
@@ -148,11 +148,11 @@ async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
     first = start("a")
     _ = start("b")
     await await_workers(postgresql, "a/1", "b/1")
-    fleet = FakeFleet(HOSTS)
-    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
+    fleet = FakeFleet(HOST_COUNT)
+    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH_SIZE)
 
     async def kill_one() -> None:
-        while sum(count_visits(visits).values()) < HOSTS // 3:
+        while sum(count_visits(visits).values()) < HOST_COUNT // 3:
             await asyncio.sleep(0.02)
         await asyncio.to_thread(kill, postgresql, first)
 
@@ -161,19 +161,19 @@ async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
         run = await fleet.sweep()
 
     assert run.digest is not None
-    assert sum(run.digest.hosts.values()) == HOSTS
+    assert sum(run.digest.hosts.values()) == HOST_COUNT
     assert [len(message.digests) for message in fleet.notifier.messages.values()] == [1]
     assert fleet.observer.reads == 0, "the bot itself reads none"
-    seen = count_visits(visits)
-    assert len(seen) == HOSTS
-    assert sum(times - 1 for times in seen.values()) <= BATCH
+    visit_counts = count_visits(visits)
+    assert len(visit_counts) == HOST_COUNT
+    assert sum(times - 1 for times in visit_counts.values()) <= BATCH_SIZE
 
-    after = FakeFleet(HOSTS)  # another bot takes the same run over
-    after.sweeper.workers = fleet.sweeper.workers
-    again = await after.sweep()
-    assert again.digest is not None
-    assert again.digest.hosts == run.digest.hosts
-    assert count_visits(visits) == seen, "it goes on with what was read"
+    successor_fleet = FakeFleet(HOST_COUNT)  # another bot takes the same run over
+    successor_fleet.sweeper.workers = fleet.sweeper.workers
+    resumed_run = await successor_fleet.sweep()
+    assert resumed_run.digest is not None
+    assert resumed_run.digest.hosts == run.digest.hosts
+    assert count_visits(visits) == visit_counts, "it goes on with what was read"
 
 
 async def test_two_leaders_of_a_run_see_each_answer_once_though_two_workers_read_the_same_hosts(
@@ -186,8 +186,8 @@ async def test_two_leaders_of_a_run_see_each_answer_once_though_two_workers_read
         assert database is not None
 
         async def store(hosts: list[str]) -> None:
-            for begin in range(0, len(hosts), 250):
-                await database.store_results("r", dict.fromkeys(hosts[begin : begin + 250], b"x"))
+            for offset in range(0, len(hosts), 250):
+                await database.store_results("r", dict.fromkeys(hosts[offset : offset + 250], b"x"))
 
         async def take(leader: str) -> list[str]:
             return [host async for host, _ in database.take_results("r", leader)]
@@ -205,21 +205,21 @@ async def test_bot_visits_the_hosts_that_a_misconfigured_worker_cannot(
     """One worker has other playbooks, and one no key. One has another address for a host, another localhost, and an
     answer that cannot be written.
     """
-    start("a", playbooks={"test": OTHER})
+    start("a", playbooks={"test": OTHER_PLAYBOOK})
     start("b", moved="node-8", odd="node-10")
     start("c", key=False)
     await await_workers(postgresql, "a/1", "b/1", "c/1")
-    fleet = FakeFleet(HOSTS)
-    here = Host(name="here", address="localhost")
-    fleet.inventory = fleet.sweeper.inventory = Inventory(hosts={**fleet.inventory.hosts, "here": here})
-    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
+    fleet = FakeFleet(HOST_COUNT)
+    local_host = Host(name="here", address="localhost")
+    fleet.inventory = fleet.sweeper.inventory = Inventory(hosts={**fleet.inventory.hosts, "here": local_host})
+    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH_SIZE)
     run = await fleet.sweep()
     assert run.digest is not None
-    assert sum(run.digest.hosts.values()) == HOSTS + 1
+    assert sum(run.digest.hosts.values()) == HOST_COUNT + 1
     assert not run.digest.hosts.get(Status.UNKNOWN)
-    left = fleet.inventory.hosts.keys() - count_visits(visits).keys() | {"node-10"}
-    assert left >= {"node-8", "here"}
-    assert fleet.observer.reads == len(left) <= 3 + BATCH, "who cannot log in gets one batch"
+    hosts_read_by_bot = fleet.inventory.hosts.keys() - count_visits(visits).keys() | {"node-10"}
+    assert hosts_read_by_bot >= {"node-8", "here"}
+    assert fleet.observer.reads == len(hosts_read_by_bot) <= 3 + BATCH_SIZE, "who cannot log in gets one batch"
 
 
 async def test_the_bot_finds_a_worker_that_was_started_beside_it(postgresql: str, start: Start, tmp_path: Path) -> None:
@@ -229,12 +229,17 @@ async def test_the_bot_finds_a_worker_that_was_started_beside_it(postgresql: str
     (tmp_path / "hosts.yaml").write_text(json.dumps({"hosts": hosts}))
     (tmp_path / "books").mkdir()
     shutil.copy(CHECKED_OUT_PLAYBOOKS / "clock.yaml", tmp_path / "books")
-    await (await databases.open_new(tmp_path / "state", postgresql)).close()
-    places = {"inventory": tmp_path, "state": tmp_path / "state", "playbooks": tmp_path / "books", "store": postgresql}
-    settings = load_settings(places | {"concurrency": 4}, {}, use_system_file=False)
+    await (await databases.open_empty_store(tmp_path / "state", postgresql)).close()
+    locations = {
+        "inventory": tmp_path,
+        "state": tmp_path / "state",
+        "playbooks": tmp_path / "books",
+        "store": postgresql,
+    }
+    settings = load_settings(locations | {"concurrency": 4}, {}, use_system_file=False)
     stop = asyncio.Event()
     async with asyncio.TaskGroup() as tasks:
-        working = tasks.create_task(run_worker(settings, stop))
+        worker_task = tasks.create_task(run_worker(settings, stop))
         await await_workers(postgresql, f"{socket.gethostname()}/1")
         async with open_app(settings) as app:
             assert ("Workers", f"{socket.gethostname()}/1") in await app.read_status()
@@ -243,7 +248,7 @@ async def test_the_bot_finds_a_worker_that_was_started_beside_it(postgresql: str
                 run = await context.runner.run(SWEEP, await claim_manual_run(context, SWEEP))
         stop.set()
         async with asyncio.timeout(20):
-            await working
+            await worker_task
     assert run.digest is not None
     assert run.digest.hosts[Status.OK] == 6
     assert [line["event"] for line in logs if line["event"].startswith("workers.")] == ["workers.begin"]
@@ -255,23 +260,23 @@ async def test_queue_of_another_version_is_replaced_only_when_unused(
 ) -> None:
     from bot.adapters.workers import database
 
-    old = start("a")
+    old_worker = start("a")
     await await_workers(postgresql, "a/1")
     monkeypatch.setattr(database, "FORMAT", "another")
     for create in (False, True):
         with pytest.raises(Unavailable, match="stop a/1"):
             async with database.open_database(postgresql, create=create):
                 pass
-    kill(postgresql, old)
-    async with database.open_database(postgresql) as there:
-        assert there is None
-    async with database.open_database(postgresql, create=True) as there:
-        assert there is not None
-        assert await there.list_workers() == []
-    fleet = FakeFleet(HOSTS)
-    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH)
+    kill(postgresql, old_worker)
+    async with database.open_database(postgresql) as worker_database:
+        assert worker_database is None
+    async with database.open_database(postgresql, create=True) as worker_database:
+        assert worker_database is not None
+        assert await worker_database.list_workers() == []
+    fleet = FakeFleet(HOST_COUNT)
+    fleet.sweeper.workers = Workers(postgresql, fleet.inventory, PROBES, BATCH_SIZE)
     await fleet.sweep()
-    assert fleet.observer.reads == HOSTS, "without workers, the bot reads all hosts itself"
+    assert fleet.observer.reads == HOST_COUNT, "without workers, the bot reads all hosts itself"
 
 
 async def test_unreachable_database_fails_without_leaking_the_password(
@@ -285,15 +290,17 @@ async def test_unreachable_database_fails_without_leaking_the_password(
     with socket.socket() as closed:
         closed.bind(("127.0.0.1", 0))
         url = f"postgresql+asyncpg://me@127.0.0.1:{closed.getsockname()[1]}/netdiag?password=geheim"
-        with pytest.raises(Unavailable, match="refused") as away:
+        with pytest.raises(Unavailable, match="refused") as raised:
             async with database.open_database(url):
                 pass
-    assert "geheim" not in str(away.value)
+    assert "geheim" not in str(raised.value)
 
     monkeypatch.setattr(database, "TIMEOUT_SECONDS", 0.01)
-    silent: Any = SimpleNamespace(connector=SimpleNamespace(execute_query_all_async=lambda *_, **__: asyncio.sleep(60)))
+    unresponsive_app: Any = SimpleNamespace(
+        connector=SimpleNamespace(execute_query_all_async=lambda *_, **__: asyncio.sleep(60))
+    )
     with pytest.raises(ConnectorException, match="not responding"):
-        await database.WorkerDatabase(silent).list_workers()
+        await database.WorkerDatabase(unresponsive_app).list_workers()
 
 
 @pytest.mark.parametrize(

@@ -8,7 +8,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.core.alert.alert import MAX_BYTES, MAX_LABEL_LENGTH, Alert, Delivery, MalformedWebhook
+from bot.core.alert.alert import MAX_BODY_BYTES, MAX_LABEL_LENGTH, Alert, Delivery, MalformedWebhook
 from bot.core.alert.group import (
     MAX_ATTEMPTS,
     STALE_AFTER,
@@ -25,7 +25,7 @@ from bot.core.cel.regex import Pattern
 from bot.core.hosts.host import FailureCause, Host, HostFailure, Inventory
 from bot.core.report.report import Finding, HostReport, Report, Severity, Status
 from tests import phrases
-from tests.fakes.alerts import ALERTS, STARTS_AT, make_alert, make_body, make_delivery, make_raw_alert
+from tests.fakes.alerts import SAMPLE_WEBHOOK_BODY, STARTS_AT, make_alert, make_body, make_delivery, make_raw_alert
 
 NOW = datetime(2030, 5, 13, 9, 0, tzinfo=UTC)
 HOSTS = {
@@ -45,61 +45,74 @@ INVENTORY = Inventory(hosts=HOSTS, groups={"ingress": ("node-3", "node-4")})
 
 
 def test_alertmanager_payload_is_parsed() -> None:
-    read = Delivery.parse(ALERTS.encode())
-    assert (read.receiver, read.group, read.truncated) == ("netdiag", '{}:{alertname="NodeConntrackNearlyFull"}', 0)
-    (alert,) = read.alerts
+    delivery = Delivery.parse(SAMPLE_WEBHOOK_BODY.encode())
+    assert (delivery.receiver, delivery.group, delivery.truncated) == (
+        "netdiag",
+        '{}:{alertname="NodeConntrackNearlyFull"}',
+        0,
+    )
+    (alert,) = delivery.alerts
     assert (alert.name, alert.summary) == ("NodeConntrackNearlyFull", "conntrack table of node-3 is 92% full")
     assert alert.starts == datetime(2030, 5, 13, 8, 52, 26, 739266, tzinfo=UTC)
     assert alert.key == "1f0d8ba2c5c41d6a@1904892746.739266"
-    assert Delivery.from_stored(read.to_stored()) == read
+    assert Delivery.from_stored(delivery.to_stored()) == delivery
 
 
 def test_grafana_payload_is_parsed() -> None:
     """Its fields are Alertmanager's, with some of its own, and another version."""
-    one = make_raw_alert(instance="node-3:9100") | {
+    raw_alert = make_raw_alert(instance="node-3:9100") | {
         "values": {"A": 0.9215, "C": 1},
         "valueString": "[ var='A' ]",
         "panelURL": "",
     }
-    own = {"version": "1", "orgId": 1, "title": "[FIRING:1]", "state": "alerting", "message": "**Firing**"}
-    read = Delivery.parse(make_body(one, **own))
-    assert (read.version, read.alerts[0].labels["instance"]) == ("1", "node-3:9100")
+    grafana_fields = {"version": "1", "orgId": 1, "title": "[FIRING:1]", "state": "alerting", "message": "**Firing**"}
+    delivery = Delivery.parse(make_body(raw_alert, **grafana_fields))
+    assert (delivery.version, delivery.alerts[0].labels["instance"]) == ("1", "node-3:9100")
 
 
-BAD: dict[str, tuple[Any, str]] = {
+MALFORMED_PAYLOADS: dict[str, tuple[Any, str]] = {
     "nothing": (b"", "EOF"),
     "no JSON": (b"status=firing", "Invalid JSON"),
-    "cut off": (ALERTS[:-30].encode(), "Invalid JSON"),
+    "cut off": (SAMPLE_WEBHOOK_BODY[:-30].encode(), "Invalid JSON"),
     "not UTF-8": (b'{"version": "\xff"}', "byte 13: not UTF-8"),
-    "half a surrogate": (ALERTS.replace("firing", "\\ud800").encode(), "JSON"),
+    "half a surrogate": (SAMPLE_WEBHOOK_BODY.replace("firing", "\\ud800").encode(), "JSON"),
     "a list": (b"[]", "body: Input should be"),
-    "version 3": (ALERTS.replace('"version": "4"', '"version": "3"').encode(), "version: Input should be '4'"),
-    "no group": (ALERTS.replace("groupKey", "groupKeys").encode(), "groupKey: Field required"),
-    "no alerts": (ALERTS.replace('"alerts"', '"alert"').encode(), "alerts: Field required"),
-    "a time without a zone": (ALERTS.replace("876Z", "").encode(), "alerts.0.startsAt"),
-    "a status of its own": (ALERTS.replace('"status": "firing"', '"status": "on"').encode(), "alerts.0.status"),
-    "a label that is a number": (ALERTS.replace('"node-3:9100"', "9100").encode(), "alerts.0.labels.instance"),
+    "version 3": (
+        SAMPLE_WEBHOOK_BODY.replace('"version": "4"', '"version": "3"').encode(),
+        "version: Input should be '4'",
+    ),
+    "no group": (SAMPLE_WEBHOOK_BODY.replace("groupKey", "groupKeys").encode(), "groupKey: Field required"),
+    "no alerts": (SAMPLE_WEBHOOK_BODY.replace('"alerts"', '"alert"').encode(), "alerts: Field required"),
+    "a time without a zone": (SAMPLE_WEBHOOK_BODY.replace("876Z", "").encode(), "alerts.0.startsAt"),
+    "a status of its own": (
+        SAMPLE_WEBHOOK_BODY.replace('"status": "firing"', '"status": "on"').encode(),
+        "alerts.0.status",
+    ),
+    "a label that is a number": (
+        SAMPLE_WEBHOOK_BODY.replace('"node-3:9100"', "9100").encode(),
+        "alerts.0.labels.instance",
+    ),
     "deep": (b"[" * 100_000, "line 1 column 9: nested deeper than 8 levels"),
     "deep, further down": (b'{"a":\n' + b'{"b":' * 9, "line 2 column 36: nested deeper"),
     "an endless number": (b'{"version":' + b"9" * 100_000 + b"}", "line 1 column 12: a number of more than 32"),
     "too many alerts": (make_body(*[{}] * 5_001), "alerts: Tuple should have at most 5000 items"),
     "too many labels": (make_body({"labels": {str(n): "" for n in range(200)}}), "200 labels, but at most 128"),
-    "too long": (b" " * (MAX_BYTES + 1), f"{MAX_BYTES + 1} bytes, but at most {MAX_BYTES}"),
+    "too long": (b" " * (MAX_BODY_BYTES + 1), f"{MAX_BODY_BYTES + 1} bytes, but at most {MAX_BODY_BYTES}"),
 }
 
 
-@pytest.mark.parametrize("name", BAD)
+@pytest.mark.parametrize("name", MALFORMED_PAYLOADS)
 def test_malformed_payload_is_rejected_with_the_error_location(name: str) -> None:
-    raw, expected = BAD[name]
-    with pytest.raises(MalformedWebhook) as fault:
+    raw, expected = MALFORMED_PAYLOADS[name]
+    with pytest.raises(MalformedWebhook) as raised:
         Delivery.parse(raw)
-    assert expected in str(fault.value)
-    assert len(str(fault.value)) <= 1_000
+    assert expected in str(raised.value)
+    assert len(str(raised.value)) <= 1_000
 
 
 def test_string_contents_do_not_count_toward_depth_or_number_limits() -> None:
-    read = Delivery.parse(make_body({"labels": {"alertname": "[" * 50 + "9" * 50 + '\\"]{'}}))
-    assert read.alerts[0].name.startswith("[" * 50)
+    delivery = Delivery.parse(make_body({"labels": {"alertname": "[" * 50 + "9" * 50 + '\\"]{'}}))
+    assert delivery.alerts[0].name.startswith("[" * 50)
 
 
 def test_labels_are_truncated_and_control_characters_escaped() -> None:
@@ -109,7 +122,13 @@ def test_labels_are_truncated_and_control_characters_escaped() -> None:
 
 
 @pytest.mark.parametrize(
-    "raw", [b'"' + b"\\" * (MAX_BYTES - 2), b'"' + b'\\"' * (MAX_BYTES // 2 - 2), b'"' * MAX_BYTES, b"{" * MAX_BYTES]
+    "raw",
+    [
+        b'"' + b"\\" * (MAX_BODY_BYTES - 2),
+        b'"' + b'\\"' * (MAX_BODY_BYTES // 2 - 2),
+        b'"' * MAX_BODY_BYTES,
+        b"{" * MAX_BODY_BYTES,
+    ],
 )
 def test_pathological_payload_is_rejected_quickly(raw: bytes) -> None:
     with pytest.raises(MalformedWebhook):
@@ -136,20 +155,20 @@ FIELDS = ("status", "labels", "annotations", "startsAt", "endsAt", "fingerprint"
 def test_parsed_payload_round_trips_through_storage(one: dict[str, Any], top: dict[str, Any]) -> None:
     raw = json.dumps({**json.loads(make_body(one)), **top}).encode()
     try:
-        read = Delivery.parse(raw)
+        delivery = Delivery.parse(raw)
     except MalformedWebhook:
         return
-    assert Delivery.from_stored(json.loads(json.dumps(read.to_stored()))) == read
-    for found in read.alerts:
-        assert all(len(text) <= MAX_LABEL_LENGTH for text in found.labels.values())
-        assert found.key
+    assert Delivery.from_stored(json.loads(json.dumps(delivery.to_stored()))) == delivery
+    for alert in delivery.alerts:
+        assert all(len(text) <= MAX_LABEL_LENGTH for text in alert.labels.values())
+        assert alert.key
 
 
 @given(st.dictionaries(st.text(max_size=20), st.text(max_size=50), max_size=6), st.datetimes(timezones=st.just(UTC)))
 def test_any_valid_alert_is_parsed(labels: dict[str, str], starts: datetime) -> None:
     raw = make_body({"labels": labels, "startsAt": starts.isoformat()})
-    (read,) = Delivery.parse(raw).alerts
-    assert len(read.labels) <= len(labels)
+    (alert,) = Delivery.parse(raw).alerts
+    assert len(alert.labels) <= len(labels)
 
 
 # --- routes ----------------------------------------------------------------------------------------------------------
@@ -188,12 +207,14 @@ def test_any_valid_alert_is_parsed(labels: dict[str, str], starts: datetime) -> 
     ],
 )
 def test_an_alert_names_a_host_exactly_and_never_a_selector(text: str, host: str | None) -> None:
-    found = hosts_of_alert(AlertRoute("r"), make_alert(instance=text), INVENTORY)
-    assert (found if isinstance(found, str) else [other.name for other in found]) == ([host] if host else found)
-    assert isinstance(found, str) == (host is None)
+    hosts_or_error = hosts_of_alert(AlertRoute("r"), make_alert(instance=text), INVENTORY)
+    assert (hosts_or_error if isinstance(hosts_or_error, str) else [other.name for other in hosts_or_error]) == (
+        [host] if host else hosts_or_error
+    )
+    assert isinstance(hosts_or_error, str) == (host is None)
 
 
-ABOUT: dict[str, tuple[dict[str, str], str]] = {
+LABEL_CASES: dict[str, tuple[dict[str, str], str]] = {
     "an exporter that sees other nodes": ({"node": "node-3", "instance": "10.0.0.7:8443"}, "node-3"),
     "an exporter on another host": ({"node": "node-3", "instance": "192.0.2.21:8080"}, "node-3"),
     "alerts summed by node": ({"node": "node-3"}, "node-3"),
@@ -210,12 +231,14 @@ ABOUT: dict[str, tuple[dict[str, str], str]] = {
 }
 
 
-@pytest.mark.parametrize("name", ABOUT)
+@pytest.mark.parametrize("name", LABEL_CASES)
 def test_target_host_is_resolved_from_alert_labels(name: str) -> None:
-    labels, host = ABOUT[name]
-    found = hosts_of_alert(AlertRoute("r"), make_alert(**labels), INVENTORY, {"198.51.100.5": ["web-1"]})
-    assert (found if isinstance(found, str) else [host.name for host in found]) == ([host] if host else found)
-    assert isinstance(found, str) == (not host)
+    labels, host = LABEL_CASES[name]
+    hosts_or_error = hosts_of_alert(AlertRoute("r"), make_alert(**labels), INVENTORY, {"198.51.100.5": ["web-1"]})
+    assert (hosts_or_error if isinstance(hosts_or_error, str) else [host.name for host in hosts_or_error]) == (
+        [host] if host else hosts_or_error
+    )
+    assert isinstance(hosts_or_error, str) == (not host)
 
 
 def test_unknown_host_is_reported_with_a_suggestion() -> None:
@@ -246,8 +269,8 @@ def test_first_matching_route_wins() -> None:
     routing = AlertRouting((exact, regex))
     cases = [("A", "page", "exact"), ("A", "", "regex"), ("Bcd", "", "regex"), ("xA", "", None), ("Ab", "page", None)]
     for name, severity, route in cases:
-        found = routing.find_route(make_alert(alertname=name, severity=severity))
-        assert (found.name if found else None) == route
+        matched_route = routing.find_route(make_alert(alertname=name, severity=severity))
+        assert (matched_route.name if matched_route else None) == route
 
 
 def test_an_absent_label_is_empty() -> None:
@@ -284,8 +307,10 @@ ROUTING = AlertRouting((ROUTE,), hosts_at_once=2, cooldown_seconds=900)
 
 def deliver(group: AlertGroup | None, *alerts: Alert, now: datetime = NOW, truncated: int = 0) -> AlertGroup | None:
     delivery = make_delivery(*alerts, truncated=truncated)
-    by = alerts_by_channel(delivery, ROUTING)
-    return apply_delivery(group, delivery, "C0NET", by.get("C0NET", ()), routing=ROUTING, inventory=INVENTORY, now=now)
+    by_channel = alerts_by_channel(delivery, ROUTING)
+    return apply_delivery(
+        group, delivery, "C0NET", by_channel.get("C0NET", ()), routing=ROUTING, inventory=INVENTORY, now=now
+    )
 
 
 def make_group(*alerts: Alert, **options: Any) -> AlertGroup:
@@ -324,10 +349,14 @@ def test_resolve_keeps_the_episode_and_a_new_alert_starts_another() -> None:
     assert (
         "resolved: Down on node-3, from 2030-05-13 08:00 to 2030-05-13 08:30 UTC" in format_alert_message(group)[1][0]
     )
-    again = deliver(group, make_alert(instance="node-3", starts=NOW)) or group
-    assert (again.episode, again.firing, len(again.alerts)) == (first + 1, 1, 1)
-    back = deliver(group, make_alert(instance="node-3")) or group
-    assert (back.episode, back.firing, back.looks) == (first, 1, group.looks)  # the same alert again
+    new_episode = deliver(group, make_alert(instance="node-3", starts=NOW)) or group
+    assert (new_episode.episode, new_episode.firing, len(new_episode.alerts)) == (first + 1, 1, 1)
+    refired_group = deliver(group, make_alert(instance="node-3")) or group
+    assert (refired_group.episode, refired_group.firing, refired_group.looks) == (
+        first,
+        1,
+        group.looks,
+    )  # the same alert again
 
 
 def test_new_alert_in_a_stale_group_starts_a_new_episode() -> None:
@@ -353,20 +382,20 @@ def test_an_alert_that_a_complete_delivery_omits_is_no_longer_firing() -> None:
     assert [(state.firing, state.lapsed) for state in silenced.alerts] == [(False, True), (True, False)]
     assert deliver(silenced, alert, other) == group
     assert end_unlisted_alerts(group, make_delivery(other, truncated=1), NOW) == group
-    quiet = end_unlisted_alerts(group, None, NOW)
-    assert format_alert_message(quiet)[0] == "? silenced or ended: Down"
-    assert (deliver(quiet, alert) or quiet).episode == group.episode + 1, "the end of a silence notifies"
+    lapsed_group = end_unlisted_alerts(group, None, NOW)
+    assert format_alert_message(lapsed_group)[0] == "? silenced or ended: Down"
+    assert (deliver(lapsed_group, alert) or lapsed_group).episode == group.episode + 1, "the end of a silence notifies"
 
 
-def test_a_host_that_was_just_read_is_not_read_again_for_a_new_alert_of_the_group() -> None:
+def test_host_is_not_diagnosed_again_within_the_cooldown() -> None:
     group = make_group(make_alert(instance="node-3"))
     both = make_alert(instance="node-3"), make_alert(instance="node-3", device="eth1")
-    soon = deliver(group, *both, now=NOW + timedelta(seconds=899)) or group
-    late = deliver(group, *both, now=NOW + timedelta(seconds=900)) or group
-    assert (len(soon.looks), len(late.looks)) == (1, 2)
+    within_cooldown = deliver(group, *both, now=NOW + timedelta(seconds=899)) or group
+    after_cooldown = deliver(group, *both, now=NOW + timedelta(seconds=900)) or group
+    assert (len(within_cooldown.looks), len(after_cooldown.looks)) == (1, 2)
 
 
-def test_no_diagnosis_reads_more_hosts_than_configured_and_the_message_says_so() -> None:
+def test_host_limit_per_diagnosis_is_enforced_and_reported() -> None:
     group = make_group(*[make_alert(instance=name) for name in ("node-3", "node-4", "db-1")])
     assert group.looks[0].hosts == ("node-3", "node-4")
     assert (
@@ -395,18 +424,18 @@ def test_a_flood_is_bounded_and_counted() -> None:
 
 def test_resolved_alerts_are_evicted_from_a_permanently_firing_group() -> None:
     """An alert that never ends (a watchdog) keeps its group's message open. Alerts beyond the first 500 still count."""
-    dog = make_alert(alertname="Watchdog", instance="nowhere")
-    group = make_group(dog)
+    watchdog = make_alert(alertname="Watchdog", instance="nowhere")
+    group = make_group(watchdog)
     for number in range(600):
         at = NOW + timedelta(hours=number)
-        sick, well = (
+        firing_alert, resolved_alert = (
             make_alert(instance="node-3", device=str(n), starts=NOW + timedelta(hours=n)) for n in (number, number - 1)
         )
-        well = well.model_copy(update={"status": "resolved", "ends": at})
-        output = (sick, dog, well)
-        group = deliver(group, *output, now=at) or group
-        assert deliver(group, *output, now=at) == group
-        group = group.model_copy(update={"looks": tuple(_done(diagnosis) for diagnosis in group.looks)})
+        resolved_alert = resolved_alert.model_copy(update={"status": "resolved", "ends": at})
+        alerts = (firing_alert, watchdog, resolved_alert)
+        group = deliver(group, *alerts, now=at) or group
+        assert deliver(group, *alerts, now=at) == group
+        group = group.model_copy(update={"looks": tuple(_mark_posted(diagnosis) for diagnosis in group.looks)})
     first = int(NOW.timestamp())
     assert (group.episode, group.firing, group.more, len(group.alerts)) == (first, 2, 0, 500)
     assert [alert.key for alert in group.alerts if alert.firing][-1] == make_alert(
@@ -415,7 +444,7 @@ def test_resolved_alerts_are_evicted_from_a_permanently_firing_group() -> None:
     assert (len(group.looks), group.looks[-1].number) == (500, 600)
 
 
-def _done(diagnosis: AlertDiagnosis) -> AlertDiagnosis:
+def _mark_posted(diagnosis: AlertDiagnosis) -> AlertDiagnosis:
     return diagnosis.model_copy(
         update={"step": DiagnosisStep.POSTED, "outcome": (f"node-3: critical: {diagnosis.number}" + "x" * 200,)}
     )
@@ -423,7 +452,7 @@ def _done(diagnosis: AlertDiagnosis) -> AlertDiagnosis:
 
 def test_message_shows_the_newest_diagnoses_and_counts_the_rest() -> None:
     group = make_group(make_alert(instance="node-3"))
-    diagnoses = tuple(_done(group.looks[0].model_copy(update={"number": number})) for number in range(1, 201))
+    diagnoses = tuple(_mark_posted(group.looks[0].model_copy(update={"number": number})) for number in range(1, 201))
     lines = format_alert_message(group.model_copy(update={"looks": diagnoses}))[1]
     assert len(lines) < 30
     assert lines[-1].startswith("node-3: critical: 200x")
@@ -437,14 +466,14 @@ def test_group_is_settled_once_diagnosed_and_its_message_is_current() -> None:
         group.looks[0].model_copy(update={"step": DiagnosisStep.POSTED, "outcome": ("node-3: ok: x",)})
     )
     assert not is_group_settled(alert_group)
-    shown = alert_group.model_copy(update={"shown": alert_message_hash(alert_group)})
-    assert is_group_settled(shown)
+    posted_group = alert_group.model_copy(update={"shown": alert_message_hash(alert_group)})
+    assert is_group_settled(posted_group)
     assert MAX_ATTEMPTS > 1
 
 
 def test_outcome_never_reports_an_unchecked_host_as_healthy() -> None:
-    words = {"summary": "queue full", "cause": "", "fingerprint": "f"}
-    finding = Finding(id="x", playbook="p", severity=Severity.CRITICAL, scope={}, evidence={}, **words)  # type: ignore[arg-type]
+    text_fields = {"summary": "queue full", "cause": "", "fingerprint": "f"}
+    finding = Finding(id="x", playbook="p", severity=Severity.CRITICAL, scope={}, evidence={}, **text_fields)  # type: ignore[arg-type]
     symptom = finding.model_copy(update={"explained_by": "g"})
     failure = HostFailure(cause=FailureCause.UNREACHABLE, reason="no route", remedy="")
     hosts = (

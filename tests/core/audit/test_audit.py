@@ -26,42 +26,47 @@ from bot.core.audit import (
 )
 
 EPOCH = "6ba7b810-9dad-41d1-80b4-00c04fd430c8"
-OTHER = "6ba7b811-9dad-41d1-80b4-00c04fd430c8"
+OTHER_EPOCH = "6ba7b811-9dad-41d1-80b4-00c04fd430c8"
 KEY = Ed25519PrivateKey.from_private_bytes(bytes(range(32)))
-STRANGER = Ed25519PrivateKey.from_private_bytes(bytes(range(1, 33)))
-PUBLIC = KEY.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
+OTHER_KEY = Ed25519PrivateKey.from_private_bytes(bytes(range(1, 33)))
+PUBLIC_KEY = KEY.public_key().public_bytes(Encoding.Raw, PublicFormat.Raw)
 
 
-def event(number: int, **data: object) -> AuditEvent:
+def make_event(number: int, **data: object) -> AuditEvent:
     return AuditEvent(
         "ChangeApproved", "slack:T0TEAM:U0ALICE", "2030-05-13T09:00:00Z", "c0ffee01", {"n": number, **data}
     )
 
 
-def log(size: int = 6, epoch: str = EPOCH) -> tuple[AuditEntry, ...]:
-    return link_events(genesis_hash(epoch), [event(number) for number in range(1, size + 1)], 0, epoch)
+def make_log(size: int = 6, epoch: str = EPOCH) -> tuple[AuditEntry, ...]:
+    return link_events(genesis_hash(epoch), [make_event(number) for number in range(1, size + 1)], 0, epoch)
 
 
 def sign(entry: AuditEntry, key: Ed25519PrivateKey = KEY) -> ChainHead:
-    head = ChainHead(entry.epoch, entry.seq, entry.hash)
-    return replace(head, signature=key.sign(head.signed_bytes()).hex())
+    checkpoint = ChainHead(entry.epoch, entry.seq, entry.hash)
+    return replace(checkpoint, signature=key.sign(checkpoint.signed_bytes()).hex())
 
 
-LOG = log()
-HEADS = tuple(sign(entry) for entry in LOG)
+LOG = make_log()
+CHECKPOINTS = tuple(sign(entry) for entry in LOG)
 
 
 def verdict(
-    entries: Sequence[AuditEntry], heads: Sequence[ChainHead] = HEADS, **more: object
+    entries: Sequence[AuditEntry], checkpoints: Sequence[ChainHead] = CHECKPOINTS, **options: object
 ) -> tuple[str, int | None]:
-    found = verify_log(entries, heads, PUBLIC, **more)  # type: ignore[arg-type]
-    return found.verdict.value, found.seq
+    verification = verify_log(entries, checkpoints, PUBLIC_KEY, **options)  # type: ignore[arg-type]
+    return verification.verdict.value, verification.seq
 
 
 def test_an_untouched_log_is_ok() -> None:
-    found = verify_log(LOG, HEADS, PUBLIC)
-    assert (found.verdict, found.checked, found.signed, found.anchored) == (LogState.OK, 6, 6, 0)
-    assert found.reason == "6 entries in order"
+    verification = verify_log(LOG, CHECKPOINTS, PUBLIC_KEY)
+    assert (verification.verdict, verification.checked, verification.signed, verification.anchored) == (
+        LogState.OK,
+        6,
+        6,
+        0,
+    )
+    assert verification.reason == "6 entries in order"
 
 
 def test_the_hash_of_an_entry_does_not_change_from_version_to_version() -> None:
@@ -75,34 +80,39 @@ def test_the_hash_of_an_entry_does_not_change_from_version_to_version() -> None:
 
 
 def test_every_flipped_byte_of_every_entry_is_found_at_that_entry() -> None:
-    tried = 0
+    mutation_count = 0
     for index, entry in enumerate(LOG):
-        for at in range(len(entry.body)):
+        for offset in range(len(entry.body)):
             for bit in (0x01, 0x80):
                 content = bytearray(entry.body)
-                content[at] ^= bit
+                content[offset] ^= bit
                 changed = (*LOG[:index], replace(entry, body=bytes(content)), *LOG[index + 1 :])
                 assert verdict(changed) == ("tampered", entry.seq)
-                tried += 1
-    assert tried > 1000
+                mutation_count += 1
+    assert mutation_count > 1000
 
 
 @pytest.mark.parametrize("field", ["prev", "hash"])
 def test_every_changed_digit_of_every_hash_is_found(field: str) -> None:
     for index, entry in enumerate(LOG):
-        known = getattr(entry, field)
-        for at in range(64):
-            digit = "0" if known[at] != "0" else "1"
-            changed = replace(entry, **{field: known[:at] + digit + known[at + 1 :]})
+        original_hash = getattr(entry, field)
+        for offset in range(64):
+            digit = "0" if original_hash[offset] != "0" else "1"
+            changed = replace(entry, **{field: original_hash[:offset] + digit + original_hash[offset + 1 :]})
             assert verdict((*LOG[:index], changed, *LOG[index + 1 :])) == ("tampered", entry.seq)
 
 
 def test_every_changed_digit_of_every_signature_is_found() -> None:
-    for index, head in enumerate(HEADS):
-        for at in range(128):
-            digit = "0" if head.signature[at] != "0" else "1"
-            forged = replace(head, signature=head.signature[:at] + digit + head.signature[at + 1 :])
-            assert verdict(LOG, (*HEADS[:index], forged, *HEADS[index + 1 :])) == ("tampered", head.seq)
+    for index, checkpoint in enumerate(CHECKPOINTS):
+        for offset in range(128):
+            digit = "0" if checkpoint.signature[offset] != "0" else "1"
+            forged = replace(
+                checkpoint, signature=checkpoint.signature[:offset] + digit + checkpoint.signature[offset + 1 :]
+            )
+            assert verdict(LOG, (*CHECKPOINTS[:index], forged, *CHECKPOINTS[index + 1 :])) == (
+                "tampered",
+                checkpoint.seq,
+            )
 
 
 @pytest.mark.parametrize("index", range(6))
@@ -119,7 +129,7 @@ def test_swapped_entries_are_detected(index: int) -> None:
 @pytest.mark.parametrize("index", range(6))
 def test_duplicated_or_inserted_entry_is_detected(index: int) -> None:
     assert verdict((*LOG[: index + 1], LOG[index], *LOG[index + 1 :])) == ("tampered", index + 2)
-    (forged,) = link_events(LOG[index].hash, [event(99)], index + 1, EPOCH)
+    (forged,) = link_events(LOG[index].hash, [make_event(99)], index + 1, EPOCH)
     if index < 5:
         assert verdict((*LOG[: index + 1], forged, *LOG[index + 1 :]))[0] == "tampered"
 
@@ -131,51 +141,51 @@ def test_truncated_log_is_detected_by_its_checkpoints(kept: int) -> None:
 
 @pytest.mark.parametrize("kept", range(1, 6))
 def test_log_truncated_with_its_checkpoints_is_detected_by_an_anchor(kept: int) -> None:
-    assert verdict(LOG[:kept], HEADS[:kept]) == ("ok", None)
-    assert verdict(LOG[:kept], HEADS[:kept], anchored=[HEADS[5]]) == ("tampered", kept + 1)
+    assert verdict(LOG[:kept], CHECKPOINTS[:kept]) == ("ok", None)
+    assert verdict(LOG[:kept], CHECKPOINTS[:kept], anchored=[CHECKPOINTS[5]]) == ("tampered", kept + 1)
 
 
 def test_partly_rewritten_log_is_detected_by_checkpoints() -> None:
-    rewritten = LOG[:3] + link_events(LOG[2].hash, [event(number, forged=True) for number in (4, 5, 6)], 3, EPOCH)
+    rewritten = LOG[:3] + link_events(LOG[2].hash, [make_event(number, forged=True) for number in (4, 5, 6)], 3, EPOCH)
     assert verdict(rewritten) == ("tampered", 4)
-    assert verdict(rewritten, HEADS[:3]) == ("ok", None)
-    assert verdict(rewritten, HEADS[:3], anchored=[HEADS[4]]) == ("tampered", 5)
+    assert verdict(rewritten, CHECKPOINTS[:3]) == ("ok", None)
+    assert verdict(rewritten, CHECKPOINTS[:3], anchored=[CHECKPOINTS[4]]) == ("tampered", 5)
 
 
 def test_log_signed_with_another_key_is_detected() -> None:
-    assert verdict(LOG, tuple(sign(entry, STRANGER) for entry in LOG)) == ("tampered", 1)
+    assert verdict(LOG, tuple(sign(entry, OTHER_KEY) for entry in LOG)) == ("tampered", 1)
 
 
 def test_an_anchor_that_another_key_signed_is_reported_as_tampering() -> None:
     assert verdict(LOG, anchored=[sign(LOG[3])]) == ("ok", None)
-    assert verdict(LOG, anchored=[replace(HEADS[3], signature="")]) == ("ok", None)
-    assert verdict(LOG, anchored=[sign(LOG[3], STRANGER)]) == ("tampered", 4)
+    assert verdict(LOG, anchored=[replace(CHECKPOINTS[3], signature="")]) == ("ok", None)
+    assert verdict(LOG, anchored=[sign(LOG[3], OTHER_KEY)]) == ("tampered", 4)
 
 
 def test_entries_and_checkpoints_of_another_log_fail_verification() -> None:
-    other = log(epoch=OTHER)
+    other = make_log(epoch=OTHER_EPOCH)
     assert verdict(other) == ("tampered", 1)
     assert verdict((*LOG[:3], *other[3:])) == ("tampered", 4)
     assert verdict(LOG, anchored=[sign(other[2])]) == ("tampered", 3)
 
 
 def test_conflicting_anchors_are_reported_as_tampering() -> None:
-    forked = link_events(LOG[2].hash, [event(4, forged=True)], 3, EPOCH)
-    assert verdict(LOG, anchored=[HEADS[3], sign(forked[0])]) == ("tampered", 4)
+    forked = link_events(LOG[2].hash, [make_event(4, forged=True)], 3, EPOCH)
+    assert verdict(LOG, anchored=[CHECKPOINTS[3], sign(forked[0])]) == ("tampered", 4)
 
 
 def test_log_without_a_verifiable_checkpoint_is_inconclusive() -> None:
     assert verify_log(LOG).verdict is LogState.INCONCLUSIVE
-    assert verify_log(LOG, HEADS).verdict is LogState.INCONCLUSIVE
-    assert verify_log(LOG, (), PUBLIC).verdict is LogState.INCONCLUSIVE
-    assert verify_log((), (), PUBLIC).verdict is LogState.INCONCLUSIVE
-    assert verify_log(LOG, anchored=[HEADS[5]]).verdict is LogState.OK
+    assert verify_log(LOG, CHECKPOINTS).verdict is LogState.INCONCLUSIVE
+    assert verify_log(LOG, (), PUBLIC_KEY).verdict is LogState.INCONCLUSIVE
+    assert verify_log((), (), PUBLIC_KEY).verdict is LogState.INCONCLUSIVE
+    assert verify_log(LOG, anchored=[CHECKPOINTS[5]]).verdict is LogState.OK
 
 
-def test_entries_after_the_last_head_are_counted_as_not_signed_yet() -> None:
-    found = verify_log(LOG, HEADS[:4], PUBLIC)
-    assert (found.verdict, found.signed) == (LogState.OK, 4)
-    assert found.reason == "6 entries in order; the newest 2 not signed yet"
+def test_entries_after_the_last_checkpoint_are_counted_as_unsigned() -> None:
+    verification = verify_log(LOG, CHECKPOINTS[:4], PUBLIC_KEY)
+    assert (verification.verdict, verification.signed) == (LogState.OK, 4)
+    assert verification.reason == "6 entries in order; the newest 2 not signed yet"
 
 
 def test_log_can_be_verified_from_a_given_entry() -> None:
@@ -210,20 +220,20 @@ def test_any_event_is_chained_exported_and_read_back_byte_for_byte(
     assert all("\n" not in line for line in lines)
     assert tuple(parse_entry(line) for line in lines) == entries
     assert entries[0].event().kind == "Kind"
-    assert verify_log(entries, [sign(entries[1])], PUBLIC).verdict is LogState.OK
+    assert verify_log(entries, [sign(entries[1])], PUBLIC_KEY).verdict is LogState.OK
 
 
 @given(st.integers())
-def test_a_number_is_kept_exactly_whatever_its_size(number: int) -> None:
-    kept = json.loads(encode_event(event(number)))["data"]["n"]
-    assert int(kept) == number
-    assert isinstance(kept, str) == (abs(number) > 2**53 - 1)
+def test_integer_of_any_size_is_encoded_exactly(number: int) -> None:
+    encoded = json.loads(encode_event(make_event(number)))["data"]["n"]
+    assert int(encoded) == number
+    assert isinstance(encoded, str) == (abs(number) > 2**53 - 1)
 
 
 @pytest.mark.parametrize("value", [float("nan"), float("inf"), object(), b"bytes", {1, 2}])
 def test_non_json_value_cannot_be_encoded(value: object) -> None:
     with pytest.raises((ValueError, TypeError)):
-        encode_event(event(1, value=value))
+        encode_event(make_event(1, value=value))
 
 
 @pytest.mark.parametrize(
@@ -236,10 +246,10 @@ def test_malformed_entry_line_is_rejected(line: str) -> None:
 
 def test_checkpoints_are_extracted_from_surrounding_text() -> None:
     text = (
-        f"bot APP 09:00\n> {HEADS[2].format_line()} :seal:\nand "
-        f"{replace(HEADS[4], signature='').format_line()}\nnothing here 12"
+        f"bot APP 09:00\n> {CHECKPOINTS[2].format_line()} :seal:\nand "
+        f"{replace(CHECKPOINTS[4], signature='').format_line()}\nnothing here 12"
     )
-    assert find_anchors(text) == (HEADS[2], replace(HEADS[4], signature=""))
+    assert find_anchors(text) == (CHECKPOINTS[2], replace(CHECKPOINTS[4], signature=""))
 
 
 @given(st.text())

@@ -11,12 +11,12 @@ from bot.core.audit import AuditEvent, describe_entry, limit_values, summarize_e
 from bot.core.audit.entry_text import STATEMENTS
 from bot.core.change.approval import REFUSAL_EVENTS, TRANSITIONS
 
-AT = "2030-05-13T09:00:00Z"
-WHO = "slack:T0TEAM:U0ALICE"
+TIMESTAMP = "2030-05-13T09:00:00Z"
+ACTOR = "slack:T0TEAM:U0ALICE"
 
 
 def event(kind: str, data: dict[str, Any], change: str | None = "c0ffee01") -> AuditEvent:
-    return AuditEvent(kind, WHO, AT, change, data)
+    return AuditEvent(kind, ACTOR, TIMESTAMP, change, data)
 
 
 CASES: dict[str, tuple[AuditEvent, str]] = {
@@ -47,8 +47,8 @@ def test_intent_entry_shows_its_commands_with_exact_quoting() -> None:
 
 
 def test_every_statement_template_is_for_a_known_event_kind() -> None:
-    known = {kind for kinds in TRANSITIONS.values() for kind in kinds.values()} | set(REFUSAL_EVENTS.values())
-    assert STATEMENTS.keys() - known == {"PolicyText"}
+    known_kinds = {kind for kinds in TRANSITIONS.values() for kind in kinds.values()} | set(REFUSAL_EVENTS.values())
+    assert STATEMENTS.keys() - known_kinds == {"PolicyText"}
 
 
 JSON = st.recursive(
@@ -68,8 +68,12 @@ def test_tampered_entry_is_rendered_without_control_characters(kind: str, data: 
 
 @given(st.dictionaries(st.text(max_size=3), JSON | st.floats(), max_size=6), st.integers(1, 20), st.integers(0, 40))
 def test_limited_values_are_bounded_and_say_what_is_missing(values: dict[str, Any], each: int, whole: int) -> None:
-    kept, cut = limit_values(values, each, whole)
-    assert kept.keys() | cut.keys() == values.keys()
-    assert all(len(kept.get(name, "")) <= each for name in cut)
-    assert sum(len(value) for value in kept.values() if isinstance(value, str)) <= whole
-    assert all(kept[name] == values[name] for name in kept.keys() - cut.keys() if isinstance(values[name], (int, list)))
+    limited_values, truncations = limit_values(values, each, whole)
+    assert limited_values.keys() | truncations.keys() == values.keys()
+    assert all(len(limited_values.get(name, "")) <= each for name in truncations)
+    assert sum(len(value) for value in limited_values.values() if isinstance(value, str)) <= whole
+    assert all(
+        limited_values[name] == values[name]
+        for name in limited_values.keys() - truncations.keys()
+        if isinstance(values[name], (int, list))
+    )

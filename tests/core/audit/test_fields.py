@@ -37,9 +37,9 @@ def test_an_entry_without_a_change_shows_all_its_fields() -> None:
 
 
 def test_names_come_from_proposals_and_votes() -> None:
-    def proposal(actor: str, ident: str, requester: str, host: str, **plan: str) -> AuditEvent:
+    def proposal(actor: str, change_id: str, requester: str, host: str, **plan: str) -> AuditEvent:
         return AuditEvent(
-            "ChangeProposed", actor, "", ident, {"change": {"requester": requester, "host": host, "plan": plan}}
+            "ChangeProposed", actor, "", change_id, {"change": {"requester": requester, "host": host, "plan": plan}}
         )
 
     names = collect_names(

@@ -28,9 +28,9 @@ def test_non_string_value_keeps_its_type_while_its_json_fits() -> None:
 
 @pytest.mark.parametrize(("whole", "second"), [(6, {"b": "def"}), (5, {"b": "d…"}), (4, {"b": "…"}), (3, {})])
 def test_later_value_is_limited_by_the_remaining_budget(whole: int, second: dict[str, str]) -> None:
-    kept, cut = limit_values({"a": "abc", "b": "def", "empty": ""}, 100, whole)
-    assert kept == {"a": "abc", **second, "empty": ""}
-    assert list(cut) == ([] if whole == 6 else ["b"])
+    limited_values, truncations = limit_values({"a": "abc", "b": "def", "empty": ""}, 100, whole)
+    assert limited_values == {"a": "abc", **second, "empty": ""}
+    assert list(truncations) == ([] if whole == 6 else ["b"])
 
 
 def test_a_reason_is_cut_only_beyond_its_limit() -> None:

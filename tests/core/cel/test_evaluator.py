@@ -10,7 +10,7 @@ from hypothesis import strategies as st
 
 from bot.core.cel.code_writer import CodeWriter, parse_expression
 from bot.core.cel.evaluator import compile_expression
-from bot.core.cel.expression import ANY_TYPE, MAX_ITEMS, Expression, InvalidExpression, VariableTypes
+from bot.core.cel.expression import ANY_TYPE, MAX_ITERATIONS, Expression, InvalidExpression, VariableTypes
 from bot.core.cel.types import FactsSchema
 from bot.core.cel.variables import VariableValues
 from bot.core.visit.probe import Unknown
@@ -28,9 +28,9 @@ VALUES: dict[str, Any] = {
     "m": {"x": 3},
 }
 MISSING = {"gone": Unknown("gone: permission denied"), "m.y": Unknown("m.y is not set")}
-NAMES = VariableTypes(FactsSchema.from_models({}), dict.fromkeys([*VALUES, "gone", "never"], ANY_TYPE))
+VARIABLE_TYPES = VariableTypes(FactsSchema.from_models({}), dict.fromkeys([*VALUES, "gone", "never"], ANY_TYPE))
 
-SMALL = st.sampled_from(
+LEAF_EXPRESSIONS = st.sampled_from(
     [
         "i",
         "z",
@@ -69,20 +69,20 @@ SMALL = st.sampled_from(
         'unknown("nobody")',
     ]
 )
-BINARY = ["||", "&&", "==", "!=", "<", "<=", ">", ">=", "in", "+", "-", "*", "/", "%"]
+BINARY_OPERATORS = ["||", "&&", "==", "!=", "<", "<=", ">", ">=", "in", "+", "-", "*", "/", "%"]
 CALLS = ["size", "string", "int", "double", "dyn", "about", "!", "-"]
 METHODS = ["startsWith", "endsWith", "contains", "matches", "take", "join"]
-LOOPS = ["exists", "all", "filter", "map"]
+COMPREHENSIONS = ["exists", "all", "filter", "map"]
 
 
-def grow(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
+def compound_expressions(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     """Expressions that consist of smaller ones."""
     return st.one_of(
-        st.tuples(inner, st.sampled_from(BINARY), inner).map(lambda parts: f"({' '.join(parts)})"),
+        st.tuples(inner, st.sampled_from(BINARY_OPERATORS), inner).map(lambda parts: f"({' '.join(parts)})"),
         st.tuples(inner, inner, inner).map(lambda parts: "({} ? {} : {})".format(*parts)),
         st.tuples(st.sampled_from(CALLS), inner).map(lambda parts: "{}({})".format(*parts)),
         st.tuples(inner, st.sampled_from(METHODS), inner).map(lambda parts: "{}.{}({})".format(*parts)),
-        st.tuples(st.sampled_from(["items", "pairs", "m", "s"]), st.sampled_from(LOOPS), inner, inner).map(
+        st.tuples(st.sampled_from(["items", "pairs", "m", "s"]), st.sampled_from(COMPREHENSIONS), inner, inner).map(
             lambda parts: "{}.{}(o, {} == o || o == {})".format(*parts)
         ),
         st.tuples(inner, inner).map(lambda parts: f"pairs.map(o, {parts[0]} != o.x, [o.name, {parts[1]}])"),
@@ -90,20 +90,20 @@ def grow(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
     )
 
 
-def _write(value: Any) -> str:
+def _to_json(value: Any) -> str:
     """The value as text. The library has no order in maps."""
     return json.dumps(value, sort_keys=True, default=repr)
 
 
-@given(st.lists(st.recursive(SMALL, grow, max_leaves=8), min_size=20, max_size=20))
+@given(st.lists(st.recursive(LEAF_EXPRESSIONS, compound_expressions, max_leaves=8), min_size=20, max_size=20))
 def test_evaluator_agrees_with_the_cel_library(sources: list[str]) -> None:
     for source in sources:
         try:
-            asked = Expression.compile(source, NAMES)
+            expression = Expression.compile(source, VARIABLE_TYPES)
         except InvalidExpression:
             continue
-        world = VariableValues(VALUES, MISSING)
-        assert _write(asked.value(world)) == _write(asked.evaluate_with_library(world)), source
+        variables = VariableValues(VALUES, MISSING)
+        assert _to_json(expression.value(variables)) == _to_json(expression.evaluate_with_library(variables)), source
 
 
 @pytest.mark.parametrize(
@@ -116,16 +116,20 @@ def test_evaluator_agrees_with_the_cel_library(sources: list[str]) -> None:
 )
 def test_generated_code_contains_no_text_from_the_expression(source: str) -> None:
     code = CodeWriter(slow_path=True).write(parse_expression(source))
-    fixed = r"lambda|world|known|type|is|True|False|int|float|str|if|else|and|or|not|in|[cx]\d+"
-    assert re.fullmatch(rf"(?:\b(?:{fixed})\b|[][(),: ]|:=|[<>=!]=|[<>])+", code), code
+    allowed_tokens = r"lambda|world|known|type|is|True|False|int|float|str|if|else|and|or|not|in|[cx]\d+"
+    assert re.fullmatch(rf"(?:\b(?:{allowed_tokens})\b|[][(),: ]|:=|[<>=!]=|[<>])+", code), code
 
 
 def test_bind_each_does_not_modify_the_outer_scope() -> None:
-    world = VariableValues(VALUES, MISSING)
-    lets = {"more": Expression.compile("o + 1", VariableTypes(NAMES.schema, {**NAMES.types, "o": ANY_TYPE}))}
-    assert [here["more"] for here in world.bind_each(("o",), [(1,), (2,)], lets)] == [2, 3]
-    assert [here["i"] for here in world.bind_each(("i",), [(1,), (2,)], {})] == [1, 2]
-    assert (world.values, world.missing, world.lets) == (VALUES, MISSING, {})
+    outer_scope = VariableValues(VALUES, MISSING)
+    lets = {
+        "more": Expression.compile(
+            "o + 1", VariableTypes(VARIABLE_TYPES.schema, {**VARIABLE_TYPES.types, "o": ANY_TYPE})
+        )
+    }
+    assert [inner_scope["more"] for inner_scope in outer_scope.bind_each(("o",), [(1,), (2,)], lets)] == [2, 3]
+    assert [inner_scope["i"] for inner_scope in outer_scope.bind_each(("i",), [(1,), (2,)], {})] == [1, 2]
+    assert (outer_scope.values, outer_scope.missing, outer_scope.lets) == (VALUES, MISSING, {})
 
 
 @pytest.mark.parametrize(
@@ -133,29 +137,29 @@ def test_bind_each_does_not_modify_the_outer_scope() -> None:
     ['r"raw" == s', "dyn(4u) == 4", "[1].exists_one(o, o == 1)", "1 == 1 // so"],
 )
 def test_unsupported_expression_falls_back_to_the_library(source: str) -> None:
-    asked = Expression.compile(source, NAMES)
-    assert compile_expression(asked.source) is None
-    assert asked.value(VariableValues(VALUES)) is not None
+    expression = Expression.compile(source, VARIABLE_TYPES)
+    assert compile_expression(expression.source) is None
+    assert expression.value(VariableValues(VALUES)) is not None
 
 
 @pytest.mark.parametrize("source", ["!" * 400 + "b", "b" + "||b" * 1300, "about(d * 1e308 - d * 1e308)", "least % -1"])
 def test_very_deep_or_large_expression_matches_the_library_result(source: str) -> None:
-    names = VariableTypes(NAMES.schema, {**NAMES.types, "least": ANY_TYPE})
-    asked = Expression.compile(source, names)
-    world = VariableValues({**VALUES, "least": -(1 << 63)})
-    assert asked.value(world) == asked.evaluate_with_library(world)
+    names = VariableTypes(VARIABLE_TYPES.schema, {**VARIABLE_TYPES.types, "least": ANY_TYPE})
+    expression = Expression.compile(source, names)
+    variables = VariableValues({**VALUES, "least": -(1 << 63)})
+    assert expression.value(variables) == expression.evaluate_with_library(variables)
 
 
 def test_comprehension_over_the_item_limit_is_unknown() -> None:
-    asked = Expression.compile("items.exists(o, o == i)", NAMES)
-    assert asked.value(VariableValues({"items": [0] * MAX_ITEMS, "i": 1})) is False
-    long = asked.value(VariableValues({"items": [0] * (MAX_ITEMS + 1), "i": 1}))
-    assert isinstance(long, Unknown)
-    assert "10,000 items" in long.reason
+    expression = Expression.compile("items.exists(o, o == i)", VARIABLE_TYPES)
+    assert expression.value(VariableValues({"items": [0] * MAX_ITERATIONS, "i": 1})) is False
+    over_limit = expression.value(VariableValues({"items": [0] * (MAX_ITERATIONS + 1), "i": 1}))
+    assert isinstance(over_limit, Unknown)
+    assert "10,000 items" in over_limit.reason
 
 
 def test_let_is_evaluated_lazily_and_once() -> None:
-    class Let:
+    class CountingLet:
         asked = 0
         names = frozenset({"i"})
 
@@ -163,25 +167,25 @@ def test_let_is_evaluated_lazily_and_once() -> None:
             self.asked += 1
             return variables["i"] + 1
 
-    let = Let()
-    world = VariableValues(VALUES)
-    here = world.bind({"item": 1}, {"more": let})
-    names = VariableTypes(NAMES.schema, {**NAMES.types, "more": ANY_TYPE, "item": ANY_TYPE})
-    assert Expression.compile("item == 2 && more == 4", names).value(here) is False
+    let = CountingLet()
+    outer_scope = VariableValues(VALUES)
+    inner_scope = outer_scope.bind({"item": 1}, {"more": let})
+    names = VariableTypes(VARIABLE_TYPES.schema, {**VARIABLE_TYPES.types, "more": ANY_TYPE, "item": ANY_TYPE})
+    assert Expression.compile("item == 2 && more == 4", names).value(inner_scope) is False
     assert let.asked == 0
-    assert Expression.compile("more + more", names).value(here) == 2 * 4
+    assert Expression.compile("more + more", names).value(inner_scope) == 2 * 4
     assert let.asked == 1
 
 
 def test_let_can_shadow_a_name_used_by_earlier_lets() -> None:
-    names = NAMES
+    names = VARIABLE_TYPES
     lets = {
         source: Expression.compile(text, names) for source, text in (("before", "i"), ("i", "i + 1"), ("after", "i"))
     }
-    here = VariableValues(VALUES).bind({}, lets)
-    assert [here[name] for name in lets] == [3, 4, 4]
+    inner_scope = VariableValues(VALUES).bind({}, lets)
+    assert [inner_scope[name] for name in lets] == [3, 4, 4]
 
 
 def test_let_can_shadow_an_unknown_variable() -> None:
-    here = VariableValues(VALUES, MISSING).bind({}, {"gone": Expression.compile("i + 1", NAMES)})
-    assert Expression.compile("gone", NAMES).value(here) == VALUES["i"] + 1
+    inner_scope = VariableValues(VALUES, MISSING).bind({}, {"gone": Expression.compile("i + 1", VARIABLE_TYPES)})
+    assert Expression.compile("gone", VARIABLE_TYPES).value(inner_scope) == VALUES["i"] + 1

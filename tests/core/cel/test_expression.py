@@ -47,7 +47,7 @@ class Tree(Facts):
 
 
 MODELS = {"queues": Queues, "sysctl_net": Sysctls, "tcp_ext": Sysctls, "tree": Tree}
-NAMES = VariableTypes.from_schema(FactsSchema.from_models(MODELS))
+VARIABLE_TYPES = VariableTypes.from_schema(FactsSchema.from_models(MODELS))
 LISTENER = {
     "netns": "1",
     "recv_q": 5,
@@ -60,7 +60,7 @@ LISTENER = {
     "up": True,
 }
 QUEUES = Queues(listeners=[Listener.model_validate(LISTENER)], named={})
-WORLD = VariableValues(
+VARIABLES = VariableValues(
     {
         "queues": QUEUES.model_dump(mode="json"),
         "sysctl_net": {"namespaces": {"1": {"net.core.somaxconn": "128"}}},
@@ -73,7 +73,7 @@ WORLD = VariableValues(
     {"tree": Unknown("tree: ss is not installed")},
 )
 
-VALUES = {
+VALUE_CASES = {
     "queues.listeners[0].recv_q > queues.listeners[0].send_q": True,
     "queues.listeners.exists(q, q.recv_q > 9)": False,
     "queues.listeners[0].drops == null": True,
@@ -101,13 +101,13 @@ VALUES = {
 }
 
 
-@pytest.mark.parametrize(("source", "value"), VALUES.items())
+@pytest.mark.parametrize(("source", "value"), VALUE_CASES.items())
 def test_expression_evaluates_to_a_plain_python_value(source: str, value: object) -> None:
-    found = Expression.compile(source, NAMES).value(WORLD)
-    assert (found, type(found)) == (value, type(value))
+    result = Expression.compile(source, VARIABLE_TYPES).value(VARIABLES)
+    assert (result, type(result)) == (value, type(value))
 
 
-UNKNOWN = {
+UNKNOWN_CASES = {
     "tree.children.size() > 0": "tree: ss is not installed",
     "tree.children.size() > 0 || false": "tree: ss is not installed",
     'delta("2", "A") > 0': f"{phrases.NO_COUNTERS} 2",
@@ -125,27 +125,29 @@ UNKNOWN = {
 }
 
 
-@pytest.mark.parametrize(("source", "reason"), UNKNOWN.items())
+@pytest.mark.parametrize(("source", "reason"), UNKNOWN_CASES.items())
 def test_a_condition_without_evidence_is_unknown_with_the_reason(source: str, reason: str) -> None:
-    truth = Condition.compile(source, NAMES).evaluate(WORLD)
-    assert isinstance(truth, Unknown), truth
-    assert reason in truth.reason
+    result = Condition.compile(source, VARIABLE_TYPES).evaluate(VARIABLES)
+    assert isinstance(result, Unknown), result
+    assert reason in result.reason
 
 
 def test_the_word_all_in_a_string_is_not_counted_as_a_comprehension() -> None:
-    assert Expression.compile('"all all all all all"', NAMES).value(WORLD) == "all all all all all"
+    assert Expression.compile('"all all all all all"', VARIABLE_TYPES).value(VARIABLES) == "all all all all all"
 
 
-def test_host_stands_for_the_hosts_own_namespace_wherever_it_is_listed() -> None:
+def test_host_alias_resolves_to_the_host_namespace_in_any_order() -> None:
     sysctls = {"namespaces": {"2": {"net.core.somaxconn": "4096"}, "1": {"net.core.somaxconn": "128"}}}
-    world = WORLD.bind({"sysctl_net": sysctls, "netns": {"namespaces": {"2": {"host": False}, "1": {"host": True}}}})
-    expression = Expression.compile('[int(sysctl("host", "net.core.somaxconn")), delta("host", "A")]', NAMES)
-    assert expression.value(world) == expression.evaluate_with_library(world) == [128, 3]
-    assert isinstance(expression.value(world.bind({"netns": Unknown("timed out")})), Unknown)
+    variables = VARIABLES.bind(
+        {"sysctl_net": sysctls, "netns": {"namespaces": {"2": {"host": False}, "1": {"host": True}}}}
+    )
+    expression = Expression.compile('[int(sysctl("host", "net.core.somaxconn")), delta("host", "A")]', VARIABLE_TYPES)
+    assert expression.value(variables) == expression.evaluate_with_library(variables) == [128, 3]
+    assert isinstance(expression.value(variables.bind({"netns": Unknown("timed out")})), Unknown)
 
 
 def test_probe_that_was_not_run_is_unknown() -> None:
-    assert Condition.compile("queues.listeners.size() > 0", NAMES).evaluate(VariableValues()) == Unknown(
+    assert Condition.compile("queues.listeners.size() > 0", VARIABLE_TYPES).evaluate(VariableValues()) == Unknown(
         "queues was not run"
     )
 
@@ -154,10 +156,10 @@ def test_probe_that_was_not_run_is_unknown() -> None:
     "source", ["1.0 / 0.0", "0.0 / 0.0", "-1.0 / 0.0", "timestamp('2026-01-01T00:00:00Z')", "b'x'"]
 )
 def test_non_finite_or_non_plain_result_is_unknown(source: str) -> None:
-    assert isinstance(Expression.compile(source, NAMES).value(WORLD), Unknown)
+    assert isinstance(Expression.compile(source, VARIABLE_TYPES).value(VARIABLES), Unknown)
 
 
-FAULTS = {
+ERROR_CASES = {
     "queues.listners.size() > 0": (7, 'Queues has no field "listners"; did you mean "listeners"?'),
     "queus.listeners.size() > 0": (6, 'unknown name "queus"; did you mean "queues"?'),
     "queues.listeners.exists(q, q.recvq > 1)": (29, 'Listener has no field "recvq"; did you mean "recv_q"?'),
@@ -179,31 +181,31 @@ FAULTS = {
 }
 
 
-@pytest.mark.parametrize(("source", "fault"), FAULTS.items(), ids=[source[:40] for source in FAULTS])
+@pytest.mark.parametrize(("source", "fault"), ERROR_CASES.items(), ids=[source[:40] for source in ERROR_CASES])
 def test_invalid_condition_is_rejected_with_its_column_and_a_suggestion(source: str, fault: tuple[int, str]) -> None:
-    with pytest.raises(InvalidExpression) as refused:
-        Condition.compile(source, NAMES)
-    first = refused.value.errors[0]
+    with pytest.raises(InvalidExpression) as raised:
+        Condition.compile(source, VARIABLE_TYPES)
+    first = raised.value.errors[0]
     assert fault[1].lower() in first.message.lower()
     if fault[1]:
         assert first.column == fault[0]
 
 
 def test_error_in_a_multi_line_expression_has_the_right_line() -> None:
-    with pytest.raises(InvalidExpression) as refused:
-        Condition.compile("true &&\n  queues.nope", NAMES)
-    assert [(fault.line, fault.column) for fault in refused.value.errors] == [(2, 9)]
+    with pytest.raises(InvalidExpression) as raised:
+        Condition.compile("true &&\n  queues.nope", VARIABLE_TYPES)
+    assert [(error.line, error.column) for error in raised.value.errors] == [(2, 9)]
 
 
 def test_expression_over_the_iteration_limit_is_unknown() -> None:
     source = "l.all(a, l.all(b, l.all(c, l.all(d, true))))"
-    names = NAMES.bind("l", Expression.compile("[1]", NAMES).kind)
-    truth = Condition.compile(source, names).evaluate(WORLD.bind({"l": list(range(100))}))
-    assert isinstance(truth, Unknown)
-    assert "more than 10,000 items" in truth.reason
+    names = VARIABLE_TYPES.bind("l", Expression.compile("[1]", VARIABLE_TYPES).kind)
+    result = Condition.compile(source, names).evaluate(VARIABLES.bind({"l": list(range(100))}))
+    assert isinstance(result, Unknown)
+    assert "more than 10,000 items" in result.reason
 
 
-LARGE = {
+OVERSIZED_CASES = {
     "a list of lists": "l.map(x, [l, l, l, l])",
     "a long text": "t + t",
     "a long joined text": 'l.map(x, t).join("")',
@@ -211,37 +213,41 @@ LARGE = {
 }
 
 
-@pytest.mark.parametrize("source", LARGE.values(), ids=LARGE)
+@pytest.mark.parametrize("source", OVERSIZED_CASES.values(), ids=OVERSIZED_CASES)
 def test_a_value_that_grows_too_large_is_unknown(source: str) -> None:
-    names = NAMES.bind("l", Expression.compile("[1]", NAMES).kind).bind("t", Expression.compile("'x'", NAMES).kind)
-    found = Expression.compile(source, names).value(WORLD.bind({"l": list(range(2_000)), "t": "x" * 1_500}))
-    assert isinstance(found, Unknown)
-    assert "more than" in found.reason
+    names = VARIABLE_TYPES.bind("l", Expression.compile("[1]", VARIABLE_TYPES).kind).bind(
+        "t", Expression.compile("'x'", VARIABLE_TYPES).kind
+    )
+    result = Expression.compile(source, names).value(VARIABLES.bind({"l": list(range(2_000)), "t": "x" * 1_500}))
+    assert isinstance(result, Unknown)
+    assert "more than" in result.reason
 
 
 def test_reasons_carry_no_control_characters_of_the_host() -> None:
-    names = NAMES.bind("k", Expression.compile("'x'", NAMES).kind)
-    truth = Condition.compile("queues.named[k].up", names).evaluate(WORLD.bind({"k": "\x1b[31m<!channel>\u202e"}))
-    assert isinstance(truth, Unknown)
-    assert "\x1b" not in truth.reason
-    assert "\u202e" not in truth.reason
+    names = VARIABLE_TYPES.bind("k", Expression.compile("'x'", VARIABLE_TYPES).kind)
+    result = Condition.compile("queues.named[k].up", names).evaluate(VARIABLES.bind({"k": "\x1b[31m<!channel>\u202e"}))
+    assert isinstance(result, Unknown)
+    assert "\x1b" not in result.reason
+    assert "\u202e" not in result.reason
 
 
 def test_expression_lists_the_probes_and_names_it_reads() -> None:
-    found = Expression.compile("delta('1', 'A') > 0 && queues.listeners.size() > 0 && 'tree sysctl(' != ''", NAMES)
-    assert found.reads == {"tcp_ext"}
-    assert found.names == {"queues"}
+    expression = Expression.compile(
+        "delta('1', 'A') > 0 && queues.listeners.size() > 0 && 'tree sysctl(' != ''", VARIABLE_TYPES
+    )
+    assert expression.reads == {"tcp_ext"}
+    assert expression.names == {"queues"}
 
 
 def test_shapes_that_have_no_message_type_are_untyped_but_readable() -> None:
-    world = WORLD.bind({"tree": {"children": [], "odd": [[1, 2]], "anything": {"x": 5}}})
-    assert Expression.compile("tree.odd[0][1]", NAMES).value(world) == 2
-    assert Expression.compile("tree.anything.x > 4", NAMES).value(world) is True
+    variables = VARIABLES.bind({"tree": {"children": [], "odd": [[1, 2]], "anything": {"x": 5}}})
+    assert Expression.compile("tree.odd[0][1]", VARIABLE_TYPES).value(variables) == 2
+    assert Expression.compile("tree.anything.x > 4", VARIABLE_TYPES).value(variables) is True
     with pytest.raises(InvalidExpression, match="childrn"):
-        Expression.compile("tree.children[0].childrn", NAMES)
+        Expression.compile("tree.children[0].childrn", VARIABLE_TYPES)
 
 
-LINES = {
+TEMPLATE_CASES = {
     "{queues.listeners[0].recv_q}/{queues.listeners[0].send_q} waiting": "5/3 waiting",
     "no expression": "no expression",
     "{{}} and {{x}}": "{} and {x}",
@@ -256,12 +262,12 @@ LINES = {
 }
 
 
-@pytest.mark.parametrize(("source", "line"), LINES.items())
+@pytest.mark.parametrize(("source", "line"), TEMPLATE_CASES.items())
 def test_template_renders_the_expected_text(source: str, line: str) -> None:
-    assert Template.compile(source, NAMES).render(WORLD) == line
+    assert Template.compile(source, VARIABLE_TYPES).render(VARIABLES) == line
 
 
-BAD_LINES = {
+INVALID_TEMPLATES = {
     "a {queues.nope} b {nope}": [(1, 10), (1, 20)],
     "a {": [(1, 3)],
     "a } b": [(1, 3)],
@@ -270,17 +276,19 @@ BAD_LINES = {
 }
 
 
-@pytest.mark.parametrize(("source", "places"), BAD_LINES.items())
+@pytest.mark.parametrize(("source", "places"), INVALID_TEMPLATES.items())
 def test_invalid_template_reports_every_error_position(source: str, places: list[tuple[int, int]]) -> None:
-    with pytest.raises(InvalidExpression) as refused:
-        Template.compile(source, NAMES)
-    assert [(fault.line, fault.column) for fault in refused.value.errors] == places
+    with pytest.raises(InvalidExpression) as raised:
+        Template.compile(source, VARIABLE_TYPES)
+    assert [(error.line, error.column) for error in raised.value.errors] == places
 
 
-def test_a_single_expression_keeps_its_type_and_text_around_it_makes_text() -> None:
-    assert Template.compile("{max(1, 4096)}", NAMES).value(WORLD) == 4096
-    assert Template.compile("{max(1, 4096)} ", NAMES).value(WORLD) == "4096 "
-    assert Template.compile("x{tree.odd.size()}", NAMES).value(WORLD) == Unknown("tree: ss is not installed")
+def test_template_keeps_the_value_type_only_without_surrounding_text() -> None:
+    assert Template.compile("{max(1, 4096)}", VARIABLE_TYPES).value(VARIABLES) == 4096
+    assert Template.compile("{max(1, 4096)} ", VARIABLE_TYPES).value(VARIABLES) == "4096 "
+    assert Template.compile("x{tree.odd.size()}", VARIABLE_TYPES).value(VARIABLES) == Unknown(
+        "tree: ss is not installed"
+    )
 
 
 def test_long_text_is_cut() -> None:
@@ -291,24 +299,24 @@ def test_long_text_is_cut() -> None:
 def test_arbitrary_source_compiles_or_raises_invalid_expression(source: str) -> None:
     for compile_ in (Condition.compile, Template.compile):
         try:
-            compile_(source, NAMES)
+            compile_(source, VARIABLE_TYPES)
         except InvalidExpression as error:
-            faults = error.errors
+            errors = error.errors
         else:
             continue
-        assert faults
+        assert errors
 
 
-PLAIN = st.recursive(
+JSON_VALUES = st.recursive(
     st.none() | st.booleans() | st.integers(-(2**63), 2**63 - 1) | st.floats(allow_nan=False) | st.text(max_size=8),
     lambda inner: st.lists(inner, max_size=3) | st.dictionaries(st.text(max_size=4), inner, max_size=3),
     max_leaves=8,
 )
 
 
-@given(PLAIN)
+@given(JSON_VALUES)
 @example("\ud800")  # half a character, as JSON may write it
 def test_condition_on_arbitrary_facts_is_a_bool_or_unknown(value: object) -> None:
-    names = NAMES.bind("x", Expression.compile("tree.anything", NAMES).kind)
+    names = VARIABLE_TYPES.bind("x", Expression.compile("tree.anything", VARIABLE_TYPES).kind)
     for source in ("x.a > 1", "x[0] == 'a'", "x.exists(y, y > 0)", "x == 1 || x > 2", "size(x) > 1", "x.matches('a')"):
-        assert isinstance(Condition.compile(source, names).evaluate(WORLD.bind({"x": value})), bool | Unknown)
+        assert isinstance(Condition.compile(source, names).evaluate(VARIABLES.bind({"x": value})), bool | Unknown)

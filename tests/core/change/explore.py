@@ -30,12 +30,12 @@ from tests.fakes.approval import (
 )
 from tests.fakes.clock import START
 
-IDS = {"alice": ALICE, "bob": BOB, "carol": CAROL}
+SLACK_ID_BY_NAME = {"alice": ALICE, "bob": BOB, "carol": CAROL}
 REQUESTER = "alice"
-NEEDED = 2
-READ = (("net.core.somaxconn", "4096"),)
-NEVER = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
-STEPS = (130, 130, 900)
+QUORUM = 2
+READBACK = (("net.core.somaxconn", "4096"),)
+DENY_ALL_POLICY = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
+TIME_STEPS_SECONDS = (130, 130, 900)
 """Seconds: past a lease and the host's deadline; past the lease of the next owner; past the expiry."""
 
 
@@ -149,13 +149,15 @@ class ModelState(NamedTuple):
         return any(state == "running" for _, state in self.commands)
 
     def account(self, name: str) -> AccountStatus:
-        return make_slack_account(IDS[name], ineligible_reason="deactivated" if name == "bob" and not self.bob else "")
+        return make_slack_account(
+            SLACK_ID_BY_NAME[name], ineligible_reason="deactivated" if name == "bob" and not self.bob else ""
+        )
 
     def accounts(self) -> Mapping[str, AccountStatus]:
-        return {f"slack:{IDS[name]}": self.account(name) for name in IDS}
+        return {f"slack:{SLACK_ID_BY_NAME[name]}": self.account(name) for name in SLACK_ID_BY_NAME}
 
     def conditions(self) -> approval.Conditions:
-        policy = NEVER if self.forbidden else POLICY
+        policy = DENY_ALL_POLICY if self.forbidden else POLICY
         return make_conditions(now=self.now, policy=policy, halted="stop" if self.halted else "")
 
     def approvals(self) -> set[str]:
@@ -166,58 +168,58 @@ class ModelState(NamedTuple):
         return self._replace(replicas=replicas, **fields)
 
     def command(self, index: int, state: str, **fields: Any) -> "ModelState":
-        one = (self.commands[index][0], state)
-        return self._replace(commands=(*self.commands[:index], one, *self.commands[index + 1 :]), **fields)
+        updated_command = (self.commands[index][0], state)
+        return self._replace(commands=(*self.commands[:index], updated_command, *self.commands[index + 1 :]), **fields)
 
 
 Step = tuple[str, ModelState]
 
 
 def initial_state() -> ModelState:
-    built = build_change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900)))
-    return ModelState(make_pending_record(built, requester=f"slack:{ALICE}"))
+    change = build_change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900)))
+    return ModelState(make_pending_record(change, requester=f"slack:{ALICE}"))
 
 
-def successors(current: ModelState, code: Implementation) -> Iterator[Step]:
+def successors(current: ModelState, implementation: Implementation) -> Iterator[Step]:
     """Every event that can come next, with the state after it. Raises Violation.
 
     Nobody decides about a change that was replaced, so only what a paused replica still does can break a promise.
     """
     if current.record.state is not ChangeState.REPLACED:
-        yield from _people(current, code)
-        yield from _circumstances(current, code)
+        yield from _user_events(current, implementation)
+        yield from _environment_events(current, implementation)
     for replica_id in (0, 1):
-        yield from _replica(current, code, replica_id)
-    yield from _recovery(current, code)
-    yield from _host(current, code)
+        yield from _replica_events(current, implementation, replica_id)
+    yield from _recovery_events(current, implementation)
+    yield from _host_events(current, implementation)
 
 
-def _people(current: ModelState, code: Implementation) -> Iterator[Step]:
-    for name in IDS:
-        decision = code.decide(current, partial(_vote, current, code, name), "approve", name)
+def _user_events(current: ModelState, implementation: Implementation) -> Iterator[Step]:
+    for name in SLACK_ID_BY_NAME:
+        decision = implementation.decide(current, partial(_vote, current, implementation, name), "approve", name)
         if isinstance(decision, Transitioned):
             voted = decision.record.state is not ChangeState.EXPIRED
             clicked = current.clicked | {name} if voted else current.clicked
             yield f"{name} clicks", current._replace(record=decision.record, clicked=clicked)
-    denied = code.decide(
+    denied = implementation.decide(
         current,
         lambda: approval.deny_change(current.record, current.account("carol"), "no", current.conditions()),
         "deny",
     )
     if isinstance(denied, Transitioned):
         yield "carol denies", current._replace(record=denied.record)
-    revoked = code.decide(
+    revoked = implementation.decide(
         current, lambda: approval.revoke_vote(current.record, current.account("bob"), current.conditions()), "revoke"
     )
     if isinstance(revoked, Transitioned):
         yield "bob takes it back", current._replace(record=revoked.record, clicked=current.clicked - {"bob"})
 
 
-def _vote(current: ModelState, code: Implementation, name: str) -> Decision:
-    return code.approve(current.record, current.account(name), current.conditions())
+def _vote(current: ModelState, implementation: Implementation, name: str) -> Decision:
+    return implementation.approve(current.record, current.account(name), current.conditions())
 
 
-def _circumstances(current: ModelState, code: Implementation) -> Iterator[Step]:
+def _environment_events(current: ModelState, implementation: Implementation) -> Iterator[Step]:
     if current.bob and current.record.state not in FINAL_STATES:
         yield "bob leaves", current._replace(bob=False)
     if not current.halted:
@@ -226,45 +228,49 @@ def _circumstances(current: ModelState, code: Implementation) -> Iterator[Step]:
         yield "the policy forbids it", current._replace(forbidden=True)
     if current.value == "before":
         yield "somebody changes the host", current._replace(value="drifted")
-    if current.steps < len(STEPS):
-        later = current.now + timedelta(seconds=STEPS[current.steps])
+    if current.steps < len(TIME_STEPS_SECONDS):
+        later = current.now + timedelta(seconds=TIME_STEPS_SECONDS[current.steps])
         yield "time passes", current._replace(now=later, steps=current.steps + 1)
-    replaced = code.decide(
+    replaced = implementation.decide(
         current,
         lambda: approval.replace_change(current.record, REPLACEMENT, "the host has changed", current.now),
         "replace",
     )
     if isinstance(replaced, Transitioned):
         yield "it is proposed anew", current._replace(record=replaced.record)
-    expired = code.decide(current, lambda: approval.expire_change(current.record, current.now), "expire")
+    expired = implementation.decide(current, lambda: approval.expire_change(current.record, current.now), "expire")
     if isinstance(expired, Transitioned):
         yield "it expires", current._replace(record=expired.record)
 
 
-def _replica(current: ModelState, code: Implementation, replica_id: int) -> Iterator[Step]:
+def _replica_events(current: ModelState, implementation: Implementation, replica_id: int) -> Iterator[Step]:
     replica = current.replicas[replica_id]
     if replica.at != "idle" and current.crashes < 1:
         yield f"{replica_id} crashes", current.with_replica(replica_id, Replica(), crashes=current.crashes + 1)
     if replica.at == "idle" and current.record.state is ChangeState.APPROVED:
-        yield from _claim(current, code, replica_id)
+        yield from _claim(current, implementation, replica_id)
     elif replica.at == "owns":
-        yield from _intent(current, code, replica_id)
+        yield from _intent(current, implementation, replica_id)
     elif replica.at == "logged":
-        yield from _send(current, code, replica_id)
+        yield from _send(current, implementation, replica_id)
     elif replica.at == "sent":
         yield from _settle(
-            current, code, replica_id, ChangeOutcome(ChangeState.UNKNOWN, "connection lost"), "loses the connection"
+            current,
+            implementation,
+            replica_id,
+            ChangeOutcome(ChangeState.UNKNOWN, "connection lost"),
+            "loses the connection",
         )
         state = current.commands[replica.command][1]
         if state in {"ran", "refused"}:
-            outcome = ChangeOutcome(ChangeState.DONE, "4096", READ) if state == "ran" else _not_applied(current)
-            yield from _settle(current, code, replica_id, outcome, "hears the result")
+            outcome = ChangeOutcome(ChangeState.DONE, "4096", READBACK) if state == "ran" else _not_applied(current)
+            yield from _settle(current, implementation, replica_id, outcome, "hears the result")
 
 
-def _claim(current: ModelState, code: Implementation, replica_id: int) -> Iterator[Step]:
-    decision = code.decide(
+def _claim(current: ModelState, implementation: Implementation, replica_id: int) -> Iterator[Step]:
+    decision = implementation.decide(
         current,
-        lambda: code.claim(current.record, current.accounts(), current.conditions(), owner=str(replica_id)),
+        lambda: implementation.claim(current.record, current.accounts(), current.conditions(), owner=str(replica_id)),
         "claim",
         replica_id,
     )
@@ -278,17 +284,17 @@ def _claim(current: ModelState, code: Implementation, replica_id: int) -> Iterat
     yield f"{replica_id} claims", current.with_replica(replica_id, Replica("owns", record.fence), record=record)
 
 
-def _intent(current: ModelState, code: Implementation, replica_id: int) -> Iterator[Step]:
+def _intent(current: ModelState, implementation: Implementation, replica_id: int) -> Iterator[Step]:
     replica = current.replicas[replica_id]
-    until = current.now + timedelta(seconds=60)
-    logged = replica._replace(at="logged", until=until)
-    if not code.writes_intent_first:
-        yield f"{replica_id} skips the intent", current.with_replica(replica_id, logged)
+    deadline = current.now + timedelta(seconds=60)
+    logged_replica = replica._replace(at="logged", until=deadline)
+    if not implementation.writes_intent_first:
+        yield f"{replica_id} skips the intent", current.with_replica(replica_id, logged_replica)
         return
-    decision = code.decide(
+    decision = implementation.decide(
         current,
-        lambda: code.intent(
-            current.record, current.conditions(), fence=replica.fence, deadline=until, accounts=current.accounts()
+        lambda: implementation.intent(
+            current.record, current.conditions(), fence=replica.fence, deadline=deadline, accounts=current.accounts()
         ),
         "intent",
         replica.fence,
@@ -296,11 +302,11 @@ def _intent(current: ModelState, code: Implementation, replica_id: int) -> Itera
     record = decision.record
     if isinstance(decision, Transitioned) and record.state is ChangeState.INTENT:
         in_time = current.now < parse_timestamp(record.change.expires)
-        sound = len(current.approvals()) >= NEEDED and in_time and not (current.halted or current.forbidden)
+        is_authorized = len(current.approvals()) >= QUORUM and in_time and not (current.halted or current.forbidden)
         intents = current.intents | {replica.fence}
         yield (
             f"{replica_id} writes the intent",
-            current.with_replica(replica_id, logged, record=record, intents=intents, sound=sound),
+            current.with_replica(replica_id, logged_replica, record=record, intents=intents, sound=is_authorized),
         )
     else:
         still_valid = current.clicked & {vote.person for vote in record.votes}
@@ -310,11 +316,15 @@ def _intent(current: ModelState, code: Implementation, replica_id: int) -> Itera
         )
 
 
-def _send(current: ModelState, code: Implementation, replica_id: int) -> Iterator[Step]:
+def _send(current: ModelState, implementation: Implementation, replica_id: int) -> Iterator[Step]:
     replica = current.replicas[replica_id]
-    if code.asks_the_switch and current.halted:
+    if implementation.asks_the_switch and current.halted:
         yield from _settle(
-            current, code, replica_id, ChangeOutcome(ChangeState.FAILED, "nothing was sent"), "sees the kill switch"
+            current,
+            implementation,
+            replica_id,
+            ChangeOutcome(ChangeState.FAILED, "nothing was sent"),
+            "sees the kill switch",
         )
         return
     if replica.fence not in current.intents:
@@ -331,30 +341,36 @@ def _send(current: ModelState, code: Implementation, replica_id: int) -> Iterato
 
 
 def _settle(
-    current: ModelState, code: Implementation, replica_id: int, result: ChangeOutcome, label: str
+    current: ModelState, implementation: Implementation, replica_id: int, result: ChangeOutcome, label: str
 ) -> Iterator[Step]:
     fence = current.replicas[replica_id].fence
-    decision = code.decide(
-        current, lambda: code.settle(current.record, result, current.now, fence=fence), "settle", result.state, fence
+    decision = implementation.decide(
+        current,
+        lambda: implementation.settle(current.record, result, current.now, fence=fence),
+        "settle",
+        result.state,
+        fence,
     )
     yield f"{replica_id} {label}", _check_outcome(current.with_replica(replica_id, Replica()), decision)
 
 
-def _recovery(current: ModelState, code: Implementation) -> Iterator[Step]:
-    lapsed = code.decide(current, lambda: code.lapse(current.record, current.now), "lapse")
+def _recovery_events(current: ModelState, implementation: Implementation) -> Iterator[Step]:
+    lapsed = implementation.decide(current, lambda: implementation.lapse(current.record, current.now), "lapse")
     if isinstance(lapsed, Transitioned):
         yield "the lease is over", current._replace(record=lapsed.record)
     if current.record.state is ChangeState.UNKNOWN and not current.running():  # reading needs the host's lock
-        result = ChangeOutcome(ChangeState.DONE, "4096", READ) if current.ran else _not_applied(current)
-        decision = code.decide(
-            current, lambda: code.resolve(current.record, result, current.now), "resolve", result.state
+        result = ChangeOutcome(ChangeState.DONE, "4096", READBACK) if current.ran else _not_applied(current)
+        decision = implementation.decide(
+            current, lambda: implementation.resolve(current.record, result, current.now), "resolve", result.state
         )
         if isinstance(decision, Transitioned):
             yield "the host is read", _check_outcome(current, decision)
         observed = ChangeState.DONE if current.ran else ChangeState.FAILED
-        closed = code.decide(
+        closed = implementation.decide(
             current,
-            lambda: code.close(current.record, current.account("carol"), observed, "I looked", current.conditions()),
+            lambda: implementation.close(
+                current.record, current.account("carol"), observed, "I looked", current.conditions()
+            ),
             "close",
             observed,
         )
@@ -379,23 +395,23 @@ def _check_outcome(current: ModelState, decision: Decision) -> ModelState:
     return current._replace(record=decision.record)
 
 
-def _host(current: ModelState, code: Implementation) -> Iterator[Step]:
+def _host_events(current: ModelState, implementation: Implementation) -> Iterator[Step]:
     for index, (until, state) in enumerate(current.commands):
         if state == "flying":
             yield "the command is lost", current.command(index, "lost")
-            late = code.host_knows_time and current.now > until
-            moved_on = code.host_compares and current.value in (
-                {"drifted", "after"} if code.host_remembers else {"drifted"}
+            is_late = implementation.host_knows_time and current.now > until
+            precondition_fails = implementation.host_compares and current.value in (
+                {"drifted", "after"} if implementation.host_remembers else {"drifted"}
             )
-            if late or moved_on or (code.host_remembers and current.ran) or current.running():
+            if is_late or precondition_fails or (implementation.host_remembers and current.ran) or current.running():
                 yield "the host refuses", current.command(index, "refused")
             else:
-                yield "the host starts", _started(current, index)
+                yield "the host starts", _start_command(current, index)
         elif state == "running":
-            yield "the host finishes", _finished(current, index)
+            yield "the host finishes", _finish_command(current, index)
 
 
-def _started(current: ModelState, index: int) -> ModelState:
+def _start_command(current: ModelState, index: int) -> ModelState:
     if current.value == "drifted":
         raise Violation("I4: applied over somebody else's change")
     if current.record.state in FINAL_STATES:
@@ -403,7 +419,7 @@ def _started(current: ModelState, index: int) -> ModelState:
     return current.command(index, "running")
 
 
-def _finished(current: ModelState, index: int) -> ModelState:
+def _finish_command(current: ModelState, index: int) -> ModelState:
     if current.ran:
         raise Violation("I1: run twice")
     return current.command(index, "ran", ran=1, value="after")
@@ -420,10 +436,10 @@ class StateGraph:
     edges: list[list[int]]
 
 
-def explore(code: Implementation, limit: int = 1_000_000) -> StateGraph:
+def explore(implementation: Implementation, limit: int = 1_000_000) -> StateGraph:
     """Every reachable state, and which lead to which. Raises Violation with the shortest path to it."""
-    start = code.share_record(initial_state())
-    numbers = {start.key(): 0}  # a key is large and hashed at each look-up: one look-up per step
+    start = implementation.share_record(initial_state())
+    index_by_key = {start.key(): 0}  # a key is large and hashed at each look-up: one look-up per step
     parents: list[tuple[int, str]] = [(-1, "")]
     edges: list[list[int]] = []
     todo = deque([start])
@@ -432,17 +448,17 @@ def explore(code: Implementation, limit: int = 1_000_000) -> StateGraph:
         position = len(edges)
         targets = []
         try:
-            for name, after in successors(current, code):
-                number = numbers.setdefault(after.key(), len(parents))
+            for name, next_state in successors(current, implementation):
+                number = index_by_key.setdefault(next_state.key(), len(parents))
                 targets.append(number)
                 if number == len(parents):
                     parents.append((position, name))
-                    todo.append(code.share_record(after))
+                    todo.append(implementation.share_record(next_state))
         except Violation as violation:
             violation.trace = _build_trace(parents, position)
             raise
         edges.append(targets)
-    return StateGraph(list(numbers), edges)
+    return StateGraph(list(index_by_key), edges)
 
 
 def _build_trace(parents: Sequence[tuple[int, str]], number: int) -> tuple[str, ...]:

@@ -68,12 +68,12 @@ DISRUPTIONS = (
 )
 PEOPLE = {"alice": ALICE, "bob": BOB, "carol": CAROL}
 REQUESTER = "alice"
-NEEDED = 2
-ID = "c0ffee01"
-READ = (("net.core.somaxconn", "4096"),)
+QUORUM = 2
+CHANGE_ID = "c0ffee01"
+READBACK = (("net.core.somaxconn", "4096"),)
 HOST_TIMEOUT = 60
-NEVER = (PolicyRule("all", frozenset(Risk), None),)
-STAGES = {"pending": (), "approved": ("bob", "carol"), "claimed": ("bob", "carol"), "sent": ("bob", "carol")}
+DENY_ALL_RULES = (PolicyRule("all", frozenset(Risk), None),)
+VOTERS_BY_STAGE = {"pending": (), "approved": ("bob", "carol"), "claimed": ("bob", "carol"), "sent": ("bob", "carol")}
 """Possible starting states. A random walk would rarely reach the host from the beginning."""
 
 
@@ -144,11 +144,11 @@ class Lifecycle(RuleBasedStateMachine):
             else await Store.open(self.directory / "state", self.clock)
         )
 
-    @initialize(stage=st.sampled_from(sorted(STAGES)))
+    @initialize(stage=st.sampled_from(sorted(VOTERS_BY_STAGE)))
     def begin(self, stage: str) -> None:
-        built = build_change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900)))
-        self.run(self.store.create(make_pending_record(built, requester=f"slack:{ALICE}"), [approval_event()]))
-        for name in STAGES[stage]:
+        change = build_change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900)))
+        self.run(self.store.create(make_pending_record(change, requester=f"slack:{ALICE}"), [make_proposal_event()]))
+        for name in VOTERS_BY_STAGE[stage]:
             self.click(name)
         for _ in range({"claimed": 1, "sent": 3}.get(stage, 0)):
             self.proceed(0)
@@ -161,7 +161,7 @@ class Lifecycle(RuleBasedStateMachine):
 
     @property
     def record(self) -> ChangeRecord:
-        return self.run(self.store.get(ID))
+        return self.run(self.store.get(CHANGE_ID))
 
     @property
     def state(self) -> ChangeState:
@@ -171,7 +171,7 @@ class Lifecycle(RuleBasedStateMachine):
         return make_slack_account(PEOPLE[name], ineligible_reason="" if self.active[name] else "deactivated")
 
     def decide(self, decision: Callable[[ChangeRecord], Decision]) -> Decision:
-        return self.run(self.store.transact(ID, decision))
+        return self.run(self.store.transact(CHANGE_ID, decision))
 
     def approvals(self) -> set[str]:
         """The oracle's own count: people who clicked, are still members and approvers, and did not request it."""
@@ -191,13 +191,13 @@ class Lifecycle(RuleBasedStateMachine):
             getattr(self, what)()
 
     def click(self, name: str) -> None:
-        before = self.record
+        previous_record = self.record
         decision = self.decide(lambda record: approval.approve_change(record, self.account(name), self.conditions_now))
         if isinstance(decision, Transitioned) and decision.record.state is not ChangeState.EXPIRED:
             self.clicked.add(name)
             assert self.active[name], "a vote of somebody who had left"
         else:
-            assert len(self.record.votes) == len(before.votes)
+            assert len(self.record.votes) == len(previous_record.votes)
 
     @property
     def conditions_now(self) -> approval.Conditions:
@@ -207,11 +207,11 @@ class Lifecycle(RuleBasedStateMachine):
         return {f"slack:{PEOPLE[name]}": self.account(name) for name in PEOPLE}
 
     def deny(self, name: str = "carol") -> None:
-        before = self.state
+        previous_state = self.state
         decision = self.decide(
             lambda record: approval.deny_change(record, self.account(name), "no", self.conditions_now)
         )
-        assert isinstance(decision, Declined) or before in {
+        assert isinstance(decision, Declined) or previous_state in {
             ChangeState.PENDING,
             ChangeState.APPROVED,
             ChangeState.CLAIMED,
@@ -226,7 +226,7 @@ class Lifecycle(RuleBasedStateMachine):
         self.active["bob"] = False
 
     def the_policy_forbids_it(self) -> None:
-        self.policy = replace(self.policy, rules=NEVER)
+        self.policy = replace(self.policy, rules=DENY_ALL_RULES)
         self.forbidden = True
 
     def a_freeze_begins(self) -> None:
@@ -251,7 +251,7 @@ class Lifecycle(RuleBasedStateMachine):
     def halt(self) -> None:
         self.run(
             self.store.update_kill_switch(
-                lambda known: halt.set_kill_switch(known, make_slack_account(CAROL), "stop", POLICY, self.now)
+                lambda switch: halt.set_kill_switch(switch, make_slack_account(CAROL), "stop", POLICY, self.now)
             )
         )
         self.halted = True
@@ -260,24 +260,26 @@ class Lifecycle(RuleBasedStateMachine):
         self.decide(lambda record: approval.expire_change(record, self.now))
 
     def propose_anew(self) -> None:
-        before = self.state
-        again = make_pending_record(build_change(id="c0ffee02"))
-        decision = self.decide(lambda record: approval.replace_change(record, again, "the host has changed", self.now))
-        assert isinstance(decision, Declined) or before is ChangeState.PENDING
+        previous_state = self.state
+        replacement = make_pending_record(build_change(id="c0ffee02"))
+        decision = self.decide(
+            lambda record: approval.replace_change(record, replacement, "the host has changed", self.now)
+        )
+        assert isinstance(decision, Declined) or previous_state is ChangeState.PENDING
 
     # --- the two replicas ------------------------------------------------------------------------------------------
 
     @rule(who=st.integers(0, 1))
     def proceed(self, who: int) -> None:
         """One replica takes its next step. Between two steps it may be paused for any time."""
-        at = self.replicas[who].at
-        if at == "idle" and self.state is ChangeState.APPROVED:
+        phase = self.replicas[who].at
+        if phase == "idle" and self.state is ChangeState.APPROVED:
             self.claim(who)
-        elif at == "owns":
+        elif phase == "owns":
             self.write_intent(who)
-        elif at == "logged":
+        elif phase == "logged":
             self.send(who)
-        elif at == "sent":
+        elif phase == "sent":
             self.receive_result(who)
 
     def claim(self, replica_id: int) -> None:
@@ -302,12 +304,12 @@ class Lifecycle(RuleBasedStateMachine):
                 record, self.conditions_now, fence=replica.fence, deadline=deadline, accounts=self.accounts()
             )
         )
-        written = isinstance(decision, Transitioned) and decision.record.state is ChangeState.INTENT
-        replica.at = "logged" if written else "idle"
-        if written:
+        is_intent_written = isinstance(decision, Transitioned) and decision.record.state is ChangeState.INTENT
+        replica.at = "logged" if is_intent_written else "idle"
+        if is_intent_written:
             in_time = self.now < parse_timestamp(decision.record.change.expires)
             allowed = in_time and not (self.halted or self.forbidden)
-            self.validly_approved = len(self.approvals()) >= NEEDED and allowed
+            self.validly_approved = len(self.approvals()) >= QUORUM and allowed
         elif isinstance(decision, Transitioned):
             self.clicked &= {vote.person for vote in decision.record.votes}
 
@@ -336,7 +338,7 @@ class Lifecycle(RuleBasedStateMachine):
         if replica.command is None or replica.command.state not in {"ran", "refused"}:
             return
         ran = replica.command.state == "ran"
-        self.settle(replica, ChangeOutcome(ChangeState.DONE, "4096", READ) if ran else self.not_applied())
+        self.settle(replica, ChangeOutcome(ChangeState.DONE, "4096", READBACK) if ran else self.not_applied())
 
     def lose_the_connection(self, replica_id: int) -> None:
         if self.replicas[replica_id].at == "sent":
@@ -368,12 +370,12 @@ class Lifecycle(RuleBasedStateMachine):
         if isinstance(decision, Transitioned):
             assert self.active[name], "settled by somebody who had left"
             assert name in self.approvers - {REQUESTER}, "settled by somebody who may not approve"
-            assert self.policy.rules is not NEVER, "settled though nobody may approve it"
+            assert self.policy.rules is not DENY_ALL_RULES, "settled though nobody may approve it"
         self.check_outcome(decision)
 
     def reconcile(self) -> None:
         if self.state is ChangeState.UNKNOWN and not self.host.running:  # it needs the host's lock
-            result = ChangeOutcome(ChangeState.DONE, "4096", READ) if self.host.ran else self.not_applied()
+            result = ChangeOutcome(ChangeState.DONE, "4096", READBACK) if self.host.ran else self.not_applied()
             decision = self.decide(lambda record: approval.resolve_unknown(record, result, self.now))
             self.check_outcome(decision)
 
@@ -460,12 +462,12 @@ class Lifecycle(RuleBasedStateMachine):
     async def verify_audit_log(self) -> None:
         entries = [entry async for entry in self.store.entries()]
         if isinstance(self.store, Store):
-            checked = await self.store.verify()
-            assert checked.verdict is LogState.OK, checked.reason
+            verification = await self.store.verify()
+            assert verification.verdict is LogState.OK, verification.reason
         else:
             assert verify_log(entries).verdict is not LogState.TAMPERED
-        moves = [entry.event() for entry in entries if entry.event().data.get("from")]
-        assert [event.data["from"] for event in moves[1:]] == [event.data["state"] for event in moves[:-1]]
+        transitions = [entry.event() for entry in entries if entry.event().data.get("from")]
+        assert [event.data["from"] for event in transitions[1:]] == [event.data["state"] for event in transitions[:-1]]
 
     def close(self) -> None:
         if isinstance(self.store, Store):
@@ -475,7 +477,7 @@ class Lifecycle(RuleBasedStateMachine):
             shutil.rmtree(self.directory)
 
 
-def approval_event() -> Any:
+def make_proposal_event() -> Any:
     decision: Any = approval.create_proposal(
         build_change(Risk.HIGH, requester=REQUESTER, expires=format_timestamp(START + timedelta(seconds=900))),
         make_conditions(),

@@ -7,7 +7,7 @@ import pytest
 from bot import actions
 from bot.core.change.action_help import describe_action
 from bot.core.change.change_request import DirectChangeRequest, parse_change_request
-from tests.actions.test_actions import FILES, read_case
+from tests.actions.test_actions import CASE_FILES, read_case
 
 CATALOG = actions.catalog()
 
@@ -16,10 +16,10 @@ CATALOG = actions.catalog()
 def test_action_help_matches_its_parameters_risks_and_rollback(name: str) -> None:
     action_help = describe_action(CATALOG[name])
     assert all(parameter.about and parameter.takes for parameter in action_help.parameters)
-    typed = dict(word.split("=", 1) for word in action_help.example)
-    assert {parameter.name for parameter in action_help.parameters if parameter.required} <= typed.keys()
-    parse_change_request(CATALOG, DirectChangeRequest("node-3", name, typed, "to try it"))
-    plans = [case["plan"] for file in FILES if file.parent.name == name and "plan" in (case := read_case(file))]
+    example_params = dict(word.split("=", 1) for word in action_help.example)
+    assert {parameter.name for parameter in action_help.parameters if parameter.required} <= example_params.keys()
+    parse_change_request(CATALOG, DirectChangeRequest("node-3", name, example_params, "to try it"))
+    plans = [case["plan"] for file in CASE_FILES if file.parent.name == name and "plan" in (case := read_case(file))]
     risks = {plan["risk"] for plan in plans if "risk" in plan}
     assert risks <= set(re.findall(r"low|medium|high", action_help.risk)), "a plan has a risk that people are not told"
     if any(plan.get("inverse") for plan in plans):

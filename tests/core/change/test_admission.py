@@ -21,11 +21,11 @@ from tests.fakes.approval import (
 from tests.fakes.clock import START
 
 LATER = START + timedelta(minutes=5)
-MOVED = make_plan().model_copy(
+DRIFTED_PLAN = make_plan().model_copy(
     update={"precondition": (HostCheck(about="somaxconn", argv=("sysctl", "-n", "net.core.somaxconn"), expect="512"),)}
 )
-WORDS = make_plan().model_copy(update={"summary": "the same in other words", "title": "raise the queue limit"})
-OTHER = {"with": {"key": "net.core.somaxconn", "value": "8192"}}
+REWORDED_PLAN = make_plan().model_copy(update={"summary": "the same in other words", "title": "raise the queue limit"})
+OTHER_VALUE = {"with": {"key": "net.core.somaxconn", "value": "8192"}}
 
 
 def approve(record: ChangeRecord) -> ChangeRecord:
@@ -34,40 +34,40 @@ def approve(record: ChangeRecord) -> ChangeRecord:
     return decision.record
 
 
-def admit(*known: ChangeRecord, minutes: int = 5, offered: Any = (), **fields: Any) -> Admission:
+def admit(*open_records: ChangeRecord, minutes: int = 5, offered: Any = (), **fields: Any) -> Admission:
     """Bob proposes a fix some minutes after the others."""
     now = START + timedelta(minutes=minutes)
-    made = build_change(id="c0ffee02", now=now, requester="bob", **fields)
-    decision = approval.create_proposal(made, make_conditions(now), requester=f"slack:{BOB}", run="r2")
+    change = build_change(id="c0ffee02", now=now, requester="bob", **fields)
+    decision = approval.create_proposal(change, make_conditions(now), requester=f"slack:{BOB}", run="r2")
     assert isinstance(decision, Transitioned), decision
-    return approval.admit_proposal(decision, known, now, offered=offered)
+    return approval.admit_proposal(decision, open_records, now, offered=offered)
 
 
-STAYS: Mapping[str, dict[str, Any]] = {
+DUPLICATE_CASES: Mapping[str, dict[str, Any]] = {
     "the same fix": {},
-    "the same work in other words": {"plan": WORDS},
+    "the same work in other words": {"plan": REWORDED_PLAN},
     "another next step": {"playbook_revision": "r2"},
 }
 
 
-@pytest.mark.parametrize("fields", STAYS.values(), ids=STAYS.keys())
+@pytest.mark.parametrize("fields", DUPLICATE_CASES.values(), ids=DUPLICATE_CASES.keys())
 def test_duplicate_request_joins_the_open_proposal(fields: dict[str, Any]) -> None:
     first = make_pending_record()
     admission = admit(first, **fields)
     assert (admission.record.change, admission.record.later_runs) == (first.change, ("r2",))
     assert admission.record.change.requester == "dave", "who asks again may still approve it"
-    events = [event for move in admission.transitions for event in move.events]
+    events = [event for transition in admission.transitions for event in transition.events]
     assert [(event.kind, event.actor, event.data["run"]) for event in events] == [
         ("ChangeAskedAgain", f"slack:{BOB}", "r2")
     ]
     assert not admit(admission.record, **fields).transitions, "the same run asks once"
 
 
-REPLACED: Mapping[str, tuple[dict[str, Any], str]] = {
-    "the host has another value": ({"plan": MOVED}, "the host has changed"),
+REPLACEMENT_CASES: Mapping[str, tuple[dict[str, Any], str]] = {
+    "the host has another value": ({"plan": DRIFTED_PLAN}, "the host has changed"),
     "another host answers": ({"host_key": "SHA256:other"}, "the host has changed"),
     "the fault offers another value now": (
-        {**OTHER, "offered": [("sysctl.set", OTHER["with"])]},
+        {**OTHER_VALUE, "offered": [("sysctl.set", OTHER_VALUE["with"])]},
         "the host has changed",
     ),
     "another fault": ({"fingerprint": "f2"}, "it was for another finding"),
@@ -75,43 +75,51 @@ REPLACED: Mapping[str, tuple[dict[str, Any], str]] = {
 }
 
 
-@pytest.mark.parametrize(("fields", "reason"), REPLACED.values(), ids=REPLACED.keys())
+@pytest.mark.parametrize(("fields", "reason"), REPLACEMENT_CASES.values(), ids=REPLACEMENT_CASES.keys())
 def test_new_proposal_replaces_an_outdated_one(fields: dict[str, Any], reason: str) -> None:
     admission = admit(make_pending_record(), **fields)
     assert admission.record.change.id == "c0ffee02"
     old, new = admission.transitions
     assert (old.record.state, old.record.replaced_by) == (ChangeState.REPLACED, "c0ffee02")
     assert old.record.reason.startswith(f"replaced by change c0ffee02: {reason}")
-    assert [event.kind for move in (old, new) for event in move.events] == ["ChangeReplaced", "ChangeProposed"]
-    late = approval.approve_change(old.record, make_slack_account(ALICE), make_conditions(LATER))
-    assert isinstance(late, Declined)
-    assert "replaced by change c0ffee02" in late.reason
+    assert [event.kind for transition in (old, new) for event in transition.events] == [
+        "ChangeReplaced",
+        "ChangeProposed",
+    ]
+    late_vote = approval.approve_change(old.record, make_slack_account(ALICE), make_conditions(LATER))
+    assert isinstance(late_vote, Declined)
+    assert "replaced by change c0ffee02" in late_vote.reason
 
 
-APART: Mapping[str, tuple[ChangeRecord, dict[str, Any]]] = {
+UNRELATED_CASES: Mapping[str, tuple[ChangeRecord, dict[str, Any]]] = {
     "another setting": (
         make_pending_record(build_change(**{"with": {"key": "net.core.rmem_max", "value": "4096"}})),
         {},
     ),
     "another value that the fault offers, too": (
-        make_pending_record(build_change(**OTHER)),
-        {"offered": [("sysctl.set", OTHER["with"]), ("sysctl.set", {"key": "net.core.somaxconn", "value": "4096"})]},
+        make_pending_record(build_change(**OTHER_VALUE)),
+        {
+            "offered": [
+                ("sysctl.set", OTHER_VALUE["with"]),
+                ("sysctl.set", {"key": "net.core.somaxconn", "value": "4096"}),
+            ]
+        },
     ),
     "the revert of an earlier change": (make_pending_record(build_change(reverts="c0ffee00")), {}),
     "one that has expired": (make_pending_record(), {"minutes": 30}),
-    "an approved one that cannot run any more": (approve(make_pending_record()), {"plan": MOVED}),
+    "an approved one that cannot run any more": (approve(make_pending_record()), {"plan": DRIFTED_PLAN}),
 }
 
 
-@pytest.mark.parametrize(("other", "fields"), APART.values(), ids=APART.keys())
+@pytest.mark.parametrize(("other", "fields"), UNRELATED_CASES.values(), ids=UNRELATED_CASES.keys())
 def test_unrelated_or_closed_proposals_are_not_replaced(other: ChangeRecord, fields: dict[str, Any]) -> None:
     admission = admit(other, **fields)
-    assert [move.record.change.id for move in admission.transitions] == ["c0ffee02"]
+    assert [transition.record.change.id for transition in admission.transitions] == ["c0ffee02"]
 
 
 def test_proposal_with_votes_is_not_replaced() -> None:
-    voted = make_pending_record().model_copy(update={"votes": approve(make_pending_record()).votes})
-    assert admit(voted, fingerprint="f2", minutes=25).record.change == voted.change
+    voted_record = make_pending_record().model_copy(update={"votes": approve(make_pending_record()).votes})
+    assert admit(voted_record, fingerprint="f2", minutes=25).record.change == voted_record.change
     assert admit(approve(make_pending_record()), fingerprint="f2").record.state is ChangeState.APPROVED
 
 
@@ -123,13 +131,13 @@ def test_a_later_step_is_not_replaced_while_it_can_run() -> None:
 
 def test_legacy_duplicate_with_votes_wins_over_the_one_without() -> None:
     """An earlier release proposed the same again for each person who asked."""
-    twin = make_pending_record(build_change(id="c0ffee00"))
-    voted = make_pending_record().model_copy(update={"votes": approve(make_pending_record()).votes})
-    admission = admit(twin, voted)
-    assert admission.record.change == voted.change
+    duplicate = make_pending_record(build_change(id="c0ffee00"))
+    voted_record = make_pending_record().model_copy(update={"votes": approve(make_pending_record()).votes})
+    admission = admit(duplicate, voted_record)
+    assert admission.record.change == voted_record.change
     assert admission.transitions[0].record.reason == "replaced by change c0ffee01: it was proposed twice"
 
 
-def test_asking_twice_for_the_same_revert_is_one_proposal() -> None:
+def test_repeated_rollback_request_reuses_the_proposal() -> None:
     first = make_pending_record(build_change(reverts="c0ffee00"))
     assert admit(first, reverts="c0ffee00").record.change == first.change

@@ -51,10 +51,10 @@ from tests.fakes.clock import START
 
 LATER = START + timedelta(seconds=10)
 DEADLINE = START + timedelta(seconds=60)
-OVER = START + timedelta(hours=1)
-READ = (("net.core.somaxconn", "4096"),)
-DONE = ChangeOutcome(ChangeState.DONE, "net.core.somaxconn is 4096", READ)
-FRESH = {account.actor.key: account for account in map(make_slack_account, (ALICE, BOB, CAROL, DAVE))}
+AFTER_EXPIRY = START + timedelta(hours=1)
+READBACK = (("net.core.somaxconn", "4096"),)
+DONE = ChangeOutcome(ChangeState.DONE, "net.core.somaxconn is 4096", READBACK)
+CURRENT_ACCOUNTS = {account.actor.key: account for account in map(make_slack_account, (ALICE, BOB, CAROL, DAVE))}
 
 
 def expect_transition(decision: Decision) -> ChangeRecord:
@@ -82,7 +82,9 @@ def make_approved(record: ChangeRecord | None = None, *people: AccountStatus) ->
 
 
 def make_claimed(record: ChangeRecord | None = None) -> ChangeRecord:
-    return expect_transition(approval.claim_change(record or make_approved(), FRESH, make_conditions(), owner="one"))
+    return expect_transition(
+        approval.claim_change(record or make_approved(), CURRENT_ACCOUNTS, make_conditions(), owner="one")
+    )
 
 
 def make_sent(record: ChangeRecord | None = None) -> ChangeRecord:
@@ -92,7 +94,7 @@ def make_sent(record: ChangeRecord | None = None) -> ChangeRecord:
 
 def make_settled(state: ChangeState) -> ChangeRecord:
     return expect_transition(
-        approval.settle_change(make_sent(), ChangeOutcome(state, "so it came", READ), LATER, fence=1)
+        approval.settle_change(make_sent(), ChangeOutcome(state, "so it came", READBACK), LATER, fence=1)
     )
 
 
@@ -101,30 +103,32 @@ def event_data(decision: Decision) -> dict[str, Any]:
     return dict(event.data)
 
 
-AGAIN = make_pending_record(build_change(id="c0ffee02"))
-IN: dict[ChangeState, Callable[[], ChangeRecord]] = {
+REPLACEMENT = make_pending_record(build_change(id="c0ffee02"))
+RECORD_IN_STATE: dict[ChangeState, Callable[[], ChangeRecord]] = {
     ChangeState.PENDING: make_pending_record,
     ChangeState.APPROVED: make_approved,
     ChangeState.DENIED: lambda: expect_transition(
         approval.deny_change(make_pending_record(), make_slack_account(BOB), "no", make_conditions())
     ),
-    ChangeState.EXPIRED: lambda: expect_transition(approval.expire_change(make_pending_record(), OVER)),
+    ChangeState.EXPIRED: lambda: expect_transition(approval.expire_change(make_pending_record(), AFTER_EXPIRY)),
     ChangeState.REPLACED: lambda: expect_transition(
-        approval.replace_change(make_pending_record(), AGAIN, "the host has changed", LATER)
+        approval.replace_change(make_pending_record(), REPLACEMENT, "the host has changed", LATER)
     ),
     ChangeState.CLAIMED: make_claimed,
     ChangeState.INTENT: make_sent,
-    ChangeState.UNKNOWN: lambda: expect_transition(approval.end_expired_claim(make_sent(), OVER)),
+    ChangeState.UNKNOWN: lambda: expect_transition(approval.end_expired_claim(make_sent(), AFTER_EXPIRY)),
     **{
         state: lambda state=state: make_settled(state)
         for state in (ChangeState.DONE, ChangeState.FAILED, ChangeState.STALE, ChangeState.REVERTED)
     },
 }
-DO: dict[ChangeTransition, Callable[[ChangeRecord], Decision]] = {
+APPLY_TRANSITION: dict[ChangeTransition, Callable[[ChangeRecord], Decision]] = {
     ChangeTransition.REQUEST_AGAIN: lambda record: approval.record_repeated_request(
         record, f"slack:{BOB}", "r2", LATER
     ),
-    ChangeTransition.REPLACE: lambda record: approval.replace_change(record, AGAIN, "the host has changed", LATER),
+    ChangeTransition.REPLACE: lambda record: approval.replace_change(
+        record, REPLACEMENT, "the host has changed", LATER
+    ),
     ChangeTransition.APPROVE: lambda record: approval.approve_change(
         record, make_slack_account(CAROL), make_conditions()
     ),
@@ -132,22 +136,24 @@ DO: dict[ChangeTransition, Callable[[ChangeRecord], Decision]] = {
         record, make_slack_account(CAROL), "no", make_conditions()
     ),
     ChangeTransition.REVOKE: lambda record: approval.revoke_vote(record, make_slack_account(ALICE), make_conditions()),
-    ChangeTransition.EXPIRE: lambda record: approval.expire_change(record, OVER),
-    ChangeTransition.CLAIM: lambda record: approval.claim_change(record, FRESH, make_conditions(), owner="two"),
+    ChangeTransition.EXPIRE: lambda record: approval.expire_change(record, AFTER_EXPIRY),
+    ChangeTransition.CLAIM: lambda record: approval.claim_change(
+        record, CURRENT_ACCOUNTS, make_conditions(), owner="two"
+    ),
     ChangeTransition.RELEASE: lambda record: approval.release_claim(
         record, LATER, fence=record.fence, reason="unreachable"
     ),
-    ChangeTransition.EXPIRE_CLAIM: lambda record: approval.end_expired_claim(record, OVER),
+    ChangeTransition.EXPIRE_CLAIM: lambda record: approval.end_expired_claim(record, AFTER_EXPIRY),
     ChangeTransition.INTENT: lambda record: approval.record_intent(
         record, make_conditions(), fence=record.fence, deadline=DEADLINE
     ),
     ChangeTransition.SETTLE: lambda record: approval.settle_change(record, DONE, LATER, fence=record.fence),
-    ChangeTransition.RESOLVE: lambda record: approval.resolve_unknown(record, DONE, OVER),
+    ChangeTransition.RESOLVE: lambda record: approval.resolve_unknown(record, DONE, AFTER_EXPIRY),
     ChangeTransition.STILL_UNKNOWN: lambda record: approval.record_still_unknown(
         record, "the host does not answer", LATER
     ),
     ChangeTransition.SETTLE_MANUALLY: lambda record: approval.settle_manually(
-        record, make_slack_account(ALICE), ChangeState.DONE, "sysctl says 4096", make_conditions(now=OVER)
+        record, make_slack_account(ALICE), ChangeState.DONE, "sysctl says 4096", make_conditions(now=AFTER_EXPIRY)
     ),
     ChangeTransition.RECORD_EFFECT: lambda record: approval.record_effect(
         record, Effect.RESOLVED, "no new overflows", LATER
@@ -160,10 +166,10 @@ DO: dict[ChangeTransition, Callable[[ChangeRecord], Decision]] = {
 # --- the table -----------------------------------------------------------------------------------------------------
 
 
-@pytest.mark.parametrize(("state", "act"), list(product(ChangeState, DO)))
+@pytest.mark.parametrize(("state", "act"), list(product(ChangeState, APPLY_TRANSITION)))
 def test_transition_not_in_the_table_is_declined_without_effect(state: ChangeState, act: ChangeTransition) -> None:
-    record = IN[state]()
-    decision = DO[act](record)
+    record = RECORD_IN_STATE[state]()
+    decision = APPLY_TRANSITION[act](record)
     if (state, act) in TRANSITIONS and (state, act) != (ChangeState.PENDING, ChangeTransition.REVOKE):
         assert isinstance(decision, Transitioned), decision.reason
         assert decision.record.state in TRANSITIONS[state, act]
@@ -176,21 +182,27 @@ def test_transition_not_in_the_table_is_declined_without_effect(state: ChangeSta
 
 
 def test_only_exit_from_a_final_state_is_rollback_of_a_done_change() -> None:
-    ways = {(state, act) for (state, act), ends in TRANSITIONS.items() if state in FINAL_STATES and set(ends) - {state}}
-    assert ways == {(ChangeState.DONE, ChangeTransition.REVERT)}
+    exits = {
+        (state, act)
+        for (state, act), end_states in TRANSITIONS.items()
+        if state in FINAL_STATES and set(end_states) - {state}
+    }
+    assert exits == {(ChangeState.DONE, ChangeTransition.REVERT)}
 
 
 def test_every_state_can_reach_a_final_state() -> None:
     """I10: every change reaches a final state."""
-    finishing = set(FINAL_STATES)
+    terminating_states = set(FINAL_STATES)
     for _ in ChangeState:
-        finishing |= {start for (start, _), ends in TRANSITIONS.items() if start and finishing & set(ends)}
-    assert finishing == set(ChangeState)
+        terminating_states |= {
+            start for (start, _), end_states in TRANSITIONS.items() if start and terminating_states & set(end_states)
+        }
+    assert terminating_states == set(ChangeState)
 
 
 def test_every_state_has_a_reply_for_late_requests() -> None:
     assert set(INVALID_TRANSITION_MESSAGES) == set(ChangeState)
-    assert {act for _, act in TRANSITIONS} == {ChangeTransition.PROPOSE, *DO}
+    assert {act for _, act in TRANSITIONS} == {ChangeTransition.PROPOSE, *APPLY_TRANSITION}
 
 
 @pytest.mark.parametrize(
@@ -208,9 +220,9 @@ def test_every_state_has_a_reply_for_late_requests() -> None:
     ],
 )
 def test_late_vote_is_declined_with_the_outcome_of_the_change(state: ChangeState, expected: str) -> None:
-    assert expect_declined(DO[ChangeTransition.APPROVE](IN[state]())) == expected
+    assert expect_declined(APPLY_TRANSITION[ChangeTransition.APPROVE](RECORD_IN_STATE[state]())) == expected
     if (state, ChangeTransition.DENY) not in TRANSITIONS:
-        assert expect_declined(DO[ChangeTransition.DENY](IN[state]())) == expected
+        assert expect_declined(APPLY_TRANSITION[ChangeTransition.DENY](RECORD_IN_STATE[state]())) == expected
 
 
 # --- proposing -----------------------------------------------------------------------------------------------------
@@ -261,27 +273,31 @@ def test_a_high_risk_needs_two_people() -> None:
 
 
 def test_an_irreversible_change_of_low_risk_needs_two_people_as_well() -> None:
-    made = build_change(reversible=False, expires=format_timestamp(START + timedelta(seconds=900)))
+    change = build_change(reversible=False, expires=format_timestamp(START + timedelta(seconds=900)))
     assert (
         expect_transition(
-            approval.approve_change(make_pending_record(made), make_slack_account(ALICE), make_conditions())
+            approval.approve_change(make_pending_record(change), make_slack_account(ALICE), make_conditions())
         ).state
         is ChangeState.PENDING
     )
 
 
 def test_a_double_click_counts_once() -> None:
-    once = expect_transition(approval.approve_change(make_high_risk(), make_slack_account(ALICE), make_conditions()))
+    voted_once = expect_transition(
+        approval.approve_change(make_high_risk(), make_slack_account(ALICE), make_conditions())
+    )
     assert (
-        expect_declined(approval.approve_change(once, make_slack_account(ALICE), make_conditions()))
+        expect_declined(approval.approve_change(voted_once, make_slack_account(ALICE), make_conditions()))
         == "alice has already approved; 1 more needed"
     )
 
 
 def test_two_accounts_of_one_person_count_once() -> None:
-    once = expect_transition(approval.approve_change(make_high_risk(), make_slack_account(ALICE), make_conditions()))
+    voted_once = expect_transition(
+        approval.approve_change(make_high_risk(), make_slack_account(ALICE), make_conditions())
+    )
     assert (
-        expect_declined(approval.approve_change(once, make_terminal_account("alice"), make_conditions()))
+        expect_declined(approval.approve_change(voted_once, make_terminal_account("alice"), make_conditions()))
         == "alice has already approved; 1 more needed"
     )
 
@@ -299,7 +315,7 @@ def test_two_accounts_of_one_person_count_once() -> None:
     ],
 )
 @pytest.mark.parametrize("voter", [make_slack_account(ALICE), make_terminal_account("alice")])
-def test_nobody_approves_their_own_change_whichever_account_they_asked_from(
+def test_self_approval_is_refused_from_any_account_of_the_requester(
     requester: str, asker: str, voter: AccountStatus
 ) -> None:
     record = make_pending_record(build_change(requester=requester), requester=asker)
@@ -307,10 +323,10 @@ def test_nobody_approves_their_own_change_whichever_account_they_asked_from(
     assert isinstance(decision, Declined)
     assert decision.kind is Refusal.OWN_CHANGE
     message = decision.reason
-    who = message.split(": ", 1)[1].split(" (", maxsplit=1)[0].split(", ")
-    assert "bob" in who
-    assert "alice" not in who
-    assert len(who) == len(set(who))
+    approver_names = message.split(": ", 1)[1].split(" (", maxsplit=1)[0].split(", ")
+    assert "bob" in approver_names
+    assert "alice" not in approver_names
+    assert len(approver_names) == len(set(approver_names))
 
 
 @pytest.mark.parametrize(
@@ -331,9 +347,11 @@ def test_self_approval_is_limited_by_the_policy_and_is_flagged(
 ) -> None:
     policy = replace(POLICY, self_approval=limit)
     expires = format_timestamp(START + timedelta(seconds=900))
-    made = build_change(risk, reversible=reversible, requester="alice", expires=expires)
+    change = build_change(risk, reversible=reversible, requester="alice", expires=expires)
     decision = approval.approve_change(
-        make_pending_record(made, requester=f"slack:{ALICE}"), make_slack_account(ALICE), make_conditions(policy=policy)
+        make_pending_record(change, requester=f"slack:{ALICE}"),
+        make_slack_account(ALICE),
+        make_conditions(policy=policy),
     )
     assert isinstance(decision, Transitioned) is allowed
     if allowed:
@@ -366,10 +384,17 @@ def test_self_approval_counts_as_a_single_vote() -> None:
     )
 
 
-FAULTS = ["deactivated", "a guest of one channel", "a guest", "of another workspace", "a bot", "the look-up failed"]
+INELIGIBLE_REASONS = [
+    "deactivated",
+    "a guest of one channel",
+    "a guest",
+    "of another workspace",
+    "a bot",
+    "the look-up failed",
+]
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", INELIGIBLE_REASONS)
 @pytest.mark.parametrize(
     "act", [approval.approve_change, lambda record, who, at: approval.deny_change(record, who, "no", at)]
 )
@@ -393,14 +418,14 @@ def test_ineligible_account_cannot_vote(
 def test_non_approver_can_neither_approve_nor_deny(who: AccountStatus) -> None:
     record = make_pending_record(requester="schedule:nightly")
     assert expect_declined(approval.approve_change(record, who, make_conditions()))
-    made = make_pending_record(build_change(requester="schedule:nightly"), requester="schedule:nightly")
-    assert expect_declined(approval.deny_change(made, who, "no", make_conditions()))
+    scheduled_record = make_pending_record(build_change(requester="schedule:nightly"), requester="schedule:nightly")
+    assert expect_declined(approval.deny_change(scheduled_record, who, "no", make_conditions()))
 
 
 def test_without_any_approver_nothing_is_ever_claimed() -> None:
     """Every way to empty the approvers' list: then no vote counts, neither at the click nor at the claim."""
     low = frozenset({Risk.LOW})
-    empties = [
+    empty_policies = [
         Policy(),
         replace(POLICY, rules=()),
         replace(POLICY, people={}),
@@ -411,12 +436,12 @@ def test_without_any_approver_nothing_is_ever_claimed() -> None:
         replace(POLICY, rules=(PolicyRule("all", low, RuleApproval(1, (), 60)),)),
         replace(POLICY, rules=(PolicyRule("node-4", low, RuleApproval(1, ("net-oncall",), 1800)),)),
     ]
-    for policy in empties:
-        for who in FRESH.values():
+    for policy in empty_policies:
+        for account in CURRENT_ACCOUNTS.values():
             assert isinstance(
-                approval.approve_change(make_pending_record(), who, make_conditions(policy=policy)), Declined
+                approval.approve_change(make_pending_record(), account, make_conditions(policy=policy)), Declined
             )
-        decision = approval.claim_change(make_approved(), FRESH, make_conditions(policy=policy), owner="one")
+        decision = approval.claim_change(make_approved(), CURRENT_ACCOUNTS, make_conditions(policy=policy), owner="one")
         assert decision.record.state is not ChangeState.CLAIMED
 
 
@@ -424,14 +449,14 @@ def test_unlisted_requester_is_allowed_unless_the_policy_forbids_it() -> None:
     record = make_pending_record(build_change(requester="terminal:root"), requester="terminal:root")
     decision = approval.approve_change(record, make_slack_account(ALICE), make_conditions())
     assert decision.events[0].data["unknown_requester"] == "terminal:root"
-    strict = replace(POLICY, allow_unknown_requesters=False)
+    strict_policy = replace(POLICY, allow_unknown_requesters=False)
     assert "terminal:root requested it but is not" in expect_declined(
-        approval.approve_change(record, make_slack_account(ALICE), make_conditions(policy=strict))
+        approval.approve_change(record, make_slack_account(ALICE), make_conditions(policy=strict_policy))
     )
     scheduled = make_pending_record(build_change(requester="schedule:nightly"), requester="schedule:nightly")
     assert (
         expect_transition(
-            approval.approve_change(scheduled, make_slack_account(ALICE), make_conditions(policy=strict))
+            approval.approve_change(scheduled, make_slack_account(ALICE), make_conditions(policy=strict_policy))
         ).state
         is ChangeState.APPROVED
     )
@@ -439,23 +464,31 @@ def test_unlisted_requester_is_allowed_unless_the_policy_forbids_it() -> None:
 
 @pytest.mark.parametrize(("listed", "allowed"), [((), False), (("net.core.*",), False), (("net.ipv4.tcp_*",), True)])
 def test_a_sysctl_without_a_safe_range_must_be_listed_in_the_policy(listed: tuple[str, ...], allowed: bool) -> None:
-    usual = build_change()
-    other = usual.model_copy(update={"plan": usual.plan.model_copy(update={"other_sysctl": "net.ipv4.tcp_retries2"})})
+    base_change = build_change()
+    other = base_change.model_copy(
+        update={"plan": base_change.plan.model_copy(update={"other_sysctl": "net.ipv4.tcp_retries2"})}
+    )
     conditions = make_conditions(policy=replace(POLICY, other_sysctls=listed))
-    asked = approval.required_approval(other, conditions)
-    assert asked == approval.required_approval(usual, conditions) if allowed else "`other_sysctls`" in asked.reason
+    requirement = approval.required_approval(other, conditions)
+    assert (
+        requirement == approval.required_approval(base_change, conditions)
+        if allowed
+        else "`other_sysctls`" in requirement.reason
+    )
 
 
-def test_a_vote_after_the_time_is_over_expires_the_change() -> None:
-    ends = parse_timestamp(make_pending_record().change.expires)
-    last = ends - timedelta(seconds=1)
+def test_vote_after_the_expiry_time_expires_the_change() -> None:
+    expiry = parse_timestamp(make_pending_record().change.expires)
+    last_valid_time = expiry - timedelta(seconds=1)
     assert (
         expect_transition(
-            approval.approve_change(make_pending_record(), make_slack_account(ALICE), make_conditions(now=last))
+            approval.approve_change(
+                make_pending_record(), make_slack_account(ALICE), make_conditions(now=last_valid_time)
+            )
         ).state
         is ChangeState.APPROVED
     )
-    decision = approval.approve_change(make_pending_record(), make_slack_account(ALICE), make_conditions(now=ends))
+    decision = approval.approve_change(make_pending_record(), make_slack_account(ALICE), make_conditions(now=expiry))
     assert expect_transition(decision).state is ChangeState.EXPIRED
     assert decision.events[0].actor == f"slack:{ALICE}"
 
@@ -468,11 +501,11 @@ def test_change_with_a_mismatched_hash_is_refused() -> None:
     )
     swapped = make_approved().model_copy(update={"change": build_change(nonce="other")})
     assert phrases.HASH_MISMATCH in expect_declined(
-        approval.claim_change(swapped, FRESH, make_conditions(), owner="one")
+        approval.claim_change(swapped, CURRENT_ACCOUNTS, make_conditions(), owner="one")
     )
-    late = make_claimed().model_copy(update={"change": build_change(nonce="other")})
+    swapped_after_claim = make_claimed().model_copy(update={"change": build_change(nonce="other")})
     assert phrases.HASH_MISMATCH in expect_declined(
-        approval.record_intent(late, make_conditions(), fence=1, deadline=DEADLINE)
+        approval.record_intent(swapped_after_claim, make_conditions(), fence=1, deadline=DEADLINE)
     )
 
 
@@ -504,7 +537,7 @@ def test_requester_can_withdraw_without_being_an_approver() -> None:
     assert (record.denied_by, record.reason) == ("dave", "denied by dave")
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", INELIGIBLE_REASONS)
 def test_a_requester_who_is_no_longer_a_full_member_cannot_withdraw(fault: str) -> None:
     assert fault in expect_declined(
         approval.deny_change(
@@ -526,9 +559,9 @@ def test_vote_can_be_revoked_from_any_account_of_the_voter_until_the_claim() -> 
 
 
 def test_change_does_not_expire_before_its_expiry_time() -> None:
-    ends = parse_timestamp(make_pending_record().change.expires)
-    assert expect_declined(approval.expire_change(make_pending_record(), ends - timedelta(seconds=1)))
-    assert expect_transition(approval.expire_change(make_approved(), ends)).state is ChangeState.EXPIRED
+    expiry = parse_timestamp(make_pending_record().change.expires)
+    assert expect_declined(approval.expire_change(make_pending_record(), expiry - timedelta(seconds=1)))
+    assert expect_transition(approval.expire_change(make_approved(), expiry)).state is ChangeState.EXPIRED
 
 
 # --- claiming: everything is checked again -------------------------------------------------------------------------
@@ -549,20 +582,22 @@ def test_a_claim_carries_a_new_fence_an_owner_and_a_lease() -> None:
     [({}, "09:01:15"), ({"takes": 67}, "09:02:22"), ({"takes": 600}, "09:11:15"), ({"step_limit": 180}, "09:04:15")],
 )
 def test_claim_lease_covers_the_plan_duration_plus_a_margin(asks: dict[str, int], until: str) -> None:
-    ready = make_approved()
-    slow = ready.change.model_copy(update={"plan": ready.change.plan.model_copy(update=asks)})
-    kept = ready.model_copy(update={"change": slow, "digest": slow.digest})
-    record = expect_transition(approval.claim_change(kept, FRESH, make_conditions(), owner="one"))
+    approved_record = make_approved()
+    slow = approved_record.change.model_copy(update={"plan": approved_record.change.plan.model_copy(update=asks)})
+    updated_record = approved_record.model_copy(update={"change": slow, "digest": slow.digest})
+    record = expect_transition(approval.claim_change(updated_record, CURRENT_ACCOUNTS, make_conditions(), owner="one"))
     assert record.lease == f"2030-05-13T{until}Z"
 
 
 @pytest.mark.parametrize(("rests", "seconds"), [(0, 0), (60, 59), (60, 60), (60, 61), (600, 0)])
 def test_claim_is_declined_during_the_waiting_period_of_the_plan(rests: int, seconds: int) -> None:
-    ready = make_approved()
-    calm = ready.change.model_copy(update={"plan": ready.change.plan.model_copy(update={"rests": rests})})
-    kept = ready.model_copy(update={"change": calm, "digest": calm.digest})
-    now = parse_timestamp(calm.created) + timedelta(seconds=seconds)
-    decision = approval.claim_change(kept, FRESH, replace(make_conditions(), now=now), owner="one")
+    approved_record = make_approved()
+    delayed_change = approved_record.change.model_copy(
+        update={"plan": approved_record.change.plan.model_copy(update={"rests": rests})}
+    )
+    updated_record = approved_record.model_copy(update={"change": delayed_change, "digest": delayed_change.digest})
+    now = parse_timestamp(delayed_change.created) + timedelta(seconds=seconds)
+    decision = approval.claim_change(updated_record, CURRENT_ACCOUNTS, replace(make_conditions(), now=now), owner="one")
     if seconds >= rests:
         assert expect_transition(decision).state is ChangeState.CLAIMED
     else:
@@ -573,8 +608,8 @@ def test_claim_is_declined_during_the_waiting_period_of_the_plan(rests: int, sec
 def test_unset_waiting_period_is_omitted_from_the_hashed_form() -> None:
     change = make_approved().change
     assert b"rests" not in change.canonical_json()
-    rested = change.model_copy(update={"plan": change.plan.model_copy(update={"rests": 60})})
-    assert b'"rests":60' in rested.canonical_json()
+    delayed_change = change.model_copy(update={"plan": change.plan.model_copy(update={"rests": 60})})
+    assert b'"rests":60' in delayed_change.canonical_json()
 
 
 @pytest.mark.parametrize(
@@ -585,9 +620,7 @@ def test_unset_waiting_period_is_omitted_from_the_hashed_form() -> None:
         ({f"slack:{ALICE}": make_slack_account(BOB)}, "alice could not be looked up"),
     ],
 )
-def test_a_vote_whose_owner_may_no_longer_decide_is_dropped_at_the_claim(
-    accounts: dict[str, AccountStatus], expected: str
-) -> None:
+def test_claim_drops_the_vote_of_an_ineligible_voter(accounts: dict[str, AccountStatus], expected: str) -> None:
     decision = approval.claim_change(make_approved(), accounts, make_conditions(), owner="one")
     record = expect_transition(decision)
     assert (record.state, record.votes) == (ChangeState.PENDING, ())
@@ -597,21 +630,21 @@ def test_a_vote_whose_owner_may_no_longer_decide_is_dropped_at_the_claim(
 
 def test_claim_drops_an_invalid_vote_and_keeps_the_valid_one() -> None:
     record = make_approved(make_high_risk(), make_slack_account(ALICE), make_slack_account(BOB))
-    gone = {**FRESH, f"slack:{BOB}": make_slack_account(BOB, ineligible_reason="deactivated")}
-    after = expect_transition(approval.claim_change(record, gone, make_conditions(), owner="one"))
-    assert (after.state, [vote.person for vote in after.votes]) == (ChangeState.PENDING, ["alice"])
+    accounts = {**CURRENT_ACCOUNTS, f"slack:{BOB}": make_slack_account(BOB, ineligible_reason="deactivated")}
+    updated_record = expect_transition(approval.claim_change(record, accounts, make_conditions(), owner="one"))
+    assert (updated_record.state, [vote.person for vote in updated_record.votes]) == (ChangeState.PENDING, ["alice"])
     assert (
-        expect_transition(approval.approve_change(after, make_slack_account(CAROL), make_conditions())).state
+        expect_transition(approval.approve_change(updated_record, make_slack_account(CAROL), make_conditions())).state
         is ChangeState.APPROVED
     )
 
 
-def policies() -> dict[str, Policy]:
+def stricter_policies() -> dict[str, Policy]:
     """Policies that became stricter after the votes."""
     low = frozenset({Risk.LOW})
-    both = ApproverGroup(("bob", "carol"))
+    bob_and_carol = ApproverGroup(("bob", "carol"))
     return {
-        "the voter left the group": replace(POLICY, groups={"net-oncall": both}),
+        "the voter left the group": replace(POLICY, groups={"net-oncall": bob_and_carol}),
         "the voter is nobody any more": replace(POLICY, people={**POLICY.people, "alice": frozenset()}),
         "the voter turns out to be the requester": replace(
             POLICY,
@@ -620,7 +653,7 @@ def policies() -> dict[str, Policy]:
         "two are needed now": replace(POLICY, rules=(PolicyRule("all", low, RuleApproval(2, ("net-oncall",), 1800)),)),
         "another group is asked now": replace(
             POLICY,
-            groups={**POLICY.groups, "leads": both},
+            groups={**POLICY.groups, "leads": bob_and_carol},
             rules=(PolicyRule("all", low, RuleApproval(1, ("leads",), 1800)),),
         ),
         "the rule is gone": replace(POLICY, rules=()),
@@ -630,19 +663,19 @@ def policies() -> dict[str, Policy]:
     }
 
 
-@pytest.mark.parametrize("name", policies())
+@pytest.mark.parametrize("name", stricter_policies())
 def test_policy_tightened_after_approval_blocks_the_claim(name: str) -> None:
-    at = make_conditions(now=LATER, policy=policies()[name])
-    decision = approval.claim_change(make_approved(), FRESH, at, owner="one")
+    conditions = make_conditions(now=LATER, policy=stricter_policies()[name])
+    decision = approval.claim_change(make_approved(), CURRENT_ACCOUNTS, conditions, owner="one")
     assert decision.record.state in {ChangeState.APPROVED, ChangeState.PENDING}
     assert decision.events
 
 
-@pytest.mark.parametrize("name", policies())
+@pytest.mark.parametrize("name", stricter_policies())
 def test_policy_tightened_after_the_claim_blocks_the_intent(name: str) -> None:
-    at = make_conditions(now=LATER, policy=policies()[name])
-    claim = approval.claim_change(make_approved(), FRESH, at, owner="one")
-    intent = approval.record_intent(make_claimed(), at, fence=1, deadline=DEADLINE, accounts=FRESH)
+    conditions = make_conditions(now=LATER, policy=stricter_policies()[name])
+    claim = approval.claim_change(make_approved(), CURRENT_ACCOUNTS, conditions, owner="one")
+    intent = approval.record_intent(make_claimed(), conditions, fence=1, deadline=DEADLINE, accounts=CURRENT_ACCOUNTS)
     assert type(intent) is type(claim)
     assert intent.record.reason == claim.record.reason or isinstance(intent, Declined)
     assert intent.record.state in {ChangeState.CLAIMED, ChangeState.PENDING}
@@ -652,8 +685,8 @@ def test_policy_tightened_after_the_claim_blocks_the_intent(name: str) -> None:
 
 
 def test_a_voter_who_left_after_the_claim_no_longer_counts_at_the_intent() -> None:
-    gone = {**FRESH, f"slack:{ALICE}": make_slack_account(ALICE, ineligible_reason="deactivated")}
-    decision = approval.record_intent(make_claimed(), make_conditions(), fence=1, deadline=DEADLINE, accounts=gone)
+    accounts = {**CURRENT_ACCOUNTS, f"slack:{ALICE}": make_slack_account(ALICE, ineligible_reason="deactivated")}
+    decision = approval.record_intent(make_claimed(), make_conditions(), fence=1, deadline=DEADLINE, accounts=accounts)
     assert (expect_transition(decision).state, expect_transition(decision).votes) == (ChangeState.PENDING, ())
     assert [event.kind for event in decision.events] == ["VotesVoided"]
 
@@ -665,34 +698,49 @@ def test_two_votes_count_once_after_the_policy_assigns_both_accounts_to_one_pers
         "alice": frozenset({f"slack:{ALICE}", f"slack:{BOB}"}),
         "bob": frozenset({"terminal:bob"}),
     }
-    after = expect_transition(
-        approval.claim_change(record, FRESH, make_conditions(policy=replace(POLICY, people=people)), owner="one")
+    updated_record = expect_transition(
+        approval.claim_change(
+            record, CURRENT_ACCOUNTS, make_conditions(policy=replace(POLICY, people=people)), owner="one"
+        )
     )
-    assert (after.state, [vote.person for vote in after.votes]) == (ChangeState.PENDING, ["alice"])
+    assert (updated_record.state, [vote.person for vote in updated_record.votes]) == (ChangeState.PENDING, ["alice"])
 
 
 def test_looser_policy_does_not_lower_the_quorum_of_an_existing_change() -> None:
-    loose = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 900)),))
+    loose_policy = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 900)),))
     first = expect_transition(
-        approval.approve_change(make_high_risk(), make_slack_account(ALICE), make_conditions(policy=loose))
+        approval.approve_change(make_high_risk(), make_slack_account(ALICE), make_conditions(policy=loose_policy))
     )
     assert first.state is ChangeState.PENDING
 
 
 def test_a_looser_policy_does_not_make_up_for_a_vote_that_no_longer_counts() -> None:
-    loose = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 900)),))
+    loose_policy = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 900)),))
     record = make_approved(make_high_risk(), make_slack_account(ALICE), make_slack_account(BOB))
-    accounts = {**FRESH, make_slack_account(BOB).actor.key: make_slack_account(BOB, ineligible_reason="deactivated")}
-    after = expect_transition(approval.claim_change(record, accounts, make_conditions(policy=loose), owner="one"))
-    assert (after.state, after.people, [vote.person for vote in after.votes]) == (ChangeState.PENDING, 2, ["alice"])
+    accounts = {
+        **CURRENT_ACCOUNTS,
+        make_slack_account(BOB).actor.key: make_slack_account(BOB, ineligible_reason="deactivated"),
+    }
+    updated_record = expect_transition(
+        approval.claim_change(record, accounts, make_conditions(policy=loose_policy), owner="one")
+    )
+    assert (updated_record.state, updated_record.people, [vote.person for vote in updated_record.votes]) == (
+        ChangeState.PENDING,
+        2,
+        ["alice"],
+    )
 
 
 def test_claim_is_refused_after_expiry_or_during_a_halt() -> None:
     assert (
-        expect_transition(approval.claim_change(make_approved(), FRESH, make_conditions(now=OVER), owner="one")).state
+        expect_transition(
+            approval.claim_change(make_approved(), CURRENT_ACCOUNTS, make_conditions(now=AFTER_EXPIRY), owner="one")
+        ).state
         is ChangeState.EXPIRED
     )
-    decision = approval.claim_change(make_approved(), FRESH, make_conditions(halted="bad rollout (alice)"), owner="one")
+    decision = approval.claim_change(
+        make_approved(), CURRENT_ACCOUNTS, make_conditions(halted="bad rollout (alice)"), owner="one"
+    )
     assert expect_declined(decision) == "stopped by the kill switch: bad rollout (alice)"
     assert decision.record.state is ChangeState.APPROVED
 
@@ -703,31 +751,37 @@ def test_claim_is_refused_after_expiry_or_during_a_halt() -> None:
 def test_owner_with_a_stale_fence_cannot_write_the_intent() -> None:
     """A paused replica: its lease ended, another replica made a claim, and then the first continues."""
     first = make_claimed()
-    free = expect_transition(approval.end_expired_claim(first, START + timedelta(seconds=120)))
+    released_record = expect_transition(approval.end_expired_claim(first, START + timedelta(seconds=120)))
     second = expect_transition(
-        approval.claim_change(free, FRESH, make_conditions(now=START + timedelta(seconds=121)), owner="two")
+        approval.claim_change(
+            released_record, CURRENT_ACCOUNTS, make_conditions(now=START + timedelta(seconds=121)), owner="two"
+        )
     )
     assert second.fence == 2
     assert "another process has the claim" in expect_declined(
         approval.record_intent(second, make_conditions(), fence=1, deadline=DEADLINE)
     )
     assert "another process has the claim" in expect_declined(approval.release_claim(second, LATER, fence=1, reason=""))
-    sent_ = expect_transition(
+    sent_record = expect_transition(
         approval.record_intent(second, make_conditions(now=START + timedelta(seconds=122)), fence=2, deadline=DEADLINE)
     )
-    assert "another process has the claim" in expect_declined(approval.settle_change(sent_, DONE, LATER, fence=1))
+    assert "another process has the claim" in expect_declined(approval.settle_change(sent_record, DONE, LATER, fence=1))
 
 
 def test_no_intent_is_written_after_the_lease_the_expiry_or_the_kill_switch() -> None:
-    def at(now: datetime, halted: str = "") -> str:
+    def refusal_at(now: datetime, halted: str = "") -> str:
         return expect_declined(
             approval.record_intent(make_claimed(), make_conditions(now=now, halted=halted), fence=1, deadline=DEADLINE)
         )
 
-    assert at(START + timedelta(seconds=120)) == "the lease expired at 2030-05-13T09:01:15Z"
-    assert at(START, "bad rollout") == "stopped by the kill switch: bad rollout"
-    long = expect_transition(approval.claim_change(make_approved(), FRESH, make_conditions(), owner="one", lease=7200))
-    expired = expect_transition(approval.record_intent(long, make_conditions(now=OVER), fence=1, deadline=DEADLINE))
+    assert refusal_at(START + timedelta(seconds=120)) == "the lease expired at 2030-05-13T09:01:15Z"
+    assert refusal_at(START, "bad rollout") == "stopped by the kill switch: bad rollout"
+    long_claim = expect_transition(
+        approval.claim_change(make_approved(), CURRENT_ACCOUNTS, make_conditions(), owner="one", lease=7200)
+    )
+    expired = expect_transition(
+        approval.record_intent(long_claim, make_conditions(now=AFTER_EXPIRY), fence=1, deadline=DEADLINE)
+    )
     assert (expired.state, expired.owner, expired.lease) == (ChangeState.EXPIRED, None, None)
 
 
@@ -764,39 +818,41 @@ def test_a_lease_covers_the_limit_of_every_step_and_ends_on_time() -> None:
 
 
 def test_expired_claim_becomes_approved_before_the_intent_and_unknown_after() -> None:
-    before = expect_transition(approval.end_expired_claim(make_claimed(), OVER))
-    assert (before.state, before.owner, len(before.votes)) == (ChangeState.APPROVED, None, 1)
-    assert expect_transition(approval.end_expired_claim(make_sent(), OVER)).state is ChangeState.UNKNOWN
+    released_record = expect_transition(approval.end_expired_claim(make_claimed(), AFTER_EXPIRY))
+    assert (released_record.state, released_record.owner, len(released_record.votes)) == (ChangeState.APPROVED, None, 1)
+    assert expect_transition(approval.end_expired_claim(make_sent(), AFTER_EXPIRY)).state is ChangeState.UNKNOWN
 
 
 # --- a clock that is set back --------------------------------------------------------------------------------------
 
-BACK = START - timedelta(hours=1)
+HOUR_EARLIER = START - timedelta(hours=1)
 
 
 def test_a_clock_set_back_does_not_prolong_an_approval() -> None:
     """Nobody knows any more how long ago the change was approved."""
-    decision = approval.claim_change(make_approved(), FRESH, make_conditions(now=BACK), owner="one")
+    decision = approval.claim_change(make_approved(), CURRENT_ACCOUNTS, make_conditions(now=HOUR_EARLIER), owner="one")
     assert (expect_transition(decision).state, "the clock was set back" in decision.record.reason) == (
         ChangeState.EXPIRED,
         True,
     )
-    assert expect_transition(approval.expire_change(make_approved(), BACK)).state is ChangeState.EXPIRED
+    assert expect_transition(approval.expire_change(make_approved(), HOUR_EARLIER)).state is ChangeState.EXPIRED
     intent = expect_transition(
-        approval.record_intent(make_claimed(), make_conditions(now=BACK), fence=1, deadline=DEADLINE)
+        approval.record_intent(make_claimed(), make_conditions(now=HOUR_EARLIER), fence=1, deadline=DEADLINE)
     )
     assert (intent.state, intent.lease) == (ChangeState.EXPIRED, None)
-    little = START - timedelta(seconds=30)
+    slightly_earlier = START - timedelta(seconds=30)
     assert (
-        expect_transition(approval.claim_change(make_approved(), FRESH, make_conditions(now=little), owner="one")).state
+        expect_transition(
+            approval.claim_change(make_approved(), CURRENT_ACCOUNTS, make_conditions(now=slightly_earlier), owner="one")
+        ).state
         is ChangeState.CLAIMED
     )
 
 
 def test_a_clock_set_back_does_not_prolong_a_claim() -> None:
     """Else the claim of a dead owner would block its host for as long as the clock went back."""
-    assert expect_transition(approval.end_expired_claim(make_claimed(), BACK)).state is ChangeState.APPROVED
-    assert expect_transition(approval.end_expired_claim(make_sent(), BACK)).state is ChangeState.UNKNOWN
+    assert expect_transition(approval.end_expired_claim(make_claimed(), HOUR_EARLIER)).state is ChangeState.APPROVED
+    assert expect_transition(approval.end_expired_claim(make_sent(), HOUR_EARLIER)).state is ChangeState.UNKNOWN
     assert expect_declined(approval.end_expired_claim(make_claimed(), START - timedelta(seconds=30)))
 
 
@@ -804,22 +860,24 @@ def test_a_clock_set_back_does_not_prolong_a_claim() -> None:
 
 
 def settle_as(
-    who: AccountStatus = make_slack_account(ALICE),  # noqa: B008 - a value
+    account: AccountStatus = make_slack_account(ALICE),  # noqa: B008 - a value
     outcome: ChangeState = ChangeState.DONE,
     message: str = "sysctl says 4096",
-    at: approval.Conditions | None = None,
+    conditions: approval.Conditions | None = None,
     record: ChangeRecord | None = None,
     **fields: bool,
 ) -> Decision:
-    record = record or IN[ChangeState.UNKNOWN]()
-    return approval.settle_manually(record, who, outcome, message, at or make_conditions(now=OVER), **fields)
+    record = record or RECORD_IN_STATE[ChangeState.UNKNOWN]()
+    return approval.settle_manually(
+        record, account, outcome, message, conditions or make_conditions(now=AFTER_EXPIRY), **fields
+    )
 
 
 @pytest.mark.parametrize("outcome", approval.MANUAL_OUTCOMES)
 def test_approver_can_settle_an_unknown_change_manually(outcome: ChangeState) -> None:
     decision = settle_as(outcome=outcome)
     record = expect_transition(decision)
-    assert (record.state, record.settled_at) == (outcome, format_timestamp(OVER))
+    assert (record.state, record.settled_at) == (outcome, format_timestamp(AFTER_EXPIRY))
     assert record.reason == "settled by alice: sysctl says 4096"
     (event,) = decision.events
     assert (event.kind, event.actor, event.data["person"], event.data["said"]) == (
@@ -830,9 +888,11 @@ def test_approver_can_settle_an_unknown_change_manually(outcome: ChangeState) ->
     )
 
 
-FROZEN = replace(POLICY, freezes=(TimeWindow("year end"),))
-NEVER = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
-OTHER_HOSTS = replace(POLICY, rules=(PolicyRule("role=ingress", frozenset(Risk), RuleApproval(1, ("net-oncall",), 9)),))
+FROZEN_POLICY = replace(POLICY, freezes=(TimeWindow("year end"),))
+DENY_ALL_POLICY = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
+OTHER_HOSTS_POLICY = replace(
+    POLICY, rules=(PolicyRule("role=ingress", frozenset(Risk), RuleApproval(1, ("net-oncall",), 9)),)
+)
 
 
 @pytest.mark.parametrize(
@@ -844,14 +904,14 @@ OTHER_HOSTS = replace(POLICY, rules=(PolicyRule("role=ingress", frozenset(Risk),
             phrases.unknown_voter(make_slack_account("T0TEAM:U0EVE")),
         ),
         (lambda: settle_as(make_slack_account(ALICE, ineligible_reason="deactivated")), "deactivated"),
-        (lambda: settle_as(at=make_conditions(now=OVER, policy=NEVER)), "never allows"),
+        (lambda: settle_as(conditions=make_conditions(now=AFTER_EXPIRY, policy=DENY_ALL_POLICY)), "never allows"),
         (lambda: settle_as(make_slack_account(DAVE), in_inventory=False), "dave is not in net-oncall"),
         (lambda: settle_as(outcome=ChangeState.STALE), "one of done, failed, reverted"),
         (lambda: settle_as(outcome=ChangeState.APPROVED), "one of done, failed, reverted"),
         (lambda: settle_as(message=" "), "describe what you found"),
-        (lambda: settle_as(at=make_conditions(now=DEADLINE)), "the host may still be applying it"),
+        (lambda: settle_as(conditions=make_conditions(now=DEADLINE)), "the host may still be applying it"),
         (
-            lambda: settle_as(at=make_conditions(now=DEADLINE + timedelta(seconds=100))),
+            lambda: settle_as(conditions=make_conditions(now=DEADLINE + timedelta(seconds=100))),
             "may still be applying it until",
         ),
         (lambda: settle_as(record=make_sent()), "already being applied"),
@@ -869,37 +929,49 @@ def test_a_change_is_settled_manually_only_after_its_last_step_and_its_rollback_
 ) -> None:
     one_step = make_plan(Risk.HIGH, reversible=reversible)
     pending = make_high_risk(plan=one_step.model_copy(update={"steps": one_step.steps * 2}), confirm_within=45)
-    lost = expect_transition(
+    unknown_record = expect_transition(
         approval.end_expired_claim(
-            make_sent(make_claimed(make_approved(pending, make_slack_account(ALICE), make_slack_account(BOB)))), OVER
+            make_sent(make_claimed(make_approved(pending, make_slack_account(ALICE), make_slack_account(BOB)))),
+            AFTER_EXPIRY,
         )
     )
-    busy = max_duration(lost.change) + 45 + DEFAULT_LAYOUT.linger_seconds * lingering_steps
-    last = DEADLINE + timedelta(seconds=busy)
-    assert format_timestamp(last) in expect_declined(settle_as(at=make_conditions(now=last), record=lost))
+    busy_seconds = max_duration(unknown_record.change) + 45 + DEFAULT_LAYOUT.linger_seconds * lingering_steps
+    last = DEADLINE + timedelta(seconds=busy_seconds)
+    assert format_timestamp(last) in expect_declined(
+        settle_as(conditions=make_conditions(now=last), record=unknown_record)
+    )
     assert (
-        expect_transition(settle_as(at=make_conditions(now=last + timedelta(seconds=1)), record=lost)).state
+        expect_transition(
+            settle_as(conditions=make_conditions(now=last + timedelta(seconds=1)), record=unknown_record)
+        ).state
         is ChangeState.DONE
     )
 
 
 def test_the_requester_does_not_settle_their_own_change() -> None:
-    mine = make_approved(
+    own_change = make_approved(
         make_pending_record(build_change(requester="alice"), requester=f"slack:{ALICE}"), make_slack_account(BOB)
     )
-    lost = expect_transition(approval.end_expired_claim(make_sent(make_claimed(mine)), OVER))
-    assert "someone else must" in expect_declined(settle_as(record=lost))
-    assert expect_transition(settle_as(make_slack_account(BOB), record=lost)).state is ChangeState.DONE
+    unknown_record = expect_transition(approval.end_expired_claim(make_sent(make_claimed(own_change)), AFTER_EXPIRY))
+    assert "someone else must" in expect_declined(settle_as(record=unknown_record))
+    assert expect_transition(settle_as(make_slack_account(BOB), record=unknown_record)).state is ChangeState.DONE
 
 
 def test_freeze_does_not_block_manual_settlement() -> None:
-    assert expect_transition(settle_as(at=make_conditions(now=OVER, policy=FROZEN))).state is ChangeState.DONE
+    assert (
+        expect_transition(settle_as(conditions=make_conditions(now=AFTER_EXPIRY, policy=FROZEN_POLICY))).state
+        is ChangeState.DONE
+    )
 
 
 def test_settlement_for_a_removed_host_uses_the_groups_of_the_proposal() -> None:
-    bare = make_conditions(now=OVER, policy=OTHER_HOSTS, host=Host(name=HOST.name, address=""))
-    assert "no policy rule" in expect_declined(settle_as(at=bare))
-    assert expect_transition(settle_as(at=bare, in_inventory=False)).state is ChangeState.DONE
+    removed_host_conditions = make_conditions(
+        now=AFTER_EXPIRY, policy=OTHER_HOSTS_POLICY, host=Host(name=HOST.name, address="")
+    )
+    assert "no policy rule" in expect_declined(settle_as(conditions=removed_host_conditions))
+    assert (
+        expect_transition(settle_as(conditions=removed_host_conditions, in_inventory=False)).state is ChangeState.DONE
+    )
 
 
 # --- the outcome ---------------------------------------------------------------------------------------------------
@@ -917,22 +989,24 @@ OUTCOMES = {ChangeState.DONE, ChangeState.FAILED, ChangeState.STALE, ChangeState
 @pytest.mark.parametrize("state", [state for state in ChangeState if state not in OUTCOMES])
 def test_non_outcome_state_cannot_settle_a_change(state: ChangeState) -> None:
     assert "cannot become" in expect_declined(
-        approval.settle_change(make_sent(), ChangeOutcome(state, "", READ), LATER, fence=1)
+        approval.settle_change(make_sent(), ChangeOutcome(state, "", READBACK), LATER, fence=1)
     )
     assert "cannot become" in expect_declined(
-        approval.resolve_unknown(IN[ChangeState.UNKNOWN](), ChangeOutcome(state, "", READ), OVER)
+        approval.resolve_unknown(
+            RECORD_IN_STATE[ChangeState.UNKNOWN](), ChangeOutcome(state, "", READBACK), AFTER_EXPIRY
+        )
     )
 
 
 def test_unknown_outcome_cannot_be_resolved_before_the_host_deadline() -> None:
-    unknown = IN[ChangeState.UNKNOWN]()
+    unknown = RECORD_IN_STATE[ChangeState.UNKNOWN]()
     assert "may still start it until 2030-05-13T09:01:00Z" in expect_declined(
         approval.resolve_unknown(unknown, ChangeOutcome(ChangeState.FAILED, "not applied"), DEADLINE)
     )
-    after = DEADLINE + timedelta(seconds=1)
-    assert expect_transition(approval.resolve_unknown(unknown, DONE, after)).state is ChangeState.DONE
+    after_deadline = DEADLINE + timedelta(seconds=1)
+    assert expect_transition(approval.resolve_unknown(unknown, DONE, after_deadline)).state is ChangeState.DONE
     assert "cannot become" in expect_declined(
-        approval.resolve_unknown(unknown, ChangeOutcome(ChangeState.UNKNOWN, "still"), after)
+        approval.resolve_unknown(unknown, ChangeOutcome(ChangeState.UNKNOWN, "still"), after_deadline)
     )
 
 
@@ -943,14 +1017,18 @@ def test_an_unknown_outcome_is_not_settled_yet() -> None:
 
 
 def test_effect_is_recorded_on_a_done_change() -> None:
-    noted = expect_transition(
+    with_effect = expect_transition(
         approval.record_effect(
             make_settled(ChangeState.DONE), Effect.NEEDS_FOLLOW_UP, "Send-Q is still 128", LATER, follow_up="f00d"
         )
     )
-    assert (noted.state, noted.effect, noted.follow_up) == (ChangeState.DONE, Effect.NEEDS_FOLLOW_UP, "f00d")
-    again = expect_transition(approval.record_effect(noted, Effect.RESOLVED, "Send-Q is 4096", LATER))
-    assert (again.effect, again.follow_up) == (Effect.RESOLVED, "f00d")
+    assert (with_effect.state, with_effect.effect, with_effect.follow_up) == (
+        ChangeState.DONE,
+        Effect.NEEDS_FOLLOW_UP,
+        "f00d",
+    )
+    resolved_record = expect_transition(approval.record_effect(with_effect, Effect.RESOLVED, "Send-Q is 4096", LATER))
+    assert (resolved_record.effect, resolved_record.follow_up) == (Effect.RESOLVED, "f00d")
 
 
 def test_reverted_change_records_the_id_of_its_rollback() -> None:
@@ -963,14 +1041,14 @@ def test_reverted_change_records_the_id_of_its_rollback() -> None:
 
 
 def test_every_event_names_the_change_its_digest_and_its_host() -> None:
-    for act, state in ((act, state) for state in IN for act in DO if act in REFUSAL_EVENTS):
-        for event in DO[act](IN[state]()).events:
+    for act, state in ((act, state) for state in RECORD_IN_STATE for act in APPLY_TRANSITION if act in REFUSAL_EVENTS):
+        for event in APPLY_TRANSITION[act](RECORD_IN_STATE[state]()).events:
             assert (event.change, event.data["host"]) == ("c0ffee01", HOST.name)
             assert event.data["digest"] == make_pending_record().digest
 
 
 def test_record_round_trips_through_json() -> None:
-    for make in IN.values():
+    for make in RECORD_IN_STATE.values():
         record = make()
         assert ChangeRecord.model_validate_json(record.model_dump_json(by_alias=True)) == record
 
@@ -984,9 +1062,9 @@ def test_an_approval_is_logged_with_its_reason_its_rule_and_the_policy() -> None
     decision = approval.approve_change(
         make_pending_record(), make_slack_account(ALICE), make_conditions(policy=policy), " INC-4711\n(4 of 4) "
     )
-    output = event_data(decision)
-    assert output["why"] == "INC-4711 (4 of 4)"
-    assert (output["approval"], output["rule"], output["policy"]) == (
+    logged_data = event_data(decision)
+    assert logged_data["why"] == "INC-4711 (4 of 4)"
+    assert (logged_data["approval"], logged_data["rule"], logged_data["policy"]) == (
         "1 of net-oncall within 30 min",
         "policy.yaml:12",
         POLICY.version,
@@ -1002,11 +1080,11 @@ def test_an_approval_without_a_reason_is_stored_as_in_the_first_release() -> Non
 
 
 @pytest.mark.parametrize("decide", [approval.approve_change, approval.deny_change])
-def test_a_long_reason_is_cut_and_the_log_says_so(decide: Callable[..., Decision]) -> None:
+def test_long_reason_is_truncated_and_the_truncation_is_logged(decide: Callable[..., Decision]) -> None:
     values = {"reason": "x" * 10_000, "conditions": make_conditions()}
-    output = event_data(decide(make_pending_record(), make_slack_account(ALICE), **values))
-    assert (len(output["why"]), output["why"][-1]) == (500, "…")
-    assert output["cut"]["why"]["characters"] == 10_000
+    logged_data = event_data(decide(make_pending_record(), make_slack_account(ALICE), **values))
+    assert (len(logged_data["why"]), logged_data["why"][-1]) == (500, "…")
+    assert logged_data["cut"]["why"]["characters"] == 10_000
 
 
 def test_proposal_is_logged_with_size_limited_evidence() -> None:
@@ -1014,12 +1092,15 @@ def test_proposal_is_logged_with_size_limited_evidence() -> None:
     decision = approval.create_proposal(
         build_change(), make_conditions(), requester="slack:U0DAVE", finding=make_finding(evidence=evidence)
     )
-    output = event_data(decision)["finding"]
-    assert output["summary"] == make_finding().summary
-    assert output["evidence"]["recv_q"] == 129
-    assert output["evidence"]["output"].startswith(r"\x1b[2J\x1b")
-    assert sum(len(str(value)) for value in output["evidence"].values()) <= 16_000
-    assert output["evidence"].keys() | {name.removeprefix("evidence.") for name in output["cut"]} == evidence.keys()
+    logged_data = event_data(decision)["finding"]
+    assert logged_data["summary"] == make_finding().summary
+    assert logged_data["evidence"]["recv_q"] == 129
+    assert logged_data["evidence"]["output"].startswith(r"\x1b[2J\x1b")
+    assert sum(len(str(value)) for value in logged_data["evidence"].values()) <= 16_000
+    assert (
+        logged_data["evidence"].keys() | {name.removeprefix("evidence.") for name in logged_data["cut"]}
+        == evidence.keys()
+    )
 
 
 def test_refused_proposal_is_logged_without_its_finding() -> None:
@@ -1029,6 +1110,6 @@ def test_refused_proposal_is_logged_without_its_finding() -> None:
         requester="slack:U0DAVE",
         finding=make_finding(),
     )
-    output = event_data(decision)
-    assert output["summary"] == build_change().plan.summary
-    assert "finding" not in output
+    logged_data = event_data(decision)
+    assert logged_data["summary"] == build_change().plan.summary
+    assert "finding" not in logged_data

@@ -12,14 +12,14 @@ from bot.core.change.change import LaterStep
 from bot.core.change.policy import ApproverGroup, Policy, PolicyRule, Refusal, RuleApproval
 from bot.core.report.report import Risk
 from tests.adapters.slack.fake_slack import make_finding
-from tests.core.change.test_admission import MOVED, OTHER, admit
+from tests.core.change.test_admission import DRIFTED_PLAN, OTHER_VALUE, admit
 from tests.core.change.test_approval import (
+    AFTER_EXPIRY,
+    CURRENT_ACCOUNTS,
     DEADLINE,
     DONE,
-    FRESH,
-    IN,
     LATER,
-    OVER,
+    RECORD_IN_STATE,
     event_data,
     expect_declined,
     expect_transition,
@@ -46,43 +46,54 @@ RELOAD = LaterStep(**{"change": "c0ffee09", "action": "service.reload", "with": 
 WITHOUT_ALICE = replace(POLICY, people={name: ids for name, ids in POLICY.people.items() if name != "alice"})
 
 
-def one_rule(people: int = 1, ttl: int = 1800, group: str = "net-oncall", place: str = "") -> Policy:
+def make_single_rule_policy(people: int = 1, ttl: int = 1800, group: str = "net-oncall", place: str = "") -> Policy:
     rule = PolicyRule("all", frozenset(Risk), RuleApproval(people, (group,), ttl), location=place)
     return replace(POLICY, groups={**POLICY.groups, "leads": ApproverGroup(("bob", "dave"))}, rules=(rule,))
 
 
 # --- admission -----------------------------------------------------------------------------------------------------
 
-OFFERED = [("sysctl.set", OTHER["with"])]
-KEPT, REPLACED, BOTH = ["c0ffee01"], ["c0ffee01", "c0ffee02"], ["c0ffee02"]
+OFFERED = [("sysctl.set", OTHER_VALUE["with"])]
+WRITTEN_IF_KEPT, WRITTEN_IF_REPLACED, WRITTEN_IF_SEPARATE = ["c0ffee01"], ["c0ffee01", "c0ffee02"], ["c0ffee02"]
 """The changes that an admission writes: the open one is kept, is replaced, or stays beside the new one."""
 ADMISSIONS: dict[str, tuple[dict[str, Any], dict[str, Any], list[str]]] = {
-    "a rollback beside a fix": ({}, {"reverts": "c0ffee00"}, BOTH),
-    "an offer for another fault": ({}, {**OTHER, "offered": OFFERED, "fingerprint": "f2"}, BOTH),
-    "an offer of another action": ({"action": "sysctl.persist"}, {**OTHER, "offered": OFFERED}, BOTH),
-    "a later step differs": ({"later": (RELOAD,)}, {"later": (RELOAD.model_copy(update={"plan": MOVED}),)}, REPLACED),
-    "an offer gains a step": ({}, {"later": (RELOAD,)}, REPLACED),
-    "a request does not gain a step": ({"reason": "INC-1"}, {"later": (RELOAD,)}, KEPT),
-    "a request outlasts an offer for another fault": ({"reason": "INC-1"}, {"fingerprint": "f2"}, KEPT),
-    "a request with the same reason": ({"reason": "INC-1"}, {"reason": "INC-1"}, KEPT),
-    "a request with another reason": ({"reason": "INC-1"}, {"reason": "INC-2"}, REPLACED),
-    "a quarter of the time is left": ({}, {"minutes": 22.5}, KEPT),
-    "less than a quarter is left": ({}, {"minutes": 22.55}, REPLACED),
+    "a rollback beside a fix": ({}, {"reverts": "c0ffee00"}, WRITTEN_IF_SEPARATE),
+    "an offer for another fault": ({}, {**OTHER_VALUE, "offered": OFFERED, "fingerprint": "f2"}, WRITTEN_IF_SEPARATE),
+    "an offer of another action": (
+        {"action": "sysctl.persist"},
+        {**OTHER_VALUE, "offered": OFFERED},
+        WRITTEN_IF_SEPARATE,
+    ),
+    "a later step differs": (
+        {"later": (RELOAD,)},
+        {"later": (RELOAD.model_copy(update={"plan": DRIFTED_PLAN}),)},
+        WRITTEN_IF_REPLACED,
+    ),
+    "an offer gains a step": ({}, {"later": (RELOAD,)}, WRITTEN_IF_REPLACED),
+    "a request does not gain a step": ({"reason": "INC-1"}, {"later": (RELOAD,)}, WRITTEN_IF_KEPT),
+    "a request outlasts an offer for another fault": ({"reason": "INC-1"}, {"fingerprint": "f2"}, WRITTEN_IF_KEPT),
+    "a request with the same reason": ({"reason": "INC-1"}, {"reason": "INC-1"}, WRITTEN_IF_KEPT),
+    "a request with another reason": ({"reason": "INC-1"}, {"reason": "INC-2"}, WRITTEN_IF_REPLACED),
+    "a quarter of the time is left": ({}, {"minutes": 22.5}, WRITTEN_IF_KEPT),
+    "less than a quarter is left": ({}, {"minutes": 22.55}, WRITTEN_IF_REPLACED),
 }
 
 
 @pytest.mark.parametrize(("old", "new", "written"), ADMISSIONS.values(), ids=ADMISSIONS)
 def test_a_new_proposal_keeps_replaces_or_joins_the_open_one(old: Any, new: Any, written: list[str]) -> None:
     assert [
-        move.record.change.id for move in admit(make_pending_record(build_change(**old)), **new).transitions
+        transition.record.change.id for transition in admit(make_pending_record(build_change(**old)), **new).transitions
     ] == written
 
 
 def test_a_proposal_made_under_another_rule_is_replaced() -> None:
-    assert admit(make_pending_record(conditions=make_conditions(policy=one_rule(2)))).record.change.id == "c0ffee02"
+    assert (
+        admit(make_pending_record(conditions=make_conditions(policy=make_single_rule_policy(2)))).record.change.id
+        == "c0ffee02"
+    )
 
 
-def test_a_change_remembers_the_last_20_runs_that_asked_again() -> None:
+def test_change_keeps_the_last_20_repeated_requests() -> None:
     record = make_pending_record()
     for number in range(21):
         record = expect_transition(approval.record_repeated_request(record, "schedule:fleet", f"r{number}", LATER))
@@ -102,7 +113,10 @@ def test_a_change_remembers_the_last_20_runs_that_asked_again() -> None:
 )
 def test_a_proposal_names_the_rule_only_if_it_needs_several_approvals(people: int, place: str, reason: str) -> None:
     assert (
-        make_pending_record(conditions=make_conditions(policy=one_rule(people, place=place))).approval_reason == reason
+        make_pending_record(
+            conditions=make_conditions(policy=make_single_rule_policy(people, place=place))
+        ).approval_reason
+        == reason
     )
 
 
@@ -128,9 +142,9 @@ def test_a_finding_that_fits_is_logged_without_a_note_on_truncation() -> None:
 
 @pytest.mark.parametrize(("before", "now"), [(1, 2), (2, 1)])
 def test_a_vote_counts_towards_the_stricter_of_the_old_and_the_new_quorum(before: int, now: int) -> None:
-    record = make_pending_record(conditions=make_conditions(policy=one_rule(before)))
+    record = make_pending_record(conditions=make_conditions(policy=make_single_rule_policy(before)))
     voted = expect_transition(
-        approval.approve_change(record, make_slack_account(ALICE), make_conditions(policy=one_rule(now)))
+        approval.approve_change(record, make_slack_account(ALICE), make_conditions(policy=make_single_rule_policy(now)))
     )
     assert (voted.state, voted.people) == (ChangeState.PENDING, 2)
 
@@ -139,20 +153,20 @@ def test_a_vote_counts_towards_the_stricter_of_the_old_and_the_new_quorum(before
 def test_a_voter_must_be_in_the_old_and_the_new_group(voter: str, counts: bool) -> None:
     record = make_pending_record(build_change(requester="carol"), requester=f"slack:{CAROL}")
     decision = approval.approve_change(
-        record, make_slack_account(voter), make_conditions(policy=one_rule(group="leads"))
+        record, make_slack_account(voter), make_conditions(policy=make_single_rule_policy(group="leads"))
     )
     assert (decision.record.state is ChangeState.APPROVED) is counts
 
 
 @pytest.mark.parametrize(("seconds", "state"), [(60, ChangeState.APPROVED), (61, ChangeState.PENDING)])
 def test_shortened_ttl_is_enforced_at_its_exact_boundary(seconds: int, state: ChangeState) -> None:
-    now = make_conditions(START + seconds * SECOND, one_rule(ttl=60))
-    assert approval.approve_change(make_pending_record(), make_slack_account(ALICE), now).record.state is state
+    conditions = make_conditions(START + seconds * SECOND, make_single_rule_policy(ttl=60))
+    assert approval.approve_change(make_pending_record(), make_slack_account(ALICE), conditions).record.state is state
 
 
 @pytest.mark.parametrize(("seconds", "expired"), [(-61, True), (-60, False), (1799, False), (1800, True)])
 def test_a_change_is_valid_from_a_minute_before_its_proposal_until_it_expires(seconds: int, expired: bool) -> None:
-    assert bool(approval.explain_expiry(build_change(), START + seconds * SECOND)) is expired
+    assert bool(approval.find_expiry_reason(build_change(), START + seconds * SECOND)) is expired
 
 
 @pytest.mark.parametrize(("requester", "allowed"), [(f"slack:{ALICE}", True), ("assistant:alice/editor", False)])
@@ -203,8 +217,8 @@ def test_a_voter_who_left_the_policy_can_still_revoke() -> None:
 
 
 def test_a_late_request_names_who_decided() -> None:
-    assert "bob" in expect_declined(approval.expire_change(IN[ChangeState.DENIED](), OVER))
-    assert "alice" in expect_declined(approval.end_expired_claim(make_approved(), OVER))
+    assert "bob" in expect_declined(approval.expire_change(RECORD_IN_STATE[ChangeState.DENIED](), AFTER_EXPIRY))
+    assert "alice" in expect_declined(approval.end_expired_claim(make_approved(), AFTER_EXPIRY))
 
 
 # --- execution -----------------------------------------------------------------------------------------------------
@@ -216,7 +230,9 @@ def test_a_plan_without_a_waiting_period_is_ready_on_a_clock_that_lags() -> None
 
 def test_a_claim_under_a_raised_quorum_returns_to_pending_and_gives_the_number() -> None:
     record = expect_transition(
-        approval.claim_change(make_approved(), FRESH, make_conditions(policy=one_rule(3)), owner="one")
+        approval.claim_change(
+            make_approved(), CURRENT_ACCOUNTS, make_conditions(policy=make_single_rule_policy(3)), owner="one"
+        )
     )
     assert (record.state, record.people) == (ChangeState.PENDING, 3)
     assert "3" in record.reason
@@ -224,8 +240,8 @@ def test_a_claim_under_a_raised_quorum_returns_to_pending_and_gives_the_number()
 
 @pytest.mark.parametrize(("seconds", "state"), [(74, ChangeState.INTENT), (75, ChangeState.CLAIMED)])
 def test_the_intent_is_refused_from_the_second_the_lease_ends(seconds: int, state: ChangeState) -> None:
-    now = make_conditions(START + seconds * SECOND)
-    assert approval.record_intent(make_claimed(), now, fence=1, deadline=OVER).record.state is state
+    conditions = make_conditions(START + seconds * SECOND)
+    assert approval.record_intent(make_claimed(), conditions, fence=1, deadline=AFTER_EXPIRY).record.state is state
 
 
 def test_a_claim_without_a_lease_has_ended() -> None:
@@ -245,25 +261,39 @@ def test_the_intent_logs_the_commands_that_persist_the_change(lasting: Any, expe
     )
 
 
-def unknown(**fields: Any) -> ChangeRecord:
-    return IN[ChangeState.UNKNOWN]().model_copy(update=fields)
+def make_unknown_record(**fields: Any) -> ChangeRecord:
+    return RECORD_IN_STATE[ChangeState.UNKNOWN]().model_copy(update=fields)
 
 
 def test_an_unknown_change_without_a_deadline_is_resolved_at_once() -> None:
-    assert expect_transition(approval.resolve_unknown(unknown(deadline=None), DONE, START)).state is ChangeState.DONE
+    assert (
+        expect_transition(approval.resolve_unknown(make_unknown_record(deadline=None), DONE, START)).state
+        is ChangeState.DONE
+    )
 
 
 def test_an_unproven_outcome_is_refused_for_the_same_reason_before_and_after_the_deadline() -> None:
     unproven = ChangeOutcome(ChangeState.DONE, "probably")
-    assert len({expect_declined(approval.resolve_unknown(unknown(), unproven, now)) for now in (START, OVER)}) == 1
+    assert (
+        len(
+            {
+                expect_declined(approval.resolve_unknown(make_unknown_record(), unproven, now))
+                for now in (START, AFTER_EXPIRY)
+            }
+        )
+        == 1
+    )
 
 
 def test_an_inquiry_moves_the_deadline_only_if_given_one() -> None:
     assert (
-        expect_transition(approval.record_still_unknown(unknown(), "no answer", LATER)).deadline == unknown().deadline
+        expect_transition(approval.record_still_unknown(make_unknown_record(), "no answer", LATER)).deadline
+        == make_unknown_record().deadline
     )
-    record = expect_transition(approval.record_still_unknown(unknown(), "no answer", LATER, deadline=OVER))
-    assert record.deadline == approval.format_timestamp(OVER)
+    record = expect_transition(
+        approval.record_still_unknown(make_unknown_record(), "no answer", LATER, deadline=AFTER_EXPIRY)
+    )
+    assert record.deadline == approval.format_timestamp(AFTER_EXPIRY)
 
 
 OBSTACLES = [
@@ -279,16 +309,19 @@ OBSTACLES = [
 
 @pytest.mark.parametrize("first", range(len(OBSTACLES)))
 def test_a_manual_settlement_is_refused_for_the_first_obstacle(first: int) -> None:
-    valid = {
-        "record": unknown(),
+    valid_arguments = {
+        "record": make_unknown_record(),
         "account": make_slack_account(ALICE),
         "outcome": ChangeState.DONE,
         "reason": "sysctl shows 4096",
-        "conditions": make_conditions(OVER),
+        "conditions": make_conditions(AFTER_EXPIRY),
     }
-    alone = expect_declined(approval.settle_manually(**valid | OBSTACLES[first]))
-    for later in OBSTACLES[first + 1 :]:
-        assert expect_declined(approval.settle_manually(**valid | OBSTACLES[first] | later)) == alone
+    first_refusal = expect_declined(approval.settle_manually(**valid_arguments | OBSTACLES[first]))
+    for later_obstacle in OBSTACLES[first + 1 :]:
+        assert (
+            expect_declined(approval.settle_manually(**valid_arguments | OBSTACLES[first] | later_obstacle))
+            == first_refusal
+        )
 
 
 @pytest.mark.parametrize(("reason", "reverted_by"), [("", "f00d"), ("step 2 failed", None)])

@@ -31,9 +31,9 @@ from tests.fakes.host import NONCE, SHELLS, FileHost, wait_until
 
 @pytest.fixture(params=sorted(SHELLS))
 def host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
-    made = FileHost(tmp_path, SHELLS[request.param])
-    yield made
-    made.stop_reverts()
+    file_host = FileHost(tmp_path, SHELLS[request.param])
+    yield file_host
+    file_host.stop_reverts()
 
 
 def test_change_is_applied_verified_and_kept_after_confirmation(host: FileHost) -> None:
@@ -57,14 +57,14 @@ def test_unconfirmed_change_is_rolled_back_automatically(host: FileHost) -> None
 
 def test_the_automatic_revert_outlives_the_programs_session(host: FileHost) -> None:
     change = host.change(confirm_within=30)
-    running = host.start(host.program(change), start_new_session=True)
-    running.communicate()
+    process = host.start(host.program(change), start_new_session=True)
+    process.communicate()
     pid = host.find_rollback_pid(change)
     assert pid is not None
     assert os.getsid(pid) == pid, "it leads a session of its own"
     assert {os.readlink(f"/proc/{pid}/fd/{n}") for n in (0, 1, 2)} == {"/dev/null"}
-    held = [os.readlink(f.path) for f in os.scandir(f"/proc/{pid}/fd")]
-    assert not any(name.startswith("pipe:") for name in held), held
+    open_files = [os.readlink(f.path) for f in os.scandir(f"/proc/{pid}/fd")]
+    assert not any(name.startswith("pipe:") for name in open_files), open_files
     with Path(host.layout.lock).open() as lock:
         fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)  # raises while anybody holds it
 
@@ -79,9 +79,11 @@ def test_the_same_program_twice_executes_once(host: FileHost) -> None:
 def test_the_same_program_twice_at_once_executes_once(host: FileHost) -> None:
     change = host.change(confirm_within=30)
     program = host.program(change)
-    running = [host.start(program) for _ in range(4)]
-    answers = [parse_response(item.communicate()[0], item.returncode, NONCE, change.plan) for item in running]
-    assert sorted(type(answer).__name__ for answer in answers) == [
+    processes = [host.start(program) for _ in range(4)]
+    responses = [
+        parse_response(process.communicate()[0], process.returncode, NONCE, change.plan) for process in processes
+    ]
+    assert sorted(type(answer).__name__ for answer in responses) == [
         "AlreadySeen",
         "AlreadySeen",
         "AlreadySeen",
@@ -126,10 +128,10 @@ def test_differs_check_passes_on_a_different_value(host: FileHost) -> None:
 def test_check_may_write_to_stderr_and_leave_a_background_process(host: FileHost) -> None:
     pid = host.root / "left"
     value = host.value
-    chatty = f"sleep 600 & echo $! >{pid}; echo a warning >&2; cat {value}"
-    read = HostCheck(about="the value", argv=("sh", "-c", chatty), expect="old")
+    noisy_script = f"sleep 600 & echo $! >{pid}; echo a warning >&2; cat {value}"
+    value_check = HostCheck(about="the value", argv=("sh", "-c", noisy_script), expect="old")
     try:
-        assert isinstance(host.apply(host.change(host.plan(precondition=(read,)))), Applied)
+        assert isinstance(host.apply(host.change(host.plan(precondition=(value_check,)))), Applied)
     finally:
         os.kill(int(pid.read_text()), signal.SIGKILL)
 
@@ -147,15 +149,15 @@ def test_a_daemons_startup_errors_stay_on_the_host_even_if_log_lines_are_allowed
     monkeypatch.setenv("NETDIAG_LIMITS", str(limits))
     change = host.change(host.plan(steps=((manager, "web", "restart"),), inverse=()))
     failed = host.apply(change)
-    saved = host.entry(change) / "step-0.out"
+    output_file = host.entry(change) / "step-0.out"
     assert isinstance(failed, FailedOnHost)
-    assert failed.step_output == f"exit 3: its output is in {saved} on the host"
-    assert saved.read_text().strip() == "PGPASSWORD=CANARY"
+    assert failed.step_output == f"exit 3: its output is in {output_file} on the host"
+    assert output_file.read_text().strip() == "PGPASSWORD=CANARY"
 
 
 def test_failing_step_rolls_back_the_earlier_steps(host: FileHost) -> None:
-    broken = ("sh", "-c", "echo no such device >&2; exit 3")
-    change = host.change(host.plan(steps=(host.write("half"), broken, host.write("new"))))
+    failing_step = ("sh", "-c", "echo no such device >&2; exit 3")
+    change = host.change(host.plan(steps=(host.write("half"), failing_step, host.write("new"))))
     failed = host.apply(change)
     assert isinstance(failed, FailedOnHost)
     assert (failed.step_output, failed.restored) == ("exit 3: no such device", True)
@@ -165,8 +167,8 @@ def test_failing_step_rolls_back_the_earlier_steps(host: FileHost) -> None:
 
 
 def test_a_step_that_makes_its_output_file_huge_does_not_hold_the_lock(host: FileHost) -> None:
-    huge = (sys.executable, "-c", "import os; os.ftruncate(1, 1 << 40); raise SystemExit(3)")
-    failed = host.apply(host.change(host.plan(steps=(host.write("half"), huge))))
+    huge_output_step = (sys.executable, "-c", "import os; os.ftruncate(1, 1 << 40); raise SystemExit(3)")
+    failed = host.apply(host.change(host.plan(steps=(host.write("half"), huge_output_step))))
     assert isinstance(failed, FailedOnHost)
     assert (failed.restored, host.current_value) == (True, "old")
 
@@ -203,7 +205,7 @@ def test_an_irreversible_change_has_no_automatic_revert(host: FileHost) -> None:
     assert host.current_value == "new"
 
 
-def test_an_irreversible_change_that_fails_says_so(host: FileHost) -> None:
+def test_failed_irreversible_change_is_reported_as_unrestored(host: FileHost) -> None:
     failed = host.apply(host.change(host.plan(inverse=(), verify=(host.make_check("something else"),))))
     assert isinstance(failed, FailedOnHost)
     assert not failed.restored
@@ -224,12 +226,12 @@ def test_excessive_clock_skew_is_refused(host: FileHost, off: int, code: str | N
     import time
 
     change = host.change()
-    answered = host.apply(change, now=int(time.time()) + off)
+    response = host.apply(change, now=int(time.time()) + off)
     if code is None:
-        assert isinstance(answered, Applied)
+        assert isinstance(response, Applied)
         return
-    assert isinstance(answered, RefusedOnHost)
-    assert answered.code == code
+    assert isinstance(response, RefusedOnHost)
+    assert response.code == code
     assert host.write_count == 0
     assert not host.entry(change).exists()
 
@@ -242,12 +244,12 @@ def test_a_program_that_waited_past_its_deadline_is_refused(host: FileHost) -> N
     program = host.program(change, now=int(time.time()) - START_WINDOW_SECONDS + 1).replace("SKEW=30", "SKEW=600")
     with Path(host.layout.lock).open("w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        running = host.start(program)
+        process = host.start(program)
         time.sleep(2.5)
-    out, _ = running.communicate()
-    answered = parse_response(out, running.returncode, NONCE, change.plan)
-    assert isinstance(answered, RefusedOnHost)
-    assert answered.code == "late"
+    out, _ = process.communicate()
+    response = parse_response(out, process.returncode, NONCE, change.plan)
+    assert isinstance(response, RefusedOnHost)
+    assert response.code == "late"
     assert host.write_count == 0
 
 
@@ -278,18 +280,18 @@ def test_a_full_or_read_only_disk_is_refused_before_anything_is_done(host: FileH
     ledger = host.root / "disk"
     ledger.mkdir()
     host.layout = replace(host.layout, ledger=str(ledger / "ledger"))
-    ruin = {
+    break_disk = {
         "full": f"dd if=/dev/zero of={ledger}/fill bs=1k 2>/dev/null",
         "read-only": f"mount -o remount,ro {ledger}",
     }[disk]
-    disk_made = f"mount -t tmpfs -o size=64k none {ledger} && mkdir {ledger}/ledger"
-    mount = f"{disk_made} && {{ {ruin}; exec {' '.join(host.shell)}; }}"
+    mount_disk = f"mount -t tmpfs -o size=64k none {ledger} && mkdir {ledger}/ledger"
+    mount = f"{mount_disk} && {{ {break_disk}; exec {' '.join(host.shell)}; }}"
     change = host.change()
-    done = subprocess.run(
+    result = subprocess.run(
         ["unshare", "-m", "sh", "-c", mount], input=host.program(change).encode(), capture_output=True, check=False
     )
-    refused = parse_response(done.stdout, done.returncode, NONCE, change.plan)
-    assert isinstance(refused, RefusedOnHost), done
+    refused = parse_response(result.stdout, result.returncode, NONCE, change.plan)
+    assert isinstance(refused, RefusedOnHost), result
     assert refused.code == "ledger"
     assert host.write_count == 0
 
@@ -307,9 +309,9 @@ def test_a_host_without_a_needed_tool_is_refused(host: FileHost, tool: str) -> N
 
 def test_truncated_program_does_nothing(host: FileHost) -> None:
     program = host.program(host.change())
-    for cut in range(0, len(program) - 20, max(1, len(program) // 40)):
-        host.start(program[:cut]).communicate()
-        assert not Path(host.layout.ledger).exists(), f"cut at {cut}"
+    for length in range(0, len(program) - 20, max(1, len(program) // 40)):
+        host.start(program[:length]).communicate()
+        assert not Path(host.layout.ledger).exists(), f"cut at {length}"
     assert host.write_count == 0
 
 
@@ -319,8 +321,8 @@ def test_daemon_started_by_a_step_inherits_neither_lock_nor_pipes(host: FileHost
     assert isinstance(host.apply(change), Applied)
     pid = int((host.root / "daemon").read_text())
     try:
-        held = [os.readlink(f.path) for f in os.scandir(f"/proc/{pid}/fd")]
-        assert not any(name.endswith("/lock") or name.startswith("pipe:") for name in held), held
+        open_files = [os.readlink(f.path) for f in os.scandir(f"/proc/{pid}/fd")]
+        assert not any(name.endswith("/lock") or name.startswith("pipe:") for name in open_files), open_files
         assert isinstance(host.confirm(change), Confirmed)
     finally:
         os.kill(pid, signal.SIGKILL)
@@ -342,9 +344,9 @@ def test_steps_get_the_usual_umask_and_default_signals(host: FileHost) -> None:
     assert int(ignored.split()[1], 16) & sum(1 << (n - 1) for n in (1, 2, 15)) == 0
 
 
-def test_the_time_to_confirm_begins_when_the_steps_are_over(host: FileHost) -> None:
-    slow = ("sleep", "3.5")
-    change = host.change(host.plan(steps=(host.write("new"), slow)), confirm_within=3)
+def test_confirmation_timer_starts_after_the_last_step(host: FileHost) -> None:
+    slow_step = ("sleep", "3.5")
+    change = host.change(host.plan(steps=(host.write("new"), slow_step)), confirm_within=3)
     assert isinstance(host.apply(change), Applied)
     assert host.state(change) == "applied"
     assert isinstance(host.confirm(change), Confirmed)
@@ -365,12 +367,12 @@ def test_vanished_target_stops_both_the_steps_and_the_rollback(host: FileHost) -
     """What must hold before and after (the process is still that process) is checked again before every write."""
     target = host.root / "target"
     target.write_text("it\n")
-    same = HostCheck(about="the target", argv=("cat", str(target)), expect="it")
-    gone = ("rm", str(target))
+    identity_check = HostCheck(about="the target", argv=("cat", str(target)), expect="it")
+    remove_target = ("rm", str(target))
     plan = host.plan(
-        precondition=(same, host.make_check("old")),
-        verify=(same, host.make_check("new")),
-        steps=(host.write("half"), gone, host.write("new")),
+        precondition=(identity_check, host.make_check("old")),
+        verify=(identity_check, host.make_check("new")),
+        steps=(host.write("half"), remove_target, host.write("new")),
     )
     change = host.change(plan)
     failed = host.apply(change)
@@ -383,8 +385,8 @@ def test_manual_rollback_works_after_confirmation(host: FileHost) -> None:
     change = host.change(confirm_within=30)
     host.apply(change)
     host.confirm(change)
-    done = subprocess.run([*host.shell, str(host.entry(change) / "undo"), "now"], capture_output=True, check=False)
-    assert done.stdout == b"reverted\n", done
+    result = subprocess.run([*host.shell, str(host.entry(change) / "undo"), "now"], capture_output=True, check=False)
+    assert result.stdout == b"reverted\n", result
     assert host.current_value == "old"
 
 
@@ -422,7 +424,7 @@ def test_inquiry_reports_the_ledger_state_and_current_checks(host: FileHost) -> 
     )
 
 
-HOSTILE = [
+HOSTILE_VALUES = [
     "'; touch pwned; '",
     '"; touch pwned; "',
     "$(touch pwned)",
@@ -446,17 +448,19 @@ HOSTILE = [
 ]
 
 
-def test_hostile_values_are_written_as_they_are(host: FileHost) -> None:
-    targets = {host.root / f"target{number}": value for number, value in enumerate(HOSTILE)}
+def test_hostile_values_are_written_verbatim(host: FileHost) -> None:
+    targets = {host.root / f"target{number}": value for number, value in enumerate(HOSTILE_VALUES)}
     steps = [("sh", "-c", 'printf %s "$1" >"$2"', value, value, str(target)) for target, value in targets.items()]
-    reads = [
+    checks = [
         HostCheck(about="it", argv=("cat", str(target)), expect=value)
         for target, value in targets.items()
         if len(value) < 4000
     ]
-    plan = host.plan(steps=tuple(steps), verify=tuple(reads), inverse=())
+    plan = host.plan(steps=tuple(steps), verify=tuple(checks), inverse=())
     assert isinstance(host.apply(host.change(plan)), Applied)
-    assert {target: target.read_bytes() for target in targets} == {at: value.encode() for at, value in targets.items()}
+    assert {target: target.read_bytes() for target in targets} == {
+        path: value.encode() for path, value in targets.items()
+    }
     assert not list(host.root.rglob("pwned"))
     assert not Path("pwned").exists()
 
@@ -479,8 +483,8 @@ def test_a_change_id_is_never_a_path(tmp_path: Path, name: str) -> None:
 @settings(max_examples=60, deadline=None)
 def test_any_text_survives_quoting(text: str) -> None:
     for shell in SHELLS.values():
-        done = subprocess.run([*shell, "-c", f"printf %s {quote_word(text)}"], capture_output=True, check=True)
-        assert done.stdout == text.encode()
+        result = subprocess.run([*shell, "-c", f"printf %s {quote_word(text)}"], capture_output=True, check=True)
+        assert result.stdout == text.encode()
 
 
 def test_host_output_cannot_forge_an_answer(host: FileHost) -> None:

@@ -15,7 +15,7 @@ from bot.core.change.host_response import AlreadySeen, Applied, InquiryResponse,
 from bot.engine.change.reconcile import settle_outcome
 from tests.fakes.host import SHELLS, FileHost, wait_until
 
-CRASHING = """#!/bin/sh
+CRASHING_TOOL_SCRIPT = """#!/bin/sh
 set -C
 n=1
 until {{ true >{calls}/$n; }} 2>/dev/null; do n=$((n + 1)); done
@@ -30,75 +30,77 @@ TOOLS = ("dd", "mv", "mkdir", "timeout", "setsid", "sync", "rm", "sleep")
 
 @pytest.fixture
 def host(tmp_path: Path) -> Iterator[FileHost]:
-    made = FileHost(tmp_path)
-    yield made
-    made.stop_reverts()
+    file_host = FileHost(tmp_path)
+    yield file_host
+    file_host.stop_reverts()
 
 
-def crash_at(host: FileHost, at: int, change: Change) -> int:
-    """Run the program so that its n-th tool call kills it. Returns the number of calls: all of them if `at` is 0.
+def crash_at(host: FileHost, call_number: int, change: Change) -> int:
+    """Run the program so that its n-th tool call kills it. Returns the number of calls: all if `call_number` is 0.
 
     If that call belongs to the automatic revert, or to something under `timeout`, only that process is killed.
     """
-    tools = host.root / f"tools{at}"
-    calls = host.root / f"calls{at}"
+    tools = host.root / f"tools{call_number}"
+    calls = host.root / f"calls{call_number}"
     tools.mkdir()
     calls.mkdir()
     for tool in TOOLS:
         file = tools / tool
-        file.write_text(CRASHING.format(calls=calls, at=at, tool=f"/usr/bin/{tool}"))
+        file.write_text(CRASHING_TOOL_SCRIPT.format(calls=calls, at=call_number, tool=f"/usr/bin/{tool}"))
         file.chmod(file.stat().st_mode | stat.S_IXUSR)
-    whole = host.layout
-    host.layout = replace(whole, path=f"{tools}:{whole.path}")
-    running = host.start(host.program(change), start_new_session=True)
-    running.communicate()
-    host.layout = whole
+    original_layout = host.layout
+    host.layout = replace(original_layout, path=f"{tools}:{original_layout.path}")
+    process = host.start(host.program(change), start_new_session=True)
+    process.communicate()
+    host.layout = original_layout
     host.wait_until_idle(change)
     return len([*calls.iterdir()])
 
 
-def settle(host: FileHost, change: Change) -> ChangeOutcome:
+def inquire_outcome(host: FileHost, change: Change) -> ChangeOutcome:
     """The outcome that a bot finds after it lost the answer."""
     host.wait_until_idle(change)
     response = host.inquire(change)
     assert isinstance(response, InquiryResponse), response
-    found = settle_outcome(response)
-    assert isinstance(found, ChangeOutcome), found
-    return found
+    outcome = settle_outcome(response)
+    assert isinstance(outcome, ChangeOutcome), outcome
+    return outcome
 
 
-def change_of(host: FileHost, *, reversible: bool) -> Change:
+def make_change(host: FileHost, *, reversible: bool) -> Change:
     return host.change(host.plan() if reversible else host.plan(inverse=()))
 
 
-def crash_and_check(root: Path, at: int, *, reversible: bool) -> ChangeState | None:
+def crash_and_check(root: Path, call_number: int, *, reversible: bool) -> ChangeState | None:
     """Kill the program at its n-th tool call, and compare the state of the host with what it reports.
 
     Returns None if it ended before that.
     """
     root.mkdir()
     host = FileHost(root)
-    change = change_of(host, reversible=reversible)
-    if crash_at(host, at, change) < at:
+    change = make_change(host, reversible=reversible)
+    if crash_at(host, call_number, change) < call_number:
         return None
     steps = (host.root / "value.log").read_text().split() if host.write_count else []
     assert steps.count("new") <= 1
-    found = settle(host, change)
-    wanted = {"old": {ChangeState.FAILED, ChangeState.REVERTED}, "new": {ChangeState.DONE}}[host.current_value]
-    assert found.state in wanted, f"killed at call {at}: {found}, the host has {host.current_value!r}"
-    again = host.apply(change)
-    assert isinstance(again, AlreadySeen), f"killed at call {at}: {again}"
-    assert host.current_value == {ChangeState.DONE: "new"}.get(found.state, "old")
-    return found.state
+    outcome = inquire_outcome(host, change)
+    expected_states = {"old": {ChangeState.FAILED, ChangeState.REVERTED}, "new": {ChangeState.DONE}}[host.current_value]
+    assert outcome.state in expected_states, (
+        f"killed at call {call_number}: {outcome}, the host has {host.current_value!r}"
+    )
+    second_response = host.apply(change)
+    assert isinstance(second_response, AlreadySeen), f"killed at call {call_number}: {second_response}"
+    assert host.current_value == {ChangeState.DONE: "new"}.get(outcome.state, "old")
+    return outcome.state
 
 
 @pytest.mark.parametrize("reversible", [True, False], ids=["reversible", "irreversible"])
 def test_change_killed_at_any_point_runs_at_most_once_with_a_true_outcome(
     host: FileHost, tmp_path: Path, reversible: bool
 ) -> None:
-    calls = crash_at(host, 0, change_of(host, reversible=reversible))
+    calls = crash_at(host, 0, make_change(host, reversible=reversible))
     with ThreadPoolExecutor(6) as pool:
-        seen = {
+        outcome_states = {
             *pool.map(lambda at: crash_and_check(tmp_path / str(at), at, reversible=reversible), range(1, calls + 1))
         }
     states = (
@@ -106,12 +108,12 @@ def test_change_killed_at_any_point_runs_at_most_once_with_a_true_outcome(
         if reversible
         else {ChangeState.FAILED, ChangeState.DONE}
     )
-    assert seen - {None} == states
+    assert outcome_states - {None} == states
 
 
-def test_killed_in_a_step_the_host_stays_locked_until_that_step_is_over(host: FileHost) -> None:
-    go = host.root / "go"
-    wait = ("sh", "-c", f"echo at >{host.root}/at; until [ -e {go} ]; do sleep 0.05; done")
+def test_host_stays_locked_until_the_step_of_a_killed_program_ends(host: FileHost) -> None:
+    release_file = host.root / "go"
+    wait = ("sh", "-c", f"echo at >{host.root}/at; until [ -e {release_file} ]; do sleep 0.05; done")
     change = host.change(host.plan(steps=(host.write("new"), wait)))
     with host.start(host.program(change)) as running:
         wait_until((host.root / "at").exists, "the step begins")
@@ -120,10 +122,10 @@ def test_killed_in_a_step_the_host_stays_locked_until_that_step_is_over(host: Fi
     busy = host.inquire(change)
     assert isinstance(busy, RefusedOnHost)
     assert busy.code == "busy"
-    go.write_text("")
+    release_file.write_text("")
     wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
     assert host.current_value == "old"
-    assert settle(host, change).state is ChangeState.REVERTED
+    assert inquire_outcome(host, change).state is ChangeState.REVERTED
 
 
 # --- hosts without flock -------------------------------------------------------------------------------------------
@@ -131,18 +133,18 @@ def test_killed_in_a_step_the_host_stays_locked_until_that_step_is_over(host: Fi
 
 @pytest.fixture(params=sorted(SHELLS))
 def no_flock_host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
-    made = FileHost(tmp_path, SHELLS[request.param])
-    made.restrict_tools("flock")
-    yield made
-    made.stop_reverts()
+    file_host = FileHost(tmp_path, SHELLS[request.param])
+    file_host.restrict_tools("flock")
+    yield file_host
+    file_host.stop_reverts()
 
 
 def test_without_flock_concurrent_programs_execute_once(no_flock_host: FileHost) -> None:
     change = no_flock_host.change(confirm_within=30)
     running = [no_flock_host.start(no_flock_host.program(change)) for _ in range(4)]
-    for item in running:
-        item.communicate(timeout=60)
-    statuses = sorted(item.returncode for item in running)
+    for process in running:
+        process.communicate(timeout=60)
+    statuses = sorted(process.returncode for process in running)
     assert statuses == [0, 12, 12, 12]
     assert no_flock_host.write_count == 1
     assert not Path(no_flock_host.layout.lock + ".owner").is_symlink()
@@ -154,10 +156,10 @@ def test_without_flock_the_lock_of_a_dead_owner_is_taken(no_flock_host: FileHost
 
 
 def test_without_flock_the_lock_of_a_living_owner_is_respected(no_flock_host: FileHost) -> None:
-    me = os.getpid()
-    start = Path(f"/proc/{me}/stat").read_text().rpartition(") ")[2].split()[19]
+    own_pid = os.getpid()
+    start = Path(f"/proc/{own_pid}/stat").read_text().rpartition(") ")[2].split()[19]
     boot = Path("/proc/sys/kernel/random/boot_id").read_text().strip()
-    Path(no_flock_host.layout.lock + ".owner").symlink_to(f"{me} {start} {boot}")
+    Path(no_flock_host.layout.lock + ".owner").symlink_to(f"{own_pid} {start} {boot}")
     no_flock_host.layout = replace(no_flock_host.layout, lock_timeout=1)
     refused = no_flock_host.apply(no_flock_host.change())
     assert isinstance(refused, RefusedOnHost)
@@ -174,11 +176,11 @@ def test_without_flock_a_stale_lock_breaker_causes_a_refusal(no_flock_host: File
 
 
 def test_without_flock_a_killed_change_is_rolled_back(no_flock_host: FileHost) -> None:
-    at = no_flock_host.root / "at"
-    wait = ("sh", "-c", f"echo at >{at}; sleep 1")
+    started_file = no_flock_host.root / "at"
+    wait = ("sh", "-c", f"echo at >{started_file}; sleep 1")
     change = no_flock_host.change(no_flock_host.plan(steps=(no_flock_host.write("new"), wait)))
     with no_flock_host.start(no_flock_host.program(change)) as running:
-        wait_until(at.exists, "the step begins")
+        wait_until(started_file.exists, "the step begins")
         running.kill()
     wait_until(lambda: no_flock_host.state(change) == "reverted", "the automatic revert")
     assert no_flock_host.current_value == "old"

@@ -26,7 +26,7 @@ KEY = "net.core.somaxconn"
 
 # --- disks ---------------------------------------------------------------------------------------------------------
 
-RUINS = {
+DISK_FAILURE_COMMANDS = {
     "full": "dd if=/dev/zero of={disk}/fill bs=1k 2>/dev/null; true",
     "read-only": "mount -o remount,ro {disk}",
     "gone": "umount -l {disk}",
@@ -37,22 +37,22 @@ DISKS = {"/var": ("var",), "/run": ("run",), "/": ("var", "run")}
 READ_ONLY_ROOT = "mount -o remount,bind,ro / && mount -o remount,bind,ro /tmp 2>/dev/null; true"
 
 
-def in_namespace(host: FileHost, change: Change, script: str) -> list[str]:
+def apply_and_run_in_namespace(host: FileHost, change: Change, script: str) -> list[str]:
     """Apply a change in new mount and network namespaces, then run the script there. Returns the lines it printed."""
     program = host.root / "program"
     program.write_text(host.program(change))
     mounts = " && ".join(f"mkdir {host.root}/{disk} && mount -t tmpfs -o size=256k none {host.root}/{disk}"
                          for disk in ("var", "run"))  # fmt: skip
-    first = f"{mounts} && sysctl -qw {KEY}=128 && {' '.join(host.shell)} <{program} >/dev/null || exit 1"
-    done = subprocess.run(
-        ["unshare", "-m", "-n", "sh", "-c", f"{first}\nnow() {{ sysctl -n {KEY}; }}\n{script}"],
+    setup_script = f"{mounts} && sysctl -qw {KEY}=128 && {' '.join(host.shell)} <{program} >/dev/null || exit 1"
+    result = subprocess.run(
+        ["unshare", "-m", "-n", "sh", "-c", f"{setup_script}\nnow() {{ sysctl -n {KEY}; }}\n{script}"],
         capture_output=True, text=True, check=False, timeout=60,
     )  # fmt: skip
-    assert done.returncode == 0, done
-    return done.stdout.splitlines()
+    assert result.returncode == 0, result
+    return result.stdout.splitlines()
 
 
-def kernel_host(root: Path, shell: str) -> tuple[FileHost, Plan]:
+def make_sysctl_host(root: Path, shell: str) -> tuple[FileHost, Plan]:
     """A host whose ledger and lock have small disks of their own, and a plan that sets a real sysctl."""
     host = FileHost(root, SHELLS[shell])
     host.layout = replace(host.layout, ledger=f"{root}/var/ledger", lock=f"{root}/run/lock")
@@ -71,21 +71,21 @@ def kernel_host(root: Path, shell: str) -> tuple[FileHost, Plan]:
     ("ruin", "where", "shell"),
     [
         (ruin, where, sorted(SHELLS)[(row + column) % len(SHELLS)])
-        for row, ruin in enumerate(sorted(RUINS))
+        for row, ruin in enumerate(sorted(DISK_FAILURE_COMMANDS))
         for column, where in enumerate(sorted(DISKS))
     ],
 )  # every two of the three meet once
 def test_rollback_works_when_the_disks_are_unwritable(tmp_path: Path, ruin: str, where: str, shell: str) -> None:
-    host, plan = kernel_host(tmp_path, shell)
+    host, plan = make_sysctl_host(tmp_path, shell)
     change = host.change(plan, confirm_within=2)
-    ruined = "\n".join(RUINS[ruin].format(disk=tmp_path / disk) for disk in DISKS[where])
+    failure_commands = "\n".join(DISK_FAILURE_COMMANDS[ruin].format(disk=tmp_path / disk) for disk in DISKS[where])
     if (ruin, where) == ("read-only", "/"):
-        ruined += "\n" + READ_ONLY_ROOT
+        failure_commands += "\n" + READ_ONLY_ROOT
     manual = f"{host.layout.shell} {host.entry(change)}/undo now; echo $?"
     script = f"""
         read -r revert rest <{host.entry(change)}/deadman
         kill -STOP $revert
-        {ruined}
+        {failure_commands}
         now
         kill -CONT $revert
         n=0; while [ -e /proc/$revert ] && [ $n -lt 300 ]; do n=$((n + 1)); sleep 0.1; done
@@ -95,42 +95,42 @@ def test_rollback_works_when_the_disks_are_unwritable(tmp_path: Path, ruin: str,
         now
         {manual}
     """
-    printed = in_namespace(host, change, script)
-    assert printed[:2] == ["512", "128"], "the automatic revert"
+    output_lines = apply_and_run_in_namespace(host, change, script)
+    assert output_lines[:2] == ["512", "128"], "the automatic revert"
     if ruin == "gone" and "var" in DISKS[where]:
         return  # there is no program left to start by hand
-    assert printed[2:] == ["reverted", "0", "128", "nothing to undo", "0"]
+    assert output_lines[2:] == ["reverted", "0", "128", "nothing to undo", "0"]
 
 
 @needs_root
 def test_without_flock_a_read_only_run_directory_does_not_block_rollback(tmp_path: Path) -> None:
-    host, plan = kernel_host(tmp_path, "dash")
+    host, plan = make_sysctl_host(tmp_path, "dash")
     host.restrict_tools("flock")
     script = f"""
-        {RUINS["read-only"].format(disk=tmp_path / "run")}
+        {DISK_FAILURE_COMMANDS["read-only"].format(disk=tmp_path / "run")}
         n=0; until [ "$(now)" = 128 ] || [ $n = 200 ]; do n=$((n + 1)); sleep 0.1; done
         now
     """
-    assert in_namespace(host, host.change(plan), script) == ["128"]
+    assert apply_and_run_in_namespace(host, host.change(plan), script) == ["128"]
 
 
 @needs_root
-def test_a_change_whose_ledger_is_gone_is_not_taken_for_one_that_never_started(tmp_path: Path) -> None:
+def test_change_with_a_lost_ledger_is_not_reported_as_never_started(tmp_path: Path) -> None:
     """An empty directory under the lost mount would say so."""
-    host, plan = kernel_host(tmp_path, "dash")
+    host, plan = make_sysctl_host(tmp_path, "dash")
     change = host.change(plan, confirm_within=60)
-    again = host.root / "again"
+    replay_program = host.root / "again"
     inquiry = host.root / "inquiry"
-    again.write_text(host.program(change))
+    replay_program.write_text(host.program(change))
     inquiry.write_text(host.inquiry(change))
     script = f"""
-        {RUINS["gone"].format(disk=tmp_path / "var")}
-        sh <{again}; echo $?
+        {DISK_FAILURE_COMMANDS["gone"].format(disk=tmp_path / "var")}
+        sh <{replay_program}; echo $?
         sh <{inquiry}
         read -r id revert rest <{host.layout.lock}
         kill -s KILL -- "-$revert"
     """
-    out = "\n".join(in_namespace(host, change, script)) + "\n"
+    out = "\n".join(apply_and_run_in_namespace(host, change, script)) + "\n"
     first, _, second = out.partition("\n12\n")
     assert "result seen begun 0" in first
     response = parse_response(second.encode(), 0, NONCE, plan)
@@ -143,15 +143,15 @@ def test_a_change_whose_ledger_is_gone_is_not_taken_for_one_that_never_started(t
 
 def undo_now(host: FileHost, change: Change) -> tuple[int, str, str]:
     argv = [*host.shell, str(host.entry(change) / "undo"), "now"]
-    done = subprocess.run(argv, capture_output=True, text=True, check=False)
-    return done.returncode, done.stdout, done.stderr
+    result = subprocess.run(argv, capture_output=True, text=True, check=False)
+    return result.returncode, result.stdout, result.stderr
 
 
 @pytest.fixture(params=sorted(SHELLS))
 def host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
-    made = FileHost(tmp_path, SHELLS[request.param])
-    yield made
-    made.stop_reverts()
+    file_host = FileHost(tmp_path, SHELLS[request.param])
+    yield file_host
+    file_host.stop_reverts()
 
 
 def test_failed_manual_rollback_prints_the_current_value(host: FileHost) -> None:
@@ -194,7 +194,7 @@ def test_rollback_of_a_change_that_never_started_does_nothing(host: FileHost) ->
 
 # --- clocks --------------------------------------------------------------------------------------------------------
 
-JUMPING = """#!/bin/sh
+JUMPING_DATE_SCRIPT = """#!/bin/sh
 set -C
 n=1
 until {{ true >{calls}/$n; }} 2>/dev/null; do n=$((n + 1)); done
@@ -211,14 +211,14 @@ def jump_clock_at(root: Path, at: int, jump: int) -> str:
     (root / "bin").mkdir()
     (root / "calls").mkdir()
     date = root / "bin" / "date"
-    date.write_text(JUMPING.format(calls=root / "calls", at=at, jump=jump))
+    date.write_text(JUMPING_DATE_SCRIPT.format(calls=root / "calls", at=at, jump=jump))
     date.chmod(0o755)
     change = host.change(confirm_within=30)
-    answered = host.apply(change)
-    if isinstance(answered, RefusedOnHost):
+    response = host.apply(change)
+    if isinstance(response, RefusedOnHost):
         assert (host.current_value, host.write_count) == ("old", 0)
-        return answered.code
-    assert isinstance(answered, Applied)
+        return response.code
+    assert isinstance(response, Applied)
     assert type(host.confirm(change)).__name__ == "Confirmed"
     host.wait_until_idle(change)
     assert (host.current_value, host.write_count) == ("new", 1)
@@ -227,8 +227,8 @@ def jump_clock_at(root: Path, at: int, jump: int) -> str:
 
 @pytest.mark.parametrize("jump", [86_400, -86_400], ids=["forward", "back"])
 def test_clock_jump_causes_a_refusal_only_before_the_first_clock_check(tmp_path: Path, jump: int) -> None:
-    ends = [jump_clock_at(tmp_path / str(at), at, jump) for at in range(1, 4)]
-    assert ends == ["clock", "applied", "applied"]
+    outcomes = [jump_clock_at(tmp_path / str(at), at, jump) for at in range(1, 4)]
+    assert outcomes == ["clock", "applied", "applied"]
 
 
 # --- a reboot ------------------------------------------------------------------------------------------------------
@@ -242,28 +242,28 @@ def reboot(host: FileHost) -> None:
 
 
 def test_a_reboot_before_the_confirmation_leaves_nothing_of_the_change(host: FileHost) -> None:
-    kept = host.root / "etc"
-    plan = host.plan(lasting=(("touch", str(kept)),))
+    persistent_file = host.root / "etc"
+    plan = host.plan(lasting=(("touch", str(persistent_file)),))
     change = host.change(plan, confirm_within=60)
     assert isinstance(host.apply(change), Applied)
     reboot(host)
     assert isinstance(host.confirm(change), Unverified)
     response = host.inquire(change)
     assert isinstance(response, InquiryResponse)
-    found = settle_outcome(response)
-    assert isinstance(found, ChangeOutcome)
-    assert (found.state, host.current_value, kept.exists()) == (ChangeState.REVERTED, "old", False)
+    outcome = settle_outcome(response)
+    assert isinstance(outcome, ChangeOutcome)
+    assert (outcome.state, host.current_value, persistent_file.exists()) == (ChangeState.REVERTED, "old", False)
 
 
 # --- a full process table ------------------------------------------------------------------------------------------
 
-MOST = 40
+MAX_PROCESSES = 40
 """Processes that one user may have. Only root may fill the last places of a real table, so users with a limit take its
 place."""
 
-CROWD = f"n=0; while [ $n -lt {MOST} ]; do n=$((n + 1)); {shutil.which('sleep')} 1 & done"
+FILL_PROCESS_TABLE = f"n=0; while [ $n -lt {MAX_PROCESSES} ]; do n=$((n + 1)); {shutil.which('sleep')} 1 & done"
 
-CROWDING = """#!/bin/sh
+TABLE_FILLING_TOOL_SCRIPT = """#!/bin/sh
 set -C
 n=1
 until {{ true >{calls}/$n; }} 2>/dev/null; do n=$((n + 1)); done
@@ -290,35 +290,37 @@ class UnprivilegedHost:
     def apply(self, change: Change) -> tuple[bytes, int]:
         for path in (self.host.root, *self.host.root.rglob("*")):
             os.chown(path, self.uid, self.uid, follow_symlinks=False)
-        running = self.host.start(
+        process = self.host.start(
             self.host.program(change), user=self.uid, group=self.uid, extra_groups=[], start_new_session=True,
-            preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NPROC, (MOST, MOST)),
+            preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NPROC, (MAX_PROCESSES, MAX_PROCESSES)),
         )  # fmt: skip
-        out, _ = running.communicate(timeout=60)
-        return out, running.returncode
+        out, _ = process.communicate(timeout=60)
+        return out, process.returncode
 
     def allow(self, pid: int, processes: int) -> None:
         """Let a process start another one only while its user has fewer than so many."""
-        limit = ["prlimit", f"--pid={pid}", f"--nproc={processes}:{MOST}"]
+        limit = ["prlimit", f"--pid={pid}", f"--nproc={processes}:{MAX_PROCESSES}"]
         subprocess.run(limit, user=self.uid, group=self.uid, extra_groups=[], check=True)
 
 
 @needs_root
 @pytest.mark.parametrize("shell", sorted(SHELLS))
 def test_a_process_table_that_is_full_when_the_revert_is_due_only_delays_it(shell: str) -> None:
-    with UnprivilegedHost(shell, 0) as tenant:
-        host, change = tenant.host, tenant.host.change(confirm_within=5)  # time to lower the limit first
-        out, status = tenant.apply(change)
+    with UnprivilegedHost(shell, 0) as unprivileged:
+        host, change = unprivileged.host, unprivileged.host.change(confirm_within=5)  # time to lower the limit first
+        out, status = unprivileged.apply(change)
         assert isinstance(parse_response(out, status, NONCE, change.plan), Applied)
-        revert = host.find_rollback_pid(change)
-        assert revert is not None
-        tenant.allow(revert, 1)
-        wait_until(lambda: not Path(f"/proc/{revert}/task/{revert}/children").read_text(), "its time is over")
+        rollback_pid = host.find_rollback_pid(change)
+        assert rollback_pid is not None
+        unprivileged.allow(rollback_pid, 1)
+        wait_until(
+            lambda: not Path(f"/proc/{rollback_pid}/task/{rollback_pid}/children").read_text(), "its time is over"
+        )
         time.sleep(0.5)
-        assert (host.current_value, host.find_rollback_pid(change)) == ("new", revert), (
+        assert (host.current_value, host.find_rollback_pid(change)) == ("new", rollback_pid), (
             "it cannot start a process, and does not give up"
         )
-        tenant.allow(revert, MOST)
+        unprivileged.allow(rollback_pid, MAX_PROCESSES)
         wait_until(lambda: host.state(change) == "reverted", "the automatic revert")
         assert host.current_value == "old"
 
@@ -335,35 +337,39 @@ def test_without_flock_a_restarted_rollback_reuses_its_own_lock(tmp_path: Path) 
 
 def fill_process_table_at(call: int) -> ChangeState | None:
     """The outcome when the process table is full from the n-th tool call on; None if there were fewer."""
-    with UnprivilegedHost("dash", call) as tenant:
-        host = tenant.host
-        tools = tenant.host.root / "bin"
+    with UnprivilegedHost("dash", call) as unprivileged:
+        host = unprivileged.host
+        tools = unprivileged.host.root / "bin"
         calls = host.root / "calls"
         tools.mkdir()
         calls.mkdir()
         for tool in ("dd", "mkdir", "mv", "timeout", "date", "setsid", "sleep", "flock"):
             file = tools / tool
-            file.write_text(CROWDING.format(calls=calls, at=call, crowd=CROWD, tool=shutil.which(tool)))
+            file.write_text(
+                TABLE_FILLING_TOOL_SCRIPT.format(
+                    calls=calls, at=call, crowd=FILL_PROCESS_TABLE, tool=shutil.which(tool)
+                )
+            )
             file.chmod(0o755)
         change = host.change(confirm_within=3)
-        tenant.apply(change)
+        unprivileged.apply(change)
         if not (calls / str(call)).exists():
             return None
         host.wait_until_idle(change)
         shutil.rmtree(tools)
         response = host.inquire(change)
         assert isinstance(response, InquiryResponse), response
-        found = settle_outcome(response)
-        assert isinstance(found, ChangeOutcome), f"full at call {call}: {found}"
-        assert (found.state in (ChangeState.FAILED, ChangeState.REVERTED), host.current_value) == (True, "old"), (
+        outcome = settle_outcome(response)
+        assert isinstance(outcome, ChangeOutcome), f"full at call {call}: {outcome}"
+        assert (outcome.state in (ChangeState.FAILED, ChangeState.REVERTED), host.current_value) == (True, "old"), (
             call,
-            found,
+            outcome,
         )
-        return found.state
+        return outcome.state
 
 
 @needs_root
 def test_full_process_table_leaves_the_old_value_and_a_true_outcome() -> None:
     with ThreadPoolExecutor(10) as pool:
-        ends = list(pool.map(fill_process_table_at, range(1, 22, 2)))
-    assert set(ends) >= {ChangeState.FAILED, ChangeState.REVERTED}
+        outcomes = list(pool.map(fill_process_table_at, range(1, 22, 2)))
+    assert set(outcomes) >= {ChangeState.FAILED, ChangeState.REVERTED}

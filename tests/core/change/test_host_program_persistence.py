@@ -27,20 +27,22 @@ from tests.fakes.host import NONCE, SHELLS, FileHost, wait_until
 
 @pytest.fixture(params=sorted(SHELLS))
 def host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
-    made = FileHost(tmp_path, SHELLS[request.param])
-    yield made
-    made.stop_reverts()
+    file_host = FileHost(tmp_path, SHELLS[request.param])
+    yield file_host
+    file_host.stop_reverts()
 
 
 def make_persistent_plan(host: FileHost, **fields: object) -> Plan:
     """The value, and a file that would set it again after a reboot."""
     file = str(host.root / "etc")
-    read = HostCheck(about="the file", argv=("sh", "-c", 'cat "$1" 2>/dev/null || echo absent', "sh", file), expect="")
+    file_check = HostCheck(
+        about="the file", argv=("sh", "-c", 'cat "$1" 2>/dev/null || echo absent', "sh", file), expect=""
+    )
     values: dict[str, object] = {
-        "precondition": (host.make_check("old"), read.model_copy(update={"expect": "absent"})),
+        "precondition": (host.make_check("old"), file_check.model_copy(update={"expect": "absent"})),
         "inverse": (host.write("old"), ("rm", "-f", file)),
         "lasting": (("sh", "-c", 'echo new >"$1"; echo ran >>"$1.log"', "sh", file),),
-        "lasts": (read.model_copy(update={"expect": "new"}),),
+        "lasts": (file_check.model_copy(update={"expect": "new"}),),
     }
     return host.plan(**(values | fields))
 
@@ -55,8 +57,8 @@ def test_persistence_is_written_after_confirmation_and_removed_on_rollback(host:
         assert isinstance(confirmed, Confirmed)
         assert ([check.output for check in confirmed.check_results], confirmed.persist_error) == (["new", "new"], "")
     assert file.with_name("etc.log").read_text() == "ran\nran\n", "an answer may have been lost: it runs again"
-    done = subprocess.run([*host.shell, str(host.entry(change) / "undo"), "now"], capture_output=True, check=False)
-    assert (done.returncode, done.stdout) == (0, b"reverted\n")
+    result = subprocess.run([*host.shell, str(host.entry(change) / "undo"), "now"], capture_output=True, check=False)
+    assert (result.returncode, result.stdout) == (0, b"reverted\n")
     assert (host.current_value, file.exists()) == ("old", False)
 
 
@@ -103,9 +105,9 @@ def test_inquiry_detects_a_confirmation_killed_before_persisting(host: FileHost)
     host.apply(change)
     program = compose_confirm_program(change, nonce=NONCE, layout=host.layout)
     record = f"read -r pid rest </proc/self/stat; echo $pid >{host.root}/program\n"
-    running = host.start(program.replace("\nmain\n", f"\n{record}main\n"))
-    out, _ = running.communicate(timeout=30)
-    assert isinstance(parse_response(out, running.returncode, NONCE, plan), NoResponse)
+    process = host.start(program.replace("\nmain\n", f"\n{record}main\n"))
+    out, _ = process.communicate(timeout=30)
+    assert isinstance(parse_response(out, process.returncode, NONCE, plan), NoResponse)
     response = host.inquire(change)
     assert isinstance(response, InquiryResponse)
     assert (response.state, response.after[0].passed, response.persistence_results[0].passed) == (
@@ -131,27 +133,27 @@ def shorten_timeouts(host: FileHost, *, linger: int) -> None:
 def test_irreversible_step_may_run_past_its_time_limit(host: FileHost) -> None:
     shorten_timeouts(host, linger=30)
     change = host.change(slow_plan(host, 2.5))
-    running = host.start(host.program(change))
+    process = host.start(host.program(change))
     wait_until(lambda: host.state(change) == "begun", "the step begins")
     busy = host.inquire(change)
     assert busy == RefusedOnHost("busy", "the change is still under way on this host")
-    out, _ = running.communicate(timeout=30)
-    assert isinstance(parse_response(out, running.returncode, NONCE, change.plan), Applied)
+    out, _ = process.communicate(timeout=30)
+    assert isinstance(parse_response(out, process.returncode, NONCE, change.plan), Applied)
 
 
 def test_unfinished_irreversible_step_is_in_progress_rather_than_failed(host: FileHost) -> None:
     """What it asked for (a job of systemd) goes on without it."""
     shorten_timeouts(host, linger=0)
-    go = host.root / "go"
-    job = f"(until [ -e {go} ]; do sleep 0.05; done; echo new >{host.value}) >/dev/null 2>&1 & sleep 60"
+    release_file = host.root / "go"
+    job = f"(until [ -e {release_file} ]; do sleep 0.05; done; echo new >{host.value}) >/dev/null 2>&1 & sleep 60"
     change = host.change(host.plan(steps=(("setsid", "sh", "-c", job),), inverse=()))
     assert host.apply(change) == InProgress(1)
     assert "still running" in str(inquire_outcome(host, change)), "the old value proves nothing yet"
-    go.write_text("")
+    release_file.write_text("")
     wait_until(lambda: host.current_value == "new", "the job ends")
-    done = inquire_outcome(host, change)
-    assert isinstance(done, ChangeOutcome)
-    assert done.state is ChangeState.DONE
+    result = inquire_outcome(host, change)
+    assert isinstance(result, ChangeOutcome)
+    assert result.state is ChangeState.DONE
 
 
 def test_in_progress_change_is_failed_after_a_reboot(host: FileHost) -> None:
@@ -172,13 +174,13 @@ def inquire_outcome(host: FileHost, change: Change) -> ChangeOutcome | str:
 
 def test_reversible_step_is_killed_at_the_step_limit_of_its_plan(host: FileHost) -> None:
     shorten_timeouts(host, linger=0)
-    hangs = ("sh", "-c", f"sleep 2; echo half >{host.value}; sleep 60")
-    failed = host.apply(host.change(host.plan(steps=(hangs,), step_limit=3)))
+    hanging_step = ("sh", "-c", f"sleep 2; echo half >{host.value}; sleep 60")
+    failed = host.apply(host.change(host.plan(steps=(hanging_step,), step_limit=3)))
     assert isinstance(failed, FailedOnHost)
     assert (failed.restored, host.current_value, host.write_count) == (True, "old", 1)
 
 
 def test_longest_duration_grows_with_the_step_limit(host: FileHost) -> None:
-    usual = host.plan(inverse=())
+    default_plan = host.plan(inverse=())
     slow = host.plan(inverse=(), step_limit=300)
-    assert max_duration(host.change(slow)) - max_duration(host.change(usual)) == 300 - 60
+    assert max_duration(host.change(slow)) - max_duration(host.change(default_plan)) == 300 - 60

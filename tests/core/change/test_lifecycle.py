@@ -23,93 +23,97 @@ from tests.core.change.lifecycle import Lifecycle
 from tests.fakes.approval import POLICY
 from tests.fakes.clock import START
 
-CALM = (HealthCheck.too_slow, HealthCheck.filter_too_much, HealthCheck.data_too_large)
-MEMORY = settings(max_examples=40, stateful_step_count=50, deadline=None, suppress_health_check=CALM)
-DISK = settings(max_examples=5, stateful_step_count=50, deadline=None, suppress_health_check=CALM)
+SUPPRESSED_HEALTH_CHECKS = (HealthCheck.too_slow, HealthCheck.filter_too_much, HealthCheck.data_too_large)
+IN_MEMORY_SETTINGS = settings(
+    max_examples=40, stateful_step_count=50, deadline=None, suppress_health_check=SUPPRESSED_HEALTH_CHECKS
+)
+ON_DISK_SETTINGS = settings(
+    max_examples=5, stateful_step_count=50, deadline=None, suppress_health_check=SUPPRESSED_HEALTH_CHECKS
+)
 
 
-class OnDisk(Lifecycle):
+class OnDiskLifecycle(Lifecycle):
     on_disk = True
 
 
 def test_invariants_hold_and_a_final_state_is_reachable_in_every_event_order() -> None:
     """I1 to I6 and I8 in every reachable state. I10: a final state can be reached from each of them."""
-    worlds = explore(Implementation())
-    assert len(worlds.edges) == len(worlds.keys) > 10_000
-    back: list[list[int]] = [[] for _ in worlds.keys]
-    for here, ends in enumerate(worlds.edges):
-        for end in ends:
-            back[end].append(here)
-    todo = [number for number, world in enumerate(worlds.keys) if world[0] in FINAL_STATES]
-    finishing = set(todo)
+    state_graph = explore(Implementation())
+    assert len(state_graph.edges) == len(state_graph.keys) > 10_000
+    predecessors: list[list[int]] = [[] for _ in state_graph.keys]
+    for source, successors in enumerate(state_graph.edges):
+        for successor in successors:
+            predecessors[successor].append(source)
+    todo = [number for number, state in enumerate(state_graph.keys) if state[0] in FINAL_STATES]
+    terminating_states = set(todo)
     while todo:
-        for before in back[todo.pop()]:
-            if before not in finishing:
-                finishing.add(before)
-                todo.append(before)
-    assert finishing == set(range(len(worlds.keys)))
-    assert {world[0] for world in worlds.keys} == set(ChangeState) - {ChangeState.REVERTED}
+        for predecessor in predecessors[todo.pop()]:
+            if predecessor not in terminating_states:
+                terminating_states.add(predecessor)
+                todo.append(predecessor)
+    assert terminating_states == set(range(len(state_graph.keys)))
+    assert {state[0] for state in state_graph.keys} == set(ChangeState) - {ChangeState.REVERTED}
 
 
 def test_random_lifecycle_preserves_the_invariants() -> None:
-    run_state_machine_as_test(Lifecycle, settings=MEMORY)
+    run_state_machine_as_test(Lifecycle, settings=IN_MEMORY_SETTINGS)
 
 
 def test_random_lifecycle_preserves_the_invariants_on_a_real_store() -> None:
-    run_state_machine_as_test(OnDisk, settings=DISK)
+    run_state_machine_as_test(OnDiskLifecycle, settings=ON_DISK_SETTINGS)
 
 
 def own_vote_counts(record: ChangeRecord, account: AccountStatus, at: Conditions) -> Decision:
     return approval.approve_change(record, account, replace(at, policy=replace(POLICY, self_approval=Risk.HIGH)))
 
 
-Evaluated = tuple[ChangeRecord, Mapping[str, AccountStatus], Conditions]
+DecisionInputs = tuple[ChangeRecord, Mapping[str, AccountStatus], Conditions]
 
 
 def make_flawed_decisions(
-    distort: Callable[[ChangeRecord, Mapping[str, AccountStatus], Conditions], Evaluated],
+    distort: Callable[[ChangeRecord, Mapping[str, AccountStatus], Conditions], DecisionInputs],
 ) -> dict[str, Any]:
     """The two decisions that judge an approval before anything is sent, both with the same flaw."""
 
-    def claim(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions, **given: Any) -> Decision:
-        seen, people, now = distort(record, fresh, at)
-        return approval.claim_change(seen, people, now, **given)
+    def claim(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions, **kwargs: Any) -> Decision:
+        distorted_record, distorted_accounts, conditions = distort(record, fresh, at)
+        return approval.claim_change(distorted_record, distorted_accounts, conditions, **kwargs)
 
     def intent(
-        record: ChangeRecord, at: Conditions, *, accounts: Mapping[str, AccountStatus], **given: Any
+        record: ChangeRecord, at: Conditions, *, accounts: Mapping[str, AccountStatus], **kwargs: Any
     ) -> Decision:
-        seen, people, now = distort(record, accounts, at)
-        return approval.record_intent(seen, now, accounts=people, **given)
+        distorted_record, distorted_accounts, conditions = distort(record, accounts, at)
+        return approval.record_intent(distorted_record, conditions, accounts=distorted_accounts, **kwargs)
 
     return {"claim": claim, "intent": intent}
 
 
-def with_own_vote(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> Evaluated:
+def with_own_vote(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> DecisionInputs:
     return record, fresh, replace(at, policy=replace(POLICY, self_approval=Risk.HIGH))
 
 
-def ignore_deactivation(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> Evaluated:
+def ignore_deactivation(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> DecisionInputs:
     return record, {key: replace(account, ineligible_reason="") for key, account in fresh.items()}, at
 
 
-def ignore_expiry(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> Evaluated:
+def ignore_expiry(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> DecisionInputs:
     return record, fresh, replace(at, now=START)
 
 
-def ignore_quorum(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> Evaluated:
+def ignore_quorum(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions) -> DecisionInputs:
     rules = tuple(replace(rule, approve=replace(rule.approve, quorum=1)) for rule in POLICY.rules if rule.approve)
     return record.model_copy(update={"people": 1}), fresh, replace(at, policy=replace(POLICY, rules=rules))
 
 
-def asks_the_policy_at_the_claim_alone(record: ChangeRecord, at: Conditions, **given: Any) -> Decision:
-    return approval.record_intent(record, replace(at, policy=POLICY), **given)
+def checks_policy_only_at_claim(record: ChangeRecord, at: Conditions, **kwargs: Any) -> Decision:
+    return approval.record_intent(record, replace(at, policy=POLICY), **kwargs)
 
 
-def asks_for_people_at_the_claim_alone(
-    record: ChangeRecord, at: Conditions, *, accounts: Mapping[str, AccountStatus], **given: Any
+def checks_accounts_only_at_claim(
+    record: ChangeRecord, at: Conditions, *, accounts: Mapping[str, AccountStatus], **kwargs: Any
 ) -> Decision:
     assert accounts
-    return approval.record_intent(record, at, **given)
+    return approval.record_intent(record, at, **kwargs)
 
 
 def settles_manually_too_early(
@@ -146,8 +150,8 @@ MUTANTS = {
     ),
     "somebody who left still counts": (Implementation(**make_flawed_decisions(ignore_deactivation)), "I2"),
     "an expired change is applied": (Implementation(**make_flawed_decisions(ignore_expiry)), "I2"),
-    "the policy is asked at the claim alone": (Implementation(intent=asks_the_policy_at_the_claim_alone), "I2"),
-    "people are looked up at the claim alone": (Implementation(intent=asks_for_people_at_the_claim_alone), "I2"),
+    "the policy is asked at the claim alone": (Implementation(intent=checks_policy_only_at_claim), "I2"),
+    "people are looked up at the claim alone": (Implementation(intent=checks_accounts_only_at_claim), "I2"),
     "a double click counts twice": (
         Implementation(approve=every_click_counts, **make_flawed_decisions(ignore_quorum)),
         "I2",
@@ -165,9 +169,9 @@ MUTANTS = {
 
 @pytest.mark.parametrize("name", MUTANTS)
 def test_each_mutant_violates_an_invariant(name: str) -> None:
-    code, promise = MUTANTS[name]
-    with pytest.raises(Violation, match=f"^{promise}") as violation:
-        explore(code, limit=100_000)  # the whole world is about as large
+    implementation, invariant = MUTANTS[name]
+    with pytest.raises(Violation, match=f"^{invariant}") as violation:
+        explore(implementation, limit=100_000)  # the whole world is about as large
     assert violation.value.trace
 
 
@@ -175,6 +179,8 @@ def test_random_walk_detects_a_driver_that_skips_the_intent() -> None:
     class SkipsIntent(Lifecycle):
         writes_intent_first = False
 
-    quick = settings(MEMORY, max_examples=500, derandomize=True, database=None, phases=(Phase.generate,))
+    quick_settings = settings(
+        IN_MEMORY_SETTINGS, max_examples=500, derandomize=True, database=None, phases=(Phase.generate,)
+    )
     with pytest.raises(AssertionError, match="I3"):
-        run_state_machine_as_test(SkipsIntent, settings=quick)
+        run_state_machine_as_test(SkipsIntent, settings=quick_settings)

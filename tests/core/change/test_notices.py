@@ -24,7 +24,7 @@ from tests.fakes.clock import START
 
 BOB = Vote(person="bob", actor="slack:T0TEAM:U0BOB", at="")
 PEOPLE = {name: frozenset({f"slack:U0{name.upper()}"}) for name in ("alice", "bob", "carol", "dave", "erin", "frank")}
-WIDE = replace(POLICY, people=PEOPLE | {"gina": frozenset({"terminal:gina"})})
+LARGE_POLICY = replace(POLICY, people=PEOPLE | {"gina": frozenset({"terminal:gina"})})
 
 
 def make_notice_state(*steps: tuple[NoticeStep, int], since: int = 0, **fields: object) -> NoticeState:
@@ -38,19 +38,19 @@ def make_notice_state(*steps: tuple[NoticeStep, int], since: int = 0, **fields: 
 
 
 ASK, NEXT, MORE, REMIND = NoticeStep
-ASKED = make_notice_state((ASK, 0))
+NOTIFIED_STATE = make_notice_state((ASK, 0))
 
 
 @pytest.mark.parametrize(
     ("minute", "state", "fields", "due"),
     [
         pytest.param(0, NoticeState(), {}, ASK, id="at once"),
-        pytest.param(9, ASKED, {}, None, id="they have time"),
-        pytest.param(10, ASKED, {}, NEXT, id="no reaction: the next ones"),
+        pytest.param(9, NOTIFIED_STATE, {}, None, id="they have time"),
+        pytest.param(10, NOTIFIED_STATE, {}, NEXT, id="no reaction: the next ones"),
         pytest.param(19, make_notice_state((ASK, 0), since=10), {}, None, id="the next ones have time as well"),
         pytest.param(20, make_notice_state((ASK, 0), since=10), {}, REMIND, id="10 minutes are left of 30"),
         pytest.param(20, make_notice_state((ASK, 0), (REMIND, 20), since=10), {}, NEXT, id="reminded once"),
-        pytest.param(1, ASKED, {"votes": (BOB,), "people": 2}, MORE, id="one of two: the others"),
+        pytest.param(1, NOTIFIED_STATE, {"votes": (BOB,), "people": 2}, MORE, id="one of two: the others"),
         pytest.param(2, make_notice_state((ASK, 0), votes=1), {"votes": (BOB,), "people": 2}, None, id="they know it"),
         pytest.param(25, make_notice_state((ASK, 0), taken_by=BOB.actor), {}, None, id="somebody takes care"),
         pytest.param(
@@ -61,8 +61,8 @@ ASKED = make_notice_state((ASK, 0))
             id="who did, and needs another",
         ),
         pytest.param(0, NoticeState(), {"state": ChangeState.DENIED}, None, id="denied"),
-        pytest.param(25, ASKED, {"state": ChangeState.APPROVED}, None, id="approved"),
-        pytest.param(30, ASKED, {}, None, id="expired"),
+        pytest.param(25, NOTIFIED_STATE, {"state": ChangeState.APPROVED}, None, id="approved"),
+        pytest.param(30, NOTIFIED_STATE, {}, None, id="expired"),
     ],
 )
 def test_due_notice_depends_on_state_and_elapsed_time(
@@ -74,10 +74,10 @@ def test_due_notice_depends_on_state_and_elapsed_time(
 
 def test_zero_intervals_disable_escalation_and_reminders() -> None:
     rules = NoticeRules(escalate_after=0, remind_before=0)
-    assert find_due_step(make_pending_record(), ASKED, rules, START + timedelta(minutes=29)) is None
+    assert find_due_step(make_pending_record(), NOTIFIED_STATE, rules, START + timedelta(minutes=29)) is None
 
 
-def person(name: str) -> Approver:
+def make_approver(name: str) -> Approver:
     return Approver(name, f"U0{name.upper()}")
 
 
@@ -125,12 +125,14 @@ def person(name: str) -> Approver:
 def test_next_approvers_to_notify_are_chosen(
     duties: list[EscalationLevel], asked: tuple[str, ...], needed: int, called: str
 ) -> None:
-    people, reached = choose_next_approvers(WIDE, {*PEOPLE, "gina"} - {"alice"}, duties, asked, needed)
-    assert people == tuple(Approver("duty", "S0DUTY") if name == "@duty" else person(name) for name in called.split())
-    assert bool(reached) == bool(called)
+    people, notified_names = choose_next_approvers(LARGE_POLICY, {*PEOPLE, "gina"} - {"alice"}, duties, asked, needed)
+    assert people == tuple(
+        Approver("duty", "S0DUTY") if name == "@duty" else make_approver(name) for name in called.split()
+    )
+    assert bool(notified_names) == bool(called)
 
 
-def test_members_of_a_user_group_count_like_people_of_the_policy() -> None:
-    policy = replace(WIDE, groups={"net-oncall": ApproverGroup(("alice",), "S0DUTY")})
+def test_user_group_members_are_listed_as_voters() -> None:
+    policy = replace(LARGE_POLICY, groups={"net-oncall": ApproverGroup(("alice",), "S0DUTY")})
     record = make_pending_record().model_copy(update={"votes": (BOB,)})
     assert list_voters(record, policy, {"net-oncall": ("bob", "erin", "dave")}) == ("alice", "erin")

@@ -21,7 +21,7 @@ from bot.core.report.report import Risk
 from tests.fakes.approval import ALICE, BOB, DAVE, HOST, POLICY, make_slack_account, make_terminal_account
 
 LOW = frozenset({Risk.LOW})
-ONE = RuleApproval(1, ("net-oncall",), 1800)
+SINGLE_APPROVAL = RuleApproval(1, ("net-oncall",), 1800)
 
 
 def requirement_for(
@@ -83,9 +83,9 @@ def test_combined_requirement_uses_the_strictest_quorum_ttl_and_groups(
 
 
 def test_irreversible_change_is_treated_as_high_risk() -> None:
-    asked = requirement_for(POLICY, Risk.LOW, reversible=False)
-    assert isinstance(asked, ApprovalRequirement)
-    assert asked.quorum == 2
+    requirement = requirement_for(POLICY, Risk.LOW, reversible=False)
+    assert isinstance(requirement, ApprovalRequirement)
+    assert requirement.quorum == 2
 
 
 DENIALS = [
@@ -94,7 +94,7 @@ DENIALS = [
         replace(POLICY, rules=POLICY.rules[1:]),
         r"no policy rule .* sysctl.set \(low risk\) on node-3: add one with risk \[low\]",
     ),
-    (replace(POLICY, rules=(PolicyRule("node-4", LOW, ONE),)), "no policy rule allows"),
+    (replace(POLICY, rules=(PolicyRule("node-4", LOW, SINGLE_APPROVAL),)), "no policy rule allows"),
     (
         replace(POLICY, rules=(PolicyRule("all", LOW, None, location="policy.yaml:7"),)),
         r"policy \(policy.yaml:7\) never allows",
@@ -107,9 +107,9 @@ DENIALS = [
 
 @pytest.mark.parametrize(("policy", "expected"), DENIALS)
 def test_change_without_an_allowing_rule_is_denied(policy: Policy, expected: str) -> None:
-    denied = requirement_for(policy)
-    assert isinstance(denied, PolicyDenial)
-    assert re.search(expected, denied.reason), denied.reason
+    denial = requirement_for(policy)
+    assert isinstance(denial, PolicyDenial)
+    assert re.search(expected, denial.reason), denial.reason
 
 
 @pytest.mark.parametrize(
@@ -201,7 +201,7 @@ def test_freeze_applies_to_its_hosts_and_excludes_its_end_time() -> None:
 
 
 def test_selector_that_matches_no_host_is_reported() -> None:
-    rules = (PolicyRule("ingres, node-3", LOW, ONE, location="policy.yaml:9"), *POLICY.rules)
+    rules = (PolicyRule("ingres, node-3", LOW, SINGLE_APPROVAL, location="policy.yaml:9"), *POLICY.rules)
     inventory = Inventory(hosts={HOST.name: HOST})
     assert access.unmatched_terms(replace(POLICY, rules=rules), inventory) == (
         "policy.yaml:9: no host matches 'ingres'",
@@ -234,19 +234,19 @@ TERMS = st.sampled_from(
 @given(st.lists(st.tuples(st.sampled_from(["", "!", "! "]), TERMS), min_size=1, max_size=4))
 def test_rule_selectors_match_the_same_hosts_as_target_selectors(terms: list[tuple[str, str]]) -> None:
     selector = ", ".join(sign + term for sign, term in terms)
-    covered = {host.name for host in FLEET.hosts.values() if selector_includes(selector, host)}
+    matched_hosts = {host.name for host in FLEET.hosts.values() if selector_includes(selector, host)}
     try:
-        assert covered == {host.name for host in select_hosts(FLEET, selector)}
+        assert matched_hosts == {host.name for host in select_hosts(FLEET, selector)}
     except RequestError:
-        assert covered == set()
+        assert matched_hosts == set()
 
 
 @pytest.mark.parametrize("kind", ["schedule", "alert"])
 def test_automated_actor_requests_as_its_owner_and_cannot_vote(kind: Any) -> None:
-    owned = Actor(kind, "nightly", owner="alice")
-    assert access.requester_name(POLICY, owned) == "alice"
+    owned_actor = Actor(kind, "nightly", owner="alice")
+    assert access.requester_name(POLICY, owned_actor) == "alice"
     assert access.requester_name(POLICY, Actor(kind, "nightly", owner="mallory")) == f"{kind}:nightly"
-    assert isinstance(access.find_eligible_voter(POLICY, ("net-oncall",), AccountStatus(owned)), PolicyDenial)
+    assert isinstance(access.find_eligible_voter(POLICY, ("net-oncall",), AccountStatus(owned_actor)), PolicyDenial)
 
 
 def test_owner_is_ignored_for_slack_and_terminal_actors() -> None:

@@ -11,8 +11,8 @@ from bot.core.people import AccountStatus, Actor
 from bot.core.report.report import Risk
 from tests.fakes.approval import ALICE, HOST, POLICY, make_slack_account, make_terminal_account
 
-ONE = RuleApproval(1, ("net-oncall",), 1800)
-GROUPS = replace(
+SINGLE_APPROVAL = RuleApproval(1, ("net-oncall",), 1800)
+POLICY_WITH_GROUPS = replace(
     POLICY,
     groups={
         **POLICY.groups,
@@ -24,7 +24,7 @@ GROUPS = replace(
 
 
 def test_a_selector_term_is_unmatched_only_if_no_host_matches_it() -> None:
-    policy = replace(POLICY, rules=(PolicyRule("all, node-3, !node-9", frozenset(Risk), ONE),))
+    policy = replace(POLICY, rules=(PolicyRule("all, node-3, !node-9", frozenset(Risk), SINGLE_APPROVAL),))
     hosts = {"node-3": HOST, "node-4": Host(name="node-4", address="192.0.2.14")}
     [unmatched] = access.unmatched_terms(policy, Inventory(hosts=hosts))
     assert "node-9" in unmatched
@@ -33,15 +33,15 @@ def test_a_selector_term_is_unmatched_only_if_no_host_matches_it() -> None:
 
 @pytest.mark.parametrize(("action", "covered"), [("sysctl.set", True), ("link.up", True), ("sockets.kill", False)])
 def test_a_rule_covers_an_action_that_matches_any_of_its_patterns(action: str, covered: bool) -> None:
-    policy = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), ONE, ("sysctl.*", "link.*")),))
-    found = access.find_requirement(policy, HOST, Risk.LOW, reversible=True, action=action)
-    assert isinstance(found, ApprovalRequirement) is covered
+    policy = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), SINGLE_APPROVAL, ("sysctl.*", "link.*")),))
+    requirement = access.find_requirement(policy, HOST, Risk.LOW, reversible=True, action=action)
+    assert isinstance(requirement, ApprovalRequirement) is covered
 
 
 @pytest.mark.parametrize("reversible", [True, False])
 def test_a_requirement_explains_when_irreversibility_raised_the_risk(reversible: bool) -> None:
-    found = access.find_requirement(POLICY, HOST, Risk.LOW, reversible=reversible, action="sysctl.set")
-    assert ("low" in found.reason, "high" in found.reason) == (reversible, not reversible)
+    requirement = access.find_requirement(POLICY, HOST, Risk.LOW, reversible=reversible, action="sysctl.set")
+    assert ("low" in requirement.reason, "high" in requirement.reason) == (reversible, not reversible)
 
 
 @pytest.mark.parametrize(("empty", "reason"), [("", access.NO_POLICY), ("invalid file", "invalid file")])
@@ -64,12 +64,12 @@ def test_an_empty_policy_refuses_with_its_own_reason(empty: str, reason: str) ->
 def test_one_approval_covers_two_steps_if_the_narrower_groups_have_enough_people(
     one_of: tuple[str, ...], two_of: tuple[str, ...], combined: tuple[str, ...] | None
 ) -> None:
-    asked = [ApprovalRequirement(1, one_of, 60, ""), ApprovalRequirement(2, two_of, 90, "")]
-    found = access.combine_requirements(GROUPS, asked)
+    requirements = [ApprovalRequirement(1, one_of, 60, ""), ApprovalRequirement(2, two_of, 90, "")]
+    requirement = access.combine_requirements(POLICY_WITH_GROUPS, requirements)
     if combined is None:
-        assert isinstance(found, PolicyDenial)
+        assert isinstance(requirement, PolicyDenial)
     else:
-        assert (found.quorum, found.groups, found.ttl) == (2, combined, 60)
+        assert (requirement.quorum, requirement.groups, requirement.ttl) == (2, combined, 60)
 
 
 def test_only_a_slack_identity_matches_a_slack_id() -> None:
@@ -98,9 +98,12 @@ def test_permission_to_silence_and_to_request_a_change(
 
 
 def test_approvers_are_listed_once_with_their_slack_user_groups() -> None:
-    assert access.format_approvers(GROUPS, ("solo", "pair", "slack", "gone")) == "alice, bob, Slack user group S0NET"
-    assert access.format_approvers(GROUPS, ("solo",), without={"alice"}) == "nobody"
-    assert access.slack_usergroups(GROUPS) == {"S0NET"}
+    assert (
+        access.format_approvers(POLICY_WITH_GROUPS, ("solo", "pair", "slack", "gone"))
+        == "alice, bob, Slack user group S0NET"
+    )
+    assert access.format_approvers(POLICY_WITH_GROUPS, ("solo",), without={"alice"}) == "nobody"
+    assert access.slack_usergroups(POLICY_WITH_GROUPS) == {"S0NET"}
 
 
 def test_a_rule_that_never_approves_names_no_group() -> None:

@@ -16,21 +16,23 @@ RELOAD = LaterStep(
     ),
     again=True,
 )
-WHOLE = build_change(later=(RELOAD,), step=1, steps=2, expires="2030-05-13T09:15:00Z")
+TWO_STEP_CHANGE = build_change(later=(RELOAD,), step=1, steps=2, expires="2030-05-13T09:15:00Z")
 
 
 def test_api_response_has_all_commands_the_highest_risk_and_the_full_rollback() -> None:
-    change = answer_change(make_pending_record(WHOLE))
+    change = answer_change(make_pending_record(TWO_STEP_CHANGE))
     assert (change.risk, change.reversible) == (Risk.MEDIUM, True)
     assert change.from_host.title == "net.core.somaxconn 128 → 4096, then reload shop"
     assert change.from_host.commands == ("sysctl -w net.core.somaxconn=4096", "reload shop")
     assert change.from_host.undo == ("sysctl -w net.core.somaxconn=128", "reload shop")
-    assert strictest_risk(WHOLE) is Risk.HIGH, "a reload alone cannot be undone, which counts as high"
+    assert strictest_risk(TWO_STEP_CHANGE) is Risk.HIGH, "a reload alone cannot be undone, which counts as high"
 
 
 def test_step_label_shows_the_range_that_its_approval_covers() -> None:
-    partly = WHOLE.model_copy(update={"steps": 3})
-    assert [format_step(change) for change in (WHOLE, partly, list_steps(partly)[1])] == [
+    three_step_change = TWO_STEP_CHANGE.model_copy(update={"steps": 3})
+    assert [
+        format_step(change) for change in (TWO_STEP_CHANGE, three_step_change, list_steps(three_step_change)[1])
+    ] == [
         "",
         "steps 1 to 2 of 3",
         "step 2 of 3",

@@ -16,11 +16,11 @@ from tests.fakes.approval import ALICE, make_conditions, make_slack_account
 FILES = sorted((Path(__file__).parent / "stored").glob("*.json"))
 
 
-def list_values(part: Any, json_path: str = "") -> Iterator[tuple[str, Any]]:
+def list_values(node: Any, json_path: str = "") -> Iterator[tuple[str, Any]]:
     """Every value in a JSON document, with the way to it."""
-    inside = part.items() if isinstance(part, dict) else enumerate(part) if isinstance(part, list) else ()
-    yield json_path, part if not isinstance(part, dict | list) else type(part)
-    for key, value in inside:
+    children = node.items() if isinstance(node, dict) else enumerate(node) if isinstance(node, list) else ()
+    yield json_path, node if not isinstance(node, dict | list) else type(node)
+    for key, value in children:
         yield from list_values(value, f"{json_path}.{key}")
 
 
@@ -32,5 +32,7 @@ def test_legacy_change_keeps_its_hash_and_serialized_fields(file: Path) -> None:
     decision = approve_change(record, make_slack_account(ALICE), make_conditions())
     assert isinstance(decision, Transitioned), decision
     assert decision.record.state is ChangeState.APPROVED
-    known, written = (dict(list_values(json.loads(item))) for item in (text, record.model_dump_json(by_alias=True)))
-    assert written.items() <= known.items(), "it has no field that the earlier netdiag does not know"
+    legacy_values, serialized_values = (
+        dict(list_values(json.loads(item))) for item in (text, record.model_dump_json(by_alias=True))
+    )
+    assert serialized_values.items() <= legacy_values.items(), "it has no field that the earlier netdiag does not know"

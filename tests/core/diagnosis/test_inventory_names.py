@@ -22,9 +22,9 @@ EXPECTS = """expects:
 
 def diagnose(when: str, expect: Mapping[str, Any] | None = None, head: str = EXPECTS + HEAD) -> str:
     """What becomes of a condition on an ingress host: "found", "healthy", "absent", or why it is undecided."""
-    book = make_playbook(f"- id: test\n  when: >-\n    {when}\n  severity: warning\n  say: found\n", head=head)
+    playbook = make_playbook(f"- id: test\n  when: >-\n    {when}\n  severity: warning\n  say: found\n", head=head)
     visit = replace(make_snapshot(), labels={"role": "ingress"}, groups=("edge",), expect=expect or {})
-    report = diagnose_snapshot([book], replace(visit, expect_locations=dict.fromkeys(expect or {}, "h.yaml:7")), {})
+    report = diagnose_snapshot([playbook], replace(visit, expect_locations=dict.fromkeys(expect or {}, "h.yaml:7")), {})
     undecided = [finding.reason for finding in report.undecided]
     return next(iter(undecided), "found" if report.findings else "absent" if report.not_applicable else "healthy")
 
@@ -58,9 +58,11 @@ def test_a_condition_sees_the_name_labels_and_groups_of_its_host(when: str, resu
 )
 def test_item_or_let_named_host_shadows_the_inventory_host(finding: str, expected: str) -> None:
     row = [Queue(netns="1", port=80, recv_q=0, send_q=0)]
-    book = make_playbook(f"- id: test\n  severity: warning\n  {finding}\n")
-    (found,) = diagnose_snapshot([book], make_snapshot(queues=make_queue_samples(row, row, row)), {}).findings
-    assert found.summary == expected
+    playbook = make_playbook(f"- id: test\n  severity: warning\n  {finding}\n")
+    (reported_finding,) = diagnose_snapshot(
+        [playbook], make_snapshot(queues=make_queue_samples(row, row, row)), {}
+    ).findings
+    assert reported_finding.summary == expected
 
 
 @pytest.mark.parametrize(
@@ -99,15 +101,15 @@ def test_expectations_have_the_types_that_the_playbook_declares(
 
 def test_expect_key_of_another_playbook_is_not_treated_as_a_typo() -> None:
     finding = "- {id: NAME, when: has(expect.KEY), severity: warning, say: found}\n"
-    books = [
+    playbooks = [
         make_playbook(
             finding.replace("KEY", key).replace("NAME", name), head=f"expects: {{{key}: {{type: number}}}}\n" + HEAD
         )
         for name, key in (("one", "min_workers"), ("two", "max_workers"))
     ]
     visit = replace(make_snapshot(), expect={"min_workers": 2})
-    assert [finding.id for finding in diagnose_snapshot([books[1]], visit, {}).undecided] == ["two"]
-    shared = share_expected_keys([replace(books[0], name="other"), books[1]])
+    assert [finding.id for finding in diagnose_snapshot([playbooks[1]], visit, {}).undecided] == ["two"]
+    shared = share_expected_keys([replace(playbooks[0], name="other"), playbooks[1]])
     assert diagnose_snapshot([shared["test"]], visit, {}).healthy == ("two",)
 
 

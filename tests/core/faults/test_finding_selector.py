@@ -9,7 +9,7 @@ from bot.core.faults.finding_selector import FindingSelector, check_selector, pa
 from bot.core.faults.silence import parse_expected, parse_silence
 
 FLOW = {"to": "[fd00::7]:443", "namespace": "host", "process": "curl", "protocol": "tcp"}
-KNOWN = {"connections-failing": frozenset(FLOW), "interface-down": frozenset({"interface"})}
+SUBJECT_KEYS_BY_FINDING = {"connections-failing": frozenset(FLOW), "interface-down": frozenset({"interface"})}
 
 
 @pytest.mark.parametrize(
@@ -50,7 +50,7 @@ def test_a_selector_matches_only_its_subject(text: str, finding: str, subject: d
 )
 def test_a_selector_that_cannot_match_is_rejected(text: str, problem: str) -> None:
     with pytest.raises(RequestError, match=problem):
-        check_selector(parse_selectors(text)[0], KNOWN)
+        check_selector(parse_selectors(text)[0], SUBJECT_KEYS_BY_FINDING)
 
 
 @given(st.text(min_size=1) | st.sampled_from(['x" for 9d because y', "a + *", "x because y", "a\\"]))

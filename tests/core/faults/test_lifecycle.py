@@ -29,17 +29,19 @@ from bot.core.sweep.updates import classify_update
 from tests.fakes.clock import START
 
 HOUR = timedelta(hours=1)
-C = Severity.CRITICAL
-W = Severity.WARNING
-USUAL = FaultTuning()
-SIGHT = ObservedFault("f1", "backlog-capped", "listen-queue", W)
+CRITICAL = Severity.CRITICAL
+WARNING = Severity.WARNING
+DEFAULT_TUNING = FaultTuning()
+OBSERVED_FAULT = ObservedFault("f1", "backlog-capped", "listen-queue", WARNING)
 
 
-def sight(severity: Severity = W) -> ObservedFault:
+def make_observed_fault(severity: Severity = WARNING) -> ObservedFault:
     return ObservedFault("f1", "backlog-capped", "listen-queue", severity)
 
 
-def apply_observations(observations: str, tuning: FaultTuning = USUAL, every: timedelta = HOUR) -> list[Fault | None]:
+def apply_observations(
+    observations: str, tuning: FaultTuning = DEFAULT_TUNING, interval: timedelta = HOUR
+) -> list[Fault | None]:
     """The fault after each observation.
 
     `c`, `w`, `i`: seen as critical, warning or info; `-`: absent; `?`: unknown; `x`: its host was removed from the
@@ -47,26 +49,32 @@ def apply_observations(observations: str, tuning: FaultTuning = USUAL, every: ti
     """
     fault = None
     at = START
-    after = []
+    faults = []
     for letter in observations:
         if letter in "cwi":
-            fault = update_seen_fault(fault, "node-1", sight({"c": C, "w": W, "i": Severity.INFO}[letter]), at, tuning)
+            fault = update_seen_fault(
+                fault,
+                "node-1",
+                make_observed_fault({"c": CRITICAL, "w": WARNING, "i": Severity.INFO}[letter]),
+                at,
+                tuning,
+            )
         elif letter == "-" and fault is not None:
             fault = update_absent_fault(fault, at, tuning)
         elif letter == "x" and fault is not None:
             fault = update_removed_fault(fault, at)
-        after.append(fault)
-        at += every
-    return after
+        faults.append(fault)
+        at += interval
+    return faults
 
 
-def stages(observations: str, **tuning: int) -> str:
+def format_stages(observations: str, **tuning: int) -> str:
     return " ".join(
         fault.stage if fault else "none" for fault in apply_observations(observations, FaultTuning(**tuning))
     )
 
 
-LIVES = [
+STAGE_CASES = [
     ("w", {}, "open"),
     ("w-", {}, "open resolved"),
     ("www", {"open_after": 3}, "seen seen open"),
@@ -81,15 +89,15 @@ LIVES = [
 ]
 
 
-@pytest.mark.parametrize(("observations", "tuning", "expected"), LIVES)
+@pytest.mark.parametrize(("observations", "tuning", "expected"), STAGE_CASES)
 def test_fault_stages_follow_the_transition_table(observations: str, tuning: dict[str, int], expected: str) -> None:
-    assert stages(observations, **tuning) == expected
+    assert format_stages(observations, **tuning) == expected
 
 
 def test_transition_table_covers_every_stage_and_observation() -> None:
-    assert set(TRANSITIONS) == {(stage, there) for stage in (None, *FaultStage) for there in (True, False)} - {
-        (None, False)
-    }
+    assert set(TRANSITIONS) == {
+        (stage, is_present) for stage in (None, *FaultStage) for is_present in (True, False)
+    } - {(None, False)}
 
 
 def test_fault_records_each_recurrence() -> None:
@@ -122,8 +130,8 @@ def test_frequent_changes_mark_a_fault_as_flapping_until_they_age_out() -> None:
     assert flaps[:3] == [False] * 3
     assert flaps[3:7] == [True] * 4
     assert flaps[-1] is False
-    settled = flaps.index(False, 4)
-    assert settled == 29, "a day after the last changes but one"
+    first_stable_index = flaps.index(False, 4)
+    assert first_stable_index == 29, "a day after the last changes but one"
 
 
 def test_alternating_severity_counts_as_flapping() -> None:
@@ -131,63 +139,74 @@ def test_alternating_severity_counts_as_flapping() -> None:
 
 
 def test_daily_changes_do_not_count_as_flapping() -> None:
-    assert not any(fault.flapping for fault in apply_observations("w-w-w-w-", every=timedelta(days=1)) if fault)
+    assert not any(fault.flapping for fault in apply_observations("w-w-w-w-", interval=timedelta(days=1)) if fault)
 
 
 # --- what a report says -----------------------------------------------------------------------------------------------
 
 
-def finding(ident: str = "backlog-capped", *, fingerprint: str = "f1", under: str | None = None, severity=W) -> Finding:
+def make_finding(
+    ident: str = "backlog-capped", *, fingerprint: str = "f1", explained_by: str | None = None, severity=WARNING
+) -> Finding:
     return Finding(
         id=ident, playbook="listen-queue", severity=severity, scope={}, summary=ident, cause="", evidence={},
-        fingerprint=fingerprint, explained_by=under,
+        fingerprint=fingerprint, explained_by=explained_by,
     )  # fmt: skip
 
 
-def report(*findings: Finding, **fields: object) -> HostReport:
+def make_report(*findings: Finding, **fields: object) -> HostReport:
     return HostReport.model_validate({"host": "node-1", "status": Status.OK, "findings": findings, **fields})
 
 
-ALL = CheckedScope({"listen-queue": {}})
-FAULT = update_seen_fault(None, "node-1", SIGHT, START, FaultTuning())
+FULL_SCOPE = CheckedScope({"listen-queue": {}})
+FAULT = update_seen_fault(None, "node-1", OBSERVED_FAULT, START, FaultTuning())
 FAILURE = HostFailure(cause=FailureCause.UNREACHABLE, reason="connection refused", remedy="start it")
-UNSURE = UndecidedFinding(id="backlog-capped", playbook="listen-queue", reason="sysctl_net: needs root")
-GONE = [
-    ("it was judged and not found", report(healthy=("backlog-capped",)), ALL, True),
-    ("the same check found another", report(finding(fingerprint="f2")), ALL, True),
-    ("the check is undecided", report(undecided=(UNSURE,)), ALL, False),
-    ("the check found another and is undecided", report(finding(fingerprint="f2"), undecided=(UNSURE,)), ALL, False),
-    ("its peers leave it undecided", report(healthy=("backlog-capped",), unclear=("f1",)), ALL, False),
-    ("the host could not be read", report(failure=FAILURE), ALL, False),
-    ("its playbook was not asked", report(healthy=("other",)), CheckedScope({"dns": {}}), False),
-    ("the check is no more", report(healthy=("other",)), ALL, False),
+UNDECIDED_FINDING = UndecidedFinding(id="backlog-capped", playbook="listen-queue", reason="sysctl_net: needs root")
+ABSENCE_CASES = [
+    ("it was judged and not found", make_report(healthy=("backlog-capped",)), FULL_SCOPE, True),
+    ("the same check found another", make_report(make_finding(fingerprint="f2")), FULL_SCOPE, True),
+    ("the check is undecided", make_report(undecided=(UNDECIDED_FINDING,)), FULL_SCOPE, False),
+    (
+        "the check found another and is undecided",
+        make_report(make_finding(fingerprint="f2"), undecided=(UNDECIDED_FINDING,)),
+        FULL_SCOPE,
+        False,
+    ),
+    ("its peers leave it undecided", make_report(healthy=("backlog-capped",), unclear=("f1",)), FULL_SCOPE, False),
+    ("the host could not be read", make_report(failure=FAILURE), FULL_SCOPE, False),
+    ("its playbook was not asked", make_report(healthy=("other",)), CheckedScope({"dns": {}}), False),
+    ("the check is no more", make_report(healthy=("other",)), FULL_SCOPE, False),
     (
         "it was looked for elsewhere",
-        report(healthy=("backlog-capped",)),
+        make_report(healthy=("backlog-capped",)),
         CheckedScope({"listen-queue": {"port": "443"}}),
         False,
     ),
 ]
 
 
-@pytest.mark.parametrize(("reason", "expected", "asked", "gone"), GONE, ids=[reason for reason, *_ in GONE])
+@pytest.mark.parametrize(
+    ("reason", "expected", "asked", "gone"), ABSENCE_CASES, ids=[reason for reason, *_ in ABSENCE_CASES]
+)
 def test_fault_is_gone_only_if_the_visit_could_have_detected_it(reason, expected, asked, gone) -> None:
     assert observe_faults(expected, asked, [FAULT]).absent == (frozenset({"f1"}) if gone else frozenset())
 
 
 def test_fault_found_with_parameters_is_not_cleared_by_other_parameters() -> None:
     port = CheckedScope({"listen-queue": {"port": "443"}})
-    there = observe_faults(report(finding()), port, ()).observed_faults["f1"]
-    fault = update_seen_fault(None, "node-1", there, START, FaultTuning())
-    assert observe_faults(report(healthy=("backlog-capped",)), port, [fault]).absent
-    assert observe_faults(report(healthy=("backlog-capped",)), ALL, [fault]).absent
+    observed_fault = observe_faults(make_report(make_finding()), port, ()).observed_faults["f1"]
+    fault = update_seen_fault(None, "node-1", observed_fault, START, FaultTuning())
+    assert observe_faults(make_report(healthy=("backlog-capped",)), port, [fault]).absent
+    assert observe_faults(make_report(healthy=("backlog-capped",)), FULL_SCOPE, [fault]).absent
     assert not observe_faults(
-        report(healthy=("backlog-capped",)), CheckedScope({"listen-queue": {"port": "80"}}), [fault]
+        make_report(healthy=("backlog-capped",)), CheckedScope({"listen-queue": {"port": "80"}}), [fault]
     ).absent
 
 
-def make_fleet_scope(target: str, *books: str) -> CheckedScope:
-    return CheckedScope({name: {} for name in books}, {"fleet": {"target": target, "playbooks": " ".join(books)}})
+def make_fleet_scope(target: str, *playbooks: str) -> CheckedScope:
+    return CheckedScope(
+        {name: {} for name in playbooks}, {"fleet": {"target": target, "playbooks": " ".join(playbooks)}}
+    )
 
 
 @pytest.mark.parametrize(
@@ -202,58 +221,69 @@ def make_fleet_scope(target: str, *books: str) -> CheckedScope:
     ids=["the same", "more", "fewer playbooks", "other hosts", "an ask, which judges no fleet"],
 )
 def test_fleet_fault_is_cleared_only_by_a_run_with_sufficient_coverage(later: CheckedScope, gone: bool) -> None:
-    odd = finding("outlier").model_copy(update={"playbook": "fleet"})
+    outlier = make_finding("outlier").model_copy(update={"playbook": "fleet"})
     fault = update_seen_fault(
         None,
         "node-1",
-        observe_faults(report(odd), make_fleet_scope("all", "dns", "udp"), ()).observed_faults["f1"],
+        observe_faults(make_report(outlier), make_fleet_scope("all", "dns", "udp"), ()).observed_faults["f1"],
         START,
-        USUAL,
+        DEFAULT_TUNING,
     )
-    assert bool(observe_faults(report(healthy=("outlier",)), later, [fault]).absent) is gone
-    unsure = UndecidedFinding(id="outlier", playbook="fleet", reason="x")
-    assert not observe_faults(report(undecided=(unsure,)), later, [fault]).absent
+    assert bool(observe_faults(make_report(healthy=("outlier",)), later, [fault]).absent) is gone
+    undecided = UndecidedFinding(id="outlier", playbook="fleet", reason="x")
+    assert not observe_faults(make_report(undecided=(undecided,)), later, [fault]).absent
 
 
 def test_cause_inherits_the_severity_of_its_worst_symptom() -> None:
-    sights = observe_faults(
-        report(finding(), finding("listen-drops", fingerprint="f2", under="f1", severity=C)), ALL, ()
+    observed_faults = observe_faults(
+        make_report(
+            make_finding(), make_finding("listen-drops", fingerprint="f2", explained_by="f1", severity=CRITICAL)
+        ),
+        FULL_SCOPE,
+        (),
     ).observed_faults
-    assert (sights["f1"].severity, sights["f1"].cause_fingerprint) == (C, "")
-    assert (sights["f2"].severity, sights["f2"].cause_fingerprint) == (C, "f1")
+    assert (observed_faults["f1"].severity, observed_faults["f1"].cause_fingerprint) == (CRITICAL, "")
+    assert (observed_faults["f2"].severity, observed_faults["f2"].cause_fingerprint) == (CRITICAL, "f1")
 
 
 def test_unreadable_host_is_a_fault_until_it_is_readable() -> None:
-    (there,) = observe_faults(report(failure=FAILURE), ALL, ()).observed_faults.values()
-    assert (there.id, there.summary) == (HOST_UNREAD, "connection refused")
-    fault = update_seen_fault(None, "node-1", there, START, FaultTuning())
-    assert observe_faults(report(), ALL, [fault]).absent == {fault.fingerprint}
+    (observed_fault,) = observe_faults(make_report(failure=FAILURE), FULL_SCOPE, ()).observed_faults.values()
+    assert (observed_fault.id, observed_fault.summary) == (HOST_UNREAD, "connection refused")
+    fault = update_seen_fault(None, "node-1", observed_fault, START, FaultTuning())
+    assert observe_faults(make_report(), FULL_SCOPE, [fault]).absent == {fault.fingerprint}
 
 
 def test_unknown_reason_is_linked_to_every_affected_playbook() -> None:
-    other = UNSURE.model_copy(update={"id": "other", "playbook": "dns", "clear": True})
-    (sight,) = observe_faults(report(undecided=(UNSURE, other)), ALL, ()).observed_faults.values()
-    assert set(sight.params["playbooks"].split()) == {UNSURE.playbook, "dns"}
+    other = UNDECIDED_FINDING.model_copy(update={"id": "other", "playbook": "dns", "clear": True})
+    (observed_fault,) = observe_faults(
+        make_report(undecided=(UNDECIDED_FINDING, other)), FULL_SCOPE, ()
+    ).observed_faults.values()
+    assert set(observed_fault.params["playbooks"].split()) == {UNDECIDED_FINDING.playbook, "dns"}
 
 
 def test_checks_that_are_unknown_are_one_fault_for_each_reason_once_confirmed() -> None:
-    lost = ProbeCoverage(probe="tcp_ext", state="unknown", reason="timed out after 12.1 s")
-    unsure = report(coverage=(lost,), undecided=(UNSURE,))
-    sights = {part.summary: part for part in observe_faults(unsure, ALL, ()).observed_faults.values()}
-    assert set(sights) == {"timed out after 12.1 s", "sysctl_net: needs root"}
-    assert {part.id for part in sights.values()} == {CHECKS_UNKNOWN}
-    later = lost.model_copy(update={"reason": "timed out after 11.9 s"})
+    timed_out_probe = ProbeCoverage(probe="tcp_ext", state="unknown", reason="timed out after 12.1 s")
+    undecided_report = make_report(coverage=(timed_out_probe,), undecided=(UNDECIDED_FINDING,))
+    observed_faults = {
+        observed_fault.summary: observed_fault
+        for observed_fault in observe_faults(undecided_report, FULL_SCOPE, ()).observed_faults.values()
+    }
+    assert set(observed_faults) == {"timed out after 12.1 s", "sysctl_net: needs root"}
+    assert {observed_fault.id for observed_fault in observed_faults.values()} == {CHECKS_UNKNOWN}
+    later = timed_out_probe.model_copy(update={"reason": "timed out after 11.9 s"})
     assert (
-        observe_faults(report(coverage=(later,)), ALL, ()).observed_faults.keys()
-        <= observe_faults(unsure, ALL, ()).observed_faults.keys()
+        observe_faults(make_report(coverage=(later,)), FULL_SCOPE, ()).observed_faults.keys()
+        <= observe_faults(undecided_report, FULL_SCOPE, ()).observed_faults.keys()
     )
-    once = update_faults((), [observe_faults(unsure, ALL, ())], START, FaultTuning())
-    assert {fault.stage for fault in once} == {FaultStage.UNCONFIRMED}
-    twice = update_faults(once, [observe_faults(unsure, ALL, once)], START + HOUR, FaultTuning())
-    assert {fault.stage for fault in twice} == {FaultStage.OPEN}
-    asked = ProbeCoverage(probe="tcp_ext", state="ok")
-    assert len(observe_faults(report(coverage=(asked,)), ALL, twice).absent) == 2
-    assert len(observe_faults(report(), CheckedScope({"dns": {}}), twice).absent) == 0, (
+    first_faults = update_faults((), [observe_faults(undecided_report, FULL_SCOPE, ())], START, FaultTuning())
+    assert {fault.stage for fault in first_faults} == {FaultStage.UNCONFIRMED}
+    second_faults = update_faults(
+        first_faults, [observe_faults(undecided_report, FULL_SCOPE, first_faults)], START + HOUR, FaultTuning()
+    )
+    assert {fault.stage for fault in second_faults} == {FaultStage.OPEN}
+    ok_probe = ProbeCoverage(probe="tcp_ext", state="ok")
+    assert len(observe_faults(make_report(coverage=(ok_probe,)), FULL_SCOPE, second_faults).absent) == 2
+    assert len(observe_faults(make_report(), CheckedScope({"dns": {}}), second_faults).absent) == 0, (
         "what was not asked does not end it"
     )
 
@@ -269,17 +299,17 @@ def test_observation_updates_only_the_faults_of_its_host() -> None:
 
 def test_faults_of_a_removed_host_are_closed_but_not_resolved() -> None:
     for observations, tuning in (
-        ("w", USUAL),
+        ("w", DEFAULT_TUNING),
         ("w-", FaultTuning(resolve_after=2)),
         ("w", FaultTuning(open_after=2)),
-        ("w-w-", USUAL),
+        ("w-w-", DEFAULT_TUNING),
     ):
         *_, fault = apply_observations(observations, tuning)
         assert fault is not None
-        gone = update_removed_fault(fault, START + 9 * HOUR)
-        assert (gone.stage, gone.flapping) == (FaultStage.UNTRACKED, False)
-        assert update_removed_fault(gone, START + 10 * HOUR) == gone
-        assert fault_end(gone) == (START + 9 * HOUR if fault.stage in PRESENT_STAGES else fault_end(fault))
+        removed_fault = update_removed_fault(fault, START + 9 * HOUR)
+        assert (removed_fault.stage, removed_fault.flapping) == (FaultStage.UNTRACKED, False)
+        assert update_removed_fault(removed_fault, START + 10 * HOUR) == removed_fault
+        assert fault_end(removed_fault) == (START + 9 * HOUR if fault.stage in PRESENT_STAGES else fault_end(fault))
     *_, fault = apply_observations("w-")
     assert fault is not None
     assert update_removed_fault(fault, START + 9 * HOUR) == fault, "that was seen"
@@ -288,14 +318,31 @@ def test_faults_of_a_removed_host_are_closed_but_not_resolved() -> None:
 def test_fault_of_a_re_added_host_starts_fresh() -> None:
     *_, fault = apply_observations("w-w-cc")
     assert fault is not None
-    known = fault.model_copy(update={"told": {"C1": Notified(stage=FaultStage.UNTRACKED, severity=C, at=START)}})
+    notified_fault = fault.model_copy(
+        update={"told": {"C1": Notified(stage=FaultStage.UNTRACKED, severity=CRITICAL, at=START)}}
+    )
     at = START + 20 * HOUR
-    back = update_seen_fault(update_removed_fault(known, START + 9 * HOUR), "node-1", SIGHT, at, USUAL)
-    assert (back.stage, back.first, back.since, back.times, back.changes) == (FaultStage.OPEN, at, at, 1, (at,))
-    assert classify_update(back, back.told["C1"], USUAL) is UpdateKind.NEW
-    assert update_absent_fault(update_removed_fault(known, START), at, USUAL).stage is FaultStage.RESOLVED
+    readded_fault = update_seen_fault(
+        update_removed_fault(notified_fault, START + 9 * HOUR), "node-1", OBSERVED_FAULT, at, DEFAULT_TUNING
+    )
     assert (
-        classify_update(update_absent_fault(update_removed_fault(known, START), at, USUAL), back.told["C1"], USUAL)
+        readded_fault.stage,
+        readded_fault.first,
+        readded_fault.since,
+        readded_fault.times,
+        readded_fault.changes,
+    ) == (FaultStage.OPEN, at, at, 1, (at,))
+    assert classify_update(readded_fault, readded_fault.told["C1"], DEFAULT_TUNING) is UpdateKind.NEW
+    assert (
+        update_absent_fault(update_removed_fault(notified_fault, START), at, DEFAULT_TUNING).stage
+        is FaultStage.RESOLVED
+    )
+    assert (
+        classify_update(
+            update_absent_fault(update_removed_fault(notified_fault, START), at, DEFAULT_TUNING),
+            readded_fault.told["C1"],
+            DEFAULT_TUNING,
+        )
         is None
     )
 
@@ -358,12 +405,12 @@ def simulate_channel(observations: str, tuning: FaultTuning) -> Channel:
 @given(OBSERVATIONS, TUNINGS)
 def test_no_update_is_notified_twice(observations: str, tuning: FaultTuning) -> None:
     channel = simulate_channel(observations, tuning)
-    opened = [
+    stage_updates = [
         kind
         for _, kind in channel.notifications
         if kind in (UpdateKind.NEW, UpdateKind.REOPENED, UpdateKind.RESOLVED, UpdateKind.REMOVED)
     ]
-    for kind, next_ in pairwise(opened):
+    for kind, next_ in pairwise(stage_updates):
         assert not (kind in (UpdateKind.NEW, UpdateKind.REOPENED) and next_ in (UpdateKind.NEW, UpdateKind.REOPENED))
         assert not {kind, next_} <= {UpdateKind.RESOLVED, UpdateKind.REMOVED} or UpdateKind.FLAPPING in [
             kind for _, kind in channel.notifications
@@ -400,12 +447,12 @@ def test_stable_state_is_notified_once_confirmed(observations: str, lasting: str
     channel = simulate_channel(observations, tuning)
     fault = apply_observations(observations, tuning)[-1]
     if fault is not None and fault.flapping:
-        matters = SEVERITY_RANK[fault.severity] <= SEVERITY_RANK[Severity(tuning.least)]
-        assert channel.reported_state == "flapping" or not matters
+        is_notifiable = SEVERITY_RANK[fault.severity] <= SEVERITY_RANK[Severity(tuning.least)]
+        assert channel.reported_state == "flapping" or not is_notifiable
     elif lasting == "-":
         assert channel.reported_state == "nothing"
     else:
-        assert channel.reported_state == {"c": C, "w": W}[lasting]
+        assert channel.reported_state == {"c": CRITICAL, "w": WARNING}[lasting]
 
 
 @given(st.text(alphabet="cw-", min_size=40, max_size=120), st.integers(3, 6))

@@ -22,8 +22,8 @@ from bot.core.faults.silence import (
 from tests.fakes.approval import ALICE, HOST, POLICY, make_slack_account, make_terminal_account
 from tests.fakes.clock import START
 
-KNOWN = ("accept-queue-overflow", "rp-filter-drops", "rp-filter-unroutable")
-WORDS = [
+FINDING_IDS = ("accept-queue-overflow", "rp-filter-drops", "rp-filter-unroutable")
+VALID_REQUESTS = [
     ("node-3 for 2h because of the move", SilenceRequest("node-3", "*", 7_200, "of the move")),
     ("node-3 rp-filter-* for 90m because we know", SilenceRequest("node-3", "rp-filter-*", 5_400, "we know")),
     (
@@ -33,7 +33,7 @@ WORDS = [
     ("  all * FOR 3 days\nBECAUSE  two\nlines ", SilenceRequest("all", "*", 259_200, "two\nlines")),
     ("all for 1w reason: new racks", SilenceRequest("all", "*", 604_800, "new racks")),
 ]
-BROKEN = [
+INVALID_REQUESTS = [
     ("", "the target is missing"),
     ("node-3", "the duration is missing"),
     ("node-3 because I say so", "the duration is missing"),
@@ -44,12 +44,12 @@ BROKEN = [
 ]
 
 
-@pytest.mark.parametrize(("text", "wanted"), WORDS)
+@pytest.mark.parametrize(("text", "wanted"), VALID_REQUESTS)
 def test_silence_request_is_parsed(text: str, wanted: SilenceRequest) -> None:
     assert parse_silence(text) == wanted
 
 
-@pytest.mark.parametrize(("text", "fault"), BROKEN)
+@pytest.mark.parametrize(("text", "fault"), INVALID_REQUESTS)
 def test_incomplete_silence_request_names_the_missing_part(text: str, fault: str) -> None:
     with pytest.raises(RequestError, match=fault):
         parse_silence(text)
@@ -57,14 +57,19 @@ def test_incomplete_silence_request_names_the_missing_part(text: str, fault: str
 
 @given(st.text())
 def test_arbitrary_text_parses_or_raises_a_request_error(text: str) -> None:
-    for read in (parse_silence, parse_duration):
+    for parse in (parse_silence, parse_duration):
         with suppress(RequestError):
-            read(text)
+            parse(text)
 
 
 def test_user_in_the_policy_can_add_a_silence_and_it_is_logged() -> None:
     silence, event = add_silence(
-        SilenceRequest("all", "rp-*", 3600, "moving\x1b[2J"), make_slack_account(ALICE), POLICY, KNOWN, START, "s1"
+        SilenceRequest("all", "rp-*", 3600, "moving\x1b[2J"),
+        make_slack_account(ALICE),
+        POLICY,
+        FINDING_IDS,
+        START,
+        "s1",
     )
     assert (silence.owner, silence.until) == (f"slack:{ALICE}", START + timedelta(hours=1))
     assert "\x1b" not in silence.why
@@ -81,12 +86,12 @@ def test_user_in_the_policy_can_add_a_silence_and_it_is_logged() -> None:
     ],
 )
 def test_unauthorized_user_cannot_add_or_end_a_silence(who, policy, fault) -> None:
-    wanted = SilenceRequest("all", "*", 3600, "x")
+    request = SilenceRequest("all", "*", 3600, "x")
     with pytest.raises(RequestError, match=fault):
-        add_silence(wanted, who, policy, KNOWN, START, "s1")
-    made, _ = add_silence(wanted, make_terminal_account("root"), Policy(), KNOWN, START, "s1")
+        add_silence(request, who, policy, FINDING_IDS, START, "s1")
+    silence, _ = add_silence(request, make_terminal_account("root"), Policy(), FINDING_IDS, START, "s1")
     with pytest.raises(RequestError, match=fault):
-        end_silence(made, who, policy, START)
+        end_silence(silence, who, policy, START)
 
 
 @pytest.mark.parametrize(
@@ -100,28 +105,33 @@ def test_unauthorized_user_cannot_add_or_end_a_silence(who, policy, fault) -> No
 )
 def test_silence_requires_a_reason_a_duration_and_a_valid_target(wanted: SilenceRequest, fault: str) -> None:
     with pytest.raises(RequestError, match=fault):
-        add_silence(wanted, make_terminal_account("root"), Policy(), KNOWN, START, "s1")
+        add_silence(wanted, make_terminal_account("root"), Policy(), FINDING_IDS, START, "s1")
 
 
 def test_silence_covers_matching_findings_until_it_expires() -> None:
-    made, _ = add_silence(
+    silence, _ = add_silence(
         SilenceRequest("role=ingress", "rp-filter-*", 3600, "x"),
         make_terminal_account("root"),
         Policy(),
-        KNOWN,
+        FINDING_IDS,
         START,
         "s1",
     )
-    longer, _ = add_silence(
-        SilenceRequest("node-*", "*-drops", 7200, "y"), make_terminal_account("root"), Policy(), KNOWN, START, "s2"
+    longer_silence, _ = add_silence(
+        SilenceRequest("node-*", "*-drops", 7200, "y"),
+        make_terminal_account("root"),
+        Policy(),
+        FINDING_IDS,
+        START,
+        "s2",
     )
-    soon = START + timedelta(minutes=59)
-    late = START + timedelta(minutes=60)
-    assert find_silence([made, longer], HOST, "rp-filter-drops", soon) is longer
-    assert find_silence([made, longer], HOST, "rp-filter-unroutable", soon) is made
-    assert find_silence([made], HOST, "rp-filter-drops", late) is None
-    assert find_silence([made], HOST, "accept-queue-overflow", soon) is None
-    assert find_silence([made], HOST.model_copy(update={"labels": {}}), "rp-filter-drops", soon) is None
-    ended, event = end_silence(made, make_terminal_account("root"), Policy(), soon)
-    assert not is_active(ended, soon)
+    before_expiry = START + timedelta(minutes=59)
+    at_expiry = START + timedelta(minutes=60)
+    assert find_silence([silence, longer_silence], HOST, "rp-filter-drops", before_expiry) is longer_silence
+    assert find_silence([silence, longer_silence], HOST, "rp-filter-unroutable", before_expiry) is silence
+    assert find_silence([silence], HOST, "rp-filter-drops", at_expiry) is None
+    assert find_silence([silence], HOST, "accept-queue-overflow", before_expiry) is None
+    assert find_silence([silence], HOST.model_copy(update={"labels": {}}), "rp-filter-drops", before_expiry) is None
+    ended, event = end_silence(silence, make_terminal_account("root"), Policy(), before_expiry)
+    assert not is_active(ended, before_expiry)
     assert event.kind == "SilenceEnded"

@@ -79,22 +79,24 @@ def build_lab() -> Iterator[Lab]:
         lab = Lab(stack)
         for host in ADDRESSES[4]:
             command = ["unshare", "-n", "-m", "sh", "-c", "mount -t tmpfs none /run; echo; exec cat"]
-            holder = stack.enter_context(subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE))
-            assert holder.stdout is not None
-            holder.stdout.readline()
-            assert os.readlink(f"/proc/{holder.pid}/ns/net") != os.readlink("/proc/self/ns/net")
-            lab.pids[host] = holder.pid
+            namespace_process = stack.enter_context(
+                subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+            )
+            assert namespace_process.stdout is not None
+            namespace_process.stdout.readline()
+            assert os.readlink(f"/proc/{namespace_process.pid}/ns/net") != os.readlink("/proc/self/ns/net")
+            lab.pids[host] = namespace_process.pid
             lab.run(host, "ip link set lo up; echo 0 >/proc/sys/net/ipv6/conf/default/accept_dad")
         settings = "ipv4.ip_forward=1 ipv6.conf.all.forwarding=1 ipv4.icmp_ratemask=0 ipv6.icmp.ratelimit=0"
         lab.run("firewall", "sysctl -qw " + " ".join(f"net.{setting}" for setting in settings.split()))
         for net, (host, link) in enumerate([("client", "lan"), ("server", "wan")], 1):
             peer = f"peer name eth0 address 02:00:00:00:0{net}:02 netns {lab.pids[host]}"
             lab.run("firewall", f"ip link add {link} address 02:00:00:00:0{net}:01 type veth {peer}")
-            for name, device, own, other in (("firewall", link, 1, 2), (host, "eth0", 2, 1)):
+            for name, device, local_suffix, peer_suffix in (("firewall", link, 1, 2), (host, "eth0", 2, 1)):
                 # permanent neighbours, because a rule that drops everything would also drop neighbour discovery
                 lab.run(name, f"ip link set {device} up" + "".join(
-                    f"; ip addr add {prefix}{own}/{length} dev {device}"
-                    f"; ip neigh add {prefix}{other} lladdr 02:00:00:00:0{net}:0{other} dev {device}"
+                    f"; ip addr add {prefix}{local_suffix}/{length} dev {device}"
+                    f"; ip neigh add {prefix}{peer_suffix} lladdr 02:00:00:00:0{net}:0{peer_suffix} dev {device}"
                     for prefix, length in ((f"10.7.{net}.", 24), (f"fd07:{net}::", 64))
                 ))  # fmt: skip
             lab.run(host, f"ip route add default via 10.7.{net}.1; ip route add default via fd07:{net}::1")

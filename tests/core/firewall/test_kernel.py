@@ -19,15 +19,17 @@ pytestmark = pytest.mark.skipif(
     os.geteuid() != 0 or not shutil.which("nft") or not shutil.which("ipset"), reason="needs root, nft and ipset"
 )
 RULES = Path(__file__).parent / "rules"
-SYN = "iptables-nft -A INPUT -p tcp --syn"
-NEW = "nft 'add table inet t; add chain inet t c {{ type filter hook input priority 0; ct state new {}; }}'"
+IPTABLES_SYN_RULE = "iptables-nft -A INPUT -p tcp --syn"
+NFT_NEW_STATE_RULE = (
+    "nft 'add table inet t; add chain inet t c {{ type filter hook input priority 0; ct state new {}; }}'"
+)
 ROUTES = (("client", "firewall"), ("client", "server"), ("firewall", "server"), ("firewall", "firewall"))
 
 
 @pytest.fixture(scope="module")
 def network() -> Iterator[Lab]:
-    with build_lab() as built:
-        yield built
+    with build_lab() as running_lab:
+        yield running_lab
 
 
 @pytest.fixture
@@ -53,8 +55,8 @@ def test_kernel_verdicts_on_random_rules_match_the_prediction(lab: Lab, tool: st
         facts = lab.predict(host, addresses[to], port)
         # a rejected reply is reported to the server, so the client only sees silence
         expected = facts.verdict if facts.verdict != "accept" else facts.reply_verdict.replace("reject", "drop")
-        seen = lab.connect(host, addresses[to], port, timeout=0.1 if expected == "drop" else 3)
-        assert seen == expected, f"{host} to {to}:{port}\n{facts}\n{rules}"
+        actual = lab.connect(host, addresses[to], port, timeout=0.1 if expected == "drop" else 3)
+        assert actual == expected, f"{host} to {to}:{port}\n{facts}\n{rules}"
 
 
 @pytest.mark.parametrize(
@@ -67,10 +69,10 @@ def test_kernel_verdicts_on_random_rules_match_the_prediction(lab: Lab, tool: st
 )
 def test_a_native_table_with_the_name_of_an_iptables_table_is_read_with_nft(lab: Lab, rule: str) -> None:
     lab.run("firewall", "nft -f -", f"table ip filter {{ {rule}\n}}")
-    closed, opened = (lab.predict("client", "10.7.1.1", port) for port in (80, 22))
-    assert (closed.verdict, opened.verdict) == ("drop", "accept")
-    assert closed.decided_by is not None
-    assert (closed.decided_by.tool, closed.decided_by.table) == ("nft", "ip filter")
+    closed_port, open_port = (lab.predict("client", "10.7.1.1", port) for port in (80, 22))
+    assert (closed_port.verdict, open_port.verdict) == ("drop", "accept")
+    assert closed_port.decided_by is not None
+    assert (closed_port.decided_by.tool, closed_port.decided_by.table) == ("nft", "ip filter")
 
 
 @pytest.mark.parametrize(("mode", "load"), [("iptables", "iptables-legacy-restore"), ("nftables", "nft -f -")])
@@ -113,11 +115,11 @@ def test_thousands_of_services_are_pruned_to_the_one_that_was_asked_about(lab: L
 @pytest.mark.parametrize(
     ("rules", "count", "seconds"),
     [
-        (f"{SYN} -m connlimit --connlimit-above 7 -j DROP", 7, None),
-        (f"{SYN} -m limit --limit 2/min -j ACCEPT; {SYN} -j DROP", 2, 60),
-        (f"{SYN} -m hashlimit --hashlimit-above 3/hour --hashlimit-name x -j DROP", 3, 3600),
-        (NEW.format("meter m { ip saddr limit rate over 4/minute } drop"), 4, 60),
-        (NEW.format("ct count over 5 drop"), 5, None),
+        (f"{IPTABLES_SYN_RULE} -m connlimit --connlimit-above 7 -j DROP", 7, None),
+        (f"{IPTABLES_SYN_RULE} -m limit --limit 2/min -j ACCEPT; {IPTABLES_SYN_RULE} -j DROP", 2, 60),
+        (f"{IPTABLES_SYN_RULE} -m hashlimit --hashlimit-above 3/hour --hashlimit-name x -j DROP", 3, 3600),
+        (NFT_NEW_STATE_RULE.format("meter m { ip saddr limit rate over 4/minute } drop"), 4, 60),
+        (NFT_NEW_STATE_RULE.format("ct count over 5 drop"), 5, None),
     ],
 )
 def test_a_rate_limit_is_reported_and_taken_as_not_reached(

@@ -19,13 +19,15 @@ from tests.core.firewall.lab import ADDRESSES, Lab, build_lab
 from tests.engine.path.network import playbooks
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nft"), reason="needs root and nft")
-PRIVATE = "cp -a /etc/{0} /run/{0}.etc; mount --bind /run/{0}.etc /etc/{0}; mount -t tmpfs none /var/log; "
+ISOLATE_CONFIG_SCRIPT = (
+    "cp -a /etc/{0} /run/{0}.etc; mount --bind /run/{0}.etc /etc/{0}; mount -t tmpfs none /var/log; "
+)
 
 
 @pytest.fixture
 def lab() -> Iterator[Lab]:
-    with build_lab() as built:
-        yield built
+    with build_lab() as running_lab:
+        yield running_lab
 
 
 def diagnose(lab: Lab, to: str, verdict: str) -> Finding:
@@ -99,7 +101,7 @@ def test_the_advice_covers_what_would_block_the_connection_next(lab: Lab, rules:
 
 @pytest.mark.skipif(not shutil.which("ufw"), reason="needs ufw")
 def test_ufw_rule_is_identified_and_the_advice_opens_the_port(lab: Lab) -> None:
-    lab.run("firewall", PRIVATE.format("ufw") + "ufw limit 22/tcp && ufw --force enable")
+    lab.run("firewall", ISOLATE_CONFIG_SCRIPT.format("ufw") + "ufw limit 22/tcp && ufw --force enable")
     for to in ("fd07:1::1", "10.7.2.2"):
         assert follow_advice(lab, to, "drop").evidence["written_by"] == "ufw"
     (limit,) = lab.predict("client", "10.7.1.1", 22).rate_limits
@@ -116,7 +118,7 @@ def test_firewalld_rule_is_identified_and_the_advice_opens_the_port(lab: Lab) ->
         "until nft list chain inet firewalld filter_IN_public >/run/seen 2>&1; do sleep 0.2; done; firewall-cmd --state"
     )
     try:
-        lab.run("firewall", PRIVATE.format("firewalld") + start)
+        lab.run("firewall", ISOLATE_CONFIG_SCRIPT.format("firewalld") + start)
         assert lab.predict("client", "10.7.1.1", 22).verdict == lab.connect("client", "10.7.1.1", 22, 3) == "accept"
         for to in ("10.7.1.1", "fd07:1::1"):
             evidence = follow_advice(lab, to, "reject").evidence

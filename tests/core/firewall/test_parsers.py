@@ -17,11 +17,11 @@ SAMPLES = sorted((Path(__file__).parent / "rules").glob("*.rules"))
 JUNK = (*'{}"!.:,@-*\\', "", "-j", "-m", "jump", "vmap", "set", "map", "9" * 5000, "²", "0x", "jump {", "\n", "}\n")
 NFT = "tool nft\ntable inet t {{\nchain c {{\ntype filter hook input priority filter; policy {};\n{}\n}}\n}}"
 IPTABLES = "tool iptables\n*filter\n:INPUT {} [0:0]\n-A INPUT {}\nCOMMIT"
-MATCHING = {
+SUPPORTED_MATCHES = {
     NFT: ("tcp dport 80", "ip saddr 10.7.0.0/16", "ct state new", 'iifname "lan"', "counter packets 1 bytes 2"),
     IPTABLES: ("-m tcp --dport 80", "-m iprange --src-range 10.7.0.0-10.8.0.0", "-m state --state NEW"),
 }
-STRANGE = {
+UNSUPPORTED_MATCHES = {
     NFT: ("{0} {0} 7", "meta {0} 7", "tcp {0} != 7", "{0} ip saddr 9.9.9.9", "ip saddr @{0}", "tcp dport {0}",
           "@th,16,16 0x50", 'xt match "{0}"', "ip saddr . meta {0} {{ 10.7.1.2 . 4 }}",
           "ip saddr & 0.0.0.255 == 0.0.0.2"),
@@ -38,8 +38,8 @@ def evaluate(text: str) -> str:
 def garble(random: Random, text: str) -> str:
     words = text.split(" ")
     for _ in range(random.randint(1, 1 + len(words) // 30)):
-        at = random.randrange(len(words))
-        words[at] = random.choice([random.choice(JUNK), random.choice(words), words[at][: random.randint(0, 6)]])
+        index = random.randrange(len(words))
+        words[index] = random.choice([random.choice(JUNK), random.choice(words), words[index][: random.randint(0, 6)]])
     return " ".join(words)
 
 
@@ -68,12 +68,14 @@ def test_an_unknown_match_or_target_makes_the_verdict_unknown(form: str) -> None
     accept, drop, jump = ("accept", "drop", "") if form == NFT else ("ACCEPT", "DROP", "-j ")
     for _ in range(200):
         word = "z" + "".join(random.choices("abcdefgh", k=5))
-        known = random.sample(MATCHING[form], 2)
-        matches = " ".join(random.sample([*known, random.choice(STRANGE[form]).format(word)], 3))
-        assert evaluate(form.format(accept, f"{' '.join(known)} {jump}{drop}")) == "drop"
+        supported_matches = random.sample(SUPPORTED_MATCHES[form], 2)
+        matches = " ".join(
+            random.sample([*supported_matches, random.choice(UNSUPPORTED_MATCHES[form]).format(word)], 3)
+        )
+        assert evaluate(form.format(accept, f"{' '.join(supported_matches)} {jump}{drop}")) == "drop"
         for policy, rule in ((accept, f"{matches} {jump}{drop}"), (drop, f"{matches} {jump}{accept}")):
             assert evaluate(form.format(policy, rule)) == "unknown", rule
-        assert evaluate(form.format(accept, f"{' '.join(known)} {jump}{word}")) == "unknown"
+        assert evaluate(form.format(accept, f"{' '.join(supported_matches)} {jump}{word}")) == "unknown"
 
 
 @pytest.mark.parametrize("path", SAMPLES, ids=lambda path: path.stem)
@@ -88,7 +90,7 @@ def test_chains_that_call_each_other_make_the_verdict_unknown() -> None:
     assert evaluate(NFT.format("accept", "jump c")) == "unknown"
 
 
-RETURNING = {
+EMPTY_CHAIN_RULESETS = {
     "nft": "tool nft\ntable inet t {{\nchain empty {{\n}}\nchain c {{\n"
     "type filter hook input priority filter; policy accept;\n{} empty\ndrop\n}}\n}}",
     "iptables": "tool iptables\n*filter\n:INPUT ACCEPT\n:empty -\n-A INPUT {} empty\n-A INPUT -j DROP\nCOMMIT",
@@ -97,15 +99,18 @@ RETURNING = {
 
 @pytest.mark.parametrize(("tool", "jump", "goto"), [("nft", "jump", "goto"), ("iptables", "-j", "-g")])
 def test_a_goto_does_not_return_to_the_calling_chain(tool: str, jump: str, goto: str) -> None:
-    assert (evaluate(RETURNING[tool].format(jump)), evaluate(RETURNING[tool].format(goto))) == ("drop", "accept")
+    assert (evaluate(EMPTY_CHAIN_RULESETS[tool].format(jump)), evaluate(EMPTY_CHAIN_RULESETS[tool].format(goto))) == (
+        "drop",
+        "accept",
+    )
 
 
 def test_goto_in_a_verdict_map_does_not_return_to_the_calling_chain() -> None:
-    rules = RETURNING["nft"].replace("{} empty", "tcp dport vmap {{ 80 : {} empty }}")
+    rules = EMPTY_CHAIN_RULESETS["nft"].replace("{} empty", "tcp dport vmap {{ 80 : {} empty }}")
     assert (evaluate(rules.format("jump")), evaluate(rules.format("goto"))) == ("drop", "accept")
 
 
-DROPS = NFT.format("accept", "tcp dport 80 drop")
+DROPPING_RULESET = NFT.format("accept", "tcp dport 80 drop")
 OUTPUT_CHAIN = "chain o {{\ntype filter hook output priority filter; policy accept;{}\n}}\nchain c {{"
 
 
@@ -125,7 +130,7 @@ OUTPUT_CHAIN = "chain o {{\ntype filter hook output priority filter; policy acce
     ],
 )
 def test_an_unfamiliar_line_of_nft_affects_only_the_packets_that_may_reach_it(old: str, new: str, verdict: str) -> None:
-    assert evaluate(DROPS.replace(old, new)) == verdict
+    assert evaluate(DROPPING_RULESET.replace(old, new)) == verdict
 
 
 @pytest.mark.parametrize(

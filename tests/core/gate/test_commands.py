@@ -14,25 +14,27 @@ from bot.core.change.change import Change, HostCheck, Plan
 from bot.core.gate.change_requests import format_change_request
 from bot.core.gate.table import write_table
 from bot.engine.change.revert import inverse_change
-from tests.actions.test_actions import CATALOG, PLANNED, make_snapshot, read_case
+from tests.actions.test_actions import CASES_WITH_PLAN, CATALOG, make_snapshot, read_case
 from tests.fakes.gate import SYSTEMS, GateHost, make_change
 
-PRINT = 'main() { printf "%s\\0" "$CHANGE" "$2$3$4"; }; main "$@"; exit\n'
+PRINT_CHANGE_SCRIPT = 'main() { printf "%s\\0" "$CHANGE" "$2$3$4"; }; main "$@"; exit\n'
 
 
 @pytest.fixture(scope="module", params=SYSTEMS)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     """A gate that prints the ledger's text and the functions of a change instead of applying it."""
-    with GateHost(tmp_path_factory.mktemp("gate"), request.param, {"change": "", "apply": PRINT}).serve() as host:
+    with GateHost(
+        tmp_path_factory.mktemp("gate"), request.param, {"change": "", "apply": PRINT_CHANGE_SCRIPT}
+    ).serve() as host:
         yield host
 
 
 def plan_case(path: Path) -> Change:
     case = read_case(path)
     action = CATALOG[path.parent.name]
-    planned = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
-    assert isinstance(planned, Plan)
-    return make_change(action.name, planned)
+    plan = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
+    assert isinstance(plan, Plan)
+    return make_change(action.name, plan)
 
 
 def compare_with_root_mode(gate: GateHost, change: Change) -> str:
@@ -40,25 +42,27 @@ def compare_with_root_mode(gate: GateHost, change: Change) -> str:
     assert not answer.refusal
     entry, functions, _ = answer.stdout.decode().split("\0")
     functions = re.sub(r"named\w* \d+ '[^']*' && ", "", functions)  # only the gate needs to check a process's name
-    root = host_program.compose_apply_program(change, nonce="0", now=0)
-    root += host_program.compose_confirm_program(change, nonce="0")
-    settings, *defined = re.split(r"^(?=[A-Z]+\(\) \{$)", functions, flags=re.MULTILINE)
-    assert len(defined) == 7
-    assert [text for text in defined if f"\n{text}" not in root] == []
-    assert [word for word in shlex.split(settings) if "\n{}='{}'\n".format(*word.split("=", 1)) not in root] == []
+    root_mode_program = host_program.compose_apply_program(change, nonce="0", now=0)
+    root_mode_program += host_program.compose_confirm_program(change, nonce="0")
+    settings, *function_texts = re.split(r"^(?=[A-Z]+\(\) \{$)", functions, flags=re.MULTILINE)
+    assert len(function_texts) == 7
+    assert [text for text in function_texts if f"\n{text}" not in root_mode_program] == []
+    assert [
+        word for word in shlex.split(settings) if "\n{}='{}'\n".format(*word.split("=", 1)) not in root_mode_program
+    ] == []
     return entry
 
 
-def list_shapes(path: Path) -> tuple[str, ...]:
+def list_command_ids(path: Path) -> tuple[str, ...]:
     return tuple(re.findall(r"\t\w+\|([^|]+)", format_change_request("check", plan_case(path), CATALOG)))
 
 
 @pytest.mark.parametrize("action", sorted(CATALOG.keys() - {"script.run"}))  # it has declarations instead of rules
 def test_the_suggested_rules_allow_a_plan_and_its_revert(gate: GateHost, action: str) -> None:
-    paths = [path for path in PLANNED if path.parent.name == action]
+    paths = [path for path in CASES_WITH_PLAN if path.parent.name == action]
     assert paths, f"{action} has no case with a plan in tests/actions"
     if "dash" not in gate.root.joinpath("bin/sh").resolve().name:  # the slower awks get one case of each shape
-        paths = list({frozenset(list_shapes(path)): path for path in paths}.values())
+        paths = list({frozenset(list_command_ids(path)): path for path in paths}.values())
     for path in paths:
         change = plan_case(path)
         rules = ["allow read"]
@@ -72,17 +76,19 @@ def test_the_suggested_rules_allow_a_plan_and_its_revert(gate: GateHost, action:
         assert len(rules) > 1, f"{path.name} is allowed on a read-only host"
         entry = compare_with_root_mode(gate, change)
         if change.plan.inverse:
-            place = gate.root / "ledger" / change.id
-            place.mkdir(parents=True, exist_ok=True)
-            (place / "change").write_text(entry)
-            (place / "state").write_text("confirmed 1\n")
+            ledger_entry = gate.root / "ledger" / change.id
+            ledger_entry.mkdir(parents=True, exist_ok=True)
+            (ledger_entry / "change").write_text(entry)
+            (ledger_entry / "state").write_text("confirmed 1\n")
             compare_with_root_mode(gate, inverse_change(change, "c0ffee02", "-", "-", "-"))
 
 
 def test_every_action_has_a_gate_test_on_a_booted_machine() -> None:
     files = Path(__file__).parents[2].glob("*/test_gate*.py")
-    live = "".join(file.read_text() for file in files if file.parent.name in ("machines", "containers", "kubernetes"))
-    assert [action for action in CATALOG if not re.search(rf'"{re.escape(action)}[ "]', live)] == []
+    live_test_source = "".join(
+        file.read_text() for file in files if file.parent.name in ("machines", "containers", "kubernetes")
+    )
+    assert [action for action in CATALOG if not re.search(rf'"{re.escape(action)}[ "]', live_test_source)] == []
 
 
 def test_the_action_of_a_plugin_works_as_the_manual_declares_it(tmp_path: Path) -> None:

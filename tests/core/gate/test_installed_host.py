@@ -9,7 +9,7 @@ from contextlib import ExitStack
 import pytest
 
 from bot.adapters.ssh.installer import INSTALL_DIRECTORIES, write_installer
-from tests.core.gate.test_lock import ENDLESS
+from tests.core.gate.test_lock import ENDLESS_COMMAND
 from tests.core.gate.test_refusals import KEY, make_apply_request, set_sysctl
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import frame
@@ -34,8 +34,8 @@ for name in old new host; do ssh-keygen -q -t ed25519 -N '' -f $name; done
 $(command -v sshd) -f /dev/null -h /run/host -o PidFile=none -o UsePAM=no -o ListenAddress=127.0.0.1
 """
 SSH = "ssh -F none -T -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -o BatchMode=yes netdiag@127.0.0.1"
-KEYS = "/home/netdiag/.ssh/authorized_keys"
-SNAPSHOT = f"""
+AUTHORIZED_KEYS = "/home/netdiag/.ssh/authorized_keys"
+HOST_STATE_SCRIPT = f"""
 cat /etc/passwd /etc/group
 find /home /etc/sudoers.d /etc/netdiag {" ".join(INSTALL_DIRECTORIES)} \\
     -printf '%p %u %m\\n' -type f -exec cksum {{}} ';' 2>&1 | sort
@@ -53,14 +53,14 @@ class Host:
         return subprocess.run(argv, input=stdin, capture_output=True, text=True, check=False)
 
     def sh(self, script: str) -> str:
-        done = self.run(script)
-        assert done.returncode == 0, done.stderr
-        return done.stdout.strip()
+        result = self.run(script)
+        assert result.returncode == 0, result.stderr
+        return result.stdout.strip()
 
     def install(self, *names: str, verb: str = "install", before: str = "", shell: str = "sh") -> str:
         installer = write_installer([self.sh(f"cat /run/{name}.pub") for name in names])
-        done = self.run(f"{shell} -s {verb}", f"{before}\n{installer}")
-        return done.stdout.removeprefix("netdiag gate: ").strip() if done.returncode == 0 else "failed"
+        result = self.run(f"{shell} -s {verb}", f"{before}\n{installer}")
+        return result.stdout.removeprefix("netdiag gate: ").strip() if result.returncode == 0 else "failed"
 
     def age(self) -> None:
         """Make the installed gate one of another release."""
@@ -87,28 +87,30 @@ def is_responding(session: Session, request: str = "run|greet|x") -> bool:
 def host() -> Iterator[Host]:
     with ExitStack() as stack:
         unshare = ["unshare", "-n", "-p", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
-        keeper = stack.enter_context(subprocess.Popen(unshare))
+        namespace_process = stack.enter_context(subprocess.Popen(unshare))
         try:
-            host = Host(wait_for_sleeper(keeper.pid), stack)
-            if (mounted := host.run(MOUNTS)).returncode:
-                pytest.skip(f"cannot mount overlays: {mounted.stderr}")
+            host = Host(wait_for_sleeper(namespace_process.pid), stack)
+            if (mount_result := host.run(MOUNTS)).returncode:
+                pytest.skip(f"cannot mount overlays: {mount_result.stderr}")
             host.sh(f"umount /etc/hosts 2>/dev/null || :; rm -f /etc/hosts\n{BOOT}")
             yield host
         finally:
-            keeper.kill()
+            namespace_process.kill()
 
 
 @pytest.mark.parametrize("verb", ["install", "uninstall"])
 def test_revoking_a_key_ends_its_requests_and_connections_but_not_a_rollback(host: Host, verb: str) -> None:
     host.install("old")
     host.sh("echo allow sysctl.set host >>/etc/netdiag/limits")
-    idle = host.connect("-i /run/old -M -S /run/shared")
-    busy = host.connect()
-    assert is_responding(idle)
+    idle_session = host.connect("-i /run/old -M -S /run/shared")
+    busy_session = host.connect()
+    assert is_responding(idle_session)
     assert is_responding(host.connect("-S /run/shared"))
     change = set_sysctl()
-    assert busy.stdin
-    busy.stdin.write(frame(f"{make_apply_request(change.model_copy(update={'confirm_within': 1}))}\tstep|{ENDLESS}"))
+    assert busy_session.stdin
+    busy_session.stdin.write(
+        frame(f"{make_apply_request(change.model_copy(update={'confirm_within': 1}))}\tstep|{ENDLESS_COMMAND}")
+    )
     wait_until(lambda: host.sh(f"sysctl -n {KEY}") == "4096", "the first step")
     uid = host.sh("id -u netdiag")
     unrelated = f"cp /bin/sleep /run/sshd-other; exec unshare -p --fork setpriv --reuid {uid} /run/sshd-other 600"
@@ -117,7 +119,7 @@ def test_revoking_a_key_ends_its_requests_and_connections_but_not_a_rollback(hos
 
     assert host.install("new", verb=verb) == "changed"
     assert not is_responding(host.connect("-S /run/shared"))
-    assert not is_responding(idle)
+    assert not is_responding(idle_session)
     wait_until(lambda: host.sh(f"sysctl -n {KEY}") == "128", "the rollback")
     assert container.poll() is None
     assert is_responding(host.connect("-i /run/new")) == (verb == "install")
@@ -140,9 +142,9 @@ def test_a_key_that_was_removed_manually_gets_no_further_answer(host: Host) -> N
     session = host.connect()
     assert is_responding(shared)
     assert is_responding(session)
-    host.sh(f"sed -i '1s/^/#/' {KEYS}")
+    host.sh(f"sed -i '1s/^/#/' {AUTHORIZED_KEYS}")
     assert not is_responding(session)
-    host.sh(f": >{KEYS}")
+    host.sh(f": >{AUTHORIZED_KEYS}")
     assert not is_responding(host.connect("-S /run/shared"))
 
 
@@ -193,10 +195,10 @@ def test_a_failure_at_any_point_leaves_the_host_as_it_was(host: Host, upgrade: b
             host.age()
     # Otherwise the installer would get past some of the failures by choosing another place.
     host.sh(f"mount -o remount,bind,ro /var/lib; touch {INSTALL_DIRECTORIES[2]}")
-    before = host.sh(SNAPSHOT)
+    before = host.sh(HOST_STATE_SCRIPT)
     number = 2 if upgrade else 1  # the first call only tests the installed gate's place, which is tried twice
     while host.install("new", before=FAIL_ONCE.format(number=number)) == "failed":
-        assert host.sh(SNAPSHOT) == before, number
+        assert host.sh(HOST_STATE_SCRIPT) == before, number
         number += 1
     assert number > int(host.sh("wc -l </run/calls")) > 10
     assert is_responding(host.connect("-i /run/new"))
@@ -207,8 +209,8 @@ def test_a_full_disk_leaves_the_old_gate_working(host: Host) -> None:
     host.install("old")
     host.age()
     host.sh(f"mount -o remount,size=$(($(du -sk {INSTALL_DIRECTORIES[0]} | cut -f 1) + 100))k {INSTALL_DIRECTORIES[0]}")
-    before = host.sh(SNAPSHOT)
+    before = host.sh(HOST_STATE_SCRIPT)
     session = host.connect()
     assert host.install("new") == "failed"
-    assert host.sh(SNAPSHOT) == before
+    assert host.sh(HOST_STATE_SCRIPT) == before
     assert is_responding(session)

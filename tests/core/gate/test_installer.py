@@ -11,7 +11,7 @@ from bot.adapters.ssh.installer import write_installer
 from bot.core.visit.scripts import read_script
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="the installer needs root")
-KEYS = "home/netdiag/.ssh/authorized_keys"
+AUTHORIZED_KEYS = "home/netdiag/.ssh/authorized_keys"
 
 
 @pytest.fixture
@@ -20,26 +20,26 @@ def root(tmp_path: Path) -> Path:
     for directory in ("etc/sudoers.d", "home/netdiag/.ssh"):
         (tmp_path / directory).mkdir(parents=True)
     (tmp_path / "etc/passwd").write_text(f"netdiag:x:999:999::{tmp_path}/home/netdiag:/bin/sh\n")
-    (tmp_path / KEYS).write_text("ssh-ed25519 AAAA\n")
+    (tmp_path / AUTHORIZED_KEYS).write_text("ssh-ed25519 AAAA\n")
     return tmp_path
 
 
 def install(root: Path, verb: str = "install", before: str = "") -> str:
-    places = r"/home/|/etc/(?:passwd|sudoers\.d|netdiag)|/usr/libexec/netdiag|/var/lib/netdiag"
-    script = re.sub(places, rf"{root}\g<0>", write_installer(["ssh-ed25519 AAAA"]))
-    done = subprocess.run(
+    path_pattern = r"/home/|/etc/(?:passwd|sudoers\.d|netdiag)|/usr/libexec/netdiag|/var/lib/netdiag"
+    script = re.sub(path_pattern, rf"{root}\g<0>", write_installer(["ssh-ed25519 AAAA"]))
+    result = subprocess.run(
         ["unshare", "-p", "--fork", "--mount-proc", "sh", "-s", verb],
         input=f"visudo() {{ :; }}\n{before}\n{script}",
         capture_output=True,
         text=True,
         check=False,
     )
-    return (done.stdout + done.stderr).removeprefix("netdiag gate: ").strip()
+    return (result.stdout + result.stderr).removeprefix("netdiag gate: ").strip()
 
 
-def test_it_repairs_owners_and_modes(root: Path) -> None:
+def test_installer_repairs_owners_and_modes(root: Path) -> None:
     assert [install(root), install(root)] == ["changed", "up to date"]
-    files = [root / name for name in (KEYS, "usr/libexec/netdiag/gate", "usr/libexec/netdiag/current/table")]
+    files = [root / name for name in (AUTHORIZED_KEYS, "usr/libexec/netdiag/gate", "usr/libexec/netdiag/current/table")]
     for file in files:
         file.chmod(file.stat().st_mode | 0o022)
         os.chown(file, 1, 1)
@@ -48,13 +48,13 @@ def test_it_repairs_owners_and_modes(root: Path) -> None:
 
 
 def test_uninstall_removes_only_the_keys_of_the_gate(root: Path) -> None:
-    assert (install(root, "uninstall"), (root / KEYS).exists()) == ("up to date", True)
+    assert (install(root, "uninstall"), (root / AUTHORIZED_KEYS).exists()) == ("up to date", True)
     install(root)
-    assert (install(root, "uninstall"), (root / KEYS).exists()) == ("changed", False)
+    assert (install(root, "uninstall"), (root / AUTHORIZED_KEYS).exists()) == ("changed", False)
 
 
-def test_it_does_not_take_over_the_account_that_runs_the_bot(root: Path) -> None:
-    (root / KEYS).with_name("id_ed25519").touch()
+def test_installer_does_not_take_over_the_bot_account(root: Path) -> None:
+    (root / AUTHORIZED_KEYS).with_name("id_ed25519").touch()
     assert "already exists for another purpose" in install(root)
 
 
@@ -70,7 +70,7 @@ def test_an_upgrade_keeps_the_previous_probes_unless_they_are_vulnerable(root: P
     assert (releases / "previous/table").exists()
 
 
-def test_it_keeps_an_administrators_copy_of_the_limits(root: Path) -> None:
+def test_installer_keeps_backup_copies_of_the_limits(root: Path) -> None:
     copies = [root / "etc/netdiag" / name for name in ("limits.old", "limits.new")]
     copies[0].parent.mkdir()
     for copy in copies:
@@ -80,7 +80,7 @@ def test_it_keeps_an_administrators_copy_of_the_limits(root: Path) -> None:
 
 
 def test_the_gates_user_cannot_plant_a_symlink_while_the_keys_are_written(root: Path) -> None:
-    directory = (root / KEYS).parent
+    directory = (root / AUTHORIZED_KEYS).parent
     victim = root / "victim"
     victim.write_text("unchanged")
     for path in (directory.parent, directory):

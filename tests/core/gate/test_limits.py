@@ -17,11 +17,11 @@ from bot.core.path.flow import Flow, bind_flow
 from bot.probes import flow_attempts
 from tests.core.gate.test_refusals import (  # noqa: F401
     ACTIONS,
-    GOOD,
     KEY,
     LIMITS,
     NONCE,
     PROBES,
+    VALID_REQUEST,
     gate,
     make_apply_request,
     pytestmark,
@@ -36,11 +36,11 @@ from tests.fakes.gate import GateHost, frame
 NO_PID = "99999999"
 
 
-def write_record(kind: str, action: str, text: str, **holes: str) -> str:
+def write_record(kind: str, action: str, text: str, **placeholders: str) -> str:
     """A record for the action's command whose template contains `text`."""
     command = next(command for command in ACTIONS[action].commands if text in command.template)
     return "|".join(
-        (kind, command_id(action, command), "0", *(holes.get(name, "") for name in command.list_placeholders()))
+        (kind, command_id(action, command), "0", *(placeholders.get(name, "") for name in command.list_placeholders()))
     )
 
 
@@ -48,25 +48,32 @@ def check(gate: GateHost, *records: str) -> str:
     return gate.send("\t".join(("check|0|c1||0|60|30", *records))).refusal
 
 
-def write_route(kind: str, verb: str, **changed: str) -> str:
-    holes = {"family": "-4", "type": "unicast", "to": "10.0.0.0/10", "table": "main", "metric": "0", "via": "10.0.0.1"}
-    return write_record(kind, "route.add", f"route {verb}", **holes | changed)
+def write_route(kind: str, verb: str, **overrides: str) -> str:
+    placeholders = {
+        "family": "-4",
+        "type": "unicast",
+        "to": "10.0.0.0/10",
+        "table": "main",
+        "metric": "0",
+        "via": "10.0.0.1",
+    }
+    return write_record(kind, "route.add", f"route {verb}", **placeholders | overrides)
 
 
 @pytest.mark.parametrize("key", ["net.ipv4", "net.core", "net.ipv6", "net.ipv6.conf", "net.ipv6.conf.all"])
 def test_a_directory_of_sysctls_with_a_secret_cannot_be_read(gate: GateHost, key: str) -> None:
     gate.allow("allow read", "allow sysctl.set host net.*")
-    assert "malformed key" in gate.send(GOOD.replace(f"{KEY}|equals|4096", f"{key}|equals|")).refusal
+    assert "malformed key" in gate.send(VALID_REQUEST.replace(f"{KEY}|equals|4096", f"{key}|equals|")).refusal
 
 
 def test_rollback_outside_the_limits_needs_a_proven_previous_value(gate: GateHost) -> None:
     gate.allow("allow read", f"allow sysctl.set host {KEY} 1..65535")
-    change = set_sysctl(back="1")
+    change = set_sysctl(rollback_value="1")
     assert isinstance(send(gate, "apply", change), host_response.Applied)
     assert isinstance(send(gate, "confirm", change), host_response.Confirmed)
     gate.allow(*LIMITS)
     assert f"{KEY} 1`" in gate.send(make_apply_request(revert(change))).refusal
-    assert "malformed record" in gate.send(GOOD.replace("\tundo|", "\tproven|")).refusal
+    assert "malformed record" in gate.send(VALID_REQUEST.replace("\tundo|", "\tproven|")).refusal
 
 
 def test_a_route_must_match_every_word_of_its_rule(gate: GateHost) -> None:
@@ -81,9 +88,9 @@ def test_a_route_must_match_every_word_of_its_rule(gate: GateHost) -> None:
 
 def test_a_routing_rule_for_a_table_allows_no_blackhole(gate: GateHost) -> None:
     gate.allow("allow read", "allow rule.add host 100 all - 7")
-    holes = {"family": "-4", "priority": "100", "src": "all", "table": "7"}
-    assert not check(gate, write_record("step", "rule.add", "rule add", **holes))
-    assert "blackhole" in check(gate, write_record("step", "rule.add", "rule add", **holes, type="blackhole"))
+    placeholders = {"family": "-4", "priority": "100", "src": "all", "table": "7"}
+    assert not check(gate, write_record("step", "rule.add", "rule add", **placeholders))
+    assert "blackhole" in check(gate, write_record("step", "rule.add", "rule add", **placeholders, type="blackhole"))
 
 
 def test_a_process_without_a_name_matches_no_rule_for_a_name(gate: GateHost) -> None:
@@ -92,15 +99,15 @@ def test_a_process_without_a_name_matches_no_rule_for_a_name(gate: GateHost) -> 
     assert rule in check(gate, write_record("step", "process.realtime", "--rr", process=NO_PID))
     proof = write_record("pre", "process.realtime", "$39", process=NO_PID) + "|equals|0 0"
     undo = write_record("undo", "process.realtime", "--other", process=NO_PID)
-    assert rule in check(gate, *GOOD.split("\t")[1:], proof, undo)
+    assert rule in check(gate, *VALID_REQUEST.split("\t")[1:], proof, undo)
 
 
 def test_every_command_of_a_change_is_logged(gate: GateHost) -> None:
     change = set_sysctl()
     steps: tuple[Argv, ...] = change.plan.steps * 25 + (("sysctl", "-w", f"{KEY}=2000"),)
-    never = (HostCheck(about="", argv=("sysctl", "-n", KEY), expect="1"),)
+    failing_checks = (HostCheck(about="", argv=("sysctl", "-n", KEY), expect="1"),)
     update = {"steps": steps, "lasting": (("sysctl", "-w", f"{KEY}=3000"),)}
-    plan = change.plan.model_copy(update=update | {"precondition": change.plan.precondition + never})
+    plan = change.plan.model_copy(update=update | {"precondition": change.plan.precondition + failing_checks})
     send(gate, "apply", change.model_copy(update={"plan": plan}))
     logged = re.findall(rf"{change.id}: (\w*) ?sysctl.set pid=0 {KEY} (\d+)", gate.syslog.read_text())
     assert logged[-3:] == [("", "2000"), ("lasting", "3000"), ("undo", "128")]
@@ -109,10 +116,10 @@ def test_every_command_of_a_change_is_logged(gate: GateHost) -> None:
 @pytest.mark.parametrize(("name", "mode"), [("limits", 0o664), ("limits", 0o646), ("", 0o777)])
 def test_limits_that_others_can_write_refuse_everything(gate: GateHost, name: str, mode: int) -> None:
     path = gate.root / name
-    before = path.stat().st_mode
+    original_mode = path.stat().st_mode
     path.chmod(mode)
     refusal = gate.send(f"visit|{NONCE}|1").refusal
-    path.chmod(before)
+    path.chmod(original_mode)
     assert "writable only by root" in refusal
 
 
@@ -141,16 +148,18 @@ def test_a_flow_needs_its_port_protocol_and_pid(gate: GateHost) -> None:
 def test_a_stalled_syslog_daemon_does_not_block_a_request(tmp_path: Path) -> None:
     gate = GateHost(tmp_path / "gate")
     address = str(tmp_path / "log")
-    own_devices = f'mount -t tmpfs tmpfs /dev; mknod -m 666 /dev/null c 1 3; ln -s {address} /dev/log; exec sh "$0"'
+    private_dev_script = (
+        f'mount -t tmpfs tmpfs /dev; mknod -m 666 /dev/null c 1 3; ln -s {address} /dev/log; exec sh "$0"'
+    )
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as daemon:
         daemon.bind(address)
         with suppress(BlockingIOError):
             while True:  # each sender has a limit of its own, which must not be the one that is reached
                 with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as sender:
                     sender.sendto(b"unread", socket.MSG_DONTWAIT, address)
-        argv = ["unshare", "--mount", "sh", "-ec", own_devices, gate.root / "current/gate"]
-        done = subprocess.run(argv, input=frame("unknown"), capture_output=True, timeout=30, check=True)
-    assert b"netdiag-refused" in done.stdout
+        argv = ["unshare", "--mount", "sh", "-ec", private_dev_script, gate.root / "current/gate"]
+        result = subprocess.run(argv, input=frame("unknown"), capture_output=True, timeout=30, check=True)
+    assert b"netdiag-refused" in result.stdout
 
 
 def test_each_visit_is_logged_in_one_line(gate: GateHost) -> None:

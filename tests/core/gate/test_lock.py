@@ -20,10 +20,12 @@ from tests.fakes.gate import SYSTEMS, GateHost, frame
 from tests.fakes.host import wait_until
 
 RESTART = ACTIONS["container.restart"]
-WAIT = command_id(RESTART.name, next(command for command in RESTART.commands if "until up" in command.template))
-ENDLESS = f"{WAIT}|0|x|a|999999"
-SLOW = f"{WAIT}|0|x|a|0"
-OTHER = "net.ipv4.tcp_fin_timeout"
+WAIT_COMMAND_ID = command_id(
+    RESTART.name, next(command for command in RESTART.commands if "until up" in command.template)
+)
+ENDLESS_COMMAND = f"{WAIT_COMMAND_ID}|0|x|a|999999"
+SLOW_COMMAND = f"{WAIT_COMMAND_ID}|0|x|a|0"
+OTHER_SYSCTL = "net.ipv4.tcp_fin_timeout"
 
 
 class Host:
@@ -82,28 +84,28 @@ class Host:
 @contextmanager
 def start_host(root: Path, system: str = "dash") -> Iterator[Host]:
     gate = GateHost(root, system, turn_seconds=2)
-    gate.allow(*LIMITS, f"allow sysctl.set host {OTHER}")
+    gate.allow(*LIMITS, f"allow sysctl.set host {OTHER_SYSCTL}")
     with ExitStack() as stack:
         unshare = ["unshare", "-n", "-p", "--fork", "--kill-child", "--mount-proc", "sleep", "infinity"]
-        keeper = stack.enter_context(subprocess.Popen(unshare))
+        namespace_process = stack.enter_context(subprocess.Popen(unshare))
         try:
-            host = Host(gate, ["nsenter", "-t", str(wait_for_sleeper(keeper.pid)), "-n", "-m", "-p"], stack)
-            host.run("sysctl", "-w", f"{KEY}=128", f"{OTHER}=60")
+            host = Host(gate, ["nsenter", "-t", str(wait_for_sleeper(namespace_process.pid)), "-n", "-m", "-p"], stack)
+            host.run("sysctl", "-w", f"{KEY}=128", f"{OTHER_SYSCTL}=60")
             stack.enter_context(gate.serve(host.enter))
             yield host
         finally:
-            keeper.kill()
+            namespace_process.kill()
 
 
 @pytest.fixture
 def host(tmp_path: Path) -> Iterator[Host]:
-    with start_host(tmp_path) as started:
-        yield started
+    with start_host(tmp_path) as gate_host:
+        yield gate_host
 
 
 def write_slow_change(*records: str, reversible: bool = True, within: int = 1) -> tuple[Change, str]:
     """A change of another key, and its request with the longest step timeout and further records."""
-    change = set_sysctl("30", key=OTHER, old="60")
+    change = set_sysctl("30", key=OTHER_SYSCTL, old="60")
     plan = change.plan.model_copy(update={"step_limit": 600, "inverse": change.plan.inverse * reversible})
     change = change.model_copy(update={"plan": plan, "confirm_within": within})
     return change, "\t".join((make_apply_request(change), *records))
@@ -112,62 +114,63 @@ def write_slow_change(*records: str, reversible: bool = True, within: int = 1) -
 @pytest.mark.parametrize("system", SYSTEMS)
 def test_undo_now_interrupts_long_steps_and_their_change_rolls_back(tmp_path: Path, system: str) -> None:
     with start_host(tmp_path, system) as host:
-        first = host.make_change()
-        slow, request = write_slow_change(*[f"step|{ENDLESS}"] * 50)
+        first_change = host.make_change()
+        slow_change, request = write_slow_change(*[f"step|{ENDLESS_COMMAND}"] * 50)
         host.open_session(request)
-        wait_until(lambda: host.run("sysctl", "-n", OTHER) == "30", "the first step")
-        assert host.undo_now(first) == ("reverted", "128")
-        wait_until(lambda: host.state(slow) == "reverted", "the other rollback")
-        assert host.run("sysctl", "-n", OTHER) == "60"
+        wait_until(lambda: host.run("sysctl", "-n", OTHER_SYSCTL) == "30", "the first step")
+        assert host.undo_now(first_change) == ("reverted", "128")
+        wait_until(lambda: host.state(slow_change) == "reverted", "the other rollback")
+        assert host.run("sysctl", "-n", OTHER_SYSCTL) == "60"
 
 
 def test_the_automatic_rollback_does_not_cut_off_an_irreversible_step(host: Host) -> None:
-    first = host.make_change()
-    slow, request = write_slow_change(f"step|{ENDLESS}", reversible=False)
+    first_change = host.make_change()
+    slow_change, request = write_slow_change(f"step|{ENDLESS_COMMAND}", reversible=False)
     host.open_session(request)
-    wait_until(lambda: host.run("sysctl", "-n", OTHER) == "30", "the first step")
-    host.expire(first)
-    wait_until(lambda: host.state(first) == "reverted", "the rollback")
-    assert host.state(slow) == "underway"
+    wait_until(lambda: host.run("sysctl", "-n", OTHER_SYSCTL) == "30", "the first step")
+    host.expire(first_change)
+    wait_until(lambda: host.state(first_change) == "reverted", "the rollback")
+    assert host.state(slow_change) == "underway"
     assert WAIT_FOR_START in host.run("sh", "-c", "cat /proc/[0-9]*/cmdline")
 
 
 @pytest.mark.parametrize(("verb", "kind"), [("apply", "pre"), ("inquire", "pre"), ("confirm", "post")])
 def test_a_stream_of_requests_with_slow_checks_does_not_starve_a_rollback(host: Host, verb: str, kind: str) -> None:
-    first = host.make_change()
-    slow, request = write_slow_change(*[f"{kind}|{SLOW}|equals|"] * 30, within=600)
+    first_change = host.make_change()
+    slow_change, request = write_slow_change(*[f"{kind}|{SLOW_COMMAND}|equals|"] * 30, within=600)
     if verb == "confirm":
-        host.open_session(make_apply_request(slow))
-        wait_until(lambda: host.state(slow) == "applied", "the change")
-        plan = host.entry(slow) / "change"  # as if the checks had been fast when it was applied
+        host.open_session(make_apply_request(slow_change))
+        wait_until(lambda: host.state(slow_change) == "applied", "the change")
+        plan = host.entry(slow_change) / "change"  # as if the checks had been fast when it was applied
         plan.write_text("netdiag-gate 1\n" + request.partition("\t")[2].replace("\t", "\n") + "\n")
         wait_until(lambda: not host.is_locked(), "the end of the change")
     for _ in range(4):
         host.open_session(*[request.replace("apply", verb, 1)] * 8)
     wait_until(host.is_locked, "a request")
-    host.expire(first)
-    wait_until(lambda: host.state(first) == "reverted", "the rollback")
+    host.expire(first_change)
+    wait_until(lambda: host.state(first_change) == "reverted", "the rollback")
 
 
 def test_slow_automatic_rollback_yields_the_lock_and_has_limited_retries(host: Host) -> None:
-    first = host.make_change()
-    slow, request = write_slow_change(f"undo|{ENDLESS}")
+    first_change = host.make_change()
+    slow_change, request = write_slow_change(f"undo|{ENDLESS_COMMAND}")
     host.open_session(request)
     for _ in range(3):
         wait_until(
-            lambda: host.state(slow) == "applied" and (host.gate.root / "lock.step").exists(), "the slow rollback"
+            lambda: host.state(slow_change) == "applied" and (host.gate.root / "lock.step").exists(),
+            "the slow rollback",
         )
-        assert host.undo_now(first)[1] == "128"
-    assert host.state(slow) == "unrestored"
+        assert host.undo_now(first_change)[1] == "128"
+    assert host.state(slow_change) == "unrestored"
 
 
 def test_a_client_that_does_not_read_does_not_hold_the_lock(host: Host) -> None:
     host.make_change()
-    long = HostCheck(about="", argv=("systemctl", "show", "-p", "MainPID", "a.service"), expect="")
+    verbose_check = HostCheck(about="", argv=("systemctl", "show", "-p", "MainPID", "a.service"), expect="")
     (host.gate.root / "bin/systemctl").write_text("#!/bin/sh\nseq 1000\n")
     (host.gate.root / "bin/systemctl").chmod(0o755)
     change = set_sysctl().model_copy(update={"action": "service.reload"})
-    update = {"precondition": (long,) * 30, "steps": (("systemctl", "reload", "nginx.service"),)}
+    update = {"precondition": (verbose_check,) * 30, "steps": (("systemctl", "reload", "nginx.service"),)}
     plan = change.plan.model_copy(update=update | {"verify": (), "inverse": ()})
     host.open_session(make_apply_request(change.model_copy(update={"plan": plan})))
     wait_until(lambda: host.state(change) == "stale", "an answer that exceeds the pipe")
@@ -176,15 +179,15 @@ def test_a_client_that_does_not_read_does_not_hold_the_lock(host: Host) -> None:
 
 
 def test_a_client_that_does_not_read_standard_error_does_not_hold_the_lock(host: Host) -> None:
-    unread, full = os.pipe()
-    host.stack.callback(os.close, unread)
-    host.stack.callback(os.close, full)
-    os.write(full, bytes(fcntl.fcntl(full, fcntl.F_GETPIPE_SZ)))
+    read_fd, write_fd = os.pipe()
+    host.stack.callback(os.close, read_fd)
+    host.stack.callback(os.close, write_fd)
+    os.write(write_fd, bytes(fcntl.fcntl(write_fd, fcntl.F_GETPIPE_SZ)))
     change = set_sysctl()
     request = make_apply_request(change)
     assert "|60|20\t" in request
     # The shell reports the step that its timeout has killed.
-    host.open_session(request.replace("|60|20\t", "|1|20\t") + f"\tstep|{ENDLESS}", stderr=full)
+    host.open_session(request.replace("|60|20\t", "|1|20\t") + f"\tstep|{ENDLESS_COMMAND}", stderr=write_fd)
     wait_until(lambda: host.state(change) in ("failed", "unrestored"), "the end of the change")
     wait_until(lambda: not host.is_locked(), "the lock")
 
@@ -192,6 +195,6 @@ def test_a_client_that_does_not_read_standard_error_does_not_hold_the_lock(host:
 def test_lock_hold_time_is_limited_even_without_contention(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(installer, "MAX_HOLD", 1)
     with start_host(tmp_path) as host:
-        _, request = write_slow_change(*[f"pre|{SLOW}|equals|"] * 90)
+        _, request = write_slow_change(*[f"pre|{SLOW_COMMAND}|equals|"] * 90)
         answer = host.gate.send(request)
     assert f"result refused busy {b'the request held the lock for too long'.hex()}" in answer.stdout.decode()

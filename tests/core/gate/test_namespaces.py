@@ -53,9 +53,14 @@ def plan_for_moving_process(gate: GateHost, fifo: Path, link: str, call: int) ->
     wrapper = Path(gate.layout.path.partition(":")[0]) / "readlink"
     with start(gate, sys.executable, "-IS", "-c", MOVE_ON_REQUEST, str(fifo)) as process:
         assert process.stdout
-        same = check_in_namespace(str(process.pid), process.stdout.readline().decode().strip(), "the container")
+        namespace_check = check_in_namespace(
+            str(process.pid), process.stdout.readline().decode().strip(), "the container"
+        )
         change = set_sysctl(pid=str(process.pid))
-        checks = {"precondition": (same, *change.plan.precondition), "verify": (same, *change.plan.verify)}
+        checks = {
+            "precondition": (namespace_check, *change.plan.precondition),
+            "verify": (namespace_check, *change.plan.verify),
+        }
         with wrapper.open("x") as file:
             link = link.format(pid=process.pid)
             file.write(MOVE_AFTER_CALL.format(readlink=shutil.which("readlink"), link=link, fifo=fifo, call=call))
@@ -71,8 +76,8 @@ def apply_in_mode(gate: GateHost, mode: str, change: Change) -> HostResponse:
         return send(gate, "apply", change)
     program = compose_apply_program(change, nonce="0", now=int(time.time()), layout=gate.layout)
     argv = ["nsenter", "-t", str(gate.process.pid), "-n", gate.layout.shell]
-    done = subprocess.run(argv, input=program.encode(), capture_output=True, check=False)
-    return parse_response(done.stdout, done.returncode, "0", change.plan)
+    result = subprocess.run(argv, input=program.encode(), capture_output=True, check=False)
+    return parse_response(result.stdout, result.returncode, "0", change.plan)
 
 
 @pytest.mark.parametrize("mode", ["root", "gate"])

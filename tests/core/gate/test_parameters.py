@@ -54,8 +54,8 @@ def list_flows() -> Iterator[Flow]:
 def list_probes() -> Iterator[Probe]:
     yield from (bind_flow(flow_route.PROBE, flow) for flow in list_flows())
     questions = [parse_question("web", f"[{to}]:53/udp") for to in (*ADDRESSES, *NAMES)]
-    places = [(question.target, question.destination, 53, question.protocol) for question in questions]
-    yield expected_paths.with_destinations(expected_paths.PROBE, places)
+    destinations = [(question.target, question.destination, 53, question.protocol) for question in questions]
+    yield expected_paths.with_destinations(expected_paths.PROBE, destinations)
     yield flow_capture.build_capture_probe([0], "tcp", [], [])
     yield flow_capture.build_capture_probe(
         [0, 7], "udp", [Leg(address, address, 53) for address in ADDRESSES], ADDRESSES
@@ -80,8 +80,8 @@ def list_probes() -> Iterator[Probe]:
 @pytest.fixture(scope="module", params=SYSTEMS)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     """A gate that checks each visit, but runs no probe."""
-    nothing = {"visit": "add_probe() { :; }; run_visit() { :; }"}
-    with GateHost(tmp_path_factory.mktemp("gate"), request.param, nothing).serve() as host:
+    stub_scripts = {"visit": "add_probe() { :; }; run_visit() { :; }"}
+    with GateHost(tmp_path_factory.mktemp("gate"), request.param, stub_scripts).serve() as host:
         host.allow("allow read", "allow connect anywhere * * * /*", "allow capture anywhere")
         yield host
 
@@ -93,8 +93,8 @@ def test_unusual_values_pass(gate: GateHost) -> None:
 
 
 def test_the_longest_window_passes(gate: GateHost) -> None:
-    longest = Settings.model_json_schema()["properties"]["window"]["maximum"]
-    assert not gate.send(format_visit_request([], nonce="n", window=longest)).refusal
+    max_window = Settings.model_json_schema()["properties"]["window"]["maximum"]
+    assert not gate.send(format_visit_request([], nonce="n", window=max_window)).refusal
 
 
 def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> None:

@@ -9,8 +9,8 @@ from bot.core.visit.unprivileged import UNPRIVILEGED
 from tests.fakes.gate import SYSTEMS, GateHost
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="the limits must belong to root")
-LINES = ("deny logs", "deny configuration", "allow log-lines")
-REPORT = f"""{UNPRIVILEGED}
+PRIVACY_LINES = ("deny logs", "deny configuration", "allow log-lines")
+REPORT_SCRIPT = f"""{UNPRIVILEGED}
 run_visit() {{
   for line in 'deny[[:space:]]+logs' 'deny[[:space:]]+configuration' 'allow[[:space:]]+log-lines'; do
     if limits_have "$line"; then echo yes; else echo no; fi
@@ -22,16 +22,18 @@ run_visit() {{
 @pytest.fixture(scope="module", params=SYSTEMS)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     """A gate whose visit prints which of the three lines a probe finds."""
-    host = GateHost(tmp_path_factory.mktemp("gate"), request.param, {"visit": REPORT})
+    host = GateHost(tmp_path_factory.mktemp("gate"), request.param, {"visit": REPORT_SCRIPT})
     with host.serve(["env", "NETDIAG_LIMITS=/dev/null"]):
         yield host
 
 
 @pytest.mark.parametrize("spelling", ["{} {}", "{} {}\r", "\t{}\t \t{} ", "{}\r{}", "{} {}#é", "{} {} # why\r"])
 def test_the_probes_find_every_spelling_that_the_gate_accepts(gate: GateHost, spelling: str) -> None:
-    for line in LINES:
-        gate.allow("allow read", *(f"# {other}" for other in LINES), spelling.format(*line.split()))
-        assert gate.send("visit|n|1").stdout.decode().split() == ["yes" if line == other else "no" for other in LINES]
+    for line in PRIVACY_LINES:
+        gate.allow("allow read", *(f"# {other}" for other in PRIVACY_LINES), spelling.format(*line.split()))
+        assert gate.send("visit|n|1").stdout.decode().split() == [
+            "yes" if line == other else "no" for other in PRIVACY_LINES
+        ]
         assert f"\nprivacy {line}\n" in gate.send("describe").stdout.decode()
 
 

@@ -28,7 +28,7 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.probe import Probe, Unknown
 from bot.engine.change.revert import inverse_change
 from bot.probes import expected_paths, flow_attempts, flow_capture, sysctl_net
-from tests.actions.test_actions import PLANNED
+from tests.actions.test_actions import CASES_WITH_PLAN
 from tests.core.gate.test_commands import plan_case
 from tests.fakes.gate import SYSTEMS, GateHost, make_change
 from tests.fakes.host import wait_until
@@ -62,10 +62,12 @@ def run_in_netns(gate: GateHost, *argv: str) -> str:
     return subprocess.check_output(["nsenter", "-t", str(gate.process.pid), "-n", *argv], text=True).strip()
 
 
-def set_sysctl(new: str = "4096", *, key: str = KEY, old: str = "128", back: str = "", pid: str = "") -> Change:
+def set_sysctl(
+    new: str = "4096", *, key: str = KEY, old: str = "128", rollback_value: str = "", pid: str = ""
+) -> Change:
     enter = ("nsenter", "-t", pid, "-n") if pid else ()
     before, after = (HostCheck(about=key, argv=(*enter, "sysctl", "-n", key), expect=value) for value in (old, new))
-    step, undo = ((*enter, "sysctl", "-w", f"{key}={value}") for value in (new, back or old))
+    step, undo = ((*enter, "sysctl", "-w", f"{key}={value}") for value in (new, rollback_value or old))
     plan = Plan(
         steps=(step,), precondition=(before,), inverse=(undo,), verify=(after,), risk=Risk.LOW, summary="", impact=""
     )
@@ -91,7 +93,7 @@ def replace_steps(*argv: str) -> str:
     return make_apply_request(change.model_copy(update={"plan": change.plan.model_copy(update={"steps": (argv,)})}))
 
 
-GOOD = make_apply_request(set_sysctl())
+VALID_REQUEST = make_apply_request(set_sysctl())
 REFUSALS = {
     "an unknown verb": ("exec|id", "unknown verb"),
     "shell code": ("id; exec sh", "unknown verb"),
@@ -107,29 +109,29 @@ REFUSALS = {
     "a second value": (make_apply_request(set_sysctl("4096 1")), f"{KEY} 4096,1`"),
     "another namespace": (make_apply_request(set_sysctl(pid="1")), "`allow sysctl.set anywhere"),
     "reading a secret": (make_apply_request(set_sysctl(key="net.ipv4.tcp_fastopen_key")), "malformed key"),
-    "reading other keys": (GOOD.replace(f"{KEY}|equals|4096", "net.ipv4.conf|equals|"), "host net.ipv4.conf`"),
-    "a rollback to a value that the host never had": (make_apply_request(set_sysctl(back="1")), f"{KEY} 1`"),
-    "a rollback proved by a difference": (GOOD.replace("|equals|128", "|differs|128"), f"{KEY} 128`"),
-    "a rollback proved by a later check": (GOOD.replace("\tpre|", "\tlast|"), f"{KEY} 128`"),
+    "reading other keys": (VALID_REQUEST.replace(f"{KEY}|equals|4096", "net.ipv4.conf|equals|"), "host net.ipv4.conf`"),
+    "a rollback to a value that the host never had": (make_apply_request(set_sysctl(rollback_value="1")), f"{KEY} 1`"),
+    "a rollback proved by a difference": (VALID_REQUEST.replace("|equals|128", "|differs|128"), f"{KEY} 128`"),
+    "a rollback proved by a later check": (VALID_REQUEST.replace("\tpre|", "\tlast|"), f"{KEY} 128`"),
     "a revert of a change that never ran": (make_apply_request(revert(set_sysctl())), f"{KEY} 128`"),
-    "a change disguised as a check": (GOOD.replace("\tundo|", "\tpre|") + "|equals|", "malformed record"),
-    "no change at all": (re.sub(r"\t(step|undo)[^\t]*", "", GOOD), "changes nothing"),
+    "a change disguised as a check": (VALID_REQUEST.replace("\tundo|", "\tpre|") + "|equals|", "malformed record"),
+    "no change at all": (re.sub(r"\t(step|undo)[^\t]*", "", VALID_REQUEST), "changes nothing"),
     "an undeclared command": (replace_steps("sh", "-c", "id"), "does not declare"),
-    "a command of another release": (GOOD.replace("step|sysctl.set-", "step|sysctl.set-0"), "not installed"),
-    "a substitution in a word": (GOOD.replace(f"{KEY}|4096", f"{KEY}|$(id)"), "malformed value"),
-    "a path as a key": (GOOD.replace(KEY, "net/../kernel/core_pattern"), "malformed key"),
-    "a path as an ID": (re.sub(r"^apply\|0\|\w+", "apply|0|../x", GOOD), "malformed change ID"),
-    "an extra word": (GOOD + "|1", "malformed record"),
-    "a control character": (GOOD + "\x1b", "not printable"),
-    "a character outside ASCII": (GOOD + "é", "not printable"),
-    "an oversized word": (GOOD + "1" * 500, "too long"),
-    "too many records": (GOOD + GOOD[GOOD.rindex("\t") :] * 200, "too many records"),
+    "a command of another release": (VALID_REQUEST.replace("step|sysctl.set-", "step|sysctl.set-0"), "not installed"),
+    "a substitution in a word": (VALID_REQUEST.replace(f"{KEY}|4096", f"{KEY}|$(id)"), "malformed value"),
+    "a path as a key": (VALID_REQUEST.replace(KEY, "net/../kernel/core_pattern"), "malformed key"),
+    "a path as an ID": (re.sub(r"^apply\|0\|\w+", "apply|0|../x", VALID_REQUEST), "malformed change ID"),
+    "an extra word": (VALID_REQUEST + "|1", "malformed record"),
+    "a control character": (VALID_REQUEST + "\x1b", "not printable"),
+    "a character outside ASCII": (VALID_REQUEST + "é", "not printable"),
+    "an oversized word": (VALID_REQUEST + "1" * 500, "too long"),
+    "too many records": (VALID_REQUEST + VALID_REQUEST[VALID_REQUEST.rindex("\t") :] * 200, "too many records"),
     "a probe outside its directory": (f"visit|{NONCE}|1\tprobe|../gate", "malformed record"),
     "a variable of the shell": (f"visit|{NONCE}|1\twith|PATH|/tmp", "unknown parameter"),
     "a ready-made packet filter": (f"visit|{NONCE}|1\twith|capture_filters|6 0 0 65535", "unknown parameter"),
     "code as a destination": (f"visit|{NONCE}|1\twith|flow_to|a;id", "malformed flow_to"),
     "a secret in a visit": (f"visit|{NONCE}|1\twith|sysctl_path|/proc/sys/net/ipv4/tcp_fastopen_key", "malformed"),
-    "a step without a timeout": (GOOD.replace("|60|20\t", "|0|20\t"), "needs a timeout"),
+    "a step without a timeout": (VALID_REQUEST.replace("|60|20\t", "|0|20\t"), "needs a timeout"),
     "an endless visit": (f"visit|{NONCE}|999999", "too large"),
 }
 
@@ -141,13 +143,15 @@ def test_forbidden_request_is_refused_logged_and_changes_nothing(gate: GateHost,
     assert run_in_netns(gate, "sysctl", "-n", KEY) == "128"
 
 
-@pytest.mark.parametrize("line", ["touch {}\n", f"f00d\t1\t{GOOD}{'1' * 70_000}\n", GOOD], ids=["shell", "long", "cut"])
+@pytest.mark.parametrize(
+    "line", ["touch {}\n", f"f00d\t1\t{VALID_REQUEST}{'1' * 70_000}\n", VALID_REQUEST], ids=["shell", "long", "cut"]
+)
 def test_invalid_request_line_ends_the_session(gate: GateHost, line: str) -> None:
     file = gate.root / "touched"
-    done = subprocess.run(
+    result = subprocess.run(
         ["unshare", "-n", *gate.argv], input=line.format(file).encode(), capture_output=True, check=False
     )
-    assert (done.stdout, done.returncode, file.exists()) == (b"", 77 if line.endswith("\n") else 0, False)
+    assert (result.stdout, result.returncode, file.exists()) == (b"", 77 if line.endswith("\n") else 0, False)
 
 
 @pytest.mark.parametrize(
@@ -157,7 +161,7 @@ def test_invalid_request_line_ends_the_session(gate: GateHost, line: str) -> Non
 )
 def test_a_malformed_file_refuses_everything(gate: GateHost, line: str) -> None:
     gate.allow(*LIMITS, line)
-    assert gate.send(GOOD).refusal == gate.send(f"visit|{NONCE}|1").refusal == f"{gate.limits}:4 is malformed"
+    assert gate.send(VALID_REQUEST).refusal == gate.send(f"visit|{NONCE}|1").refusal == f"{gate.limits}:4 is malformed"
 
 
 def test_the_limits_must_exist_belong_to_root_and_allow_reading(gate: GateHost) -> None:
@@ -165,10 +169,10 @@ def test_the_limits_must_exist_belong_to_root_and_allow_reading(gate: GateHost) 
     assert "`allow read`" in gate.send(f"visit|{NONCE}|1").refusal
     gate.allow(*LIMITS)
     os.chown(gate.limits, 1, 1)
-    assert "writable only by root" in gate.send(GOOD).refusal
+    assert "writable only by root" in gate.send(VALID_REQUEST).refusal
     gate.limits.unlink()
-    assert "is missing" in gate.send(GOOD).refusal
-    assert "protocol" in gate.send(GOOD, protocol=2).refusal
+    assert "is missing" in gate.send(VALID_REQUEST).refusal
+    assert "protocol" in gate.send(VALID_REQUEST, protocol=2).refusal
 
 
 def test_a_change_runs_once_and_only_a_confirmed_one_can_be_reverted(gate: GateHost) -> None:
@@ -177,23 +181,25 @@ def test_a_change_runs_once_and_only_a_confirmed_one_can_be_reverted(gate: GateH
     assert f"apply {change.id}: sysctl.set pid=0 {KEY} 4096 (sysctl -w {KEY}=4096)" in gate.syslog.read_text()
     assert gate.send(make_apply_request(revert(change))).refusal
     assert isinstance(send(gate, "confirm", change), host_response.Confirmed)
-    back = revert(change)
-    assert gate.send(re.sub(r"\tpre[^\t]*", "", make_apply_request(back))).refusal, (
+    rollback = revert(change)
+    assert gate.send(re.sub(r"\tpre[^\t]*", "", make_apply_request(rollback))).refusal, (
         "it must check the state that the change left"
     )
-    assert gate.send(make_apply_request(back).replace(f"{KEY}|128\t", f"{KEY}|127\t")).refusal
-    assert isinstance(send(gate, "apply", back), host_response.Applied)
-    assert isinstance(send(gate, "confirm", back), host_response.Confirmed)
+    assert gate.send(make_apply_request(rollback).replace(f"{KEY}|128\t", f"{KEY}|127\t")).refusal
+    assert isinstance(send(gate, "apply", rollback), host_response.Applied)
+    assert isinstance(send(gate, "confirm", rollback), host_response.Confirmed)
     assert send(gate, "apply", change) == host_response.AlreadySeen("confirmed"), "a replay"
     assert run_in_netns(gate, "sysctl", "-n", KEY) == "128"
 
 
 def test_a_false_precondition_yields_no_rollback(gate: GateHost) -> None:
-    lie = set_sysctl(old="1")
-    assert isinstance(send(gate, "apply", lie), host_response.Stale)
-    assert send(gate, "confirm", lie) == host_response.AlreadySeen("stale")
-    assert gate.send(make_apply_request(revert(lie))).refusal
-    assert subprocess.check_output(["sh", gate.root / "ledger" / lie.id / "undo", "now"]) == b"nothing to undo\n"
+    stale_change = set_sysctl(old="1")
+    assert isinstance(send(gate, "apply", stale_change), host_response.Stale)
+    assert send(gate, "confirm", stale_change) == host_response.AlreadySeen("stale")
+    assert gate.send(make_apply_request(revert(stale_change))).refusal
+    assert (
+        subprocess.check_output(["sh", gate.root / "ledger" / stale_change.id / "undo", "now"]) == b"nothing to undo\n"
+    )
 
 
 def test_an_unconfirmed_change_rolls_back_and_can_be_inquired_after_the_limits_tighten(gate: GateHost) -> None:
@@ -234,12 +240,12 @@ def test_the_ledger_cannot_be_flooded(tmp_path: Path) -> None:
     for number in range(MAX_PER_HOUR):
         (tmp_path / "ledger" / str(number)).mkdir(parents=True)
     with GateHost(tmp_path).serve(["unshare", "-n"]) as gate:
-        assert "per hour" in gate.send(GOOD.replace("apply", "inquire")).refusal
+        assert "per hour" in gate.send(VALID_REQUEST.replace("apply", "inquire")).refusal
 
 
-def visit(gate: GateHost, *asked: Probe) -> list[object]:
-    answer = gate.send(format_visit_request(asked, nonce=NONCE, window=0.02))
-    return list(parse_output(answer.stdout, asked, nonce=NONCE, root=True).values())
+def visit(gate: GateHost, *requested_probes: Probe) -> list[object]:
+    answer = gate.send(format_visit_request(requested_probes, nonce=NONCE, window=0.02))
+    return list(parse_output(answer.stdout, requested_probes, nonce=NONCE, root=True).values())
 
 
 @pytest.mark.parametrize(
@@ -259,9 +265,9 @@ def visit(gate: GateHost, *asked: Probe) -> list[object]:
 def test_connections_need_a_rule(gate: GateHost, pattern: str, to: str, allowed: bool) -> None:
     gate.allow("allow read", f"allow connect host {pattern}")
     probe = bind_flow(flow_attempts.PROBE, Flow(to=to, port=9, attempts=1))
-    many = expected_paths.with_destinations(expected_paths.PROBE, [("[a]:9", to, 9, "tcp")])
+    paths_probe = expected_paths.with_destinations(expected_paths.PROBE, [("[a]:9", to, 9, "tcp")])
     refused = Unknown(f"{gate.limits} needs the line `allow connect host {to} 9 tcp`")
-    (outcome,) = visit(gate, many if "::" in pattern or "," in pattern else probe)
+    (outcome,) = visit(gate, paths_probe if "::" in pattern or "," in pattern else probe)
     assert "refused" in str(outcome) if allowed else outcome == refused
 
 
@@ -275,10 +281,12 @@ def test_probes_of_two_releases_work_and_a_missing_one_is_reported_alone(gate: G
     new = replace(PROBES["identity"], timeout=99)
     (gate.root / "previous/probes").mkdir(parents=True)
     (gate.root / "current/probes" / probe_file_name(old)).rename(gate.root / "previous/probes" / probe_file_name(old))
-    kept, missing, _, wide = visit(gate, old, new, PROBES["netns"], sysctl_net.widen_probe("net.ipv4.tcp_sack"))
-    assert not isinstance(kept, Unknown)
+    old_outcome, missing, _, sysctl_outcome = visit(
+        gate, old, new, PROBES["netns"], sysctl_net.widen_probe("net.ipv4.tcp_sack")
+    )
+    assert not isinstance(old_outcome, Unknown)
     assert "netdiag gate script" in missing.reason
-    assert "'net.ipv4.tcp_sack': '1'" in str(wide)
+    assert "'net.ipv4.tcp_sack': '1'" in str(sysctl_outcome)
 
 
 RECORD_COMMANDS = r"""
@@ -286,7 +294,7 @@ check() { printf '%s\0' check "$1" "$3" "$4"; shift 4; printf '%s\0' "$@"; echo;
 act() { printf '%s\0' act "$1" - -; shift 2; printf '%s\0' "$@"; echo; }
 main() { PRE; POST; SAME; LASTS; STEPS; LASTING; INVERSE; }
 """
-HOSTILE = [
+HOSTILE_VALUES = [
     "",
     "'",
     "'; echo x; '",
@@ -305,26 +313,26 @@ HOSTILE = [
 ]
 
 
-def mutate(rng: random.Random, records: list[list[str]], others: list[list[str]]) -> None:
+def mutate(rng: random.Random, records: list[list[str]], record_pool: list[list[str]]) -> None:
     record = rng.choice(records)
-    other = rng.choice(others)
-    at = rng.randrange(len(record))
+    other = rng.choice(record_pool)
+    index = rng.randrange(len(record))
     match rng.randrange(6):
         case 0:
             records.insert(rng.randint(1, len(records)), list(other))
         case 1 if len(records) > 1:
             del records[rng.randrange(1, len(records))]
         case 2:
-            record[at] = other[min(at, len(other) - 1)]
+            record[index] = other[min(index, len(other) - 1)]
         case 3:
-            record[rng.choice((at, -1))] += rng.choice(HOSTILE)
+            record[rng.choice((index, -1))] += rng.choice(HOSTILE_VALUES)
         case 4:
             record[0] = rng.choice(("pre", "post", "step", "lasting", "undo"))
         case _:
-            record[-1] = rng.choice((*HOSTILE, str(rng.randrange(2048))))
+            record[-1] = rng.choice((*HOSTILE_VALUES, str(rng.randrange(2048))))
 
 
-def is_allowed(kind: str, argv: list[str], proven: set[str]) -> bool:
+def is_allowed(kind: str, argv: list[str], proven_values: set[str]) -> bool:
     """What LIMITS means, stated independently of the gate."""
     match argv:
         case ["systemctl", "reload", "nginx.service"] | ["service" | "rc-service", "nginx.service", "reload"]:
@@ -338,7 +346,7 @@ def is_allowed(kind: str, argv: list[str], proven: set[str]) -> bool:
         case _:
             return False
     in_range = all(re.fullmatch(r"[1-9]\d*", word) and 1024 <= int(word) <= 65535 for word in value.split(" "))
-    return in_range or (kind == "undo" and bool({value, f"{KEY} = {value}"} & proven))
+    return in_range or (kind == "undo" and bool({value, f"{KEY} = {value}"} & proven_values))
 
 
 @pytest.mark.parametrize("system", SYSTEMS)
@@ -346,15 +354,15 @@ def test_no_generated_request_runs_a_command_outside_the_limits(system: str, tmp
     seed = int(os.environ.get("GATE_SEED", "32"))
     rounds = int(os.environ.get("GATE_ROUNDS", "120"))
     rng = random.Random(f"{seed}{system}")
-    changes = [plan_case(path) for path in PLANNED]
-    others = [record.split("|") for change in changes for record in make_apply_request(change).split("\t")[1:]]
+    changes = [plan_case(path) for path in CASES_WITH_PLAN]
+    record_pool = [record.split("|") for change in changes for record in make_apply_request(change).split("\t")[1:]]
     checks = [check.argv for change in changes for check in (*change.plan.precondition, *change.plan.verify)]
-    reads = {argv[argv.index("-c") + 1] for argv in checks if "-c" in argv}
-    accepted = 0
+    read_scripts = {argv[argv.index("-c") + 1] for argv in checks if "-c" in argv}
+    accepted_count = 0
     with GateHost(tmp_path, system, {"change": "", "apply": RECORD_COMMANDS}).serve(["unshare", "-n"]) as gate:
         gate.allow(*LIMITS)
-        starts = [
-            GOOD,
+        seed_requests = [
+            VALID_REQUEST,
             *(
                 make_apply_request(change)
                 for change in changes
@@ -362,25 +370,27 @@ def test_no_generated_request_runs_a_command_outside_the_limits(system: str, tmp
             ),
         ]
         for _ in range(rounds):
-            records = [record.split("|") for record in rng.choice((GOOD, rng.choice(starts))).split("\t")]
+            records = [
+                record.split("|") for record in rng.choice((VALID_REQUEST, rng.choice(seed_requests))).split("\t")
+            ]
             for _ in range(rng.randint(1, 2)):
-                mutate(rng, records, others)
+                mutate(rng, records, record_pool)
             request = "\t".join(map("|".join, records))
             answer = gate.send(request)
-            proven = set[str]()
+            proven_values = set[str]()
             if answer.refusal:
                 continue
-            accepted += 1
+            accepted_count += 1
             *lines, rest = answer.stdout.decode().split("\0\n")
             assert (rest, answer.status) == ("", 0), request
             for function, kind, compare, expected, *argv in (line.split("\0") for line in lines):
                 if (kind, compare) == ("pre", "equals") and KEY in argv[-1]:
-                    proven.add(expected)
+                    proven_values.add(expected)
                 if function == "check":
-                    assert is_read(argv, reads), request
+                    assert is_read(argv, read_scripts), request
                 else:
-                    assert is_allowed(kind, argv, proven) or is_read(argv, reads), request
-    assert rounds / 10 < accepted < rounds * 0.9
+                    assert is_allowed(kind, argv, proven_values) or is_read(argv, read_scripts), request
+    assert rounds / 10 < accepted_count < rounds * 0.9
 
 
 def is_read(argv: list[str], scripts: set[str]) -> bool:

@@ -10,7 +10,7 @@ import pytest
 
 from bot.core.change import host_response
 from bot.core.runbooks.parameters import has_type
-from tests.core.gate.test_refusals import HOSTILE, make_apply_request, mutate
+from tests.core.gate.test_refusals import HOSTILE_VALUES, make_apply_request, mutate
 from tests.fakes.gate import SYSTEMS, GateHost
 from tests.fakes.runbooks import IDS, RunbookHost, trusted_directory
 
@@ -36,22 +36,22 @@ parameter from = address
 description = Anyone can edit it
 command = ROOT/own/open
 """
-BAN = {"jail": "sshd", "address": "10.0.0.9", "seconds": "60"}
-KICK = {"who": "a.b", "count": "0", "from": "::1"}
+BAN_ARGUMENTS = {"jail": "sshd", "address": "10.0.0.9", "seconds": "60"}
+KICK_ARGUMENTS = {"who": "a.b", "count": "0", "from": "::1"}
 
 
 @pytest.fixture(params=SYSTEMS)
 def host(request: pytest.FixtureRequest) -> Iterator[RunbookHost]:
     with trusted_directory() as root, GateHost(root, request.param).serve() as gate:
-        served = RunbookHost(gate, gated=True)
-        served.declare(DECLARATIONS)
-        served.install("own/log", "printf '%s|' \"$@\" >>LOG; echo >>LOG")
-        served.install("own/open", "echo open >>LOG").chmod(0o777)
-        yield served
+        runbook_host = RunbookHost(gate, gated=True)
+        runbook_host.declare(DECLARATIONS)
+        runbook_host.install("own/log", "printf '%s|' \"$@\" >>LOG; echo >>LOG")
+        runbook_host.install("own/open", "echo open >>LOG").chmod(0o777)
+        yield runbook_host
 
 
 def test_invalid_script_requests_are_refused_and_run_nothing(host: RunbookHost) -> None:
-    good = make_apply_request(host.propose("ban", **BAN))
+    valid_request = make_apply_request(host.propose("ban", **BAN_ARGUMENTS))
     call = "ban|jail=sshd;address=10.0.0.9;seconds=60"
     refusals = {
         "other|": 'declares no script "other"',
@@ -70,15 +70,15 @@ def test_invalid_script_requests_are_refused_and_run_nothing(host: RunbookHost) 
     }
     for words, reason in refusals.items():
         for verb in ("check", "apply"):
-            assert reason in host.gate.send(good.replace(call, words).replace("apply", verb, 1)).refusal, words
+            assert reason in host.gate.send(valid_request.replace(call, words).replace("apply", verb, 1)).refusal, words
         assert reason in host.gate.syslog.read_text()
     host.gate.allow("# nothing")
-    assert "`allow read`" in host.gate.send(good).refusal
+    assert "`allow read`" in host.gate.send(valid_request).refusal
     assert host.logged() == []
 
 
 def test_a_request_cannot_repeat_a_script_or_roll_back_what_never_ran(host: RunbookHost) -> None:
-    change = host.propose("ban", **BAN)
+    change = host.propose("ban", **BAN_ARGUMENTS)
     plan = change.plan
     for steps in (plan.inverse, plan.steps * 2):
         forged = plan.model_copy(update={"steps": steps, "inverse": ()})
@@ -109,11 +109,11 @@ VALUES = (
 def test_the_bot_and_the_host_agree_on_each_type(host: RunbookHost) -> None:
     declared = host.read("scripts").declared
     disagreements = []
-    for script, arguments in {"ban": BAN, "kick": KICK}.items():
-        good = make_apply_request(host.propose(script, **arguments)).replace("apply", "check", 1)
+    for script, arguments in {"ban": BAN_ARGUMENTS, "kick": KICK_ARGUMENTS}.items():
+        valid_request = make_apply_request(host.propose(script, **arguments)).replace("apply", "check", 1)
         for name, kind in declared[script].parameters.items():
             for value in (value for value in VALUES if "address" in kind or ":" not in value):
-                answer = host.gate.send(good.replace(f"{name}={arguments[name]}", f"{name}={value}"))
+                answer = host.gate.send(valid_request.replace(f"{name}={arguments[name]}", f"{name}={value}"))
                 if has_type(value, kind) != (answer.status == 0):
                     disagreements.append((kind, value, answer.refusal))
     assert disagreements == []
@@ -132,9 +132,13 @@ def is_declared(line: str) -> bool:
 
 def mutate_call(rng: random.Random, records: list[list[str]]) -> None:
     """Change a name or an argument in every record, so that the checks still fit the steps."""
-    old = rng.choice(("ban", "kick", *(f"{name}={value}" for name, value in (BAN | KICK).items())))
+    old = rng.choice(("ban", "kick", *(f"{name}={value}" for name, value in (BAN_ARGUMENTS | KICK_ARGUMENTS).items())))
     name, equals, _ = old.partition("=")
-    new = f"{name}={rng.choice((*VALUES, *HOSTILE))}" if equals else rng.choice(("open", "probe", "ban", "kick", "x"))
+    new = (
+        f"{name}={rng.choice((*VALUES, *HOSTILE_VALUES))}"
+        if equals
+        else rng.choice(("open", "probe", "ban", "kick", "x"))
+    )
     for record in records[1:]:
         record[3:] = [word.replace(old, new) for word in record[3:]]
 
@@ -145,16 +149,16 @@ def test_no_generated_request_starts_anything_but_a_declared_call(host: RunbookH
     seed = int(os.environ.get("GATE_SEED", "32"))
     rounds = int(os.environ.get("GATE_ROUNDS", "60"))
     rng = random.Random(f"{seed}{host.root.joinpath('bin/sh').resolve().name}")
-    accepted = 0
-    changes = [host.propose("ban", **BAN), host.propose("kick", **KICK)]
-    others = [record.split("|") for change in changes for record in make_apply_request(change).split("\t")[1:]]
+    accepted_count = 0
+    changes = [host.propose("ban", **BAN_ARGUMENTS), host.propose("kick", **KICK_ARGUMENTS)]
+    record_pool = [record.split("|") for change in changes for record in make_apply_request(change).split("\t")[1:]]
     for _ in range(rounds):
         # A request has a deadline, so one that was made before the loop would be refused as late on a busy machine.
         original = make_apply_request(rng.choice(changes))
         # An attacker would omit the checks.
         head, *records = (record.split("|") for record in original.split("\t"))
         records = [head, *(record for record in records if record[0] in ("step", "undo"))]
-        mutate_call(rng, records) if rng.randrange(2) else mutate(rng, records, others)
+        mutate_call(rng, records) if rng.randrange(2) else mutate(rng, records, record_pool)
         head[2] = ident = next(IDS)
         host.log.write_text("")
         request = "\t".join(map("|".join, records))
@@ -166,5 +170,5 @@ def test_no_generated_request_starts_anything_but_a_declared_call(host: RunbookH
         verbs = [line.partition("|")[0] for line in lines]
         assert all(map(is_declared, lines)), request
         assert verbs in ([], ["ban"], ["kick"], ["ban", "unban"]), request
-        accepted += bool(lines)
-    assert rounds / 10 < accepted < rounds * 0.9
+        accepted_count += bool(lines)
+    assert rounds / 10 < accepted_count < rounds * 0.9

@@ -15,7 +15,7 @@ from tests.core.gate.test_refusals import IDS, gate, pytestmark, run_in_netns, r
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost
 
-NAME_ITSELF = """
+SET_COMM_SCRIPT = """
 import pathlib, sys, threading
 def name_thread():
     pathlib.Path("/proc/thread-self/comm").write_text("worker")
@@ -32,7 +32,7 @@ def run_step(gate: GateHost, record: str) -> bytes:
     return answer.stdout
 
 
-def terminate(pid: int) -> str:
+def make_terminate_record(pid: int) -> str:
     return write_record("step", "process.terminate", "kill", process=str(pid), start="1", seconds="1")
 
 
@@ -54,14 +54,14 @@ def test_a_host_rule_excludes_the_processes_of_containers(gate: GateHost, unshar
     with start(gate, "unshare", *unshare, "sleep", "600") as process:
         pid = wait_for_sleeper(process.pid)
         for action, record in {
-            "process.terminate": terminate(pid),
+            "process.terminate": make_terminate_record(pid),
             "process.realtime": write_record("step", "process.realtime", "--rr", process=str(pid)),
         }.items():
             gate.allow("allow read", f"allow {action} host sleep")
-            needed = f"{gate.limits} needs the line `allow {action} anywhere sleep`"
-            assert check(gate, record) == ("" if place == "host" else needed)
+            expected_refusal = f"{gate.limits} needs the line `allow {action} anywhere sleep`"
+            assert check(gate, record) == ("" if place == "host" else expected_refusal)
         gate.allow("allow read", f"allow process.terminate {place} sleep")
-        assert b"result applied" in run_step(gate, terminate(pid))
+        assert b"result applied" in run_step(gate, make_terminate_record(pid))
 
 
 def test_container_sharing_host_network_and_pids_needs_an_anywhere_rule(gate: GateHost, tmp_path: Path) -> None:
@@ -71,7 +71,7 @@ def test_container_sharing_host_network_and_pids_needs_an_anywhere_rule(gate: Ga
         exec chroot . sleep 600"""
     gate.allow("allow read", "allow process.terminate host sleep")
     with start(gate, "unshare", "-m", "sh", "-ec", script, str(tmp_path)) as process:
-        assert "anywhere sleep`" in check(gate, terminate(wait_for_sleeper(process.pid)))
+        assert "anywhere sleep`" in check(gate, make_terminate_record(wait_for_sleeper(process.pid)))
 
 
 @pytest.mark.parametrize(
@@ -79,12 +79,12 @@ def test_container_sharing_host_network_and_pids_needs_an_anywhere_rule(gate: Ga
 )
 def test_process_rule_matches_the_full_name_and_rejects_threads(gate: GateHost, name: str, word: str) -> None:
     gate.allow("allow read", "allow process.terminate host worker")
-    with start(gate, sys.executable, "-IS", "-c", NAME_ITSELF, name) as process:
+    with start(gate, sys.executable, "-IS", "-c", SET_COMM_SCRIPT, name) as process:
         assert process.stdout
-        assert "is a thread" in check(gate, terminate(int(process.stdout.readline())))
-        assert f"host {word}`" in check(gate, terminate(process.pid))
+        assert "is a thread" in check(gate, make_terminate_record(int(process.stdout.readline())))
+        assert f"host {word}`" in check(gate, make_terminate_record(process.pid))
         gate.allow("allow read", f"allow process.terminate host {word}")
-        run_step(gate, terminate(process.pid))
+        run_step(gate, make_terminate_record(process.pid))
         assert process.wait(60) == -15
 
 
@@ -96,17 +96,17 @@ def router(gate: GateHost) -> GateHost:
     return gate
 
 
-NARROW = "from 10.5.0.0/16 to 10.6.0.0/16 lookup 100"
-WIDE = "from all lookup 100"
+NARROW_RULE = "from 10.5.0.0/16 to 10.6.0.0/16 lookup 100"
+WIDE_RULE = "from all lookup 100"
 RULES = {
-    "omitted networks": ([NARROW], {}, None),
-    "a network of every address": ([NARROW], {"src": "0.0.0.0/0", "to": "0.0.0.0/0"}, None),
-    "an omitted table": ([WIDE], {"table": ""}, None),
-    "table 0": ([WIDE], {"table": "0"}, None),
+    "omitted networks": ([NARROW_RULE], {}, None),
+    "a network of every address": ([NARROW_RULE], {"src": "0.0.0.0/0", "to": "0.0.0.0/0"}, None),
+    "an omitted table": ([WIDE_RULE], {"table": ""}, None),
+    "table 0": ([WIDE_RULE], {"table": "0"}, None),
     "an omitted interface": (["from all iif lo lookup 100"], {}, None),
     "an omitted mask": (["fwmark 0x1/0xff lookup 100", "fwmark 0x1 lookup 100"], {"fwmark": "0x1"}, None),
-    "an exact rule before another match": ([WIDE, NARROW], {}, WIDE),
-    "an exact rule after another table's": (["from all lookup 7", WIDE], {}, WIDE),
+    "an exact rule before another match": ([WIDE_RULE, NARROW_RULE], {}, WIDE_RULE),
+    "an exact rule after another table's": (["from all lookup 7", WIDE_RULE], {}, WIDE_RULE),
     "a table that is listed by its name": (["from all lookup main"], {"table": "254"}, "from all lookup main"),
     "a missing interface": (["iif gone lookup 100"], {"iif": "gone"}, "from all iif gone [detached] lookup 100"),
     "a blackhole": (["from all blackhole"], {"table": "", "type": "blackhole"}, "from all blackhole"),
@@ -116,12 +116,12 @@ RULES = {
 @pytest.mark.parametrize(("rules", "asked", "deleted"), RULES.values(), ids=RULES)
 def test_only_the_exact_rule_is_deleted(router: GateHost, rules: list[str], asked: dict, deleted: str | None) -> None:
     router.allow("allow read", "allow rule.delete host 100")
-    adding = "".join(f"ip rule add priority 100 {rule}; " for rule in rules)
-    before = run_in_netns(router, "sh", "-ec", f"{adding}ip rule")
-    holes = {"family": "-4", "priority": "100", "src": "all", "table": "100"}
-    run_step(router, write_record("step", "rule.delete", "rule delete", **holes | asked))
-    gone = set(before.splitlines()) - set(run_in_netns(router, "ip", "rule").splitlines())
-    assert [" ".join(line.split()[1:]) for line in gone] == [deleted] * bool(deleted)
+    add_commands = "".join(f"ip rule add priority 100 {rule}; " for rule in rules)
+    before = run_in_netns(router, "sh", "-ec", f"{add_commands}ip rule")
+    placeholders = {"family": "-4", "priority": "100", "src": "all", "table": "100"}
+    run_step(router, write_record("step", "rule.delete", "rule delete", **placeholders | asked))
+    removed_lines = set(before.splitlines()) - set(run_in_netns(router, "ip", "rule").splitlines())
+    assert [" ".join(line.split()[1:]) for line in removed_lines] == [deleted] * bool(deleted)
 
 
 LINK = """
@@ -130,20 +130,23 @@ ip address add 10.0.0.1/24 dev v0; ip address add fd00::1/64 dev v0 nodad
 """
 V4 = "10.9.0.0/16"
 V6 = "fd09::/64"
-VIA = f"{V4} via 10.0.0.2 dev v0"
-DIRECT = f"{V4} dev v0"
-SIX = {"family": "-6", "to": V6, "metric": "1024"}
+GATEWAY_ROUTE = f"{V4} via 10.0.0.2 dev v0"
+DIRECT_ROUTE = f"{V4} dev v0"
+IPV6_PLACEHOLDERS = {"family": "-6", "to": V6, "metric": "1024"}
 ROUTES = {
-    "an omitted gateway": ([VIA], {"dev": "v0"}, None),
-    "an omitted interface": ([DIRECT], {}, None),
-    "metric 0": ([f"{DIRECT} metric 5"], {"dev": "v0"}, None),
+    "an omitted gateway": ([GATEWAY_ROUTE], {"dev": "v0"}, None),
+    "an omitted interface": ([DIRECT_ROUTE], {}, None),
+    "metric 0": ([f"{DIRECT_ROUTE} metric 5"], {"dev": "v0"}, None),
     "multipath": ([f"{V4} nexthop via 10.0.0.2 nexthop via 10.0.0.3"], {"via": "10.0.0.2", "dev": "v0"}, None),
-    "an option that skips the exact route": ([DIRECT, f"{VIA} proto static"], {"dev": "v0", "proto": "static"}, None),
-    "another type in IPv6": ([f"{V6} dev v0"], {**SIX, "type": "blackhole"}, None),
-    "an exact route before a backup": ([DIRECT, f"{VIA} metric 5"], {"dev": "v0"}, DIRECT),
-    "an exact backup": ([DIRECT, f"{VIA} metric 5"], {"via": "10.0.0.2", "dev": "v0", "metric": "5"}, VIA),
-    "an origin that is listed by its name": ([f"{VIA} proto 4"], {"via": "10.0.0.2", "dev": "v0", "proto": "4"}, VIA),
-    "an IPv6 blackhole": ([f"blackhole {V6}"], {**SIX, "type": "blackhole"}, f"blackhole {V6}"),
+    "an option that skips the exact route": ([DIRECT_ROUTE, f"{GATEWAY_ROUTE} proto static"],
+        {"dev": "v0", "proto": "static"}, None),
+    "another type in IPv6": ([f"{V6} dev v0"], {**IPV6_PLACEHOLDERS, "type": "blackhole"}, None),
+    "an exact route before a backup": ([DIRECT_ROUTE, f"{GATEWAY_ROUTE} metric 5"], {"dev": "v0"}, DIRECT_ROUTE),
+    "an exact backup": ([DIRECT_ROUTE, f"{GATEWAY_ROUTE} metric 5"], {"via": "10.0.0.2",
+        "dev": "v0", "metric": "5"}, GATEWAY_ROUTE),
+    "an origin that is listed by its name": ([f"{GATEWAY_ROUTE} proto 4"], {"via": "10.0.0.2",
+        "dev": "v0", "proto": "4"}, GATEWAY_ROUTE),
+    "an IPv6 blackhole": ([f"blackhole {V6}"], {**IPV6_PLACEHOLDERS, "type": "blackhole"}, f"blackhole {V6}"),
 }  # fmt: skip
 
 
@@ -151,18 +154,18 @@ ROUTES = {
 def test_only_the_exact_route_is_deleted(router: GateHost, routes: list[str], asked: dict, deleted: str | None) -> None:
     router.allow("allow read", "allow route.delete host")
     listing = f"ip -o route show {V4}; ip -o -6 route show {V6}"
-    adding = "".join(f"ip route append {route}; " for route in routes)
-    before = run_in_netns(router, "sh", "-ec", f"{LINK}{adding}{listing}").replace("linkdown", "")
-    holes = {"family": "-4", "type": "unicast", "to": V4, "table": "main", "metric": "0"}
-    run_step(router, write_record("step", "route.delete", "route delete", **holes | asked))
+    add_commands = "".join(f"ip route append {route}; " for route in routes)
+    before = run_in_netns(router, "sh", "-ec", f"{LINK}{add_commands}{listing}").replace("linkdown", "")
+    placeholders = {"family": "-4", "type": "unicast", "to": V4, "table": "main", "metric": "0"}
+    run_step(router, write_record("step", "route.delete", "route delete", **placeholders | asked))
     after = run_in_netns(router, "sh", "-c", listing).replace("linkdown", "")
-    gone = {" ".join(line.split()) for line in before.splitlines()} - {
+    removed_lines = {" ".join(line.split()) for line in before.splitlines()} - {
         " ".join(line.split()) for line in after.splitlines()
     }
-    assert [line[: len(deleted or line)] for line in gone] == [deleted] * bool(deleted)
+    assert [line[: len(deleted or line)] for line in removed_lines] == [deleted] * bool(deleted)
 
 
 def test_a_wildcard_for_tables_allows_no_blackhole(gate: GateHost) -> None:
     gate.allow("allow read", "allow rule.add host 100 all - vpn*")
-    holes = {"family": "-4", "priority": "100", "src": "all", "table": "vpn", "type": "blackhole"}
-    assert "not both" in check(gate, write_record("step", "rule.add", "rule add", **holes))
+    placeholders = {"family": "-4", "priority": "100", "src": "all", "table": "vpn", "type": "blackhole"}
+    assert "not both" in check(gate, write_record("step", "rule.add", "rule add", **placeholders))

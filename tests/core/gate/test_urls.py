@@ -19,7 +19,7 @@ def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
         yield host
 
 
-def ask(gate: GateHost, patterns: str, path: str, query: str = "", body: str = "") -> GateResponse:
+def request_url(gate: GateHost, patterns: str, path: str, query: str = "", body: str = "") -> GateResponse:
     gate.allow("allow read", f"allow connect host {patterns}")
     probe = flow_request.with_url(flow_request.PROBE, Url("http", "app", path, query), 1, pattern=body)
     return gate.send(format_visit_request([bind_flow(probe, Flow("127.0.0.1", 80))], nonce="n", window=1))
@@ -43,12 +43,12 @@ def ask(gate: GateHost, patterns: str, path: str, query: str = "", body: str = "
     ],
 )
 def test_a_path_needs_a_pattern(gate: GateHost, patterns: str, path: str, query: str, allowed: bool) -> None:
-    assert f"allowed={path if allowed else ''}\n".encode() in ask(gate, patterns, path, query).stdout
+    assert f"allowed={path if allowed else ''}\n".encode() in request_url(gate, patterns, path, query).stdout
 
 
 @pytest.mark.parametrize(("patterns", "allowed"), [("", False), ("127.0.0.1 80 tcp /", True)])
 def test_a_search_in_the_body_needs_a_rule_with_the_path(gate: GateHost, patterns: str, allowed: bool) -> None:
-    assert f"allowed={'/' if allowed else ''}\n".encode() in ask(gate, patterns, "/", body="o|k\t'").stdout
+    assert f"allowed={'/' if allowed else ''}\n".encode() in request_url(gate, patterns, "/", body="o|k\t'").stdout
 
 
 @pytest.mark.parametrize(
@@ -65,10 +65,10 @@ def test_a_search_in_the_body_needs_a_rule_with_the_path(gate: GateHost, pattern
     ],
 )
 def test_path_that_could_escape_its_pattern_is_malformed(gate: GateHost, path: str) -> None:
-    assert "malformed request_path" in ask(gate, "* * * /api/*", path).refusal
+    assert "malformed request_path" in request_url(gate, "* * * /api/*", path).refusal
 
 
 @pytest.mark.parametrize(("patterns", "query"), [("* * * /*", "hunter2"), ("", "hunter2"), ("", "hunter2 x")])
 def test_the_query_string_is_neither_logged_nor_quoted(gate: GateHost, patterns: str, query: str) -> None:
-    assert b"hunter2" not in ask(gate, patterns, "/search", query).stdout
+    assert b"hunter2" not in request_url(gate, patterns, "/search", query).stdout
     assert "hunter2" not in gate.syslog.read_text()

@@ -11,23 +11,25 @@ FLEET = Inventory(
     hosts={name: Host(name=name, address=f"{name}.example.org", key="/k", jump="gate") for name in ("web-1", "web-2")},
     groups={"web": ("web-1", "web-2")},
 )
-NOBODY = Inventory(hosts={})
+EMPTY_INVENTORY = Inventory(hosts={})
 ALIASES = frozenset({"shop"})
 
 
-def choose(inventory: Inventory, target: str) -> list[Host]:
-    known = add_ad_hoc_hosts(inventory, target, "me", ALIASES, allow_bare_names=inventory is NOBODY)
-    return list(select_hosts(known, target))
+def resolve_target(inventory: Inventory, target: str) -> list[Host]:
+    extended_inventory = add_ad_hoc_hosts(
+        inventory, target, "me", ALIASES, allow_bare_names=inventory is EMPTY_INVENTORY
+    )
+    return list(select_hosts(extended_inventory, target))
 
 
 @pytest.mark.parametrize(
     ("inventory", "target", "address", "user", "port"),
     [
-        (NOBODY, "web1", "web1", "me", 22),
-        (NOBODY, "ops@web1", "web1", "ops", 22),
-        (NOBODY, "ops@web1.example.org:2222", "web1.example.org", "ops", 2222),
-        (NOBODY, "ssh://ops@web1:2222", "web1", "ops", 2222),
-        (NOBODY, "[2001:db8::1]:2222", "2001:db8::1", "me", 2222),
+        (EMPTY_INVENTORY, "web1", "web1", "me", 22),
+        (EMPTY_INVENTORY, "ops@web1", "web1", "ops", 22),
+        (EMPTY_INVENTORY, "ops@web1.example.org:2222", "web1.example.org", "ops", 2222),
+        (EMPTY_INVENTORY, "ssh://ops@web1:2222", "web1", "ops", 2222),
+        (EMPTY_INVENTORY, "[2001:db8::1]:2222", "2001:db8::1", "me", 2222),
         (FLEET, "203.0.113.9", "203.0.113.9", "me", 22),
         (FLEET, "ops@shop", "shop", "ops", 22),
         (FLEET, "shop", "shop", "me", 22),
@@ -37,7 +39,7 @@ def choose(inventory: Inventory, target: str) -> list[Host]:
 def test_ad_hoc_host_is_parsed_in_ssh_syntax(
     inventory: Inventory, target: str, address: str, user: str, port: int
 ) -> None:
-    (host,) = choose(inventory, target)
+    (host,) = resolve_target(inventory, target)
     assert (host.name, host.address, host.user, host.port) == (target, address, user, port)
     assert host.is_explicit("user") == ("@" in target), "the configuration of ssh may name another default user"
     assert host.key == ("/k" if "web-1" in target else None)
@@ -46,25 +48,25 @@ def test_ad_hoc_host_is_parsed_in_ssh_syntax(
 def test_skipped_host_is_rejected_with_the_reason() -> None:
     fleet = FLEET.model_copy(update={"left_out": {"sw1": "hosts:3: sw1 is left out: netdiag reads Linux over SSH"}})
     with pytest.raises(RequestError, match="hosts:3: sw1 is left out: netdiag reads"):
-        choose(fleet, "sw1")
+        resolve_target(fleet, "sw1")
 
 
 def test_localhost_is_the_machine_itself_unless_the_inventory_says_otherwise() -> None:
-    assert choose(FLEET, "localhost")[0].transport is Transport.LOCAL
-    listed = Inventory(hosts={"localhost": Host(name="localhost", address="127.0.0.1", port=2222)})
-    assert choose(listed, "localhost")[0].port == 2222
+    assert resolve_target(FLEET, "localhost")[0].transport is Transport.LOCAL
+    inventory = Inventory(hosts={"localhost": Host(name="localhost", address="127.0.0.1", port=2222)})
+    assert resolve_target(inventory, "localhost")[0].port == 2222
 
 
 def test_ad_hoc_and_inventory_hosts_can_be_combined() -> None:
-    assert [host.name for host in choose(FLEET, "web, !web-2, ops@db")] == ["web-1", "ops@db"]
+    assert [host.name for host in resolve_target(FLEET, "web, !web-2, ops@db")] == ["web-1", "ops@db"]
 
 
 @pytest.mark.parametrize("target", ["web-3", "wep", "role=web", "db-*", "ops@", "a b", "-oProxyCommand=x", "x/y z"])
 def test_likely_typo_is_rejected_instead_of_used_as_an_ad_hoc_host(target: str) -> None:
     with pytest.raises(RequestError):
-        choose(FLEET, target)
+        resolve_target(FLEET, target)
 
 
 @pytest.mark.parametrize("target", ["all", "role=web", "web-*", "-oProxyCommand=x", "ops@-x", "user@ho st"])
 def test_non_destination_target_adds_no_host_to_an_empty_inventory(target: str) -> None:
-    assert add_ad_hoc_hosts(NOBODY, target, "me", ALIASES, allow_bare_names=True) is NOBODY
+    assert add_ad_hoc_hosts(EMPTY_INVENTORY, target, "me", ALIASES, allow_bare_names=True) is EMPTY_INVENTORY

@@ -64,4 +64,4 @@ def test_a_network_with_host_bits_is_not_widened_silently() -> None:
     ],
 )
 def test_a_log_message_names_its_destinations_but_not_its_clients(message: str, named: list[str]) -> None:
-    assert [str(found) for found in find_destinations(message)] == named
+    assert [str(destination) for destination in find_destinations(message)] == named

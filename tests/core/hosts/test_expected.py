@@ -8,7 +8,7 @@ from bot.core.diagnosis.diagnosis import diagnose_snapshot
 from bot.core.hosts.expected import normalize_expected
 from tests.fakes.playbooks import make_playbook, make_snapshot
 
-BOOK = make_playbook("""
+PLAYBOOK = make_playbook("""
 - id: not-meant
   when: '!("ipvs" in expect && size(expect.ipvs["192.0.2.1:80/tcp"]) == 1)'
   severity: warning
@@ -17,8 +17,8 @@ BOOK = make_playbook("""
 
 
 def test_ipvs_services_and_servers_are_normalized() -> None:
-    written = {"ipvs": {"[2001:DB8:0::1]:0080/TCP": ["[2001:db8::0:b]:80"]}, "other": {"a": 1}}
-    assert normalize_expected(written) == {"ipvs": {"[2001:db8::1]:80/tcp": ["[2001:db8::b]:80"]}, "other": {"a": 1}}
+    raw_expect = {"ipvs": {"[2001:DB8:0::1]:0080/TCP": ["[2001:db8::0:b]:80"]}, "other": {"a": 1}}
+    assert normalize_expected(raw_expect) == {"ipvs": {"[2001:db8::1]:80/tcp": ["[2001:db8::b]:80"]}, "other": {"a": 1}}
 
 
 @pytest.mark.parametrize(
@@ -40,8 +40,10 @@ def test_invalid_ipvs_service_is_rejected(section: object) -> None:
 
 
 def test_condition_can_read_inventory_expectations() -> None:
-    meant = replace(make_snapshot(), expect=normalize_expected({"ipvs": {"192.0.2.1:80/tcp": ["192.0.2.11:80"]}}))
+    matching_snapshot = replace(
+        make_snapshot(), expect=normalize_expected({"ipvs": {"192.0.2.1:80/tcp": ["192.0.2.11:80"]}})
+    )
     other = replace(make_snapshot(), expect=normalize_expected({"ipvs": {"192.0.2.2:80/tcp": []}}))
-    assert [finding.id for finding in diagnose_snapshot([BOOK], make_snapshot(), {}).findings] == ["not-meant"]
-    assert diagnose_snapshot([BOOK], meant, {}).findings == ()
-    assert [finding.id for finding in diagnose_snapshot([BOOK], other, {}).undecided] == ["not-meant"]
+    assert [finding.id for finding in diagnose_snapshot([PLAYBOOK], make_snapshot(), {}).findings] == ["not-meant"]
+    assert diagnose_snapshot([PLAYBOOK], matching_snapshot, {}).findings == ()
+    assert [finding.id for finding in diagnose_snapshot([PLAYBOOK], other, {}).undecided] == ["not-meant"]

@@ -45,10 +45,10 @@ def test_valid_entry_is_parsed(entry, expected):
     ],
 )
 def test_invalid_entry_is_rejected_with_the_reason(entry, message):
-    with pytest.raises(RequestError, match=r"^http\.shop: ") as refused:
+    with pytest.raises(RequestError, match=r"^http\.shop: ") as exc_info:
         read_http_checks({"shop": entry})
-    assert message in str(refused.value)
-    assert "hunter2" not in str(refused.value)
+    assert message in str(exc_info.value)
+    assert "hunter2" not in str(exc_info.value)
 
 
 def test_a_host_has_at_most_eight_checks():

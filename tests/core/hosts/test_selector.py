@@ -18,7 +18,7 @@ FLEET = Inventory(
     groups={"edge": ("lb-1",), "apps": ("web-2", "web-1")},
 )
 
-MEANT = [
+VALID_TARGETS = [
     ("web-1", "web-1"),
     ("192.0.2.12", "web-2"),
     ("apps", "web-1 web-2"),
@@ -33,7 +33,7 @@ MEANT = [
     ("apps,!dc=ams2", "web-1"),
 ]
 
-REFUSED = [
+INVALID_TARGETS = [
     ("lb1", 'no host or group "lb1"; did you mean "lb-1"?'),
     ("app", 'no host or group "app"; did you mean "apps"?'),
     ("role=wbe", 'no host has the label "role=wbe"; did you mean "role=web"?'),
@@ -46,26 +46,29 @@ REFUSED = [
 ]
 
 
-@pytest.mark.parametrize(("target", "names"), MEANT, ids=[target for target, _ in MEANT])
+@pytest.mark.parametrize(("target", "names"), VALID_TARGETS, ids=[target for target, _ in VALID_TARGETS])
 def test_target_selects_the_expected_hosts(target: str, names: str) -> None:
     assert [host.name for host in select_hosts(FLEET, target)] == names.split()
 
 
-@pytest.mark.parametrize(("target", "message"), REFUSED, ids=[repr(target) for target, _ in REFUSED])
+@pytest.mark.parametrize(("target", "message"), INVALID_TARGETS, ids=[repr(target) for target, _ in INVALID_TARGETS])
 def test_unknown_target_is_rejected_with_a_suggestion(target: str, message: str) -> None:
     with pytest.raises(RequestError) as refusal:
         select_hosts(FLEET, target)
     assert message in str(refusal.value)
 
 
-@given(st.text(max_size=40) | st.lists(st.sampled_from([term for term, _ in MEANT] + ["!lb-1", "!all"])).map(",".join))
+@given(
+    st.text(max_size=40)
+    | st.lists(st.sampled_from([term for term, _ in VALID_TARGETS] + ["!lb-1", "!all"])).map(",".join)
+)
 def test_any_target_yields_hosts_in_inventory_order_or_a_request_error(target: str) -> None:
     try:
-        chosen = [host.name for host in select_hosts(FLEET, target)]
+        selected_names = [host.name for host in select_hosts(FLEET, target)]
     except RequestError:
         return
-    assert chosen
-    assert chosen == [name for name in FLEET.hosts if name in set(chosen)]
+    assert selected_names
+    assert selected_names == [name for name in FLEET.hosts if name in set(selected_names)]
 
 
 def test_a_host_and_an_inventory_can_be_written_as_json() -> None:

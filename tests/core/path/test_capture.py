@@ -14,7 +14,7 @@ from bot.core.path.pcapng import write_pcapng
 from bot.core.report.report import Role
 
 WEB = "10.0.1.2"
-HOP = "10.0.1.1"
+GATEWAY = "10.0.1.1"
 DB = "10.0.2.2"
 LEGS = [Leg(WEB, DB, 5432)]
 SYN = 2
@@ -28,34 +28,40 @@ END = 9_000 * MS
 
 
 def make_segment(
-    at: float, direction: int, interface: str, flags: int, *, number: int = 1, size: int = 0, back: bool = False
+    at: float, direction: int, interface: str, flags: int, *, number: int = 1, size: int = 0, is_reply: bool = False
 ) -> CapturedPacket:
     """A TCP segment. `number` tells connections and their segments apart, `size` is its payload."""
-    source, to, ports = (DB, WEB, (5432, 40000)) if back else (WEB, DB, (40000, 5432))
+    source, to, ports = (DB, WEB, (5432, 40000)) if is_reply else (WEB, DB, (40000, 5432))
     addresses = ipaddress.ip_address(source).packed + ipaddress.ip_address(to).packed
     ip = struct.pack(">BBHHHBBH", 0x45, 0, 40 + size, number, 0x4000, 64, 6, 0) + addresses
     tcp = struct.pack(">HHIIBBHHH", *ports, 1_000 + number, 1_001 + number, 0x50, flags, 0, 0, 0)
     return CapturedPacket(int(at * MS), interface, direction, IPV4, 1, b"\2\0\0\0\0\1", ip + tcp)
 
 
-def make_arp_packet(at: float, direction: int, interface: str, about: str, *, answer: bool = False) -> CapturedPacket:
+def make_arp_packet(at: float, direction: int, interface: str, address: str, *, answer: bool = False) -> CapturedPacket:
     """An ARP request for an address, or the answer of its owner."""
-    speaker, other = (about, WEB) if answer else (WEB, about)
-    head = struct.pack(">HHBBH", 1, 0x0800, 6, 4, 2 if answer else 1)
-    ends = b"".join(bytes(6) + ipaddress.ip_address(item).packed for item in (speaker, other))
-    return CapturedPacket(int(at * MS), interface, direction, ARP, 1, bytes(6), head + ends)
+    sender, other = (address, WEB) if answer else (WEB, address)
+    header = struct.pack(">HHBBH", 1, 0x0800, 6, 4, 2 if answer else 1)
+    address_fields = b"".join(bytes(6) + ipaddress.ip_address(item).packed for item in (sender, other))
+    return CapturedPacket(int(at * MS), interface, direction, ARP, 1, bytes(6), header + address_fields)
 
 
 def make_captures(*packets: Sequence[CapturedPacket]) -> Sequence[HostCapture]:
     """A client, a router and a server that looked at the same time."""
     rows = zip(("web-1", "gw-1", "db-1"), (Role.CLIENT, Role.ROUTER, Role.SERVER), packets, strict=True)
-    return [HostCapture(name, role, some, started=-1, filtered_since=END, ended=END) for name, role, some in rows]
+    return [
+        HostCapture(name, role, host_packets, started=-1, filtered_since=END, ended=END)
+        for name, role, host_packets in rows
+    ]
 
 
-CONNECT = [make_segment(0, OUT, "eth0", SYN)], [make_segment(0.1, IN, "lan", SYN), make_segment(0.2, OUT, "wan", SYN)]
-STORIES = {
+SYN_PACKETS = (
+    [make_segment(0, OUT, "eth0", SYN)],
+    [make_segment(0.1, IN, "lan", SYN), make_segment(0.2, OUT, "wan", SYN)],
+)
+CAPTURE_CASES = {
     "a link eats it": (
-        make_captures(*CONNECT, []), ["0.0 s: web-1 sends SYN. It leaves gw-1 on wan, and is not seen on db-1."],
+        make_captures(*SYN_PACKETS, []), ["0.0 s: web-1 sends SYN. It leaves gw-1 on wan, and is not seen on db-1."],
     ),
     "a router eats it, several times": (
         make_captures(
@@ -65,13 +71,13 @@ STORIES = {
         ["0.0 s: web-1 sends SYN 4 times. It arrives at gw-1 on lan, and is not seen after that."],
     ),
     "a server that says nothing": (
-        make_captures(*CONNECT, [make_segment(0.3, IN, "eth0", SYN)]),
+        make_captures(*SYN_PACKETS, [make_segment(0.3, IN, "eth0", SYN)]),
         ["0.0 s: web-1 sends SYN. It arrives at db-1.", "db-1 sends no reply."],
     ),
     "a router refuses in the name of the server": (
         make_captures(
-            [make_segment(0, OUT, "eth0", SYN), make_segment(0.3, IN, "eth0", RST, back=True)],
-            [make_segment(0.1, IN, "lan", SYN), make_segment(0.2, OUT, "lan", RST, back=True)], [],
+            [make_segment(0, OUT, "eth0", SYN), make_segment(0.3, IN, "eth0", RST, is_reply=True)],
+            [make_segment(0.1, IN, "lan", SYN), make_segment(0.2, OUT, "lan", RST, is_reply=True)], [],
         ),
         [
             "0.0 s: web-1 sends SYN. It arrives at gw-1 on lan, and is not seen after that.",
@@ -82,7 +88,7 @@ STORIES = {
         make_captures(
             [make_segment(0, OUT, "eth0", SYN)], [],
             [make_segment(0.3, IN, "eth0", SYN),
-            *(make_segment(n, OUT, "eth0", SYN_ACK, number=n, back=True) for n in (1, 7))],
+            *(make_segment(n, OUT, "eth0", SYN_ACK, number=n, is_reply=True) for n in (1, 7))],
         ),
         [
             "0.0 s: db-1 sends SYN-ACK. It leaves db-1 on eth0, and is not seen on gw-1.",
@@ -98,39 +104,40 @@ STORIES = {
         ["0.0 s: web-1 sends data. It arrives at db-1.", "db-1 sends no reply."],
     ),
     "nobody has the address of the gateway": (
-        make_captures([make_arp_packet(0, OUT, "eth0", HOP), make_arp_packet(1000, OUT, "eth0", HOP)], [], []),
+        make_captures([make_arp_packet(0, OUT, "eth0", GATEWAY), make_arp_packet(1000, OUT, "eth0", GATEWAY)], [], []),
         ["0.0 s: web-1 tries 2 times to resolve 10.0.1.1 and gets no reply."],
     ),
     "the gateway answers, and no packet leaves": (
-        make_captures([make_arp_packet(0, OUT, "eth0", HOP), make_arp_packet(1, IN, "eth0", HOP, answer=True)], [], []),
+        make_captures([make_arp_packet(0, OUT, "eth0", GATEWAY),
+            make_arp_packet(1, IN, "eth0", GATEWAY, answer=True)], [], []),
         ["No packets were captured: none left web-1."],
     ),
     "nothing leaves": (make_captures([], [], []), ["No packets were captured: none left web-1."]),
 }  # fmt: skip
 
 
-@pytest.mark.parametrize(("places", "expected"), STORIES.values(), ids=STORIES)
+@pytest.mark.parametrize(("places", "expected"), CAPTURE_CASES.values(), ids=CAPTURE_CASES)
 def test_description_says_where_packets_were_last_seen(places: Sequence[HostCapture], expected: Sequence[str]) -> None:
     assert describe_packets(places, LEGS) == expected
 
 
 def test_packet_outside_the_capture_of_a_host_is_not_reported_lost() -> None:
-    sent = [make_segment(at, OUT, "eth0", SYN, number=at) for at in (10, 5_000)]
-    web, gw, _ = make_captures([*sent, make_segment(20, OUT, "eth0", ACK, number=20, size=9)], [], [])
-    lost = "It leaves web-1 on eth0, and"
-    stories = {
-        "0.0 s: web-1 sends SYN. " + lost + " is not seen on gw-1.": replace(
+    sent_packets = [make_segment(at, OUT, "eth0", SYN, number=at) for at in (10, 5_000)]
+    web, gw, _ = make_captures([*sent_packets, make_segment(20, OUT, "eth0", ACK, number=20, size=9)], [], [])
+    loss_prefix = "It leaves web-1 on eth0, and"
+    captures_by_description = {
+        "0.0 s: web-1 sends SYN. " + loss_prefix + " is not seen on gw-1.": replace(
             gw, filtered_since=15 * MS, ended=4_000 * MS
         ),
-        "0.0 s: web-1 sends SYN 2 times. " + lost + " is not seen on gw-1.": replace(gw, filtered_since=15 * MS),
+        "0.0 s: web-1 sends SYN 2 times. " + loss_prefix + " is not seen on gw-1.": replace(gw, filtered_since=15 * MS),
         "The captures did not overlap, because one host was busy. Try again.": replace(gw, started=6_000 * MS),
     }
-    for output, there in stories.items():
-        assert describe_packets([web, there], LEGS) == [output]
-    unread = replace(gw, unread_reason="it has no python3")
-    assert describe_packets([web, unread], LEGS)[0].endswith("there is no capture from gw-1.")
-    assert describe_packets([unread], LEGS) == []
-    web, lb, db = make_captures(*CONNECT, [])
+    for output, gateway_capture in captures_by_description.items():
+        assert describe_packets([web, gateway_capture], LEGS) == [output]
+    unread_capture = replace(gw, unread_reason="it has no python3")
+    assert describe_packets([web, unread_capture], LEGS)[0].endswith("there is no capture from gw-1.")
+    assert describe_packets([unread_capture], LEGS) == []
+    web, lb, db = make_captures(*SYN_PACKETS, [])
     lb = replace(lb, role=Role.DIRECTOR)
     others = HostCapture("other servers", Role.SERVER, unread_reason="they are too many")
     assert describe_packets([web, lb, db, others], LEGS)[0].endswith(
@@ -140,8 +147,8 @@ def test_packet_outside_the_capture_of_a_host_is_not_reported_lost() -> None:
 
 @pytest.mark.parametrize(("ahead", "note"), [(0, ""), (5_000, "5.000 s ahead"), (-70, "0.070 s behind")])
 def test_clocks_are_compared_by_the_packets_that_both_hosts_saw(ahead: int, note: str) -> None:
-    web = [make_segment(10, OUT, "eth0", SYN), make_segment(12, IN, "eth0", SYN_ACK, back=True)]
-    db = [make_segment(11 + ahead, IN, "eth0", SYN), make_segment(11 + ahead, OUT, "eth0", SYN_ACK, back=True)]
+    web = [make_segment(10, OUT, "eth0", SYN), make_segment(12, IN, "eth0", SYN_ACK, is_reply=True)]
+    db = [make_segment(11 + ahead, IN, "eth0", SYN), make_segment(11 + ahead, OUT, "eth0", SYN_ACK, is_reply=True)]
     first, _, last = align_clocks(make_captures(web, [], db), LEGS)
     assert note in last.clock_note
     assert bool(note) == bool(last.clock_note)
@@ -150,7 +157,9 @@ def test_clocks_are_compared_by_the_packets_that_both_hosts_saw(ahead: int, note
 
 
 def test_the_file_names_the_interface_of_each_packet_and_is_sorted_by_time() -> None:
-    file = write_pcapng(make_captures(*CONNECT, [make_segment(0.3, IN, "eth0", ACK, size=70)]), "web-1 to db-1:5432")
+    file = write_pcapng(
+        make_captures(*SYN_PACKETS, [make_segment(0.3, IN, "eth0", ACK, size=70)]), "web-1 to db-1:5432"
+    )
     blocks = []
     while file:
         kind, size = struct.unpack("<II", file[:8])

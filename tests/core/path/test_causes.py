@@ -19,7 +19,7 @@ ROLES = {"client": Role.CLIENT, "gw": Role.ROUTER, "web": Role.SERVER}
 Trace = tuple[PathQuestion, PathReport]
 
 
-def cause(name: str, layer: str, rank: str = "cause", intent: str | None = None, **fields: Any) -> Finding:
+def make_cause(name: str, layer: str, rank: str = "cause", intent: str | None = None, **fields: Any) -> Finding:
     traits = PathTraits(layer=layer, rank=rank, intent=intent)
     return make_finding("", name, Severity.CRITICAL, playbook="path", traits=traits, **fields)
 
@@ -29,113 +29,129 @@ def make_question(host: str, port: int = 80, source: str = "") -> PathQuestion:
     return PathQuestion(host, ADDRESSES["web"], port, observed=observed)
 
 
-def trace(question: PathQuestion, at: str, found: Finding) -> Trace:
+def make_trace(question: PathQuestion, broken_at: str, finding: Finding) -> Trace:
     hops = [
-        PathHop(host=host, role=role, state=HopState.OK, summary="", details=(found,) if host == at else ())
+        PathHop(host=host, role=role, state=HopState.OK, summary="", details=(finding,) if host == broken_at else ())
         for host, role in ROLES.items()
     ]
-    where = {"from_": question.host, "to": question.target, "broken_at": at, "hops": hops}
+    location_fields = {"from_": question.host, "to": question.target, "broken_at": broken_at, "hops": hops}
     common = {"run": "r", "started": "", "seconds": 0, "protocol": "tcp", "status": PathStatus.BROKEN, "summary": ""}
-    return question, PathReport(**where, **common, cause=PathCause(id=found.id, summary=""))
+    return question, PathReport(**location_fields, **common, cause=PathCause(id=finding.id, summary=""))
 
 
 def list_roots(*traces: Trace, seen: tuple[str, Finding] | None = None) -> list[str]:
     """The hosts of the root causes, given a failing flow for each trace and one more finding."""
-    found: dict[str, list[Finding]] = {host: [] for host in ROLES}
+    findings_by_host: dict[str, list[Finding]] = {host: [] for host in ROLES}
     for number, (question, _) in enumerate(traces):
-        found[question.host].append(
+        findings_by_host[question.host].append(
             make_finding("", "connections-failing", playbook="traffic", fingerprint=str(number))
         )
     if seen:
-        found[seen[0]].append(seen[1])
-    hosts = [host_report(host, *findings) for host, findings in found.items()]
-    linked = link_causes(hosts, {str(number): item for number, item in enumerate(traces)}, playbooks(), ADDRESSES)
-    return [host.host for host in linked for _ in root_causes(host)]
+        findings_by_host[seen[0]].append(seen[1])
+    hosts = [host_report(host, *findings) for host, findings in findings_by_host.items()]
+    linked_reports = link_causes(
+        hosts, {str(number): item for number, item in enumerate(traces)}, playbooks(), ADDRESSES
+    )
+    return [host.host for host in linked_reports for _ in root_causes(host)]
 
 
-def observation(layer: str, **fields: Any) -> Finding:
+def make_observation(layer: str, **fields: Any) -> Finding:
     traits = PathTraits(layer=layer, rank="symptom")
     return make_finding("", "listen-drops", playbook="listen-queue", traits=traits, **fields)
 
 
-FILTERED = cause("path-filtered", "firewall", evidence={"rule": "policy DROP"})
-DAEMON = cause("path-routing-daemon", "route", "root")
-CLOSED = cause("path-not-listening", "connection", "symptom", "downtime", scope={"port": 179})
+FIREWALL_CAUSE = make_cause("path-filtered", "firewall", evidence={"rule": "policy DROP"})
+ROUTING_DAEMON_CAUSE = make_cause("path-routing-daemon", "route", "root")
+CLOSED_PORT_CAUSE = make_cause("path-not-listening", "connection", "symptom", "downtime", scope={"port": 179})
 OBSERVATIONS = {
-    "a counter of the server": ("web", observation("connection"), True),
-    "a counter of a router's own sockets": ("gw", observation("connection"), False),
-    "a lower layer": ("gw", observation("route"), False),
-    "another port": ("web", observation("connection", scope={"port": 443}), False),
-    "another namespace": ("web", observation("connection", evidence={"namespace": "shop"}), False),
-    "the same rule": ("gw", observation("firewall", evidence={"rule": "policy DROP"}), True),
-    "another rule": ("gw", observation("firewall", evidence={"rule": "-j REJECT"}), False),
-    "the same rule on another host": ("web", observation("firewall", evidence={"rule": "policy DROP"}), False),
-    "a NIC": ("gw", observation("firewall", evidence={"physical": True}), False),
+    "a counter of the server": ("web", make_observation("connection"), True),
+    "a counter of a router's own sockets": ("gw", make_observation("connection"), False),
+    "a lower layer": ("gw", make_observation("route"), False),
+    "another port": ("web", make_observation("connection", scope={"port": 443}), False),
+    "another namespace": ("web", make_observation("connection", evidence={"namespace": "shop"}), False),
+    "the same rule": ("gw", make_observation("firewall", evidence={"rule": "policy DROP"}), True),
+    "another rule": ("gw", make_observation("firewall", evidence={"rule": "-j REJECT"}), False),
+    "the same rule on another host": ("web", make_observation("firewall", evidence={"rule": "policy DROP"}), False),
+    "a NIC": ("gw", make_observation("firewall", evidence={"physical": True}), False),
     "a finding that is no observation": ("web", make_finding("", "backlog-capped", playbook="listen-queue"), False),
 }
 
 
 @pytest.mark.parametrize(("client", "roots"), [("10.1.0.129", ["client"]), ("10.1.0.7", ["client", "web"])])
 def test_wrong_client_address_explains_rejections_by_the_server(client: str, roots: list[str]) -> None:
-    wrong = cause("path-address-missing", "address", "root", evidence={"present": "10.1.0.129/24"})
-    closing = observation("response", scope={"port": 179}, evidence={"top_client": client})
-    assert list_roots(trace(make_question("client"), "gw", wrong), seen=("web", closing)) == roots
+    misconfiguration = make_cause("path-address-missing", "address", "root", evidence={"present": "10.1.0.129/24"})
+    rejection = make_observation("response", scope={"port": 179}, evidence={"top_client": client})
+    assert list_roots(make_trace(make_question("client"), "gw", misconfiguration), seen=("web", rejection)) == roots
 
 
 @pytest.mark.parametrize("name", OBSERVATIONS)
 def test_an_observation_is_explained_only_if_the_cause_can_produce_it(name: str) -> None:
-    host, seen, explained = OBSERVATIONS[name]
-    roots = list_roots(trace(make_question("client"), "gw", FILTERED), seen=(host, seen))
+    host, finding, explained = OBSERVATIONS[name]
+    roots = list_roots(make_trace(make_question("client"), "gw", FIREWALL_CAUSE), seen=(host, finding))
     assert roots == (["client"] if explained else ["client", host])
 
 
 def test_two_rules_of_one_firewall_are_two_causes() -> None:
-    other = cause("path-filtered", "firewall", evidence={"rule": "-j REJECT"})
-    first = trace(make_question("client"), "gw", FILTERED)
-    assert list_roots(first, trace(make_question("client", 443), "gw", FILTERED)) == ["client"]
-    assert list_roots(first, trace(make_question("client", 443), "gw", other)) == ["client", "client"]
+    other = make_cause("path-filtered", "firewall", evidence={"rule": "-j REJECT"})
+    first = make_trace(make_question("client"), "gw", FIREWALL_CAUSE)
+    assert list_roots(first, make_trace(make_question("client", 443), "gw", FIREWALL_CAUSE)) == ["client"]
+    assert list_roots(first, make_trace(make_question("client", 443), "gw", other)) == ["client", "client"]
 
 
 def test_the_root_cause_of_a_flow_replaces_what_a_router_found_for_the_same_flow() -> None:
-    deep = trace(make_question("client"), "client", cause("path-resolver-differs", "name", "root"))
-    silent = cause("path-next-hop-silent", "neighbor")
-    assert list_roots(deep, trace(make_question("gw", source="10.1.0.10"), "gw", silent)) == ["client"]
-    assert list_roots(deep, trace(make_question("gw", source="10.1.0.11"), "gw", silent)) == ["client", "gw"]
+    resolver_trace = make_trace(make_question("client"), "client", make_cause("path-resolver-differs", "name", "root"))
+    silent_hop = make_cause("path-next-hop-silent", "neighbor")
+    assert list_roots(resolver_trace, make_trace(make_question("gw", source="10.1.0.10"), "gw", silent_hop)) == [
+        "client"
+    ]
+    assert list_roots(resolver_trace, make_trace(make_question("gw", source="10.1.0.11"), "gw", silent_hop)) == [
+        "client",
+        "gw",
+    ]
 
 
 def test_a_lost_address_explains_a_missing_route_only_through_the_same_interface() -> None:
-    lost = cause("path-address-missing", "address", "root", scope={"interface": "eth0"})
+    missing_address = make_cause("path-address-missing", "address", "root", scope={"interface": "eth0"})
     for interface, roots in (("eth0", ["client"]), ("eth1", ["client", "gw"])):
-        unrouted = cause("path-no-route", "route", summary=f"has no default route; {interface} has no address")
+        unrouted = make_cause("path-no-route", "route", summary=f"has no default route; {interface} has no address")
         assert (
-            list_roots(trace(make_question("client"), "gw", lost), trace(make_question("gw", 53), "gw", unrouted))
+            list_roots(
+                make_trace(make_question("client"), "gw", missing_address),
+                make_trace(make_question("gw", 53), "gw", unrouted),
+            )
             == roots
         )
 
 
 def test_a_wrong_gateway_explains_only_its_own_silence() -> None:
-    wrong = trace(
-        make_question("client"), "gw", cause("path-gateway-wrong", "route", "root", evidence={"gateway": "10.2.0.9"})
+    misconfiguration = make_trace(
+        make_question("client"),
+        "gw",
+        make_cause("path-gateway-wrong", "route", "root", evidence={"gateway": "10.2.0.9"}),
     )
     for gateway, roots in (("10.2.0.9", ["client"]), ("10.3.0.1", ["client", "gw"])):
-        assert list_roots(wrong, seen=("gw", observation("neighbor", scope={"gateway": gateway}))) == roots
+        assert (
+            list_roots(misconfiguration, seen=("gw", make_observation("neighbor", scope={"gateway": gateway}))) == roots
+        )
 
 
 def test_a_stopped_routing_daemon_explains_its_closed_port_but_a_firewall_explains_the_daemon() -> None:
-    unrouted = trace(make_question("client"), "web", DAEMON)
-    assert list_roots(unrouted, trace(make_question("gw", 179), "web", CLOSED)) == ["client"]
-    assert list_roots(unrouted, trace(make_question("gw", 179), "web", FILTERED)) == ["gw"]
+    unrouted = make_trace(make_question("client"), "web", ROUTING_DAEMON_CAUSE)
+    assert list_roots(unrouted, make_trace(make_question("gw", 179), "web", CLOSED_PORT_CAUSE)) == ["client"]
+    assert list_roots(unrouted, make_trace(make_question("gw", 179), "web", FIREWALL_CAUSE)) == ["gw"]
 
 
 def test_a_routing_daemon_explains_observations_about_its_port() -> None:
-    closing = observation("response", scope={"port": 179})
-    assert list_roots(trace(make_question("client"), "gw", DAEMON), seen=("gw", closing)) == ["client"]
+    rejection = make_observation("response", scope={"port": 179})
+    assert list_roots(make_trace(make_question("client"), "gw", ROUTING_DAEMON_CAUSE), seen=("gw", rejection)) == [
+        "client"
+    ]
 
 
 def test_a_trace_is_shared_only_if_its_cause_stops_every_client_of_that_destination() -> None:
-    lost = trace(make_question("client"), "web", cause("path-address-missing", "address", "root"))
-    filtered = trace(make_question("client"), "web", FILTERED)
-    assert is_shared_cause(*lost, make_question("gw"))
-    assert not is_shared_cause(*lost, make_question("gw", 443))
+    missing_address = make_trace(make_question("client"), "web", make_cause("path-address-missing", "address", "root"))
+    filtered = make_trace(make_question("client"), "web", FIREWALL_CAUSE)
+    assert is_shared_cause(*missing_address, make_question("gw"))
+    assert not is_shared_cause(*missing_address, make_question("gw", 443))
     assert not is_shared_cause(*filtered, make_question("gw"))
     assert is_shared_cause(*filtered, make_question("gw", source="10.1.0.10"))

@@ -10,23 +10,29 @@ from bot.core.path.expected_answers import add_path_report, find_other_hosts
 from bot.core.path.question import PathQuestion
 from bot.core.report.report import Finding, ManualStep, Role
 
-KNOWN: dict[str, Any] = {"scope": {}, "cause": "", "severity": "critical"}
-BROKEN = Finding(
+COMMON_FIELDS: dict[str, Any] = {"scope": {}, "cause": "", "severity": "critical"}
+BROKEN_PATH_FINDING = Finding(
     id="expected-path-broken", playbook="expected-paths", summary="cannot reach db-1:5432: connection timed out",
-    evidence={"failed_share": 1.0}, fingerprint="f1", by_hand=(ManualStep(say="Ask netdiag path"),), **KNOWN,
+    evidence={"failed_share": 1.0}, fingerprint="f1", by_hand=(ManualStep(say="Ask netdiag path"),), **COMMON_FIELDS,
 )  # fmt: skip
-OFF = Finding(
+FORWARDING_OFF_FINDING = Finding(
     id="path-forwarding-off", playbook="path", summary="does not pass on packets", short="Forwarding is off.",
-    evidence={}, fingerprint="f2", by_hand=(ManualStep(say="Switch it on", run="sysctl -w x=1"),), **KNOWN,
+    evidence={}, fingerprint="f2", by_hand=(ManualStep(say="Switch it on", run="sysctl -w x=1"),), **COMMON_FIELDS,
 )  # fmt: skip
 
 
-def make_path_report(begin: str, status: str, at: str | None = None) -> PathReport:
-    cause = PathCause(id=OFF.id, summary=OFF.short) if at else PathCause(id="path-silent", summary="nothing answers")
+def make_path_report(source: str, status: str, broken_at: str | None = None) -> PathReport:
+    cause = (
+        PathCause(id=FORWARDING_OFF_FINDING.id, summary=FORWARDING_OFF_FINDING.short)
+        if broken_at
+        else PathCause(id="path-silent", summary="nothing answers")
+    )
     return PathReport(
-        run="r1", started="", seconds=1, from_=begin, to="db-1:5432", protocol="tcp", status=status, broken_at=at,
-        summary=f"{begin} cannot reach db-1:5432: gw-1 does not pass on packets",
-        hops=(PathHop(host=at, role=Role.ROUTER, state="bad", summary="", details=(OFF,)),) if at else (),
+        run="r1", started="", seconds=1, from_=source, to="db-1:5432", protocol="tcp",
+        status=status, broken_at=broken_at,
+        summary=f"{source} cannot reach db-1:5432: gw-1 does not pass on packets",
+        hops=(PathHop(host=broken_at, role=Role.ROUTER, state="bad", summary="",
+            details=(FORWARDING_OFF_FINDING,)),) if broken_at else (),
         cause=cause if status == "broken" else None,
     )  # fmt: skip
 
@@ -38,18 +44,29 @@ CASES = {
     ),
     "that of another client": (
         make_path_report("web-2", "broken", "gw-1"),
-        (f"{BROKEN.summary}. From web-2, it fails at gw-1: Forwarding is off.", "gw-1", "Switch it on", "gw-1"),
+        (
+            f"{BROKEN_PATH_FINDING.summary}. From web-2, it fails at gw-1: Forwarding is off.",
+            "gw-1",
+            "Switch it on",
+            "gw-1",
+        ),
     ),
     "another client does not know either": (
         make_path_report("web-2", "broken"),
-        (BROKEN.summary, None, "Ask netdiag path", ""),
+        (BROKEN_PATH_FINDING.summary, None, "Ask netdiag path", ""),
     ),
     "it gets through now": (
         make_path_report("web-1", "ok"),
-        (f"{BROKEN.summary}. A retry succeeded", None, "Ask netdiag path", ""),
+        (f"{BROKEN_PATH_FINDING.summary}. A retry succeeded", None, "Ask netdiag path", ""),
     ),
-    "another client gets through": (make_path_report("web-2", "ok"), (BROKEN.summary, None, "Ask netdiag path", "")),
-    "nobody can tell": (make_path_report("web-1", "unknown"), (BROKEN.summary, None, "Ask netdiag path", "")),
+    "another client gets through": (
+        make_path_report("web-2", "ok"),
+        (BROKEN_PATH_FINDING.summary, None, "Ask netdiag path", ""),
+    ),
+    "nobody can tell": (
+        make_path_report("web-1", "unknown"),
+        (BROKEN_PATH_FINDING.summary, None, "Ask netdiag path", ""),
+    ),
 }
 
 
@@ -57,10 +74,10 @@ CASES = {
 def test_finding_is_updated_with_the_path_result(
     expected_text: PathReport, expected: tuple[str, str | None, str, str]
 ) -> None:
-    found = add_path_report(BROKEN, "web-1", expected_text)
-    step = found.by_hand[0]
-    assert (found.summary, found.evidence.get("broken_at"), step.say, step.on) == expected
-    assert found.fingerprint == BROKEN.fingerprint
+    finding = add_path_report(BROKEN_PATH_FINDING, "web-1", expected_text)
+    step = finding.by_hand[0]
+    assert (finding.summary, finding.evidence.get("broken_at"), step.say, step.on) == expected
+    assert finding.fingerprint == BROKEN_PATH_FINDING.fingerprint
 
 
 HOSTS = Inventory(
@@ -69,8 +86,8 @@ HOSTS = Inventory(
 
 
 def make_silent_hop_report(next_hop: str) -> PathReport:
-    found = OFF.model_copy(update={"scope": {"next_hop": next_hop}})
-    hop = PathHop(host="gw-1", role=Role.ROUTER, state="bad", summary="", details=(found,))
+    finding = FORWARDING_OFF_FINDING.model_copy(update={"scope": {"next_hop": next_hop}})
+    hop = PathHop(host="gw-1", role=Role.ROUTER, state="bad", summary="", details=(finding,))
     return make_path_report("web-1", "broken", "gw-1").model_copy(update={"hops": (hop,)})
 
 

@@ -42,8 +42,8 @@ def build_finding(scope: dict[str, Any], evidence: dict[str, Any], severity: Sev
 def test_finding_that_names_a_connection_yields_a_path_question(
     scope: dict[str, Any], evidence: dict[str, Any], asked: str
 ) -> None:
-    found = find_question("n1", build_finding(scope, evidence))
-    assert (f"{found.source} {found.target}" if found else "") == asked
+    question = find_question("n1", build_finding(scope, evidence))
+    assert (f"{question.source} {question.target}" if question else "") == asked
 
 
 def test_info_finding_yields_no_path_question() -> None:

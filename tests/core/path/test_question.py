@@ -6,7 +6,7 @@ from bot.core.errors import RequestError
 from bot.core.path.question import PathQuestion, Protocol, parse_question
 from tests import phrases
 
-TYPED = {
+VALID_INPUTS = {
     ("web-1", "db-1:5432"): PathQuestion("web-1", "db-1", 5432),
     ("web-1", " 192.0.2.7 "): PathQuestion("web-1", "192.0.2.7"),
     ("web-1", "fd00::5"): PathQuestion("web-1", "fd00::5"),
@@ -18,14 +18,14 @@ TYPED = {
 }
 
 
-@pytest.mark.parametrize(("typed", "question"), TYPED.items(), ids=str)
+@pytest.mark.parametrize(("typed", "question"), VALID_INPUTS.items(), ids=str)
 def test_path_question_is_parsed_and_round_trips(typed: tuple[str, str], question: PathQuestion) -> None:
     assert parse_question(*typed) == question
     assert parse_question(question.source, question.target_arguments) == question
     assert parse_question(*typed, udp=True).protocol is Protocol.UDP
 
 
-WRONG = {
+INVALID_INPUTS = {
     ("", "db-1"): "source host is missing",
     ("a", "db-1:"): "is not a valid port",
     ("a", "db-1:70000"): "from 1 to 65535",
@@ -39,8 +39,8 @@ WRONG = {
 }
 
 
-@pytest.mark.parametrize(("typed", "expected"), WRONG.items(), ids=str)
+@pytest.mark.parametrize(("typed", "expected"), INVALID_INPUTS.items(), ids=str)
 def test_invalid_path_question_is_rejected_with_usage_advice(typed: tuple[str, str], expected: str) -> None:
-    with pytest.raises(RequestError) as refused:
+    with pytest.raises(RequestError) as exc_info:
         parse_question(*typed)
-    assert expected in str(refused.value)
+    assert expected in str(exc_info.value)

@@ -18,9 +18,9 @@ from bot.core.report.traits import Outcome, PathTraits
 from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS
 
 SERVER = "10.0.0.2"
-OTHER = "10.0.0.3"
-SHIPPED = (DIRECTORY / "path.yaml").read_text()
-WITHOUT_TRAITS = re.sub(r"^    traits:.*\n(?:      .*\n)*", "", SHIPPED, flags=re.MULTILINE)
+OTHER_ADDRESS = "10.0.0.3"
+SHIPPED_YAML = (DIRECTORY / "path.yaml").read_text()
+YAML_WITHOUT_TRAITS = re.sub(r"^    traits:.*\n(?:      .*\n)*", "", SHIPPED_YAML, flags=re.MULTILINE)
 MakeFinding = Callable[..., Finding]
 
 
@@ -55,15 +55,15 @@ def make_hops(*findings: Finding) -> list[PathHop]:
     ]
 
 
-def name_cause(*findings: Finding) -> str | None:
+def find_cause_id(*findings: Finding) -> str | None:
     _, cause = find_cause(make_hops(*findings))
     return cause.id if cause else None
 
 
-@pytest.fixture(params=[SHIPPED, WITHOUT_TRAITS], ids=["shipped", "a copy from before traits"])
+@pytest.fixture(params=[SHIPPED_YAML, YAML_WITHOUT_TRAITS], ids=["shipped", "a copy from before traits"])
 def make_shipped(request: pytest.FixtureRequest) -> MakeFinding:
     traits = {check.id: check.traits for check in load(request.param).checks}
-    assert any(traits.values()) == (request.param is SHIPPED)
+    assert any(traits.values()) == (request.param is SHIPPED_YAML)
     return lambda name, *severity, **scope: make_finding(name, traits[name], *severity, **scope)
 
 
@@ -72,46 +72,47 @@ def test_every_shipped_path_finding_declares_its_layer() -> None:
 
 
 def test_the_first_hop_wins_among_equals(make_shipped: MakeFinding) -> None:
-    assert name_cause(make_shipped("path-filtered"), make_shipped("path-no-route")) == "path-filtered"
+    assert find_cause_id(make_shipped("path-filtered"), make_shipped("path-no-route")) == "path-filtered"
 
 
 def test_a_symptom_yields_to_a_cause_on_a_later_hop(make_shipped: MakeFinding) -> None:
-    assert name_cause(make_shipped("path-not-listening"), make_shipped("path-filtered")) == "path-filtered"
+    assert find_cause_id(make_shipped("path-not-listening"), make_shipped("path-filtered")) == "path-filtered"
 
 
 def test_a_certain_symptom_precedes_a_likely_cause(make_shipped: MakeFinding) -> None:
     assert (
-        name_cause(make_shipped("path-filtered", "warning"), make_shipped("path-not-listening")) == "path-not-listening"
+        find_cause_id(make_shipped("path-filtered", "warning"), make_shipped("path-not-listening"))
+        == "path-not-listening"
     )
 
 
 def test_a_fallback_yields_to_another_playbook(make_shipped: MakeFinding) -> None:
     other = make_finding("softnet-drops", None).model_copy(update={"playbook": "softnet"})
-    assert name_cause(make_shipped("path-lost-in-transit", "warning"), other) == "softnet-drops"
-    assert name_cause(other, make_shipped("path-refused-in-transit", "warning")) == "path-refused-in-transit"
+    assert find_cause_id(make_shipped("path-lost-in-transit", "warning"), other) == "softnet-drops"
+    assert find_cause_id(other, make_shipped("path-refused-in-transit", "warning")) == "path-refused-in-transit"
 
 
 def test_the_lowest_layer_explains_a_silent_next_hop(make_shipped: MakeFinding) -> None:
     findings = [make_shipped("path-next-hop-silent"), make_shipped("path-server-silent", server=SERVER)]
-    assert name_cause(*findings) == "path-server-silent"
+    assert find_cause_id(*findings) == "path-server-silent"
     findings.append(make_shipped("path-route-shadowed"))
-    assert name_cause(*findings) == "path-route-shadowed"
+    assert find_cause_id(*findings) == "path-route-shadowed"
     findings.append(make_shipped("path-veth-detached"))
-    assert name_cause(*findings) == "path-veth-detached"
+    assert find_cause_id(*findings) == "path-veth-detached"
     findings.append(make_shipped("path-name-elsewhere", "warning"))
-    assert name_cause(*findings) == "path-name-elsewhere"
+    assert find_cause_id(*findings) == "path-name-elsewhere"
 
 
 def test_a_name_or_backend_explains_only_its_own_address(make_shipped: MakeFinding) -> None:
-    gateway = make_shipped("path-next-hop-silent", next_hop=OTHER)
-    assert name_cause(gateway, make_shipped("path-name-elsewhere", "warning")) == "path-next-hop-silent"
-    assert name_cause(gateway, make_shipped("path-server-silent", server=SERVER)) == "path-next-hop-silent"
+    gateway = make_shipped("path-next-hop-silent", next_hop=OTHER_ADDRESS)
+    assert find_cause_id(gateway, make_shipped("path-name-elsewhere", "warning")) == "path-next-hop-silent"
+    assert find_cause_id(gateway, make_shipped("path-server-silent", server=SERVER)) == "path-next-hop-silent"
 
 
 def test_a_refusal_rules_out_findings_that_drop_packets(make_shipped: MakeFinding) -> None:
-    refused = [AttemptResult("refused", 0.3)]
-    assert can_cause(make_shipped("path-not-listening"), refused)
-    assert not can_cause(make_shipped("path-queue-full"), refused)
+    refused_attempts = [AttemptResult("refused", 0.3)]
+    assert can_cause(make_shipped("path-not-listening"), refused_attempts)
+    assert not can_cause(make_shipped("path-queue-full"), refused_attempts)
 
 
 def test_a_full_queue_holds_only_until_the_server_answers(make_shipped: MakeFinding) -> None:
@@ -121,14 +122,16 @@ def test_a_full_queue_holds_only_until_the_server_answers(make_shipped: MakeFind
 
 
 def test_a_new_finding_is_ranked_by_its_traits_alone() -> None:
-    assert name_cause(make_with_traits("first", rank="symptom"), make_with_traits("second")) == "second"
-    assert name_cause(make_with_traits("first"), make_with_traits("second", "warning", explains=["first"])) == "second"
+    assert find_cause_id(make_with_traits("first", rank="symptom"), make_with_traits("second")) == "second"
+    assert (
+        find_cause_id(make_with_traits("first"), make_with_traits("second", "warning", explains=["first"])) == "second"
+    )
     assert can_cause(make_with_traits("new", consistent_with=["refused"]), [AttemptResult("refused", 0.3)])
 
 
 def test_declared_traits_replace_those_of_an_earlier_release() -> None:
     assert (
-        name_cause(make_with_traits("path-not-listening", layer="connection"), make_with_traits("second"))
+        find_cause_id(make_with_traits("path-not-listening", layer="connection"), make_with_traits("second"))
         == "path-not-listening"
     )
 
@@ -143,4 +146,4 @@ def test_declared_traits_replace_those_of_an_earlier_release() -> None:
 )
 def test_a_mistake_in_the_traits_is_reported(right: str, wrong: str, error: str) -> None:
     with pytest.raises(ConfigError, match=error):
-        load(SHIPPED.replace(right, wrong))
+        load(SHIPPED_YAML.replace(right, wrong))

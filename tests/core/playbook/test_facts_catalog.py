@@ -49,9 +49,9 @@ class DiskFacts(PartialFacts):
 
 
 def test_each_fact_has_its_path_type_unit_and_meaning() -> None:
-    found = [(fact.path, fact.kind, fact.unit, fact.about) for fact in list_facts("disks", DiskFacts, {})]
-    same = "Its fields are those of `disks.disks[]`."
-    assert found == [
+    results = [(fact.path, fact.kind, fact.unit, fact.about) for fact in list_facts("disks", DiskFacts, {})]
+    cross_reference = "Its fields are those of `disks.disks[]`."
+    assert results == [
         ("disks.unseen", "list of strings", "", "What could not be read, one reason each. Empty if everything was."),
         ("disks.disks", "list", "", "All disks."),
         ("disks.disks[].name", "string", "", "Its name."),
@@ -62,8 +62,8 @@ def test_each_fact_has_its_path_type_unit_and_meaning() -> None:
             "Seconds that a request waits; null if no bytes were read.",
         ),
         ("disks.disks[].errors", "integer", "", "Read errors."),
-        ("disks.by_path", "map", "", f"Disks by path. {same}"),
-        ("disks.slowest", "object or null", "", f"The slowest. {same}"),
+        ("disks.by_path", "map", "", f"Disks by path. {cross_reference}"),
+        ("disks.slowest", "object or null", "", f"The slowest. {cross_reference}"),
         ("disks.paths", "map of lists of strings", "", "Paths by disk."),
         ("disks.full", "boolean or null", "", "Whether one is full."),
         ("disks.load", "map of numbers", "per second", "Requests per second."),
@@ -88,25 +88,27 @@ def test_every_float_fact_has_a_unit_and_every_fact_a_description() -> None:
 
 
 def test_a_search_finds_facts_functions_settings_and_counters() -> None:
-    known = make_catalog(catalog(), {"tcp_ext.namespaces[key].value": {"TCPMTUPFail": 1}})
-    found = search_catalog(known, ["MTU"])
-    paths = [fact.path for probe in found.probes for fact in probe.facts]
+    facts_catalog = make_catalog(catalog(), {"tcp_ext.namespaces[key].value": {"TCPMTUPFail": 1}})
+    results = search_catalog(facts_catalog, ["MTU"])
+    paths = [fact.path for probe in results.probes for fact in probe.facts]
     assert {"links.links[].mtu", "tcp_retransmits.connections[].pmtu"} <= set(paths)
-    assert (found.sysctls, found.counters) == (("net.ipv4.tcp_mtu_probing",), ("TCPMTUPFail",))
-    assert list(search_catalog(known, ["rounded number"]).functions) == ["about"]
-    both = search_catalog(known, ["accepted", "queue"])
-    assert "listen_queues.listeners[].recv_q" in [fact.path for probe in both.probes for fact in probe.facts]
-    assert [fact.path for fact in search_catalog(known, ["others", "probe"]).given] == ["others[].PROBE"]
+    assert (results.sysctls, results.counters) == (("net.ipv4.tcp_mtu_probing",), ("TCPMTUPFail",))
+    assert list(search_catalog(facts_catalog, ["rounded number"]).functions) == ["about"]
+    two_term_results = search_catalog(facts_catalog, ["accepted", "queue"])
+    assert "listen_queues.listeners[].recv_q" in [
+        fact.path for probe in two_term_results.probes for fact in probe.facts
+    ]
+    assert [fact.path for fact in search_catalog(facts_catalog, ["others", "probe"]).given] == ["others[].PROBE"]
     with pytest.raises(RequestError, match='matches "recvq"; did you mean "recv_q"'):
-        search_catalog(known, ["recvq"])
+        search_catalog(facts_catalog, ["recvq"])
 
 
 def test_a_probe_comes_with_the_functions_that_read_it() -> None:
-    known = make_catalog(catalog(), {})
-    assert list(choose_probe(known, "tcp_ext").functions) == ["delta", "rate", "counter"]
-    settings = choose_probe(known, "sysctl_net")
+    facts_catalog = make_catalog(catalog(), {})
+    assert list(choose_probe(facts_catalog, "tcp_ext").functions) == ["delta", "rate", "counter"]
+    settings = choose_probe(facts_catalog, "sysctl_net")
     assert "net.core.somaxconn" in settings.sysctls
-    assert choose_probe(known, "clock").functions == {}
+    assert choose_probe(facts_catalog, "clock").functions == {}
 
 
 @pytest.mark.parametrize(("value", "written"), [(None, ""), (0, "0"), ("a", '"a"'), ("x" * 50, f'"{"x" * 38}…')])

@@ -8,7 +8,7 @@ from bot.core.numbers import format_approximate
 from bot.core.report.report import EvidenceUnit, ManualStep
 from tests.fakes.playbooks import HEAD, Queue, make_playbook, make_queue_samples, make_snapshot
 
-FULL = """
+FULL_QUEUE_CHECK = """
 - id: full
   each: queues.rows
   as: q
@@ -30,11 +30,11 @@ def test_impact_recovery_and_steps_are_rendered_with_quoted_commands() -> None:
     visit = make_snapshot(
         queues=make_queue_samples([Queue(netns="1", port=80, recv_q=496, send_q=128, process="web; reboot")])
     )
-    (found,) = diagnose_snapshot([make_playbook(FULL, head=HEAD)], visit, {}).findings
-    assert found.harm == "web; reboot keeps about 500 clients waiting"
-    assert (found.relief, found.short) == ("web; reboot accepts every connection", "The queue is full.")
-    assert found.units["waiting"] == EvidenceUnit(label="Waiting", unit="clients", proves=True)
-    assert found.by_hand == (
+    (finding,) = diagnose_snapshot([make_playbook(FULL_QUEUE_CHECK, head=HEAD)], visit, {}).findings
+    assert finding.harm == "web; reboot keeps about 500 clients waiting"
+    assert (finding.relief, finding.short) == ("web; reboot accepts every connection", "The queue is full.")
+    assert finding.units["waiting"] == EvidenceUnit(label="Waiting", unit="clients", proves=True)
+    assert finding.by_hand == (
         ManualStep(say="Look at web; reboot", run="pgrep -a 'web; reboot'"),
         ManualStep(say="Ask its owner", on="gw-1"),
     )
@@ -47,10 +47,10 @@ def test_a_step_is_left_out_if_it_does_not_apply_or_rests_on_missing_evidence() 
     - {say: '{unknown("not read") ? "Raise the limit" : "Restart it"}'}
     - {say: Look at its log, run: "journalctl -u {unknown(\\"no unit\\") ? q.process : q.process}"}
 """
-    text = FULL.partition("  by_hand:")[0] + f"  by_hand:{steps}"
+    text = FULL_QUEUE_CHECK.partition("  by_hand:")[0] + f"  by_hand:{steps}"
     visit = make_snapshot(queues=make_queue_samples([Queue(netns="1", port=80, recv_q=496, send_q=128, process="web")]))
-    (found,) = diagnose_snapshot([make_playbook(text, head=HEAD)], visit, {}).findings
-    assert found.by_hand == (ManualStep(say="Ask its owner"), ManualStep(say="Look at its log"))
+    (finding,) = diagnose_snapshot([make_playbook(text, head=HEAD)], visit, {}).findings
+    assert finding.by_hand == (ManualStep(say="Ask its owner"), ManualStep(say="Look at its log"))
 
 
 @pytest.mark.parametrize(
@@ -66,12 +66,12 @@ def test_a_step_is_left_out_if_it_does_not_apply_or_rests_on_missing_evidence() 
     ],
 )
 def test_text_unsuitable_for_a_phone_notification_is_rejected(wrong: str, right: str, expected: str) -> None:
-    with pytest.raises(ConfigError) as refused:
-        make_playbook(FULL.replace(wrong, right), head=HEAD)
-    assert expected in str(refused.value)
+    with pytest.raises(ConfigError) as exc_info:
+        make_playbook(FULL_QUEUE_CHECK.replace(wrong, right), head=HEAD)
+    assert expected in str(exc_info.value)
 
 
-SPOKEN = {
+ROUNDING_CASES = {
     0: "0",
     3: "3",
     19: "19",
@@ -91,6 +91,6 @@ SPOKEN = {
 }
 
 
-@pytest.mark.parametrize(("number", "spoken"), SPOKEN.items())
+@pytest.mark.parametrize(("number", "spoken"), ROUNDING_CASES.items())
 def test_numbers_are_rounded_for_readability(number: float, spoken: str) -> None:
     assert format_approximate(number) == spoken

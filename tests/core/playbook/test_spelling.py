@@ -9,7 +9,7 @@ from bot.probes.sysctl_net import KEYS
 from bot.probes.tcp_ext import IPV6_COUNTERS
 
 PROBES = probes.catalog()
-TWINS = {"TCPFACKReorder", "TCPSACKReorder"}
+SIMILAR_NAMES = {"TCPFACKReorder", "TCPSACKReorder"}
 """The only names that differ in one letter inside a word."""
 
 
@@ -20,11 +20,11 @@ def test_known_names_match_those_that_the_probes_read() -> None:
 
 
 def test_real_kernel_names_are_not_flagged_as_typos_of_each_other() -> None:
-    for known in (COUNTERS, SETTINGS):
-        assert {name for name in known if find_misspelt(name, known - {name})} <= TWINS
+    for known_names in (COUNTERS, SETTINGS):
+        assert {name for name in known_names if find_misspelt(name, known_names - {name})} <= SIMILAR_NAMES
 
 
-SLIPS = {
+TYPO_CASES = {
     "net.ipv4.tcp_fin_timeuot": "net.ipv4.tcp_fin_timeout",
     "net/ipv4/tcp_fin_timeout": "net.ipv4.tcp_fin_timeout",
     "/proc/sys/net/core/somaxconn": "net.core.somaxconn",
@@ -36,7 +36,7 @@ SLIPS = {
 }
 
 
-@pytest.mark.parametrize(("written", "meant"), SLIPS.items())
+@pytest.mark.parametrize(("written", "meant"), TYPO_CASES.items())
 def test_intended_setting_is_suggested(written: str, meant: str | None) -> None:
     assert find_setting(written) == meant
 
@@ -55,4 +55,4 @@ EXPRESSIONS = {
 
 @pytest.mark.parametrize(("source", "found"), EXPRESSIONS.items())
 def test_only_names_in_function_arguments_are_spell_checked(source: str, found: list[tuple[int, bool]]) -> None:
-    assert [(at, doubt.is_certain) for at, doubt in check_spelling(source, PROBES)] == found
+    assert [(column, suggestion.is_certain) for column, suggestion in check_spelling(source, PROBES)] == found

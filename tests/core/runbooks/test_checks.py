@@ -62,8 +62,8 @@ def test_a_check_that_hangs_is_critical_runs_once_and_delays_no_other_probe(debi
 
 
 def test_checks_run_at_the_same_time(host: RunbookHost) -> None:
-    meet = "echo >>LOG; until [ $(wc -l <LOG) = 2 ]; do sleep 0.1; done"
-    declare(host, "user = root\ntimeout = 30", first=meet, second=meet)
+    barrier_script = "echo >>LOG; until [ $(wc -l <LOG) = 2 ]; do sleep 0.1; done"
+    declare(host, "user = root\ntimeout = 30", first=barrier_script, second=barrier_script)
     assert [result.status for result in host.read("checks").results.values()] == ["ok", "ok"]
 
 

@@ -7,7 +7,7 @@ import pytest
 from bot.core.visit.probe import Unknown
 from tests.fakes.runbooks import RunbookHost
 
-CLEAN = """\
+CANONICAL_DECLARATIONS = """\
 [check up]
 command = /bin/echo "a  b" '#' c#d {x}
 [script fix]
@@ -18,7 +18,7 @@ parameter port = choice 80 443
 risk = low
 timeout = 120
 """
-TYPED: dict[str, Callable[[str], str]] = {
+FORMATTING_VARIANTS: dict[str, Callable[[str], str]] = {
     "CRLF": lambda text: text.replace("\n", "\r\n"),
     "BOM": lambda text: f"\ufeff{text}",
     "BOM before a comment": lambda text: f"\ufeff# runbooks\n{text}",
@@ -34,19 +34,19 @@ TYPED: dict[str, Callable[[str], str]] = {
 
 
 def test_formatting_variants_give_the_same_declarations(host: RunbookHost) -> None:
-    host.declare(CLEAN)
-    clean = host.visit("checks", "scripts")
-    script = clean.facts("scripts").declared["fix"]
+    host.declare(CANONICAL_DECLARATIONS)
+    canonical_visit = host.visit("checks", "scripts")
+    script = canonical_visit.facts("scripts").declared["fix"]
     assert (script.description, script.command) == ("Grüße from ticket #12", ["/bin/echo", "{port}", "", "it's"])
     assert (script.parameters, script.timeout, script.refused) == ({"port": "choice 80 443"}, 120, "")
-    assert clean.facts("checks").results["up"].output == "a  b # c#d {x}"
-    for name, retype in TYPED.items():
-        host.file.write_bytes(retype(CLEAN).encode())
-        assert host.visit("checks", "scripts").outcomes == clean.outcomes, name
+    assert canonical_visit.facts("checks").results["up"].output == "a  b # c#d {x}"
+    for name, reformat in FORMATTING_VARIANTS.items():
+        host.file.write_bytes(reformat(CANONICAL_DECLARATIONS).encode())
+        assert host.visit("checks", "scripts").outcomes == canonical_visit.outcomes, name
 
 
 SCRIPT = "[script a]\ndescription = A\ncommand = /bin/true"
-MISTAKES = {
+INVALID_DECLARATIONS = {
     "command = /bin/true": "1: expected [check NAME] or [script NAME]",
     "[check]": "1: expected [check NAME]",
     "[check a": "1: expected [check NAME]",
@@ -92,7 +92,7 @@ MISTAKES = {
 
 
 def test_a_mistake_is_reported_with_its_line_and_without_the_arguments(host: RunbookHost) -> None:
-    for text, message in MISTAKES.items():
+    for text, message in INVALID_DECLARATIONS.items():
         host.file.write_bytes(text.encode())
         facts = host.read("scripts")
         assert isinstance(facts, Unknown), text
@@ -101,7 +101,7 @@ def test_a_mistake_is_reported_with_its_line_and_without_the_arguments(host: Run
 
 
 def test_utf_16_file_is_rejected_with_advice(host: RunbookHost) -> None:
-    host.file.write_bytes(CLEAN.encode("utf-16"))
+    host.file.write_bytes(CANONICAL_DECLARATIONS.encode("utf-16"))
     assert host.read("checks") == Unknown(f"{host.file}:1: the file is UTF-16: save it as UTF-8")
 
 

@@ -17,20 +17,22 @@ from bot.core.sweep.digest_input import DigestInput
 from bot.core.sweep.sweep import IntervalSchedule, Sweep
 from tests.fakes.clock import START
 
-C = Severity.CRITICAL
-W = Severity.WARNING
+CRITICAL = Severity.CRITICAL
+WARNING = Severity.WARNING
 SWEEP = Sweep("fleet", IntervalSchedule(3_600), "all", channel="C1")
 CHECKED_SCOPE = CheckedScope({"rp-filter": {}, "listen-queue": {}, "trends": {}})
 CHECKS = (
     "rp-filter-drops", "backlog-capped", "listen-drops", "limit-forecast", "setting-changed", "connections-failing",
     "peer-silent",
 )  # fmt: skip
-QUARTER = timedelta(minutes=15)
+QUARTER_HOUR = timedelta(minutes=15)
 UNREADABLE = HostFailure(cause=FailureCause.UNREACHABLE, reason="connection refused", remedy="start it")
 SILENCE = Silence("s1", "n1", "rp-*", "slack:U1", "we know", START, START + timedelta(hours=3))
 
 
-def make_finding(host: str, finding_id: str = "rp-filter-drops", severity: Severity = W, **fields: Any) -> Finding:
+def make_finding(
+    host: str, finding_id: str = "rp-filter-drops", severity: Severity = WARNING, **fields: Any
+) -> Finding:
     values = {
         "id": finding_id, "playbook": "trends" if finding_id == "limit-forecast" else "rp-filter", "severity": severity,
         "title": finding_id.replace("-", " "), "scope": {}, "summary": f"{finding_id} on {host}",
@@ -63,11 +65,11 @@ def make_event(
 
 
 def host_report(host: str, *findings: Finding, undecided: Sequence[UndecidedFinding] = ()) -> HostReport:
-    found = {part.id for part in findings} | {part.id for part in undecided}
-    worst = min((part.severity for part in findings if part.severity in (C, W)), default=None)
+    reported_ids = {finding.id for finding in findings} | {finding.id for finding in undecided}
+    worst = min((finding.severity for finding in findings if finding.severity in (CRITICAL, WARNING)), default=None)
     return HostReport(
         host=host, status=Status(worst) if worst else Status.UNKNOWN if undecided else Status.OK, findings=findings,
-        healthy=tuple(name for name in CHECKS if name not in found), undecided=tuple(undecided),
+        healthy=tuple(name for name in CHECKS if name not in reported_ids), undecided=tuple(undecided),
     )  # fmt: skip
 
 
@@ -93,19 +95,23 @@ class Fleet:
         """Run one sweep and return its digest. `told=False` means that the channel did not receive it."""
         sweep = sweep or self.sweep
         self.now += self.every
-        by_host = {host.host: [fault for fault in self.faults if fault.host == host.host] for host in hosts}
+        faults_by_host = {host.host: [fault for fault in self.faults if fault.host == host.host] for host in hosts}
         in_maintenance = inputs.get("maintenance", {})
         observations = [
-            observe_faults(host, CHECKED_SCOPE, by_host[host.host]) for host in hosts if host.host not in in_maintenance
+            observe_faults(host, CHECKED_SCOPE, faults_by_host[host.host])
+            for host in hosts
+            if host.host not in in_maintenance
         ]
         self.faults = update_faults(self.faults, observations, self.now, sweep.tuning)
-        named = {host.host for host in hosts}
+        host_names = {host.host for host in hosts}
         report = Report(run="r1", started="", seconds=1.0, hosts=hosts, tuned={off: "off"} if off else {})
         digest = build_digest(
             DigestInput(
                 sweep=sweep, due=self.now, started=self.now, now=self.now, report=report,
-                hosts={name: Host(name=name, address="192.0.2.1") for name in named},
-                faults=[fault for fault in self.faults if fault.host in named or fault.stage is FaultStage.UNTRACKED],
+                hosts={name: Host(name=name, address="192.0.2.1") for name in host_names},
+                faults=[
+                    fault for fault in self.faults if fault.host in host_names or fault.stage is FaultStage.UNTRACKED
+                ],
                 previous_digest=self.previous, **inputs,
             )
         )  # fmt: skip
@@ -124,9 +130,11 @@ class Fleet:
         return [item.news.value for digest in self.digests for item in digest.items]
 
     def deliver(self, digest: Digest, channel: str = "C1") -> None:
-        known = {(fault.host, fault.fingerprint): fault for fault in self.faults}
-        known |= {(fault.host, fault.fingerprint): fault for fault in mark_notified(self.faults, digest.heard, channel)}
-        self.faults = tuple(known.values())
+        faults_by_key = {(fault.host, fault.fingerprint): fault for fault in self.faults}
+        faults_by_key |= {
+            (fault.host, fault.fingerprint): fault for fault in mark_notified(self.faults, digest.heard, channel)
+        }
+        self.faults = tuple(faults_by_key.values())
         self.digests.append(digest)
 
 
@@ -136,4 +144,4 @@ def list_updates(digest: Digest) -> list[tuple[str, str, tuple[str, ...]]]:
 
 def default_fleet() -> Fleet:
     """The sweep of `netdiag init`."""
-    return Fleet(replace(SWEEP, tuning=FaultTuning(open_after=2)), every=QUARTER)
+    return Fleet(replace(SWEEP, tuning=FaultTuning(open_after=2)), every=QUARTER_HOUR)

@@ -11,7 +11,11 @@ def test_the_same_fault_of_many_hosts_is_one_item() -> None:
     hosts = [f"node-{number}" for number in range(14)]
     digest = Fleet().run_sweep(*(host_report(host, make_finding(host)) for host in hosts))
     (item,) = digest.items
-    assert (item.news, item.id, [place.host for place in item.places]) == (UpdateKind.NEW, "rp-filter-drops", hosts)
+    assert (item.news, item.id, [affected.host for affected in item.places]) == (
+        UpdateKind.NEW,
+        "rp-filter-drops",
+        hosts,
+    )
     assert digest.hosts[Status.WARNING] == 14
 
 
@@ -40,13 +44,13 @@ def test_unreadable_hosts_are_reported_once_and_resolve_no_faults() -> None:
     fleet = Fleet()
     fleet.run_sweep(host_report("n1", make_finding("n1")), host_report("n2"), host_report("n3"))
     digest = fleet.run_sweep(make_unreadable_host("n1"), make_unreadable_host("n2"), host_report("n3"))
-    assert [(part.reason, part.hosts, part.whole, part.news) for part in digest.blind] == [
+    assert [(gap.reason, gap.hosts, gap.whole, gap.news) for gap in digest.blind] == [
         ("connection refused", ("n1", "n2"), True, True)
     ]
     assert not digest.items
     assert digest.open[0].hosts == ("n1",), "nobody saw it gone"
     digest = fleet.run_sweep(make_unreadable_host("n1"), make_unreadable_host("n2"), make_unreadable_host("n3"))
-    assert [(part.hosts, part.news) for part in digest.blind] == [(("n3",), True), (("n1", "n2"), False)]
+    assert [(gap.hosts, gap.news) for gap in digest.blind] == [(("n3",), True), (("n1", "n2"), False)]
     assert fleet.run_sweep(make_unreadable_host("n1"), make_unreadable_host("n2"), make_unreadable_host("n3")).quiet
     digest = fleet.run_sweep(
         host_report("n1", make_finding("n1")), make_unreadable_host("n2"), make_unreadable_host("n3")
@@ -62,20 +66,20 @@ def test_changed_failure_text_is_not_an_update() -> None:
 
 def test_intermittently_reachable_host_is_reported_as_flapping() -> None:
     fleet = Fleet()
-    output = [
+    digests = [
         fleet.run_sweep(make_unreadable_host("n1") if number % 2 == 0 else host_report("n1")) for number in range(20)
     ]
-    assert [number for number, part in enumerate(output) if not part.quiet] == [0, 1, 2, 3]
-    assert list_updates(output[3]) == [("flapping", "host-unread", ("n1",))]
+    assert [number for number, digest in enumerate(digests) if not digest.quiet] == [0, 1, 2, 3]
+    assert list_updates(digests[3]) == [("flapping", "host-unread", ("n1",))]
 
 
 def test_check_unknown_twice_is_reported_but_its_recovery_is_not() -> None:
     fleet = Fleet()
-    lost = UndecidedFinding(id="backlog-capped", playbook="rp-filter", reason="tcp_ext: needs root")
-    assert fleet.run_sweep(host_report("n1", undecided=[lost])).quiet
-    (part,) = fleet.run_sweep(host_report("n1", undecided=[lost])).blind
-    assert (part.whole, part.news, part.reason) == (False, True, "tcp_ext: needs root")
-    assert fleet.run_sweep(host_report("n1", undecided=[lost])).quiet
+    undecided = UndecidedFinding(id="backlog-capped", playbook="rp-filter", reason="tcp_ext: needs root")
+    assert fleet.run_sweep(host_report("n1", undecided=[undecided])).quiet
+    (gap,) = fleet.run_sweep(host_report("n1", undecided=[undecided])).blind
+    assert (gap.whole, gap.news, gap.reason) == (False, True, "tcp_ext: needs root")
+    assert fleet.run_sweep(host_report("n1", undecided=[undecided])).quiet
     assert fleet.run_sweep(host_report("n1")).quiet
 
 
@@ -83,8 +87,8 @@ def test_check_unknown_twice_is_reported_but_its_recovery_is_not() -> None:
 
 
 def test_grid_shows_recent_sweeps_ending_with_the_current_one() -> None:
-    past = {"n1": [Status.OK] * 40}
-    digest = Fleet().run_sweep(host_report("n1", make_finding("n1")), host_report("n2"), statuses=past)
+    past_statuses = {"n1": [Status.OK] * 40}
+    digest = Fleet().run_sweep(host_report("n1", make_finding("n1")), host_report("n2"), statuses=past_statuses)
     assert digest.grid["n1"] == (*[Status.OK] * (HEAT_MAP_COLUMNS - 1), Status.WARNING)
     assert digest.grid["n2"] == (Status.OK,)
 

@@ -9,25 +9,30 @@ from bot.core.sweep.canary import MAX_CANARIES, add_canaries, faults_to_propose
 from bot.core.sweep.digest import AffectedHost, Digest, DigestItem, UpdateKind
 from bot.core.sweep.digest_text import describe_canaries
 
-AT = datetime(2030, 5, 13, tzinfo=UTC)
+NOW = datetime(2030, 5, 13, tzinfo=UTC)
 
 
-def make_digest(news: UpdateKind, hosts: int, *, places: int = 1) -> Digest:
-    found = tuple(
+def make_digest(update_kind: UpdateKind, host_count: int, *, places: int = 1) -> Digest:
+    affected_hosts = tuple(
         AffectedHost(
-            host=f"node-{host}", fingerprint=f"{host}-{place}", summary="", since=AT, severity=Severity.WARNING
+            host=f"node-{host}", fingerprint=f"{host}-{index}", summary="", since=NOW, severity=Severity.WARNING
         )
-        for host in range(hosts)
-        for place in range(places)
+        for host in range(host_count)
+        for index in range(places)
     )
     item = DigestItem(
-        news=news, id="rp-filter-strict", playbook="rp", title="", severity=Severity.WARNING, places=found
+        news=update_kind,
+        id="rp-filter-strict",
+        playbook="rp",
+        title="",
+        severity=Severity.WARNING,
+        places=affected_hosts,
     )
-    return Digest(sweep="fleet", due=AT, run="r1", begun=AT, seconds=1.0, hosts={}, items=(item,))
+    return Digest(sweep="fleet", due=NOW, run="r1", begun=NOW, seconds=1.0, hosts={}, items=(item,))
 
 
 def all_fault_keys(digest: Digest) -> set[tuple[str, str]]:
-    return {(place.host, place.fingerprint) for item in digest.items for place in item.places}
+    return {(affected.host, affected.fingerprint) for item in digest.items for affected in item.places}
 
 
 @pytest.mark.parametrize("news", [UpdateKind.NEW, UpdateKind.WORSE])
@@ -42,8 +47,8 @@ def test_fixes_are_proposed_only_for_the_first_few_hosts(news: UpdateKind) -> No
 
 def test_host_without_a_fix_is_not_a_canary() -> None:
     digest = make_digest(UpdateKind.NEW, 60)
-    curable = {place for place in all_fault_keys(digest) if place[0] not in ("node-0", "node-2")}
-    assert add_canaries(digest, curable).items[0].canaries == ("node-1", "node-3", "node-4")
+    fixable_keys = {key for key in all_fault_keys(digest) if key[0] not in ("node-0", "node-2")}
+    assert add_canaries(digest, fixable_keys).items[0].canaries == ("node-1", "node-3", "node-4")
 
 
 @pytest.mark.parametrize(

@@ -13,8 +13,8 @@ from bot.core.sweep.channel_state import (
 )
 from tests.core.sweep.channel import (
     CHECKED_SCOPE,
+    CRITICAL,
     SWEEP,
-    C,
     Fleet,
     host_report,
     list_updates,
@@ -28,8 +28,8 @@ def test_fault_already_posted_by_another_sweep_or_diagnosis_is_not_repeated() ->
     fleet = Fleet()
     fleet.run_sweep(host_report("n1", make_finding("n1")), sweep=replace(SWEEP, name="nightly"))
     assert fleet.run_sweep(host_report("n1", make_finding("n1"))).quiet
-    elsewhere = replace(SWEEP, channel="C2")
-    assert list_updates(fleet.run_sweep(host_report("n1", make_finding("n1")), sweep=elsewhere)) == [
+    other_channel_sweep = replace(SWEEP, channel="C2")
+    assert list_updates(fleet.run_sweep(host_report("n1", make_finding("n1")), sweep=other_channel_sweep)) == [
         ("new", "rp-filter-drops", ("n1",))
     ]
 
@@ -39,7 +39,7 @@ def test_fault_already_posted_by_another_sweep_or_diagnosis_is_not_repeated() ->
     )
     fleet.faults = mark_answered(fleet.faults, "C1", START)
     assert fleet.run_sweep(host_report("n1", make_finding("n1"))).quiet
-    assert list_updates(fleet.run_sweep(host_report("n1", make_finding("n1", severity=C)))) == [
+    assert list_updates(fleet.run_sweep(host_report("n1", make_finding("n1", severity=CRITICAL)))) == [
         ("worse", "rp-filter-drops", ("n1",))
     ]
 
@@ -55,16 +55,18 @@ def test_unconfirmed_fault_shown_in_a_diagnosis_is_not_posted_again() -> None:
 
 def test_delayed_digest_omits_updates_posted_in_the_meantime() -> None:
     fleet = Fleet()
-    late = fleet.run_sweep(
+    delayed_digest = fleet.run_sweep(
         host_report("n1", make_finding("n1")), make_unreadable_host("n2"), host_report("n3"), delivered=False
     )
-    later = fleet.run_sweep(
+    next_digest = fleet.run_sweep(
         host_report("n1", make_finding("n1")), host_report("n2"), host_report("n3", make_finding("n3"))
     )
-    assert list_updates(later) == [("new", "rp-filter-drops", ("n1", "n3"))]
-    now = reduce_digest(late, remaining_notifications(fleet.faults, late.heard, "C1"))
-    assert (now.items, now.blind[0].news, now.quiet) == ((), True, False), "only of n2 it has not heard"
-    fleet.deliver(now)
+    assert list_updates(next_digest) == [("new", "rp-filter-drops", ("n1", "n3"))]
+    reduced_digest = reduce_digest(delayed_digest, remaining_notifications(fleet.faults, delayed_digest.heard, "C1"))
+    assert (reduced_digest.items, reduced_digest.blind[0].news, reduced_digest.quiet) == ((), True, False), (
+        "only of n2 it has not heard"
+    )
+    fleet.deliver(reduced_digest)
     assert fleet.run_sweep(
         host_report("n1", make_finding("n1")), host_report("n2"), host_report("n3", make_finding("n3"))
     ).sighted
@@ -79,24 +81,28 @@ def test_digest_is_unchanged_when_resumed_after_a_crash() -> None:
 def test_only_one_of_two_concurrent_digests_can_post_an_update() -> None:
     fleet = Fleet()
     first = fleet.run_sweep(host_report("n1", make_finding("n1")), make_unreadable_host("n2"), delivered=False)
-    twin = [part.model_copy(update={"told": part.told.model_copy(update={"by": "r2"})}) for part in first.heard]
-    assert remaining_notifications(fleet.faults, twin, "C1") == tuple(twin)
+    concurrent_updates = [
+        update.model_copy(update={"told": update.told.model_copy(update={"by": "r2"})}) for update in first.heard
+    ]
+    assert remaining_notifications(fleet.faults, concurrent_updates, "C1") == tuple(concurrent_updates)
     fleet.deliver(first)
-    assert remaining_notifications(fleet.faults, twin, "C1") == ()
+    assert remaining_notifications(fleet.faults, concurrent_updates, "C1") == ()
     assert remaining_notifications(fleet.faults, first.heard, "C1") == first.heard, "the same again"
 
 
 def test_failed_post_reverts_notifications_unless_superseded() -> None:
     fleet = Fleet()
     fleet.run_sweep(host_report("n1", make_finding("n1")), host_report("n2"))
-    before = fleet.faults
+    previous_faults = fleet.faults
     digest = fleet.run_sweep(host_report("n1"), host_report("n2", make_finding("n2")))
     assert {fault.host for fault in undo_notified(fleet.faults, digest.heard, "C1")} == {"n1", "n2"}
-    back = {fault.host: fault.told for fault in undo_notified(fleet.faults, digest.heard, "C1")}
-    assert back == {"n1": before[0].told, "n2": {}}
-    other = [part.model_copy(update={"told": part.told.model_copy(update={"by": "r2"})}) for part in digest.heard[:1]]
-    others = mark_notified(fleet.faults, other, "C1")
-    assert undo_notified(others, digest.heard, "C1") == ()
+    notified_by_host = {fault.host: fault.told for fault in undo_notified(fleet.faults, digest.heard, "C1")}
+    assert notified_by_host == {"n1": previous_faults[0].told, "n2": {}}
+    newer_updates = [
+        update.model_copy(update={"told": update.told.model_copy(update={"by": "r2"})}) for update in digest.heard[:1]
+    ]
+    updated_faults = mark_notified(fleet.faults, newer_updates, "C1")
+    assert undo_notified(updated_faults, digest.heard, "C1") == ()
 
 
 def test_backward_clock_jump_causes_no_duplicate_notification() -> None:

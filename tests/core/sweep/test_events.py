@@ -13,9 +13,9 @@ from bot.core.status.finding import FindingState, HostState, finding_status, hos
 from bot.core.sweep.channel_state import mark_answered
 from tests.core.sweep.channel import (
     CHECKED_SCOPE,
-    QUARTER,
+    CRITICAL,
+    QUARTER_HOUR,
     SILENCE,
-    C,
     Fleet,
     default_fleet,
     host_report,
@@ -24,9 +24,9 @@ from tests.core.sweep.channel import (
     make_finding,
 )
 
-HAPPENED = [("event", "listen-drops", ("n1",))]
-STATE = make_finding("n1", "listen-drops")
-DAY = 96
+EVENT_UPDATES = [("event", "listen-drops", ("n1",))]
+ONGOING_FINDING = make_finding("n1", "listen-drops")
+SWEEPS_PER_DAY = 96
 
 
 def run_clean_sweeps(fleet: Fleet, sweeps: int, **context: Any) -> None:
@@ -39,10 +39,10 @@ def run_sweeps_with_event(fleet: Fleet, times: int = 1, **context: Any) -> None:
         fleet.run_sweep(host_report("n1", fleet.since_last_sweep("n1")), **context)
 
 
-def diagnose_manually(fleet: Fleet, found: Finding, channel: str = "") -> None:
+def diagnose_manually(fleet: Fleet, event: Finding, channel: str = "") -> None:
     """Someone runs a diagnosis five minutes after the last sweep."""
     at = fleet.now + timedelta(minutes=5)
-    observation = observe_faults(host_report("n1", found), CHECKED_SCOPE, fleet.faults)
+    observation = observe_faults(host_report("n1", event), CHECKED_SCOPE, fleet.faults)
     fleet.faults = update_faults(fleet.faults, [observation], at, fleet.sweep.tuning)
     if channel:
         fleet.faults = mark_answered(fleet.faults, channel, at)
@@ -50,11 +50,11 @@ def diagnose_manually(fleet: Fleet, found: Finding, channel: str = "") -> None:
 
 def test_an_event_is_posted_at_once_and_gets_no_resolution_and_no_reminder() -> None:
     fleet = default_fleet()
-    found = fleet.since_last_sweep("n1")
-    digest = fleet.run_sweep(host_report("n1", found))
-    assert (list_updates(digest), digest.items[0].places[0].period, digest.open) == (HAPPENED, found.period, ())
+    event = fleet.since_last_sweep("n1")
+    digest = fleet.run_sweep(host_report("n1", event))
+    assert (list_updates(digest), digest.items[0].places[0].period, digest.open) == (EVENT_UPDATES, event.period, ())
     assert finding_status(fleet.faults[0], ()).state is FindingState.RESOLVED
-    run_clean_sweeps(fleet, 2 * DAY)
+    run_clean_sweeps(fleet, 2 * SWEEPS_PER_DAY)
     assert fleet.kinds() == ["event"]
     run_sweeps_with_event(fleet)
     assert fleet.kinds() == ["event", "event"]
@@ -68,10 +68,10 @@ def test_info_level_total_opens_no_fault() -> None:
 
 def test_a_log_message_that_several_sweeps_find_is_posted_once() -> None:
     fleet = default_fleet()
-    logged = fleet.now + timedelta(minutes=14)
+    logged_at = fleet.now + timedelta(minutes=14)
     for seconds in (0, 12, -9, 3):
-        dated = logged + timedelta(seconds=seconds)
-        digest = fleet.run_sweep(host_report("n1", make_event("n1", dated, dated, count=1)))
+        event_time = logged_at + timedelta(seconds=seconds)
+        digest = fleet.run_sweep(host_report("n1", make_event("n1", event_time, event_time, count=1)))
     assert (fleet.kinds(), digest.open) == (["event"], ())
 
 
@@ -81,26 +81,26 @@ def test_overlapping_event_is_posted_only_if_it_adds_to_the_count(count: int, ki
     yesterday = fleet.now - timedelta(hours=12)
     run_sweeps_with_event(fleet)
     run_clean_sweeps(fleet, 40)
-    fleet.run_sweep(host_report("n1", make_event("n1", yesterday, fleet.now + QUARTER, count=count)))
+    fleet.run_sweep(host_report("n1", make_event("n1", yesterday, fleet.now + QUARTER_HOUR, count=count)))
     assert fleet.kinds() == kinds
 
 
-@pytest.mark.parametrize(("channel", "expected"), [("", HAPPENED), ("C2", HAPPENED), ("C1", [])])
+@pytest.mark.parametrize(("channel", "expected"), [("", EVENT_UPDATES), ("C2", EVENT_UPDATES), ("C1", [])])
 @pytest.mark.parametrize("sweep_sees_it", [True, False])
 def test_an_event_that_someone_saw_first_is_posted_unless_the_channel_saw_it(
     channel: str, expected: list[object], sweep_sees_it: bool
 ) -> None:
     fleet = default_fleet()
     diagnose_manually(fleet, make_event("n1", fleet.now, fleet.now + timedelta(minutes=4)), channel)
-    found = [fleet.since_last_sweep("n1")] if sweep_sees_it else []
-    assert list_updates(fleet.run_sweep(host_report("n1", *found))) == expected
+    events = [fleet.since_last_sweep("n1")] if sweep_sees_it else []
+    assert list_updates(fleet.run_sweep(host_report("n1", *events))) == expected
     assert fleet.run_sweep(host_report("n1")).quiet
 
 
 def test_each_channel_gets_an_event() -> None:
     fleet = default_fleet()
     run_sweeps_with_event(fleet)
-    assert list_updates(fleet.run_sweep(host_report("n1"), sweep=replace(fleet.sweep, channel="C2"))) == HAPPENED
+    assert list_updates(fleet.run_sweep(host_report("n1"), sweep=replace(fleet.sweep, channel="C2"))) == EVENT_UPDATES
 
 
 @pytest.mark.parametrize(
@@ -119,12 +119,12 @@ def test_a_delayed_event_is_posted_afterwards_as_it_was(context: dict[str, Any])
 
 def test_a_critical_event_does_not_wait() -> None:
     fleet = default_fleet()
-    found = fleet.since_last_sweep("n1", severity=C)
+    event = fleet.since_last_sweep("n1", severity=CRITICAL)
     assert (
         list_updates(
-            fleet.run_sweep(host_report("n1", found), quiet_reason="night", rate_cap_reason="20 messages per hour")
+            fleet.run_sweep(host_report("n1", event), quiet_reason="night", rate_cap_reason="20 messages per hour")
         )
-        == HAPPENED
+        == EVENT_UPDATES
     )
 
 
@@ -143,7 +143,7 @@ def test_recurring_event_is_one_open_problem_until_it_stops() -> None:
     assert fleet.kinds() == ["event"]
     (problem,) = fleet.digests[-1].open
     assert problem.places[0].times == 10
-    run_clean_sweeps(fleet, DAY)
+    run_clean_sweeps(fleet, SWEEPS_PER_DAY)
     assert fleet.kinds() == ["event", "resolved"]
 
 
@@ -161,7 +161,7 @@ def test_an_outage_after_events_is_posted(times: int) -> None:
     fleet = default_fleet()
     run_sweeps_with_event(fleet, times)
     for _ in range(4):
-        fleet.run_sweep(host_report("n1", STATE))
+        fleet.run_sweep(host_report("n1", ONGOING_FINDING))
     assert fleet.kinds() == ["event", "new"]
 
 
@@ -169,9 +169,9 @@ def test_counters_left_by_a_reported_outage_are_not_a_new_event() -> None:
     fleet = default_fleet()
     started = fleet.now
     for _ in range(2):
-        fleet.run_sweep(host_report("n1", STATE))
+        fleet.run_sweep(host_report("n1", ONGOING_FINDING))
     run_sweeps_with_event(fleet)
-    fleet.run_sweep(host_report("n1", make_event("n1", started, fleet.now + QUARTER, count=90_000)))
+    fleet.run_sweep(host_report("n1", make_event("n1", started, fleet.now + QUARTER_HOUR, count=90_000)))
     assert fleet.kinds() == ["new", "resolved"]
 
 
@@ -179,7 +179,7 @@ def test_counters_left_by_a_reported_outage_are_not_a_new_event() -> None:
 def test_an_outage_that_was_never_posted_is_posted_as_an_event(sightings: int) -> None:
     fleet = default_fleet()
     for _ in range(sightings):
-        fleet.run_sweep(host_report("n1", STATE), quiet_reason="night")
+        fleet.run_sweep(host_report("n1", ONGOING_FINDING), quiet_reason="night")
     run_sweeps_with_event(fleet)
     assert fleet.kinds() == ["event"]
 
@@ -189,8 +189,8 @@ def test_an_event_is_not_hidden_by_a_cause_that_is_only_info() -> None:
     cause = make_finding("n1", "backlog-capped", Severity.INFO)
     for _ in range(3):
         fleet.run_sweep(host_report("n1", cause))
-    found = fleet.since_last_sweep("n1", explained_by=cause.fingerprint)
-    assert list_updates(fleet.run_sweep(host_report("n1", cause, found))) == HAPPENED
+    event = fleet.since_last_sweep("n1", explained_by=cause.fingerprint)
+    assert list_updates(fleet.run_sweep(host_report("n1", cause, event))) == EVENT_UPDATES
 
 
 @pytest.mark.parametrize("context", [{}, {"quiet_reason": "night"}])
@@ -212,4 +212,4 @@ def test_a_host_is_listed_with_its_event_until_the_next_visit() -> None:
     assert host_status(HostState(Status.WARNING, fleet.now), findings) == HostState(
         Status.WARNING, fleet.now, "dropped 600"
     )
-    assert host_status(HostState(Status.OK, fleet.now + QUARTER), findings).status is Status.OK
+    assert host_status(HostState(Status.OK, fleet.now + QUARTER_HOUR), findings).status is Status.OK

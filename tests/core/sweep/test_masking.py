@@ -9,8 +9,8 @@ import pytest
 from bot.core.report.report import Finding, Severity
 from bot.core.sweep.digest import Digest
 from tests.core.sweep.channel import (
+    CRITICAL,
     SILENCE,
-    C,
     Fleet,
     default_fleet,
     host_report,
@@ -19,10 +19,12 @@ from tests.core.sweep.channel import (
     make_flow_finding,
 )
 
-RULE = make_finding("n1", harm="outgoing packets are being dropped")
-NOTIFIER = make_flow_finding("n1", "203.0.113.80", "curl", explained_by=RULE.fingerprint)
-ORDERS = make_flow_finding("n1", "10.30.0.55", explained_by=RULE.fingerprint)
-COUNTER = make_finding("n1", "listen-drops", harm="SYNs are being dropped", explained_by=RULE.fingerprint)
+RULE_FINDING = make_finding("n1", harm="outgoing packets are being dropped")
+NOTIFIER_FLOW = make_flow_finding("n1", "203.0.113.80", "curl", explained_by=RULE_FINDING.fingerprint)
+ORDERS_FLOW = make_flow_finding("n1", "10.30.0.55", explained_by=RULE_FINDING.fingerprint)
+COUNTER_FINDING = make_finding(
+    "n1", "listen-drops", harm="SYNs are being dropped", explained_by=RULE_FINDING.fingerprint
+)
 SILENCED = {"silences": [replace(SILENCE, until=SILENCE.until + timedelta(days=1))]}
 
 
@@ -33,54 +35,58 @@ def sweep_twice(fleet: Fleet, *findings: Finding, **context: Any) -> Digest:
 
 
 def summaries(digest: Digest) -> list[tuple[str, str]]:
-    return [(item.news.value, place.summary) for item in digest.items for place in item.places if not item.folded]
+    return [(item.news.value, affected.summary) for item in digest.items for affected in item.places if not item.folded]
 
 
-@pytest.mark.parametrize("symptom", [ORDERS, COUNTER], ids=["destination", "counter"])
+@pytest.mark.parametrize("symptom", [ORDERS_FLOW, COUNTER_FINDING], ids=["destination", "counter"])
 @pytest.mark.parametrize("context", [{}, SILENCED], ids=["open", "silenced"])
 def test_a_new_symptom_of_a_known_cause_is_posted_once(symptom: Finding, context: dict[str, Any]) -> None:
     fleet = default_fleet()
-    sweep_twice(fleet, RULE, NOTIFIER)
-    assert sweep_twice(fleet, RULE, NOTIFIER, **context).quiet
-    assert summaries(sweep_twice(fleet, RULE, NOTIFIER, symptom, **context)) == [("new", symptom.summary)]
-    assert sweep_twice(fleet, RULE, NOTIFIER, symptom, **context).quiet
+    sweep_twice(fleet, RULE_FINDING, NOTIFIER_FLOW)
+    assert sweep_twice(fleet, RULE_FINDING, NOTIFIER_FLOW, **context).quiet
+    assert summaries(sweep_twice(fleet, RULE_FINDING, NOTIFIER_FLOW, symptom, **context)) == [("new", symptom.summary)]
+    assert sweep_twice(fleet, RULE_FINDING, NOTIFIER_FLOW, symptom, **context).quiet
 
 
 def test_a_new_destination_of_a_flapping_cause_is_posted() -> None:
     fleet = Fleet()
-    for findings in [(RULE,), ()] * 3:
+    for findings in [(RULE_FINDING,), ()] * 3:
         fleet.run_sweep(host_report("n1", *findings))
     assert fleet.kinds()[-1] == "flapping"
-    assert summaries(fleet.run_sweep(host_report("n1", RULE, ORDERS))) == [("new", ORDERS.summary)]
+    assert summaries(fleet.run_sweep(host_report("n1", RULE_FINDING, ORDERS_FLOW))) == [("new", ORDERS_FLOW.summary)]
 
 
 def test_a_cause_that_is_silenced_in_advance_covers_its_counters_but_not_a_destination() -> None:
     fleet = default_fleet()
-    assert summaries(sweep_twice(fleet, RULE, COUNTER, ORDERS, **SILENCED)) == [("new", ORDERS.summary)]
-    assert [cause.harm for cause in sweep_twice(fleet, RULE, COUNTER, ORDERS, **SILENCED).open] == [ORDERS.harm]
+    assert summaries(sweep_twice(fleet, RULE_FINDING, COUNTER_FINDING, ORDERS_FLOW, **SILENCED)) == [
+        ("new", ORDERS_FLOW.summary)
+    ]
+    assert [
+        cause.harm for cause in sweep_twice(fleet, RULE_FINDING, COUNTER_FINDING, ORDERS_FLOW, **SILENCED).open
+    ] == [ORDERS_FLOW.harm]
 
 
 def test_symptoms_that_come_with_their_cause_are_listed_under_it_and_end_with_it() -> None:
     fleet = default_fleet()
-    digest = sweep_twice(fleet, RULE, ORDERS, COUNTER)
-    assert summaries(digest) == [("new", RULE.summary)]
-    assert [symptom.harm for symptom in digest.items[0].symptoms] == [ORDERS.harm, COUNTER.harm]
-    (still_open,) = sweep_twice(fleet, RULE, ORDERS, COUNTER).open
+    digest = sweep_twice(fleet, RULE_FINDING, ORDERS_FLOW, COUNTER_FINDING)
+    assert summaries(digest) == [("new", RULE_FINDING.summary)]
+    assert [symptom.harm for symptom in digest.items[0].symptoms] == [ORDERS_FLOW.harm, COUNTER_FINDING.harm]
+    (still_open,) = sweep_twice(fleet, RULE_FINDING, ORDERS_FLOW, COUNTER_FINDING).open
     assert len(still_open.symptoms) == 2
-    assert list_updates(fleet.run_sweep(host_report("n1"))) == [("resolved", RULE.id, ("n1",))]
+    assert list_updates(fleet.run_sweep(host_report("n1"))) == [("resolved", RULE_FINDING.id, ("n1",))]
 
 
 def test_a_destination_recovers_and_fails_again_while_its_cause_stays() -> None:
     fleet = default_fleet()
-    sweep_twice(fleet, RULE, ORDERS)
-    assert summaries(fleet.run_sweep(host_report("n1", RULE))) == [("resolved", ORDERS.summary)]
-    assert summaries(sweep_twice(fleet, RULE, ORDERS)) == [("reopened", ORDERS.summary)]
+    sweep_twice(fleet, RULE_FINDING, ORDERS_FLOW)
+    assert summaries(fleet.run_sweep(host_report("n1", RULE_FINDING))) == [("resolved", ORDERS_FLOW.summary)]
+    assert summaries(sweep_twice(fleet, RULE_FINDING, ORDERS_FLOW)) == [("reopened", ORDERS_FLOW.summary)]
 
 
 def test_a_counter_that_comes_and_goes_under_its_cause_is_posted_only_the_first_time() -> None:
     fleet = default_fleet()
-    sweep_twice(fleet, RULE)
-    for findings in [(RULE, COUNTER), (RULE, COUNTER), (RULE,)] * 4:
+    sweep_twice(fleet, RULE_FINDING)
+    for findings in [(RULE_FINDING, COUNTER_FINDING), (RULE_FINDING, COUNTER_FINDING), (RULE_FINDING,)] * 4:
         fleet.run_sweep(host_report("n1", *findings))
     assert fleet.kinds() == ["new", "new"]
 
@@ -92,7 +98,7 @@ def test_a_new_process_for_a_known_destination_is_posted_once() -> None:
         "the process was only not known before"
     )
     assert sweep_twice(fleet, make_flow_finding("n1", "10.30.0.55", "agent-2")).quiet
-    assert summaries(sweep_twice(fleet, make_flow_finding("n1", "10.30.0.55"))) == [("new", ORDERS.summary)]
+    assert summaries(sweep_twice(fleet, make_flow_finding("n1", "10.30.0.55"))) == [("new", ORDERS_FLOW.summary)]
     for process in ("agent-1", "orders", "", "orders"):
         assert sweep_twice(fleet, make_flow_finding("n1", "10.30.0.55", process)).quiet
 
@@ -111,9 +117,9 @@ def test_a_problem_that_changes_its_fingerprint_is_neither_resolved_nor_new(
 ) -> None:
     fleet = default_fleet()
     sweep_twice(fleet, make_flow_finding("n1", "10.30.0.55", **before))
-    moved = make_flow_finding("n1", "10.30.0.55", **after)
-    assert len(sweep_twice(fleet, moved).open) == 1
-    sweep_twice(fleet, moved)
+    changed_finding = make_flow_finding("n1", "10.30.0.55", **after)
+    assert len(sweep_twice(fleet, changed_finding).open) == 1
+    sweep_twice(fleet, changed_finding)
     fleet.run_sweep(host_report("n1"))
     assert fleet.kinds() == ["new", "resolved"]
 
@@ -127,7 +133,7 @@ def test_another_internal_client_is_new() -> None:
     assert list_updates(sweep_twice(fleet, first, second)) == [("new", second.id, ("n1",))]
 
 
-@pytest.mark.parametrize(("severity", "kinds"), [(Severity.WARNING, ["new"]), (C, ["new", "worse"])])
+@pytest.mark.parametrize(("severity", "kinds"), [(Severity.WARNING, ["new"]), (CRITICAL, ["new", "worse"])])
 def test_second_finding_for_a_destination_is_posted_only_if_more_severe(severity: Severity, kinds: list[str]) -> None:
     fleet = default_fleet()
     failing = make_flow_finding("n1", "10.40.0.21")

@@ -26,17 +26,19 @@ NOON = datetime(2030, 5, 13, 12, 0, tzinfo=UTC)
 MINUTE = timedelta(minutes=1)
 SWEEP = Sweep("fleet", IntervalSchedule(900), "all", catch_up=1200)
 PAUSE = Pause("fleet", "alice", "the switch is exchanged", NOON + timedelta(hours=2))
-BUSY = SweepRun("fleet", NOON - 15 * MINUTE, RunPhase.RUNNING, beat=NOON, begun=NOON - 15 * MINUTE)
+ACTIVE_RUN = SweepRun("fleet", NOON - 15 * MINUTE, RunPhase.RUNNING, beat=NOON, begun=NOON - 15 * MINUTE)
 
 
 def at(minutes: float) -> datetime:
     return NOON + minutes * MINUTE
 
 
-def outcomes_by_time(found: NextStep) -> dict[str, str]:
+def outcomes_by_time(next_step: NextStep) -> dict[str, str]:
     """The outcome of each run, by its due time such as `12:00`."""
-    outcomes = {f"{sweep_run.due:%H:%M}": f"{sweep_run.phase}: {sweep_run.why}" for sweep_run in found.unstarted_runs}
-    return outcomes | ({f"{found.due:%H:%M}": "run"} if found.due else {})
+    outcomes = {
+        f"{sweep_run.due:%H:%M}": f"{sweep_run.phase}: {sweep_run.why}" for sweep_run in next_step.unstarted_runs
+    }
+    return outcomes | ({f"{next_step.due:%H:%M}": "run"} if next_step.due else {})
 
 
 CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
@@ -65,17 +67,17 @@ CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
         SWEEP,
         0,
         15,
-        {"active_run": BUSY},
+        {"active_run": ACTIVE_RUN},
         {"12:15": f"skipped: the run of 11:45 UTC {phrases.RUN_OVERLAPS}"},
         15,
     ),
-    ("busy, and it waits", replace(SWEEP, overlap=Overlap.WAIT), 0, 15, {"active_run": BUSY}, {}, 0),
+    ("busy, and it waits", replace(SWEEP, overlap=Overlap.WAIT), 0, 15, {"active_run": ACTIVE_RUN}, {}, 0),
     (
         "busy for long, and the newest waits",
         replace(SWEEP, overlap=Overlap.WAIT),
         0,
         31,
-        {"active_run": BUSY},
+        {"active_run": ACTIVE_RUN},
         {"12:15": f"skipped: the run of 11:45 UTC {phrases.RUN_OVERLAPS}"},
         15,
     ),
@@ -84,7 +86,7 @@ CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
         SWEEP,
         0,
         15,
-        {"active_run": replace(BUSY, due=at(13.7))},
+        {"active_run": replace(ACTIVE_RUN, due=at(13.7))},
         {},
         0,
     ),
@@ -98,57 +100,59 @@ CASES: list[tuple[str, Sweep, float, float, dict, dict[str, str], float]] = [
 def test_next_step_decides_the_outcome_of_each_due_time(
     sweep: Sweep, mark: float, now: float, *, more: dict, wanted: dict[str, str], after: float
 ) -> None:
-    found = decide_next_step(sweep, at(now), at(mark), missed_reason="down", **more)
-    assert outcomes_by_time(found) == wanted
-    assert found.watermark == at(after)
+    next_step = decide_next_step(sweep, at(now), at(mark), missed_reason="down", **more)
+    assert outcomes_by_time(next_step) == wanted
+    assert next_step.watermark == at(after)
 
 
 def test_long_downtime_records_missed_runs_in_batches_and_runs_the_latest() -> None:
-    mark = NOON
+    watermark = NOON
     now = NOON + timedelta(days=30)
-    notes = list[SweepRun]()
+    unstarted_runs = list[SweepRun]()
     started = list[datetime]()
-    while (found := decide_next_step(SWEEP, now, mark)).watermark != mark:
-        assert len(found.unstarted_runs) <= MAX_DUE_TIMES
-        notes += found.unstarted_runs
-        if found.due:
-            started.append(found.due)
-        mark = found.watermark
-    assert [sweep_run.due for sweep_run in notes] + started == list(due_times_between(SWEEP, NOON, now, 10_000))
+    while (next_step := decide_next_step(SWEEP, now, watermark)).watermark != watermark:
+        assert len(next_step.unstarted_runs) <= MAX_DUE_TIMES
+        unstarted_runs += next_step.unstarted_runs
+        if next_step.due:
+            started.append(next_step.due)
+        watermark = next_step.watermark
+    assert [sweep_run.due for sweep_run in unstarted_runs] + started == list(
+        due_times_between(SWEEP, NOON, now, 10_000)
+    )
     assert len(started) == 1
 
 
-GONE = SweepRun("fleet", NOON, RunPhase.RUNNING, attempt=2, beat=at(-5))
+ABANDONED_RUN = SweepRun("fleet", NOON, RunPhase.RUNNING, attempt=2, beat=at(-5))
 
 
 @pytest.mark.parametrize(
     ("sweep", "sweep_run", "minutes", "expected"),
     [
-        (SWEEP, GONE, 5, ""),
-        (None, GONE, 5, phrases.SWEEP_REMOVED),
-        (replace(SWEEP, enabled=False), GONE, 5, "disabled"),
-        (SWEEP, replace(GONE, attempt=MAX_ATTEMPTS), 5, ""),
-        (SWEEP, replace(GONE, attempt=MAX_ATTEMPTS + 1), 5, "each of 3 attempts"),
-        (SWEEP, GONE, 600, "too old"),
-        (SWEEP, replace(GONE, phase=RunPhase.EVALUATED, attempt=9), 6000, ""),
-        (None, replace(GONE, phase=RunPhase.EVALUATED), 5, phrases.SWEEP_REMOVED),
+        (SWEEP, ABANDONED_RUN, 5, ""),
+        (None, ABANDONED_RUN, 5, phrases.SWEEP_REMOVED),
+        (replace(SWEEP, enabled=False), ABANDONED_RUN, 5, "disabled"),
+        (SWEEP, replace(ABANDONED_RUN, attempt=MAX_ATTEMPTS), 5, ""),
+        (SWEEP, replace(ABANDONED_RUN, attempt=MAX_ATTEMPTS + 1), 5, "each of 3 attempts"),
+        (SWEEP, ABANDONED_RUN, 600, "too old"),
+        (SWEEP, replace(ABANDONED_RUN, phase=RunPhase.EVALUATED, attempt=9), 6000, ""),
+        (None, replace(ABANDONED_RUN, phase=RunPhase.EVALUATED), 5, phrases.SWEEP_REMOVED),
     ],
 )
 def test_abandoned_run_is_resumed_unless_there_is_a_reason_to_give_up(
     sweep: Sweep | None, sweep_run: SweepRun, minutes: float, expected: str
 ) -> None:
-    found = reason_to_give_up(sweep, sweep_run, at(minutes))
-    assert expected in found
-    assert bool(found) == bool(expected)
+    reason = reason_to_give_up(sweep, sweep_run, at(minutes))
+    assert expected in reason
+    assert bool(reason) == bool(expected)
 
 
 def test_run_is_active_while_its_heartbeat_is_recent() -> None:
     sweep_runs = [
-        replace(BUSY, beat=NOON - timedelta(seconds=LEASE_SECONDS + 1)),
-        replace(BUSY, phase=RunPhase.EVALUATED),
-        BUSY,
+        replace(ACTIVE_RUN, beat=NOON - timedelta(seconds=LEASE_SECONDS + 1)),
+        replace(ACTIVE_RUN, phase=RunPhase.EVALUATED),
+        ACTIVE_RUN,
     ]
-    assert find_active_run(sweep_runs, NOON) is BUSY
+    assert find_active_run(sweep_runs, NOON) is ACTIVE_RUN
     assert find_active_run(sweep_runs, NOON + timedelta(seconds=LEASE_SECONDS + 1)) is None
     assert find_active_run(sweep_runs, NOON - timedelta(hours=2)) is None, "that beat is of a clock that ran ahead"
 
@@ -173,32 +177,32 @@ class SimulatedBot:
 
     def wake(self, crash: int = 9) -> None:
         while True:
-            known = [sweep_run for sweep_run in self.rows.values() if sweep_run.due > self.mark]
-            busy = self.mine or find_active_run(self.rows.values(), self.now)
-            found = decide_next_step(self.sweep, self.now, self.mark, known, active_run=busy)
+            stored_runs = [sweep_run for sweep_run in self.rows.values() if sweep_run.due > self.mark]
+            active_run = self.mine or find_active_run(self.rows.values(), self.now)
+            next_step = decide_next_step(self.sweep, self.now, self.mark, stored_runs, active_run=active_run)
             for step in (self._notes, self._claim, self._move)[:crash]:
-                step(found)
+                step(next_step)
             if crash < 3:
                 self.mine = None  # the process died
-            if crash < 3 or not found.has_more:
+            if crash < 3 or not next_step.has_more:
                 return
 
-    def _notes(self, found: NextStep) -> None:
-        for sweep_run in found.unstarted_runs:
+    def _notes(self, next_step: NextStep) -> None:
+        for sweep_run in next_step.unstarted_runs:
             self.rows.setdefault(sweep_run.due, sweep_run)
 
-    def _claim(self, found: NextStep) -> None:
-        if found.due is None:
+    def _claim(self, next_step: NextStep) -> None:
+        if next_step.due is None:
             return
         assert self.mine is None, "one at a time"
-        stored = self.rows.get(found.due)
+        stored = self.rows.get(next_step.due)
         if stored is None or stored.phase is RunPhase.MISSED:
-            self.started.append(found.due)
-            self.mine = SweepRun("fleet", found.due, RunPhase.RUNNING, beat=self.now, begun=self.now)
-            self.rows[found.due] = self.mine
+            self.started.append(next_step.due)
+            self.mine = SweepRun("fleet", next_step.due, RunPhase.RUNNING, beat=self.now, begun=self.now)
+            self.rows[next_step.due] = self.mine
 
-    def _move(self, found: NextStep) -> None:
-        self.mark = found.watermark
+    def _move(self, next_step: NextStep) -> None:
+        self.mark = next_step.watermark
 
     def finish(self) -> None:
         if self.mine is not None:
@@ -213,8 +217,8 @@ class SimulatedBot:
         self.mine = None
 
     def lost(self) -> list[datetime]:
-        dues = due_times_between(self.sweep, self.first, self.mark, 100_000)
-        return [due for due in dues if due not in self.rows]
+        due_times = due_times_between(self.sweep, self.first, self.mark, 100_000)
+        return [due for due in due_times if due not in self.rows]
 
 
 STEPS = st.lists(
@@ -245,59 +249,63 @@ SWEEPS = st.builds(
     st.sampled_from([0, 900, 3600, 100_000]),
     st.sampled_from(Overlap),
 )
-NIGHTS = [datetime(2030, 3, 30, 20, tzinfo=UTC), datetime(2030, 10, 26, 20, tzinfo=UTC), NOON]
+START_TIMES = [datetime(2030, 3, 30, 20, tzinfo=UTC), datetime(2030, 10, 26, 20, tzinfo=UTC), NOON]
 
 
-def play_steps(machine: SimulatedBot, steps: list[tuple[str, int]]) -> Iterator[str]:
+def play_steps(simulated_bot: SimulatedBot, steps: list[tuple[str, int]]) -> Iterator[str]:
     """Execute the steps. The bot checks its sweep after each of them."""
-    for what, much in steps:
-        crash = much if what == "crash" else 9
-        if what == "away":
-            machine.restart()
-        if what == "finish":
-            machine.finish()
-        if what in ("wait", "away", "forward"):
-            machine.now += timedelta(seconds=much)
-        if what == "back":
-            machine.now -= timedelta(seconds=much)
-        if what != "away":
-            machine.beat()
-        machine.wake(crash)
-        yield what
+    for step_kind, amount in steps:
+        crash = amount if step_kind == "crash" else 9
+        if step_kind == "away":
+            simulated_bot.restart()
+        if step_kind == "finish":
+            simulated_bot.finish()
+        if step_kind in ("wait", "away", "forward"):
+            simulated_bot.now += timedelta(seconds=amount)
+        if step_kind == "back":
+            simulated_bot.now -= timedelta(seconds=amount)
+        if step_kind != "away":
+            simulated_bot.beat()
+        simulated_bot.wake(crash)
+        yield step_kind
 
 
 @settings(max_examples=300)
-@given(SWEEPS, st.sampled_from(NIGHTS), STEPS)
+@given(SWEEPS, st.sampled_from(START_TIMES), STEPS)
 def test_crashes_and_clock_jumps_neither_lose_nor_duplicate_runs(
     sweep: Sweep, begin: datetime, steps: list[tuple[str, int]]
 ) -> None:
-    machine = SimulatedBot(sweep, begin)
-    for what in play_steps(machine, steps):
-        assert machine.lost() == [], what
-        assert len(machine.started) == len(set(machine.started)), what
+    simulated_bot = SimulatedBot(sweep, begin)
+    for step_kind in play_steps(simulated_bot, steps):
+        assert simulated_bot.lost() == [], step_kind
+        assert len(simulated_bot.started) == len(set(simulated_bot.started)), step_kind
     # After enough undisturbed time everything up to now is settled, and the next run happens.
-    machine.restart()
-    machine.now = max(machine.now, machine.mark, *machine.rows, begin) + timedelta(hours=3)
-    machine.wake()
-    machine.finish()
-    machine.wake()
-    dues = due_times_between(sweep, machine.first, machine.now - timedelta(seconds=sweep.jitter), 100_000)
-    assert set(dues) <= set(machine.rows)
+    simulated_bot.restart()
+    simulated_bot.now = max(simulated_bot.now, simulated_bot.mark, *simulated_bot.rows, begin) + timedelta(hours=3)
+    simulated_bot.wake()
+    simulated_bot.finish()
+    simulated_bot.wake()
+    due_times = due_times_between(
+        sweep, simulated_bot.first, simulated_bot.now - timedelta(seconds=sweep.jitter), 100_000
+    )
+    assert set(due_times) <= set(simulated_bot.rows)
     assert all(
         sweep_run.phase in {RunPhase.POSTED, RunPhase.MISSED, RunPhase.SKIPPED, RunPhase.RUNNING}
-        for sweep_run in machine.rows.values()
+        for sweep_run in simulated_bot.rows.values()
     )
-    done = [due for due, sweep_run in machine.rows.items() if sweep_run.phase in {RunPhase.POSTED, RunPhase.RUNNING}]
-    assert sorted(done) == sorted(machine.started)
+    executed_times = [
+        due for due, sweep_run in simulated_bot.rows.items() if sweep_run.phase in {RunPhase.POSTED, RunPhase.RUNNING}
+    ]
+    assert sorted(executed_times) == sorted(simulated_bot.started)
 
 
-@given(SWEEPS, st.sampled_from(NIGHTS), st.integers(1, 12))
+@given(SWEEPS, st.sampled_from(START_TIMES), st.integers(1, 12))
 def test_uninterrupted_bot_runs_every_due_time(sweep: Sweep, begin: datetime, hours: int) -> None:
-    machine = SimulatedBot(sweep, begin)
+    simulated_bot = SimulatedBot(sweep, begin)
     for _ in range(hours * 60):
-        machine.now += MINUTE
-        machine.wake()
-        machine.finish()
-    wanted = due_times_between(sweep, begin, machine.now - timedelta(seconds=sweep.jitter + 60), 10_000)
-    assert set(wanted) <= set(machine.started)
-    assert all(sweep_run.phase is RunPhase.POSTED for sweep_run in machine.rows.values())
+        simulated_bot.now += MINUTE
+        simulated_bot.wake()
+        simulated_bot.finish()
+    expected_times = due_times_between(sweep, begin, simulated_bot.now - timedelta(seconds=sweep.jitter + 60), 10_000)
+    assert set(expected_times) <= set(simulated_bot.started)
+    assert all(sweep_run.phase is RunPhase.POSTED for sweep_run in simulated_bot.rows.values())

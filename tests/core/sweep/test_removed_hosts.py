@@ -3,7 +3,15 @@
 from bot.core.faults.lifecycle import update_removed_fault
 from bot.core.report.report import UndecidedFinding
 from bot.core.sweep.digest_text import summarize_updates
-from tests.core.sweep.channel import SILENCE, C, Fleet, host_report, list_updates, make_finding, make_unreadable_host
+from tests.core.sweep.channel import (
+    CRITICAL,
+    SILENCE,
+    Fleet,
+    host_report,
+    list_updates,
+    make_finding,
+    make_unreadable_host,
+)
 
 
 def remove_host(fleet: Fleet, host: str) -> None:
@@ -14,21 +22,25 @@ def remove_host(fleet: Fleet, host: str) -> None:
 
 def test_faults_of_a_removed_host_are_reported_once_as_removed() -> None:
     fleet = Fleet()
-    bad = make_finding("n1", severity=C)
-    lost = UndecidedFinding(id="backlog-capped", playbook="rp-filter", reason="needs root")
+    critical_finding = make_finding("n1", severity=CRITICAL)
+    undecided = UndecidedFinding(id="backlog-capped", playbook="rp-filter", reason="needs root")
     for _ in range(2):
         fleet.run_sweep(
-            host_report("n1", bad, undecided=[lost]), host_report("n2", make_finding("n2")), host_report("n3")
+            host_report("n1", critical_finding, undecided=[undecided]),
+            host_report("n2", make_finding("n2")),
+            host_report("n3"),
         )
     fleet.run_sweep(make_unreadable_host("n1"), host_report("n2", make_finding("n2")), host_report("n3"))
     remove_host(fleet, "n1")
     digest = fleet.run_sweep(host_report("n2", make_finding("n2")), host_report("n3"))
     assert list_updates(digest) == [("left", "rp-filter-drops", ("n1",)), ("left", "host-unread", ("n1",))]
-    assert (digest.sighted, [part.hosts for part in digest.open]) == ((), [("n2",)])
+    assert (digest.sighted, [item.hosts for item in digest.open]) == ((), [("n2",)])
     assert "removed from the inventory" in summarize_updates(digest)
     assert fleet.run_sweep(host_report("n2", make_finding("n2")), host_report("n3")).quiet
-    back = fleet.run_sweep(host_report("n1", bad), host_report("n2", make_finding("n2")), host_report("n3"))
-    assert list_updates(back) == [("new", "rp-filter-drops", ("n1",))]
+    readded_digest = fleet.run_sweep(
+        host_report("n1", critical_finding), host_report("n2", make_finding("n2")), host_report("n3")
+    )
+    assert list_updates(readded_digest) == [("new", "rp-filter-drops", ("n1",))]
 
 
 def test_unreported_fault_of_a_removed_host_ends_silently() -> None:
@@ -49,20 +61,20 @@ def test_host_re_added_before_the_next_digest_is_not_reported_as_removed() -> No
 
 
 def test_host_removal_is_deferred_by_quiet_hours_and_the_rate_limit() -> None:
-    for hold in ({"quiet_reason": "night"}, {"rate_cap_reason": "full"}):
+    for suppression in ({"quiet_reason": "night"}, {"rate_cap_reason": "full"}):
         fleet = Fleet()
-        fleet.run_sweep(host_report("n1", make_finding("n1", severity=C)), host_report("n2"))
+        fleet.run_sweep(host_report("n1", make_finding("n1", severity=CRITICAL)), host_report("n2"))
         remove_host(fleet, "n1")
-        digest = fleet.run_sweep(host_report("n2"), **hold)
-        assert (digest.quiet, [part.count for part in digest.held]) == (True, [1])
+        digest = fleet.run_sweep(host_report("n2"), **suppression)
+        assert (digest.quiet, [item.count for item in digest.held]) == (True, [1])
         assert list_updates(fleet.run_sweep(host_report("n2"))) == [("left", "rp-filter-drops", ("n1",))]
 
 
 def test_disabled_finding_ends_silently_and_is_not_resolved() -> None:
     fleet = Fleet()
-    bad = host_report("n1", make_finding("n1"))
-    fleet.run_sweep(bad)
+    faulty_report = host_report("n1", make_finding("n1"))
+    fleet.run_sweep(faulty_report)
     remove_host(fleet, "n1")
     digest = fleet.run_sweep(host_report("n1").model_copy(update={"healthy": ()}), off="rp-filter-drops")
     assert (digest.off, digest.items, digest.quiet) == (("rp-filter-drops",), (), True)
-    assert list_updates(fleet.run_sweep(bad)) == [("new", "rp-filter-drops", ("n1",))]
+    assert list_updates(fleet.run_sweep(faulty_report)) == [("new", "rp-filter-drops", ("n1",))]

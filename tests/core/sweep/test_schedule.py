@@ -24,21 +24,21 @@ from bot.core.sweep.schedule import (
 from bot.core.sweep.sweep import CronSchedule, IntervalSchedule, Sweep
 
 BERLIN = ZoneInfo("Europe/Berlin")
-SPRING = datetime(2030, 3, 31, tzinfo=BERLIN)
+DST_START = datetime(2030, 3, 31, tzinfo=BERLIN)
 """02:00 becomes 03:00."""
-AUTUMN = datetime(2030, 10, 27, tzinfo=BERLIN)
+DST_END = datetime(2030, 10, 27, tzinfo=BERLIN)
 """03:00 becomes 02:00."""
 
 
-def sweep(text: str, zone: str = "Europe/Berlin", **more: object) -> Sweep:
-    return Sweep("fleet", CronSchedule(text), "all", zone=zone, **more)  # type: ignore[arg-type]
+def sweep(text: str, zone: str = "Europe/Berlin", **fields: object) -> Sweep:
+    return Sweep("fleet", CronSchedule(text), "all", zone=zone, **fields)  # type: ignore[arg-type]
 
 
 def due_times_of_day(text: str, begin: datetime, zone: str = "Europe/Berlin") -> list[str]:
     """The due times of one local day, as wall-clock times with their UTC offset."""
     start = begin.astimezone(UTC)
-    dues = due_times_between(sweep(text, zone), start - timedelta(seconds=1), start + timedelta(hours=25), 300)
-    local = [due.astimezone(ZoneInfo(zone)) for due in dues]
+    due_times = due_times_between(sweep(text, zone), start - timedelta(seconds=1), start + timedelta(hours=25), 300)
+    local = [due.astimezone(ZoneInfo(zone)) for due in due_times]
     return [f"{due:%H:%M%z}"[:8] for due in local if due.date() == begin.date()]
 
 
@@ -54,16 +54,16 @@ def due_times_of_day(text: str, begin: datetime, zone: str = "Europe/Berlin") ->
     ],
 )
 def test_daily_schedule_runs_exactly_once_across_dst_changes(text: str, spring: list[str], autumn: list[str]) -> None:
-    assert due_times_of_day(text, SPRING) == spring
-    assert due_times_of_day(text, AUTUMN) == autumn
+    assert due_times_of_day(text, DST_START) == spring
+    assert due_times_of_day(text, DST_END) == autumn
 
 
 @pytest.mark.parametrize("hour", ["*", "*/1", "0-23", "0-23/1", "0-11,12-23"])
 @pytest.mark.parametrize(("minute", "distance"), [("0", 60), ("*/15", 15), ("7", 60), ("*", 1)])
 def test_hourly_schedule_keeps_its_interval_across_dst_changes(hour: str, minute: str, distance: int) -> None:
-    for begin in (SPRING, AUTUMN):
-        dues = due_times_between(sweep(f"{minute} {hour} * * *"), begin, begin + timedelta(hours=9), 2000)
-        assert {after - before for before, after in pairwise(dues)} == {timedelta(minutes=distance)}
+    for begin in (DST_START, DST_END):
+        due_times = due_times_between(sweep(f"{minute} {hour} * * *"), begin, begin + timedelta(hours=9), 2000)
+        assert {after - before for before, after in pairwise(due_times)} == {timedelta(minutes=distance)}
 
 
 @pytest.mark.parametrize(
@@ -79,8 +79,8 @@ def test_hourly_schedule_keeps_its_interval_across_dst_changes(hour: str, minute
     ],
 )
 def test_unusual_time_zone_transitions_are_handled(text: str, zone: str, day: str, wanted: list[str]) -> None:
-    found = due_times_of_day(text, datetime.fromisoformat(day).replace(tzinfo=ZoneInfo(zone)), zone)
-    assert found[: len(wanted)] == wanted
+    due_times = due_times_of_day(text, datetime.fromisoformat(day).replace(tzinfo=ZoneInfo(zone)), zone)
+    assert due_times[: len(wanted)] == wanted
 
 
 @pytest.mark.parametrize(
@@ -129,7 +129,7 @@ def test_weekday_numbers_follow_standard_cron(weekday: str, days: str) -> None:
     assert parse_crontab(f"0 7 * * {weekday}").fields == parse_crontab(f"0 7 * * {days}").fields
 
 
-FAULTS = [
+INVALID_CRONTABS = [
     ("", "has 0 fields; a cron schedule has five: minute hour day month weekday"),
     ("0 7 * * * *", "has 6 fields"),
     ("@every 1h30m", "use `every: 1h30m` instead of `cron`"),
@@ -158,7 +158,7 @@ FAULTS = [
 ]
 
 
-@pytest.mark.parametrize(("text", "expected"), FAULTS)
+@pytest.mark.parametrize(("text", "expected"), INVALID_CRONTABS)
 def test_invalid_crontab_is_rejected_with_advice(text: str, expected: str) -> None:
     with pytest.raises(ValueError, match=re.escape(expected)):
         parse_crontab(text)
@@ -178,7 +178,7 @@ def cron_fields(low: int, high: int) -> st.SearchStrategy[tuple[str, frozenset[i
     steps = st.integers(1, size)
     return st.one_of(
         st.just(("*", frozenset(range(low, high + 1)))),
-        lists.map(lambda some: (",".join(map(str, sorted(some))), some)),
+        lists.map(lambda values: (",".join(map(str, sorted(values))), values)),
         st.tuples(spans, steps).map(
             lambda at: (f"{at[0][0]}-{at[0][1]}/{at[1]}", frozenset(range(at[0][0], at[0][1] + 1, at[1])))
         ),
@@ -186,7 +186,7 @@ def cron_fields(low: int, high: int) -> st.SearchStrategy[tuple[str, frozenset[i
     )
 
 
-CHANGES = [
+DST_TRANSITIONS = [
     ("Europe/Berlin", datetime(2030, 3, 31, 1, tzinfo=UTC)),
     ("Europe/Berlin", datetime(2030, 10, 27, 1, tzinfo=UTC)),
     ("America/New_York", datetime(2030, 3, 10, 7, tzinfo=UTC)),
@@ -203,7 +203,7 @@ def to_wall_clock(moment: datetime, zone: ZoneInfo) -> datetime:
 
 
 def brute_force_due_times(
-    matches: Callable[[datetime], bool], zone: ZoneInfo, begin: datetime, end: datetime, every: bool
+    matches: Callable[[datetime], bool], zone: ZoneInfo, begin: datetime, end: datetime, is_hourly: bool
 ) -> set:
     """Compute the due times by checking every minute, including wall-clock times that are skipped."""
     minute = timedelta(minutes=1)
@@ -212,38 +212,40 @@ def brute_force_due_times(
     due = set()
     for moment in instants:
         wall = to_wall_clock(moment, zone)
-        if matches(wall) and (every or wall not in seen):
+        if matches(wall) and (is_hourly or wall not in seen):
             due.add(moment)
         seen.setdefault(wall, moment)
-    if not every:
+    if not is_hourly:
         for before, after in pairwise(instants):
-            left_out = to_wall_clock(before, zone) + minute
-            while left_out < to_wall_clock(after, zone):
-                if matches(left_out):
+            skipped_time = to_wall_clock(before, zone) + minute
+            while skipped_time < to_wall_clock(after, zone):
+                if matches(skipped_time):
                     due.add(after)
-                left_out += minute
+                skipped_time += minute
     return due
 
 
 @settings(max_examples=75)
-@given(st.sampled_from(CHANGES), cron_fields(0, 59), cron_fields(0, 23), st.integers(0, 59))
-@example(CHANGES[0], ("30", frozenset({30})), ("2", frozenset({2})), 0)
-@example(CHANGES[5], ("0", frozenset({0})), ("*", frozenset(range(24))), 0)
+@given(st.sampled_from(DST_TRANSITIONS), cron_fields(0, 59), cron_fields(0, 23), st.integers(0, 59))
+@example(DST_TRANSITIONS[0], ("30", frozenset({30})), ("2", frozenset({2})), 0)
+@example(DST_TRANSITIONS[5], ("0", frozenset({0})), ("*", frozenset(range(24))), 0)
 def test_due_times_match_a_brute_force_scan(
     change: tuple[str, datetime], minute: tuple[str, frozenset[int]], hour: tuple[str, frozenset[int]], second: int
 ) -> None:
     zone = ZoneInfo(change[0])
-    at = change[1]
-    begin = at - timedelta(hours=30)
-    end = at + timedelta(hours=30)
-    every = len(hour[1]) == 24
-    wanted = brute_force_due_times(
-        lambda wall: wall.minute in minute[1] and wall.hour in hour[1], zone, begin, end, every
+    transition_time = change[1]
+    begin = transition_time - timedelta(hours=30)
+    end = transition_time + timedelta(hours=30)
+    is_hourly = len(hour[1]) == 24
+    expected_times = brute_force_due_times(
+        lambda wall: wall.minute in minute[1] and wall.hour in hour[1], zone, begin, end, is_hourly
     )
-    asked = sweep(f"{minute[0]} {hour[0]} * * *", change[0])
+    cron_sweep = sweep(f"{minute[0]} {hour[0]} * * *", change[0])
     # Start in the middle of the range, so that the first of two equal wall-clock times may lie before it.
     after = begin + timedelta(hours=26, seconds=second)
-    assert due_times_between(asked, after, end, 5000) == tuple(sorted(due for due in wanted if due > after))
+    assert due_times_between(cron_sweep, after, end, 5000) == tuple(
+        sorted(due for due in expected_times if due > after)
+    )
 
 
 MOMENTS = st.integers(915_148_800, 2_208_988_800).map(lambda at: datetime.fromtimestamp(at, UTC))
@@ -251,8 +253,8 @@ MOMENTS = st.integers(915_148_800, 2_208_988_800).map(lambda at: datetime.fromti
 
 @given(st.integers(10, 10_000_000), MOMENTS)
 def test_interval_due_times_are_aligned_to_the_epoch(seconds: int, moment: datetime) -> None:
-    every = Sweep("fleet", IntervalSchedule(seconds), "all")
-    due = next_due(every, moment)
+    interval_sweep = Sweep("fleet", IntervalSchedule(seconds), "all")
+    due = next_due(interval_sweep, moment)
     assert due is not None
     assert due.timestamp() % seconds == 0
     assert timedelta() < due - moment <= timedelta(seconds=seconds)
@@ -272,11 +274,11 @@ def test_jitter_is_bounded_and_deterministic(jitter: int, moment: datetime) -> N
 
 def test_jitter_spreads_sweeps_that_are_due_together() -> None:
     due = datetime(2030, 1, 1, tzinfo=UTC)
-    spread = {
+    start_times = {
         start_time(Sweep(f"sweep-{number}", IntervalSchedule(60), "all", jitter=300), due) for number in range(200)
     }
-    assert len(spread) > 120
-    assert max(spread) - min(spread) > timedelta(seconds=270)
+    assert len(start_times) > 120
+    assert max(start_times) - min(start_times) > timedelta(seconds=270)
 
 
 def test_no_more_due_times_are_listed_than_were_asked_for() -> None:
@@ -304,11 +306,11 @@ def test_schedule_has_a_readable_description(when: IntervalSchedule | CronSchedu
 
 @pytest.mark.parametrize("when", [IntervalSchedule(900), CronSchedule("*/10 8-17 * * mon-fri")])
 def test_schedule_round_trips_through_serialization(when: IntervalSchedule | CronSchedule) -> None:
-    known = Sweep("fleet", when, "all", zone="Europe/Berlin")
+    original = Sweep("fleet", when, "all", zone="Europe/Berlin")
     other = Sweep("fleet", IntervalSchedule(10), "all")
-    back = restore_schedule(other, serialize_schedule(known))
-    assert back is not None
-    assert next_due(back, SPRING) == next_due(known, SPRING)
+    restored = restore_schedule(other, serialize_schedule(original))
+    assert restored is not None
+    assert next_due(restored, DST_START) == next_due(original, DST_START)
 
 
 @pytest.mark.parametrize("text", ["off", "", "every soon", "Europe/Berlin 0 0 * * 8", "Mars/Base 0 0 * * *"])

@@ -9,18 +9,26 @@ from bot.core.report.report import Severity
 from bot.core.report.verdict import strip_figures
 from bot.core.status.finding import FindingState, finding_status
 from bot.core.sweep.canary import MAX_CANARIES, add_canaries, faults_to_propose
-from tests.core.sweep.channel import C, Fleet, default_fleet, host_report, list_updates, make_finding, make_flow_finding
+from tests.core.sweep.channel import (
+    CRITICAL,
+    Fleet,
+    default_fleet,
+    host_report,
+    list_updates,
+    make_finding,
+    make_flow_finding,
+)
 
 SAMPLES = {
     "w": [make_flow_finding("n1", "10.40.0.21", connections=1)],
     "i": [make_flow_finding("n1", "10.40.0.21", connections=1, severity=Severity.INFO)],
-    "c": [make_flow_finding("n1", "10.40.0.21", connections=1, severity=C)],
+    "c": [make_flow_finding("n1", "10.40.0.21", connections=1, severity=CRITICAL)],
     "W": [make_flow_finding("n1", "10.40.0.21", connections=50)],
     "-": [],
 }
 
 
-def watch(fleet: Fleet, samples: str) -> list[str]:
+def sweep_samples(fleet: Fleet, samples: str) -> list[str]:
     for sample in samples:
         fleet.run_sweep(host_report("n1", *SAMPLES[sample]))
     return fleet.kinds()
@@ -30,18 +38,18 @@ def watch(fleet: Fleet, samples: str) -> list[str]:
 def test_a_client_that_retries_slowly_is_one_message(every: timedelta) -> None:
     fleet = default_fleet()
     fleet.every = every
-    assert watch(fleet, "wwiiw--wi-w") == ["new"]
+    assert sweep_samples(fleet, "wwiiw--wi-w") == ["new"]
 
 
 @pytest.mark.parametrize("seed", range(5))
 def test_a_day_of_random_samples_is_one_message(seed: int) -> None:
     samples = "".join(random.Random(seed).choices("wwi-", k=88))
-    assert watch(default_fleet(), f"ww-w{samples}") == ["new"]
+    assert sweep_samples(default_fleet(), f"ww-w{samples}") == ["new"]
 
 
 def test_a_missed_fault_is_still_open_and_says_when_it_was_last_seen() -> None:
     fleet = default_fleet()
-    watch(fleet, "ww-")
+    sweep_samples(fleet, "ww-")
     assert finding_status(fleet.faults[0], ()).state is FindingState.OPEN
     assert fleet.digests[-1].open[0].places[0].last_seen == fleet.digests[-2].due
 
@@ -57,7 +65,7 @@ def test_a_missed_fault_is_still_open_and_says_when_it_was_last_seen() -> None:
     ],
 )
 def test_a_real_change_is_still_posted(samples: str, kinds: list[str]) -> None:
-    assert watch(default_fleet(), samples) == kinds
+    assert sweep_samples(default_fleet(), samples) == kinds
 
 
 def test_hosts_share_a_line_only_if_they_share_the_destination() -> None:
@@ -92,20 +100,25 @@ def test_figures_may_differ_within_a_line_but_names_may_not(one: str, other: str
 
 def test_the_worst_problem_comes_first_whatever_its_update() -> None:
     fleet = Fleet()
-    fleet.run_sweep(host_report("n1", make_finding("n1"), make_finding("n1", "listen-drops", C)))
-    digest = fleet.run_sweep(host_report("n1", make_finding("n1", severity=C), make_finding("n1", "backlog-capped")))
+    fleet.run_sweep(host_report("n1", make_finding("n1"), make_finding("n1", "listen-drops", CRITICAL)))
+    digest = fleet.run_sweep(
+        host_report("n1", make_finding("n1", severity=CRITICAL), make_finding("n1", "backlog-capped"))
+    )
     assert [item.news for item in digest.items] == ["worse", "new", "resolved"]
 
 
 def test_a_finding_with_many_subjects_still_gets_few_proposals() -> None:
     digest = Fleet().run_sweep(*(host_report(f"n{n}", make_flow_finding(f"n{n}", f"10.0.0.{n}")) for n in range(9)))
-    offering = {(place.host, place.fingerprint) for item in digest.items for place in item.places}
-    assert (len(digest.items), len(faults_to_propose(add_canaries(digest, offering)))) == (9, MAX_CANARIES)
+    fixable_keys = {(affected.host, affected.fingerprint) for item in digest.items for affected in item.places}
+    assert (len(digest.items), len(faults_to_propose(add_canaries(digest, fixable_keys)))) == (9, MAX_CANARIES)
 
 
 def test_a_setting_that_returns_to_a_reported_value_is_reported_again() -> None:
     fleet = Fleet()
-    up, down = (make_finding("n1", "setting-changed", playbook="trends", fingerprint=way, summary=way) for way in "↑↓")
+    up, down = (
+        make_finding("n1", "setting-changed", playbook="trends", fingerprint=direction, summary=direction)
+        for direction in "↑↓"
+    )
     assert [list_updates(fleet.run_sweep(host_report("n1", change))) for change in (up, down, up)] == [
         [("new", "setting-changed", ("n1",))]
     ] * 3
@@ -115,8 +128,8 @@ def test_a_setting_that_returns_to_a_reported_value_is_reported_again() -> None:
 def test_a_trickle_that_is_sometimes_sampled_and_sometimes_only_counted_is_one_message(seed: int) -> None:
     fleet = default_fleet()
     fleet.every = timedelta(minutes=1)
-    (state,) = SAMPLES["w"]
+    (ongoing_finding,) = SAMPLES["w"]
     for sample in random.Random(seed).choices("we-", k=60):
-        counted = state.model_copy(update={"period": fleet.since_last_sweep("n1").period})
-        fleet.run_sweep(host_report("n1", *([counted] if sample == "e" else SAMPLES[sample])))
+        event_finding = ongoing_finding.model_copy(update={"period": fleet.since_last_sweep("n1").period})
+        fleet.run_sweep(host_report("n1", *([event_finding] if sample == "e" else SAMPLES[sample])))
     assert len(fleet.kinds()) == 1

@@ -5,24 +5,24 @@ from dataclasses import replace
 from bot.core.faults.lifecycle import FaultTuning
 from bot.core.report.report import Severity, UndecidedFinding
 from bot.core.sweep.digest import UpdateKind
-from tests.core.sweep.channel import SWEEP, C, Fleet, W, host_report, list_updates, make_finding
+from tests.core.sweep.channel import CRITICAL, SWEEP, WARNING, Fleet, host_report, list_updates, make_finding
 
 
 def test_worse_better_resolved_and_reopened_are_each_reported_once() -> None:
     fleet = Fleet(replace(SWEEP, tuning=FaultTuning(flap_changes=0)))
     updates = []
-    for severity in (W, W, C, C, W, None, None, W):
-        found = [make_finding("n1", severity=severity)] if severity else []
-        updates += [item.news.value for item in fleet.run_sweep(host_report("n1", *found)).items]
+    for severity in (WARNING, WARNING, CRITICAL, CRITICAL, WARNING, None, None, WARNING):
+        findings = [make_finding("n1", severity=severity)] if severity else []
+        updates += [item.news.value for item in fleet.run_sweep(host_report("n1", *findings)).items]
     assert updates == ["new", "worse", "better", "resolved", "reopened"]
 
 
 def test_flapping_and_settling_are_each_reported_once() -> None:
     fleet = Fleet()
     updates = []
-    for there in [True, False] * 10 + [True] * 30:
-        found = [make_finding("n1")] if there else []
-        digest = fleet.run_sweep(host_report("n1", *found))
+    for is_present in [True, False] * 10 + [True] * 30:
+        findings = [make_finding("n1")] if is_present else []
+        digest = fleet.run_sweep(host_report("n1", *findings))
         updates += [item.news.value for item in digest.items if item.news is not UpdateKind.REMIND]
     assert updates == ["new", "resolved", "reopened", "flapping", "settled"]
 
@@ -30,19 +30,19 @@ def test_flapping_and_settling_are_each_reported_once() -> None:
 def test_flapping_fault_that_stays_absent_is_resolved() -> None:
     fleet = Fleet()
     updates = []
-    for there in [True, False] * 4 + [False] * 30:
-        found = [make_finding("n1")] if there else []
-        updates += [item.news.value for item in fleet.run_sweep(host_report("n1", *found)).items]
+    for is_present in [True, False] * 4 + [False] * 30:
+        findings = [make_finding("n1")] if is_present else []
+        updates += [item.news.value for item in fleet.run_sweep(host_report("n1", *findings)).items]
     assert updates == ["new", "resolved", "reopened", "flapping", "resolved"]
 
 
 def test_a_cause_leads_and_its_symptoms_are_folded() -> None:
     fleet = Fleet()
     cause = make_finding("n1", "backlog-capped")
-    symptom = make_finding("n1", "listen-drops", C, explained_by=cause.fingerprint)
+    symptom = make_finding("n1", "listen-drops", CRITICAL, explained_by=cause.fingerprint)
     digest = fleet.run_sweep(host_report("n1", cause, symptom))
     (item,) = digest.items
-    assert (item.id, item.severity, item.explains) == ("backlog-capped", C, ("listen-drops",))
+    assert (item.id, item.severity, item.explains) == ("backlog-capped", CRITICAL, ("listen-drops",))
     assert fleet.run_sweep(host_report("n1", cause, symptom)).quiet
     assert list_updates(fleet.run_sweep(host_report("n1", cause))) == [("better", "backlog-capped", ("n1",))]
     assert list_updates(fleet.run_sweep(host_report("n1"))) == [("resolved", "backlog-capped", ("n1",))]
@@ -53,10 +53,10 @@ def test_symptom_stays_folded_while_its_cause_is_undecided() -> None:
     cause = make_finding("n1", "backlog-capped")
     symptom = make_finding("n1", "listen-drops", explained_by=cause.fingerprint)
     fleet.run_sweep(host_report("n1", cause, symptom))
-    lost = UndecidedFinding(id="backlog-capped", playbook="rp-filter", reason="sysctl_net: needs root")
-    alone = symptom.model_copy(update={"explained_by": None})
+    undecided = UndecidedFinding(id="backlog-capped", playbook="rp-filter", reason="sysctl_net: needs root")
+    unlinked_symptom = symptom.model_copy(update={"explained_by": None})
     assert "new" not in [
-        kind for kind, _, _ in list_updates(fleet.run_sweep(host_report("n1", alone, undecided=[lost])))
+        kind for kind, _, _ in list_updates(fleet.run_sweep(host_report("n1", unlinked_symptom, undecided=[undecided])))
     ]
 
 
@@ -65,8 +65,8 @@ def test_symptom_that_outlasts_its_cause_is_reported_as_new() -> None:
     cause = make_finding("n1", "backlog-capped")
     symptom = make_finding("n1", "listen-drops", explained_by=cause.fingerprint)
     fleet.run_sweep(host_report("n1", cause, symptom))
-    alone = symptom.model_copy(update={"explained_by": None})
-    assert list_updates(fleet.run_sweep(host_report("n1", alone))) == [
+    unlinked_symptom = symptom.model_copy(update={"explained_by": None})
+    assert list_updates(fleet.run_sweep(host_report("n1", unlinked_symptom))) == [
         ("new", "listen-drops", ("n1",)),
         ("resolved", "backlog-capped", ("n1",)),
     ]
@@ -77,8 +77,10 @@ def test_symptom_reported_before_its_cause_resolves_silently_with_it() -> None:
     cause = make_finding("n1", "backlog-capped")
     symptom = make_finding("n1", "listen-drops")
     fleet.run_sweep(host_report("n1", symptom))
-    under = symptom.model_copy(update={"explained_by": cause.fingerprint})
-    assert list_updates(fleet.run_sweep(host_report("n1", cause, under))) == [("new", "backlog-capped", ("n1",))]
+    linked_symptom = symptom.model_copy(update={"explained_by": cause.fingerprint})
+    assert list_updates(fleet.run_sweep(host_report("n1", cause, linked_symptom))) == [
+        ("new", "backlog-capped", ("n1",))
+    ]
     assert list_updates(fleet.run_sweep(host_report("n1"))) == [("resolved", "backlog-capped", ("n1",))]
     assert fleet.run_sweep(host_report("n1")).quiet
     assert list_updates(fleet.run_sweep(host_report("n1", symptom))) == [("reopened", "listen-drops", ("n1",))]
@@ -94,8 +96,10 @@ def test_changed_setting_is_reported_once_and_never_as_resolved() -> None:
     fleet = Fleet()
     change = make_finding("web-1", "setting-changed", playbook="trends")
     assert [item.news for item in fleet.run_sweep(host_report("web-1", change)).items] == [UpdateKind.NEW]
-    again = replace(SWEEP, tuning=FaultTuning(remind_after=3_600))
-    assert all(fleet.run_sweep(host_report("web-1", change), sweep=again).quiet for _ in range(3)), "nobody is reminded"
+    reminding_sweep = replace(SWEEP, tuning=FaultTuning(remind_after=3_600))
+    assert all(fleet.run_sweep(host_report("web-1", change), sweep=reminding_sweep).quiet for _ in range(3)), (
+        "nobody is reminded"
+    )
     assert not fleet.run_sweep(host_report("web-1")).items
     other = change.model_copy(update={"fingerprint": "another"})
     assert [item.news for item in fleet.run_sweep(host_report("web-1", other)).items] == [UpdateKind.NEW]
@@ -117,8 +121,11 @@ def test_open_faults_get_one_combined_daily_reminder() -> None:
     fleet = Fleet()
     reminders = []
     for hour in range(60):
-        found = [host_report("n1", make_finding("n1")), host_report("n2", *([make_finding("n2")] if hour >= 8 else []))]
-        digest = fleet.run_sweep(*found)
+        reports = [
+            host_report("n1", make_finding("n1")),
+            host_report("n2", *([make_finding("n2")] if hour >= 8 else [])),
+        ]
+        digest = fleet.run_sweep(*reports)
         if any(item.news is UpdateKind.REMIND for item in digest.items):
             reminders.append((hour, list_updates(digest)))
     assert reminders == [

@@ -20,32 +20,32 @@ def at(minutes: int) -> datetime:
     return SINCE + timedelta(minutes=minutes)
 
 
-def fault(stage: FaultStage, *turns: int, host: str = "node-3", **fields: object) -> Fault:
+def make_fault(stage: FaultStage, *change_minutes: int, host: str = "node-3", **fields: object) -> Fault:
     """A fault that opened and ended at these minutes."""
     values = {
         "host": host, "fingerprint": f"f-{host}", "id": "queue-full", "playbook": "p", "severity": Severity.CRITICAL,
         "harm": "shop drops connections", "relief": "shop is well", "stage": stage, "first": SINCE, "since": SINCE,
-        "last": UNTIL, "changes": tuple(map(at, turns)),
+        "last": UNTIL, "changes": tuple(map(at, change_minutes)),
     }  # fmt: skip
     return Fault.model_validate(values | fields)
 
 
-COURSES = {
-    "opened and ended": (fault(FaultStage.RESOLVED, 5, 50), ["5 shop drops connections", "50 shop is well"]),
-    "open before": (fault(FaultStage.OPEN, -30), ["-30 already open: shop drops connections"]),
+FAULT_HISTORIES = {
+    "opened and ended": (make_fault(FaultStage.RESOLVED, 5, 50), ["5 shop drops connections", "50 shop is well"]),
+    "open before": (make_fault(FaultStage.OPEN, -30), ["-30 already open: shop drops connections"]),
     "open before, ended": (
-        fault(FaultStage.RESOLVED, -30, 10),
+        make_fault(FaultStage.RESOLVED, -30, 10),
         ["-30 already open: shop drops connections", "10 shop is well"],
     ),
-    "over before": (fault(FaultStage.RESOLVED, -30, -10), []),
-    "after the end": (fault(FaultStage.OPEN, 130), []),
-    "its host left": (fault(FaultStage.UNTRACKED, 5, 9), ["5 shop drops connections", "9 no longer checked"]),
+    "over before": (make_fault(FaultStage.RESOLVED, -30, -10), []),
+    "after the end": (make_fault(FaultStage.OPEN, 130), []),
+    "its host left": (make_fault(FaultStage.UNTRACKED, 5, 9), ["5 shop drops connections", "9 no longer checked"]),
     "flapping": (
-        fault(FaultStage.RESOLVED, *range(1, 11)),
+        make_fault(FaultStage.RESOLVED, *range(1, 11)),
         ["1 shop drops connections", "2 flapped 5 times: shop drops connections", "10 shop is well"],
     ),
     "worse": (
-        fault(FaultStage.OPEN, 5, shifts=(at(7), at(9))),
+        make_fault(FaultStage.OPEN, 5, shifts=(at(7), at(9))),
         [
             "5 shop drops connections",
             "7 severity changed: shop drops connections",
@@ -53,36 +53,36 @@ COURSES = {
         ],
     ),
     "of an older version": (
-        fault(FaultStage.RESOLVED, 5, 50, harm="", relief="", summary="queue full"),
+        make_fault(FaultStage.RESOLVED, 5, 50, harm="", relief="", summary="queue full"),
         ["5 queue full", "50 resolved: queue full"],
     ),
-    "a symptom": (fault(FaultStage.OPEN, 5, under="f2"), []),
-    "not confirmed": (fault(FaultStage.UNCONFIRMED), []),
-    "for information": (fault(FaultStage.OPEN, 5, severity=Severity.INFO), []),
+    "a symptom": (make_fault(FaultStage.OPEN, 5, under="f2"), []),
+    "not confirmed": (make_fault(FaultStage.UNCONFIRMED), []),
+    "for information": (make_fault(FaultStage.OPEN, 5, severity=Severity.INFO), []),
 }
 
 
-@pytest.mark.parametrize("name", COURSES)
+@pytest.mark.parametrize("name", FAULT_HISTORIES)
 def test_fault_history_yields_the_expected_events(name: str) -> None:
-    given, expected = COURSES[name]
-    events = sorted(list_fault_events(given, SINCE, UNTIL), key=lambda event: event.at)
+    tracked_fault, expected = FAULT_HISTORIES[name]
+    events = sorted(list_fault_events(tracked_fault, SINCE, UNTIL), key=lambda event: event.at)
     assert [f"{int((event.at - SINCE).total_seconds() // 60)} {event.text}" for event in events] == expected
 
 
 def test_shared_events_are_merged_and_open_faults_are_listed() -> None:
     hosts = [f"node-{number}" for number in range(6)]
-    courses = [
-        event for host in hosts for event in list_fault_events(fault(FaultStage.OPEN, -5, host=host), SINCE, UNTIL)
+    fault_events = [
+        event for host in hosts for event in list_fault_events(make_fault(FaultStage.OPEN, -5, host=host), SINCE, UNTIL)
     ]
-    courses += list_fault_events(
-        fault(FaultStage.RESOLVED, 5, 9, host="node-0", id="other", fingerprint="g"), SINCE, UNTIL
+    fault_events += list_fault_events(
+        make_fault(FaultStage.RESOLVED, 5, 9, host="node-0", id="other", fingerprint="g"), SINCE, UNTIL
     )
     gaps = [TimelineEvent(at(number), EventKind.GAP, "missed", "no sweep") for number in (20, 30, 40)]
-    first, *_, last = merge_events([*gaps, *courses], hosts)
+    first, *_, last = merge_events([*gaps, *fault_events], hosts)
     assert first.text == "6 hosts (node-0, node-1, node-2, node-3 and 2 more): already open: shop drops connections"
     assert (last.text, last.times, last.last) == ("no sweep", 3, at(40))
-    (left,) = merge_events(list_open_faults(courses), hosts)
-    assert left.text.endswith("more): shop drops connections")
+    (open_event,) = merge_events(list_open_faults(fault_events), hosts)
+    assert open_event.text.endswith("more): shop drops connections")
 
 
 TIMES = {

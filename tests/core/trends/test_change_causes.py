@@ -19,45 +19,51 @@ from bot.core.trends.config_changes import ConfigChange
 from bot.core.trends.flow_changes import Flow
 
 
-def change(part, key, before, after):
+def make_change(part, key, before, after):
     return ConfigChange(datetime(2030, 5, 13, tzinfo=UTC), "host", part, key, before, after)
 
 
-def failure(layer, summary, **scope):
+def make_finding(layer, summary, **scope):
     texts = {"summary": summary, "cause": "", "fingerprint": "", "id": "f", "playbook": "path"}
     return Finding(severity=Severity.CRITICAL, scope=scope, evidence={}, traits=PathTraits(layer=layer), **texts)
 
 
-SILENT = failure(Layer.NEIGHBOR, "gets no ARP reply from the next hop 10.0.0.19 on eth0", next_hop="10.0.0.19")
-NO_ROUTE = failure(Layer.ROUTE, "has no route to 10.2.0.9")
-NOT_FORWARDING = failure(Layer.ROUTE, "is not forwarding").model_copy(
+SILENT_NEXT_HOP = make_finding(
+    Layer.NEIGHBOR, "gets no ARP reply from the next hop 10.0.0.19 on eth0", next_hop="10.0.0.19"
+)
+NO_ROUTE = make_finding(Layer.ROUTE, "has no route to 10.2.0.9")
+NOT_FORWARDING = make_finding(Layer.ROUTE, "is not forwarding").model_copy(
     update={"offers": (Offer(action="sysctl.set", params={}),)}
 )
-NO_CARRIER = failure(Layer.LINK, "has no carrier on eth0")
-NOT_LISTENING = failure(Layer.CONNECTION, "is not listening on tcp port 80")
-REMOVED_ROUTE = change("ipv4 route", "10.2.0.0/24", "via 10.0.0.1 dev eth0", None)
+NO_CARRIER = make_finding(Layer.LINK, "has no carrier on eth0")
+NOT_LISTENING = make_finding(Layer.CONNECTION, "is not listening on tcp port 80")
+REMOVED_ROUTE = make_change("ipv4 route", "10.2.0.0/24", "via 10.0.0.1 dev eth0", None)
 
 
 def move_route(before, after):
-    return change("ipv4 route", "0.0.0.0/0", f"via {before} dev eth0", f"via {after} dev eth0")
+    return make_change("ipv4 route", "0.0.0.0/0", f"via {before} dev eth0", f"via {after} dev eth0")
 
 
 CASES = {
-    "the new gateway is silent": (move_route("10.0.0.1", "10.0.0.19"), SILENT, True),
-    "another gateway is silent": (move_route("10.0.0.2", "10.0.0.1"), SILENT, False),
-    "the silent gateway is unchanged": (move_route("10.0.0.19", "10.0.0.19 mtu 1400"), SILENT, False),
+    "the new gateway is silent": (move_route("10.0.0.1", "10.0.0.19"), SILENT_NEXT_HOP, True),
+    "another gateway is silent": (move_route("10.0.0.2", "10.0.0.1"), SILENT_NEXT_HOP, False),
+    "the silent gateway is unchanged": (move_route("10.0.0.19", "10.0.0.19 mtu 1400"), SILENT_NEXT_HOP, False),
     "the missing route was removed": (REMOVED_ROUTE, NO_ROUTE, True),
     "a daemon withdrew the route": (replace(REMOVED_ROUTE, before="via 10.0.0.1 proto bird"), NO_ROUTE, False),
     "a route was removed, but forwarding is off": (REMOVED_ROUTE, NOT_FORWARDING, False),
     "a route was removed, but the server is stopped": (REMOVED_ROUTE, NOT_LISTENING, False),
-    "the MTU is new, but the cable is unplugged": (change("link", "eth0 mtu", "1500", "9000"), NO_CARRIER, False),
+    "the MTU is new, but the cable is unplugged": (make_change("link", "eth0 mtu", "1500", "9000"), NO_CARRIER, False),
     "the MTU is new and too small": (
-        change("link", "eth0 mtu", "1500", "1280"),
-        failure(Layer.LINK, "drops large packets: eth0 has an MTU of 1,280"),
+        make_change("link", "eth0 mtu", "1500", "1280"),
+        make_finding(Layer.LINK, "drops large packets: eth0 has an MTU of 1,280"),
         True,
     ),
-    "the port forward was removed": (change("firewall nft", "nat", "dport 80 dnat to x", None), NOT_LISTENING, True),
-    "the port was opened": (change("firewall nft", "input", None, "tcp dport 80 accept"), NOT_LISTENING, False),
+    "the port forward was removed": (
+        make_change("firewall nft", "nat", "dport 80 dnat to x", None),
+        NOT_LISTENING,
+        True,
+    ),
+    "the port was opened": (make_change("firewall nft", "input", None, "tcp dport 80 accept"), NOT_LISTENING, False),
 }
 
 
@@ -70,22 +76,22 @@ def test_a_change_explains_only_its_own_failure(changed, finding, expected):
     ("before", "after", "expected"), [(1400, 1500, True), (1500, 9000, False), (1300, 1400, False)]
 )
 def test_raised_mtu_is_a_cause_if_it_exceeds_the_path_mtu(before, after, expected):
-    lost = failure(Layer.LINK, "large packets are dropped").model_copy(update={"evidence": {"mtu": 1400}})
-    assert exceeds_path_mtu(change("link", "eth0 mtu", str(before), str(after)), lost) is expected
+    mtu_finding = make_finding(Layer.LINK, "large packets are dropped").model_copy(update={"evidence": {"mtu": 1400}})
+    assert exceeds_path_mtu(make_change("link", "eth0 mtu", str(before), str(after)), mtu_finding) is expected
 
 
 def test_a_link_that_goes_down_takes_its_routes_and_ipv6_addresses():
-    down = [change("link", "eth0 state", "up", "down")]
-    assert find_disabled_link(change("ipv6 address", "fd00::2/64", "dev eth0", None), down) == "eth0"
-    assert find_disabled_link(change("ipv4 route", "default", "via 10.0.0.1 dev eth0", None), down) == "eth0"
-    assert not find_disabled_link(change("ipv6 address", "fd00::2/64", "dev eth1", None), down)
-    assert not find_disabled_link(change("ipv4 address", "10.0.0.2/24", "dev eth0", None), down)
+    link_down = [make_change("link", "eth0 state", "up", "down")]
+    assert find_disabled_link(make_change("ipv6 address", "fd00::2/64", "dev eth0", None), link_down) == "eth0"
+    assert find_disabled_link(make_change("ipv4 route", "default", "via 10.0.0.1 dev eth0", None), link_down) == "eth0"
+    assert not find_disabled_link(make_change("ipv6 address", "fd00::2/64", "dev eth1", None), link_down)
+    assert not find_disabled_link(make_change("ipv4 address", "10.0.0.2/24", "dev eth0", None), link_down)
 
 
 def test_only_the_silent_address_counts_as_removed():
-    assert removes_silent_address(change("ipv4 address", "10.0.0.19/24", "dev eth0", None), SILENT)
-    assert not removes_silent_address(change("ipv4 address", "10.0.0.1/24", "dev eth0", None), SILENT)
-    assert not removes_silent_address(change("ipv4 address", "10.0.0.19/24", None, "dev eth0"), SILENT)
+    assert removes_silent_address(make_change("ipv4 address", "10.0.0.19/24", "dev eth0", None), SILENT_NEXT_HOP)
+    assert not removes_silent_address(make_change("ipv4 address", "10.0.0.1/24", "dev eth0", None), SILENT_NEXT_HOP)
+    assert not removes_silent_address(make_change("ipv4 address", "10.0.0.19/24", None, "dev eth0"), SILENT_NEXT_HOP)
 
 
 @pytest.mark.parametrize(
@@ -105,16 +111,16 @@ def test_only_the_silent_address_counts_as_removed():
 )
 def test_a_removed_snat_rule_counts_if_it_applied_and_was_not_replaced(rule, applies):
     flow = Flow("host", "10.1.0.5", "203.0.113.9", 80, "tcp")
-    removed = change("firewall nft", "nat", rule, None)
+    removed = make_change("firewall nft", "nat", rule, None)
     assert find_removed_snat([removed], flow, "eth2") == (removed if applies else None)
-    assert find_removed_snat([removed, change("firewall nft", "nat", None, "masquerade")], flow, "eth2") is None
+    assert find_removed_snat([removed, make_change("firewall nft", "nat", None, "masquerade")], flow, "eth2") is None
 
 
 def test_a_link_is_brought_up_only_if_that_restores_its_routes():
-    down = change("link", "eth0 state", "up", "down")
-    connected = change("ipv4 route", "10.0.0.0/24", "dev eth0 proto kernel", None)
-    assert plan_fix(down, [down, connected]).params["value"] == "up"
-    assert plan_fix(down, [down, connected, REMOVED_ROUTE]) is None
+    link_down = make_change("link", "eth0 state", "up", "down")
+    connected = make_change("ipv4 route", "10.0.0.0/24", "dev eth0 proto kernel", None)
+    assert plan_fix(link_down, [link_down, connected]).params["value"] == "up"
+    assert plan_fix(link_down, [link_down, connected, REMOVED_ROUTE]) is None
 
 
 def test_an_approved_change_is_not_offered_for_revert():

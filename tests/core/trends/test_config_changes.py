@@ -11,7 +11,7 @@ from bot import actions
 from bot.core.diagnosis.kernel_settings import pack_config
 from bot.core.report.report import Finding, Severity
 from bot.core.trends.config_changes import (
-    DROPPED,
+    EVICTED_PART,
     MAX_STORED_CHANGES,
     ConfigChange,
     StoredSettings,
@@ -25,21 +25,23 @@ FLOW = Flow("shop", "10.1.0.5", "10.2.0.9", 443, "tcp", {("host", "eth1"), ("sho
 
 
 def pack(**namespaces: Mapping[str, Any]) -> Mapping[str, str]:
-    spaces = {f"id-{label}": {"label": label} for label in namespaces}
-    return pack_config({"namespaces": spaces}, {"namespaces": {f"id-{k}": v for k, v in namespaces.items()}}, NOW)
+    namespace_facts = {f"id-{label}": {"label": label} for label in namespaces}
+    return pack_config(
+        {"namespaces": namespace_facts}, {"namespaces": {f"id-{k}": v for k, v in namespaces.items()}}, NOW
+    )
 
 
 def compare(*readings: Mapping[str, str]) -> Sequence[tuple[str, str | None, str | None]]:
-    held: StoredSettings = {}
-    found = []
+    stored: StoredSettings = {}
+    differences = []
     for reading in readings:
-        held, changes = merge_reading(held, reading, 0, NOW)
-        found += [(change.key, change.before, change.after) for change in changes]
-    return found
+        stored, changes = merge_reading(stored, reading, 0, NOW)
+        differences += [(change.key, change.before, change.after) for change in changes]
+    return differences
 
 
-def change(part: str, key: str, before: str | None, after: str | None, **more: Any) -> ConfigChange:
-    return replace(ConfigChange(NOW, "host", part, key, before, after), **more)
+def change(part: str, key: str, before: str | None, after: str | None, **fields: Any) -> ConfigChange:
+    return replace(ConfigChange(NOW, "host", part, key, before, after), **fields)
 
 
 def test_a_part_that_was_not_read_is_compared_when_it_is_read_again() -> None:
@@ -54,11 +56,11 @@ def test_a_moved_firewall_rule_is_a_change() -> None:
 
 
 def test_a_flood_of_changes_is_cut_and_counted() -> None:
-    found = compare(
+    differences = compare(
         pack(host={"ipv4 route": {}}), pack(host={"ipv4 route": {f"10.0.0.{n}": "dev a" for n in range(240)}})
     )
-    assert len(found) == 41
-    assert "200" in str(found[-1][2])
+    assert len(differences) == 41
+    assert "200" in str(differences[-1][2])
 
 
 def test_containers_that_come_and_go_do_not_displace_other_changes() -> None:
@@ -66,20 +68,20 @@ def test_containers_that_come_and_go_do_not_displace_other_changes() -> None:
     old = NOW - timedelta(days=91)
     rule = change("firewall iptables", "filter INPUT", None, "-j DROP")
     churn = [change("interface", "veth1", None, "veth"), change("firewall iptables", "nat DOCKER", None, "-j DNAT")]
-    kept = limit_changes(limit_changes([replace(route, at=old), route, rule, *churn * 1_000]))
-    assert kept[:2] == [route, rule]
-    assert len(kept) == MAX_STORED_CHANGES + 2
-    assert {change.key for change in kept if change.part == DROPPED} == {"interface", "firewall"}
+    retained_changes = limit_changes(limit_changes([replace(route, at=old), route, rule, *churn * 1_000]))
+    assert retained_changes[:2] == [route, rule]
+    assert len(retained_changes) == MAX_STORED_CHANGES + 2
+    assert {change.key for change in retained_changes if change.part == EVICTED_PART} == {"interface", "firewall"}
 
 
 def test_a_default_route_is_compared_once_however_many_routes_there_are() -> None:
     default = {"0.0.0.0/0": "via 10.0.0.1 dev a"}
     small = pack(host={"ipv4 route defaults": default, "ipv4 route": default})
     large = pack(host={"ipv4 route defaults": {}})
-    none = pack(host={"ipv4 route defaults": {}, "ipv4 route": {}})
+    no_routes = pack(host={"ipv4 route defaults": {}, "ipv4 route": {}})
     removed = [("0.0.0.0/0", "via 10.0.0.1 dev a", None)]
-    assert compare(small, none) == compare(small, large) == compare(small, large, none) == removed
-    assert compare(pack(host={"ipv4 route": default}), none) == removed, "a snapshot of an earlier release"
+    assert compare(small, no_routes) == compare(small, large) == compare(small, large, no_routes) == removed
+    assert compare(pack(host={"ipv4 route": default}), no_routes) == removed, "a snapshot of an earlier release"
 
 
 @pytest.mark.parametrize(
@@ -142,7 +144,7 @@ def test_a_change_that_only_affects_a_flow_is_evidence_and_is_not_reverted() -> 
     )
     config = pack(host={}, shop={"ipv4 route": {"0.0.0.0/0": "via 10.1.0.1 dev eth0"}})
     mtu = change("link", "eth0 mtu", "1500", "1400", namespace="shop", at=NOW - timedelta(hours=1))
-    vague = change("sysctl", "net.core.rmem_max", "1", "2")
-    found = add_related_changes(finding, [mtu, vague], config, NOW)
-    assert list(found.evidence.values()) == [mtu.text, vague.text]
-    assert not found.offers
+    sysctl_change = change("sysctl", "net.core.rmem_max", "1", "2")
+    annotated_finding = add_related_changes(finding, [mtu, sysctl_change], config, NOW)
+    assert list(annotated_finding.evidence.values()) == [mtu.text, sysctl_change.text]
+    assert not annotated_finding.offers

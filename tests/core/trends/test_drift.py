@@ -36,13 +36,13 @@ def make_namespace(inode: str, label: str, *, host: bool) -> Namespace:
     )  # fmt: skip
 
 
-def make_record(netns: str, state: ChangeState = ChangeState.DONE, **more: Any) -> ChangeRecord:
+def make_record(netns: str, state: ChangeState = ChangeState.DONE, **fields: Any) -> ChangeRecord:
     """A change in this state, with the plan that the action makes."""
-    spaces = {"1": make_namespace("1", "host", host=True), "2": make_namespace("2", "web/shop", host=False)}
+    namespaces = {"1": make_namespace("1", "host", host=True), "2": make_namespace("2", "web/shop", host=False)}
     visit = Snapshot(
         "node-1", NOW, 1.0, "k",
         {
-            "netns": (NetnsFacts(namespaces=spaces, pinned=[]),),
+            "netns": (NetnsFacts(namespaces=namespaces, pinned=[]),),
             "sysctl_net": (SysctlFacts(namespaces={"1": {KEY: "128"}, "2": {KEY: "128"}}),),
         },
     )  # fmt: skip
@@ -50,7 +50,9 @@ def make_record(netns: str, state: ChangeState = ChangeState.DONE, **more: Any) 
     values = {"netns": netns, "key": KEY, "value": "4096"}
     plan = action.plan(action.params.model_validate(values), visit)
     assert isinstance(plan, Plan), plan
-    return make_pending_record(build_change(plan=plan, **{"with": values})).model_copy(update={"state": state, **more})
+    return make_pending_record(build_change(plan=plan, **{"with": values})).model_copy(
+        update={"state": state, **fields}
+    )
 
 
 @pytest.mark.parametrize(("netns", "key"), [("host", f"host {KEY}"), ("1", f"host {KEY}"), ("2", f"web/shop {KEY}")])
@@ -66,37 +68,37 @@ def test_applied_sysctl_change_is_listed_under_its_setting_key(netns: str, key: 
 )
 def test_the_namespace_comes_from_its_field_or_from_the_text_of_an_older_release(stored: dict[str, str]) -> None:
     record = make_record("2")
-    *others, read = record.change.plan.verify
-    plan = record.change.plan.model_copy(update={"verify": (*others, read.model_copy(update=stored))})
-    (found,) = list_applied_settings(
+    *others, value_check = record.change.plan.verify
+    plan = record.change.plan.model_copy(update={"verify": (*others, value_check.model_copy(update=stored))})
+    (setting,) = list_applied_settings(
         [record.model_copy(update={"change": record.change.model_copy(update={"plan": plan})})]
     )
-    assert (found.key, found.value) == (f"web/shop {KEY}", "4096")
+    assert (setting.key, setting.value) == (f"web/shop {KEY}", "4096")
 
 
 def test_rollback_is_also_listed_as_an_applied_setting() -> None:
     record = make_record("host")
-    back = inverse_change(record.change, "c9", "n", "bob", "v")
-    (setting,) = list_applied_settings([record.model_copy(update={"change": back})])
+    rollback = inverse_change(record.change, "c9", "n", "bob", "v")
+    (setting,) = list_applied_settings([record.model_copy(update={"change": rollback})])
     assert (setting.key, setting.value, setting.requester) == (f"host {KEY}", "128", "bob")
 
 
 async def test_applied_settings_are_found_despite_many_changes_on_other_hosts() -> None:
     store = MemoryStore(FakeClock())
 
-    async def keep(ident: str, host: str, **more: Any) -> None:
-        record = make_record("host", **more)
+    async def store_record(ident: str, host: str, **fields: Any) -> None:
+        record = make_record("host", **fields)
         store.records[ident] = record.model_copy(
             update={"change": record.change.model_copy(update={"id": ident, "host": host})}
         )
 
-    await keep("c-old", "node-1")
-    await keep("c-new", "node-1")
-    await keep("c-no", "node-1", state=ChangeState.DENIED)
+    await store_record("c-old", "node-1")
+    await store_record("c-new", "node-1")
+    await store_record("c-no", "node-1", state=ChangeState.DENIED)
     for number in range(300):
-        await keep(f"c{number}", f"web-{number}")
-    found = await load_applied_settings(store, ["node-1", "node-2", "web-7"])
-    assert [(setting.host, setting.change) for setting in found] == [
+        await store_record(f"c{number}", f"web-{number}")
+    applied_settings = await load_applied_settings(store, ["node-1", "node-2", "web-7"])
+    assert [(setting.host, setting.change) for setting in applied_settings] == [
         ("node-1", "c-new"),
         ("node-1", "c-old"),
         ("web-7", "c7"),
@@ -117,8 +119,8 @@ def cleared_faults(report: dict[str, Any], *playbooks: str) -> frozenset[str]:
         stage=FaultStage.OPEN, first=NOW, since=NOW, last=NOW,
     )  # fmt: skip
     values = {"host": "a", "status": Status.OK, "healthy": ("limit-forecast",), **report}
-    asked = CheckedScope({name: {} for name in (*playbooks, "trends", "fleet")})
-    return observe_faults(HostReport.model_validate(values), asked, [fault]).absent
+    checked_scope = CheckedScope({name: {} for name in (*playbooks, "trends", "fleet")})
+    return observe_faults(HostReport.model_validate(values), checked_scope, [fault]).absent
 
 
 def test_forecast_is_cleared_only_if_its_playbook_ran_and_passed() -> None:

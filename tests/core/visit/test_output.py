@@ -17,7 +17,7 @@ class Ports(Facts):
     ports: list[int]
 
 
-def _parse(readings: Sequence[Reading], _seen: JoinedFacts) -> Ports:
+def _parse(readings: Sequence[Reading], _facts: JoinedFacts) -> Ports:
     return Ports(ports=json.loads(readings[-1].text))
 
 
@@ -26,11 +26,11 @@ def test_a_value_that_fails_validation_makes_only_its_probe_unknown(sampling: Sa
     texts = {"good": "[80]", "bad": '[80, "<!channel>"]'}
     probes = [Probe(name, "Which ports are open?", "", _parse, Ports, sampling=sampling) for name in texts]
     readings = {name: dict.fromkeys((1, 2, 3), Reading(text)) for name, text in texts.items()}
-    found = parse_readings(VisitOutput(readings, ended=True), probes, root=True)
-    assert found["good"][-1] == Ports(ports=[80])
-    assert isinstance(found["bad"], Unknown)
-    assert found["bad"].applies
-    assert "Ports.ports.1" in found["bad"].reason
+    outcomes = parse_readings(VisitOutput(readings, ended=True), probes, root=True)
+    assert outcomes["good"][-1] == Ports(ports=[80])
+    assert isinstance(outcomes["bad"], Unknown)
+    assert outcomes["bad"].applies
+    assert "Ports.ports.1" in outcomes["bad"].reason
 
 
 def test_the_facts_of_a_shipped_probe_convert_and_check_their_values() -> None:

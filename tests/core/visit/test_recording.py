@@ -22,7 +22,7 @@ from bot.core.visit.recording import (
 )
 
 NONCE = "0123456789abcdef0123456789abcdef"
-AGAIN = "fedcba9876543210fedcba9876543210"
+REPLAY_NONCE = "fedcba9876543210fedcba9876543210"
 
 
 class OutputFacts(Facts):
@@ -32,30 +32,32 @@ class OutputFacts(Facts):
     uptime: float
 
 
-def parse_facts(readings: Sequence[Reading], _seen: JoinedFacts) -> OutputFacts:
+def parse_facts(readings: Sequence[Reading], _facts: JoinedFacts) -> OutputFacts:
     return OutputFacts(texts=tuple(reading.text for reading in readings), uptime=readings[-1].uptime)
 
 
-def probe(name: str, **options: object) -> Probe[OutputFacts]:
+def make_probe(name: str, **options: object) -> Probe[OutputFacts]:
     return Probe(name=name, question="?", script=f"echo {name}", parse=parse_facts, facts=OutputFacts, **options)  # type: ignore[arg-type]
 
 
 PROBES = (
-    probe("once", timeout=4.0),
-    probe("counter", sampling=Sampling.COUNTER),
-    probe("momentary", sampling=Sampling.MOMENTARY),
-    probe("deep", root=True),
+    make_probe("once", timeout=4.0),
+    make_probe("counter", sampling=Sampling.COUNTER),
+    make_probe("momentary", sampling=Sampling.MOMENTARY),
+    make_probe("deep", root=True),
 )
 
 
-def recording(root: bool = True, **probes: Sequence[Reading]) -> Recording:
-    kept = {name: tuple(readings) for name, readings in probes.items()}
-    return Recording(host="node-3", taken="2024-05-01T10:00:00Z", root=root, host_key="SHA256:abc", probes=kept)
+def build_recording(root: bool = True, **probes: Sequence[Reading]) -> Recording:
+    readings_by_probe = {name: tuple(readings) for name, readings in probes.items()}
+    return Recording(
+        host="node-3", taken="2024-05-01T10:00:00Z", root=root, host_key="SHA256:abc", probes=readings_by_probe
+    )
 
 
-def replay(kept: Recording, probes: Sequence[Probe[OutputFacts]] = PROBES):
-    stdout = replay_recording(kept, compose_program(probes, nonce=AGAIN))
-    return parse_output(stdout, probes, nonce=AGAIN, root=kept.root, root_reason=kept.root_reason)
+def replay(original: Recording, probes: Sequence[Probe[OutputFacts]] = PROBES):
+    stdout = replay_recording(original, compose_program(probes, nonce=REPLAY_NONCE))
+    return parse_output(stdout, probes, nonce=REPLAY_NONCE, root=original.root, root_reason=original.root_reason)
 
 
 def make_readings(*texts: str) -> list[Reading]:
@@ -63,13 +65,13 @@ def make_readings(*texts: str) -> list[Reading]:
 
 
 def test_samples_are_replayed_in_order() -> None:
-    kept = recording(
+    original = build_recording(
         once=make_readings("a\n"),
         counter=make_readings("1\n", "2\n"),
         momentary=make_readings("x\n", "y\n", "z\n"),
         deep=make_readings("root\n"),
     )
-    outcomes = replay(kept)
+    outcomes = replay(original)
     assert outcomes["once"][0].texts == ("a\n",)
     assert outcomes["counter"][0].texts == ("1\n", "2\n")
     assert [facts.texts[-1] for facts in outcomes["momentary"]] == ["x\n", "y\n", "z\n"]
@@ -78,13 +80,13 @@ def test_samples_are_replayed_in_order() -> None:
 
 
 def test_recorded_probe_failures_are_replayed() -> None:
-    kept = recording(
+    original = build_recording(
         once=[Reading(text="half", timed_out=True, exit_status=124)],
         counter=make_readings("only one"),
         momentary=[Reading(text="", exit_status=127, stderr="sh: 1: ss: not found")] * 3,
         deep=[Reading(text="y\n" * 10, complete=False, exit_status=141)],
     )
-    assert replay(kept) == {
+    assert replay(original) == {
         "once": Unknown("timed out after 4 s"),
         "counter": Unknown("no answer"),
         "momentary": Unknown("ss: not found"),
@@ -93,18 +95,18 @@ def test_recorded_probe_failures_are_replayed() -> None:
 
 
 def test_a_visit_without_root_is_replayed_without_root() -> None:
-    kept = recording(root=False, once=make_readings("a\n"), deep=make_readings("never\n"))
-    assert b"never" not in replay_recording(kept, compose_program(PROBES, nonce=AGAIN))
-    assert replay(kept)["deep"] == Unknown("needs root")
+    original = build_recording(root=False, once=make_readings("a\n"), deep=make_readings("never\n"))
+    assert b"never" not in replay_recording(original, compose_program(PROBES, nonce=REPLAY_NONCE))
+    assert replay(original)["deep"] == Unknown("needs root")
 
 
 def test_unrecorded_probe_is_unknown() -> None:
-    assert replay(recording())["once"] == Unknown("no answer")
+    assert replay(build_recording())["once"] == Unknown("no answer")
 
 
 def test_replay_rejects_a_program_that_is_not_a_visit() -> None:
     with pytest.raises(ValueError, match="no mark"):
-        replay_recording(recording(), "echo hello")
+        replay_recording(build_recording(), "echo hello")
 
 
 TEXTS = st.text(alphabet=st.characters(codec="utf-8"), max_size=60)
@@ -121,28 +123,28 @@ READINGS = st.builds(
 @example([Reading(text=text) for text in ("\x85", "x\n\u2028", "\r\n")])
 @given(st.lists(READINGS, min_size=3, max_size=3))
 def test_recording_round_trips_through_its_file_format(readings: list[Reading]) -> None:
-    kept = recording(momentary=readings)
-    assert load_recording(dump_recording(kept)) == kept
+    original = build_recording(momentary=readings)
+    assert load_recording(dump_recording(original)) == original
 
 
 @given(st.lists(READINGS, min_size=3, max_size=3))
 def test_recording_a_replay_gives_the_same_recording(readings: list[Reading]) -> None:
-    kept = recording(momentary=readings)
-    again = make_recording(
-        replay_recording(kept, compose_program(PROBES, nonce=AGAIN)), PROBES, AGAIN,
-        host=kept.host, taken=kept.taken, root=True, host_key=kept.host_key,
+    original = build_recording(momentary=readings)
+    rerecorded = make_recording(
+        replay_recording(original, compose_program(PROBES, nonce=REPLAY_NONCE)), PROBES, REPLAY_NONCE,
+        host=original.host, taken=original.taken, root=True, host_key=original.host_key,
     )  # fmt: skip
-    timed_out = [reading.timed_out for reading in again.probes["momentary"]]
-    assert again == kept or any(timed_out)
+    timed_out = [reading.timed_out for reading in rerecorded.probes["momentary"]]
+    assert rerecorded == original or any(timed_out)
 
 
 def test_recording_file_uses_literal_blocks_and_omits_defaults() -> None:
-    text = dump_recording(recording(once=make_readings("TCP: inuse 3\nUDP: inuse 1\n")))
+    text = dump_recording(build_recording(once=make_readings("TCP: inuse 3\nUDP: inuse 1\n")))
     assert "  - text: |\n      TCP: inuse 3\n      UDP: inuse 1\n    uptime: 10.0\n" in text
     assert "exit_status" not in text
 
 
-REFUSED = {
+INVALID_RECORDINGS = {
     "an alias": ("host: &a x\ntaken: *a\nroot: true\n", "rec.yaml:1: anchors, aliases and tags are not allowed"),
     "a tag": ("host: x\ntaken: !!python/name:os.system ''\n", "rec.yaml:2: anchors"),
     "an unknown key": ("host: x\ntaken: t\nroot: true\nhots: y\n", "rec.yaml: hots"),
@@ -153,27 +155,27 @@ REFUSED = {
 }
 
 
-@pytest.mark.parametrize(("text", "message"), REFUSED.values(), ids=REFUSED.keys())
+@pytest.mark.parametrize(("text", "message"), INVALID_RECORDINGS.values(), ids=INVALID_RECORDINGS.keys())
 def test_invalid_recording_reports_the_error_location(text: str, message: str) -> None:
-    with pytest.raises(ConfigError) as fault:
+    with pytest.raises(ConfigError) as exc_info:
         load_recording(text, "rec.yaml")
-    assert message in str(fault.value)
+    assert message in str(exc_info.value)
 
 
 def test_an_unquoted_time_stays_text() -> None:
     assert load_recording("host: x\ntaken: 2024-05-01T10:00:00Z\nroot: true\n").taken == "2024-05-01T10:00:00Z"
 
 
-def redacted(text: str, **options: object) -> str:
+def redact_text(text: str, **options: object) -> str:
     identity = Reading(text="hostname=node-3.example.com\nkernel=6.1.0.3\nboot_id=675716b9-db8d\n")
-    kept = recording(identity=[identity], once=make_readings(text))
-    return redact_recording(kept, **options).probes["once"][0].text  # type: ignore[arg-type]
+    original = build_recording(identity=[identity], once=make_readings(text))
+    return redact_recording(original, **options).probes["once"][0].text  # type: ignore[arg-type]
 
 
 def test_public_addresses_are_replaced_consistently() -> None:
-    assert redacted("8.8.8.8:53 1.1.1.1:80 8.8.8.8:443\n") == "192.0.2.1:53 192.0.2.2:80 192.0.2.1:443\n"
-    six = redacted("[2a00:1450::1]:443 2A00:1450::1\n")
-    assert re.fullmatch(r"\[(2001:db8:\S+::1)\]:443 \1\n", six), six
+    assert redact_text("8.8.8.8:53 1.1.1.1:80 8.8.8.8:443\n") == "192.0.2.1:53 192.0.2.2:80 192.0.2.1:443\n"
+    ipv6_text = redact_text("[2a00:1450::1]:443 2A00:1450::1\n")
+    assert re.fullmatch(r"\[(2001:db8:\S+::1)\]:443 \1\n", ipv6_text), ipv6_text
 
 
 @pytest.mark.parametrize(
@@ -186,20 +188,20 @@ def test_public_addresses_are_replaced_consistently() -> None:
     ],
 )  # fmt: skip
 def test_non_identifying_text_is_not_redacted(kept: str) -> None:
-    assert redacted(f"{kept}\n") == f"{kept}\n"
+    assert redact_text(f"{kept}\n") == f"{kept}\n"
 
 
 def test_host_name_is_redacted_everywhere() -> None:
-    text = redacted("node-3 node-3.example.com node-30 x.node-3 /run/node-3/pid\n", name="host")
+    text = redact_text("node-3 node-3.example.com node-30 x.node-3 /run/node-3/pid\n", name="host")
     assert text == "host host node-30 x.host /run/host/pid\n"
 
 
 def test_machine_ids_are_redacted_and_the_kernel_version_is_kept() -> None:
-    kept = recording(identity=[Reading(text="hostname=node-3\nkernel=6.1.0.3\nboot_id=675716b9-db8d\n")])
-    clean = redact_recording(kept, name="web")
-    assert clean.host == "web"
-    assert clean.host_key == ""
-    assert clean.probes["identity"][0].text == (
+    original = build_recording(identity=[Reading(text="hostname=node-3\nkernel=6.1.0.3\nboot_id=675716b9-db8d\n")])
+    redacted_recording = redact_recording(original, name="web")
+    assert redacted_recording.host == "web"
+    assert redacted_recording.host_key == ""
+    assert redacted_recording.probes["identity"][0].text == (
         "hostname=web\nkernel=6.1.0.3\nboot_id=00000000-0000-4000-8000-000000000000\n"
     )
 
@@ -215,20 +217,20 @@ IPV6 = st.sampled_from(["fd00::/8", "2a02:1f8::/32", "fe80::/64"]).flatmap(
 @given(st.one_of(st.tuples(IPV4, IPV4, st.integers(18, 32)), st.tuples(IPV6, IPV6, st.integers(32, 64))))
 def test_redaction_preserves_subnet_membership(given: tuple[IPv4Address, IPv4Address, int]) -> None:
     """The diagnosis of a route, a filter rule or a gateway stays the same."""
-    one, other, length = given
-    network = ip_network(f"{one}/{length}", strict=False)
-    found = redacted(f"{one} {other} {network} {one}/{length}\n").split()
-    here, there = map(ip_address, found[:2])
-    assert (other in network) == (there in ip_network(found[2])), found
-    assert here in ip_network(found[2])
-    if one not in {network.network_address, network.broadcast_address}:
-        assert ip_interface(found[3]).ip == here
-    assert (one == other) == (here == there)
-    assert here != one or one in ip_network("fe80::/64")
+    first, second, length = given
+    network = ip_network(f"{first}/{length}", strict=False)
+    words = redact_text(f"{first} {second} {network} {first}/{length}\n").split()
+    redacted_first, redacted_second = map(ip_address, words[:2])
+    assert (second in network) == (redacted_second in ip_network(words[2])), words
+    assert redacted_first in ip_network(words[2])
+    if first not in {network.network_address, network.broadcast_address}:
+        assert ip_interface(words[3]).ip == redacted_first
+    assert (first == second) == (redacted_first == redacted_second)
+    assert redacted_first != first or first in ip_network("fe80::/64")
 
 
 def test_address_is_redacted_consistently_in_every_encoding() -> None:
-    dotted, tcp, ipvs, route = redacted(
+    dotted, tcp, ipvs, route = redact_text(
         "10.1.2.3\n/proc/1/net/udp: 9: 0302010A:0035 00000000:0000 07\nconn 1 TCP 0A010203 0050 0A010203 0050 UDP 2\n"
         "/proc/1/net/route:eth0 0002010A 0302010A 0003 100 00FFFFFF 0\n"
     ).splitlines()
@@ -241,14 +243,14 @@ def test_address_is_redacted_consistently_in_every_encoding() -> None:
 
 
 def test_redacted_mac_matches_its_eui64_address() -> None:
-    mac, address = redacted("00:1b:54:c2:00:07 fe80::21b:54ff:fec2:7\n").split()
-    made = bytes.fromhex(mac.replace(":", ""))
-    assert made[0] == 2, "it is marked as made up"
-    assert ip_address(address).packed[8:] == bytes([made[0] ^ 2, *made[1:3], 0xFF, 0xFE, *made[3:]])
+    mac, address = redact_text("00:1b:54:c2:00:07 fe80::21b:54ff:fec2:7\n").split()
+    mac_bytes = bytes.fromhex(mac.replace(":", ""))
+    assert mac_bytes[0] == 2, "it is marked as made up"
+    assert ip_address(address).packed[8:] == bytes([mac_bytes[0] ^ 2, *mac_bytes[1:3], 0xFF, 0xFE, *mac_bytes[3:]])
 
 
 def test_domain_names_are_redacted_and_keep_their_structure() -> None:
-    text = redacted(
+    text = redact_text(
         "search corp.acme.com acme.com\nfrom Nov 21 16:18:36 gw-1 cron[1]: to db.corp.acme.com, gw-1 and ip-10-1-2-3\n"
     )
     assert not re.search(r"acme|corp|gw-1|10-1-2-3|\bdb\b", text), text
@@ -260,16 +262,16 @@ def test_domain_names_are_redacted_and_keep_their_structure() -> None:
 
 def test_process_names_are_redacted_only_on_request() -> None:
     line = "/proc/7/stat:7 (secretd (v2)) S 1 1\n"
-    assert redacted(line) == line
-    assert redacted(line * 2, processes=True) == "/proc/7/stat:7 (process-1) S 1 1\n" * 2
+    assert redact_text(line) == line
+    assert redact_text(line * 2, processes=True) == "/proc/7/stat:7 (process-1) S 1 1\n" * 2
 
 
 def test_redaction_handles_more_addresses_than_the_documentation_ranges() -> None:
-    text = redacted("".join(f"8.8.{n // 250}.{n % 250}\n" for n in range(1000)))
+    text = redact_text("".join(f"8.8.{n // 250}.{n % 250}\n" for n in range(1000)))
     assert len(set(text.split())) == 1000
     assert "8.8." not in text
 
 
 @given(TEXTS)
 def test_redaction_handles_arbitrary_text(text: str) -> None:
-    assert redact_recording(redact_recording(recording(once=make_readings(text)))).host == "host"
+    assert redact_recording(redact_recording(build_recording(once=make_readings(text)))).host == "host"

@@ -15,10 +15,10 @@ from bot.core.visit.records import READ_RECORDS, RECORD_FUNCTIONS
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes import catalog
 
-DECLARED = yaml.safe_load(files("bot.probes").joinpath("records.yaml").read_text("utf-8"))
-WRITE = r"""(?:\bcarry\((?:sprintf\()?|\becho (?=[^;\n]*>&4))["']*([\w-]+)"""
-READ = r"""\b(?:has_record|for_each_record|read_records|index_records)[ (]"?([\w-]+)"""
-CARRY = "queued 1 2\nnic queue 3\nqueue 1 /*\nqueue 12 5\nlooked"
+DECLARED_RECORDS = yaml.safe_load(files("bot.probes").joinpath("records.yaml").read_text("utf-8"))
+WRITE_PATTERN = r"""(?:\bcarry\((?:sprintf\()?|\becho (?=[^;\n]*>&4))["']*([\w-]+)"""
+READ_PATTERN = r"""\b(?:has_record|for_each_record|read_records|index_records)[ (]"?([\w-]+)"""
+SAMPLE_RECORDS = "queued 1 2\nnic queue 3\nqueue 1 /*\nqueue 12 5\nlooked"
 
 
 def get_own_code(probe: Probe[Any]) -> str:
@@ -38,26 +38,26 @@ def list_conditions(probe: Probe[Any]) -> list[str]:
 def run_with_records(argv: Sequence[str]) -> str:
     if not (program := shutil.which(argv[0])):
         pytest.skip(f"needs {argv[0]}")
-    return subprocess.check_output([program, *argv[1:]], env={"CARRY": CARRY}, text=True)
+    return subprocess.check_output([program, *argv[1:]], env={"CARRY": SAMPLE_RECORDS}, text=True)
 
 
 def test_declarations_are_complete() -> None:
-    assert {tuple(record) for record in DECLARED.values()} == {("fields", "meaning", "writer", "readers")}
+    assert {tuple(record) for record in DECLARED_RECORDS.values()} == {("fields", "meaning", "writer", "readers")}
 
 
 def test_written_records_equal_the_declared_ones() -> None:
     code = {name: get_own_code(probe) for name, probe in catalog().items()}
-    written = {(record, name) for name, text in code.items() for record in re.findall(WRITE, text)}
-    assert written == {(name, record["writer"]) for name, record in DECLARED.items()}
+    written = {(record, name) for name, text in code.items() for record in re.findall(WRITE_PATTERN, text)}
+    assert written == {(name, record["writer"]) for name, record in DECLARED_RECORDS.items()}
     assert {name for name, text in code.items() if ">&4" in text} <= {writer for _, writer in written}
 
 
 def test_read_records_equal_the_declared_ones() -> None:
     read = set()
     for name, probe in catalog().items():
-        read |= {(record, name) for record in re.findall(READ, get_own_code(probe))}
+        read |= {(record, name) for record in re.findall(READ_PATTERN, get_own_code(probe))}
         read |= {(condition.removeprefix("record:").split()[0], name) for condition in list_conditions(probe)}
-    assert read == {(name, reader) for name, record in DECLARED.items() for reader in record["readers"]}
+    assert read == {(name, reader) for name, record in DECLARED_RECORDS.items() for reader in record["readers"]}
 
 
 def test_probes_read_records_only_through_the_shared_functions() -> None:

@@ -16,7 +16,7 @@ from bot.probes import catalog
 
 ROOT = Path(__file__).parents[3]
 MAX_LINES = 15
-AWKWARD = 'it\'s "a" $HOME `b` \\n\n# not a comment'
+SPECIAL_CHARACTERS = 'it\'s "a" $HOME `b` \\n\n# not a comment'
 SCRIPT_SYNTAX = re.compile(r"\$[\w{(]|\bfunction \w+\(|\b(?:BEGIN|END) \{|; (?:then|do)\b")
 
 
@@ -46,8 +46,11 @@ def load(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[.
     ],
 )
 def test_variables_reach_the_script_unchanged(load, name: str, command: list[str], text: str) -> None:
-    script = load(name, text, LIMIT=41, TEXT=AWKWARD)
-    assert subprocess.run([*command, script], capture_output=True, text=True, check=True).stdout == f"42|{AWKWARD}"
+    script = load(name, text, LIMIT=41, TEXT=SPECIAL_CHARACTERS)
+    assert (
+        subprocess.run([*command, script], capture_output=True, text=True, check=True).stdout
+        == f"42|{SPECIAL_CHARACTERS}"
+    )
 
 
 def test_header_directives_and_function_comments_are_not_sent(load) -> None:
@@ -59,14 +62,14 @@ def find_long_scripts(source: str) -> list[int]:
     """The line numbers of the strings with too many lines of shell or awk. Docstrings do not count."""
     nodes = list(ast.walk(ast.parse(source)))
     docstrings = {node.value for node in nodes if isinstance(node, ast.Expr)}
-    found = set()
+    line_numbers = set()
     for node in nodes:
         if isinstance(node, ast.Constant | ast.JoinedStr) and node not in docstrings:
             parts = [part.value for part in ast.walk(node) if isinstance(part, ast.Constant)]
             text = "".join(part for part in parts if isinstance(part, str)).strip()
             if len(text.splitlines()) > MAX_LINES and SCRIPT_SYNTAX.search(text):
-                found.add(node.lineno)
-    return sorted(found)
+                line_numbers.add(node.lineno)
+    return sorted(line_numbers)
 
 
 @pytest.mark.parametrize(("lines", "found"), [(MAX_LINES, []), (MAX_LINES + 1, [1])])

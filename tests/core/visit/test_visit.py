@@ -42,7 +42,7 @@ class OutputFacts(Facts):
     seen: tuple[str, ...] = ()
 
 
-def parse_facts(readings: Sequence[Reading], seen: JoinedFacts) -> OutputFacts:
+def parse_facts(readings: Sequence[Reading], joined_facts: JoinedFacts) -> OutputFacts:
     last = readings[-1]
     if "nonsense" in last.text:
         raise ParseError("that is nonsense")
@@ -51,7 +51,7 @@ def parse_facts(readings: Sequence[Reading], seen: JoinedFacts) -> OutputFacts:
     if "partly" in last.text:
         raise NoEvidence("only a part was told")
     return OutputFacts(
-        text=last.text, stderr=last.stderr, uptimes=tuple(r.uptime for r in readings), seen=tuple(sorted(seen))
+        text=last.text, stderr=last.stderr, uptimes=tuple(r.uptime for r in readings), seen=tuple(sorted(joined_facts))
     )
 
 
@@ -61,9 +61,9 @@ def probe(name: str, script: str, **options: object) -> Probe[OutputFacts]:
 
 def visit(argv: Sequence[str], *probes: Probe[OutputFacts], root: bool = True, window: float = 0.2, feed: str = "{}"):
     program = feed.format(compose_program(probes, nonce=NONCE, window=window))
-    done = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
-    assert done.stderr == b""
-    return parse_output(done.stdout, probes, nonce=NONCE, root=root, root_reason="sudo: a password is required")
+    result = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
+    assert result.stderr == b""
+    return parse_output(result.stdout, probes, nonce=NONCE, root=root, root_reason="sudo: a password is required")
 
 
 def text_of(outcome: object) -> str:
@@ -76,22 +76,22 @@ def shell(request: pytest.FixtureRequest) -> Sequence[str]:
     return request.param
 
 
-OK = probe("ok", "echo fine")
+OK_PROBE = probe("ok", "echo fine")
 
 
 def test_each_probe_has_its_own_stdout_without_stderr(shell) -> None:
-    outcomes = visit(shell, OK, probe("loud", "echo out; echo err >&2; printf 'no newline'"))
+    outcomes = visit(shell, OK_PROBE, probe("loud", "echo out; echo err >&2; printf 'no newline'"))
     assert text_of(outcomes["ok"]) == "fine\n"
     assert outcomes["loud"][-1].text == "out\nno newline"
 
 
 def readings(argv: Sequence[str], *probes: Probe[OutputFacts]):
     program = compose_program(probes, nonce=NONCE, window=0.2)
-    done = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
-    return split_sections(done.stdout, probes, nonce=NONCE).readings
+    result = subprocess.run(argv, input=program.encode(), capture_output=True, timeout=60, check=True)
+    return split_sections(result.stdout, probes, nonce=NONCE).readings
 
 
-TROUBLE = {
+FAILING_SCRIPTS = {
     "missing tool": ("no_such_tool_here", "no_such_tool_here: not found"),
     "missing tool, told by ourselves": ("echo 'ss: not found' >&2; exit 127", "ss: not found"),
     "failure with words": ("echo half; echo 'permission denied' >&2; exit 3", "permission denied"),
@@ -107,29 +107,31 @@ TROUBLE = {
 }
 
 
-@pytest.mark.parametrize(("script", "reason"), TROUBLE.values(), ids=TROUBLE.keys())
+@pytest.mark.parametrize(("script", "reason"), FAILING_SCRIPTS.values(), ids=FAILING_SCRIPTS.keys())
 def test_failing_probe_does_not_affect_the_others(shell, script: str, reason: str) -> None:
     limit = 1.0 if "timed out" in reason else 20.0
-    outcomes = visit(shell, probe("bad", script, timeout=limit, max_bytes=4096), OK)
+    outcomes = visit(shell, probe("bad", script, timeout=limit, max_bytes=4096), OK_PROBE)
     assert outcomes["bad"] == Unknown(reason)
     assert text_of(outcomes["ok"]) == "fine\n"
 
 
 def test_failed_probe_skips_its_later_samples(shell) -> None:
-    found = readings(shell, probe("bad", "echo $SAMPLE; exit 3", sampling=Sampling.MOMENTARY), OK)["bad"]
-    assert {sample: reading.text for sample, reading in found.items()} == {1: "1\n"}
+    readings_by_sample = readings(shell, probe("bad", "echo $SAMPLE; exit 3", sampling=Sampling.MOMENTARY), OK_PROBE)[
+        "bad"
+    ]
+    assert {sample: reading.text for sample, reading in readings_by_sample.items()} == {1: "1\n"}
 
 
 def test_stderr_flood_is_drained_and_truncated(shell) -> None:
     flood = "i=0; while [ $i -lt 5000 ]; do echo complaint $i >&2; i=$((i + 1)); done; echo done; exit 3"
-    reading = readings(shell, probe("bad", flood, timeout=30.0), OK)["bad"][1]
+    reading = readings(shell, probe("bad", flood, timeout=30.0), OK_PROBE)["bad"][1]
     assert reading.text == "done\n"
     assert 0 < len(reading.stderr) < 3000
 
 
 def test_very_long_stderr_line_is_truncated(shell) -> None:
     flood = "echo x; yes | tr -d '\\n' | head -c 200000 >&2; exit 3"
-    reading = readings(shell, probe("bad", flood, timeout=30.0), OK)["bad"][1]
+    reading = readings(shell, probe("bad", flood, timeout=30.0), OK_PROBE)["bad"][1]
     assert reading.text == "x\n"
     assert 0 < len(reading.stderr) < 1000
 
@@ -145,7 +147,7 @@ def test_very_long_stderr_line_is_truncated(shell) -> None:
     ids=["an old visit's marks", "guessed marks", "the variable", "what the environment and argv hold"],
 )
 def test_probe_output_cannot_forge_section_markers(shell, forged: str) -> None:
-    outcomes = visit(shell, probe("bad", forged), OK)
+    outcomes = visit(shell, probe("bad", forged), OK_PROBE)
     assert NONCE not in text_of(outcomes["bad"])
     assert text_of(outcomes["ok"]) == "fine\n"
 
@@ -156,13 +158,13 @@ def test_nonce_is_not_visible_to_other_processes(shell) -> None:
 
 
 def test_a_probe_that_needs_root_is_not_run_without_it(shell) -> None:
-    program = compose_program([probe("deep", "echo ran", root=True), OK], nonce=NONCE, window=0.2)
+    program = compose_program([probe("deep", "echo ran", root=True), OK_PROBE], nonce=NONCE, window=0.2)
     # the program reads its user id from /proc: replace that to test another user
     program = program.replace("uid=$euid", "uid=1000")
     stdout = subprocess.run(shell, input=program.encode(), capture_output=True, timeout=60, check=True).stdout
     assert b"ran" not in stdout.split(b"ask_")[0]
     outcomes = parse_output(
-        stdout, [probe("deep", "echo ran", root=True), OK], nonce=NONCE, root=False, root_reason="no sudo"
+        stdout, [probe("deep", "echo ran", root=True), OK_PROBE], nonce=NONCE, root=False, root_reason="no sudo"
     )
     assert outcomes["deep"] == Unknown("needs root: no sudo")
     assert text_of(outcomes["ok"]) == "fine\n"
@@ -204,10 +206,10 @@ def test_carried_lines_reach_only_later_sections(shell) -> None:
 def test_visit_leaves_the_calling_shell_unchanged(shell) -> None:
     before = "cd /; umask 027; IFS=:; x=kept"
     after = '[ "$PATH" = "$old" ] && [ "$IFS" = : ] && [ "$x" = kept ] && [ -z "${mark+set}" ] && echo went on'
-    program = f"old=$PATH\n{before}\n{compose_program([OK], nonce=NONCE)}{after}\n"
+    program = f"old=$PATH\n{before}\n{compose_program([OK_PROBE], nonce=NONCE)}{after}\n"
     stdout = subprocess.run(shell, input=program.encode(), capture_output=True, timeout=60, check=True).stdout
     assert stdout.endswith(b"went on\n")
-    assert text_of(parse_output(stdout, [OK], nonce=NONCE, root=True)["ok"]) == "fine\n"
+    assert text_of(parse_output(stdout, [OK_PROBE], nonce=NONCE, root=True)["ok"]) == "fine\n"
 
 
 def test_a_section_reads_no_standard_input_and_holds_no_descriptor_of_the_collector(shell) -> None:
@@ -227,10 +229,10 @@ def test_visit_runs_at_nice_19(shell, monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_section_times_out_without_the_timeout_command() -> None:
-    program = compose_program([probe("bad", "sleep 30 & sleep 30", timeout=1.0), OK], nonce=NONCE, window=0.2)
+    program = compose_program([probe("bad", "sleep 30 & sleep 30", timeout=1.0), OK_PROBE], nonce=NONCE, window=0.2)
     program = program.replace("timeout --version", "false")
     stdout = subprocess.run(["sh"], input=program.encode(), capture_output=True, timeout=25, check=True).stdout
-    outcomes = parse_output(stdout, [probe("bad", "", timeout=1.0), OK], nonce=NONCE, root=True)
+    outcomes = parse_output(stdout, [probe("bad", "", timeout=1.0), OK_PROBE], nonce=NONCE, root=True)
     assert outcomes["bad"] == Unknown("timed out after 1 s")
     assert text_of(outcomes["ok"]) == "fine\n"
 
@@ -247,7 +249,7 @@ def test_section_times_out_without_the_timeout_command() -> None:
 def test_a_visit_does_not_rely_on_a_timeout_other_than_gnus(does: str, tmp_path: Path) -> None:
     (tmp_path / "timeout").write_text(f"#!/bin/sh\n{does}\n")
     (tmp_path / "timeout").chmod(0o755)
-    probes = [OK, probe("bad", "exit 7"), probe("slow", "sleep 30", timeout=1.0)]
+    probes = [OK_PROBE, probe("bad", "exit 7"), probe("slow", "sleep 30", timeout=1.0)]
     program = compose_program(probes, nonce=NONCE, window=0.2).replace("PATH=/usr/sbin:", f"PATH={tmp_path}:/usr/sbin:")
     stdout = subprocess.run(["dash"], input=program.encode(), capture_output=True, timeout=60, check=True).stdout
     outcomes = parse_output(stdout, probes, nonce=NONCE, root=True)
@@ -256,7 +258,7 @@ def test_a_visit_does_not_rely_on_a_timeout_other_than_gnus(does: str, tmp_path:
 
 
 def test_interrupted_visit_keeps_its_completed_sections() -> None:
-    probes = [OK, probe("late", "echo later")]
+    probes = [OK_PROBE, probe("late", "echo later")]
     stdout = subprocess.run(
         ["sh"], input=compose_program(probes, nonce=NONCE).encode(), capture_output=True, check=True
     ).stdout
@@ -268,8 +270,8 @@ def test_interrupted_visit_keeps_its_completed_sections() -> None:
 
 
 def test_parser_receives_the_outcomes_of_its_dependencies(shell) -> None:
-    joined = probe("c", "echo c", after=("a", "b", "absent"))
-    outcomes = visit(shell, joined, probe("a", "echo a"), probe("b", "exit 1"))
+    dependent_probe = probe("c", "echo c", after=("a", "b", "absent"))
+    outcomes = visit(shell, dependent_probe, probe("a", "echo a"), probe("b", "exit 1"))
     assert list(outcomes) == ["c", "a", "b"]
     assert outcomes["c"][-1].seen == ("a", "b")
 
@@ -294,27 +296,27 @@ def test_time_and_size_limits_cover_the_worst_case() -> None:
 @pytest.mark.parametrize("nonce", ["", "short", "x" * 200, "Upper" * 8, "a" * 30 + "\n", "a' b" * 8])
 def test_invalid_nonce_is_rejected(nonce: str) -> None:
     with pytest.raises(ValueError, match="nonce"):
-        compose_program([OK], nonce=nonce)
+        compose_program([OK_PROBE], nonce=nonce)
 
 
 @given(st.binary(max_size=400))
 def test_parser_handles_arbitrary_output(junk: bytes) -> None:
-    outcomes = parse_output(junk, [OK], nonce=NONCE, root=True)
+    outcomes = parse_output(junk, [OK_PROBE], nonce=NONCE, root=True)
     assert set(outcomes) == {"ok"}
 
 
-_PIECES = [
+_OUTPUT_FRAGMENTS = [
     b"\n@" + NONCE.encode() + tail for tail in (b"+ ok 1 1.0\n", b"- ok 1 1.1 0\n", b"=\n", b".\n", b"- x", b"+")
 ]
 
 
-@given(st.lists(st.sampled_from([*_PIECES, b"fine", b"\n", b"\xff\xfe", b"@"]), max_size=14).map(b"".join))
+@given(st.lists(st.sampled_from([*_OUTPUT_FRAGMENTS, b"fine", b"\n", b"\xff\xfe", b"@"]), max_size=14).map(b"".join))
 def test_only_a_correctly_framed_section_yields_facts(stdout: bytes) -> None:
-    outcome = parse_output(stdout, [OK], nonce=NONCE, root=True)["ok"]
-    whole = re.search(
+    outcome = parse_output(stdout, [OK_PROBE], nonce=NONCE, root=True)["ok"]
+    framed_section = re.search(
         rb"\+ ok 1 1\.0\n(?:[^@]|@(?!%b)|@%b\.\n)*?\n@%b- ok 1 1\.1 0\n" % ((NONCE.encode(),) * 3), stdout
     )
-    assert isinstance(outcome, Unknown) or whole
+    assert isinstance(outcome, Unknown) or framed_section
 
 
 @given(st.integers(min_value=0), st.text(max_size=50))
@@ -322,7 +324,7 @@ def test_a_section_is_read_as_it_was_printed(status: int, text: str) -> None:
     mark = f"\n@{NONCE}"
     body = text.encode("utf-8", "replace")
     stdout = f"{mark}+ ok 1 5.00\n".encode() + body + f"{mark}- ok 1 5.01 {status % 256}\n{mark}=\n".encode()
-    reading = split_sections(stdout, [OK], nonce=NONCE).readings["ok"][1]
+    reading = split_sections(stdout, [OK_PROBE], nonce=NONCE).readings["ok"][1]
     assert reading.text == body.decode()
     assert (reading.exit_status, reading.uptime, reading.complete) == (status % 256, 5.0, True)
 
@@ -331,9 +333,11 @@ def test_script_receives_the_namespace_variables(shell) -> None:
     script = 'printf "%s\\n" "$NETNS" "self $NETNS_SELF" "total $NETNS_TOTAL"'
     lines = text_of(visit(shell, probe("spaces", script))["spaces"]).splitlines()
     rows = [line for line in lines if re.fullmatch(r"\d+ \d+ \d+", line)]
-    own = subprocess.run(["readlink", "/proc/self/ns/net"], capture_output=True, text=True, check=True).stdout
-    assert f"self {own.strip()[5:-1]}" in lines
-    assert own.strip()[5:-1] in {row.split()[0] for row in rows}
+    own_netns_link = subprocess.run(
+        ["readlink", "/proc/self/ns/net"], capture_output=True, text=True, check=True
+    ).stdout
+    assert f"self {own_netns_link.strip()[5:-1]}" in lines
+    assert own_netns_link.strip()[5:-1] in {row.split()[0] for row in rows}
     assert f"total {len(rows)}" in lines
     assert len(rows) <= MAX_NETNS
 
@@ -348,35 +352,38 @@ def test_successful_sections_share_one_shell() -> None:
 @pytest.mark.parametrize("alone", [False, True])
 def test_probe_prints_its_idle_line_unless_its_trigger_was_carried(shell, carries, expected, alone) -> None:
     first = probe("first", f"echo {carries} >&4; " + ("kill -9 $PPID" if alone else ":"))
-    then = probe("then", "echo asked", idle=Idle("one word", "nothing"))
-    assert text_of(visit(shell, first, then)["then"]) == expected
+    triggered_probe = probe("then", "echo asked", idle=Idle("one word", "nothing"))
+    assert text_of(visit(shell, first, triggered_probe)["then"]) == expected
 
 
 def test_probe_is_unknown_if_its_trigger_probe_is_unknown(shell) -> None:
     first = probe("first", "echo gone >&2; exit 3")
-    then = probe("then", "echo asked", after=("first",), idle=Idle("one word", "nothing"))
-    assert visit(shell, first, then)["then"] == Unknown("first is unknown: gone")
+    triggered_probe = probe("then", "echo asked", after=("first",), idle=Idle("one word", "nothing"))
+    assert visit(shell, first, triggered_probe)["then"] == Unknown("first is unknown: gone")
 
 
 @pytest.mark.parametrize(("carries", "waits"), [("", False), ("one word", True)])
 def test_visit_waits_for_the_last_sample_only_if_a_probe_needs_it(shell, carries, waits: bool) -> None:
     first = probe("first", f"echo {carries} >&4")
-    then = probe("then", "echo asked", idle=Idle("one word", "nothing"), sampling=Sampling.LAST)
-    outcomes = visit(shell, first, then, window=0.6 if waits else 30.0)
-    started, asked = (outcomes[name][0].uptimes[0] for name in ("first", "then"))
-    assert asked - started >= 0.5 if waits else asked - started < 15.0
+    triggered_probe = probe("then", "echo asked", idle=Idle("one word", "nothing"), sampling=Sampling.LAST)
+    outcomes = visit(shell, first, triggered_probe, window=0.6 if waits else 30.0)
+    started, sampled_at = (outcomes[name][0].uptimes[0] for name in ("first", "then"))
+    assert sampled_at - started >= 0.5 if waits else sampled_at - started < 15.0
 
 
-def make_triggered_probe(carries: str, first: str = ":") -> Probe[OutputFacts]:
-    """A probe that runs in each sample. In the middle one it only runs if `carries` is the word that it waits for."""
+def make_triggered_probe(carried_word: str, script: str = ":") -> Probe[OutputFacts]:
+    """A probe that runs in each sample.
+
+    In the middle one it only runs if `carried_word` is the word that it waits for.
+    """
     awk = f"""
 function middling() {{
   say("sample " SAMPLE)
-  if (SAMPLE == 1) {{ carry("{carries} here"); ask("more") }}
+  if (SAMPLE == 1) {{ carry("{carried_word} here"); ask("more") }}
 }}
 """
     gather = Gather((), awk, resample_triggers=("waiting", "dropped"))
-    return probe("middling", first, sampling=Sampling.MOMENTARY, gather=gather)
+    return probe("middling", script, sampling=Sampling.MOMENTARY, gather=gather)
 
 
 @pytest.mark.parametrize(
@@ -384,15 +391,15 @@ function middling() {{
     [("nobody", ["sample 1\n", "", "sample 3\n"]), ("dropped", ["sample 1\n", "sample 2\n", "sample 3\n"])],
 )
 def test_middle_sample_is_taken_only_when_triggered(carries: str, expected: list[str]) -> None:
-    outcomes = visit(["sh"], make_triggered_probe(carries), OK)
+    outcomes = visit(["sh"], make_triggered_probe(carries), OK_PROBE)
     assert [facts.text.lstrip("\n") for facts in outcomes["middling"]] == expected
 
 
 def test_no_later_sample_is_skipped_after_the_first_one_fails() -> None:
     # the first probe runs again at the end, alone: the file exists by then
     with tempfile.TemporaryDirectory() as directory:
-        again = f"if [ -e {directory}/again ]; then echo again; else : >{directory}/again; exit 3; fi"
-        outcomes = visit(["sh"], make_triggered_probe("nobody", again), OK)
+        retry_script = f"if [ -e {directory}/again ]; then echo again; else : >{directory}/again; exit 3; fi"
+        outcomes = visit(["sh"], make_triggered_probe("nobody", retry_script), OK_PROBE)
     assert ["sample" in facts.text for facts in outcomes["middling"]] == [True, True, True]
 
 
@@ -410,16 +417,16 @@ def test_failing_section_preserves_the_output_before_and_after_it(shell, script:
 
 def test_sections_rerun_after_a_crash_are_reported_once(shell) -> None:
     bad = probe("bad", "echo begun; kill -9 $PPID; exit 1", sampling=Sampling.MOMENTARY)
-    counted = [probe(f"c{n}", "echo $SAMPLE", sampling=Sampling.COUNTER) for n in range(3)]
-    outcomes = visit(shell, *counted, bad)
+    counter_probes = [probe(f"c{n}", "echo $SAMPLE", sampling=Sampling.COUNTER) for n in range(3)]
+    outcomes = visit(shell, *counter_probes, bad)
     assert isinstance(outcomes["bad"], Unknown)
-    for other in counted:
+    for other in counter_probes:
         assert text_of(outcomes[other.name]) == "3\n"
 
 
 def test_collector_variables_do_not_leak_into_sections(shell) -> None:
     names = "mark name script said status errors line n up up_frac cs rest nl told lib sent steps program cap alone "
     names += "at dir word idle sized SIZES tables sent_ask_seen"
-    seen = probe("seen", f'for v in {names}; do eval "echo $v=\\$$v"; done; echo "$#"')
-    outcomes = visit(shell, seen, OK)
+    variables_probe = probe("seen", f'for v in {names}; do eval "echo $v=\\$$v"; done; echo "$#"')
+    outcomes = visit(shell, variables_probe, OK_PROBE)
     assert text_of(outcomes["seen"]) == "".join(f"{name}=\n" for name in names.split()) + "0\n"

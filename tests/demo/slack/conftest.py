@@ -16,7 +16,7 @@ from netdiag_demo.slack import LocalSlack, Manifest
 from netdiag_demo.slack.manifest import Shortcut
 
 Listeners = Callable[[AsyncApp], None]
-Answer = Callable[[dict[str, Any]], dict[str, Any] | None]
+AckHandler = Callable[[dict[str, Any]], dict[str, Any] | None]
 
 MANIFEST = Manifest(shortcuts=(Shortcut("Diagnose", "diagnose", "global"), Shortcut("Look into it", "look", "message")))
 
@@ -32,9 +32,9 @@ def no_proxy(monkeypatch: pytest.MonkeyPatch) -> None:
 @asynccontextmanager
 async def workspace() -> AsyncIterator[LocalSlack]:
     """Start a workspace without rate limits. An exception in its background tasks fails the test."""
-    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as local:
-        yield local
-        assert local.failures == ()
+    async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as local_slack:
+        yield local_slack
+        assert local_slack.failures == ()
 
 
 @asynccontextmanager
@@ -46,8 +46,8 @@ async def open_client(slack: LocalSlack) -> AsyncIterator[AsyncWebClient]:
 
 @pytest.fixture
 async def slack() -> AsyncIterator[LocalSlack]:
-    async with workspace() as local:
-        yield local
+    async with workspace() as local_slack:
+        yield local_slack
 
 
 @pytest.fixture
@@ -63,9 +63,9 @@ async def connected(slack: LocalSlack, listeners: Listeners) -> AsyncIterator[As
         app = AsyncApp(client=AsyncWebClient(token=slack.bot_token, base_url=slack.api_url, session=session))
         listeners(app)
         handler = AsyncSocketModeHandler(app, slack.app_token, ping_interval=1)
-        before = slack.connections
+        connection_count = slack.connections
         await handler.connect_async()
-        await slack.wait_until(lambda: slack.connections > before)
+        await slack.wait_until(lambda: slack.connections > connection_count)
         try:
             yield handler
         finally:
@@ -84,7 +84,7 @@ async def bolt(slack: LocalSlack) -> AsyncIterator[Callable[[Listeners], Awaitab
 
 
 @asynccontextmanager
-async def raw_socket(slack: LocalSlack, answer: Answer) -> AsyncIterator[list[dict[str, Any]]]:
+async def raw_socket(slack: LocalSlack, answer: AckHandler) -> AsyncIterator[list[dict[str, Any]]]:
     """Connect a plain Socket Mode client. It acknowledges with `answer(envelope)`, unless that is None."""
     received: list[dict[str, Any]] = []
     async with aiohttp.ClientSession() as session:
@@ -98,7 +98,7 @@ async def raw_socket(slack: LocalSlack, answer: Answer) -> AsyncIterator[list[di
 
 @asynccontextmanager
 async def _pump(
-    socket: aiohttp.ClientWebSocketResponse, received: list[dict[str, Any]], answer: Answer
+    socket: aiohttp.ClientWebSocketResponse, received: list[dict[str, Any]], answer: AckHandler
 ) -> AsyncIterator[None]:
     async def listen() -> None:
         async for frame in socket:
@@ -109,11 +109,11 @@ async def _pump(
                 await socket.send_json({"envelope_id": envelope["envelope_id"], "payload": payload})
 
     async with asyncio.TaskGroup() as group:
-        listening = group.create_task(listen())
+        listen_task = group.create_task(listen())
         try:
             yield
         finally:
-            listening.cancel()
+            listen_task.cancel()
 
 
 @pytest.fixture
@@ -126,9 +126,9 @@ def socket() -> Any:
 def button() -> Callable[..., dict[str, Any]]:
     """`button(action_id, label)` returns an actions block with one button."""
 
-    def make(action_id: str, label: str = "Press", **extra: Any) -> dict[str, Any]:
+    def make_button(action_id: str, label: str = "Press", **extra: Any) -> dict[str, Any]:
         text = {"type": "plain_text", "text": label}
         element = {"type": "button", "action_id": action_id, "text": text, **extra}
         return {"type": "actions", "block_id": f"b-{action_id}", "elements": [element]}
 
-    return make
+    return make_button

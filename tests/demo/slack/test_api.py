@@ -12,7 +12,7 @@ from slack_sdk.web.async_client import AsyncWebClient
 
 from netdiag_demo.slack import DeliveryTiming, LocalSlack, Manifest
 
-LONG = "x" * 3001
+OVERLONG_TEXT = "x" * 3001
 
 
 def section(text: str) -> list[dict[str, Any]]:
@@ -25,16 +25,16 @@ async def http(slack: LocalSlack) -> AsyncIterator[aiohttp.ClientSession]:
         yield session
 
 
-POST = {"channel": "C0NETOPS", "text": "hello", "blocks": json.dumps(section("hello"))}
+MESSAGE_ARGUMENTS = {"channel": "C0NETOPS", "text": "hello", "blocks": json.dumps(section("hello"))}
 
 
 @pytest.mark.parametrize(
     "request_of",
     [
-        pytest.param({"json": {**POST, "blocks": section("hello")}}, id="json body"),
-        pytest.param({"json": POST}, id="json body with blocks as a string"),
-        pytest.param({"data": POST}, id="form"),
-        pytest.param({"params": POST}, id="query of a POST"),
+        pytest.param({"json": {**MESSAGE_ARGUMENTS, "blocks": section("hello")}}, id="json body"),
+        pytest.param({"json": MESSAGE_ARGUMENTS}, id="json body with blocks as a string"),
+        pytest.param({"data": MESSAGE_ARGUMENTS}, id="form"),
+        pytest.param({"params": MESSAGE_ARGUMENTS}, id="query of a POST"),
     ],
 )
 async def test_arguments_are_accepted_in_every_request_encoding(slack, http, request_of) -> None:
@@ -60,8 +60,8 @@ async def test_arguments_arrive_in_the_query_of_a_get(slack, http) -> None:
     ],
 )
 async def test_missing_or_wrong_token_gets_the_matching_error(slack, token, method, error) -> None:
-    known = {"app": slack.app_token, "bot": slack.bot_token}
-    headers = {"Authorization": f"Bearer {known.get(token, token)}"} if token else {}
+    tokens_by_kind = {"app": slack.app_token, "bot": slack.bot_token}
+    headers = {"Authorization": f"Bearer {tokens_by_kind.get(token, token)}"} if token else {}
     async with aiohttp.ClientSession() as session, session.post(f"{slack.api_url}{method}", headers=headers) as reply:
         assert (await reply.json())["error"] == error
 
@@ -71,7 +71,7 @@ REFUSALS: list[tuple[str, dict[str, Any], str]] = [
     ("chat.postMessage", {"channel": "C0GENERAL", "text": "x"}, "not_in_channel"),
     ("chat.postMessage", {"channel": "C0NETOPS"}, "no_text"),
     ("chat.postMessage", {"channel": "C0NETOPS", "text": "x", "thread_ts": "1.000001"}, "cannot_reply_to_message"),
-    ("chat.postMessage", {"channel": "C0NETOPS", "text": "x", "blocks": section(LONG)}, "invalid_blocks"),
+    ("chat.postMessage", {"channel": "C0NETOPS", "text": "x", "blocks": section(OVERLONG_TEXT)}, "invalid_blocks"),
     ("chat.postMessage", {"channel": "C0NETOPS", "text": "x", "blocks": section("y") * 51}, "invalid_blocks"),
     (
         "chat.postMessage",
@@ -118,33 +118,35 @@ REFUSALS: list[tuple[str, dict[str, Any], str]] = [
     ("files.info", {"file": "F0NONE"}, "file_not_found"),
     ("bots.info", {"bot": "B0NONE"}, "bot_not_found"),
     ("blocks.validate", {}, "invalid_arguments"),
-    ("blocks.validate", {"blocks": section(LONG)}, "invalid_blocks"),
+    ("blocks.validate", {"blocks": section(OVERLONG_TEXT)}, "invalid_blocks"),
 ]
 
 
 @pytest.mark.parametrize(("method", "arguments", "error"), REFUSALS, ids=lambda part: str(part)[:40])
 async def test_invalid_call_returns_the_slack_error_code(slack, client, method, arguments, error) -> None:
     posted = await client.chat_postMessage(channel="C0NETOPS", text="mine")
-    theirs = (await slack.post_as("alice", "#netops", "mine")).message
-    names = {"BOT": posted["ts"], "PERSON": theirs.ts}
-    given = {key: names.get(value, value) if isinstance(value, str) else value for key, value in arguments.items()}
-    with pytest.raises(SlackApiError) as refused:
-        await client.api_call(method, json=given)
-    assert refused.value.response["error"] == error
+    user_message = (await slack.post_as("alice", "#netops", "mine")).message
+    placeholders = {"BOT": posted["ts"], "PERSON": user_message.ts}
+    resolved_arguments = {
+        key: placeholders.get(value, value) if isinstance(value, str) else value for key, value in arguments.items()
+    }
+    with pytest.raises(SlackApiError) as exc_info:
+        await client.api_call(method, json=resolved_arguments)
+    assert exc_info.value.response["error"] == error
 
 
 async def test_invalid_blocks_error_includes_a_json_pointer(client) -> None:
-    with pytest.raises(SlackApiError) as refused:
-        await client.chat_postMessage(channel="C0NETOPS", text="x", blocks=section(LONG))
-    [message] = refused.value.response["response_metadata"]["messages"]
+    with pytest.raises(SlackApiError) as exc_info:
+        await client.chat_postMessage(channel="C0NETOPS", text="x", blocks=section(OVERLONG_TEXT))
+    [message] = exc_info.value.response["response_metadata"]["messages"]
     assert message.endswith("3000 characters [json-pointer:/0]")
 
 
 async def test_update_without_blocks_keeps_the_existing_blocks(slack, client, button) -> None:
     posted = await client.chat_postMessage(channel="C0NETOPS", text="one", blocks=[button("go")])
     await client.chat_update(channel="C0NETOPS", ts=posted["ts"], text="two")
-    kept = slack.message("#netops", posted["ts"])
-    assert (kept.text, len(kept.blocks)) == ("two", 1)
+    updated_message = slack.message("#netops", posted["ts"])
+    assert (updated_message.text, len(updated_message.blocks)) == ("two", 1)
 
 
 async def test_history_comes_in_pages_newest_first(client) -> None:
@@ -159,10 +161,10 @@ async def test_history_comes_in_pages_newest_first(client) -> None:
 async def test_metadata_comes_back_only_when_it_is_asked_for(client) -> None:
     metadata = {"event_type": "run", "event_payload": {"id": "r1"}}
     await client.chat_postMessage(channel="C0NETOPS", text="x", metadata=metadata)
-    (bare,) = (await client.conversations_history(channel="C0NETOPS"))["messages"]
-    (whole,) = (await client.conversations_history(channel="C0NETOPS", include_all_metadata=True))["messages"]
-    assert "metadata" not in bare
-    assert whole["metadata"] == metadata
+    (without_metadata,) = (await client.conversations_history(channel="C0NETOPS"))["messages"]
+    (with_metadata,) = (await client.conversations_history(channel="C0NETOPS", include_all_metadata=True))["messages"]
+    assert "metadata" not in without_metadata
+    assert with_metadata["metadata"] == metadata
 
 
 async def test_a_reply_to_a_reply_goes_under_the_parent(slack, client) -> None:
@@ -226,10 +228,10 @@ async def test_message_rate_limit_is_per_channel_and_refills_each_second() -> No
         clock.at += 1
         later = await post()
         slack.limit_rates(False)
-        free = [await post() for _ in range(10)]
+        unlimited_responses = [await post() for _ in range(10)]
     assert burst == [(200, None)] * 5 + [(429, "1")]
     assert other == later == (200, None)
-    assert free == [(200, None)] * 10
+    assert unlimited_responses == [(200, None)] * 10
 
 
 async def test_trigger_ids_are_used_once_and_only_for_three_seconds() -> None:
@@ -243,9 +245,9 @@ async def test_trigger_ids_are_used_once_and_only_for_three_seconds() -> None:
         codes = []
         for moment, trigger in ((0.0, fresh), (3.1, late), (0.0, "never given out")):
             clock.at += moment
-            with pytest.raises(SlackApiError) as refused:
+            with pytest.raises(SlackApiError) as exc_info:
                 await client.views_open(trigger_id=trigger, view=view)
-            codes.append(refused.value.response["error"])
+            codes.append(exc_info.value.response["error"])
     assert codes == ["exchanged_trigger_id", "expired_trigger_id", "invalid_trigger_id"]
 
 

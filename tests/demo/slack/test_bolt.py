@@ -8,7 +8,7 @@ from slack_bolt.async_app import AsyncApp
 
 from netdiag_demo.slack import DeliveryTiming
 
-PLAIN = {"type": "plain_text", "text": "Host"}
+HOST_LABEL = {"type": "plain_text", "text": "Host"}
 FORM = {
     "type": "modal",
     "callback_id": "run",
@@ -16,7 +16,12 @@ FORM = {
     "submit": {"type": "plain_text", "text": "Run"},
     "notify_on_close": True,
     "blocks": [
-        {"type": "input", "block_id": "host", "label": PLAIN, "element": {"type": "plain_text_input", "action_id": "h"}}
+        {
+            "type": "input",
+            "block_id": "host",
+            "label": HOST_LABEL,
+            "element": {"type": "plain_text_input", "action_id": "h"},
+        }
     ],
 }
 
@@ -58,24 +63,24 @@ async def test_modal_opens_shows_validation_errors_and_closes(slack, bolt) -> No
             await client.views_open(trigger_id=command["trigger_id"], view=FORM)
 
         @app.view("run")
-        async def submitted(ack: Any, view: Any) -> None:
+        async def on_submit(ack: Any, view: Any) -> None:
             if view["state"]["values"]["host"]["h"]["value"] == "node-3":
                 await ack()
             else:
                 await ack(response_action="errors", errors={"host": "no such host"})
 
         @app.view_closed("run")
-        async def gone(ack: Any, body: Any) -> None:
+        async def on_close(ack: Any, body: Any) -> None:
             await ack()
             closed.append(body["is_cleared"])
 
     await bolt(listeners)
     await slack.command("alice", "#netops", "/netdiag")
     await slack.wait_until(lambda: slack.views("alice"))
-    missing = await slack.submit_view("alice")
-    assert missing.errors == {"host": "Please complete this required field."}
-    wrong = await slack.submit_view("alice", {"host": {"h": "node-33"}})
-    assert wrong.errors == {"host": "no such host"}
+    empty_submission = await slack.submit_view("alice")
+    assert empty_submission.errors == {"host": "Please complete this required field."}
+    invalid_submission = await slack.submit_view("alice", {"host": {"h": "node-33"}})
+    assert invalid_submission.errors == {"host": "no such host"}
     assert slack.views("alice")
     assert (await slack.submit_view("alice", {"host": {"h": "node-3"}})).ok
     assert not slack.views("alice")
@@ -95,11 +100,11 @@ async def test_a_submission_answers_with_another_view(slack, bolt, action, depth
             await client.views_open(trigger_id=command["trigger_id"], view=FORM)
 
         @app.view("run")
-        async def submitted(ack: Any) -> None:
-            following = (
+        async def on_submit(ack: Any) -> None:
+            next_view = (
                 {} if action == "clear" else {"view": {**FORM, "title": {"type": "plain_text", "text": "Second"}}}
             )
-            await ack(response_action=action, **following)
+            await ack(response_action=action, **next_view)
 
     await bolt(listeners)
     await slack.command("alice", "#netops", "/netdiag")
@@ -111,23 +116,23 @@ async def test_a_submission_answers_with_another_view(slack, bolt, action, depth
 
 
 async def test_thread_mention_sends_both_a_mention_and_a_message_event(slack, bolt) -> None:
-    heard: list[tuple[str, str | None]] = []
+    received: list[tuple[str, str | None]] = []
 
     def listeners(app: AsyncApp) -> None:
         @app.event("app_mention")
         async def mention(event: Any, say: Any) -> None:
-            heard.append(("app_mention", event.get("thread_ts")))
+            received.append(("app_mention", event.get("thread_ts")))
             await say(text="here", thread_ts=event["thread_ts"])
 
         @app.event("message")
         async def message(event: Any) -> None:
-            heard.append(("message", event.get("thread_ts")))
+            received.append(("message", event.get("thread_ts")))
 
     await bolt(listeners)
     parent = (await slack.post_as("alice", "#netops", "node-3 is slow")).message
     await slack.post_as("bob", "#netops", "@netdiag node-3", thread_ts=parent.ts)
-    await slack.wait_until(lambda: len(heard) == 3 and len(slack.thread("#netops", parent.ts)) == 2)
-    assert sorted(heard, key=str) == sorted(
+    await slack.wait_until(lambda: len(received) == 3 and len(slack.thread("#netops", parent.ts)) == 2)
+    assert sorted(received, key=str) == sorted(
         [("message", None), ("message", parent.ts), ("app_mention", parent.ts)], key=str
     )
     assert [item.text for item in slack.thread("#netops", parent.ts)] == ["<@U0NETDIAG> node-3", "here"]
@@ -136,7 +141,7 @@ async def test_thread_mention_sends_both_a_mention_and_a_message_event(slack, bo
 async def test_the_home_tab_is_published_when_it_is_opened(slack, bolt, button) -> None:
     def listeners(app: AsyncApp) -> None:
         @app.event("app_home_opened")
-        async def opened(event: Any, client: Any) -> None:
+        async def on_home_opened(event: Any, client: Any) -> None:
             await client.views_publish(user_id=event["user"], view={"type": "home", "blocks": [button("new")]})
 
         @app.action("new")
@@ -188,10 +193,10 @@ async def test_an_ephemeral_message_is_replaced_and_removed_through_its_response
 
     await bolt(listeners)
     await slack.command("alice", "#netops", "/netdiag node-3")
-    (asked,) = slack.ephemerals("alice")
-    await slack.click("alice", "#netops", asked.ts, "yes")
+    (prompt,) = slack.ephemerals("alice")
+    await slack.click("alice", "#netops", prompt.ts, "yes")
     await slack.wait_until(lambda: slack.ephemerals("alice")[0].text == "Done")
-    await slack.click("alice", "#netops", asked.ts, "no")
+    await slack.click("alice", "#netops", prompt.ts, "no")
     await slack.wait_until(lambda: not slack.ephemerals("alice"))
 
 
@@ -206,25 +211,25 @@ async def test_an_external_select_is_filled_by_the_app(slack, bolt, client) -> N
     select = {"type": "external_select", "action_id": "host", "min_query_length": 1}
     blocks = [{"type": "actions", "elements": [select]}]
     posted = await client.chat_postMessage(channel="C0NETOPS", text="which?", blocks=blocks)
-    found = await slack.suggest("alice", "#netops", posted["ts"], "host", "node")
-    assert [item["value"] for item in found] == ["node-0", "node-1", "node-2"]
+    options = await slack.suggest("alice", "#netops", posted["ts"], "host", "node")
+    assert [item["value"] for item in options] == ["node-0", "node-1", "node-2"]
 
 
 @pytest.mark.parametrize("kind", ["global", "message"])
 async def test_shortcuts_reach_the_app(slack, bolt, kind) -> None:
-    heard: list[str] = []
+    received: list[str] = []
 
     def listeners(app: AsyncApp) -> None:
         @app.shortcut(re.compile(".+"))
-        async def ran(ack: Any, shortcut: Any) -> None:
+        async def on_shortcut(ack: Any, shortcut: Any) -> None:
             await ack()
-            heard.append(shortcut["type"])
+            received.append(shortcut["type"])
 
     await bolt(listeners)
     message = (await slack.post_as("alice", "#netops", "node-3 is slow")).message
-    where = ("#netops", message.ts) if kind == "message" else ()
-    assert (await slack.shortcut("alice", "look", *where)).ok
-    assert heard == [{"global": "shortcut", "message": "message_action"}[kind]]
+    message_location = ("#netops", message.ts) if kind == "message" else ()
+    assert (await slack.shortcut("alice", "look", *message_location)).ok
+    assert received == [{"global": "shortcut", "message": "message_action"}[kind]]
 
 
 async def test_files_are_shared_as_one_message(slack, client) -> None:

@@ -26,22 +26,24 @@ def reference(method: str) -> dict[str, Any]:
     return json.loads((REFERENCE / "methods" / f"{method}.json").read_text("utf-8"))
 
 
-def codes(method: str) -> set[str]:
+def documented_error_codes(method: str) -> set[str]:
     """Return every error code that the reference has for a method: listed, common, or in an example."""
     page = reference(method)
-    shown = {item["example"].get("error") for item in page["examples"].values() if isinstance(item["example"], dict)}
+    example_codes = {
+        item["example"].get("error") for item in page["examples"].values() if isinstance(item["example"], dict)
+    }
     common = set(json.loads((REFERENCE / "common-errors.json").read_text("utf-8"))["errors"])
-    return set(page.get("errors") or ()) | common | TOKEN_ERRORS | {item for item in shown if item}
+    return set(page.get("errors") or ()) | common | TOKEN_ERRORS | {item for item in example_codes if item}
 
 
 @pytest.mark.parametrize("name", sorted(METHODS))
 def test_every_method_is_in_the_reference_with_its_scopes_and_tier(name) -> None:
     page = reference(name)
     method = METHODS[name]
-    known = set((page.get("scope") or {}).get("bot") or ())
+    documented = set((page.get("scope") or {}).get("bot") or ())
     for scope in method.scopes:
-        assert not known.isdisjoint(scope.format(family) for family in ("channels", "groups", "im"))
-    assert bool(method.scopes) == bool(known)
+        assert not documented.isdisjoint(scope.format(family) for family in ("channels", "groups", "im"))
+    assert bool(method.scopes) == bool(documented)
     if page.get("rate_limits") in ("t2", "t3", "t4"):
         assert method.tier == page["rate_limits"]
 
@@ -83,18 +85,20 @@ CALLS: list[tuple[str, dict[str, Any]]] = [
 async def test_replies_match_the_reference(slack, client, method, arguments) -> None:
     posted = await client.chat_postMessage(channel="C0NETOPS", text="first")
     slack.state.manifest = slack.state.manifest.__class__(scopes=slack.state.manifest.scopes | {"team:read"})
-    names = {"TS": posted["ts"], "TRIGGER": slack.state.create_trigger_id("U0ALICE")}
-    given = {key: names.get(value, value) if isinstance(value, str) else value for key, value in arguments.items()}
-    reply = (await client.api_call(method, json=given)).data
+    placeholders = {"TS": posted["ts"], "TRIGGER": slack.state.create_trigger_id("U0ALICE")}
+    resolved_arguments = {
+        key: placeholders.get(value, value) if isinstance(value, str) else value for key, value in arguments.items()
+    }
+    reply = (await client.api_call(method, json=resolved_arguments)).data
     page = reference(method)
     # `oneOf` in the reference refers to schemas that it does not define, so several branches always match.
     output = json.loads(json.dumps(page["output"] or {}).replace('"oneOf"', '"anyOf"'))
     jsonschema.validate(reply, {**output, "type": "object"})
-    known = page["args"]["properties"]
-    assert method == "api.test" or set(given) <= set(known)
+    documented = page["args"]["properties"]
+    assert method == "api.test" or set(resolved_arguments) <= set(documented)
 
 
-WRONG: list[dict[str, Any]] = [
+INVALID_ARGUMENTS: list[dict[str, Any]] = [
     {},
     {"channel": "C0NETOPS"},
     {"channel": "C0GENERAL", "text": "x", "ts": "1.000001", "timestamp": "1.000001", "name": "eyes"},
@@ -110,14 +114,14 @@ WRONG: list[dict[str, Any]] = [
 async def test_invalid_arguments_return_only_documented_error_codes(slack, client, method) -> None:
     posted = await client.chat_postMessage(channel="C0NETOPS", text="first")
     token = slack.app_token if METHODS[method].credential == "app" else slack.bot_token
-    seen: set[str] = set()
+    returned_codes: set[str] = set()
     async with aiohttp.ClientSession(headers={"Authorization": f"Bearer {token}"}) as session:
-        for arguments in WRONG:
-            given = {key: posted["ts"] if value == "TS" else value for key, value in arguments.items()}
-            async with session.post(f"{slack.api_url}{method}", json=given) as reply:
+        for arguments in INVALID_ARGUMENTS:
+            resolved_arguments = {key: posted["ts"] if value == "TS" else value for key, value in arguments.items()}
+            async with session.post(f"{slack.api_url}{method}", json=resolved_arguments) as reply:
                 assert reply.status == 200
-                seen.add((await reply.json()).get("error", ""))
-    assert seen - {""} <= codes(method)
+                returned_codes.add((await reply.json()).get("error", ""))
+    assert returned_codes - {""} <= documented_error_codes(method)
 
 
 # -- payloads -----------------------------------------------------------------------------------------------------
@@ -125,24 +129,24 @@ async def test_invalid_arguments_return_only_documented_error_codes(slack, clien
 REPLAY = CONTRACT / "replay"
 
 
-def recorded(file: str, name: str) -> dict[str, Any]:
+def load_recorded_payload(file: str, name: str) -> dict[str, Any]:
     return json.loads((REPLAY / f"{file}.json").read_text("utf-8"))[name]
 
 
-def shape(value: Any, at: str = "") -> Iterator[tuple[str, str]]:
+def shape(value: Any, path: str = "") -> Iterator[tuple[str, str]]:
     """Return (path, JSON type) of every value. List positions, and block and action ids in `state`, are ignored."""
-    yield at, type(value).__name__
+    yield path, type(value).__name__
     if isinstance(value, dict):
-        named = "/values" in at and at.count("/") - at[: at.index("/values")].count("/") <= 2
+        has_dynamic_keys = "/values" in path and path.count("/") - path[: path.index("/values")].count("/") <= 2
         for key, inner in value.items():
-            yield from shape(inner, f"{at}/{'*' if named else key}")
+            yield from shape(inner, f"{path}/{'*' if has_dynamic_keys else key}")
     elif isinstance(value, list):
         for inner in value:
-            yield from shape(inner, f"{at}/[]")
+            yield from shape(inner, f"{path}/[]")
 
 
-def missing_fields(ours: dict[str, Any], theirs: dict[str, Any]) -> set[tuple[str, str]]:
-    return set(shape(theirs)) - set(shape(ours))
+def missing_fields(actual: dict[str, Any], expected: dict[str, Any]) -> set[tuple[str, str]]:
+    return set(shape(expected)) - set(shape(actual))
 
 
 def text(words: str, **more: Any) -> dict[str, Any]:
@@ -169,14 +173,14 @@ async def last_payload(slack, socket) -> Any:
 @pytest.mark.parametrize("name", ["slashCommand", "slashCommandWithArgs"])
 async def test_slash_command_payload_matches_the_recording(slack, last_payload, name) -> None:
     await slack.command("alice", "#netops", "/netdiag some arguments")
-    ours = await last_payload("command")
-    assert set(shape(ours)) == set(shape(recorded("slash-commands-slack", name)))
+    actual = await last_payload("command")
+    assert set(shape(actual)) == set(shape(load_recorded_payload("slash-commands-slack", name)))
 
 
 async def test_view_submission_payload_matches_the_recording(slack, client, last_payload) -> None:
-    theirs = recorded("slash-commands-slack", "viewSubmission")
+    expected = load_recorded_payload("slash-commands-slack", "viewSubmission")
     view = {
-        key: theirs["view"][key]
+        key: expected["view"][key]
         for key in ("type", "blocks", "private_metadata", "callback_id", "title", "close", "submit", "notify_on_close")
     }
     await client.views_open(trigger_id=slack.state.create_trigger_id("U0ALICE"), view=view)
@@ -186,10 +190,10 @@ async def test_view_submission_payload_matches_the_recording(slack, client, last
         "email": {"email": "user@example.com"},
     }
     await slack.submit_view("alice", values)
-    ours = await last_payload("view_submission")
-    assert missing_fields(ours, theirs) == set()
-    assert ours["view"]["state"] == theirs["view"]["state"]
-    assert ours["view"]["blocks"] == theirs["view"]["blocks"]
+    actual = await last_payload("view_submission")
+    assert missing_fields(actual, expected) == set()
+    assert actual["view"]["state"] == expected["view"]["state"]
+    assert actual["view"]["blocks"] == expected["view"]["blocks"]
 
 
 @pytest.mark.parametrize(
@@ -205,7 +209,7 @@ async def test_event_payloads_match_the_recordings(slack, last_payload, file, na
     message = (await slack.post_as("alice", "#netops", "@netdiag see #general?")).message
     await slack.react_as("bob", "#netops", message.ts, "+1")
     # In the recording, the app reacts to its own message. This does not change the format.
-    assert missing_fields(await last_payload(kind), recorded(file, name)) == set()
+    assert missing_fields(await last_payload(kind), load_recorded_payload(file, name)) == set()
 
 
 @pytest.mark.parametrize(
@@ -220,17 +224,19 @@ async def test_event_payloads_match_the_recordings(slack, last_payload, file, na
 )
 async def test_click_payloads_match_the_recordings(slack, client, last_payload, case) -> None:
     file, name, value = case
-    theirs = recorded(file, name)
+    expected = load_recorded_payload(file, name)
     parent = (await slack.post_as("alice", "#netops", "start")).message
-    used = theirs["actions"][0]
-    element = {key: used[key] for key in ("type", "action_id", "text", "placeholder") if key in used}
+    recorded_action = expected["actions"][0]
+    element = {
+        key: recorded_action[key] for key in ("type", "action_id", "text", "placeholder") if key in recorded_action
+    }
     if value is not None:
-        element["options"] = [used["selected_option"]]
-    block = {"type": "actions", "block_id": used["block_id"], "elements": [element]}
+        element["options"] = [recorded_action["selected_option"]]
+    block = {"type": "actions", "block_id": recorded_action["block_id"], "elements": [element]}
     posted = await client.chat_postMessage(channel="C0NETOPS", thread_ts=parent.ts, text="x", blocks=[block])
-    assert (await slack.click("alice", "#netops", posted["ts"], used["action_id"], value)).ok
-    ours = await last_payload("block_actions")
-    assert missing_fields(ours, theirs) == set()
-    assert {key: item for key, item in ours["actions"][0].items() if key != "action_ts"} == {
-        key: item for key, item in used.items() if key != "action_ts"
+    assert (await slack.click("alice", "#netops", posted["ts"], recorded_action["action_id"], value)).ok
+    actual = await last_payload("block_actions")
+    assert missing_fields(actual, expected) == set()
+    assert {key: item for key, item in actual["actions"][0].items() if key != "action_ts"} == {
+        key: item for key, item in recorded_action.items() if key != "action_ts"
     }

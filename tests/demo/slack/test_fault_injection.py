@@ -14,25 +14,25 @@ from netdiag_demo.slack.fault_injection import KINDS
 VIEW = {"type": "modal", "title": {"type": "plain_text", "text": "T"}, "blocks": []}
 
 
-def acked(_envelope: dict[str, Any]) -> dict[str, Any]:
+def acknowledge(_envelope: dict[str, Any]) -> dict[str, Any]:
     return {}
 
 
 async def test_a_dropped_command_is_never_delivered_and_the_next_one_is(slack, socket) -> None:
     slack.state.socket_mode.timing = DeliveryTiming(ack=0.1)
     slack.faults.arm("drop", "slash_commands")
-    async with socket(slack, acked) as heard:
+    async with socket(slack, acknowledge) as received:
         outcomes = [(await slack.command("alice", "#netops", "/netdiag x")).ok for _ in range(2)]
     assert outcomes == [False, True]
-    assert len([item for item in heard if item["type"] == "slash_commands"]) == 1
+    assert len([item for item in received if item["type"] == "slash_commands"]) == 1
 
 
 async def test_a_duplicated_envelope_carries_the_same_id(slack, socket) -> None:
     slack.faults.arm("duplicate", "slash_commands")
-    async with socket(slack, acked) as heard:
+    async with socket(slack, acknowledge) as received:
         await slack.command("alice", "#netops", "/netdiag x")
         await slack.command("alice", "#netops", "/netdiag y")
-    ids = [item["envelope_id"] for item in heard if item["type"] == "slash_commands"]
+    ids = [item["envelope_id"] for item in received if item["type"] == "slash_commands"]
     assert len(ids) == 3
     assert len(set(ids)) == 2
 
@@ -84,9 +84,9 @@ async def test_injected_http_error_posts_no_message(slack) -> None:
 
 async def test_an_armed_error_carries_its_messages(slack, client) -> None:
     slack.faults.arm("error", "chat.postMessage", error="invalid_blocks", messages=["[ERROR] unsupported type: table"])
-    with pytest.raises(SlackApiError) as refused:
+    with pytest.raises(SlackApiError) as exc_info:
         await client.chat_postMessage(channel="C0NETOPS", text="x")
-    assert refused.value.response["response_metadata"]["messages"] == ["[ERROR] unsupported type: table"]
+    assert exc_info.value.response["response_metadata"]["messages"] == ["[ERROR] unsupported type: table"]
     assert (await client.chat_postMessage(channel="C0NETOPS", text="x"))["ok"]
 
 
@@ -96,8 +96,8 @@ async def test_invalidated_socket_url_is_refused_and_the_next_one_works(slack, c
     async with aiohttp.ClientSession() as session:
         with pytest.raises(aiohttp.WSServerHandshakeError):
             await session.ws_connect(urls[0])
-        async with session.ws_connect(urls[1]) as good:
-            assert (await good.receive_json())["type"] == "hello"
+        async with session.ws_connect(urls[1]) as connection:
+            assert (await connection.receive_json())["type"] == "hello"
 
 
 async def test_a_revoked_token_is_refused_until_it_is_restored(slack, client) -> None:

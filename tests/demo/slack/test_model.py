@@ -13,83 +13,86 @@ from netdiag_demo.slack.json_shapes import AppIdentity
 from netdiag_demo.slack.seed import create_workspace
 from netdiag_demo.slack.tickets import TICKETS_MAX, ResponseUrl, TicketStore
 
-WORLD = create_workspace(
+WORKSPACE = create_workspace(
     PEOPLE, default_channels(PEOPLE), (), AppIdentity("A0", "B0", "U0NETDIAG", "netdiag", "http://127.0.0.1:1")
 )
 TOKENS = re.compile(r"<(@U0\w+|#C0\w+|!(here|channel|everyone)|https?://[^<>]+)>")
-typed = st.text(max_size=200) | st.lists(
+typed_text = st.text(max_size=200) | st.lists(
     st.sampled_from(
         ["@alice", "@nobody", "#netops", "@here", "<", ">", "&", "`", "```", "*b*", "_i_", "http://x.y/z", " "]
     )
 ).map("".join)
 
 
-@given(typed)
+@given(typed_text)
 def test_typed_text_yields_no_markup_except_recognized_tokens(words) -> None:
-    text, _ = compose_message(words, WORLD, "b")
+    text, _ = compose_message(words, WORKSPACE, "b")
     assert not re.search(r"[<>]", TOKENS.sub("", text))
 
 
-@given(typed.filter(lambda words: words.strip()))
+@given(typed_text.filter(lambda words: words.strip()))
 def test_typed_text_yields_valid_blocks(words) -> None:
-    _, rich = compose_message(words, WORLD, "b")
+    _, rich = compose_message(words, WORKSPACE, "b")
     assert find_violations(rich) == []
 
 
 @given(st.text(alphabet="abc <>&", max_size=50))
 def test_plain_words_are_only_escaped(words) -> None:
-    text, (rich,) = compose_message(words, WORLD, "b")
+    text, (rich,) = compose_message(words, WORKSPACE, "b")
     assert text == escape_text(words)
     assert "".join(item["text"] for part in rich["elements"] for item in part["elements"]) == words
 
 
 def test_a_channel_keeps_its_newest_messages() -> None:
-    kept = WORLD
+    workspace = WORKSPACE
     for number in range(model.MESSAGES_MAX + 5):
-        kept = model.add_message(kept, StoredMessage(f"{number}.0", "C0NETOPS", "U0ALICE"))
-    assert [message.ts for message in kept.messages["C0NETOPS"]][:1] == ["5.0"]
-    assert len(kept.messages["C0NETOPS"]) == model.MESSAGES_MAX
+        workspace = model.add_message(workspace, StoredMessage(f"{number}.0", "C0NETOPS", "U0ALICE"))
+    assert [message.ts for message in workspace.messages["C0NETOPS"]][:1] == ["5.0"]
+    assert len(workspace.messages["C0NETOPS"]) == model.MESSAGES_MAX
 
 
 def test_ephemeral_messages_are_capped() -> None:
-    kept = WORLD
+    workspace = WORKSPACE
     for number in range(model.EPHEMERALS_MAX + 5):
-        kept = model.add_message(kept, StoredMessage(f"{number}.0", "C0NETOPS", "U0BOB", recipient="U0ALICE"))
-    assert len(kept.ephemerals["U0ALICE"]) == model.EPHEMERALS_MAX
-    assert "C0NETOPS" not in kept.messages
+        workspace = model.add_message(workspace, StoredMessage(f"{number}.0", "C0NETOPS", "U0BOB", recipient="U0ALICE"))
+    assert len(workspace.ephemerals["U0ALICE"]) == model.EPHEMERALS_MAX
+    assert "C0NETOPS" not in workspace.messages
 
 
 def test_oldest_response_urls_are_evicted_first() -> None:
-    passes = TicketStore(lambda: 0.0)
+    tickets = TicketStore(lambda: 0.0)
     for number in range(TICKETS_MAX + 1):
-        passes.hook(ResponseUrl(str(number), "U0ALICE", "C0NETOPS", 0.0))
-    assert passes.use_response_url("0") == "expired_url"
-    assert isinstance(passes.use_response_url("1"), ResponseUrl)
+        tickets.hook(ResponseUrl(str(number), "U0ALICE", "C0NETOPS", 0.0))
+    assert tickets.use_response_url("0") == "expired_url"
+    assert isinstance(tickets.use_response_url("1"), ResponseUrl)
 
 
 def test_model_updates_do_not_mutate_the_previous_workspace() -> None:
     message = StoredMessage("1.0", "C0NETOPS", "U0ALICE", "one")
-    before = model.add_message(WORLD, message)
+    before = model.add_message(WORKSPACE, message)
     after = model.replace_message(before, replace(message, text="two"))
-    gone = model.remove_message(after, message)
-    texts = [[message.text for message in each.messages.get("C0NETOPS", ())] for each in (WORLD, before, after, gone)]
+    after_removal = model.remove_message(after, message)
+    texts = [
+        [message.text for message in workspace.messages.get("C0NETOPS", ())]
+        for workspace in (WORKSPACE, before, after, after_removal)
+    ]
     assert texts == [[], ["one"], ["two"], []]
 
 
 @given(st.lists(st.tuples(st.sampled_from(["eyes", "x"]), st.sampled_from(["U0ALICE", "U0BOB"]), st.booleans())))
 def test_reaction_exists_while_it_has_at_least_one_user(steps) -> None:
     message = StoredMessage("1.0", "C0NETOPS", "U0ALICE")
-    held: set[tuple[str, str]] = set()
+    expected_reactions: set[tuple[str, str]] = set()
     for name, user, add in steps:
         message = (model.add_reaction if add else model.remove_reaction)(message, name, user)
-        held = held | {(name, user)} if add else held - {(name, user)}
-    assert {(reaction.name, user) for reaction in message.reactions for user in reaction.users} == held
+        expected_reactions = expected_reactions | {(name, user)} if add else expected_reactions - {(name, user)}
+    assert {(reaction.name, user) for reaction in message.reactions for user in reaction.users} == expected_reactions
     assert all(reaction.users for reaction in message.reactions)
 
 
 def test_a_guest_sees_only_their_own_channels() -> None:
-    assert [conversation.name for conversation in WORLD.visible_channels("U0DAVE")] == ["netops"]
-    assert [conversation.name for conversation in WORLD.visible_channels("U0BOB")] == [
+    assert [conversation.name for conversation in WORKSPACE.visible_channels("U0DAVE")] == ["netops"]
+    assert [conversation.name for conversation in WORKSPACE.visible_channels("U0BOB")] == [
         "netops",
         "general",
         "netdiag-audit",
@@ -121,6 +124,6 @@ def test_form_state_starts_from_initial_values_and_accepts_overrides() -> None:
     assert blocks.build_state(surface)["a"]["t"] == {"type": "plain_text_input", "value": "x"}
     assert blocks.build_state(surface)["b"]["s"]["selected_option"]["value"] == "1"
     assert blocks.build_state(surface)["c"]["c"] == {"type": "checkboxes", "selected_options": []}
-    given_ = blocks.build_state(surface, {"a": {"t": "y"}, "c": {"c": ["1"]}})
-    assert given_["a"]["t"]["value"] == "y"
-    assert [item["value"] for item in given_["c"]["c"]["selected_options"]] == ["1"]
+    overridden_state = blocks.build_state(surface, {"a": {"t": "y"}, "c": {"c": ["1"]}})
+    assert overridden_state["a"]["t"]["value"] == "y"
+    assert [item["value"] for item in overridden_state["c"]["c"]["selected_options"]] == ["1"]

@@ -21,7 +21,7 @@ from tests.demo.slack.conftest import connected, open_client, workspace
 pytestmark = pytest.mark.asyncio(loop_scope="module")  # the loop of the browser
 expect.set_options(timeout=60_000)  # milliseconds; starting the browser can take long on a busy machine
 
-HOSTILE = [
+HOSTILE_TEXTS = [
     "<script>document.title='owned'</script>",
     "<img src=x onerror=\"document.title='owned'\">",
     "[click](javascript:document.title='owned')",
@@ -113,19 +113,19 @@ def listeners(app: AsyncApp) -> None:
         await respond(text=f"chose {action['selected_option']['value']}")
 
     @app.options("n")
-    async def near(ack: Any, payload: Any) -> None:
+    async def suggest_options(ack: Any, payload: Any) -> None:
         await ack(options=[{"text": text(f"{payload['value']}-7"), "value": "seven"}])
 
     @app.view("run")
-    async def submitted(ack: Any, view: Any, client: Any) -> None:
+    async def on_submit(ack: Any, view: Any, client: Any) -> None:
         values = view["state"]["values"]
         if values["target"]["t"]["value"] != "node-3":
             await ack(response_action="errors", errors={"target": "No such host; did you mean node-3?"})
             return
         await ack()
-        books = [value["value"] for value in values["books"]["b"]["selected_options"]]
+        playbooks = [value["value"] for value in values["books"]["b"]["selected_options"]]
         chosen = values["near"]["n"]["selected_option"]["value"]
-        await client.chat_postMessage(channel="C0NETOPS", text=f"ran {books} near {chosen}")
+        await client.chat_postMessage(channel="C0NETOPS", text=f"ran {playbooks} near {chosen}")
 
     @app.event("app_home_opened")
     async def home(event: Any, client: Any) -> None:
@@ -133,21 +133,21 @@ def listeners(app: AsyncApp) -> None:
         await client.views_publish(user_id=event["user"], view={"type": "home", "blocks": blocks})
 
     @app.event(re.compile(".+"))
-    async def anything() -> None:
+    async def ignore_event() -> None:
         return None
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def running() -> AsyncIterator[LocalSlack]:
     """Start a workspace with the bot."""
-    async with workspace() as local, connected(local, listeners):
-        yield local
+    async with workspace() as local_slack, connected(local_slack, listeners):
+        yield local_slack
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def client(running: LocalSlack) -> AsyncIterator[AsyncWebClient]:
-    async with open_client(running) as made:
-        yield made
+    async with open_client(running) as web_client:
+        yield web_client
 
 
 @dataclass(frozen=True)
@@ -232,14 +232,14 @@ async def test_mention_autocompletes(slack, page) -> None:
 
 async def test_a_button_asks_for_confirmation_and_then_the_message_changes(slack, page) -> None:
     await slack.command("alice", "#netops", "/netdiag node-3")
-    press = channel(page).get_by_role("button", name="Approve")
-    await press.click()
+    action_button = channel(page).get_by_role("button", name="Approve")
+    await action_button.click()
     await page.get_by_role("alertdialog", name="Sure?").get_by_role("button", name="No").click()
-    await expect(press).to_be_visible()
-    await press.click()
+    await expect(action_button).to_be_visible()
+    await action_button.click()
     await page.get_by_role("alertdialog", name="Sure?").get_by_role("button", name="Yes").click()
     await expect(channel(page).get_by_text("Approved by @alice")).to_be_visible()
-    await expect(press).to_have_count(0)
+    await expect(action_button).to_have_count(0)
 
 
 async def test_button_shows_busy_and_then_an_error_if_unacknowledged(slack, page, monkeypatch) -> None:
@@ -248,11 +248,11 @@ async def test_button_shows_busy_and_then_an_error_if_unacknowledged(slack, page
     await slack.command("alice", "#netops", "/netdiag node-3")
     monkeypatch.setattr(slack.state.socket_mode, "timing", DeliveryTiming(ack=0.5))
     slack.faults.arm("drop", "interactive")
-    press = channel(page).get_by_role("button", name="Deny")
-    await press.click()
-    await expect(press).to_have_attribute("aria-busy", "true")
+    action_button = channel(page).get_by_role("button", name="Deny")
+    await action_button.click()
+    await expect(action_button).to_have_attribute("aria-busy", "true")
     await expect(channel(page).get_by_role("alert")).to_contain_text("netdiag did not respond")
-    await expect(press).not_to_have_attribute("aria-busy", "true")
+    await expect(action_button).not_to_have_attribute("aria-busy", "true")
 
 
 async def test_overflow_menu_choice_gets_an_ephemeral_reply(slack, page) -> None:
@@ -344,10 +344,10 @@ async def test_reaction_is_added_and_removed(slack, page) -> None:
     await slack.post_as("bob", "#netops", "done")
     await channel(page).get_by_role("article").hover()
     await page.get_by_role("button", name="React with eyes").click()
-    mark = page.get_by_role("button", name="eyes reaction, 1: Alice Moreau")
-    await expect(mark).to_have_attribute("aria-pressed", "true")
-    await mark.click()
-    await expect(mark).to_have_count(0)
+    reaction = page.get_by_role("button", name="eyes reaction, 1: Alice Moreau")
+    await expect(reaction).to_have_attribute("aria-pressed", "true")
+    await reaction.click()
+    await expect(reaction).to_have_count(0)
 
 
 async def test_a_shared_log_is_previewed_and_downloaded(page, client) -> None:
@@ -375,28 +375,30 @@ def make_blocks_with(words: str, where: str) -> list[dict[str, Any]] | None:
     """Return blocks that contain this text in each place where host output is shown."""
     literal = {"type": "rich_text_preformatted", "elements": [{"type": "text", "text": words}]}
     rows = [[{"type": "raw_text", "text": "head"}], [{"type": "raw_text", "text": words}]]
-    places: dict[str, list[dict[str, Any]]] = {
+    blocks_by_kind: dict[str, list[dict[str, Any]]] = {
         "plain": [{"type": "section", "text": text(words)}],
         "mrkdwn": [{"type": "section", "text": {"type": "mrkdwn", "text": words}}],
         "preformatted": [{"type": "rich_text", "elements": [literal]}],
         "table": [{"type": "table", "rows": rows}],
         "markdown": [{"type": "markdown", "text": words}],
     }
-    return places.get(where)
+    return blocks_by_kind.get(where)
 
 
 @pytest.mark.parametrize("where", ["text", "plain", "mrkdwn", "preformatted", "table", "markdown"])
 async def test_host_output_is_never_rendered_as_markup(page, client, where) -> None:
-    for hostile in HOSTILE:
+    for hostile in HOSTILE_TEXTS:
         await client.chat_postMessage(channel="C0NETOPS", text=hostile, blocks=make_blocks_with(hostile, where))
     articles = channel(page).get_by_role("article")
-    await expect(articles).to_have_count(len(HOSTILE))
+    await expect(articles).to_have_count(len(HOSTILE_TEXTS))
     assert await articles.locator("script, img, iframe, b").count() == 0
     assert await articles.locator("a[href^='javascript:']").count() == 0
     assert "owned" not in await page.title()
     if where in ("preformatted", "table"):
-        shown = [await item.text_content() or "" for item in await articles.all()]
-        assert [hostile in words for hostile, words in zip(HOSTILE, shown, strict=True)] == [True] * len(HOSTILE)
+        rendered_texts = [await item.text_content() or "" for item in await articles.all()]
+        assert [hostile in words for hostile, words in zip(HOSTILE_TEXTS, rendered_texts, strict=True)] == [True] * len(
+            HOSTILE_TEXTS
+        )
 
 
 async def test_phone_layout_shows_local_times_and_highlights_mentions(page, client) -> None:

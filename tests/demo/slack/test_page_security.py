@@ -14,27 +14,27 @@ async def visitor() -> AsyncIterator[aiohttp.ClientSession]:
         yield session
 
 
-def root(slack) -> str:
+def base_url(slack) -> str:
     return slack.url.partition("?")[0]
 
 
-GUARDED = ["", "page/events?as=alice", "files/F0NONE"]
+PROTECTED_PATHS = ["", "page/events?as=alice", "files/F0NONE"]
 
 
-@pytest.mark.parametrize("path", GUARDED)
+@pytest.mark.parametrize("path", PROTECTED_PATHS)
 async def test_without_the_token_nothing_is_shown(slack, visitor, path) -> None:
-    async with visitor.get(f"{root(slack)}{path}") as reply:
+    async with visitor.get(f"{base_url(slack)}{path}") as reply:
         assert reply.status == 403
 
 
 async def test_wrong_token_gets_403(slack, visitor) -> None:
-    async with visitor.get(f"{root(slack)}?token=wrong") as reply:
+    async with visitor.get(f"{base_url(slack)}?token=wrong") as reply:
         assert reply.status == 403
 
 
 async def test_the_printed_address_opens_the_page_and_hides_the_token(slack, visitor) -> None:
     async with visitor.get(slack.url) as reply:
-        assert (reply.status, str(reply.url)) == (200, root(slack))
+        assert (reply.status, str(reply.url)) == (200, base_url(slack))
     async with visitor.get(slack.url, allow_redirects=False) as reply:
         assert "HttpOnly" in reply.headers["Set-Cookie"]
         assert "SameSite=Strict" in reply.headers["Set-Cookie"]
@@ -51,13 +51,13 @@ async def test_another_host_name_is_refused(slack, visitor, host) -> None:
 async def test_another_origin_is_refused_everywhere(slack, visitor, origin, path) -> None:
     async with visitor.get(slack.url):
         pass
-    async with visitor.post(f"{root(slack)}{path}", json={}, headers={"Origin": origin}) as reply:
+    async with visitor.post(f"{base_url(slack)}{path}", json={}, headers={"Origin": origin}) as reply:
         assert reply.status == 403
 
 
 async def test_every_response_has_the_content_security_policy(slack, visitor) -> None:
     for path in ("", "static/js/main.js", "api/auth.test", "nowhere"):
-        async with visitor.get(f"{root(slack)}{path}") as reply:
+        async with visitor.get(f"{base_url(slack)}{path}") as reply:
             assert reply.headers["Content-Security-Policy"] == CSP
             assert reply.headers["X-Content-Type-Options"] == "nosniff"
 
@@ -103,7 +103,7 @@ async def test_files_are_downloads_unless_they_are_pictures(slack, client, visit
 async def test_invalid_page_action_is_rejected(slack, visitor, body, status) -> None:
     async with visitor.get(slack.url):
         pass
-    async with visitor.post(f"{root(slack)}page/act", data=body) as reply:
+    async with visitor.post(f"{base_url(slack)}page/act", data=body) as reply:
         assert reply.status == status
         assert (await reply.json())["ok"] is False
     assert slack.messages("#general") == ()

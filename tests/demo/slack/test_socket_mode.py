@@ -11,20 +11,20 @@ from slack_sdk.errors import SlackApiError
 from netdiag_demo.slack import DeliveryTiming
 
 
-def acked(_envelope: dict[str, Any]) -> dict[str, Any]:
+def acknowledge(_envelope: dict[str, Any]) -> dict[str, Any]:
     return {}
 
 
-def silent(_envelope: dict[str, Any]) -> None:
+def never_acknowledge(_envelope: dict[str, Any]) -> None:
     return None
 
 
 async def test_hello_comes_first_and_counts_the_connections(slack, socket) -> None:
-    async with socket(slack, acked) as first, socket(slack, acked) as second:
+    async with socket(slack, acknowledge) as first, socket(slack, acknowledge) as second:
         await slack.post_as("alice", "#netops", "hi")
         await slack.wait_until(lambda: slack.sent)
-    assert [heard[0]["type"] for heard in (first, second)] == ["hello", "hello"]
-    assert [heard[0]["num_connections"] for heard in (first, second)] == [1, 2]
+    assert [received[0]["type"] for received in (first, second)] == ["hello", "hello"]
+    assert [received[0]["num_connections"] for received in (first, second)] == [1, 2]
 
 
 async def test_socket_url_is_single_use(slack, client) -> None:
@@ -37,18 +37,18 @@ async def test_socket_url_is_single_use(slack, client) -> None:
 
 
 async def test_envelopes_are_sent_round_robin(slack, socket) -> None:
-    async with socket(slack, acked) as first, socket(slack, acked) as second:
+    async with socket(slack, acknowledge) as first, socket(slack, acknowledge) as second:
         for _ in range(4):
             await slack.command("alice", "#netops", "/netdiag x")
-    assert [len(heard) - 1 for heard in (first, second)] == [2, 2]
+    assert [len(received) - 1 for received in (first, second)] == [2, 2]
 
 
 async def test_unacknowledged_event_is_retried_with_its_attempt_and_reason(slack, socket) -> None:
     slack.state.socket_mode.timing = DeliveryTiming(ack=0.1, retries=(0.0, 0.0, 0.0))
-    async with socket(slack, silent) as heard:
+    async with socket(slack, never_acknowledge) as received:
         await slack.post_as("alice", "#netops", "hi")
         await slack.wait_until(lambda: len(slack.sent) == 4)
-    events = [item for item in heard if item["type"] == "events_api"]
+    events = [item for item in received if item["type"] == "events_api"]
     assert [(event["retry_attempt"], event["retry_reason"]) for event in events] == [
         (0, ""),
         (1, "timeout"),
@@ -61,7 +61,7 @@ async def test_unacknowledged_event_is_retried_with_its_attempt_and_reason(slack
 
 async def test_acknowledged_event_is_not_retried(slack, socket) -> None:
     slack.state.socket_mode.timing = DeliveryTiming(ack=1, retries=(0.0, 0.0))
-    async with socket(slack, acked):
+    async with socket(slack, acknowledge):
         await slack.post_as("alice", "#netops", "hi")
         await slack.wait_until(lambda: slack.sent)
         assert (await slack.command("alice", "#netops", "/netdiag x")).ok
@@ -70,14 +70,14 @@ async def test_acknowledged_event_is_not_retried(slack, socket) -> None:
 
 async def test_unacknowledged_command_shows_a_notice_and_is_not_retried(slack, socket) -> None:
     slack.state.socket_mode.timing = DeliveryTiming(ack=0.1)
-    async with socket(slack, silent):
+    async with socket(slack, never_acknowledge):
         outcome = await slack.command("alice", "#netops", "/netdiag x")
     assert not outcome.ok
     assert "netdiag did not respond" in slack.ephemerals("alice")[-1].text
     assert [item.status for item in slack.sent] == ["timeout"]
 
 
-async def test_with_no_app_connected_a_command_says_so_at_once(slack) -> None:
+async def test_command_fails_immediately_without_a_connected_app(slack) -> None:
     outcome = await slack.command("alice", "#netops", "/netdiag x")
     assert "not connected" in outcome.notice
     assert [item.status for item in slack.sent] == ["no_socket"]
@@ -85,16 +85,16 @@ async def test_with_no_app_connected_a_command_says_so_at_once(slack) -> None:
 
 async def test_commands_are_refused_in_threads_and_unknown_ones_everywhere(slack, socket) -> None:
     parent = (await slack.post_as("alice", "#netops", "hi")).message
-    async with socket(slack, acked) as heard:
-        inside = await slack.command("alice", "#netops", "/netdiag x", thread_ts=parent.ts)
+    async with socket(slack, acknowledge) as received:
+        in_thread = await slack.command("alice", "#netops", "/netdiag x", thread_ts=parent.ts)
         unknown = await slack.command("alice", "#netops", "/nosuch x")
-    assert inside.notice == "/netdiag is not supported in threads. Sorry!"
+    assert in_thread.notice == "/netdiag is not supported in threads. Sorry!"
     assert "is not a valid command" in unknown.notice
-    assert [item["type"] for item in heard if item["type"] == "slash_commands"] == []
+    assert [item["type"] for item in received if item["type"] == "slash_commands"] == []
 
 
 async def test_mention_of_a_non_member_bot_sends_no_event_and_shows_a_notice(slack, socket) -> None:
-    async with socket(slack, acked):
+    async with socket(slack, acknowledge):
         await slack.post_as("alice", "#general", "@netdiag node-3")
         assert (await slack.command("alice", "#netops", "/netdiag x")).ok
         assert (await slack.command("alice", "#general", "/invite @netdiag")).ok
@@ -110,7 +110,7 @@ async def test_an_event_the_manifest_does_not_ask_for_is_not_sent(slack, socket)
     from dataclasses import replace
 
     slack.state.manifest = replace(slack.state.manifest, events=frozenset({"app_mention"}))
-    async with socket(slack, acked):
+    async with socket(slack, acknowledge):
         await slack.post_as("alice", "#netops", "@netdiag hi")
         await slack.wait_until(lambda: slack.sent)
         await slack.command("alice", "#netops", "/netdiag x")
@@ -126,37 +126,37 @@ async def test_bolt_reconnects_after_a_disconnect(slack, bolt, reason) -> None:
 
     await bolt(listeners)
     assert (await slack.command("alice", "#netops", "/netdiag x")).ok
-    opened = _opened(slack)
+    open_count = _count_open_calls(slack)
     await (slack.abort_connections() if reason == "cut" else slack.disconnect(reason))
-    await slack.wait_until(lambda: _opened(slack) > opened and slack.connections, seconds=30)
+    await slack.wait_until(lambda: _count_open_calls(slack) > open_count and slack.connections, seconds=30)
     assert (await slack.command("alice", "#netops", "/netdiag x")).ok
 
 
-def _opened(slack: Any) -> int:
+def _count_open_calls(slack: Any) -> int:
     return len([call for call in slack.calls if call.method == "apps.connections.open"])
 
 
 async def test_ack_is_accepted_on_any_socket(slack, client) -> None:
     async with aiohttp.ClientSession() as session:
         urls = [(await client.apps_connections_open(app_token=slack.app_token))["url"] for _ in range(2)]
-        one, two = [await session.ws_connect(url) for url in urls]
-        await one.receive_json()
-        await two.receive_json()
+        first_socket, second_socket = [await session.ws_connect(url) for url in urls]
+        await first_socket.receive_json()
+        await second_socket.receive_json()
 
         async def answer() -> None:
-            for here, there in ((one, two), (two, one)):
-                frame = await here.receive_json()
-                await there.send_json({"envelope_id": frame["envelope_id"]})
+            for receiver, sender in ((first_socket, second_socket), (second_socket, first_socket)):
+                frame = await receiver.receive_json()
+                await sender.send_json({"envelope_id": frame["envelope_id"]})
 
         async with asyncio.TaskGroup() as group:
             group.create_task(answer())
             for _ in range(2):
                 assert (await slack.command("alice", "#netops", "/netdiag x")).ok
-        await one.close()
-        await two.close()
+        await first_socket.close()
+        await second_socket.close()
 
 
-async def test_an_eleventh_connection_is_turned_away(slack, client) -> None:
+async def test_eleventh_connection_is_rejected(slack, client) -> None:
     async with aiohttp.ClientSession() as session:
         sockets = []
         for _ in range(11):
@@ -169,17 +169,17 @@ async def test_an_eleventh_connection_is_turned_away(slack, client) -> None:
     assert frames[-1]["reason"] == "too_many_websockets"
 
 
-async def test_nonsense_on_the_socket_is_ignored(slack, client) -> None:
+async def test_malformed_frames_are_ignored(slack, client) -> None:
     async with aiohttp.ClientSession() as session:
         url = (await client.apps_connections_open(app_token=slack.app_token))["url"]
-        async with session.ws_connect(url) as one:
-            await one.receive_json()
+        async with session.ws_connect(url) as first_socket:
+            await first_socket.receive_json()
             for frame in ("{", "[]", '{"envelope_id": 7}', '{"envelope_id": "unknown"}'):
-                await one.send_str(frame)
+                await first_socket.send_str(frame)
 
             async def answer() -> None:
-                frame = await one.receive_json()
-                await one.send_json({"envelope_id": frame["envelope_id"]})
+                frame = await first_socket.receive_json()
+                await first_socket.send_json({"envelope_id": frame["envelope_id"]})
 
             async with asyncio.TaskGroup() as group:
                 group.create_task(answer())

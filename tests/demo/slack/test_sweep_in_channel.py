@@ -22,7 +22,7 @@ from tests.conftest import fresh_page
 from tests.fakes.approval import make_plan
 from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
-from tests.fakes.sweep import DIGEST, HOST_HISTORY, KEY, SWEEP, TABLE
+from tests.fakes.sweep import CONNTRACK_SUMMARY, DIGEST, HOST_HISTORY, KEY, SWEEP
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")  # the loop of the browser
 expect.set_options(timeout=60_000)
@@ -46,11 +46,11 @@ async def bot() -> AsyncIterator[Bot]:
         return await painter.draw_history(HOST_HISTORY, zone=SWEEP.zone)
 
     async with await LocalSlack.start(rates=False, app_manifest=MANIFEST) as slack:
-        running = make_bot(slack, MemoryStore(clock), clock)
-        running.front.attach(sweeps=FakeSweeps(), silences=FakeSilences(), picture=history)
-        await running.start()
-        yield running
-        await running.end()
+        slack_bot = make_bot(slack, MemoryStore(clock), clock)
+        slack_bot.front.attach(sweeps=FakeSweeps(), silences=FakeSilences(), picture=history)
+        await slack_bot.start()
+        yield slack_bot
+        await slack_bot.end()
         assert slack.failures == ()
 
 
@@ -75,16 +75,16 @@ def thread(page: Page) -> Locator:
     return page.get_by_role("complementary", name="Thread")
 
 
-async def take_screenshots(page: Page, shots: Path | None, name: str) -> None:
+async def take_screenshots(page: Page, screenshot_dir: Path | None, name: str) -> None:
     """Take screenshots in the light and the dark theme, if they are requested."""
-    if shots is None:
+    if screenshot_dir is None:
         return
     for theme, other in (("dark", "light"), ("light", "dark")):
         button = page.get_by_role("button", name=f"Switch to {theme} theme")
         if await button.count():
             await button.click()
         await expect(page.get_by_role("button", name=f"Switch to {other} theme")).to_be_visible()
-        await page.screenshot(animations="disabled", path=shots / f"{name}-{theme}.png")
+        await page.screenshot(animations="disabled", path=screenshot_dir / f"{name}-{theme}.png")
 
 
 async def post_sweep(bot: Bot) -> None:
@@ -97,12 +97,14 @@ async def post_sweep(bot: Bot) -> None:
     await bot.operations.propose(
         "carol", DIGEST.run, id="c0sweep00", plan=make_plan().model_copy(update=FIX), because=impact
     )
-    full = make_finding(
-        "conntrack-full", title="Conntrack table is nearly full", severity=Severity.WARNING, summary=TABLE
+    conntrack_finding = make_finding(
+        "conntrack-full", title="Conntrack table is nearly full", severity=Severity.WARNING, summary=CONNTRACK_SUMMARY
     )
-    whole = make_report(make_faulty_host("node-3"), host("node-42", Status.WARNING, findings=(full,)), run=DIGEST.run)
+    report = make_report(
+        make_faulty_host("node-3"), host("node-42", Status.WARNING, findings=(conntrack_finding,)), run=DIGEST.run
+    )
     assert len(pictures) == 2
-    assert await notifier.post_digest(SWEEP, KEY, DIGEST, report=whole, pictures=pictures)
+    assert await notifier.post_digest(SWEEP, KEY, DIGEST, report=report, pictures=pictures)
 
 
 async def test_user_reads_a_digest_approves_its_card_and_silences_a_finding(
@@ -119,28 +121,28 @@ async def test_user_reads_a_digest_approves_its_card_and_silences_a_finding(
         await page.set_viewport_size(desktop)
     await expect(digest).to_contain_text("node-58, node-59, node-61: Reverse path filter is strict, for 3 d")
     await digest.get_by_role("button", name="view thread").click()
-    heat = thread(page).get_by_role("img", name="Heat map of 200 hosts")
-    await expect(heat).to_be_visible()
-    assert await heat.evaluate("img => img.decode().then(() => img.naturalWidth)") == 1_300
-    await heat.scroll_into_view_if_needed()
+    heat_map = thread(page).get_by_role("img", name="Heat map of 200 hosts")
+    await expect(heat_map).to_be_visible()
+    assert await heat_map.evaluate("img => img.decode().then(() => img.naturalWidth)") == 1_300
+    await heat_map.scroll_into_view_if_needed()
     await take_screenshots(page, screenshot_dir, "sweep-1-digest")
-    await heat.click()
-    whole = page.get_by_role("dialog").get_by_role("img", name="Heat map of 200 hosts")
-    await expect(whole).to_be_visible()
+    await heat_map.click()
+    enlarged_image = page.get_by_role("dialog").get_by_role("img", name="Heat map of 200 hosts")
+    await expect(enlarged_image).to_be_visible()
     if screenshot_dir:
         await page.screenshot(animations="disabled", path=screenshot_dir / "sweep-4-heat-map.png")
     await page.keyboard.press("Escape")
-    await expect(whole).to_have_count(0)
-    moved = thread(page).get_by_role("img", name="Line charts of 2 measures that changed")
-    await moved.scroll_into_view_if_needed()
-    assert await moved.evaluate("img => img.decode().then(() => img.naturalWidth)") == 1_300
+    await expect(enlarged_image).to_have_count(0)
+    trend_chart = thread(page).get_by_role("img", name="Line charts of 2 measures that changed")
+    await trend_chart.scroll_into_view_if_needed()
+    assert await trend_chart.evaluate("img => img.decode().then(() => img.naturalWidth)") == 1_300
     await take_screenshots(page, screenshot_dir, "sweep-2-moved")
 
     await page.get_by_role("radio", name="Bob Okafor").click()
     await page.get_by_role("log", name="Messages in").get_by_role("button", name="view thread").last.click()
-    waiting = thread(page).locator("[data-ts]").filter(has=page.get_by_role("button", name="Approve"))
-    await expect(waiting).to_be_visible()
-    card = thread(page).locator(f"[data-ts='{await waiting.get_attribute('data-ts')}']")
+    pending_card = thread(page).locator("[data-ts]").filter(has=page.get_by_role("button", name="Approve"))
+    await expect(pending_card).to_be_visible()
+    card = thread(page).locator(f"[data-ts='{await pending_card.get_attribute('data-ts')}']")
     await card.scroll_into_view_if_needed()
     await take_screenshots(page, screenshot_dir, "sweep-3-card")
     await card.get_by_role("button", name="Approve").click()
@@ -173,8 +175,8 @@ async def test_alert_links_to_the_diagnosis_of_its_host(bot: Bot, page: Page, sc
     )
     messages = page.get_by_role("log", name="Messages in").locator("[data-ts]")
     await expect(messages.last.get_by_role("heading")).to_have_text("node-7: nginx is dropping about 40 connections/s")
-    leads = messages.filter(has_text="▲ 1 alert firing: Errors").get_by_role("link", name="See the diagnosis")
-    await expect(leads).to_be_visible()
+    diagnosis_link = messages.filter(has_text="▲ 1 alert firing: Errors").get_by_role("link", name="See the diagnosis")
+    await expect(diagnosis_link).to_be_visible()
     await take_screenshots(page, screenshot_dir, "sweep-4-alert")
 
 
@@ -192,9 +194,9 @@ async def test_path_result_fits_a_phone_and_has_its_capture_in_the_thread(
     page: Page, screenshot_dir: Path | None
 ) -> None:
     await page.set_viewport_size({"width": 390, "height": 844})
-    box = page.get_by_role("textbox", name="Message #netops")
-    await box.fill("/netdiag can web-1 reach db-1:5432?")
-    await box.press("Enter")
+    composer = page.get_by_role("textbox", name="Message #netops")
+    await composer.fill("/netdiag can web-1 reach db-1:5432?")
+    await composer.press("Enter")
     capture = page.get_by_role("button", name="Capture headers")
     await expect(page.get_by_role("heading", name="web-1 cannot reach it")).to_be_in_viewport()
     await expect(capture).to_be_in_viewport()

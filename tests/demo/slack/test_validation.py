@@ -8,7 +8,17 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from netdiag_demo.slack.validation import Problem, check_message, check_message_blocks, check_view
-from tests.blockkit.test_blockkit import ACCEPTED, FROM_SLACK, JSON, REFUSED, SHARED, actions, button, rich, section
+from tests.blockkit.test_blockkit import (
+    CONTRACT_DIR,
+    INVALID_PAYLOADS,
+    JSON,
+    RESPONSE_ONLY_FIELDS,
+    VALID_PAYLOADS,
+    actions,
+    button,
+    rich,
+    section,
+)
 
 CHECKED_BY_THE_METHOD = {"metadata without payload"}
 LONG_LINKS = [rich({"type": "link", "url": f"https://docs.example/{'x' * 2000}", "text": "docs"})] * 7
@@ -20,14 +30,14 @@ def check(value: Any) -> list[Problem]:
     return check_view(value) if value.get("type") in ("modal", "home") else check_message(value)
 
 
-@pytest.mark.parametrize("name", ACCEPTED)
+@pytest.mark.parametrize("name", VALID_PAYLOADS)
 def test_valid_payloads_are_accepted(name: str) -> None:
-    assert check(ACCEPTED[name]) == []
+    assert check(VALID_PAYLOADS[name]) == []
 
 
-@pytest.mark.parametrize("name", sorted(REFUSED.keys() - CHECKED_BY_THE_METHOD))
+@pytest.mark.parametrize("name", sorted(INVALID_PAYLOADS.keys() - CHECKED_BY_THE_METHOD))
 def test_invalid_payloads_are_rejected(name: str) -> None:
-    assert check(REFUSED[name][0])
+    assert check(INVALID_PAYLOADS[name][0])
 
 
 @pytest.mark.parametrize(
@@ -51,15 +61,15 @@ def test_malformed_json_is_reported_without_an_exception(blocks: list[Any]) -> N
     assert all(problem.message for problem in check(blocks))
 
 
-@pytest.mark.skipif(not SHARED.exists(), reason="the Slack contract data is not beside this checkout")
+@pytest.mark.skipif(not CONTRACT_DIR.exists(), reason="the Slack contract data is not beside this checkout")
 @pytest.mark.parametrize("directory", ["views", "blocks"])
 def test_recorded_payloads_are_accepted(directory: str) -> None:
-    samples = [path for path in sorted((SHARED / directory).glob("*.json")) if "changed" not in path.name]
+    samples = [path for path in sorted((CONTRACT_DIR / directory).glob("*.json")) if "changed" not in path.name]
     assert samples
     for path in samples:
         document = json.loads(path.read_text())
         if document.get("type") in ("modal", "home"):
-            document = {key: part for key, part in document.items() if key not in FROM_SLACK}
+            document = {key: part for key, part in document.items() if key not in RESPONSE_ONLY_FIELDS}
         elif "blocks" not in document:
             document = [document]
         assert check(document) == [], path.name

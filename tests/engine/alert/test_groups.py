@@ -12,33 +12,33 @@ from tests.fakes.store import MemoryStore
 
 
 async def test_group_lock_is_shared_by_name_and_freed_when_unused() -> None:
-    shelf = AlertGroups(AlertInbox(MemoryStore(FakeClock())))
-    async with shelf.lock("a"):
+    groups = AlertGroups(AlertInbox(MemoryStore(FakeClock())))
+    async with groups.lock("a"):
         gc.collect()
-        assert shelf.lock("a").locked()
-        assert not shelf.lock("b").locked()
+        assert groups.lock("a").locked()
+        assert not groups.lock("b").locked()
     for number in range(100):
-        async with shelf.lock(f"group-{number}"):
+        async with groups.lock(f"group-{number}"):
             pass
     gc.collect()
-    assert not shelf._locks
+    assert not groups._locks
 
 
 async def test_summary_cache_is_bounded_and_causes_no_duplicate_edits() -> None:
-    world = AlertHarness()
-    bot = world.bot()
+    harness = AlertHarness()
+    bot = harness.bot()
     messages = bot._messages
     for number in range(MAX_CACHED_SUMMARIES + 20):
-        world.clock.tick(3_600)
-        hour = f"{world.clock.now() - timedelta(hours=1):%Y%m%d%H}"
+        harness.clock.tick(3_600)
+        hour = f"{harness.clock.now() - timedelta(hours=1):%Y%m%d%H}"
         key = f"C0NET {hour}"
-        untold = {key: UnpostedAlerts(hour=hour, count=number + 1, names=("Down",))}
-        await bot.inbox.update_index(lambda at, kept=untold: at.model_copy(update={"untold": kept}))  # type: ignore[misc]
+        unposted = {key: UnpostedAlerts(hour=hour, count=number + 1, names=("Down",))}
+        await bot.inbox.update_index(lambda index, alerts=unposted: index.model_copy(update={"untold": alerts}))  # type: ignore[misc]
         await messages.post_summaries()
-    assert len(world.chat.messages) == MAX_CACHED_SUMMARIES + 20
+    assert len(harness.chat.messages) == MAX_CACHED_SUMMARIES + 20
     assert len(messages._summaries) == MAX_CACHED_SUMMARIES
     newest = list(messages._summaries)[-1]
     assert newest.endswith(hour)
-    before = len(world.chat.edits)
+    edit_count = len(harness.chat.edits)
     await messages.post_summaries()
-    assert len(world.chat.edits) == before
+    assert len(harness.chat.edits) == edit_count

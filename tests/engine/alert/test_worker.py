@@ -38,7 +38,7 @@ from tests.fakes.store import MemoryStore
 
 INVENTORY = Inventory(hosts={name: Host(name=name, address=name) for name in ("node-3", "node-4")})
 ROUTE = AlertRoute("net", (LabelMatch("alertname", "Down"),), channel="C0NET", playbooks=("conntrack",), owner="alice")
-OTHER = AlertRoute("web", (LabelMatch("alertname", "Web"),), channel="C0WEB")
+WEB_ROUTE = AlertRoute("web", (LabelMatch("alertname", "Web"),), channel="C0WEB")
 
 
 @dataclass
@@ -80,14 +80,14 @@ class AlertHarness:
         self.store = MemoryStore(self.clock)
         self.chat = FakeChat()
         self.diagnoser = FakeDiagnoser()
-        self.routes = FakeAlertRoutes(AlertRouting((ROUTE, OTHER)))
+        self.routes = FakeAlertRoutes(AlertRouting((ROUTE, WEB_ROUTE)))
 
     def bot(self, **ports: Any) -> AlertWorker:
-        given: dict[str, Any] = {
+        default_ports: dict[str, Any] = {
             "operations": self.diagnoser, "store": self.store, "notifier": self.chat, "clock": self.clock,
             "inventory": INVENTORY, "routes": self.routes, "poll_interval": 0.01,
         }  # fmt: skip
-        return AlertWorker(**(given | ports))
+        return AlertWorker(**(default_ports | ports))
 
     @property
     def messages(self) -> dict[str, tuple[str, tuple[str, ...]]]:
@@ -114,17 +114,17 @@ async def test_alert_is_posted_and_its_diagnosis_appears_in_the_thread(world: Al
 
 
 async def test_alert_ip_address_is_matched_by_resolving_inventory_names(world: AlertHarness) -> None:
-    asked: list[str] = []
+    resolved_names: list[str] = []
 
     async def resolve(name: str) -> Collection[str]:
-        asked.append(name)
+        resolved_names.append(name)
         return {"192.0.2.13"} if name == "node-3" else ()
 
     bot = world.bot(addresses=HostAddresses(resolve))
     for instance in ("node-4:9100", "192.0.2.13:9100", "192.0.2.14:9100"):
         await bot.enqueue(make_delivery(make_alert(instance=instance)))
         await bot.run_once()
-        assert sorted(asked) == ([] if instance == "node-4:9100" else ["node-3", "node-4"])
+        assert sorted(resolved_names) == ([] if instance == "node-4:9100" else ["node-3", "node-4"])
     assert [request.target for request in world.diagnoser.asked] == ["node-4", "node-3"]
     assert 'no host "192.0.2.14"' in str(world.messages)
 
@@ -142,10 +142,10 @@ async def test_repeated_alert_posts_nothing_and_resolving_edits_the_message(worl
     assert (len(world.chat.posts), len(world.diagnoser.asked)) == (1, 1)
     await bot.enqueue(make_delivery(make_alert(instance="node-3", starts=world.clock.now())))
     await bot.run_once()
-    kept = [
+    groups = [
         AlertGroup.model_validate(item) for item in await world.store.list_recent_values("alert-group", since=START)
     ]
-    assert sorted(group.firing for group in kept) == [0, 1], "a timeline tells the first time, too"
+    assert sorted(group.firing for group in groups) == [0, 1], "a timeline tells the first time, too"
 
 
 async def test_alert_refiring_during_a_chat_outage_still_resolves_the_old_message(world: AlertHarness) -> None:
@@ -233,8 +233,8 @@ async def test_alerts_over_the_hourly_limit_are_summarized_and_posted_later(worl
         await bot.enqueue(make_delivery(make_alert(instance="node-3", device=str(number)), group=f"g{number}"))
     await bot.run_once()
     assert len(world.messages) == 3
-    (held,) = [message for key, message in world.chat.messages.items() if key.startswith("alerts-held")]
-    assert held == (
+    (summary,) = [message for key, message in world.chat.messages.items() if key.startswith("alerts-held")]
+    assert summary == (
         "Alerts suppressed: this channel has reached its hourly message limit",
         ("waiting: ▲ 1 alert firing: Down",) * 5,
     )
@@ -255,27 +255,27 @@ async def test_slow_summary_post_does_not_delay_new_alerts(
     world: AlertHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     world.routes.table = replace(world.routes.table, messages_per_hour=1)
-    say = world.chat.post_message
-    put_off = asyncio.Event()
+    real_post = world.chat.post_message
+    summary_started = asyncio.Event()
 
-    async def say_late(
+    async def post_slowly(
         channel: str, key: str, title: str, lines: Sequence[str], ended: str = ""
     ) -> MessageLocation | None:
         if key.startswith("alerts-held"):
-            put_off.set()
+            summary_started.set()
             await asyncio.Event().wait()
-        return await say(channel, key, title, lines, ended)
+        return await real_post(channel, key, title, lines, ended)
 
-    monkeypatch.setattr(world.chat, "post_message", say_late)
+    monkeypatch.setattr(world.chat, "post_message", post_slowly)
     bot = world.bot()
     for group in ("one", "two"):
         await bot.enqueue(make_delivery(make_alert(instance="node-3"), group=group))
     async with asyncio.TaskGroup() as tasks:
-        working = tasks.create_task(bot.run())
-        await put_off.wait()
+        worker_task = tasks.create_task(bot.run())
+        await summary_started.wait()
         await bot.enqueue(make_delivery(make_alert(instance="node-4", alertname="Web")))
-        await _until(lambda: "Web" in str(world.messages))
-        working.cancel()
+        await _wait_until(lambda: "Web" in str(world.messages))
+        worker_task.cancel()
 
 
 async def test_critical_impact_can_exceed_the_hourly_limit_up_to_double(world: AlertHarness) -> None:
@@ -288,8 +288,8 @@ async def test_critical_impact_can_exceed_the_hourly_limit_up_to_double(world: A
     await bot.run_once()
     assert len(world.messages) == 2
     assert len(world.chat.impact_posts) == 2, "one over the limit, and the others wait: the guard in a storm"
-    (held,) = [message for key, message in world.chat.messages.items() if key.startswith("alerts-held")]
-    assert len(held[1]) == 6
+    (summary,) = [message for key, message in world.chat.messages.items() if key.startswith("alerts-held")]
+    assert len(summary[1]) == 6
     for hour in range(1, 5):
         world.clock.tick(3_601)
         await bot.run_once()
@@ -315,20 +315,20 @@ async def test_held_alerts_are_diagnosed_within_the_hourly_diagnosis_limit(world
 
 
 async def test_report_is_marked_as_shown_only_after_it_is_posted(world: AlertHarness) -> None:
-    shown: list[tuple[str, str]] = []
+    posted_runs: list[tuple[str, str]] = []
 
-    async def keep(report: Report, channel: str) -> None:
-        shown.append((report.run, channel))
+    async def on_posted(report: Report, channel: str) -> None:
+        posted_runs.append((report.run, channel))
 
-    bot = world.bot(on_posted=keep)
+    bot = world.bot(on_posted=on_posted)
     world.chat.down = True
     await bot.enqueue(make_delivery(make_alert(instance="node-3")))
     await bot.run_once()
     (request,) = world.diagnoser.asked
-    assert (request.channel, shown) == ("", [])
+    assert (request.channel, posted_runs) == ("", [])
     world.chat.down = False
     await bot.run_once()
-    assert shown == [(request.run, "C0NET")]
+    assert posted_runs == [(request.run, "C0NET")]
 
 
 async def test_hourly_message_limit_survives_a_restart(world: AlertHarness) -> None:
@@ -374,56 +374,56 @@ async def test_number_of_open_groups_is_capped(world: AlertHarness, monkeypatch:
         await bot.enqueue(make_delivery(make_alert(instance="node-3"), group=f"g{number}"))
     await bot._process_deliveries()
     assert bot.inbox.open_group_count == 30
-    (untold,) = (await bot.inbox.index()).untold.values()
-    assert untold.count == 20
+    (unposted,) = (await bot.inbox.index()).untold.values()
+    assert unposted.count == 20
 
 
 # --- crashes ----------------------------------------------------------------------------------------------------------
 
 
-CALLS = (
+DELIVERIES = (
     make_delivery(make_alert(instance="node-3")),
     make_delivery(make_alert("resolved", instance="node-3"), make_alert(instance="node-4")),
 )
-READ_AND_UNSTORED = ("after diagnose", "before put_value", "before update_index")
+REPEATABLE_CRASH_POINTS = ("after diagnose", "before put_value", "before update_index")
 
 
 async def test_crash_at_any_call_loses_and_duplicates_nothing() -> None:
     """Crash at each call of the store, the chat or the desk, before or after it. Alertmanager tries again."""
-    at = 1
-    while await _crash_at_call(AlertHarness(), at):
-        at += 1
-    assert at > 100, "the process must have died at many places"
+    call_number = 1
+    while await _crash_at_call(AlertHarness(), call_number):
+        call_number += 1
+    assert call_number > 100, "the process must have died at many places"
 
 
-async def _crash_at_call(world: AlertHarness, at: int) -> str:
+async def _crash_at_call(world: AlertHarness, call_number: int) -> str:
     """The place where the process died at the n-th call, or "" if it needs fewer calls."""
-    count = CrashCounter(at)
+    count = CrashCounter(call_number)
     ports: Any = {"store": world.store, "notifier": world.chat, "operations": world.diagnoser}
     bot = world.bot(**{name: CrashingPort(port, count) for name, port in ports.items()})
-    died = ""
-    for call in CALLS:
+    crash_point = ""
+    for call in DELIVERIES:
         try:
             await bot.enqueue(call)
             await bot.run_once()
         except Killed as error:
-            died = str(error)
+            crash_point = str(error)
             bot = world.bot()
             await bot.enqueue(
                 call
             )  # a delivery that was not acknowledged comes again; one that was acknowledged may come again too
             await bot.run_once()
     ((title, lines),) = world.messages.values()
-    assert title == "▲ 1 alert firing, 1 resolved: Down", died
-    assert len(world.chat.posts) == 1, died
-    assert f"node-3: ok: {phrases.NOTHING_FOUND}" in lines, died
-    assert f"node-4: ok: {phrases.NOTHING_FOUND}" in lines, died
+    assert title == "▲ 1 alert firing, 1 resolved: Down", crash_point
+    assert len(world.chat.posts) == 1, crash_point
+    assert f"node-3: ok: {phrases.NOTHING_FOUND}" in lines, crash_point
+    assert f"node-4: ok: {phrases.NOTHING_FOUND}" in lines, crash_point
     ((runs),) = world.chat.threads.values()
-    assert len(runs) == 2, died
+    assert len(runs) == 2, crash_point
     # Only a diagnosis that ended but was not stored yet may be repeated: nobody has seen it.
-    assert len(world.diagnoser.asked) <= 2 + (died in READ_AND_UNSTORED), died
-    assert (bot.inbox.queued_count, bot.inbox.open_group_count) == (0, 0), died
-    return died
+    assert len(world.diagnoser.asked) <= 2 + (crash_point in REPEATABLE_CRASH_POINTS), crash_point
+    assert (bot.inbox.queued_count, bot.inbox.open_group_count) == (0, 0), crash_point
+    return crash_point
 
 
 # --- proposed changes -------------------------------------------------------------------------------------------------
@@ -440,11 +440,11 @@ class FixableHost:
     def bot(self, **ports: Any) -> AlertWorker:
         store = ports.pop("store", self.world.store)
         change_service = self.host.bot(store=store, clock=self.world.clock)
-        eyes: Any = self.fleet.observer
+        observer: Any = self.fleet.observer
         operations = OperationsService(
             CURABLE,
             self.fleet.playbooks,
-            eyes,
+            observer,
             store,
             change_service,
             self.world.clock,
@@ -454,12 +454,12 @@ class FixableHost:
 
     @property
     def proposals(self) -> list[Proposal]:
-        found = [host.proposals for report in self.world.chat.reports.values() for host in report.hosts]
-        return [proposal for proposals in found for proposal in proposals]
+        proposal_lists = [host.proposals for report in self.world.chat.reports.values() for host in report.hosts]
+        return [proposal for proposals in proposal_lists for proposal in proposals]
 
 
-def make_fixable_host(world: AlertHarness, place: Path) -> FixableHost:
-    host = Patient(place)
+def make_fixable_host(world: AlertHarness, directory: Path) -> FixableHost:
+    host = Patient(directory)
     fleet = FakeFleet(playbooks={"values": host.playbook})
     fleet.clock = world.clock
     fleet.observer.hosts = {"node-3": lambda: replace(host.snapshot(), taken=world.clock.now())}
@@ -472,7 +472,7 @@ def fixable(world: AlertHarness, tmp_path: Path) -> FixableHost:
     return make_fixable_host(world, tmp_path / "host")
 
 
-async def test_a_change_that_waits_already_is_not_proposed_again_for_an_alert(fixable: FixableHost) -> None:
+async def test_pending_change_is_not_proposed_again_for_an_alert(fixable: FixableHost) -> None:
     bot = fixable.bot()
     for group in ("one", "two"):
         await bot.enqueue(make_delivery(make_alert(instance="node-3"), group=group))
@@ -484,39 +484,39 @@ async def test_a_change_that_waits_already_is_not_proposed_again_for_an_alert(fi
 
 async def test_proposed_change_gets_a_thread_despite_a_crash_at_any_write(tmp_path: Path) -> None:
     """Everything that an attempt proposed before it was killed gets a thread, and nothing is proposed twice."""
-    at = 1
-    dead = True
-    while dead:
+    call_number = 1
+    has_crashed = True
+    while has_crashed:
         world = AlertHarness()
-        fixable = make_fixable_host(world, tmp_path / str(at))
-        bot = fixable.bot(store=CrashingPort(world.store, CrashCounter(at)))
+        fixable = make_fixable_host(world, tmp_path / str(call_number))
+        bot = fixable.bot(store=CrashingPort(world.store, CrashCounter(call_number)))
         try:
-            await bot.enqueue(CALLS[0])
+            await bot.enqueue(DELIVERIES[0])
             await bot.run_once()
-            dead = False
+            has_crashed = False
         except* Killed:
             bot = fixable.bot()
-            await bot.enqueue(CALLS[0])
+            await bot.enqueue(DELIVERIES[0])
             await bot.run_once()
         (record,) = world.store.records.values()
         threads = {run for runs in world.chat.threads.values() for run in runs}
-        assert record.run in threads, at
-        assert [proposal.change for proposal in fixable.proposals] == [record.change.id], at
-        at += 1
-    assert at > 15, "there is something to die at"
+        assert record.run in threads, call_number
+        assert [proposal.change for proposal in fixable.proposals] == [record.change.id], call_number
+        call_number += 1
+    assert call_number > 15, "there is something to die at"
 
 
 async def test_changes_of_an_abandoned_diagnosis_get_a_thread(fixable: FixableHost) -> None:
-    real = fixable.bot().operations
+    real_operations = fixable.bot().operations
 
-    class Broken:
+    class FailingOperations:
         """The diagnosis fails after its changes were stored."""
 
         async def diagnose(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> Report:
-            await real.diagnose(request, on_progress)
+            await real_operations.diagnose(request, on_progress)
             raise RuntimeError("a bug")
 
-    bot = fixable.bot(operations=Broken())
+    bot = fixable.bot(operations=FailingOperations())
     await bot.enqueue(make_delivery(make_alert(instance="node-3")))
     with structlog.testing.capture_logs():
         for _ in range(5):
@@ -538,8 +538,8 @@ async def test_under_maintenance_or_a_silence_an_alert_is_diagnosed_and_proposes
             maintenance=(TimeWindow("new kernel", "node-3", now, now + timedelta(hours=1)),)
         )
     else:
-        hush = Silence("s1", "node-3", "*", "slack:U1", "we know", now, now + timedelta(hours=1))
-        await fixable.fleet.history.silence(hush)
+        silence = Silence("s1", "node-3", "*", "slack:U1", "we know", now, now + timedelta(hours=1))
+        await fixable.fleet.history.silence(silence)
     bot = fixable.bot()
     await bot.enqueue(make_delivery(make_alert(instance="node-3")))
     await bot.run_once()
@@ -558,57 +558,57 @@ async def test_delivery_interrupted_before_it_is_stored_is_not_posted(world: Ale
     bot = world.bot(store=CrashingPort(world.store, CrashCounter(1)))
     with pytest.raises(Killed):
         await bot.enqueue(make_delivery(make_alert(instance="node-3")))
-    fresh = world.bot()
-    await fresh.run_once()
+    restarted_bot = world.bot()
+    await restarted_bot.run_once()
     assert not world.chat.messages
 
 
 async def test_one_bot_processes_alerts_and_another_takes_over_when_it_dies(world: AlertHarness) -> None:
     worker = world.bot(bot_name="one")
-    two = world.bot(bot_name="two")
+    second_worker = world.bot(bot_name="two")
     await worker.enqueue(make_delivery(make_alert(instance="node-3")))
-    await two.enqueue(make_delivery(make_alert(instance="node-3")))
-    await two.enqueue(make_delivery(make_alert(instance="node-4"), group="other"))
+    await second_worker.enqueue(make_delivery(make_alert(instance="node-3")))
+    await second_worker.enqueue(make_delivery(make_alert(instance="node-4"), group="other"))
     await worker.inbox.update_index(lambda index: index.acquire_lease("one", world.clock.now()))  # and is killed
     async with asyncio.TaskGroup() as tasks:
-        working = tasks.create_task(two.run())
+        worker_task = tasks.create_task(second_worker.run())
         for _ in range(20):
             await asyncio.sleep(0)
         assert not world.chat.messages
         world.clock.tick(61)
-        two.wake.set()
-        await _until(lambda: not two.inbox.open_group_count and len(world.messages) == 2)
-        working.cancel()
+        second_worker.wake.set()
+        await _wait_until(lambda: not second_worker.inbox.open_group_count and len(world.messages) == 2)
+        worker_task.cancel()
     assert len(world.diagnoser.asked) == 2
     assert (await worker.inbox.index()).worker == "two"
 
 
 async def test_stalled_bot_drops_alerts_that_another_bot_took_over(world: AlertHarness) -> None:
     """The other one has ended meanwhile, and its slot holds a new delivery."""
-    asleep = world.bot(bot_name="asleep")
+    stalled_bot = world.bot(bot_name="asleep")
     other = world.bot(bot_name="other")
     reading = asyncio.Event()
-    awake = asyncio.Event()
+    resume = asyncio.Event()
 
-    async def hold(_delivery: object, _inventory: object) -> Mapping[str, str]:
+    async def block(_delivery: object, _inventory: object) -> Mapping[str, str]:
         reading.set()
-        await awake.wait()
+        await resume.wait()
         return {}
 
-    asleep.addresses = cast(HostAddresses, SimpleNamespace(find=hold))
-    await asleep.enqueue(make_delivery(make_alert(instance="node-3")))
+    stalled_bot.addresses = cast(HostAddresses, SimpleNamespace(find=block))
+    await stalled_bot.enqueue(make_delivery(make_alert(instance="node-3")))
     with structlog.testing.capture_logs() as logged:
         async with asyncio.TaskGroup() as tasks:
-            working = tasks.create_task(asleep.run())
+            worker_task = tasks.create_task(stalled_bot.run())
             await reading.wait()
             world.clock.tick(61)
             assert await other.inbox.claim("other", world.clock.now())
             await other.run_once()
             await other.enqueue(make_delivery(make_alert("resolved", instance="node-3")))
             await other.inbox.update_index(lambda index: index.release_lease("other"))
-            awake.set()
-            await _until(lambda: "resolved" in str(world.messages))
-            working.cancel()
+            resume.set()
+            await _wait_until(lambda: "resolved" in str(world.messages))
+            worker_task.cancel()
     assert [entry["event"] for entry in logged].count("alerts.lost") == 1
     assert len(world.diagnoser.asked) == len(world.chat.posts) == 1
 
@@ -639,29 +639,29 @@ async def test_worker_loop_survives_errors_and_stops_on_cancel(world: AlertHarne
     await bot.enqueue(make_delivery(make_alert(instance="node-3")))
     world.routes.broken = "alerts.yaml:1: unknown key"
     async with asyncio.TaskGroup() as tasks:
-        working = tasks.create_task(bot.run())
+        worker_task = tasks.create_task(bot.run())
         with structlog.testing.capture_logs() as logged:
             for _ in range(3):
-                await _until(lambda: bot.last_error == "alerts.yaml:1: unknown key")
+                await _wait_until(lambda: bot.last_error == "alerts.yaml:1: unknown key")
                 bot.wake.set()
-                await _until(lambda: not bot.wake.is_set())
+                await _wait_until(lambda: not bot.wake.is_set())
         assert [entry["event"] for entry in logged].count("alerts.paused") == 1, "it is logged once"
         world.routes.broken = ""
         world.store.down = "disk full"
-        await _until(lambda: bot.last_error == "disk full")
+        await _wait_until(lambda: bot.last_error == "disk full")
         world.store.down = ""
-        await _until(lambda: bool(world.chat.threads) and not bot.inbox.open_group_count)
+        await _wait_until(lambda: bool(world.chat.threads) and not bot.inbox.open_group_count)
         assert not bot.last_error
         for number in range(6):  # several groups at the same time, each once
             await bot.enqueue(make_delivery(make_alert(instance="node-4"), group=f"g{number}"))
-        await _until(lambda: len(world.chat.threads) == 7 and not bot.inbox.open_group_count)
-        working.cancel()
+        await _wait_until(lambda: len(world.chat.threads) == 7 and not bot.inbox.open_group_count)
+        worker_task.cancel()
     assert len(world.diagnoser.asked) == len(world.messages) == 7
 
 
-async def _until(holds: Callable[[], bool]) -> None:
+async def _wait_until(condition: Callable[[], bool]) -> None:
     async with asyncio.timeout(60):
-        while not holds():
+        while not condition():
             await asyncio.sleep(0.01)
 
 
@@ -671,16 +671,16 @@ async def test_idle_bot_logs_no_lost_alerts_on_takeover(world: AlertHarness) -> 
     await idle.enqueue(make_delivery(make_alert(instance="node-3")))
     with structlog.testing.capture_logs() as logged:
         async with asyncio.TaskGroup() as tasks:
-            working = tasks.create_task(idle.run())
-            await _until(lambda: bool(world.chat.threads) and not idle.inbox.open_group_count)
+            worker_task = tasks.create_task(idle.run())
+            await _wait_until(lambda: bool(world.chat.threads) and not idle.inbox.open_group_count)
             world.clock.tick(61)
             idle.wake.set()
-            await _until(lambda: not idle.wake.is_set())
+            await _wait_until(lambda: not idle.wake.is_set())
             await other.enqueue(make_delivery(make_alert(instance="node-4"), group="other"))
             assert await other.inbox.claim("other", world.clock.now())
             await other.run_once()
             await asyncio.sleep(0.05)
-            working.cancel()
+            worker_task.cancel()
     assert not [entry for entry in logged if entry["event"] == "alerts.lost"]
     assert len(world.diagnoser.asked) == len(world.chat.posts) == 2
 
@@ -688,29 +688,29 @@ async def test_idle_bot_logs_no_lost_alerts_on_takeover(world: AlertHarness) -> 
 async def test_bot_cancelled_while_giving_up_its_alerts_still_stops(world: AlertHarness) -> None:
     """It is told while it still leaves the alerts that another one has taken over."""
     reading = asyncio.Event()
-    leaving = asyncio.Event()
-    left = asyncio.Event()
+    cleanup_started = asyncio.Event()
+    cleanup_allowed = asyncio.Event()
 
-    async def hold(_request: RunRequest, _on_progress: object) -> Report:
+    async def block(_request: RunRequest, _on_progress: object) -> Report:
         try:
             reading.set()
             await asyncio.Event().wait()
         finally:
-            leaving.set()
-            await left.wait()
+            cleanup_started.set()
+            await cleanup_allowed.wait()
         raise AssertionError("nobody sets the event")
 
-    asleep = world.bot(bot_name="asleep", operations=SimpleNamespace(diagnose=hold))
+    stalled_bot = world.bot(bot_name="asleep", operations=SimpleNamespace(diagnose=block))
     other = world.bot(bot_name="other")
-    await asleep.enqueue(make_delivery(make_alert(instance="node-3")))
+    await stalled_bot.enqueue(make_delivery(make_alert(instance="node-3")))
     async with asyncio.timeout(10), asyncio.TaskGroup() as tasks:
-        working = tasks.create_task(asleep.run())
+        worker_task = tasks.create_task(stalled_bot.run())
         await reading.wait()
         world.clock.tick(61)
         assert await other.inbox.claim("other", world.clock.now())
-        asleep.wake.set()
-        await leaving.wait()
-        working.cancel()
+        stalled_bot.wake.set()
+        await cleanup_started.wait()
+        worker_task.cancel()
         await asyncio.sleep(0)
-        left.set()
+        cleanup_allowed.set()
     assert not world.chat.threads

@@ -15,14 +15,14 @@ from tests.fakes.clock import START, FakeClock
 from tests.fakes.store import MemoryStore
 
 HOSTS = [f"node-{number}" for number in range(22)]
-FIXED = {"state": ChangeState.DONE, "effect": Effect.RESOLVED, "effect_note": "fixed"}
+FIXED_FIELDS = {"state": ChangeState.DONE, "effect": Effect.RESOLVED, "effect_note": "fixed"}
 
 
 def at(seconds: float) -> str:
     return format_timestamp(START + timedelta(seconds=seconds))
 
 
-class Unreachable:
+class UnreachableNetwork:
     """A shell and an observer that record which hosts were contacted."""
 
     def __init__(self) -> None:
@@ -37,7 +37,7 @@ class Unreachable:
 
 def make_bot() -> ChangeService:
     clock = FakeClock()
-    network = Unreachable()
+    network = UnreachableNetwork()
     inventory = Inventory(hosts={name: NODE.model_copy(update={"name": name}) for name in HOSTS})
     ports: Any = (MemoryStore(clock), FakePolicySource(), FakeDirectory(), network, clock, inventory, {}, {}, network)
     return ChangeService(*ports, poll_interval=0)

@@ -27,7 +27,7 @@ from tests.fakes.host import wait_until
 ALICE = AccountStatus(Actor("slack", "T0TEAM:U0ALICE"))
 EVERY_RISK = frozenset(Risk)
 HALTED = {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"}
-Happening = Callable[[], Awaitable[object] | None]
+Interference = Callable[[], Awaitable[object] | None]
 
 
 @pytest.fixture
@@ -35,20 +35,20 @@ def world(tmp_path: Path) -> ChangeHarness:
     return ChangeHarness(tmp_path)
 
 
-def run_after_program(bot: ChangeService, what: str, callback: Happening) -> None:
+def run_after_program(bot: ChangeService, program_kind: str, callback: Interference) -> None:
     """Let something happen right after the host has answered this kind of program."""
     shell = bot.shell
 
-    class Meanwhile:
+    class InterceptingShell:
         async def run(self, *args: Any, **kwargs: Any) -> Any:
             output = await shell.run(*args, **kwargs)
-            if shell.sent[-1] == what:  # type: ignore[attr-defined]  # the shell of a test
-                done = callback()
-                if done is not None:
-                    await done
+            if shell.sent[-1] == program_kind:  # type: ignore[attr-defined]  # the shell of a test
+                result = callback()
+                if result is not None:
+                    await result
             return output
 
-    bot.shell = Meanwhile()  # type: ignore[assignment]  # `close` is not asked for
+    bot.shell = InterceptingShell()  # type: ignore[assignment]  # `close` is not asked for
 
 
 def change_rules(world: ChangeHarness, **fields: Any) -> Callable[[], None]:
@@ -66,7 +66,7 @@ def halt(world: ChangeHarness) -> Awaitable[None]:
     return world.store.put_value(*KILL_SWITCH_KEY, HALTED)
 
 
-MEANWHILE: dict[str, tuple[Callable[[ChangeHarness], Happening], ChangeState, str]] = {
+HANDSHAKE_CASES: dict[str, tuple[Callable[[ChangeHarness], Interference], ChangeState, str]] = {
     "a rule becomes never": (
         lambda world: change_rules(world, rules=(PolicyRule("all", EVERY_RISK, None),)),
         ChangeState.APPROVED,
@@ -105,30 +105,30 @@ MEANWHILE: dict[str, tuple[Callable[[ChangeHarness], Happening], ChangeState, st
 }
 
 
-@pytest.mark.parametrize("what", MEANWHILE)
+@pytest.mark.parametrize("what", HANDSHAKE_CASES)
 async def test_change_forbidden_during_the_handshake_is_not_applied(world: ChangeHarness, what: str) -> None:
-    make, state, words = MEANWHILE[what]
+    make_callback, state, expected_reason = HANDSHAKE_CASES[what]
     bot = world.bot()
     change = await world.propose_and_approve(bot)
-    run_after_program(bot, "hello", make(world))
-    done = await bot.apply_one(change)
+    run_after_program(bot, "hello", make_callback(world))
+    result = await bot.apply_one(change)
     assert world.shell.sent == ["hello"], "nothing but the greeting was sent"
     assert (world.host.current_value, world.host.write_count) == ("old", 0)
     assert "IntentWritten" not in world.event_kinds()
-    assert words in done.reason
+    assert expected_reason in result.reason
     record = await world.record(change)
     assert record.state is state
-    assert words in record.reason
-    assert any(words in str(event.data.get("reason")) for event in world.store.events), "the log says why"
+    assert expected_reason in record.reason
+    assert any(expected_reason in str(event.data.get("reason")) for event in world.store.events), "the log says why"
 
 
 async def test_denial_during_the_handshake_stops_the_change(world: ChangeHarness) -> None:
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     run_after_program(bot, "hello", lambda: bot.deny(change, ALICE, "not now"))
-    held = await bot.apply_one(change)
-    assert isinstance(held, Postponed)
-    assert "already denied by alice" in held.reason
+    postponed = await bot.apply_one(change)
+    assert isinstance(postponed, Postponed)
+    assert "already denied by alice" in postponed.reason
     assert (world.shell.sent, (await world.record(change)).state) == (["hello"], ChangeState.DENIED)
 
 
@@ -137,7 +137,7 @@ async def test_kill_switch_is_rechecked_between_intent_and_send(world: ChangeHar
     change = await world.propose_and_approve(bot)
     store = world.store
 
-    class HaltedAfterTheIntent:
+    class HaltingStore:
         def __getattr__(self, name: str) -> Any:
             return getattr(store, name)
 
@@ -147,11 +147,11 @@ async def test_kill_switch_is_rechecked_between_intent_and_send(world: ChangeHar
                 await halt(world)
             return decision
 
-    bot.store = HaltedAfterTheIntent()  # type: ignore[assignment]
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert (done.state, world.shell.sent) == (ChangeState.FAILED, ["hello"])
-    assert done.reason.startswith("nothing was sent: stopped by the kill switch: bad rollout")
+    bot.store = HaltingStore()  # type: ignore[assignment]
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert (result.state, world.shell.sent) == (ChangeState.FAILED, ["hello"])
+    assert result.reason.startswith("nothing was sent: stopped by the kill switch: bad rollout")
 
 
 # --- clocks ----------------------------------------------------------------------------------------------------------
@@ -178,18 +178,18 @@ async def test_a_lost_outcome_is_settled_though_the_clock_went_back(world: Chang
     await bot.apply_one(change)
     world.shell.cut.clear()
     world.clock.ahead = -7200.0
-    await bot.settle_abandoned()
+    await bot.try_settle_abandoned()
     record = await world.record(change)
     assert (record.state, "was set back" in record.reason) == (ChangeState.UNKNOWN, True)
     assert "inquire" not in world.shell.sent
     world.clock.ahead += 61.0
-    await bot.settle_abandoned()
+    await bot.try_settle_abandoned()
     assert (await world.record(change)).state is ChangeState.FAILED
 
 
 # --- an owner that is killed -----------------------------------------------------------------------------------------
 
-APPROVER = """
+APPROVER_SCRIPT = """
 import asyncio, sys
 from pathlib import Path
 from bot.adapters.store import Store
@@ -221,13 +221,18 @@ async def test_the_terminal_waits_until_the_claim_of_a_dead_process_ends(world: 
     first = await world.propose_and_approve(terminal)
     second = await world.propose_and_approve(terminal, "2")
     record = await world.record(first)
-    at = await terminal.read_conditions(NODE)
+    conditions = await terminal.read_conditions(NODE)
     accounts = await terminal.read_voter_accounts(record)
-    await world.store.transact(first, lambda record: claim_change(record, accounts, at, owner="bot-dead", lease=1))
-    done = await terminal.wait_until_settled(second)
-    assert (done.state, world.host.current_value) == (ChangeState.DONE, "new")
-    left = await world.record(first)
-    assert (left.state, left.reason) == (ChangeState.APPROVED, "the bot stopped before anything was sent")
+    await world.store.transact(
+        first, lambda record: claim_change(record, accounts, conditions, owner="bot-dead", lease=1)
+    )
+    result = await terminal.wait_until_settled(second)
+    assert (result.state, world.host.current_value) == (ChangeState.DONE, "new")
+    abandoned_record = await world.record(first)
+    assert (abandoned_record.state, abandoned_record.reason) == (
+        ChangeState.APPROVED,
+        "the bot stopped before anything was sent",
+    )
 
 
 async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None:
@@ -239,7 +244,7 @@ async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None
     first = (await world.propose(world.bot(confirm_within=1))).change
     second = (await world.propose(bot, "2")).change
     record = await world.record(first)
-    approver = await asyncio.create_subprocess_exec(sys.executable, "-c", APPROVER, str(tmp_path), first)
+    approver = await asyncio.create_subprocess_exec(sys.executable, "-c", APPROVER_SCRIPT, str(tmp_path), first)
     async with asyncio.timeout(60):
         while world.host.state(record.change) != "begun":
             await asyncio.sleep(0.02)
@@ -247,15 +252,15 @@ async def test_a_killed_approver_does_not_block_the_host(tmp_path: Path) -> None
     await approver.wait()
     assert (await world.record(first)).state is ChangeState.INTENT
     await world.vote(second, "T0TEAM:U0ALICE", bot)
-    held = await bot.apply_one(second)
-    assert isinstance(held, Postponed)
-    assert first in held.reason, "it names the change that holds the host"
-    assert "node-3" in held.reason
+    postponed = await bot.apply_one(second)
+    assert isinstance(postponed, Postponed)
+    assert first in postponed.reason, "it names the change that holds the host"
+    assert "node-3" in postponed.reason
     await asyncio.to_thread(wait_until, lambda: world.host.state(record.change) == "reverted", "the automatic revert")
     world.clock.ahead = 130.0
-    assert await bot.settle_abandoned() is None
+    assert await bot.try_settle_abandoned() is None
     assert (await world.record(first)).state is ChangeState.REVERTED
     world.clock.ahead = 0.0
-    done = await bot.wait_until_settled(second)
-    assert (done.state, world.host.current_value) == (ChangeState.DONE, "new")
+    result = await bot.wait_until_settled(second)
+    assert (result.state, world.host.current_value) == (ChangeState.DONE, "new")
     await store.close()

@@ -14,14 +14,14 @@ SWEEPS = {
     )
 }  # fmt: skip
 ROUTES = AlertRouting((AlertRoute("db", channel="C-DB"), AlertRoute("rest", channel="C-ALERTS")))
-ALWAYS = ["C-SOME", "C-FLEET", "C-ALERTS", "C-DB"]
+DEFAULT_RANKING = ["C-SOME", "C-FLEET", "C-ALERTS", "C-DB"]
 
 
 async def test_channels_are_ranked_by_fault_then_host_then_sweeps_and_alerts() -> None:
     fleet = FakeFleet(hosts=3, plan=SweepConfig(SWEEPS))
     fleet.observer.hosts["node-1"] = make_full_queues(80, 81)
     channels = HostChannels(fleet.history, fleet.inventory, fleet.plans, lambda: ROUTES)
-    assert await channels.rank(build_change(host="node-1")) == ALWAYS
+    assert await channels.rank(build_change(host="node-1")) == DEFAULT_RANKING
     for channel, port in (("C-80", "80"), ("C-81", "81"), ("C-FLEET", "81")):
         fleet.clock.tick(60)
         await fleet.diagnose("node-1", channel, port=port)

@@ -22,18 +22,20 @@ def world(tmp_path: Path) -> ChangeHarness:
     return ChangeHarness(tmp_path / "host")
 
 
-async def ask(world: ChangeHarness, value: str = "new", reason: str = "INC-4711", **given: Any) -> ChangeRecord:
-    params: Mapping[str, str] = given.pop("params", {"value": value})
+async def request_change(
+    world: ChangeHarness, value: str = "new", reason: str = "INC-4711", **overrides: Any
+) -> ChangeRecord:
+    params: Mapping[str, str] = overrides.pop("params", {"value": value})
     change_request = DirectChangeRequest(
-        given.pop("target", "node-3"), given.pop("action", "value.set"), params, reason
+        overrides.pop("target", "node-3"), overrides.pop("action", "value.set"), params, reason
     )
-    return await world.bot(**given.pop("ports", {})).request_change(
-        change_request, given.pop("standing", make_slack_account(ALICE)), given.pop("run", "r1")
+    return await world.bot(**overrides.pop("ports", {})).request_change(
+        change_request, overrides.pop("standing", make_slack_account(ALICE)), overrides.pop("run", "r1")
     )
 
 
 async def test_request_matching_an_offer_is_verified_by_the_finding(world: ChangeHarness) -> None:
-    record = await ask(world)
+    record = await request_change(world)
     change = record.change
     assert (change.reason, change.requester, change.finding, change.because) == (
         "INC-4711", "alice", "value-wrong", "it serves an old value",
@@ -41,30 +43,34 @@ async def test_request_matching_an_offer_is_verified_by_the_finding(world: Chang
     assert change.then is not None, "the next step of the finding's fix comes after it"
     assert b"INC-4711" in change.canonical_json()
     bot = world.bot()
-    own = await bot.approve(change.id, make_slack_account(ALICE))
-    assert isinstance(own, Declined)
-    assert own.kind is Refusal.OWN_CHANGE
+    self_approval = await bot.approve(change.id, make_slack_account(ALICE))
+    assert isinstance(self_approval, Declined)
+    assert self_approval.kind is Refusal.OWN_CHANGE
     await bot.approve(change.id, make_slack_account(BOB))
-    done = await bot.wait_until_settled(change.id)
-    assert (done.state, done.effect, world.host.current_value) == (ChangeState.DONE, Effect.RESOLVED, "new")
+    settled_record = await bot.wait_until_settled(change.id)
+    assert (settled_record.state, settled_record.effect, world.host.current_value) == (
+        ChangeState.DONE,
+        Effect.RESOLVED,
+        "new",
+    )
 
 
 async def test_request_without_a_finding_is_applied_with_no_measured_effect(world: ChangeHarness) -> None:
-    record = await ask(world, "other", ports={"playbooks": {}})
+    record = await request_change(world, "other", ports={"playbooks": {}})
     assert (record.change.finding, record.change.fingerprint, record.change.playbook) == ("", "", "")
     bot = world.bot()
     await bot.approve(record.change.id, make_slack_account(BOB))
-    done = await bot.wait_until_settled(record.change.id)
-    assert (done.state, done.effect) == (ChangeState.DONE, Effect.NOT_MEASURED)
-    assert done.readback == (("the value", "other"),)
-    back = await bot.revert(record.change.id, make_slack_account(ALICE))
-    assert (back.change.reason, back.change.reverts) == ("", record.change.id)
-    await bot.approve(back.change.id, make_slack_account(BOB))
-    assert (await bot.wait_until_settled(back.change.id)).state is ChangeState.DONE
+    settled_record = await bot.wait_until_settled(record.change.id)
+    assert (settled_record.state, settled_record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED)
+    assert settled_record.readback == (("the value", "other"),)
+    rollback = await bot.revert(record.change.id, make_slack_account(ALICE))
+    assert (rollback.change.reason, rollback.change.reverts) == ("", record.change.id)
+    await bot.approve(rollback.change.id, make_slack_account(BOB))
+    assert (await bot.wait_until_settled(rollback.change.id)).state is ChangeState.DONE
     assert world.host.current_value == "old"
 
 
-REFUSED: dict[str, tuple[dict[str, Any], type[RequestError], str]] = {
+INVALID_REQUESTS: dict[str, tuple[dict[str, Any], type[RequestError], str]] = {
     "a stranger": ({"standing": make_slack_account("T0TEAM:U0EVE")}, NotProposed, "not in the access policy"),
     "a guest": ({"standing": AccountStatus(Actor("slack", ALICE), "is a guest")}, NotProposed, "is a guest"),
     "no policy": ({"policy": Policy()}, NotProposed, "no access policy"),
@@ -80,27 +86,29 @@ REFUSED: dict[str, tuple[dict[str, Any], type[RequestError], str]] = {
 }
 
 
-@pytest.mark.parametrize("case", REFUSED)
+@pytest.mark.parametrize("case", INVALID_REQUESTS)
 async def test_invalid_request_is_rejected_with_advice(world: ChangeHarness, case: str) -> None:
-    given, kind, expected = REFUSED[case]
-    given = dict(given)
-    world.policy.current = given.pop("policy", POLICY)
-    if seen := given.pop("seen", None):
-        world.visit_result = lambda: seen
-    if given.get("target") == "all":
-        twins = {name: NODE.model_copy(update={"name": name}) for name in (f"web-{number}" for number in range(21))}
-        given["ports"] = {"inventory": Inventory(hosts={**INVENTORY.hosts, **twins})}
+    overrides, kind, expected = INVALID_REQUESTS[case]
+    overrides = dict(overrides)
+    world.policy.current = overrides.pop("policy", POLICY)
+    if visit_result := overrides.pop("seen", None):
+        world.visit_result = lambda: visit_result
+    if overrides.get("target") == "all":
+        extra_hosts = {
+            name: NODE.model_copy(update={"name": name}) for name in (f"web-{number}" for number in range(21))
+        }
+        overrides["ports"] = {"inventory": Inventory(hosts={**INVENTORY.hosts, **extra_hosts})}
     with pytest.raises(kind, match=expected):
-        await ask(world, **given)
+        await request_change(world, **overrides)
     assert not world.store.records
     assert ("ProposalRefused" in world.event_kinds()) is (case in {"a stranger", "a guest", "no policy"})
 
 
 async def test_duplicate_request_joins_the_open_change_unless_its_reason_differs(world: ChangeHarness) -> None:
-    first = await ask(world, "other")
-    again = await ask(world, "other", standing=make_slack_account(BOB), run="r2")
-    assert again.change.id == first.change.id
-    other = await ask(world, "other", "INC-4712", standing=make_slack_account(BOB), run="r3")
+    first = await request_change(world, "other")
+    duplicate = await request_change(world, "other", standing=make_slack_account(BOB), run="r2")
+    assert duplicate.change.id == first.change.id
+    other = await request_change(world, "other", "INC-4712", standing=make_slack_account(BOB), run="r3")
     assert (other.change.requester, other.change.reason) == ("bob", "INC-4712")
     assert (await world.record(first.change.id)).state is ChangeState.REPLACED
     proposed = await world.propose(run="r4")
@@ -108,12 +116,12 @@ async def test_duplicate_request_joins_the_open_change_unless_its_reason_differs
 
 
 async def test_offer_does_not_replace_a_direct_request(world: ChangeHarness) -> None:
-    wished = await ask(world)
+    requested = await request_change(world)
     offered = await world.propose(run="r2")
-    assert offered.change == wished.change.id
+    assert offered.change == requested.change.id
 
 
 async def test_without_root_nothing_is_proposed(world: ChangeHarness) -> None:
     world.visit_result = lambda: replace(world.snapshot(), not_root_reason="no sudo")
     with pytest.raises(NotProposed, match="changing node-3 requires root: no sudo"):
-        await ask(world)
+        await request_change(world)

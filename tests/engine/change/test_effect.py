@@ -5,12 +5,12 @@ from pathlib import Path
 import pytest
 
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
-from tests.fakes.changes import PLAYBOOK, ChangeHarness, read_values
+from tests.fakes.changes import PLAYBOOK, ChangeHarness, load_values_playbook
 
-PROVES = """\
+UNITS_TEMPLATE = """\
     units: {lost: {label: Lost, unit: a second, proves: PROVES}}
 """
-CAUSE = """\
+CAUSE_TEMPLATE = """\
   - id: value-slow
     each: values.rows
     as: v
@@ -28,13 +28,15 @@ CAUSE = """\
 
 def with_evidence(proves: str, after: str = "12") -> str:
     """The finding with a number that is still 12 after the change."""
-    lost = f"lost: 'v.served == \"new\" ? {after} : 500'"
-    return PLAYBOOK.replace("served: v.served}", f"served: v.served, {lost}}}") + PROVES.replace("PROVES", proves)
+    evidence_entry = f"lost: 'v.served == \"new\" ? {after} : 500'"
+    return PLAYBOOK.replace("served: v.served}", f"served: v.served, {evidence_entry}}}") + UNITS_TEMPLATE.replace(
+        "PROVES", proves
+    )
 
 
-def with_another(severity: str = "warning", name: str = "v.name", explains: str = "value-wrong") -> str:
+def with_second_finding(severity: str = "warning", name: str = "v.name", explains: str = "value-wrong") -> str:
     """Another finding, which is there as soon as the first one is gone."""
-    return PLAYBOOK + CAUSE.replace("SEVERITY", severity).replace("NAME", name).replace("EXPLAINS", explains)
+    return PLAYBOOK + CAUSE_TEMPLATE.replace("SEVERITY", severity).replace("NAME", name).replace("EXPLAINS", explains)
 
 
 CASES = {
@@ -51,13 +53,17 @@ CASES = {
     ),
     "a number that proves nothing": (with_evidence("false"), Effect.RESOLVED, "Lost: 500 → 12 a second."),
     "its cause is there, and its users wait": (
-        with_another(),
+        with_second_finding(),
         Effect.PERSISTS,
         "it lets users wait about 100 s. It accepts 6 a second. Next: Give it more workers. Value: old → new.",
     ),
-    "its cause is there for others": (with_another(name="'\"other\"'"), Effect.RESOLVED, "Value: old → new."),
-    "its cause harms nobody": (with_another("info"), Effect.RESOLVED, "Value: old → new."),
-    "a finding that has nothing to do with it": (with_another(explains=""), Effect.RESOLVED, "Value: old → new."),
+    "its cause is there for others": (with_second_finding(name="'\"other\"'"), Effect.RESOLVED, "Value: old → new."),
+    "its cause harms nobody": (with_second_finding("info"), Effect.RESOLVED, "Value: old → new."),
+    "a finding that has nothing to do with it": (
+        with_second_finding(explains=""),
+        Effect.RESOLVED,
+        "Value: old → new.",
+    ),
 }
 
 
@@ -65,10 +71,10 @@ CASES = {
 async def test_effect_is_resolved_only_if_the_impact_is_gone(
     tmp_path: Path, text: str, effect: Effect, note: str
 ) -> None:
-    world = ChangeHarness(tmp_path)
-    world.playbook = read_values(text, world.actions)
-    bot = world.bot()
-    record = await bot.apply_one(await world.propose_and_approve(bot))
+    harness = ChangeHarness(tmp_path)
+    harness.playbook = load_values_playbook(text, harness.actions)
+    bot = harness.bot()
+    record = await bot.apply_one(await harness.propose_and_approve(bot))
     assert isinstance(record, ChangeRecord)
     assert (record.state, record.effect) == (ChangeState.DONE, effect), record
     assert record.effect_note.startswith(note)

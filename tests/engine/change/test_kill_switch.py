@@ -32,26 +32,26 @@ async def test_approved_change_waits_until_two_users_resume(world: ChangeHarness
     operations = make_operations(world)
     halted = await operations.halt(make_slack_account(ALICE), "bad rollout")
     assert (halted.changed, halted.switch is not None) == (True, True)
-    held = await operations.change_service.apply_one(change)
-    assert isinstance(held, Postponed)
-    assert "bad rollout" in held.reason
-    asked = await operations.resume(make_slack_account(ALICE))
-    assert asked.changed
-    assert asked.message == "1 of 2 votes to clear the kill switch; 1 more needed from bob or carol"
-    stop = await operations.halt_status()
-    assert ([record.change.id for record in stop.approved], stop.votes_needed) == ([change], 1)
-    assert [approver.name for approver in stop.missing_approvers] == ["bob", "carol"]
+    postponed = await operations.change_service.apply_one(change)
+    assert isinstance(postponed, Postponed)
+    assert "bad rollout" in postponed.reason
+    first_vote = await operations.resume(make_slack_account(ALICE))
+    assert first_vote.changed
+    assert first_vote.message == "1 of 2 votes to clear the kill switch; 1 more needed from bob or carol"
+    halt_status = await operations.halt_status()
+    assert ([record.change.id for record in halt_status.approved], halt_status.votes_needed) == ([change], 1)
+    assert [approver.name for approver in halt_status.missing_approvers] == ["bob", "carol"]
     assert isinstance(await operations.change_service.apply_one(change), Postponed)
     cleared = await operations.resume(make_slack_account(BOB))
     assert (cleared.changed, cleared.switch) == (True, None)
     assert operations.change_service.wake.is_set(), "what waits goes on at once"
     assert not await operations.halt_status()
-    ended = await read_cleared_switch(world.store)
-    assert ended is not None
-    assert ended.clearing == ("alice", "bob")
-    done = await operations.change_service.apply_one(change)
-    assert isinstance(done, ChangeRecord)
-    assert done.state is ChangeState.DONE
+    cleared_switch = await read_cleared_switch(world.store)
+    assert cleared_switch is not None
+    assert cleared_switch.clearing == ("alice", "bob")
+    applied_record = await operations.change_service.apply_one(change)
+    assert isinstance(applied_record, ChangeRecord)
+    assert applied_record.state is ChangeState.DONE
     kinds = [kind for kind in world.event_kinds() if "alt" in kind or "esume" in kind]
     assert kinds == ["ChangesHalted", "ResumeAsked", "ChangesResumed"]
 
@@ -80,9 +80,9 @@ async def test_halting_again_clears_the_resume_votes(world: ChangeHarness) -> No
     operations = make_operations(world)
     await operations.halt(make_slack_account(ALICE), "bad rollout")
     await operations.resume(make_slack_account(BOB))
-    again = await operations.halt(make_slack_account(ALICE), "still bad")
-    assert again.switch is not None
-    assert (again.switch.why, again.switch.clearing) == ("bad rollout", ())
+    second_halt = await operations.halt(make_slack_account(ALICE), "still bad")
+    assert second_halt.switch is not None
+    assert (second_halt.switch.why, second_halt.switch.clearing) == ("bad rollout", ())
     assert (await operations.resume(make_slack_account(BOB))).switch is not None
 
 

@@ -12,7 +12,7 @@ from tests.fakes.changes import ChangeHarness
 from tests.fakes.host import wait_until
 
 ALICE = AccountStatus(Actor("slack", "T0TEAM:U0ALICE"))
-LATER = 600.0
+SETTLE_DELAY_SECONDS = 600.0
 
 
 @pytest.fixture
@@ -20,18 +20,18 @@ def world(tmp_path: Path) -> ChangeHarness:
     return ChangeHarness(tmp_path)
 
 
-async def make_unknown_change(world: ChangeHarness, how: str = "after") -> str:
+async def make_unknown_change(world: ChangeHarness, cut_point: str = "after") -> str:
     """A change whose outcome was lost, long after the host could still work on it."""
     bot = world.bot(confirm_within=1)
     change = await world.propose_and_approve(bot)
-    world.shell.cut["apply"] = how
+    world.shell.cut["apply"] = cut_point
     await bot.apply_one(change)
     world.shell.cut.clear()
     record = await world.record(change)
     assert record.state is ChangeState.UNKNOWN
-    if how != "before":
+    if cut_point != "before":
         wait_until(lambda: world.host.state(record.change) == "reverted", "the automatic revert")
-    world.clock.ahead = LATER
+    world.clock.ahead = SETTLE_DELAY_SECONDS
     return change
 
 
@@ -50,14 +50,14 @@ async def test_a_person_settles_a_change_of_a_host_that_left_the_inventory(world
     bot = world.bot(inventory=Inventory(hosts={}))
     decision = await bot.settle(change, ALICE, ChangeState.DONE, "it was replaced")
     assert (decision.record.state, "inquire" in world.shell.sent) == (ChangeState.DONE, False)
-    done = await bot.wait_until_settled(change)
-    assert phrases.HOST_REMOVED in done.effect_note
+    settled_record = await bot.wait_until_settled(change)
+    assert phrases.HOST_REMOVED in settled_record.effect_note
 
 
 async def test_inquiry_response_with_a_different_host_key_is_ignored(world: ChangeHarness) -> None:
     change = await make_unknown_change(world)
     world.shell.host_key = "SHA256:reinstalled"
-    await world.bot().settle_abandoned()
+    await world.bot().try_settle_abandoned()
     record = await world.record(change)
     assert record.state is ChangeState.UNKNOWN
     assert "another host responded (key SHA256:reinstalled)" in record.reason
@@ -78,7 +78,7 @@ async def test_settlement_is_refused_while_an_automatic_rollback_is_pending(worl
     change = await world.propose_and_approve(bot)
     world.shell.cut["confirm"] = "before"
     await bot.apply_one(change)
-    world.clock.ahead = LATER
+    world.clock.ahead = SETTLE_DELAY_SECONDS
     decision = await bot.settle(change, ALICE, ChangeState.DONE, "the new value is there")
     assert isinstance(decision, Declined)
     assert decision.reason.startswith("the host may still be applying it: ")
@@ -91,15 +91,15 @@ async def test_manually_settled_rollback_marks_the_original_reverted(world: Chan
     bot = world.bot()
     first = await world.propose_and_approve(bot)
     await bot.apply_one(first)
-    back = (await bot.revert(first, ALICE)).change.id
-    await bot.approve(back, AccountStatus(Actor("slack", "T0TEAM:U0BOB")))
+    rollback_id = (await bot.revert(first, ALICE)).change.id
+    await bot.approve(rollback_id, AccountStatus(Actor("slack", "T0TEAM:U0BOB")))
     world.shell.cut["confirm"] = "after"
-    assert (await world.record(back)).state is ChangeState.APPROVED
-    await bot.apply_one(back)
-    world.clock.ahead = LATER
+    assert (await world.record(rollback_id)).state is ChangeState.APPROVED
+    await bot.apply_one(rollback_id)
+    world.clock.ahead = SETTLE_DELAY_SECONDS
     world.shell.cut["inquire"] = "before"
     bob = AccountStatus(Actor("slack", "T0TEAM:U0BOB"))
-    assert isinstance(await bot.settle(back, bob, ChangeState.DONE, "the old value is there"), Transitioned)
-    await bot.wait_until_settled(back)
+    assert isinstance(await bot.settle(rollback_id, bob, ChangeState.DONE, "the old value is there"), Transitioned)
+    await bot.wait_until_settled(rollback_id)
     record = await world.record(first)
-    assert (record.state, record.reverted_by) == (ChangeState.REVERTED, back)
+    assert (record.state, record.reverted_by) == (ChangeState.REVERTED, rollback_id)

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from bot.core.change.notices import NoticeRules, OnCallKind
-from tests.engine.change.test_notices import SCHEDULE, FakeOnCall, service
+from tests.engine.change.test_notices import SCHEDULE, FakeOnCall, make_service
 from tests.fakes.approval import BOB, POLICY, make_pending_record, make_slack_account
 from tests.fakes.clock import FakeClock
 
@@ -21,7 +21,7 @@ from tests.fakes.clock import FakeClock
 )
 async def test_only_a_known_user_can_take_on_a_waiting_change(account: Any, seconds: int, taken: bool) -> None:
     clock = FakeClock()
-    notices = service(clock)
+    notices = make_service(clock)
     clock.tick(seconds)
     refusal = await notices.acknowledge(make_pending_record(), account)
     assert (not refusal, bool((await notices.state("c0ffee01")).taken_by)) == (taken, taken)
@@ -30,7 +30,7 @@ async def test_only_a_known_user_can_take_on_a_waiting_change(account: Any, seco
 async def test_a_reminder_needs_five_minutes_since_the_last_one_and_a_waiting_change() -> None:
     clock = FakeClock()
     record = make_pending_record()
-    notices = service(clock)
+    notices = make_service(clock)
     since = (await notices.advance(record)).since
     for seconds, sent in ((299, False), (1, True), (299, False), (1, True), (1200, False)):
         clock.tick(seconds)
@@ -41,7 +41,7 @@ async def test_a_reminder_needs_five_minutes_since_the_last_one_and_a_waiting_ch
 async def test_an_on_call_lookup_is_cached_for_a_minute() -> None:
     clock = FakeClock()
     schedule = FakeOnCall(())
-    notices = service(clock, on_call={OnCallKind.PAGERDUTY: schedule})
+    notices = make_service(clock, on_call={OnCallKind.PAGERDUTY: schedule})
     for seconds, lookups in ((0, 1), (59, 1), (1, 2)):
         clock.tick(seconds)
         await notices.find_people(SCHEDULE, POLICY, NoticeRules())

@@ -50,14 +50,14 @@ class FakeOnCall:
         return self.answer
 
 
-def service(
+def make_service(
     clock: FakeClock, rules: NoticeRules | None = None, on_call: Mapping[OnCallKind, FakeOnCall] | None = None
 ) -> NoticeService:
-    files = FakeConfig(written=rules or NoticeRules())
-    return NoticeService(MemoryStore(clock), files, files, clock, on_call or {})
+    config = FakeConfig(written=rules or NoticeRules())
+    return NoticeService(MemoryStore(clock), config, config, clock, on_call or {})
 
 
-def names(state: object) -> list[str]:
+def notified_names(state: object) -> list[str]:
     return [notice.name for notice in state.notices]  # type: ignore[attr-defined]
 
 
@@ -70,28 +70,28 @@ def names(state: object) -> list[str]:
 )
 async def test_notifications_per_user_stay_within_the_hourly_limit(steps: list[tuple[str, int]], limit: int) -> None:
     clock = FakeClock()
-    notices = service(clock, NoticeRules(max_per_hour=limit, escalate_after=120))
+    notices = make_service(clock, NoticeRules(max_per_hour=limit, escalate_after=120))
     records: list[ChangeRecord] = []
-    for what, minutes in steps:
-        if what == "propose":
-            made = build_change(id=f"c{len(records)}", now=clock.now())
-            records.append(make_pending_record(made).model_copy(update={"people": 2}))
-        elif records and what == "vote":
+    for step_kind, minutes in steps:
+        if step_kind == "propose":
+            change = build_change(id=f"c{len(records)}", now=clock.now())
+            records.append(make_pending_record(change).model_copy(update={"people": 2}))
+        elif records and step_kind == "vote":
             vote = Vote(person="bob", actor=f"slack:{BOB}", at="")
             records[-1] = records[-1].model_copy(update={"votes": (vote,)})
-        elif records and what == "remind":
+        elif records and step_kind == "remind":
             await notices.remind(records[-1])
-        elif records and what == "take":
+        elif records and step_kind == "take":
             await notices.acknowledge(records[-1], make_slack_account(BOB))
         for record in records:
             await notices.advance(record)
         clock.tick(60 * minutes)
-    calls: dict[str, list[datetime]] = {}
+    times_by_user: dict[str, list[datetime]] = {}
     for record in records:
         for notice in (await notices.state(record.change.id)).notices:
             if not notice.quiet:
-                calls.setdefault(notice.name, []).append(parse_timestamp(notice.at))
-    for times in calls.values():
+                times_by_user.setdefault(notice.name, []).append(parse_timestamp(notice.at))
+    for times in times_by_user.values():
         assert all(sum(at <= other < at + HOUR for other in times) <= limit for at in times)
 
 
@@ -99,27 +99,31 @@ async def test_on_call_user_is_notified_first_and_the_lookup_is_cached() -> None
     clock = FakeClock()
     rules = NoticeRules(on_call={"net-oncall": (SCHEDULE,)}, pagerduty={"PCAROL1": "carol"})
     schedule = FakeOnCall(("pagerduty:PNOBODY", "pagerduty:PCAROL1"))
-    notices = service(clock, rules, {OnCallKind.PAGERDUTY: schedule})
+    notices = make_service(clock, rules, {OnCallKind.PAGERDUTY: schedule})
     for number in range(5):
-        assert names(await notices.advance(make_pending_record(build_change(id=f"c{number}")))) == ["carol"]
+        assert notified_names(await notices.advance(make_pending_record(build_change(id=f"c{number}")))) == ["carol"]
     assert schedule.asked == 1
     clock.tick(600)
-    assert names(await notices.advance(make_pending_record(build_change(id="c0")))) == ["carol", "alice", "bob"]
+    assert notified_names(await notices.advance(make_pending_record(build_change(id="c0")))) == [
+        "carol",
+        "alice",
+        "bob",
+    ]
 
 
 async def test_same_fix_on_many_hosts_notifies_each_approver_once() -> None:
     clock = FakeClock()
-    notices = service(clock, NoticeRules(escalate_after=0))
+    notices = make_service(clock, NoticeRules(escalate_after=0))
     records = [make_pending_record(build_change(id=f"c{number}")) for number in range(3)]
     for record in (*records, other := make_pending_record(build_change(id="c9", finding="other"))):
         await notices.store.create(record, [AuditEvent("ChangeProposed", "alert:net", record.change.created)])
 
-    async def called(record: ChangeRecord) -> int:
+    async def count_notifications(record: ChangeRecord) -> int:
         return sum(not notice.quiet for notice in (await notices.advance(record)).notices)
 
-    assert [await called(record) for record in (*records, other)] == [3, 0, 0, 3]
+    assert [await count_notifications(record) for record in (*records, other)] == [3, 0, 0, 3]
     clock.tick(1200)
-    assert [await called(record) for record in records] == [6, 0, 0], "one reminder, too"
+    assert [await count_notifications(record) for record in records] == [6, 0, 0], "one reminder, too"
 
 
 async def test_all_approvers_are_notified_if_on_call_is_unknown() -> None:
@@ -129,7 +133,7 @@ async def test_all_approvers_are_notified_if_on_call_is_unknown() -> None:
         {OnCallKind.PAGERDUTY: FakeOnCall(OnCallUnknown("down"))},
         {OnCallKind.PAGERDUTY: FakeOnCall(())},
     ):
-        assert names(await service(FakeClock(), rules, on_call).advance(make_pending_record())) == [
+        assert notified_names(await make_service(FakeClock(), rules, on_call).advance(make_pending_record())) == [
             "alice",
             "bob",
             "carol",
@@ -139,29 +143,29 @@ async def test_all_approvers_are_notified_if_on_call_is_unknown() -> None:
 async def test_sweep_proposals_notify_approvers_only_if_enabled() -> None:
     record = make_pending_record(requester="schedule:nightly")
     for sweeps in (False, True):
-        state = await service(FakeClock(), NoticeRules(notify_for_sweeps=sweeps)).advance(record)
+        state = await make_service(FakeClock(), NoticeRules(notify_for_sweeps=sweeps)).advance(record)
         assert {notice.quiet for notice in state.notices} == {not sweeps}
 
 
 async def test_nobody_is_notified_during_a_halt_or_once_someone_is_on_it() -> None:
     clock = FakeClock()
     record = make_pending_record()
-    notices = service(clock)
+    notices = make_service(clock)
     now = clock.now()
     await notices.store.update_kill_switch(
-        lambda known: halting.set_kill_switch(known, make_slack_account(CAROL), "rollout", POLICY, now)
+        lambda switch: halting.set_kill_switch(switch, make_slack_account(CAROL), "rollout", POLICY, now)
     )
-    assert names(await notices.advance(record)) == []
-    for who in (CAROL, BOB):
+    assert notified_names(await notices.advance(record)) == []
+    for user_id in (CAROL, BOB):
         await notices.store.update_kill_switch(
-            lambda known, who=who: halting.clear_kill_switch(known, make_slack_account(who), POLICY, now)
+            lambda switch, user_id=user_id: halting.clear_kill_switch(switch, make_slack_account(user_id), POLICY, now)
         )
     assert "policy.yaml" in await notices.acknowledge(record, make_slack_account("T0TEAM:U0EVE"))
     assert (
         await notices.acknowledge(record, make_slack_account(DAVE, ineligible_reason="is deactivated"))
         == "is deactivated"
     )
-    assert names(await notices.advance(record)) == ["alice", "bob", "carol"]
+    assert notified_names(await notices.advance(record)) == ["alice", "bob", "carol"]
     assert await notices.acknowledge(record, make_slack_account(BOB)) is None
     clock.tick(1500)
     assert [notice.step for notice in (await notices.advance(record)).notices] == [NoticeStep.INITIAL] * 3
@@ -171,18 +175,18 @@ async def test_nobody_is_notified_during_a_halt_or_once_someone_is_on_it() -> No
 async def test_manual_reminder_has_a_cooldown() -> None:
     clock = FakeClock()
     record = make_pending_record()
-    notices = service(clock)
+    notices = make_service(clock)
     await notices.advance(record)
     assert "try again in 5 min" in str(await notices.remind(record))
     clock.tick(300)
-    again = await notices.remind(record)
-    assert not isinstance(again, str)
-    assert [notice.step for notice in again] == [NoticeStep.REMIND] * 3
+    reminders = await notices.remind(record)
+    assert not isinstance(reminders, str)
+    assert [notice.step for notice in reminders] == [NoticeStep.REMIND] * 3
 
 
 async def test_restart_does_not_repeat_notifications() -> None:
     clock = FakeClock()
     record = make_pending_record()
-    notices = service(clock)
+    notices = make_service(clock)
     before = await notices.advance(record)
     assert await replace(notices).advance(record) == before

@@ -12,63 +12,63 @@ from bot.engine.change import reconcile
 from bot.engine.change.apply import format_readings, outcome_of_answer
 from bot.engine.change.reconcile import StillUnknown, settle_outcome, settle_unknown
 from bot.engine.ports.hosts import ProgramOutput
-from tests.engine.change.seeded import FIXED, at, make_bot, seed
+from tests.engine.change.seeded import FIXED_FIELDS, at, make_bot, seed
 from tests.fakes.approval import build_change, make_plan
 
-GOOD = responses.CheckResult("mtu", "1500", True)
-BAD = responses.CheckResult("backlog", "128", False)
-BOTH = (GOOD, BAD)
-READ = (("mtu", "1500"), ("backlog", "128"))
-CHECKS = {"yes": (GOOD,), "no": BOTH, "-": ()}
+PASSED_CHECK = responses.CheckResult("mtu", "1500", True)
+FAILED_CHECK = responses.CheckResult("backlog", "128", False)
+MIXED_CHECKS = (PASSED_CHECK, FAILED_CHECK)
+READBACK = (("mtu", "1500"), ("backlog", "128"))
+CHECKS = {"yes": (PASSED_CHECK,), "no": MIXED_CHECKS, "-": ()}
 
 
 @pytest.mark.parametrize(
     ("answer", "mode", "state", "readback", "data"),
     [
-        (responses.Confirmed(BOTH), "", "done", READ, {}),
-        (responses.Confirmed(BOTH, "no space"), "", "done", READ, {"lasts": False}),
-        (responses.Stale(BOTH), "", "stale", READ, {}),
+        (responses.Confirmed(MIXED_CHECKS), "", "done", READBACK, {}),
+        (responses.Confirmed(MIXED_CHECKS, "no space"), "", "done", READBACK, {"lasts": False}),
+        (responses.Stale(MIXED_CHECKS), "", "stale", READBACK, {}),
         (responses.RefusedOnHost("busy", "locked"), "", "failed", (), {"code": "busy"}),
         (responses.RefusedOnHost("busy", "locked"), "confirming", "unknown", (), {}),
-        (responses.FailedOnHost("step 1", "", True, BOTH), "", "failed", READ, {"restored": True}),
-        (responses.FailedOnHost("step 1", "", False, BOTH), "", "failed", READ, {"restored": False}),
+        (responses.FailedOnHost("step 1", "", True, MIXED_CHECKS), "", "failed", READBACK, {"restored": True}),
+        (responses.FailedOnHost("step 1", "", False, MIXED_CHECKS), "", "failed", READBACK, {"restored": False}),
         (responses.AlreadySeen("reverted"), "", "reverted", (), {}),
         (responses.AlreadySeen("applied"), "", "unknown", (), {}),
-        (responses.Unverified(BOTH), "confirming", "unknown", READ, {}),
-        (responses.Unverified(BOTH), "irreversible", "failed", READ, {}),
+        (responses.Unverified(MIXED_CHECKS), "confirming", "unknown", READBACK, {}),
+        (responses.Unverified(MIXED_CHECKS), "irreversible", "failed", READBACK, {}),
         (responses.NoResponse("reset"), "", "unknown", (), {}),
     ],
 )
 def test_each_answer_has_its_outcome(answer: Any, mode: str, state: str, readback: Any, data: Any) -> None:
-    found = outcome_of_answer(answer, build_change(reversible=mode != "irreversible"), confirming=mode == "confirming")
-    assert (found.state, found.readback, found.data) == (state, readback, data)
+    actual = outcome_of_answer(answer, build_change(reversible=mode != "irreversible"), confirming=mode == "confirming")
+    assert (actual.state, actual.readback, actual.data) == (state, readback, data)
 
 
 @pytest.mark.parametrize(
     ("answer", "reversible", "listed"),
     [
-        (responses.Stale(BOTH), True, [BAD]),
-        (responses.FailedOnHost("step 1", "", True, BOTH), True, []),
-        (responses.FailedOnHost("step 1", "", False, (GOOD,)), True, [GOOD]),
-        (responses.FailedOnHost("step 1", "", False, BOTH), False, [GOOD, BAD]),
+        (responses.Stale(MIXED_CHECKS), True, [FAILED_CHECK]),
+        (responses.FailedOnHost("step 1", "", True, MIXED_CHECKS), True, []),
+        (responses.FailedOnHost("step 1", "", False, (PASSED_CHECK,)), True, [PASSED_CHECK]),
+        (responses.FailedOnHost("step 1", "", False, MIXED_CHECKS), False, [PASSED_CHECK, FAILED_CHECK]),
     ],
 )
 def test_a_reason_lists_the_readings_that_need_attention(answer: Any, reversible: bool, listed: Any) -> None:
     reason = outcome_of_answer(answer, build_change(reversible=reversible)).reason
-    assert [result for result in BOTH if result.subject in reason] == listed
+    assert [result for result in MIXED_CHECKS if result.subject in reason] == listed
 
 
 @pytest.mark.parametrize("reversible", [True, False])
 def test_an_automatic_rollback_is_promised_only_if_there_is_one(reversible: bool) -> None:
-    found = outcome_of_answer(responses.NoResponse("reset"), build_change(reversible=reversible), confirming=True)
-    assert ("roll it back" in found.reason) == reversible
+    actual = outcome_of_answer(responses.NoResponse("reset"), build_change(reversible=reversible), confirming=True)
+    assert ("roll it back" in actual.reason) == reversible
 
 
 def test_failed_checks_are_listed_first() -> None:
-    assert format_readings(BOTH).startswith(BAD.subject)
+    assert format_readings(MIXED_CHECKS).startswith(FAILED_CHECK.subject)
 
 
-INQUIRIES = """
+INQUIRY_TABLE = """
 ledger     armed before after  outcome  readings
 confirmed  no    no     yes    done     no
 confirmed  no    yes    no     done     yes
@@ -94,24 +94,26 @@ applied    no    yes    yes    unknown  no
 """
 
 
-@pytest.mark.parametrize("row", [" ".join(line.split()) for line in INQUIRIES.splitlines()[2:]])
+@pytest.mark.parametrize("row", [" ".join(line.split()) for line in INQUIRY_TABLE.splitlines()[2:]])
 def test_each_inquiry_result_has_its_outcome(row: str) -> None:
     """`before` and `after`: whether those checks hold. `readings`: whether the reason quotes the failed check."""
     ledger, armed, before, after, outcome, readings = row.split()
-    found = settle_outcome(responses.InquiryResponse(ledger, armed == "yes", CHECKS[before], CHECKS[after]))
-    if isinstance(found, StillUnknown):
-        state = "running" if found.in_progress else "unknown"
-        reason = found.reason
+    actual = settle_outcome(responses.InquiryResponse(ledger, armed == "yes", CHECKS[before], CHECKS[after]))
+    if isinstance(actual, StillUnknown):
+        state = "running" if actual.in_progress else "unknown"
+        reason = actual.reason
     else:
-        state = found.state
-        reason = found.reason
-        assert found.readback == READ[: len(CHECKS[after])]
-    assert (state, BAD.subject in reason) == (outcome, readings == "yes")
+        state = actual.state
+        reason = actual.reason
+        assert actual.readback == READBACK[: len(CHECKS[after])]
+    assert (state, FAILED_CHECK.subject in reason) == (outcome, readings == "yes")
 
 
 def test_a_recovered_change_names_what_is_not_persistent() -> None:
-    found: Any = settle_outcome(responses.InquiryResponse("started", False, BOTH, (GOOD,), BOTH))
-    assert [result.subject in found.reason for result in BOTH] == [False, True]
+    actual: Any = settle_outcome(
+        responses.InquiryResponse("started", False, MIXED_CHECKS, (PASSED_CHECK,), MIXED_CHECKS)
+    )
+    assert [result.subject in actual.reason for result in MIXED_CHECKS] == [False, True]
 
 
 @pytest.mark.parametrize(
@@ -124,9 +126,9 @@ async def test_unknown_outcome_is_queried_only_after_the_deadline(
     """A deadline over two minutes ahead means that the clock was set back."""
     bot = make_bot()
     record = seed(bot, state=ChangeState.UNKNOWN, deadline=None if deadline is None else at(deadline))
-    left = await settle_unknown(bot, record)
-    assert left is not None
-    assert (bool(bot.shell.contacted), left.in_progress) == (contacted, not contacted)
+    still_unknown = await settle_unknown(bot, record)
+    assert still_unknown is not None
+    assert (bool(bot.shell.contacted), still_unknown.in_progress) == (contacted, not contacted)
     assert bot.store.records["c0ffee01"].deadline == (None if stored is None else at(stored))
 
 
@@ -143,13 +145,18 @@ async def test_an_unchanged_reason_is_logged_once() -> None:
     [
         (responses.RefusedOnHost("busy", ""), False, 1, True),
         (responses.RefusedOnHost("lock", ""), False, 1, False),
-        (responses.InquiryResponse("applied", True, BOTH, (GOOD,)), False, 5, True),
-        (responses.InquiryResponse("applied", False, BOTH, (GOOD,)), False, 5, False),
-        (responses.InquiryResponse("applied", True, BOTH, BOTH), False, 1, True),
-        (responses.InquiryResponse("confirmed", False, BOTH, (GOOD,)), False, 1, "done"),
-        (responses.InquiryResponse("confirmed", False, BOTH, (GOOD,), (GOOD,)), True, 1, "done"),
-        (responses.InquiryResponse("confirmed", False, BOTH, (GOOD,), BOTH), True, 5, False),
-        (responses.InquiryResponse("confirmed", False, BOTH, (GOOD,)), True, 5, False),
+        (responses.InquiryResponse("applied", True, MIXED_CHECKS, (PASSED_CHECK,)), False, 5, True),
+        (responses.InquiryResponse("applied", False, MIXED_CHECKS, (PASSED_CHECK,)), False, 5, False),
+        (responses.InquiryResponse("applied", True, MIXED_CHECKS, MIXED_CHECKS), False, 1, True),
+        (responses.InquiryResponse("confirmed", False, MIXED_CHECKS, (PASSED_CHECK,)), False, 1, "done"),
+        (
+            responses.InquiryResponse("confirmed", False, MIXED_CHECKS, (PASSED_CHECK,), (PASSED_CHECK,)),
+            True,
+            1,
+            "done",
+        ),
+        (responses.InquiryResponse("confirmed", False, MIXED_CHECKS, (PASSED_CHECK,), MIXED_CHECKS), True, 5, False),
+        (responses.InquiryResponse("confirmed", False, MIXED_CHECKS, (PASSED_CHECK,)), True, 5, False),
     ],
 )
 async def test_an_inquiry_confirms_only_what_is_in_effect_and_incomplete(
@@ -167,16 +174,16 @@ async def test_an_inquiry_confirms_only_what_is_in_effect_and_incomplete(
     monkeypatch.setattr(
         responses, "parse_response", lambda *_: heard if len(programs) == 1 else responses.NoResponse("reset")
     )
-    lasting = make_plan().model_copy(update={"lasting": (("sync",),) if persistent else ()})
-    found = await reconcile.query_outcome(bot, build_change(plan=lasting))
-    assert (len(programs), found.in_progress if isinstance(found, StillUnknown) else found.state) == (calls, result)
+    plan = make_plan().model_copy(update={"lasting": (("sync",),) if persistent else ()})
+    actual = await reconcile.query_outcome(bot, build_change(plan=plan))
+    assert (len(programs), actual.in_progress if isinstance(actual, StillUnknown) else actual.state) == (calls, result)
 
 
 @pytest.mark.parametrize(
     ("gated", "ledger", "after", "settled"),
     [
         (True, "confirmed", (), False),
-        (True, "confirmed", (GOOD,), True),
+        (True, "confirmed", (PASSED_CHECK,), True),
         (True, "absent", (), True),
         (True, "void", (), True),
         (False, "confirmed", (), True),
@@ -196,8 +203,10 @@ async def test_a_gate_that_hides_the_checks_proves_only_that_nothing_started(
 @pytest.mark.parametrize("reverts", [None, "c1"])
 async def test_a_recovered_rollback_marks_its_original_at_once(monkeypatch: pytest.MonkeyPatch, reverts: Any) -> None:
     bot = make_bot()
-    seed(bot, build_change(id="c1"), **FIXED)
-    monkeypatch.setattr(reconcile, "query_outcome", AsyncMock(return_value=ChangeOutcome(ChangeState.DONE, "ok", READ)))
+    seed(bot, build_change(id="c1"), **FIXED_FIELDS)
+    monkeypatch.setattr(
+        reconcile, "query_outcome", AsyncMock(return_value=ChangeOutcome(ChangeState.DONE, "ok", READBACK))
+    )
     assert (
         await settle_unknown(bot, seed(bot, build_change(reverts=reverts), state=ChangeState.UNKNOWN, deadline=at(-1)))
         is None

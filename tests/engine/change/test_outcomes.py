@@ -17,14 +17,22 @@ from tests.fakes.approval import build_change, make_pending_record, make_plan
 from tests.fakes.changes import ChangeHarness, LocalShell
 from tests.fakes.host import FileHost
 
-NEW = responses.CheckResult("the value", "new", True)
+NEW_VALUE_RESULT = responses.CheckResult("the value", "new", True)
 
 
 @pytest.mark.parametrize(
     ("answer", "state", "words"),
     [
-        (responses.Confirmed((NEW,)), ChangeState.DONE, "applied, read back and confirmed over a new connection"),
-        (responses.Confirmed((NEW,), "no space"), ChangeState.DONE, "but it will NOT survive a reboot (no space)"),
+        (
+            responses.Confirmed((NEW_VALUE_RESULT,)),
+            ChangeState.DONE,
+            "applied, read back and confirmed over a new connection",
+        ),
+        (
+            responses.Confirmed((NEW_VALUE_RESULT,), "no space"),
+            ChangeState.DONE,
+            "but it will NOT survive a reboot (no space)",
+        ),
         (responses.InProgress(660), ChangeState.UNKNOWN, "still running after 660 s"),
     ],
     ids=["it lasts", "it does not last", "it has not ended"],
@@ -47,12 +55,12 @@ def test_a_failed_reload_lists_readings_only_if_they_changed(unchanged: bool) ->
 
 
 def test_the_card_shows_the_commands_that_run_after_the_confirmation_too() -> None:
-    usual = make_plan()
+    base_plan = make_plan()
     write = ("tee", "/etc/sysctl.d/90-netdiag.conf")
     record = make_pending_record(
-        build_change().model_copy(update={"plan": usual.model_copy(update={"lasting": (write,)})})
+        build_change().model_copy(update={"plan": base_plan.model_copy(update={"lasting": (write,)})})
     )
-    assert proposal_of_record(record).commands == (*usual.steps, write)
+    assert proposal_of_record(record).commands == (*base_plan.steps, write)
 
 
 class TimingOutShell(LocalShell):
@@ -64,14 +72,14 @@ class TimingOutShell(LocalShell):
 
 
 async def test_change_that_outlasts_the_timeout_is_unknown_and_still_running(tmp_path: Path) -> None:
-    world = ChangeHarness(tmp_path)
-    world.shell = TimingOutShell(world.host, cut={"apply": "during"})
-    bot = world.bot()
-    sent = await bot.apply_one(await world.propose_and_approve(bot))
-    assert not isinstance(sent, Postponed)
-    assert sent.state is ChangeState.UNKNOWN
-    assert "still running" in sent.reason
-    await world.shell.close()
+    harness = ChangeHarness(tmp_path)
+    harness.shell = TimingOutShell(harness.host, cut={"apply": "during"})
+    bot = harness.bot()
+    record = await bot.apply_one(await harness.propose_and_approve(bot))
+    assert not isinstance(record, Postponed)
+    assert record.state is ChangeState.UNKNOWN
+    assert "still running" in record.reason
+    await harness.shell.close()
 
 
 class TimeoutRecordingShell(LocalShell):
@@ -89,23 +97,23 @@ class TimeoutRecordingShell(LocalShell):
 
 
 async def test_confirmation_timeout_allows_a_twelve_second_login(tmp_path: Path) -> None:
-    world = ChangeHarness(tmp_path, confirm_within=20)
-    world.shell = shell = TimeoutRecordingShell(world.host)
-    bot = world.bot()
-    await bot.apply_one(await world.propose_and_approve(bot))
+    harness = ChangeHarness(tmp_path, confirm_within=20)
+    harness.shell = shell = TimeoutRecordingShell(harness.host)
+    bot = harness.bot()
+    await bot.apply_one(await harness.propose_and_approve(bot))
     assert shell.allowed[0] > 12, "the host takes the change back after 20 seconds"
 
 
 async def test_inquiry_completes_interrupted_persistence(tmp_path: Path) -> None:
-    world = ChangeHarness(tmp_path)
-    host = world.host
+    harness = ChangeHarness(tmp_path)
+    host = harness.host
     file = tmp_path / "etc"
-    there = host.make_check("there").model_copy(update={"about": "the file", "argv": ("cat", str(file))})
-    lasting = host.plan(lasting=(("sh", "-c", f"echo there >{file}"),), lasts=(there,))
-    made = host.change(lasting, confirm_within=60)
-    host.apply(made)
-    (host.entry(made) / "state").write_text("confirmed 0\n")
-    found = await query_outcome(world.bot(), made)
-    assert isinstance(found, ChangeOutcome)
-    assert (found.state, found.readback) == (ChangeState.DONE, (("the value", "new"), ("the file", "there")))
-    assert "NOT" not in found.reason
+    file_check = host.make_check("there").model_copy(update={"about": "the file", "argv": ("cat", str(file))})
+    persistent_plan = host.plan(lasting=(("sh", "-c", f"echo there >{file}"),), lasts=(file_check,))
+    change = host.change(persistent_plan, confirm_within=60)
+    host.apply(change)
+    (host.entry(change) / "state").write_text("confirmed 0\n")
+    outcome = await query_outcome(harness.bot(), change)
+    assert isinstance(outcome, ChangeOutcome)
+    assert (outcome.state, outcome.readback) == (ChangeState.DONE, (("the value", "new"), ("the file", "there")))
+    assert "NOT" not in outcome.reason

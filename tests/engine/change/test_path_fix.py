@@ -16,7 +16,7 @@ from bot.engine.change.propose import proposal_of_record
 from bot.probes.netns import Namespace, NetnsFacts
 from tests.engine.change.seeded import make_bot, seed
 
-SPACES = {"1": "host", "2": "web/shop", "3": "web/cart", "4": "web/cart"}
+LABELS_BY_NETNS = {"1": "host", "2": "web/shop", "3": "web/cart", "4": "web/cart"}
 
 
 @pytest.mark.parametrize(
@@ -25,8 +25,8 @@ SPACES = {"1": "host", "2": "web/shop", "3": "web/cart", "4": "web/cart"}
     ids=["the host", "a pod", "two of one name", "a pod that ended"],
 )
 def test_the_offer_is_for_the_namespace_of_the_connection(place: str, netns: str) -> None:
-    spaces = {key: Namespace.model_construct(id=key, label=label) for key, label in SPACES.items()}
-    facts = NetnsFacts.model_construct(namespaces=spaces)
+    namespaces = {key: Namespace.model_construct(id=key, label=label) for key, label in LABELS_BY_NETNS.items()}
+    facts = NetnsFacts.model_construct(namespaces=namespaces)
     visit = Snapshot("n1", datetime.now(UTC), 0.0, "", {"netns": (facts,)})
     hop = PathHop(host="n1", namespace=place, role=Role.ROUTER, state=HopState.BAD, summary="")
     offer = Offer(action="sysctl.set", params={"netns": "host", "key": "net.ipv4.ip_forward"})
@@ -42,9 +42,9 @@ async def test_a_retest_decides_the_effect(
 ) -> None:
     bot = make_bot()
     bot.paths = SimpleNamespace(trace=AsyncMock(return_value=SimpleNamespace(status=PathStatus(status))))
-    found = (None, SimpleNamespace(fingerprint=cause)) if cause else None
+    located_cause = (None, SimpleNamespace(fingerprint=cause)) if cause else None
     monkeypatch.setattr(path_fixes, "describe_path_after_change", lambda _: "note")
-    monkeypatch.setattr(path_fixes, "locate_cause", lambda _: found)
+    monkeypatch.setattr(path_fixes, "locate_cause", lambda _: located_cause)
     assert await path_fixes.verify_by_path(bot, seed(bot), None) == (effect, "note", None)
 
 

@@ -18,24 +18,24 @@ from tests.fakes.host import SHELLS, FileHost
     ids=["for the host program", "for the automatic rollback", "for a step"],
 )
 async def test_a_missing_tool_is_named_and_nothing_is_stored(tmp_path: Path, tool: str, named: str) -> None:
-    world = ChangeHarness(tmp_path)
-    world.host.restrict_tools(tool)
-    proposal = await world.propose()
+    harness = ChangeHarness(tmp_path)
+    harness.host.restrict_tools(tool)
+    proposal = await harness.propose()
     assert proposal.refused == f"this change needs tools that are not installed on node-3: {named}"
-    assert not await world.store.list()
+    assert not await harness.store.list()
 
 
 async def test_the_documented_tools_are_enough(tmp_path: Path) -> None:
-    world = ChangeHarness(tmp_path)
-    world.host.restrict_tools()
-    assert (await world.propose()).refused is None
+    harness = ChangeHarness(tmp_path)
+    harness.host.restrict_tools()
+    assert (await harness.propose()).refused is None
 
 
 @pytest.mark.parametrize(("cut", "reason"), [("before", "failed: connection refused"), ("after", "did not finish")])
 async def test_a_preflight_without_an_answer_does_not_pass(tmp_path: Path, cut: str, reason: str) -> None:
-    world = ChangeHarness(tmp_path)
-    world.shell.cut["preflight"] = cut
-    assert (await world.propose()).refused == f"the preflight check on node-3 {reason}"
+    harness = ChangeHarness(tmp_path)
+    harness.shell.cut["preflight"] = cut
+    assert (await harness.propose()).refused == f"the preflight check on node-3 {reason}"
 
 
 @pytest.mark.parametrize(
@@ -60,7 +60,7 @@ def test_the_tools_of_a_step_are_found(tmp_path: Path, step: Argv, tools: set[st
 @pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
 def test_tool_name_is_not_interpreted_by_the_shell(shell: list[str]) -> None:
     tools = ("cat", "no such; exit", "$(exit)")
-    done = subprocess.run(shell, input=compose_preflight_program(tools).encode(), capture_output=True, check=True)
-    found = parse_preflight(done.stdout, tools)
-    assert found is not None
-    assert found.missing == tools[1:]
+    result = subprocess.run(shell, input=compose_preflight_program(tools).encode(), capture_output=True, check=True)
+    preflight_result = parse_preflight(result.stdout, tools)
+    assert preflight_result is not None
+    assert preflight_result.missing == tools[1:]

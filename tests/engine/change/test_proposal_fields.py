@@ -22,7 +22,7 @@ from tests.engine.change.seeded import make_bot, seed
 from tests.fakes.approval import BOB, build_change, make_plan, make_slack_account
 from tests.fakes.changes import NODE, REQUESTER
 
-SPACES = [
+NAMESPACE_ROWS = [
     ("1", "host", "", "", "init"),
     ("2", "shop/web-1", "shop/web-1", "app", "nginx"),
     ("3", "db", "", "db", "nginx"),
@@ -36,11 +36,12 @@ SPACES = [
 )
 def test_a_namespace_is_found_by_an_unambiguous_name(typed: str, found: str) -> None:
     fields = ("id", "label", "pod", "container", "process")
-    spaces = {
-        row[0]: Namespace.model_construct(host=row[0] == "1", **dict(zip(fields, row, strict=True))) for row in SPACES
+    namespaces = {
+        row[0]: Namespace.model_construct(host=row[0] == "1", **dict(zip(fields, row, strict=True)))
+        for row in NAMESPACE_ROWS
     }
-    seen: Any = SimpleNamespace(facts=lambda _: NetnsFacts.model_construct(namespaces=spaces))
-    assert request._find_namespace(typed, seen) == found
+    visit: Any = SimpleNamespace(facts=lambda _: NetnsFacts.model_construct(namespaces=namespaces))
+    assert request._find_namespace(typed, visit) == found
 
 
 @pytest.mark.parametrize(
@@ -51,7 +52,7 @@ def test_a_request_matches_an_offer_for_its_target_whatever_the_value(
 ) -> None:
     action: Any = SimpleNamespace(guide=SimpleNamespace(value_params=frozenset({"value"})))
     offer = Offer(action="set", params={"key": "a", "value": 1})
-    monkeypatch.setattr(request, "_complete_parameters", lambda _action, params, _seen: params)
+    monkeypatch.setattr(request, "_complete_parameters", lambda _action, params, _visit: params)
     assert request._is_same_change(action, offer, Offer(action="set", params=asked), None) == same
     assert request._may_match(offer, action, asked) == (asked["key"] == "a")
 
@@ -59,37 +60,39 @@ def test_a_request_matches_an_offer_for_its_target_whatever_the_value(
 @pytest.mark.parametrize("reversible", [True, False, None], ids=["reversible", "irreversible", "no plan"])
 def test_a_refused_proposal_shows_its_plan_or_assumes_high_risk(reversible: bool | None) -> None:
     texts = {"lasting": (("sync",),), "title": "title", "does": "does"}
-    planned = None if reversible is None else make_plan(reversible=reversible).model_copy(update=texts)
+    plan = None if reversible is None else make_plan(reversible=reversible).model_copy(update=texts)
     finding = NO_FINDING.model_copy(update={"id": "full", "fingerprint": "f1"})
     request = ProposalRequest(finding, Offer(action="set", params={"a": 1}, say="say"), None, NODE, REQUESTER, "r7", "")
-    found = refused_proposal(request, "why", planned)
-    assert (found.for_, found.fingerprint, found.with_, found.say, found.refused) == (
+    proposal = refused_proposal(request, "why", plan)
+    assert (proposal.for_, proposal.fingerprint, proposal.with_, proposal.say, proposal.refused) == (
         "full",
         "f1",
         {"a": 1},
         "say",
         "why",
     )
-    assert (found.reversible, found.inverse) == (bool(reversible), make_plan().inverse if reversible else ())
+    assert (proposal.reversible, proposal.inverse) == (bool(reversible), make_plan().inverse if reversible else ())
     expected = (
         (Risk.LOW, (*make_plan().steps, ("sync",)), make_plan().summary, "title", "does")
-        if planned
+        if plan
         else (Risk.HIGH, (), "", "", "")
     )
-    assert (found.risk, found.commands, found.summary, found.title, found.does) == expected
+    assert (proposal.risk, proposal.commands, proposal.summary, proposal.title, proposal.does) == expected
 
 
 def test_the_proposal_and_offer_of_a_change_cover_all_its_steps() -> None:
-    last = make_plan(Risk.HIGH, reversible=False).model_copy(update={"not_fixed": "the leak"})
-    later = tuple(LaterStep(change=name, action=name, with_={"n": name}, plan=last) for name in ("second", "third"))
+    last_plan = make_plan(Risk.HIGH, reversible=False).model_copy(update={"not_fixed": "the leak"})
+    later_steps = tuple(
+        LaterStep(change=name, action=name, with_={"n": name}, plan=last_plan) for name in ("second", "third")
+    )
     record = seed(
         make_bot(),
-        build_change(later=later, then=FollowUp(action="fourth", params={}), keeps=True),
+        build_change(later=later_steps, then=FollowUp(action="fourth", params={}), keeps=True),
         approval="2 of sre",
     )
-    found = proposal_of_record(record)
-    assert (found.risk, found.not_fixed, found.commands) == (Risk.HIGH, "the leak", make_plan().steps * 3)
-    assert (found.for_, found.fingerprint, found.approved_by, found.approval) == (
+    proposal = proposal_of_record(record)
+    assert (proposal.risk, proposal.not_fixed, proposal.commands) == (Risk.HIGH, "the leak", make_plan().steps * 3)
+    assert (proposal.for_, proposal.fingerprint, proposal.approved_by, proposal.approval) == (
         "backlog-capped",
         "f1",
         ("bob",),
@@ -114,5 +117,5 @@ async def test_a_halt_file_takes_precedence_over_the_kill_switch() -> None:
     await kill_switch.set_kill_switch(bot.store, bot.policy, bot.clock, make_slack_account(BOB), "INC-1")
     assert (await kill_switch.read_halt(bot.store)).switch.model_dump() == bot.store.memory[KILL_SWITCH_KEY]
     bot.store.read_halt_reason = AsyncMock(return_value="maintenance")
-    found = await kill_switch.read_halt(bot.store)
-    assert (found.reason, found.switch) == ("maintenance", None)
+    halt = await kill_switch.read_halt(bot.store)
+    assert (halt.reason, halt.switch) == ("maintenance", None)

@@ -42,9 +42,9 @@ async def test_a_connection_cut_at_the_send_is_unknown_and_settled_by_reading_th
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     world.shell.cut["apply"] = how
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.UNKNOWN
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.UNKNOWN
     await world.shell.close()
     world.shell.cut.clear()
     await advance_past_deadlines(world)
@@ -62,10 +62,10 @@ async def test_host_rolls_back_if_a_new_connection_cannot_confirm(world: ChangeH
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     world.shell.cut["confirm"] = "before"
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.UNKNOWN
-    assert "will roll it back automatically" in done.reason
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.UNKNOWN
+    assert "will roll it back automatically" in result.reason
     assert world.shell.sent.count("confirm") >= 1
     wait_until(lambda: world.host.current_value == "old", "the automatic revert")
     await advance_past_deadlines(world)
@@ -77,9 +77,9 @@ async def test_a_confirmation_whose_answer_was_lost_is_found_on_the_host(world: 
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     world.shell.cut["confirm"] = "after"
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.UNKNOWN
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.UNKNOWN
     await advance_past_deadlines(world)
     record = await world.record(change)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED)
@@ -107,9 +107,11 @@ async def test_a_program_that_arrives_after_the_inquiry_does_nothing(world: Chan
     await bot.apply_one(change)
     await advance_past_deadlines(world)
     assert (await world.record(change)).state is ChangeState.FAILED
-    late = (await world.record(change)).change
-    program = compose_apply_program(late, nonce=NONCE, now=int(world.clock.now().timestamp()), layout=world.host.layout)
-    world.host.run(program, late.plan)
+    late_change = (await world.record(change)).change
+    program = compose_apply_program(
+        late_change, nonce=NONCE, now=int(world.clock.now().timestamp()), layout=world.host.layout
+    )
+    world.host.run(program, late_change.plan)
     assert (world.host.current_value, world.host.write_count) == ("old", 0)
 
 
@@ -161,17 +163,17 @@ async def test_an_outcome_that_cannot_be_stored_waits_and_is_stored_later(world:
     change = await world.propose_and_approve(bot)
     shell = world.shell
 
-    class DownAfterwards:
+    class StoreOutageAfterConfirm:
         async def run(self, *args: Any, **kwargs: Any) -> Any:
             output = await shell.run(*args, **kwargs)
             if shell.sent[-1] == "confirm":
                 world.store.down = "disk full"
             return output
 
-    bot.shell = DownAfterwards()  # type: ignore[assignment]  # `close` is not asked for
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.INTENT, "done on the host, and not called so while it cannot be stored"
+    bot.shell = StoreOutageAfterConfirm()  # type: ignore[assignment]  # `close` is not asked for
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.INTENT, "done on the host, and not called so while it cannot be stored"
     assert list(bot.unsaved_outcomes) == [change]
     world.store.down = ""
     await settle_unfinished(bot)
@@ -194,13 +196,13 @@ async def test_store_failure_at_the_intent_leaves_the_host_unchanged(world: Chan
     change = await world.propose_and_approve(bot)
     shell = world.shell
 
-    class DownAfterHello:
+    class StoreOutageAfterHello:
         async def run(self, *args: Any, **kwargs: Any) -> Any:
             output = await shell.run(*args, **kwargs)
             world.store.down = "disk full"
             return output
 
-    bot.shell = DownAfterHello()  # type: ignore[assignment]  # `close` is not asked for
+    bot.shell = StoreOutageAfterHello()  # type: ignore[assignment]  # `close` is not asked for
     with pytest.raises(StoreUnavailable):
         await bot.apply_one(change)
     assert shell.sent == ["hello"]
@@ -210,11 +212,11 @@ async def test_store_failure_at_the_intent_leaves_the_host_unchanged(world: Chan
     assert world.host.write_count == 0
 
 
-async def crash_at(world: ChangeHarness, count: CrashCounter) -> str:
+async def crash_at(world: ChangeHarness, counter: CrashCounter) -> str:
     """Run a bot that dies at its n-th awaited call. Returns the place, or "" if the bot finished before that."""
     bot = world.bot(
         **{
-            name: CrashingPort(port, count)
+            name: CrashingPort(port, counter)
             for name, port in {
                 "store": world.store,
                 "shell": world.shell,
@@ -226,54 +228,60 @@ async def crash_at(world: ChangeHarness, count: CrashCounter) -> str:
     change = await world.propose_and_approve()
     try:
         await bot.apply_one(change)
-    except Killed as here:
-        return str(here)
+    except Killed as error:
+        return str(error)
     return ""
 
 
-async def crash_and_recover(root: Path, at: int, *, follows: bool) -> tuple[int, str, ChangeState] | None:
+async def crash_and_recover(root: Path, call_number: int, *, follows: bool) -> tuple[int, str, ChangeState] | None:
     """Die at the n-th awaited call, start a new bot, and compare the result with what is allowed."""
     world = ChangeHarness(root, confirm_within=1)
     world.follows = follows
-    where = await crash_at(world, CrashCounter(at, after=False))
-    if not where:
+    crash_point = await crash_at(world, CrashCounter(call_number, after=False))
+    if not crash_point:
         return None  # a bot whose change was not confirmed in time has less to do
     change = next(iter(world.store.records))
     for _ in range(2):
         await advance_past_deadlines(world)
     restarted = world.bot()
     if (await world.record(change)).state is ChangeState.APPROVED:
-        assert world.host.write_count == 0, where
+        assert world.host.write_count == 0, crash_point
         assert not isinstance(await restarted.apply_one(change), Postponed)
     record = await world.record(change)
-    assert record.state in FINAL_STATES, where
-    assert world.host.write_count - (record.state is ChangeState.REVERTED) <= 1, where
-    assert world.shell.sent.count("apply") <= 1, where
+    assert record.state in FINAL_STATES, crash_point
+    assert world.host.write_count - (record.state is ChangeState.REVERTED) <= 1, crash_point
+    assert world.shell.sent.count("apply") <= 1, crash_point
     assert world.host.current_value == ("new" if record.state is ChangeState.DONE else "old"), (
-        f"{where}: {record.reason}"
+        f"{crash_point}: {record.reason}"
     )
     if record.state is ChangeState.DONE:
-        assert record.effect is (Effect.RESOLVED if follows else Effect.NEEDS_FOLLOW_UP), where
-    assert (await world.store.verify()).verdict is not LogState.TAMPERED, where
-    return at, where, record.state
+        assert record.effect is (Effect.RESOLVED if follows else Effect.NEEDS_FOLLOW_UP), crash_point
+    assert (await world.store.verify()).verdict is not LogState.TAMPERED, crash_point
+    return call_number, crash_point, record.state
 
 
 async def crash_at_every_call(root: Path, first: int, *, follows: bool) -> list[tuple[int, str, ChangeState]]:
     """Die before each awaited call from the first one on."""
-    whole = ChangeHarness(root / f"whole {follows}")
-    whole.follows = follows
-    count = CrashCounter(0, after=False)
-    await crash_at(whole, count)
-    deaths = [crash_and_recover(root / f"{at} {follows}", at, follows=follows) for at in range(first, count.n + 1)]
-    return [end for end in await asyncio.gather(*deaths) if end is not None]
+    uninterrupted = ChangeHarness(root / f"whole {follows}")
+    uninterrupted.follows = follows
+    counter = CrashCounter(0, after=False)
+    await crash_at(uninterrupted, counter)
+    crash_runs = [
+        crash_and_recover(root / f"{call_number} {follows}", call_number, follows=follows)
+        for call_number in range(first, counter.n + 1)
+    ]
+    return [outcome for outcome in await asyncio.gather(*crash_runs) if outcome is not None]
 
 
 async def test_change_runs_at_most_once_and_settles_after_a_crash_at_any_point(tmp_path: Path) -> None:
     """Die before every awaited call between approval and end that changes something. Then start a new bot and check."""
-    ends = await crash_at_every_call(tmp_path, 1, follows=True)
-    assert {state for *_, state in ends} == {ChangeState.DONE, ChangeState.REVERTED, ChangeState.FAILED}
-    places = {where: at for at, where, _ in ends}
-    assert {"before transact", "before run", "before visit"} <= {*places}
+    outcomes = await crash_at_every_call(tmp_path, 1, follows=True)
+    assert {state for *_, state in outcomes} == {ChangeState.DONE, ChangeState.REVERTED, ChangeState.FAILED}
+    calls_by_crash_point = {crash_point: call_number for call_number, crash_point, _ in outcomes}
+    assert {"before transact", "before run", "before visit"} <= {*calls_by_crash_point}
     # until somebody looks whether it helped, a change that needs another one is no different
-    rest = await crash_at_every_call(tmp_path, places["before visit"], follows=False)
-    assert (rest[0][1], {state for *_, state in rest}) == ("before visit", {ChangeState.DONE})
+    follow_up_outcomes = await crash_at_every_call(tmp_path, calls_by_crash_point["before visit"], follows=False)
+    assert (follow_up_outcomes[0][1], {state for *_, state in follow_up_outcomes}) == (
+        "before visit",
+        {ChangeState.DONE},
+    )

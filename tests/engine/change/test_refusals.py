@@ -24,12 +24,12 @@ from bot.engine.change.effect import verify_effect
 from bot.engine.change.offers import propose_offers
 from bot.engine.change.revert import propose_revert
 from bot.engine.ports.hosts import ProgramOutput
-from tests.engine.change.seeded import FIXED, at, make_bot, seed
+from tests.engine.change.seeded import FIXED_FIELDS, at, make_bot, seed
 from tests.fakes.approval import BOB, POLICY, build_change, make_conditions, make_plan, make_slack_account
 from tests.fakes.changes import CONNECTION_FAILURE, HOST_KEY, NODE, REQUESTER, ChangeHarness
 
 OUTPUT = ProgramOutput(stdout=b"", status=0, root=True, root_reason="", host_key=HOST_KEY)
-IRREVERSIBLE = LaterStep(change="c2", action="reload", with_={}, plan=make_plan(reversible=False))
+IRREVERSIBLE_STEP = LaterStep(change="c2", action="reload", with_={}, plan=make_plan(reversible=False))
 
 
 @pytest.fixture
@@ -44,8 +44,8 @@ def test_a_refusal_mentions_missing_root(monkeypatch: pytest.MonkeyPatch, root: 
     refused = host_response.RefusedOnHost("ledger", "read-only")
     output = replace(OUTPUT, root=root, root_reason=reason)
     monkeypatch.setattr(host_response, "parse_response", lambda *_: refused)
-    heard: Any = interpret_output(output, "n", build_change())
-    assert (heard.code, heard != refused) == ("ledger", noted)
+    response: Any = interpret_output(output, "n", build_change())
+    assert (response.code, response != refused) == ("ledger", noted)
     monkeypatch.setattr(host_response, "parse_response", lambda *_: host_response.Applied(()))
     assert interpret_output(output, "n", build_change()) == host_response.Applied(())
 
@@ -64,7 +64,7 @@ async def test_the_gate_must_allow_every_step(monkeypatch: pytest.MonkeyPatch, s
     host = SimpleNamespace(name="node-3", uses_gate=True)
     bot.shell.run = AsyncMock(side_effect=[OUTPUT, second])
     monkeypatch.setattr(preflight, "format_change_request", lambda *_: "request")
-    assert bool(await preflight.find_gate_refusal(bot, host, build_change(later=(IRREVERSIBLE,)))) == refused
+    assert bool(await preflight.find_gate_refusal(bot, host, build_change(later=(IRREVERSIBLE_STEP,)))) == refused
 
 
 @pytest.mark.parametrize("reversible", [True, False])
@@ -77,10 +77,10 @@ async def test_a_rollback_timer_must_survive_the_logout(
     monkeypatch.setattr(
         preflight, "parse_preflight", lambda *_: SimpleNamespace(missing=(), at_logout=at_logout, user="bot")
     )
-    obstacle = await preflight.find_preflight_error(
-        bot, NODE, build_change(reversible=reversible, later=(IRREVERSIBLE,))
+    preflight_error = await preflight.find_preflight_error(
+        bot, NODE, build_change(reversible=reversible, later=(IRREVERSIBLE_STEP,))
     )
-    assert bool(obstacle) == (reversible and at_logout is LogoutBehavior.KILLED)
+    assert bool(preflight_error) == (reversible and at_logout is LogoutBehavior.KILLED)
 
 
 @pytest.mark.parametrize("reachable", [True, False])
@@ -91,17 +91,19 @@ async def test_only_missing_facts_are_read_late(world: ChangeHarness, reachable:
     bot.observer.quick_visit = AsyncMock(
         return_value=replace(visit, outcomes={"values": (), "late": ()}) if reachable else CONNECTION_FAILURE
     )
-    found = await preflight.add_planning_facts(bot, NODE, Offer(action="set", params={}), visit)
+    result = await preflight.add_planning_facts(bot, NODE, Offer(action="set", params={}), visit)
     bot.observer.quick_visit.assert_awaited_once_with(NODE, ["late"])
-    assert (found.outcomes["values"], found.outcomes["late"] == ()) == (visit.outcomes["values"], reachable)
+    assert (result.outcomes["values"], result.outcomes["late"] == ()) == (visit.outcomes["values"], reachable)
 
 
 @pytest.mark.parametrize("final", [True, False])
 def test_only_a_final_refusal_of_a_later_step_blocks_the_fix(monkeypatch: pytest.MonkeyPatch, final: bool) -> None:
     refused = Refused("why", final=final)
     monkeypatch.setattr(propose, "plan_offer", lambda *_: refused)
-    then = propose._plan_follow_up(None, Offer(action="set", params={"a": (1,)}, expected=True, together=True), None)
-    assert then == FollowUp(action="set", params={"a": [1]}, title="", expected=False, together=final)
+    follow_up = propose._plan_follow_up(
+        None, Offer(action="set", params={"a": (1,)}, expected=True, together=True), None
+    )
+    assert follow_up == FollowUp(action="set", params={"a": [1]}, title="", expected=False, together=final)
     assert propose._explain_impossible_step("set", refused, make_conditions()) == ("why" if final else None)
     assert propose._explain_impossible_step("set", make_plan(), make_conditions(policy=Policy())) is None
 
@@ -114,17 +116,17 @@ async def test_only_root_causes_get_proposals_and_each_fix_once(
 ) -> None:
     findings = [world.finding.model_copy(update={"explained_by": explained_by, "fingerprint": item}) for item in "ab"]
     bot = world.bot()
-    found = await propose_offers(
+    result = await propose_offers(
         bot, bot.playbooks, NODE, world.snapshot(), findings, REQUESTER, "r1", hold_reason=lambda *_: held
     )
-    assert [(proposal.fingerprint, proposal.refused) for proposal in found] == [("a", refusal) for refusal in refusals]
+    assert [(proposal.fingerprint, proposal.refused) for proposal in result] == [("a", refusal) for refusal in refusals]
 
 
 def test_a_request_is_verified_by_the_worst_root_cause_that_offers_it(
     world: ChangeHarness, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    then = Offer(action="value.serve", params={}, together=True)
-    offer = Offer(action="value.set", params={"value": "new"}, then=then)
+    follow_up = Offer(action="value.serve", params={}, together=True)
+    offer = Offer(action="value.set", params={"value": "new"}, then=follow_up)
     variants = [
         {"offers": (Offer(action="value.set", params={"value": "other"}),)},
         {"explained_by": "f0"},
@@ -133,8 +135,10 @@ def test_a_request_is_verified_by_the_worst_root_cause_that_offers_it(
     ]
     findings = [world.finding.model_copy(update={"offers": (offer,), **fields}) for fields in variants]
     monkeypatch.setattr(request, "diagnose_snapshot", lambda *_: SimpleNamespace(findings=findings))
-    finding, asked = request._find_symptom([world.playbook], world.actions["value.set"], offer, world.snapshot())
-    assert (finding, asked.then.action, asked.then.together) == (findings[3], "value.serve", False)
+    finding, matched_offer = request._find_symptom(
+        [world.playbook], world.actions["value.set"], offer, world.snapshot()
+    )
+    assert (finding, matched_offer.then.action, matched_offer.then.together) == (findings[3], "value.serve", False)
 
 
 @pytest.mark.parametrize(
@@ -152,11 +156,11 @@ async def test_a_slow_change_is_checked_again_by_its_action(
     bot = make_bot()
     bot.actions = {"sysctl.set": replace(world.actions["value.set"], evaluate_result=lambda *_: "reset again")}
     bot.observer.quick_visit = AsyncMock(return_value=world.snapshot() if reachable else CONNECTION_FAILURE)
-    seed(bot, build_change(id="c1"), **FIXED)
-    slow = make_plan().model_copy(update={"takes": takes})
-    made = build_change(plan=slow, playbook="", reverts=reverts, **{"with": {"value": "new"}})
-    found = dict((await verify_effect(bot, seed(bot, made, state=ChangeState.DONE))).measures).get(WATCH)
-    assert caveat in found if caveat else found is None
+    seed(bot, build_change(id="c1"), **FIXED_FIELDS)
+    slow_plan = make_plan().model_copy(update={"takes": takes})
+    change = build_change(plan=slow_plan, playbook="", reverts=reverts, **{"with": {"value": "new"}})
+    result = dict((await verify_effect(bot, seed(bot, change, state=ChangeState.DONE))).measures).get(WATCH)
+    assert caveat in result if caveat else result is None
 
 
 @pytest.mark.parametrize(("ended", "attempted"), [("", True), ("step 2 failed", False)])
@@ -165,21 +169,21 @@ async def test_the_symptom_persists_if_no_next_step_is_proposed(
 ) -> None:
     bot = make_bot()
     bot.observer, bot.playbooks = world, {"values": world.playbook}
-    made = build_change(
+    change = build_change(
         playbook="values", fingerprint=world.finding.fingerprint, then=FollowUp(action="retired", params={})
     )
-    found = await verify_effect(bot, seed(bot, made, state=ChangeState.DONE), abort_reason=ended)
-    assert (found.effect, found.follow_up, "retired" in found.effect_note) == (Effect.PERSISTS, None, attempted)
+    result = await verify_effect(bot, seed(bot, change, state=ChangeState.DONE), abort_reason=ended)
+    assert (result.effect, result.follow_up, "retired" in result.effect_note) == (Effect.PERSISTS, None, attempted)
 
 
 async def test_a_rollback_needs_one_reversible_step_and_the_policys_consent(world: ChangeHarness) -> None:
     bot = make_bot()
     bot.actions = {"sysctl.set": world.actions["value.set"]}
-    steps = [seed(bot, **FIXED), seed(bot, build_change(id="c2", reversible=False), **FIXED)]
+    steps = [seed(bot, **FIXED_FIELDS), seed(bot, build_change(id="c2", reversible=False), **FIXED_FIELDS)]
     with pytest.raises(RequestError, match="irreversible"):
         await propose_revert(bot, steps[1:], make_slack_account(BOB))
-    back = bot.store.records[await propose_revert(bot, steps, make_slack_account(BOB))]
-    assert (back.change.reverts, back.change.requester, back.run) == ("c0ffee01", "bob", "r7")
+    rollback = bot.store.records[await propose_revert(bot, steps, make_slack_account(BOB))]
+    assert (rollback.change.reverts, rollback.change.requester, rollback.run) == ("c0ffee01", "bob", "r7")
     bot.policy.current = replace(POLICY, rules=(PolicyRule("all", frozenset(Risk), None),))
     with pytest.raises(RequestError, match="c0ffee01"):
         await propose_revert(bot, steps, make_slack_account(BOB))
@@ -187,18 +191,18 @@ async def test_a_rollback_needs_one_reversible_step_and_the_policys_consent(worl
 
 @pytest.mark.parametrize(
     ("fields", "continued"),
-    [({}, False), ({"follows": "c1"}, True), ({"later": (IRREVERSIBLE,)}, True), ({"others": ("host",)}, True)],
+    [({}, False), ({"follows": "c1"}, True), ({"later": (IRREVERSIBLE_STEP,)}, True), ({"others": ("host",)}, True)],
 )
 async def test_the_worker_continues_at_once_after_part_of_a_change(
     monkeypatch: pytest.MonkeyPatch, fields: Any, continued: bool
 ) -> None:
-    done = SimpleNamespace(change=build_change().model_copy(update=fields))
-    go_on = AsyncMock()
-    monkeypatch.setattr(worker, "apply_and_check", AsyncMock(return_value=done))
-    monkeypatch.setattr(worker, "continue_sequences", go_on)
-    monkeypatch.setattr(worker, "continue_rollouts", go_on)
+    record = SimpleNamespace(change=build_change().model_copy(update=fields))
+    continue_mock = AsyncMock()
+    monkeypatch.setattr(worker, "apply_and_check", AsyncMock(return_value=record))
+    monkeypatch.setattr(worker, "continue_sequences", continue_mock)
+    monkeypatch.setattr(worker, "continue_rollouts", continue_mock)
     await worker._run_change(make_bot(), "c0ffee01", worker.RetrySchedule())
-    assert go_on.await_count == (2 if continued else 0)
+    assert continue_mock.await_count == (2 if continued else 0)
 
 
 @pytest.mark.parametrize(("deadline", "waited"), [(-1, 1), (0, 2), (1, 3)])
@@ -231,14 +235,16 @@ def test_a_recording_cannot_be_changed() -> None:
 
 async def test_a_rollback_has_no_symptom_to_verify() -> None:
     bot = make_bot()
-    seed(bot, build_change(id="c1"), **FIXED)
-    found = await verify_effect(bot, seed(bot, build_change(reverts="c1"), state=ChangeState.DONE))
-    assert (found.effect, "c1" in found.effect_note) == (Effect.NOT_CHECKED, True)
+    seed(bot, build_change(id="c1"), **FIXED_FIELDS)
+    result = await verify_effect(bot, seed(bot, build_change(reverts="c1"), state=ChangeState.DONE))
+    assert (result.effect, "c1" in result.effect_note) == (Effect.NOT_CHECKED, True)
 
 
 def test_a_lost_answer_does_not_claim_that_the_change_was_applied() -> None:
-    lost = host_response.NoResponse("reset")
-    assert ["applied" in outcome_of_answer(lost, build_change(), confirming=item).reason for item in (False, True)] == [
+    no_response = host_response.NoResponse("reset")
+    assert [
+        "applied" in outcome_of_answer(no_response, build_change(), confirming=item).reason for item in (False, True)
+    ] == [
         False,
         True,
     ]

@@ -28,47 +28,61 @@ UNDO = Undo(
     title="lower the queue limit again",
     does="Lets 128 connections wait instead of 4,096.",
 )
-LASTING = (("sh", "-c", "write the file"),)
+PERSIST_COMMANDS = (("sh", "-c", "write the file"),)
 
 
-def revert(made: Change, new: str = "c1") -> Change:
-    return inverse_change(made, new, "n", "bob", "v")
+def revert(change: Change, new: str = "c1") -> Change:
+    return inverse_change(change, new, "n", "bob", "v")
 
 
 def test_rollback_uses_the_undo_text_of_the_action() -> None:
-    first = build_change(
-        plan=make_plan().model_copy(update={"undo": UNDO, "lasting": LASTING, "rests": 60}),
+    original = build_change(
+        plan=make_plan().model_copy(update={"undo": UNDO, "lasting": PERSIST_COMMANDS, "rests": 60}),
         because="shop drops connections",
         say="Helps if the server asks for a longer queue.",
         step=1,
         steps=2,
     )
-    undone = revert(first)
-    assert (undone.because, undone.say) == ("", ""), "what was said about the fix is not true of its undo"
-    assert (undone.step, undone.steps) == (0, 0), "it is no step of the fix"
-    back = undone.plan
-    assert (back.title, back.does) == (UNDO.title, UNDO.does)
-    assert back.summary == "revert c0ffee01: net.core.somaxconn 4096 -> 128"
-    assert (back.impact, back.not_fixed, back.risk) == (UNDO.impact, UNDO.not_fixed, Risk.MEDIUM)
-    assert (back.steps, back.inverse) == (first.plan.inverse, (*first.plan.steps, *LASTING))
-    assert (back.precondition, back.verify) == (first.plan.verify, first.plan.precondition)
-    assert (back.lasting, back.rests) == ((), 0)
+    rollback = revert(original)
+    assert (rollback.because, rollback.say) == ("", ""), "what was said about the fix is not true of its undo"
+    assert (rollback.step, rollback.steps) == (0, 0), "it is no step of the fix"
+    rollback_plan = rollback.plan
+    assert (rollback_plan.title, rollback_plan.does) == (UNDO.title, UNDO.does)
+    assert rollback_plan.summary == "revert c0ffee01: net.core.somaxconn 4096 -> 128"
+    assert (rollback_plan.impact, rollback_plan.not_fixed, rollback_plan.risk) == (
+        UNDO.impact,
+        UNDO.not_fixed,
+        Risk.MEDIUM,
+    )
+    assert (rollback_plan.steps, rollback_plan.inverse) == (
+        original.plan.inverse,
+        (*original.plan.steps, *PERSIST_COMMANDS),
+    )
+    assert (rollback_plan.precondition, rollback_plan.verify) == (original.plan.verify, original.plan.precondition)
+    assert (rollback_plan.lasting, rollback_plan.rests) == ((), 0)
 
 
 def test_rollback_of_a_change_without_undo_text_uses_generic_text() -> None:
-    first = build_change()
-    back = revert(first).plan
-    assert back.summary == "revert c0ffee01: restore the previous state (net.core.somaxconn 128 -> 4096)"
-    assert back.impact == "the effects of change c0ffee01 end; see its card for details"
-    assert back.impact != first.plan.impact
-    assert (back.title, back.does) == ("roll back an earlier change", "Restores the state before change c0ffee01.")
+    original = build_change()
+    rollback_plan = revert(original).plan
+    assert rollback_plan.summary == "revert c0ffee01: restore the previous state (net.core.somaxconn 128 -> 4096)"
+    assert rollback_plan.impact == "the effects of change c0ffee01 end; see its card for details"
+    assert rollback_plan.impact != original.plan.impact
+    assert (rollback_plan.title, rollback_plan.does) == (
+        "roll back an earlier change",
+        "Restores the state before change c0ffee01.",
+    )
 
 
 def test_rollback_of_a_rollback_uses_the_original_text() -> None:
-    first = build_change(plan=make_plan().model_copy(update={"undo": UNDO}))
-    again = revert(revert(first), "c2").plan
-    assert again.summary == "revert c1: net.core.somaxconn 128 -> 4096"
-    assert (again.steps, again.impact, again.risk) == (first.plan.steps, first.plan.impact, first.plan.risk)
+    original = build_change(plan=make_plan().model_copy(update={"undo": UNDO}))
+    reapply_plan = revert(revert(original), "c2").plan
+    assert reapply_plan.summary == "revert c1: net.core.somaxconn 128 -> 4096"
+    assert (reapply_plan.steps, reapply_plan.impact, reapply_plan.risk) == (
+        original.plan.steps,
+        original.plan.impact,
+        original.plan.risk,
+    )
 
 
 @pytest.fixture
@@ -81,33 +95,33 @@ async def test_a_revert_can_be_reverted_and_the_first_change_stays_reverted(worl
     ids = [await world.propose_and_approve(bot)]
     await bot.apply_one(ids[0])
     for value in ("old", "new"):
-        back = (await bot.revert(ids[-1], DAVE)).change.id
-        await bot.approve(back, BOB)
-        await bot.apply_one(back)
+        rollback_id = (await bot.revert(ids[-1], DAVE)).change.id
+        await bot.approve(rollback_id, BOB)
+        await bot.apply_one(rollback_id)
         assert world.host.current_value == value
-        ids.append(back)
+        ids.append(rollback_id)
     states = [(await world.record(change)).state for change in ids]
     assert states == [ChangeState.REVERTED, ChangeState.REVERTED, ChangeState.DONE]
 
 
 async def test_a_host_that_left_the_inventory_is_not_reverted(world: ChangeHarness) -> None:
-    first = await world.propose_and_approve()
-    await world.bot().apply_one(first)
+    original = await world.propose_and_approve()
+    await world.bot().apply_one(original)
     with pytest.raises(RequestError, match=phrases.HOST_REMOVED):
-        await world.bot(inventory=Inventory(hosts={})).revert(first, DAVE)
+        await world.bot(inventory=Inventory(hosts={})).revert(original, DAVE)
 
 
 async def test_rollback_to_a_state_that_the_action_forbids_is_refused(world: ChangeHarness) -> None:
-    def evaluate(params: ToValue, undone: Plan) -> Refused | None:
+    def evaluate(params: ToValue, original_plan: Plan) -> Refused | None:
         assert params.value == "new"
-        return Refused("old is never set") if undone.precondition[0].expect == "old" else None
+        return Refused("old is never set") if original_plan.precondition[0].expect == "old" else None
 
     actions: dict[str, Any] = dict(world.actions)
     actions["value.set"] = replace(actions["value.set"], evaluate_undo=evaluate)
     bot = world.bot(actions=actions)
-    first = await world.propose_and_approve(bot)
-    await bot.apply_one(first)
+    original = await world.propose_and_approve(bot)
+    await bot.apply_one(original)
     with pytest.raises(RequestError, match="cannot be rolled back: old is never set"):
-        await bot.revert(first, BOB)
+        await bot.revert(original, BOB)
     with pytest.raises(RequestError, match="no longer exists"):
-        await world.bot(actions={}).revert(first, BOB)
+        await world.bot(actions={}).revert(original, BOB)

@@ -22,7 +22,7 @@ from bot.engine.ports.hosts import ProgramOutput
 from tests.fakes.approval import ALICE, BOB, POLICY, make_slack_account
 from tests.fakes.changes import NODE, ChangeHarness
 
-NAMES = [f"node-{number}" for number in range(1, BATCH_SIZE + 3)]
+HOST_NAMES = [f"node-{number}" for number in range(1, BATCH_SIZE + 3)]
 
 
 class Fleet:
@@ -30,16 +30,16 @@ class Fleet:
 
     def __init__(self, root: Path) -> None:
         root.mkdir(exist_ok=True)
-        self.worlds = {name: ChangeHarness(root / name) for name in NAMES}
-        self.first = self.worlds[NAMES[0]]
+        self.worlds = {name: ChangeHarness(root / name) for name in HOST_NAMES}
+        self.first = self.worlds[HOST_NAMES[0]]
         set_value = self.first.actions["value.set"]
 
         def plan(params: Any, visit: Snapshot) -> Any:
             return self.worlds[visit.host].actions["value.set"].plan(params, visit)
 
         self.actions: Mapping[str, Action[Any]] = {"value.set": replace(set_value, plan=plan)}
-        hosts = {name: NODE.model_copy(update={"name": name}) for name in NAMES}
-        self.inventory = Inventory(hosts=hosts, groups={"web": tuple(NAMES[:2])})
+        hosts = {name: NODE.model_copy(update={"name": name}) for name in HOST_NAMES}
+        self.inventory = Inventory(hosts=hosts, groups={"web": tuple(HOST_NAMES[:2])})
 
     def bot(self) -> ChangeService:
         layout = self.first.host.layout
@@ -51,15 +51,17 @@ class Fleet:
         visit = self.worlds[host.name].visit_result()
         return replace(visit, host=host.name) if isinstance(visit, Snapshot) else visit
 
-    async def run(self, host: Host, program: str, **how: Any) -> ProgramOutput | Any:
-        own = self.worlds[host.name].host.layout  # each host has its own ledger and lock
-        shared = self.first.host.layout
-        moved = program.replace(shared.ledger, own.ledger).replace(shared.lock, own.lock)
-        return await self.worlds[host.name].shell.run(host, moved, **how)
+    async def run(self, host: Host, program: str, **options: Any) -> ProgramOutput | Any:
+        host_layout = self.worlds[host.name].host.layout  # each host has its own ledger and lock
+        shared_layout = self.first.host.layout
+        host_program = program.replace(shared_layout.ledger, host_layout.ledger).replace(
+            shared_layout.lock, host_layout.lock
+        )
+        return await self.worlds[host.name].shell.run(host, host_program, **options)
 
     @property
     def values(self) -> list[str]:
-        return [world.host.current_value for world in self.worlds.values()]
+        return [harness.host.current_value for harness in self.worlds.values()]
 
 
 @pytest.fixture
@@ -67,21 +69,21 @@ def fleet(tmp_path: Path) -> Fleet:
     return Fleet(tmp_path / "fleet")
 
 
-async def ask(fleet: Fleet, target: str = "all") -> ChangeRecord:
+async def request_rollout(fleet: Fleet, target: str = "all") -> ChangeRecord:
     return await fleet.bot().request_change(
         DirectChangeRequest(target, "value.set", {"value": "new"}, "INC-4711"), make_slack_account(ALICE), "r1"
     )
 
 
 async def test_one_approval_changes_all_listed_hosts_with_a_canary_first(fleet: Fleet) -> None:
-    record = await ask(fleet)
-    assert [other.host for other in record.change.others] == NAMES[1:]
+    record = await request_rollout(fleet)
+    assert [other.host for other in record.change.others] == HOST_NAMES[1:]
     assert len(fleet.first.store.records) == 1, "the others are no changes yet"
     bot = fleet.bot()
     await bot.approve(record.change.id, make_slack_account(BOB))
-    done = await bot.wait_until_settled(record.change.id)
-    assert (done.state, done.effect) == (ChangeState.DONE, Effect.NOT_MEASURED)
-    assert fleet.values == ["new"] * len(NAMES)
+    settled_record = await bot.wait_until_settled(record.change.id)
+    assert (settled_record.state, settled_record.effect) == (ChangeState.DONE, Effect.NOT_MEASURED)
+    assert fleet.values == ["new"] * len(HOST_NAMES)
     records = fleet.first.store.records
     for host in record.change.others:
         other = records[host.change]
@@ -92,13 +94,13 @@ async def test_one_approval_changes_all_listed_hosts_with_a_canary_first(fleet: 
     assert started[0] == settled[0] == record.change.id
     last = record.change.others[-1].change
     assert started[-1] == last
-    assert settled.index(last) == len(NAMES) - 1
+    assert settled.index(last) == len(HOST_NAMES) - 1
 
 
 async def test_rollout_stops_after_the_batch_in_which_a_host_fails(fleet: Fleet) -> None:
-    record = await ask(fleet)
+    record = await request_rollout(fleet)
     bot = fleet.bot()
-    fleet.worlds[NAMES[2]].host.value.write_text("somebody's\n")
+    fleet.worlds[HOST_NAMES[2]].host.value.write_text("somebody's\n")
     await bot.approve(record.change.id, make_slack_account(BOB))
     await bot.wait_until_settled(record.change.id)
     assert fleet.values == ["new", "new", "somebody's", "new", "new", "new", "old"]
@@ -106,56 +108,56 @@ async def test_rollout_stops_after_the_batch_in_which_a_host_fails(fleet: Fleet)
 
 
 async def test_rollout_continues_after_a_restart(fleet: Fleet) -> None:
-    record = await ask(fleet)
+    record = await request_rollout(fleet)
     first = fleet.bot()
     second = fleet.bot()
     await first.approve(record.change.id, make_slack_account(BOB))
     await first.apply_one(record.change.id)  # and dies
     async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-        loop = tasks.create_task(second.apply_approved())
-        while fleet.values != ["new"] * len(NAMES):
+        worker_task = tasks.create_task(second.apply_approved())
+        while fleet.values != ["new"] * len(HOST_NAMES):
             await asyncio.sleep(0.05)
-        loop.cancel()
-    assert [world.host.write_count for world in fleet.worlds.values()] == [1] * len(NAMES)
+        worker_task.cancel()
+    assert [harness.host.write_count for harness in fleet.worlds.values()] == [1] * len(HOST_NAMES)
 
 
 async def test_if_the_first_host_fails_no_other_is_touched(fleet: Fleet) -> None:
-    record = await ask(fleet)
+    record = await request_rollout(fleet)
     fleet.first.host.value.write_text("somebody's\n")
     bot = fleet.bot()
     await bot.approve(record.change.id, make_slack_account(BOB))
     assert (await bot.wait_until_settled(record.change.id)).state is ChangeState.STALE
-    assert fleet.values == ["somebody's", *["old"] * (len(NAMES) - 1)]
+    assert fleet.values == ["somebody's", *["old"] * (len(HOST_NAMES) - 1)]
 
 
 async def test_policy_tightened_during_a_rollout_stops_it(fleet: Fleet) -> None:
-    record = await ask(fleet, "web")
+    record = await request_rollout(fleet, "web")
     bot = fleet.bot()
     await bot.approve(record.change.id, make_slack_account(BOB))
     assert not isinstance(await bot.apply_one(record.change.id), RequestError)
-    never = PolicyRule(NAMES[1], frozenset(Risk), None)
-    fleet.first.policy.current = replace(POLICY, rules=(never, *POLICY.rules))
+    deny_rule = PolicyRule(HOST_NAMES[1], frozenset(Risk), None)
+    fleet.first.policy.current = replace(POLICY, rules=(deny_rule, *POLICY.rules))
     await bot.wait_until_settled(record.change.id)
     assert fleet.values[:2] == ["new", "old"]
     assert fleet.first.event_kinds().count("ProposalRefused") == 1
 
 
 async def test_incompatible_hosts_must_be_requested_separately(fleet: Fleet) -> None:
-    strict = PolicyRule(NAMES[1], frozenset(Risk), RuleApproval(2, ("net-oncall",), 900))
-    fleet.first.policy.current = replace(POLICY, rules=(strict, *POLICY.rules))
+    strict_rule = PolicyRule(HOST_NAMES[1], frozenset(Risk), RuleApproval(2, ("net-oncall",), 900))
+    fleet.first.policy.current = replace(POLICY, rules=(strict_rule, *POLICY.rules))
     with pytest.raises(NotProposed, match=r"node-1 needs 1 of .* but node-2 needs 2 of .*; request them separately"):
-        await ask(fleet, "web")
+        await request_rollout(fleet, "web")
     fleet.first.policy.current = POLICY
-    fleet.worlds[NAMES[1]].host.value.write_text("new\n")
+    fleet.worlds[HOST_NAMES[1]].host.value.write_text("new\n")
     with pytest.raises(NotProposed, match=r"node-2: nothing to do.* Request it for the other hosts: node-1$"):
-        await ask(fleet, "web")
+        await request_rollout(fleet, "web")
     assert not fleet.first.store.records
 
 
 async def test_hosts_with_different_approver_groups_cannot_share_an_approval(fleet: Fleet) -> None:
-    rule = PolicyRule(NAMES[1], frozenset(Risk), RuleApproval(1, ("dba",), 1800))
+    rule = PolicyRule(HOST_NAMES[1], frozenset(Risk), RuleApproval(1, ("dba",), 1800))
     groups = {**POLICY.groups, "dba": ApproverGroup(("carol",))}
     fleet.first.policy.current = replace(POLICY, groups=groups, rules=(rule, *POLICY.rules))
     with pytest.raises(NotProposed, match=r"node-1 needs 1 of net-oncall .* node-2 needs 1 of dba"):
-        await ask(fleet, "web")
+        await request_rollout(fleet, "web")
     assert not fleet.first.store.records

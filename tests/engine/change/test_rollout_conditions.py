@@ -24,100 +24,108 @@ from bot.engine.change.rollout import (
 )
 from bot.engine.change.service import ChangeService
 from bot.engine.ports import value_kinds
-from tests.engine.change.seeded import FIXED, HOSTS, at, make_bot, seed
+from tests.engine.change.seeded import FIXED_FIELDS, HOSTS, at, make_bot, seed
 from tests.fakes.approval import BOB, POLICY, build_change, make_plan
 from tests.fakes.changes import REQUESTER
 
-OTHERS = [build_change(id=f"c00000{number}", host=HOSTS[number], follows="c0ffee01") for number in range(1, 8)]
-PERSISTS = FIXED | {"effect": Effect.PERSISTS, "effect_note": "still dropping", "reason": "applied"}
+OTHER_HOST_CHANGES = [
+    build_change(id=f"c00000{number}", host=HOSTS[number], follows="c0ffee01") for number in range(1, 8)
+]
+PERSISTS = FIXED_FIELDS | {"effect": Effect.PERSISTS, "effect_note": "still dropping", "reason": "applied"}
 FAILED = {"state": ChangeState.FAILED, "reason": "a step failed"}
-ROLLED_BACK = FIXED | {"state": ChangeState.REVERTED, "reason": "rolled back"}
+ROLLED_BACK = FIXED_FIELDS | {"state": ChangeState.REVERTED, "reason": "rolled back"}
 
 
 def seed_rollout(bot: ChangeService, states: list[dict[str, Any]], **stored: Any) -> ChangeRecord:
     """Store a rollout to eight hosts, of which the first ones have these states."""
     others = [
-        OtherHost(host=other.host, change=other.id, digest=other.digest, summary="", steps=()) for other in OTHERS
+        OtherHost(host=other.host, change=other.id, digest=other.digest, summary="", steps=())
+        for other in OTHER_HOST_CHANGES
     ]
-    drafts = [other.model_dump(mode="json", by_alias=True) for other in OTHERS]
+    drafts = [other.model_dump(mode="json", by_alias=True) for other in OTHER_HOST_CHANGES]
     bot.store.memory[value_kinds.ROLLOUT, "c0ffee01"] = {"changes": drafts, "findings": [None] * 7, **stored}
-    changes = [build_change(host=HOSTS[0], others=tuple(others)), *OTHERS]
-    records = [seed(bot, made, **fields) for made, fields in zip(changes, states, strict=False)]
+    changes = [build_change(host=HOSTS[0], others=tuple(others)), *OTHER_HOST_CHANGES]
+    records = [seed(bot, change, **fields) for change, fields in zip(changes, states, strict=False)]
     return records[0]
 
 
-PROGRESS = {
-    "the canary is fixed": ([FIXED], 0, [0, 1, 2, 3, 4], False, ""),
-    "there is no symptom to measure": ([FIXED | {"effect": Effect.NOT_MEASURED}], 0, [0, 1, 2, 3, 4], False, ""),
+ROLLOUT_CASES = {
+    "the canary is fixed": ([FIXED_FIELDS], 0, [0, 1, 2, 3, 4], False, ""),
+    "there is no symptom to measure": ([FIXED_FIELDS | {"effect": Effect.NOT_MEASURED}], 0, [0, 1, 2, 3, 4], False, ""),
     "the canary is being verified": ([{"state": ChangeState.DONE}], 0, [], False, ""),
     "the symptom persists": ([PERSISTS], 0, [], True, "node-0: still dropping"),
-    "the effect is unknown": ([FIXED | {"effect": Effect.UNKNOWN}], 0, [], True, "node-0: fixed"),
+    "the effect is unknown": ([FIXED_FIELDS | {"effect": Effect.UNKNOWN}], 0, [], True, "node-0: fixed"),
     "the canary was rolled back": ([ROLLED_BACK], 0, [], True, "node-0: rolled back"),
-    "one host is still running": ([FIXED, FAILED, {"state": ChangeState.INTENT}], 0, [], False, ""),
-    "two hosts went wrong": ([FIXED, FAILED, PERSISTS], 0, [], True, "node-1: a step failed"),
-    "the first batch is fixed": ([FIXED] * 6, 0, [5, 6], False, ""),
-    "the approval is about to expire": ([FIXED] * 7, 1799, [6], False, ""),
-    "the approval has expired": ([FIXED] * 7, 1800, [], True, at(1800)),
-    "all hosts are fixed": ([FIXED] * 8, 0, [], True, ""),
-    "the last host failed": ([*[FIXED] * 7, FAILED], 0, [], True, "node-7: a step failed"),
-    "a host was rolled back afterwards": ([*[FIXED] * 7, ROLLED_BACK], 0, [], True, ""),
+    "one host is still running": ([FIXED_FIELDS, FAILED, {"state": ChangeState.INTENT}], 0, [], False, ""),
+    "two hosts went wrong": ([FIXED_FIELDS, FAILED, PERSISTS], 0, [], True, "node-1: a step failed"),
+    "the first batch is fixed": ([FIXED_FIELDS] * 6, 0, [5, 6], False, ""),
+    "the approval is about to expire": ([FIXED_FIELDS] * 7, 1799, [6], False, ""),
+    "the approval has expired": ([FIXED_FIELDS] * 7, 1800, [], True, at(1800)),
+    "all hosts are fixed": ([FIXED_FIELDS] * 8, 0, [], True, ""),
+    "the last host failed": ([*[FIXED_FIELDS] * 7, FAILED], 0, [], True, "node-7: a step failed"),
+    "a host was rolled back afterwards": ([*[FIXED_FIELDS] * 7, ROLLED_BACK], 0, [], True, ""),
 }
 
 
-@pytest.mark.parametrize("name", PROGRESS)
+@pytest.mark.parametrize("name", ROLLOUT_CASES)
 async def test_a_rollout_continues_only_while_every_host_succeeds(name: str) -> None:
-    states, seconds, following, over, stopped = PROGRESS[name]
+    states, seconds, next_indexes, is_over, expected_reason = ROLLOUT_CASES[name]
     bot = make_bot()
     first = seed_rollout(bot, states)
     bot.clock.tick(seconds)
     rollout = await read_rollout(bot, first)
-    assert (len(rollout.started), list(rollout.next_indexes), rollout.is_over) == (len(states), following, over)
+    assert (len(rollout.started), list(rollout.next_indexes), rollout.is_over) == (len(states), next_indexes, is_over)
     await continue_rollouts(bot)
-    assert list(bot.store.records)[len(states) :] == [OTHERS[number].id for number in following]
-    assert bot.wake.is_set() == bool(following)
+    assert list(bot.store.records)[len(states) :] == [OTHER_HOST_CHANGES[number].id for number in next_indexes]
+    assert bot.wake.is_set() == bool(next_indexes)
     reason = bot.store.records["c0ffee01"].stopped
-    assert (bool(reason), stopped in reason) == (bool(stopped), True)
+    assert (bool(reason), expected_reason in reason) == (bool(expected_reason), True)
 
 
 async def test_a_rollout_whose_drafts_are_gone_is_over() -> None:
     bot = make_bot()
-    first = seed_rollout(bot, [FIXED])
+    first = seed_rollout(bot, [FIXED_FIELDS])
     bot.store.memory.clear()
     assert (await continue_rollout(bot, first)).is_over
 
 
 async def test_an_edited_draft_is_not_started_and_stops_the_hosts_after_it() -> None:
     bot = make_bot()
-    first = seed_rollout(bot, [FIXED])
+    first = seed_rollout(bot, [FIXED_FIELDS])
     bot.store.memory[value_kinds.ROLLOUT, "c0ffee01"]["changes"][1]["plan"]["steps"] = [["reboot"]]
     await continue_rollout(bot, first)
-    assert list(bot.store.records) == ["c0ffee01", OTHERS[0].id]
-    seed(bot, OTHERS[0], **FIXED)
+    assert list(bot.store.records) == ["c0ffee01", OTHER_HOST_CHANGES[0].id]
+    seed(bot, OTHER_HOST_CHANGES[0], **FIXED_FIELDS)
     assert (await continue_rollout(bot, first)).is_over
     assert bot.store.records["c0ffee01"].stopped.startswith("node-2: ")
 
 
 async def test_each_host_is_verified_against_its_own_finding() -> None:
     bot = make_bot()
-    findings = [NO_FINDING.model_copy(update={"summary": other.host}).model_dump(mode="json") for other in OTHERS]
-    await continue_rollout(bot, seed_rollout(bot, [FIXED], findings=findings))
-    assert [bot.store.memory[value_kinds.FINDING, other.id] for other in OTHERS[:5]] == findings[:5]
+    findings = [
+        NO_FINDING.model_copy(update={"summary": other.host}).model_dump(mode="json") for other in OTHER_HOST_CHANGES
+    ]
+    await continue_rollout(bot, seed_rollout(bot, [FIXED_FIELDS], findings=findings))
+    assert [bot.store.memory[value_kinds.FINDING, other.id] for other in OTHER_HOST_CHANGES[:5]] == findings[:5]
 
 
 @pytest.mark.parametrize("ttls", [(600, 1800), (1800, 600)])
 async def test_the_shortest_approval_lifetime_applies_to_all_hosts(ttls: tuple[int, int]) -> None:
     bot = make_bot()
     approvals = [RuleApproval(1, ("net-oncall",), ttl) for ttl in ttls]
-    rules = [PolicyRule(change.host, frozenset(Risk), rule) for change, rule in zip(OTHERS, approvals, strict=False)]
+    rules = [
+        PolicyRule(change.host, frozenset(Risk), rule)
+        for change, rule in zip(OTHER_HOST_CHANGES, approvals, strict=False)
+    ]
     bot.policy.current = replace(POLICY, rules=tuple(rules))
-    assert (await _find_common_approval(bot, OTHERS[:2])).ttl == 600
+    assert (await _find_common_approval(bot, OTHER_HOST_CHANGES[:2])).ttl == 600
     with pytest.raises(NotProposed, match=r"^node-3: "):
-        await _find_common_approval(bot, OTHERS[:3])
+        await _find_common_approval(bot, OTHER_HOST_CHANGES[:3])
 
 
 async def test_hosts_with_different_risks_cannot_share_an_approval() -> None:
     with pytest.raises(NotProposed, match="low on node-1, medium on node-3"):
-        await _find_common_approval(make_bot(), [OTHERS[0], build_change(Risk.MEDIUM)])
+        await _find_common_approval(make_bot(), [OTHER_HOST_CHANGES[0], build_change(Risk.MEDIUM)])
 
 
 def test_a_change_covers_at_most_20_hosts() -> None:
@@ -132,21 +140,21 @@ def test_a_change_covers_at_most_20_hosts() -> None:
 )
 async def test_a_covered_change_inherits_the_quorum_and_valid_votes(people: int, fault: str, state: str) -> None:
     bot = make_bot()
-    first = seed(bot, people=people, **FIXED)
+    first = seed(bot, people=people, **FIXED_FIELDS)
     bot.directory.ineligible[f"slack:{BOB}"] = fault
     bot.clock.tick(100)
-    assert await start_covered_change(bot, first, OTHERS[0]) is None
-    made = bot.store.records[OTHERS[0].id]
-    assert (made.state, made.people, made.asker, made.run) == (state, people, first.asker, "r7")
-    assert ([vote.why for vote in made.votes], made.change.expires) == ([] if fault else ["INC-1"], at(1800))
+    assert await start_covered_change(bot, first, OTHER_HOST_CHANGES[0]) is None
+    record = bot.store.records[OTHER_HOST_CHANGES[0].id]
+    assert (record.state, record.people, record.asker, record.run) == (state, people, first.asker, "r7")
+    assert ([vote.why for vote in record.votes], record.change.expires) == ([] if fault else ["INC-1"], at(1800))
 
 
 async def test_a_covered_change_without_timestamps_gets_the_lifetime_from_the_policy() -> None:
     bot = make_bot()
     bot.clock.tick(100)
-    await start_covered_change(bot, seed(bot, **FIXED), build_change(id="c2", created=""))
-    made = bot.store.records["c2"].change
-    assert (made.created, made.expires) == (at(100), at(1900))
+    await start_covered_change(bot, seed(bot, **FIXED_FIELDS), build_change(id="c2", created=""))
+    change = bot.store.records["c2"].change
+    assert (change.created, change.expires) == (at(100), at(1900))
 
 
 @pytest.mark.parametrize("edited", ["change", "change and digest"])
@@ -154,7 +162,7 @@ async def test_an_edited_change_covers_nothing(edited: str) -> None:
     bot = make_bot()
     forged = build_change(nonce="forged")
     fields = {"change": forged} if edited == "change" else {"change": forged, "digest": forged.digest}
-    assert await start_covered_change(bot, seed(bot, **FIXED).model_copy(update=fields), OTHERS[0])
+    assert await start_covered_change(bot, seed(bot, **FIXED_FIELDS).model_copy(update=fields), OTHER_HOST_CHANGES[0])
     assert list(bot.store.records) == ["c0ffee01"]
 
 
@@ -173,7 +181,9 @@ async def test_step_does_not_start_while_its_duplicate_or_rollback_is_open(
 ) -> None:
     bot = make_bot()
     first = seed(
-        bot, build_change(later=(LaterStep(change="c2", action="sysctl.set", with_={}, plan=make_plan()),)), **FIXED
+        bot,
+        build_change(later=(LaterStep(change="c2", action="sysctl.set", with_={}, plan=make_plan()),)),
+        **FIXED_FIELDS,
     )
     seed(bot, build_change(**open_change))
     assert await start_covered_change(bot, first, build_change(**new)) is None
@@ -182,7 +192,10 @@ async def test_step_does_not_start_while_its_duplicate_or_rollback_is_open(
 
 async def test_a_rollout_stores_each_hosts_draft_finding_and_lifetime(monkeypatch: pytest.MonkeyPatch) -> None:
     bot = make_bot()
-    drafts = [build_change(host=HOSTS[0]), *(other.model_copy(update={"follows": ""}) for other in OTHERS[:2])]
+    drafts = [
+        build_change(host=HOSTS[0]),
+        *(other.model_copy(update={"follows": ""}) for other in OTHER_HOST_CHANGES[:2]),
+    ]
     findings = [NO_FINDING, NO_FINDING.model_copy(update={"id": "full"}), NO_FINDING]
     requests = [
         ProposalRequest(
@@ -195,13 +208,13 @@ async def test_a_rollout_stores_each_hosts_draft_finding_and_lifetime(monkeypatc
     assert (await propose_rollout(bot, requests)).run == HOSTS[0]
     stored = bot.store.memory[value_kinds.ROLLOUT, "c0ffee01"]
     assert [item and item["id"] for item in stored["findings"]] == ["full", None]
-    found = [(item["host"], item["follows"], item["created"], item["expires"]) for item in stored["changes"]]
-    assert found == [(host, "c0ffee01", at(100), at(1900)) for host in HOSTS[1:3]]
+    stored_fields = [(item["host"], item["follows"], item["created"], item["expires"]) for item in stored["changes"]]
+    assert stored_fields == [(host, "c0ffee01", at(100), at(1900)) for host in HOSTS[1:3]]
     others = bot.store.records["c0ffee01"].change.others
     assert [(other.summary, other.steps) for other in others] == [(make_plan().summary, make_plan().steps)] * 2
 
 
 async def test_a_covered_change_keeps_its_own_larger_quorum() -> None:
     bot = make_bot()
-    await start_covered_change(bot, seed(bot, **FIXED), build_change(Risk.HIGH, id="c2", created=""))
+    await start_covered_change(bot, seed(bot, **FIXED_FIELDS), build_change(Risk.HIGH, id="c2", created=""))
     assert (bot.store.records["c2"].state, bot.store.records["c2"].people) == (ChangeState.PENDING, 2)

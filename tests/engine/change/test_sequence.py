@@ -30,8 +30,8 @@ from bot.engine.change.worker import settle_unfinished
 from bot.engine.ports.store import StoreUnavailable
 from tests import phrases
 from tests.fakes.approval import ALICE, BOB, CAROL, POLICY, build_change, make_pending_record, make_slack_account
-from tests.fakes.changes import ChangeHarness, CrashCounter, CrashingPort, Killed, read_values
-from tests.fakes.host import WRITE
+from tests.fakes.changes import ChangeHarness, CrashCounter, CrashingPort, Killed, load_values_playbook
+from tests.fakes.host import WRITE_SCRIPT
 
 PLAYBOOK = """
 name: values
@@ -84,17 +84,17 @@ class MultiStepHost(ChangeHarness):
         text = PLAYBOOK.replace("{on_failure}", on_failure)
         if parts == 2:
             text = text.replace("part: second", "part: served").split("          then:\n            action")[0]
-        self.playbook = read_values(text, self.actions)
+        self.playbook = load_values_playbook(text, self.actions)
 
     def plan_part(self, params: Part, _visit: Snapshot) -> Plan | Refused:
         path = str(self.root / params.part)
         now = self.now(params.part)
         read = HostCheck(about=params.part, argv=("cat", path), expect=now)
-        back = () if params.part in self.lasting else (("sh", "-c", WRITE, "sh", now, path),)
+        inverse = () if params.part in self.lasting else (("sh", "-c", WRITE_SCRIPT, "sh", now, path),)
         return Plan(
-            steps=(("sh", "-c", WRITE, "sh", "new", path),),
+            steps=(("sh", "-c", WRITE_SCRIPT, "sh", "new", path),),
             precondition=(read,),
-            inverse=back,
+            inverse=inverse,
             verify=(read.model_copy(update={"expect": "new"}),),
             risk=self.risks[params.part],
             summary=f"{params.part} {now} -> new",
@@ -134,17 +134,21 @@ async def test_one_approval_covers_all_steps_and_the_effect_is_checked_last(worl
     assert proposal.title == "set value, then set second, then set served"
     assert (proposal.step, proposal.following, proposal.risk) == (0, (), Risk.LOW)
     await bot.approve(proposal.change, make_slack_account(ALICE))
-    done = await bot.wait_until_settled(proposal.change)
-    assert (done.state, done.effect, world.parts) == (ChangeState.DONE, Effect.RESOLVED, ["new"] * 3)
-    records = [await world.record(step.change) for step in done.change.later]
-    assert [record.effect_note for record in records] == [done.effect_note] * 2
+    settled_record = await bot.wait_until_settled(proposal.change)
+    assert (settled_record.state, settled_record.effect, world.parts) == (
+        ChangeState.DONE,
+        Effect.RESOLVED,
+        ["new"] * 3,
+    )
+    records = [await world.record(step.change) for step in settled_record.change.later]
+    assert [record.effect_note for record in records] == [settled_record.effect_note] * 2
     assert [(record.change.step, record.change.steps, record.change.follows) for record in records] == [
-        (2, 3, done.change.id),
-        (3, 3, done.change.id),
+        (2, 3, settled_record.change.id),
+        (3, 3, settled_record.change.id),
     ]
     assert [[vote.person for vote in record.votes] for record in records] == [["alice"]] * 2
     started = [event.change for event in world.store.events if event.kind == "IntentWritten"]
-    assert started == [done.change.id, *(record.change.id for record in records)]
+    assert started == [settled_record.change.id, *(record.change.id for record in records)]
 
     undo = await bot.revert(records[1].change.id, make_slack_account(BOB))
     assert [undo.change.reverts, *(step.reverts for step in undo.change.later)] == started[::-1], "as a whole"
@@ -155,8 +159,8 @@ async def test_one_approval_covers_all_steps_and_the_effect_is_checked_last(worl
 
 
 async def forbid(world: MultiStepHost, _bot: ChangeService) -> None:
-    never = PolicyRule("all", frozenset({Risk.HIGH}), None)
-    world.policy.current = replace(POLICY, rules=(never, POLICY.rules[0]))
+    deny_rule = PolicyRule("all", frozenset({Risk.HIGH}), None)
+    world.policy.current = replace(POLICY, rules=(deny_rule, POLICY.rules[0]))
 
 
 async def change_host(world: MultiStepHost, _bot: ChangeService) -> None:
@@ -201,8 +205,8 @@ async def test_failed_step_rolls_back_the_previous_one(
 
 async def test_expired_step_is_not_started(tmp_path: Path) -> None:
     world = MultiStepHost(tmp_path / "host", parts=2)
-    brief = PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 20))
-    world.policy.current = replace(POLICY, rules=(brief,))
+    short_ttl_rule = PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 20))
+    world.policy.current = replace(POLICY, rules=(short_ttl_rule,))
     world.clock.ahead = -25  # a host takes that for its own time
     bot = world.bot()
     change = await world.begun(bot)
@@ -219,8 +223,8 @@ async def test_next_step_is_not_started_after_a_hash_mismatch(tmp_path: Path) ->
     record = await world.record(change)
     [step] = record.change.later
     forged = step.model_copy(update={"plan": step.plan.model_copy(update={"impact": "another"})})
-    kept = record.model_copy(update={"change": record.change.model_copy(update={"later": (forged,)})})
-    world.store.records[change] = kept
+    tampered_record = record.model_copy(update={"change": record.change.model_copy(update={"later": (forged,)})})
+    world.store.records[change] = tampered_record
     assert phrases.HASH_MISMATCH in (await bot.wait_until_settled(change)).effect_note
     assert world.parts[::2] == ["new", "old"]
 
@@ -232,8 +236,8 @@ async def test_steps_are_rolled_back_in_reverse_order(world: MultiStepHost) -> N
     first = await bot.wait_until_settled(change)
     assert first.state is ChangeState.REVERTED
     assert world.parts == ["old", "old", "somebody's"]
-    undone = [event.change for event in world.store.events if event.kind == "ChangeReverted"]
-    assert undone == [first.change.later[0].change, change]
+    reverted = [event.change for event in world.store.events if event.kind == "ChangeReverted"]
+    assert reverted == [first.change.later[0].change, change]
 
 
 async def test_on_failure_keep_leaves_earlier_steps_applied(tmp_path: Path) -> None:
@@ -296,8 +300,8 @@ async def test_freeze_blocks_both_the_next_step_and_the_rollback(tmp_path: Path)
     world.policy.current = replace(POLICY, freezes=(window,))
     first = await bot.wait_until_settled(change)
     assert (first.state, first.effect) == (ChangeState.DONE, Effect.PERSISTS)
-    begins = "step 2 of 2 was not started: changes are frozen on node-3: year-end freeze"
-    assert first.effect_note.startswith(begins)
+    expected_prefix = "step 2 of 2 was not started: changes are frozen on node-3: year-end freeze"
+    assert first.effect_note.startswith(expected_prefix)
     assert "the earlier steps cannot be rolled back and stay applied: changes are frozen" in first.effect_note
     assert world.parts[::2] == ["new", "old"]
 
@@ -335,24 +339,24 @@ async def test_crash_between_steps_yields_exactly_one_next_change(tmp_path: Path
     change = await world.begun(world.bot())
     if fails:
         world.clock.ahead = 1801
-    kept = deepcopy((world.store.records, world.store.memory))
-    found = set[str]()
-    at = 0
+    store_snapshot = deepcopy((world.store.records, world.store.memory))
+    next_change_ids = set[str]()
+    call_number = 0
     while True:
-        at += 1
-        world.store.records, world.store.memory = deepcopy(kept)
-        count = CrashCounter(at)
+        call_number += 1
+        world.store.records, world.store.memory = deepcopy(store_snapshot)
+        count = CrashCounter(call_number)
         ports = {"store": CrashingPort(world.store, count), "directory": CrashingPort(world.directory, count)}
         with suppress(Killed):
             await continue_sequences(world.bot(**ports))
         await continue_sequences(world.bot())
-        [after] = [record for record in world.store.records.values() if record.state is ChangeState.APPROVED]
-        found.add(after.change.id)
-        assert after.change.reverts == (change if fails else None)
+        [next_record] = [record for record in world.store.records.values() if record.state is ChangeState.APPROVED]
+        next_change_ids.add(next_record.change.id)
+        assert next_record.change.reverts == (change if fails else None)
         if not count.crash_point:
             break
-    assert at > 5
-    assert len(found) == 1
+    assert call_number > 5
+    assert len(next_change_ids) == 1
 
 
 @pytest.mark.parametrize("parts", [2, 3])
@@ -372,8 +376,8 @@ async def test_rollback_is_recorded_despite_a_crash_right_after_it(tmp_path: Pat
         world.clock.ahead = 200_000
         await settle_unfinished(world.bot())
     first = await world.bot().wait_until_settled(change)
-    undone = [first, *[await world.record(step.change) for step in first.change.later[:-1]]]
-    assert {record.state for record in undone} == {ChangeState.REVERTED}
+    reverted = [first, *[await world.record(step.change) for step in first.change.later[:-1]]]
+    assert {record.state for record in reverted} == {ChangeState.REVERTED}
 
 
 async def test_a_change_that_was_edited_in_the_store_begins_no_step(tmp_path: Path) -> None:
@@ -396,29 +400,29 @@ async def test_a_change_that_was_edited_in_the_store_begins_no_step(tmp_path: Pa
 
 
 async def test_error_in_one_sequence_does_not_block_the_others() -> None:
-    seen = []
+    visited_ids = []
 
-    async def go_on(first: ChangeRecord) -> None:
-        seen.append(first.change.id)
-        if len(seen) == 1:
+    async def continue_one(first: ChangeRecord) -> None:
+        visited_ids.append(first.change.id)
+        if len(visited_ids) == 1:
             raise StoreUnavailable("edited")
 
     with pytest.raises(StoreUnavailable, match="edited"):
-        await continue_each([make_pending_record(build_change(id=name)) for name in ("c1", "c2")], go_on)
-    assert seen == ["c1", "c2"]
+        await continue_each([make_pending_record(build_change(id=name)) for name in ("c1", "c2")], continue_one)
+    assert visited_ids == ["c1", "c2"]
 
 
-NEEDS_OTHERS = PolicyRule("all", frozenset({Risk.HIGH}), RuleApproval(1, ("leads",), 900))
+LEADS_ONLY_RULE = PolicyRule("all", frozenset({Risk.HIGH}), RuleApproval(1, ("leads",), 900))
 ONE_LEAD = PolicyRule("all", frozenset({Risk.LOW}), RuleApproval(1, ("leads",), 1800))
 TWO_OF_ALL = PolicyRule("all", frozenset({Risk.HIGH}), RuleApproval(2, ("leads", "net-oncall"), 1800))
-LEADS: Mapping[str, ApproverGroup] = {**POLICY.groups, "leads": ApproverGroup(("bob",))}
+GROUPS_WITH_LEADS: Mapping[str, ApproverGroup] = {**POLICY.groups, "leads": ApproverGroup(("bob",))}
 
 
 @pytest.mark.parametrize(
     ("rules", "words"),
     [
         (POLICY.rules, "2 of net-oncall within 15 min"),
-        ((POLICY.rules[0], NEEDS_OTHERS), "1 of net-oncall within 30 min"),
+        ((POLICY.rules[0], LEADS_ONLY_RULE), "1 of net-oncall within 30 min"),
         ((ONE_LEAD, TWO_OF_ALL), "1 of leads within 30 min"),  # two leads do not exist
     ],
 )
@@ -427,13 +431,13 @@ async def test_strictest_step_sets_the_approval_unless_approver_groups_differ(
 ) -> None:
     world = MultiStepHost(tmp_path / "host", parts=2)
     world.risks["served"] = Risk.HIGH
-    world.policy.current = replace(POLICY, rules=rules, groups=LEADS)
+    world.policy.current = replace(POLICY, rules=rules, groups=GROUPS_WITH_LEADS)
     proposal = await world.propose()
     record = await world.record(proposal.change)
-    whole = rules is POLICY.rules
-    assert (proposal.approval, bool(record.change.later)) == (words, whole)
-    assert (proposal.step, proposal.following) == ((0, ()) if whole else (1, ("set served",)))
-    if rules[1] is NEEDS_OTHERS:  # step by step, as before
+    is_single_approval = rules is POLICY.rules
+    assert (proposal.approval, bool(record.change.later)) == (words, is_single_approval)
+    assert (proposal.step, proposal.following) == ((0, ()) if is_single_approval else (1, ("set served",)))
+    if rules[1] is LEADS_ONLY_RULE:  # step by step, as before
         bot = world.bot()
         await bot.approve(proposal.change, make_slack_account(ALICE))
         first = await bot.wait_until_settled(proposal.change)
@@ -453,10 +457,10 @@ async def test_a_fix_is_refused_if_the_policy_never_allows_one_of_its_steps(tmp_
 
 async def test_step_that_depends_on_an_earlier_step_is_planned_later(tmp_path: Path) -> None:
     world = MultiStepHost(tmp_path / "host", parts=2)
-    same = world.playbook.checks[0].offers[0]
-    assert same.then is not None
-    again = replace(same, then=replace(same.then, params=same.params))
-    world.playbook = replace(world.playbook, checks=(replace(world.playbook.checks[0], offers=(again,)),))
+    offer = world.playbook.checks[0].offers[0]
+    assert offer.then is not None
+    dependent_offer = replace(offer, then=replace(offer.then, params=offer.params))
+    world.playbook = replace(world.playbook, checks=(replace(world.playbook.checks[0], offers=(dependent_offer,)),))
     record = await world.record((await world.propose()).change)
     assert not record.change.later
     assert record.change.then is not None

@@ -35,15 +35,19 @@ def world(tmp_path: Path) -> ChangeHarness:
 async def test_an_approved_change_is_applied_confirmed_and_its_effect_proven(world: ChangeHarness) -> None:
     bot = world.bot()
     change = await world.propose_and_approve(bot)
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert (done.state, done.effect, done.effect_note) == (
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert (result.state, result.effect, result.effect_note) == (
         ChangeState.DONE,
         Effect.RESOLVED,
         "Value: old → new. Served: old → new.",
     )
-    assert done.readback == (("the value", "new"),)
-    assert (world.host.current_value, world.host.write_count, world.host.state(done.change)) == ("new", 1, "confirmed")
+    assert result.readback == (("the value", "new"),)
+    assert (world.host.current_value, world.host.write_count, world.host.state(result.change)) == (
+        "new",
+        1,
+        "confirmed",
+    )
     assert world.shell.sent == ["hello", "apply", "confirm"]
     assert world.shell.fresh == [False, False, True], "only a new connection proves that the host lets us in"
     assert world.event_kinds() == [
@@ -99,9 +103,9 @@ async def test_without_a_policy_a_proposal_is_refused_and_the_refusal_logged(wor
 
 
 async def test_a_host_outside_the_inventory_is_read_and_never_changed(world: ChangeHarness) -> None:
-    typed = NODE.model_copy(update={"name": "ops@web1"})
+    ad_hoc_host = NODE.model_copy(update={"name": "ops@web1"})
     offer = Offer(action="value.set", params={"value": "new"})
-    proposal = await world.bot().propose(world.finding, offer, world.snapshot(), typed, REQUESTER, "r1", "v1")
+    proposal = await world.bot().propose(world.finding, offer, world.snapshot(), ad_hoc_host, REQUESTER, "r1", "v1")
     assert "ops@web1 is not in the inventory" in (proposal.refused or "")
     assert proposal.commands, "what would have been done is still shown"
     assert world.store.records == {}
@@ -118,19 +122,19 @@ async def test_a_broken_policy_or_a_store_that_is_down_refuses_the_proposal(worl
 
 async def test_concurrent_requests_for_a_fix_share_one_proposal(world: ChangeHarness) -> None:
     """Also where they ask at the same time, through different bots."""
-    asked = await asyncio.gather(*(world.propose(run=run) for run in ("r1", "r2", "r3")))
-    [change] = {proposal.change for proposal in asked}
+    proposals = await asyncio.gather(*(world.propose(run=run) for run in ("r1", "r2", "r3")))
+    [change] = {proposal.change for proposal in proposals}
     await world.vote(change, "T0TEAM:U0ALICE")
-    again = await world.propose(run="r4")
-    assert (again.change, again.run, again.approved_by) == (change, asked[0].run, ("alice",))
-    assert set((await world.record(change)).later_runs) | {again.run} == {"r1", "r2", "r3", "r4"}
+    repeated = await world.propose(run="r4")
+    assert (repeated.change, repeated.run, repeated.approved_by) == (change, proposals[0].run, ("alice",))
+    assert set((await world.record(change)).later_runs) | {repeated.run} == {"r1", "r2", "r3", "r4"}
     world.host.value.write_text("by hand\n")
-    moved = await world.propose()
-    assert moved.change != change, "what is approved stays, and ends as stale"
+    drifted_proposal = await world.propose()
+    assert drifted_proposal.change != change, "what is approved stays, and ends as stale"
     assert (await world.record(change)).state is ChangeState.APPROVED
     world.host.value.write_text("by another hand\n")
     newest = await world.propose()
-    old = await world.record(moved.change)
+    old = await world.record(drifted_proposal.change)
     assert (old.state, old.replaced_by) == (ChangeState.REPLACED, newest.change)
 
 
@@ -138,35 +142,35 @@ async def test_diagnosis_shows_the_pending_follow_up_step(world: ChangeHarness) 
     """The fault no longer offers its first step, because that one is done."""
     world.follows = False
     bot = world.bot()
-    done = await bot.apply_one(await world.propose_and_approve(bot))
-    assert isinstance(done, ChangeRecord)
+    result = await bot.apply_one(await world.propose_and_approve(bot))
+    assert isinstance(result, ChangeRecord)
     finding = world.finding.model_copy(update={"offers": ()})
-    books = {"values": world.playbook}
-    [found] = await propose_offers(bot, books, NODE, world.snapshot(), [finding], REQUESTER, "r2")
-    assert (found.change, found.step, found.steps) == (done.follow_up, 2, 2)
+    playbooks = {"values": world.playbook}
+    [proposal] = await propose_offers(bot, playbooks, NODE, world.snapshot(), [finding], REQUESTER, "r2")
+    assert (proposal.change, proposal.step, proposal.steps) == (result.follow_up, 2, 2)
 
 
 async def test_persisting_fault_proposes_a_follow_up_with_its_own_approval(world: ChangeHarness) -> None:
     world.follows = False
     bot = world.bot()
-    done = await bot.apply_one(await world.propose_and_approve(bot))
-    assert not isinstance(done, Postponed)
-    assert (done.state, done.effect) == (ChangeState.DONE, Effect.NEEDS_FOLLOW_UP)
-    assert done.effect_note.startswith("still serves old: tell it. Value: old → new.")
-    assert done.follow_up is not None
-    step = await world.record(done.follow_up)
+    result = await bot.apply_one(await world.propose_and_approve(bot))
+    assert not isinstance(result, Postponed)
+    assert (result.state, result.effect) == (ChangeState.DONE, Effect.NEEDS_FOLLOW_UP)
+    assert result.effect_note.startswith("still serves old: tell it. Value: old → new.")
+    assert result.follow_up is not None
+    step = await world.record(result.follow_up)
     assert (step.state, step.run, step.asker) == (ChangeState.PENDING, "r1", REQUESTER.key)
     assert step.change.action == "value.serve"
-    assert [(record.change.step, record.change.steps) for record in (done, step)] == [(1, 2), (2, 2)]
+    assert [(record.change.step, record.change.steps) for record in (result, step)] == [(1, 2), (2, 2)]
     assert (step.change.because, step.change.say) == ("it serves an old value", "still serves old: tell it")
     assert step.change.plan.inverse == ()
     assert step.people == 2, "what cannot be undone counts as high risk"
     assert world.served.read_text() == "old\n"
     await world.vote(step.change.id, "T0TEAM:U0ALICE")
     await world.vote(step.change.id, BOB)
-    cured = await bot.apply_one(step.change.id)
-    assert not isinstance(cured, Postponed)
-    assert (cured.state, cured.effect, cured.effect_note) == (
+    follow_up_result = await bot.apply_one(step.change.id)
+    assert not isinstance(follow_up_result, Postponed)
+    assert (follow_up_result.state, follow_up_result.effect, follow_up_result.effect_note) == (
         ChangeState.DONE,
         Effect.RESOLVED,
         "Served: old → new.",
@@ -179,9 +183,9 @@ async def test_effect_is_persists_if_the_fault_remains_without_a_follow_up(world
     offer = world.finding.offers[0].model_copy(update={"then": None})
     proposal = await bot.propose(world.finding, offer, world.snapshot(), NODE, REQUESTER, "r1", "v1")
     await world.vote(proposal.change, "T0TEAM:U0ALICE", bot)
-    done = await bot.apply_one(proposal.change)
-    assert not isinstance(done, Postponed)
-    assert (done.effect, done.effect_note) == (Effect.PERSISTS, "Value: old → new.")
+    result = await bot.apply_one(proposal.change)
+    assert not isinstance(result, Postponed)
+    assert (result.effect, result.effect_note) == (Effect.PERSISTS, "Value: old → new.")
 
 
 async def test_effect_is_unknown_if_it_cannot_be_measured(world: ChangeHarness) -> None:
@@ -189,17 +193,17 @@ async def test_effect_is_unknown_if_it_cannot_be_measured(world: ChangeHarness) 
     first = await world.propose_and_approve(bot)
     second = ""
     world.visit_result = world.unreadable_snapshot
-    done = await bot.apply_one(first)
-    assert not isinstance(done, Postponed)
-    assert (done.state, done.effect) == (ChangeState.DONE, Effect.UNKNOWN)
-    assert "permission denied" in done.effect_note
+    result = await bot.apply_one(first)
+    assert not isinstance(result, Postponed)
+    assert (result.state, result.effect) == (ChangeState.DONE, Effect.UNKNOWN)
+    assert "permission denied" in result.effect_note
     world.host.value.write_text("old\n")
     world.visit_result = world.snapshot
     second = await world.propose_and_approve(bot)
     world.visit_result = lambda: CONNECTION_FAILURE
-    done = await bot.apply_one(second)
-    assert not isinstance(done, Postponed)
-    assert (done.effect, done.effect_note) == (
+    result = await bot.apply_one(second)
+    assert not isinstance(result, Postponed)
+    assert (result.effect, result.effect_note) == (
         Effect.UNKNOWN,
         "the host could not be read again: connection refused",
     )
@@ -209,10 +213,10 @@ async def test_change_is_stale_if_the_host_value_has_drifted(world: ChangeHarnes
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     world.host.value.write_text("by hand\n")
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.STALE
-    assert "the value is 'by hand'" in done.reason
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.STALE
+    assert "the value is 'by hand'" in result.reason
     assert (world.host.current_value, world.host.write_count) == ("by hand", 0)
 
 
@@ -220,10 +224,10 @@ async def test_change_is_stale_if_the_host_key_has_changed(world: ChangeHarness)
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     world.shell.host_key = "SHA256:other"
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.STALE
-    assert "SHA256:other" in done.reason
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.STALE
+    assert "SHA256:other" in result.reason
     assert world.shell.sent == ["hello"], "nothing else was sent"
 
 
@@ -231,26 +235,26 @@ async def test_change_is_postponed_while_the_host_is_unreachable(world: ChangeHa
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     world.shell.cut["hello"] = "before"
-    held = await bot.apply_one(change)
-    assert isinstance(held, Postponed)
-    assert held.record.state is ChangeState.APPROVED
-    assert "connection refused" in held.record.reason
-    assert "retrying until" in held.record.reason
+    postponed = await bot.apply_one(change)
+    assert isinstance(postponed, Postponed)
+    assert postponed.record.state is ChangeState.APPROVED
+    assert "connection refused" in postponed.record.reason
+    assert "retrying until" in postponed.record.reason
     assert world.shell.sent == ["hello"]
     world.shell.cut.clear()
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.DONE
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.DONE
 
 
 async def test_vote_of_a_deactivated_approver_is_dropped_at_the_claim(world: ChangeHarness) -> None:
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     world.directory.ineligible[ALICE.actor.key] = "deactivated"
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.PENDING
-    assert "deactivated" in done.reason
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.PENDING
+    assert "deactivated" in result.reason
     assert world.shell.sent == []
 
 
@@ -258,9 +262,9 @@ async def test_kill_switch_postpones_an_approved_change(world: ChangeHarness) ->
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     await world.store.put_value(*KILL_SWITCH_KEY, {"by": "alice", "at": "2030-05-13T09:00:00Z", "why": "bad rollout"})
-    held = await bot.apply_one(change)
-    assert isinstance(held, Postponed)
-    assert "bad rollout" in held.reason
+    postponed = await bot.apply_one(change)
+    assert isinstance(postponed, Postponed)
+    assert "bad rollout" in postponed.reason
     assert world.shell.sent == []
 
 
@@ -273,10 +277,10 @@ async def test_nothing_is_sent_to_a_host_removed_from_the_inventory(world: Chang
 
 async def test_two_bots_at_once_execute_once(world: ChangeHarness) -> None:
     service = world.bot()
-    two = world.bot()
+    second_service = world.bot()
     change = await world.propose_and_approve(service)
-    done = await asyncio.gather(service.apply_one(change), two.apply_one(change))
-    assert sorted(type(item).__name__ for item in done) == ["ChangeRecord", "Postponed"]
+    result = await asyncio.gather(service.apply_one(change), second_service.apply_one(change))
+    assert sorted(type(item).__name__ for item in result) == ["ChangeRecord", "Postponed"]
     assert world.host.write_count == 1
     assert (await world.record(change)).state is ChangeState.DONE
 
@@ -285,15 +289,15 @@ async def test_one_host_has_one_change_at_a_time(world: ChangeHarness) -> None:
     bot = world.bot()
     first = await world.propose_and_approve(bot)
     second = await world.propose_and_approve(bot, "2")
-    done = await asyncio.gather(bot.apply_one(first), bot.apply_one(second))
-    held = [item for item in done if isinstance(item, Postponed)]
-    assert len(held) == 1
-    [other] = {first, second} - {held[0].record.change.id}
-    assert other in held[0].reason, "it names the change that holds the host"
-    assert "node-3" in held[0].reason
-    again = await bot.apply_one(held[0].record.change.id)
-    assert not isinstance(again, Postponed)
-    assert again.state is ChangeState.STALE, "the value is not what it was when the second was proposed"
+    result = await asyncio.gather(bot.apply_one(first), bot.apply_one(second))
+    postponed = [item for item in result if isinstance(item, Postponed)]
+    assert len(postponed) == 1
+    [other] = {first, second} - {postponed[0].record.change.id}
+    assert other in postponed[0].reason, "it names the change that holds the host"
+    assert "node-3" in postponed[0].reason
+    repeated = await bot.apply_one(postponed[0].record.change.id)
+    assert not isinstance(repeated, Postponed)
+    assert repeated.state is ChangeState.STALE, "the value is not what it was when the second was proposed"
     assert world.host.write_count == 1
 
 
@@ -301,15 +305,15 @@ async def test_rollback_is_a_separate_change_that_marks_the_original_reverted(wo
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     await bot.apply_one(change)
-    back = await bot.revert(change, AccountStatus(Actor("slack", "T0TEAM:U0DAVE")))
-    assert (back.state, back.change.reverts, back.change.requester) == (ChangeState.PENDING, change, "dave")
-    assert back.change.plan.steps == (await world.record(change)).change.plan.inverse
-    await world.vote(back.change.id, "T0TEAM:U0ALICE", bot)
-    done = await bot.apply_one(back.change.id)
-    assert not isinstance(done, Postponed)
-    assert (done.state, world.host.current_value) == (ChangeState.DONE, "old")
+    rollback = await bot.revert(change, AccountStatus(Actor("slack", "T0TEAM:U0DAVE")))
+    assert (rollback.state, rollback.change.reverts, rollback.change.requester) == (ChangeState.PENDING, change, "dave")
+    assert rollback.change.plan.steps == (await world.record(change)).change.plan.inverse
+    await world.vote(rollback.change.id, "T0TEAM:U0ALICE", bot)
+    result = await bot.apply_one(rollback.change.id)
+    assert not isinstance(result, Postponed)
+    assert (result.state, world.host.current_value) == (ChangeState.DONE, "old")
     first = await world.record(change)
-    assert (first.state, first.reverted_by) == (ChangeState.REVERTED, back.change.id)
+    assert (first.state, first.reverted_by) == (ChangeState.REVERTED, rollback.change.id)
     with pytest.raises(RequestError, match="is reverted"):
         await bot.revert(change, ALICE)
 
@@ -335,22 +339,22 @@ async def wait_for_state(world: ChangeHarness, change: str, state: ChangeState) 
 
 async def test_worker_applies_a_change_approved_in_another_process(world: ChangeHarness) -> None:
     bot = world.bot()
-    front = world.bot()
+    other_process = world.bot()
     async with asyncio.TaskGroup() as tasks:
-        driving = tasks.create_task(bot.apply_approved())
-        await wait_for_state(world, await world.propose_and_approve(front), ChangeState.DONE)
-        assert await is_other_worker_alive(front)
-        driving.cancel()
-    assert not await is_other_worker_alive(front), "a loop that ended is not waited for"
+        worker_task = tasks.create_task(bot.apply_approved())
+        await wait_for_state(world, await world.propose_and_approve(other_process), ChangeState.DONE)
+        assert await is_other_worker_alive(other_process)
+        worker_task.cancel()
+    assert not await is_other_worker_alive(other_process), "a loop that ended is not waited for"
 
 
 async def test_cancelled_worker_finishes_the_change_in_progress(world: ChangeHarness) -> None:
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     async with asyncio.TaskGroup() as tasks:
-        driving = tasks.create_task(bot.apply_approved())
+        worker_task = tasks.create_task(bot.apply_approved())
         await wait_for_state(world, change, ChangeState.INTENT)
-        driving.cancel()
+        worker_task.cancel()
     record = await world.record(change)
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED)
     assert world.shell.sent == ["hello", "apply", "confirm"]
@@ -361,9 +365,9 @@ async def test_worker_expires_unapproved_changes(world: ChangeHarness) -> None:
     change = (await world.propose(bot)).change
     world.clock.ahead = 1801.0
     async with asyncio.TaskGroup() as tasks:
-        driving = tasks.create_task(bot.apply_approved())
+        worker_task = tasks.create_task(bot.apply_approved())
         await wait_for_state(world, change, ChangeState.EXPIRED)
-        driving.cancel()
+        worker_task.cancel()
     assert world.shell.sent == []
 
 
@@ -372,7 +376,7 @@ async def test_worker_pauses_during_a_store_outage_and_then_resumes(world: Chang
     change = await world.propose_and_approve(bot)
     world.store.down = "disk full"
     async with asyncio.TaskGroup() as tasks:
-        driving = tasks.create_task(bot.apply_approved())
+        worker_task = tasks.create_task(bot.apply_approved())
         async with asyncio.timeout(60):
             while not bot.error_summary:
                 await asyncio.sleep(0.02)
@@ -380,23 +384,23 @@ async def test_worker_pauses_during_a_store_outage_and_then_resumes(world: Chang
         assert "apply" not in world.shell.sent, "no journal, no change"
         world.store.down = ""
         await wait_for_state(world, change, ChangeState.DONE)
-        driving.cancel()
+        worker_task.cancel()
 
 
 async def test_change_waits_for_its_waiting_period_and_is_stale_after_drift(world: ChangeHarness) -> None:
     world.cooldown_seconds = 20
     bot = world.bot()
     change = await world.propose_and_approve(bot)
-    held = await bot.apply_one(change)
-    assert isinstance(held, Postponed)
-    assert 18 < held.retry_after <= 20
-    assert "must stay unchanged for 20 s" in held.reason
+    postponed = await bot.apply_one(change)
+    assert isinstance(postponed, Postponed)
+    assert 18 < postponed.retry_after <= 20
+    assert "must stay unchanged for 20 s" in postponed.reason
     assert (world.shell.sent, (await world.record(change)).state) == ([], ChangeState.APPROVED)
     world.clock.ahead = 20.0
     world.host.value.write_text("by hand\n")
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert (done.state, world.host.current_value) == (ChangeState.STALE, "by hand"), (
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert (result.state, world.host.current_value) == (ChangeState.STALE, "by hand"), (
         "somebody was at work on it meanwhile"
     )
 
@@ -410,9 +414,9 @@ async def test_change_is_applied_after_its_waiting_period(world: ChangeHarness, 
         record = await bot.wait_until_settled(change)
     else:
         async with asyncio.TaskGroup() as tasks:
-            driving = tasks.create_task(bot.apply_approved())
+            worker_task = tasks.create_task(bot.apply_approved())
             record = await wait_for_state(world, change, ChangeState.DONE)
-            driving.cancel()
+            worker_task.cancel()
     claimed = next(event for event in world.store.events if event.kind == "ChangeClaimed")
     assert parse_timestamp(claimed.at) >= parse_timestamp(record.change.created) + timedelta(seconds=2)
     assert world.event_kinds().count("ChangeClaimed") == 1, "nobody tried before it was time"
@@ -424,17 +428,17 @@ async def test_rollback_has_no_waiting_period(world: ChangeHarness) -> None:
     change = await world.propose_and_approve(bot)
     world.clock.ahead = 20.0
     await bot.apply_one(change)
-    back = await bot.revert(change, ALICE)
-    assert (back.change.plan.rests, world.host.current_value) == (0, "new")
+    rollback = await bot.revert(change, ALICE)
+    assert (rollback.change.plan.rests, world.host.current_value) == (0, "new")
 
 
 async def test_change_fails_on_a_host_with_clock_skew(world: ChangeHarness) -> None:
     bot = world.bot()
     world.clock.ahead = 900.0
-    done = await bot.apply_one(await world.propose_and_approve(bot))
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.FAILED
-    assert re.search(r"the host's clock is -(900|899|89\d) s off", done.reason), done.reason
+    result = await bot.apply_one(await world.propose_and_approve(bot))
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.FAILED
+    assert re.search(r"the host's clock is -(900|899|89\d) s off", result.reason), result.reason
     assert world.host.write_count == 0
 
 
@@ -444,11 +448,11 @@ async def test_terminal_lets_a_running_bot_apply_the_change(world: ChangeHarness
     change = await world.propose_and_approve(terminal)
     await write_heartbeat(bot)
     async with asyncio.TaskGroup() as tasks:
-        waiting = tasks.create_task(terminal.wait_until_settled(change))
+        wait_task = tasks.create_task(terminal.wait_until_settled(change))
         await asyncio.sleep(0.2)
         assert world.shell.sent == [], "it leaves the work to the bot"
         await bot.apply_one(change)
-        record = await waiting
+        record = await wait_task
     assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED)
     assert world.shell.sent.count("apply") == 1
 
@@ -468,13 +472,13 @@ async def test_finish_returns_the_reason_that_a_change_is_postponed(world: Chang
     assert "bad rollout" in record.reason
 
 
-async def test_a_denied_change_is_never_carried_out(world: ChangeHarness) -> None:
+async def test_denied_change_is_never_applied(world: ChangeHarness) -> None:
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     assert isinstance(await bot.deny(change, ALICE, "not now"), Transitioned)
-    held = await bot.apply_one(change)
-    assert isinstance(held, Postponed)
-    assert held.reason == "it is denied"
+    postponed = await bot.apply_one(change)
+    assert isinstance(postponed, Postponed)
+    assert postponed.reason == "it is denied"
     assert world.shell.sent == []
 
 
@@ -483,9 +487,9 @@ async def test_failed_change_reports_the_host_error_and_the_restored_state(world
     change = await world.propose_and_approve(bot)
     os.link(world.host.value, world.host.root / "same")
     world.host.value.with_name("value.log").mkdir()
-    done = await bot.apply_one(change)
-    assert not isinstance(done, Postponed)
-    assert done.state is ChangeState.FAILED
-    assert "Is a directory" in done.reason or "Directory nonexistent" in done.reason
-    assert done.reason.endswith("the old state was restored")
+    result = await bot.apply_one(change)
+    assert not isinstance(result, Postponed)
+    assert result.state is ChangeState.FAILED
+    assert "Is a directory" in result.reason or "Directory nonexistent" in result.reason
+    assert result.reason.endswith("the old state was restored")
     assert world.host.current_value == "old"

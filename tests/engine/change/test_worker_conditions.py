@@ -17,10 +17,10 @@ from bot.engine.change import worker
 from bot.engine.change.apply import Postponed, _write_intent, store_outcome
 from bot.engine.change.effect import verify_effect
 from bot.engine.change.propose import submit_change
-from bot.engine.change.revert import explain_unsafe_undo, inverse_change, propose_revert
+from bot.engine.change.revert import explain_unsafe_rollback, inverse_change, propose_revert
 from bot.engine.change.sequence import find_first_step
 from bot.engine.ports import value_kinds
-from tests.engine.change.seeded import FIXED, HOSTS, at, make_bot, seed
+from tests.engine.change.seeded import FIXED_FIELDS, HOSTS, at, make_bot, seed
 from tests.fakes.approval import ALICE, BOB, build_change, make_plan, make_slack_account
 from tests.fakes.changes import CONNECTION_FAILURE, NODE, REQUESTER, ChangeHarness
 
@@ -29,9 +29,12 @@ DAY = 86_400
 
 def test_retries_back_off_to_a_minute_and_a_known_delay_resets_them() -> None:
     retries = worker.RetrySchedule()
-    for known, pause in [*((0, item) for item in (1, 2, 4, 8, 16, 32, 60, 60)), (300, 300), (0, 1)]:
-        retries.postpone("c1", 1000, known)
-        assert (retries.is_due("c1", 999.9 + pause), retries.is_due("c1", 1000 + pause)) == (False, True), pause
+    for known_delay, expected_delay in [*((0, item) for item in (1, 2, 4, 8, 16, 32, 60, 60)), (300, 300), (0, 1)]:
+        retries.postpone("c1", 1000, known_delay)
+        assert (retries.is_due("c1", 999.9 + expected_delay), retries.is_due("c1", 1000 + expected_delay)) == (
+            False,
+            True,
+        ), expected_delay
     retries.postpone("c2", 1000)
     retries.retain({"c2"})
     assert (retries.is_due("c1", 0), retries.is_due("c2", 0)) == (True, False)
@@ -62,7 +65,7 @@ async def test_another_workers_heartbeat_counts_for_20_seconds(own: bool, second
     await bot.store.put_value(*worker.HEARTBEAT_KEY, {"owner": bot.owner if own else "other", "at": at(seconds)})
     assert await worker.is_other_worker_alive(bot) == alive
     seed(bot, state=ChangeState.UNKNOWN)
-    assert (await bot.settle_abandoned(), bool(bot.shell.contacted)) == (None, not alive)
+    assert (await bot.try_settle_abandoned(), bool(bot.shell.contacted)) == (None, not alive)
     await worker.clear_heartbeat(bot)
     assert bot.store.memory[worker.HEARTBEAT_KEY]["at"] == ("" if own else at(seconds))
 
@@ -78,9 +81,9 @@ async def test_the_worker_expires_a_waiting_change(state: ChangeState) -> None:
 
 
 @pytest.mark.parametrize(("age", "reverts", "checked"), [(DAY - 1, None, True), (DAY, None, False), (DAY, "c1", True)])
-async def test_a_missed_verification_is_made_up_within_a_day(age: int, reverts: str | None, checked: bool) -> None:
+async def test_missed_verification_is_retried_within_a_day(age: int, reverts: str | None, checked: bool) -> None:
     bot = make_bot()
-    seed(bot, build_change(id="c1"), **FIXED)
+    seed(bot, build_change(id="c1"), **FIXED_FIELDS)
     seed(bot, build_change(reverts=reverts), state=ChangeState.DONE, settled_at=at(600))
     bot.clock.tick(600 + age)
     await worker.settle_unfinished(bot)
@@ -110,10 +113,10 @@ async def test_a_verification_is_taken_over_after_two_minutes_at_most_twice(clai
     assert record.effect is (Effect.NOT_MEASURED if checked else Effect.NOT_CHECKED)
 
 
-@pytest.mark.parametrize("fields", [FIXED, {"state": ChangeState.FAILED}])
+@pytest.mark.parametrize("fields", [FIXED_FIELDS, {"state": ChangeState.FAILED}])
 async def test_only_an_unverified_applied_rollback_marks_its_original(fields: Any) -> None:
     bot = make_bot()
-    seed(bot, build_change(id="c1"), **FIXED)
+    seed(bot, build_change(id="c1"), **FIXED_FIELDS)
     await verify_effect(bot, seed(bot, build_change(reverts="c1"), **fields))
     assert not bot.store.events
 
@@ -133,69 +136,82 @@ async def test_only_an_unverified_applied_rollback_marks_its_original(fields: An
 async def test_verification_visits_a_host_at_most_twice(
     tmp_path: Path, age: int, visits: str, effect: Effect, unused: int
 ) -> None:
-    world = ChangeHarness(tmp_path)
+    harness = ChangeHarness(tmp_path)
     bot = make_bot()
-    made = build_change(playbook="values", finding="value-wrong", fingerprint=world.finding.fingerprint)
-    seen = {"broken": world.snapshot(), "down": CONNECTION_FAILURE}
-    world.host.value.write_text("new\n")
-    queue = [seen.get(name) or world.snapshot() for name in visits.split()]
-    world.visit_result = lambda: queue.pop(0)
-    bot.observer, bot.playbooks = world, {"values": world.playbook}
+    change = build_change(playbook="values", finding="value-wrong", fingerprint=harness.finding.fingerprint)
+    visits_by_name = {"broken": harness.snapshot(), "down": CONNECTION_FAILURE}
+    harness.host.value.write_text("new\n")
+    queue = [visits_by_name.get(name) or harness.snapshot() for name in visits.split()]
+    harness.visit_result = lambda: queue.pop(0)
+    bot.observer, bot.playbooks = harness, {"values": harness.playbook}
     bot.clock.tick(age)
-    record = await verify_effect(bot, seed(bot, made, state=ChangeState.DONE))
+    record = await verify_effect(bot, seed(bot, change, state=ChangeState.DONE))
     assert (record.effect, len(queue)) == (effect, unused)
 
 
 async def test_a_worker_whose_claim_was_taken_over_changes_nothing() -> None:
     bot = make_bot()
-    late = seed(bot, state=ChangeState.CLAIMED, fence=1, lease=at(60))
+    stale_claim = seed(bot, state=ChangeState.CLAIMED, fence=1, lease=at(60))
     current = seed(bot, state=ChangeState.CLAIMED, fence=2, lease=at(60))
-    assert isinstance(await _write_intent(bot, late, NODE), Postponed)
+    assert isinstance(await _write_intent(bot, stale_claim, NODE), Postponed)
     assert bot.store.records["c0ffee01"] == current
     written: Any = await _write_intent(bot, current, NODE)
     assert (written.state, written.intent_at, written.deadline) == (ChangeState.INTENT, at(0), at(60))
     outcome = ChangeOutcome(ChangeState.FAILED, "a step failed")
-    assert (await store_outcome(bot, late, outcome)).state is not ChangeState.FAILED
+    assert (await store_outcome(bot, stale_claim, outcome)).state is not ChangeState.FAILED
 
 
 @pytest.mark.parametrize(("risk", "ttl"), [(Risk.LOW, 1800), (Risk.HIGH, 900)])
 async def test_a_proposal_gets_its_lifetime_from_the_policy(risk: Risk, ttl: int) -> None:
     bot = make_bot()
     bot.clock.tick(100)
-    held = await submit_change(bot, build_change(risk), REQUESTER, run="r7", finding=None, hold_reason="silenced")
-    assert (held.refused, held.change, held.digest, held.expires, bot.store.records) == ("silenced", "", "", None, {})
-    made = await submit_change(bot, build_change(risk), REQUESTER, run="r7", finding=None)
-    record = bot.store.records[made.change]
-    assert (record.change.created, made.expires, made.digest, made.run) == (at(100), at(100 + ttl), record.digest, "r7")
-    again = await submit_change(
+    held_proposal = await submit_change(
+        bot, build_change(risk), REQUESTER, run="r7", finding=None, hold_reason="silenced"
+    )
+    assert (
+        held_proposal.refused,
+        held_proposal.change,
+        held_proposal.digest,
+        held_proposal.expires,
+        bot.store.records,
+    ) == ("silenced", "", "", None, {})
+    proposal = await submit_change(bot, build_change(risk), REQUESTER, run="r7", finding=None)
+    record = bot.store.records[proposal.change]
+    assert (record.change.created, proposal.expires, proposal.digest, proposal.run) == (
+        at(100),
+        at(100 + ttl),
+        record.digest,
+        "r7",
+    )
+    duplicate = await submit_change(
         bot, build_change(risk, id="c2"), REQUESTER, run="r7", finding=None, hold_reason="silenced"
     )
-    assert (again.change, again.refused) == (made.change, None)
+    assert (duplicate.change, duplicate.refused) == (proposal.change, None)
 
 
 @pytest.mark.parametrize(("seconds", "within"), [(4.9, 30), (5, 40), (9.9, 40), (10, 50)])
 async def test_a_slow_login_extends_the_time_to_confirm(tmp_path: Path, seconds: float, within: int) -> None:
-    world = ChangeHarness(tmp_path)
-    visit = replace(world.snapshot(), login_seconds=seconds)
-    finding = world.finding
-    proposal = await world.bot().propose(finding, finding.offers[0], visit, NODE, REQUESTER, "r1", "revision")
-    made = (await world.record(proposal.change)).change
-    assert (made.confirm_within, made.playbook_revision, made.policy_version) == (within, "revision", "1" * 64)
+    harness = ChangeHarness(tmp_path)
+    visit = replace(harness.snapshot(), login_seconds=seconds)
+    finding = harness.finding
+    proposal = await harness.bot().propose(finding, finding.offers[0], visit, NODE, REQUESTER, "r1", "revision")
+    change = (await harness.record(proposal.change)).change
+    assert (change.confirm_within, change.playbook_revision, change.policy_version) == (within, "revision", "1" * 64)
 
 
 @pytest.mark.parametrize(
     ("cause", "logged"), [(FailureCause.HOST_KEY_CHANGED, ["HostKeyRefused"]), (FailureCause.UNREACHABLE, [])]
 )
 async def test_a_request_logs_a_refused_host_key(tmp_path: Path, cause: FailureCause, logged: list[str]) -> None:
-    world = ChangeHarness(tmp_path)
-    world.visit_result = lambda: HostFailure(cause=cause, reason="why", remedy="")
+    harness = ChangeHarness(tmp_path)
+    harness.visit_result = lambda: HostFailure(cause=cause, reason="why", remedy="")
     with pytest.raises(NotProposed):
-        await world.bot().request_change(
+        await harness.bot().request_change(
             DirectChangeRequest("node-3", "value.set", {"value": "new"}, "INC-1"), make_slack_account(ALICE), "r7"
         )
-    assert world.event_kinds() == logged
-    found = [(event.actor, event.data) for event in world.store.events if event.kind in logged]
-    assert found == [(f"slack:{ALICE}", {"run": "r7", "hosts": {"node-3": "why"}})] * len(logged)
+    assert harness.event_kinds() == logged
+    logged_events = [(event.actor, event.data) for event in harness.store.events if event.kind in logged]
+    assert logged_events == [(f"slack:{ALICE}", {"run": "r7", "hosts": {"node-3": "why"}})] * len(logged)
 
 
 async def test_a_change_for_a_removed_host_can_be_denied_but_not_approved() -> None:
@@ -223,21 +239,25 @@ async def test_another_host_of_a_rollout_is_not_a_step_of_the_canary(step: str, 
 @pytest.mark.parametrize(("risk", "expected"), [(None, Risk.MEDIUM), (Risk.HIGH, Risk.HIGH)])
 def test_a_rollback_swaps_the_plan_and_inherits_no_approval_scope(risk: Risk | None, expected: Risk) -> None:
     extra = {"lasting": (("sync",),), "undo": Undo(summary="back", impact="drops", risk=risk)}
-    ahead = make_plan(Risk.MEDIUM).model_copy(update=extra)
+    forward_plan = make_plan(Risk.MEDIUM).model_copy(update=extra)
     scope = {"follows": "c1", "step": 1, "steps": 2, "keeps": True, "reason": "INC-1", "because": "drops", "say": "do"}
     scope["others"] = (OtherHost(host="node-1", change="c3", digest="d", summary="", steps=()),)
     scope["later"] = (LaterStep(change="c2", action="sysctl.set", with_={}, plan=make_plan()),)
-    back = inverse_change(build_change(plan=ahead, **scope), "c9", "fresh", "bob", "v2")
-    assert back == build_change(
-        id="c9", nonce="fresh", requester="bob", policy_version="v2", reverts="c0ffee01", plan=back.plan
+    rollback = inverse_change(build_change(plan=forward_plan, **scope), "c9", "fresh", "bob", "v2")
+    assert rollback == build_change(
+        id="c9", nonce="fresh", requester="bob", policy_version="v2", reverts="c0ffee01", plan=rollback.plan
     )
-    assert (back.plan.steps, back.plan.inverse) == (ahead.inverse, (*ahead.steps, ("sync",)))
-    assert (back.plan.precondition, back.plan.verify, back.plan.risk) == (ahead.verify, ahead.precondition, expected)
-    assert inverse_change(back, "c10", "n", "bob", "v2").plan.risk is Risk.MEDIUM
+    assert (rollback.plan.steps, rollback.plan.inverse) == (forward_plan.inverse, (*forward_plan.steps, ("sync",)))
+    assert (rollback.plan.precondition, rollback.plan.verify, rollback.plan.risk) == (
+        forward_plan.verify,
+        forward_plan.precondition,
+        expected,
+    )
+    assert inverse_change(rollback, "c10", "n", "bob", "v2").plan.risk is Risk.MEDIUM
 
 
 async def test_rollback_needs_an_active_user_and_a_known_action() -> None:
     bot = make_bot()
     with pytest.raises(RequestError, match="deactivated"):
-        await propose_revert(bot, [seed(bot, **FIXED)], make_slack_account(BOB, ineligible_reason="deactivated"))
-    assert "sysctl.set" in explain_unsafe_undo(bot, build_change())
+        await propose_revert(bot, [seed(bot, **FIXED_FIELDS)], make_slack_account(BOB, ineligible_reason="deactivated"))
+    assert "sysctl.set" in explain_unsafe_rollback(bot, build_change())

@@ -11,6 +11,9 @@ EXPECT = {"reach": ({"from": "web", "to": "db:5432"},)}
 @pytest.mark.parametrize(("moved", "same"), [("db", False), ("web", False), ("other", True)])
 def test_host_signature_changes_with_the_address_of_its_expected_path(moved: str, same: bool) -> None:
     hosts = {name: Host(name=name, address=f"{name}.example") for name in ("web", "db", "other")}
-    newer = hosts | {moved: Host(name=moved, address="198.18.0.9")}
-    before, after = (hash_hosts([known["web"]], Inventory(hosts=known, expect=EXPECT)) for known in (hosts, newer))
+    updated_hosts = hosts | {moved: Host(name=moved, address="198.18.0.9")}
+    before, after = (
+        hash_hosts([hosts_by_name["web"]], Inventory(hosts=hosts_by_name, expect=EXPECT))
+        for hosts_by_name in (hosts, updated_hosts)
+    )
     assert (before == after) is same

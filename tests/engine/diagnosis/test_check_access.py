@@ -11,7 +11,7 @@ from bot.engine.diagnosis.check_access import OPTIONAL_TOOLS, REQUIRED_TOOLS, Ho
 from bot.engine.ports.hosts import ProgramOutput
 from tests.fakes.clock import START, FakeClock
 
-DOWN = HostFailure(cause=FailureCause.UNREACHABLE, reason="down", remedy="switch it on")
+UNREACHABLE_FAILURE = HostFailure(cause=FailureCause.UNREACHABLE, reason="down", remedy="switch it on")
 
 
 class FakeShell:
@@ -33,7 +33,7 @@ class FakeShell:
         self, host: Host, program: str, *, deadline: float, max_bytes: int, fresh: bool = False, silence: float = 0
     ) -> ProgramOutput | HostFailure:
         if host.name.startswith("dead"):
-            return DOWN
+            return UNREACHABLE_FAILURE
         if "netdiag-preflight-end" in program:
             return ProgramOutput(**{"stdout": self.preflight, "status": 0, **self.output})  # type: ignore[arg-type]
         self.at_once += 1
@@ -57,8 +57,8 @@ def host(name: str = "node", **fields: object) -> Host:
     return Host(name=name, address="192.0.2.1", **fields)  # type: ignore[arg-type]
 
 
-async def check_one_host(fleet: FakeShell, at: Host | None = None) -> HostAccess | HostFailure:
-    [(_, result)] = await check_access(fleet, [at or host()], fleet.clock)
+async def check_one_host(shell: FakeShell, target: Host | None = None) -> HostAccess | HostFailure:
+    [(_, result)] = await check_access(shell, [target or host()], shell.clock)
     return result
 
 
@@ -78,9 +78,9 @@ async def test_clock_without_fractions_gives_half_second_precision(date: str) ->
 
 
 async def test_an_old_systemd_and_a_service_without_a_reload_are_notes() -> None:
-    fleet = FakeShell(FakeClock())
-    fleet.preflight = b"systemd 219\nno-reload redis.service\nlogout escaped\nnetdiag-preflight-end\n"
-    result = await check_one_host(fleet)
+    shell = FakeShell(FakeClock())
+    shell.preflight = b"systemd 219\nno-reload redis.service\nlogout escaped\nnetdiag-preflight-end\n"
+    result = await check_one_host(shell)
     assert isinstance(result, HostAccess)
     (finding,) = check_change_support("node", result, "")
     assert finding.state == "ok"
@@ -89,9 +89,9 @@ async def test_an_old_systemd_and_a_service_without_a_reload_are_notes() -> None
 
 
 async def test_each_obstacle_to_changes_has_a_finding_of_its_own() -> None:
-    fleet = FakeShell(FakeClock())
-    fleet.preflight = b"missing 1\nlogout killed ops\nnetdiag-preflight-end\n"
-    result = await check_one_host(fleet)
+    shell = FakeShell(FakeClock())
+    shell.preflight = b"missing 1\nlogout killed ops\nnetdiag-preflight-end\n"
+    result = await check_one_host(shell)
     assert isinstance(result, HostAccess)
     tools, logind = check_change_support("node", result, "")
     assert (tools.state, tools.detail) == ("unknown", "missing: od (package coreutils)")
@@ -99,9 +99,9 @@ async def test_each_obstacle_to_changes_has_a_finding_of_its_own() -> None:
 
 
 async def test_only_missing_required_tools_are_reported() -> None:
-    fleet = FakeShell(FakeClock())
-    fleet.tools = ("awk", "ss")
-    result = await check_one_host(fleet)
+    shell = FakeShell(FakeClock())
+    shell.tools = ("awk", "ss")
+    result = await check_one_host(shell)
     assert isinstance(result, HostAccess)
     assert result.tools == ("awk", "ss")
     assert set(result.missing_tools) == set(REQUIRED_TOOLS) - {"awk", "ss"}
@@ -138,7 +138,7 @@ async def test_reason_for_missing_root_is_reported() -> None:
     assert (result.root, result.root_reason) == (False, "sudo: a password is required")
 
 
-WAYS = [
+AUTH_CASES = [
     ({"key": "/k"}, "key /k"),
     ({"key": "/k", "certificate": "/c"}, "certificate /c, key /k"),
     ({"agent": True}, "agent"),
@@ -147,7 +147,7 @@ WAYS = [
 ]
 
 
-@pytest.mark.parametrize(("fields", "auth"), WAYS)
+@pytest.mark.parametrize(("fields", "auth"), AUTH_CASES)
 async def test_authentication_method_is_reported(fields: dict[str, object], auth: str) -> None:
     result = await check_one_host(FakeShell(FakeClock()), host(**fields))
     assert isinstance(result, HostAccess)
@@ -155,15 +155,15 @@ async def test_authentication_method_is_reported(fields: dict[str, object], auth
 
 
 async def test_hosts_are_checked_with_bounded_concurrency_despite_dead_hosts() -> None:
-    fleet = FakeShell(FakeClock())
+    shell = FakeShell(FakeClock())
     hosts = [host(f"{'dead' if n % 5 == 0 else 'node'}-{n}") for n in range(40)]
     progress: list[tuple[int, int, str]] = []
     results = await check_access(
-        fleet, hosts, fleet.clock, concurrency=7, on_progress=lambda *step: progress.append(step)
+        shell, hosts, shell.clock, concurrency=7, on_progress=lambda *step: progress.append(step)
     )
-    assert [name for name, _ in results] == [each.name for each in hosts]
+    assert [name for name, _ in results] == [target.name for target in hosts]
     assert [isinstance(result, HostFailure) for _, result in results] == [n % 5 == 0 for n in range(40)]
-    assert 1 < fleet.most <= 7
+    assert 1 < shell.most <= 7
     assert [done for done, _, _ in progress] == list(range(1, 41))
     assert {total for _, total, _ in progress} == {40}
-    assert sorted(name for _, _, name in progress) == sorted(each.name for each in hosts)
+    assert sorted(name for _, _, name in progress) == sorted(target.name for target in hosts)

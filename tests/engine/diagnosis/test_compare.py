@@ -45,7 +45,7 @@ class Namespace:
 
 
 @dataclass
-class Site:
+class SimulatedHost:
     """One host, with the built-in playbooks for accept queues and SYN floods."""
 
     fleet: FakeFleet = field(init=False)
@@ -71,19 +71,24 @@ class Site:
             "sysctl_net": {"namespaces": {}},
             "listen_queues": {"listeners": []},
         }
-        for inode, space in self.namespaces.items():
-            label = space.pod or "host"
-            owner = {"id": inode, "host": inode == HOST, "pod": space.pod, "start_time": int(100 * space.started)}
+        for inode, namespace in self.namespaces.items():
+            label = namespace.pod or "host"
+            owner = {
+                "id": inode,
+                "host": inode == HOST,
+                "pod": namespace.pod,
+                "start_time": int(100 * namespace.started),
+            }
             facts["netns"]["namespaces"][inode] = {**owner, "label": label}
-            quiet = ("TCPReqQFullDrop", "SyncookiesSent", "SyncookiesRecv", "SyncookiesFailed", "PassiveOpens")
-            dropped = ("ListenOverflows", "ListenDrops")
-            delta = dict.fromkeys(quiet, 0) | dict.fromkeys(dropped, space.dropping)
-            value = delta | dict.fromkeys(dropped, space.overflows) | {"PassiveOpens": space.accepted}
-            rate = {name: grown / 3 for name, grown in delta.items()}
+            idle_counters = ("TCPReqQFullDrop", "SyncookiesSent", "SyncookiesRecv", "SyncookiesFailed", "PassiveOpens")
+            drop_counters = ("ListenOverflows", "ListenDrops")
+            delta = dict.fromkeys(idle_counters, 0) | dict.fromkeys(drop_counters, namespace.dropping)
+            value = delta | dict.fromkeys(drop_counters, namespace.overflows) | {"PassiveOpens": namespace.accepted}
+            rate = {name: increase / 3 for name, increase in delta.items()}
             facts["tcp_ext"]["namespaces"][inode] = {"value": value, "delta": delta, "rate": rate}
             facts["sysctl_net"]["namespaces"][inode] = {"net.core.somaxconn": "4096", "net.ipv4.tcp_syncookies": "1"}
             socket = {"netns": inode, "netns_label": label, "local": "0.0.0.0:80", "port": 80, "inode": 7, "wait": 0.0}
-            drops = {"drops": space.overflows, "dropped_per_second": space.dropping / 3}
+            drops = {"drops": namespace.overflows, "dropped_per_second": namespace.dropping / 3}
             facts["listen_queues"]["listeners"].append({**socket, **drops, "send_q": 128, "process": "nginx"})
         outcomes = {name: build_outcome(Path("host"), PROBES[name], value) for name, value in facts.items()}
         return Snapshot("node-1", self.fleet.clock.now(), 3.0, "key", outcomes)
@@ -104,12 +109,12 @@ class Site:
 
 
 def find_overflow(report: HostReport) -> Finding:
-    (found,) = [finding for finding in report.findings if finding.id == "accept-queue-overflow"]
-    return found
+    (overflow,) = [finding for finding in report.findings if finding.id == "accept-queue-overflow"]
+    return overflow
 
 
 async def test_an_increase_is_reported_with_its_period() -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.ask()
     site.stall()
     report = await site.ask()
@@ -124,14 +129,14 @@ async def test_an_increase_is_reported_with_its_period() -> None:
 
 
 async def test_event_and_ongoing_finding_share_a_fingerprint() -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.ask()
     site.stall()
     event = find_overflow(await site.ask())
     site.namespaces[HOST].dropping = 30
     site.stall()
-    state = find_overflow(await site.ask())
-    assert (state.period, state.fingerprint) == (None, event.fingerprint)
+    ongoing_finding = find_overflow(await site.ask())
+    assert (ongoing_finding.period, ongoing_finding.fingerprint) == (None, event.fingerprint)
 
 
 @pytest.mark.parametrize(
@@ -139,7 +144,7 @@ async def test_event_and_ongoing_finding_share_a_fingerprint() -> None:
     [(9, 0, Status.OK), (10, 0, Status.WARNING), (623, 623_001, Status.OK), (623, 623_000, Status.WARNING)],
 )
 async def test_severity_of_an_increase_is_relative_to_the_traffic(drops: int, accepted: int, status: Status) -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.ask()
     site.namespaces[HOST].accepted += accepted
     site.stall(drops)
@@ -148,7 +153,7 @@ async def test_severity_of_an_increase_is_relative_to_the_traffic(drops: int, ac
 
 @pytest.mark.parametrize(("total", "reported"), [(99, False), (100, True)])
 async def test_a_large_total_is_only_information_at_the_first_visit(total: int, reported: bool) -> None:
-    site = Site(namespaces={HOST: Namespace(overflows=total)})
+    site = SimulatedHost(namespaces={HOST: Namespace(overflows=total)})
     report = await site.ask()
     assert (report.status, report.covered_since, bool(report.findings)) == (Status.OK, None, reported)
     assert all(finding.summary.endswith("since boot (28 h ago)") for finding in report.findings)
@@ -157,7 +162,7 @@ async def test_a_large_total_is_only_information_at_the_first_visit(total: int, 
 
 
 async def test_counters_are_not_compared_across_a_reboot() -> None:
-    site = Site(uptime=100.0)
+    site = SimulatedHost(uptime=100.0)
     await site.ask()
     site.boot = "second"
     site.stall()
@@ -167,7 +172,7 @@ async def test_counters_are_not_compared_across_a_reboot() -> None:
 
 @pytest.mark.parametrize("jump", [-86_400, -300, 86_400 * 3])
 async def test_the_period_comes_from_the_uptime_if_the_clock_jumps(jump: int) -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.ask()
     site.fleet.clock.tick(jump)
     site.stall()
@@ -177,7 +182,7 @@ async def test_the_period_comes_from_the_uptime_if_the_clock_jumps(jump: int) ->
 
 
 async def test_an_increase_over_days_is_only_information_in_a_diagnosis() -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.sweep()
     site.wait(3 * 86_400)
     site.stall()
@@ -185,22 +190,22 @@ async def test_an_increase_over_days_is_only_information_in_a_diagnosis() -> Non
     assert await site.sweep() is Status.WARNING
 
 
-NEW = 100_001.0
+UPTIME_AFTER_FIRST_VISIT = 100_001.0
 """An uptime just after the first visit."""
 
 
 @pytest.mark.parametrize(
     ("after", "count"),
     [
-        (Namespace("shop/b", NEW, overflows=520, accepted=2_000), 520),
-        (Namespace("shop/a", NEW, overflows=520, accepted=5), 520),
-        (Namespace("shop/a", NEW, overflows=520, accepted=2_000), 20),
+        (Namespace("shop/b", UPTIME_AFTER_FIRST_VISIT, overflows=520, accepted=2_000), 520),
+        (Namespace("shop/a", UPTIME_AFTER_FIRST_VISIT, overflows=520, accepted=5), 520),
+        (Namespace("shop/a", UPTIME_AFTER_FIRST_VISIT, overflows=520, accepted=2_000), 20),
         (Namespace("shop/a", 50.0, overflows=520, accepted=2_000), 20),
     ],
     ids=["another pod", "the pod's sandbox was replaced", "its process restarted", "the same"],
 )
 async def test_a_reused_namespace_inode_starts_from_zero(after: Namespace, count: int) -> None:
-    site = Site()
+    site = SimulatedHost()
     site.namespaces[POD] = Namespace("shop/a", 50.0, overflows=500)
     await site.ask()
     site.namespaces[POD] = after
@@ -208,9 +213,9 @@ async def test_a_reused_namespace_inode_starts_from_zero(after: Namespace, count
     assert find_overflow(await site.ask()).evidence["count"] == count
 
 
-@pytest.mark.parametrize(("started", "status"), [(NEW, Status.WARNING), (50.0, Status.OK)])
+@pytest.mark.parametrize(("started", "status"), [(UPTIME_AFTER_FIRST_VISIT, Status.WARNING), (50.0, Status.OK)])
 async def test_a_namespace_that_was_not_read_before_counts_only_if_it_is_new(started: float, status: Status) -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.ask()
     site.namespaces[POD] = Namespace("shop/a", started, overflows=500)
     site.wait(MINUTES)
@@ -218,21 +223,21 @@ async def test_a_namespace_that_was_not_read_before_counts_only_if_it_is_new(sta
 
 
 async def test_totals_of_a_removed_namespace_are_deleted() -> None:
-    site = Site()
+    site = SimulatedHost()
     site.namespaces[POD] = Namespace("shop/a", 50.0, overflows=500)
     await site.sweep()
     del site.namespaces[POD]
     site.wait(MINUTES)
     await site.sweep()
-    (kept,) = await site.fleet.history.totals("node-1")
-    assert POD not in kept.unpack().model_dump_json()
+    (totals,) = await site.fleet.history.totals("node-1")
+    assert POD not in totals.unpack().model_dump_json()
 
 
 @pytest.mark.parametrize(
     ("before", "after", "count"), [(5_000, 40, 40), (5_000, 4_990, None), (2**32 - 10, 30, 40)], ids=str
 )
 async def test_a_counter_may_be_reset_or_wrap_around(before: int, after: int, count: int | None) -> None:
-    site = Site(namespaces={HOST: Namespace(overflows=before)})
+    site = SimulatedHost(namespaces={HOST: Namespace(overflows=before)})
     await site.ask()
     site.stall(after - before)
     assert {finding.evidence["count"] for finding in (await site.ask()).findings} == ({count} if count else set())
@@ -244,7 +249,7 @@ async def test_a_counter_may_be_reset_or_wrap_around(before: int, after: int, co
 async def test_increase_seen_by_a_diagnosis_is_still_reported_by_the_sweep(
     playbooks: tuple[str, ...], params: dict[str, str]
 ) -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.sweep()
     site.stall()
     await site.ask(*playbooks, **params)
@@ -258,7 +263,7 @@ async def test_increase_seen_by_a_diagnosis_is_still_reported_by_the_sweep(
 async def test_increase_outside_a_partial_run_is_reported_by_the_next_full_run(
     playbooks: tuple[str, ...], params: dict[str, str]
 ) -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.ask()
     site.stall()
     assert (await site.ask(*playbooks, **params)).status is Status.OK
@@ -267,7 +272,7 @@ async def test_increase_outside_a_partial_run_is_reported_by_the_next_full_run(
 
 
 async def test_an_event_that_a_sweep_found_is_shown_beside_the_verdict_for_some_hours() -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.sweep()
     site.stall()
     await site.sweep()
@@ -281,13 +286,13 @@ async def test_an_event_that_a_sweep_found_is_shown_beside_the_verdict_for_some_
 
 
 async def test_a_first_visit_claims_only_its_sample() -> None:
-    report = await Site().fleet.diagnose()
+    report = await SimulatedHost().fleet.diagnose()
     assert report.summary is not None
     assert report.summary.covered == "in a 3 s sample; there is no earlier check"
 
 
 async def test_trailing_drops_of_a_diagnosed_problem_are_not_a_new_problem() -> None:
-    site = Site(namespaces={HOST: Namespace(overflows=30, dropping=30)})
+    site = SimulatedHost(namespaces={HOST: Namespace(overflows=30, dropping=30)})
     assert (await site.ask()).status is Status.CRITICAL
     site.namespaces[HOST].dropping = 0
     site.stall()
@@ -296,14 +301,14 @@ async def test_trailing_drops_of_a_diagnosed_problem_are_not_a_new_problem() -> 
 
 
 async def test_the_history_has_the_drops_between_visits() -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.sweep()
     site.stall(600)
     await site.sweep()
     points = await site.fleet.history.series("node-1", 'listen-overflows {"namespace":"host"}', since=START)
     assert [point.mean for point in points] == [0, 1]
-    past = await load_host_history(site.fleet.history, "node-1", START, site.fleet.clock.now(), {})
-    (event,) = host_document(past, ())["events"]
+    host_history = await load_host_history(site.fleet.history, "node-1", START, site.fleet.clock.now(), {})
+    (event,) = host_document(host_history, ())["events"]
     assert event["period"] == {"start": "2030-05-13T09:00:00Z", "end": "2030-05-13T09:10:00Z"}
 
 
@@ -314,7 +319,7 @@ def test_a_small_drop_rate_is_not_drawn_as_zero() -> None:
 
 
 async def test_the_timeline_has_each_event_once_with_its_most_exact_period() -> None:
-    site = Site()
+    site = SimulatedHost()
     fleet = site.fleet
     await site.sweep()
     site.wait(5 * MINUTES)
@@ -330,7 +335,7 @@ async def test_the_timeline_has_each_event_once_with_its_most_exact_period() -> 
 
 
 async def test_a_diagnosis_covers_only_its_sample_while_the_store_is_down() -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.ask()
     site.stall()
     site.fleet.history.down = "disk full"
@@ -340,29 +345,29 @@ async def test_a_diagnosis_covers_only_its_sample_while_the_store_is_down() -> N
 
 
 async def test_a_worker_compares_with_the_previous_visit_of_the_sweep() -> None:
-    site = Site()
+    site = SimulatedHost()
     fleet = site.fleet
-    answers = list[bytes]()
+    encoded_results = list[bytes]()
     await site.sweep()
     site.stall()
     await site.ask()
     site.wait(MINUTES)
 
-    async def answer(_host: str, found: tuple[Snapshot, HostReport] | None) -> None:
-        assert found is not None
-        answers.append(encode_result(*found))
+    async def on_result(_host: str, result: tuple[Snapshot, HostReport] | None) -> None:
+        assert result is not None
+        encoded_results.append(encode_result(*result))
 
     reader = BatchReader(fleet.inventory, fleet.playbooks, fleet.sweeper.observer, fleet.store, fleet.history)
     hosts = hash_hosts(fleet.inventory.hosts.values(), fleet.inventory)
     async with asyncio.TaskGroup() as tasks:
-        await reader.start(Batch("r1", hosts, reader.hash_playbooks(), {}, SWEEP.name), tasks, answer)
-    _, report = decode_result(answers[0], fleet.inventory.hosts["node-1"], fleet.inventory, PROBES)
+        await reader.start(Batch("r1", hosts, reader.hash_playbooks(), {}, SWEEP.name), tasks, on_result)
+    _, report = decode_result(encoded_results[0], fleet.inventory.hosts["node-1"], fleet.inventory, PROBES)
     assert report.totals is not None
     assert (report.status, report.covered_since, report.totals.key) == (Status.WARNING, START, "sweep fleet")
 
 
 async def test_watch_separates_its_findings_from_earlier_events() -> None:
-    site = Site()
+    site = SimulatedHost()
     site.namespaces[POD] = Namespace("shop/a", 50.0)
     await site.sweep()
     site.stall(77, POD)
@@ -378,27 +383,29 @@ async def test_watch_separates_its_findings_from_earlier_events() -> None:
     assert (len(verdict.causes), ["77" in event.said for event in verdict.earlier]) == (1, [True])
 
 
-async def verify_fix(site: Site, directory: Path) -> None:
+async def verify_fix(site: SimulatedHost, directory: Path) -> None:
     """Apply a real change, and keep the totals of its verification as those of a fix of the host's accept queue."""
-    world = ChangeHarness(directory)
+    harness = ChangeHarness(directory)
     history = MemoryHistory()
 
     def read_both() -> Snapshot:
         visit = site.read()
-        return replace(world.snapshot(), taken=visit.taken, outcomes={**world.snapshot().outcomes, **visit.outcomes})
+        return replace(
+            harness.snapshot(), taken=visit.taken, outcomes={**harness.snapshot().outcomes, **visit.outcomes}
+        )
 
-    world.visit_result = read_both
-    bot = world.bot(history=history)
-    await bot.apply_one(await world.propose_and_approve(bot))
+    harness.visit_result = read_both
+    bot = harness.bot(history=history)
+    await bot.apply_one(await harness.propose_and_approve(bot))
     (totals,) = [packed.unpack() for packed in await history.totals("node-3")]
     assert totals.fixed is not None
-    assert (totals.fixed.id, totals.fixed.scope) == (world.playbook.checks[0].id, {"name": "it"})
+    assert (totals.fixed.id, totals.fixed.scope) == (harness.playbook.checks[0].id, {"name": "it"})
     fixed = totals.fixed.model_copy(update={"id": "accept-queue-overflow", "scope": {"netns": HOST}})
     await site.fleet.history.put_totals("node-1", totals.model_copy(update={"fixed": fixed}).pack(), totals.taken)
 
 
 async def test_drops_from_before_a_fix_are_not_reported_again(tmp_path: Path) -> None:
-    site = Site()
+    site = SimulatedHost()
     await site.sweep()
     site.stall()
     await verify_fix(site, tmp_path)
@@ -408,12 +415,12 @@ async def test_drops_from_before_a_fix_are_not_reported_again(tmp_path: Path) ->
 
 
 async def test_a_fix_hides_neither_later_drops_nor_those_elsewhere(tmp_path: Path) -> None:
-    site = Site()
+    site = SimulatedHost()
     site.namespaces[POD] = Namespace("shop/a", 50.0)
     await site.ask()
     site.stall(623)
     site.stall(77, POD)
     await verify_fix(site, tmp_path)
     site.stall(40)
-    found = [finding for finding in (await site.ask()).findings if not finding.explained_by]
-    assert {finding.scope["netns"]: finding.evidence["count"] for finding in found} == {HOST: 40, POD: 77}
+    root_findings = [finding for finding in (await site.ask()).findings if not finding.explained_by]
+    assert {finding.scope["netns"]: finding.evidence["count"] for finding in root_findings} == {HOST: 40, POD: 77}

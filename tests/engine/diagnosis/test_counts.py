@@ -27,18 +27,18 @@ from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts
 from bot.probes.sockstat import Sockstat, SockstatFacts
 from bot.probes.sysctl_net import SysctlFacts, widen_probe
 from bot.probes.units import UnitsFacts
-from tests.actions.test_actions import SPACES, make_blank_facts
+from tests.actions.test_actions import NETNS_FACTS, make_blank_facts
 
 HOST = Host(name="node-3", address="192.0.2.13")
 
 
-def answer(thing: CountedThing, match: str = "", **outcomes: Any) -> CountsReport:
-    output = {name: unknown if isinstance(unknown, Unknown) else (unknown,) for name, unknown in outcomes.items()}
+def count_from_facts(thing: CountedThing, match: str = "", **outcomes: Any) -> CountsReport:
+    output = {name: outcome if isinstance(outcome, Unknown) else (outcome,) for name, outcome in outcomes.items()}
     visit = Snapshot("node-3", datetime(2030, 1, 1, tzinfo=UTC), 1.0, "", output)
-    return report(thing, count_host(thing, HOST, visit, match))
+    return make_report(thing, count_host(thing, HOST, visit, match))
 
 
-def report(thing: CountedThing, *hosts: Any) -> CountsReport:
+def make_report(thing: CountedThing, *hosts: Any) -> CountsReport:
     return CountsReport(schema=f"netdiag.{thing}/1", run="r1", started="", seconds=1, thing=thing, hosts=hosts)
 
 
@@ -48,54 +48,64 @@ def test_sockets_are_counted_by_process_with_a_coverage_percentage() -> None:
     )
     small = [make_blank_facts(ProcessSockets, pid=pid, process="sh", sockets=1) for pid in range(40)]
     facts = SocketFdsFacts(processes=[shop, *small], total=940, unwalked=7, listeners={})
-    counted = make_blank_facts(SockstatFacts, namespaces={"1": make_blank_facts(Sockstat, used=1000)})
-    found = answer(CountedThing.SOCKETS, socket_fds=facts, sockstat=counted)
-    headings, rows = tabulate_counts(found, 5)
+    sockstat = make_blank_facts(SockstatFacts, namespaces={"1": make_blank_facts(Sockstat, used=1000)})
+    counts = count_from_facts(CountedThing.SOCKETS, socket_fds=facts, sockstat=sockstat)
+    headings, rows = tabulate_counts(counts, 5)
     assert dict(zip(headings, rows[0], strict=True)) == {
         "sockets": "900", "process": "shop[812]", "of fd limit": "95 %", "CLOSE_WAIT": "0", "fd limit": "1,000",
         "where": "web/shop",
     }  # fmt: skip
-    gaps = " ".join(list_gaps(found, len(rows)))
+    gaps = " ".join(list_gaps(counts, len(rows)))
     assert "36 more rows" in gaps
     assert "94 % of its sockets were traced to a process; 7 processes" in gaps
-    assert len(found.hosts[0].rows) == MAX_ROWS
-    assert summarize_counts(found) == "node-3: shop[812] has the most sockets, 900"
+    assert len(counts.hosts[0].rows) == MAX_ROWS
+    assert summarize_counts(counts) == "node-3: shop[812] has the most sockets, 900"
 
 
 def test_queues_are_sorted_fullest_first_with_namespace_coverage() -> None:
-    full, calm = ({"local": f"0.0.0.0:{port}", "recv_q": n, "send_q": 128} for port, n in ((80, 129), (443, 0)))
+    full, idle = ({"local": f"0.0.0.0:{port}", "recv_q": n, "send_q": 128} for port, n in ((80, 129), (443, 0)))
     facts = ListenFacts(
-        listeners=[make_blank_facts(Listener, **calm), make_blank_facts(Listener, **full)], unseen=["shop: denied"]
+        listeners=[make_blank_facts(Listener, **idle), make_blank_facts(Listener, **full)], unseen=["shop: denied"]
     )
-    spaces = NetnsFacts(namespaces=SPACES.namespaces, pinned=[], nameless=["4026532414"])
-    found = answer(CountedThing.QUEUES, listen_queues=facts, netns=spaces)
-    assert [row[:2] for row in tabulate_counts(found, 9)[1]] == [("101 %", "0.0.0.0:80"), ("0 %", "0.0.0.0:443")]
-    assert list(list_gaps(found, 2)) == ["50 % of its network namespaces were read", "shop: denied"]
-    assert (summarize_counts(found), found.known) == ("node-3: the fullest accept queue is 0.0.0.0:80 (129/128)", False)
+    namespaces = NetnsFacts(namespaces=NETNS_FACTS.namespaces, pinned=[], nameless=["4026532414"])
+    counts = count_from_facts(CountedThing.QUEUES, listen_queues=facts, netns=namespaces)
+    assert [row[:2] for row in tabulate_counts(counts, 9)[1]] == [("101 %", "0.0.0.0:80"), ("0 %", "0.0.0.0:443")]
+    assert list(list_gaps(counts, 2)) == ["50 % of its network namespaces were read", "shop: denied"]
+    assert (summarize_counts(counts), counts.known) == (
+        "node-3: the fullest accept queue is 0.0.0.0:80 (129/128)",
+        False,
+    )
 
 
 def test_the_session_of_netdiag_is_left_out_but_not_the_ssh_server() -> None:
     names = {1: "init", 20: "sshd", 30: "sshd", 31: "sudo", 40: "nginx"}
     processes = [make_blank_facts(ProcessSockets, pid=pid, process=name, sockets=2) for pid, name in names.items()]
-    way_in = make_blank_facts(
+    ssh_connection = make_blank_facts(
         SshConnection, processes=[make_blank_facts(SshProcess, pid=pid) for pid in (31, 30, 20, 1)]
     )
     facts = SocketFdsFacts(processes=processes, total=10, unwalked=0, listeners={"7": 20})
-    found = answer(CountedThing.SOCKETS, socket_fds=facts, units=make_blank_facts(UnitsFacts, way_in=way_in))
-    assert [row["process"] for row in found.hosts[0].rows] == ["init[1]", "sshd[20]", "nginx[40]"]
+    counts = count_from_facts(
+        CountedThing.SOCKETS, socket_fds=facts, units=make_blank_facts(UnitsFacts, way_in=ssh_connection)
+    )
+    assert [row["process"] for row in counts.hosts[0].rows] == ["init[1]", "sshd[20]", "nginx[40]"]
 
 
 def test_a_sysctl_has_one_row_for_each_value_and_a_full_key_selects_no_other() -> None:
-    own, pod = (space.id for space in sorted(SPACES.namespaces.values(), key=lambda space: not space.host)[:2])
+    host_netns, pod = (
+        namespace.id
+        for namespace in sorted(NETNS_FACTS.namespaces.values(), key=lambda namespace: not namespace.host)[:2]
+    )
     common = {"net.core.netdev_budget": "300", "net.core.netdev_budget_usecs": "2000"}
-    values = {pod: common | {"net.core.somaxconn": "128"}, own: common | {"net.core.somaxconn": "4096"}}
+    values = {pod: common | {"net.core.somaxconn": "128"}, host_netns: common | {"net.core.somaxconn": "4096"}}
 
-    def show(match: str) -> list[Any]:
-        found = answer(CountedThing.SYSCTL, match, netns=SPACES, sysctl_net=SysctlFacts(namespaces=values))
-        return [row["value"] for row in found.hosts[0].rows]
+    def list_values(match: str) -> list[Any]:
+        counts = count_from_facts(
+            CountedThing.SYSCTL, match, netns=NETNS_FACTS, sysctl_net=SysctlFacts(namespaces=values)
+        )
+        return [row["value"] for row in counts.hosts[0].rows]
 
-    assert (show("somaxconn"), show("budget")) == (["4096", "128"], ["300", "2000"])
-    assert (show("net.core.netdev_budget"), show("net.nothing")) == (["300"], [])
+    assert (list_values("somaxconn"), list_values("budget")) == (["4096", "128"], ["300", "2000"])
+    assert (list_values("net.core.netdev_budget"), list_values("net.nothing")) == (["300"], [])
 
 
 def test_only_a_well_formed_key_without_a_secret_reaches_the_host() -> None:
@@ -115,19 +125,21 @@ def test_the_ipvs_table_has_its_timeouts_and_services_without_a_real_server() ->
     table = make_blank_facts(Table, netns_label="host", tcp=900, tcpfin=120, udp=300)
     empty = make_blank_facts(Service, service="10.0.0.2:53/udp", real_servers=0)
     facts = make_blank_facts(IpvsFacts, real_servers=servers, services=[empty], tables={"1": table})
-    found = answer(CountedThing.IPVS_TABLE, ipvs=facts)
-    first_column = [row[0] for row in tabulate_counts(found, 9)[1]]
+    counts = count_from_facts(CountedThing.IPVS_TABLE, ipvs=facts)
+    first_column = [row[0] for row in tabulate_counts(counts, 9)[1]]
     assert first_column == ["10.0.0.1:80/tcp", "→ 10.1.0.1:80", "→ 10.1.0.10:80", "10.0.0.2:53/udp", "→ none"]
-    assert list(list_timeouts(found)) == ["Timeouts: tcp 900 s, tcpfin 120 s, udp 300 s"]
-    assert len(answer(CountedThing.IPVS_TABLE, "10.1.0.1", ipvs=facts).hosts[0].rows) == 1
+    assert list(list_timeouts(counts)) == ["Timeouts: tcp 900 s, tcpfin 120 s, udp 300 s"]
+    assert len(count_from_facts(CountedThing.IPVS_TABLE, "10.1.0.1", ipvs=facts).hosts[0].rows) == 1
 
 
 @pytest.mark.parametrize("thing", CountedThing)
 def test_missing_evidence_is_reported_as_unknown_rather_than_zero(thing: CountedThing) -> None:
-    found = answer(thing, **dict.fromkeys(("socket_fds", "listen_queues", "sysctl_net", "ipvs"), Unknown("timed out")))
-    assert (found.known, summarize_counts(found)) == (False, "node-3: unknown")
-    assert "timed out" in next(iter(list_gaps(found, 0)))
-    dead = HostFailure(cause=FailureCause.UNREACHABLE, reason="no answer", remedy="see whether it is up")
-    both = report(thing, count_host(thing, HOST, dead), found.hosts[0])
-    assert "no answer" in " ".join(list_gaps(both, 0))
-    assert "host" in tabulate_counts(both, 9)[0]
+    counts = count_from_facts(
+        thing, **dict.fromkeys(("socket_fds", "listen_queues", "sysctl_net", "ipvs"), Unknown("timed out"))
+    )
+    assert (counts.known, summarize_counts(counts)) == (False, "node-3: unknown")
+    assert "timed out" in next(iter(list_gaps(counts, 0)))
+    failure = HostFailure(cause=FailureCause.UNREACHABLE, reason="no answer", remedy="see whether it is up")
+    combined_report = make_report(thing, count_host(thing, HOST, failure), counts.hosts[0])
+    assert "no answer" in " ".join(list_gaps(combined_report, 0))
+    assert "host" in tabulate_counts(combined_report, 9)[0]

@@ -17,8 +17,8 @@ pytestmark = [
 
 
 async def run_checks(site: WebSite, host: str, **checks: dict) -> HttpFacts:
-    patient = {name: {"timeout": "10s", **check} for name, check in checks.items()}
-    observer = replace(site.net.service().observer, expect={"http": patient})
+    checks_with_timeout = {name: {"timeout": "10s", **check} for name, check in checks.items()}
+    observer = replace(site.net.service().observer, expect={"http": checks_with_timeout})
     facts = (await observer.quick_visit(HOSTS[host], ["http"])).facts("http")
     assert isinstance(facts, HttpFacts), facts
     return facts

@@ -25,8 +25,8 @@ class HungShell(ReplayShell):
         self.playing = states()["healthy"]
         self.last = last
 
-    async def run(self, host: Host, program: str, **how: Any) -> ProgramOutput:
-        assert 20 < how["silence"] < how["deadline"]
+    async def run(self, host: Host, program: str, **options: Any) -> ProgramOutput:
+        assert 20 < options["silence"] < options["deadline"]
         output = await super().run(host, program)
         stdout = output.stdout[: output.stdout.index(f"+ {self.last} ".encode())]
         return replace(output, stdout=stdout, status=None, timed_out=True, hung=True)
@@ -62,7 +62,7 @@ class DeadConnection(ReplayShell):
         self.playing = states()["healthy"]
         self.programs = 0
 
-    async def run(self, host: Host, program: str, **how: Any) -> ProgramOutput:
+    async def run(self, host: Host, program: str, **options: Any) -> ProgramOutput:
         self.programs += 1
         output = await super().run(host, program)
         return output if self.programs > 1 else replace(output, stdout=b"", status=None)

@@ -38,10 +38,10 @@ NONCE = "0123456789abcdefghij"
 
 
 def load_recorded_table(name: str) -> HostPods:
-    kept = recordings.load_recording((ROOT / "netdiag_demo/fleet/recordings" / f"{name}.yaml").read_text(), name)
+    recording = recordings.load_recording((ROOT / "netdiag_demo/fleet/recordings" / f"{name}.yaml").read_text(), name)
     probes = with_dependencies(PODS_PROBES, CATALOG)
-    printed = recordings.replay_recording(kept, compose_program(probes, nonce=NONCE))
-    outcomes = parse_output(printed, probes, nonce=NONCE, root=True)
+    stdout = recordings.replay_recording(recording, compose_program(probes, nonce=NONCE))
+    outcomes = parse_output(stdout, probes, nonce=NONCE, root=True)
     return build_pods_table(HOST, Snapshot("node-3", START, 3.0, "replay", outcomes))
 
 
@@ -58,7 +58,7 @@ QUEUE = {"netns": "2", "local": "0.0.0.0:80", "inode": 7, "send_q": 128, "proces
 
 
 def make_table(*, not_root: str = "", **facts: Any) -> HostPods:
-    given: dict[str, Any] = {
+    all_facts: dict[str, Any] = {
         "netns": NETNS,
         "sockstat": {"namespaces": {"1": COUNTS, "2": COUNTS}},
         "tcp_ext": {"seconds": 3.0, "namespaces": {"1": RATES, "2": RATES}},
@@ -66,20 +66,20 @@ def make_table(*, not_root: str = "", **facts: Any) -> HostPods:
         "listen_queues": {"listeners": [QUEUE]},
     } | facts
     outcomes: dict[str, ProbeOutcome] = {
-        name: build_outcome(ROOT / "case.yaml", CATALOG[name], value) for name, value in given.items()
+        name: build_outcome(ROOT / "case.yaml", CATALOG[name], value) for name, value in all_facts.items()
     }
     return build_pods_table(HOST, Snapshot("node-3", START, 3.0, "replay", outcomes, not_root_reason=not_root))
 
 
 def row(host: HostPods, label: str) -> PodsRow:
-    [found] = [row for row in host.rows if row.label == label]
-    return found
+    [match] = [row for row in host.rows if row.label == label]
+    return match
 
 
 def test_unhealthy_pod_is_listed_before_the_host() -> None:
-    found = load_recorded_table("node-3")
-    assert [line.label for line in found.rows][1:] == ["host"]
-    shop = found.rows[0]
+    table = load_recorded_table("node-3")
+    assert [line.label for line in table.rows][1:] == ["host"]
+    shop = table.rows[0]
     assert shop.pod.endswith("/" + shop.pod.split("/")[1])
     assert shop.values["queue"] == 129
     assert shop.values["queue_limit"] == 128
@@ -87,22 +87,22 @@ def test_unhealthy_pod_is_listed_before_the_host() -> None:
     assert (shop.values["overflows"] or 0) > 0
     assert shop.hurts[0].severity == "critical"
     assert shop.fullest == "nginx on 0.0.0.0:80"
-    assert found.known
-    assert not found.rows[1].hurts
+    assert table.known
+    assert not table.rows[1].hurts
 
 
 def test_leak_is_shown_with_its_process() -> None:
-    found = load_recorded_table("node-4")
-    [host] = found.rows
+    table = load_recorded_table("node-4")
+    [host] = table.rows
     assert (host.values["close_wait"] or 0) > 100
     assert (host.values["detached"] or 0) > 100
     assert host.holders[0].process == "legacy-api"
-    assert {hurt.say.split()[-1] for hurt in host.hurts} >= {"CLOSE_WAIT", "held"}
+    assert {problem.say.split()[-1] for problem in host.hurts} >= {"CLOSE_WAIT", "held"}
 
 
 def test_values_are_attributed_to_their_own_namespace() -> None:
-    found = row(make_table(), "web/shop")
-    assert found.values == {
+    pod_row = row(make_table(), "web/shop")
+    assert pod_row.values == {
         "sockets": 9,
         "tcp": 4,
         "time_wait": 2,
@@ -122,61 +122,63 @@ def test_values_are_attributed_to_their_own_namespace() -> None:
         "queue_limit": 128,
         "full_queues": 0,
     }
-    assert set(found.values) == {column.name for column in COLUMNS}
+    assert set(pod_row.values) == {column.name for column in COLUMNS}
     host = row(make_table(), "host")
     assert (host.values["descriptors"], host.values["listeners"], host.values["tcp"]) == (0, 0, 4)
 
 
 def test_failed_probe_makes_only_its_columns_unknown() -> None:
-    found = make_table(sockstat={"unknown": "timed out after 5 s"})
-    assert not found.known
-    for line in found.rows:
+    table = make_table(sockstat={"unknown": "timed out after 5 s"})
+    assert not table.known
+    for line in table.rows:
         assert line.values["sockets"] is None
         assert line.unknown["sockets"] == "sockstat: timed out after 5 s"
         assert line.values["accepted"] == 2.0
-    [doubt] = [doubt for doubt in group_unknown_cells(found) if "timed out" in doubt.reason]
-    assert doubt.everywhere
-    assert format_cells(found.rows[0])[HEADINGS.index("sockets") :][:3] == ("?", "?", "?")
-    assert "not everything was read" in summarize_pods(found)
+    [unknown_group] = [
+        unknown_group for unknown_group in group_unknown_cells(table) if "timed out" in unknown_group.reason
+    ]
+    assert unknown_group.everywhere
+    assert format_cells(table.rows[0])[HEADINGS.index("sockets") :][:3] == ("?", "?", "?")
+    assert "not everything was read" in summarize_pods(table)
 
 
 @pytest.mark.parametrize("probe", ["sockstat", "tcp_ext", "socket_fds", "listen_queues"])
 def test_missing_probe_is_never_shown_as_zero(probe: str) -> None:
-    whole = make_table()
-    found = make_table(**{probe: {"unknown": "ss: not found"}})
-    for before, after in zip(sort_rows(whole.rows), sorted(found.rows, key=lambda r: r.netns), strict=False):
+    complete_table = make_table()
+    table = make_table(**{probe: {"unknown": "ss: not found"}})
+    for before, after in zip(sort_rows(complete_table.rows), sorted(table.rows, key=lambda r: r.netns), strict=False):
         assert set(after.unknown) == {name for name, value in after.values.items() if value is None}
         assert set(before.values) == set(after.values)
-    lost = {name for line in found.rows for name in line.unknown}
-    assert lost
-    assert all(found.rows[0].values[name] is None for name in lost)
+    unknown_columns = {name for line in table.rows for name in line.unknown}
+    assert unknown_columns
+    assert all(table.rows[0].values[name] is None for name in unknown_columns)
 
 
 def test_a_namespace_that_came_or_went_is_unknown() -> None:
-    found = row(make_table(sockstat={"namespaces": {"1": COUNTS}}, tcp_ext={"namespaces": {"1": RATES}}), "web/shop")
-    assert found.unknown["sockets"] == NAMESPACE_CHANGED
-    assert found.unknown["drops"] == NAMESPACE_CHANGED
+    pod_row = row(make_table(sockstat={"namespaces": {"1": COUNTS}}, tcp_ext={"namespaces": {"1": RATES}}), "web/shop")
+    assert pod_row.unknown["sockets"] == NAMESPACE_CHANGED
+    assert pod_row.unknown["drops"] == NAMESPACE_CHANGED
 
 
 def test_an_underflown_count_and_a_reset_counter_are_unknown() -> None:
     rates = RATES | {"rate": {"ListenDrops": 0.0}, "delta": {}}
-    found = row(
+    pod_row = row(
         make_table(
             sockstat={"namespaces": {"2": COUNTS | {"used": None}}},
             tcp_ext={"namespaces": {"2": rates}},
         ),
         "web/shop",
     )
-    assert "underflowed" in found.unknown["sockets"]
-    assert "reset" in found.unknown["overflows"]
-    assert found.unknown["opened"] == "no counter ActiveOpens"
-    assert found.values["retransmit_share"] is None
+    assert "underflowed" in pod_row.unknown["sockets"]
+    assert "reset" in pod_row.unknown["overflows"]
+    assert pod_row.unknown["opened"] == "no counter ActiveOpens"
+    assert pod_row.values["retransmit_share"] is None
 
 
 def test_partial_descriptor_scan_gives_a_lower_bound_or_unknown() -> None:
-    found = make_table(socket_fds={"processes": [SHOP], "total": 40, "unwalked": 12})
-    shop = row(found, "web/shop")
-    host = row(found, "host")
+    table = make_table(socket_fds={"processes": [SHOP], "total": 40, "unwalked": 12})
+    shop = row(table, "web/shop")
+    host = row(table, "host")
     assert set(shop.at_least) == {"descriptors", "close_wait", "detached"}
     assert format_cells(shop)[HEADINGS.index("fds")] == "≥7"
     assert host.values["descriptors"] is None
@@ -184,12 +186,12 @@ def test_partial_descriptor_scan_gives_a_lower_bound_or_unknown() -> None:
 
 
 def test_queue_full_in_only_one_sample_is_not_counted_as_full() -> None:
-    samples = [{"listeners": [QUEUE | {"recv_q": full}]} for full in (0, 129, 3)]
-    found = row(make_table(listen_queues=samples), "web/shop")
-    assert (found.values["queue"], found.values["full_queues"]) == (3, 0)
-    samples = [{"listeners": [QUEUE | {"recv_q": full}]} for full in (129, 129, 0)]
-    found = row(make_table(listen_queues=samples), "web/shop")
-    assert (found.values["queue"], found.values["full_queues"], found.fullest) == (129, 1, "shop on 0.0.0.0:80")
+    samples = [{"listeners": [QUEUE | {"recv_q": depth}]} for depth in (0, 129, 3)]
+    pod_row = row(make_table(listen_queues=samples), "web/shop")
+    assert (pod_row.values["queue"], pod_row.values["full_queues"]) == (3, 0)
+    samples = [{"listeners": [QUEUE | {"recv_q": depth}]} for depth in (129, 129, 0)]
+    pod_row = row(make_table(listen_queues=samples), "web/shop")
+    assert (pod_row.values["queue"], pod_row.values["full_queues"], pod_row.fullest) == (129, 1, "shop on 0.0.0.0:80")
     samples = [{"listeners": [QUEUE | {"recv_q": 129}]}, {"listeners": []}, {"listeners": []}]
     assert row(make_table(listen_queues=samples), "web/shop").values["listeners"] == 0
 
@@ -198,65 +200,65 @@ def test_a_pod_on_the_hosts_network_has_its_own_descriptors_and_not_the_hosts_co
     agent = {"pid": 70, "process": "agent", "netns": "1", "pod": "kube-system/agent", "sockets": 5, "by_state": {}}
     sshd = {"pid": 30, "process": "sshd", "netns": "1", "sockets": 2, "by_state": {}}
     listener = {"netns": "1", "local": "0.0.0.0:9100", "inode": 9, "send_q": 64, "pod": "kube-system/agent"}
-    found = make_table(
+    table = make_table(
         socket_fds={"processes": [SHOP, agent, sshd], "total": 14},
         listen_queues={"listeners": [QUEUE, listener]},
     )
-    guest = row(found, "kube-system/agent (host network)")
-    host = row(found, "host")
-    assert (guest.kind, guest.values["descriptors"], guest.values["listeners"]) == ("pod", 5, 1)
-    assert guest.unknown["sockets"] == guest.unknown["drops"] == SHARED_NAMESPACE
+    pod_row = row(table, "kube-system/agent (host network)")
+    host = row(table, "host")
+    assert (pod_row.kind, pod_row.values["descriptors"], pod_row.values["listeners"]) == ("pod", 5, 1)
+    assert pod_row.unknown["sockets"] == pod_row.unknown["drops"] == SHARED_NAMESPACE
     assert (host.values["descriptors"], host.values["listeners"]) == (2, 0)
-    assert found.known, "what cannot be counted apart is no missing evidence"
+    assert table.known, "what cannot be counted apart is no missing evidence"
 
 
 def test_unreadable_namespaces_give_no_rows_and_a_reason() -> None:
-    found = make_table(
+    table = make_table(
         netns={"unknown": "the network namespace of 3 process(es) cannot be read (pid 812, permission denied)"}
     )
-    assert found.rows == ()
-    assert "3 process(es) cannot be read" in found.unread[0]
-    assert pods_exit_status(PodsReport(run="r", started="", seconds=1, hosts=(found,))) == 3
+    assert table.rows == ()
+    assert "3 process(es) cannot be read" in table.unread[0]
+    assert pods_exit_status(PodsReport(run="r", started="", seconds=1, hosts=(table,))) == 3
 
 
 def test_table_without_root_has_the_world_readable_counters() -> None:
-    closed = "the open sockets of 90 processes (systemd[1], …) cannot be read: permission denied"
-    found = make_table(
+    denied_reason = "the open sockets of 90 processes (systemd[1], …) cannot be read: permission denied"
+    table = make_table(
         netns=NETNS | {"nameless": ["2"]},
-        socket_fds={"unseen": [closed]},
+        socket_fds={"unseen": [denied_reason]},
         listen_queues={"listeners": []},
         not_root="sudo: a password is required",
     )
-    shop = row(found, "web/shop")
+    shop = row(table, "web/shop")
     assert (shop.values["tcp"], shop.values["retransmits"]) == (4, 3.3)
-    assert (shop.unknown["descriptors"], shop.unknown["queue"]) == (closed, NAMESPACE_INACCESSIBLE)
-    assert not found.known
-    assert "password" in found.unread[0]
+    assert (shop.unknown["descriptors"], shop.unknown["queue"]) == (denied_reason, NAMESPACE_INACCESSIBLE)
+    assert not table.known
+    assert "password" in table.unread[0]
 
 
 def test_namespaces_without_a_process_are_reported_as_unread() -> None:
-    found = make_table(netns=NETNS | {"pinned": ["4026532414"]})
-    assert found.unread == ("1 namespace(s) without processes were not read: net:[4026532414]",)
+    table = make_table(netns=NETNS | {"pinned": ["4026532414"]})
+    assert table.unread == ("1 namespace(s) without processes were not read: net:[4026532414]",)
 
 
 def test_a_host_that_cannot_be_read_says_why() -> None:
     failure = HostFailure(cause=FailureCause.UNREACHABLE, reason="no route to host", remedy="Is it up?")
-    found = build_pods_table(HOST, failure)
-    assert summarize_pods(found) == "could not be read: no route to host"
-    assert pods_exit_status(PodsReport(run="r", started="", seconds=1, hosts=(found,))) == 3
+    table = build_pods_table(HOST, failure)
+    assert summarize_pods(table) == "could not be read: no route to host"
+    assert pods_exit_status(PodsReport(run="r", started="", seconds=1, hosts=(table,))) == 3
 
 
 def test_rows_are_sorted_by_severity() -> None:
     def line(label: str, **values: Any) -> PodsRow:
         return PodsRow(kind="namespace", label=label, netns="1", values=values, hurts=find_row_problems(values))
 
-    calm = line("calm", sockets=5)
+    idle = line("calm", sockets=5)
     busy = line("busy", sockets=9_000)
     leaky = line("leaky", close_wait=300)
     full = line("full", full_queues=1, overflows=4.0, drops=4.0)
     dropping = line("dropping", overflows=1.0, drops=1.0)
     tiny = line("tiny", queue=2, queue_limit=1)
-    assert [row.label for row in sort_rows([calm, leaky, busy, tiny, dropping, full])] == [
+    assert [row.label for row in sort_rows([idle, leaky, busy, tiny, dropping, full])] == [
         "full", "dropping", "leaky", "busy", "calm", "tiny",
     ]  # fmt: skip
     assert not tiny.hurts
@@ -294,10 +296,10 @@ def test_long_table_is_truncated_and_attached_in_full() -> None:
     assert short.files == ()
     [file] = long.files
     assert all(f"web/pod-{n:03} " in file.text for n in range(60))
-    shown = json.dumps([list(message.blocks) for message in long.messages])
-    assert "web/pod-019" in shown
-    assert "web/pod-020" not in shown
-    assert "40 more rows in the file" in shown
+    rendered = json.dumps([list(message.blocks) for message in long.messages])
+    assert "web/pod-019" in rendered
+    assert "web/pod-020" not in rendered
+    assert "40 more rows in the file" in rendered
 
 
 @pytest.mark.parametrize(
@@ -311,8 +313,8 @@ def test_long_table_is_truncated_and_attached_in_full() -> None:
     ],
 )
 def test_every_message_of_a_table_is_one_that_slack_accepts(found: HostPods) -> None:
-    made_of = report(found)
-    for message in (slack.pods_message(made_of), *slack.build_pods_thread(made_of).messages):
+    pods_report = report(found)
+    for message in (slack.pods_message(pods_report), *slack.build_pods_thread(pods_report).messages):
         assert find_violations(message.body()) == []
         assert message.text.strip()
 
@@ -320,14 +322,14 @@ def test_every_message_of_a_table_is_one_that_slack_accepts(found: HostPods) -> 
 @pytest.mark.parametrize("text", HOSTILE_TEXTS, ids=range(len(HOSTILE_TEXTS)))
 def test_nothing_that_a_host_prints_becomes_markup(text: str) -> None:
     values = {column.name: None for column in COLUMNS}
-    hurt = find_row_problems({"close_wait": 900})
+    problem = find_row_problems({"close_wait": 900})
     line = PodsRow(
-        kind="namespace", label=text, netns="1", pod=text, fullest=text, hurts=hurt,
+        kind="namespace", label=text, netns="1", pod=text, fullest=text, hurts=problem,
         values=values, unknown=dict.fromkeys(values, text),
     )  # fmt: skip
     host = HostPods(host=text or "h", rows=(line,), unread=(text,))
-    made_of = report(host, host).model_copy(update={"target": text, "run": text, "asker": text})
-    for message in (slack.pods_message(made_of), *slack.build_pods_thread(made_of).messages):
+    pods_report = report(host, host).model_copy(update={"target": text, "run": text, "asker": text})
+    for message in (slack.pods_message(pods_report), *slack.build_pods_thread(pods_report).messages):
         assert find_violations(message.body()) == []
         assert find_unescaped_markup(message.text, message.blocks) == []
 
@@ -339,16 +341,26 @@ def test_the_text_table_is_aligned() -> None:
 
 
 def test_pods_command_prints_json_and_a_table(tmp_path: Path) -> None:
-    place = write_recorded_inventory(tmp_path / "inventory")
-    words = [sys.executable, "-m", "bot", "pods", "recorded-node-3", "--window", "0.2", "--inventory", str(place)]
-    words += ["--state", str(tmp_path / "state")]
-    done = subprocess.run([*words, "--format", "json"], capture_output=True, text=True, timeout=60, check=False)
-    assert done.returncode == 0, done.stderr
-    assert PodsReport.model_validate_json(done.stdout).hosts[0].rows[0].values["queue"] == 129
-    done = subprocess.run(words, capture_output=True, text=True, timeout=60, check=False)
-    assert "129/128" in done.stdout
+    inventory_dir = write_recorded_inventory(tmp_path / "inventory")
+    argv = [
+        sys.executable,
+        "-m",
+        "bot",
+        "pods",
+        "recorded-node-3",
+        "--window",
+        "0.2",
+        "--inventory",
+        str(inventory_dir),
+    ]
+    argv += ["--state", str(tmp_path / "state")]
+    result = subprocess.run([*argv, "--format", "json"], capture_output=True, text=True, timeout=60, check=False)
+    assert result.returncode == 0, result.stderr
+    assert PodsReport.model_validate_json(result.stdout).hosts[0].rows[0].values["queue"] == 129
+    result = subprocess.run(argv, capture_output=True, text=True, timeout=60, check=False)
+    assert "129/128" in result.stdout
 
 
 def test_counts_that_a_healthy_busy_server_can_have_are_not_warnings() -> None:
-    found = find_row_problems({"close_wait": 300, "detached": 300, "retransmits": 2.0, "retransmit_share": 0.1})
-    assert [problem.severity for problem in found] == ["info"] * 3
+    problems = find_row_problems({"close_wait": 300, "detached": 300, "retransmits": 2.0, "retransmit_share": 0.1})
+    assert [problem.severity for problem in problems] == ["info"] * 3

@@ -15,7 +15,7 @@ from tests.fakes.fleet import SWEEP, FakeFleet, make_full_queues
 from tests.fakes.playbooks import make_playbook
 from tests.fakes.store import MemoryStore
 
-ACROSS = make_playbook(
+CROSS_HOST_PLAYBOOK = make_playbook(
     """
   - id: queue-full-here-alone
     title: Only this one is full
@@ -29,62 +29,62 @@ ACROSS = make_playbook(
 """,
     head="name: test\ntitle: A test\nabout: Is it?\nprobes: [queues]\nfindings:\n",
 )
-HOSTS = 40
+HOST_COUNT = 40
 
 
 async def test_cross_host_evaluation_yields_to_the_event_loop() -> None:
-    fleet = FakeFleet(HOSTS, playbooks={"test": ACROSS})
-    served = 0
-    last = 0
+    fleet = FakeFleet(HOST_COUNT, playbooks={"test": CROSS_HOST_PLAYBOOK})
+    loop_ticks = 0
+    ticks_at_last_host = 0
     fleet.observer.hosts = {name: make_full_queues(80, host=name) for name in fleet.inventory.hosts}
     request = RunRequest(Actor("slack", "T0TEAM:U0DAVE"), "all", (), {}, "")
     task = plan_run(fleet.inventory, fleet.playbooks, request, "r1", fleet.clock.now())
 
-    async def others() -> None:
-        nonlocal served
+    async def count_ticks() -> None:
+        nonlocal loop_ticks
         while True:
-            served += 1
+            loop_ticks += 1
             await asyncio.sleep(0)
 
     def on_progress(step: RunProgress) -> None:
-        nonlocal last
-        last = served if step.done == step.total else last
+        nonlocal ticks_at_last_host
+        ticks_at_last_host = loop_ticks if step.done == step.total else ticks_at_last_host
 
-    async def each(_host: object, _visit: object, report: HostReport) -> HostReport:
+    async def on_report(_host: object, _visit: object, report: HostReport) -> HostReport:
         return report
 
     async with asyncio.TaskGroup() as tasks:
-        other = tasks.create_task(others())
-        reports = await read_hosts(fleet.sweeper.observer, task, on_progress, concurrency=8, on_report=each)
-        meanwhile = served - last
-        other.cancel()
+        ticker = tasks.create_task(count_ticks())
+        reports = await read_hosts(fleet.sweeper.observer, task, on_progress, concurrency=8, on_report=on_report)
+        ticks_during_evaluation = loop_ticks - ticks_at_last_host
+        ticker.cancel()
     assert all([finding.id for finding in report.findings] == ["queue-full-here-alone"] for report in reports)
-    assert meanwhile >= HOSTS
+    assert ticks_during_evaluation >= HOST_COUNT
 
 
 async def test_simultaneous_host_results_yield_to_the_event_loop() -> None:
-    fleet = FakeFleet(HOSTS, playbooks={"test": ACROSS})
-    served = 0
-    at = []
+    fleet = FakeFleet(HOST_COUNT, playbooks={"test": CROSS_HOST_PLAYBOOK})
+    loop_ticks = 0
+    ticks_per_report = []
     fleet.observer.hosts = {name: make_full_queues(80, host=name) for name in fleet.inventory.hosts}
     request = RunRequest(Actor("slack", "T0TEAM:U0DAVE"), "all", (), {}, "")
     task = plan_run(fleet.inventory, fleet.playbooks, request, "r1", fleet.clock.now())
 
-    async def others() -> None:
-        nonlocal served
+    async def count_ticks() -> None:
+        nonlocal loop_ticks
         while True:
-            served += 1
+            loop_ticks += 1
             await asyncio.sleep(0)
 
-    async def each(_host: object, _visit: object, report: HostReport) -> HostReport:
-        at.append(served)
+    async def on_report(_host: object, _visit: object, report: HostReport) -> HostReport:
+        ticks_per_report.append(loop_ticks)
         return report
 
     async with asyncio.TaskGroup() as tasks:
-        other = tasks.create_task(others())
-        await read_hosts(fleet.sweeper.observer, task, lambda _step: None, concurrency=HOSTS, on_report=each)
-        other.cancel()
-    assert len(set(at)) == HOSTS
+        ticker = tasks.create_task(count_ticks())
+        await read_hosts(fleet.sweeper.observer, task, lambda _step: None, concurrency=HOST_COUNT, on_report=on_report)
+        ticker.cancel()
+    assert len(set(ticks_per_report)) == HOST_COUNT
 
 
 async def test_trend_evaluation_runs_outside_the_event_loop_thread() -> None:
@@ -94,7 +94,7 @@ async def test_trend_evaluation_runs_outside_the_event_loop_thread() -> None:
     sweep_run = await fleet.history.claim(fleet.make_claimed_run(SWEEP, due), lease=60)
     assert sweep_run is not None
 
-    class Watched(tuple[HostReport, ...]):
+    class ThreadRecordingTuple(tuple[HostReport, ...]):
         __slots__ = ()
 
         def __iter__(self) -> Iterator[HostReport]:
@@ -108,10 +108,10 @@ async def test_trend_evaluation_runs_outside_the_event_loop_thread() -> None:
         task,
         lambda _: None,
         concurrency=8,
-        on_report=lambda _host, _visit, report: _same(report),
+        on_report=lambda _host, _visit, report: _identity(report),
     )
-    done, _ = await fleet.sweeper.evaluator.evaluate(SWEEP, sweep_run, task, Watched(hosts), {})
-    assert done is not None
+    evaluated_run, _ = await fleet.sweeper.evaluator.evaluate(SWEEP, sweep_run, task, ThreadRecordingTuple(hosts), {})
+    assert evaluated_run is not None
     assert threads - {threading.get_ident()}
 
 
@@ -124,8 +124,8 @@ async def test_run_details_are_stored_only_if_its_changes_need_them(
 ) -> None:
     """Sweeps run for years. Their results are in the history and the log, so nothing else is stored per run."""
     store = MemoryStore(FakeClock())
-    made = (Proposal.model_construct(change="c1"),) if proposed else ()
-    host = HostReport.model_construct(host="node-1", status=Status.OK, findings=(), failure=None, proposals=made)
+    proposals = (Proposal.model_construct(change="c1"),) if proposed else ()
+    host = HostReport.model_construct(host="node-1", status=Status.OK, findings=(), failure=None, proposals=proposals)
     report = Report.model_construct(run="r1", started="", target="all", playbooks=("test",), hosts=(host,))
     await record_run(store, RunRequest(Actor("schedule", "fleet"), "all", (), params, "C1"), report)
     assert [entry.event().kind async for entry in store.entries()] == ["HostsRead"]
@@ -148,5 +148,5 @@ async def test_audit_entry_of_a_large_run_is_summarized() -> None:
     assert len(entry.body) < 8_000
 
 
-async def _same(report: HostReport) -> HostReport:
+async def _identity(report: HostReport) -> HostReport:
     return report

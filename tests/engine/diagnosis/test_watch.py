@@ -46,10 +46,14 @@ async def test_a_fault_that_is_over_by_the_last_visit_is_reported_with_its_count
     )
     assert report.watch is not None
     assert (report.watch.visits, report.watch.period.end) == (4, started + timedelta(seconds=33))
-    (seen,) = report.watch.sightings
-    assert (seen.visits, (seen.period.start - started).seconds, (seen.period.end - started).seconds) == (2, 10, 23)
+    (sighting,) = report.watch.sightings
+    assert (sighting.visits, (sighting.period.start - started).seconds, (sighting.period.end - started).seconds) == (
+        2,
+        10,
+        23,
+    )
     (host,) = report.hosts
-    assert (host.status, [finding.period for finding in host.findings]) == (Status.WARNING, [seen.period])
+    assert (host.status, [finding.period for finding in host.findings]) == (Status.WARNING, [sighting.period])
     (fault,) = await fleet.history.faults(since=started)
     status = finding_status(fault, (), reported_at=parse_timestamp(build_verdict(report).started))
     assert status.state is FindingState.OPEN, "the last visit alone does not show that it is resolved"

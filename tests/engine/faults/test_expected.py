@@ -9,7 +9,7 @@ from bot.engine.faults.silences import SilenceService
 from tests.fakes.approval import ALICE, make_slack_account
 from tests.fakes.fleet import FakeFleet, make_full_queues
 
-PORT_80 = SilenceRequest("node-1", "queue-full port=80", None, "a load generator")
+PORT_80_REQUEST = SilenceRequest("node-1", "queue-full port=80", None, "a load generator")
 
 
 @pytest.fixture
@@ -27,7 +27,7 @@ async def sweep(fleet: FakeFleet, *ports: int) -> list[str]:
     fleet.observer.hosts = {"node-1": make_full_queues(*ports)}
     digest = (await fleet.sweep(after=86_400)).digest
     assert digest is not None
-    return [*(str(item.news) for item in digest.items), *(held.why for held in digest.held)]
+    return [*(str(item.news) for item in digest.items), *(suppressed.why for suppressed in digest.held)]
 
 
 @pytest.mark.parametrize("first", [(), (80,)], ids=["gone at first", "still there"])
@@ -35,20 +35,20 @@ async def test_an_expected_finding_makes_no_more_messages_until_it_is_removed(
     fleet: FakeFleet, silences: SilenceService, first: tuple[int, ...]
 ) -> None:
     assert await sweep(fleet, 80) == ["new"]
-    made = await silences.add(PORT_80, make_slack_account(ALICE))
+    silence = await silences.add(PORT_80_REQUEST, make_slack_account(ALICE))
     assert [await sweep(fleet, *ports) for ports in (first, (80,), (80,), (), (80,), (), (80,))] == [[]] * 7
-    await silences.end(made.id, make_slack_account(ALICE))
+    await silences.end(silence.id, make_slack_account(ALICE))
     assert await sweep(fleet, 80) == ["new"]
 
 
 async def test_another_subject_on_the_same_host_is_still_reported(fleet: FakeFleet, silences: SilenceService) -> None:
-    await silences.add(PORT_80, make_slack_account(ALICE))
+    await silences.add(PORT_80_REQUEST, make_slack_account(ALICE))
     assert [await sweep(fleet, 80), await sweep(fleet, 80, 8080), await sweep(fleet, 80)] == [[], ["new"], ["resolved"]]
 
 
 async def test_expected_finding_makes_only_its_own_host_ok(fleet: FakeFleet, silences: SilenceService) -> None:
     await sweep(fleet, 80)
-    await silences.add(PORT_80, make_slack_account(ALICE))
+    await silences.add(PORT_80_REQUEST, make_slack_account(ALICE))
     fleet.observer.hosts["node-2"] = make_full_queues(80, host="node-2")
     report = await fleet.diagnose("node-1,node-2")
     assert [(host.status, [finding.why for finding in host.expected]) for host in report.hosts] == [
@@ -65,5 +65,5 @@ async def test_a_specific_silence_holds_back_only_its_subject(fleet: FakeFleet, 
 
 async def test_marking_as_expected_requires_the_silence_permission(fleet: FakeFleet, silences: SilenceService) -> None:
     with pytest.raises(RequestError, match="may not manage silences"):
-        await silences.add(PORT_80, make_slack_account("T0TEAM:U0MALLORY"))
+        await silences.add(PORT_80_REQUEST, make_slack_account("T0TEAM:U0MALLORY"))
     assert fleet.store.events[-1].kind == "SilenceRefused"

@@ -14,7 +14,7 @@ from tests import phrases
 from tests.fakes.approval import ALICE, BOB, make_slack_account
 from tests.fakes.fleet import FakeFleet
 
-WANTED = SilenceRequest("node-1,node-2", "queue-*", 7_200, "a load test")
+SILENCE_REQUEST = SilenceRequest("node-1,node-2", "queue-*", 7_200, "a load test")
 
 
 @pytest.fixture
@@ -27,20 +27,20 @@ def silences(fleet: FakeFleet) -> SilenceService:
     return SilenceService(fleet.history, fleet.store, fleet.policy, fleet.clock, fleet.inventory, fleet.playbooks)
 
 
-def logged(fleet: FakeFleet) -> list[tuple[str, str]]:
+def list_audit_events(fleet: FakeFleet) -> list[tuple[str, str]]:
     return [(event.kind, event.actor) for event in fleet.store.events if event.kind != "PolicyChanged"]
 
 
 async def test_silence_is_logged_listed_and_can_be_ended_by_another_user(
     fleet: FakeFleet, silences: SilenceService
 ) -> None:
-    made = await silences.add(WANTED, make_slack_account(ALICE))
+    silence = await silences.add(SILENCE_REQUEST, make_slack_account(ALICE))
     shorter = await silences.add(SilenceRequest("all", "*", 600, "x"), make_slack_account(ALICE))
-    assert list(await silences.list()) == [shorter, made]
-    ended = await silences.end(made.id, make_slack_account(BOB))
+    assert list(await silences.list()) == [shorter, silence]
+    ended = await silences.end(silence.id, make_slack_account(BOB))
     assert ended.ended == fleet.clock.now()
     assert list(await silences.list()) == [shorter]
-    assert logged(fleet) == [
+    assert list_audit_events(fleet) == [
         ("SilenceAdded", f"slack:{ALICE}"), ("SilenceAdded", f"slack:{ALICE}"), ("SilenceEnded", f"slack:{BOB}"),
     ]  # fmt: skip
     fleet.clock.time += timedelta(hours=1)
@@ -51,7 +51,7 @@ async def test_silence_is_logged_listed_and_can_be_ended_by_another_user(
     ("ask", "fault"),
     [
         (
-            lambda silences: silences.add(WANTED, make_slack_account("T0TEAM:U0MALLORY")),
+            lambda silences: silences.add(SILENCE_REQUEST, make_slack_account("T0TEAM:U0MALLORY")),
             phrases.may_not_silence("alice"),
         ),
         (
@@ -73,25 +73,25 @@ async def test_refused_silence_gives_a_reason_and_is_logged(
 ) -> None:
     with pytest.raises(RequestError, match=re.escape(fault)):
         await ask(silences)  # type: ignore[misc]
-    assert [kind for kind, _ in logged(fleet)] == ["SilenceRefused"]
+    assert [kind for kind, _ in list_audit_events(fleet)] == ["SilenceRefused"]
     assert list(await silences.list()) == []
 
 
 async def test_ending_an_unknown_silence_suggests_the_nearest_id(silences: SilenceService) -> None:
-    made = await silences.add(WANTED, make_slack_account(ALICE))
-    with pytest.raises(RequestError, match=f'did you mean "{made.id}"'):
-        await silences.end(f"{made.id}0", make_slack_account(ALICE))
+    silence = await silences.add(SILENCE_REQUEST, make_slack_account(ALICE))
+    with pytest.raises(RequestError, match=f'did you mean "{silence.id}"'):
+        await silences.end(f"{silence.id}0", make_slack_account(ALICE))
 
 
 async def test_silence_is_not_added_if_it_cannot_be_logged(fleet: FakeFleet, silences: SilenceService) -> None:
     await silences.list()
     fleet.store.down = "disk full"
     with pytest.raises(StoreUnavailable):
-        await silences.add(WANTED, make_slack_account(ALICE))
+        await silences.add(SILENCE_REQUEST, make_slack_account(ALICE))
     assert not fleet.history.stored_silences
 
 
 @pytest.mark.parametrize("finding", ["limit-forecast", "outlier", "setting-differs", "setting-changed", "host-unread"])
 async def test_finding_that_is_not_from_a_playbook_can_be_silenced(silences: SilenceService, finding: str) -> None:
-    made = await silences.add(SilenceRequest("node-1", finding, 600, "an experiment"), make_slack_account(ALICE))
-    assert made.findings == finding
+    silence = await silences.add(SilenceRequest("node-1", finding, 600, "an experiment"), make_slack_account(ALICE))
+    assert silence.findings == finding

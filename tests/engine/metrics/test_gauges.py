@@ -27,7 +27,7 @@ from tests.fakes.store import MemoryStore
 HOST = Host(name="node-3", address="192.0.2.13")
 
 
-class World:
+class GaugeHarness:
     def __init__(self) -> None:
         self.clock = FakeClock()
         self.store = MemoryStore(self.clock)
@@ -60,11 +60,11 @@ class World:
 
 
 @pytest.fixture
-def world() -> World:
-    return World()
+def world() -> GaugeHarness:
+    return GaugeHarness()
 
 
-async def test_audit_entries_since_startup_are_counted_once(world: World) -> None:
+async def test_audit_entries_since_startup_are_counted_once(world: GaugeHarness) -> None:
     await world.log("HostsRead")
     await world.gauges.start()
     await world.log("ChangeProposed")  # before the first request for metrics
@@ -78,46 +78,49 @@ async def test_audit_entries_since_startup_are_counted_once(world: World) -> Non
     assert world.value("proposals_total") == 2
 
 
-async def test_change_gauge_tracks_state_transitions(world: World) -> None:
+async def test_change_gauge_tracks_state_transitions(world: GaugeHarness) -> None:
     for number in range(3):
         record = make_pending_record(build_change(id=f"c0ffee0{number}"))
         await world.store.create(record, [AuditEvent("ChangeProposed", "x", format_timestamp(START))])
     await world.gauges.refresh()
     assert world.value("changes", state="pending") == 3
-    gone: Any = record.model_copy(update={"state": ChangeState.DENIED})
+    denied_record: Any = record.model_copy(update={"state": ChangeState.DENIED})
     await world.store.transact(
-        record.change.id, lambda _: Transitioned(gone, (AuditEvent("ChangeDenied", "x", format_timestamp(START)),))
+        record.change.id,
+        lambda _: Transitioned(denied_record, (AuditEvent("ChangeDenied", "x", format_timestamp(START)),)),
     )
     await world.gauges.refresh()
     assert (world.value("changes", state="pending"), world.value("changes", state="denied")) == (2, 1)
 
 
-def fault(ident: str, host: str, stage: FaultStage, severity: Severity = Severity.WARNING) -> Fault:
+def make_fault(ident: str, host: str, stage: FaultStage, severity: Severity = Severity.WARNING) -> Fault:
     times = {"first": START, "since": START, "last": START}
     return Fault(
         host=host, fingerprint=f"{ident}@{host}", id=ident, playbook="p", severity=severity, stage=stage, **times
     )
 
 
-def digest(hosts: Mapping[Status, int]) -> Digest:
+def make_digest(hosts: Mapping[Status, int]) -> Digest:
     return Digest(sweep="nightly", due=START, run="r1", begun=START, seconds=12.5, hosts=hosts)
 
 
-async def test_fault_and_sweep_metrics_contain_no_host_names(world: World) -> None:
+async def test_fault_and_sweep_metrics_contain_no_host_names(world: GaugeHarness) -> None:
     await world.history.put_faults(
         [
-            fault("rp-filter-drops", "node-1", FaultStage.OPEN),
-            fault("rp-filter-drops", "node-2", FaultStage.RESOLVING),
-            fault("rp-filter-drops", "node-3", FaultStage.UNCONFIRMED),
-            fault("listen-drops", "node-3", FaultStage.RESOLVED),
+            make_fault("rp-filter-drops", "node-1", FaultStage.OPEN),
+            make_fault("rp-filter-drops", "node-2", FaultStage.RESOLVING),
+            make_fault("rp-filter-drops", "node-3", FaultStage.UNCONFIRMED),
+            make_fault("listen-drops", "node-3", FaultStage.RESOLVED),
         ]
     )
-    ran = SweepRun("nightly", START, RunPhase.POSTED, digest=digest({Status.OK: 2, Status.UNKNOWN: 1}))
-    world.history.runs["nightly", START] = ran
-    before = START - timedelta(days=1)
-    world.history.runs["nightly", before] = replace(ran, due=before, digest=digest({Status.CRITICAL: 3}))
-    missed = START - timedelta(hours=1)
-    world.history.runs["nightly", missed] = SweepRun("nightly", missed, RunPhase.MISSED)
+    posted_run = SweepRun("nightly", START, RunPhase.POSTED, digest=make_digest({Status.OK: 2, Status.UNKNOWN: 1}))
+    world.history.runs["nightly", START] = posted_run
+    yesterday = START - timedelta(days=1)
+    world.history.runs["nightly", yesterday] = replace(
+        posted_run, due=yesterday, digest=make_digest({Status.CRITICAL: 3})
+    )
+    missed_at = START - timedelta(hours=1)
+    world.history.runs["nightly", missed_at] = SweepRun("nightly", missed_at, RunPhase.MISSED)
     await world.gauges.refresh()
     assert world.value("findings_open", finding="rp-filter-drops", severity="warning") == 2
     assert world.value("findings_open", finding="listen-drops", severity="warning") is None
@@ -131,7 +134,7 @@ async def test_fault_and_sweep_metrics_contain_no_host_names(world: World) -> No
     assert "node-" not in str(list(world.metrics.registry.collect()))
 
 
-async def test_queue_store_size_and_readiness_gauges_are_refreshed(world: World) -> None:
+async def test_queue_store_size_and_readiness_gauges_are_refreshed(world: GaugeHarness) -> None:
     await world.gauges.refresh()
     assert (world.value("queue", where="slack"), world.value("store_bytes")) == (3, 4096)
     assert world.value("ready", check="slack") == 1
@@ -140,7 +143,7 @@ async def test_queue_store_size_and_readiness_gauges_are_refreshed(world: World)
     assert world.value("ready", check="slack") == 0
 
 
-ENDS: dict[str, ProgramOutput | HostFailure] = {
+OUTPUTS_BY_OUTCOME: dict[str, ProgramOutput | HostFailure] = {
     "ok": ProgramOutput(b"", 0, root=True, root_reason="", host_key="", round_trips=1),
     "lost": ProgramOutput(b"", None, root=True, root_reason="", host_key=""),
     "timeout": ProgramOutput(b"", None, root=True, root_reason="", host_key="", timed_out=True),
@@ -161,13 +164,13 @@ class StubShell:
         self.closed = True
 
 
-@pytest.mark.parametrize("outcome", ENDS)
-async def test_counting_shell_passes_results_through_and_records_metrics(world: World, outcome: str) -> None:
-    inside = StubShell(ENDS[outcome])
-    shell = CountingShell(inside, world.metrics, "visit")
-    assert await shell.run(HOST, "true", deadline=1, max_bytes=1) is ENDS[outcome]
+@pytest.mark.parametrize("outcome", OUTPUTS_BY_OUTCOME)
+async def test_counting_shell_passes_results_through_and_records_metrics(world: GaugeHarness, outcome: str) -> None:
+    inner_shell = StubShell(OUTPUTS_BY_OUTCOME[outcome])
+    shell = CountingShell(inner_shell, world.metrics, "visit")
+    assert await shell.run(HOST, "true", deadline=1, max_bytes=1) is OUTPUTS_BY_OUTCOME[outcome]
     await shell.close()
-    assert inside.closed
+    assert inner_shell.closed
     assert world.value("visits_total", kind="visit", outcome=outcome) == 1
     assert world.value("visit_seconds_count", kind="visit") == 1
     assert world.value("ssh_trips_total") == (0 if outcome == "unreachable" else 1)

@@ -82,13 +82,13 @@ async def lan(connect_rule: str = "allow connect anywhere") -> AsyncIterator[Lan
     with tempfile.TemporaryDirectory() as directory:
         gate = GateHost(Path(directory))
         gate.allow("allow read", connect_rule)
-        built = Lan(gate)
+        net = Lan(gate)
         try:
-            built.add(SWITCH, in_inventory=False)
-            yield built
+            net.add(SWITCH, in_inventory=False)
+            yield net
         finally:
-            for keeper in built.holders:
-                keeper.kill()
-                keeper.wait()
-            for child in built.children:
+            for holder in net.holders:
+                holder.kill()
+                holder.wait()
+            for child in net.children:
                 await child.wait()

@@ -28,7 +28,7 @@ from typing import cast
 
 from bot import actions, probes
 from bot.adapters.files.playbooks.load import read_playbook
-from bot.core.gate.requests import PROTOCOL, read_refusal
+from bot.core.gate.requests import PROTOCOL_VERSION, read_refusal
 from bot.core.hosts.host import Host, Inventory
 from bot.core.path.answer import PathReport
 from bot.core.path.question import parse_question
@@ -97,7 +97,7 @@ class Echo(asyncio.DatagramProtocol):
         self.transport.sendto(data, addr)
 
 
-async def greet(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+async def answer_http_request(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     """Answer a request once it is whole."""
     with suppress(OSError, asyncio.IncompleteReadError):
         await reader.readuntil(b"\r\n\r\n")
@@ -194,7 +194,7 @@ class Network:
         listener = self.open_socket("server", socket.SOCK_STREAM)
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         listener.bind((address, port))
-        self.cleanups.append((await asyncio.start_server(greet, sock=listener)).close)
+        self.cleanups.append((await asyncio.start_server(answer_http_request, sock=listener)).close)
 
     async def echo(self) -> None:
         """Start a server that sends datagrams back."""
@@ -225,11 +225,11 @@ class Network:
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
         listener.bind(("0.0.0.0", 8080))
         listener.listen(1)
-        waiting = [self.open_socket("server", socket.SOCK_STREAM) for _ in range(3)]
-        for item in waiting:
+        clients = [self.open_socket("server", socket.SOCK_STREAM) for _ in range(3)]
+        for item in clients:
             item.setblocking(False)
             item.connect_ex(("127.0.0.1", 8080))
-        self.cleanups += [item.close for item in (listener, *waiting)]
+        self.cleanups += [item.close for item in (listener, *clients)]
 
     def stop(self) -> None:
         """End the servers."""
@@ -287,7 +287,7 @@ class NamespaceShell:
             stdout, status = await self._start(host, ["sh"], program, deadline)
         else:
             assert self.gate
-            framed, _ = await self._start(host, self.gate.argv, f"f00d\t{PROTOCOL}\t{program}\n", deadline)
+            framed, _ = await self._start(host, self.gate.argv, f"f00d\t{PROTOCOL_VERSION}\t{program}\n", deadline)
             stdout, _, end = framed.removeprefix(b"bf00d\n").rpartition(b"\nef00d ")
             status = int(end)
             # netdiag would continue with the other hosts, and the test might pass in spite of the refusal
@@ -295,8 +295,8 @@ class NamespaceShell:
         return ProgramOutput(stdout[:max_bytes], status, root=True, root_reason="", host_key="key")
 
     async def _start(self, host: Host, argv: Sequence[str], stdin: str, deadline: float) -> tuple[bytes, int | None]:
-        words = ["nsenter", "-t", str(self.pids[host.name]), "-n", "-m", "-p", *argv]
-        child = await asyncio.create_subprocess_exec(*words, stdin=-1, stdout=-1, stderr=-1, process_group=0)
+        command = ["nsenter", "-t", str(self.pids[host.name]), "-n", "-m", "-p", *argv]
+        child = await asyncio.create_subprocess_exec(*command, stdin=-1, stdout=-1, stderr=-1, process_group=0)
         try:
             async with asyncio.timeout(deadline):
                 stdout, _ = await child.communicate(stdin.encode())
@@ -317,18 +317,18 @@ async def network() -> AsyncIterator[Network]:
     directory = tempfile.TemporaryDirectory()
     gate = GateHost(Path(directory.name))
     gate.allow("allow read", "allow connect anywhere", "allow capture anywhere")
-    built = Network(gate)
+    net = Network(gate)
     try:
-        built.add_hosts()
-        built.add_names(gate.root)
-        built.connect()
-        await built.serve()
-        yield built
+        net.add_hosts()
+        net.add_names(gate.root)
+        net.connect()
+        await net.serve()
+        yield net
     finally:
-        built.stop()
-        for holder in built.holders:
+        net.stop()
+        for holder in net.holders:
             holder.kill()
             holder.wait()
-        for child in built.children:
+        for child in net.children:
             await child.wait()
         directory.cleanup()

@@ -27,17 +27,19 @@ class FakeObserver(Observer):
     async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         assert probe_names == ["host_addresses"]
         self.asked.append(host.name)
-        has = [host.address, *([self.second[host.name]] if host.name in self.second else [])]
-        spaces = {"1": AddressedNamespace(label="host", pid=0, addresses=has)}
-        facts = HostAddressesFacts(namespaces=spaces, cards={"eth0": f"0a:{host.name}"})
+        addresses = [host.address, *([self.second[host.name]] if host.name in self.second else [])]
+        namespaces = {"1": AddressedNamespace(label="host", pid=0, addresses=addresses)}
+        facts = HostAddressesFacts(namespaces=namespaces, cards={"eth0": f"0a:{host.name}"})
         return Snapshot(host.name, self.clock.now(), 0.0, "", {"host_addresses": (facts,)})
 
 
-async def find(fleet: FakeObserver, address: str, book: AddressCache, mac: str = "") -> tuple[str, int]:
+async def find_owner(
+    observer: FakeObserver, address: str, address_cache: AddressCache, mac: str = ""
+) -> tuple[str, int]:
     """Ask a new question. Returns the owner, and how many hosts had to tell their addresses for it."""
-    fleet.asked.clear()
-    found = await OwnerSearch(FLEET, fleet, fleet.clock, book, 64).find(address, mac, CLIENT)
-    return found[0].host if found else "", len(fleet.asked)
+    observer.asked.clear()
+    owner = await OwnerSearch(FLEET, observer, observer.clock, address_cache, 64).find(address, mac, CLIENT)
+    return owner[0].host if owner else "", len(observer.asked)
 
 
 def make_observer(second: Mapping[str, str]) -> FakeObserver:
@@ -45,35 +47,39 @@ def make_observer(second: Mapping[str, str]) -> FakeObserver:
 
 
 async def test_inventory_address_is_resolved_without_querying_hosts() -> None:
-    assert await find(make_observer({}), "10.3.0.7", AddressCache()) == ("web-756", 0)
+    assert await find_owner(make_observer({}), "10.3.0.7", AddressCache()) == ("web-756", 0)
 
 
 async def test_hosts_with_nearby_addresses_are_queried_first() -> None:
-    assert await find(make_observer({"web-753": "10.3.0.254"}), "10.3.0.254", AddressCache()) == (
+    assert await find_owner(make_observer({"web-753": "10.3.0.254"}), "10.3.0.254", AddressCache()) == (
         "web-753",
         MAX_QUERIED_HOSTS,
     )
-    assert await find(make_observer({"web-996": "10.3.0.254"}), "10.3.0.254", AddressCache()) == ("web-996", 16)
+    assert await find_owner(make_observer({"web-996": "10.3.0.254"}), "10.3.0.254", AddressCache()) == ("web-996", 16)
 
 
 async def test_repeated_lookups_fill_the_address_cache() -> None:
-    fleet = make_observer({"web-20": "192.0.2.1"})
-    book = AddressCache()
-    owners = [await find(fleet, "198.51.100.1", book) for _ in range(5)]
+    observer = make_observer({"web-20": "192.0.2.1"})
+    address_cache = AddressCache()
+    owners = [await find_owner(observer, "198.51.100.1", address_cache) for _ in range(5)]
     assert [count for _, count in owners] == [256, 256, 256, 232, 0]
-    assert await find(fleet, "192.0.2.1", book) == ("web-20", 1), "who had it is asked whether it still does"
-    assert await find(fleet, "192.0.2.1", book, mac="0a:web-20") == ("web-20", 0), "the hardware address proves it"
+    assert await find_owner(observer, "192.0.2.1", address_cache) == ("web-20", 1), (
+        "who had it is asked whether it still does"
+    )
+    assert await find_owner(observer, "192.0.2.1", address_cache, mac="0a:web-20") == ("web-20", 0), (
+        "the hardware address proves it"
+    )
 
 
 async def test_an_address_that_has_moved_is_found_again() -> None:
-    book = AddressCache()
-    assert await find(make_observer({"web-996": "10.3.0.254"}), "10.3.0.254", book) == ("web-996", 16)
-    assert await find(make_observer({"web-995": "10.3.0.254"}), "10.3.0.254", book) == ("web-995", 17)
+    address_cache = AddressCache()
+    assert await find_owner(make_observer({"web-996": "10.3.0.254"}), "10.3.0.254", address_cache) == ("web-996", 16)
+    assert await find_owner(make_observer({"web-995": "10.3.0.254"}), "10.3.0.254", address_cache) == ("web-995", 17)
 
 
 async def test_inventory_host_name_is_not_listed_as_an_address() -> None:
-    fleet = make_observer({})
-    search = OwnerSearch(FLEET, fleet, fleet.clock, AddressCache(), 64)
+    observer = make_observer({})
+    search = OwnerSearch(FLEET, observer, observer.clock, AddressCache(), 64)
     await search.query_hosts([FLEET["web-1"]])
     search.hosts = {"web-1": Host(name="web-1", address="web-1")}
     assert await search.list_addresses("web-1", "10.9.9.9") == {"10.0.0.2"}

@@ -11,8 +11,8 @@ from bot.core.report.order import list_remote_symptoms, root_causes
 from bot.core.report.report import Report, Severity
 from bot.core.report.request import RunRequest
 from tests.engine.path.network import network
-from tests.engine.path.test_follow import play
-from tests.engine.path.test_proposal import STRICT, Bots
+from tests.engine.path.test_follow import run_step
+from tests.engine.path.test_proposal import ENABLE_STRICT_RP_FILTER, Bots
 from tests.fakes.approval import DAVE
 
 pytestmark = [
@@ -20,7 +20,7 @@ pytestmark = [
     pytest.mark.timeout(600),
 ]
 
-BOOKS = ("traffic", "routes", "forwarding", "gateway", "rp-filter", "retransmits")
+PLAYBOOK_NAMES = ("traffic", "routes", "forwarding", "gateway", "rp-filter", "retransmits")
 GET = "client> get 10.66.3.2 8080"
 
 
@@ -30,10 +30,12 @@ async def bots(tmp_path: Path) -> AsyncIterator[Bots]:
         yield Bots(net, tmp_path)
 
 
-async def diagnose(bots: Bots, *steps: str, target: str = "all", books: tuple[str, ...] = BOOKS) -> Report:
+async def diagnose(
+    bots: Bots, *steps: str, target: str = "all", playbook_names: tuple[str, ...] = PLAYBOOK_NAMES
+) -> Report:
     for step in (*steps, "wait 2.5"):
-        await play(bots.net, step)
-    return await bots.start().diagnose(RunRequest(Actor("slack", DAVE), target, books), lambda _: None)
+        await run_step(bots.net, step)
+    return await bots.start().diagnose(RunRequest(Actor("slack", DAVE), target, playbook_names), lambda _: None)
 
 
 def list_roots(report: Report) -> list[tuple[str, str]]:
@@ -67,7 +69,7 @@ async def test_unrelated_faults_stay_separate_causes(bots: Bots) -> None:
 
 
 async def test_one_fix_is_proposed_on_the_host_with_the_root_cause(bots: Bots) -> None:
-    report = await diagnose(bots, f"node: {STRICT}", GET)
+    report = await diagnose(bots, f"node: {ENABLE_STRICT_RP_FILTER}", GET)
     assert list_roots(report) == [("node", "rp-filter-drops")]
     assert [(host.host, proposal.action) for host in report.hosts for proposal in host.proposals] == [
         ("node", "sysctl.set")
@@ -100,18 +102,18 @@ async def test_forwarding_is_not_blamed_on_a_server_that_lost_its_address(bots: 
 
 
 async def test_a_client_whose_connect_fails_at_once_gets_the_cause(bots: Bots) -> None:
-    report = await diagnose(bots, GET, "client: ip link set eth0 down", target="client", books=("routes",))
+    report = await diagnose(bots, GET, "client: ip link set eth0 down", target="client", playbook_names=("routes",))
     assert list_roots(report) == [("client", "path-link-down")]
 
 
 async def test_a_failing_dns_query_is_followed_to_another_host(bots: Bots) -> None:
     steps = use_dns_server(bots, "client", "10.66.3.2"), "node: ip link set pod0 down"
-    report = await diagnose(bots, *steps, target="client", books=("dns",))
+    report = await diagnose(bots, *steps, target="client", playbook_names=("dns",))
     assert list_roots(report) == [("node", "path-link-down")]
 
 
 async def test_a_missing_nameserver_is_not_reported_as_a_stopped_server(bots: Bots) -> None:
-    report = await diagnose(bots, use_dns_server(bots, "client", ""), target="client", books=("dns",))
+    report = await diagnose(bots, use_dns_server(bots, "client", ""), target="client", playbook_names=("dns",))
     assert list_roots(report) == [("client", "path-resolver-differs")]
 
 

@@ -89,16 +89,16 @@ FAULTS = {
 
 @pytest.fixture(scope="module")
 def answers() -> Mapping[str, PathReport]:
-    async def ask(fault: Fault, slots: asyncio.Semaphore) -> PathReport:
+    async def trace_fault(fault: Fault, slots: asyncio.Semaphore) -> PathReport:
         async with slots, network() as net:
             await asyncio.to_thread(net.run, fault.host, fault.script)
             return await net.trace(fault.to)
 
-    async def ask_all() -> list[PathReport]:
+    async def trace_all() -> list[PathReport]:
         slots = asyncio.Semaphore(4)
-        return await asyncio.gather(*(ask(fault, slots) for fault in FAULTS.values()))
+        return await asyncio.gather(*(trace_fault(fault, slots) for fault in FAULTS.values()))
 
-    return dict(zip(FAULTS, asyncio.run(ask_all()), strict=True))
+    return dict(zip(FAULTS, asyncio.run(trace_all()), strict=True))
 
 
 @pytest.mark.parametrize("name", FAULTS)

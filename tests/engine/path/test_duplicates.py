@@ -6,7 +6,7 @@ import pytest
 
 from bot.core.hosts.host import Host
 from tests.engine.path.lan import SWITCH, Lan, lan
-from tests.engine.path.test_names import name_cause
+from tests.engine.path.test_names import get_host_and_cause
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
@@ -19,9 +19,9 @@ OTHER_MAC = "02:00:00:00:00:99"
 DROP_ON_SWITCH = "nft 'table bridge t { chain c { type filter hook forward priority 0; tcp dport 8080 drop; }; }'"
 
 
-async def add_client_and_server(net: Lan, client: str = CLIENT, web: str = WEB, *, known: bool = True) -> None:
+async def add_client_and_server(net: Lan, client: str = CLIENT, web: str = WEB, *, in_inventory: bool = True) -> None:
     net.add("client", client)
-    net.add("web", web, mac=WEB_MAC, in_inventory=known)
+    net.add("web", web, mac=WEB_MAC, in_inventory=in_inventory)
     await net.serve_http("web")
 
 
@@ -38,7 +38,7 @@ async def test_server_ip_duplicated_by_an_unlisted_machine_is_detected(client: s
         net.learn("client", web, OTHER_MAC)
         report = await net.trace(to)
         entry = net.run("client", f"ip neigh show {web}")
-    assert name_cause(report) == ("web", "path-duplicate-address"), report.summary
+    assert get_host_and_cause(report) == ("web", "path-duplicate-address"), report.summary
     assert f"another machine ({OTHER_MAC}) is answering for {web} too. client is sending" in report.summary
     assert [hop.host for hop in report.hops if hop.state == "bad"] == ["web"]
     assert OTHER_MAC in entry, "measuring must not cure the fault"
@@ -51,7 +51,7 @@ async def test_duplicate_ip_is_detected_even_if_it_accepts_the_connection() -> N
         await net.serve_http("printer")
         net.learn("client", WEB, OTHER_MAC)
         report = await net.trace(URL)
-    assert name_cause(report) == ("web", "path-duplicate-address"), report.summary
+    assert get_host_and_cause(report) == ("web", "path-duplicate-address"), report.summary
 
 
 async def test_duplicate_client_ip_is_detected() -> None:
@@ -61,7 +61,7 @@ async def test_duplicate_client_ip_is_detected() -> None:
         net.learn("client", WEB, WEB_MAC)
         net.learn("web", CLIENT, OTHER_MAC)
         report = await net.trace(URL)
-    assert name_cause(report) == ("client", "path-duplicate-address"), report.summary
+    assert get_host_and_cause(report) == ("client", "path-duplicate-address"), report.summary
 
 
 async def test_ip_duplicated_by_another_inventory_host_is_detected() -> None:
@@ -70,7 +70,7 @@ async def test_ip_duplicated_by_another_inventory_host_is_detected() -> None:
         net.add("old", WEB, mac=OTHER_MAC)
         net.learn("client", WEB, OTHER_MAC)
         report = await net.trace(URL)
-    assert name_cause(report) == ("old", "path-duplicate-address"), report.summary
+    assert get_host_and_cause(report) == ("old", "path-duplicate-address"), report.summary
     assert "web is listening on port 8080, and this host is not" in report.summary
 
 
@@ -81,7 +81,7 @@ async def test_two_unknown_machines_for_the_gateway_are_only_an_observation() ->
         net.add("printer", GATEWAY, mac=OTHER_MAC, in_inventory=False)
         net.run("client", f"ip route add default via {GATEWAY}")
         report = await net.trace("10.67.9.9:8080")
-    assert name_cause(report) == ("client", "path-duplicate-suspected"), report.summary
+    assert get_host_and_cause(report) == ("client", "path-duplicate-suspected"), report.summary
     assert f"the cause is unknown. client gets replies from {WEB_MAC} and {OTHER_MAC}" in report.summary
 
 
@@ -96,7 +96,7 @@ async def test_the_same_addresses_on_another_link_and_a_second_nic_are_no_duplic
         net.run(SWITCH, DROP_ON_SWITCH)
         failing = await net.trace(URL)
     assert working.status == "ok", working.summary
-    assert name_cause(failing) == ("client", "path-lost-in-transit"), failing.summary
+    assert get_host_and_cause(failing) == ("client", "path-lost-in-transit"), failing.summary
 
 
 async def test_server_mac_duplicated_by_an_unlisted_machine_is_detected() -> None:
@@ -106,7 +106,7 @@ async def test_server_mac_duplicated_by_an_unlisted_machine_is_detected() -> Non
         net.learn("client", "10.67.0.9", WEB_MAC)
         steal_mac(net)
         report = await net.trace(URL)
-    assert name_cause(report) == ("web", "path-mac-shared"), report.summary
+    assert get_host_and_cause(report) == ("web", "path-mac-shared"), report.summary
     assert f"shares its MAC address {WEB_MAC} with another machine, which has 10.67.0.9" in report.summary
 
 
@@ -118,7 +118,7 @@ async def test_a_second_or_former_address_is_no_duplicate_mac_address() -> None:
         net.learn("client", "10.67.0.9", WEB_MAC)
         net.run(SWITCH, DROP_ON_SWITCH)
         report = await net.trace(URL)
-    assert name_cause(report) == ("client", "path-lost-in-transit"), report.summary
+    assert get_host_and_cause(report) == ("client", "path-lost-in-transit"), report.summary
 
 
 async def test_mac_moving_between_bridge_ports_is_detected() -> None:
@@ -133,7 +133,7 @@ async def test_mac_moving_between_bridge_ports_is_detected() -> None:
             net.run(name, "echo 1 >/proc/sys/net/ipv6/conf/eth0/disable_ipv6")
         net.run("twin", f"ping -c 1 -W 5 {GATEWAY}")
         report = await net.trace(URL, source=SWITCH)
-    assert name_cause(report) == (SWITCH, "path-mac-shared"), report.summary
+    assert get_host_and_cause(report) == (SWITCH, "path-mac-shared"), report.summary
     assert f"{WEB} uses it on web-eth0, and 10.67.0.9 on twin-eth0" in report.summary
 
 

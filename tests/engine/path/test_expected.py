@@ -41,20 +41,20 @@ def make_fleet(shell: Shell, reach: object, hosts: Mapping[str, Host] = BY_ADDRE
     """A bot that sweeps these hosts, and looks at nothing but their expected paths."""
     catalog = probes.catalog()
     action_catalog = actions.catalog()
-    books = {
+    playbooks = {
         name: read_playbook((PLAYBOOKS / f"{name}.yaml").read_bytes(), name, catalog, action_catalog)
         for name in ("expected-paths", "path")
     }
-    fleet = FakeFleet(playbooks=books)
+    fleet = FakeFleet(playbooks=playbooks)
     fleet.inventory = Inventory(hosts=hosts, expect={"reach": reach})
     fleet.sweeper = fleet.make_sweeper(observer=Observer(shell, SystemClock(), catalog, 0.2))
     return fleet
 
 
 async def sweep(fleet: FakeFleet) -> Digest:
-    done = await fleet.sweep(SWEEP)
-    assert done.digest is not None
-    return done.digest
+    sweep_run = await fleet.sweep(SWEEP)
+    assert sweep_run.digest is not None
+    return sweep_run.digest
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
@@ -64,14 +64,14 @@ async def test_broken_path_is_reported_once_with_its_cause_and_resolved_when_fix
         net.run("node", "echo 0 >/proc/sys/net/ipv4/ip_forward")
         [broken] = (await sweep(fleet)).items
         net.run("node", "echo 1 >/proc/sys/net/ipv4/ip_forward")
-        [mended] = (await sweep(fleet)).items
+        [resolved] = (await sweep(fleet)).items
     assert (broken.news, broken.id) == (UpdateKind.NEW, "expected-path-broken")
-    summaries = {place.host: place.summary for place in broken.places}
+    summaries = {affected.host: affected.summary for affected in broken.places}
     assert summaries.keys() == {"client", "router"}
     assert all("node" in summary and "ip_forward is 0" in summary for summary in summaries.values())
-    assert (mended.news, mended.id, len(mended.places)) == (UpdateKind.RESOLVED, "expected-path-broken", 2)
-    measured = await fleet.history.series("client", 'path-loss {"to":"server:8080"}', since=fleet.clock.now() - DAY)
-    assert [point.mean for point in measured] == [100.0, 0.0]
+    assert (resolved.news, resolved.id, len(resolved.places)) == (UpdateKind.RESOLVED, "expected-path-broken", 2)
+    points = await fleet.history.series("client", 'path-loss {"to":"server:8080"}', since=fleet.clock.now() - DAY)
+    assert [point.mean for point in points] == [100.0, 0.0]
 
 
 @dataclass
@@ -81,9 +81,9 @@ class StubShell:
     tried: str | None = None
 
     async def run(self, host: Host, program: str, **_: Any) -> ProgramOutput:
-        found = {} if self.tried is None else {"expected_paths": (Reading(f"path db-1:5432\n{self.tried}\n"),)}
-        playing = Recording(host=host.name, taken="", root=True, probes=found)
-        return ProgramOutput(replay_recording(playing, program), 0, root=True, root_reason="", host_key="")
+        readings = {} if self.tried is None else {"expected_paths": (Reading(f"path db-1:5432\n{self.tried}\n"),)}
+        recording = Recording(host=host.name, taken="", root=True, probes=readings)
+        return ProgramOutput(replay_recording(recording, program), 0, root=True, root_reason="", host_key="")
 
 
 def format_attempts(milliseconds: int) -> str:
@@ -99,9 +99,15 @@ async def test_path_fault_resolves_only_on_success_or_when_no_longer_expected() 
     summaries = []
     for shell.tried in ("try 0 refused 0.1 -", None, None, format_attempts(1), "try 0 refused 0.1 -"):
         digest = await sweep(fleet)
-        summaries.append(([item.news.value for item in digest.items], [part.reason for part in digest.blind]))
-    lost = ["the expected paths were not tested: no answer"]
-    assert summaries == [(["new"], []), ([], lost), ([], lost), (["resolved"], []), (["reopened"], [])]
+        summaries.append(([item.news.value for item in digest.items], [gap.reason for gap in digest.blind]))
+    untested_reasons = ["the expected paths were not tested: no answer"]
+    assert summaries == [
+        (["new"], []),
+        ([], untested_reasons),
+        ([], untested_reasons),
+        (["resolved"], []),
+        (["reopened"], []),
+    ]
     fleet.inventory = fleet.inventory.model_copy(update={"expect": {}})
     fleet.sweeper = fleet.make_sweeper(observer=fleet.sweeper.observer)
     assert [item.news.value for item in (await sweep(fleet)).items] == ["resolved"]
@@ -110,7 +116,7 @@ async def test_path_fault_resolves_only_on_success_or_when_no_longer_expected() 
 async def test_slow_path_is_reported_once_it_has_a_baseline() -> None:
     shell = StubShell()
     fleet = make_fleet(shell, EXPECTED)
-    news = []
+    updates = []
     for shell.tried in [format_attempts(80)] * 2 + [format_attempts(6)] * 40 + [format_attempts(80)]:
-        news += [(item.id, place.summary) for item in (await sweep(fleet)).items for place in item.places]
-    assert news == [("expected-path-slow", "connecting to db-1:5432 takes 80 ms (usually 6 ms)")]
+        updates += [(item.id, affected.summary) for item in (await sweep(fleet)).items for affected in item.places]
+    assert updates == [("expected-path-slow", "connecting to db-1:5432 takes 80 ms (usually 6 ms)")]

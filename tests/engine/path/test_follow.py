@@ -22,7 +22,7 @@ pytestmark = [
 ]
 
 TRAFFIC = Path(__file__).with_name("traffic.py")
-BOOKS = ("traffic", "retransmits", "silent-peers", "listen-queue", "packet-filter")
+PLAYBOOK_NAMES = ("traffic", "retransmits", "silent-peers", "listen-queue", "packet-filter")
 
 
 @dataclass(frozen=True)
@@ -40,35 +40,35 @@ class Scenario:
 
 SERVE = "server> echo 0.0.0.0 80"
 GET = "client> get 10.66.3.2 80"
-TRACK = "iptables-legacy -A FORWARD -m conntrack --ctstate NEW"
+ENABLE_CONNTRACK = "iptables-legacy -A FORWARD -m conntrack --ctstate NEW"
 DROP = "iptables-legacy -A FORWARD -p tcp --dport 80 -j DROP"
 DNAT = "node: iptables-legacy -t nat -A PREROUTING -d 10.66.2.2 -p tcp --dport 80 -j DNAT --to-destination "
 POD = {"pod": True}
-SIX = (
+IPV6_SETUP = (
     "router: sysctl -qw net.ipv6.conf.all.forwarding=1; ip addr add fd00:1::1/64 dev lan nodad",
     "router: ip route add blackhole fd00:9::/64",
     "client: ip addr add fd00:1::2/64 dev eth0 nodad; ip -6 route add default via fd00:1::1",
 )
-DENY_SIX = ("router: ip6tables-legacy -P INPUT DROP", "client> get fd00:1::1 80")
-FORGET = (
+DENY_IPV6 = ("router: ip6tables-legacy -P INPUT DROP", "client> get fd00:1::1 80")
+EXPIRE_CONNTRACK = (
     "router: iptables-legacy -A FORWARD -m conntrack --ctstate INVALID -j DROP; cd /proc/sys/net/netfilter;"
     "echo 3 >nf_conntrack_tcp_timeout_established; echo 0 >nf_conntrack_tcp_loose"
 )
 BRIDGE = "server: ip link add br0 up type bridge; ip link add v up master br0 type veth; ip link set veth0 up"
-PUBLIC = (
+PUBLIC_CLIENT_SETUP = (
     "client: ip addr add 198.18.0.9/32 dev eth0; ip route replace default via 10.66.1.1 src 198.18.0.9",
     "router: ip route add 198.18.0.9 via 10.66.1.2",
 )
-PUBLISHED = (
+PUBLISHED_PORT_SETUP = (
     SERVE, DNAT + "10.66.3.2", "node: iptables-legacy -P FORWARD DROP",
-    "node: iptables-legacy -A FORWARD -s 10.66.3.0/24 -j ACCEPT", *PUBLIC, "client> get 10.66.2.2 80",
+    "node: iptables-legacy -A FORWARD -s 10.66.3.0/24 -j ACCEPT", *PUBLIC_CLIENT_SETUP, "client> get 10.66.2.2 80",
 )  # fmt: skip
 ONLY_FROM_WAN = (
     SERVE,
     "router: iptables-legacy -t nat -A PREROUTING -i wan -p tcp --dport 80 -j DNAT --to 10.66.3.2",
     "client> get 10.66.2.1 80",
 )
-SLOW = ("router> delay - 0", "server> pour 0.0.0.0 80")
+SLOW_LINK_SETUP = ("router> delay - 0", "server> pour 0.0.0.0 80")
 
 FAULTS = {
     "a firewall two hops away": Scenario("client", [SERVE, f"node: {DROP}", GET], "unanswered", "path-filtered"),
@@ -86,15 +86,16 @@ FAULTS = {
     "a router without conntrack": Scenario("router", [SERVE, f"node: {DROP}", GET], "unanswered", "path-filtered"),
     "a firewall that denies neighbor discovery": Scenario(
         "router",
-        [*SIX, "router: ip6tables-legacy -A INPUT -p ipv6-icmp --icmpv6-type echo-request -j ACCEPT",
-         "router: ip6tables-legacy -A INPUT -p tcp --dport 80 -j ACCEPT", *DENY_SIX],
+        [*IPV6_SETUP, "router: ip6tables-legacy -A INPUT -p ipv6-icmp --icmpv6-type echo-request -j ACCEPT",
+         "router: ip6tables-legacy -A INPUT -p tcp --dport 80 -j ACCEPT", *DENY_IPV6],
         "own-traffic-filtered",
     ),
     "a blackhole route on another host": Scenario(
         "client", [SERVE, "router: ip route replace blackhole 10.66.3.0/24", GET],
         "unanswered", "path-route-discards"
     ),
-    "the same over IPv6": Scenario("client", [*SIX, "client> get fd00:9::9 80"], "unanswered", "path-route-discards"),
+    "the same over IPv6": Scenario("client", [*IPV6_SETUP, "client> get fd00:9::9 80"],
+        "unanswered", "path-route-discards"),
     "a server on loopback": Scenario("client", ["server> echo 127.0.0.1 80", GET], "refused", "path-loopback-only"),
     "a server that has no route back": Scenario(
         "server", [SERVE, "server: ip route del default", GET], "unroutable", "path-answers-refused"
@@ -116,8 +117,9 @@ FAULTS = {
     "a closed port": Scenario("server", [GET], "refused", "path-not-listening"),
     "the same with a local client": Scenario("server", ["server> get 127.0.0.1 80 1.3"], "refused",
         "path-not-listening"),
-    "the same with public clients": Scenario("server", [*PUBLIC, GET], "refused", "path-not-listening"),
-    "a published port that FORWARD drops": Scenario("node", PUBLISHED, "forwarded-port-filtered", options=POD),
+    "the same with public clients": Scenario("server", [*PUBLIC_CLIENT_SETUP, GET], "refused", "path-not-listening"),
+    "a published port that FORWARD drops": Scenario("node", PUBLISHED_PORT_SETUP,
+        "forwarded-port-filtered", options=POD),
     "a redirect to a port that INPUT drops": Scenario(
         "server",
         ["server> echo 0.0.0.0 8080",
@@ -135,10 +137,12 @@ FAULTS = {
         options={"outside": ("router", "node")},
     ),
     "idle connections that a firewall forgot": Scenario(
-        "client", [SERVE, FORGET, "client> pool 10.66.3.2 80 4 6", "wait 6"], "stalled", "path-old-connections-hang"
+        "client", [SERVE, EXPIRE_CONNTRACK, "client> pool 10.66.3.2 80 4 6", "wait 6"], "stalled",
+        "path-old-connections-hang"
     ),
     "the same without a test connection": Scenario(
-        "client", [SERVE, FORGET, "client> pool 10.66.3.2 80 4 6", "wait 6"], "stalled", options={"connect": False}
+        "client", [SERVE, EXPIRE_CONNTRACK, "client> pool 10.66.3.2 80 4 6", "wait 6"],
+        "stalled", options={"connect": False}
     ),
     "a container's DNS server is silent": Scenario(
         "node", ["router: ip route add blackhole 10.66.9.0/24", "server> datagram 10.66.9.9 53"],
@@ -154,27 +158,30 @@ FAULTS = {
         "server", [SERVE, "server> get ::1 80", "server> get 127.0.0.1 80 0.4"], "refused", "path-bound-elsewhere"
     ),
     "window scaling is off": Scenario(
-        "server", [*SLOW, "server: sysctl -qw net.ipv4.tcp_window_scaling=0", "client> download 10.66.3.2 80"],
+        "server", [*SLOW_LINK_SETUP, "server: sysctl -qw net.ipv4.tcp_window_scaling=0",
+        "client> download 10.66.3.2 80"],
         "transfer-window-limited", offer="sysctl.set",
     ),
 }  # fmt: skip
-SIMILAR_CASES = {
+BENIGN_SCENARIOS = {
     "leftovers after a fix": Scenario(
-        "router", [SERVE, f"router: {TRACK}", f"node: {DROP}", GET, "wait 2", "node: iptables-legacy -F"]
+        "router", [SERVE, f"router: {ENABLE_CONNTRACK}", f"node: {DROP}", GET, "wait 2", "node: iptables-legacy -F"]
     ),
     "syslog": Scenario(
-        "router", [f"router: {TRACK}", "node: ip route add blackhole 10.66.3.9", "client> datagram 10.66.3.9 514 20"]
+        "router", [f"router: {ENABLE_CONNTRACK}", "node: ip route add blackhole 10.66.3.9",
+        "client> datagram 10.66.3.9 514 20"]
     ),
     "a scan of closed ports": Scenario("server", ["client> scan 10.66.3.2 1000 20"]),
-    "the same from the internet": Scenario("server", [*PUBLIC, "client> scan 10.66.3.2 1000 20"]),
+    "the same from the internet": Scenario("server", [*PUBLIC_CLIENT_SETUP, "client> scan 10.66.3.2 1000 20"]),
     "a published port for the office only": Scenario(
-        "node", [*PUBLISHED, "node: iptables-legacy -A FORWARD -s 10.99.0.0/16 -j ACCEPT"], options=POD
+        "node", [*PUBLISHED_PORT_SETUP, "node: iptables-legacy -A FORWARD -s 10.99.0.0/16 -j ACCEPT"], options=POD
     ),
     "an update check that the egress policy blocks": Scenario(
         "client", ["client: iptables-legacy -P OUTPUT DROP", "client> get 203.0.113.80 80 0.05 20"]
     ),
     "a scan of filtered ports": Scenario(
-        "router", [f"router: {TRACK}", "server: iptables-legacy -A INPUT -j DROP", "client> scan 10.66.3.2 1000 20"]
+        "router", [f"router: {ENABLE_CONNTRACK}", "server: iptables-legacy -A INPUT -j DROP",
+        "client> scan 10.66.3.2 1000 20"]
     ),
     "the same, seen by the firewall": Scenario(
         "server", [SERVE, "server: iptables-legacy -A INPUT -j DROP", "client> scan 10.66.3.2 1000 20"]
@@ -183,21 +190,23 @@ SIMILAR_CASES = {
     "working clients of a router without conntrack": Scenario("router", [SERVE, GET]),
     "an IPv6 firewall that accepts neighbor discovery": Scenario(
         "router",
-        [*SIX, "router: for n in 135 136; do ip6tables-legacy -A INPUT -p ipv6-icmp --icmpv6-type $n -j ACCEPT; done",
-         "router: ip6tables-legacy -A INPUT -p tcp --dport 22 -j ACCEPT", *DENY_SIX],
+        [*IPV6_SETUP, ("router: for n in 135 136; do ip6tables-legacy -A INPUT "
+"-p ipv6-icmp --icmpv6-type $n -j ACCEPT; done"),
+         "router: ip6tables-legacy -A INPUT -p tcp --dport 22 -j ACCEPT", *DENY_IPV6],
     ),
-    "a firewall that denies all of IPv6": Scenario("router", [*SIX, *DENY_SIX]),
+    "a firewall that denies all of IPv6": Scenario("router", [*IPV6_SETUP, *DENY_IPV6]),
     "a half-open scan": Scenario("server", [SERVE, "client: iptables-legacy -A INPUT -p tcp --sport 80 -j DROP", GET]),
     "Happy Eyeballs": Scenario(
-        "node", [f"node: {TRACK}", "router: ip route add blackhole 10.66.9.0/24", "server> get 10.66.9.9 80 5 0.3"],
+        "node", [f"node: {ENABLE_CONNTRACK}", "router: ip route add blackhole 10.66.9.0/24",
+        "server> get 10.66.9.9 80 5 0.3"],
         options=POD,
     ),
     "IPv6 first, then IPv4": Scenario("server", [SERVE, "server> fallback 127.0.0.1 80"]),
     "replies that take another route": Scenario(
         "router",
-        [SERVE, f"router: {TRACK}; iptables-legacy -t raw -A PREROUTING -p tcp --sport 80 -j NOTRACK", GET],
+        [SERVE, f"router: {ENABLE_CONNTRACK}; iptables-legacy -t raw -A PREROUTING -p tcp --sport 80 -j NOTRACK", GET],
     ),
-    "a slow reader": Scenario("server", [*SLOW, "client> sip 10.66.3.2 80"]),
+    "a slow reader": Scenario("server", [*SLOW_LINK_SETUP, "client> sip 10.66.3.2 80"]),
     "vanished phones": Scenario(
         "server",
         [SERVE, "node> pool 10.66.3.2 80 20 600", "client> pool 10.66.3.2 80 4 1",
@@ -216,15 +225,15 @@ class NoStore:
         """The audit log has its own tests."""
 
 
-async def play(net: Network, step: str) -> None:
-    who, _, rest = step.partition(" ")
-    if who == "wait":
+async def run_step(net: Network, step: str) -> None:
+    prefix, _, rest = step.partition(" ")
+    if prefix == "wait":
         await asyncio.sleep(float(rest))
-    elif who.endswith(":"):
-        await asyncio.to_thread(net.run, who[:-1], rest)
+    elif prefix.endswith(":"):
+        await asyncio.to_thread(net.run, prefix[:-1], rest)
     else:  # it ends with the host's PID namespace
-        words = ["nsenter", "-t", str(net.pids[who[:-1]]), "-n", "-m", "-p", sys.executable, "-IS", str(TRAFFIC)]
-        child = await asyncio.create_subprocess_exec(*words, *rest.split(), stdout=-1)
+        argv = ["nsenter", "-t", str(net.pids[prefix[:-1]]), "-n", "-m", "-p", sys.executable, "-IS", str(TRAFFIC)]
+        child = await asyncio.create_subprocess_exec(*argv, *rest.split(), stdout=-1)
         assert await child.stdout.readline(), step
         net.children.append(child)
 
@@ -233,23 +242,23 @@ async def diagnose(scenario: Scenario, slots: asyncio.Semaphore) -> HostReport:
     options = scenario.options
     async with slots, network() as net:
         for step in [*scenario.steps, "wait 2.5"]:
-            await play(net, step)
+            await run_step(net, step)
         service = net.service(*options.get("outside", ()), *["server"] * ("pod" in options))
         observer = replace(
             service.observer, expect=options.get("expect", {}), test_connections=options.get("connect", True)
         )
         host = service.inventory.hosts[scenario.host]
-        books = [playbooks()[name] for name in BOOKS]
-        report = diagnose_host(host, await observer.observe(host, books), books, {})
+        selected_playbooks = [playbooks()[name] for name in PLAYBOOK_NAMES]
+        report = diagnose_host(host, await observer.observe(host, selected_playbooks), selected_playbooks, {})
         follower = FlowFollower(replace(service, observer=observer), NoStore(), Actor("terminal", "root", "root"))
         return await follower.follow(host, report)
 
 
 @pytest.fixture(scope="module")
 def reports() -> Mapping[str, HostReport]:
-    scenarios = FAULTS | SIMILAR_CASES
+    scenarios = FAULTS | BENIGN_SCENARIOS
     if not Path("/dev/net/tun").exists():
-        scenarios = {name: scenario for name, scenario in scenarios.items() if SLOW[0] not in scenario.steps}
+        scenarios = {name: scenario for name, scenario in scenarios.items() if SLOW_LINK_SETUP[0] not in scenario.steps}
 
     async def run() -> Sequence[HostReport]:
         slots = asyncio.Semaphore(6)
@@ -258,7 +267,7 @@ def reports() -> Mapping[str, HostReport]:
     return dict(zip(scenarios, asyncio.run(run()), strict=True))
 
 
-def alarms(name: str, reports: Mapping[str, HostReport]):
+def list_warnings(name: str, reports: Mapping[str, HostReport]):
     if name not in reports:
         pytest.skip("needs /dev/net/tun to delay packets")
     assert not reports[name].undecided
@@ -268,20 +277,23 @@ def alarms(name: str, reports: Mapping[str, HostReport]):
 # A transfer through the emulated link is sometimes missed while the whole suite competes for the CPU.
 @pytest.mark.parametrize(
     "name",
-    [pytest.param(name, marks=[pytest.mark.slow] * (SLOW[0] in context.steps)) for name, context in FAULTS.items()],
+    [
+        pytest.param(name, marks=[pytest.mark.slow] * (SLOW_LINK_SETUP[0] in scenario.steps))
+        for name, scenario in FAULTS.items()
+    ],
 )
 def test_a_fault_has_one_cause(name: str, reports: Mapping[str, HostReport]) -> None:
     scenario = FAULTS[name]
-    found = [
+    actual = [
         (item.scope.get("kind", item.id), item.evidence.get("path_finding", ""), "".join(o.action for o in item.offers))
-        for item in alarms(name, reports)
+        for item in list_warnings(name, reports)
     ]
-    assert found == [(scenario.finding, scenario.cause, scenario.offer)], [
+    assert actual == [(scenario.finding, scenario.cause, scenario.offer)], [
         finding.summary for finding in reports[name].findings
     ]
 
 
-@pytest.mark.parametrize("name", SIMILAR_CASES)
+@pytest.mark.parametrize("name", BENIGN_SCENARIOS)
 def test_benign_traffic_resembling_a_fault_raises_no_warning(name: str, reports: Mapping[str, HostReport]) -> None:
-    assert [item.summary for item in alarms(name, reports)] == []
+    assert [item.summary for item in list_warnings(name, reports)] == []
     assert reports[name].status == "ok"

@@ -16,7 +16,7 @@ DATABASE = "db.laboratory.example:8080"
 RECORD = "--host-record=db.laboratory.example,{}"
 
 
-def name_cause(report: PathReport) -> tuple[str | None, str | None]:
+def get_host_and_cause(report: PathReport) -> tuple[str | None, str | None]:
     return report.broken_at, report.cause.id if report.cause else None
 
 
@@ -33,11 +33,11 @@ async def start_dns_server(net: Network, host: str, *options: str) -> None:
     """Start dnsmasq in the host's PID namespace, with which it ends. It has bound its port when it detaches."""
     enter = ["nsenter", "-t", str(net.pids[host]), "-n", "-m", "-p"]
     common = ["--conf-file=/dev/null", "--pid-file", "--no-resolv", "--no-hosts", "--local=/#/"]
-    starting = await asyncio.create_subprocess_exec(*enter, "dnsmasq", *common, *options)
-    assert await starting.wait() == 0
+    dnsmasq = await asyncio.create_subprocess_exec(*enter, "dnsmasq", *common, *options)
+    assert await dnsmasq.wait() == 0
 
 
-def use_everywhere(net: Network, *lines: str) -> None:
+def use_resolver_everywhere(net: Network, *lines: str) -> None:
     for host in net.pids:
         use_resolver(net, host, *lines)
 
@@ -45,7 +45,7 @@ def use_everywhere(net: Network, *lines: str) -> None:
 async def test_a_fault_on_the_path_to_the_dns_server_is_the_cause() -> None:
     async with network() as net:
         await start_dns_server(net, "server", RECORD.format("10.66.3.2"))
-        use_everywhere(net, "nameserver 10.66.3.2")
+        use_resolver_everywhere(net, "nameserver 10.66.3.2")
         working = await net.trace(DATABASE)
         net.run("router", "iptables-legacy -A FORWARD -p udp --dport 53 -j DROP")
         filtered = await net.trace(DATABASE)
@@ -53,7 +53,7 @@ async def test_a_fault_on_the_path_to_the_dns_server_is_the_cause() -> None:
         await start_dns_server(net, "router", RECORD.format("10.66.3.2"))
         delayed = await net.trace(DATABASE)
     assert working.status == "ok", working.summary
-    assert name_cause(filtered) == ("router", "path-filtered"), filtered.summary
+    assert get_host_and_cause(filtered) == ("router", "path-filtered"), filtered.summary
     assert "the DNS query for db.laboratory.example to 10.66.3.2 is failing" in filtered.summary
     assert (delayed.status, delayed.observations) == (
         "ok",
@@ -65,15 +65,15 @@ async def test_a_server_without_the_record_is_blamed_unless_other_hosts_use_a_be
     async with network() as net:
         await start_dns_server(net, "server", RECORD.format("10.66.3.2"))
         await start_dns_server(net, "router")
-        use_everywhere(net, "nameserver 10.66.3.2", "search laboratory.example")
+        use_resolver_everywhere(net, "nameserver 10.66.3.2", "search laboratory.example")
         misspelled = await net.trace("bd:8080")
         use_resolver(net, "client", "nameserver 10.66.3.2")
         without_search = await net.trace("db:8080")
         use_resolver(net, "client", "nameserver 10.66.1.1")
         old_server = await net.trace(DATABASE)
-    assert name_cause(misspelled) == ("server", "path-name-not-served"), misspelled.summary
+    assert get_host_and_cause(misspelled) == ("server", "path-name-not-served"), misspelled.summary
     assert "DNS server 10.66.3.2 answers NXDOMAIN for bd.laboratory.example" in misspelled.summary
-    assert name_cause(without_search) == name_cause(old_server) == ("client", "path-resolver-differs")
+    assert get_host_and_cause(without_search) == get_host_and_cause(old_server) == ("client", "path-resolver-differs")
     assert "no search domain laboratory.example" in without_search.summary
     assert "with the DNS server 10.66.3.2 instead of 10.66.1.1" in old_server.summary
 
@@ -82,13 +82,13 @@ async def test_a_stale_answer_is_blamed_only_if_another_one_works() -> None:
     async with network() as net:
         await start_dns_server(net, "server", RECORD.format("10.66.3.2"))
         await start_dns_server(net, "router", RECORD.format("10.66.3.77"))
-        use_everywhere(net, "nameserver 10.66.1.1")
+        use_resolver_everywhere(net, "nameserver 10.66.1.1")
         unproven = await net.trace(DATABASE)
         use_resolver(net, "node", "nameserver 10.66.3.2")
         proven = await net.trace(DATABASE)
-    assert name_cause(unproven) == ("node", "path-next-hop-silent"), unproven.summary
+    assert get_host_and_cause(unproven) == ("node", "path-next-hop-silent"), unproven.summary
     assert "either the server is down, or its DNS record is stale" in unproven.summary
-    assert name_cause(proven) == ("client", "path-answer-differs"), proven.summary
+    assert get_host_and_cause(proven) == ("client", "path-answer-differs"), proven.summary
     assert "but node gets 10.66.3.2" in proven.summary
 
 
@@ -97,9 +97,9 @@ async def test_an_address_is_compared_with_the_owner_of_the_names_other_address(
         net.run("server", "ip addr add fd66::2/64 dev eth0 nodad")
         net.run("client", "ip addr add fd65::2/64 dev eth0 nodad")  # without IPv6, programs do not ask for AAAA records
         await start_dns_server(net, "router", RECORD.format("10.66.3.77,fd66::2"))
-        use_everywhere(net, "nameserver 10.66.1.1")
+        use_resolver_everywhere(net, "nameserver 10.66.1.1")
         report = await net.trace(DATABASE, unknown=["server"])
-    assert name_cause(report) == ("router", "path-answer-differs"), report.summary
+    assert get_host_and_cause(report) == ("router", "path-answer-differs"), report.summary
     assert ", which owns the name's other address fd66::2, has 10.66.3.2" in report.summary
 
 
@@ -109,4 +109,4 @@ async def test_the_names_other_address_is_tried_if_the_first_fails_for_an_unknow
         net.run("router", "ip route add 10.66.0.77 dev void")
         net.run("client", "echo '10.66.0.77 db.example\n10.66.3.2 db.example' >/etc/hosts")
         report = await net.trace("db.example:8080")
-    assert name_cause(report) == ("client", "path-other-address-works"), report.summary
+    assert get_host_and_cause(report) == ("client", "path-other-address-works"), report.summary

@@ -18,10 +18,10 @@ MACS = {"lb-1": "0a:00:00:00:00:02", "web-1": "0a:00:00:00:00:03"}
 
 
 def make_addresses(*addresses: str, mac: str = "", pods: Mapping[str, str] | None = None) -> HostAddressesFacts:
-    spaces = {"1": AddressedNamespace(label="host", pid=0, addresses=list(addresses))}
+    namespaces = {"1": AddressedNamespace(label="host", pid=0, addresses=list(addresses))}
     for number, (label, address) in enumerate((pods or {}).items(), 2):
-        spaces[str(number)] = AddressedNamespace(label=label, pid=number, addresses=[address])
-    return HostAddressesFacts(namespaces=spaces, cards={"eth0": mac} if mac else {})
+        namespaces[str(number)] = AddressedNamespace(label=label, pid=number, addresses=[address])
+    return HostAddressesFacts(namespaces=namespaces, cards={"eth0": mac} if mac else {})
 
 
 OWNERS = AddressOwners.of(
@@ -47,10 +47,10 @@ SERVERS = [
 
 
 async def trace_route(
-    answers: Mapping[tuple[str, str], Any], begin: str = "client", to: str = "192.0.2.3"
+    routes: Mapping[tuple[str, str], Any], source: str = "client", to: str = "192.0.2.3"
 ) -> NetworkPath:
-    async def ask(namespace_ref: NamespaceRef, flow: Flow) -> FlowRouteFacts | Unknown:
-        route = answers.get(
+    async def query_route(namespace_ref: NamespaceRef, flow: Flow) -> FlowRouteFacts | Unknown:
+        route = routes.get(
             (namespace_ref.host if namespace_ref.label == "host" else namespace_ref.label, flow.to), LOCAL
         )
         if isinstance(route, Unknown):
@@ -61,19 +61,19 @@ async def trace_route(
             addresses=[flow.to], name="", known=[], strange=False, forth=route, back=None, servers=servers,
         )  # fmt: skip
 
-    async def find_owner(address: str, mac: str, here: NamespaceRef) -> tuple[NamespaceRef, str] | None:
-        return OWNERS.find_next_hop_owner(address, mac, here)
+    async def find_owner(address: str, mac: str, origin: NamespaceRef) -> tuple[NamespaceRef, str] | None:
+        return OWNERS.find_next_hop_owner(address, mac, origin)
 
-    namespace_ref = OWNERS.find_by_label("client", begin) or NamespaceRef("client", netns="1")
-    return await find_path(ask, find_owner, namespace_ref, Flow(to=to, port=80))
+    namespace_ref = OWNERS.find_by_label("client", source) or NamespaceRef("client", netns="1")
+    return await find_path(query_route, find_owner, namespace_ref, Flow(to=to, port=80))
 
 
-def hosts(found: NetworkPath) -> list[tuple[str, str]]:
-    return [(step.namespace_ref.host, step.role) for step in found.steps]
+def list_hop_roles(path: NetworkPath) -> list[tuple[str, str]]:
+    return [(step.namespace_ref.host, step.role) for step in path.steps]
 
 
 async def test_a_virtual_service_leads_to_its_real_servers() -> None:
-    found = await trace_route(
+    path = await trace_route(
         {
             ("client", "198.51.100.9"): make_route("198.51.100.9", MACS["lb-1"]),
             ("lb-1", "192.0.2.3"): make_route("192.0.2.3"),
@@ -81,31 +81,36 @@ async def test_a_virtual_service_leads_to_its_real_servers() -> None:
         },
         to="198.51.100.9",
     )
-    assert hosts(found) == [("client", "client"), ("lb-1", "director"), ("web-1", "server"), ("web-2", "server")]
+    assert list_hop_roles(path) == [
+        ("client", "client"),
+        ("lb-1", "director"),
+        ("web-1", "server"),
+        ("web-2", "server"),
+    ]
 
 
 async def test_a_pods_gateway_is_its_own_host_though_every_host_has_that_address() -> None:
-    found = await trace_route(
+    path = await trace_route(
         {("web/shop-1", "192.0.2.3"): make_route("172.17.0.1"), ("client", "192.0.2.3"): make_route("192.0.2.3")},
         "shop",
     )
-    assert [(step.namespace_ref.host, step.namespace_ref.label) for step in found.steps] == [
+    assert [(step.namespace_ref.host, step.namespace_ref.label) for step in path.steps] == [
         ("client", "web/shop-1"), ("client", "host"), ("web-1", "host")
     ]  # fmt: skip
 
 
 async def test_path_continues_past_a_gateway_outside_the_inventory() -> None:
-    found = await trace_route({("client", "192.0.2.3"): make_route("192.0.2.254")})
-    assert hosts(found) == [("client", "client"), ("web-1", "server")]
-    assert found.steps[-1].flow.via == "192.0.2.3"
-    assert "192.0.2.254, the next hop of client, is not in the inventory" in found.gaps[0]
+    path = await trace_route({("client", "192.0.2.3"): make_route("192.0.2.254")})
+    assert list_hop_roles(path) == [("client", "client"), ("web-1", "server")]
+    assert path.steps[-1].flow.via == "192.0.2.3"
+    assert "192.0.2.254, the next hop of client, is not in the inventory" in path.gaps[0]
 
 
 async def test_path_ends_at_a_host_with_an_unknown_route() -> None:
-    found = await trace_route(
+    path = await trace_route(
         {("client", "192.0.2.3"): make_route("192.0.2.3"), ("web-1", "192.0.2.3"): Unknown("needs root")}
     )
-    assert found.steps[-1].route == Unknown("needs root")
+    assert path.steps[-1].route == Unknown("needs root")
 
 
 @pytest.mark.parametrize(
@@ -117,10 +122,10 @@ async def test_path_ends_at_a_host_with_an_unknown_route() -> None:
     ],
 )  # fmt: skip
 async def test_finding_affects_a_flow_only_if_its_scope_matches(scope: Mapping[str, Any], touches: bool) -> None:
-    found = await trace_route({("client", "192.0.2.3"): make_route("192.0.2.3")})
+    path = await trace_route({("client", "192.0.2.3"): make_route("192.0.2.3")})
     finding = Finding(
         id="x", playbook="x", severity=Severity.WARNING, scope=scope, summary="", cause="", evidence={}, fingerprint="x"
     )
-    step: RouteStep = found.steps[0]
+    step: RouteStep = path.steps[0]
     assert step.role is Role.CLIENT
     assert affects_flow(finding, step) is touches

@@ -63,10 +63,12 @@ def test_a_host_outside_the_overlay_needs_no_route() -> None:
 
 def test_another_endpoint_is_wrong_only_if_nat_is_ruled_out() -> None:
     def compare_endpoint(own_address: str, other: NamespaceRef = NODES[2]) -> list[str]:
-        own = ConfiguredLink(name="vx0", up=True, carrier=True, kind="vxlan", vni=1)
-        peer = own.model_copy(update={"mac": "5e:02", "addresses": ["10.244.2.0/32"], "tunnel_local": "10.9.0.12"})
+        local_link = ConfiguredLink(name="vx0", up=True, carrier=True, kind="vxlan", vni=1)
+        peer = local_link.model_copy(
+            update={"mac": "5e:02", "addresses": ["10.244.2.0/32"], "tunnel_local": "10.9.0.12"}
+        )
         entry = FdbEntry(mac="5e:02", interface="vx0", remote="203.0.113.7", overrides=False)
-        configs = {NODES[1]: configure(own_address, own, fdb=[entry]), other: configure("10.9.0.12/24", peer)}
+        configs = {NODES[1]: configure(own_address, local_link, fdb=[entry]), other: configure("10.9.0.12/24", peer)}
         route = RouteAnswer(outcome="sent", next_hop="10.244.2.0", interface="vx0", kind="vxlan", mac="5e:02")
         survey = RoutingSurvey([Leg(NODES[1], "10.244.2.2", route)])
         return [defect.kind for _, defect in find_tunnel_defects(Layout(configs, {}, PODS), survey)]

@@ -24,7 +24,7 @@ ip route add 10.66.9.9 dev wan
 
 async def test_hosts_behind_nat_are_read_and_sampled_during_the_attempts(monkeypatch: pytest.MonkeyPatch) -> None:
     visits: list[tuple[str, Sequence[str], float]] = []
-    during: list[tuple[str, Sequence[str], float]] = []
+    prefetched_visits: list[tuple[str, Sequence[str], float]] = []
     sampling = asyncio.Event()
     original_visit = Observer.visit
 
@@ -36,8 +36,8 @@ async def test_hosts_behind_nat_are_read_and_sampled_during_the_attempts(monkeyp
 
     async def stay_silent(*_: Any, **__: Any) -> FlowAttemptsFacts:
         await sampling.wait()
-        if not during:
-            during.extend(visits)
+        if not prefetched_visits:
+            prefetched_visits.extend(visits)
             visits.clear()
         silent = Attempt(outcome="silent", milliseconds=3400, sender="", source_port=0)
         return FlowAttemptsFacts(attempts=[silent], largest=0, large="")
@@ -49,7 +49,12 @@ async def test_hosts_behind_nat_are_read_and_sampled_during_the_attempts(monkeyp
         net.run("router", NAT)
         report = await net.trace("10.66.9.9:8080")
     assert [hop.host for hop in report.hops] == ["client", "router", "node", "server"]
-    assert {host for host, names, _ in during if "flow_filter" in names} == {"client", "router", "node", "server"}
-    assert {host for host, _, window in during if window == FULL_WINDOW_SECONDS} == {"server"}
+    assert {host for host, names, _ in prefetched_visits if "flow_filter" in names} == {
+        "client",
+        "router",
+        "node",
+        "server",
+    }
+    assert {host for host, _, window in prefetched_visits if window == FULL_WINDOW_SECONDS} == {"server"}
     assert [host for host, names, window in visits if "flow_filter" in names or window == FULL_WINDOW_SECONDS] == []
     assert any(host == "client" and "ports" in names for host, names, _ in visits)

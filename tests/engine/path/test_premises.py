@@ -13,7 +13,7 @@ SERVER = "10.66.3.2:8080"
 NO_FORWARDING = "echo 0 >/proc/sys/net/ipv4/ip_forward"
 
 
-def name_cause(report: PathReport) -> tuple[str | None, str | None]:
+def get_host_and_cause(report: PathReport) -> tuple[str | None, str | None]:
     return report.broken_at, report.cause.id if report.cause else None
 
 
@@ -33,18 +33,18 @@ async def test_a_server_that_lost_its_address_is_not_blamed_as_a_router(forwardi
     async with network() as net:
         await pin_server(net)
         net.run("server", f"echo {forwarding} >/proc/sys/net/ipv4/ip_forward; ip addr del 10.66.3.2/24 dev eth0")
-        tested = await net.trace(SERVER)
+        with_attempts = await net.trace(SERVER)
         routes_only = await net.trace("10.66.3.2")
-    assert name_cause(tested) == ("server", "path-address-missing"), tested.hops
+    assert get_host_and_cause(with_attempts) == ("server", "path-address-missing"), with_attempts.hops
     assert (routes_only.status, routes_only.hops[-1].summary) == ("unknown", "does not have the address 10.66.3.2")
-    assert list_offers(tested) == list_offers(routes_only) == []
+    assert list_offers(with_attempts) == list_offers(routes_only) == []
 
 
 async def test_forwarding_is_not_blamed_on_a_server_that_rejects_packets_for_its_own_address() -> None:
     async with network() as net:
         net.run("server", f"{NO_FORWARDING}; echo 2 >/proc/sys/net/ipv4/conf/all/rp_filter; ip route del default")
         report = await net.trace(SERVER)
-    assert name_cause(report) == ("server", "path-answers-refused"), report.hops
+    assert get_host_and_cause(report) == ("server", "path-answers-refused"), report.hops
     assert list_offers(report) == []
 
 
@@ -63,7 +63,7 @@ async def test_a_link_without_a_carrier_is_not_a_subnet_overlap() -> None:
         net.run("node", "ip route add 10.66.1.0/24 dev eth1")
         net.run("router", "ip link set back down")
         report = await net.trace("10.66.2.2:8080")
-    assert name_cause(report) == ("node", "path-no-carrier"), report.hops
+    assert get_host_and_cause(report) == ("node", "path-no-carrier"), report.hops
     assert list_offers(report) == []
 
 
@@ -74,15 +74,15 @@ async def test_a_device_is_blamed_for_resets_only_if_the_server_sent_none() -> N
         net.run("router", "iptables-legacy -F")
         net.run("node", "iptables-legacy -t nat -A PREROUTING -p tcp -j DNAT --to-destination :8081")
         by_server = await net.trace(SERVER, unknown=["router", "node"])
-    assert name_cause(by_device) == ("client", "path-refused-in-transit"), by_device.hops
-    assert name_cause(by_server) == (None, "path-refused"), by_server.hops
+    assert get_host_and_cause(by_device) == ("client", "path-refused-in-transit"), by_device.hops
+    assert get_host_and_cause(by_server) == (None, "path-refused"), by_server.hops
 
 
 async def test_a_loss_between_two_hosts_is_reported_as_an_observation() -> None:
     async with network() as net:
         net.run("router", "iptables-legacy -A FORWARD -p tcp -j DROP")
         report = await net.trace(SERVER, unknown=["router", "node"])
-    assert name_cause(report) == ("client", "path-lost-in-transit")
+    assert get_host_and_cause(report) == ("client", "path-lost-in-transit")
     assert split_summary(report)[1].startswith("The cause is unknown. ")
     assert report.observations
 
@@ -96,8 +96,8 @@ async def test_no_hop_is_blamed_for_an_address_that_an_ebpf_dataplane_may_transl
         service = await net.trace("10.96.0.10:80")
         routes_only = await net.trace("10.96.0.10")
         known_host = await net.trace(SERVER)
-    assert name_cause(without_dataplane) == name_cause(known_host) == ("router", "path-route-discards")
-    assert name_cause(service) == ("client", "path-ebpf-unread")
+    assert get_host_and_cause(without_dataplane) == get_host_and_cause(known_host) == ("router", "path-route-discards")
+    assert get_host_and_cause(service) == ("client", "path-ebpf-unread")
     assert [hop.host for hop in service.hops] == ["client"]
     assert "may be a ClusterIP" in service.unknown[0]
     assert (routes_only.status, routes_only.broken_at) == ("unknown", None)

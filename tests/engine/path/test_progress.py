@@ -17,5 +17,7 @@ async def test_hops_are_reported_one_by_one_before_the_attempts() -> None:
     async with network() as net:
         question = parse_question("client", "10.66.3.2:8080")
         await net.service().trace(question, Actor("terminal", "root"), steps.append, may_leave=lambda: True)
-    shown = dict.fromkeys(tuple(hop.partition(":")[0] for hop in step.hops or ()) for step in steps if step.done == 0)
-    assert list(shown) == [tuple(ADDRESSES)[:count] for count in range(5)]
+    hop_sequences = dict.fromkeys(
+        tuple(hop.partition(":")[0] for hop in step.hops or ()) for step in steps if step.done == 0
+    )
+    assert list(hop_sequences) == [tuple(ADDRESSES)[:count] for count in range(5)]

@@ -33,7 +33,7 @@ from bot.engine.operations import OperationsService
 from bot.engine.path.service import PathService
 from tests import phrases
 from tests.engine.path.network import ADDRESSES, NamespaceShell, Network, network
-from tests.engine.path.test_follow import BRIDGE, play
+from tests.engine.path.test_follow import BRIDGE, run_step
 from tests.engine.path.test_service import serve_datagrams
 from tests.fakes.approval import ALICE, BOB, DAVE, make_slack_account
 from tests.fakes.changes import FakeDirectory, FakePolicySource
@@ -42,9 +42,9 @@ from tests.fakes.store import MemoryStore
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
-END = "10.66.3.2:8080"
-OFF = "echo 0 >/proc/sys/net/ipv4/ip_forward"
-STRICT = "echo 1 >/proc/sys/net/ipv4/conf/eth0/rp_filter; ip route replace default via 10.66.4.1"
+DESTINATION = "10.66.3.2:8080"
+DISABLE_FORWARDING = "echo 0 >/proc/sys/net/ipv4/ip_forward"
+ENABLE_STRICT_RP_FILTER = "echo 1 >/proc/sys/net/ipv4/conf/eth0/rp_filter; ip route replace default via 10.66.4.1"
 
 
 @cache
@@ -80,7 +80,7 @@ class Bots:
         return OperationsService(inventory, playbooks, observer, self.store, change_service, self.clock)
 
     async def ask(self) -> PathReport:
-        question = parse_question("client", END, attempts=1)  # each that fails takes seconds
+        question = parse_question("client", DESTINATION, attempts=1)  # each that fails takes seconds
         return await self.start().trace_path(question, Actor("slack", DAVE), lambda _: None)
 
     async def approve(self, change: str) -> None:
@@ -89,9 +89,9 @@ class Bots:
 
     async def apply(self, change: str) -> ChangeRecord:
         await self.approve(change)
-        done = await self.start().change_service.apply_one(change)
-        assert isinstance(done, ChangeRecord), done.reason
-        return done
+        record = await self.start().change_service.apply_one(change)
+        assert isinstance(record, ChangeRecord), record.reason
+        return record
 
 
 @pytest.fixture
@@ -107,16 +107,16 @@ def only_proposal(report: PathReport | HostReport) -> Proposal:
 
 
 async def test_fix_is_verified_by_retesting_the_broken_path(bots: Bots) -> None:
-    bots.net.run("node", STRICT)
-    answer, again = await asyncio.gather(bots.ask(), bots.ask())
-    proposal = only_proposal(answer)
-    assert only_proposal(again).change == proposal.change, "who else asks gets the same one"
-    assert answer.document()["proposals"][0]["change"] == proposal.change
+    bots.net.run("node", ENABLE_STRICT_RP_FILTER)
+    report, second_report = await asyncio.gather(bots.ask(), bots.ask())
+    proposal = only_proposal(report)
+    assert only_proposal(second_report).change == proposal.change, "who else asks gets the same one"
+    assert report.document()["proposals"][0]["change"] == proposal.change
     assert proposal.commands == (("sysctl", "-w", "net.ipv4.conf.eth0.rp_filter=2"),)
-    assert list_manual_steps(answer) == (), "the change does what the steps by hand would do"
-    done = await bots.apply(proposal.change)
-    assert (done.state, done.effect) == (ChangeState.DONE, Effect.RESOLVED), done
-    assert done.effect_note.startswith("client reaches 10.66.3.2:8080 now")
+    assert list_manual_steps(report) == (), "the change does what the steps by hand would do"
+    record = await bots.apply(proposal.change)
+    assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
+    assert record.effect_note.startswith("client reaches 10.66.3.2:8080 now")
     assert bots.net.run("node", "cat /proc/sys/net/ipv4/conf/eth0/rp_filter") == "2\n"
 
 
@@ -125,23 +125,23 @@ async def diagnose_traffic(operations: OperationsService, host: str) -> HostRepo
 
 
 async def test_a_diagnosis_proposes_the_fix_on_another_host_and_a_connection_proves_it(bots: Bots) -> None:
-    for step in (f"node: {STRICT}", "client> get 10.66.3.2 8080", "wait 2"):
-        await play(bots.net, step)
-    done = await bots.apply(only_proposal(await diagnose_traffic(bots.start(), "client")).change)
-    assert (done.change.host, done.change.action, done.effect) == ("node", "sysctl.set", Effect.RESOLVED), done
+    for step in (f"node: {ENABLE_STRICT_RP_FILTER}", "client> get 10.66.3.2 8080", "wait 2"):
+        await run_step(bots.net, step)
+    record = await bots.apply(only_proposal(await diagnose_traffic(bots.start(), "client")).change)
+    assert (record.change.host, record.change.action, record.effect) == ("node", "sysctl.set", Effect.RESOLVED), record
 
 
 async def test_a_route_for_a_hidden_client_ends_its_half_open_connections(bots: Bots) -> None:
     for step in (BRIDGE, "server: ip addr add 10.66.1.99/24 dev br0", "client> get 10.66.3.2 8080", "wait 2"):
-        await play(bots.net, step)
-    done = await bots.apply(only_proposal(await diagnose_traffic(bots.start(), "server")).change)
-    assert (done.change.action, done.effect) == ("route.add", Effect.RESOLVED), done.effect_note
+        await run_step(bots.net, step)
+    record = await bots.apply(only_proposal(await diagnose_traffic(bots.start(), "server")).change)
+    assert (record.change.action, record.effect) == ("route.add", Effect.RESOLVED), record.effect_note
     assert (await bots.ask()).status is PathStatus.OK
 
 
 async def test_second_cause_on_the_path_becomes_a_follow_up_change(bots: Bots) -> None:
-    bots.net.run("router", OFF)
-    bots.net.run("node", STRICT)
+    bots.net.run("router", DISABLE_FORWARDING)
+    bots.net.run("node", ENABLE_STRICT_RP_FILTER)
     first = await bots.apply(only_proposal(await bots.ask()).change)
     assert (first.change.host, first.effect) == ("router", Effect.NEEDS_FOLLOW_UP), first
     assert first.effect_note.startswith(
@@ -153,43 +153,43 @@ async def test_second_cause_on_the_path_becomes_a_follow_up_change(bots: Bots) -
 
 
 async def test_another_bot_verifies_the_change_after_a_restart(bots: Bots) -> None:
-    bots.net.run("router", OFF)
+    bots.net.run("router", DISABLE_FORWARDING)
     change = only_proposal(await bots.ask()).change
     await bots.approve(change)
-    done = await apply_change(bots.start().change_service, change)
-    assert isinstance(done, ChangeRecord)
-    assert (done.state, done.effect_note) == (ChangeState.DONE, "")
+    record = await apply_change(bots.start().change_service, change)
+    assert isinstance(record, ChangeRecord)
+    assert (record.state, record.effect_note) == (ChangeState.DONE, "")
     await settle_unfinished(bots.start().change_service)
-    proved = await bots.store.get(change)
-    assert proved is not None
-    assert (proved.effect, " now" in proved.effect_note) == (Effect.RESOLVED, True)
+    verified_record = await bots.store.get(change)
+    assert verified_record is not None
+    assert (verified_record.effect, " now" in verified_record.effect_note) == (Effect.RESOLVED, True)
 
 
 async def test_manual_steps_are_shown_if_no_rule_allows_the_fix(bots: Bots) -> None:
     bots.policy.current = replace(bots.policy.policy(), rules=())
-    bots.net.run("router", OFF)
-    answer = await bots.ask()
-    assert (answer.status, answer.proposals[0].change) == (PathStatus.BROKEN, "")
-    assert answer.proposals[0].refused
-    assert list_manual_steps(answer)[0].run == "sysctl -w net.ipv4.ip_forward=1"
+    bots.net.run("router", DISABLE_FORWARDING)
+    report = await bots.ask()
+    assert (report.status, report.proposals[0].change) == (PathStatus.BROKEN, "")
+    assert report.proposals[0].refused
+    assert list_manual_steps(report)[0].run == "sysctl -w net.ipv4.ip_forward=1"
 
 
 async def test_capture_requires_a_policy_user_and_an_audit_entry(tmp_path: Path) -> None:
     bots = Bots(Network(), tmp_path)
-    question = parse_question("client", END, capture=True)
+    question = parse_question("client", DESTINATION, capture=True)
     with pytest.raises(RequestError, match=phrases.CAPTURE_REFUSED):
         await bots.start().trace_path(question, Actor("slack", "T0TEAM:U0NOBODY"), lambda _: None)
     bots.store.down = "disk full"
     with pytest.raises(RequestError, match="which could not be written: disk full"):
         await bots.start().trace_path(question, Actor("slack", DAVE), lambda _: None)
     [event] = bots.store.events
-    assert (event.kind, event.data) == ("CaptureRefused", {"target": f"client {END}"})
+    assert (event.kind, event.data) == ("CaptureRefused", {"target": f"client {DESTINATION}"})
 
 
 async def test_deleting_a_stale_conntrack_entry_resolves_the_path(bots: Bots) -> None:
     bots.net.run("router", "ip route add 10.66.9.9 via 10.66.2.2")
     await serve_datagrams(bots.net)
     question = parse_question("client", "10.66.9.9:5353", udp=True, attempts=2)
-    answer = await bots.start().trace_path(question, Actor("slack", DAVE), lambda _: None)
-    done = await bots.apply(only_proposal(answer).change)
-    assert (done.state, done.effect) == (ChangeState.DONE, Effect.RESOLVED), done
+    report = await bots.start().trace_path(question, Actor("slack", DAVE), lambda _: None)
+    record = await bots.apply(only_proposal(report).change)
+    assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record

@@ -11,10 +11,10 @@ from tests.engine.path.web import SECRET, close, reset, respond, web_site
 
 pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nginx"), reason="needs root and nginx")
 
-LOSS = "-m statistic --mode nth --every 3 --packet 0 -j DROP"
+DROP_EVERY_THIRD = "-m statistic --mode nth --every 3 --packet 0 -j DROP"
 
 
-def name_cause(report: PathReport) -> tuple[str | None, str | None]:
+def get_cause_and_host(report: PathReport) -> tuple[str | None, str | None]:
     return report.cause and report.cause.id, report.broken_at
 
 
@@ -29,9 +29,9 @@ async def test_a_request_is_timed_and_its_response_stays_on_the_host() -> None:
         assert site.net.gate
         assert "hunter2" not in str(report.document()) + site.net.gate.syslog.read_text()
 
-        moved = await site.net.trace("http://server/moved", attempts=1)
-        assert moved.request
-        assert moved.request.status == 302
+        redirected = await site.net.trace("http://server/moved", attempts=1)
+        assert redirected.request
+        assert redirected.request.status == 302
         untrusted = await site.net.trace("https://10.66.3.2/?q=hunter2", attempts=1)
         assert untrusted.status is PathStatus.UNKNOWN
 
@@ -60,7 +60,7 @@ async def test_a_faulty_application_is_named() -> None:
         }
         for url, cause in causes.items():
             report = await site.net.trace(url, attempts=1)
-            assert name_cause(report) == cause, report.summary
+            assert get_cause_and_host(report) == cause, report.summary
             assert report.request
             assert report.request.fault is Side.APPLICATION
 
@@ -68,13 +68,13 @@ async def test_a_faulty_application_is_named() -> None:
 async def test_port_that_closes_connections_immediately_is_not_healthy() -> None:
     async with web_site() as site:
         await site.serve(82, close)
-        assert name_cause(await site.net.trace("server:82")) == ("path-closed", "server")
+        assert get_cause_and_host(await site.net.trace("server:82")) == ("path-closed", "server")
         assert (await site.net.trace("server:8080")).status is PathStatus.UNKNOWN  # nginx's `return 444`
         site.net.run(
             "router", "iptables -A FORWARD -p tcp --dport 80 --tcp-flags PSH PSH -j REJECT --reject-with tcp-reset"
         )
-        for end in ("server:80", "http://server/"):
-            assert name_cause(await site.net.trace(end)) == ("path-reset-in-transit", None)
+        for destination in ("server:80", "http://server/"):
+            assert get_cause_and_host(await site.net.trace(destination)) == ("path-reset-in-transit", None)
 
 
 async def test_measuring_a_black_hole_does_not_hide_it() -> None:
@@ -82,8 +82,8 @@ async def test_measuring_a_black_hole_does_not_hide_it() -> None:
         site.net.run("router", "ip link set wan mtu 1400")
         site.net.run("node", "ip link set eth0 mtu 1400")
         site.net.run("server", "iptables -A INPUT -p icmp -j DROP")
-        for end in ("server:80", "https://server/"):
-            assert name_cause(await site.net.trace(end)) == ("path-large-packets-lost", "router")
+        for destination in ("server:80", "https://server/"):
+            assert get_cause_and_host(await site.net.trace(destination)) == ("path-large-packets-lost", "router")
             assert "mtu" not in site.net.run("client", "ip route get 10.66.3.2")
         site.net.run("router", "iptables -t mangle -A FORWARD -p tcp --tcp-flags SYN SYN -j TCPMSS --set-mss 1360")
         assert (await site.net.trace("server:443")).status is PathStatus.OK
@@ -107,12 +107,12 @@ async def test_ipv6_ping_does_not_update_the_client_path_mtu() -> None:
 async def test_shaping_and_loss_are_located() -> None:
     async with web_site() as site:
         site.net.run("router", "tc qdisc add dev lan root tbf rate 300kbit burst 4k latency 400ms")
-        assert name_cause(await site.net.trace("http://server/", attempts=1)) == ("path-shaped", "router")
-        hidden = await site.net.trace("http://server/", attempts=1, unknown=["router"])
-        assert name_cause(hidden) == ("path-slow-network", None)
+        assert get_cause_and_host(await site.net.trace("http://server/", attempts=1)) == ("path-shaped", "router")
+        without_router = await site.net.trace("http://server/", attempts=1, unknown=["router"])
+        assert get_cause_and_host(without_router) == ("path-slow-network", None)
 
-        site.net.run("router", f"tc qdisc del dev lan root; iptables -A FORWARD -p tcp --syn {LOSS}")
-        assert name_cause(await site.net.trace("server:443")) == ("path-packets-dropped", "router")
+        site.net.run("router", f"tc qdisc del dev lan root; iptables -A FORWARD -p tcp --syn {DROP_EVERY_THIRD}")
+        assert get_cause_and_host(await site.net.trace("server:443")) == ("path-packets-dropped", "router")
 
 
 async def test_loss_in_a_switch_is_located_between_its_neighbors() -> None:
@@ -133,7 +133,7 @@ async def test_loss_in_a_switch_is_located_between_its_neighbors() -> None:
             "client", "ip addr add 10.66.1.2/24 dev eth0; ip link set eth0 up; ip route add default via 10.66.1.1"
         )
         report = await site.net.trace("server:443", attempts=10)
-        assert name_cause(report) == ("path-link-loss", "client"), report.summary
+        assert get_cause_and_host(report) == ("path-link-loss", "client"), report.summary
 
 
 async def test_a_live_stream_is_not_a_failure() -> None:

@@ -17,7 +17,7 @@ from tests.engine.path.network import Network, network
 pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
 
 SERVER = "10.66.3.2:8080"
-SHARED = "10.66.9.9:8080"
+VIP_ENDPOINT = "10.66.9.9:8080"
 Step = Callable[[Network], Awaitable[object]]
 
 
@@ -38,11 +38,11 @@ class Case:
     """What a capture says of them, as a pattern. Without it, there is none."""
 
 
-def on(host: str, script: str) -> Sequence[Step]:
+def run_on(host: str, script: str) -> Sequence[Step]:
     return [lambda net: asyncio.to_thread(net.run, host, script)]
 
 
-async def freeze(net: Network) -> None:
+async def stall_server(net: Network) -> None:
     net.stall_server()
 
 
@@ -60,26 +60,28 @@ async def serve_datagrams(net: Network) -> None:
 
 
 def hosts_file(line: str) -> Sequence[Step]:
-    return on("client", f"echo '{line}' >/etc/hosts")
+    return run_on("client", f"echo '{line}' >/etc/hosts")
 
 
 NAT = "iptables-legacy -t nat -A PREROUTING -d 10.66.9.9 -p {} --dport {} -j DNAT --to-destination {}"
 STRICT = "echo 1 >/proc/sys/net/ipv4/conf/"
-HALF = NAT.replace(" -j", " -m statistic --mode nth --every 2 --packet 0 -j").format("tcp", 8080, "10.66.3.77")
-WHOLE = NAT.format("tcp", 8080, "10.66.3.2")
-NAMES = (
+DNAT_HALF_TO_DEAD = NAT.replace(" -j", " -m statistic --mode nth --every 2 --packet 0 -j").format(
+    "tcp", 8080, "10.66.3.77"
+)
+DNAT_TO_SERVER = NAT.format("tcp", 8080, "10.66.3.2")
+ISOLATE_RESOLVER = (
     "mount -t tmpfs none /mnt; echo nameserver 127.0.0.1 >/mnt/resolv; : >/mnt/hosts;"
     "mount --bind /mnt/resolv /etc/resolv.conf; mount --bind /mnt/hosts /etc/hosts"
 )
-BACK = "ip route replace default via 10.66.{}.1"
-NARROW = "ip link set {} mtu 1300; iptables-legacy -A OUTPUT -p icmp --icmp-type fragmentation-needed -j DROP"
-MTU = "ip link set {} mtu 1500"
-OTHERS = "iptables-legacy -A FORWARD -p udp -j DROP; iptables-legacy -A INPUT -p tcp --dport 23 -j DROP"
+SET_DEFAULT_ROUTE = "ip route replace default via 10.66.{}.1"
+MTU_BLACK_HOLE = "ip link set {} mtu 1300; iptables-legacy -A OUTPUT -p icmp --icmp-type fragmentation-needed -j DROP"
+RESTORE_MTU = "ip link set {} mtu 1500"
+UNRELATED_RULES = "iptables-legacy -A FORWARD -p udp -j DROP; iptables-legacy -A INPUT -p tcp --dport 23 -j DROP"
 
 
-def rule(host: str, tool: str, words: str, cause: str = "path-filtered") -> Case:
+def make_firewall_case(host: str, tool: str, words: str, cause: str = "path-filtered") -> Case:
     """A rule of the packet filter that denies the connection."""
-    return Case(on(host, f"{tool} -A {words}"), host, cause, on(host, f"{tool} -F"))
+    return Case(run_on(host, f"{tool} -A {words}"), host, cause, run_on(host, f"{tool} -F"))
 
 
 # One network each. Its cases follow each other, so that all but the last leave it as they found it.
@@ -87,46 +89,50 @@ NETWORKS: Sequence[Mapping[str, Case]] = (
     {
         "it works": Case(()),
         "forwarding is off": Case(
-            on("router", "echo 0 >/proc/sys/net/ipv4/ip_forward"), "router", "path-forwarding-off",
-            on("router", "echo 1 >/proc/sys/net/ipv4/ip_forward"),
+            run_on("router", "echo 0 >/proc/sys/net/ipv4/ip_forward"), "router", "path-forwarding-off",
+            run_on("router", "echo 1 >/proc/sys/net/ipv4/ip_forward"),
         ),
         "strict reverse path filter": Case(
-            on("node", STRICT + "eth0/rp_filter; " + BACK.format(4)),
-            "node", "path-source-refused", on("node", "echo 2 >/proc/sys/net/ipv4/conf/eth0/rp_filter"),
+            run_on("node", STRICT + "eth0/rp_filter; " + SET_DEFAULT_ROUTE.format(4)),
+            "node", "path-source-refused", run_on("node", "echo 2 >/proc/sys/net/ipv4/conf/eth0/rp_filter"),
         ),
         "no route": Case(
-            on("router", "ip route del 10.66.3.0/24"), "router", "path-no-route",
-            on("router", "ip route add 10.66.3.0/24 via 10.66.2.2"),
+            run_on("router", "ip route del 10.66.3.0/24"), "router", "path-no-route",
+            run_on("router", "ip route add 10.66.3.0/24 via 10.66.2.2"),
         ),
         "no way back": Case(
-            on("server", "ip route del default"), "server", "path-answers-refused", on("server", BACK.format(3))
+            run_on("server", "ip route del default"), "server", "path-answers-refused",
+            run_on("server", SET_DEFAULT_ROUTE.format(3))
         ),
         "the gateway is silent": Case(
-            [*on("router", "ip link set lan arp off"), *on("client", "ip neigh flush all")],
+            [*run_on("router", "ip link set lan arp off"), *run_on("client", "ip neigh flush all")],
             "client", "path-next-hop-silent",
-            on("router", "ip link set lan arp on"),
+            run_on("router", "ip link set lan arp on"),
         ),
     },
     {
-        "a filter at the client": rule("client", "iptables-legacy", "OUTPUT -p tcp --dport 8080 -j DROP"),
-        "a filter at the router": rule("router", "iptables-nft", "FORWARD -p tcp --dport 8080 -j DROP"),
-        "a filter at the server": rule("server", "iptables-legacy", "INPUT -p tcp -j DROP"),
-        "a filter that refuses": rule("node", "iptables-nft", "FORWARD -d 10.66.3.2 -j REJECT"),
-        "a filter for answers": rule("node", "iptables-legacy", "FORWARD -s 10.66.3.2 -j DROP"),
-        "a filter for others": Case(on("node", OTHERS)),
+        "a filter at the client": make_firewall_case("client", "iptables-legacy", "OUTPUT -p tcp --dport 8080 -j DROP"),
+        "a filter at the router": make_firewall_case("router", "iptables-nft", "FORWARD -p tcp --dport 8080 -j DROP"),
+        "a filter at the server": make_firewall_case("server", "iptables-legacy", "INPUT -p tcp -j DROP"),
+        "a filter that refuses": make_firewall_case("node", "iptables-nft", "FORWARD -d 10.66.3.2 -j REJECT"),
+        "a filter for answers": make_firewall_case("node", "iptables-legacy", "FORWARD -s 10.66.3.2 -j DROP"),
+        "a filter for others": Case(run_on("node", UNRELATED_RULES)),
     },
     {
         "nobody listens": Case([partial(serve, port=8081)], "server", "path-not-listening", [serve]),
         "it listens on loopback": Case([partial(serve, address="127.0.0.1")], "server", "path-loopback-only", [serve]),
-        "the accept queue is full": Case([freeze], "server", "path-queue-full", [serve]),
-        "the accept queue of a pod is full": Case([freeze], "node", "path-queue-full", [serve], unknown=["server"]),
+        "the accept queue is full": Case([stall_server], "server", "path-queue-full", [serve]),
+        "the accept queue of a pod is full": Case([stall_server], "node", "path-queue-full",
+            [serve], unknown=["server"]),
         "large packets vanish": Case(
-            [*on("router", NARROW.format("wan")), *on("node", NARROW.format("eth0"))],
-            "router", "path-large-packets-lost", [*on("router", MTU.format("wan")), *on("node", MTU.format("eth0"))],
+            [*run_on("router", MTU_BLACK_HOLE.format("wan")), *run_on("node", MTU_BLACK_HOLE.format("eth0"))],
+            "router", "path-large-packets-lost", [*run_on("router", RESTORE_MTU.format("wan")),
+            *run_on("node", RESTORE_MTU.format("eth0"))],
         ),
     },
     {
-        "no DNS server": Case(on("client", NAMES), "client", "path-not-listening", to="db-9.invalid:8080"),
+        "no DNS server": Case(run_on("client", ISOLATE_RESOLVER), "client", "path-not-listening",
+            to="db-9.invalid:8080"),
         "a name with an old address": Case(
             hosts_file("10.66.3.77 server"), "client", "path-answer-differs", hosts_file("10.66.3.2 server"),
             "server:8080",
@@ -136,46 +142,49 @@ NETWORKS: Sequence[Mapping[str, Case]] = (
             "db.example:8080",
         ),
         "one of two servers is gone": Case(
-            [*on("router", "ip route add 10.66.9.9 via 10.66.2.2"), *on("node", HALF), *on("node", WHOLE)],
-            "node", "path-server-silent", on("node", "iptables-legacy -t nat -D PREROUTING 1"), SHARED, attempts=6,
+            [*run_on("router", "ip route add 10.66.9.9 via 10.66.2.2"),
+            *run_on("node", DNAT_HALF_TO_DEAD), *run_on("node", DNAT_TO_SERVER)],
+            "node", "path-server-silent", run_on("node", "iptables-legacy -t nat -D PREROUTING 1"),
+            VIP_ENDPOINT, attempts=6,
         ),
         "an old flow of datagrams": Case(
-            [serve_datagrams], "node", "path-flow-stale", on("node", "conntrack -D -p udp --orig-dst 10.66.9.9"),
+            [serve_datagrams], "node", "path-flow-stale", run_on("node", "conntrack -D -p udp --orig-dst 10.66.9.9"),
             "10.66.9.9:5353", udp=True,
         ),
     },
     {
-        "two ways, and no filter": Case(on("node", BACK.format(4))),
+        "two ways, and no filter": Case(run_on("node", SET_DEFAULT_ROUTE.format(4))),
         "a strict filter for answers": Case(
-            on("router", STRICT + "back/rp_filter"), "router", "path-source-refused",
-            on("router", STRICT.replace("1", "0") + "back/rp_filter"),
+            run_on("router", STRICT + "back/rp_filter"), "router", "path-source-refused",
+            run_on("router", STRICT.replace("1", "0") + "back/rp_filter"),
         ),
         "a strict filter that fits": Case(
-            on("node", BACK.format(2) + "; echo 1 >/proc/sys/net/ipv4/conf/all/rp_filter")
+            run_on("node", SET_DEFAULT_ROUTE.format(2) + "; echo 1 >/proc/sys/net/ipv4/conf/all/rp_filter")
         ),
         "an entry for the gateway that never ages": Case(
-            on("client", "set -- $(ip neigh show 10.66.1.1); ip neigh change $1 dev $3 nud permanent")
+            run_on("client", "set -- $(ip neigh show 10.66.1.1); ip neigh change $1 dev $3 nud permanent")
         ),
-        "a narrow way that says so": Case(on("router", "ip link set wan mtu 1300") ),
+        "a narrow way that says so": Case(run_on("router", "ip link set wan mtu 1300") ),
         "another source address on the way": Case(
-            on("router", "iptables-legacy -t nat -A POSTROUTING -o wan -j MASQUERADE")
+            run_on("router", "iptables-legacy -t nat -A POSTROUTING -o wan -j MASQUERADE")
         ),
         "a refusal proves the way back": Case(
-            on("server", "ip route add 10.66.2.0/24 via 10.66.3.1; ip route del default"),
+            run_on("server", "ip route add 10.66.2.0/24 via 10.66.3.1; ip route del default"),
             "server", "path-not-listening", to="10.66.3.2:8081",
         ),
     },
     {
         "packets that a filter drops": Case(
-            on("node", "iptables-legacy -A FORWARD -p tcp --dport 8080 -j DROP"), "node", "path-filtered",
+            run_on("node", "iptables-legacy -A FORWARD -p tcp --dport 8080 -j DROP"), "node", "path-filtered",
             packets=r"client sends SYN \d+ times\. It arrives at node on eth0, and is not seen after that\.",
         ),
         "packets for another address, from another one, to a pod": Case(
             [
-                *on("router", "ip route add 10.66.9.9 via 10.66.2.2"), *on("node", "iptables-legacy -F"),
-                *on("node", WHOLE), *on("router", "iptables-legacy -t nat -A POSTROUTING -o wan -j MASQUERADE"),
+                *run_on("router", "ip route add 10.66.9.9 via 10.66.2.2"), *run_on("node", "iptables-legacy -F"),
+                *run_on("node", DNAT_TO_SERVER),
+                *run_on("router", "iptables-legacy -t nat -A POSTROUTING -o wan -j MASQUERADE"),
             ],
-            to=SHARED, unknown=["server"], packets=r"sends SYN-ACK \d+ times\. It arrives at client\.",
+            to=VIP_ENDPOINT, unknown=["server"], packets=r"sends SYN-ACK \d+ times\. It arrives at client\.",
         ),
     },
 )  # fmt: skip
@@ -188,32 +197,32 @@ def answers() -> Mapping[str, Sequence[PathReport]]:
 
     If a later case asks about the same server, its answer shows that: it names only the next fault.
     """
-    found: dict[str, Sequence[PathReport]] = {}
+    reports_by_case: dict[str, Sequence[PathReport]] = {}
 
-    async def ask(net: Network, case: Case, steps: Sequence[Step]) -> PathReport:
+    async def run_case(net: Network, case: Case, steps: Sequence[Step]) -> PathReport:
         for step in steps:
             await step(net)
         return await net.trace(
             case.to, udp=case.udp, attempts=case.attempts, unknown=case.unknown, capture=bool(case.packets)
         )
 
-    async def go_through(cases: Mapping[str, Case]) -> None:
+    async def run_cases(cases: Mapping[str, Case]) -> None:
         async with network() as net:
-            left = [case.to for case in cases.values()]
-            mended: Sequence[Step] = ()
+            remaining_targets = [case.to for case in cases.values()]
+            repair_steps: Sequence[Step] = ()
             for name, case in cases.items():
-                found[name] = [await ask(net, case, [*mended, *case.breaks])]
-                left.remove(case.to)
-                mended = case.heals
-                if mended and case.to not in left:
-                    found[name] = [*found[name], await ask(net, case, mended)]
-                    mended = ()
+                reports_by_case[name] = [await run_case(net, case, [*repair_steps, *case.breaks])]
+                remaining_targets.remove(case.to)
+                repair_steps = case.heals
+                if repair_steps and case.to not in remaining_targets:
+                    reports_by_case[name] = [*reports_by_case[name], await run_case(net, case, repair_steps)]
+                    repair_steps = ()
 
-    async def work() -> None:
-        await asyncio.gather(*map(go_through, NETWORKS))
+    async def run_all() -> None:
+        await asyncio.gather(*map(run_cases, NETWORKS))
 
-    asyncio.run(work())
-    return found
+    asyncio.run(run_all())
+    return reports_by_case
 
 
 @pytest.mark.parametrize("name", CASES)
@@ -222,34 +231,40 @@ def test_blocking_host_is_identified_until_the_fault_is_fixed(
     name: str, answers: Mapping[str, Sequence[PathReport]]
 ) -> None:
     case = CASES[name]
-    (found, *later) = answers[name]
-    actual = (found.status, found.broken_at or "", found.cause.id if found.cause else "")
+    (first_report, *later_reports) = answers[name]
+    actual = (first_report.status, first_report.broken_at or "", first_report.cause.id if first_report.cause else "")
     assert actual == ("broken" if case.cause else "ok", case.host, case.cause), (
-        found.summary,
-        found.hops,
-        found.unknown,
+        first_report.summary,
+        first_report.hops,
+        first_report.unknown,
     )
-    assert re.search(case.packets, " ".join(found.capture.lines if found.capture else ())), found.capture
-    assert all(report.status == "ok" for report in later), (later[0].summary, later[0].hops, later[0].unknown)
+    assert re.search(case.packets, " ".join(first_report.capture.lines if first_report.capture else ())), (
+        first_report.capture
+    )
+    assert all(report.status == "ok" for report in later_reports), (
+        later_reports[0].summary,
+        later_reports[0].hops,
+        later_reports[0].unknown,
+    )
 
 
 async def test_the_server_does_not_resolve_its_own_name_again() -> None:
     async with network() as net:
-        net.run("client", f"{NAMES}; echo '10.66.3.2 server' >/etc/hosts")
-        net.run("server", f"{NAMES}; echo '127.0.1.1 server' >/etc/hosts")
-        answer = await net.trace("server:8081")
-    assert (answer.broken_at, answer.cause.id) == ("server", "path-not-listening"), answer.summary
+        net.run("client", f"{ISOLATE_RESOLVER}; echo '10.66.3.2 server' >/etc/hosts")
+        net.run("server", f"{ISOLATE_RESOLVER}; echo '127.0.1.1 server' >/etc/hosts")
+        report = await net.trace("server:8081")
+    assert (report.broken_at, report.cause.id) == ("server", "path-not-listening"), report.summary
 
 
 async def test_client_port_exhaustion_is_identified() -> None:
     async with network() as net:
         net.run("client", "echo '40000 40001' >/proc/sys/net/ipv4/ip_local_port_range")
         for _ in range(2):
-            held = net.open_socket("client", socket.SOCK_STREAM)
-            net.cleanups.append(held.close)
-            await asyncio.to_thread(held.connect, ("10.66.3.2", 8080))
-        answer = await net.trace(SERVER)
-    assert answer.cause.id in {"path-no-port", "ephemeral-ports-exhausted"}, answer.summary
+            connection = net.open_socket("client", socket.SOCK_STREAM)
+            net.cleanups.append(connection.close)
+            await asyncio.to_thread(connection.connect, ("10.66.3.2", 8080))
+        report = await net.trace(SERVER)
+    assert report.cause.id in {"path-no-port", "ephemeral-ports-exhausted"}, report.summary
 
 
 async def test_the_attempts_stay_under_a_rate_limit() -> None:
@@ -257,19 +272,19 @@ async def test_the_attempts_stay_under_a_rate_limit() -> None:
     async with network() as net:
         net.run("server", f"{new} --set; {new} --update --seconds 30 --hitcount 6 -j REJECT")
         answers = [await net.trace(SERVER, attempts=6) for _ in range(3)]
-    assert [(answer.status, answer.attempts.sent) for answer in answers] == [("ok", 1)] * 3
+    assert [(report.status, report.attempts.sent) for report in answers] == [("ok", 1)] * 3
 
 
 async def test_dnat_port_is_followed_to_the_backend() -> None:
     async with network() as net:
         net.run("node", "iptables-legacy -t nat -A PREROUTING -p tcp --dport 80 -j DNAT --to 10.66.3.2:8081")
-        answer = await net.trace("10.66.2.2:80")
-    assert (answer.broken_at, answer.cause.id) == ("server", "path-not-listening"), answer.summary
+        report = await net.trace("10.66.2.2:80")
+    assert (report.broken_at, report.cause.id) == ("server", "path-not-listening"), report.summary
 
 
 async def test_unlisted_user_cannot_test_connections_outside_the_inventory() -> None:
     async with network() as net:
         net.may_leave = False
         with pytest.raises(RequestError, match=r"10\.66\.9\.9 is outside the inventory"):
-            await net.trace(SHARED)
+            await net.trace(VIP_ENDPOINT)
         assert (await net.trace("10.66.9.9")).attempts.sent == 0

@@ -6,7 +6,7 @@ import shutil
 import pytest
 
 from tests.engine.path.lan import Lan, lan
-from tests.engine.path.test_names import name_cause
+from tests.engine.path.test_names import get_host_and_cause
 
 pytestmark = [
     pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces"),
@@ -49,8 +49,8 @@ async def test_a_closed_port_is_a_missed_failover_only_if_the_backup_is_listenin
         await net.serve_http("lb2")
         backup_listens = await net.trace(f"{VIP}:8080")
         own_address = await net.trace("10.67.0.11:8080")
-    assert name_cause(both_closed) == name_cause(own_address) == ("lb1", "path-not-listening")
-    assert name_cause(backup_listens) == ("lb1", "path-vrrp-no-failover"), backup_listens.summary
+    assert get_host_and_cause(both_closed) == get_host_and_cause(own_address) == ("lb1", "path-not-listening")
+    assert get_host_and_cause(backup_listens) == ("lb1", "path-vrrp-no-failover"), backup_listens.summary
     assert "The backup lb2 is listening on that port" in backup_listens.summary
     assert "tracks no script, process or interface" in backup_listens.summary
 
@@ -67,6 +67,6 @@ async def test_a_gateway_without_its_uplink_is_compared_with_the_backup() -> Non
         await net.serve_http("web")
         net.run("lb1", "ip link set eth1 down")
         report = await net.trace("10.67.1.3:8080")
-    assert name_cause(report) == ("lb1", "path-link-down"), report.summary
+    assert get_host_and_cause(report) == ("lb1", "path-link-down"), report.summary
     [failover] = [detail for detail in report.hops[1].details if detail.id == "path-vrrp-no-failover"]
     assert "The backup lb2 has a route to it on eth1" in failover.summary

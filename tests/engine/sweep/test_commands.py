@@ -20,14 +20,14 @@ from tests.fakes.clock import START, FakeClock
 from tests.fakes.history import MemoryHistory
 from tests.fakes.sweeping import SchedulerHarness, make_scheduler
 
-FLEET = Sweep("fleet", IntervalSchedule(900), "all", channel="C0NETOPS", zone="Europe/Berlin")
-MORNING = Sweep("morning", CronSchedule("0 7 * * mon-fri"), "all", enabled=False)
+FLEET_SWEEP = Sweep("fleet", IntervalSchedule(900), "all", channel="C0NETOPS", zone="Europe/Berlin")
+MORNING_SWEEP = Sweep("morning", CronSchedule("0 7 * * mon-fri"), "all", enabled=False)
 HOUR = timedelta(hours=1)
 
 
 @pytest.fixture
 def bot() -> SchedulerHarness:
-    return make_scheduler(MemoryHistory(), FakeClock(), FLEET, MORNING)
+    return make_scheduler(MemoryHistory(), FakeClock(), FLEET_SWEEP, MORNING_SWEEP)
 
 
 def make_commands(bot: SchedulerHarness) -> SweepCommands:
@@ -60,11 +60,11 @@ async def test_list_includes_config_and_store_errors(bot: SchedulerHarness) -> N
 
 
 async def test_pause_is_logged_and_expires_automatically(bot: SchedulerHarness) -> None:
-    line = await make_commands(bot).pause(
+    sweep_status = await make_commands(bot).pause(
         "fleet", make_slack_account(ALICE), seconds=3600, why="switches are exchanged"
     )
-    assert line.pause is not None
-    assert (line.pause.by, line.pause.until) == ("alice", START + HOUR)
+    assert sweep_status.pause is not None
+    assert (sweep_status.pause.by, sweep_status.pause.until) == ("alice", START + HOUR)
     event = bot.store.events[-1]
     assert (event.kind, event.actor) == ("SweepPaused", f"slack:{ALICE}")
     assert event.data == {"sweep": "fleet", "until": "2030-05-13T10:00:00Z", "why": "switches are exchanged"}
@@ -74,8 +74,8 @@ async def test_pause_is_logged_and_expires_automatically(bot: SchedulerHarness) 
 
 async def test_another_user_in_the_policy_can_resume_a_paused_sweep(bot: SchedulerHarness) -> None:
     await make_commands(bot).pause("fleet", make_slack_account(ALICE), seconds=3600, why="switches")
-    line = await make_commands(bot).resume("fleet", make_terminal_account("bob"))
-    assert line.pause is None
+    sweep_status = await make_commands(bot).resume("fleet", make_terminal_account("bob"))
+    assert sweep_status.pause is None
     assert bot.store.events[-1].data == {"sweep": "fleet", "paused by": "alice", "why": "switches"}
     with pytest.raises(RequestError, match="fleet is not paused"):
         await make_commands(bot).resume("fleet", make_terminal_account("bob"))
@@ -109,15 +109,15 @@ async def test_unauthorized_user_cannot_pause_resume_or_run(
     bot: SchedulerHarness, account: AccountStatus, policy: Policy | None, expected: str
 ) -> None:
     bot.plans.access = bot.plans.access if policy is None else policy
-    asked = make_commands(bot)
+    commands = make_commands(bot)
     async with bot.scheduler.task_scope():
-        for refused in (
-            asked.pause("fleet", account, seconds=3600, why="x"),
-            asked.resume("fleet", account),
-            asked.run_now("fleet", account),
+        for call in (
+            commands.pause("fleet", account, seconds=3600, why="x"),
+            commands.resume("fleet", account),
+            commands.run_now("fleet", account),
         ):
             with pytest.raises(RequestError, match=re.escape(expected)):
-                await refused
+                await call
     assert await bot.history.list_runs("fleet") == []
 
 
@@ -140,10 +140,10 @@ async def test_manual_run_is_claimed_logged_and_posted_in_the_background(bot: Sc
 
 
 async def test_manual_run_of_a_silent_sweep_still_posts_a_line(bot: SchedulerHarness) -> None:
-    bot.plans.sweeps = [replace(FLEET, quiet=QuietMode.SILENT)]
+    bot.plans.sweeps = [replace(FLEET_SWEEP, quiet=QuietMode.SILENT)]
     async with bot.scheduler.task_scope():
         await make_commands(bot).run_now("fleet", make_slack_account(ALICE))
-    assert bot.runs.sweeps == [replace(FLEET, quiet=QuietMode.LINE)]
+    assert bot.runs.sweeps == [replace(FLEET_SWEEP, quiet=QuietMode.LINE)]
 
 
 async def test_two_manual_runs_in_one_second_get_distinct_due_times(bot: SchedulerHarness) -> None:
@@ -163,6 +163,6 @@ async def test_disabled_or_paused_sweep_can_be_run_manually(bot: SchedulerHarnes
 async def test_background_run_is_refused_without_a_running_scheduler(bot: SchedulerHarness) -> None:
     with pytest.raises(RequestError, match="netdiag sweep fleet --once"):
         await make_commands(bot).run_now("fleet", make_slack_account(ALICE))
-    stranger = replace(make_terminal_account("mallory"), ineligible_reason="")
-    _, sweep_run = await make_commands(bot).claim_run("fleet", stranger)
+    unlisted_account = replace(make_terminal_account("mallory"), ineligible_reason="")
+    _, sweep_run = await make_commands(bot).claim_run("fleet", unlisted_account)
     assert sweep_run.phase is RunPhase.RUNNING, "at the terminal everybody may read hosts"

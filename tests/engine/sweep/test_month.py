@@ -38,35 +38,53 @@ from bot.probes import catalog as probes
 from tests import phrases
 from tests.fakes.approval import ALICE, make_slack_account
 from tests.fakes.fleet import FakeFleet
-from tests.fakes.recorded import Episode, ReplayObserver, Script
+from tests.fakes.recorded import Episode, FaultScript, ReplayObserver
 
 START = datetime(2030, 3, 11, tzinfo=UTC)
 """The month includes the start of daylight saving time in Berlin, on the 31st."""
 DAYS = 30
 END = START + timedelta(days=DAYS)
 HOSTS = [f"node-{number:03}" for number in range(1, 81)]
-DB = HOSTS[:20]
-BOOKS = ("rp-filter", "dns", "tx-queue", "udp", "listen-queue", "socket-fds", "ports", "interfaces", "neighbours")
-NET = "C-NET"
-DBA = "C-DBA"
+DB_HOSTS = HOSTS[:20]
+PLAYBOOK_NAMES = (
+    "rp-filter",
+    "dns",
+    "tx-queue",
+    "udp",
+    "listen-queue",
+    "socket-fds",
+    "ports",
+    "interfaces",
+    "neighbours",
+)
+NET_CHANNEL = "C-NET"
+DBA_CHANNEL = "C-DBA"
 SWEEPS = (
     Sweep(
         "fleet",
         IntervalSchedule(10_800),
         "all",
-        NET,
-        playbooks=BOOKS,
+        NET_CHANNEL,
+        playbooks=PLAYBOOK_NAMES,
         owner="alice",
         jitter=120,
         quiet=QuietMode.SILENT,
     ),
-    Sweep("nightly", CronSchedule("30 2 * * *"), "all", NET, zone="Europe/Berlin", playbooks=BOOKS, owner="alice"),
+    Sweep(
+        "nightly",
+        CronSchedule("30 2 * * *"),
+        "all",
+        NET_CHANNEL,
+        zone="Europe/Berlin",
+        playbooks=PLAYBOOK_NAMES,
+        owner="alice",
+    ),
     Sweep(
         "db",
         IntervalSchedule(7_200),
         "role=db",
-        DBA,
-        playbooks=BOOKS,
+        DBA_CHANNEL,
+        playbooks=PLAYBOOK_NAMES,
         owner="bob",
         quiet=QuietMode.SILENT,
         tuning=FaultTuning(open_after=2, resolve_after=2),
@@ -76,14 +94,14 @@ SWEEPS = (
         ),
     ),
 )
-CONFIRM = {NET: 1, DBA: 2}
+MAX_RUNS_TO_NOTIFY = {NET_CHANNEL: 1, DBA_CHANNEL: 2}
 """After this many runs that could observe and notify a change, the channel must know it."""
-ROLLED_OUT = 14
+ROLLOUT_HOST_COUNT = 14
 """Number of hosts that get a wrong setting at once."""
-FLAPPED = 4
+FLAPPING_DAYS = 4
 """Number of days for which some hosts flap."""
 Key = tuple[str, str]
-APPEARS = {UpdateKind.NEW, UpdateKind.REOPENED, UpdateKind.FORECAST}
+OPENING_UPDATES = {UpdateKind.NEW, UpdateKind.REOPENED, UpdateKind.FORECAST}
 
 
 def at(day: float, hour: float = 0) -> datetime:
@@ -96,7 +114,7 @@ class Month:
     """The scripted faults, and a record of what was read, notified and asked."""
 
     fleet: FakeFleet
-    script: Script
+    script: FaultScript
     eyes: ReplayObserver
     flapping: set[str] = field(default_factory=set)
     chat_outage: tuple[datetime, datetime] = (at(17, 9), at(17, 13))
@@ -118,117 +136,117 @@ def within(span: tuple[datetime, datetime], now: datetime) -> bool:
     return span[0] <= now < span[1]
 
 
-def script_faults(script: Script) -> set[str]:
+def script_faults(script: FaultScript) -> set[str]:
     """Script the faults of the month. Returns the flapping hosts."""
-    chance = random.Random(4)
-    spare = iter(chance.sample(HOSTS[20:], 60))
+    rng = random.Random(4)
+    unused_hosts = iter(rng.sample(HOSTS[20:], 60))
 
-    def some(number: int) -> list[str]:
-        return [next(spare) for _ in range(number)]
+    def take_hosts(number: int) -> list[str]:
+        return [next(unused_hosts) for _ in range(number)]
 
     def add(host: str, state: str, begin: datetime, hours: float, period: int = 0) -> None:
         script.add(Episode(host, state, begin, begin + timedelta(hours=hours), period))
 
-    for host in some(20):  # faults that last for hours or days
-        begin = START + timedelta(minutes=chance.randrange(60, 25 * 1_440))
-        add(host, chance.choice(["strict", "dns", "stuck", "udp", "overflow", "leak"]), begin, chance.uniform(2, 90))
-    for host in some(ROLLED_OUT):  # somebody rolls out a setting and reverts it
+    for host in take_hosts(20):  # faults that last for hours or days
+        begin = START + timedelta(minutes=rng.randrange(60, 25 * 1_440))
+        add(host, rng.choice(["strict", "dns", "stuck", "udp", "overflow", "leak"]), begin, rng.uniform(2, 90))
+    for host in take_hosts(ROLLOUT_HOST_COUNT):  # somebody rolls out a setting and reverts it
         add(host, "strict", at(12, 10.1), 5.3)
-    for host in some(5):  # unreachable for a day
+    for host in take_hosts(5):  # unreachable for a day
         add(host, "leak", at(5, 9), 24)
         add(host, "leak", at(7, 9), 60)
-    for number, host in enumerate(some(12)):  # a rack loses power; some of its hosts already had faults
+    for number, host in enumerate(take_hosts(12)):  # a rack loses power; some of its hosts already had faults
         add(host, "unreachable", at(9, 3.2), 6)
         if number < 4:
             add(host, "stuck", at(8, 12), 40)
-    flapping = {*some(3), *some(1)}
+    flapping = {*take_hosts(3), *take_hosts(1)}
     for number, host in enumerate(sorted(flapping)):  # in every other sweep they are faulty or unreachable
-        add(host, "dns" if number else "unreachable", at(14, 1), FLAPPED * 24, period=10_800)
-    hushed = some(2)
-    kept = some(2)
-    for host in hushed:  # these are fixed before their silence ends
+        add(host, "dns" if number else "unreachable", at(14, 1), FLAPPING_DAYS * 24, period=10_800)
+    silenced_hosts = take_hosts(2)
+    outlasting_hosts = take_hosts(2)
+    for host in silenced_hosts:  # these are fixed before their silence ends
         add(host, "overflow", at(21, 2), 6)
-    for host in kept:
+    for host in outlasting_hosts:
         add(host, "overflow", at(21, 2), 30)
-    script.hushed = (*hushed, *kept)  # type: ignore[attr-defined]
-    add(DB[0], "udp", at(3, 21.6), 10)  # a warning in the quiet hours of the channel
-    add(DB[1], "stuck", at(3, 22.6), 10)  # a critical fault in the same hours
-    add(DB[2], "udp", at(4, 0.6), 2)  # opens and ends within quiet hours
-    for host in DB[10:14]:  # during maintenance
+    script.hushed = (*silenced_hosts, *outlasting_hosts)  # type: ignore[attr-defined]
+    add(DB_HOSTS[0], "udp", at(3, 21.6), 10)  # a warning in the quiet hours of the channel
+    add(DB_HOSTS[1], "stuck", at(3, 22.6), 10)  # a critical fault in the same hours
+    add(DB_HOSTS[2], "udp", at(4, 0.6), 2)  # opens and ends within quiet hours
+    for host in DB_HOSTS[10:14]:  # during maintenance
         add(host, "unreachable", at(20, 0.5), 2)
-    add(DB[12], "strict", at(20, 3), 60)
-    add(DB[15], "leak", at(24, 9.7), 30)  # somebody notices it first and asks
-    add(DB[16], "leak", at(17, 10.2), 1)  # opens and ends while the chat accepts no messages
-    add(DB[17], "leak", at(17, 10.2), 10)
-    add(DB[18], "leak", at(19, 3.2), 30)  # while the bot is off
+    add(DB_HOSTS[12], "strict", at(20, 3), 60)
+    add(DB_HOSTS[15], "leak", at(24, 9.7), 30)  # somebody notices it first and asks
+    add(DB_HOSTS[16], "leak", at(17, 10.2), 1)  # opens and ends while the chat accepts no messages
+    add(DB_HOSTS[17], "leak", at(17, 10.2), 10)
+    add(DB_HOSTS[18], "leak", at(19, 3.2), 30)  # while the bot is off
     return flapping
 
 
 @pytest.fixture
 def month(monkeypatch: pytest.MonkeyPatch) -> Month:
-    books = load_playbooks(Path(__file__).parents[3] / "playbooks", probes(), actions())
+    playbooks = load_playbooks(Path(__file__).parents[3] / "playbooks", probes(), actions())
     maintenance = (TimeWindow("new kernels", "role=db", at(20), at(20, 6)),)
     plan = SweepConfig({sweep.name: sweep for sweep in SWEEPS}, maintenance)
-    fleet = FakeFleet(plan=plan, playbooks=books)
+    fleet = FakeFleet(plan=plan, playbooks=playbooks)
     fleet.clock.time = START
     fleet.inventory = Inventory(
         hosts={
             name: Host(
                 name=name,
                 address="192.0.2.1",
-                labels={"role": "db" if name in DB else "app"},
+                labels={"role": "db" if name in DB_HOSTS else "app"},
                 transport=Transport.REPLAY,
             )
             for name in HOSTS
         }
     )
     fleet.history.retention = Retention(visits=6 * 3_600, fires=8 * 86_400)
-    script = Script()
+    script = FaultScript()
     flapping = script_faults(script)
-    eyes = fleet.observer = ReplayObserver(fleet.clock, script)  # type: ignore[assignment]
-    monkeypatch.setattr("bot.engine.diagnosis.run.diagnose_host", eyes.evaluate)
+    observer = fleet.observer = ReplayObserver(fleet.clock, script)  # type: ignore[assignment]
+    monkeypatch.setattr("bot.engine.diagnosis.run.diagnose_host", observer.evaluate)
     fleet.sweeper = fleet.make_sweeper()
-    return Month(fleet, script, eyes, flapping)
+    return Month(fleet, script, observer, flapping)
 
 
 async def simulate(month: Month) -> None:
     """Run through the month: each due run is executed, recorded as missed, or posted late."""
     fleet = month.fleet
-    marks = dict.fromkeys((sweep.name for sweep in SWEEPS), START)
-    operations = SilenceService(fleet.history, fleet.store, fleet.policy, fleet.clock, fleet.inventory, fleet.playbooks)
-    plans = sorted([(at(21, 1), "silence"), (at(24, 9.8), "ask")])
-    blame = ""
-    thinned = START
+    watermarks = dict.fromkeys((sweep.name for sweep in SWEEPS), START)
+    silences = SilenceService(fleet.history, fleet.store, fleet.policy, fleet.clock, fleet.inventory, fleet.playbooks)
+    user_actions = sorted([(at(21, 1), "silence"), (at(24, 9.8), "ask")])
+    missed_reason = ""
+    last_pruned_at = START
     while fleet.clock.now() < END:
         begin, sweep = min(
-            ((due, sweep) for sweep in SWEEPS if (due := next_start_time(sweep, fleet.clock.now()))), key=_first
+            ((due, sweep) for sweep in SWEEPS if (due := next_start_time(sweep, fleet.clock.now()))), key=_due_order
         )
-        while plans and plans[0][0] < begin:
-            fleet.clock.time, what = plans.pop(0)
-            await (silence(month, operations) if what == "silence" else ask(month, DB[15]))
+        while user_actions and user_actions[0][0] < begin:
+            fleet.clock.time, action = user_actions.pop(0)
+            await (silence(month, silences) if action == "silence" else diagnose_manually(month, DB_HOSTS[15]))
         fleet.clock.time = begin
         fleet.notifier.down = within(month.chat_outage, begin)
         fleet.history.down = "no space left on device" if within(month.down, begin) else ""
         if within(month.off, begin):
-            blame = phrases.MISSED_BOT_DOWN
+            missed_reason = phrases.MISSED_BOT_DOWN
             continue
         if fleet.history.down:
-            blame = phrases.MISSED_STORE_DOWN
+            missed_reason = phrases.MISSED_STORE_DOWN
             await fleet.sweeper.notify_store_down(sweep, fleet.history.down)
             continue
         for other in SWEEPS:
-            await process_due_runs(month, other, marks, blame)
-        blame = ""
-        if begin - thinned > timedelta(hours=3):
-            thinned = begin
+            await process_due_runs(month, other, watermarks, missed_reason)
+        missed_reason = ""
+        if begin - last_pruned_at > timedelta(hours=3):
+            last_pruned_at = begin
             await fleet.history.prune(begin)
 
 
-def _first(pair: tuple[datetime, Sweep]) -> tuple[datetime, str]:
+def _due_order(pair: tuple[datetime, Sweep]) -> tuple[datetime, str]:
     return pair[0], pair[1].name
 
 
-async def process_due_runs(month: Month, sweep: Sweep, marks: dict[str, datetime], blame: str) -> None:
+async def process_due_runs(month: Month, sweep: Sweep, watermarks: dict[str, datetime], missed_reason: str) -> None:
     """Handle the due times of one sweep as the scheduler does."""
     fleet = month.fleet
     history = month.fleet.history
@@ -236,33 +254,33 @@ async def process_due_runs(month: Month, sweep: Sweep, marks: dict[str, datetime
     if not fleet.notifier.down:
         for sweep_run in reversed(await history.list_runs(sweep.name, phases=(RunPhase.EVALUATED,))):
             await fleet.sweeper.repost_digest(sweep, sweep_run)
-    if decide_next_step(sweep, now, marks[sweep.name]) == NextStep(marks[sweep.name]):
+    if decide_next_step(sweep, now, watermarks[sweep.name]) == NextStep(watermarks[sweep.name]):
         return
-    known = await history.list_runs(sweep.name, since=marks[sweep.name], limit=1_000)
-    found = decide_next_step(sweep, now, marks[sweep.name], known, missed_reason=blame)
-    await history.record_skipped_runs(found.unstarted_runs)
-    if found.due is not None:
+    stored_runs = await history.list_runs(sweep.name, since=watermarks[sweep.name], limit=1_000)
+    next_step = decide_next_step(sweep, now, watermarks[sweep.name], stored_runs, missed_reason=missed_reason)
+    await history.record_skipped_runs(next_step.unstarted_runs)
+    if next_step.due is not None:
         sweep_run = await history.claim(
-            SweepRun(sweep.name, found.due, RunPhase.RUNNING, owner="bot", beat=now), lease=60
+            SweepRun(sweep.name, next_step.due, RunPhase.RUNNING, owner="bot", beat=now), lease=60
         )
         assert sweep_run is not None, "no run twice"
         month.runs.append((now, sweep, run_message_key(sweep_run)))
         await fleet.sweeper.run(sweep, sweep_run)
-    marks[sweep.name] = found.watermark
+    watermarks[sweep.name] = next_step.watermark
 
 
 async def silence(month: Month, operations: SilenceService) -> None:
     for host in month.script.hushed:  # type: ignore[attr-defined]
-        made = await operations.add(
+        new_silence = await operations.add(
             SilenceRequest(host, "accept-queue-*", 12 * 3_600, "a load test"), make_slack_account(ALICE)
         )
-        month.silences.append(made)
+        month.silences.append(new_silence)
 
 
-async def ask(month: Month, host: str) -> None:
-    month.answers.append((month.fleet.clock.now(), NET, host))
+async def diagnose_manually(month: Month, host: str) -> None:
+    month.answers.append((month.fleet.clock.now(), NET_CHANNEL, host))
     await month.fleet.make_operations().diagnose(
-        RunRequest(Actor("slack", ALICE), host, BOOKS, {}, NET), lambda _: None
+        RunRequest(Actor("slack", ALICE), host, PLAYBOOK_NAMES, {}, NET_CHANNEL), lambda _: None
     )
 
 
@@ -289,11 +307,11 @@ def list_updates(month: Month, channel: str) -> Iterator[tuple[datetime, Key, st
         if message.channel == channel and message.digests:
             digest = message.digests[-1]
             for item in digest.items:
-                for place in item.places:
-                    yield by_key[key], (place.host, place.fingerprint), item.news.value
-            for part in digest.blind:
-                if part.whole and part.news:
-                    yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "new") for host in part.hosts)
+                for affected in item.places:
+                    yield by_key[key], (affected.host, affected.fingerprint), item.news.value
+            for gap in digest.blind:
+                if gap.whole and gap.news:
+                    yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "new") for host in gap.hosts)
             yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "resolved") for host in digest.sighted)
 
 
@@ -302,13 +320,13 @@ async def test_simulated_month_reports_each_fault_change_once_and_on_time(
     month: Month, capsys: pytest.CaptureFixture[str]
 ) -> None:
     await simulate(month)
-    for channel in (NET, DBA):
-        check(month, channel)
+    for channel in (NET_CHANNEL, DBA_CHANNEL):
+        check_channel(month, channel)
     messages = month.fleet.notifier.messages
     items = [item for message in messages.values() if message.digests for item in message.digests[-1].items]
     rollout = [item for item in items if item.id == "rp-filter-drops" and len(item.places) > 10]
     assert [(item.news, len(item.places)) for item in rollout if item.news is not UpdateKind.REMIND] == [
-        (UpdateKind.NEW, ROLLED_OUT), (UpdateKind.RESOLVED, ROLLED_OUT),
+        (UpdateKind.NEW, ROLLOUT_HOST_COUNT), (UpdateKind.RESOLVED, ROLLOUT_HOST_COUNT),
     ]  # fmt: skip
     nights = [when for when, sweep, _ in month.runs if sweep.name == "nightly"]
     days = [night.astimezone(ZoneInfo("Europe/Berlin")).date() for night in nights]
@@ -321,31 +339,31 @@ async def test_simulated_month_reports_each_fault_change_once_and_on_time(
         print(format_statistics(month))
 
 
-def check(month: Month, channel: str) -> None:
+def check_channel(month: Month, channel: str) -> None:
     """Check that no news is repeated or false, and that every change is notified in time."""
     reported: dict[Key, dict[datetime, str]] = {}
-    for when, key, news in list_updates(month, channel):
-        if news != "remind":
+    for when, key, kind in list_updates(month, channel):
+        if kind != "remind":
             assert when not in reported.setdefault(key, {}), "once in a message"
-            reported[key][when] = news
+            reported[key][when] = kind
     scripted = {episode.host for episode in month.script.episodes}
     assert {host for host, _ in reported} <= scripted, "nothing of hosts that were well"
-    listener = ChannelChecker(month, channel, reported)
+    checker = ChannelChecker(month, channel, reported)
     for when, sweep in ((when, sweep) for when, sweep, _ in month.runs if sweep.channel == channel):
-        hosts = [name for name in sorted(scripted) if sweep.target == "all" or name in DB]
-        found = {name: actual_causes(month, name, when) for name in hosts}
-        month.naive += any(here is None or here for here in found.values())
-        for name, here in found.items():
+        hosts = [name for name in sorted(scripted) if sweep.target == "all" or name in DB_HOSTS]
+        faults_by_host = {name: actual_causes(month, name, when) for name in hosts}
+        month.naive += any(host_faults is None or host_faults for host_faults in faults_by_host.values())
+        for name, host_faults in faults_by_host.items():
             if name not in month.flapping:
-                listener.observe(sweep, when, name, here)
-    for (host, fingerprint), found_ in reported.items():
+                checker.observe(sweep, when, name, host_faults)
+    for (host, fingerprint), updates_by_time in reported.items():
         if host in month.flapping:
-            words = list(found_.values())
+            kinds = list(updates_by_time.values())
             reminders = (
-                FLAPPED if fingerprint == unreadable_host_fingerprint(host) else 0
+                FLAPPING_DAYS if fingerprint == unreadable_host_fingerprint(host) else 0
             )  # these are listed as unknown
-            assert words.count("flapping") == 1, words
-            assert len(words) <= 6 + reminders, words
+            assert kinds.count("flapping") == 1, kinds
+            assert len(kinds) <= 6 + reminders, kinds
 
 
 @dataclass
@@ -359,42 +377,44 @@ class ChannelChecker:
     behind: Counter[Key] = field(default_factory=Counter)
     severities: dict[Key, tuple[str, Severity]] = field(default_factory=dict)
 
-    def observe(self, sweep: Sweep, when: datetime, name: str, here: Mapping[Key, tuple[str, Severity]] | None) -> None:
-        """Check one host in one run. `here` are its faults; None if it cannot be read."""
-        self.severities |= here or {}
-        for asked, where, host in self.month.answers:
-            if (where, host) == (self.channel, name) and asked < when:
+    def observe(
+        self, sweep: Sweep, when: datetime, name: str, host_faults: Mapping[Key, tuple[str, Severity]] | None
+    ) -> None:
+        """Check one host in one run. `host_faults` are its faults; None if it cannot be read."""
+        self.severities |= host_faults or {}
+        for diagnosed_at, channel, host in self.month.answers:
+            if (channel, host) == (self.channel, name) and diagnosed_at < when:
                 self.belief |= {
-                    key: True for key in actual_causes(self.month, host, asked) or () if key not in self.belief
+                    key: True for key in actual_causes(self.month, host, diagnosed_at) or () if key not in self.belief
                 }
-        dark = (name, unreadable_host_fingerprint(name))
-        known = {key for key in (*self.belief, *(here or ())) if key[0] == name and key != dark}
-        for key in known:
-            self.compare(sweep, when, key, None if here is None else key in here)
-        self.compare(sweep, when, dark, here is None)
+        unreadable_key = (name, unreadable_host_fingerprint(name))
+        fault_keys = {key for key in (*self.belief, *(host_faults or ())) if key[0] == name and key != unreadable_key}
+        for key in fault_keys:
+            self.compare(sweep, when, key, None if host_faults is None else key in host_faults)
+        self.compare(sweep, when, unreadable_key, host_faults is None)
 
-    def compare(self, sweep: Sweep, when: datetime, key: Key, so: bool | None) -> None:
+    def compare(self, sweep: Sweep, when: datetime, key: Key, is_present: bool | None) -> None:
         output = self.reported.get(key, {}).get(when)
         if output is not None:
-            appears = UpdateKind(output) in APPEARS
+            appears = UpdateKind(output) in OPENING_UPDATES
             assert self.belief.get(key, False) is not appears, f"{key} was told twice: {output} at {when}"
-            assert so is appears, f"{key} is not so: {output} at {when}"
+            assert is_present is appears, f"{key} is not so: {output} at {when}"
             self.belief[key] = appears
-        if so is None or self.belief.get(key, False) is so:
-            self.behind[key] = 0 if so is not None else self.behind[key]
-        elif not self.held(sweep, when, key, so):
+        if is_present is None or self.belief.get(key, False) is is_present:
+            self.behind[key] = 0 if is_present is not None else self.behind[key]
+        elif not self.held(sweep, when, key, is_present):
             self.behind[key] += 1
-            late = f"{key} was not told in {self.channel} by {when}: {so}"
-            assert self.behind[key] < CONFIRM[self.channel], late
+            late = f"{key} was not told in {self.channel} by {when}: {is_present}"
+            assert self.behind[key] < MAX_RUNS_TO_NOTIFY[self.channel], late
 
-    def held(self, sweep: Sweep, when: datetime, key: Key, so: bool) -> bool:
+    def held(self, sweep: Sweep, when: datetime, key: Key, is_present: bool) -> bool:
         """Whether the notification may still be missing."""
         host = self.month.fleet.inventory.hosts[key[0]]
         ident, severity = self.severities.get(key, (HOST_UNREAD, Severity.WARNING))
         return bool(
             open_window_reason(self.month.fleet.plans.current.maintenance, when, host)
             or find_silence(self.month.silences, host, ident, when)
-            or (open_window_reason(sweep.quiet_hours, when) and not (so and severity is Severity.CRITICAL))
+            or (open_window_reason(sweep.quiet_hours, when) and not (is_present and severity is Severity.CRITICAL))
             or within(self.month.chat_outage, when)
         )
 
@@ -402,7 +422,7 @@ class ChannelChecker:
 def format_statistics(month: Month) -> str:
     """Summarize the month as text: the number of visits and the number of messages."""
     messages = month.fleet.notifier.messages
-    per_day: dict[str, Counter[int]] = {NET: Counter(), DBA: Counter()}
+    per_day: dict[str, Counter[int]] = {NET_CHANNEL: Counter(), DBA_CHANNEL: Counter()}
     kinds: Counter[str] = Counter()
     by_key = {key: when for when, _, key in month.runs}
     for key, message in messages.items():
@@ -410,9 +430,12 @@ def format_statistics(month: Month) -> str:
             per_day[message.channel][(by_key[key] - START).days + 1] += 1
             kinds.update(item.news.value for item in message.digests[-1].items)
     runs = Counter(sweep.name for _, sweep, _ in month.runs)
-    ran = ", ".join(f"{name} {number}" for name, number in runs.items())
+    run_summary = ", ".join(f"{name} {number}" for name, number in runs.items())
     lines = [
-        f"a month: {len(HOSTS)} hosts, {DAYS} days, {sum(runs.values())} runs ({ran}), {month.eyes.visits} visits",
+        (
+            f"a month: {len(HOSTS)} hosts, {DAYS} days, "
+            f"{sum(runs.values())} runs ({run_summary}), {month.eyes.visits} visits"
+        ),
         f"  {len(month.eyes.reports)} distinct visits evaluated, {len(month.script.episodes)} scripted episodes",
         f"  items: {', '.join(f'{name} {number}' for name, number in kinds.most_common())}",
     ]

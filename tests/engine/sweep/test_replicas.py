@@ -15,7 +15,7 @@ from tests.fakes.fleet import SWEEP, UNREADABLE, FakeFleet, make_full_queues
 from tests.fakes.history import MemoryHistory
 from tests.fakes.store import MemoryStore
 
-NEW = [("new", "queue-full", "node-1")]
+NEW_FAULT_UPDATES = [("new", "queue-full", "node-1")]
 
 
 @dataclass
@@ -47,18 +47,18 @@ class PausingProxy:
         self._gate = gate
 
     def __getattr__(self, name: str) -> Any:
-        real = getattr(self._real, name)
-        if not asyncio.iscoroutinefunction(real):
-            return real
+        method = getattr(self._real, name)
+        if not asyncio.iscoroutinefunction(method):
+            return method
 
-        async def call(*args: Any, **named: Any) -> Any:
+        async def call(*args: Any, **kwargs: Any) -> Any:
             await self._gate.pass_(name)
-            return await real(*args, **named)
+            return await method(*args, **kwargs)
 
         return call
 
 
-class InMemory(MemoryStore):
+class SharedMemoryStore(MemoryStore):
     """A store in memory, which both processes share."""
 
     def __init__(self) -> None:
@@ -69,13 +69,15 @@ class InMemory(MemoryStore):
 @pytest.fixture
 async def stores(tmp_path: Path) -> AsyncIterator[Sequence[Store]]:
     """The connections of two processes to one store."""
-    opened = [await Store.open(tmp_path, FakeFleet().clock) for _ in range(2)]
-    yield opened
-    for store in opened:
+    connections = [await Store.open(tmp_path, FakeFleet().clock) for _ in range(2)]
+    yield connections
+    for store in connections:
         await store.close()
 
 
-async def run_two_sweeps(stores: Sequence[Store | InMemory], channel: str, gates: Sequence[PausePoint]) -> FakeFleet:
+async def run_two_sweeps(
+    stores: Sequence[Store | SharedMemoryStore], channel: str, gates: Sequence[PausePoint]
+) -> FakeFleet:
     """Run two sweeps that are due at the same time, in two processes that post to the same new channel.
 
     The first process is blocked at its gate, then the second at its own. Then the first continues to its end, and after
@@ -105,26 +107,26 @@ async def run_two_sweeps(stores: Sequence[Store | InMemory], channel: str, gates
     return fleet
 
 
-def check(fleet: FakeFleet, where: object) -> None:
-    assert fleet.notifier.list_updates() == NEW, where
-    assert [part.hosts for digest in fleet.notifier.visible_digests() for part in digest.blind if part.news] == [
+def assert_posted_once(fleet: FakeFleet, pause_point: object) -> None:
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES, pause_point
+    assert [gap.hosts for digest in fleet.notifier.visible_digests() for gap in digest.blind if gap.news] == [
         ("node-2",)
-    ], where
+    ], pause_point
 
 
 @pytest.mark.parametrize("first", [0, 1], ids=["the first is held up", "the second is held up"])
 async def test_updates_are_posted_once_wherever_one_replica_stalls(stores: Sequence[Store], first: int) -> None:
     """The second time with the store in memory, which passes the same tests as the real one and takes less time."""
-    places: Sequence[Store | InMemory] = [InMemory()] * 2 if first else stores
-    at = 1
+    chosen_stores: Sequence[Store | SharedMemoryStore] = [SharedMemoryStore()] * 2 if first else stores
+    call_number = 1
     while True:
         gates = [PausePoint(0), PausePoint(0)]
-        gates[first] = PausePoint(at)
-        check(await run_two_sweeps(places, f"C{at}", gates), at)
-        if gates[first].calls < at:
+        gates[first] = PausePoint(call_number)
+        assert_posted_once(await run_two_sweeps(chosen_stores, f"C{call_number}", gates), call_number)
+        if gates[first].calls < call_number:
             break
-        at += 1
-    assert at > 15, "there is something to be held up at"
+        call_number += 1
+    assert call_number > 15, "there is something to be held up at"
 
 
 async def test_updates_are_posted_once_if_both_replicas_stall_while_posting() -> None:
@@ -132,17 +134,19 @@ async def test_updates_are_posted_once_if_both_replicas_stall_while_posting() ->
 
     There are many pairs: this is done in memory, too.
     """
-    stores = [InMemory()] * 2
-    one = 1
+    stores = [SharedMemoryStore()] * 2
+    first_call = 1
     while True:
-        other = 1
+        second_call = 1
         while True:
-            gates = [PausePoint(one, "save_evaluation"), PausePoint(other, "save_evaluation")]
-            check(await run_two_sweeps(stores, f"C{one}-{other}", gates), (one, other))
-            if gates[1].calls < other:
+            gates = [PausePoint(first_call, "save_evaluation"), PausePoint(second_call, "save_evaluation")]
+            assert_posted_once(
+                await run_two_sweeps(stores, f"C{first_call}-{second_call}", gates), (first_call, second_call)
+            )
+            if gates[1].calls < second_call:
                 break
-            other += 1
-        if gates[0].calls < one:
+            second_call += 1
+        if gates[0].calls < first_call:
             break
-        one += 1
-    assert min(one, other) > 4, "there is something to be held up at"
+        first_call += 1
+    assert min(first_call, second_call) > 4, "there is something to be held up at"

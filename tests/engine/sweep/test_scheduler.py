@@ -29,7 +29,7 @@ from tests.fakes.store import MemoryStore
 from tests.fakes.sweeping import Crash, CrashingStore, FakeSweepRunner, SchedulerHarness, make_scheduler
 
 SWEEP = Sweep("fleet", IntervalSchedule(900), "all", channel="C0NETOPS")
-QUARTER = timedelta(minutes=15)
+QUARTER_HOUR = timedelta(minutes=15)
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 
 
@@ -71,8 +71,8 @@ def history(stores: Stores) -> Any:
 
 async def run_phases(history: FleetHistory, sweep: str = "fleet") -> dict[str, str]:
     """The phase of each run by its due time such as `09:15`, oldest first."""
-    found = await history.list_runs(sweep, limit=1000)
-    return {f"{sweep_run.due:%H:%M}": str(sweep_run.phase) for sweep_run in reversed(found)}
+    stored_runs = await history.list_runs(sweep, limit=1000)
+    return {f"{sweep_run.due:%H:%M}": str(sweep_run.phase) for sweep_run in reversed(stored_runs)}
 
 
 async def test_new_sweep_starts_at_its_next_due_time(history: FleetHistory, clock: FakeClock) -> None:
@@ -84,7 +84,7 @@ async def test_new_sweep_starts_at_its_next_due_time(history: FleetHistory, cloc
     assert await run_phases(history) == {"09:15": "told"}
     assert list(bot.runs.messages.values()) == [["r1"]]
     await bot.poll()
-    assert bot.runs.started == [("fleet", START + QUARTER, 1)]
+    assert bot.runs.started == [("fleet", START + QUARTER_HOUR, 1)]
 
 
 class SlowPruningHistory(MemoryHistory):
@@ -114,10 +114,10 @@ async def test_downsampling_batches_run_without_a_pause(clock: FakeClock) -> Non
     history = SlowPruningHistory(clock, 5)
     bot = make_scheduler(history, clock)
     async with asyncio.TaskGroup() as tasks:
-        keeper = tasks.create_task(bot.scheduler.run())
+        scheduler_task = tasks.create_task(bot.scheduler.run())
         while history.left:
             await asyncio.sleep(0.01)
-        keeper.cancel()
+        scheduler_task.cancel()
 
 
 async def test_a_run_waits_for_its_jitter(history: FleetHistory, clock: FakeClock) -> None:
@@ -125,16 +125,16 @@ async def test_a_run_waits_for_its_jitter(history: FleetHistory, clock: FakeCloc
     bot = make_scheduler(history, clock, sweep)
     await bot.poll()
     clock.tick(900)
-    begins = None
+    started_at = None
     for _ in range(31):
         await bot.poll()
         if bot.runs.started:
-            begins = clock.time
+            started_at = clock.time
             break
         clock.tick(10)
-    assert bot.runs.started == [("fleet", START + QUARTER, 1)], "its due time holds no jitter"
-    assert begins is not None
-    assert begins > START + QUARTER
+    assert bot.runs.started == [("fleet", START + QUARTER_HOUR, 1)], "its due time holds no jitter"
+    assert started_at is not None
+    assert started_at > START + QUARTER_HOUR
 
 
 async def test_missed_runs_are_recorded_and_the_latest_is_run(history: FleetHistory, clock: FakeClock) -> None:
@@ -152,9 +152,9 @@ async def test_month_of_downtime_records_every_missed_run(history: FleetHistory,
     await bot.poll()
     clock.tick(30 * 86_400)
     await make_scheduler(history, clock, SWEEP, store=bot.store).poll()
-    found = await history.list_runs("fleet", limit=10_000)
-    assert len(found) == 30 * 96
-    assert sorted({str(sweep_run.phase) for sweep_run in found}) == ["missed", "told"]
+    stored_runs = await history.list_runs("fleet", limit=10_000)
+    assert len(stored_runs) == 30 * 96
+    assert sorted({str(sweep_run.phase) for sweep_run in stored_runs}) == ["missed", "told"]
 
 
 @pytest.mark.parametrize(
@@ -186,11 +186,11 @@ async def test_sweeps_keep_running_after_a_fast_clock_is_corrected(history: Flee
     (message,) = bot.notifier.messages.values()
     assert message.title == "The bot's clock was set back by 6 h"
     assert message.lines == ("Sweep fleet will not repeat 1 completed run, due up to 15:00 UTC.",)
-    ran = len(bot.runs.started)
+    run_count = len(bot.runs.started)
     for _ in range(6 * 4):
         clock.tick(900)
         await bot.poll()
-    assert len(bot.runs.started) == ran + 6 * 4 - 1, "all but the one that was run ahead of its time"
+    assert len(bot.runs.started) == run_count + 6 * 4 - 1, "all but the one that was run ahead of its time"
     assert len(set(bot.runs.started)) == len(bot.runs.started)
     assert set((await run_phases(history)).values()) == {"told"}
 
@@ -211,21 +211,21 @@ async def test_runs_happen_once_across_dst_restarts_and_clock_steps(night: datet
             bot = make_scheduler(history, clock, sweep, store=bot.store, runs=runs)
         await bot.poll()
     due = due_times_between(sweep, night + timedelta(minutes=1), clock.time, 1000)
-    found = {sweep_run.due: sweep_run.phase for sweep_run in await history.list_runs("fleet", limit=1000)}
-    assert set(found) == set(due)
+    stored_runs = {sweep_run.due: sweep_run.phase for sweep_run in await history.list_runs("fleet", limit=1000)}
+    assert set(stored_runs) == set(due)
     assert len(runs.started) == len(set(runs.started))
     assert all(len(messages) == 1 for messages in runs.messages.values())
-    passed_over = [phase for phase in found.values() if phase is not RunPhase.POSTED]
-    assert len(passed_over) <= 2, "only the clock that was put forward passes runs over"
+    missed_phases = [phase for phase in stored_runs.values() if phase is not RunPhase.POSTED]
+    assert len(missed_phases) <= 2, "only the clock that was put forward passes runs over"
 
 
 async def test_two_processes_share_the_runs(stores: Stores, clock: FakeClock) -> None:
     history = stores.history
-    keeping, two = (make_scheduler(history, clock, SWEEP, store=stores.store) for _ in range(2))
+    first_bot, second_bot = (make_scheduler(history, clock, SWEEP, store=stores.store) for _ in range(2))
     for _ in range(8):
-        await asyncio.gather(keeping.poll(), two.poll())
+        await asyncio.gather(first_bot.poll(), second_bot.poll())
         clock.tick(900)
-    started = [*keeping.runs.started, *two.runs.started]
+    started = [*first_bot.runs.started, *second_bot.runs.started]
     assert len(started) == len(set(started)) == 7
     assert set((await run_phases(history)).values()) == {"told"}
 
@@ -264,14 +264,14 @@ async def test_overlapping_run_is_skipped_or_queued(
     (skipped,) = [
         sweep_run
         for sweep_run in await history.list_runs(phases=[RunPhase.SKIPPED])
-        if sweep_run.due == START + 2 * QUARTER
+        if sweep_run.due == START + 2 * QUARTER_HOUR
     ]
     assert skipped.why == f"the run of 09:15 UTC {phrases.RUN_OVERLAPS}"
 
 
 async def test_run_in_another_process_counts_as_an_overlap(history: FleetHistory, clock: FakeClock) -> None:
     await history.claim(
-        SweepRun("fleet", START, RunPhase.RUNNING, owner="other", beat=START + QUARTER, begun=START),
+        SweepRun("fleet", START, RunPhase.RUNNING, owner="other", beat=START + QUARTER_HOUR, begun=START),
         lease=LEASE_SECONDS,
     )
     bot = make_scheduler(history, clock, SWEEP)
@@ -286,7 +286,7 @@ async def test_later_of_two_overlapping_claims_is_skipped(history: FleetHistory,
     first = await sweep_carry.claim_due_run(bot.context, SWEEP, START)
     clock.tick(1)
     assert first is not None
-    assert await sweep_carry.claim_due_run(bot.context, SWEEP, START + QUARTER) is None
+    assert await sweep_carry.claim_due_run(bot.context, SWEEP, START + QUARTER_HOUR) is None
     assert await run_phases(history) == {"09:00": "running", "09:15": "skipped"}
 
 
@@ -326,20 +326,20 @@ async def test_run_is_resumed_after_a_crash_at_any_write(
     await first.poll()
     clock.tick(900 + 1900)  # two runs were missed, one is started late. Writes: notes, claim, judged, told, mark
     count = [0]
-    mortal, store = (CrashingStore(real, count, write, after=after) for real in (history, first.store))
-    dying = make_scheduler(mortal, clock, SWEEP, store=store)
+    crashing_history, store = (CrashingStore(real, count, write, after=after) for real in (history, first.store))
+    crashing_bot = make_scheduler(crashing_history, clock, SWEEP, store=store)
     with pytest.raises((Crash, BaseExceptionGroup)):
-        await dying.poll()
+        await crashing_bot.poll()
     assert count == [5 if after else write]
     clock.tick(LEASE_SECONDS + 1)
     for _ in range(3):
-        alive = make_scheduler(history, clock, SWEEP, store=first.store, runs=FakeSweepRunner(history, clock))
-        alive.runs.messages = dying.runs.messages
-        await alive.poll()
+        restarted_bot = make_scheduler(history, clock, SWEEP, store=first.store, runs=FakeSweepRunner(history, clock))
+        restarted_bot.runs.messages = crashing_bot.runs.messages
+        await restarted_bot.poll()
     assert await run_phases(history) == {"09:15": "missed", "09:30": "missed", "09:45": "told"}
-    (messages,) = dying.runs.messages.values()
+    (messages,) = crashing_bot.runs.messages.values()
     assert set(messages) == {"r1"}, "one message, whatever edited it"
-    attempts = [attempt for _, _, attempt in (*dying.runs.started, *alive.runs.started)]
+    attempts = [attempt for _, _, attempt in (*crashing_bot.runs.started, *restarted_bot.runs.started)]
     assert len(attempts) <= 2
 
 
@@ -366,15 +366,15 @@ async def test_run_is_resumed_immediately_after_a_clean_shutdown(history: FleetH
     bot.runs.gate = asyncio.Event()
     running = asyncio.Event()
     bot.scheduler.on_progress = lambda _sweep, _step: running.set()
-    keeper = asyncio.get_running_loop().create_task(bot.scheduler.run())
+    scheduler_task = asyncio.get_running_loop().create_task(bot.scheduler.run())
     async with asyncio.timeout(60):
         await running.wait()
-    keeper.cancel()
-    await asyncio.wait({keeper})
+    scheduler_task.cancel()
+    await asyncio.wait({scheduler_task})
     assert await run_phases(history) == {"09:15": "running"}
-    after = make_scheduler(history, clock, SWEEP, store=bot.store)
-    await after.poll()
-    assert after.runs.started == [("fleet", START + QUARTER, 2)]
+    restarted_bot = make_scheduler(history, clock, SWEEP, store=bot.store)
+    await restarted_bot.poll()
+    assert restarted_bot.runs.started == [("fleet", START + QUARTER_HOUR, 2)]
 
 
 async def test_run_that_crashes_three_times_fails_and_is_reported(history: FleetHistory, clock: FakeClock) -> None:
@@ -383,8 +383,8 @@ async def test_run_that_crashes_three_times_fails_and_is_reported(history: Fleet
     )
     for owner in ("b", "c"):
         clock.tick(LEASE_SECONDS + 1)
-        taken = SweepRun("fleet", START, RunPhase.RUNNING, owner=owner, beat=clock.now())
-        assert await history.claim(taken, lease=LEASE_SECONDS) is not None
+        takeover = SweepRun("fleet", START, RunPhase.RUNNING, owner=owner, beat=clock.now())
+        assert await history.claim(takeover, lease=LEASE_SECONDS) is not None
     clock.tick(LEASE_SECONDS + 1)
     bot = make_scheduler(history, clock, SWEEP)
     await bot.poll()
@@ -449,13 +449,13 @@ async def test_run_stops_when_another_process_takes_it_over(
 async def test_failed_run_is_reported_once_and_does_not_affect_other_sweeps(
     history: FleetHistory, clock: FakeClock, fault: Exception, reason: str
 ) -> None:
-    well = replace(SWEEP, name="well")
-    bot = make_scheduler(history, clock, SWEEP, well)
+    healthy_sweep = replace(SWEEP, name="well")
+    bot = make_scheduler(history, clock, SWEEP, healthy_sweep)
     real = bot.runs.run
 
-    async def run(sweep: Sweep, sweep_run: SweepRun, **named: Any) -> SweepRun:
+    async def run(sweep: Sweep, sweep_run: SweepRun, **kwargs: Any) -> SweepRun:
         bot.runs.error = fault if sweep.name == "fleet" else None
-        return await real(sweep, sweep_run, **named)
+        return await real(sweep, sweep_run, **kwargs)
 
     bot.runs.run = run  # type: ignore[method-assign]
     with capture_logs() as logs:
@@ -474,28 +474,28 @@ async def test_slow_failure_notification_does_not_delay_the_next_run(
     history: FleetHistory, clock: FakeClock, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot = make_scheduler(history, clock, SWEEP)
-    asked = asyncio.Event()
-    heard = asyncio.Event()
-    say = FakeNotifier.post_message
+    post_started = asyncio.Event()
+    post_allowed = asyncio.Event()
+    real_post = FakeNotifier.post_message
 
-    async def say_late(*words: Any) -> Any:
-        asked.set()
-        await heard.wait()
-        return await say(bot.notifier, *words)
+    async def post_slowly(*args: Any) -> Any:
+        post_started.set()
+        await post_allowed.wait()
+        return await real_post(bot.notifier, *args)
 
-    monkeypatch.setattr(bot.notifier, "post_message", say_late)
+    monkeypatch.setattr(bot.notifier, "post_message", post_slowly)
     await bot.poll()
     async with asyncio.timeout(20), bot.scheduler.task_scope():
         clock.tick(900)
         bot.runs.error = RequestError("no host")
         await bot.scheduler.poll()
-        await asked.wait()
+        await post_started.wait()
         clock.tick(900)
         bot.runs.error = None
         await bot.scheduler.poll()
         while await run_phases(history) != {"09:15": "failed", "09:30": "told"}:
             await asyncio.sleep(0)
-        heard.set()
+        post_allowed.set()
     assert {sweep_run.told for sweep_run in await history.list_runs("fleet", phases=[RunPhase.FAILED])} == {True}
 
 
@@ -570,11 +570,11 @@ async def test_schedule_change_marks_overdue_runs_as_missed(history: FleetHistor
     await bot.poll()
     clock.tick(1800 + 60)
     other = replace(SWEEP, when=CronSchedule("0 * * * *"))
-    after = make_scheduler(history, clock, other, store=bot.store)
-    await after.poll()
+    restarted_bot = make_scheduler(history, clock, other, store=bot.store)
+    await restarted_bot.poll()
     assert await run_phases(history) == {"09:15": "missed", "09:30": "missed"}
     clock.tick(1800)
-    await after.poll()
+    await restarted_bot.poll()
     assert (await run_phases(history))["10:00"] == "told"
 
 
@@ -614,18 +614,18 @@ async def test_loop_runs_due_sweeps_and_picks_up_config_changes(
     history: FleetHistory, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     bot = make_scheduler(history, RealClock(), replace(SWEEP, when=IntervalSchedule(1)))
-    done = asyncio.Queue[SweepRun]()
-    bot.scheduler.on_finished = lambda _sweep, sweep_run: done.put_nowait(sweep_run)
+    finished_runs = asyncio.Queue[SweepRun]()
+    bot.scheduler.on_finished = lambda _sweep, sweep_run: finished_runs.put_nowait(sweep_run)
     async with asyncio.TaskGroup() as tasks:
-        keeper = tasks.create_task(bot.scheduler.run())
+        scheduler_task = tasks.create_task(bot.scheduler.run())
         async with asyncio.timeout(60):
-            first, second = [await done.get() for _ in range(2)]
+            first, second = [await finished_runs.get() for _ in range(2)]
         assert first.due < second.due
         bot.plans.sweeps = [replace(SWEEP, name="other", when=IntervalSchedule(1))]
         async with asyncio.timeout(60):
-            while (await done.get()).sweep != "other":
+            while (await finished_runs.get()).sweep != "other":
                 pass
-        keeper.cancel()
+        scheduler_task.cancel()
     assert not bot.scheduler.is_running
 
 
@@ -659,17 +659,17 @@ async def test_channel_is_notified_once_when_a_config_error_stops_its_sweep(cloc
 
 async def test_no_sweep_waits_for_a_chat_that_hangs(clock: FakeClock, monkeypatch: pytest.MonkeyPatch) -> None:
     bot = make_scheduler(MemoryHistory(), clock, SWEEP)
-    answer = asyncio.Event()
+    release = asyncio.Event()
     bot.plans.stopped = (StoppedSweep("morning", "sweeps.yaml:9: x", "C0NETOPS"),)
 
-    async def hang(*_words: object) -> None:
-        await answer.wait()
+    async def hang(*_args: object) -> None:
+        await release.wait()
 
     monkeypatch.setattr(bot.notifier, "post_message", hang)
     async with bot.scheduler.task_scope():
         async with asyncio.timeout(1):
             await bot.scheduler.poll()
-        answer.set()
+        release.set()
 
 
 async def test_closed_channel_does_not_block_stop_notices_to_other_channels(clock: FakeClock) -> None:

@@ -29,7 +29,7 @@ from tests.fakes.fleet import SWEEP, UNREADABLE, FakeFleet, make_full_queues
 from tests.fakes.playbooks import make_playbook
 from tests.fakes.sweeping import Crash, CrashingStore
 
-NEW = [("new", "queue-full", "node-1")]
+NEW_FAULT_UPDATES = [("new", "queue-full", "node-1")]
 
 
 @pytest.fixture
@@ -49,7 +49,7 @@ async def test_run_visits_hosts_stores_results_and_posts_its_digest(fleet: FakeF
     assert message.started
     assert report is not None
     assert [host.host for host in report.hosts] == ["node-1", "node-2", "node-3"]
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
     assert fleet.notifier.visible_digests()[0].blind[0].hosts == ("node-2",)
     assert {fault.id for fault in await fleet.history.faults()} == {"queue-full", "host-unread"}
     assert [at for at, _ in (await fleet.history.statuses(["node-1"], sweep="fleet", last=5))["node-1"]]
@@ -61,7 +61,7 @@ async def test_each_fault_transition_is_posted_once(fleet: FakeFleet) -> None:
     for ports in ([], [80], [80], [80, 443], [443], [443], []):
         fleet.observer.hosts = {"node-1": make_full_queues(*ports)}
         await fleet.sweep()
-    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "new", "resolved", "resolved"]
+    assert [kind for kind, _, _ in fleet.notifier.list_updates()] == ["new", "new", "resolved", "resolved"]
 
 
 async def test_silent_sweep_posts_only_if_there_are_updates(fleet: FakeFleet) -> None:
@@ -93,16 +93,16 @@ async def test_nothing_is_posted_for_warnings_during_quiet_hours(fleet: FakeFlee
         assert (await fleet.sweep(sweep)).phase is RunPhase.POSTED
     assert not fleet.notifier.messages
     await fleet.sweep(sweep)
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
 
 
 async def test_timed_out_hosts_are_unknown_and_the_rest_are_reported(fleet: FakeFleet) -> None:
-    async def never() -> None:
+    async def hang() -> None:
         await asyncio.Event().wait()
 
-    fleet.observer.hosts = {"node-1": make_full_queues(80), "node-2": never}
+    fleet.observer.hosts = {"node-1": make_full_queues(80), "node-2": hang}
     sweep_run = await fleet.sweep(replace(SWEEP, timeout=1))
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
     assert sweep_run.digest is not None
     assert (sweep_run.digest.hosts[Status.UNKNOWN], sweep_run.digest.blind[0].hosts) == (1, ("node-2",))
     assert "the run timed out after 1 s" in sweep_run.digest.blind[0].reason
@@ -131,7 +131,7 @@ async def test_failed_digest_post_is_retried_and_appears_once(fleet: FakeFleet) 
         report.hosts[0].host for message in fleet.notifier.messages.values() for report in message.reports if report
     ]
     await fleet.sweep()
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
 
 
 async def test_delayed_digest_is_posted_without_evidence_from_a_later_run(fleet: FakeFleet) -> None:
@@ -146,7 +146,7 @@ async def test_delayed_digest_is_posted_without_evidence_from_a_later_run(fleet:
     assert message.reports == [None]
 
 
-class Died(BaseException):
+class SimulatedCrash(BaseException):
     """The process died."""
 
 
@@ -154,7 +154,7 @@ async def test_run_resumed_after_posting_edits_the_same_message(fleet: FakeFleet
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
 
     def die() -> None:
-        raise Died
+        raise SimulatedCrash
 
     fleet.notifier.after_digest = die
     with pytest.raises(BaseException):  # noqa: B017, PT011 - a dying process may raise anything
@@ -162,18 +162,18 @@ async def test_run_resumed_after_posting_edits_the_same_message(fleet: FakeFleet
     (sweep_run,) = await fleet.history.list_runs(phases=[RunPhase.EVALUATED])
     fleet.notifier.after_digest = lambda: None
     fleet.clock.tick(120)
-    taken = await fleet.history.claim(replace(sweep_run, owner="bot-2", beat=fleet.clock.now()), lease=60)
-    assert taken is not None
-    run = await fleet.make_sweeper().repost_digest(SWEEP, taken)
+    claimed_run = await fleet.history.claim(replace(sweep_run, owner="bot-2", beat=fleet.clock.now()), lease=60)
+    assert claimed_run is not None
+    run = await fleet.make_sweeper().repost_digest(SWEEP, claimed_run)
     assert run.phase is RunPhase.POSTED
     (message,) = fleet.notifier.messages.values()
     assert [digest.items for digest in message.digests] == [message.digests[0].items] * 2
-    first, again = message.reports
+    first, second_report = message.reports
     assert first is not None
-    assert again is not None
-    assert again.hosts == first.hosts[:1], "with the evidence of what is news"
+    assert second_report is not None
+    assert second_report.hosts == first.hosts[:1], "with the evidence of what is news"
     await fleet.sweep()
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
 
 
 def is_crash(error: BaseException) -> bool:
@@ -187,21 +187,23 @@ async def crash_and_resume(fleet: FakeFleet, sweep: Sweep, at: int, *, after: bo
     count = [0]
     history: Any = CrashingStore(fleet.history, count, at, after=after)
     store: Any = CrashingStore(fleet.store, count, at, after=after)
-    mortal = fleet.make_sweeper(store=store, fault_history=FaultHistory(history, fleet.clock, fleet.plans))
+    crashing_sweeper = fleet.make_sweeper(store=store, fault_history=FaultHistory(history, fleet.clock, fleet.plans))
     sweep_run = await fleet.history.claim(fleet.make_claimed_run(sweep, fleet.clock.tick(3_600)), lease=60)
     assert sweep_run is not None
     try:
-        await mortal.run(sweep, sweep_run)
+        await crashing_sweeper.run(sweep, sweep_run)
     except BaseException as error:
         if not is_crash(error):
             raise
     else:
         return False
     fleet.clock.tick(120)
-    taken = await fleet.history.claim(fleet.make_claimed_run(sweep, sweep_run.due, "bot-2"), lease=60)
-    if taken is not None:
-        after_it = fleet.make_sweeper()
-        await (after_it.repost_digest if taken.phase is RunPhase.EVALUATED else after_it.run)(sweep, taken)
+    claimed_run = await fleet.history.claim(fleet.make_claimed_run(sweep, sweep_run.due, "bot-2"), lease=60)
+    if claimed_run is not None:
+        restarted_sweeper = fleet.make_sweeper()
+        await (restarted_sweeper.repost_digest if claimed_run.phase is RunPhase.EVALUATED else restarted_sweeper.run)(
+            sweep, claimed_run
+        )
     return True
 
 
@@ -216,7 +218,7 @@ async def test_crash_at_any_write_loses_and_duplicates_no_update(after: bool, qu
         if not await crash_and_resume(fleet, sweep, at, after=after):
             break
         await fleet.sweep(sweep)
-        assert fleet.notifier.list_updates() == NEW, at
+        assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES, at
         assert [part.hosts for digest in fleet.notifier.visible_digests() for part in digest.blind if part.news] == [
             ("node-2",)
         ], at
@@ -232,38 +234,38 @@ async def test_diagnosis_is_not_blocked_by_a_slow_sweep(
     fleet: FakeFleet, part: str, call: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
-    slow = asyncio.Event()
-    go = asyncio.Event()
+    call_started = asyncio.Event()
+    release = asyncio.Event()
     real = getattr(getattr(fleet, part), call)
 
-    async def wait(*args: Any, **named: Any) -> Any:
-        slow.set()
-        await go.wait()
-        return await real(*args, **named)
+    async def wait(*args: Any, **kwargs: Any) -> Any:
+        call_started.set()
+        await release.wait()
+        return await real(*args, **kwargs)
 
     monkeypatch.setattr(getattr(fleet, part), call, wait)
     async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
         tasks.create_task(fleet.sweep())
-        await slow.wait()
+        await call_started.wait()
         assert (await fleet.diagnose("node-1", channel="C1")).hosts[0].findings
-        go.set()
+        release.set()
     assert {sweep for sweep, *_ in fleet.history.visits} == {"", "fleet"}, "both are stored"
 
 
 async def test_run_that_was_taken_over_stores_and_posts_nothing(fleet: FakeFleet) -> None:
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
     due = fleet.clock.tick(60)
-    mine = await fleet.history.claim(fleet.make_claimed_run(SWEEP, due), lease=60)
+    stale_claim = await fleet.history.claim(fleet.make_claimed_run(SWEEP, due), lease=60)
     fleet.clock.tick(120)
-    theirs = await fleet.history.claim(fleet.make_claimed_run(SWEEP, due, "bot-2"), lease=60)
-    assert mine is not None
-    assert theirs is not None
-    assert (await fleet.sweeper.run(SWEEP, mine)).phase is RunPhase.RUNNING
+    current_claim = await fleet.history.claim(fleet.make_claimed_run(SWEEP, due, "bot-2"), lease=60)
+    assert stale_claim is not None
+    assert current_claim is not None
+    assert (await fleet.sweeper.run(SWEEP, stale_claim)).phase is RunPhase.RUNNING
     assert not fleet.notifier.visible_digests()
     assert not fleet.history.stored_faults
-    assert (await fleet.make_sweeper().run(SWEEP, theirs)).phase is RunPhase.POSTED
-    assert list(fleet.notifier.messages) == [run_message_key(mine)]
-    assert fleet.notifier.list_updates() == NEW
+    assert (await fleet.make_sweeper().run(SWEEP, current_claim)).phase is RunPhase.POSTED
+    assert list(fleet.notifier.messages) == [run_message_key(stale_claim)]
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
 
 
 async def test_store_outage_notice_is_retried_after_a_chat_outage(fleet: FakeFleet) -> None:
@@ -284,19 +286,19 @@ async def test_results_are_retained_until_the_store_recovers(
     fleet.sweeper.store_retry_seconds = 0.0
     steps: list[str] = []
 
-    def follow(step: RunProgress) -> None:
+    def on_progress(step: RunProgress) -> None:
         steps.append(step.message)
         waited = sum(text == "waiting for the store: disk full" for text in steps)
         fleet.history.down = "disk full" if step.done == step.total and waited < failures else ""
 
     sweep_run = await fleet.history.claim(fleet.make_claimed_run(SWEEP, fleet.clock.tick(3_600)), lease=60)
     assert sweep_run is not None
-    assert (await fleet.sweeper.run(SWEEP, sweep_run, tell=follow)).phase is RunPhase.POSTED
+    assert (await fleet.sweeper.run(SWEEP, sweep_run, tell=on_progress)).phase is RunPhase.POSTED
     assert fleet.observer.reads == 3, "each host once"
     assert steps.count("waiting for the store: disk full") == failures
-    assert fleet.notifier.list_updates() == NEW
-    downs = [message for message in fleet.notifier.messages.values() if "store is down" in message.title]
-    assert [message.lines[0] for message in downs] == expected
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
+    outage_messages = [message for message in fleet.notifier.messages.values() if "store is down" in message.title]
+    assert [message.lines[0] for message in outage_messages] == expected
 
 
 async def test_store_outage_and_its_missed_runs_are_reported_once(fleet: FakeFleet) -> None:
@@ -312,8 +314,8 @@ async def test_store_outage_and_its_missed_runs_are_reported_once(fleet: FakeFle
         await fleet.history.record_skipped_runs(
             [replace(sweep_run, phase=RunPhase.MISSED, why="the store was down: disk full")]
         )
-    downs = [message for message in fleet.notifier.messages.values() if "store is down" in message.title]
-    assert [message.lines[0] for message in downs] == ["disk full"]
+    outage_messages = [message for message in fleet.notifier.messages.values() if "store is down" in message.title]
+    assert [message.lines[0] for message in outage_messages] == ["disk full"]
     await fleet.sweep()
     assert fleet.notifier.visible_digests()[-1].missed == (
         "3 runs missed (11:00, 12:00, 13:00 UTC): the store was down: disk full",
@@ -334,7 +336,7 @@ async def test_sweep_does_not_repeat_a_diagnosis_posted_in_its_channel(fleet: Fa
     await fleet.sweep()
     assert fleet.notifier.list_updates() == []
     await fleet.sweep(replace(SWEEP, name="other", channel="C2"))
-    assert fleet.notifier.list_updates("C2") == NEW
+    assert fleet.notifier.list_updates("C2") == NEW_FAULT_UPDATES
 
 
 async def test_sweep_does_not_repeat_a_report_marked_as_shown(fleet: FakeFleet) -> None:
@@ -345,11 +347,11 @@ async def test_sweep_does_not_repeat_a_report_marked_as_shown(fleet: FakeFleet) 
     assert fleet.notifier.visible_digests()[0].quiet
     fleet.observer.hosts = {}
     await fleet.sweep()
-    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["resolved"]
+    assert [kind for kind, _, _ in fleet.notifier.list_updates()] == ["resolved"]
     await fleet.sweeper.fault_history.mark_posted(report, "C1")
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep()
-    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["resolved", "reopened"], (
+    assert [kind for kind, _, _ in fleet.notifier.list_updates()] == ["resolved", "reopened"], (
         "what is over is not shown again"
     )
 
@@ -365,7 +367,7 @@ async def test_diagnosis_of_one_port_does_not_resolve_faults_on_another(fleet: F
     (fault,) = await fleet.history.faults(since=fleet.clock.now() - timedelta(days=1))
     assert fault.stage is FaultStage.RESOLVED
     await fleet.sweep()
-    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "resolved"]
+    assert [kind for kind, _, _ in fleet.notifier.list_updates()] == ["new", "resolved"]
 
 
 async def test_diagnosis_works_while_the_history_store_is_down(fleet: FakeFleet) -> None:
@@ -387,7 +389,7 @@ async def test_concurrent_sweeps_in_one_channel_report_a_fault_once(fleet: FakeF
             if sweep_run
         )
     )
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
     assert sorted(digest.quiet for digest in fleet.notifier.visible_digests()) == [False, True]
 
 
@@ -399,7 +401,7 @@ async def test_a_silence_is_respected_until_it_ends(fleet: FakeFleet) -> None:
     assert fleet.notifier.list_updates() == []
     assert fleet.notifier.visible_digests()[0].held[0].why == "silenced by slack:U1: known"
     await fleet.sweep()
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
 
 
 async def test_host_in_maintenance_is_visited_but_not_reported() -> None:
@@ -412,7 +414,7 @@ async def test_host_in_maintenance_is_visited_but_not_reported() -> None:
     assert sweep_run.digest.hosts[Status.WARNING] == 1
     assert fleet.notifier.list_updates() == []
     await fleet.sweep()
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
 
 
 async def test_rate_limited_updates_are_summarized_in_the_next_message() -> None:
@@ -420,8 +422,8 @@ async def test_rate_limited_updates_are_summarized_in_the_next_message() -> None
     for number in range(1, 6):
         fleet.observer.hosts = {"node-1": make_full_queues(*range(1, number + 1))}
         await fleet.sweep(replace(SWEEP, quiet=QuietMode.SILENT), after=60)
-    output = fleet.notifier.visible_digests()
-    assert [len(item.places) for digest in output for item in digest.items] == [1, 1]
+    posted = fleet.notifier.visible_digests()
+    assert [len(item.places) for digest in posted for item in digest.items] == [1, 1]
     await fleet.sweep(replace(SWEEP, quiet=QuietMode.SILENT), after=3_600)
     last = fleet.notifier.visible_digests()[-1]
     assert [len(item.places) for item in last.items] == [3], "each place once"
@@ -438,16 +440,16 @@ async def test_critical_updates_bypass_the_rate_limit_and_the_rest_are_deferred(
             "node-2": make_full_queues(*range(1, number + 1), host="node-2"),
         }
         await fleet.sweep(silent, after=60)
-    output = [[(item.severity.value, place.host) for item in digest.items for place in item.places]
+    posted = [[(item.severity.value, affected.host) for item in digest.items for affected in item.places]
             for digest in fleet.notifier.visible_digests()]  # fmt: skip
-    assert output == [[("critical", "node-1"), ("critical", "node-2")]] * 2 + [[("critical", "node-1")]] * 3
+    assert posted == [[("critical", "node-1"), ("critical", "node-2")]] * 2 + [[("critical", "node-1")]] * 3
     assert [part.count for part in fleet.notifier.visible_digests()[-1].held] == [3]
     await fleet.sweep(silent, after=60)
     assert len(fleet.notifier.messages) == 5, "nothing more that is critical"
     assert await fleet.sweeper.message_cap.quota.count_recent("C1", fleet.clock.now()) == 5
     await fleet.sweep(silent, after=3_600)
     last = fleet.notifier.visible_digests()[-1]
-    assert [place.host for item in last.items for place in item.places] == ["node-2"] * 3
+    assert [affected.host for item in last.items for affected in item.places] == ["node-2"] * 3
     assert last.missed[0].startswith("4 digests rate-limited to critical updates (09:03, ")
 
 
@@ -458,38 +460,42 @@ async def test_quiet_digests_leave_rate_limit_capacity_for_updates() -> None:
     assert len(fleet.notifier.visible_digests()) == 2
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep(after=60)
-    assert fleet.notifier.list_updates() == NEW
+    assert fleet.notifier.list_updates() == NEW_FAULT_UPDATES
 
 
 async def test_sweep_applies_its_own_open_and_resolve_thresholds() -> None:
     fleet = FakeFleet()
     sweep = replace(SWEEP, tuning=FaultTuning(open_after=2, resolve_after=3))
-    for there in (1, 0, 1, 1, 0, 0, 1, 0, 0, 0):
-        fleet.observer.hosts = {"node-1": make_full_queues(80)} if there else {}
+    for is_present in (1, 0, 1, 1, 0, 0, 1, 0, 0, 0):
+        fleet.observer.hosts = {"node-1": make_full_queues(80)} if is_present else {}
         await fleet.sweep(sweep)
-    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "resolved"]
+    assert [kind for kind, _, _ in fleet.notifier.list_updates()] == ["new", "resolved"]
 
 
 async def test_removed_host_is_reported_per_channel_and_is_new_if_re_added(
     fleet: FakeFleet,
 ) -> None:
     other = replace(SWEEP, name="other", channel="C2", target="node-2")
-    whole = fleet.inventory
+    full_inventory = fleet.inventory
     fleet.observer.hosts = {"node-1": make_full_queues(80)}
     await fleet.sweep()
     await fleet.diagnose("node-1", channel="C2")
-    fleet.inventory = Inventory(hosts={name: host for name, host in whole.hosts.items() if name != "node-1"})
+    fleet.inventory = Inventory(hosts={name: host for name, host in full_inventory.hosts.items() if name != "node-1"})
     fleet.sweeper = fleet.make_sweeper()
     for _ in range(2):
         await fleet.sweep()
         await fleet.sweep(other)
-    assert fleet.notifier.list_updates("C1") == [*NEW, ("left", "queue-full", "node-1")]
+    assert fleet.notifier.list_updates("C1") == [*NEW_FAULT_UPDATES, ("left", "queue-full", "node-1")]
     assert fleet.notifier.list_updates("C2") == [("left", "queue-full", "node-1")]
     assert not await fleet.history.faults()
-    fleet.inventory = whole
+    fleet.inventory = full_inventory
     fleet.sweeper = fleet.make_sweeper()
     await fleet.sweep()
-    assert fleet.notifier.list_updates("C1") == [*NEW, ("left", "queue-full", "node-1"), *NEW]
+    assert fleet.notifier.list_updates("C1") == [
+        *NEW_FAULT_UPDATES,
+        ("left", "queue-full", "node-1"),
+        *NEW_FAULT_UPDATES,
+    ]
 
 
 # --- proposals --------------------------------------------------------------------------------------------------------
@@ -498,13 +504,13 @@ async def test_removed_host_is_reported_per_channel_and_is_new_if_re_added(
 @pytest.fixture
 def fixable(tmp_path: Path) -> tuple[FakeFleet, ChangeHarness]:
     """A fleet of one host with one fault that a change can fix."""
-    world = ChangeHarness(tmp_path / "host")
-    fleet = FakeFleet(playbooks={"values": world.playbook})
+    harness = ChangeHarness(tmp_path / "host")
+    fleet = FakeFleet(playbooks={"values": harness.playbook})
     fleet.inventory = INVENTORY
-    fleet.observer.hosts = {"node-3": lambda: replace(world.snapshot(), taken=fleet.clock.now())}
-    change_service = world.bot(store=fleet.store, clock=fleet.clock)
+    fleet.observer.hosts = {"node-3": lambda: replace(harness.snapshot(), taken=fleet.clock.now())}
+    change_service = harness.bot(store=fleet.store, clock=fleet.clock)
     fleet.sweeper = fleet.make_sweeper(change_service=change_service)
-    return fleet, world
+    return fleet, harness
 
 
 async def test_new_fault_gets_a_proposal_requested_by_the_sweep_owner(fixable: tuple[FakeFleet, ChangeHarness]) -> None:
@@ -524,19 +530,19 @@ async def test_new_fault_gets_a_proposal_requested_by_the_sweep_owner(fixable: t
 
 
 async def test_already_reported_fault_gets_no_new_proposal(fixable: tuple[FakeFleet, ChangeHarness]) -> None:
-    fleet, world = fixable
+    fleet, harness = fixable
     await fleet.sweep()
     await fleet.sweep()
     assert len(fleet.store.records) == 1
-    world.host.value.write_text("new\n")
+    harness.host.value.write_text("new\n")
     await fleet.sweep()
-    world.host.value.write_text("old\n")
+    harness.host.value.write_text("old\n")
     await fleet.sweep()
-    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "resolved", "reopened"]
+    assert [kind for kind, _, _ in fleet.notifier.list_updates()] == ["new", "resolved", "reopened"]
     assert len(fleet.store.records) == 2, "the first has expired"
 
 
-async def test_a_change_that_waits_already_is_not_proposed_again(fixable: tuple[FakeFleet, ChangeHarness]) -> None:
+async def test_pending_change_is_not_proposed_again(fixable: tuple[FakeFleet, ChangeHarness]) -> None:
     fleet, _ = fixable
     await fleet.sweep()
     await fleet.sweep(replace(SWEEP, name="other", channel="C2"), after=60)
@@ -558,7 +564,7 @@ async def test_silenced_fault_gets_no_proposal(fixable: tuple[FakeFleet, ChangeH
 
 # --- trends and comparisons -------------------------------------------------------------------------------------------
 
-LEAKING = make_playbook(
+LEAK_PLAYBOOK = make_playbook(
     """
   - id: queue-full
     each: queues.rows
@@ -582,7 +588,7 @@ measures:
 
 
 async def test_limit_forecast_is_reported_once_before_the_limit_is_reached() -> None:
-    fleet = FakeFleet(playbooks={"test": LEAKING})
+    fleet = FakeFleet(playbooks={"test": LEAK_PLAYBOOK})
     hours = 0
     while not fleet.notifier.list_updates():
         hours += 1
@@ -591,10 +597,10 @@ async def test_limit_forecast_is_reported_once_before_the_limit_is_reached() -> 
         fleet.observer.hosts = {"node-1": make_full_queues(80, depth=depth)}
         await fleet.sweep()
     assert fleet.notifier.list_updates() == [("forecast", "limit-forecast", "node-1")]
-    (moved,) = fleet.notifier.visible_digests()[-1].moved
-    assert (moved.host, moved.title, moved.limit, moved.now) == ("node-1", "Waiting connections", 5_000, depth)
-    assert moved.before < moved.now
-    assert moved.outlook is not None
+    (trend,) = fleet.notifier.visible_digests()[-1].moved
+    assert (trend.host, trend.title, trend.limit, trend.now) == ("node-1", "Waiting connections", 5_000, depth)
+    assert trend.before < trend.now
+    assert trend.outlook is not None
     for _ in range(5):
         depth += 90
         fleet.observer.hosts = {"node-1": make_full_queues(80, depth=depth)}
@@ -649,8 +655,8 @@ async def test_notification_state_survives_a_restart_with_the_real_store(tmp_pat
         fleet.observer.hosts = {"node-1": make_full_queues(*ports)} if ports else {"node-1": UNREADABLE}
         await fleet.sweep()
         await store.close()
-    assert [news for news, _, _ in fleet.notifier.list_updates()] == ["new", "new", "resolved"]
-    output = fleet.notifier.visible_digests()
-    assert [digest.quiet for digest in output] == [False, False, False, True, False]
-    assert output[-1].blind[0].news
-    assert output[-1].grid["node-1"] == (*[Status.WARNING] * 4, Status.UNKNOWN)
+    assert [kind for kind, _, _ in fleet.notifier.list_updates()] == ["new", "new", "resolved"]
+    posted = fleet.notifier.visible_digests()
+    assert [digest.quiet for digest in posted] == [False, False, False, True, False]
+    assert posted[-1].blind[0].news
+    assert posted[-1].grid["node-1"] == (*[Status.WARNING] * 4, Status.UNKNOWN)

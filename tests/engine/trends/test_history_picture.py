@@ -37,26 +37,34 @@ async def test_picture_covers_two_weeks_of_a_host_with_measure_titles() -> None:
     clock = FakeClock()
     history = MemoryHistory()
     painter = RecordingPainter()
-    old = Fault(
+    resolved_fault = Fault(
         host="node-3", fingerprint="f", id="x", playbook="p", severity=Severity.WARNING, stage=FaultStage.RESOLVED,
         first=clock.now(), since=clock.now(), last=clock.now(), changes=(clock.now(), clock.now()),
     )  # fmt: skip
     for number in range(40):
-        ones = (measure("sockets", number, netns="shop"), measure("memory", 2 * number))
-        hosts = [HostReport(host="node-3", status=Status.OK, measures=ones)]
-        hosts.append(HostReport(host="node-4", status=Status.OK, measures=ones))
-        await history.save_results(VisitResults(clock.now(), f"r{number}", hosts, [old] if number == 0 else []))
+        measures = (measure("sockets", number, netns="shop"), measure("memory", 2 * number))
+        hosts = [HostReport(host="node-3", status=Status.OK, measures=measures)]
+        hosts.append(HostReport(host="node-4", status=Status.OK, measures=measures))
+        await history.save_results(
+            VisitResults(clock.now(), f"r{number}", hosts, [resolved_fault] if number == 0 else [])
+        )
         clock.tick(timedelta(days=1).total_seconds())
-    chronicle = HistoryRenderer(history, painter, clock, {"sockets": ("TCP sockets", "sockets")}, "Europe/Berlin")
-    assert await chronicle.render("node-3") is not None
-    ((past, zone),) = painter.seen
-    assert (past.host, past.until - past.since, zone) == ("node-3", HISTORY_WINDOW, "Europe/Berlin")
-    assert [(curve.title, curve.unit, curve.scope) for curve in past.curves] == [
+    renderer = HistoryRenderer(history, painter, clock, {"sockets": ("TCP sockets", "sockets")}, "Europe/Berlin")
+    assert await renderer.render("node-3") is not None
+    ((host_history, zone),) = painter.seen
+    assert (host_history.host, host_history.until - host_history.since, zone) == (
+        "node-3",
+        HISTORY_WINDOW,
+        "Europe/Berlin",
+    )
+    assert [(curve.title, curve.unit, curve.scope) for curve in host_history.curves] == [
         ("memory", "", ""),
         ("TCP sockets", "sockets", "netns shop"),
     ]
-    assert all(past.since <= point.at <= past.until for curve in past.curves for point in curve.points)
-    assert past.faults == (), "it was over before"
+    assert all(
+        host_history.since <= point.at <= host_history.until for curve in host_history.curves for point in curve.points
+    )
+    assert host_history.faults == (), "it was over before"
 
 
 async def test_time_axis_starts_at_the_first_sample_of_a_short_history() -> None:
@@ -68,9 +76,9 @@ async def test_time_axis_starts_at_the_first_sample_of_a_short_history() -> None
         await history.save_results(VisitResults(clock.now(), f"r{number}", [report]))
         clock.tick(3_600)
     await HistoryRenderer(history, painter, clock).render("node-3")
-    ((past, _),) = painter.seen
-    assert past.until - past.since == timedelta(hours=3)
-    assert past.curves[0].points[0].at == past.since
+    ((host_history, _),) = painter.seen
+    assert host_history.until - host_history.since == timedelta(hours=3)
+    assert host_history.curves[0].points[0].at == host_history.since
 
 
 async def test_unknown_host_passes_an_empty_history_to_the_painter() -> None:
@@ -78,5 +86,5 @@ async def test_unknown_host_passes_an_empty_history_to_the_painter() -> None:
     history = MemoryHistory()
     painter = RecordingPainter()
     await HistoryRenderer(history, painter, clock).render("nowhere")
-    ((past, _),) = painter.seen
-    assert (past.curves, past.faults) == ((), ())
+    ((host_history, _),) = painter.seen
+    assert (host_history.curves, host_history.faults) == ((), ())

@@ -34,20 +34,24 @@ async def make_history(visits: int, hours: float, hosts: Sequence[str] = tuple(R
     history = MemoryHistory()
     for step in range(visits):
         at = NOW - timedelta(hours=hours * (visits - 1 - step) / max(1, visits - 1))
-        seen = [report(host, sockets(100 * (number + 1) + step % 10)) for number, host in enumerate(hosts)]
-        await history.save_results(VisitResults(at, f"r{step}", seen))
+        reports = [report(host, sockets(100 * (number + 1) + step % 10)) for number, host in enumerate(hosts)]
+        await history.save_results(VisitResults(at, f"r{step}", reports))
     return history
 
 
 async def test_baselines_are_learned_for_hosts_and_roles() -> None:
     history = await make_history(60, 48)
-    found = await learn_baselines(history, ["web-1", "db-1"], ROLES, NOW)
-    by = {baseline.subject: baseline for baseline in found.baselines}
-    assert set(by) == {"host:web-1", "host:db-1", "role:web"}
-    assert (by["host:web-1"].low, by["host:web-1"].middle, by["host:web-1"].high) == (100, 104, 109)
-    assert (by["host:web-1"].count, by["role:web"].count) == (60, 180)
-    assert (by["role:web"].low, by["role:web"].high) == (101, 308)
-    assert found.missing == {"role:db": "no measure is stored for more than 1 host of role db; 3 are needed"}
+    result = await learn_baselines(history, ["web-1", "db-1"], ROLES, NOW)
+    by_subject = {baseline.subject: baseline for baseline in result.baselines}
+    assert set(by_subject) == {"host:web-1", "host:db-1", "role:web"}
+    assert (by_subject["host:web-1"].low, by_subject["host:web-1"].middle, by_subject["host:web-1"].high) == (
+        100,
+        104,
+        109,
+    )
+    assert (by_subject["host:web-1"].count, by_subject["role:web"].count) == (60, 180)
+    assert (by_subject["role:web"].low, by_subject["role:web"].high) == (101, 308)
+    assert result.missing == {"role:db": "no measure is stored for more than 1 host of role db; 3 are needed"}
     assert {baseline.subject for baseline in await history.baselines(["host:web-1", "role:web"])} == {
         "host:web-1",
         "role:web",
@@ -57,31 +61,31 @@ async def test_baselines_are_learned_for_hosts_and_roles() -> None:
 @pytest.mark.parametrize(("visits", "hours"), [(5, 48), (200, 3), (1, 0)])
 async def test_insufficient_data_yields_no_baseline(visits: int, hours: float) -> None:
     history = await make_history(visits, hours)
-    found = await learn_baselines(history, ["web-1"], ROLES, NOW)
-    assert not found.baselines
-    assert f"{visits} sample" in found.missing["host:web-1"]
+    result = await learn_baselines(history, ["web-1"], ROLES, NOW)
+    assert not result.baselines
+    assert f"{visits} sample" in result.missing["host:web-1"]
     assert not await history.baselines(["host:web-1"])
 
 
 async def test_unvisited_host_is_reported_as_having_no_samples() -> None:
-    found = await learn_baselines(MemoryHistory(), ["web-1"], {}, NOW)
-    assert found.missing == {"host:web-1": "no samples are stored"}
+    result = await learn_baselines(MemoryHistory(), ["web-1"], {}, NOW)
+    assert result.missing == {"host:web-1": "no samples are stored"}
 
 
 def test_downsampled_points_yield_nearly_the_same_baseline() -> None:
-    chance = random.Random(5)
-    fine = [
+    rng = random.Random(5)
+    raw_points = [
         Point(NOW + timedelta(minutes=10 * step), 0, 1, *[value] * 3)
-        for step, value in enumerate(chance.gauss(1000, 100) for _ in range(1000))
+        for step, value in enumerate(rng.gauss(1000, 100) for _ in range(1000))
     ]
-    plain = compute_baseline("host:a", "k", fine, NOW)
-    merged = compute_baseline("host:a", "k", downsample_points(fine, 3600), NOW)
-    assert plain is not None
+    raw_baseline = compute_baseline("host:a", "k", raw_points, NOW)
+    merged = compute_baseline("host:a", "k", downsample_points(raw_points, 3600), NOW)
+    assert raw_baseline is not None
     assert merged is not None
-    assert plain.count == merged.count == 1000
-    assert merged.middle == pytest.approx(plain.middle, rel=0.03)
-    assert plain.low == pytest.approx(1000 - 164, rel=0.05)
-    assert plain.low * 0.95 < merged.low < plain.middle < merged.high < plain.high * 1.05
+    assert raw_baseline.count == merged.count == 1000
+    assert merged.middle == pytest.approx(raw_baseline.middle, rel=0.03)
+    assert raw_baseline.low == pytest.approx(1000 - 164, rel=0.05)
+    assert raw_baseline.low * 0.95 < merged.low < raw_baseline.middle < merged.high < raw_baseline.high * 1.05
 
 
 def test_missing_data_description_states_what_is_needed() -> None:
@@ -107,13 +111,13 @@ class RecordingHistory(MemoryHistory):
 
 async def test_history_is_read_only_for_measures_near_their_limit() -> None:
     history = RecordingHistory()
-    known = [report("web-1", sockets(500, 1000)), report("web-2", sockets(5, 1000)), report("web-3", sockets(9e9))]
-    await history.save_results(VisitResults(NOW - timedelta(hours=1), "r", known))
-    known[1] = known[1].model_copy(update={"settings": {"host net.core.somaxconn": "128"}})
-    past = await load_trend_history(history, known, ROLES, NOW)
+    reports = [report("web-1", sockets(500, 1000)), report("web-2", sockets(5, 1000)), report("web-3", sockets(9e9))]
+    await history.save_results(VisitResults(NOW - timedelta(hours=1), "r", reports))
+    reports[1] = reports[1].model_copy(update={"settings": {"host net.core.somaxconn": "128"}})
+    trend_history = await load_trend_history(history, reports, ROLES, NOW)
     assert history.read == [("web-1", "sockets")]
-    assert [point.mean for point in past.series["web-1", "sockets"]] == [500]
-    assert [(setting.host, setting.value) for setting in past.settings] == [("web-2", "4096")], (
+    assert [point.mean for point in trend_history.series["web-1", "sockets"]] == [500]
+    assert [(setting.host, setting.value) for setting in trend_history.settings] == [("web-2", "4096")], (
         "what is as it was says nothing"
     )
 

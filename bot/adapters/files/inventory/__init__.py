@@ -16,7 +16,7 @@ from bot.core.hosts.host import Inventory
 
 __all__ = ["DEFAULT_DIRECTORY", "FILES", "MAX_BYTES", "has_inventory", "load_inventory", "locate_inventory"]
 
-MAX_EVENTS = 2_000_000
+MAX_YAML_EVENTS = 2_000_000
 
 DEFAULT_DIRECTORY = Path("inventory")
 
@@ -33,11 +33,11 @@ def load_inventory(directory: Path, config_dir: Path | None = None, *, lenient: 
     files = [file for path in paths for file in find_files(path, config.ignored if config else ())]
     directories = [path if path.is_dir() else path.parent for path in paths]
     drafts = [_read_native(file) for file in files if file.kind is Kind.NATIVE]
-    if others := [file for file in files if file.kind is not Kind.NATIVE]:
+    if ansible_files := [file for file in files if file.kind is not Kind.NATIVE]:
         from bot.adapters.files.inventory.ansible import read_ansible  # noqa: PLC0415 - Jinja is slow to import
 
         try:
-            drafts.append(read_ansible(others, list(dict.fromkeys(directories))))
+            drafts.append(read_ansible(ansible_files, list(dict.fromkeys(directories))))
         except RecursionError:
             raise ConfigError(f"{directory}: groups, variables or ranges are nested too deeply") from None
     draft = _combine(drafts, directories[0])
@@ -65,7 +65,7 @@ def _find_paths(directory: Path) -> Sequence[Path]:
 
 
 def _read_native(file: SourceFile) -> InventoryDraft:
-    limits: dict[str, Any] = {"max_bytes": MAX_BYTES, "max_events": MAX_EVENTS, "check": check_partial_hosts}
+    limits: dict[str, Any] = {"max_bytes": MAX_BYTES, "max_events": MAX_YAML_EVENTS, "check": check_partial_hosts}
     document = strict_yaml.load(file.text, str(file.path), opaque_tags=True, **limits)
     draft = netdiag.read(document, file.path.parent)
     draft.sources[str(file.path)] = "netdiag"
@@ -79,13 +79,15 @@ def _combine(drafts: Sequence[InventoryDraft], directory: Path) -> InventoryDraf
     merged = InventoryDraft(directory)
     for draft in reversed(drafts):
         for name, host in draft.hosts.items():
-            before = merged.hosts.get(name)
-            if before is not None and not before.from_ansible:
-                merged.add_problem(host.location, f'host "{name}" is also defined in {before.location}; keep only one')
-            elif before is not None:
+            existing_host = merged.hosts.get(name)
+            if existing_host is not None and not existing_host.from_ansible:
+                merged.add_problem(
+                    host.location, f'host "{name}" is also defined in {existing_host.location}; keep only one'
+                )
+            elif existing_host is not None:
                 defaults = {key: setting for key, setting in host.raw.items() if setting.inherited_from == "defaults"}
                 overrides = {key: setting for key, setting in host.raw.items() if key not in defaults}
-                host.raw = {**defaults, **before.raw, **overrides}
+                host.raw = {**defaults, **existing_host.raw, **overrides}
             host.directory = draft.directory
             merged.hosts[name] = host
         for name, group in draft.groups.items():

@@ -19,17 +19,17 @@ from bot.adapters.files.inventory.ansible_ini import read_ini_groups
 from bot.adapters.files.inventory.ansible_paths import ProjectPaths
 from bot.adapters.files.inventory.ansible_scope import AnsibleScope
 from bot.adapters.files.inventory.ansible_vars import (
-    CONNECTION,
+    CONNECTION_VARIABLES,
     EXPECT,
     EXPORT_COMMAND,
-    RELEVANT,
+    RELEVANT_VARIABLES,
     convert_variables,
     drop_proxies,
 )
 from bot.adapters.files.inventory.draft import NAME, RESERVED, GroupDraft, HostDraft, InventoryDraft, RawValue
 from bot.adapters.files.inventory.programs import (
-    ADHOC,
-    INVENTORY,
+    ADHOC_PROGRAM,
+    INVENTORY_PROGRAM,
     compute_with_ansible,
     is_installed,
     list_with_ansible,
@@ -40,7 +40,7 @@ from bot.adapters.files.inventory.templates import TemplateError
 from bot.core.errors import ConfigError, Location
 from bot.core.hosts.ssh_arguments import Destination, parse_destination
 
-_IMPLICIT = frozenset({ALL, UNGROUPED})
+_IMPLICIT_GROUPS = frozenset({ALL, UNGROUPED})
 _NO_MAPPING = "was skipped: it must be a mapping (key: value)"
 _NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9._:-]")
 
@@ -49,7 +49,7 @@ def read_ansible(files: Sequence[SourceFile], directories: Sequence[Path]) -> In
     config = find_config(files[0].path)
     draft = InventoryDraft(directories[0])
     tree = AnsibleTree(Location(str(files[0].path), 1))
-    computed = _read_with_ansible(draft, tree, files, config)
+    was_read_by_ansible = _read_with_ansible(draft, tree, files, config)
     for file in files:
         if str(file.path) not in draft.sources:
             _read_file(draft, tree, file)
@@ -59,8 +59,10 @@ def read_ansible(files: Sequence[SourceFile], directories: Sequence[Path]) -> In
     search_dirs = [list(directories)]
     if config.directory not in [directory.absolute() for directory in directories]:
         search_dirs.append([config.directory])
-    variable_files = [] if computed else [VariableFiles(location, draft.notes.append) for location in search_dirs]
-    scope = AnsibleScope(tree, config, variable_files, RELEVANT)
+    variable_files = (
+        [] if was_read_by_ansible else [VariableFiles(location, draft.notes.append) for location in search_dirs]
+    )
+    scope = AnsibleScope(tree, config, variable_files, RELEVANT_VARIABLES)
     _add_hosts(draft, scope, [file.path for file in files if file.kind is not Kind.UNREADABLE])
     if expect := scope.get_shared(EXPECT):
         section, section_location = expect
@@ -76,23 +78,28 @@ def _read_with_ansible(
     draft: InventoryDraft, tree: AnsibleTree, files: Sequence[SourceFile], config: AnsibleConfig
 ) -> bool:
     """If any file needs a plugin or Vault, have Ansible read all of them, since a plugin may use the other hosts."""
-    unsupported = [file for file in files if file.kind in (Kind.PLUGIN, Kind.VAULT)]
-    if not unsupported:
+    unsupported_files = [file for file in files if file.kind in (Kind.PLUGIN, Kind.VAULT)]
+    if not unsupported_files:
         return False
-    usable = [file.path for file in files if file.kind is not Kind.UNREADABLE]
+    readable_paths = [file.path for file in files if file.kind is not Kind.UNREADABLE]
     try:
-        if is_installed(INVENTORY):
-            read_groups(tree, list_with_ansible(usable, config.directory), str(unsupported[0].path), draft.notes.append)
-            draft.sources.update({str(path): INVENTORY for path in usable})
+        if is_installed(INVENTORY_PROGRAM):
+            read_groups(
+                tree,
+                list_with_ansible(readable_paths, config.directory),
+                str(unsupported_files[0].path),
+                draft.notes.append,
+            )
+            draft.sources.update({str(path): INVENTORY_PROGRAM for path in readable_paths})
             return True
         reason = "which is not installed here. Install ansible-core, or run it elsewhere"
     except ConfigError as error:
         reason = f"but {error}. For details, run"
-    for file in unsupported:
+    for file in unsupported_files:
         plugin = file.value.get("plugin")
         message = f"configures the inventory plugin {plugin}" if plugin else "is encrypted with Ansible Vault"
-        advice = f"{INVENTORY} -i {file.path} --list > hosts.json"
-        draft.notes.append(f"{file.path}: {message}, so only {INVENTORY} can read it, {reason}: {advice}")
+        advice = f"{INVENTORY_PROGRAM} -i {file.path} --list > hosts.json"
+        draft.notes.append(f"{file.path}: {message}, so only {INVENTORY_PROGRAM} can read it, {reason}: {advice}")
         draft.sources[str(file.path)] = "nobody"
     return False
 
@@ -132,7 +139,7 @@ class _HostSettings:
     def __init__(self, scope: AnsibleScope) -> None:
         self.raw_values: dict[str, dict[str, RawValue]] = {}
         self.problems: dict[str, tuple[Location, str]] = {}
-        self.unevaluated: dict[str, None] = {}
+        self.unevaluated_hosts: dict[str, None] = {}
         self.expected: dict[str, tuple[Any, Location]] = {}
         self._global_expect = scope.get_shared(EXPECT)
         self._scope = scope
@@ -153,7 +160,7 @@ class _HostSettings:
         try:
             return self._scope.compute(host, value)
         except TemplateError:
-            self.unevaluated[host] = None
+            self.unevaluated_hosts[host] = None
             raise
 
 
@@ -162,40 +169,46 @@ def _add_hosts(draft: InventoryDraft, scope: AnsibleScope, sources: Sequence[Pat
     settings = _HostSettings(scope)
     for host in tree.hosts:
         settings.convert(host)
-    if settings.unevaluated and is_installed(ADHOC):
-        for host, values in _evaluate_with_ansible(draft, list(settings.unevaluated), sources, scope.config).items():
+    if settings.unevaluated_hosts and is_installed(ADHOC_PROGRAM):
+        for host, values in _evaluate_with_ansible(
+            draft, list(settings.unevaluated_hosts), sources, scope.config
+        ).items():
             settings.convert(host, values)
     _resolve_jump_hosts(settings.raw_values)
-    titles = _make_names(draft, tree.hosts, "host")
+    valid_names = _make_names(draft, tree.hosts, "host")
     paths = ProjectPaths(scope.config.directory, draft.notes.append)
-    for host, title in titles.items():
+    for host, valid_name in valid_names.items():
         raw_values = settings.raw_values[host]
         location = tree.locations[host]
-        if title != host:
+        if valid_name != host:
             raw_values.setdefault("address", RawValue(host, location))
         paths.resolve(raw_values)
-        draft.hosts[title] = HostDraft(location, raw_values, from_ansible=True)
+        draft.hosts[valid_name] = HostDraft(location, raw_values, from_ansible=True)
         if host in settings.problems:
-            draft.skip_host(title, *settings.problems[host])
+            draft.skip_host(valid_name, *settings.problems[host])
         if host in settings.expected:
-            written, location = settings.expected[host]
-            _add_expected(draft, title, partial(scope.compute, host, written), location)
-    for group, title in _make_names(draft, [name for name in tree.groups if name not in _IMPLICIT], "group").items():
+            raw_expect, location = settings.expected[host]
+            _add_expected(draft, valid_name, partial(scope.compute, host, raw_expect), location)
+    for group, valid_name in _make_names(
+        draft, [name for name in tree.groups if name not in _IMPLICIT_GROUPS], "group"
+    ).items():
         location = tree.groups[group].location
-        draft.groups[title] = GroupDraft(location, {titles[host]: location for host in tree.list_members(group)})
+        draft.groups[valid_name] = GroupDraft(
+            location, {valid_names[host]: location for host in tree.list_members(group)}
+        )
 
 
-def _add_expected(draft: InventoryDraft, title: str, compute: Callable[[], Any], location: Location) -> None:
+def _add_expected(draft: InventoryDraft, valid_name: str, compute: Callable[[], Any], location: Location) -> None:
     try:
         value = compute()
     except TemplateError as error:
-        draft.notes.append(f"{location}: {EXPECT} of {title} was skipped: it cannot be evaluated here ({error})")
+        draft.notes.append(f"{location}: {EXPECT} of {valid_name} was skipped: it cannot be evaluated here ({error})")
         return
     if not isinstance(value, dict):
-        draft.notes.append(f"{location}: {EXPECT} of {title} {_NO_MAPPING}")
+        draft.notes.append(f"{location}: {EXPECT} of {valid_name} {_NO_MAPPING}")
         return
     try:
-        draft.add_expect("host", title, value, lambda _key: location)
+        draft.add_expect("host", valid_name, value, lambda _key: location)
     except ConfigError as error:  # 0.1.0 ignored this variable, so an error in it must not block any host
         draft.notes += [f"{line}; this was skipped" for line in error.lines]
 
@@ -204,7 +217,7 @@ def _evaluate_with_ansible(
     draft: InventoryDraft, hosts: Sequence[str], sources: Sequence[Path], config: AnsibleConfig
 ) -> Mapping[str, Mapping[str, Any]]:
     try:
-        answers = compute_with_ansible(sources, config.directory, hosts, CONNECTION)
+        answers = compute_with_ansible(sources, config.directory, hosts, CONNECTION_VARIABLES)
     except ConfigError as error:
         draft.notes.append(f"{len(hosts)} hosts have variables that netdiag cannot evaluate, and {error}")
         return {}
@@ -230,13 +243,13 @@ def _resolve_jump_hosts(raw_values: Mapping[str, dict[str, RawValue]]) -> None:
             destination = parse_destination(jump.value)
         except ValueError:
             continue
-        listed = destination.host if destination.host in raw_values else by_address.get(destination.host)
-        if listed == host:
+        jump_host = destination.host if destination.host in raw_values else by_address.get(destination.host)
+        if jump_host == host:
             settings.pop("jump")
             if "ssh_args" in settings:
                 settings["ssh_args"] = drop_proxies(settings["ssh_args"])
-        elif listed is not None and _is_same_login(destination, raw_values[listed]):
-            settings["jump"] = RawValue(listed, jump.location)
+        elif jump_host is not None and _is_same_login(destination, raw_values[jump_host]):
+            settings["jump"] = RawValue(jump_host, jump.location)
 
 
 def _is_same_login(destination: Destination, settings: Mapping[str, RawValue]) -> bool:
@@ -247,16 +260,16 @@ def _is_same_login(destination: Destination, settings: Mapping[str, RawValue]) -
 
 def _make_names(draft: InventoryDraft, names: Iterable[str], kind: str) -> dict[str, str]:
     """Map names to ones that are valid in a target: a VM may be called "Web server (old)"."""
-    found = {name: name if NAME.fullmatch(name) and name not in RESERVED else "" for name in names}
-    taken = {*found.values(), *RESERVED}
-    titles: dict[str, Iterator[str]] = {}
-    for name in [name for name, title in found.items() if not title]:
+    valid_names = {name: name if NAME.fullmatch(name) and name not in RESERVED else "" for name in names}
+    used_names = {*valid_names.values(), *RESERVED}
+    candidates_by_base: dict[str, Iterator[str]] = {}
+    for name in [name for name, valid_name in valid_names.items() if not valid_name]:
         base = _NOT_IN_NAMES.sub("_", name).lstrip(".:-")[:200] or kind
-        candidates = titles.setdefault(base, _number_names(base))
-        found[name] = next(title for title in candidates if title not in taken)
-        taken.add(found[name])
-        draft.notes.append(f'{kind} "{name}" was renamed to {found[name]}: its name is not valid in a target')
-    return found
+        candidates = candidates_by_base.setdefault(base, _number_names(base))
+        valid_names[name] = next(valid_name for valid_name in candidates if valid_name not in used_names)
+        used_names.add(valid_names[name])
+        draft.notes.append(f'{kind} "{name}" was renamed to {valid_names[name]}: its name is not valid in a target')
+    return valid_names
 
 
 def _number_names(base: str) -> Iterator[str]:

@@ -15,7 +15,7 @@ _DEFAULT_INVENTORY = Path("/etc/ansible/hosts")
 _MAX_PARENT_LEVELS = 3
 """How many levels above an inventory to search for its project: inventories/production/eu/hosts."""
 
-_VARIABLES = {
+_VARIABLE_BY_SETTING = {
     ("defaults", "remote_user"): "ansible_user",
     ("defaults", "remote_port"): "ansible_port",
     ("defaults", "private_key_file"): "ansible_private_key_file",
@@ -45,10 +45,10 @@ def find_config(inventory: Path | None, environ: Mapping[str, str] = os.environ)
 
 def list_default_inventories(environ: Mapping[str, str] = os.environ) -> Sequence[Path]:
     words = environ.get("ANSIBLE_INVENTORY", "").split(",")
-    named = [Path(word.strip()).expanduser() for word in words if word.strip()]
-    found = [path for path in named or find_config(None, environ).inventory if os.path.exists(path)]
-    if found or not _is_readable(_DEFAULT_INVENTORY):
-        return found
+    env_paths = [Path(word.strip()).expanduser() for word in words if word.strip()]
+    existing_paths = [path for path in env_paths or find_config(None, environ).inventory if os.path.exists(path)]
+    if existing_paths or not _is_readable(_DEFAULT_INVENTORY):
+        return existing_paths
     lines = _DEFAULT_INVENTORY.read_text(encoding="utf-8", errors="replace").split("\n")
     # Ansible packages may install an example file that contains only comments.
     if any(line.strip() and line.strip()[0] not in "#;" for line in lines):
@@ -62,8 +62,8 @@ def _is_readable(file: Path) -> bool:
 
 
 def _list_candidates(project: Path, environ: Mapping[str, str]) -> Iterator[Path]:
-    if named := environ.get("ANSIBLE_CONFIG"):
-        yield Path(named) / FILE if Path(named).is_dir() else Path(named)
+    if env_path := environ.get("ANSIBLE_CONFIG"):
+        yield Path(env_path) / FILE if Path(env_path).is_dir() else Path(env_path)
     if not project.stat().st_mode & 0o002:  # Ansible also ignores a world-writable directory
         yield project / FILE
     yield from (Path("~/.ansible.cfg").expanduser(), Path("/etc/ansible") / FILE)
@@ -76,8 +76,8 @@ def _find_project(inventory: Path) -> Path:
     for directory in (start, *start.parents[:_MAX_PARENT_LEVELS]):
         if (directory / FILE).is_file():
             return directory
-        variables = any((directory / name).is_dir() for name in ("group_vars", "host_vars"))
-        if variables and directory != start and _has_playbooks(directory):
+        has_variables = any((directory / name).is_dir() for name in ("group_vars", "host_vars"))
+        if has_variables and directory != start and _has_playbooks(directory):
             return directory
     return start
 
@@ -108,17 +108,19 @@ def _read_config(file: Path, project: Path) -> AnsibleConfig:
         return AnsibleConfig(project)  # netdiag can work without it
     location = Location(str(file), 1)
     variables: Variables = {}
-    for (section, key), variable in _VARIABLES.items():
+    for (section, key), variable in _VARIABLE_BY_SETTING.items():
         if value := _unquote(parser.get(section, key, fallback="").strip()):
             if key == "private_key_file":
                 value = str(file.parent / Path(value).expanduser())
             variables[variable] = (value, location)
-    named = [part.strip() for part in parser.get("defaults", "inventory", fallback="").split(",")]
-    ignored = [part.strip() for part in parser.get("inventory", "ignore_patterns", fallback="").split(",")]
-    ignored += [part.strip() for part in parser.get("defaults", "inventory_ignore_patterns", fallback="").split(",")]
+    inventory_paths = [part.strip() for part in parser.get("defaults", "inventory", fallback="").split(",")]
+    ignore_patterns = [part.strip() for part in parser.get("inventory", "ignore_patterns", fallback="").split(",")]
+    ignore_patterns += [
+        part.strip() for part in parser.get("defaults", "inventory_ignore_patterns", fallback="").split(",")
+    ]
     return AnsibleConfig(
         project,
         variables,
-        tuple(file.parent / Path(part).expanduser() for part in named if part),
-        tuple(_unquote(part) for part in ignored if part),
+        tuple(file.parent / Path(part).expanduser() for part in inventory_paths if part),
+        tuple(_unquote(part) for part in ignore_patterns if part),
     )

@@ -36,30 +36,30 @@ def _read_group(tree: AnsibleTree, name: str, body: Any, file: str, on_skip: OnS
         if body is not None:
             on_skip(f'{location}: "{name}" is not a group: its value is {str(body)[:60]!r}')
         return
-    for key, part in body.items():
+    for key, section in body.items():
         if key == "vars":
-            group.vars.update(_locate_variables(part, file, location))
+            group.vars.update(_locate_variables(section, file, location))
         elif key == "children":
-            for child, inner in _read_names(part).items():
+            for child, child_body in _read_names(section).items():
                 group.children[child] = get_location(child, file)
-                _read_group(tree, child, inner, file, on_skip)
+                _read_group(tree, child, child_body, file, on_skip)
         elif key == "hosts":
-            for pattern, raw_vars in _read_names(part).items():
-                at = get_location(pattern, file)
+            for pattern, raw_vars in _read_names(section).items():
+                host_location = get_location(pattern, file)
                 try:
-                    variables = _locate_variables(raw_vars, file, at)
-                    tree.add_hosts(group.name, pattern, variables, at, literal=isinstance(part, list))
+                    variables = _locate_variables(raw_vars, file, host_location)
+                    tree.add_hosts(group.name, pattern, variables, host_location, literal=isinstance(section, list))
                 except ValueError as error:
-                    on_skip(f"{at}: {error}")
+                    on_skip(f"{host_location}: {error}")
         else:
-            known = "hosts, children, vars"
-            on_skip(f'{get_location(key, file)}: "{key}" of group "{name}" was skipped; known: {known}')
+            valid_keys = "hosts, children, vars"
+            on_skip(f'{get_location(key, file)}: "{key}" of group "{name}" was skipped; known: {valid_keys}')
 
 
-def _read_names(part: Any) -> Mapping[str, Any]:
-    if isinstance(part, dict) or part is None:
-        return part or {}
-    return dict.fromkeys(map(str, part if isinstance(part, list) else [part]))
+def _read_names(section: Any) -> Mapping[str, Any]:
+    if isinstance(section, dict) or section is None:
+        return section or {}
+    return dict.fromkeys(map(str, section if isinstance(section, list) else [section]))
 
 
 def _locate_variables(raw_vars: Any, file: str, location: Location) -> Variables:

@@ -21,7 +21,7 @@ class VariableFiles:
 
     directories: Sequence[Path]
     on_skip: Callable[[str], None]
-    _names: dict[str, frozenset[str]] = field(default_factory=dict)
+    _names_by_directory: dict[str, frozenset[str]] = field(default_factory=dict)
 
     def read(self, kind: str, name: str) -> Variables:
         merged: Variables = {}
@@ -32,15 +32,17 @@ class VariableFiles:
 
     def _find(self, directory: str, name: str) -> Iterator[str]:
         """The files for a name. If both `web/` and `web.yml` exist, Ansible reads only the directory."""
-        if (names := self._names.get(directory)) is None:
-            names = self._names[directory] = frozenset(os.listdir(directory) if os.path.isdir(directory) else ())
-        found = next((f"{directory}/{name}{suffix}" for suffix in _SUFFIXES if f"{name}{suffix}" in names), None)
-        if found is None:
+        if (names := self._names_by_directory.get(directory)) is None:
+            names = self._names_by_directory[directory] = frozenset(
+                os.listdir(directory) if os.path.isdir(directory) else ()
+            )
+        path = next((f"{directory}/{name}{suffix}" for suffix in _SUFFIXES if f"{name}{suffix}" in names), None)
+        if path is None:
             return
-        if os.path.isdir(found):
-            yield from _walk(found)
+        if os.path.isdir(path):
+            yield from _walk(path)
         else:
-            yield found
+            yield path
 
     def _read_file(self, file: str) -> Variables:
         try:

@@ -60,9 +60,9 @@ class AnsibleTree:
     locations: dict[str, Location] = field(default_factory=dict)
     depths: dict[str, int] = field(default_factory=dict)
     _parents: dict[str, list[str]] = field(default_factory=dict)
-    _listed_in: dict[str, list[str]] = field(default_factory=dict)
+    _groups_by_host: dict[str, list[str]] = field(default_factory=dict)
     _lineages: dict[tuple[str, ...], list[str]] = field(default_factory=dict)
-    _entries: int = 0
+    _entry_count: int = 0
 
     def group(self, name: str, location: Location) -> AnsibleGroup:
         if name not in self.groups:
@@ -78,13 +78,13 @@ class AnsibleTree:
         self, group: str, pattern: str, variables: Variables, location: Location, *, literal: bool = False
     ) -> None:
         """Add the hosts of a pattern such as `web[01:20]:2222`. Raises ValueError, or InventoryTooLarge."""
-        bare, port = (pattern, None) if literal else split_port(pattern)
+        host_pattern, port = (pattern, None) if literal else split_port(pattern)
         members = self.group(group, location).hosts
-        names = [bare] if literal else expand_ranges(bare)
-        self._entries += len(names)
+        names = [host_pattern] if literal else expand_ranges(host_pattern)
+        self._entry_count += len(names)
         if len(names) > 1:  # a range copies its variables to every host
-            self._entries += len(names) * len(variables)
-        check_size(location, len(self.hosts), self._entries)
+            self._entry_count += len(names) * len(variables)
+        check_size(location, len(self.hosts), self._entry_count)
         for name in names:
             members[name] = location
             if port is not None and name not in self.hosts:
@@ -92,41 +92,41 @@ class AnsibleTree:
             self.host(name, location).update(variables)
 
     def finalize(self, report_problem: ReportError) -> None:
-        top = self.group(ALL, self.location)
+        all_group = self.group(ALL, self.location)
         for group in list(self.groups.values()):
             for child, location in group.children.items():
                 self.group(child, location)
             for host, location in group.hosts.items():
                 self.host(host, location)
-                self._listed_in.setdefault(host, []).append(group.name)
+                self._groups_by_host.setdefault(host, []).append(group.name)
         self._parents = {name: [] for name in self.groups}
         for group in self.groups.values():
             for child in group.children:
                 self._parents[child].append(group.name)
         for name, parents in self._parents.items():
             if not parents and name != ALL:
-                top.children[name] = self.groups[name].location
+                all_group.children[name] = self.groups[name].location
                 parents.append(ALL)
         self._compute_depths(report_problem)
 
     def _compute_depths(self, report_problem: ReportError) -> None:
         """As in Ansible, a group's depth is its longest path to `all`."""
         pending_parents = {name: len(parents) for name, parents in self._parents.items()}
-        ready = [name for name, count in pending_parents.items() if not count]
+        ready_groups = [name for name, count in pending_parents.items() if not count]
         self.depths = dict.fromkeys(self.groups, 0)
-        while ready:
-            name = ready.pop()
+        while ready_groups:
+            name = ready_groups.pop()
             del pending_parents[name]
             for child in self.groups[name].children:
                 self.depths[child] = max(self.depths[child], self.depths[name] + 1)
                 pending_parents[child] -= 1
                 if not pending_parents[child]:
-                    ready.append(child)
+                    ready_groups.append(child)
         if pending_parents:
-            cyclic = next(name for name in pending_parents if name in self._find_ancestors(self._parents[name]))
+            cyclic_group = next(name for name in pending_parents if name in self._find_ancestors(self._parents[name]))
             report_problem(
-                self.groups[cyclic].location,
-                f'group "{cyclic}" is its own descendant; remove one group from the cycle of children',
+                self.groups[cyclic_group].location,
+                f'group "{cyclic_group}" is its own descendant; remove one group from the cycle of children',
             )
 
     def _find_ancestors(self, names: list[str]) -> set[str]:
@@ -146,22 +146,22 @@ class AnsibleTree:
         seen = {name}
         hosts = dict[str, Location]()
         while level:
-            following: list[str] = []
+            next_level: list[str] = []
             for group in level:
                 hosts.update(self.groups[group].hosts)
-                following += [child for child in self.groups[group].children if child not in seen]
-                seen.update(following)
-            level = following
+                next_level += [child for child in self.groups[group].children if child not in seen]
+                seen.update(next_level)
+            level = next_level
         return list(hosts)
 
     def lineage(self, host: str) -> list[str]:
         """A host's groups in ascending precedence: `all`, then by depth, `ansible_group_priority` and name."""
-        direct = tuple(self._listed_in.get(host, ()))
-        if direct not in self._lineages:
-            names = self._find_ancestors(list(direct)) - {ALL}
+        direct_groups = tuple(self._groups_by_host.get(host, ()))
+        if direct_groups not in self._lineages:
+            names = self._find_ancestors(list(direct_groups)) - {ALL}
             ordered = sorted(names, key=lambda name: (self.depths[name], self._get_priority(name), name))
-            self._lineages[direct] = [ALL, *ordered]
-        return self._lineages[direct]
+            self._lineages[direct_groups] = [ALL, *ordered]
+        return self._lineages[direct_groups]
 
     def _get_priority(self, name: str) -> int:
         priority, _ = self.groups[name].vars.get("ansible_group_priority", (1, self.location))
@@ -170,8 +170,8 @@ class AnsibleTree:
 
 
 def split_port(pattern: str) -> tuple[str, int | None]:
-    found = _PORT.fullmatch(pattern)
-    host, port = (found["host"], int(found["port"])) if found else (pattern, None)
+    match = _PORT.fullmatch(pattern)
+    host, port = (match["host"], int(match["port"])) if match else (pattern, None)
     address = _ADDRESS_6.fullmatch(host)
     if address and not _RANGE.fullmatch(host):
         return address[1], port
@@ -185,22 +185,22 @@ def expand_ranges(pattern: str) -> list[str]:
     match = _RANGE.search(pattern)
     if match is None:
         raise ValueError(f'"{pattern}" has an invalid range; use the form web[01:20] or db[a:c]')
-    head = pattern[: match.start()]
-    tail = expand_ranges(pattern[match.end() :])
-    middle = list(_expand_range(pattern, match[1] or "0", match[2], match[3]))
-    if len(middle) * len(tail) > MAX_RANGE:
+    prefix = pattern[: match.start()]
+    suffixes = expand_ranges(pattern[match.end() :])
+    range_values = list(_expand_range(pattern, match[1] or "0", match[2], match[3]))
+    if len(range_values) * len(suffixes) > MAX_RANGE:
         raise ValueError(f'"{pattern}" covers more than {MAX_RANGE} hosts; use smaller ranges')
-    return [f"{head}{part}{rest}" for part in middle for rest in tail]
+    return [f"{prefix}{part}{rest}" for part in range_values for rest in suffixes]
 
 
 def _expand_range(pattern: str, first: str, last: str, step: str | None) -> Iterator[str]:
     stride = int(step or 1)
-    numbers = first.isdigit() and last.isdigit()
-    padded = len(first) > 1 and first[0] == "0"
-    if stride < 1 or first.isdigit() != last.isdigit() or (padded and len(first) != len(last)):
+    is_numeric = first.isdigit() and last.isdigit()
+    is_padded = len(first) > 1 and first[0] == "0"
+    if stride < 1 or first.isdigit() != last.isdigit() or (is_padded and len(first) != len(last)):
         raise ValueError(f'"{pattern}" has an invalid range; use the form web[01:20] or db[a:c]')
     letters = string.ascii_letters
-    if numbers:
+    if is_numeric:
         low = int(first)
         high = int(last)
     else:
@@ -208,6 +208,6 @@ def _expand_range(pattern: str, first: str, last: str, step: str | None) -> Iter
         high = letters.index(last)
     if high < low or (high - low) // stride >= MAX_RANGE:
         raise ValueError(f'"{pattern}" has a range that ends before it starts, or has more than {MAX_RANGE} hosts')
-    width = len(first) if numbers and first[0] == "0" else 0
+    width = len(first) if is_numeric and first[0] == "0" else 0
     for number in range(low, high + 1, stride):
-        yield str(number).zfill(width) if numbers else letters[number]
+        yield str(number).zfill(width) if is_numeric else letters[number]

@@ -23,15 +23,15 @@ class AnsibleScope:
     files: Sequence[VariableFiles]
     relevant: frozenset[str]
     _group_vars: dict[str, list[Variables]] = field(default_factory=dict)
-    _shared: dict[int, Variables] = field(default_factory=dict)
-    _hosts: dict[str, HostVariables] = field(default_factory=dict)
+    _vars_by_lineage: dict[int, Variables] = field(default_factory=dict)
+    _vars_by_host: dict[str, HostVariables] = field(default_factory=dict)
     _members: dict[str, list[str]] = field(default_factory=dict)
 
     def collect(self, host: str) -> Variables:
         lineage = self.tree.lineage(host)
-        shared = self._shared.get(id(lineage))
+        shared = self._vars_by_lineage.get(id(lineage))
         if shared is None:
-            shared = self._shared[id(lineage)] = {}
+            shared = self._vars_by_lineage[id(lineage)] = {}
             for layer in self._list_layers(lineage):
                 shared.update({name: layer[name] for name in self.relevant & layer.keys()})
         return {**shared, **self._collect_host_vars(host)}
@@ -46,8 +46,8 @@ class AnsibleScope:
     def _collect_host_vars(self, host: str) -> Variables:
         host_vars = self.tree.hosts[host]
         for files in self.files:
-            if found := files.read("host_vars", host):
-                host_vars = {**host_vars, **found}
+            if file_vars := files.read("host_vars", host):
+                host_vars = {**host_vars, **file_vars}
         return host_vars
 
     def _list_layers(self, lineage: Sequence[str]) -> list[Variables]:
@@ -61,7 +61,7 @@ class AnsibleScope:
         return layers
 
     def _get_variables(self, host: str) -> HostVariables:
-        if host not in self._hosts:
+        if host not in self._vars_by_host:
             lineage = self.tree.lineage(host)
             file = Path(self.tree.locations[host].file).absolute()
             values: dict[str, Any] = {}
@@ -77,8 +77,8 @@ class AnsibleScope:
                 "groups": self._list_members(),
                 "hostvars": AllHostVariables(self.tree.hosts, self._get_variables),
             }
-            self._hosts[host] = HostVariables(values)
-        return self._hosts[host]
+            self._vars_by_host[host] = HostVariables(values)
+        return self._vars_by_host[host]
 
     def _list_members(self) -> Mapping[str, list[str]]:
         if not self._members:

@@ -18,7 +18,7 @@ _TRANSPORTS = {"local": "local", **dict.fromkeys(("ssh", "smart", "paramiko", "p
 _LONGEST_NUMBER = 9
 _WINDOWS_SHELLS = frozenset({"powershell", "cmd"})
 
-_ANSIBLE = {
+_ANSIBLE_VARIABLES = {
     "address": ("ansible_ssh_host", "ansible_host"),
     "port": ("ansible_ssh_port", "ansible_port"),
     "user": ("ansible_ssh_user", "ansible_user"),
@@ -26,19 +26,19 @@ _ANSIBLE = {
     "sudo": ("ansible_become",),
     "transport": ("ansible_connection",),
 }
-_VARIABLES = {key: (f"netdiag_{key}", *_ANSIBLE.get(key, ())) for key in FIELDS}
+_VARIABLES_BY_SETTING = {key: (f"netdiag_{key}", *_ANSIBLE_VARIABLES.get(key, ())) for key in FIELDS}
 """The variables for each setting. The first one present wins, since Ansible prefers its older names."""
 
-_ARGUMENTS = ("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
+_SSH_ARGUMENT_VARIABLES = ("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
 _NETDIAG_ARGUMENTS = ("netdiag_ssh_args",)
 PROXIES = frozenset({"proxyjump", "proxycommand"})
 
-CONNECTION = (*(name for names in _ANSIBLE.values() for name in names), *_ARGUMENTS)
+CONNECTION_VARIABLES = (*(name for names in _ANSIBLE_VARIABLES.values() for name in names), *_SSH_ARGUMENT_VARIABLES)
 
 EXPECT = "netdiag_expect"
 
-RELEVANT = frozenset(
-    (*(f"netdiag_{key}" for key in FIELDS), *CONNECTION, EXPECT, "ansible_network_os", "ansible_shell_type"),
+RELEVANT_VARIABLES = frozenset(
+    (*(f"netdiag_{key}" for key in FIELDS), *CONNECTION_VARIABLES, EXPECT, "ansible_network_os", "ansible_shell_type"),
 )
 
 
@@ -54,9 +54,11 @@ def convert_variables(
     `aliases` maps the names and addresses of jump hosts. `compute` evaluates templates.
     """
     values = _Values(variables, report_problem, compute)
-    settings = {key: found for key, names in _VARIABLES.items() if (found := values.find(key, names)) is not None}
+    settings = {
+        key: setting for key, names in _VARIABLES_BY_SETTING.items() if (setting := values.find(key, names)) is not None
+    }
     _check_system(settings, values, report_problem)
-    if not variables.keys().isdisjoint(_NETDIAG_ARGUMENTS + _ARGUMENTS):
+    if not variables.keys().isdisjoint(_NETDIAG_ARGUMENTS + _SSH_ARGUMENT_VARIABLES):
         _add_arguments(settings, values, report_problem)
     jump = settings.get("jump")
     if jump is not None and jump.value in aliases:
@@ -122,9 +124,9 @@ def _check_system(settings: dict[str, RawValue], values: _Values, report_problem
                 f"netdiag supports only Linux over SSH, but its ansible_connection is {connection.value}",
             )
         settings["transport"] = RawValue(transport, connection.location)
-    for name, is_other in (("ansible_shell_type", _WINDOWS_SHELLS.__contains__), ("ansible_network_os", bool)):
+    for name, is_non_linux in (("ansible_shell_type", _WINDOWS_SHELLS.__contains__), ("ansible_network_os", bool)):
         value, location = values.variables.get(name, (None, None))
-        if location is not None and is_other(str(value or "")):
+        if location is not None and is_non_linux(str(value or "")):
             advice = "; if it is Linux, set netdiag_transport=ssh"
             report_problem(
                 location, f"netdiag supports only Linux over SSH, but its {name} is {str(value)[:60]}{advice}"
@@ -137,7 +139,7 @@ def _add_arguments(settings: dict[str, RawValue], values: _Values, report_proble
     The first value wins, in Ansible's order: `ansible_ssh_args`, then user, port and key, then the other arguments.
     """
     parsed: dict[str, tuple[SshArguments, Location]] = {}
-    names = _NETDIAG_ARGUMENTS if _NETDIAG_ARGUMENTS[0] in values.variables else _ARGUMENTS
+    names = _NETDIAG_ARGUMENTS if _NETDIAG_ARGUMENTS[0] in values.variables else _SSH_ARGUMENT_VARIABLES
     for name in names:
         if name in values.variables:
             text, location = values.get(name, "ssh_args")
@@ -147,9 +149,13 @@ def _add_arguments(settings: dict[str, RawValue], values: _Values, report_proble
                 report_problem(location, f"{name} cannot be parsed: {error}; check the quotes")
     options = [(*option, location) for arguments, location in parsed.values() for option in arguments.options]
     for key, option in (("port", "port"), ("user", "user"), ("key", "identityfile")):
-        first = parsed.get(names[0])
-        wins = first is not None and first[0].get(option) and f"netdiag_{key}" not in values.variables
-        if wins or key not in settings:
+        leading_arguments = parsed.get(names[0])
+        takes_precedence = (
+            leading_arguments is not None
+            and leading_arguments[0].get(option)
+            and f"netdiag_{key}" not in values.variables
+        )
+        if takes_precedence or key not in settings:
             matches = [(value, location) for name, value, location in options if name == option]
             if matches:
                 value, location = matches[0]
@@ -169,7 +175,7 @@ def _add_arguments(settings: dict[str, RawValue], values: _Values, report_proble
             settings["jump"] = RawValue(None if str(destination).lower() == "none" else destination, location)
     key_file = settings["key"].value if "key" in settings else None
     has_netdiag_jump = "netdiag_jump" in values.variables
-    rest = [
+    other_options = [
         (name, value)
         for name, value, _ in options
         if name not in {"user", "port"}
@@ -177,9 +183,9 @@ def _add_arguments(settings: dict[str, RawValue], values: _Values, report_proble
         and not (has_netdiag_jump and name in PROXIES)
     ]
     config = next((arguments.config for arguments, _ in parsed.values() if arguments.config), None)
-    if rest or config:
+    if other_options or config:
         _, first_location = next(iter(parsed.values()))
-        settings.setdefault("ssh_args", RawValue(write_arguments(rest, config) or None, first_location))
+        settings.setdefault("ssh_args", RawValue(write_arguments(other_options, config) or None, first_location))
 
 
 def write_arguments(options: Iterable[tuple[str, str]], config: str | None) -> str:
@@ -193,5 +199,5 @@ def write_arguments(options: Iterable[tuple[str, str]], config: str | None) -> s
 
 def drop_proxies(ssh_args: RawValue) -> RawValue:
     arguments = parse_ssh_arguments(str(ssh_args.value))
-    rest = [(name, value) for name, value in arguments.options if name not in PROXIES]
-    return RawValue(write_arguments(rest, arguments.config) or None, ssh_args.location)
+    other_options = [(name, value) for name, value in arguments.options if name not in PROXIES]
+    return RawValue(write_arguments(other_options, arguments.config) or None, ssh_args.location)

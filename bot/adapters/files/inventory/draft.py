@@ -97,21 +97,21 @@ class InventoryDraft:
 
     @contextmanager
     def track_problems(self, host: str) -> Iterator[None]:
-        before = len(self.problems)
+        previous_count = len(self.problems)
         yield
-        if found := self.problems[before:]:
-            self.problems_by_host.setdefault(host, []).extend(found)
+        if host_problems := self.problems[previous_count:]:
+            self.problems_by_host.setdefault(host, []).extend(host_problems)
 
     def make_lenient(self) -> None:
         """Make errors non-fatal: each one skips only the affected host or setting."""
         self.lenient = True
         for host in self.hosts.values():
             host.from_ansible = True
-        of_hosts = {problem for found in self.problems_by_host.values() for problem in found}
-        self.problems = [problem for problem in self.problems if problem not in of_hosts]
-        for name, found in self.problems_by_host.items():
+        all_host_problems = {problem for host_problems in self.problems_by_host.values() for problem in host_problems}
+        self.problems = [problem for problem in self.problems if problem not in all_host_problems]
+        for name, host_problems in self.problems_by_host.items():
             if name in self.hosts:
-                self.skip_host(name, self.hosts[name].location, self.reasons.get(found[0], found[0]))
+                self.skip_host(name, self.hosts[name].location, self.reasons.get(host_problems[0], host_problems[0]))
 
     def skip_host(self, name: str, location: Location, message: str) -> None:
         if self.hosts.pop(name, None) is not None:
@@ -227,8 +227,8 @@ def build_inventory(draft: InventoryDraft, config_dir: Path | None = None) -> In
     `config_dir` is the configuration directory, which may hold `known_hosts`. Raises ConfigError.
     """
     _check_names(draft)
-    common = {"known_hosts": _find_known_hosts(draft.directory, config_dir)}
-    values = {name: _convert_values(draft, name, host, common) for name, host in list(draft.hosts.items())}
+    common_settings = {"known_hosts": _find_known_hosts(draft.directory, config_dir)}
+    values = {name: _convert_values(draft, name, host, common_settings) for name, host in list(draft.hosts.items())}
     _check_jumps(draft, values)
     groups = _resolve_groups(draft)
     if not draft.hosts and not draft.problems:
@@ -239,17 +239,17 @@ def build_inventory(draft: InventoryDraft, config_dir: Path | None = None) -> In
     except ValueError as error:
         draft.problems.append(f"{draft.expect_at or draft.directory}: {error}")
     _raise_problems(draft)
-    member_of: dict[str, list[str]] = {name: [] for name in draft.hosts}
+    groups_by_host: dict[str, list[str]] = {name: [] for name in draft.hosts}
     for group, names in groups.items():
         for name in names:
-            member_of[name].append(group)
+            groups_by_host[name].append(group)
     _note_unused_labels(draft, values)
     if draft.scoped_expect:
         for name in draft.hosts:
-            if override := _collect_expected(draft, name, values[name].get("labels", {}), member_of[name]):
+            if override := _collect_expected(draft, name, values[name].get("labels", {}), groups_by_host[name]):
                 values[name]["expect"] = {key: raw.value for key, raw in override.items()}
                 values[name]["expect_at"] = {key: str(raw.location) for key, raw in override.items()}
-    hosts = {name: Host(name=name, groups=tuple(member_of[name]), **values[name]) for name in draft.hosts}
+    hosts = {name: Host(name=name, groups=tuple(groups_by_host[name]), **values[name]) for name in draft.hosts}
     inventory = Inventory(
         hosts=hosts,
         groups=groups,
@@ -270,17 +270,21 @@ def _collect_expected(
     host_expect = draft.scoped_expect.get(("host", host), {})
     merged: dict[str, RawValue] = {}
     for kind, names in (("group", groups), ("label", [f"{key}={value}" for key, value in labels.items()])):
-        level: dict[str, RawValue] = {}
+        level_values: dict[str, RawValue] = {}
         for name in names:
             for key, raw in draft.scoped_expect.get((kind, name), {}).items():
-                before = level.get(key)
-                if before is not None and key not in host_expect and _contradicts(before.value, raw.value):
-                    where = f"{before.inherited_from} and {raw.inherited_from}"
+                previous_value = level_values.get(key)
+                if (
+                    previous_value is not None
+                    and key not in host_expect
+                    and _contradicts(previous_value.value, raw.value)
+                ):
+                    scopes = f"{previous_value.inherited_from} and {raw.inherited_from}"
                     draft.add_problem(
-                        raw.location, f'expect.{key} of host "{host}" differs in {where}; set it on the host'
+                        raw.location, f'expect.{key} of host "{host}" differs in {scopes}; set it on the host'
                     )
-                level[key] = _merge_raw(before, raw)
-        merged |= {key: _merge_raw(merged.get(key), raw) for key, raw in level.items()}
+                level_values[key] = _merge_raw(previous_value, raw)
+        merged |= {key: _merge_raw(merged.get(key), raw) for key, raw in level_values.items()}
     return merged | {key: _merge_raw(merged.get(key), raw) for key, raw in host_expect.items()}
 
 
@@ -319,14 +323,14 @@ def _check_paths(draft: InventoryDraft, inventory: Inventory) -> Inventory:
     if not draft.problems:
         return inventory
     _raise_problems(draft)
-    others = {key: value for key, value in inventory.expect.items() if key != SECTION}
-    return inventory.model_copy(update={"expect": others, "notes": tuple(dict.fromkeys(draft.notes))})
+    other_sections = {key: value for key, value in inventory.expect.items() if key != SECTION}
+    return inventory.model_copy(update={"expect": other_sections, "notes": tuple(dict.fromkeys(draft.notes))})
 
 
 def _check_names(draft: InventoryDraft) -> None:
-    named = [("host", name, host.location) for name, host in draft.hosts.items()]
-    named += [("group", name, group.location) for name, group in draft.groups.items()]
-    for kind, name, location in named:
+    definitions = [("host", name, host.location) for name, host in draft.hosts.items()]
+    definitions += [("group", name, group.location) for name, group in draft.groups.items()]
+    for kind, name, location in definitions:
         if name in RESERVED or not NAME.fullmatch(name):
             message = f'"{name}" is not a valid {kind} name; use letters, digits, ".", "_" and "-", but not "all"'
             if kind == "group":
@@ -340,8 +344,10 @@ def _check_names(draft: InventoryDraft) -> None:
             )
 
 
-def _convert_values(draft: InventoryDraft, name: str, host: HostDraft, common: Mapping[str, Any]) -> dict[str, Any]:
-    values: dict[str, Any] = {"address": name, **common}
+def _convert_values(
+    draft: InventoryDraft, name: str, host: HostDraft, common_settings: Mapping[str, Any]
+) -> dict[str, Any]:
+    values: dict[str, Any] = {"address": name, **common_settings}
     for key, raw in host.raw.items():
         if raw.value is None:
             continue
@@ -370,11 +376,11 @@ def _find_known_hosts(directory: Path, config_dir: Path | None) -> str:
 
 def _check_jumps(draft: InventoryDraft, values: dict[str, dict[str, Any]]) -> None:
     """Check that jump hosts use SSH and form no cycle. An inherited `jump` is ignored on the jump host itself."""
-    jumping = [name for name in draft.hosts if values[name].get("jump") is not None]
-    for name in jumping:
+    hosts_with_jump = [name for name in draft.hosts if values[name].get("jump") is not None]
+    for name in hosts_with_jump:
         if values[name]["jump"] == name and draft.hosts[name].raw["jump"].inherited_from:
             del values[name]["jump"]
-    for name in jumping:
+    for name in hosts_with_jump:
         jump = values[name].get("jump")
         if jump is None or name not in draft.hosts:
             continue
@@ -402,12 +408,14 @@ def _find_cycle(values: Mapping[str, Mapping[str, Any]], start: str) -> list[str
 
 
 def _resolve_groups(draft: InventoryDraft) -> dict[str, tuple[str, ...]]:
-    order = {name: number for number, name in enumerate(draft.hosts)}
-    for title, group in draft.groups.items():
+    index_by_host = {name: number for number, name in enumerate(draft.hosts)}
+    for group_name, group in draft.groups.items():
         for name, location in group.members.items():
-            if name not in order and name not in draft.skipped:
-                draft.add_problem(location, f'group "{title}" has an unknown host "{name}"{draft.suggest_host(name)}')
+            if name not in index_by_host and name not in draft.skipped:
+                draft.add_problem(
+                    location, f'group "{group_name}" has an unknown host "{name}"{draft.suggest_host(name)}'
+                )
     return {
-        title: tuple(sorted(group.members.keys() & order.keys(), key=order.__getitem__))
-        for title, group in draft.groups.items()
+        group_name: tuple(sorted(group.members.keys() & index_by_host.keys(), key=index_by_host.__getitem__))
+        for group_name, group in draft.groups.items()
     }

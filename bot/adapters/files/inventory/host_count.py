@@ -31,8 +31,8 @@ def check_json_hosts(file: str, text: str) -> None:
     """Scan JSON for host names. A variable may be called "hosts" too, so this refuses only at twice the limit."""
     names = set[str]()
     for start in _HOST_LIST.finditer(text):
-        at = start.end()
-        while len(names) <= 2 * MAX_HOSTS + 1 and (name := _NEXT_NAME.match(text, at)):
+        offset = start.end()
+        while len(names) <= 2 * MAX_HOSTS + 1 and (name := _NEXT_NAME.match(text, offset)):
             names.add(name[1])
-            at = name.end()
+            offset = name.end()
         check_size(file, len(names) // 2)

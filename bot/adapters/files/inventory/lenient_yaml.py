@@ -16,8 +16,8 @@ MAX_ELEMENTS = 10_000_000
 """Limit with aliases expanded: a few lines of nested aliases can stand for billions of elements."""
 
 _CONSTRUCTOR = yaml.constructor.SafeConstructor()
-_CONVERTED = frozenset(f"tag:yaml.org,2002:{kind}" for kind in ("bool", "float", "int", "null"))
-_TEXT = frozenset({"!", "!unsafe", "tag:yaml.org,2002:str"})
+_CONVERTED_TAGS = frozenset(f"tag:yaml.org,2002:{kind}" for kind in ("bool", "float", "int", "null"))
+_TEXT_TAGS = frozenset({"!", "!unsafe", "tag:yaml.org,2002:str"})
 
 
 class Key(str):
@@ -46,35 +46,35 @@ def _build(events: Iterator[Any], file: str, check: CheckPartial | None) -> Any:
     stack: list[Any] = [root]
     keys: list[Key | None] = [None]
     anchors: dict[str, Any] = {}
-    sizes: dict[str, int] = {}
-    starts: list[tuple[str, int]] = []
-    total = 0
+    size_by_anchor: dict[str, int] = {}
+    open_anchors: list[tuple[str, int]] = []
+    element_count = 0
     for count, event in enumerate(events, start=1):
         if check and root and not count % CHECK_EVERY:
             check(file, root[0])
         kind = type(event)
-        total += sizes.get(event.anchor, 1) if kind is yaml.AliasEvent else 1
-        if total > MAX_ELEMENTS:
+        element_count += size_by_anchor.get(event.anchor, 1) if kind is yaml.AliasEvent else 1
+        if element_count > MAX_ELEMENTS:
             message = f"more than {MAX_ELEMENTS} YAML elements with aliases expanded, or an alias inside its own anchor"
             raise ConfigError(f"{file}:{event.start_mark.line + 1}: {message}")
-        if kind in _ENDS:
-            anchor, before = starts.pop()
-            sizes[anchor] = total - before
-            ended = stack.pop()
+        if kind in _END_EVENTS:
+            anchor, count_at_start = open_anchors.pop()
+            size_by_anchor[anchor] = element_count - count_at_start
+            closed_container = stack.pop()
             keys.pop()
-            if type(ended) is dict and "<<" in ended:
-                _merge(ended)
+            if type(closed_container) is dict and "<<" in closed_container:
+                _merge(closed_container)
         elif kind is yaml.ScalarEvent and keys[-1] is None and type(stack[-1]) is dict:
             key = keys[-1] = Key(event.value)
             key.line = event.start_mark.line + 1
-        elif (start := _STARTS.get(kind)) is not None:
-            value = start(event, anchors)
+        elif (build_value := _BUILDER_BY_EVENT.get(kind)) is not None:
+            value = build_value(event, anchors)
             _add(stack[-1], keys, value, event, file)
             if kind is not yaml.AliasEvent and event.anchor:
                 anchors[event.anchor] = value
             if kind in _CONTAINERS:
-                starts.append((event.anchor, total))
-                sizes[event.anchor] = MAX_ELEMENTS  # an alias to an unfinished value expands forever
+                open_anchors.append((event.anchor, element_count))
+                size_by_anchor[event.anchor] = MAX_ELEMENTS  # an alias to an unfinished value expands forever
                 stack.append(value)
                 keys.append(None)
                 if len(stack) > MAX_DEPTH:
@@ -106,16 +106,16 @@ def _merge(mapping: dict[str, Any]) -> None:
 def _read_scalar(event: yaml.ScalarEvent) -> Any:
     if event.tag is None:
         return event.value if event.style else _read_plain(event.value)
-    if event.tag in _TEXT:
+    if event.tag in _TEXT_TAGS:
         return event.value
-    return _read_plain(event.value) if event.tag in _CONVERTED else Opaque(event.tag)
+    return _read_plain(event.value) if event.tag in _CONVERTED_TAGS else Opaque(event.tag)
 
 
 @lru_cache(maxsize=65_536)
 def _read_plain(text: str) -> Any:
     """Convert a plain scalar as YAML 1.1 does: `no` is false. Dates stay text."""
     for tag, pattern in yaml.SafeLoader.yaml_implicit_resolvers.get(text[:1], ()):
-        if tag in _CONVERTED and pattern.match(text):
+        if tag in _CONVERTED_TAGS and pattern.match(text):
             try:
                 return yaml.SafeLoader.yaml_constructors[tag](_CONSTRUCTOR, yaml.ScalarNode(tag, text))
             except ValueError:
@@ -131,8 +131,8 @@ def _find_anchor(event: yaml.AliasEvent, anchors: dict[str, Any]) -> Any:
 
 
 _CONTAINERS = frozenset({yaml.MappingStartEvent, yaml.SequenceStartEvent})
-_ENDS = frozenset({yaml.MappingEndEvent, yaml.SequenceEndEvent})
-_STARTS: Mapping[type[yaml.Event], Callable[[Any, dict[str, Any]], Any]] = {
+_END_EVENTS = frozenset({yaml.MappingEndEvent, yaml.SequenceEndEvent})
+_BUILDER_BY_EVENT: Mapping[type[yaml.Event], Callable[[Any, dict[str, Any]], Any]] = {
     yaml.ScalarEvent: lambda event, _: _read_scalar(event),
     yaml.AliasEvent: _find_anchor,
     yaml.MappingStartEvent: lambda _event, _: {},

@@ -17,8 +17,8 @@ _SHARED_FIELDS = FIELDS.keys() - {"address", "recording"}
 
 def read(document: Document, directory: Path) -> InventoryDraft:
     draft = InventoryDraft(directory)
-    top = _get_mapping(draft, document, ())
-    for key in top:
+    sections = _get_mapping(draft, document, ())
+    for key in sections:
         if key not in _ALL_SECTIONS:
             draft.add_problem(document.locate((key,)), f'unknown key "{key}"{suggest_name(key, _ALL_SECTIONS)}')
     defaults = _read_settings(draft, document, ("defaults",), "defaults", ())
@@ -26,21 +26,25 @@ def read(document: Document, directory: Path) -> InventoryDraft:
     for name in _get_mapping(draft, document, ("hosts",)):
         with draft.track_problems(name):
             host_settings[name] = _read_settings(draft, document, ("hosts", name), "", ("expect",))
-    shared: dict[str, dict[str, RawValue]] = defaultdict(defaults.copy)  # only for hosts whose groups have settings
+    inherited_by_host: dict[str, dict[str, RawValue]] = defaultdict(
+        defaults.copy
+    )  # only for hosts whose groups have settings
     for group in _get_mapping(draft, document, ("groups",)):
-        _read_group(draft, document, group, host_settings, shared)
+        _read_group(draft, document, group, host_settings, inherited_by_host)
     locations = document.list_locations(("hosts",))
     for name, raw in host_settings.items():
-        before = shared.get(name, defaults)
-        labels = _merge_labels(before.get("labels"), raw.get("labels"))
-        draft.hosts[name] = HostDraft(locations[name], {**before, **raw, **labels} if before else raw)
+        inherited_settings = inherited_by_host.get(name, defaults)
+        labels = _merge_labels(inherited_settings.get("labels"), raw.get("labels"))
+        draft.hosts[name] = HostDraft(
+            locations[name], {**inherited_settings, **raw, **labels} if inherited_settings else raw
+        )
         if _get_value(document, ("hosts", name, "expect")) is not None:
             with draft.track_problems(name):
                 _read_expected(draft, document, ("hosts", name), "host")
     for label in _get_mapping(draft, document, ("labels",)):
         _read_label(draft, document, label)
-    if clusters.SECTION in top:
-        clusters.read_clusters(draft, document, top[clusters.SECTION])
+    if clusters.SECTION in sections:
+        clusters.read_clusters(draft, document, sections[clusters.SECTION])
     draft.expect = _get_mapping(draft, document, ("expect",))
     draft.expect_at = document.locate(("expect",))
     draft.locate_expect = lambda at: document.locate(("expect", *at))
@@ -52,7 +56,7 @@ def _read_group(
     document: Document,
     group: str,
     host_settings: Mapping[str, Mapping[str, RawValue]],
-    shared: Mapping[str, dict[str, RawValue]],
+    inherited_by_host: Mapping[str, dict[str, RawValue]],
 ) -> None:
     path: tuple[str, ...] = ("groups", group)
     body = _get_value(document, path)
@@ -74,17 +78,20 @@ def _read_group(
     for name in names:
         if name in host_settings:
             for key, raw in settings.items():
-                before = shared[name].get(key)
-                conflict = (
-                    before is not None and before.inherited_from.startswith("group ") and before.value != raw.value
+                previous_value = inherited_by_host[name].get(key)
+                has_conflict = (
+                    previous_value is not None
+                    and previous_value.inherited_from.startswith("group ")
+                    and previous_value.value != raw.value
                 )
-                if conflict and key not in host_settings[name] and key != "labels":
-                    assert before is not None
+                if has_conflict and key not in host_settings[name] and key != "labels":
+                    assert previous_value is not None
                     draft.add_problem(
-                        raw.location, f'{key} of host "{name}" differs in {before.inherited_from}; set it on the host'
+                        raw.location,
+                        f'{key} of host "{name}" differs in {previous_value.inherited_from}; set it on the host',
                     )
-                labels = _merge_labels(before, raw) if key == "labels" else {}
-                shared[name].update({key: raw, **labels})
+                labels = _merge_labels(previous_value, raw) if key == "labels" else {}
+                inherited_by_host[name].update({key: raw, **labels})
 
 
 def _read_label(draft: InventoryDraft, document: Document, label: str) -> None:
@@ -93,8 +100,8 @@ def _read_label(draft: InventoryDraft, document: Document, label: str) -> None:
         draft.add_problem(document.locate(path), f'"{label}" must be a label with its value, such as role=web')
     for key in _get_mapping(draft, document, path):
         if key != "expect":
-            what = f'unknown key "{key}": a label supports only `expect`'
-            draft.add_problem(document.locate((*path, key)), what)
+            message = f'unknown key "{key}": a label supports only `expect`'
+            draft.add_problem(document.locate((*path, key)), message)
     _read_expected(draft, document, path, "label")
 
 
@@ -106,28 +113,28 @@ def _read_expected(draft: InventoryDraft, document: Document, path: tuple[str, .
         draft.problems += error.lines
 
 
-def _merge_labels(before: RawValue | None, after: RawValue | None) -> dict[str, RawValue]:
-    if before is None or after is None or not isinstance(before.value, dict) or not isinstance(after.value, dict):
+def _merge_labels(base: RawValue | None, override: RawValue | None) -> dict[str, RawValue]:
+    if base is None or override is None or not isinstance(base.value, dict) or not isinstance(override.value, dict):
         return {}
-    return {"labels": RawValue({**before.value, **after.value}, after.location, after.inherited_from)}
+    return {"labels": RawValue({**base.value, **override.value}, override.location, override.inherited_from)}
 
 
 def _read_settings(
-    draft: InventoryDraft, document: Document, path: tuple[str, ...], shared: str, extra_keys: tuple[str, ...]
+    draft: InventoryDraft, document: Document, path: tuple[str, ...], inherited_from: str, extra_keys: tuple[str, ...]
 ) -> dict[str, RawValue]:
-    valid = _SHARED_FIELDS if shared else FIELDS.keys()
+    valid_keys = _SHARED_FIELDS if inherited_from else FIELDS.keys()
     raw = {}
     locations = document.list_locations(path)
     for key, value in _get_mapping(draft, document, path).items():
         location = locations[key]
-        if key in valid:
-            raw[key] = RawValue(value, location, shared)
+        if key in valid_keys:
+            raw[key] = RawValue(value, location, inherited_from)
         elif key == "expect" and key not in extra_keys:
             draft.add_problem(
                 location, "`expect` belongs at the top level, not under `defaults`; there it applies to all hosts"
             )
         elif key not in extra_keys:
-            draft.add_problem(location, f'unknown key "{key}"{suggest_name(key, (*valid, *extra_keys))}')
+            draft.add_problem(location, f'unknown key "{key}"{suggest_name(key, (*valid_keys, *extra_keys))}')
     return raw
 
 
@@ -136,8 +143,8 @@ def _get_mapping(draft: InventoryDraft, document: Document, path: tuple[str, ...
     if isinstance(value, dict):
         return value
     if value is not None:
-        what = f'"{path[-1]}"' if path else "the inventory"
-        draft.add_problem(document.locate(path), f"{what} must be a mapping (key: value), not {value!r}"[:300])
+        subject = f'"{path[-1]}"' if path else "the inventory"
+        draft.add_problem(document.locate(path), f"{subject} must be a mapping (key: value), not {value!r}"[:300])
     return {}
 
 

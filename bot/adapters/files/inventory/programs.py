@@ -23,11 +23,11 @@ TIMEOUT_SECONDS = 60.0
 MAX_OUTPUT = 256_000_000
 MAX_HOST_OUTPUT = 64_000_000
 """For all `--host` calls together. A script that ignores its arguments prints every host in each of them."""
-INVENTORY = "ansible-inventory"
-ADHOC = "ansible"
+INVENTORY_PROGRAM = "ansible-inventory"
+ADHOC_PROGRAM = "ansible"
 
-_ANSWER = re.compile(r"^(\S.*?) \| [A-Z]+!? => (?=\{)", re.MULTILINE)
-_QUIET = {
+_HOST_RESULT = re.compile(r"^(\S.*?) \| [A-Z]+!? => (?=\{)", re.MULTILINE)
+_QUIET_ENVIRONMENT = {
     "ANSIBLE_DEPRECATION_WARNINGS": "0",
     "ANSIBLE_INVENTORY_UNPARSED_FAILED": "1",
     "ANSIBLE_LOCALHOST_WARNING": "0",
@@ -70,7 +70,7 @@ def _read_each_host(file: Path, names: set[str]) -> dict[str, Any]:
 
 def list_with_ansible(sources: Sequence[Path], directory: Path) -> Any:
     """The groups and hosts of an inventory as `ansible-inventory --list` prints them. Raises ConfigError."""
-    text = _run([INVENTORY, *_source_arguments(sources), "--list"], directory)
+    text = _run([INVENTORY_PROGRAM, *_source_arguments(sources), "--list"], directory)
     json_start = max(text.find("{"), 0)
     return _parse_object(text[json_start:], sources[0])
 
@@ -80,15 +80,24 @@ def compute_with_ansible(
 ) -> dict[str, Mapping[str, Any]]:
     """Evaluate variables with Ansible. A host that fails has the reason under the key "". Raises ConfigError."""
     templates = {name: f"{{{{ {name} | default(None) }}}}" for name in variables}
-    with NamedTemporaryFile("w", prefix="netdiag-", suffix=".hosts") as limit:
-        limit.write("".join(f"{name}\n" for name in hosts))
-        limit.flush()
-        debug = ["-m", "ansible.builtin.debug", "-a", json.dumps({"msg": templates})]
-        argv = [ADHOC, "all", *_source_arguments(sources), "--limit", f"@{limit.name}", "--forks", "20", *debug]
-        text = _run(argv, directory, accepted=(0, 2, 4))
+    with NamedTemporaryFile("w", prefix="netdiag-", suffix=".hosts") as limit_file:
+        limit_file.write("".join(f"{name}\n" for name in hosts))
+        limit_file.flush()
+        debug_arguments = ["-m", "ansible.builtin.debug", "-a", json.dumps({"msg": templates})]
+        argv = [
+            ADHOC_PROGRAM,
+            "all",
+            *_source_arguments(sources),
+            "--limit",
+            f"@{limit_file.name}",
+            "--forks",
+            "20",
+            *debug_arguments,
+        ]
+        text = _run(argv, directory, accepted_statuses=(0, 2, 4))
     decoder = json.JSONDecoder()
     result = dict[str, Mapping[str, Any]]()
-    for answer in _ANSWER.finditer(text):
+    for answer in _HOST_RESULT.finditer(text):
         with suppress(ValueError):
             task_result, _ = decoder.raw_decode(text, answer.end())
             message = task_result.get("msg")
@@ -116,12 +125,12 @@ def _parse_object(text: str, file: Path) -> dict[str, Any]:
     return value
 
 
-def _run(argv: Sequence[str], directory: Path, accepted: Sequence[int] = (0,)) -> str:
+def _run(argv: Sequence[str], directory: Path, accepted_statuses: Sequence[int] = (0,)) -> str:
     """The output of a program. Raises ConfigError if it fails, takes too long or prints too much."""
     name = Path(argv[0]).name
     try:
-        status, output, errors = run_limited(
-            argv, TIMEOUT_SECONDS, MAX_OUTPUT, cwd=directory, env={**os.environ, **_QUIET}
+        status, output, stderr = run_limited(
+            argv, TIMEOUT_SECONDS, MAX_OUTPUT, cwd=directory, env={**os.environ, **_QUIET_ENVIRONMENT}
         )
     except OSError as error:
         raise ConfigError(f"{argv[0]}: cannot be run ({error.strerror})") from None
@@ -129,8 +138,8 @@ def _run(argv: Sequence[str], directory: Path, accepted: Sequence[int] = (0,)) -
         raise ConfigError(f"{name} printed more than {MAX_OUTPUT // 1_000_000} MB") from None
     except subprocess.TimeoutExpired:
         raise ConfigError(f"{name} timed out after {TIMEOUT_SECONDS:.0f} s") from None
-    if status not in accepted:
-        message = _extract_error(errors[:100_000].decode(errors="replace"))
+    if status not in accepted_statuses:
+        message = _extract_error(stderr[:100_000].decode(errors="replace"))
         detail = f": {message}" if message else ""
         raise ConfigError(f"{name} failed with status {status}{detail}")
     return output.decode(errors="replace")
@@ -138,6 +147,6 @@ def _run(argv: Sequence[str], directory: Path, accepted: Sequence[int] = (0,)) -
 
 def _extract_error(text: str) -> str:
     lines = [line.strip() for line in text.splitlines() if line.strip()]
-    named = [line for line in lines if "ERROR" in line or "Failed to parse" in line]
-    relevant_lines = named[:2] or lines[-1:]
+    error_lines = [line for line in lines if "ERROR" in line or "Failed to parse" in line]
+    relevant_lines = error_lines[:2] or lines[-1:]
     return sanitize_text("; ".join(dict.fromkeys(relevant_lines)), 300)

@@ -26,11 +26,11 @@ MAX_TOML_BYTES = 8_000_000
 MAX_FILES = 1000
 
 _CONFIG_FILES = re.compile(r"(policy|oncall|sweeps|alerts)\.ya?ml|netdiag\.toml|known_hosts")
-_IGNORED = re.compile(
+_IGNORED_NAME = re.compile(
     r"\.|(host_vars|group_vars|vars_plugins|secrets)$|.*(\.(pyc|pyo|swp|bak|rpm|md|txt|rst|orig|cfg|retry)|~)$"
 )
 _TOP_KEY = re.compile(r"""^(?:"([^"\n]+)"|'([^'\n]+)'|([^\s#\-\[{"'][^\n]*?))[ \t]*:(?=\s|$)""", re.MULTILINE)
-_SCRIPTS = (b"#!", b"\x7fELF")
+_EXECUTABLE_MAGIC = (b"#!", b"\x7fELF")
 _SCRIPT_SUFFIXES = frozenset({".php", ".pl", ".py", ".rb", ".sh"})
 
 
@@ -80,31 +80,33 @@ def find_files(path: Path, ignored: Sequence[str] = ()) -> list[SourceFile]:
     if any(file.kind is Kind.NATIVE for file in default_files):
         if len(default_files) > 1:
             names = " and ".join(file.path.name for file in default_files)
-            both = " ".join(f"--inventory {file.path}" for file in default_files)
-            raise ConfigError(f"{path}: several inventories ({names}); keep only one, or pass all of them: {both}")
+            inventory_flags = " ".join(f"--inventory {file.path}" for file in default_files)
+            raise ConfigError(
+                f"{path}: several inventories ({names}); keep only one, or pass all of them: {inventory_flags}"
+            )
         return default_files
     by_path = {file.path: file for file in default_files}
-    found = [by_path.get(file) or _try_detect_format(file) for file in _walk(path, ignored)]
-    if not found:
+    files = [by_path.get(file) or _try_detect_format(file) for file in _walk(path, ignored)]
+    if not files:
         raise ConfigError(f"{path}: no inventory; create {path / FILES[0]}, or point to yours with --inventory PATH")
-    return found
+    return files
 
 
 def _walk(directory: Path, ignored: Sequence[str]) -> list[Path]:
-    found: list[Path] = []
+    files: list[Path] = []
     for name in sorted(os.listdir(directory)):
-        if _IGNORED.match(name) or _CONFIG_FILES.fullmatch(name) or any(pattern in name for pattern in ignored):
+        if _IGNORED_NAME.match(name) or _CONFIG_FILES.fullmatch(name) or any(pattern in name for pattern in ignored):
             continue
         path = directory / name
         if path.is_dir():
-            found += _walk(path, ignored)
+            files += _walk(path, ignored)
         elif path.is_file():
-            found.append(path)
-        if len(found) > MAX_FILES:
+            files.append(path)
+        if len(files) > MAX_FILES:
             raise ConfigError(
                 f"{directory}: more than {MAX_FILES} files; point to the inventory's own directory or file"
             )
-    return found
+    return files
 
 
 def _try_detect_format(path: Path) -> SourceFile:
@@ -124,7 +126,7 @@ def detect_format(path: Path, *, explicit: bool = True) -> SourceFile:
     except OSError as error:
         problem = f"{path}: cannot be read ({error.strerror})"
         raise ConfigError.with_advice(problem, "make it readable for this user") from None
-    if data.startswith(_SCRIPTS) and os.access(path, os.X_OK):
+    if data.startswith(_EXECUTABLE_MAGIC) and os.access(path, os.X_OK):
         return SourceFile(path, Kind.SCRIPT, explicit=explicit)
     if data.startswith(b"#!/") and path.suffix.lower() in _SCRIPT_SUFFIXES:
         raise ConfigError(f"{path}: this script is not executable; run chmod +x {path}")
@@ -174,7 +176,7 @@ def _parse_data(text: str, path: Path) -> Any:
 def _looks_like_yaml(text: str, path: Path) -> bool:
     """Detect YAML by its first line. The suffix is only a fallback: Ansible also reads INI files named `.yml`."""
     lines = (line.rstrip() for line in iter_lines(text))
-    first = next((line for line in lines if line and not line.lstrip().startswith(("#", ";"))), "")
-    if first.startswith("["):
+    first_line = next((line for line in lines if line and not line.lstrip().startswith(("#", ";"))), "")
+    if first_line.startswith("["):
         return False
-    return path.suffix.lower() in (".yaml", ".yml") or first == "---" or _TOP_KEY.match(first) is not None
+    return path.suffix.lower() in (".yaml", ".yml") or first_line == "---" or _TOP_KEY.match(first_line) is not None

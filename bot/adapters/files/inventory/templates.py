@@ -114,11 +114,15 @@ class AllHostVariables(Mapping[str, Any]):
 def _compile(text: str) -> tuple[Callable[[Mapping[str, Any]], Any], frozenset[str]]:
     """A render function and the variables it needs. A template that is a single expression keeps its type."""
     names = frozenset(meta.find_undeclared_variables(_ENVIRONMENT.parse(text)))
-    bare = text.strip()
-    inner = bare[2:-2]
-    if not (bare.startswith("{{") and bare.endswith("}}")) or "{{" in inner or "}}" in inner:
+    stripped_text = text.strip()
+    expression_text = stripped_text[2:-2]
+    if (
+        not (stripped_text.startswith("{{") and stripped_text.endswith("}}"))
+        or "{{" in expression_text
+        or "}}" in expression_text
+    ):
         return _ENVIRONMENT.from_string(text).render, names
-    expression = _ENVIRONMENT.compile_expression(inner.strip("-"), undefined_to_none=False)
+    expression = _ENVIRONMENT.compile_expression(expression_text.strip("-"), undefined_to_none=False)
 
     def evaluate(variables: Mapping[str, Any]) -> Any:
         value = expression(variables)

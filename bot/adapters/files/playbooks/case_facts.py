@@ -24,8 +24,8 @@ def build_outcome(file: Path, probe: Probe[Any], value: Any) -> ProbeOutcome:
         return tuple(build_facts(probe.facts, sample) for sample in samples)
     except ValidationError as error:
         detail = error.errors()[0]
-        where = ".".join(str(part) for part in ("facts", probe.name, *detail["loc"]))
-        raise ConfigError(f"{file}: {where}: {describe_validation_error(detail)}") from None
+        field_path = ".".join(str(part) for part in ("facts", probe.name, *detail["loc"]))
+        raise ConfigError(f"{file}: {field_path}: {describe_validation_error(detail)}") from None
 
 
 def build_facts(model: type[Facts], value: Any) -> Facts:
@@ -35,17 +35,17 @@ def build_facts(model: type[Facts], value: Any) -> Facts:
 
 def _fill_missing_fields(hint: Any, value: Any) -> Any:
     if isinstance(hint, type) and issubclass(hint, BaseModel) and isinstance(value, dict):
-        known = {
+        provided_fields = {
             name: _fill_missing_fields(_get_list_hint(field.annotation), value[name])
             for name, field in hint.model_fields.items()
             if name in value
         }
-        empty = {
+        empty_fields = {
             name: _get_empty_value(_get_list_hint(field.annotation))
             for name, field in hint.model_fields.items()
             if name not in value and (field.is_required() or field.default is None)
         }
-        return {**value, **empty, **known}
+        return {**value, **empty_fields, **provided_fields}
     arguments = get_args(hint)
     if isinstance(value, list) and arguments:
         return [_fill_missing_fields(arguments[0], item) for item in value]
@@ -56,8 +56,8 @@ def _fill_missing_fields(hint: Any, value: Any) -> Any:
 
 def _get_list_hint(hint: Any) -> Any:
     """Reduce `list[X] | None` to `list[X]`: null only means that an older probe did not report the field."""
-    first = get_args(hint)[0] if get_origin(hint) is UnionType else None
-    return first if get_origin(first) is list else hint
+    first_option = get_args(hint)[0] if get_origin(hint) is UnionType else None
+    return first_option if get_origin(first_option) is list else hint
 
 
 def _get_empty_value(hint: Any) -> Any:

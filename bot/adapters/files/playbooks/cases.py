@@ -58,19 +58,19 @@ def run_cases(directory: Path | PlaybookDirectories, probes: Probes, actions: Ac
     """
     playbooks = load_playbooks(directory, probes, actions, tuned=False)
     directories = PlaybookDirectories.of(directory)
-    found = [
+    user_results = [
         verdict for directory in directories.user_layers for verdict in _run_directory(directory, playbooks, probes)
     ]
-    return found or [
+    return user_results or [
         verdict for directory in directories.layers for verdict in _run_directory(directory, playbooks, probes)
     ]
 
 
 def _run_directory(directory: Path, playbooks: Mapping[str, Playbook], probes: Probes) -> Iterator[CaseResult]:
     root = directory / "cases"
-    named = sorted(path.name for path in root.glob("*") if path.is_dir())
+    case_directories = sorted(path.name for path in root.glob("*") if path.is_dir())
     local_names = [name for name, playbook in playbooks.items() if Path(playbook.file).parent == directory]
-    for name in dict.fromkeys([*local_names, *(name for name in named if name in playbooks)]):
+    for name in dict.fromkeys([*local_names, *(name for name in case_directories if name in playbooks)]):
         if playbooks[name].shadowed:  # its cases need the probe, action or `expects` key that was overridden
             continue
         files = list_case_files(root / name)
@@ -81,7 +81,7 @@ def _run_directory(directory: Path, playbooks: Mapping[str, Playbook], probes: P
                 problem += f"; refer to {file_name} in a case: `recording: {file_name}`"
             yield CaseResult(name, root / name, (problem,))
         yield from (_evaluate_case(file, playbooks[name], probes) for file in files)
-    for name in named:
+    for name in case_directories:
         if name not in playbooks:
             yield CaseResult(name, root / name, (f'no playbook "{name}"{suggest_name(name, playbooks)}',))
 
@@ -91,8 +91,8 @@ def list_case_files(directory: Path) -> Sequence[Path]:
 
 
 def _is_recording(file: Path) -> bool:
-    with file.open("rb") as opened:
-        return _RECORDING.search(opened.read(_HEAD_BYTES)) is not None
+    with file.open("rb") as stream:
+        return _RECORDING.search(stream.read(_HEAD_BYTES)) is not None
 
 
 def run_case(file: Path, playbook: Playbook, probes: Probes) -> tuple[str, ...]:
@@ -109,8 +109,8 @@ def _evaluate_case(file: Path, playbook: Playbook, probes: Probes) -> CaseResult
         report = diagnose_case(case, file, playbook, probes)
     except NetdiagError as error:
         return CaseResult(name, file, error.lines)
-    unset = [key for key, spec in playbook.expects.items() if spec.default is None and key not in case.inventory]
-    return CaseResult(name, file, tuple(find_differences(report, case.expect, unset)), report)
+    unset_keys = [key for key, spec in playbook.expects.items() if spec.default is None and key not in case.inventory]
+    return CaseResult(name, file, tuple(find_differences(report, case.expect, unset_keys)), report)
 
 
 def read_case(file: Path) -> PlaybookCase:
@@ -138,36 +138,39 @@ def diagnose_case_snapshot(
     """Raises ConfigError, or RequestError for invalid parameters."""
     check_parameters([playbook], case.params)
     report = diagnose_snapshot([playbook], snapshot, case.params)
-    subject = _keep_for_comparison(case, snapshot.host, snapshot, playbook)
-    run = [subject]
-    run += [
+    host_visit = _keep_for_comparison(case, snapshot.host, snapshot, playbook)
+    visits = [host_visit]
+    visits += [
         _keep_for_comparison(other, other.host, build_other_visit(other, file, probes), playbook)
         for other in case.others
     ]
-    return add_cross_host_findings([playbook], report, subject, run, case.params)
+    return add_cross_host_findings([playbook], report, host_visit, visits, case.params)
 
 
 def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Probes) -> Snapshot:
     """The snapshot that a case produces. Raises ConfigError."""
-    chosen = with_dependencies(playbook.probes, probes)
-    unknown = sorted({*case.facts, *case.readings} - {probe.name for probe in chosen})
-    if unknown:
+    required_probes = with_dependencies(playbook.probes, probes)
+    unknown_probes = sorted({*case.facts, *case.readings} - {probe.name for probe in required_probes})
+    if unknown_probes:
         raise ConfigError(
-            f'{file}: {playbook.name} does not use the probe "{unknown[0]}"{suggest_name(unknown[0], playbook.probes)}'
+            f"{file}: {playbook.name} does not use the probe "
+            f'"{unknown_probes[0]}"{suggest_name(unknown_probes[0], playbook.probes)}'
         )
     recording = _load_recording(case, file)
-    program = compose_program(chosen, nonce=_NONCE)
-    for probe in chosen:
+    program = compose_program(required_probes, nonce=_NONCE)
+    for probe in required_probes:
         if mutation := find_host_change(probe.script):
             raise ConfigError(f"{file}: a probe would change the host: {mutation}")
     stdout = recordings.replay_recording(recording, program)
     reason = recording.root_reason or "not root"
     outcomes = dict(
-        parse_output(stdout, chosen, nonce=_NONCE, root=recording.root, root_reason=reason, visit_span=case.asked)
+        parse_output(
+            stdout, required_probes, nonce=_NONCE, root=recording.root, root_reason=reason, visit_span=case.asked
+        )
     )
     case_facts = {name: {} for name in _list_empty_probes(case, playbook, outcomes)} | case.facts
     outcomes.update({name: build_outcome(file, probes[name], value) for name, value in case_facts.items()})
-    ago = case.previous_visit_seconds_ago
+    seconds_ago = case.previous_visit_seconds_ago
     snapshot = Snapshot(
         case.host or recording.host,
         _VISIT_TIME,
@@ -178,7 +181,9 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
         expect_locations=dict.fromkeys(case.inventory, str(file)),
         labels=case.labels,
         groups=case.groups,
-        previous=None if ago is None else PreviousVisit(_VISIT_TIME - timedelta(seconds=ago), ago),
+        previous=None
+        if seconds_ago is None
+        else PreviousVisit(_VISIT_TIME - timedelta(seconds=seconds_ago), seconds_ago),
     )
     if case.previous_facts is None:
         return snapshot
@@ -190,9 +195,9 @@ def _add_previous_totals(
 ) -> Snapshot:
     """Have the visit compared with `previous_facts`, on a host that has not rebooted. Raises ConfigError."""
     case_facts = case.previous_facts or {}
-    ago = case.previous_visit_seconds_ago
-    if unknown := sorted(case_facts.keys() - snapshot.outcomes.keys()):
-        raise ConfigError(f'{file}: previous_facts: {playbook.name} does not use the probe "{unknown[0]}"')
+    seconds_ago = case.previous_visit_seconds_ago
+    if unknown_probes := sorted(case_facts.keys() - snapshot.outcomes.keys()):
+        raise ConfigError(f'{file}: previous_facts: {playbook.name} does not use the probe "{unknown_probes[0]}"')
 
     def at_uptime(uptime: float, facts: Mapping[str, Any]) -> Snapshot:
         identity = {**case.facts.get("identity", {}), "uptime": uptime}
@@ -202,15 +207,15 @@ def _add_previous_totals(
         return replace(snapshot, taken=taken, outcomes={**snapshot.outcomes, **outcomes})
 
     key = totals_key("", [playbook.name], case.params)
-    earlier = None if ago is None else read_totals(at_uptime(_UPTIME - ago, case_facts), key)
-    return replace(at_uptime(_UPTIME, {}), comparison=Comparison([earlier] if earlier else []))
+    previous_totals = None if seconds_ago is None else read_totals(at_uptime(_UPTIME - seconds_ago, case_facts), key)
+    return replace(at_uptime(_UPTIME, {}), comparison=Comparison([previous_totals] if previous_totals else []))
 
 
-def _list_empty_probes(case: PlaybookCase, playbook: Playbook, answered: Iterable[str]) -> Iterator[str]:
+def _list_empty_probes(case: PlaybookCase, playbook: Playbook, probe_names: Iterable[str]) -> Iterator[str]:
     """Indirect dependencies that a case without a recording does not mention. They count as having found nothing."""
-    mentioned = {*playbook.listed_probes, *case.readings, *case.expect.unknown}
+    mentioned_probes = {*playbook.listed_probes, *case.readings, *case.expect.unknown}
     if case.recording is None and playbook.listed_probes:
-        yield from (name for name in answered if name not in mentioned)
+        yield from (name for name in probe_names if name not in mentioned_probes)
 
 
 def _keep_for_comparison(
@@ -223,9 +228,9 @@ def _keep_for_comparison(
 def build_other_visit(other: OtherHost, file: Path, probes: Probes) -> VisitResult:
     if other.unknown:
         return HostFailure(cause=FailureCause.UNREACHABLE, reason=other.unknown, remedy="")
-    unknown = sorted(set(other.facts) - set(probes))
-    if unknown:
-        raise ConfigError(f'{file}: no probe "{unknown[0]}"{suggest_name(unknown[0], probes)}')
+    unknown_probes = sorted(set(other.facts) - set(probes))
+    if unknown_probes:
+        raise ConfigError(f'{file}: no probe "{unknown_probes[0]}"{suggest_name(unknown_probes[0], probes)}')
     outcomes = {name: build_outcome(file, probes[name], value) for name, value in other.facts.items()}
     return Snapshot(other.host, _VISIT_TIME, 4.0, "replay", outcomes)
 

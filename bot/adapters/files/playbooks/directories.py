@@ -32,8 +32,8 @@ class PlaybookDirectories:
     def with_layer(self, directory: Path) -> "PlaybookDirectories":
         if any(is_same_directory(directory, layer) for layer in self.layers):
             return self
-        below = () if self.packaged is None or is_same_directory(directory, self.packaged) else (self.packaged,)
-        return PlaybookDirectories((*below, directory), self.packaged, self.fetched)
+        lower_layers = () if self.packaged is None or is_same_directory(directory, self.packaged) else (self.packaged,)
+        return PlaybookDirectories((*lower_layers, directory), self.packaged, self.fetched)
 
     def __str__(self) -> str:
         return ", ".join(map(str, self.user_layers))

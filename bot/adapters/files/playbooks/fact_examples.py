@@ -9,5 +9,5 @@ from bot import probes
 
 
 def read_fact_examples() -> Mapping[str, Any]:
-    found: Mapping[str, Any] = json.loads((files(probes) / "examples.json").read_text(encoding="utf-8"))
-    return found
+    examples: Mapping[str, Any] = json.loads((files(probes) / "examples.json").read_text(encoding="utf-8"))
+    return examples

@@ -28,19 +28,21 @@ def build_finding_pages(
     playbooks: Path | PlaybookDirectories, probes: Probes, actions: Actions, *, only: str = ""
 ) -> Mapping[str, str]:
     """All pages by file name. `only` skips the slow examples of other findings. Raises ConfigError."""
-    loaded = load_playbooks(playbooks, probes, actions, tuned=False)
+    playbooks_by_name = load_playbooks(playbooks, probes, actions, tuned=False)
     if only:
-        loaded = {name: book for name, book in loaded.items() if any(check.id == only for check in book.checks)}
+        playbooks_by_name = {
+            name: book for name, book in playbooks_by_name.items() if any(check.id == only for check in book.checks)
+        }
     examples: dict[tuple[str, str], list[PlannedExample]] = {}
     findings: dict[tuple[str, str], list[Finding]] = {}
-    for playbook in loaded.values():
+    for playbook in playbooks_by_name.values():
         for case, snapshot, finding in _find_in_cases(playbook, probes):
             name = (playbook.name, finding.id)
             findings.setdefault(name, []).append(finding)
-            existing = examples.setdefault(name, [])
+            finding_examples = examples.setdefault(name, [])
             for example in _plan_offers(case, snapshot, finding, actions):
-                if all(planned_example.action != example.action for planned_example in existing):
-                    existing.append(example)
+                if all(planned_example.action != example.action for planned_example in finding_examples):
+                    finding_examples.append(example)
     return render_pages(PageSources(read_specs(playbooks), probes, actions, examples, findings=findings))
 
 
@@ -48,16 +50,18 @@ def write_pages(directory: Path, pages: Mapping[str, str]) -> tuple[int, int]:
     """Write changed pages and remove stale generated ones, returning both counts. Raises ConfigError."""
     try:
         directory.mkdir(parents=True, exist_ok=True)
-        others = [path for path in directory.glob("*.md") if path.name not in pages]
-        stale = [path for path in others if (_read_text(path) or "").startswith(GENERATED_NOTICE)]
-        changed = [(directory / name, text) for name, text in pages.items() if _read_text(directory / name) != text]
-        for path, text in changed:
+        other_pages = [path for path in directory.glob("*.md") if path.name not in pages]
+        stale_pages = [path for path in other_pages if (_read_text(path) or "").startswith(GENERATED_NOTICE)]
+        changed_pages = [
+            (directory / name, text) for name, text in pages.items() if _read_text(directory / name) != text
+        ]
+        for path, text in changed_pages:
             path.write_text(text, encoding="utf-8")
-        for path in stale:
+        for path in stale_pages:
             path.unlink()
     except OSError as error:
         raise ConfigError(f"{directory}: cannot be written ({error.strerror})") from None
-    return len(changed), len(stale)
+    return len(changed_pages), len(stale_pages)
 
 
 def _read_text(path: Path) -> str | None:

@@ -22,7 +22,7 @@ from bot.core.errors import ConfigError
 from bot.core.playbook.pack import GitPackSpec, find_protocol
 from bot.core.text import sanitize_text
 
-MAX_REPOSITORY: Final = 64 << 20
+MAX_COMMIT_BYTES: Final = 64 << 20
 """Maximum packed size of a commit, in bytes."""
 MAX_FILES: Final = 1_000
 MAX_SECONDS: Final = 300
@@ -32,7 +32,7 @@ OBJECTS_DIRECTORY: Final = ".objects"
 ReadObject = Callable[[str, str], bytes]
 
 _PLAIN_NAME: Final = re.compile(r"[A-Za-z0-9_][\w.-]*")
-_REGULAR: Final = ("100644", "100755")
+_REGULAR_FILE_MODES: Final = ("100644", "100755")
 _ENVIRONMENT: Final = (
     "PATH", "HOME", "USER", "LOGNAME", "XDG_CONFIG_HOME", "SSH_AUTH_SOCK", "GIT_SSH", "GIT_SSH_COMMAND",
     "GIT_SSL_CAINFO", "SSL_CERT_FILE", "SSL_CERT_DIR",
@@ -53,13 +53,15 @@ def read_pack_files(pack: GitPackSpec, git_cache: Path | None) -> Mapping[Path, 
     """The YAML files of a fetched pack. Raises ConfigError if one differs from the commit."""
     directory = find_pack_directory(pack, git_cache)
     try:
-        names = _list_files(pack, lambda _kind, object_id: (directory / OBJECTS_DIRECTORY / object_id).read_bytes())
-        read = {directory / name: (directory / name).read_bytes() for name in names}
+        object_ids = _list_files(
+            pack, lambda _kind, object_id: (directory / OBJECTS_DIRECTORY / object_id).read_bytes()
+        )
+        contents = {directory / name: (directory / name).read_bytes() for name in object_ids}
     except OSError as error:
         raise ConfigError.with_advice(f"{error.filename}: {error.strerror}", "run `netdiag playbooks fetch`") from None
-    for (file, data), object_id in zip(read.items(), names.values(), strict=True):
+    for (file, data), object_id in zip(contents.items(), object_ids.values(), strict=True):
         _check_hash("blob", data, object_id, str(file))
-    return read
+    return contents
 
 
 def fetch_pack(pack: GitPackSpec, base: Path, git_cache: Path) -> bool:
@@ -74,23 +76,23 @@ def fetch_pack(pack: GitPackSpec, base: Path, git_cache: Path) -> bool:
             return False
     for directory in (git_cache.parent, git_cache):
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
-    with TemporaryDirectory(dir=git_cache, prefix=".new-") as work:
-        git = _Git(Path(work) / "git", find_protocol(pack.git) or "")
+    with TemporaryDirectory(dir=git_cache, prefix=".new-") as temp_dir:
+        git = _Git(Path(temp_dir) / "git", find_protocol(pack.git) or "")
         address = str((base / pack.git).resolve()) if git.protocol == "file" else pack.git
-        form = f"--object-format={_hash_algorithm(pack.commit)}"
-        git.run("init", "--quiet", "--bare", "--template=", form, str(git.directory))
+        format_option = f"--object-format={_hash_algorithm(pack.commit)}"
+        git.run("init", "--quiet", "--bare", "--template=", format_option, str(git.directory))
         git.run("fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", address, pack.commit)
-        new = Path(work) / "pack"
-        (new / OBJECTS_DIRECTORY).mkdir(parents=True)
+        staging_dir = Path(temp_dir) / "pack"
+        (staging_dir / OBJECTS_DIRECTORY).mkdir(parents=True)
 
         def read(kind: str, object_id: str) -> bytes:
             data = git.read_object(kind, object_id, "a directory listing" if kind == "tree" else "the commit message")
-            (new / OBJECTS_DIRECTORY / object_id).write_bytes(data)
+            (staging_dir / OBJECTS_DIRECTORY / object_id).write_bytes(data)
             return data
 
         for name, object_id in _list_files(pack, read).items():
-            (new / name).write_bytes(git.read_object("blob", object_id, name))
-        new.rename(target)
+            (staging_dir / name).write_bytes(git.read_object("blob", object_id, name))
+        staging_dir.rename(target)
     read_pack_files(pack, git_cache)
     return True
 
@@ -114,17 +116,17 @@ class _Git:
         options = ("core.hooksPath=/dev/null", "protocol.version=2", "fetch.unpackLimit=1", "fetch.fsckObjects=true")
         argv = ["git", *(word for option in options for word in ("-c", option)), *args]
         try:
-            status, output, errors = run_limited(
-                argv, MAX_SECONDS, MAX_REPOSITORY, env=inherited_env | git_env, preexec_fn=_limit_size
+            status, output, stderr = run_limited(
+                argv, MAX_SECONDS, MAX_COMMIT_BYTES, env=inherited_env | git_env, preexec_fn=_limit_size
             )
         except FileNotFoundError:
             raise ConfigError("git: not found; install Git") from None
         except subprocess.TimeoutExpired:
             raise ConfigError(f"git {args[0]}: timed out after {MAX_SECONDS} s") from None
         except TooMuchOutput:
-            raise ConfigError(f"git {args[0]}: printed more than {MAX_REPOSITORY >> 20} MiB") from None
+            raise ConfigError(f"git {args[0]}: printed more than {MAX_COMMIT_BYTES >> 20} MiB") from None
         if status:
-            raise ConfigError(_explain_failure(args[0], errors.decode("utf-8", "replace")))
+            raise ConfigError(_explain_failure(args[0], stderr.decode("utf-8", "replace")))
         return output
 
     def read_object(self, kind: str, object_id: str, name: str) -> bytes:
@@ -138,15 +140,15 @@ class _Git:
 def _limit_size() -> None:
     _, hard_limit = resource.getrlimit(resource.RLIMIT_FSIZE)
     if hard_limit == resource.RLIM_INFINITY:
-        size = MAX_REPOSITORY
+        size = MAX_COMMIT_BYTES
     else:
-        size = min(MAX_REPOSITORY, hard_limit)
+        size = min(MAX_COMMIT_BYTES, hard_limit)
     resource.setrlimit(resource.RLIMIT_FSIZE, (size, hard_limit))
 
 
 def _explain_failure(command: str, stderr: str) -> str:
     if "index-pack" in stderr:  # it fails when it hits the file size limit
-        size = MAX_REPOSITORY >> 20
+        size = MAX_COMMIT_BYTES >> 20
         return f"the commit is larger than {size} MiB, or corrupt; move the playbooks to their own repository"
     lines = [line for line in stderr.splitlines() if line.strip()]
     return f"git {command}: {sanitize_text('; '.join(lines[:3]) or 'it failed', 400)}"
@@ -166,42 +168,43 @@ def _list_files(pack: GitPackSpec, read: ReadObject) -> Mapping[str, str]:
         _check_hash(kind, data, object_id, f"{kind} {object_id[:12]}")
         return data
 
-    head = read_verified("commit", pack.commit).partition(b"\n")[0].decode("ascii", "replace")
-    entries = _parse_tree(read_verified("tree", head.removeprefix("tree ")), len(pack.commit) // 2)
+    tree_line = read_verified("commit", pack.commit).partition(b"\n")[0].decode("ascii", "replace")
+    entries = _parse_tree(read_verified("tree", tree_line.removeprefix("tree ")), len(pack.commit) // 2)
     for part in filter(None, pack.folder.split("/")):
         mode, object_id = entries.get(part, ("", ""))
         if mode != "40000":
             raise ConfigError(f'the commit has no directory "{pack.folder}"')
         entries = _parse_tree(read_verified("tree", object_id), len(pack.commit) // 2)
-    found = {name: entry for name, entry in entries.items() if name.endswith(SUFFIXES)}
-    for name, (mode, _) in found.items():
-        if mode not in _REGULAR or not _PLAIN_NAME.fullmatch(name):
+    yaml_entries = {name: entry for name, entry in entries.items() if name.endswith(SUFFIXES)}
+    for name, (mode, _) in yaml_entries.items():
+        if mode not in _REGULAR_FILE_MODES or not _PLAIN_NAME.fullmatch(name):
             raise ConfigError(
                 f"{sanitize_text(name)}: not a regular file with a plain name; packs cannot contain symlinks"
             )
-    if not 0 < len(found) <= MAX_FILES:
+    if not 0 < len(yaml_entries) <= MAX_FILES:
         raise ConfigError(
-            f"{len(found)} playbooks (*.yaml) in this directory of the commit, but a pack needs 1 to {MAX_FILES}; "
+            f"{len(yaml_entries)} playbooks (*.yaml) in this directory of the commit, "
+            f"but a pack needs 1 to {MAX_FILES}; "
             "select another with `folder`"
         )
-    return {name: object_id for name, (_, object_id) in found.items()}
+    return {name: object_id for name, (_, object_id) in yaml_entries.items()}
 
 
-def _parse_tree(data: bytes, size: int) -> Mapping[str, tuple[str, str]]:
+def _parse_tree(data: bytes, id_bytes: int) -> Mapping[str, tuple[str, str]]:
     """The mode and object ID by name. Git stores each entry as `MODE NAME`, a NUL byte and the binary ID."""
-    found = {}
-    at = 0
-    while at < len(data):
-        end = data.index(b"\0", at)
-        mode, _, name = data[at:end].decode("utf-8", "surrogateescape").partition(" ")
-        at = end + 1 + size
-        found[name] = mode, data[end + 1 : at].hex()
-    return found
+    entries = {}
+    offset = 0
+    while offset < len(data):
+        end = data.index(b"\0", offset)
+        mode, _, name = data[offset:end].decode("utf-8", "surrogateescape").partition(" ")
+        offset = end + 1 + id_bytes
+        entries[name] = mode, data[end + 1 : offset].hex()
+    return entries
 
 
 def _check_hash(kind: str, data: bytes, object_id: str, label: str) -> None:
-    head = f"{kind} {len(data)}\0".encode()
-    digest = hashlib.new(_hash_algorithm(object_id), head + data, usedforsecurity=False)
+    header = f"{kind} {len(data)}\0".encode()
+    digest = hashlib.new(_hash_algorithm(object_id), header + data, usedforsecurity=False)
     if digest.hexdigest() != object_id:
         raise ConfigError(f"{label}: differs from the commit; run `netdiag playbooks fetch`")
 

@@ -52,9 +52,9 @@ def load_valid_playbooks(
         directories, layers=tuple(layer for layer in directories.layers if layer.is_dir()) or directories.layers
     )
     invalid_files: set[Path] = set()
-    before = -1
-    while len(invalid_files) > before:  # dropping one file can break references in others
-        before = len(invalid_files)
+    previous_count = -1
+    while len(invalid_files) > previous_count:  # dropping one file can break references in others
+        previous_count = len(invalid_files)
         playbooks, _ = _read_playbooks(directories, probes, actions, tuned=True, excluded=invalid_files)
     names = format_first_names(sorted(file.name for file in invalid_files), 5)
     consequence = f"netdiag runs without {names}" if invalid_files else "netdiag runs with the valid playbooks"
@@ -86,11 +86,13 @@ def read_playbook(text: str | bytes, file: str, probes: Probes, actions: Actions
 
 def read_specs(directory: Path | PlaybookDirectories) -> Sequence[PlaybookSpec]:
     """The raw, unchecked playbooks, without findings that a higher layer shadows. Raises ConfigError."""
-    chosen = read_layers(PlaybookDirectories.of(directory)).choose_files()
-    specs = {source: validate_document(PlaybookSpec, _parse(source.data, str(source.file))) for source in chosen}
-    highest = {finding.id: source.layer for source, spec in specs.items() for finding in spec.findings}
+    chosen_files = read_layers(PlaybookDirectories.of(directory)).choose_files()
+    specs = {source: validate_document(PlaybookSpec, _parse(source.data, str(source.file))) for source in chosen_files}
+    top_layer_by_id = {finding.id: source.layer for source, spec in specs.items() for finding in spec.findings}
     return [
-        spec.model_copy(update={"findings": tuple(each for each in spec.findings if highest[each.id] == source.layer)})
+        spec.model_copy(
+            update={"findings": tuple(each for each in spec.findings if top_layer_by_id[each.id] == source.layer)}
+        )
         for source, spec in sorted(specs.items(), key=lambda pair: pair[0].file.stem)
     ]
 
@@ -110,69 +112,84 @@ def _read_playbooks(
 ) -> tuple[Mapping[str, Playbook], Sequence[str]]:
     """The loadable playbooks and all errors. Files in `excluded` are skipped, and invalid ones are added to it."""
     layers = read_layers(directories)
-    broken = set[Path]()
+    broken_files = set[Path]()
     problems = list(layers.problems)
-    chosen = layers.choose_files(excluded or ())
-    if not chosen and not problems:
+    chosen_files = layers.choose_files(excluded or ())
+    if not chosen_files and not problems:
         raise ConfigError(*(list(layers.notes()) or [f"{directories}: no playbooks (*.yaml) in this directory"]))
-    read: list[tuple[ChosenFile, _CheckedPlaybook]] = []
-    for source in chosen:
+    checked_files: list[tuple[ChosenFile, _CheckedPlaybook]] = []
+    for source in chosen_files:
         try:
             # Built-in playbooks are checked by the test suite.
             trusted = not strict and source.file.parent == directories.packaged
-            read.append((source, _check_cached(source.data, str(source.file), probes, actions, trusted=trusted)))
+            checked_files.append(
+                (source, _check_cached(source.data, str(source.file), probes, actions, trusted=trusted))
+            )
         except ConfigError as error:
-            broken.add(source.file)
-            misnamed = f"{source.file}:1: `tune` and `packs` are valid only in pack.yaml: rename this file"
-            problems.extend([misnamed] if is_misnamed_pack(source.data) else error.lines)
-    read = [
-        (source, _apply_overrides(source, checked, read, shipped=source.file.parent == directories.packaged))
-        for source, checked in read
+            broken_files.add(source.file)
+            misnamed_message = f"{source.file}:1: `tune` and `packs` are valid only in pack.yaml: rename this file"
+            problems.extend([misnamed_message] if is_misnamed_pack(source.data) else error.lines)
+    checked_files = [
+        (
+            source,
+            _apply_overrides(source, checked, checked_files, is_built_in=source.file.parent == directories.packaged),
+        )
+        for source, checked in checked_files
     ]
-    hidden = layers.list_hidden_names([source for source, _ in read])
-    links = check_links([checked.spec for _, checked in read], hidden, [source.layer for source, _ in read])
-    for index, (source, checked) in enumerate(read):
-        named = () if source.file.stem == checked.spec.name else (PlaybookError(("name",), "must match the file name"),)
+    hidden_names = layers.list_hidden_names([source for source, _ in checked_files])
+    link_errors = check_links(
+        [checked.spec for _, checked in checked_files], hidden_names, [source.layer for source, _ in checked_files]
+    )
+    for index, (source, checked) in enumerate(checked_files):
+        name_errors = (
+            () if source.file.stem == checked.spec.name else (PlaybookError(("name",), "must match the file name"),)
+        )
         warnings = [note for note in checked.notes if note.still_loads] if strict else ()
-        if errors := [*named, *checked.errors, *warnings, *links[index]]:
-            broken.add(source.file)
-            located = [_add_related_location(problem, [other for other, _ in read]) for problem in errors]
-            problems.extend(_format_errors(_parse(source.data, str(source.file)), located))
-    playbooks = {checked.playbook.name: checked.playbook for _, checked in read if checked.playbook}
+        if errors := [*name_errors, *checked.errors, *warnings, *link_errors[index]]:
+            broken_files.add(source.file)
+            located_errors = [
+                _add_related_location(problem, [other for other, _ in checked_files]) for problem in errors
+            ]
+            problems.extend(_format_errors(_parse(source.data, str(source.file)), located_errors))
+    playbooks = {checked.playbook.name: checked.playbook for _, checked in checked_files if checked.playbook}
     if excluded is not None:
-        excluded |= broken
-    if broken or (problems and excluded is None):
+        excluded |= broken_files
+    if broken_files or (problems and excluded is None):
         return playbooks, problems
     if tuned:
         playbooks = {
-            book.name: book for book in shadow_ids([(source.layer, playbooks[source.file.stem]) for source in chosen])
+            book.name: book
+            for book in shadow_ids([(source.layer, playbooks[source.file.stem]) for source in chosen_files])
         }
-    mistuned = [
+    tuning_errors = [
         error
         for layer in layers.items
         if layer.document is not None
-        for error in _format_errors(layer.document, check_tuning(layer.tune, playbooks, hidden))
+        for error in _format_errors(layer.document, check_tuning(layer.tune, playbooks, hidden_names))
     ]
-    tuned = tuned and not mistuned
-    settled = {
-        source.file.stem: _apply_tuning(playbooks[source.file.stem], source, layers, tuned=tuned) for source in chosen
+    tuned = tuned and not tuning_errors
+    final_playbooks = {
+        source.file.stem: _apply_tuning(playbooks[source.file.stem], source, layers, tuned=tuned)
+        for source in chosen_files
     }
-    return settled, [*problems, *mistuned]
+    return final_playbooks, [*problems, *tuning_errors]
 
 
 def _apply_overrides(
     source: ChosenFile,
     checked: "_CheckedPlaybook",
-    read: Sequence[tuple[ChosenFile, "_CheckedPlaybook"]],
+    checked_files: Sequence[tuple[ChosenFile, "_CheckedPlaybook"]],
     *,
-    shipped: bool,
+    is_built_in: bool,
 ) -> "_CheckedPlaybook":
     """Remove what higher layers override in `expects` and, in a built-in playbook, what plugins override."""
     probes = checked.probes
     actions = checked.actions
-    plugins = find_plugin_names(checked.spec, probes, actions) if shipped else {}
-    above = [(theirs.spec, str(other.file)) for other, theirs in read if other.layer > source.layer]
-    shadowed = plugins | find_retyped_keys(checked.spec, above)
+    plugins = find_plugin_names(checked.spec, probes, actions) if is_built_in else {}
+    higher_specs = [
+        (other_checked.spec, str(other.file)) for other, other_checked in checked_files if other.layer > source.layer
+    ]
+    shadowed = plugins | find_retyped_keys(checked.spec, higher_specs)
     if not shadowed or (checked.errors and not plugins):
         return checked
     spec = remove_shadowed(checked.spec, shadowed, probes, actions)
@@ -228,7 +245,7 @@ def _check_cached(data: bytes, file: str, probes: Probes, actions: Actions, *, t
 
 
 def _format_errors(document: Document, errors: Sequence[PlaybookError]) -> list[str]:
-    located = [
+    located_errors = [
         (
             document.locate_in_scalar(problem.path, problem.line) if problem.column else document.locate(problem.path),
             problem,
@@ -236,10 +253,10 @@ def _format_errors(document: Document, errors: Sequence[PlaybookError]) -> list[
         for problem in errors
     ]
     lines = []
-    for location, problem in sorted(located, key=lambda pair: pair[0].line):
-        where = ".".join(_format_step(document, problem.path[: size + 1]) for size in range(len(problem.path)))
+    for location, problem in sorted(located_errors, key=lambda pair: pair[0].line):
+        key_path = ".".join(_format_step(document, problem.path[: size + 1]) for size in range(len(problem.path)))
         column = f" (column {problem.column})" if problem.column else ""
-        lines.append(f"{location}: {where}: {problem.message}{column}")
+        lines.append(f"{location}: {key_path}: {problem.message}{column}")
     return list(dict.fromkeys(lines))
 
 
@@ -248,8 +265,8 @@ def _format_step(document: Document, path: tuple[str | int, ...]) -> str:
         value = get_at(document.value, path)
     except (LookupError, TypeError):
         return str(path[-1])
-    named = value.get("id") if isinstance(path[-1], int) and isinstance(value, dict) else None
-    return named if isinstance(named, str) else str(path[-1])
+    item_id = value.get("id") if isinstance(path[-1], int) and isinstance(value, dict) else None
+    return item_id if isinstance(item_id, str) else str(path[-1])
 
 
 def list_all_notes(directory: Path | PlaybookDirectories, probes: Probes, actions: Actions) -> Sequence[str]:
@@ -271,5 +288,5 @@ def list_all_notes(directory: Path | PlaybookDirectories, probes: Probes, action
 
 def _format_notes(notes: Sequence[PlaybookError], data: bytes, file: str) -> list[str]:
     document = _parse(data, file)
-    certain = [note for note in notes if not note.still_loads]
-    return _format_errors(document, [*certain, *find_truncated_strings(data.decode("utf-8-sig"), document)])
+    non_lint_notes = [note for note in notes if not note.still_loads]
+    return _format_errors(document, [*non_lint_notes, *find_truncated_strings(data.decode("utf-8-sig"), document)])

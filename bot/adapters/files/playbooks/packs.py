@@ -65,25 +65,25 @@ class Layers:
 
     def choose_files(self, excluded: Collection[Path] = ()) -> Sequence[ChosenFile]:
         """The highest layer's file for each playbook, in layer order. An identical copy is not an override."""
-        chosen: dict[str, ChosenFile] = {}
+        file_by_name: dict[str, ChosenFile] = {}
         for number, layer in enumerate(self.items):
             for name, (file, data) in layer.files.items():
                 if file in excluded:
                     continue
-                below = chosen.get(name)
-                if below is None or below.data != data:
-                    chosen[name] = ChosenFile(file, data, number, str(below.file) if below else "")
-        return sorted(chosen.values(), key=lambda file: (file.layer, file.file.name))
+                lower_file = file_by_name.get(name)
+                if lower_file is None or lower_file.data != data:
+                    file_by_name[name] = ChosenFile(file, data, number, str(lower_file.file) if lower_file else "")
+        return sorted(file_by_name.values(), key=lambda file: (file.layer, file.file.name))
 
     def list_hidden_names(self, read: Sequence[ChosenFile]) -> frozenset[str]:
         """Playbooks and findings that exist but are overridden, invalid or inactive. References to them are valid."""
-        used = {file.file for file in read}
+        used_paths = {file.file for file in read}
         files = [file for layer in self.items for file in layer.files.values()]
         if (packaged := self.directories.packaged) and packaged not in self.directories.layers:
             files += _read_directory(packaged, []).files.values()
         names: set[str] = set()
         for path, data in files:
-            if path not in used:
+            if path not in used_paths:
                 names.add(path.stem)
                 names.update(finding_id.decode() for finding_id in _ID.findall(data))
         return frozenset(names)
@@ -120,7 +120,7 @@ def fetch_packs(directories: PlaybookDirectories) -> Sequence[tuple[GitPackSpec,
     """Fetch all Git packs, returning each with whether it was new. Raises ConfigError."""
     from bot.adapters.files.playbooks.git_packs import fetch_pack  # noqa: PLC0415 - needed only for Git packs
 
-    done = []
+    results = []
     for directory in directories.layers:
         problems: list[str] = []
         layer = _read_directory(directory, problems)
@@ -128,10 +128,10 @@ def fetch_packs(directories: PlaybookDirectories) -> Sequence[tuple[GitPackSpec,
             raise ConfigError(*problems)
         for pack, location in list_git_packs(layer):
             try:
-                done.append((pack, fetch_pack(pack, directory, directories.fetched or directory)))
+                results.append((pack, fetch_pack(pack, directory, directories.fetched or directory)))
             except (ConfigError, OSError) as error:
                 raise ConfigError(f"{location}: {error}") from None
-    return done
+    return results
 
 
 def describe_origin(file: Path, directories: PlaybookDirectories) -> str:
@@ -150,14 +150,14 @@ def _read_directory(directory: Path, problems: list[str]) -> Layer:
         for before, after in pairwise(files)
         if before.stem == after.stem
     ]
-    read: dict[Path, bytes] = {}
+    contents: dict[Path, bytes] = {}
     for file in files:
         try:
-            with file.open("rb") as opened:
-                read[file] = opened.read(MAX_PLAYBOOK_BYTES + 1)  # enough to report that it is too large
+            with file.open("rb") as stream:
+                contents[file] = stream.read(MAX_PLAYBOOK_BYTES + 1)  # enough to report that it is too large
         except OSError as error:
             problems.append(f"{file}: cannot be read: {error.strerror}")
-    return _build_layer(directory, read, problems)
+    return _build_layer(directory, contents, problems)
 
 
 def _read_fetched(pack: GitPackSpec, git_cache: Path | None, problems: list[str]) -> Layer:
@@ -170,9 +170,9 @@ def _read_fetched(pack: GitPackSpec, git_cache: Path | None, problems: list[str]
     return layer
 
 
-def _build_layer(directory: Path, read: Mapping[Path, bytes], problems: list[str]) -> Layer:
-    ansible_files = _find_ansible_files(read)
-    files = {file.stem: (file, data) for file, data in read.items() if file not in ansible_files}
+def _build_layer(directory: Path, contents: Mapping[Path, bytes], problems: list[str]) -> Layer:
+    ansible_files = _find_ansible_files(contents)
+    files = {file.stem: (file, data) for file, data in contents.items() if file not in ansible_files}
     if PACK in files:
         file, data = files.pop(PACK)
         try:
@@ -183,11 +183,15 @@ def _build_layer(directory: Path, read: Mapping[Path, bytes], problems: list[str
     return Layer(directory, files, ansible_files)
 
 
-def _find_ansible_files(read: Mapping[Path, bytes]) -> Sequence[Path]:
+def _find_ansible_files(contents: Mapping[Path, bytes]) -> Sequence[Path]:
     """Ansible plays and tasks and, if there are any, all other files without netdiag keys."""
-    lists = {file for file, data in read.items() if _is_list(data)}
-    native = {file for file, data in read.items() if (_NATIVE_LIST if file in lists else _NATIVE_MAPPING).search(data)}
-    return [file for file in read if file not in native] if lists - native else ()
+    list_files = {file for file, data in contents.items() if _is_list(data)}
+    netdiag_files = {
+        file
+        for file, data in contents.items()
+        if (_NATIVE_LIST if file in list_files else _NATIVE_MAPPING).search(data)
+    }
+    return [file for file in contents if file not in netdiag_files] if list_files - netdiag_files else ()
 
 
 def is_misnamed_pack(data: bytes) -> bool:

@@ -51,11 +51,11 @@ class SweepReader:
         self.entry = self.file.sweeps[self.name]
 
     def sweep(self) -> Sweep | None:
-        before = len(self.problems)
+        previous_problem_count = len(self.problems)
         zone = self._get_value("zone") or "UTC"
         self._try_reading("zone", lambda: times.load_zone(zone))
-        when = self._read_schedule()
-        read: dict[str, Any] = {
+        schedule = self._read_schedule()
+        settings: dict[str, Any] = {
             "overlap": self._get_value("overlap"),
             "quiet": self._get_value("quiet"),
             "owner": self._read_owner(),
@@ -70,21 +70,21 @@ class SweepReader:
         if not _NAME.fullmatch(self.name):
             self._add_error("", f'"{self.name}" is not a valid name; use lower-case letters, digits and hyphens')
         self._try_reading("target", lambda: select_hosts(self.references.inventory, self.entry.target))
-        if when is None or len(self.problems) > before:
+        if schedule is None or len(self.problems) > previous_problem_count:
             return None
         sweep = Sweep(
             name=self.name,
-            when=when,
+            when=schedule,
             target=self.entry.target,
             title=self.entry.title,
             zone=zone,
             params={key: format_scalar(value) for key, value in self.entry.params.items()},
             enabled=self.entry.enabled,
             place=str(self.document.locate(("sweeps", self.name))),
-            **{key: value for key, value in read.items() if value is not None},
+            **{key: value for key, value in settings.items() if value is not None},
         )
         self._try_reading("jitter", lambda: _check_jitter(sweep))
-        return sweep if len(self.problems) == before else None
+        return sweep if len(self.problems) == previous_problem_count else None
 
     def _look_up(self, key: str) -> tuple[Any, Any]:
         value: Any = self.entry
@@ -118,8 +118,8 @@ class SweepReader:
             self._add_error("", f'{self.name}: set either `every: 15m` or `cron: "0 7 * * mon-fri"`')
             return None
         if cron is not None:
-            found = self._try_reading("cron", lambda: parse_crontab(cron))
-            return None if found is None else CronSchedule(found.text)
+            crontab = self._try_reading("cron", lambda: parse_crontab(cron))
+            return None if crontab is None else CronSchedule(crontab.text)
         seconds = self._read_duration("every", 10, 366 * DAY)
         return None if seconds is None else IntervalSchedule(seconds)
 
@@ -154,33 +154,33 @@ class SweepReader:
 
     def _read_playbooks(self) -> tuple[str, ...]:
         names = self.entry.playbooks
-        known = self.references.playbooks
+        playbooks = self.references.playbooks
         for index, name in enumerate(names):
             location = self.document.locate(("sweeps", self.name, "playbooks", index))
-            if name not in known:
-                self.problems.append(f'{location}: no playbook "{name}"{suggest_name(name, known)}')
+            if name not in playbooks:
+                self.problems.append(f'{location}: no playbook "{name}"{suggest_name(name, playbooks)}')
             elif name in names[:index]:
                 self.problems.append(f'{location}: playbook "{name}" is listed twice; keep one')
-        chosen = [known[name] for name in names or known if name in known]
+        selected_playbooks = [playbooks[name] for name in names or playbooks if name in playbooks]
         params = {key: format_scalar(value) for key, value in self.entry.params.items()}
-        self._try_reading("params", lambda: check_parameters(chosen, params))
+        self._try_reading("params", lambda: check_parameters(selected_playbooks, params))
         return tuple(names)
 
     def _read_quiet_hours(self, zone: str) -> tuple[TimeWindow, ...]:
-        found: list[TimeWindow] = []
+        windows: list[TimeWindow] = []
         for text in self._get_value("quiet_hours") or []:
-            self._try_reading("quiet_hours", partial(found.extend, times.parse_hours(text, "quiet hours", zone)))
-        return tuple(found)
+            self._try_reading("quiet_hours", partial(windows.extend, times.parse_hours(text, "quiet hours", zone)))
+        return tuple(windows)
 
     def _read_tuning(self) -> FaultTuning:
-        maximum = {"flap_window": 30 * DAY, "remind_after": 90 * DAY, "horizon": 365 * DAY}
-        read: dict[str, Any] = {
-            key: self._read_duration(f"thresholds.{key}", 60, limit) for key, limit in maximum.items()
+        max_seconds = {"flap_window": 30 * DAY, "remind_after": 90 * DAY, "horizon": 365 * DAY}
+        thresholds: dict[str, Any] = {
+            key: self._read_duration(f"thresholds.{key}", 60, limit) for key, limit in max_seconds.items()
         }
         for name in ("open_after", "resolve_after", "flap_changes", "least"):
-            read[name] = self._get_value(f"thresholds.{name}")
-        assert read.keys() == {known.name for known in fields(FaultTuning)}
-        return FaultTuning(**{key: value for key, value in read.items() if value is not None})
+            thresholds[name] = self._get_value(f"thresholds.{name}")
+        assert thresholds.keys() == {tuning_field.name for tuning_field in fields(FaultTuning)}
+        return FaultTuning(**{key: value for key, value in thresholds.items() if value is not None})
 
 
 def _check_jitter(sweep: Sweep) -> None:

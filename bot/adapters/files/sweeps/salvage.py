@@ -16,34 +16,34 @@ Convert = Callable[[Document], SweepConfig]
 
 def keep_valid_entries(document: Document, convert: Convert, previous: SweepConfig) -> tuple[SweepConfig, str] | None:
     """The valid entries, `previous` versions of invalid ones, and the consequence. None if there are no sweeps."""
-    top = document.value
-    if not isinstance(top, dict) or not isinstance(top.get("sweeps"), dict):
+    sections = document.value
+    if not isinstance(sections, dict) or not isinstance(sections.get("sweeps"), dict):
         return None
-    defaults = {"defaults": top["defaults"]} if "defaults" in top else {}
+    defaults = {"defaults": sections["defaults"]} if "defaults" in sections else {}
     sweeps: dict[str, Sweep] = {}
-    kept = []
-    stopped = []
-    for name, entry in top["sweeps"].items():
+    unchanged_names = []
+    stopped_sweeps = []
+    for name, entry in sections["sweeps"].items():
         try:
             sweeps |= convert(replace(document, value={**defaults, "sweeps": {name: entry}})).sweeps
         except ConfigError as error:
             if name in previous.sweeps:
                 sweeps[name] = previous.sweeps[name]
-                kept.append(name)
+                unchanged_names.append(name)
             else:
-                stopped.append(StoppedSweep(name, str(error), _find_channel(entry, top.get("defaults"))))
+                stopped_sweeps.append(StoppedSweep(name, str(error), _find_channel(entry, sections.get("defaults"))))
     config = convert(replace(document, value={}))
     for key in ("maintenance", "messages_per_hour"):
-        part = previous
+        source_config = previous
         with suppress(ConfigError):
-            part = convert(replace(document, value={key: top[key]} if key in top else {}))
-        config = replace(config, **{key: getattr(part, key)})
+            source_config = convert(replace(document, value={key: sections[key]} if key in sections else {}))
+        config = replace(config, **{key: getattr(source_config, key)})
     sentences = [
-        _describe_sweeps(kept, "keeps its previous settings", "keep their previous settings"),
-        _describe_sweeps([sweep.name for sweep in stopped]),
+        _describe_sweeps(unchanged_names, "keeps its previous settings", "keep their previous settings"),
+        _describe_sweeps([sweep.name for sweep in stopped_sweeps]),
     ]
     consequence = ", and ".join(filter(None, sentences)) or "the sweeps run without the invalid entries"
-    return replace(config, sweeps=sweeps, stopped=tuple(stopped)), consequence
+    return replace(config, sweeps=sweeps, stopped=tuple(stopped_sweeps)), consequence
 
 
 def _find_channel(*levels: Any) -> str:

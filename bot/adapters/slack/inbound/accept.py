@@ -19,23 +19,23 @@ STORE_WAIT_SECONDS = 1.0
 """Seconds that an acknowledgement waits for the store. Slack shows an error after three."""
 
 
-async def accept_job(api: SlackApi, inbox: Inbox, job: Job, ack: Callable[[], Awaitable[Any]]) -> str | None:
+async def try_accept_job(api: SlackApi, inbox: Inbox, job: Job, ack: Callable[[], Awaitable[Any]]) -> str | None:
     """Store a job, acknowledge it and start it. Returns why it was neither accepted nor acknowledged, or None.
 
     While the store is busy, the job is acknowledged before it is stored. A crash in between loses it.
     """
     async with asyncio.TaskGroup() as tasks:
-        storing = tasks.create_task(admit_job(inbox, job))
-        await asyncio.wait({storing}, timeout=STORE_WAIT_SECONDS)
-        late = not storing.done()
-        if late:
+        store_task = tasks.create_task(admit_job(inbox, job))
+        await asyncio.wait({store_task}, timeout=STORE_WAIT_SECONDS)
+        is_acknowledged = not store_task.done()
+        if is_acknowledged:
             await ack()
-    job, stored = storing.result()
-    if isinstance(stored, str) and not late:
-        return stored
-    if not late:
+    job, store_result = store_task.result()
+    if isinstance(store_result, str) and not is_acknowledged:
+        return store_result
+    if not is_acknowledged:
         await ack()
-    await dispatch_stored_job(api, inbox, job, stored)
+    await dispatch_stored_job(api, inbox, job, store_result)
     return None
 
 
@@ -62,16 +62,18 @@ async def store_job(inbox: Inbox, job: Job) -> bool | str:
         return BUSY_TEXT if isinstance(error, InboxFull) else STORE_DOWN_TEXT
 
 
-async def dispatch_stored_job(api: SlackApi, inbox: Inbox, job: Job, stored: bool | str) -> None:
-    if stored is True:
+async def dispatch_stored_job(api: SlackApi, inbox: Inbox, job: Job, store_result: bool | str) -> None:
+    if store_result is True:
         inbox.enqueue(job)
-        if job.kind != "say" and (ignored := job.body.get("command", {}).get("ignored")):
+        if job.kind != "say" and (ignored_words := job.body.get("command", {}).get("ignored")):
             origin, command = from_body(job.body)
-            notice = short_answer(f"Ignored: {', '.join(ignored)}.", f"I read that as: {command.to_text('').strip()}")
+            notice = short_answer(
+                f"Ignored: {', '.join(ignored_words)}.", f"I read that as: {command.to_text('').strip()}"
+            )
             await send_answer(api, origin, notice, key=f"ignored:{job.key}")
-    elif isinstance(stored, str) and job.kind != "home":
+    elif isinstance(store_result, str) and job.kind != "home":
         if "where" in job.body:
             origin, _ = from_body(job.body)
         else:
             origin = Click(**job.body).where
-        await send_answer(api, origin, short_answer(stored), key=f"untaken:{job.key}")
+        await send_answer(api, origin, short_answer(store_result), key=f"untaken:{job.key}")

@@ -46,7 +46,7 @@ class ActiveRuns(Generic[T]):
             return RunCancelled("The run was cancelled. Nothing was changed.")
         return entry.task.result()
 
-    def cancel(self, run: str, user: str) -> str | None:
+    def try_cancel(self, run: str, user: str) -> str | None:
         """Cancel a run for its requester. Returns the reason for a refusal, or None."""
         for entry in self._entries:
             if entry.tracked.latest is not None and entry.tracked.latest.run == run:

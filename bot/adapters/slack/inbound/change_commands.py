@@ -13,7 +13,7 @@ from bot.adapters.slack.inbound.dispatch import answer_directly
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import RequestOrigin
-from bot.adapters.slack.outbound.users import find_channel_problem
+from bot.adapters.slack.outbound.users import explain_unusable_channel
 from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.answers import Catalog, short_answer
 from bot.adapters.slack.views.approver_notice import link_to_card
@@ -37,11 +37,11 @@ from bot.engine.ports.store import StorePort, StoreUnavailable
 log = structlog.get_logger()
 
 # How many of the newest changes `audit` searches, and how many `rollback` and `approve` search.
-MAX_SEARCHED = 5_000
-MAX_RECENT = 500
+MAX_AUDIT_CHANGES = 5_000
+MAX_RECENT_CHANGES = 500
 
 MAX_LINES = 10
-MAX_OFFERS = 3
+MAX_ROLLBACK_OFFERS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,9 +70,11 @@ class ChangeCommands:
         person = command.params.get("by", "")
         since = _parse_time(command.params.get("since", ""), now)
         until = _parse_time(command.params.get("until", ""), now)
-        changes, complete = await self._find_changes(command.target, MAX_SEARCHED)
-        wanted = (origin.actor.key if person == "me" else person).lower()
-        rows = [_build_row(change) for change in changes if not person or wanted in list_participants(change.record)]
+        changes, searched_all = await self._find_changes(command.target, MAX_AUDIT_CHANGES)
+        participant = (origin.actor.key if person == "me" else person).lower()
+        rows = [
+            _build_row(change) for change in changes if not person or participant in list_participants(change.record)
+        ]
         if since:
             rows = [row for row in rows if _row_time(row) >= since]
         if until:
@@ -85,7 +87,7 @@ class ChangeCommands:
         with suppress(StoreUnavailable):  # a full disk must stop changes but not reading
             await self.store.append([event])
         title = f"Audit log: {format_count(len(rows), 'change')}{scope}"
-        notes = [] if complete else [f"Only the newest {MAX_SEARCHED:,} changes were searched."]
+        notes = [] if searched_all else [f"Only the newest {MAX_AUDIT_CHANGES:,} changes were searched."]
         if len(rows) > MAX_LINES or (rows and "format" in command.params):
             notes.append(await self._send_csv(origin, title, rows))
         if not scope:
@@ -101,65 +103,77 @@ class ChangeCommands:
         except CALL_ERRORS as error:
             log.warning("slack.audit.unsent", fault=error_code(error))
             return f"Slack refused the CSV file ({error_code(error)}). Narrow the filter, or run netdiag audit export."
-        shown = f"These are the newest {MAX_LINES}. " if len(rows) > MAX_LINES else ""
-        return f"{shown}I sent you the full list as a CSV file in a direct message."
+        truncation_note = f"These are the newest {MAX_LINES}. " if len(rows) > MAX_LINES else ""
+        return f"{truncation_note}I sent you the full list as a CSV file in a direct message."
 
     async def link_pending(self, target: str) -> Message:
         changes, _ = await self._find_changes(target)
-        pending = [status for status in changes if is_waiting(status.record, self.clock.now())]
-        if not pending:
+        pending_changes = [status for status in changes if is_waiting(status.record, self.clock.now())]
+        if not pending_changes:
             return short_answer(f"No change is waiting for approval{_target_suffix(target)}.")
-        if len(pending) > MAX_LINES:
-            more = f"{len(pending) - MAX_LINES} more are in the Home tab."
+        if len(pending_changes) > MAX_LINES:
+            omitted_note = f"{len(pending_changes) - MAX_LINES} more are in the Home tab."
         else:
-            more = ""
-        return await self._list("Approve or deny on the card, which shows what will run.", pending[:MAX_LINES], more)
+            omitted_note = ""
+        return await self._render_list(
+            "Approve or deny on the card, which shows what will run.", pending_changes[:MAX_LINES], omitted_note
+        )
 
     async def _offer_rollback(self, target: str) -> Message:
         changes, _ = await self._find_changes(target)
         now = self.clock.now()
-        pending = [change for change in changes if change.record.change.reverts and is_waiting(change.record, now)]
-        if pending:
-            return await self._list("A rollback is already waiting for approval.", pending[:MAX_OFFERS])
+        pending_changes = [
+            change for change in changes if change.record.change.reverts and is_waiting(change.record, now)
+        ]
+        if pending_changes:
+            return await self._render_list(
+                "A rollback is already waiting for approval.", pending_changes[:MAX_ROLLBACK_OFFERS]
+            )
         fixes = (change for change in changes if not change.record.change.reverts)
-        applied = [fix for fix in fixes if available_buttons(fix.record, now).revert][:MAX_OFFERS]
-        if not applied:
-            return await self._list(f"There is nothing to roll back{_target_suffix(target)}.", changes[:1])
-        if len(applied) == 1:
+        revertible_fixes = [fix for fix in fixes if available_buttons(fix.record, now).revert][:MAX_ROLLBACK_OFFERS]
+        if not revertible_fixes:
+            return await self._render_list(f"There is nothing to roll back{_target_suffix(target)}.", changes[:1])
+        if len(revertible_fixes) == 1:
             title = "Roll back this change?"
         else:
             title = "Roll back one of these changes?"
-        return await self._list(title, applied, "A rollback needs approval, like any other change.", undoable=True)
+        return await self._render_list(
+            title, revertible_fixes, "A rollback needs approval, like any other change.", undoable=True
+        )
 
     async def _request_rollback(self, origin: RequestOrigin, change: str) -> Message:
-        if problem := await find_channel_problem(self.api, origin.channel):
+        if problem := await explain_unusable_channel(self.api, origin.channel):
             raise RequestError(problem)
-        proposed = await self.operations.revert(change, await self.directory.get_account(origin.actor.key))
-        if proposed.run and await RunThread.read(self.store, proposed.run) is None:
-            await RunThread(origin.channel, origin.thread, origin.user, origin.respond).save(self.store, proposed.run)
-        await self.cards.show(proposed)
-        return await self._list("Rollback requested.", [change_status(proposed, {}, self.clock.now())])
+        rollback = await self.operations.revert(change, await self.directory.get_account(origin.actor.key))
+        if rollback.run and await RunThread.read(self.store, rollback.run) is None:
+            await RunThread(origin.channel, origin.thread, origin.user, origin.respond).save(self.store, rollback.run)
+        await self.cards.show(rollback)
+        return await self._render_list("Rollback requested.", [change_status(rollback, {}, self.clock.now())])
 
-    async def _find_changes(self, target: str, limit: int = MAX_RECENT) -> tuple[list[ChangeStatus], bool]:
+    async def _find_changes(self, target: str, limit: int = MAX_RECENT_CHANGES) -> tuple[list[ChangeStatus], bool]:
         """The changes of a target, or the one with this id, newest first, and whether all were searched.
 
         Steps that share an approval count as one change. Raises RequestError for a target that was never known.
         """
         records = {record.change.id: record for record in await self.store.list(limit=limit)}
-        hosts = {ident: record.change.host for ident, record in records.items()}
-        if not target and hosts:
-            wanted = set(hosts.values())
-        elif target in hosts or target in hosts.values():  # the host may have left the inventory
-            wanted = {target}
+        host_by_change = {ident: record.change.host for ident, record in records.items()}
+        if not target and host_by_change:
+            hosts_or_ids = set(host_by_change.values())
+        elif target in host_by_change or target in host_by_change.values():  # the host may have left the inventory
+            hosts_or_ids = {target}
         else:
-            wanted = {host.name for host in select_hosts(self.catalog.inventory, target or "all")}
-        found = [record for ident, record in records.items() if {ident, hosts[ident]} & wanted]
+            hosts_or_ids = {host.name for host in select_hosts(self.catalog.inventory, target or "all")}
+        matching_records = [
+            record for ident, record in records.items() if {ident, host_by_change[ident]} & hosts_or_ids
+        ]
         now = self.clock.now()
-        halted = await self.store.read_halt_reason()
-        first_steps = (record for record in found if hosts.get(record.change.follows) != record.change.host)
-        return [change_status(step, records, now, halted) for step in first_steps], len(records) < limit
+        halt_reason = await self.store.read_halt_reason()
+        first_steps = (
+            record for record in matching_records if host_by_change.get(record.change.follows) != record.change.host
+        )
+        return [change_status(step, records, now, halt_reason) for step in first_steps], len(records) < limit
 
-    async def _list(
+    async def _render_list(
         self, title: str, changes: Sequence[ChangeStatus], note: str = "", *, undoable: bool = False
     ) -> Message:
         rows = [*map(_build_row, changes)]

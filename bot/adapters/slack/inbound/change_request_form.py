@@ -11,7 +11,7 @@ from bot.adapters.slack.command import Command, CommandWord, is_complete_change_
 from bot.adapters.slack.command_table import BY_NAME
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound import clicks
-from bot.adapters.slack.inbound.accept import accept_job, start_job
+from bot.adapters.slack.inbound.accept import start_job, try_accept_job
 from bot.adapters.slack.inbound.inbox import Ack, Body, Job
 from bot.adapters.slack.inbound.modals import ERROR_MAX, FormHandlers, read_response_url, submitting_user
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
@@ -40,25 +40,27 @@ class ChangeRequestForms:
         app.options(form.HOST)(self.options)
         app.view(form.CALLBACK)(self.on_submit)
 
-    async def show(self, trigger: str, requester: RequestOrigin, filled: Command) -> None:
+    async def show(self, trigger: str, requester: RequestOrigin, form_command: Command) -> None:
         origin = RunFormOrigin(requester.channel, requester.thread)
         try:
-            opened = await self.forms.api.client.views_open(trigger_id=trigger, view=self._build_form(origin, filled))
+            response = await self.forms.api.client.views_open(
+                trigger_id=trigger, view=self._build_form(origin, form_command)
+            )
         except CALL_ERRORS as error:
             log.warning("slack.form.unopened", fault=error_code(error))
             usage = f"Type it instead: {self.forms.name} {BY_NAME['propose'].usage}"
             notice = short_answer("The form could not be opened.", usage)
             await send_answer(self.forms.api, requester, notice, key=f"say:{trigger}")
         else:
-            await self._read_current_values(requester, filled, opened.get("view") or {})
+            await self._read_current_values(requester, form_command, response.get("view") or {})
 
-    def _build_form(self, origin: RunFormOrigin, filled: Command) -> dict[str, Any]:
-        notice = "Reading the current values…" if filled.target and filled.playbooks else ""
-        return form.build_change_request_form(self.forms.catalog, origin, filled, notice=notice)
+    def _build_form(self, origin: RunFormOrigin, form_command: Command) -> dict[str, Any]:
+        notice = "Reading the current values…" if form_command.target and form_command.playbooks else ""
+        return form.build_change_request_form(self.forms.catalog, origin, form_command, notice=notice)
 
-    async def _read_current_values(self, requester: RequestOrigin, filled: Command, view: Body) -> None:
-        if filled.target and filled.playbooks:
-            request = to_body(requester, filled) | {"view": view.get("id"), "hash": view.get("hash", "")}
+    async def _read_current_values(self, requester: RequestOrigin, form_command: Command, view: Body) -> None:
+        if form_command.target and form_command.playbooks:
+            request = to_body(requester, form_command) | {"view": view.get("id"), "hash": view.get("hash", "")}
             job = Job("targets", f"targets:{view.get('id')}:{view.get('hash')}", request)
             await start_job(self.forms.api, self.forms.inbox, job)
 
@@ -75,10 +77,10 @@ class ChangeRequestForms:
     async def on_select(self, ack: Ack, body: Body) -> None:
         await ack()
         view = body.get("view") or {}
-        origin, filled = _read_view(view)
+        origin, form_command = _read_view(view)
         if origin is None:
             return
-        new_view = self._build_form(origin, filled)
+        new_view = self._build_form(origin, form_command)
         try:
             # Without a hash: the choice must also replace values for the previous choice that have just arrived.
             answer = await self.forms.api.client.views_update(view=new_view, view_id=view.get("id"))
@@ -86,20 +88,20 @@ class ChangeRequestForms:
             log.info("slack.form.closed", fault=error_code(error))
             return
         requester = submitting_user(body, origin.channel, origin.thread)
-        await self._read_current_values(requester, filled, answer.get("view") or {})
+        await self._read_current_values(requester, form_command, answer.get("view") or {})
 
     async def options(self, ack: Ack, body: Body) -> None:
         await ack(options=list(form.match_hosts(self.forms.catalog, str(body.get("value") or ""))))
 
     async def on_submit(self, ack: Ack, body: Body) -> None:
         view = body.get("view") or {}
-        origin, filled = _read_view(view)
+        origin, form_command = _read_view(view)
         state = read_state(view)
-        if origin is None or not is_complete_change_request(filled):
+        if origin is None or not is_complete_change_request(form_command):
             await ack(response_action="errors", errors={form.ACTION: "Choose what to change, and its new value."})
             return
         try:
-            self.forms.catalog.check(filled)
+            self.forms.catalog.check(form_command)
         except InvalidParameter as error:
             notice = sanitize_text(str(error), ERROR_MAX)
             await ack(response_action="errors", errors={form.find_field(error.name, state): notice})
@@ -111,7 +113,7 @@ class ChangeRequestForms:
         if not origin.channel:
             channel = str(read_field(state, CHANNEL).get("selected_conversation") or "")
             requester = replace(requester, channel=channel, respond=read_response_url(body))
-        request = to_body(requester, filled) | {
+        request = to_body(requester, form_command) | {
             "view": view.get("id"),
             "submitted": view.get("hash"),
             "origin": [origin.channel, origin.thread],
@@ -120,7 +122,7 @@ class ChangeRequestForms:
         ack_with_notice = partial(
             ack, response_action="update", view=form.build_notice_view(form.PLANNING_TEXT, origin)
         )
-        if refusal := await accept_job(self.forms.api, self.forms.inbox, job, ack_with_notice):
+        if refusal := await try_accept_job(self.forms.api, self.forms.inbox, job, ack_with_notice):
             await ack(response_action="errors", errors={form.REASON: refusal})
 
 

@@ -36,7 +36,7 @@ from bot.engine.ports.operations import Operations
 from bot.engine.ports.store import StorePort, StoreUnavailable
 
 log = structlog.get_logger()
-MAX_POLLS = 20
+MAX_ACK_POLLS = 20
 INTERNAL_ERROR_TEXT = "Internal error. See the bot's log."
 
 
@@ -60,12 +60,12 @@ class ChangeRequestCommands:
         if problem := await notify_if_slow(self.api, requester, check_channel(self.api, requester.channel)):
             await self._refuse(job, requester, command, explain_channel_problem(problem.text, problem.code).text)
             return
-        run = ""
+        run_id = ""
 
         def on_progress(progress: RunProgress) -> None:
-            nonlocal run
-            run = progress.run
-            self.cards.hold(run)  # until the place for its card is stored
+            nonlocal run_id
+            run_id = progress.run
+            self.cards.hold(run_id)  # until the place for its card is stored
 
         try:
             change_request = DirectChangeRequest(
@@ -93,7 +93,7 @@ class ChangeRequestCommands:
         else:
             await self._announce_card(job, requester, record, is_duplicate=existing_card is not None)
         finally:
-            self.cards.drop(run)
+            self.cards.drop(run_id)
 
     async def list_targets(self, job: Job) -> None:
         requester, command = from_body(job.body)
@@ -105,7 +105,7 @@ class ChangeRequestCommands:
             notice = str(error)
         origin = RunFormOrigin(requester.channel, requester.thread)
         view = form.build_change_request_form(self.catalog, origin, command, targets, notice)
-        await self._update(job.body, view)  # Slack rejects this if the user has changed the form since
+        await self._update_form(job.body, view)  # Slack rejects this if the user has changed the form since
 
     async def _announce_card(
         self, job: Job, requester: RequestOrigin, record: ChangeRecord, *, is_duplicate: bool
@@ -121,7 +121,7 @@ class ChangeRequestCommands:
         line = rich_text_block(text_line(text_run(notice), *link_parts))
         if job.body.get("view"):
             view = form.build_notice_view(notice, _read_origin(job.body)) | {"blocks": [line]}
-            if await self._update(job.body, view):
+            if await self._update_form(job.body, view):
                 return
         if is_duplicate:
             await send_answer(self.api, requester, Message(notice, (line,)), key=f"wish:{job.key}")
@@ -133,11 +133,11 @@ class ChangeRequestCommands:
             except NetdiagError:
                 targets = ()
             view = form.build_change_request_form(self.catalog, _read_origin(job.body), command, targets, notice)
-            if await self._update(job.body, view):
+            if await self._update_form(job.body, view):
                 return
         await send_answer(self.api, requester, form.refusal_message(notice, command), key=f"wish:{job.key}")
 
-    async def _update(self, body: Mapping[str, Any], view: Mapping[str, Any]) -> bool:
+    async def _update_form(self, body: Mapping[str, Any], view: Mapping[str, Any]) -> bool:
         """Update the open form. Returns False if it was closed."""
         if body.get("submitted"):
             await self._wait_for_ack(str(body["view"]), str(body["submitted"]), _read_origin(body))
@@ -155,7 +155,7 @@ class ChangeRequestCommands:
         Once it has, Slack rejects an update with the old hash. That is usually the case at the first attempt.
         """
         notice = form.build_notice_view(form.PLANNING_TEXT, origin)
-        for _ in range(MAX_POLLS):
+        for _ in range(MAX_ACK_POLLS):
             try:
                 answer = await self.api.client.views_update(view=notice, view_id=view, hash=view_hash)
             except CALL_ERRORS:

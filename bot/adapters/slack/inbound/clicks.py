@@ -17,7 +17,7 @@ from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.change_cards import ChangeCards
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, notify_if_slow, send_answer
-from bot.adapters.slack.outbound.users import SlackDirectory, find_channel_problem
+from bot.adapters.slack.outbound.users import SlackDirectory, explain_unusable_channel
 from bot.adapters.slack.receipts import CardCopy, CardReceipt, RunThread, find_change_by_token
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.approver_notice import REMIND, join_names
@@ -101,7 +101,7 @@ def read_click(body: Mapping[str, Any]) -> Click:
     )
 
 
-def find_origin_problem(click: Click, card: CardReceipt | None, team: str, app: str) -> str | None:
+def explain_invalid_origin(click: Click, card: CardReceipt | None, team: str, app: str) -> str | None:
     """The reason why the click cannot come from the card that the bot posted, or None."""
     if not click.team or click.team != team or click.user_team != team:
         return "it comes from another workspace"
@@ -116,9 +116,9 @@ def find_origin_problem(click: Click, card: CardReceipt | None, team: str, app: 
 
 def describe_approvers(declined: Declined, action: str) -> tuple[str, ...]:
     record = declined.record
-    named = declined.kind in (Refusal.OWN_CHANGE, Refusal.NOT_APPROVER)
-    relevant = action == APPROVE and record.state is ChangeState.PENDING and not named
-    return (f"Approvers: {record.approval}.",) if relevant else ()
+    reason_names_approvers = declined.kind in (Refusal.OWN_CHANGE, Refusal.NOT_APPROVER)
+    should_list = action == APPROVE and record.state is ChangeState.PENDING and not reason_names_approvers
+    return (f"Approvers: {record.approval}.",) if should_list else ()
 
 
 def explain_refusal(declined: Declined, action: str, context: CardContext, token: str) -> Message:
@@ -127,16 +127,16 @@ def explain_refusal(declined: Declined, action: str, context: CardContext, token
         names = [approver.name for approver in context.approvers]
         if not names:
             names = [f"another member of {' or '.join(record.groups)}"]
-        word = "and" if record.people - len(record.votes) >= len(names) else "or"
-        others = join_names(names, word)
-        machine = MACHINE_ACTORS.get(record.asker.partition(":")[0])
-        prefix = f"Your {machine} requested this fix" if machine else "You requested this fix"
-        message = short_answer(f"{prefix}, so {others} must approve it.")
+        conjunction = "and" if record.people - len(record.votes) >= len(names) else "or"
+        approver_names = join_names(names, conjunction)
+        automation_kind = MACHINE_ACTORS.get(record.asker.partition(":")[0])
+        prefix = f"Your {automation_kind} requested this fix" if automation_kind else "You requested this fix"
+        message = short_answer(f"{prefix}, so {approver_names} must approve it.")
         if context.approvers:
-            remind = [actions_block(build_button(REMIND, "Remind them", token))]
+            remind_blocks = [actions_block(build_button(REMIND, "Remind them", token))]
         else:
-            remind = []
-        return replace(message, blocks=(*message.blocks, *remind))
+            remind_blocks = []
+        return replace(message, blocks=(*message.blocks, *remind_blocks))
     title = "Not approved." if action == APPROVE else "Not denied."
     return short_answer(title, declined.reason, *describe_approvers(declined, action))
 
@@ -159,12 +159,12 @@ class ClickHandler:
         try:
             change = await find_change_by_token(self.store, click.token) if click.token else None
             card = await self.cards.find_card(change) if change else None
-            clicked = await self._find_clicked(click, change, card) if change and card else None
-            if problem := find_origin_problem(click, clicked, self.api.me.team, self.app):
+            clicked_card = await self._find_clicked_card(click, change, card) if change and card else None
+            if problem := explain_invalid_origin(click, clicked_card, self.api.me.team, self.app):
                 await self._reject_click(click, change, problem)
                 return
             problem, account = await asyncio.gather(
-                notify_if_slow(self.api, click.where, find_channel_problem(self.api, click.channel)),
+                notify_if_slow(self.api, click.where, explain_unusable_channel(self.api, click.channel)),
                 self.directory.get_account(click.where.actor.key),
             )
             if problem or change is None or card is None:
@@ -182,7 +182,7 @@ class ClickHandler:
         finally:
             self.cards.wake.set()
 
-    async def _find_clicked(self, click: Click, change: str, card: CardReceipt) -> CardReceipt:
+    async def _find_clicked_card(self, click: Click, change: str, card: CardReceipt) -> CardReceipt:
         """The copy of the card in this user's DM if the click is on it, and otherwise the card itself."""
         if click.channel == card.channel and click.ts == card.ts:
             return card
@@ -192,9 +192,9 @@ class ClickHandler:
 
     async def _execute(self, click: Click, change: str, card: CardReceipt, account: AccountStatus) -> None:
         if click.action == REVERT:
-            proposed = await self.operations.revert(change, account)
-            if await RunThread.read(self.store, proposed.run) is None and proposed.run:
-                await RunThread(card.channel, card.thread, click.user, click.respond).save(self.store, proposed.run)
+            rollback = await self.operations.revert(change, account)
+            if await RunThread.read(self.store, rollback.run) is None and rollback.run:
+                await RunThread(card.channel, card.thread, click.user, click.respond).save(self.store, rollback.run)
             if click.channel != card.channel:
                 await self._answer_user(click, "Rollback requested.", "Its approval card is in the thread.")
             return

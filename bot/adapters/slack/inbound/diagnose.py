@@ -39,7 +39,7 @@ from bot.core.errors import RequestError
 from bot.core.path.answer import PathReport, locate_cause
 from bot.core.path.question import parse_question
 from bot.core.people import AccountStatus
-from bot.core.report.counts import MATCH, CountedThing, CountsReport
+from bot.core.report.counts import MATCH_PARAM, CountedThing, CountsReport
 from bot.core.report.pods import PodsReport
 from bot.core.report.report import Report, Severity
 from bot.core.report.request import RunProgress, RunRequest
@@ -110,20 +110,22 @@ class DiagnosisCommands:
         self._sleep = sleep
         self.active: ActiveRuns[RunOutcome] = ActiveRuns()
         self._posts = KeyedMessages(api, store)
-        self._watchers: list[str] = []
+        self._watching_users: list[str] = []
 
     async def watch(self, job: Job) -> None:
         """Run a watch, or refuse it: waiting minutes for a turn would miss the fault."""
         origin, _ = from_body(job.body)
-        if len(self._watchers) >= MAX_WATCHES or self._watchers.count(origin.user) >= MAX_WATCHES_PER_USER:
-            limit = f"Not started: the limit is {MAX_WATCHES_PER_USER} watches per person, and {MAX_WATCHES} in total."
-            await send_answer(self._api, origin, short_answer(limit, "Wait for one to end."), key=f"no:{job.key}")
+        if len(self._watching_users) >= MAX_WATCHES or self._watching_users.count(origin.user) >= MAX_WATCHES_PER_USER:
+            limit_text = (
+                f"Not started: the limit is {MAX_WATCHES_PER_USER} watches per person, and {MAX_WATCHES} in total."
+            )
+            await send_answer(self._api, origin, short_answer(limit_text, "Wait for one to end."), key=f"no:{job.key}")
             return
-        self._watchers.append(origin.user)
+        self._watching_users.append(origin.user)
         try:
             await self.run(job)
         finally:
-            self._watchers.remove(origin.user)
+            self._watching_users.remove(origin.user)
 
     async def run(self, job: Job) -> None:
         """Read the hosts and post the report. The requester always gets an answer, also after an error."""
@@ -139,32 +141,32 @@ class DiagnosisCommands:
         active_run = _ActiveRun()
         async with asyncio.TaskGroup() as tasks:
             reading = self._read_hosts(origin, command, active_run)
-            work = tasks.create_task(self.active.run_cancellable(origin.user, active_run, reading))
-            first = tasks.create_task(active_run.started.wait())
-            await asyncio.wait({work, first}, return_when=asyncio.FIRST_COMPLETED)
-            first.cancel()
+            run_task = tasks.create_task(self.active.run_cancellable(origin.user, active_run, reading))
+            started_task = tasks.create_task(active_run.started.wait())
+            await asyncio.wait({run_task, started_task}, return_when=asyncio.FIRST_COMPLETED)
+            started_task.cancel()
             if not active_run.started.is_set():  # planning failed: only the requester sees the error
-                await send_answer(self._api, origin, _error_answer(await work, command_text), key=f"no:{job.key}")
+                await send_answer(self._api, origin, _error_answer(await run_task, command_text), key=f"no:{job.key}")
                 return
             posted = await self._post_parent(job, origin, command, active_run)
             if posted is None:
-                work.cancel()
+                run_task.cancel()
                 return
-            every = PATH_EDIT_INTERVAL if command.word is CommandWord.PATH else EDIT_INTERVAL
+            edit_interval = PATH_EDIT_INTERVAL if command.word is CommandWord.PATH else EDIT_INTERVAL
             active_run.throttle = EditThrottle(
-                self._make_editor(posted, command_text, origin, active_run), interval=every, sleep=self._sleep
+                self._make_editor(posted, command_text, origin, active_run), interval=edit_interval, sleep=self._sleep
             )
             if active_run.latest and active_run.latest.hops:  # found while the message was being posted
                 active_run.throttle.update(active_run.latest)
-            pacing = tasks.create_task(active_run.throttle.run())
+            throttle_task = tasks.create_task(active_run.throttle.run())
             while True:
-                done, _ = await asyncio.wait({work}, timeout=max(OVERDUE_SECONDS, 2 * active_run.expected_seconds))
+                done, _ = await asyncio.wait({run_task}, timeout=max(OVERDUE_SECONDS, 2 * active_run.expected_seconds))
                 if done:
                     break
                 active_run.report_overdue()
-            outcome = await work
+            outcome = await run_task
             await active_run.throttle.end()
-            pacing.cancel()
+            throttle_task.cancel()
         await self._post_result(origin, command, posted, active_run, outcome)
 
     async def report_interrupted(self, job: Job) -> None:
@@ -192,7 +194,7 @@ class DiagnosisCommands:
                 question = parse_question(command.target, command.rest)
                 return await self._operations.trace_path(question, origin.actor, active_run.on_progress)
             if command.word.value in map(str, CountedThing):
-                request = replace(request, params={MATCH: command.rest})
+                request = replace(request, params={MATCH_PARAM: command.rest})
                 return await self._operations.count(CountedThing(command.word.value), request, active_run.on_progress)
             if command.is_watch:
                 request = replace(request, watch_seconds=parse_watch(command.rest))
@@ -250,9 +252,9 @@ class DiagnosisCommands:
 
         return edit
 
-    async def _expected_seconds(self, hosts: int) -> float:
+    async def _expected_seconds(self, host_count: int) -> float:
         with suppress(StoreUnavailable):  # the estimate is optional
-            last_run = await self._store.get_value(value_kinds.SLACK_RUN_DURATION, str(hosts)) or {}
+            last_run = await self._store.get_value(value_kinds.SLACK_RUN_DURATION, str(host_count)) or {}
             return float(last_run.get("seconds", 0))
         return 0.0
 
@@ -280,8 +282,8 @@ class DiagnosisCommands:
                         await self._store_verdict(
                             run_id, result_post, message, verdict, build_path_footer(outcome), fixed_blocks=1
                         )
-                    root = origin.thread or (result_post or posted).ts
-                    await self._post_details(origin.channel, root, run_id, (), list_path_files(outcome))
+                    thread_ts = origin.thread or (result_post or posted).ts
+                    await self._post_details(origin.channel, thread_ts, run_id, (), list_path_files(outcome))
                 case CountsReport():
                     notify = outcome.seconds > LONG_RUN_SECONDS
                     await self._post_answer(origin, posted, counts_message(outcome), run_id, notify=notify)
@@ -291,17 +293,17 @@ class DiagnosisCommands:
                     result_post = await self._post_answer(
                         origin, posted, message, run_id, notify=outcome.seconds > LONG_RUN_SECONDS
                     )
-                    root = origin.thread or (result_post or posted).ts
+                    thread_ts = origin.thread or (result_post or posted).ts
                     await self._post_details(
-                        origin.channel, root, run_id, thread_content.messages, thread_content.files
+                        origin.channel, thread_ts, run_id, thread_content.messages, thread_content.files
                     )
                 case _:
                     if isinstance(outcome, RunCancelled):
                         await self._withdraw(run_id, origin)
                     is_user_error = isinstance(outcome, RequestError)
                     reason = str(outcome) if is_user_error else "Internal error. See the bot's log."
-                    failed = render.failure_message(command_text, origin.actor.key, reason)
-                    await self._post_answer(origin, posted, failed, run_id, notify=False)
+                    failure_notice = render.failure_message(command_text, origin.actor.key, reason)
+                    await self._post_answer(origin, posted, failure_notice, run_id, notify=False)
         finally:
             await self._cards.release(run_id)
 
@@ -333,9 +335,9 @@ class DiagnosisCommands:
                 )
         except Exception:
             log.exception("slack.evidence.unremembered", run=report.run)  # the Evidence button reports this
-        urgent = any(cause.severity is Severity.CRITICAL for cause in verdict.causes)
+        is_critical = any(cause.severity is Severity.CRITICAL for cause in verdict.causes)
         result_post = await self._post_answer(
-            origin, posted, message, report.run, notify=urgent or report.seconds > LONG_RUN_SECONDS
+            origin, posted, message, report.run, notify=is_critical or report.seconds > LONG_RUN_SECONDS
         )
         if result_post is not None:
             await self._store_verdict(report.run, result_post, message, verdict, footer, replaceable=True)
@@ -344,8 +346,8 @@ class DiagnosisCommands:
                     await self._cards.verdicts.compare(report, result_post, origin.thread, replaces=True)
         await self._cards.release(report.run)  # the cards are more urgent than the manual steps
         thread_content = render.build_report_thread(report, self._docs_url)
-        root = origin.thread or (result_post or posted).ts
-        await self._post_details(origin.channel, root, report.run, thread_content.messages, thread_content.files)
+        thread_ts = origin.thread or (result_post or posted).ts
+        await self._post_details(origin.channel, thread_ts, report.run, thread_content.messages, thread_content.files)
 
     async def _post_answer(
         self, origin: RequestOrigin, posted: PostedMessage, message: Message, run_id: str, *, notify: bool
@@ -409,31 +411,31 @@ class DiagnosisCommands:
             log.exception("slack.verdict.unremembered", run=run_id)  # the thread still reports each change
 
     async def _post_details(
-        self, channel: str, root: str, run_id: str, messages: Sequence[Message], files: Sequence[File]
+        self, channel: str, thread_ts: str, run_id: str, messages: Sequence[Message], files: Sequence[File]
     ) -> None:
         for number, message in enumerate(messages):
-            await self._post_reply(channel, root, message, f"run:{run_id}:{number}")
+            await self._post_reply(channel, thread_ts, message, f"run:{run_id}:{number}")
         for file in files:
             try:
-                await self._api.upload(channel, root, file)
+                await self._api.upload(channel, thread_ts, file)
             except CALL_ERRORS as error:
                 log.warning("slack.file.lost", run=run_id, fault=error_code(error))
                 notice = short_answer("The file could not be uploaded.", f"Slack error: {error_code(error)}.")
-                await self._post_reply(channel, root, notice, f"run:{run_id}:nofile")
+                await self._post_reply(channel, thread_ts, notice, f"run:{run_id}:nofile")
 
-    async def _post_reply(self, channel: str, root: str, message: Message, key: str) -> None:
+    async def _post_reply(self, channel: str, thread_ts: str, message: Message, key: str) -> None:
         try:
-            await self._api.post(channel, message, key=key, thread=root, urgency=Urgency.DETAIL)
+            await self._api.post(channel, message, key=key, thread=thread_ts, urgency=Urgency.DETAIL)
         except CALL_ERRORS as error:
             log.warning("slack.detail.lost", key=key, fault=error_code(error))
 
 
 def _path_verdict(report: PathReport) -> Verdict | None:
     """A path result as a verdict, so that the message can be updated later. None if there is no cause."""
-    found = locate_cause(report)
-    if found is None:
+    located_cause = locate_cause(report)
+    if located_cause is None:
         return None
-    hop, finding = found
+    hop, finding = located_cause
     cause = VerdictCause(
         id=finding.id,
         severity=finding.severity,

@@ -48,8 +48,8 @@ class ExpectedForms:
         origin = EvidenceOrigin(click.token, click.channel, click.thread or click.ts)
         problem = "This message has no stored finding that can be marked as expected."
         try:
-            if offered := await self._list_offered(origin):
-                view = form.build_expected_form(offered, offered[0], origin)
+            if candidates := await self._read_candidates(origin):
+                view = form.build_expected_form(candidates, candidates[0], origin)
                 if await self.forms.open_view(str(body.get("trigger_id", "")), view):
                     return
                 problem = "The form could not be opened."
@@ -65,9 +65,9 @@ class ExpectedForms:
         view = body.get("view") or {}
         origin = read_evidence_origin(str(view.get("private_metadata", "")))
         try:
-            offered = await self._list_offered(origin)
-            if origin and (selected := form.find_chosen(read_state(view), offered)):
-                new_view = form.build_expected_form(offered, selected, origin)
+            candidates = await self._read_candidates(origin)
+            if origin and (selected_candidate := form.find_chosen(read_state(view), candidates)):
+                new_view = form.build_expected_form(candidates, selected_candidate, origin)
                 await self.forms.api.client.views_update(view=new_view, view_id=view.get("id"), hash=view.get("hash"))
         except StoreUnavailable:
             log.exception("slack.expected.unread")  # submitting the form reports it
@@ -78,7 +78,7 @@ class ExpectedForms:
         view = body.get("view") or {}
         origin = read_evidence_origin(str(view.get("private_metadata", "")))
         try:
-            parsed = form.read_expected_form(read_state(view), await self._list_offered(origin))
+            parsed = form.read_expected_form(read_state(view), await self._read_candidates(origin))
         except StoreUnavailable:
             parsed = {form.REASON: STORE_DOWN_TEXT}
         if not isinstance(parsed, Command):
@@ -88,7 +88,7 @@ class ExpectedForms:
         requester = submitting_user(body, origin.channel, origin.thread)
         await self.forms.store_submission(ack, view, inbox_kind(parsed), to_body(requester, parsed), form.REASON)
 
-    async def _list_offered(self, origin: EvidenceOrigin | None) -> Sequence[Candidate]:
+    async def _read_candidates(self, origin: EvidenceOrigin | None) -> Sequence[Candidate]:
         """The message's own findings come first, in its order. Raises StoreUnavailable."""
         store = self.forms.store
         parent = await ParentMessage.read(store, origin.run) if origin else None
@@ -97,12 +97,17 @@ class ExpectedForms:
         report = await read_evidence(store, origin.run)
         if report is None:
             return ()
-        ranks = {key: number for number, key in enumerate(read_verdict(parent).places)}
-        hosts = sorted({host for host, _ in ranks})
+        rank_by_finding = {key: number for number, key in enumerate(read_verdict(parent).places)}
+        hosts = sorted({host for host, _ in rank_by_finding})
         since = parse_timestamp(report.started) - REOPEN_WINDOW
         if self.history and hosts:
             faults = await self.history.faults(hosts=hosts, since=since)
         else:
             faults = ()
-        offered = list_candidates(report.hosts, [fault for fault in faults if (fault.host, fault.fingerprint) in ranks])
-        return sorted(offered, key=lambda candidate: ranks.get((candidate.host, candidate.fingerprint), len(ranks)))
+        candidates = list_candidates(
+            report.hosts, [fault for fault in faults if (fault.host, fault.fingerprint) in rank_by_finding]
+        )
+        return sorted(
+            candidates,
+            key=lambda candidate: rank_by_finding.get((candidate.host, candidate.fingerprint), len(rank_by_finding)),
+        )

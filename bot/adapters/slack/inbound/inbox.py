@@ -82,30 +82,32 @@ class OpenJobs(BaseModel):
 
     @classmethod
     def read(cls, values: Values) -> Self:
-        found = cls.model_validate(values.get(OPEN_JOBS, {}))
-        before = values.get(LEGACY_OPEN_JOBS, {}).get("keys")
-        if before:
-            return found.model_copy(update={"bots": {**found.bots, "": BotJobs(keys=before)}})
-        return found
+        open_jobs = cls.model_validate(values.get(OPEN_JOBS, {}))
+        legacy_keys = values.get(LEGACY_OPEN_JOBS, {}).get("keys")
+        if legacy_keys:
+            return open_jobs.model_copy(update={"bots": {**open_jobs.bots, "": BotJobs(keys=legacy_keys)}})
+        return open_jobs
 
     def update(self, bot: str, now: datetime, *, add: Collection[str] = (), drop: Collection[str] = ()) -> Self:
         """Record a heartbeat of this bot, and the jobs that it has accepted or finished."""
-        remaining = [key for key in self.bots.get(bot, BotJobs()).keys if key not in drop]
-        bot_jobs = BotJobs(seen=format_timestamp(now), keys=tuple(dict.fromkeys((*remaining, *add))))
+        remaining_keys = [key for key in self.bots.get(bot, BotJobs()).keys if key not in drop]
+        bot_jobs = BotJobs(seen=format_timestamp(now), keys=tuple(dict.fromkeys((*remaining_keys, *add))))
         return self.model_copy(update={"bots": {**self.bots, bot: bot_jobs}})
 
     def take_over(self, bot: str, now: datetime) -> Self:
-        gone = {name: jobs for name, jobs in self.bots.items() if name != bot and is_lease_expired(jobs.seen, now)}
-        others = {name: jobs for name, jobs in self.bots.items() if name not in gone}
-        found = [key for jobs in gone.values() for key in jobs.keys]
-        return self.model_copy(update={"bots": others}).update(bot, now, add=found)
+        expired_bots = {
+            name: jobs for name, jobs in self.bots.items() if name != bot and is_lease_expired(jobs.seen, now)
+        }
+        remaining_bots = {name: jobs for name, jobs in self.bots.items() if name not in expired_bots}
+        orphaned_keys = [key for jobs in expired_bots.values() for key in jobs.keys]
+        return self.model_copy(update={"bots": remaining_bots}).update(bot, now, add=orphaned_keys)
 
     def leave(self, bot: str) -> Self:
         """Mark this bot as gone, so that others can take over its jobs immediately."""
-        others = {name: jobs for name, jobs in self.bots.items() if name != bot}
+        remaining_bots = {name: jobs for name, jobs in self.bots.items() if name != bot}
         if keys := self.bots.get(bot, BotJobs()).keys:
-            others[bot] = BotJobs(keys=keys)
-        return self.model_copy(update={"bots": others})
+            remaining_bots[bot] = BotJobs(keys=keys)
+        return self.model_copy(update={"bots": remaining_bots})
 
 
 class Inbox:
@@ -127,13 +129,13 @@ class Inbox:
         self._store = store
         self._clock = clock
         self._handlers = handlers
-        self._slow = slow
+        self._slow_kinds = slow
         self._capacity = capacity
         self._bot = bot
-        self._reserved = {False: 0, True: 0}
-        self._lanes: dict[bool, asyncio.Queue[Job]] = {on: asyncio.Queue() for on in (False, True)}
+        self._reserved_by_lane = {False: 0, True: 0}
+        self._lanes: dict[bool, asyncio.Queue[Job]] = {is_slow: asyncio.Queue() for is_slow in (False, True)}
         self._watches: asyncio.Queue[Job] = asyncio.Queue()
-        self._owned: dict[str, datetime | None] = {}
+        self._owned_jobs: dict[str, datetime | None] = {}
         """The jobs of this process, each with the last time it was seen on the stored list, or None once done."""
         self._has_recovered = False
         self.queued: dict[str, Job] = {}
@@ -141,7 +143,7 @@ class Inbox:
 
     @property
     def waiting(self) -> int:
-        return len(self._owned)
+        return len(self._owned_jobs)
 
     async def apply_rate_limit(self, job: Job) -> Job:
         """The job itself, or a refusal with the same key that does not wait behind diagnoses.
@@ -152,21 +154,21 @@ class Inbox:
             return job
         value_key = (value_kinds.SLACK_RUNS, job.body["where"]["user"])
         now = self._clock.now().timestamp()
-        times: list[float] = []
+        start_times: list[float] = []
 
         def admit(values: Values) -> Values:
-            recent = {key: at for key, at in values.get(value_key, {}).items() if now - at < MINUTE}
-            times[:] = [at for key, at in recent.items() if key != job.key]  # a redelivered job counts once
-            if len(times) >= RUNS_PER_MINUTE:
+            recent_runs = {key: at for key, at in values.get(value_key, {}).items() if now - at < MINUTE}
+            start_times[:] = [at for key, at in recent_runs.items() if key != job.key]  # a redelivered job counts once
+            if len(start_times) >= RUNS_PER_MINUTE:
                 return {}
-            return {value_key: {job.key: now} | recent}
+            return {value_key: {job.key: now} | recent_runs}
 
         # Checking and counting share one transaction, so the limit holds across bots.
         if await self._store.update_values([value_key], admit):
             return job
         title = f"Not started: the limit is {RUNS_PER_MINUTE} diagnoses per person per minute."
-        wait = ceil(min(times) + MINUTE - now)
-        advice = f"Try again in {wait} s. One command can check many hosts: name a group, or all."
+        wait_seconds = ceil(min(start_times) + MINUTE - now)
+        advice = f"Try again in {wait_seconds} s. One command can check many hosts: name a group, or all."
         return Job("say", job.key, {**job.body, "title": title, "lines": [advice]})
 
     async def accept(self, job: Job) -> bool:
@@ -174,7 +176,7 @@ class Inbox:
 
         Raises InboxFull, or StoreUnavailable when the store cannot be written. Do not acknowledge in either case.
         """
-        lane = job.kind in self._slow
+        is_slow = job.kind in self._slow_kinds
         value_key = (value_kinds.SLACK_INBOX, job.key)
 
         def add(values: Values) -> Values:
@@ -183,23 +185,25 @@ class Inbox:
             open_jobs = OpenJobs.read(values).update(self._bot, self._clock.now(), add=[job.key])
             return {value_key: {"kind": job.kind, "body": dict(job.body)}, OPEN_JOBS: open_jobs.model_dump()}
 
-        if job.key in self._owned:
+        if job.key in self._owned_jobs:
             return False
-        if self._reserved[lane] >= self._capacity:
+        if self._reserved_by_lane[is_slow] >= self._capacity:
             raise InboxFull
-        self._reserved[lane] += 1  # reserve the place before storing, so that an acknowledged job always has one
-        self._owned[job.key] = self._clock.now()
+        self._reserved_by_lane[is_slow] += (
+            1  # reserve the place before storing, so that an acknowledged job always has one
+        )
+        self._owned_jobs[job.key] = self._clock.now()
         accepted = False
         try:
             accepted = bool(await self._store.update_values([value_key, OPEN_JOBS], add))
         finally:
             if not accepted:
-                self._reserved[lane] -= 1
-                del self._owned[job.key]
+                self._reserved_by_lane[is_slow] -= 1
+                del self._owned_jobs[job.key]
         return accepted
 
     def enqueue(self, job: Job) -> None:
-        queue = self._watches if job.kind == WATCH else self._lanes[job.kind in self._slow]
+        queue = self._watches if job.kind == WATCH else self._lanes[job.kind in self._slow_kinds]
         self.queued[job.key] = job
         queue.put_nowait(job)
 
@@ -209,12 +213,12 @@ class Inbox:
         Raises StoreUnavailable.
         """
         value_keys = [OPEN_JOBS] if self._has_recovered else [OPEN_JOBS, LEGACY_OPEN_JOBS]
-        done = self._list_done()
+        finished_keys = self._list_done()
         checked_at = self._clock.now()
 
         def renew(values: Values) -> Values:
             now = self._clock.now()
-            open_jobs = OpenJobs.read(values).update(self._bot, now, drop=done).take_over(self._bot, now)
+            open_jobs = OpenJobs.read(values).update(self._bot, now, drop=finished_keys).take_over(self._bot, now)
             updates = {OPEN_JOBS: open_jobs.model_dump()}
             if LEGACY_OPEN_JOBS in values:
                 updates[LEGACY_OPEN_JOBS] = {"keys": []}
@@ -222,35 +226,35 @@ class Inbox:
 
         stored = await self._store.update_values(value_keys, renew)
         self._has_recovered = True
-        for key in done:
-            self._owned.pop(key, None)
+        for key in finished_keys:
+            self._owned_jobs.pop(key, None)
         keys = OpenJobs.read(stored).bots[self._bot].keys
-        orphaned = [key for key in keys if key not in self._owned]
+        orphaned_keys = [key for key in keys if key not in self._owned_jobs]
         # Record ownership before the next await, because other jobs may finish while these are loaded.
         for key in keys:
-            is_done = key in self._owned and self._owned[key] is None
+            is_done = key in self._owned_jobs and self._owned_jobs[key] is None
             if not is_done:
-                self._owned[key] = checked_at
+                self._owned_jobs[key] = checked_at
         try:
-            found = {key: await self._store.get_value(value_kinds.SLACK_INBOX, key) for key in orphaned}
+            stored_jobs = {key: await self._store.get_value(value_kinds.SLACK_INBOX, key) for key in orphaned_keys}
         except StoreUnavailable:
-            for key in orphaned:
-                del self._owned[key]
+            for key in orphaned_keys:
+                del self._owned_jobs[key]
             raise
-        jobs = [Job(str(value["kind"]), key, value["body"]) for key, value in found.items() if value is not None]
+        jobs = [Job(str(value["kind"]), key, value["body"]) for key, value in stored_jobs.items() if value is not None]
         jobs = [job for job in jobs if job.kind in self._handlers]
-        for key in set(orphaned) - {job.key for job in jobs}:
+        for key in set(orphaned_keys) - {job.key for job in jobs}:
             await self.finish(key)  # it has expired, so nobody waits for it any more
         for job in jobs:
-            self._reserved[job.kind in self._slow] += 1
+            self._reserved_by_lane[job.kind in self._slow_kinds] += 1
         return jobs
 
     async def leave(self) -> None:
         """Hand the unfinished jobs over to the next bot. Raises StoreUnavailable."""
-        done = self._list_done()
+        finished_keys = self._list_done()
 
         def end(values: Values) -> Values:
-            open_jobs = OpenJobs.read(values).update(self._bot, self._clock.now(), drop=done)
+            open_jobs = OpenJobs.read(values).update(self._bot, self._clock.now(), drop=finished_keys)
             return {OPEN_JOBS: open_jobs.leave(self._bot).model_dump()}
 
         await self._store.update_values([OPEN_JOBS], end)
@@ -265,11 +269,11 @@ class Inbox:
         ]
 
     def _list_done(self) -> list[str]:
-        return [key for key, confirmed_at in self._owned.items() if confirmed_at is None]
+        return [key for key, confirmed_at in self._owned_jobs.items() if confirmed_at is None]
 
     async def _owns_job(self, key: str) -> bool:
         """Whether this bot still owns the job. The store is checked only after a gap in the heartbeats."""
-        confirmed_at = self._owned.get(key)
+        confirmed_at = self._owned_jobs.get(key)
         if confirmed_at is None or not is_lease_uncertain(confirmed_at, self._clock.now()):
             return True
         open_jobs = OpenJobs.read({OPEN_JOBS: await self._store.get_value(*OPEN_JOBS) or {}})
@@ -283,15 +287,15 @@ class Inbox:
         """Start each watch at once. Its handler limits their number."""
         async with asyncio.TaskGroup() as tasks:
             while True:
-                tasks.create_task(self._complete(await self._watches.get(), slow=WATCH in self._slow))
+                tasks.create_task(self._complete(await self._watches.get(), slow=WATCH in self._slow_kinds))
 
     async def _complete(self, job: Job, *, slow: bool) -> None:
-        self._reserved[slow] -= 1
+        self._reserved_by_lane[slow] -= 1
         self.queued.pop(job.key, None)
         # A job that fails while being cancelled must not hide the cancellation.
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(self._execute(job, interactive=not slow))
-        if job.key in self._owned:
+        if job.key in self._owned_jobs:
             await self.finish(job.key)
 
     async def _execute(self, job: Job, *, interactive: bool) -> None:
@@ -302,21 +306,21 @@ class Inbox:
                 await self._handlers[job.kind](job)
         except* LeaseLost:
             log.warning("slack.job.lost", kind=job.kind, key=job.key)
-            self._owned.pop(job.key, None)  # not marked as done, so it is resumed if the other bot dies
+            self._owned_jobs.pop(job.key, None)  # not marked as done, so it is resumed if the other bot dies
         except* Exception:
             log.exception("slack.job.failed", kind=job.kind, key=job.key)
         else:
-            self._owned[job.key] = None  # immediately, in case the bot stops before `finish`
+            self._owned_jobs[job.key] = None  # immediately, in case the bot stops before `finish`
 
     async def finish(self, key: str) -> None:
         """Mark the job as done, so that nobody resumes it."""
-        self._owned[key] = None
+        self._owned_jobs[key] = None
 
         def drop(values: Values) -> Values:
             return {OPEN_JOBS: OpenJobs.read(values).update(self._bot, self._clock.now(), drop=[key]).model_dump()}
 
         try:
             await self._store.update_values([OPEN_JOBS], drop)
-            self._owned.pop(key, None)
+            self._owned_jobs.pop(key, None)
         except Exception:
             log.exception("slack.inbox.unmarked", key=key)  # the next heartbeat retries

@@ -16,7 +16,7 @@ from slack_bolt.app.async_app import AsyncApp
 from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
 from bot.adapters.slack.command_table import find_spec, inbox_kind
 from bot.adapters.slack.inbound import clicks
-from bot.adapters.slack.inbound.accept import accept_job, admit_job, dispatch_stored_job, start_job
+from bot.adapters.slack.inbound.accept import admit_job, dispatch_stored_job, start_job, try_accept_job
 from bot.adapters.slack.inbound.active_runs import ActiveRuns
 from bot.adapters.slack.inbound.change_request_form import ChangeRequestForms
 from bot.adapters.slack.inbound.expected_form import ExpectedForms
@@ -111,7 +111,7 @@ class SlackListeners:
             await self._refuse(ack, origin, answers.clarification_message(**self._explain(error)), trigger)
             return
         job = Job(inbox_kind(command), f"trigger:{trigger}", to_body(origin, command))
-        if refusal := await accept_job(self.api, self.inbox, job, ack):
+        if refusal := await try_accept_job(self.api, self.inbox, job, ack):
             await self._refuse(ack, origin, answers.short_answer(refusal), trigger)
 
     async def _refuse(self, ack: Ack, origin: RequestOrigin, message: Message, trigger: str) -> None:
@@ -126,9 +126,9 @@ class SlackListeners:
 
     async def mention(self, body: Body, context: Body | None = None) -> None:
         """Handle `@netdiag …`. `context` has the result of `store_mention`."""
-        job, stored = context["mention"] if context else await self._store_mention(body)
+        job, store_result = context["mention"] if context else await self._store_mention(body)
         if job is not None:
-            await dispatch_stored_job(self.api, self.inbox, job, stored)
+            await dispatch_stored_job(self.api, self.inbox, job, store_result)
 
     async def _store_mention(self, body: Body) -> tuple[Job | None, bool | str]:
         job = await self._read_mention(body.get("event") or {}, str(body.get("team_id") or ""))
@@ -190,17 +190,17 @@ class SlackListeners:
     async def on_rerun(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
         try:
-            subject = await find_subject(self.store, self.catalog, click.channel, _answer_beside(click).thread)
+            subject = await find_subject(self.store, self.catalog, click.channel, _with_reply_thread(click).thread)
             command = self._parse_text(click.token, subject)
         except RequestError as error:
             await ack()
             await click.reply(self.api, answers.clarification_message(**self._explain(error)))
             return
-        await self._accept_command(ack, _answer_beside(click), command)
+        await self._accept_command(ack, _with_reply_thread(click), command)
 
     async def roll_back(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
-        await self._accept_command(ack, _answer_beside(click), Command(CommandWord.UNDO, rest=click.token))
+        await self._accept_command(ack, _with_reply_thread(click), Command(CommandWord.UNDO, rest=click.token))
 
     async def resume(self, ack: Ack, body: Body) -> None:
         click = clicks.read_click(body)
@@ -208,12 +208,12 @@ class SlackListeners:
             command = Command(CommandWord.RESUME, target=click.token)
         else:
             command = Command(CommandWord.RESUME, rest=click.token)
-        await self._accept_command(ack, _answer_beside(click), command)
+        await self._accept_command(ack, _with_reply_thread(click), command)
 
     async def cancel(self, ack: Ack, body: Body) -> None:
         await ack()
-        click = _answer_beside(clicks.read_click(body))
-        reason = self.active.cancel(click.token, click.user if click.user_team == self.api.me.team else "")
+        click = _with_reply_thread(clicks.read_click(body))
+        reason = self.active.try_cancel(click.token, click.user if click.user_team == self.api.me.team else "")
         if reason:
             await click.reply(self.api, answers.short_answer("Not cancelled.", reason))
 
@@ -226,7 +226,7 @@ class SlackListeners:
 
     async def _accept_click(self, ack: Ack, job: Job) -> None:
         """Accept a click. If it cannot be stored, it is not acknowledged, so Slack shows the user an error."""
-        await accept_job(self.api, self.inbox, job, ack)
+        await try_accept_job(self.api, self.inbox, job, ack)
 
     async def on_unused_event(self) -> None:
         """Accept events that the bot does not use. Without this listener Slack would send each of them four times."""
@@ -253,36 +253,38 @@ class SlackListeners:
         return {
             "said": explanation,
             "names": list(names),
-            "buttons": [self._build_offer(typed) for typed in suggestions],
+            "buttons": [self._build_offer(command_text) for command_text in suggestions],
         }
 
-    def _build_offer(self, typed: str) -> list[str]:
+    def _build_offer(self, command_text: str) -> list[str]:
         """A button for `clarification_message`.
 
         A change that was not typed exactly opens its form, so that the user reviews it.
         """
         try:
-            command = self._parse_text(typed)
+            command = self._parse_text(command_text)
         except RequestError:
-            return [typed, typed]
+            return [command_text, command_text]
         if command.word is CommandWord.PROPOSE:
-            origin = f" on {command.target}" if command.target else ""
-            return [f"{find_spec(command).label}{origin}…", typed, answers.OPEN_CHANGE_FORM]
+            target_suffix = f" on {command.target}" if command.target else ""
+            return [f"{find_spec(command).label}{target_suffix}…", command_text, answers.OPEN_CHANGE_FORM]
         if command.word is CommandWord.FORM:
-            return ["Diagnose hosts…", typed, answers.OPEN_FORM]
-        label = f"Diagnose {typed}" if command.word is CommandWord.RUN else typed
-        return [label, typed]
+            return ["Diagnose hosts…", command_text, answers.OPEN_FORM]
+        label = f"Diagnose {command_text}" if command.word is CommandWord.RUN else command_text
+        return [label, command_text]
 
 
 def _confirm_edit(command: Command) -> None:
     """Raise AmbiguousCommand for a command that changes state, because the original message may have run."""
     if find_spec(command).changes_state:
-        typed = command.to_text("").strip()
+        command_text = command.to_text("").strip()
         raise AmbiguousCommand(
-            f"You edited your message. Did you mean this? {sanitize_text(typed, 500)}", (typed,), [typed]
+            f"You edited your message. Did you mean this? {sanitize_text(command_text, 500)}",
+            (command_text,),
+            [command_text],
         )
 
 
-def _answer_beside(click: clicks.Click) -> clicks.Click:
+def _with_reply_thread(click: clicks.Click) -> clicks.Click:
     """Reply next to the button's message. Slack reports a message with replies as part of its own thread."""
     return replace(click, thread="" if click.thread == click.ts else click.thread)

@@ -12,7 +12,7 @@ from bot.adapters.slack.command_table import BY_NAME, inbox_kind
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
 from bot.adapters.slack.inbound import clicks
 from bot.adapters.slack.inbound import reason_form as reasons
-from bot.adapters.slack.inbound.accept import accept_job
+from bot.adapters.slack.inbound.accept import try_accept_job
 from bot.adapters.slack.inbound.inbox import STORE_DOWN_TEXT, Ack, Body, Inbox, Job
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.reply_to import RequestOrigin, send_answer, to_body
@@ -59,21 +59,21 @@ class FormHandlers:
         await ack()
         click = clicks.read_click(body)
         try:
-            filled = parse_command(click.token, self.catalog.playbooks, self.catalog.names)
+            prefill = parse_command(click.token, self.catalog.playbooks, self.catalog.names)
         except RequestError:
-            filled = None  # a playbook was removed since the button was posted
+            prefill = None  # a playbook was removed since the button was posted
         thread = "" if click.container == "ephemeral" else click.thread or click.ts
-        await self.show(str(body.get("trigger_id", "")), replace(click.where, thread=thread), filled)
+        await self.show(str(body.get("trigger_id", "")), replace(click.where, thread=thread), prefill)
 
     async def on_select(self, ack: Ack, body: Body) -> None:
         """Update the run form after a choice, so that it shows the equivalent command."""
         await ack()
         view = body.get("view") or {}
         origin = form.read_form_origin(str(view.get("private_metadata", "")))
-        filled = form.read_run_form(read_state(view), self.catalog)
-        if origin is None or filled.command is None:
+        form_values = form.read_run_form(read_state(view), self.catalog)
+        if origin is None or form_values.command is None:
             return
-        new_view = form.build_run_form(self.catalog, origin, filled.command, name=self.name)
+        new_view = form.build_run_form(self.catalog, origin, form_values.command, name=self.name)
         try:
             await self.api.client.views_update(view=new_view, view_id=view.get("id"), hash=view.get("hash"))
         except CALL_ERRORS as error:
@@ -86,18 +86,20 @@ class FormHandlers:
     async def on_submit(self, ack: Ack, body: Body) -> None:
         view = body.get("view") or {}
         origin = form.read_form_origin(str(view.get("private_metadata", "")))
-        filled = form.read_run_form(read_state(view), self.catalog)
-        if origin is None or filled.command is None:
-            await ack(response_action="errors", errors=dict(filled.errors) or {form.TARGET: "Open the form again."})
+        form_values = form.read_run_form(read_state(view), self.catalog)
+        if origin is None or form_values.command is None:
+            await ack(
+                response_action="errors", errors=dict(form_values.errors) or {form.TARGET: "Open the form again."}
+            )
             return
-        if problem := self._find_problem(filled.command):
-            block_id = form.PARAMS if filled.command.params else form.TARGET
+        if problem := self._find_problem(form_values.command):
+            block_id = form.PARAMS if form_values.command.params else form.TARGET
             await ack(response_action="errors", errors={block_id: problem})
             return
         requester = submitting_user(body, origin.channel, origin.thread)
         if not origin.channel:
-            requester = replace(requester, channel=filled.channel, respond=read_response_url(body))
-        await self.store_submission(ack, view, "run", to_body(requester, filled.command), form.TARGET)
+            requester = replace(requester, channel=form_values.channel, respond=read_response_url(body))
+        await self.store_submission(ack, view, "run", to_body(requester, form_values.command), form.TARGET)
 
     async def open_reason_form(self, ack: Ack, body: Body) -> None:
         """Open the form that asks for the reason of a decision. Nothing is decided until it is submitted."""
@@ -121,17 +123,17 @@ class FormHandlers:
         click = clicks.read_click(body)
         try:
             if click.token:
-                stored = await self.store.get_value(value_kinds.SLACK_SILENCEABLE, click.token)
+                stored_choices = await self.store.get_value(value_kinds.SLACK_SILENCEABLE, click.token)
             else:
-                stored = None
+                stored_choices = None
         except StoreUnavailable:
             log.exception("slack.silence.unread")
-            stored = None
-        offered = silence_form.read_silence_choices(stored or {})
+            stored_choices = None
+        choices = silence_form.read_silence_choices(stored_choices or {})
         origin = silence_form.DigestOrigin(click.token, click.channel, click.thread or click.ts)
         trigger = str(body.get("trigger_id", ""))
-        if not offered or not await self.open_view(trigger, silence_form.build_silence_form(offered, origin)):
-            if offered:
+        if not choices or not await self.open_view(trigger, silence_form.build_silence_form(choices, origin)):
+            if choices:
                 title = "The form could not be opened."
             else:
                 title = "This digest's findings are no longer stored, or the store cannot be read."
@@ -143,13 +145,15 @@ class FormHandlers:
         origin = silence_form.read_digest_origin(str(view.get("private_metadata", "")))
         try:
             if origin is not None:
-                stored = await self.store.get_value(value_kinds.SLACK_SILENCEABLE, origin.key)
+                stored_choices = await self.store.get_value(value_kinds.SLACK_SILENCEABLE, origin.key)
             else:
-                stored = None
+                stored_choices = None
         except StoreUnavailable:
             await ack(response_action="errors", errors={silence_form.REASON: STORE_DOWN_TEXT})
             return
-        parsed = silence_form.read_silence_form(read_state(view), silence_form.read_silence_choices(stored or {}))
+        parsed = silence_form.read_silence_form(
+            read_state(view), silence_form.read_silence_choices(stored_choices or {})
+        )
         if origin is None or not isinstance(parsed, Command):
             if isinstance(parsed, Mapping):
                 problem = parsed
@@ -157,8 +161,8 @@ class FormHandlers:
                 problem = {silence_form.FINDING: "Open the form again."}
             await ack(response_action="errors", errors=dict(problem))
             return
-        if refused := self._find_problem(parsed):
-            await ack(response_action="errors", errors={silence_form.HOSTS: refused})
+        if refusal := self._find_problem(parsed):
+            await ack(response_action="errors", errors={silence_form.HOSTS: refusal})
             return
         requester = submitting_user(body, origin.channel, origin.thread)
         await self.store_submission(ack, view, inbox_kind(parsed), to_body(requester, parsed), silence_form.REASON)
@@ -191,7 +195,7 @@ class FormHandlers:
 
     async def store_submission(self, ack: Ack, view: Body, kind: str, request: Body, field: str) -> None:
         job = Job(kind, f"view:{view.get('id')}:{view.get('hash')}", request)
-        if refusal := await accept_job(self.api, self.inbox, job, ack):
+        if refusal := await try_accept_job(self.api, self.inbox, job, ack):
             await ack(response_action="errors", errors={field: refusal})
 
     async def open_view(self, trigger: str, view: Mapping[str, Any]) -> bool:

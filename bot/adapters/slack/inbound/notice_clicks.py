@@ -55,8 +55,8 @@ class NoticeClicks:
         return ("Not done.", f"{error[:1].upper()}{error[1:]}.")
 
     async def _remind(self, record: ChangeRecord) -> tuple[str, ...]:
-        reminded = await self.service.remind(record)
-        if isinstance(reminded, str):
-            return ("Nobody was reminded.", f"{reminded[:1].upper()}{reminded[1:]}.")
-        names = [notice.name for notice in reminded if not notice.quiet]
+        reminders = await self.service.remind(record)
+        if isinstance(reminders, str):
+            return ("Nobody was reminded.", f"{reminders[:1].upper()}{reminders[1:]}.")
+        names = [notice.name for notice in reminders if not notice.quiet]
         return (f"Reminded {join_names(names, 'and')}.",)

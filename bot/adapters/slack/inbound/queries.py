@@ -135,40 +135,40 @@ class QueryCommands:
         except StoreUnavailable as error:
             sweep_list = SweepList(error=f"The store cannot be read: {error}")
             silences = ()
-        guest = bool(await self._find_ineligible_reason(actor))
+        is_guest = bool(await self._find_ineligible_reason(actor))
         halt_status = await self._halt_status()
-        awaiting_user, links = await self._find_awaiting_user(pending, actor)
+        approvable_ids, links = await self._find_awaiting_user(pending, actor)
         view = home.build_home_view(
-            None if guest else pending,
+            None if is_guest else pending,
             user_runs,
             sweep_list,
             silences,
             now,
             name=self.name,
-            approvable=awaiting_user,
+            approvable=approvable_ids,
             links=links,
             manual_faults=manual_faults,
             halted=bool(halt_status),
             severities={record.change.id: await self._find_severity(record) for record in pending},
         )
         if halt_status:
-            view["blocks"] = [*halt.home_blocks(halt_status, guest=guest), *view["blocks"]]
+            view["blocks"] = [*halt.home_blocks(halt_status, guest=is_guest), *view["blocks"]]
         return view
 
     async def _find_severity(self, record: ChangeRecord) -> Severity:
         """The severity of the finding that a change fixes. A rollback has none and counts as a warning."""
-        stored = await self.store.get_value(value_kinds.FINDING, record.change.id) or {}
-        return Severity(stored.get("severity", Severity.WARNING))
+        finding = await self.store.get_value(value_kinds.FINDING, record.change.id) or {}
+        return Severity(finding.get("severity", Severity.WARNING))
 
     async def _find_awaiting_user(
         self, pending: Sequence[ChangeRecord], actor: Actor
     ) -> tuple[Collection[str], Mapping[str, str]]:
         if self.notices is None:
             return (), {}
-        awaiting_user = {
+        approvable_ids = {
             record.change.id for record in pending if await self.notices.service.needs_vote_from(record, actor.key)
         }
-        return awaiting_user, {record.change.id: await self.notices.find_link(record.change.id) for record in pending}
+        return approvable_ids, {record.change.id: await self.notices.find_link(record.change.id) for record in pending}
 
     async def show_history(self, target: str, actor: Actor, finding: str = "") -> Message:
         """`finding` is an ID or keyword. Raises RequestError if it matches no finding."""
@@ -179,24 +179,24 @@ class QueryCommands:
         with suppress(StoreUnavailable):  # a full disk must stop changes but not reading
             await self.store.append([event])
         if self.history:
-            stored = await self.history.events([target], since=now - HISTORY_WINDOW)
+            events_by_host = await self.history.events([target], since=now - HISTORY_WINDOW)
         else:
-            stored = {}
-        events = drop_repeats(stored.get(target, ()))
+            events_by_host = {}
+        events = drop_repeats(events_by_host.get(target, ()))
         subject = target
         if finding:
-            wanted = self.catalog.findings().require(finding).ids
+            finding_ids = self.catalog.findings().require(finding).ids
             subject = f"{finding} findings on {target}"
-            runs = [replace(run, findings=tuple(sorted(wanted.intersection(run.findings)))) for run in runs]
+            runs = [replace(run, findings=tuple(sorted(finding_ids.intersection(run.findings)))) for run in runs]
             runs = [run for run in runs if run.findings]
-            records = [record for record in records if record.change.finding in wanted]
-            events = [event for event in events if event.id in wanted]
-        related = await read_related(self.store, records)
-        return answers.history_message(subject, runs, records, now, related, events=events)
+            records = [record for record in records if record.change.finding in finding_ids]
+            events = [event for event in events if event.id in finding_ids]
+        related_changes = await read_related(self.store, records)
+        return answers.history_message(subject, runs, records, now, related_changes, events=events)
 
     async def _find_runs(self, actor: str = "", host: str = "") -> list[answers.PastRun]:
         """Find runs in the newest part of the log, newest first: those of `actor`, or the results for `host` only."""
-        found = []
+        runs = []
         for entry in reversed(await self._newest_entries(SEARCHED_ENTRIES)):
             try:
                 event = entry.event()
@@ -206,25 +206,25 @@ class QueryCommands:
             if event.kind != "HostsRead" or not isinstance(hosts, dict) or actor not in ("", event.actor):
                 continue
             if not host or host in hosts:
-                found.append(_summarize_run(event, {host: hosts[host]} if host else hosts))
-        return found
+                runs.append(_summarize_run(event, {host: hosts[host]} if host else hosts))
+        return runs
 
     async def _newest_entries(self, count: int) -> list[AuditEntry]:
         checkpoint = await self.checkpoint()
         last_seq = checkpoint.seq if checkpoint is not None else 0
-        first = max(1, last_seq - count + 1)
-        return [entry async for entry in self.store.entries(first=first)][-count:]
+        first_seq = max(1, last_seq - count + 1)
+        return [entry async for entry in self.store.entries(first=first_seq)][-count:]
 
 
 def _summarize_run(event: AuditEvent, hosts: dict[str, object]) -> answers.PastRun:
     results = [host for host in hosts.values() if isinstance(host, dict)]
     findings = [str(name) for host in results for name in host.get("findings") or ()]
-    worst = min({str(host.get("status", "?")) for host in results}, key=_status_rank, default="?")
+    worst_status = min({str(host.get("status", "?")) for host in results}, key=_status_rank, default="?")
     if event.data.get("only"):
-        only = f" in {', '.join(map(str, event.data['only']))} only"
+        scope_suffix = f" in {', '.join(map(str, event.data['only']))} only"
     else:
-        only = ""
-    status = f"{worst}{only}"
+        scope_suffix = ""
+    status = f"{worst_status}{scope_suffix}"
     run = str(event.data.get("run", ""))
     finding_ids = tuple(dict.fromkeys(findings))
     return answers.PastRun(run, event.at, event.actor, status, finding_ids, tuple(hosts))

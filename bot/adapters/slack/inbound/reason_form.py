@@ -24,7 +24,7 @@ class _Wording:
     submit: str
     consequence: str
     hint: str
-    missing: str
+    missing_reason_error: str
 
 
 _WORDINGS: Mapping[str, _Wording] = {
@@ -52,10 +52,10 @@ def build_reason_form(click: Click, change_title: str) -> dict[str, Any]:
     wording = _WORDINGS[click.action]
     reason = build_input(REASON, "Reason", build_text_input(REASON, "", wording.hint, REASON_MAX))
     if change_title:
-        subject = [text_line(text_run(change_title, bold=True, max_length=500))]
+        title_lines = [text_line(text_run(change_title, bold=True, max_length=500))]
     else:
-        subject = []
-    blocks = [rich_text_block(*subject, text_line(wording.consequence)), reason]
+        title_lines = []
+    blocks = [rich_text_block(*title_lines, text_line(wording.consequence)), reason]
     return modal_view(wording.title, blocks, submit=wording.submit, callback=CALLBACK, origin=click)
 
 
@@ -67,7 +67,7 @@ def read_reason_form(body: Mapping[str, Any]) -> Click | str:
         return "Start again from the card."
     reason = " ".join(read_typed_text(read_state(view), REASON).split())
     if not reason:
-        return wording.missing
+        return wording.missing_reason_error
     user = body.get("user") or {}
     team = body.get("team") or {}
     return replace(

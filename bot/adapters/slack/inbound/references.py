@@ -23,13 +23,13 @@ def remove_mention(text: str, bot_user: str) -> str:
 
 
 def find_references(text: str) -> Sequence[tuple[str, str]]:
-    found = ((kind, ident) for kind, ident, label in _REFERENCE.findall(text) if kind != "!" and not label)
-    return tuple(dict.fromkeys(found))
+    references = ((kind, ident) for kind, ident, label in _REFERENCE.findall(text) if kind != "!" and not label)
+    return tuple(dict.fromkeys(references))
 
 
 def resolve_references(text: str, names: Mapping[str, str]) -> str:
 
-    def show(match: re.Match[str]) -> str:
+    def format_reference(match: re.Match[str]) -> str:
         kind = match[1]
         ident = match[2]
         label = (match[3] or "").removeprefix("@")
@@ -37,21 +37,21 @@ def resolve_references(text: str, names: Mapping[str, str]) -> str:
             return label if ident.startswith("date^") else f"@{label or ident.rpartition('^')[2]}"
         return f"{kind}{label or escape(names.get(ident, ident), quote=False)}"
 
-    return _REFERENCE.sub(show, text)
+    return _REFERENCE.sub(format_reference, text)
 
 
 async def look_up_names(api: SlackApi, text: str) -> Mapping[str, str]:
-    found: dict[str, str] = {}
+    name_by_id: dict[str, str] = {}
     try:
         async with asyncio.timeout(TIMEOUT_SECONDS):
             for kind, ident in find_references(text)[:MAX_LOOKUPS]:
                 try:
-                    found[ident] = await _look_up_name(api, kind, ident)
+                    name_by_id[ident] = await _look_up_name(api, kind, ident)
                 except CALL_ERRORS as error:
                     log.warning("slack.name.unknown", id=ident, fault=error_code(error))
     except TimeoutError:
-        log.warning("slack.names.late", known=len(found))
-    return {ident: name for ident, name in found.items() if name}
+        log.warning("slack.names.late", known=len(name_by_id))
+    return {ident: name for ident, name in name_by_id.items() if name}
 
 
 async def _look_up_name(api: SlackApi, kind: str, ident: str) -> str:

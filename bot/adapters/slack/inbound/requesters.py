@@ -35,38 +35,38 @@ class RequesterCheck:
     _verified_until: dict[str, float] = field(default_factory=dict)
 
     async def admit(self, body: dict[str, Any], next_: Callable[[], Awaitable[Any]]) -> BoltResponse | None:
-        user, team = find_requester(body)
-        if user:
+        user_id, team_id = find_requester(body)
+        if user_id:
             try:
                 async with asyncio.timeout(TIMEOUT_SECONDS):
-                    is_internal = await self._is_internal(body, user, team)
+                    is_internal = await self._is_internal(body, user_id, team_id)
             except CALL_ERRORS as error:
-                log.warning("slack.asker.unknown", user=user, team=team, fault=error_code(error))
+                log.warning("slack.asker.unknown", user=user_id, team=team_id, fault=error_code(error))
                 return BoltResponse(status=503)  # not acknowledged: Slack shows a failure, or sends the event again
             if not is_internal:
-                log.warning("slack.stranger", user=user, team=team)
-                await self._decline(body, user)
+                log.warning("slack.stranger", user=user_id, team=team_id)
+                await self._decline(body, user_id)
                 return BoltResponse(status=200)
             normalize_team(body, self.api.me.team)
         await next_()
         return None
 
-    async def _is_internal(self, body: dict[str, Any], user: str, team: str) -> bool:
+    async def _is_internal(self, body: dict[str, Any], user_id: str, team_id: str) -> bool:
         me = self.api.me
         now = self.api.queue.now()
-        if "command" in body or team in {me.team, me.organization} - {""}:
+        if "command" in body or team_id in {me.team, me.organization} - {""}:
             return True  # Slack offers commands only where the app is installed
         if not me.organization:
             return False
-        if self._verified_until.get(user, now) <= now:
-            response = await self.api.client.api_call("users.info", params={"user": user}, patience=TIMEOUT_SECONDS)
+        if self._verified_until.get(user_id, now) <= now:
+            response = await self.api.client.api_call("users.info", params={"user": user_id}, patience=TIMEOUT_SECONDS)
             profile = response.get("user")
             if not is_in_organization(profile or {}, me.organization):
                 return False
-            self._verified_until[user] = now + CACHE_SECONDS
+            self._verified_until[user_id] = now + CACHE_SECONDS
         return True
 
-    async def _decline(self, body: dict[str, Any], user: str) -> None:
+    async def _decline(self, body: dict[str, Any], user_id: str) -> None:
         event = body.get("event") or {}
         message = short_answer("I cannot respond to you.", EXTERNAL_USER_TEXT)
         try:
@@ -75,10 +75,10 @@ class RequesterCheck:
                     await self.api.respond(str(body["response_url"]), message)
                 elif event.get("type") == "app_mention":
                     await self.api.post_ephemeral(
-                        str(event.get("channel")), user, str(event.get("thread_ts") or ""), message
+                        str(event.get("channel")), user_id, str(event.get("thread_ts") or ""), message
                     )
         except CALL_ERRORS as error:
-            log.warning("slack.stranger.untold", user=user, fault=error_code(error))
+            log.warning("slack.stranger.untold", user=user_id, fault=error_code(error))
 
 
 def find_requester(body: dict[str, Any]) -> tuple[str, str]:

@@ -55,10 +55,10 @@ class RunButtons:
         else:
             report = None
         if report is None:
-            gone = short_answer(
+            expired_notice = short_answer(
                 "The evidence of this run is no longer stored.", "Diagnose again for the current state."
             )
-            await click.reply(self.api, gone)
+            await click.reply(self.api, expired_notice)
             return
         origin = view.EvidenceOrigin(click.token, click.channel, click.thread or click.ts)
         try:
@@ -67,8 +67,8 @@ class RunButtons:
         except CALL_ERRORS as error:
             log.warning("slack.evidence.unopened", fault=error_code(error))
             worst_host = sort_worst_first(report.hosts)[0]
-            first = view.host_messages(worst_host, report, self.docs_url)[0]
-            await click.reply(self.api, first)
+            first_message = view.host_messages(worst_host, report, self.docs_url)[0]
+            await click.reply(self.api, first_message)
 
     async def share_report(self, ack: Ack, body: Body) -> None:
         await ack()
@@ -121,9 +121,9 @@ class RunButtons:
             log.exception("slack.evidence.unread")
         return None
 
-    async def _answer_in_view(self, modal: Mapping[str, Any], new: Mapping[str, Any]) -> None:
+    async def _answer_in_view(self, modal: Mapping[str, Any], new_view: Mapping[str, Any]) -> None:
         try:
-            await self.api.client.views_update(view=dict(new), view_id=modal.get("id"), hash=modal.get("hash"))
+            await self.api.client.views_update(view=dict(new_view), view_id=modal.get("id"), hash=modal.get("hash"))
         except CALL_ERRORS as error:
             log.info("slack.evidence.closed", fault=error_code(error))  # the result is in the thread anyway
 

@@ -60,15 +60,17 @@ class SlackSweepCommands:
 
     async def list_expected(self, target: str) -> Message:
         if self.silences:
-            expected = [silence for silence in await self.silences.list() if silence.is_expected]
+            expected_findings = [silence for silence in await self.silences.list() if silence.is_expected]
         else:
-            expected = []
+            expected_findings = []
         if target:
             hosts = select_hosts(self.read_inventory(), target)
-            expected = [
-                silence for silence in expected if any(selector_includes(silence.hosts, host) for host in hosts)
+            expected_findings = [
+                silence
+                for silence in expected_findings
+                if any(selector_includes(silence.hosts, host) for host in hosts)
             ]
-        return expected_view.format_expected(expected, self.name, target)
+        return expected_view.format_expected(expected_findings, self.name, target)
 
     async def _find_account(self, request: CommandRequest) -> AccountStatus:
         return await self.directory.get_account(request.origin.actor.key)
@@ -86,8 +88,8 @@ class SlackSweepCommands:
         if verb == "resume":
             return sweep_view.confirm_resume(await self.sweeps.resume(command.target, account))
         seconds, reason = parse_pause(rest)
-        paused = await self.sweeps.pause(command.target, account, seconds=seconds, why=reason)
-        return sweep_view.confirm_pause(paused, self.name)
+        paused_sweep = await self.sweeps.pause(command.target, account, seconds=seconds, why=reason)
+        return sweep_view.confirm_pause(paused_sweep, self.name)
 
     async def set_kill_switch(self, request: CommandRequest) -> Message:
         """Stop or resume all changes.
@@ -131,17 +133,17 @@ class SlackSweepCommands:
         return self.silences
 
     async def add_silence(self, request: CommandRequest) -> Message:
-        parsed = silence.parse_silence(request.command.rest)
-        added = await self._require_silences().add(parsed, await self._find_account(request))
-        return sweep_view.confirm_silence(added, self.name)
+        silence_request = silence.parse_silence(request.command.rest)
+        new_silence = await self._require_silences().add(silence_request, await self._find_account(request))
+        return sweep_view.confirm_silence(new_silence, self.name)
 
     async def add_expected(self, request: CommandRequest) -> Message:
-        parsed = silence.parse_expected(request.command.rest)
-        added = await self._require_silences().add(parsed, await self._find_account(request))
-        return expected_view.confirm_expected(added)
+        silence_request = silence.parse_expected(request.command.rest)
+        new_silence = await self._require_silences().add(silence_request, await self._find_account(request))
+        return expected_view.confirm_expected(new_silence)
 
     async def end_silence(self, request: CommandRequest) -> Message:
-        ended = await self._require_silences().end(request.command.target, await self._find_account(request))
-        if ended.is_expected:
-            return expected_view.confirm_removal(ended)
-        return sweep_view.confirm_silence_end(ended)
+        ended_silence = await self._require_silences().end(request.command.target, await self._find_account(request))
+        if ended_silence.is_expected:
+            return expected_view.confirm_removal(ended_silence)
+        return sweep_view.confirm_silence_end(ended_silence)

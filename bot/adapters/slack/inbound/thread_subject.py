@@ -21,11 +21,11 @@ MAX_BLOCKS = 50
 async def find_subject(store: StorePort, catalog: Catalog, channel: str, thread: str) -> ThreadSubject:
     """The subject of the thread's first run: a command, a digest, an alert or a change. Empty if there is none."""
     with suppress(StoreUnavailable):  # the command then has to name its target
-        if thread and (first := await store.get_value(value_kinds.SLACK_THREAD_RUN, f"{channel}:{thread}")):
-            run_thread = await RunThread.read(store, first["run"]) or RunThread(channel, thread)
+        if thread and (first_run := await store.get_value(value_kinds.SLACK_THREAD_RUN, f"{channel}:{thread}")):
+            run_thread = await RunThread.read(store, first_run["run"]) or RunThread(channel, thread)
             target, _, _ = run_thread.target.partition("/")
             if not target:
-                hosts = await _list_hosts(store, first["run"])
+                hosts = await _list_hosts(store, first_run["run"])
                 target = ",".join(dict.fromkeys(hosts))
             return ThreadSubject(target, run_thread.command or target, target if target in catalog.hosts else "")
     return ThreadSubject()
@@ -33,12 +33,12 @@ async def find_subject(store: StorePort, catalog: Catalog, channel: str, thread:
 
 async def answer_with_evidence(store: StorePort, origin: RequestOrigin, docs_url: str) -> Message:
     """The evidence of the thread's worst host. A mention cannot open the modal with the rest, so a button does."""
-    first = await store.get_value(value_kinds.SLACK_THREAD_RUN, f"{origin.channel}:{origin.thread}")
-    report = await read_evidence(store, first["run"]) if first else None
+    first_run = await store.get_value(value_kinds.SLACK_THREAD_RUN, f"{origin.channel}:{origin.thread}")
+    report = await read_evidence(store, first_run["run"]) if first_run else None
     if report is None or not report.hosts:
         return clarification_message("No evidence is stored for this thread.", (), [["Diagnose", "diagnose"]])
-    message, *more = host_messages(sort_worst_first(report.hosts)[0], report, docs_url)
-    if not more and len(report.hosts) == 1:
+    message, *other_messages = host_messages(sort_worst_first(report.hosts)[0], report, docs_url)
+    if not other_messages and len(report.hosts) == 1:
         return message
     button = actions_block(run_button(SHOW_EVIDENCE, "All evidence", report.run))
     return Message(message.text, (*message.blocks[: MAX_BLOCKS - 1], button))

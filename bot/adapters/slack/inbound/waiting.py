@@ -22,19 +22,19 @@ QUEUE_INTERVAL = 1.5
 
 async def report_queued_jobs(api: SlackApi, inbox: Inbox) -> None:
     """Notify each requester once if their command is waiting for a worker. Runs until cancelled."""
-    seen: set[str] = set()
-    reported: set[str] = set()
+    queued_keys: set[str] = set()
+    reported_keys: set[str] = set()
     message = short_answer("Request received. Waiting for earlier requests to finish.", "It will start automatically.")
 
     async def report() -> None:
-        nonlocal seen
-        for key in seen - reported:
+        nonlocal queued_keys
+        for key in queued_keys - reported_keys:
             if job := inbox.queued.get(key):
-                reported.add(key)
+                reported_keys.add(key)
                 origin, _ = from_body(job.body)
                 await send_answer(api, origin, message, key=f"queued:{key}")
-        seen = {key for key, job in inbox.queued.items() if job.kind in tuple(JobKind)}
-        reported.intersection_update(seen)
+        queued_keys = {key for key, job in inbox.queued.items() if job.kind in tuple(JobKind)}
+        reported_keys.intersection_update(queued_keys)
 
     await poll("queue", report, lambda: QUEUE_INTERVAL, error_event="slack.queue.unreported")
 
@@ -52,9 +52,9 @@ async def report_wait(
 
     try:
         async with asyncio.TaskGroup() as tasks:
-            notice = tasks.create_task(notify())
+            notify_task = tasks.create_task(notify())
             result = await work
-            notice.cancel()
+            notify_task.cancel()
     except ExceptionGroup as group:  # nothing but the work raises
         raise group.exceptions[0] from None
     return result

@@ -79,12 +79,12 @@ class AlertVerdicts:
         If the alert has no message yet (`ts` is empty), only a critical diagnosis is posted.
         """
         self.cards.hold(report.run)
-        critical = [cause for cause in build_verdict(report).causes if cause.severity is Severity.CRITICAL]
+        critical_causes = [cause for cause in build_verdict(report).causes if cause.severity is Severity.CRITICAL]
         async with self._locks.setdefault(alert.channel, asyncio.Lock()):
             target_run = ""
             posted = None
-            if critical:
-                target_run = await self._choose_message(alert, report.run, critical, claim)
+            if critical_causes:
+                target_run = await self._choose_message(alert, report.run, critical_causes, claim)
             if target_run:
                 posted = await self._post_separately(alert.channel, target_run, report)
         if posted is not None and alert.ts:
@@ -99,20 +99,20 @@ class AlertVerdicts:
             await self._post_steps(posted, target_run)
 
     async def _choose_message(
-        self, alert: MessageLocation, run: str, critical: Sequence[VerdictCause], claim: ClaimMessage
+        self, alert: MessageLocation, run: str, critical_causes: Sequence[VerdictCause], claim: ClaimMessage
     ) -> str:
         """The run whose message reports this impact, or "" to use the alert's message.
 
         The choice is stored before anything is posted, so that a restarted bot makes the same one.
         """
-        stored = await self.store.get_value(value_kinds.SLACK_IMPACT, run)
-        if stored is not None:
-            return str(stored["run"])
-        existing, accepts_hosts = await self.cards.verdicts.find_reporting_run(alert.channel, critical)
-        if not existing:
-            existing = run
+        stored_choice = await self.store.get_value(value_kinds.SLACK_IMPACT, run)
+        if stored_choice is not None:
+            return str(stored_choice["run"])
+        reporting_run, accepts_hosts = await self.cards.verdicts.find_reporting_run(alert.channel, critical_causes)
+        if not reporting_run:
+            reporting_run = run
             accepts_hosts = await claim()
-        target_run = existing if accepts_hosts else ""
+        target_run = reporting_run if accepts_hosts else ""
         if target_run or alert.ts:
             await self.store.put_value(value_kinds.SLACK_IMPACT, run, {"run": target_run})
         return target_run
@@ -124,7 +124,7 @@ class AlertVerdicts:
         else:
             posted = PostedMessage(parent.channel, parent.ts)
             if target_run != report.run:
-                await self._join(target_run, parent, report)
+                await self._merge_report(target_run, parent, report)
         await self.cards.verdicts.compare(report, posted, replaces=target_run == report.run)
         return posted
 
@@ -140,22 +140,29 @@ class AlertVerdicts:
         await verdicts.save(run, posted, message, verdict, footer, replaceable=True, accepts_hosts=True)
         return posted
 
-    async def _join(self, target_run: str, parent: ParentMessage, report: Report) -> None:
+    async def _merge_report(self, target_run: str, parent: ParentMessage, report: Report) -> None:
         verdicts = self.cards.verdicts
         run = report.run
         await RunThread(parent.channel, parent.ts).save(self.store, run)
-        incoming = await verdicts.locate_cards(build_verdict(report), run)
-        merged = await add_evidence(self.store, target_run, report)
-        existing = read_verdict(parent)
-        joined = {host: report.started for host, _ in incoming.places if host not in dict(existing.places)}
-        update = {"causes": merge_causes(existing.causes, incoming.causes), "joined": {**existing.joined, **joined}}
-        verdict = build_verdict(merged).model_copy(update=update)
-        await verdicts.add_hosts(target_run, verdict, render.build_run_footer(verdict, target_run, merged.target), run)
+        new_verdict = await verdicts.locate_cards(build_verdict(report), run)
+        merged_report = await add_evidence(self.store, target_run, report)
+        posted_verdict = read_verdict(parent)
+        joined_at_by_host = {
+            host: report.started for host, _ in new_verdict.places if host not in dict(posted_verdict.places)
+        }
+        update = {
+            "causes": merge_causes(posted_verdict.causes, new_verdict.causes),
+            "joined": {**posted_verdict.joined, **joined_at_by_host},
+        }
+        verdict = build_verdict(merged_report).model_copy(update=update)
+        await verdicts.add_hosts(
+            target_run, verdict, render.build_run_footer(verdict, target_run, merged_report.target), run
+        )
 
     async def _report_in_alert(self, alert: MessageLocation, report: Report) -> None:
         """Put the diagnosis into the alert's message. A second diagnosis, or one with only unknowns, is a reply."""
         verdicts = self.cards.verdicts
-        root = PostedMessage(alert.channel, alert.ts)
+        thread_root = PostedMessage(alert.channel, alert.ts)
         alert_text = await self._read_text(alert)
         await RunThread(alert.channel, alert.ts).save(self.store, report.run)
         verdict = await verdicts.locate_cards(build_verdict(report), report.run)
@@ -168,19 +175,19 @@ class AlertVerdicts:
         message = verdict_message(verdict, footer)
         await save_evidence(self.store, report)
         if is_inline and await ParentMessage.read(self.store, report.run) is None:
-            await self.api.update(root, message)
-            await verdicts.save(report.run, root, message, verdict, footer, notified=False)
+            await self.api.update(thread_root, message)
+            await verdicts.save(report.run, thread_root, message, verdict, footer, notified=False)
         elif not is_inline and (verdict.causes or verdict.unknown):
             posted = await self._posts.put(alert.channel, f"diagnosed:{report.run}", message, thread=alert.ts)
             await verdicts.save(report.run, posted, message, verdict, footer, notified=False)
-        await self._post_steps(root, report.run)
-        await verdicts.compare(report, root)
+        await self._post_steps(thread_root, report.run)
+        await verdicts.compare(report, thread_root)
 
     async def _link(self, alert: MessageLocation, posted: PostedMessage, target_run: str, report: Report) -> None:
         alert_text = await self._read_text(alert)
         hosts = [host.host for host in report.hosts]
-        address = self.cards.verdicts.permalink(posted)
-        link = DiagnosisLink(report.run, target_run, address, hosts, list(diagnosis_outcome(report)))
+        permalink = self.cards.verdicts.permalink(posted)
+        link = DiagnosisLink(report.run, target_run, permalink, hosts, list(diagnosis_outcome(report)))
         links = [other for other in _read_links(alert_text) if other.run != report.run]
         links.append(link)
         alert_text = {**alert_text, "links": list(map(asdict, links))}
@@ -201,14 +208,14 @@ class AlertVerdicts:
         await self.cards.verdicts.update_footer(alert_text["run"], footer, alert_text.get("ended", ""))
         return True
 
-    async def _post_steps(self, root: PostedMessage, run: str) -> None:
+    async def _post_steps(self, thread_root: PostedMessage, run: str) -> None:
         parent = await ParentMessage.read(self.store, run)
         report = await read_evidence(self.store, run)
         if parent is None or report is None:
             return
         for number, message in enumerate(render.manual_step_messages(report, read_verdict(parent).causes)):
             key = f"diagnosed:{run}:{number}"
-            await self._posts.put(root.channel, key, message, thread=root.ts, urgency=Urgency.DETAIL)
+            await self._posts.put(thread_root.channel, key, message, thread=thread_root.ts, urgency=Urgency.DETAIL)
 
     async def _read_text(self, location: MessageLocation | MessageReceipt) -> Mapping[str, Any]:
         return await self.store.get_value(value_kinds.SLACK_ALERT_TEXT, f"{location.channel}:{location.ts}") or {}

@@ -24,7 +24,7 @@ from bot.adapters.slack.errors import (
     is_outage,
     may_have_succeeded,
 )
-from bot.adapters.slack.outbound.call_queue import MESSAGE, Urgency
+from bot.adapters.slack.outbound.call_queue import POST_MESSAGE_METHOD, Urgency
 from bot.adapters.slack.session import SlackSession, find_retry_delay
 from bot.adapters.slack.views.blocks import ALT_MAX, Block, File, Message, fallback_text
 from bot.adapters.slack.views.text_only import build_text_only
@@ -71,10 +71,10 @@ class SlackApi(SlackSession):
         attempt = 0
         while True:
             try:
-                found = await self.find_or_none(channel, thread, key) if attempt else None
-                if found is not None:
-                    return found
-                response = await self._send(MESSAGE, message, arguments, urgency=urgency)
+                existing_post = await self.find_or_none(channel, thread, key) if attempt else None
+                if existing_post is not None:
+                    return existing_post
+                response = await self._send(POST_MESSAGE_METHOD, message, arguments, urgency=urgency)
                 return PostedMessage(response["channel"], response["ts"])
             except CALL_ERRORS as error:
                 await self._wait_after(error, attempt, channel=channel, key=key)
@@ -82,7 +82,7 @@ class SlackApi(SlackSession):
 
     async def post_dm(self, user: str, message: Message) -> PostedMessage:
         """Send a DM, which needs only `chat:write`. It is not resent after a lost reply: the bot cannot search DMs."""
-        response = await self._send(MESSAGE, message, NO_MARKUP | {"channel": user})
+        response = await self._send(POST_MESSAGE_METHOD, message, NO_MARKUP | {"channel": user})
         return PostedMessage(response["channel"], response["ts"])
 
     async def _send(
@@ -112,20 +112,22 @@ class SlackApi(SlackSession):
 
     async def find(self, channel: str, thread: str, key: str) -> PostedMessage | None:
         if thread:
-            read = self.client.conversations_replies
+            list_messages = self.client.conversations_replies
         else:
-            read = self.client.conversations_history
+            list_messages = self.client.conversations_history
         arguments: dict[str, Any] = {"channel": channel, "include_all_metadata": True, "limit": 200}
         if thread:
             arguments["ts"] = thread
         for _ in range(10 if thread else 1):  # replies are sorted oldest first, so the newest are on the last page
-            response = await read(**arguments)
-            for found in response.get("messages") or ():
-                metadata = found.get("metadata") or {}
-                is_from_bot = found.get("bot_id") == self.me.bot or found.get("user") == self.me.user
-                same = metadata.get("event_type") == EVENT_TYPE and metadata.get("event_payload", {}).get("key") == key
-                if is_from_bot and same:
-                    return PostedMessage(channel, found["ts"])
+            response = await list_messages(**arguments)
+            for message in response.get("messages") or ():
+                metadata = message.get("metadata") or {}
+                is_from_bot = message.get("bot_id") == self.me.bot or message.get("user") == self.me.user
+                has_key = (
+                    metadata.get("event_type") == EVENT_TYPE and metadata.get("event_payload", {}).get("key") == key
+                )
+                if is_from_bot and has_key:
+                    return PostedMessage(channel, message["ts"])
             cursor = (response.get("response_metadata") or {}).get("next_cursor") or ""
             if not cursor:
                 break
@@ -190,14 +192,14 @@ class SlackApi(SlackSession):
     async def has_uploaded(self, channel: str, thread: str, name: str) -> bool:
         """Whether the bot recently shared a file of this name here. Also False if Slack refuses the search."""
         if thread:
-            read = self.client.conversations_replies
+            list_messages = self.client.conversations_replies
         else:
-            read = self.client.conversations_history
+            list_messages = self.client.conversations_history
         arguments: dict[str, Any] = {"channel": channel, "limit": 200}
         if thread:
             arguments["ts"] = thread
         try:
-            response = await read(**arguments)
+            response = await list_messages(**arguments)
         except SlackApiError as error:
             if may_have_succeeded(error):
                 raise
@@ -245,8 +247,8 @@ def _edit_arguments(posted: PostedMessage) -> dict[str, Any]:
 
 def _read_response_error(status: int, body: str) -> str:
     """The error code of a response URL, which comes alone or in a JSON object."""
-    found = re.fullmatch(r"\s*(\w+)\s*", body) or re.search(r'"error": ?"(\w+)"', body)
-    return found[1] if found else f"http_{status}"
+    match = re.fullmatch(r"\s*(\w+)\s*", body) or re.search(r'"error": ?"(\w+)"', body)
+    return match[1] if match else f"http_{status}"
 
 
 async def _deliver(message: Message, send: Callable[[Message], Awaitable[T]]) -> T:

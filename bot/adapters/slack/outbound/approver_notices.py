@@ -40,7 +40,7 @@ from bot.core.change.notices import (
     list_notified,
     list_similar_pending,
 )
-from bot.core.status.change import ACTIVE
+from bot.core.status.change import ACTIVE_PHASES
 from bot.engine.change.kill_switch import read_halt
 from bot.engine.change.notices import DM_REFUSED_KEY, NoticeService
 from bot.engine.ports import value_kinds
@@ -55,7 +55,7 @@ POLL_INTERVAL = 3.0
 """Seconds between polls while any request is open."""
 MAX_TRIES = 10
 DMS_DISABLED = "messages_tab_disabled"
-UNREACHABLE = frozenset(
+DM_UNREACHABLE_ERRORS = frozenset(
     {DMS_DISABLED, "channel_not_found", "user_not_found", "cannot_dm_bot", "is_inactive", "restricted_action"}
 )
 """Error codes that mean a user cannot receive DMs. They are mentioned in the thread instead."""
@@ -80,8 +80,8 @@ class ApproverNotices:
     refresh: Callable[[str], None] = lambda _change: None
     wake: asyncio.Event = field(default_factory=asyncio.Event)
     locks: MessageLocks = field(default_factory=MessageLocks)
-    _open: set[str] = field(default_factory=set)
-    _redrawn: set[str] = field(default_factory=set)
+    _open_changes: set[str] = field(default_factory=set)
+    _redrawn_changes: set[str] = field(default_factory=set)
     """Changes whose card was drawn during the current poll, which may have read an older status."""
     _states: dict[str, NoticeState] = field(default_factory=dict)
     _pending_similar: dict[str, frozenset[str]] = field(default_factory=dict)
@@ -93,9 +93,9 @@ class ApproverNotices:
         change = record.change.id
         is_pending = is_waiting(record, self.clock.now())
         # a rollback or a late outcome reopens messages that were final
-        self._redrawn.add(change)
-        if change not in self._open and (is_pending or await self.store.get_value(value_kinds.NOTICES, change)):
-            await self._save_open(self._open | {change})
+        self._redrawn_changes.add(change)
+        if change not in self._open_changes and (is_pending or await self.store.get_value(value_kinds.NOTICES, change)):
+            await self._save_open(self._open_changes | {change})
         self.wake.set()  # the copies in DMs follow the card
         if not is_pending:
             return await self._build_context(record, NoticeState())
@@ -121,44 +121,46 @@ class ApproverNotices:
 
     async def run(self) -> None:
         cursor = await self.store.get_value(value_kinds.SLACK_CURSOR, "notices") or {}
-        self._open |= set(map(str, cursor.get("open", ())))
+        self._open_changes |= set(map(str, cursor.get("open", ())))
         await poll(
             "notices",
             self.poll_once,
-            lambda: POLL_INTERVAL if self._open else None,
+            lambda: POLL_INTERVAL if self._open_changes else None,
             error_event="slack.notices.failed",
             wake=self.wake,
             defer=MAX_PRIORITY_SECONDS,
         )
 
     async def poll_once(self) -> None:
-        self._redrawn.clear()
-        finished = set()
-        if self._open:
-            waiting = await self.store.list(states=[ChangeState.PENDING], limit=500)
+        self._redrawn_changes.clear()
+        finished_changes = set()
+        if self._open_changes:
+            pending_records = await self.store.list(states=[ChangeState.PENDING], limit=500)
         else:
-            waiting = ()
-        for change in sorted(self._open):
+            pending_records = ()
+        for change in sorted(self._open_changes):
             record = await self.store.get(change)
             card = await CardReceipt.read(self.store, change)
             try:
                 async with self.locks.hold(f"notices:{change}"):
-                    if record is None or await self._show_notices(record, card, waiting):
-                        finished.add(change)
+                    if record is None or await self._show_notices(record, card, pending_records):
+                        finished_changes.add(change)
             except StoreUnavailable:
                 raise
             except Exception:
                 log.exception("slack.notices.failed", change=change)  # the other changes are still processed
-        finished -= self._redrawn
-        if finished:
-            self._states = {change: state for change, state in self._states.items() if change not in finished}
+        finished_changes -= self._redrawn_changes
+        if finished_changes:
+            self._states = {change: state for change, state in self._states.items() if change not in finished_changes}
             self._pending_similar = {
-                change: remaining for change, remaining in self._pending_similar.items() if change not in finished
+                change: similar_ids
+                for change, similar_ids in self._pending_similar.items()
+                if change not in finished_changes
             }
-            await self._save_open(self._open - finished)
+            await self._save_open(self._open_changes - finished_changes)
 
     async def _show_notices(
-        self, record: ChangeRecord, card: CardReceipt | None, waiting: Sequence[ChangeRecord]
+        self, record: ChangeRecord, card: CardReceipt | None, pending_records: Sequence[ChangeRecord]
     ) -> bool:
         """Bring all notices about a change up to date. Returns whether they are final."""
         is_pending = is_waiting(record, self.clock.now())
@@ -168,9 +170,11 @@ class ApproverNotices:
         if state != self._states.get(record.change.id):
             self._states[record.change.id] = state
             self.refresh(record.change.id)
-        similar = frozenset(other.change.id for other in list_similar_pending(record, waiting, self.clock.now()))
+        similar_ids = frozenset(
+            other.change.id for other in list_similar_pending(record, pending_records, self.clock.now())
+        )
         if not is_pending:
-            similar &= self._pending_similar.setdefault(record.change.id, similar)
+            similar_ids &= self._pending_similar.setdefault(record.change.id, similar_ids)
         status = await read_change_status(self.store, record, self.clock.now())
         context = await self.complete_context(record, await self._build_context(record, state))
         notice = NoticeContext(
@@ -182,54 +186,60 @@ class ApproverNotices:
             halted=(await read_halt(self.store)).short_reason,
             requester_name=self.service.name(record.asker),
             claimed_by=self.service.name(state.taken_by),
-            similar=len(similar),
-            status="" if status.phase in ACTIVE else status.label,
+            similar=len(similar_ids),
+            status="" if status.phase in ACTIVE_PHASES else status.label,
             card=build_change_card(record, card.token, replace(context, named_in_parent=False)),
         )
-        settled = True
-        deliverable = [notice for notice in state.notices if not notice.quiet and notice.slack]
-        newest = {notice.name: notice for notice in deliverable}
-        for _, batch in groupby(reversed(deliverable), lambda notice: (notice.step, notice.at)):
-            settled &= await self._show_step(notice, card, list(batch)[::-1], newest)
-        return settled and not notice.similar and status.phase not in ACTIVE
+        is_settled = True
+        deliverable_notices = [notice for notice in state.notices if not notice.quiet and notice.slack]
+        newest_by_name = {notice.name: notice for notice in deliverable_notices}
+        for _, batch in groupby(reversed(deliverable_notices), lambda notice: (notice.step, notice.at)):
+            is_settled &= await self._show_step(notice, card, list(batch)[::-1], newest_by_name)
+        return is_settled and not notice.similar and status.phase not in ACTIVE_PHASES
 
     async def _show_step(
-        self, notice: NoticeContext, card: CardReceipt, batch: Sequence[Notice], newest: Mapping[str, Notice]
+        self,
+        notice_context: NoticeContext,
+        card: CardReceipt,
+        batch: Sequence[Notice],
+        newest_by_name: Mapping[str, Notice],
     ) -> bool:
-        settled = True
-        remaining = []
-        change = notice.record.change.id
-        for other in batch:
-            if other.step is NoticeStep.INITIAL and other.name == notice.requester_name:
+        is_settled = True
+        thread_notices = []
+        change = notice_context.record.change.id
+        for recipient in batch:
+            if recipient.step is NoticeStep.INITIAL and recipient.name == notice_context.requester_name:
                 continue  # the requester already sees the card
-            if _is_group(other):
-                if not other.on_card:
-                    remaining.append(other)
+            if _is_group(recipient):
+                if not recipient.on_card:
+                    thread_notices.append(recipient)
                 continue
-            key = _message_key(change, other)
-            message = build_direct_notice(notice, other)
-            if newest[other.name] is not other and await self._remove(key, _message_key(change, newest[other.name])):
+            key = _message_key(change, recipient)
+            message = build_direct_notice(notice_context, recipient)
+            if newest_by_name[recipient.name] is not recipient and await self._remove(
+                key, _message_key(change, newest_by_name[recipient.name])
+            ):
                 continue
-            receipt = await self._put(key, other.slack, "", message)
-            settled &= _is_settled(receipt)
+            receipt = await self._put(key, recipient.slack, "", message)
+            is_settled &= _is_settled(receipt)
             if receipt.get("ts") and not await CardCopy.read(self.store, receipt["channel"], receipt["ts"]):
-                await CardCopy(change, other.slack).save(self.store, receipt["channel"], receipt["ts"])
+                await CardCopy(change, recipient.slack).save(self.store, receipt["channel"], receipt["ts"])
             if receipt.get("refused"):
-                remaining.append(other)
-        if remaining:
-            key = _message_key(change, remaining[0], thread=True)
-            message = build_thread_notice(notice, remaining)
+                thread_notices.append(recipient)
+        if thread_notices:
+            key = _message_key(change, thread_notices[0], thread=True)
+            message = build_thread_notice(notice_context, thread_notices)
             receipt = await self._put(key, card.channel, card.thread or card.ts, message)
-            settled &= _is_settled(receipt)
-        return settled
+            is_settled &= _is_settled(receipt)
+        return is_settled
 
-    async def _remove(self, key: str, newer: str) -> bool:
+    async def _remove(self, key: str, newer_key: str) -> bool:
         """Delete a DM that a newer one replaces. Returns whether it is gone."""
         receipt = await self.store.get_value(value_kinds.SLACK_NOTICE, key)
-        after = await self.store.get_value(value_kinds.SLACK_NOTICE, newer)
+        newer_receipt = await self.store.get_value(value_kinds.SLACK_NOTICE, newer_key)
         if not receipt:
             return True  # it was never sent, and is now obsolete
-        if not receipt.get("ts") or not after or not after.get("ts"):
+        if not receipt.get("ts") or not newer_receipt or not newer_receipt.get("ts"):
             return False
         try:
             await self.api.client.chat_delete(channel=receipt["channel"], ts=receipt["ts"])
@@ -264,29 +274,29 @@ class ApproverNotices:
             log.warning("slack.notice.unsent", notice=key, fault=code, tries=tries)
             if code == DMS_DISABLED:
                 await self.store.put_value(*DM_REFUSED_KEY, {"fault": code})
-            if code in UNREACHABLE:
+            if code in DM_UNREACHABLE_ERRORS:
                 return {"refused": code}
-            lost = may_have_succeeded(error) and not isinstance(error, aiohttp.ClientConnectorError)
-            return {} if lost or tries == MAX_TRIES else {"tries": tries}
+            may_be_posted = may_have_succeeded(error) and not isinstance(error, aiohttp.ClientConnectorError)
+            return {} if may_be_posted or tries == MAX_TRIES else {"tries": tries}
         if not thread and await self.store.get_value(*DM_REFUSED_KEY):
             await self.store.put_value(*DM_REFUSED_KEY, {})
         return {"channel": posted.channel, "ts": posted.ts, "shown": message_fingerprint(message)}
 
     async def _edit(self, key: str, receipt: Mapping[str, Any], message: Message) -> Mapping[str, Any]:
         tries = int(receipt.get("edits", 0)) + 1
-        done = {"channel": receipt["channel"], "ts": receipt["ts"], "shown": message_fingerprint(message)}
+        final_receipt = {"channel": receipt["channel"], "ts": receipt["ts"], "shown": message_fingerprint(message)}
         try:
             await self.api.update(PostedMessage(receipt["channel"], receipt["ts"]), message)
         except CALL_ERRORS as error:
             log.warning("slack.notice.unedited", notice=key, fault=error_code(error), tries=tries)
             if error_code(error) in PERMANENT_ERRORS or tries == MAX_TRIES:
-                return done
+                return final_receipt
             return {**receipt, "edits": tries}
-        return done
+        return final_receipt
 
     async def _save_open(self, changes: Collection[str]) -> None:
         """Store the changes whose notices are not final, so that they survive a restart."""
-        self._open = set(changes)  # first, so that a concurrent call builds on it
+        self._open_changes = set(changes)  # first, so that a concurrent call builds on it
         self.wake.set()
         await self.store.put_value(value_kinds.SLACK_CURSOR, "notices", {"open": sorted(changes)})
 

@@ -37,31 +37,37 @@ class AuditAnchor:
     head: ReadCheckpoint
     channel: str
     interval: float = POST_INTERVAL
-    _requested: asyncio.Event = field(default_factory=asyncio.Event)
+    _post_requested: asyncio.Event = field(default_factory=asyncio.Event)
     _posted_seq: int = 0
     activity: ReadActivity | None = None
-    _summarized: int = 0
+    _summarized_seq: int = 0
     """The last entry that a post has covered, or the end of the log when the bot started."""
 
     def request_post(self) -> None:
         """Request a post soon, if a change has ended."""
-        self._requested.set()
+        self._post_requested.set()
 
     async def run(self) -> None:
         with suppress(StoreUnavailable):  # the first post then summarizes the whole log
             head = await self.head()
-            self._summarized = head.seq if head else 0
-        due = monotonic() + self.interval  # a restart alone is no reason to post
+            self._summarized_seq = head.seq if head else 0
+        next_post_at = monotonic() + self.interval  # a restart alone is no reason to post
 
         async def update() -> None:
-            nonlocal due
-            is_due = monotonic() >= due
+            nonlocal next_post_at
+            is_due = monotonic() >= next_post_at
             if is_due:
-                due = monotonic() + self.interval
+                next_post_at = monotonic() + self.interval
             if not await self.post(only_changes=not is_due):
-                due = monotonic() + RETRY_DELAY
+                next_post_at = monotonic() + RETRY_DELAY
 
-        await poll("anchor", update, lambda: due - monotonic(), error_event="slack.anchor.failed", wake=self._requested)
+        await poll(
+            "anchor",
+            update,
+            lambda: next_post_at - monotonic(),
+            error_event="slack.anchor.failed",
+            wake=self._post_requested,
+        )
 
     async def post(self, *, only_changes: bool = False) -> bool:
         """Post the checkpoint if it is new. Returns False if Slack or the store is unavailable."""
@@ -70,7 +76,7 @@ class AuditAnchor:
             if head is None or head.seq == self._posted_seq:
                 return True
             if self.activity:
-                activity = await self.activity(self._summarized, head.seq)
+                activity = await self.activity(self._summarized_seq, head.seq)
             else:
                 activity = AuditActivity()
         except StoreUnavailable as error:
@@ -85,5 +91,5 @@ class AuditAnchor:
             log.warning("slack.anchor.lost", seq=head.seq, fault=error_code(error))
             return False
         self._posted_seq = head.seq
-        self._summarized = head.seq
+        self._summarized_seq = head.seq
         return True

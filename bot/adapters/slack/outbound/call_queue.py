@@ -36,8 +36,8 @@ class RateLimit:
     reserved: float = 0
 
 
-MESSAGE = "chat.postMessage"
-PER_MINUTE: Mapping[str, int] = {
+POST_MESSAGE_METHOD = "chat.postMessage"
+CALLS_PER_MINUTE: Mapping[str, int] = {
     "chat.delete": 50,
     "chat.postEphemeral": 100,
     "chat.update": 50,
@@ -55,8 +55,8 @@ PER_MINUTE: Mapping[str, int] = {
 }
 """The calls per minute that Slack's rate limit tiers allow. The bot rarely calls other methods."""
 RATE_LIMITS: Mapping[str, RateLimit] = {
-    MESSAGE: RateLimit(1, 5),
-    **{method: RateLimit(calls / 60, calls / 2) for method, calls in PER_MINUTE.items()},
+    POST_MESSAGE_METHOD: RateLimit(1, 5),
+    **{method: RateLimit(calls / 60, calls / 2) for method, calls in CALLS_PER_MINUTE.items()},
     "chat.update": RateLimit(50 / 60, 25, reserved=5),  # many cards may need an update at once
 }
 """Slack tolerates short bursts. It does not promise to show every message of a long one."""
@@ -70,11 +70,11 @@ class _Lane:
     limit: RateLimit
     tokens: float
     refilled_at: float
-    waiting: list[tuple[int, int]] = field(default_factory=list)
+    waiting_tickets: list[tuple[int, int]] = field(default_factory=list)
 
     def refill(self, now: float) -> float:
-        gained = max(now - self.refilled_at, 0) * self.limit.rate
-        self.tokens = min(self.limit.burst, self.tokens + gained)
+        new_tokens = max(now - self.refilled_at, 0) * self.limit.rate
+        self.tokens = min(self.limit.burst, self.tokens + new_tokens)
         self.refilled_at = max(now, self.refilled_at)
         return self.tokens
 
@@ -91,28 +91,28 @@ class CallQueue:
         """Whether the bot is shutting down. Calls then stop waiting, and the next process sends the rest."""
         self._lanes: dict[tuple[str, str], _Lane] = {}
         self._blocked_until: dict[str, float] = {}
-        self._serial = count()
+        self._ticket_numbers = count()
 
     @property
     def waiting(self) -> int:
-        return sum(len(lane.waiting) for lane in self._lanes.values())
+        return sum(len(lane.waiting_tickets) for lane in self._lanes.values())
 
     async def acquire(
         self, method: str, channel: str = "", urgency: Urgency = Urgency.RESULT, max_wait: float = inf
     ) -> None:
         """Return when the call may be made. Raises SlackBusy if that takes more than `max_wait` seconds."""
         lane = self._find_lane(method, channel)
-        until = self.now() + max_wait
-        ticket = (int(urgency), next(self._serial))
-        insort(lane.waiting, ticket)
+        deadline = self.now() + max_wait
+        ticket = (int(urgency), next(self._ticket_numbers))
+        insort(lane.waiting_tickets, ticket)
         try:
             while (delay := self._find_delay(method, lane, ticket)) > 0:
-                if self.now() + delay > until:
+                if self.now() + delay > deadline:
                     raise SlackBusy(f"{method} has to wait for {delay:.0f} s")
                 await self.pause(delay)
             lane.tokens -= 1
         finally:
-            lane.waiting.remove(ticket)
+            lane.waiting_tickets.remove(ticket)
 
     async def pause(self, seconds: float) -> None:
         """Wait before a call. Raises SlackBusy during shutdown."""
@@ -122,20 +122,20 @@ class CallQueue:
 
     def has_capacity(self, method: str) -> bool:
         lane = self._find_lane(method, "")
-        open_ = self.now() >= self._blocked_until.get(method, 0)
-        return open_ and not lane.waiting and lane.refill(self.now()) > lane.limit.burst / 2
+        is_unblocked = self.now() >= self._blocked_until.get(method, 0)
+        return is_unblocked and not lane.waiting_tickets and lane.refill(self.now()) > lane.limit.burst / 2
 
     def block_method(self, method: str, channel: str, seconds: float) -> None:
         """Block a method until the `Retry-After` time of a rate-limited call."""
-        until = max(self.now() + seconds, self._blocked_until.get(method, 0))
-        self._blocked_until[method] = until
+        blocked_until = max(self.now() + seconds, self._blocked_until.get(method, 0))
+        self._blocked_until[method] = blocked_until
         lane = self._find_lane(method, channel)
         # after that time, Slack only guarantees a single call
         lane.tokens = 1 + lane.limit.reserved
-        lane.refilled_at = until
+        lane.refilled_at = blocked_until
 
     def _find_lane(self, method: str, channel: str) -> _Lane:
-        key = (method, channel if method == MESSAGE else "")
+        key = (method, channel if method == POST_MESSAGE_METHOD else "")
         if key not in self._lanes:
             limit = RATE_LIMITS.get(method, UNLIMITED)
             self._lanes[key] = _Lane(limit, limit.burst, self.now())
@@ -145,5 +145,5 @@ class CallQueue:
         now = self.now()
         urgency, _ = ticket
         reserved = 0 if urgency == Urgency.ANSWER else lane.limit.reserved
-        missing = 1 + lane.waiting.index(ticket) + reserved - lane.refill(now)
-        return max(self._blocked_until.get(method, 0) - now, missing / lane.limit.rate, 0)
+        missing_tokens = 1 + lane.waiting_tickets.index(ticket) + reserved - lane.refill(now)
+        return max(self._blocked_until.get(method, 0) - now, missing_tokens / lane.limit.rate, 0)

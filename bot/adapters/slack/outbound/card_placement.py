@@ -9,7 +9,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.adapters.slack.errors import CALL_ERRORS, error_code, may_have_succeeded
 from bot.adapters.slack.outbound.api import SlackApi
-from bot.adapters.slack.outbound.users import find_sharing_problem
+from bot.adapters.slack.outbound.users import explain_shared_channel
 from bot.adapters.slack.receipts import CardReceipt, RunThread
 from bot.adapters.slack.views.answers import short_answer
 from bot.core.change.approval import ChangeRecord
@@ -61,13 +61,13 @@ class CardPlacement:
     async def warn_requester(self, record: ChangeRecord) -> None:
         change = record.change
         log.error("slack.card.nowhere", change=change.id, host=change.host)
-        user = self.find_user(change.requester)
-        if not user or not await self.store.put_if_absent(value_kinds.SLACK_NOTE, f"{change.id}:nowhere", {}):
+        user_id = self.find_user(change.requester)
+        if not user_id or not await self.store.put_if_absent(value_kinds.SLACK_NOTE, f"{change.id}:nowhere", {}):
             return
         title = f"No approver was notified of {change.id}: no channel is set up for changes on {change.host}."
         advice = "Set a channel for a sweep that covers this host, invite me there, and try again."
         try:
-            await self.api.post_dm(user, short_answer(title, advice))
+            await self.api.post_dm(user_id, short_answer(title, advice))
         except CALL_ERRORS as error:
             log.error("slack.requester.untold", change=change.id, fault=error_code(error))  # noqa: TRY400 - expected
 
@@ -81,10 +81,10 @@ class CardPlacement:
                 raise
             return False
         info = answer.get("channel") or {}
-        return bool(info.get("is_member")) and not info.get("is_archived") and not find_sharing_problem(info)
+        return bool(info.get("is_member")) and not info.get("is_archived") and not explain_shared_channel(info)
 
 
 def is_external_request(record: ChangeRecord) -> bool:
     """Whether this change was explicitly requested outside of Slack, as opposed to proposed by a diagnosis."""
-    explicit = record.change.reason or record.change.reverts
-    return bool(explicit) and record.asker.partition(":")[0] in NON_SLACK_ACTORS
+    is_explicit = record.change.reason or record.change.reverts
+    return bool(is_explicit) and record.asker.partition(":")[0] in NON_SLACK_ACTORS

@@ -9,7 +9,7 @@ import structlog
 from pydantic import ValidationError
 from slack_sdk.errors import SlackApiError
 
-from bot.adapters.slack.errors import CALL_ERRORS, CANNOT_POST, error_code
+from bot.adapters.slack.errors import ADVICE_BY_POST_ERROR, CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import PostedMessage, SlackApi
 from bot.adapters.slack.outbound.call_queue import Urgency
 from bot.adapters.slack.outbound.card_placement import CardPlacement, is_external_request
@@ -38,7 +38,7 @@ from bot.adapters.slack.views.script_output import build_output_message
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
 from bot.core.change.approval.admission import MAX_LATER_RUNS
 from bot.core.report.report import Finding
-from bot.core.status.change import ACTIVE, Phase, is_expired
+from bot.core.status.change import ACTIVE_PHASES, Phase, is_expired
 from bot.engine.change.kill_switch import read_halt
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
@@ -81,10 +81,10 @@ class ChangeCards:
     verdicts: VerdictMessages = field(init=False)
     placement: CardPlacement = field(init=False)
     _held_runs: set[str] = field(default_factory=set)
-    _retries: dict[str, int] = field(default_factory=dict)
-    _waiting: dict[str, ChangeRecord] = field(default_factory=dict)
-    _serial: int = 0
-    _halted: str = ""
+    _tries_by_change: dict[str, int] = field(default_factory=dict)
+    _waiting_records: dict[str, ChangeRecord] = field(default_factory=dict)
+    _last_serial: int = 0
+    _halt_reason: str = ""
     _posts: KeyedMessages = field(init=False)
     card_placement: InitVar[CardPlacement | None] = None
     locks: MessageLocks = field(default_factory=MessageLocks)
@@ -115,7 +115,7 @@ class ChangeCards:
         )
 
     def refresh(self, change: str) -> None:
-        self._retries.setdefault(change, 0)
+        self._tries_by_change.setdefault(change, 0)
         self.wake.set()
 
     async def read_context(self, record: ChangeRecord) -> CardContext:
@@ -130,12 +130,12 @@ class ChangeCards:
         """Add what the store knows about the change's outcome and about related changes."""
         card_context = replace(card_context, related=await read_related(self.store, [record]))
         if record.replaced_by:
-            newer = await CardReceipt.read(self.store, record.replaced_by)
-            return replace(card_context, newer_url=link_to_card(self.api.me.url, newer) if newer else "")
+            newer_card = await CardReceipt.read(self.store, record.replaced_by)
+            return replace(card_context, newer_url=link_to_card(self.api.me.url, newer_card) if newer_card else "")
         if record.state is not ChangeState.DONE:
             return card_context
-        named = record.effect is Effect.RESOLVED and await self.verdicts.names_change(record)
-        return replace(card_context, finding=await self._read_finding(record), named_in_parent=named)
+        is_named_in_parent = record.effect is Effect.RESOLVED and await self.verdicts.names_change(record)
+        return replace(card_context, finding=await self._read_finding(record), named_in_parent=is_named_in_parent)
 
     async def release(self, run_id: str) -> None:
         """Post the cards of this run now, in the order in which the changes were proposed."""
@@ -143,16 +143,18 @@ class ChangeCards:
         records = await self.store.list(limit=500)
         run_records = [record for record in records if run_id in {record.run, *record.later_runs}]
         ids = {record.change.id for record in run_records}
-        replaced = [record for record in records if record.replaced_by in ids]  # they link to the new cards
-        for record in (*reversed(run_records), *replaced):
+        replaced_records = [record for record in records if record.replaced_by in ids]  # they link to the new cards
+        for record in (*reversed(run_records), *replaced_records):
             await self.show(record)
 
     async def run(self) -> None:
         cursor = await self.store.get_value(value_kinds.SLACK_CURSOR, "serial") or {}
-        self._serial = int(cursor.get("serial", 0))
-        self._retries = dict.fromkeys(cursor.get("again", ()), 0)
-        self._halted = str(cursor.get("halted", ""))
-        self._waiting = {record.change.id: record for record in await self.store.list(states=WAITING_STATES, limit=500)}
+        self._last_serial = int(cursor.get("serial", 0))
+        self._tries_by_change = dict.fromkeys(cursor.get("again", ()), 0)
+        self._halt_reason = str(cursor.get("halted", ""))
+        self._waiting_records = {
+            record.change.id: record for record in await self.store.list(states=WAITING_STATES, limit=500)
+        }
         await poll(
             "cards",
             self._update,
@@ -170,30 +172,32 @@ class ChangeCards:
         await self.verdicts.retire()
 
     async def poll_once(self) -> None:
-        before = (self._serial, tuple(self._retries), self._halted)
-        changed = await self.store.changed_since(self._serial)
-        for _, record in changed:
-            self._waiting.pop(record.change.id, None)
+        previous_cursor = (self._last_serial, tuple(self._tries_by_change), self._halt_reason)
+        changed_records = await self.store.changed_since(self._last_serial)
+        for _, record in changed_records:
+            self._waiting_records.pop(record.change.id, None)
             if record.state in WAITING_STATES:
-                self._waiting[record.change.id] = record
-        expired = [key for key, record in self._waiting.items() if is_expired(record, self.clock.now())]
-        for key in expired:
-            del self._waiting[key]
-        newest = {record.change.id: record for _, record in changed}
-        halted = await self.store.read_halt_reason()
-        if halted != self._halted:
-            newest = {**self._waiting, **newest}
-        for key in [*self._retries, *expired]:
-            found = newest.get(key) or await self.store.get(key)
-            if found is not None:
-                newest[key] = found
-        for record in sorted(newest.values(), key=lambda record: bool(record.replaced_by)):  # after what they link to
+                self._waiting_records[record.change.id] = record
+        expired_ids = [key for key, record in self._waiting_records.items() if is_expired(record, self.clock.now())]
+        for key in expired_ids:
+            del self._waiting_records[key]
+        record_by_id = {record.change.id: record for _, record in changed_records}
+        halt_reason = await self.store.read_halt_reason()
+        if halt_reason != self._halt_reason:
+            record_by_id = {**self._waiting_records, **record_by_id}
+        for key in [*self._tries_by_change, *expired_ids]:
+            current_record = record_by_id.get(key) or await self.store.get(key)
+            if current_record is not None:
+                record_by_id[key] = current_record
+        for record in sorted(
+            record_by_id.values(), key=lambda record: bool(record.replaced_by)
+        ):  # after what they link to
             if record.run not in self._held_runs:
                 await self.show(record)
-        self._serial = max([self._serial, *(serial for serial, _ in changed)])
-        self._halted = halted
-        if (self._serial, tuple(self._retries), halted) != before:
-            cursor = {"serial": self._serial, "again": list(self._retries), "halted": halted}
+        self._last_serial = max([self._last_serial, *(serial for serial, _ in changed_records)])
+        self._halt_reason = halt_reason
+        if (self._last_serial, tuple(self._tries_by_change), halt_reason) != previous_cursor:
+            cursor = {"serial": self._last_serial, "again": list(self._tries_by_change), "halted": halt_reason}
             await self.store.put_value(value_kinds.SLACK_CURSOR, "serial", cursor)
 
     async def find_card(self, change: str) -> CardReceipt | None:
@@ -228,18 +232,20 @@ class ChangeCards:
     async def show(self, record: ChangeRecord, urgency: Urgency = Urgency.RESULT) -> None:
         """Update the card of one change now. A failure affects only this card and is retried."""
         key = record.change.id
-        tries = self._retries.pop(key, 0) + 1  # first, so that a refresh that is requested meanwhile is not lost
+        tries = (
+            self._tries_by_change.pop(key, 0) + 1
+        )  # first, so that a refresh that is requested meanwhile is not lost
         try:
             async with self.locks.hold(f"card:{key}"):
                 # Read again under the lock: while waiting, a newer record may have reached the card.
                 record = await self.store.get(key) or record
-                shown = await self._update_card(record, urgency)
+                card_and_context = await self._update_card(record, urgency)
             await self._post_output(record)
-            if shown is not None:  # outside the lock, so that the next click waits only for the card
-                await self._notify_others(record, *shown)
+            if card_and_context is not None:  # outside the lock, so that the next click waits only for the card
+                await self._notify_others(record, *card_and_context)
         except SlackApiError as error:
             code = error_code(error)
-            if code in PERMANENT_ERRORS or code in CANNOT_POST:
+            if code in PERMANENT_ERRORS or code in ADVICE_BY_POST_ERROR:
                 log.warning("slack.card.gone", change=key, fault=code)
                 await self._notify_requester(record, code)
                 return
@@ -247,21 +253,21 @@ class ChangeCards:
         except (*CALL_ERRORS, aiohttp.ClientError) as error:
             self._retry_later(key, error_code(error), tries)
         except (StoreUnavailable, asyncio.CancelledError):
-            self._retries.setdefault(key, 0)
+            self._tries_by_change.setdefault(key, 0)
             raise
 
     def _retry_later(self, key: str, code: str, tries: int) -> None:
         log.warning("slack.card.later", change=key, fault=code, tries=tries)
         if tries < MAX_TRIES:
-            self._retries[key] = tries
+            self._tries_by_change[key] = tries
 
     async def _update_card(self, record: ChangeRecord, urgency: Urgency) -> tuple[CardReceipt, CardContext] | None:
         """Post or edit the card. Returns its receipt and context, or None if the change has no card."""
         receipt = await CardReceipt.read(self.store, record.change.id)
-        first = await self.store.get(record.change.follows) if record.change.follows else None
-        if first:
-            self.refresh(first.change.id)  # its card covers this step or host, too
-            if receipt is None and first.change.host == record.change.host and record.state not in OWN_CARD_STATES:
+        first_step = await self.store.get(record.change.follows) if record.change.follows else None
+        if first_step:
+            self.refresh(first_step.change.id)  # its card covers this step or host, too
+            if receipt is None and first_step.change.host == record.change.host and record.state not in OWN_CARD_STATES:
                 return None
         if receipt is None and record.denied_by == record.change.requester:
             return None  # it was withdrawn before anyone saw it
@@ -270,7 +276,7 @@ class ChangeCards:
             if thread is None:
                 return None
             if thread.bot and thread.bot in await self.locks.list_peers():
-                self._retries[record.change.id] = 0  # in case that bot dies before it posts the card
+                self._tries_by_change[record.change.id] = 0  # in case that bot dies before it posts the card
                 return None
             if await self.locks.claim(f"card:{record.change.id}"):
                 return await self._update_card(await self.store.get(record.change.id) or record, urgency)
@@ -299,10 +305,10 @@ class ChangeCards:
             await self._refresh_earlier_steps(record)
 
     async def _refresh_earlier_steps(self, record: ChangeRecord) -> None:
-        later = {record.change.id}
+        later_step_ids = {record.change.id}
         for change_record in await self.store.list(states=("done",), limit=500):  # newest first
-            if change_record.follow_up in later:
-                later.add(change_record.change.id)
+            if change_record.follow_up in later_step_ids:
+                later_step_ids.add(change_record.change.id)
                 self.refresh(change_record.change.id)
 
     async def _post_card(self, record: ChangeRecord, thread: RunThread, previous: CardReceipt | None) -> CardReceipt:
@@ -336,26 +342,26 @@ class ChangeCards:
             return
         text = describe_phase(record, card_context)
         key = f"{record.change.id}:{record.state}:{record.effect}"
-        ended = phase not in ACTIVE
-        announcements = await self._list_announcements(record, receipt, text.wording) if ended else []
-        names = _note_keys(key)
+        has_ended = phase not in ACTIVE_PHASES
+        announcements = await self._list_announcements(record, receipt, text.wording) if has_ended else []
+        note_keys = _note_keys(key)
         if announcements and await self.store.get_value(value_kinds.SLACK_NOTE, key) is None:
-            for name, (thread, recipients) in zip(names, announcements, strict=False):
+            for note_key, (thread, recipients) in zip(note_keys, announcements, strict=False):
                 message = final_state_message(record, "", text.head, text.next_step, recipients, text.reply_lines())
-                broadcast = record.state is ChangeState.UNKNOWN and name == names[0]
-                await self._posts.put(thread.channel, name, message, thread=thread.ts, broadcast=broadcast)
+                broadcast = record.state is ChangeState.UNKNOWN and note_key == note_keys[0]
+                await self._posts.put(thread.channel, note_key, message, thread=thread.ts, broadcast=broadcast)
             await self.store.put_if_absent(value_kinds.SLACK_NOTE, key, {})
-        earlier = (f"{ChangeState.UNKNOWN}:{Effect.NOT_CHECKED}", f"{ChangeState.DONE}:{record.effect}")
+        earlier_outcomes = (f"{ChangeState.UNKNOWN}:{Effect.NOT_CHECKED}", f"{ChangeState.DONE}:{record.effect}")
         if record.intent_at:
-            for posted in {key, *(f"{record.change.id}:{state}" for state in earlier)}:
-                for number, name in enumerate(_note_keys(posted)):
-                    if posted == key and number < len(announcements):
+            for outcome_key in {key, *(f"{record.change.id}:{state}" for state in earlier_outcomes)}:
+                for number, note_key in enumerate(_note_keys(outcome_key)):
+                    if outcome_key == key and number < len(announcements):
                         _, recipients = announcements[number]
                     else:
                         recipients = ()
-                    lines = text.reply_lines() if posted == key else ()
+                    lines = text.reply_lines() if outcome_key == key else ()
                     message = final_state_message(record, "", text.head, text.next_step, recipients, lines)
-                    if not await self._posts.edit_if_posted(name, message):
+                    if not await self._posts.edit_if_posted(note_key, message):
                         break
 
     async def _list_announcements(
@@ -371,7 +377,7 @@ class ChangeCards:
             for run in record.later_runs:
                 thread = await RunThread.read(self.store, run)
                 key = self._user_key(thread)
-                if thread and key and not any(key in mentioned for _, mentioned in announcements):
+                if thread and key and not any(key in mentions for _, mentions in announcements):
                     announcements.append((thread, (key,)))
         return announcements
 
@@ -381,7 +387,7 @@ class ChangeCards:
     async def _notify_requester(self, record: ChangeRecord, code: str) -> None:
         thread = await RunThread.read(self.store, record.run)
         if thread is not None and thread.respond:
-            advice = CANNOT_POST.get(code, "Try again in a channel where I can post.")
+            advice = ADVICE_BY_POST_ERROR.get(code, "Try again in a channel where I can post.")
             title = f"Change {record.change.id} could not be shown ({code})"
             await self.api.respond(thread.respond, short_answer(title, advice))
         elif is_external_request(record):
@@ -406,10 +412,10 @@ def final_state_message(  # noqa: PLR0917 - the parts of one message
     lines: Iterable[Element] = (),
 ) -> Message:
     """The reply that announces an outcome and mentions `recipients`. `symbol`, if any, precedes `heading`."""
-    head = f"{symbol} {heading}".strip() or record.change.host
-    mentioned = [part for key in recipients for part in (actor_mention(key), text_run(" "))]
-    first = text_line(*mentioned, text_run(end_sentence(head), bold=True), text_run(f" {next_step}"))
-    more = list(lines)
-    if not more and record.effect is Effect.RESOLVED:  # the messages above it have the details
-        first = text_line(*mentioned, text_run(f"the change on {record.change.host} worked."))
-    return Message(notification_text(end_sentence(head), next_step), (rich_text_block(first, *more),))
+    headline = f"{symbol} {heading}".strip() or record.change.host
+    mentions = [part for key in recipients for part in (actor_mention(key), text_run(" "))]
+    first_line = text_line(*mentions, text_run(end_sentence(headline), bold=True), text_run(f" {next_step}"))
+    extra_lines = list(lines)
+    if not extra_lines and record.effect is Effect.RESOLVED:  # the messages above it have the details
+        first_line = text_line(*mentions, text_run(f"the change on {record.change.host} worked."))
+    return Message(notification_text(end_sentence(headline), next_step), (rich_text_block(first_line, *extra_lines),))

@@ -14,7 +14,7 @@ from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.message_locks import MessageLocks
 from bot.adapters.slack.outbound.polling import poll
 from bot.adapters.slack.outbound.posts import KeyedMessages
-from bot.adapters.slack.outbound.users import find_channel_problem
+from bot.adapters.slack.outbound.users import explain_unusable_channel
 from bot.adapters.slack.receipts import CardReceipt, MessageReceipt, RunThread
 from bot.adapters.slack.views import halt
 from bot.adapters.slack.views.blocks import Message
@@ -75,57 +75,71 @@ class HaltMessages:
         async with self.locks.hold("halt"):
             await self.locks.claim("halt")
             status = await self.operations.halt_status()
-            notified = await NotifiedChannels.of(self.store)
+            notified_channels = await NotifiedChannels.of(self.store)
             if status:
-                await self._announce_stop(status, notified, command_channel)
-            elif not notified.over:
-                await self._announce_resume(notified, "")
-            elif command_channel and notified.key and command_channel not in notified.channels:
-                await self._announce_resume(notified, command_channel)
+                await self._announce_stop(status, notified_channels, command_channel)
+            elif not notified_channels.over:
+                await self._announce_resume(notified_channels, "")
+            elif command_channel and notified_channels.key and command_channel not in notified_channels.channels:
+                await self._announce_resume(notified_channels, command_channel)
 
-    async def _announce_stop(self, status: HaltStatus, notified: NotifiedChannels, command_channel: str) -> None:
-        if notified.over:
+    async def _announce_stop(
+        self, status: HaltStatus, notified_channels: NotifiedChannels, command_channel: str
+    ) -> None:
+        if notified_channels.over:
             key = status.key
             channels = await self._find_channels(status)
         else:  # a halt file that outlasts the switch continues the same halt
-            key = notified.key
-            channels = notified.channels
+            key = notified_channels.key
+            channels = notified_channels.channels
         if (
             command_channel
             and command_channel not in channels
-            and not await find_channel_problem(self.api, command_channel)
+            and not await explain_unusable_channel(self.api, command_channel)
         ):
             channels = (command_channel, *channels)
         reason = status.switch.why if status.switch else status.reason
-        updated = NotifiedChannels(key, channels, reason, tuple(halt.describe_ready(status)), over=False)
-        await self._save(notified, updated)
+        new_state = NotifiedChannels(key, channels, reason, tuple(halt.describe_ready(status)), over=False)
+        await self._save(notified_channels, new_state)
         message = halt.halted_message(status)
-        rejected = [channel for channel in channels if not await self._put(channel, f"{key}:{channel}", message)]
-        if rejected:
-            writable_channels = tuple(channel for channel in channels if channel not in rejected)
-            await self._save(updated, replace(updated, channels=writable_channels))
+        rejected_channels = [
+            channel for channel in channels if not await self._put(channel, f"{key}:{channel}", message)
+        ]
+        if rejected_channels:
+            writable_channels = tuple(channel for channel in channels if channel not in rejected_channels)
+            await self._save(new_state, replace(new_state, channels=writable_channels))
         if status.switch and status.switch.clearing and channels:
             # mention the remaining approvers in one channel only, in a new message so that they are notified
-            call = f"{key}:call:{len(status.switch.clearing)}"
-            await self._put(channels[0], call, halt.resume_request_message(status), parent_key=f"{key}:{channels[0]}")
+            request_key = f"{key}:call:{len(status.switch.clearing)}"
+            await self._put(
+                channels[0], request_key, halt.resume_request_message(status), parent_key=f"{key}:{channels[0]}"
+            )
 
-    async def _announce_resume(self, notified: NotifiedChannels, command_channel: str) -> None:
-        ended = await read_cleared_switch(self.store)
-        if ended is not None and ended.why != notified.why:
-            ended = None  # the halt came from a file
-        recipients = (command_channel,) if command_channel else notified.channels
+    async def _announce_resume(self, notified_channels: NotifiedChannels, command_channel: str) -> None:
+        cleared_switch = await read_cleared_switch(self.store)
+        if cleared_switch is not None and cleared_switch.why != notified_channels.why:
+            cleared_switch = None  # the halt came from a file
+        recipients = (command_channel,) if command_channel else notified_channels.channels
         for channel in recipients:
             if not command_channel:
-                await self._put(channel, f"{notified.key}:{channel}", halt.ended_halt_message(ended, notified.why))
-            await self._put(channel, f"{notified.key}:{channel}:over", halt.resumed_message(ended, notified.ready))
-        channels = notified.channels
+                await self._put(
+                    channel,
+                    f"{notified_channels.key}:{channel}",
+                    halt.ended_halt_message(cleared_switch, notified_channels.why),
+                )
+            await self._put(
+                channel,
+                f"{notified_channels.key}:{channel}:over",
+                halt.resumed_message(cleared_switch, notified_channels.ready),
+            )
+        channels = notified_channels.channels
         if command_channel:
             channels = (*channels, command_channel)
-        await self._save(notified, replace(notified, over=True, channels=channels))
+        await self._save(notified_channels, replace(notified_channels, over=True, channels=channels))
 
-    async def _save(self, before: NotifiedChannels, updated: NotifiedChannels) -> None:
-        if updated != before:
-            await self.store.put_value(value_kinds.SLACK_HALT, "told", asdict(updated))
+    async def _save(self, old_state: NotifiedChannels, new_state: NotifiedChannels) -> None:
+        if new_state != old_state:
+            await self.store.put_value(value_kinds.SLACK_HALT, "told", asdict(new_state))
 
     async def _put(self, channel: str, key: str, message: Message, *, parent_key: str = "") -> bool:
         """Post or edit one message, in the thread of another if `parent_key` has its key.
@@ -134,10 +148,10 @@ class HaltMessages:
         """
         try:
             if parent_key:
-                root = await MessageReceipt.read(self.store, f"halt:{parent_key}")
+                parent_receipt = await MessageReceipt.read(self.store, f"halt:{parent_key}")
             else:
-                root = None
-            await self._posts.put(channel, f"halt:{key}", message, thread=root.ts if root else "")
+                parent_receipt = None
+            await self._posts.put(channel, f"halt:{key}", message, thread=parent_receipt.ts if parent_receipt else "")
         except CALL_ERRORS as error:
             if may_have_succeeded(error) or error_code(error) == "ratelimited":
                 raise
@@ -146,10 +160,10 @@ class HaltMessages:
         return True
 
     async def _find_channels(self, status: HaltStatus) -> tuple[str, ...]:
-        found: dict[str, None] = {}
+        channels: dict[str, None] = {}
         for record in (*status.approved, *status.pending):
             card = await CardReceipt.read(self.store, record.change.id)
             location = card or await RunThread.read(self.store, record.run)
             if location is not None and location.channel:
-                found[location.channel] = None
-        return tuple(found)[:MAX_CHANNELS]
+                channels[location.channel] = None
+        return tuple(channels)[:MAX_CHANNELS]

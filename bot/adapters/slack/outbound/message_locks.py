@@ -27,8 +27,8 @@ class MessageLocks:
     bot: str = ""
     list_peers: Callable[[], Awaitable[Collection[str]]] = _no_peers
     _locks: WeakValueDictionary[str, asyncio.Lock] = field(default_factory=WeakValueDictionary)
-    _held: set[str] = field(default_factory=set)
-    _stale: bool = True
+    _held_keys: set[str] = field(default_factory=set)
+    _has_stale_locks: bool = True
     """Whether the store may list locks of this bot that it no longer holds."""
 
     def is_locked(self, key: str) -> bool:
@@ -43,9 +43,9 @@ class MessageLocks:
                     await self.claim(key)
                 yield
             finally:
-                if key in self._held:
-                    self._held.remove(key)
-                    self._stale = True
+                if key in self._held_keys:
+                    self._held_keys.remove(key)
+                    self._has_stale_locks = True
                     with suppress(StoreUnavailable):  # `release_stale` tries again
                         await self.release_stale()
 
@@ -54,13 +54,13 @@ class MessageLocks:
 
         Returns False if it was recorded already. Otherwise that bot may have posted first, so read the state again.
         """
-        if key in self._held or self.store is None:
+        if key in self._held_keys or self.store is None:
             return False
         delay = RETRY_DELAY
-        dead = set[str]()
-        while holders := await self._claim(key, self.store, dead):
-            dead = holders.difference(await self.list_peers())
-            if not dead:
+        dead_bots = set[str]()
+        while holders := await self._claim(key, self.store, dead_bots):
+            dead_bots = holders.difference(await self.list_peers())
+            if not dead_bots:
                 delay = min(2 * delay, MAX_DELAY)
                 await asyncio.sleep(delay)
         return True
@@ -70,25 +70,27 @@ class MessageLocks:
 
         Raises StoreUnavailable.
         """
-        if self._stale and self.store:
-            await self.store.update_values([LOCKS_KEY], lambda values: self._publish(values.get(LOCKS_KEY, {})))
-            self._stale = False
+        if self._has_stale_locks and self.store:
+            await self.store.update_values(
+                [LOCKS_KEY], lambda values: self._merge_held_locks(values.get(LOCKS_KEY, {}))
+            )
+            self._has_stale_locks = False
 
-    async def _claim(self, key: str, store: StorePort, dead: Collection[str]) -> set[str]:
-        """Record the lock unless other bots than the `dead` hold it. Returns those bots."""
+    async def _claim(self, key: str, store: StorePort, dead_bots: Collection[str]) -> set[str]:
+        """Record the lock unless other bots than the `dead_bots` hold it. Returns those bots."""
         holders = set[str]()
 
         def claim(values: Values) -> Values:
             holders.update(bot for bot, keys in values.get(LOCKS_KEY, {}).items() if key in keys)
-            holders.difference_update(dead, [self.bot])
+            holders.difference_update(dead_bots, [self.bot])
             if holders:
                 return {}
-            self._held.add(key)
-            return self._publish(values.get(LOCKS_KEY, {}))
+            self._held_keys.add(key)
+            return self._merge_held_locks(values.get(LOCKS_KEY, {}))
 
         await store.update_values([LOCKS_KEY], claim)
         return holders
 
-    def _publish(self, locks: Mapping[str, Any]) -> Values:
-        keys_by_bot = {**locks, self.bot: sorted(self._held)}
+    def _merge_held_locks(self, locks: Mapping[str, Any]) -> Values:
+        keys_by_bot = {**locks, self.bot: sorted(self._held_keys)}
         return {LOCKS_KEY: {bot: keys for bot, keys in keys_by_bot.items() if keys}}

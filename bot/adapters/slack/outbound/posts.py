@@ -74,10 +74,10 @@ class KeyedMessages:
         return True
 
     async def share(self, channel: str, thread: str, key: str, file: File, caption: Block | None = None) -> None:
-        stored = await self.store.get_value(value_kinds.SLACK_UPLOADED, key)
-        if stored is not None and stored.get("done"):
+        upload_state = await self.store.get_value(value_kinds.SLACK_UPLOADED, key)
+        if upload_state is not None and upload_state.get("done"):
             return
-        if stored is None or not await self.api.has_uploaded(channel, thread, file.name):
+        if upload_state is None or not await self.api.has_uploaded(channel, thread, file.name):
             await self.store.put_value(value_kinds.SLACK_UPLOADED, key, {"done": False})
             await self.api.upload(channel, thread, file, caption)
         await self.store.put_value(value_kinds.SLACK_UPLOADED, key, {"done": True})
@@ -131,9 +131,9 @@ async def post_or_find(
     A found message may show something else, so `shown` of its receipt is empty and the next edit is not skipped.
     `options` is passed on to :meth:`SlackApi.post`.
     """
-    found = await api.find_or_none(channel, thread, key) if retry else None
-    if found is not None:
-        return MessageReceipt(found.channel, found.ts)
+    existing_post = await api.find_or_none(channel, thread, key) if retry else None
+    if existing_post is not None:
+        return MessageReceipt(existing_post.channel, existing_post.ts)
     posted = await api.post(channel, message, key=key, thread=thread, **options)
     return MessageReceipt(posted.channel, posted.ts, message_fingerprint(message))
 

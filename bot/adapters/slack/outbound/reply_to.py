@@ -8,10 +8,10 @@ from typing import Any, TypeVar
 import structlog
 
 from bot.adapters.slack.command import Command, CommandWord
-from bot.adapters.slack.errors import CALL_ERRORS, CANNOT_POST, error_code
+from bot.adapters.slack.errors import ADVICE_BY_POST_ERROR, CALL_ERRORS, error_code
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.posts import KeyedMessages
-from bot.adapters.slack.outbound.users import SHARED, find_channel_problem
+from bot.adapters.slack.outbound.users import SHARED, explain_unusable_channel
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import File, Message, actor_mention, bold_line, rich_text_block
 from bot.core.people import Actor
@@ -45,10 +45,12 @@ def to_body(origin: RequestOrigin, command: Command) -> dict[str, Any]:
 
 
 def from_body(body: Mapping[str, Any]) -> tuple[RequestOrigin, Command]:
-    stored = body["command"]
-    word = CommandWord(stored["word"])
-    rest = str(stored.get("rest", ""))
-    command = Command(word, stored["target"], tuple(stored["playbooks"]), dict(stored["params"]), rest)
+    command_fields = body["command"]
+    word = CommandWord(command_fields["word"])
+    rest = str(command_fields.get("rest", ""))
+    command = Command(
+        word, command_fields["target"], tuple(command_fields["playbooks"]), dict(command_fields["params"]), rest
+    )
     return RequestOrigin(**body["where"]), command
 
 
@@ -62,7 +64,7 @@ async def send_answer(api: SlackApi, origin: RequestOrigin, message: Message, *,
     try:
         if not origin.channel:
             await api.post(origin.user, message, key=key)
-        elif origin.respond or not origin.thread or await find_channel_problem(api, origin.channel):
+        elif origin.respond or not origin.thread or await explain_unusable_channel(api, origin.channel):
             await api.post_ephemeral(origin.channel, origin.user, await _find_active_thread(api, origin), message)
         else:
             await api.post(origin.channel, message, key=key, thread=origin.thread)
@@ -74,12 +76,14 @@ async def share_file(api: SlackApi, store: StorePort, origin: RequestOrigin, fil
     """Share a file where it was requested, at most once per key. Returns the reason for a failure, or None."""
     notice = rich_text_block(bold_line(file.title, ", requested by ", actor_mention(origin.actor.key)))
     try:
-        if problem := await find_channel_problem(api, origin.channel):
+        if problem := await explain_unusable_channel(api, origin.channel):
             return problem
         await KeyedMessages(api, store).share(origin.channel, origin.thread, key, file, notice)
     except CALL_ERRORS as error:
         log.warning("slack.file.lost", key=key, fault=error_code(error))
-        return CANNOT_POST.get(error_code(error), f"Slack refused it ({error_code(error)}). Try again in a minute.")
+        return ADVICE_BY_POST_ERROR.get(
+            error_code(error), f"Slack refused it ({error_code(error)}). Try again in a minute."
+        )
     return None
 
 
@@ -102,18 +106,18 @@ async def notify_if_slow(api: SlackApi, origin: RequestOrigin, work: Coroutine[N
     """Run the work, and notify the requester privately if it is slow, as it is under Slack's rate limits."""
     try:
         async with asyncio.TaskGroup() as tasks:
-            working = tasks.create_task(work)
-            await asyncio.wait({working}, timeout=SLOW_SECONDS)
-            if origin.respond and not working.done():
+            task = tasks.create_task(work)
+            await asyncio.wait({task}, timeout=SLOW_SECONDS)
+            if origin.respond and not task.done():
                 notice = short_answer("One moment.", "This is taking longer than usual.")
                 await api.respond(origin.respond, notice, origin.thread)
-        return working.result()
+        return task.result()
     except ExceptionGroup as group:  # nothing but the work raises
         raise group.exceptions[0] from None
 
 
 def explain_channel_problem(problem: str, code: str = SHARED) -> Message:
-    if code in CANNOT_POST:
+    if code in ADVICE_BY_POST_ERROR:
         return cannot_post_answer(code)
     if code != SHARED:
         return short_answer(f"I cannot answer now: {problem}.", "Try again later.")
@@ -121,5 +125,5 @@ def explain_channel_problem(problem: str, code: str = SHARED) -> Message:
 
 
 def cannot_post_answer(code: str) -> Message:
-    advice = CANNOT_POST.get(code, f"Slack refused ({code}). Try another channel.")
+    advice = ADVICE_BY_POST_ERROR.get(code, f"Slack refused ({code}). Try another channel.")
     return short_answer("I cannot answer here.", advice)

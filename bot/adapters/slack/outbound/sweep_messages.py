@@ -51,12 +51,15 @@ T = TypeVar("T")
 
 def _keep_open_faults(report: Report, digest: Digest) -> Report:
     """Mark the faults that the sweep missed but keeps open, so that no earlier message calls them resolved."""
-    unseen: dict[str, list[str]] = {}
+    unseen_by_host: dict[str, list[str]] = {}
     for cause in digest.open:
         for occurrence in cause.places:
             if occurrence.last_seen:
-                unseen.setdefault(occurrence.host, []).append(occurrence.fingerprint)
-    hosts = [host.model_copy(update={"unclear": (*host.unclear, *unseen.get(host.host, ()))}) for host in report.hosts]
+                unseen_by_host.setdefault(occurrence.host, []).append(occurrence.fingerprint)
+    hosts = [
+        host.model_copy(update={"unclear": (*host.unclear, *unseen_by_host.get(host.host, ()))})
+        for host in report.hosts
+    ]
     return report.model_copy(update={"hosts": tuple(hosts)})
 
 
@@ -64,7 +67,7 @@ def _keep_open_faults(report: Report, digest: Digest) -> Report:
 class _MessageProgress:
     """A progress message: the time of its last edit, its runs, and whether it is final."""
 
-    at: float = 0.0
+    edited_at: float = 0.0
     is_final: bool = False
     runs: set[str] = field(default_factory=set)
     lock: asyncio.Lock = field(default_factory=asyncio.Lock)
@@ -78,7 +81,7 @@ class SlackSweepMessages:
     store: StorePort
     cards: ChangeCards
     docs_url: str = ""
-    _edited: dict[str, _MessageProgress] = field(default_factory=dict)
+    _progress_by_ts: dict[str, _MessageProgress] = field(default_factory=dict)
     _posts: KeyedMessages = field(init=False)
     _alerts: AlertVerdicts = field(init=False)
     unwritable: UnwritableChannels = field(init=False)
@@ -98,22 +101,22 @@ class SlackSweepMessages:
         async def post() -> MessageLocation:
             posted = await self._posts.put(sweep.channel, key, digest_view.sweep_progress_message(sweep, progress))
             await RunThread(posted.channel, posted.ts, bot=self.cards.locks.bot).save(self.store, run)
-            edited = self._edited.setdefault(posted.ts, _MessageProgress())
-            edited.at = time.monotonic()
-            edited.runs.add(run)
+            message_progress = self._progress_by_ts.setdefault(posted.ts, _MessageProgress())
+            message_progress.edited_at = time.monotonic()
+            message_progress.runs.add(run)
             return MessageLocation(posted.channel, posted.ts)
 
         return await self._try_call(sweep.channel, key, post, START_TIMEOUT_SECONDS)
 
     async def update_progress(self, sweep: Sweep, location: MessageLocation, progress: RunProgress) -> None:
         """Show progress at a limited rate, and never over the digest."""
-        edited = self._edited.get(location.ts)
-        if edited is None or edited.is_final:
+        message_progress = self._progress_by_ts.get(location.ts)
+        if message_progress is None or message_progress.is_final:
             return
-        if edited.lock.locked() or time.monotonic() - edited.at < EDIT_INTERVAL:
+        if message_progress.lock.locked() or time.monotonic() - message_progress.edited_at < EDIT_INTERVAL:
             return
-        async with edited.lock:
-            edited.at = time.monotonic()
+        async with message_progress.lock:
+            message_progress.edited_at = time.monotonic()
             message = digest_view.sweep_progress_message(sweep, progress)
             await self.api.show_progress(PostedMessage(location.channel, location.ts), message)
 
@@ -142,18 +145,20 @@ class SlackSweepMessages:
     async def _publish_digest(
         self, sweep: Sweep, key: str, digest: Digest, report: Report | None, pictures: Sequence[Picture]
     ) -> PostedMessage:
-        verdict, since = digest_view.digest_verdict(sweep, digest, report)
+        verdict, later_events = digest_view.digest_verdict(sweep, digest, report)
         verdict = await self.cards.verdicts.locate_cards(verdict, digest.run)
         footer = digest_view.digest_footer(sweep, digest, key, evidence=report is not None)
-        message, *more = digest_view.split_digest(verdict_message(verdict, footer, since))
+        message, *overflow_messages = digest_view.split_digest(verdict_message(verdict, footer, later_events))
         if report is not None:
             await save_evidence(self.store, report)
-        urgent = any(item.severity is Severity.CRITICAL and item.news not in ENDED_OR_BETTER for item in digest.items)
+        is_critical = any(
+            item.severity is Severity.CRITICAL and item.news not in ENDED_OR_BETTER for item in digest.items
+        )
         # A digest that was posted before already has cards in its thread, so it must not be replaced.
         is_first_post = await ParentMessage.read(self.store, digest.run) is None
-        posted = await self._post_final(sweep.channel, key, message, notify=urgent and is_first_post)
+        posted = await self._post_final(sweep.channel, key, message, notify=is_critical and is_first_post)
         await RunThread(posted.channel, posted.ts).save(self.store, digest.run)
-        await self.cards.verdicts.save(digest.run, posted, message, verdict, footer, absent=since.absent)
+        await self.cards.verdicts.save(digest.run, posted, message, verdict, footer, absent=later_events.absent)
         choices = [[ident, title, list(hosts)] for ident, title, hosts in digest_view.silenceable_findings(digest)]
         choices += [
             [candidate.findings, f"Only: {candidate.impact}", [candidate.host]]
@@ -163,7 +168,9 @@ class SlackSweepMessages:
         await self.store.put_value(value_kinds.SLACK_SILENCEABLE, key, silenceable)
         files = [File(picture.name, picture.title, png=picture.png, alt=picture.alt) for picture in pictures]
         thread_content = digest_view.build_digest_thread(sweep, digest, report, self.docs_url)
-        await self._post_thread(posted, key, [*more, *thread_content.messages], [*files, *thread_content.files])
+        await self._post_thread(
+            posted, key, [*overflow_messages, *thread_content.messages], [*files, *thread_content.files]
+        )
         return posted
 
     async def post_message(
@@ -182,12 +189,12 @@ class SlackSweepMessages:
 
     async def adopt_thread(self, location: MessageLocation, run: str) -> bool:
 
-        async def keep() -> bool:
+        async def save_thread() -> bool:
             await RunThread(location.channel, location.ts).save(self.store, run)
             await self.cards.release(run)
             return True
 
-        return bool(await self._try_call(location.channel, f"adopted:{run}", keep))
+        return bool(await self._try_call(location.channel, f"adopted:{run}", save_thread))
 
     async def post_diagnosis(
         self, location: MessageLocation, report: Report, claim: ClaimMessage = claim_no_message
@@ -202,48 +209,52 @@ class SlackSweepMessages:
 
     async def _post_final(self, channel: str, key: str, message: Message, *, notify: bool = False) -> PostedMessage:
         """Replace the progress with the final text. If `notify`, post it as a new message so that Slack notifies."""
-        previous = await MessageReceipt.read(self.store, key)
-        edited = self._edited.get(previous.ts if previous is not None else "") or _MessageProgress()
-        async with edited.lock:
-            edited.is_final = True
-            if not notify or previous is None or not previous.ts:
+        previous_receipt = await MessageReceipt.read(self.store, key)
+        message_progress = (
+            self._progress_by_ts.get(previous_receipt.ts if previous_receipt is not None else "") or _MessageProgress()
+        )
+        async with message_progress.lock:
+            message_progress.is_final = True
+            if not notify or previous_receipt is None or not previous_receipt.ts:
                 return await self._posts.put(channel, key, message)
             posted = await self._posts.put(channel, f"{key}:news", message)
-            if previous.ts != posted.ts:
+            if previous_receipt.ts != posted.ts:
                 with suppress(*CALL_ERRORS):  # a leftover progress message is harmless
-                    await self.api.client.chat_delete(channel=previous.channel, ts=previous.ts)
+                    await self.api.client.chat_delete(channel=previous_receipt.channel, ts=previous_receipt.ts)
                 await MessageReceipt(posted.channel, posted.ts).save(self.store, key)
-            if self._edited.pop(previous.ts, None) is not None:
-                self._edited[posted.ts] = edited
+            if self._progress_by_ts.pop(previous_receipt.ts, None) is not None:
+                self._progress_by_ts[posted.ts] = message_progress
             return posted
 
     async def _finish_message(self, posted: PostedMessage) -> None:
-        for run in self._edited.get(posted.ts, _MessageProgress()).runs:
+        for run in self._progress_by_ts.get(posted.ts, _MessageProgress()).runs:
             await self.cards.release(run)
-        self._edited.pop(posted.ts, None)
+        self._progress_by_ts.pop(posted.ts, None)
 
     async def _post_thread(
-        self, root: PostedMessage, key: str, messages: Sequence[Message], files: Sequence[File]
+        self, thread_root: PostedMessage, key: str, messages: Sequence[Message], files: Sequence[File]
     ) -> None:
         """Post messages and files to the thread, each once. A refused picture does not affect the others."""
         for file in [file for file in files if file.png]:
-            await self._share_file(root, key, file)
+            await self._share_file(thread_root, key, file)
         for number, message in enumerate(messages):
-            await self._posts.put(root.channel, f"{key}:{number}", message, thread=root.ts, urgency=Urgency.DETAIL)
+            await self._posts.put(
+                thread_root.channel, f"{key}:{number}", message, thread=thread_root.ts, urgency=Urgency.DETAIL
+            )
         for file in [file for file in files if not file.png]:
-            await self._share_file(root, key, file)
+            await self._share_file(thread_root, key, file)
 
-    async def _share_file(self, root: PostedMessage, key: str, file: File) -> None:
+    async def _share_file(self, thread_root: PostedMessage, key: str, file: File) -> None:
         try:
-            await self._posts.share(root.channel, root.ts, f"{key}:{file.name}", file)
+            await self._posts.share(thread_root.channel, thread_root.ts, f"{key}:{file.name}", file)
         except CALL_ERRORS as error:
             log.warning("slack.file.lost", key=key, file=file.name, fault=error_code(error))
             if file.alt:
                 lines = [file.alt]
             else:
                 lines = ["Rerun the diagnosis in a terminal for the full report."]
-            lost = short_answer(f"{file.title}: could not be uploaded ({error_code(error)}).", *lines)
-            await self._posts.put(root.channel, f"{key}:{file.name}:lost", lost, thread=root.ts)
+            failure_notice = short_answer(f"{file.title}: could not be uploaded ({error_code(error)}).", *lines)
+            await self._posts.put(thread_root.channel, f"{key}:{file.name}:lost", failure_notice, thread=thread_root.ts)
 
     async def _try_call(
         self, channel: str, key: str, call: Callable[[], Awaitable[T]], max_wait: float = TIMEOUT_SECONDS
@@ -257,11 +268,11 @@ class SlackSweepMessages:
                     log.error("slack.herald.refused", channel=channel, key=key, fault=problem.text)
                     await self.unwritable.report(channel, problem.code)
                     return None
-                done = await call()
+                result = await call()
                 with suppress(StoreUnavailable):  # the message is already posted
                     await self.unwritable.mark_writable(channel)
         except CALL_FAILURES as error:
             log.warning("slack.herald.lost", channel=channel, key=key, fault=error_code(error))
             await self.unwritable.report(channel, error_code(error))
             return None
-        return done
+        return result

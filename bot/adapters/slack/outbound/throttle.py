@@ -19,13 +19,13 @@ class EditThrottle:
         self._edit = edit
         self._interval = interval
         self._sleep = sleep
-        self._latest: RunProgress | None = None
+        self._latest_progress: RunProgress | None = None
         self._updated = asyncio.Event()
-        self._editing = asyncio.Lock()
+        self._edit_lock = asyncio.Lock()
         self._stopped = False
 
     def update(self, progress: RunProgress) -> None:
-        self._latest = progress
+        self._latest_progress = progress
         self._updated.set()
 
     async def run(self) -> None:
@@ -34,14 +34,14 @@ class EditThrottle:
             await self._sleep(self._interval)
             await self._updated.wait()
             self._updated.clear()
-            async with self._editing:
-                if self._latest is None or self._stopped:
+            async with self._edit_lock:
+                if self._latest_progress is None or self._stopped:
                     continue
-                if await self._edit(self._latest) is False:
+                if await self._edit(self._latest_progress) is False:
                     self._updated.set()
 
     async def end(self) -> None:
         """Stop editing and wait for an active edit, so that it cannot overwrite the final text."""
         self._stopped = True
-        async with self._editing:
+        async with self._edit_lock:
             return

@@ -58,56 +58,58 @@ class UnwritableChannels:
 
     async def check(self, channel: str) -> tuple[str, str]:
         """Check a channel and notify its owners. Returns the problem and advice, or two "". Raises StoreUnavailable."""
-        stored = await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel) or {}
-        before = str(stored.get("reason") or "")
+        stored_state = await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel) or {}
+        previous_reason = str(stored_state.get("reason") or "")
         if not self.api.is_open:
-            return REASONS.get(before, ("", ""))
+            return REASONS.get(previous_reason, ("", ""))
         try:
             info = (await self.api.client.conversations_info(channel=channel)).get("channel") or {}
         except CALL_ERRORS as error:
-            reason = error_code(error) if error_code(error) in REASONS else before  # an outage changes nothing
+            reason = error_code(error) if error_code(error) in REASONS else previous_reason  # an outage changes nothing
         else:
             reason = _evaluate_channel(info)
-            if not reason and before == DETECTED_ONLY_ON_POST:
-                reason = before
+            if not reason and previous_reason == DETECTED_ONLY_ON_POST:
+                reason = previous_reason
         if reason:
             await self._notify_once(channel, reason)
-        elif before:
+        elif previous_reason:
             await self.mark_writable(channel)
         return REASONS.get(reason, ("", ""))
 
     async def _notify_once(self, channel: str, reason: str) -> None:
-        stored = await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel)
-        if stored is None or stored.get("reason") != reason:
-            notified = await self._notify_owners(channel, reason)
-            await self.store.put_value(value_kinds.SLACK_UNWRITABLE, channel, {"reason": reason if notified else ""})
+        stored_state = await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel)
+        if stored_state is None or stored_state.get("reason") != reason:
+            was_notified = await self._notify_owners(channel, reason)
+            await self.store.put_value(
+                value_kinds.SLACK_UNWRITABLE, channel, {"reason": reason if was_notified else ""}
+            )
 
     async def mark_writable(self, channel: str) -> None:
         """Record a successful post, so that the owners are notified again of the next failure."""
-        stored = await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel)
-        if stored is not None and stored.get("reason"):
+        stored_state = await self.store.get_value(value_kinds.SLACK_UNWRITABLE, channel)
+        if stored_state is not None and stored_state.get("reason"):
             await self.store.put_value(value_kinds.SLACK_UNWRITABLE, channel, {"reason": ""})
 
     async def _notify_owners(self, channel: str, reason: str) -> bool:
         """Send each owner one message. Returns False if Slack could not be reached."""
         problem, advice = REASONS[reason]
         uses = self.uses(channel)
-        reached = True
+        reached_slack = True
         for owner in dict.fromkeys(use.owner for use in uses if use.owner):
             source = " and ".join(use.source for use in uses if use.owner == owner)
-            head = f"The results of {source} cannot be posted"
+            headline = f"The results of {source} cannot be posted"
             cause = text_line({"type": "channel", "channel_id": channel}, f" {problem}. {advice}")
-            block = rich_text_block(bold_line(f"{head}."), cause)
-            message = Message(fallback_text(f"{head}: its channel {problem}."), (block,))
+            block = rich_text_block(bold_line(f"{headline}."), cause)
+            message = Message(fallback_text(f"{headline}: its channel {problem}."), (block,))
             try:
                 await self.api.post_dm(owner, message)
             except CALL_ERRORS as error:
                 if isinstance(error, aiohttp.ClientConnectorError):
-                    reached = False
+                    reached_slack = False
                 log.error("slack.owner.untold", channel=channel, owner=owner, fault=error_code(error))  # noqa: TRY400 - expected
         if not any(use.owner for use in uses):
             log.error("slack.channel.unowned", channel=channel, reason=reason)
-        return reached
+        return reached_slack
 
 
 def _evaluate_channel(channel: Mapping[str, Any]) -> str:

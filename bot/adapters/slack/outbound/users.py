@@ -39,7 +39,7 @@ SLACKBOT = "USLACKBOT"
 """Slack's own bot, for which `is_bot` is false."""
 
 
-def find_user_problem(user: Mapping[str, Any], team: str, user_id: str, organization: str = "") -> str | None:
+def explain_ineligible_user(user: Mapping[str, Any], team: str, user_id: str, organization: str = "") -> str | None:
     """The reason why this user may not approve, or None. `team` is the organisation for an org-wide installation."""
     if user.get("id") != user_id:
         return _find_response_problem(user, user_id)
@@ -62,9 +62,9 @@ def find_user_problem(user: Mapping[str, Any], team: str, user_id: str, organiza
 def _find_response_problem(user: Mapping[str, Any], user_id: str) -> str | None:
     if user.get("id") != user_id:
         return "could not be looked up: Slack returned a different user"
-    missing = [name for name in REQUIRED_DENY_FLAGS if not isinstance(user.get(name), bool)]
-    if missing:
-        return f"could not be looked up: Slack's response lacks {', '.join(missing)}"
+    missing_flags = [name for name in REQUIRED_DENY_FLAGS if not isinstance(user.get(name), bool)]
+    if missing_flags:
+        return f"could not be looked up: Slack's response lacks {', '.join(missing_flags)}"
     return None
 
 
@@ -99,28 +99,28 @@ class SlackDirectory:
         if match is None:
             reason = f"is not a Slack user: {sanitize_text(key, 60)}"
             return AccountStatus(Actor("slack", key.removeprefix("slack:")), ineligible_reason=reason)
-        team, user = match.groups()
-        actor = Actor("slack", f"{team}:{user}")
+        team, user_id = match.groups()
+        actor = Actor("slack", f"{team}:{user_id}")
         if not self._api.is_open:
-            raise Unavailable(f"{user} cannot be looked up: not connected to Slack")
+            raise Unavailable(f"{user_id} cannot be looked up: not connected to Slack")
         me = self._api.me
         if team not in (me.team, me.organization) and me.team != me.organization:
             return AccountStatus(actor, ineligible_reason="belongs to another workspace")
         try:
-            answer = await self._api.client.users_info(user=user)
-            found = answer.get("user")
-            person: Mapping[str, Any] = found if isinstance(found, Mapping) else {}
-            actor = Actor("slack", f"{team}:{user}", sanitize_text(str(person.get("name") or user), 80))
-            problem = find_user_problem(person, me.team, user, me.organization)
+            answer = await self._api.client.users_info(user=user_id)
+            user_info = answer.get("user")
+            person: Mapping[str, Any] = user_info if isinstance(user_info, Mapping) else {}
+            actor = Actor("slack", f"{team}:{user_id}", sanitize_text(str(person.get("name") or user_id), 80))
+            problem = explain_ineligible_user(person, me.team, user_id, me.organization)
             if problem:
-                is_incomplete = problem == _find_response_problem(person, user)
+                is_incomplete = problem == _find_response_problem(person, user_id)
                 return AccountStatus(actor, problem, lookup_error=INCOMPLETE if is_incomplete else "")
             # A token of the whole organisation has to name the workspace of a group.
             if me.team == me.organization:
                 teams = list_workspaces(person, me.organization)
             else:
                 teams = ("",)
-            return AccountStatus(actor, "", await self._find_usergroups(user, teams))
+            return AccountStatus(actor, "", await self._find_usergroups(user_id, teams))
         except CALL_ERRORS as error:
             return AccountStatus(
                 actor, ineligible_reason=f"could not be looked up: {error_code(error)}", lookup_error=error_code(error)
@@ -164,8 +164,8 @@ async def check_channel(api: SlackApi, channel: str) -> ChannelProblem | None:
         answer = await api.client.conversations_info(channel=channel)
     except CALL_ERRORS as error:
         return ChannelProblem(error_code(error), f"{NOT_LOOKED_UP}: {error_code(error)}")
-    found = answer.get("channel")
-    return check_sharing(found if isinstance(found, Mapping) else {})
+    channel_info = answer.get("channel")
+    return check_sharing(channel_info if isinstance(channel_info, Mapping) else {})
 
 
 def check_sharing(channel: Mapping[str, Any]) -> ChannelProblem | None:
@@ -180,11 +180,11 @@ def check_sharing(channel: Mapping[str, Any]) -> ChannelProblem | None:
     return None
 
 
-async def find_channel_problem(api: SlackApi, channel: str) -> str | None:
+async def explain_unusable_channel(api: SlackApi, channel: str) -> str | None:
     problem = await check_channel(api, channel)
     return problem.text if problem else None
 
 
-def find_sharing_problem(channel: Mapping[str, Any]) -> str | None:
+def explain_shared_channel(channel: Mapping[str, Any]) -> str | None:
     problem = check_sharing(channel)
     return problem.text if problem else None

@@ -38,7 +38,7 @@ PERMANENT_ERRORS = frozenset(
     {"message_not_found", "channel_not_found", "is_archived", "cant_update_message", "edit_window_closed"}
 )
 """Error codes after which an edit is never retried, because Slack will never accept it."""
-MAX_OPEN = 100
+MAX_TRACKED_MESSAGES = 100
 """Maximum number of messages that are compared with later diagnoses. Older ones follow only their own changes."""
 
 # The age at which an unconfirmed message stops claiming an impact, and how often that is checked.
@@ -66,9 +66,9 @@ class VerdictMessages:
     history: FleetHistory | None = None
     refresh_card: Callable[[str], None] = lambda _change: None
     """Called after a message was edited, because its cards leave out what it says: see `names_change`."""
-    _seen: set[tuple[str, str, FaultStage, datetime]] = field(default_factory=set)
+    _fault_states: set[tuple[str, str, FaultStage, datetime]] = field(default_factory=set)
     _next_poll: float = 0.0
-    _retired: datetime | None = None
+    _last_retired_at: datetime | None = None
 
     async def locate_cards(self, verdict: Verdict, run: str) -> Verdict:
         causes = []
@@ -99,11 +99,14 @@ class VerdictMessages:
         card = await CardReceipt.read(self.store, record.change.id)
         if parent is None or card is None or card.thread != parent.ts or parent.newer:
             return False
-        reported = read_verdict(parent)
-        records = await self._read_changes(record.run, reported)
-        faults = await self._read_faults(dict(reported.places))
-        since = collect_events_since(parent, records, faults, self.clock.now())
-        return len(reported.places) == 1 and find_next_step(reported.causes[0], since).fixed_by == record.change.id
+        posted_verdict = read_verdict(parent)
+        records = await self._read_changes(record.run, posted_verdict)
+        faults = await self._read_faults(dict(posted_verdict.places))
+        later_events = collect_events_since(parent, records, faults, self.clock.now())
+        return (
+            len(posted_verdict.places) == 1
+            and find_next_step(posted_verdict.causes[0], later_events).fixed_by == record.change.id
+        )
 
     async def save(
         self,
@@ -145,42 +148,44 @@ class VerdictMessages:
         flags = {"replaceable": replaceable, "widens": accepts_hosts, "heard": notified}
         entry = {"at": now, "since": now, "run": run, "channel": posted.channel, "hosts": hosts, **flags}
         async with self.locks.hold(LOCK_KEY):
-            await self._save_open({**await self._read_open(), run: entry})
+            await self._save_open_runs({**await self._read_open_runs(), run: entry})
             await self._refresh(run)  # its fix may have advanced already
 
     async def find_reporting_run(self, channel: str, causes: Collection[VerdictCause]) -> tuple[str, bool]:
         """The run whose message last reported this impact, or "", and whether it accepts more hosts (for an hour)."""
         now = self.clock.now()
-        wanted = {impact_key(cause) for cause in causes}
+        impact_keys = {impact_key(cause) for cause in causes}
         async with self.locks.hold(LOCK_KEY):
-            for run, entry in reversed((await self._read_open()).items()):
+            for run, entry in reversed((await self._read_open_runs()).items()):
                 notified = entry["channel"] == channel and entry.get("heard", True)
                 parent = await ParentMessage.read(self.store, run) if notified else None
-                if parent is None or not wanted <= {impact_key(cause) for cause in read_verdict(parent).causes}:
+                if parent is None or not impact_keys <= {impact_key(cause) for cause in read_verdict(parent).causes}:
                     continue
                 thread = await RunThread.read(self.store, run)
                 if thread is not None and thread.ts != parent.ts:
                     continue  # a thread reply does not notify the channel
                 records = await self._read_changes(run, read_verdict(parent))
-                since = collect_events_since(parent, records, await self._read_faults(entry["hosts"]), now)
+                later_events = collect_events_since(parent, records, await self._read_faults(entry["hosts"]), now)
                 accepts_hosts = bool(entry.get("widens"))
-                recent = accepts_hosts and now - parse_timestamp(entry["since"]) < HOUR
-                if reports_impact(parent, causes, since, accepts_hosts=recent):
+                is_recent = accepts_hosts and now - parse_timestamp(entry["since"]) < HOUR
+                if reports_impact(parent, causes, later_events, accepts_hosts=is_recent):
                     return run, accepts_hosts
         return "", False
 
     async def add_hosts(self, run: str, verdict: Verdict, footer: Sequence[Block], alert: str) -> None:
         async with self.locks.hold(LOCK_KEY):
             parent = await ParentMessage.read(self.store, run)
-            open_runs = await self._read_open()
+            open_runs = await self._read_open_runs()
             if parent is None:
                 return
-            firing = tuple(dict.fromkeys((*parent.firing, alert)))
-            reported = verdict.model_dump(mode="json")
-            await replace(parent, verdict=reported, blocks=tuple(footer), firing=firing, ended="").save(self.store, run)
+            firing_alerts = tuple(dict.fromkeys((*parent.firing, alert)))
+            verdict_json = verdict.model_dump(mode="json")
+            await replace(parent, verdict=verdict_json, blocks=tuple(footer), firing=firing_alerts, ended="").save(
+                self.store, run
+            )
             if run in open_runs:
                 entry = {**open_runs[run], "at": format_timestamp(self.clock.now()), "hosts": _list_hosts(verdict)}
-                await self._save_open({**open_runs, run: entry})
+                await self._save_open_runs({**open_runs, run: entry})
             await self._refresh(run)
 
     async def follow_alert(self, run: str, alert: str, *, firing: bool) -> None:
@@ -198,14 +203,14 @@ class VerdictMessages:
                 status = "the alert is no longer firing"
             else:
                 status = "the alerts are no longer firing"
-            ended = "" if still_firing else f"{format_first_names(hosts, 2)}: {status}"
-            await replace(parent, firing=still_firing, ended=ended).save(self.store, run)
+            ended_heading = "" if still_firing else f"{format_first_names(hosts, 2)}: {status}"
+            await replace(parent, firing=still_firing, ended=ended_heading).save(self.store, run)
             await self._refresh(run)
 
     async def follow(self, record: ChangeRecord) -> None:
         async with self.locks.hold(LOCK_KEY):
             host_runs = [
-                run for run, entry in (await self._read_open()).items() if record.change.host in entry["hosts"]
+                run for run, entry in (await self._read_open_runs()).items() if record.change.host in entry["hosts"]
             ]
             for run in dict.fromkeys((record.run, *record.later_runs, *host_runs)):
                 await self._refresh(run)
@@ -214,15 +219,17 @@ class VerdictMessages:
         """Edit the messages whose hosts have been diagnosed again, from any front end."""
         if time.monotonic() < self._next_poll:
             return
-        open_runs = await self._read_open()
+        open_runs = await self._read_open_runs()
         hosts = {host for entry in open_runs.values() for host in entry["hosts"]}
         self._next_poll = time.monotonic() + max(FAULTS_INTERVAL, len(hosts) / HOSTS_PER_SECOND)
-        seen = {(fault.host, fault.fingerprint, fault.stage, fault.last) for fault in await self._read_faults(hosts)}
-        changed = {host for host, *_ in seen - self._seen}
-        for run in [run for run, entry in open_runs.items() if not changed.isdisjoint(entry["hosts"])]:
+        fault_states = {
+            (fault.host, fault.fingerprint, fault.stage, fault.last) for fault in await self._read_faults(hosts)
+        }
+        changed_hosts = {host for host, *_ in fault_states - self._fault_states}
+        for run in [run for run, entry in open_runs.items() if not changed_hosts.isdisjoint(entry["hosts"])]:
             async with self.locks.hold(LOCK_KEY):
                 await self._refresh(run)
-        self._seen = seen
+        self._fault_states = fault_states
 
     async def update_footer(self, run: str, footer: Sequence[Block], ended: str) -> None:
         async with self.locks.hold(LOCK_KEY):
@@ -237,81 +244,85 @@ class VerdictMessages:
         `posted` is the message about that diagnosis, and `thread` its thread. If it `replaces` older results for the
         same hosts, they become links to it.
         """
-        read = {host.host for host in report.hosts if host.failure is None}
+        checked_hosts = {host.host for host in report.hosts if host.failure is None}
         async with self.locks.hold(LOCK_KEY):
-            open_runs = await self._read_open()
+            open_runs = await self._read_open_runs()
             for run, entry in list(open_runs.items()):
-                if run == report.run or entry["channel"] != posted.channel or not read & set(entry["hosts"]):
+                if run == report.run or entry["channel"] != posted.channel or not checked_hosts & set(entry["hosts"]):
                     continue
-                supersedes = replaces and entry["replaceable"] and read.issuperset(entry["hosts"])
-                newer = self.permalink(posted, thread) if supersedes else ""
+                supersedes = replaces and entry["replaceable"] and checked_hosts.issuperset(entry["hosts"])
+                newer_url = self.permalink(posted, thread) if supersedes else ""
                 try:
-                    is_confirmed = await self._compare_one(run, report, newer, posted.ts)
+                    is_confirmed = await self._compare_one(run, report, newer_url, posted.ts)
                 except CALL_ERRORS as error:
                     log.warning("slack.verdict.later", run=run, fault=error_code(error))
                     continue  # the next diagnosis retries
                 if is_confirmed:
                     open_runs[run] = {**entry, "at": format_timestamp(self.clock.now())}
-            await self._save_open(open_runs)
+            await self._save_open_runs(open_runs)
 
     async def retire(self) -> None:
         """Mark the messages that no diagnosis has confirmed for a day as possibly out of date."""
         now = self.clock.now()
-        if self._retired is not None and now - self._retired < RETIRE_INTERVAL:
+        if self._last_retired_at is not None and now - self._last_retired_at < RETIRE_INTERVAL:
             return
-        self._retired = now
+        self._last_retired_at = now
         async with self.locks.hold(LOCK_KEY):
-            open_runs = await self._read_open()
+            open_runs = await self._read_open_runs()
             for run in [run for run, entry in open_runs.items() if now - parse_timestamp(entry["at"]) > RETIRE_AFTER]:
                 names = format_first_names(open_runs.pop(run)["hosts"], 2)
                 parent = await ParentMessage.read(self.store, run)
                 if parent is not None:
-                    ended = parent.ended or f"{names}: not checked in the last 24 hours"
-                    await replace(parent, ended=ended).save(self.store, run)
+                    ended_heading = parent.ended or f"{names}: not checked in the last 24 hours"
+                    await replace(parent, ended=ended_heading).save(self.store, run)
                     await self._refresh(run)
-                await self._save_open(open_runs)
+                await self._save_open_runs(open_runs)
 
-    async def _compare_one(self, run: str, report: Report, newer: str, posted: str) -> bool:
+    async def _compare_one(self, run: str, report: Report, newer_url: str, newer_ts: str) -> bool:
         """Update one message. Returns whether the diagnosis confirms it, so that it is tracked for another day."""
         parent = await ParentMessage.read(self.store, run)
         if parent is None or parent.newer:
             return False
-        if newer and parent.ts > posted:
+        if newer_url and parent.ts > newer_ts:
             return True  # of two concurrent results, the later message wins
         verdict = read_verdict(parent)
         keys = [(cause.id, key) for cause in verdict.causes for key in cause.places]
-        found = {(host.host, finding.fingerprint) for host in report.hosts for finding in host.findings}
-        reported = {key for _, key in keys}
-        gone = find_absent(keys, report)
-        absent = set(parent.absent)
-        if not reported <= absent:  # once everything was resolved, a recurrence is a new incident
-            absent -= found
-        absent |= gone
-        is_still_present = bool(reported & found)
+        current_findings = {(host.host, finding.fingerprint) for host in report.hosts for finding in host.findings}
+        reported_findings = {key for _, key in keys}
+        resolved_findings = find_absent(keys, report)
+        absent_findings = set(parent.absent)
+        if not reported_findings <= absent_findings:  # once everything was resolved, a recurrence is a new incident
+            absent_findings -= current_findings
+        absent_findings |= resolved_findings
+        is_still_present = bool(reported_findings & current_findings)
         # A narrower diagnosis says nothing about the rest of this result.
-        if reported:
-            is_superseded = is_still_present and reported <= gone | found
+        if reported_findings:
+            is_superseded = is_still_present and reported_findings <= resolved_findings | current_findings
         else:
             is_superseded = not report.partial
         if not is_superseded:
-            newer = ""
-        ended = "" if is_still_present else parent.ended  # the alert may be resolved while the finding is still there
-        absent_at = {**parent.absent_at, **{fingerprint: report.started for _, fingerprint in gone}}
-        parent = replace(parent, absent=tuple(sorted(absent)), absent_at=absent_at, newer=newer, ended=ended)
+            newer_url = ""
+        ended_heading = (
+            "" if is_still_present else parent.ended
+        )  # the alert may be resolved while the finding is still there
+        absent_at = {**parent.absent_at, **{fingerprint: report.started for _, fingerprint in resolved_findings}}
+        parent = replace(
+            parent, absent=tuple(sorted(absent_findings)), absent_at=absent_at, newer=newer_url, ended=ended_heading
+        )
         await parent.save(self.store, run)
         await self._refresh(run)
-        is_resolved = bool(reported) and absent >= reported
-        return not newer and not is_resolved
+        is_resolved = bool(reported_findings) and absent_findings >= reported_findings
+        return not newer_url and not is_resolved
 
     async def _refresh(self, run: str) -> None:
         parent = await ParentMessage.read(self.store, run)
         if parent is None:
             return
         now = self.clock.now()
-        reported = read_verdict(parent)
+        posted_verdict = read_verdict(parent)
         approvers = {}
-        records = await self._read_changes(run, reported)
-        faults = await self._read_faults(dict(reported.places))
+        records = await self._read_changes(run, posted_verdict)
+        faults = await self._read_faults(dict(posted_verdict.places))
         if parent.lasting and not (records or parent.absent or parent.ended):
             return  # a path result keeps its hops until there is an update
         for record in records:
@@ -340,29 +351,31 @@ class VerdictMessages:
             return ()
         return await self.history.faults(hosts=list(hosts), since=self.clock.now() - REOPEN_WINDOW)
 
-    async def _read_changes(self, run: str, reported: Verdict) -> Sequence[ChangeRecord]:
-        keys = set(reported.places)
-        named = {fix.change for cause in reported.causes for fix in cause.fixes}
-        matching = []
-        for record in reversed(await self.store.list(host=reported.host or None, limit=MAX_CHANGES)):
+    async def _read_changes(self, run: str, posted_verdict: Verdict) -> Sequence[ChangeRecord]:
+        keys = set(posted_verdict.places)
+        fix_ids = {fix.change for cause in posted_verdict.causes for fix in cause.fixes}
+        matching_records = []
+        for record in reversed(await self.store.list(host=posted_verdict.host or None, limit=MAX_CHANGES)):
             change = record.change
             # an earlier fix is only relevant once it is rolled back, which may end an all-clear
-            relevant = (change.host, change.fingerprint) in keys and (
-                change.expires > reported.started or record.reverted_by
+            is_relevant = (change.host, change.fingerprint) in keys and (
+                change.expires > posted_verdict.started or record.reverted_by
             )
-            if record.run == run or change.id in named or relevant:
-                matching.append(record)
-        return list((await read_related(self.store, matching)).values())
+            if record.run == run or change.id in fix_ids or is_relevant:
+                matching_records.append(record)
+        return list((await read_related(self.store, matching_records)).values())
 
     def permalink(self, posted: PostedMessage, thread: str = "") -> str:
         return build_permalink(self.api.me.url, posted.channel, posted.ts, thread)
 
-    async def _read_open(self) -> dict[str, Mapping[str, Any]]:
-        kept = await self.store.get_value(value_kinds.SLACK_OPEN, "runs") or {}
-        return {entry["run"]: entry for entry in kept.get("runs", ())}
+    async def _read_open_runs(self) -> dict[str, Mapping[str, Any]]:
+        stored_runs = await self.store.get_value(value_kinds.SLACK_OPEN, "runs") or {}
+        return {entry["run"]: entry for entry in stored_runs.get("runs", ())}
 
-    async def _save_open(self, runs: Mapping[str, Mapping[str, Any]]) -> None:
-        await self.store.put_value(value_kinds.SLACK_OPEN, "runs", {"runs": list(runs.values())[-MAX_OPEN:]})
+    async def _save_open_runs(self, runs: Mapping[str, Mapping[str, Any]]) -> None:
+        await self.store.put_value(
+            value_kinds.SLACK_OPEN, "runs", {"runs": list(runs.values())[-MAX_TRACKED_MESSAGES:]}
+        )
 
 
 def _list_hosts(verdict: Verdict) -> list[str]:

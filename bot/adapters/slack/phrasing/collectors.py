@@ -13,24 +13,24 @@ from bot.core.report.watch import SUGGESTED_WATCH
 
 Collector = Callable[[Sentence], list[str]]
 NO_REASON = "no reason given"
-DEFAULT_SILENCE = "2h"
+DEFAULT_SILENCE_DURATION = "2h"
 """Offered on a button if the request has no duration."""
 
 
 def find_target(sentence: Sentence) -> str:
     """The hosts that a sentence names, as one selector, or ""."""
-    named = [token for token in sentence.find(Kind.HOST) if not token.negated]
-    if any(looks_like_host(token.value) for token in named):
+    host_tokens = [token for token in sentence.find(Kind.HOST) if not token.negated]
+    if any(looks_like_host(token.value) for token in host_tokens):
         # In "the web server on node-3", the group `web` only describes the host.
-        named = [token for token in named if not token.value.isalpha() or _is_listed(token, sentence)]
-    hosts = [token.value for token in named]
+        host_tokens = [token for token in host_tokens if not token.value.isalpha() or _is_listed(token, sentence)]
+    hosts = [token.value for token in host_tokens]
     if not hosts:
         endpoint_hosts = (
             sentence.names.find_name(token.text.partition(":")[0]) for token in sentence.find(Kind.ENDPOINT)
         )
         hosts = [host for host in endpoint_hosts if host] or sentence.values(Kind.ALL)
-    excluded = [f"!{token.value}" for token in sentence.find(Kind.HOST) if token.negated]
-    return ",".join(dict.fromkeys([*hosts, *excluded])) if hosts else ""
+    excluded_hosts = [f"!{token.value}" for token in sentence.find(Kind.HOST) if token.negated]
+    return ",".join(dict.fromkeys([*hosts, *excluded_hosts])) if hosts else ""
 
 
 def _is_listed(token: Token, sentence: Sentence) -> bool:
@@ -41,8 +41,8 @@ def _is_listed(token: Token, sentence: Sentence) -> bool:
 
 def _list_names(sentence: Sentence) -> list[Token]:
     """The tokens that may be the name of a service, script or sweep, starting with the most likely."""
-    found = [token for token in sentence.find(Kind.UNKNOWN, Kind.NAME) if not token.negated]
-    return sorted(found, key=lambda token: not _follows_verb(token, sentence))
+    tokens = [token for token in sentence.find(Kind.UNKNOWN, Kind.NAME) if not token.negated]
+    return sorted(tokens, key=lambda token: not _follows_verb(token, sentence))
 
 
 def _follows_verb(token: Token, sentence: Sentence) -> bool:
@@ -64,22 +64,25 @@ def _find_reason(sentence: Sentence) -> str:
 
 def _find_stated_reason(sentence: Sentence) -> str:
     """The reason, or else the words from the first unknown one on: "mute web-1 for 2h, kernel upgrade"."""
-    unknown = next(iter(sentence.find(Kind.UNKNOWN)), None)
+    first_unknown = next(iter(sentence.find(Kind.UNKNOWN)), None)
     if reason := _find_reason(sentence):
         return reason
-    if unknown is None:
+    if first_unknown is None:
         return NO_REASON
-    rest = sentence.tokens[sentence.tokens.index(unknown) :]
-    return " ".join(token.text for token in rest if token.kind is not Kind.DURATION)
+    reason_tokens = sentence.tokens[sentence.tokens.index(first_unknown) :]
+    return " ".join(token.text for token in reason_tokens if token.kind is not Kind.DURATION)
 
 
 def _find_new_value(sentence: Sentence) -> str:
     numbers = [token for token in sentence.find(Kind.NUMBER) if token.previous not in ("from", "by", "at")]
     after_to = [token for token in numbers if token.previous == "to"]
     if after_to:  # a value can be several numbers: "to 1024 65000"
-        following = sentence.tokens[sentence.tokens.index(after_to[0]) :]
-        count = next((index for index, token in enumerate(following) if token.kind is not Kind.NUMBER), len(following))
-        return " ".join(token.value.replace(",", "") for token in following[:count])
+        following_tokens = sentence.tokens[sentence.tokens.index(after_to[0]) :]
+        count = next(
+            (index for index, token in enumerate(following_tokens) if token.kind is not Kind.NUMBER),
+            len(following_tokens),
+        )
+        return " ".join(token.value.replace(",", "") for token in following_tokens[:count])
     if len(numbers) == 1:
         return numbers[0].value.replace(",", "")
     return _find_after(sentence, ["to"], Kind.UNKNOWN)
@@ -140,31 +143,31 @@ def collect_diagnosis(sentence: Sentence) -> list[str]:
     if not target and sentence.has("any|which") and not sentence.names.thread.target:
         target = "all"  # "any DNS problems?"
     words = [target, *_find_playbooks(sentence), *map(quote_word, sentence.values(Kind.PARAMETER))]
-    span = _find_after(sentence, ["for"], Kind.DURATION)
-    if span and not sentence.has(f"{vocabulary.SYMPTOM}|been"):  # "slow for 2h" does not ask for a watch
-        words += ["for", span]
+    duration = _find_after(sentence, ["for"], Kind.DURATION)
+    if duration and not sentence.has(f"{vocabulary.SYMPTOM}|been"):  # "slow for 2h" does not ask for a watch
+        words += ["for", duration]
     return words
 
 
 def collect_watch(sentence: Sentence) -> list[str]:
-    span = _find_only(sentence, Kind.DURATION) or SUGGESTED_WATCH
-    return [find_target(sentence), *_find_playbooks(sentence), "for", span]
+    duration = _find_only(sentence, Kind.DURATION) or SUGGESTED_WATCH
+    return [find_target(sentence), *_find_playbooks(sentence), "for", duration]
 
 
 def _find_playbooks(sentence: Sentence) -> list[str]:
     """The playbooks for the subjects that a sentence names. Empty for a full diagnosis."""
     if sentence.has("besides|except|excluding|skip") and not any(token.negated for token in sentence.find(Kind.HOST)):
         return []
-    found: list[str] = []
+    playbook_names: list[str] = []
     for token in sentence.tokens:
         if not token.negated:
             for word in token.keywords:
                 # "traffic is slow" describes a symptom, and does not ask for the playbook `traffic`.
-                if word in vocabulary.TOPICS:
-                    found += vocabulary.TOPICS[word]
+                if word in vocabulary.PLAYBOOKS_BY_TOPIC:
+                    playbook_names += vocabulary.PLAYBOOKS_BY_TOPIC[word]
                 elif "-" in word or not sentence.has(vocabulary.SYMPTOM):
-                    found.append(word)
-    return list(dict.fromkeys(filter(None, map(sentence.names.find_playbook, found))))
+                    playbook_names.append(word)
+    return list(dict.fromkeys(filter(None, map(sentence.names.find_playbook, playbook_names))))
 
 
 def collect_path(sentence: Sentence) -> list[str]:
@@ -177,12 +180,12 @@ def collect_path(sentence: Sentence) -> list[str]:
     if not destinations:
         return [token.value for token in sources]
     destination = max(destinations, key=lambda token: (token.kind is Kind.ENDPOINT, token.previous in ("to", "reach")))
-    end = destination.value
+    endpoint = destination.value
     if destination.kind is not Kind.ENDPOINT and (port := _find_port(sentence)):
-        end = f"[{end}]:{port}" if ":" in end else f"{end}:{port}"
-    if sentence.has("udp") and end.rpartition(":")[2].isdigit():
-        end += "/udp"
-    words = [sources[0].value, end] if sources else [end]
+        endpoint = f"[{endpoint}]:{port}" if ":" in endpoint else f"{endpoint}:{port}"
+    if sentence.has("udp") and endpoint.rpartition(":")[2].isdigit():
+        endpoint += "/udp"
+    words = [sources[0].value, endpoint] if sources else [endpoint]
     if sentence.has("capture|tcpdump"):
         words.append(CAPTURE)
     return words
@@ -198,7 +201,9 @@ def _find_port(sentence: Sentence) -> str:
 def collect_audit_filters(sentence: Sentence) -> list[str]:
     words = collect_filter(sentence)
     person = _find_only(sentence, Kind.PERSON) or _find_after(sentence, ["by", "did", "has", "for"], Kind.UNKNOWN)
-    if not person and any(token.word == "my" or (token.previous, token.word) in _MYSELF for token in sentence.tokens):
+    if not person and any(
+        token.word == "my" or (token.previous, token.word) in _FIRST_PERSON_PAIRS for token in sentence.tokens
+    ):
         person = "me"
     if person:
         words += ["by", person]
@@ -211,17 +216,17 @@ def collect_audit_filters(sentence: Sentence) -> list[str]:
     return [*words, "csv"] if sentence.has("csv|export|download") else words
 
 
-_MYSELF = (("by", "me"), ("did", "i"), ("have", "i"))
+_FIRST_PERSON_PAIRS = (("by", "me"), ("did", "i"), ("have", "i"))
 
 
 def collect_halt(sentence: Sentence) -> list[str]:
     if reason := _find_reason(sentence):
         return [reason]
-    verb = next((index for index, token in enumerate(sentence.tokens) if token.leads), 0)
-    rest = sentence.tokens[verb + 1 :]
-    if all(token.is_filler or token.kind is Kind.ALL or "change" in token.keywords for token in rest):
+    verb_index = next((index for index, token in enumerate(sentence.tokens) if token.leads), 0)
+    reason_tokens = sentence.tokens[verb_index + 1 :]
+    if all(token.is_filler or token.kind is Kind.ALL or "change" in token.keywords for token in reason_tokens):
         return [NO_REASON]
-    return [token.text for token in rest]
+    return [token.text for token in reason_tokens]
 
 
 def collect_silence(sentence: Sentence) -> list[str]:
@@ -231,9 +236,9 @@ def collect_silence(sentence: Sentence) -> list[str]:
     findings = [token.value for token in sentence.find(Kind.NAME) if "-" in token.value]
     if not findings:  # the ids of a subject's findings start with its name
         findings = [f"{min(token.keywords, key=len)}*" for token in sentence.tokens if is_topic(token, sentence)]
-    span = _find_only(sentence, Kind.DURATION) or DEFAULT_SILENCE
+    duration = _find_only(sentence, Kind.DURATION) or DEFAULT_SILENCE_DURATION
     subject = map(quote_word, sentence.values(Kind.PARAMETER))
-    return [target, *findings[:1], *subject, "for", span, "because", _find_stated_reason(sentence)]
+    return [target, *findings[:1], *subject, "for", duration, "because", _find_stated_reason(sentence)]
 
 
 def collect_expected_finding(sentence: Sentence) -> list[str]:
@@ -246,35 +251,37 @@ def collect_expected_finding(sentence: Sentence) -> list[str]:
 
 def collect_sweep(sentence: Sentence) -> list[str]:
     """The name and the action. Without a name, the command lists the sweeps."""
-    before = {token.previous for token in sentence.tokens if "sweep" in token.keywords}
-    typed = {token.word for token in sentence.tokens if "sweep" in token.keywords}
-    adjacent = (token for token in sentence.tokens if token.word in before or token.previous in typed)
+    words_before = {token.previous for token in sentence.tokens if "sweep" in token.keywords}
+    sweep_words = {token.word for token in sentence.tokens if "sweep" in token.keywords}
+    adjacent_tokens = (
+        token for token in sentence.tokens if token.word in words_before or token.previous in sweep_words
+    )
     verbs = f"{vocabulary.STOP}|{vocabulary.RESUME}|start|trigger|all".split("|")
-    named = (token for token in adjacent if token.kind is not Kind.DURATION and not token.is_filler)
-    name = next((token.text for token in named if token.word not in verbs), "")
+    name_tokens = (token for token in adjacent_tokens if token.kind is not Kind.DURATION and not token.is_filler)
+    name = next((token.text for token in name_tokens if token.word not in verbs), "")
     if not name:
         return []
     if sentence.has(vocabulary.RESUME):
         return [name, "resume"]
     if sentence.has(vocabulary.STOP):
-        span = _find_only(sentence, Kind.DURATION) or DEFAULT_SILENCE
-        return [name, "pause", span, _find_reason(sentence) or NO_REASON]
+        duration = _find_only(sentence, Kind.DURATION) or DEFAULT_SILENCE_DURATION
+        return [name, "pause", duration, _find_reason(sentence) or NO_REASON]
     return [name, "now"]
 
 
 def _find_change_target(sentence: Sentence) -> str:
     """The hosts to change. In "remove web-1 from the pool on lb-1", only the host after the preposition is one."""
     for preposition in ("on", "from"):
-        located: list[Token] = []
+        host_tokens: list[Token] = []
         is_listing = False
         for token in sentence.tokens:
             if token.kind in (Kind.HOST, Kind.ALL):
                 is_listing = is_listing or token.previous == preposition
                 if is_listing or token.negated:
-                    located.append(token)
+                    host_tokens.append(token)
             elif token.word != "and":
                 is_listing = False
-        if target := find_target(replace(sentence, tokens=tuple(located))):
+        if target := find_target(replace(sentence, tokens=tuple(host_tokens))):
             return target
     return find_target(sentence)
 
@@ -304,12 +311,12 @@ def collect_setting(sentence: Sentence) -> list[str]:
 
 
 def collect_timeouts(sentence: Sentence) -> list[str]:
-    named = [word for word in ("tcpfin", "udp", "tcp") if sentence.has(word)]
+    timeout_names = [word for word in ("tcpfin", "udp", "tcp") if sentence.has(word)]
     if sentence.has("fin|fin-wait|fin_wait"):
-        named = ["tcpfin"]
+        timeout_names = ["tcpfin"]
     value = _find_new_value(sentence) or _find_only(sentence, Kind.DURATION).removesuffix("s")
-    if len(named) == 1 and value.isdigit():
-        return _write_change(sentence, {named[0]: value})
+    if len(timeout_names) == 1 and value.isdigit():
+        return _write_change(sentence, {timeout_names[0]: value})
     return _write_change(sentence, {})
 
 
@@ -330,8 +337,8 @@ def _find_unit(sentence: Sentence) -> str:
     """The word after the verb, or else the only word that can be a name."""
     daemons = [token for token in sentence.tokens if token.word in vocabulary.DAEMONS]
     candidates = _list_names(sentence) + daemons
-    likely = [token for token in candidates if _follows_verb(token, sentence)] or candidates
-    return likely[0].text if len(likely) == 1 else ""
+    likely_tokens = [token for token in candidates if _follows_verb(token, sentence)] or candidates
+    return likely_tokens[0].text if len(likely_tokens) == 1 else ""
 
 
 def collect_unit(sentence: Sentence) -> list[str]:

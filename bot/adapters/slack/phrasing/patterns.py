@@ -57,7 +57,7 @@ def _split_terms(pattern: str) -> tuple[tuple[bool, frozenset[str]], ...]:
 
 
 def list_keywords(patterns: Iterable[str]) -> frozenset[str]:
-    terms = (term for pattern in patterns for is_absent, term in _split_terms(pattern) if not is_absent)
+    terms = (term for pattern in patterns for must_be_absent, term in _split_terms(pattern) if not must_be_absent)
     return frozenset(word for term in terms for word in term if not word.startswith("<"))
 
 
@@ -66,7 +66,7 @@ def list_verbs(patterns: Iterable[str]) -> frozenset[str]:
 
 
 def is_topic(token: Token, sentence: Sentence) -> bool:
-    return any(word in vocabulary.TOPICS or sentence.names.find_playbook(word) for word in token.keywords)
+    return any(word in vocabulary.PLAYBOOKS_BY_TOPIC or sentence.names.find_playbook(word) for word in token.keywords)
 
 
 def _matches(token: Token, term: frozenset[str], sentence: Sentence) -> bool:
@@ -87,26 +87,28 @@ def score_pattern(pattern: str, sentence: Sentence, *, imperative: bool = False)
 
     With `imperative`, the first term is a verb that must be used as an order.
     """
-    used: list[Token] = []
-    for is_absent, term in _split_terms(pattern):
+    matched_tokens: list[Token] = []
+    for must_be_absent, term in _split_terms(pattern):
         if condition := next((_CONDITIONS[name] for name in term if name in _CONDITIONS), None):
-            if condition(sentence) is is_absent:
+            if condition(sentence) is must_be_absent:
                 return 0
             continue
-        found = [token for token in sentence.tokens if _matches(token, term, sentence)]
-        if is_absent:
-            if found:
+        candidates = [token for token in sentence.tokens if _matches(token, term, sentence)]
+        if must_be_absent:
+            if candidates:
                 return 0
             continue
-        found = [token for token in found if not any(token is other for other in used)]
-        if imperative and not used:
-            found = [token for token in found if _is_imperative(token, term)]
-        if not found:
+        candidates = [token for token in candidates if not any(token is other for other in matched_tokens)]
+        if imperative and not matched_tokens:
+            candidates = [token for token in candidates if _is_imperative(token, term)]
+        if not candidates:
             return 0
-        used.append(max(found, key=lambda token: token.leads))
-    if imperative and used[0].leads and len(used[0].keywords) == 1:  # not a typo with several corrections
-        return len(used) + COMMAND_BONUS
-    first = next((token for token in sentence.tokens if token.leads), None)
-    if any(token is first for token in used):
-        return len(used) + FIRST_WORD_BONUS
-    return len(used)
+        matched_tokens.append(max(candidates, key=lambda token: token.leads))
+    if (
+        imperative and matched_tokens[0].leads and len(matched_tokens[0].keywords) == 1
+    ):  # not a typo with several corrections
+        return len(matched_tokens) + COMMAND_BONUS
+    lead_token = next((token for token in sentence.tokens if token.leads), None)
+    if any(token is lead_token for token in matched_tokens):
+        return len(matched_tokens) + FIRST_WORD_BONUS
+    return len(matched_tokens)

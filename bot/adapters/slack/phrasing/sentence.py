@@ -102,7 +102,7 @@ class Sentence:
 
 _REASON = re.compile(r"(?:^|[\s,;(]+)(?:because|cuz|due to|reason:|reason is)(?:\s+|$)", re.IGNORECASE)
 _UNIT = r"(?:s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?)"
-_SHAPES: Sequence[tuple[Kind, re.Pattern[str]]] = (
+_TOKEN_PATTERNS: Sequence[tuple[Kind, re.Pattern[str]]] = (
     (Kind.TIME, re.compile(r"\d\d?:\d\d|\d{4}-\d\d-\d\d")),
     (Kind.DURATION, re.compile(rf"(?:\d+(?:\.\d+)?{_UNIT})+", re.IGNORECASE)),
     (Kind.NUMBER, re.compile(r":?\d+(?:/(?:tcp|udp))?|\d{1,3}(?:,\d{3})+")),
@@ -115,22 +115,33 @@ _SHAPES: Sequence[tuple[Kind, re.Pattern[str]]] = (
     (Kind.INTERFACE, re.compile(r"(?:eth|en[ops]|bond|br|wg|tun|vlan|docker|cni)\d[\w.]*")),
     (Kind.HOST, re.compile(r"[a-z][a-z-]*-\d+[a-z]?", re.IGNORECASE)),
 )
-_COUNTS = {"a": 1, "an": 1, "one": 1, "two": 2, "three": 3, "few": 3, "four": 4, "five": 5, "ten": 10, "thirty": 30}
-_SPANS = (
+_NUMBER_WORDS = {
+    "a": 1,
+    "an": 1,
+    "one": 1,
+    "two": 2,
+    "three": 3,
+    "few": 3,
+    "four": 4,
+    "five": 5,
+    "ten": 10,
+    "thirty": 30,
+}
+_TIME_PHRASES = (
     (re.compile(r"\bhalf an hour\b", re.IGNORECASE), "30m"),
     (re.compile(r"\b(?:overnight|last night)\b", re.IGNORECASE), "1d"),
     (re.compile(r"\byesterday\b", re.IGNORECASE), "2d"),  # long enough to cover all of it
     (re.compile(r"\b(?:today|this (?:morning|afternoon))\b", re.IGNORECASE), "00:00"),
     (re.compile(r"\b(?:last|past|next|this) (h)our\b|\b(?:last|past|this) (?:(d)ay|(w)eek)\b", re.I), r"1\1\2\3"),
 )
-_COUNTED_SPAN = re.compile(rf"(?<![\w.:=-])(\d+|{'|'.join(_COUNTS)}) ({_UNIT})\b(?![-=])", re.IGNORECASE)
+_COUNTED_SPAN = re.compile(rf"(?<![\w.:=-])(\d+|{'|'.join(_NUMBER_WORDS)}) ({_UNIT})\b(?![-=])", re.IGNORECASE)
 _ARTICLES = frozenset({"a", "an", "the"})
 _INFLECTION = re.compile(r".{4,}(?:ed|ing|ly)")
-_NOT_CORRECTIONS = vocabulary.COMMON - {"help"}
-MAX_JOINED = 3
+_NOT_CORRECTIONS = vocabulary.COMMON_WORDS - {"help"}
+MAX_KEYWORD_WORDS = 3
 """The most words that one keyword has."""
 MIN_TYPO_LENGTH = 4
-CLOSE_TYPO = 0.82
+MIN_TYPO_SIMILARITY = 0.82
 """The similarity at which a word inside a sentence is corrected. Many English words are merely similar to a keyword."""
 
 
@@ -150,9 +161,9 @@ def read_sentence(text: str, names: TypedNames, verbs: Collection[str], reason: 
 def _split_clauses(text: str, names: TypedNames) -> Iterator[list[str]]:
     text = re.sub(r"\s*(?:->|→|=>)\s*", " to ", text)
     text = re.sub(r"\s+=\s+", "=", text)
-    for pattern, span in _SPANS:
+    for pattern, span in _TIME_PHRASES:
         text = pattern.sub(span, text)
-    text = _COUNTED_SPAN.sub(lambda span: _write_span(span, names), text)
+    text = _COUNTED_SPAN.sub(lambda span: _format_duration(span, names), text)
     try:
         words = split_words(text)
     except RequestError:
@@ -171,39 +182,41 @@ def _split_clauses(text: str, names: TypedNames) -> Iterator[list[str]]:
     yield clause
 
 
-def _write_span(span: re.Match[str], names: TypedNames) -> str:
+def _format_duration(span: re.Match[str], names: TypedNames) -> str:
     count, unit = span.groups()
     earlier_words = span.string[: span.start()].split()
     previous_word = earlier_words[-1] if earlier_words else ""
     if names.find_name(f"{previous_word}-{count}"):  # "node 3 hours ago"
         return span[0]
-    return f"{_COUNTS.get(count.lower(), count)}{unit[0].lower()}"
+    return f"{_NUMBER_WORDS.get(count.lower(), count)}{unit[0].lower()}"
 
 
-def _excludes_hosts(before: Sequence[str], names: TypedNames) -> bool:
+def _excludes_hosts(earlier_words: Sequence[str], names: TypedNames) -> bool:
     """Whether a "but" after these words means "except"."""
-    return any(word.lower() in vocabulary.ALL_HOSTS and names.find_target("all") for word in before[-2:])
+    return any(word.lower() in vocabulary.ALL_HOSTS and names.find_target("all") for word in earlier_words[-2:])
 
 
 def _read_clause(words: Sequence[str], names: TypedNames) -> list[Token]:
     tokens = []
-    rest = [word for word in words if re.search(r"[\w*]", word)]
-    while rest:
-        count = _count_joined(rest, names)
+    remaining_words = [word for word in words if re.search(r"[\w*]", word)]
+    while remaining_words:
+        count = _count_joined(remaining_words, names)
         if count == 1:
-            tokens.append(_read_token(rest[0], names))
+            tokens.append(_read_token(remaining_words[0], names))
         else:
-            token = _read_token("-".join(map(clean_word, rest[:count])), names)
+            token = _read_token("-".join(map(clean_word, remaining_words[:count])), names)
             tokens.append(replace(token, is_joined=True))
-        rest = rest[count:]
+        remaining_words = remaining_words[count:]
     return tokens
 
 
 def _count_joined(words: Sequence[str], names: TypedNames) -> int:
     """How many of the first words form one keyword, such as "roll back"."""
-    for count in range(min(MAX_JOINED, len(words)), 1, -1):
-        joined = "-".join(clean_word(word).lower() for word in words[:count])
-        is_known = _find_keywords(joined, names) or ("." not in joined and find_sysctl_key(joined))
+    for count in range(min(MAX_KEYWORD_WORDS, len(words)), 1, -1):
+        hyphenated_word = "-".join(clean_word(word).lower() for word in words[:count])
+        is_known = _find_keywords(hyphenated_word, names) or (
+            "." not in hyphenated_word and find_sysctl_key(hyphenated_word)
+        )
         if is_known and not any(names.find_name(word) for word in words[:count]):
             return count
     return 1
@@ -214,11 +227,11 @@ def _find_keywords(word: str, names: TypedNames) -> frozenset[str]:
     return frozenset(form for form in forms if form in names.keywords or names.find_playbook(form))
 
 
-def _read_token(typed: str, names: TypedNames) -> Token:
-    url = typed.strip("`'\"(.,;!?)")
+def _read_token(typed_word: str, names: TypedNames) -> Token:
+    url = typed_word.strip("`'\"(.,;!?)")
     if is_url(url):
-        return Token(clean_word(typed), Kind.ENDPOINT, url)
-    text = clean_word(typed).removesuffix(":")
+        return Token(clean_word(typed_word), Kind.ENDPOINT, url)
+    text = clean_word(typed_word).removesuffix(":")
     keywords = _find_keywords(text.lower(), names)
     if not keywords:
         text = text.removesuffix("'s")
@@ -231,7 +244,7 @@ def _read_token(typed: str, names: TypedNames) -> Token:
         return Token(text, Kind.HOST, target)
     if keywords:
         return Token(text, Kind.WORD, text, keywords)
-    kind = next((kind for kind, shape in _SHAPES if shape.fullmatch(text)), Kind.UNKNOWN)
+    kind = next((kind for kind, shape in _TOKEN_PATTERNS if shape.fullmatch(text)), Kind.UNKNOWN)
     if kind is Kind.UNKNOWN and (looks_like_host(text) or re.search(r"\w[_/]\w", text)):
         kind = Kind.NAME
     return Token(text, kind, text)
@@ -242,31 +255,31 @@ def _is_question(clause: Sequence[Token]) -> bool:
     if " ".join(words).startswith(vocabulary.POLITE_QUESTIONS):
         return False
     first_content_index = next((index for index, word in enumerate(words) if word not in vocabulary.FILLER), 0)
-    opening = words[: first_content_index + 1]
-    return not vocabulary.QUESTION_WORDS.isdisjoint(opening)
+    opening_words = words[: first_content_index + 1]
+    return not vocabulary.QUESTION_WORDS.isdisjoint(opening_words)
 
 
 def _mark_clause(clause: Sequence[Token], verbs: Collection[str]) -> Iterator[Token]:
     """Add to each token what its neighbors say about it."""
     is_question = _is_question(clause)
-    leader = next((token for token in clause if _can_lead(token)), None)
+    lead_token = next((token for token in clause if _can_lead(token)), None)
     is_cancelled = False
     is_excluded = False
     for index, token in enumerate(clause):
-        before = [token.word for token in clause[:index]]
-        previous = next((word for word in reversed(before) if word not in _ARTICLES), "")
-        content = [word for word in before if word not in vocabulary.FILLER | {"ever", "even"}]
-        if token.word in verbs and not vocabulary.NEGATIONS.isdisjoint(content[-1:]):
+        earlier_words = [token.word for token in clause[:index]]
+        previous = next((word for word in reversed(earlier_words) if word not in _ARTICLES), "")
+        content_words = [word for word in earlier_words if word not in vocabulary.FILLER | {"ever", "even"}]
+        if token.word in verbs and not vocabulary.NEGATIONS.isdisjoint(content_words[-1:]):
             is_cancelled = True
         if token.word in vocabulary.EXCLUSIONS:
             is_excluded = token.word != "but" or index > 0
         elif token.kind is not Kind.HOST and not token.is_filler:
             is_excluded = False
-        is_noun = not vocabulary.NOUN_MARKERS.isdisjoint(before[-1:])
+        is_noun = not vocabulary.NOUN_MARKERS.isdisjoint(earlier_words[-1:])
         yield replace(
             token,
             previous=previous,
-            leads=token is leader,
+            leads=token is lead_token,
             imperative=not is_question and not is_noun,
             negated=is_excluded if token.kind is Kind.HOST else is_cancelled,
         )
@@ -274,7 +287,7 @@ def _mark_clause(clause: Sequence[Token], verbs: Collection[str]) -> Iterator[To
 
 def _can_lead(token: Token) -> bool:
     if token.kind is Kind.WORD:
-        return not token.is_filler and (token.word == "help" or token.keywords.isdisjoint(vocabulary.COMMON))
+        return not token.is_filler and (token.word == "help" or token.keywords.isdisjoint(vocabulary.COMMON_WORDS))
     return token.kind not in (Kind.HOST, Kind.ALL, Kind.PERSON)
 
 
@@ -285,13 +298,13 @@ def _correct_typos(tokens: Sequence[Token], names: TypedNames) -> Iterator[Token
             yield token
             continue
         candidates = [word for word in names.keywords if word[0] == token.word[0] and word not in _NOT_CORRECTIONS]
-        similarity, close = find_closest(token.word, candidates)
-        is_inflected = _INFLECTION.fullmatch(token.word) and not any(map(_INFLECTION.fullmatch, close))
-        is_swap = any(sorted(word) == sorted(token.word) for word in close)
+        similarity, close_words = find_closest(token.word, candidates)
+        is_inflected = _INFLECTION.fullmatch(token.word) and not any(map(_INFLECTION.fullmatch, close_words))
+        is_swap = any(sorted(word) == sorted(token.word) for word in close_words)
         if is_inflected or similarity <= names.find_close(token.word)[0] - 0.01:
             yield token
-        elif close and (index == 0 or is_swap or similarity >= CLOSE_TYPO):
-            keywords = frozenset().union(*(_find_keywords(word, names) for word in close))
+        elif close_words and (index == 0 or is_swap or similarity >= MIN_TYPO_SIMILARITY):
+            keywords = frozenset().union(*(_find_keywords(word, names) for word in close_words))
             yield replace(token, kind=Kind.WORD, keywords=keywords, corrected=True)
         else:
             yield token

@@ -23,7 +23,7 @@ FILLER = _words("""
 """)
 """Words that never change what a request means."""
 
-COMMON = _words("""
+COMMON_WORDS = _words("""
     able actually after again ago already also am any anybody anyone app application around as back be been before being
     between box but by cause causing client come connection current currently customer day did doing don't during each
     either else even ever every find get getting give going got had happen happening has have having he help here host
@@ -85,7 +85,7 @@ SWEEPS = _any_of("cron monitoring periodic recurring schedule scheduled schedule
 REAL_SERVER = _any_of("backend ipvs real-server realserver rs")
 IPVS = _any_of("ipvs ipvsadm load-balancer loadbalancer lvs virtual-server virtual-service")
 
-TOPICS: Mapping[str, tuple[str, ...]] = {
+PLAYBOOKS_BY_TOPIC: Mapping[str, tuple[str, ...]] = {
     word: tuple(playbooks.split())
     for words, playbooks in {
         "accept-queue backlog listen-backlog listen-queue queue": "listen-queue",
@@ -160,6 +160,15 @@ ACTION_KEYWORDS: Mapping[str, tuple[str, ...]] = {
 """Keyword patterns of the actions that have no command of their own."""
 
 SHARED_WORDS = frozenset().union(
-    FILLER, COMMON, PLACEHOLDERS, ALL_HOSTS, QUESTION_WORDS, NEGATIONS, EXCLUSIONS, TOPICS, DAEMONS, WELL_KNOWN_PORTS
+    FILLER,
+    COMMON_WORDS,
+    PLACEHOLDERS,
+    ALL_HOSTS,
+    QUESTION_WORDS,
+    NEGATIONS,
+    EXCLUSIONS,
+    PLAYBOOKS_BY_TOPIC,
+    DAEMONS,
+    WELL_KNOWN_PORTS,
 ) | _words("capture csv default download tcpdump touch")
 """The vocabulary besides the keywords of the commands."""

@@ -32,9 +32,11 @@ class DiagnosisLink:
 
 
 def alert_message(title: str, lines: Sequence[str], links: Sequence[DiagnosisLink] = ()) -> Message:
-    repeated = {line for link in links for line in link.outcome}
+    redundant_lines = {line for link in links for line in link.outcome}
     # An alert's labels and annotations are quoted as they were sent, so names in them are not styled.
-    rows = [{"type": "rich_text_section", "elements": [*split_times(line)]} for line in lines if line not in repeated]
+    rows = [
+        {"type": "rich_text_section", "elements": [*split_times(line)]} for line in lines if line not in redundant_lines
+    ]
     return Message(notification_text(title), (rich_text_block(bold_line(title), *rows, *_link_lines(links)),))
 
 
@@ -42,9 +44,9 @@ def alert_footer(
     footer: Sequence[Block], title: str, lines: Sequence[str], outcome: Sequence[str], links: Sequence[DiagnosisLink]
 ) -> tuple[Block, ...]:
     """The alert's own text and links, shown below a diagnosis. `outcome` are the lines that the diagnosis repeats."""
-    repeated = [*outcome, *(line for link in links for line in link.outcome)]
-    below = (rich_text_block(*_link_lines(links)),) if links else ()
-    return (*build_alert_footer(footer, title, lines, repeated), *below)
+    redundant_lines = [*outcome, *(line for link in links for line in link.outcome)]
+    link_blocks = (rich_text_block(*_link_lines(links)),) if links else ()
+    return (*build_alert_footer(footer, title, lines, redundant_lines), *link_blocks)
 
 
 def _link_lines(links: Sequence[DiagnosisLink]) -> Iterator[Element]:

@@ -47,7 +47,7 @@ OPEN_FORM = "form.open"
 OPEN_CHANGE_FORM = "wish.open"
 """Opens the form for a change, prefilled from the command in the button's value."""
 CANCEL_RUN = "run.cancel"
-VALUE_MAX = 2_000
+BUTTON_VALUE_MAX = 2_000
 MAX_ROWS = 25
 """Maximum number of rows in a list. The terminal commands show older ones."""
 
@@ -109,8 +109,8 @@ def help_message(name: str, *, full: bool = False) -> Message:
 
 
 def topic_message(topic: HelpTopic) -> Message:
-    manual = text_line("For details, run ", text_run(f"netdiag manual {topic.page}", code=True))
-    text = rich_text_block(bold_line(topic.title), text_line(topic.text), manual)
+    manual_line = text_line("For details, run ", text_run(f"netdiag manual {topic.page}", code=True))
+    text = rich_text_block(bold_line(topic.title), text_line(topic.text), manual_line)
     button = build_button(RUN_AGAIN, BY_NAME[topic.command.split()[0]].label, topic.command)
     return Message(fallback_text(topic.title, topic.text), (text, actions_block(button)))
 
@@ -128,8 +128,10 @@ def list_finding_pages(matches: FindingMatches) -> Message:
 def ask_for_target(name: str, filled: Command | None = None) -> Message:
     """`filled` has the playbooks and parameters for the form."""
     prompt = f"Mention me with a host to diagnose it, or with a command. {name} help lists them."
-    typed = replace(filled, word=CommandWord.RUN).to_text("diagnose") if filled else ""
-    button = actions_block(build_button(OPEN_FORM, "Diagnose hosts…", typed if len(typed) <= VALUE_MAX else ""))
+    command_text = replace(filled, word=CommandWord.RUN).to_text("diagnose") if filled else ""
+    button = actions_block(
+        build_button(OPEN_FORM, "Diagnose hosts…", command_text if len(command_text) <= BUTTON_VALUE_MAX else "")
+    )
     return Message(fallback_text(prompt), (rich_text_block(text_line(prompt)), button))
 
 
@@ -187,8 +189,8 @@ def status_message(rows: Sequence[tuple[str, str]], halt_status: HaltStatus | No
     lines = [bold_line(f"{name}: ", value) for name, value in rows]
     details = rich_text_block(_rows_or_text(lines, "No further details."))
     if halt_status:
-        halted = halted_message(halt_status)
-        return Message(fallback_text("netdiag status") + f": {halted.text}", (*halted.blocks, details))
+        halt_message = halted_message(halt_status)
+        return Message(fallback_text("netdiag status") + f": {halt_message.text}", (*halt_message.blocks, details))
     return Message(fallback_text("netdiag status: changes are allowed"), (header_block("Changes are allowed"), details))
 
 
@@ -204,9 +206,9 @@ def clarification_message(said: str, names: Sequence[str], buttons: Sequence[Seq
     pieces = re.split(f"({'|'.join(map(re.escape, names))})", said) if names else [said]
     line = text_line(*(text_run(piece, bold=piece in names) for piece in pieces if piece))
     offers = [
-        build_button(action[0] if action else RUN_AGAIN, label, typed)
-        for label, typed, *action in buttons
-        if len(typed) <= VALUE_MAX
+        build_button(action[0] if action else RUN_AGAIN, label, command_text)
+        for label, command_text, *action in buttons
+        if len(command_text) <= BUTTON_VALUE_MAX
     ]
     actions = map(actions_block, offers)  # an action id must be unique within its block
     return Message(fallback_text(said), (rich_text_block(line), *actions))
@@ -231,9 +233,9 @@ def _rows_or_text(rows: Sequence[Element], empty_text: str) -> Element:
 
 
 def _change_line(record: ChangeRecord, related: Records, now: datetime) -> Element:
-    head = f"{describe_change_hosts(record.change)}: {change_status(record, related, now).label}"
+    headline = f"{describe_change_hosts(record.change)}: {change_status(record, related, now).label}"
     return text_line(
-        text_run(shorten_heading(head, record.change.host), bold=True),
+        text_run(shorten_heading(headline, record.change.host), bold=True),
         text_run(f" ({label_steps(record.change)}). ", max_length=200),
         local_time(record.change.created),
     )

@@ -43,7 +43,7 @@ from bot.core.change.wording import (
 from bot.core.text import format_count, sanitize_text
 
 HEADING_MAX = 150
-SHORT_COMMAND = 90
+MAX_COMMAND_LENGTH = 90
 """The length of a command that takes two lines on a phone. Longer ones are described instead."""
 MAX_COMMANDS = 3
 
@@ -51,22 +51,22 @@ MAX_COMMANDS = 3
 def write_approval_text(record: ChangeRecord, context: CardContext) -> Message:
     """The card without its buttons. The last block goes below the buttons."""
     change = record.change
-    head = shorten_heading(f"{describe_change_hosts(change)}: {describe_steps(change)}?", change.host)
-    fits = len(sanitize_text(head, TEXT_LIMIT)) <= HEADING_MAX
-    if fits:
+    heading = shorten_heading(f"{describe_change_hosts(change)}: {describe_steps(change)}?", change.host)
+    heading_fits = len(sanitize_text(heading, TEXT_LIMIT)) <= HEADING_MAX
+    if heading_fits:
         intro = []
     else:
         intro = [text_line(text_run(describe_steps(change), bold=True, max_length=TEXT_LIMIT))]
     impact = shorten_heading(f"{change.host}: {change.because}", change.host)
     if change.reverts:
-        summary = head
+        summary = heading
         question = "A rollback needs approval."
     else:
-        summary = end_sentence(impact) if change.because else head
+        summary = end_sentence(impact) if change.because else heading
         question = f"Approve {format_step(change) or 'a fix'}?"
     text = notification_text(summary, question, f"{overall_risk(change).capitalize()} risk.")
     blocks = (
-        header_block(head if fits else f"{change.host}: approve this change?"),
+        header_block(heading if heading_fits else f"{change.host}: approve this change?"),
         rich_text_block(*intro, *_describe_commands(change), *_consequences(change)),
         rich_text_block(text_line(*_approver_line(record, context)), *list_vote_reasons(record)),
     )
@@ -74,16 +74,16 @@ def write_approval_text(record: ChangeRecord, context: CardContext) -> Message:
 
 
 def _approver_line(record: ChangeRecord, context: CardContext) -> Iterator[Element]:
-    missing = record.people - len(record.votes)
+    missing_approvals = record.people - len(record.votes)
     if record.votes:
         yield text_run(f"Approved by {format_voters(record)}. ", bold=True)
     approvers = context.approvers or tuple(Approver(group) for group in record.groups)
     noun = "more approval" if record.votes else "approval"
-    yield text_run(f"Needs {format_count(missing, noun)}")
+    yield text_run(f"Needs {format_count(missing_approvals, noun)}")
     mentions = [mention_element(approver.name, approver.slack_id) for approver in approvers]
     if approvers:
         yield text_run(" from ")
-        yield from join_mentions(mentions, "and" if missing == len(approvers) else "or")
+        yield from join_mentions(mentions, "and" if missing_approvals == len(approvers) else "or")
     if record.approval_reason and not record.votes:
         yield text_run(f", because {record.approval_reason}", max_length=TEXT_LIMIT)
     yield from (text_run(" · expires "), clock_time(record.change.expires, context.now))
@@ -131,7 +131,7 @@ def _list_commands(plan: Plan) -> list[tuple[str, bool]]:
             (command, True) if sentence == " ".join(argv) else (sentence, False)
             for sentence, command, argv in zip(plan.told, commands, plan.steps, strict=True)
         ]
-    if len(commands) <= MAX_COMMANDS and max(map(len, commands)) <= SHORT_COMMAND:
+    if len(commands) <= MAX_COMMANDS and max(map(len, commands)) <= MAX_COMMAND_LENGTH:
         return [(command, True) for command in commands]
     effect = end_sentence(plan.does or plan.summary)
     noun = "commands" if len(commands) > 1 else "command"
@@ -163,18 +163,19 @@ def _consequences(change: Change) -> Iterator[Element]:
 def _describe_rollback(change: Change) -> str:
     if not (undo := describe_undo(change)):
         return "none"
-    unreachable = f"the host is unreachable for {change.confirm_within} s."
-    when = f"Automatic if a step fails or {unreachable}"
+    unreachable_clause = f"the host is unreachable for {change.confirm_within} s."
+    trigger_text = f"Automatic if a step fails or {unreachable_clause}"
     if change.later and change.keeps:
-        when = f"Automatic if {unreachable} If a step fails, {describe_failure(change)}."
-    irreversible = [
-        f"The step “{s.plan.title or s.plan.summary}” cannot be rolled back." for s in list_irreversible_steps(change)
+        trigger_text = f"Automatic if {unreachable_clause} If a step fails, {describe_failure(change)}."
+    irreversible_notes = [
+        f"The step “{step.plan.title or step.plan.summary}” cannot be rolled back."
+        for step in list_irreversible_steps(change)
     ]
-    return " ".join((end_sentence(undo), when, *irreversible))
+    return " ".join((end_sentence(undo), trigger_text, *irreversible_notes))
 
 
 def _describe_next(change: Change) -> str:
-    then = change.then
-    if then and then.expected and then.title:
-        return f"{then.title}, which needs a separate approval"
+    next_step = change.then
+    if next_step and next_step.expected and next_step.title:
+        return f"{next_step.title}, which needs a separate approval"
     return ""

@@ -63,8 +63,8 @@ def link_to_card(workspace: str, card: CardReceipt) -> str:
 
 def build_permalink(workspace: str, channel: str, ts: str, thread: str = "") -> str:
     """The same URL as `chat.getPermalink` returns, without a call to Slack."""
-    reply = f"?thread_ts={thread}&cid={channel}" if thread and thread != ts else ""
-    return f"{workspace.rstrip('/')}/archives/{channel}/p{ts.replace('.', '')}{reply}"
+    thread_query = f"?thread_ts={thread}&cid={channel}" if thread and thread != ts else ""
+    return f"{workspace.rstrip('/')}/archives/{channel}/p{ts.replace('.', '')}{thread_query}"
 
 
 def build_direct_notice(context: NoticeContext, notice: Notice) -> Message:
@@ -74,16 +74,18 @@ def build_direct_notice(context: NoticeContext, notice: Notice) -> Message:
         lines = []
         content = context.card.blocks or summary.blocks
     else:
-        head = _HEADINGS[notice.step](context, notice)
-        summary = _build_message(head, _format_host_impact(context.record), brief=_shorten_head(context, notice))
-        lines = [text_line(text_run(head), *_describe_deadline(context, notice))]
+        heading = _HEADINGS[notice.step](context, notice)
+        summary = _build_message(
+            heading, _format_host_impact(context.record), short_heading=_shorten_head(context, notice)
+        )
+        lines = [text_line(text_run(heading), *_describe_deadline(context, notice))]
         content = context.card.blocks or (rich_text_block(text_line(_format_host_impact(context.record))),)
         buttons.append(claim_button(context.record.change.host, context.token))
     if similar := _describe_similar(context):
         lines.append(text_line(similar))
-    above = [rich_text_block(*lines)] if lines else []
-    below = [actions_block(*buttons)] if buttons else []
-    return Message(summary.text, (*above, *content, *below), context.card.without_buttons)
+    intro_blocks = [rich_text_block(*lines)] if lines else []
+    button_blocks = [actions_block(*buttons)] if buttons else []
+    return Message(summary.text, (*intro_blocks, *content, *button_blocks), context.card.without_buttons)
 
 
 def build_thread_notice(context: NoticeContext, notices: Sequence[Notice]) -> Message:
@@ -95,11 +97,11 @@ def build_thread_notice(context: NoticeContext, notices: Sequence[Notice]) -> Me
         text_run(". "),
         *mentions,
     ]
-    head = f"{_name_kind(context.record).capitalize()} needs your approval."
+    heading = f"{_name_kind(context.record).capitalize()} needs your approval."
     if idle_notice := _build_idle_notice(context, ""):
         return idle_notice
     button = claim_button(context.record.change.host, context.token)
-    return _build_message(head, _format_host_impact(context.record), body, [button])
+    return _build_message(heading, _format_host_impact(context.record), body, [button])
 
 
 def _build_idle_notice(notice: NoticeContext, reader: str) -> Message | None:
@@ -107,9 +109,9 @@ def _build_idle_notice(notice: NoticeContext, reader: str) -> Message | None:
     record = notice.record
     host = notice.record.change.host
     if not is_waiting(record, notice.now):
-        more = _describe_similar(notice)
-        end = describe_end(record, reader, more_waiting=bool(more), status=notice.status)
-        return _build_message(end, more or f"{label_steps(record.change)}.")
+        similar_note = _describe_similar(notice)
+        outcome = describe_end(record, reader, more_waiting=bool(similar_note), status=notice.status)
+        return _build_message(outcome, similar_note or f"{label_steps(record.change)}.")
     if notice.halted:
         return _build_message(
             shorten_heading(f"{_name_kind(record, 'the').capitalize()} on {host} is on hold.", host),
@@ -117,28 +119,28 @@ def _build_idle_notice(notice: NoticeContext, reader: str) -> Message | None:
         )
     if is_acknowledged(record, notice.state):
         if notice.claimed_by == reader:
-            who = "You are"
+            subject = "You are"
         else:
-            who = f"{notice.claimed_by or 'Someone'} is"
-        return _build_message(f"{who} on it.", _format_host_impact(record))
+            subject = f"{notice.claimed_by or 'Someone'} is"
+        return _build_message(f"{subject} on it.", _format_host_impact(record))
     return None
 
 
 def describe_end(record: ChangeRecord, reader: str = "", *, more_waiting: bool = False, status: str = "") -> str:
     """The outcome of a change, addressed to `reader`. `more_waiting`: similar changes are still pending."""
-    idle = "" if more_waiting else "No action needed."
+    no_action_note = "" if more_waiting else "No action needed."
     host = shorten_heading(record.change.host, record.change.host)
     fix = f"{format_step(record.change) or _name_kind(record, 'the')} on {host}"
     if record.state is ChangeState.DENIED:
         denier = "You" if record.denied_by == reader else record.denied_by
-        return f"{denier} denied {fix}. {idle}".rstrip()
+        return f"{denier} denied {fix}. {no_action_note}".rstrip()
     if record.state is ChangeState.REPLACED:
-        older = _name_kind(record, "the") if record.change.reverts else "the one"
-        return f"A newer fix replaced {format_step(record.change) or older} on {host}."
+        replaced_label = _name_kind(record, "the") if record.change.reverts else "the one"
+        return f"A newer fix replaced {format_step(record.change) or replaced_label} on {host}."
     voters = ["You" if vote.person == reader else vote.person for vote in record.votes]
     if len(voters) >= record.people:
         names = join_names(sorted(voters, key=lambda name: name != "You"), "and")
-        status_note = f"Status: {status}." if status else idle
+        status_note = f"Status: {status}." if status else no_action_note
         return f"{names} approved {fix}. {status_note}".rstrip()
     subject = "Not enough people" if voters else "Nobody"
     return f"{subject} approved {fix} in time. Nothing was changed."
@@ -185,7 +187,7 @@ def _list_approver_names(view: NoticeContext, notice: Notice) -> list[str]:
     return ["you", *(other.name for other in list_notified(view.record, view.state) if other.name != notice.name)]
 
 
-def _needs_all(view: NoticeContext, notice: Notice) -> bool:
+def _needs_all_approvers(view: NoticeContext, notice: Notice) -> bool:
     return view.record.people - len(view.record.votes) >= len(_list_approver_names(view, notice))
 
 
@@ -193,7 +195,7 @@ def _ask_to_approve(view: NoticeContext, notice: Notice) -> str:
     record = view.record
     if notice.name == view.requester_name:
         return f"{_name_kind(record, 'your').capitalize()} needs your approval."
-    approvers = join_names(_list_approver_names(view, notice), "and" if _needs_all(view, notice) else "or")
+    approvers = join_names(_list_approver_names(view, notice), "and" if _needs_all_approvers(view, notice) else "or")
     subject = format_step(record.change) or _name_kind(record)
     return f"{describe_requester(record, view.requester_name)} is asking {approvers} to approve {subject}."
 
@@ -218,13 +220,13 @@ def _ask_next_person(notice: NoticeContext, _notice: Notice) -> str:
 def _ask_for_more(notice: NoticeContext, _notice: Notice) -> str:
     record = notice.record
     voters = join_names([vote.person for vote in record.votes], "and")
-    missing = format_count(record.people - len(record.votes), "more approval")
-    return f"{voters} approved {_name_kind(record)}. It needs {missing}."
+    missing_approvals = format_count(record.people - len(record.votes), "more approval")
+    return f"{voters} approved {_name_kind(record)}. It needs {missing_approvals}."
 
 
 def _remind_of_deadline(view: NoticeContext, notice: Notice) -> str:
-    remaining = parse_timestamp(view.record.change.expires) - parse_timestamp(notice.at)
-    minutes = format_count(max(1, round(remaining.total_seconds() / MINUTE)), "minute")
+    time_left = parse_timestamp(view.record.change.expires) - parse_timestamp(notice.at)
+    minutes = format_count(max(1, round(time_left.total_seconds() / MINUTE)), "minute")
     return f"{minutes} left to approve or deny."
 
 
@@ -254,12 +256,12 @@ def _describe_deadline(view: NoticeContext, notice: Notice) -> list[Element]:
     """Only a reminder repeats the deadline, which is also on the card."""
     if notice.step is not NoticeStep.REMIND:
         return []
-    others = _list_approver_names(view, notice)
-    nobody = f"neither {' nor '.join(others)} approves"
-    if _needs_all(view, notice):
-        verb = "both approve" if len(others) == 2 else "approve"  # noqa: PLR2004 - "both" means two
-        nobody = f"{join_names(others, 'and')} do not {verb}"
-    return [text_run(f" If {nobody} by "), deadline_element(view.record), text_run(", the request expires.")]
+    approver_names = _list_approver_names(view, notice)
+    condition = f"neither {' nor '.join(approver_names)} approves"
+    if _needs_all_approvers(view, notice):
+        verb = "both approve" if len(approver_names) == 2 else "approve"  # noqa: PLR2004 - "both" means two
+        condition = f"{join_names(approver_names, 'and')} do not {verb}"
+    return [text_run(f" If {condition} by "), deadline_element(view.record), text_run(", the request expires.")]
 
 
 def mention_element(name: str, slack: str) -> Element:
@@ -289,10 +291,16 @@ def _link_button(notice: NoticeContext) -> Element:
 
 
 def _build_message(
-    head: str, impact: str = "", body: Sequence[Element] = (), buttons: Sequence[Element] = (), brief: str = ""
+    heading: str,
+    impact: str = "",
+    body: Sequence[Element] = (),
+    buttons: Sequence[Element] = (),
+    short_heading: str = "",
 ) -> Message:
-    lines = [text_line(text_run(head, bold=bool(impact)))]
+    lines = [text_line(text_run(heading, bold=bool(impact)))]
     if impact:
         lines.append(text_line(text_run(impact), *body))
     actions = [actions_block(*buttons)] if buttons else []
-    return Message(notification_text(f"{brief or head} {impact}".strip()), (rich_text_block(*lines), *actions))
+    return Message(
+        notification_text(f"{short_heading or heading} {impact}".strip()), (rich_text_block(*lines), *actions)
+    )

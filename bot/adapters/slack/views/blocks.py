@@ -69,11 +69,11 @@ NOTIFICATION_MAX = 100
 
 def notification_text(first: str, *more: str) -> str:
     """A message's `text` that stands alone as a notification: as many whole sentences as fit."""
-    cleaned = sanitize_text(first, NOTIFICATION_MAX)
+    safe_text = sanitize_text(first, NOTIFICATION_MAX)
     for sentence in (sanitize_text(text, NOTIFICATION_MAX) for text in more if text.strip(". ")):
-        if len(cleaned) + len(sentence) < NOTIFICATION_MAX:
-            cleaned = f"{cleaned} {sentence}"
-    return escape_markup(cleaned) if cleaned.strip() else "netdiag"
+        if len(safe_text) + len(sentence) < NOTIFICATION_MAX:
+            safe_text = f"{safe_text} {sentence}"
+    return escape_markup(safe_text) if safe_text.strip() else "netdiag"
 
 
 def end_sentence(text: str) -> str:
@@ -106,7 +106,7 @@ def plain_text(text: str, max_length: int) -> Element:
 def text_run(
     text: str, *, bold: bool = False, code: bool = False, italic: bool = False, max_length: int = LINE_MAX
 ) -> Element:
-    style = {name: True for name, on in (("bold", bold), ("code", code), ("italic", italic)) if on}
+    style = {name: True for name, is_set in (("bold", bold), ("code", code), ("italic", italic)) if is_set}
     element: Element = {"type": "text", "text": sanitize_text(text, max_length) or " "}
     if style:
         element["style"] = style
@@ -149,8 +149,8 @@ def local_time(stamp: str, form: str = "{date_short_pretty} {time}") -> Element:
 
 def clock_time(stamp: str, now: datetime) -> Element:
     """The time of day, with the date if it is more than 12 hours from now."""
-    near = abs(parse_timestamp(stamp) - now) <= TIME_ONLY_WINDOW
-    return local_time(stamp, "{time}" if near else DAY_AND_TIME)
+    is_near_now = abs(parse_timestamp(stamp) - now) <= TIME_ONLY_WINDOW
+    return local_time(stamp, "{time}" if is_near_now else DAY_AND_TIME)
 
 
 def time_of_day(moment: datetime) -> Element:
@@ -165,14 +165,14 @@ _STAMP = re.compile(r"(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::\d\dZ| UTC)?")
 
 def split_times(text: str, max_length: int = LINE_MAX) -> Iterator[Element]:
     """Split a text so that the times in it are displayed in the reader's time zone."""
-    cleaned = sanitize_text(text, max_length)
-    at = 0
-    for found in _STAMP.finditer(cleaned):
-        if before := cleaned[at : found.start()]:
-            yield text_run(before, max_length=max_length)
-        yield local_time(f"{found[1]}T{found[2]}:00Z", DAY_AND_TIME)
-        at = found.end()
-    if rest := cleaned[at:]:
+    safe_text = sanitize_text(text, max_length)
+    offset = 0
+    for match in _STAMP.finditer(safe_text):
+        if leading_text := safe_text[offset : match.start()]:
+            yield text_run(leading_text, max_length=max_length)
+        yield local_time(f"{match[1]}T{match[2]}:00Z", DAY_AND_TIME)
+        offset = match.end()
+    if rest := safe_text[offset:]:
         yield text_run(rest, max_length=max_length)
 
 

@@ -71,7 +71,7 @@ _WHY = ("Why", "{reason}.")
 _HOSTS = ("{count}", "{hosts}.")
 _UNFINISHED = (UNFINISHED, "{unfinished}.")
 _REQUESTER = (NotificationAudience.REQUESTER,)
-_BOTH = (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
+_REQUESTER_AND_VOTERS = (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
 
 WORDINGS: Mapping[str, Wording] = {
     "halted": Wording(
@@ -101,7 +101,7 @@ WORDINGS: Mapping[str, Wording] = {
         ("{all_hosts}: incomplete",),
         (("Change", "{title}."), _HOSTS, ("Not persistent", "{keep}.")),
         "Not every host was changed.",
-        _BOTH,
+        _REQUESTER_AND_VOTERS,
     ),
     "resolved": Wording(
         ("{host}: change applied and verified",),
@@ -123,7 +123,11 @@ WORDINGS: Mapping[str, Wording] = {
         ("{host}: applied, but it did not help",), (("", "{outcome}."), _HOSTS), "", _REQUESTER, offers_rerun=True
     ),
     "unfinished": Wording(
-        ("{host}: the change is only partly applied",), (("", "{outcome}."), _HOSTS), "", _BOTH, offers_rerun=True
+        ("{host}: the change is only partly applied",),
+        (("", "{outcome}."), _HOSTS),
+        "",
+        _REQUESTER_AND_VOTERS,
+        offers_rerun=True,
     ),
     "effect-unknown": Wording(
         ("{host}: applied, effect unknown",), (("Why", "{note}."), _HOSTS), "", _REQUESTER, offers_rerun=True
@@ -142,7 +146,9 @@ WORDINGS: Mapping[str, Wording] = {
         _REQUESTER,
     ),
     "undo-done": Wording(("{host}: rollback complete",), (("Change", "{result}."),)),
-    "undo-unfinished": Wording(("{host}: the rollback is incomplete",), (_UNFINISHED,), "Check the host.", _BOTH),
+    "undo-unfinished": Wording(
+        ("{host}: the rollback is incomplete",), (_UNFINISHED,), "Check the host.", _REQUESTER_AND_VOTERS
+    ),
     "undone": Wording(
         ("{host}: rolled back by {undoer}", "{host}: rolled back"),
         (("Change", "{title}."), _HOSTS),
@@ -154,10 +160,10 @@ WORDINGS: Mapping[str, Wording] = {
         ("{host}: rolled back automatically",),
         (_WHY, ("Now", "{restored}."), _HOSTS),
         "Find out why.",
-        _BOTH,
+        _REQUESTER_AND_VOTERS,
         offers_rerun=True,
     ),
-    "failed": Wording(("{host}: the change failed",), (_WHY, _HOSTS), "", _BOTH, offers_rerun=True),
+    "failed": Wording(("{host}: the change failed",), (_WHY, _HOSTS), "", _REQUESTER_AND_VOTERS, offers_rerun=True),
     "stale": Wording(("{host}: not run, the host has changed",), (_WHY, _HOSTS), "", _REQUESTER, offers_rerun=True),
     "unknown": Wording(
         ("{host}: unknown whether the change ran",),
@@ -167,7 +173,7 @@ WORDINGS: Mapping[str, Wording] = {
             ("If it stays unknown", "check the host, then run {settle}"),
         ),
         "Check the host.",
-        _BOTH,
+        _REQUESTER_AND_VOTERS,
     ),
     "denied": Wording(
         ("{host}: {denier} denied this change",), (("", "“{denial}”"),), "Nothing was changed.", _REQUESTER, brief=True
@@ -255,8 +261,8 @@ def list_recipients(record: ChangeRecord, wording: Wording, requester: str = "")
 
     A withdrawn request notifies nobody. A rollout notifies of its overall outcome and of each failure.
     """
-    good = record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS
-    if record.denied_by == record.change.requester or (record.change.follows and good):
+    has_succeeded = record.state is ChangeState.DONE and record.effect in GOOD_EFFECTS
+    if record.denied_by == record.change.requester or (record.change.follows and has_succeeded):
         return ()
     requester = record.asker if record.asker.startswith("slack:") else requester
     keys = {
@@ -301,16 +307,16 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
     change = record.change
     finding = context.finding
     status = context.status(record)
-    then = status.next_step.change if status.next_step else context.next_step
-    undo = context.related.get(record.reverted_by or "")
+    next_change = status.next_step.change if status.next_step else context.next_step
+    rollback = context.related.get(record.reverted_by or "")
     restored_state = "as it was before"
     if context.partly_applied or status.partly_applied:
         restored_state = ""
     elif change.plan.undo and change.plan.undo.does:
         restored_state = change.plan.undo.does
-    pending = record.state is ChangeState.PENDING
+    is_pending = record.state is ChangeState.PENDING
     switch = context.switch
-    life = parse_timestamp(change.expires) - parse_timestamp(change.created)
+    lifetime = parse_timestamp(change.expires) - parse_timestamp(change.created)
     values: dict[str, Any] = {
         "host": change.host.strip() or "the host",
         "title": label_steps(change),
@@ -323,7 +329,7 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "all_hosts": describe_change_hosts(change).strip() or "the host",
         "count": status.progress_text,
         "hosts": status.describe_hosts(),
-        "undoer": undo.change.requester if undo else "",
+        "undoer": rollback.change.requester if rollback else "",
         "step": format_step(change),
         "this_step": format_step_name(change) if change.step else "",
         "voters": format_voters(record),
@@ -336,13 +342,15 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "stopper": switch.by if switch else "",
         "stopped": clock_time(switch.at, context.now) if switch else "",
         "halt_file": "" if switch else context.halted,
-        "after_hold": "it can be approved when changes resume" if pending else "it runs when changes resume",
-        "next_title": ", ".join(filter(None, (format_step(then), describe_steps(then)))) if then else "",
-        "next_step": format_step(then) if then else "",
+        "after_hold": "it can be approved when changes resume" if is_pending else "it runs when changes resume",
+        "next_title": ", ".join(filter(None, (format_step(next_change), describe_steps(next_change))))
+        if next_change
+        else "",
+        "next_step": format_step(next_change) if next_change else "",
         "unfinished": dict(record.measures).get(UNFINISHED, ""),
         "denier": record.denied_by or "someone",
         "denial": record.denial,
-        "lifetime": _spell_duration(int(life.total_seconds())),
+        "lifetime": _spell_duration(int(lifetime.total_seconds())),
         "created": clock_time(change.created, context.now),
         "expires": clock_time(change.expires, context.now),
         "newer": text_link(context.newer_url, "Open the newer card") if context.newer_url else "",

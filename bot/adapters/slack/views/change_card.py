@@ -70,8 +70,8 @@ def available_buttons(record: ChangeRecord, now: datetime, halted: str = "") -> 
     phase = find_phase(record, now)
     if phase in NOT_STARTED:
         return CardButtons(approve=phase is Phase.PENDING and not halted, deny=True)
-    applied = record.state is ChangeState.DONE and phase not in (Phase.RUNNING_NEXT_STEP, Phase.ROLLED_BACK)
-    return CardButtons(revert=applied and bool(describe_undo(record.change)))
+    is_applied = record.state is ChangeState.DONE and phase not in (Phase.RUNNING_NEXT_STEP, Phase.ROLLED_BACK)
+    return CardButtons(revert=is_applied and bool(describe_undo(record.change)))
 
 
 def build_change_card(record: ChangeRecord, token: str, now: datetime | CardContext) -> Message:
@@ -89,9 +89,9 @@ def _build_approval_card(record: ChangeRecord, token: str, context: CardContext)
     deny = build_button(DENY, "Deny…", token, f"Deny this fix on {record.change.host}, with a reason")
     decisions = [_approve_button(record, token), deny]
     row = actions_block(*decisions, _details_button(record, token), _build_menu(APPROVE_WITH_REASON, token))
-    in_terminal = f"To review and approve this change in a terminal, run: netdiag approve {record.change.id}"
+    terminal_hint = f"To review and approve this change in a terminal, run: netdiag approve {record.change.id}"
     *body, approvers = content.blocks
-    return Message(content.text, (*body, row, approvers), in_terminal)
+    return Message(content.text, (*body, row, approvers), terminal_hint)
 
 
 def _build_progress_card(record: ChangeRecord, token: str, context: CardContext) -> Message:
@@ -102,30 +102,32 @@ def _build_progress_card(record: ChangeRecord, token: str, context: CardContext)
         lines += list_vote_reasons(record)
     host = sanitize_text(record.change.host, 200)
     if wording.offers_rerun:
-        again = [actions_block(build_button(RUN_AGAIN, "Run again", host, f"Diagnose {host} again"))]
+        rerun_blocks = [actions_block(build_button(RUN_AGAIN, "Run again", host, f"Diagnose {host} again"))]
     else:
-        again = []
+        rerun_blocks = []
     if context.named_in_parent and wording.measured:
         footer = []
     else:
-        footer = [_small_print(record, brief=wording.brief)]
+        footer = [_build_footer(record, brief=wording.brief)]
     text = notification_text(end_sentence(phase_text.head), phase_text.next_step)
     if wording.brief:
-        head = text_line(text_run(end_sentence(phase_text.head), bold=True))
-        rest = [part for line in lines for part in (text_run(" "), *line["elements"])]
-        return Message(text, (rich_text_block(head, text_line(text_run(wording.next), *rest)), *again, *footer))
-    offered = available_buttons(record, context.now, context.halted)
+        heading = text_line(text_run(end_sentence(phase_text.head), bold=True))
+        detail_runs = [part for line in lines for part in (text_run(" "), *line["elements"])]
+        return Message(
+            text, (rich_text_block(heading, text_line(text_run(wording.next), *detail_runs)), *rerun_blocks, *footer)
+        )
+    allowed_buttons = available_buttons(record, context.now, context.halted)
     buttons = [_details_button(record, token)]
-    if offered.deny:
+    if allowed_buttons.deny:
         buttons.append(_build_menu(DENY, token))
-    elif offered.revert:
+    elif allowed_buttons.revert:
         buttons.append(_undo_button(record.change, token))
     row = actions_block(*buttons)
     body = [rich_text_block(*lines)] if lines else []
-    return Message(text, (header_block(phase_text.head), *body, row, *again, *footer))
+    return Message(text, (header_block(phase_text.head), *body, row, *rerun_blocks, *footer))
 
 
-def _small_print(record: ChangeRecord, *, brief: bool) -> Block:
+def _build_footer(record: ChangeRecord, *, brief: bool) -> Block:
     parts = []
     if brief:
         parts.append(text_run(f"Change: {describe_steps(record.change)}. ", max_length=300))
@@ -139,20 +141,20 @@ def _small_print(record: ChangeRecord, *, brief: bool) -> Block:
 
 def _build_refusal_card(record: ChangeRecord, problem: str) -> Message:
     change = record.change
-    head = f"{change.host}: this change must be approved in the terminal"
+    heading = f"{change.host}: this change must be approved in the terminal"
     content = f"This change cannot be approved here: {problem}."
     hint = f"To review it: netdiag changes show {change.id}  ·  To approve it: netdiag approve {change.id}"
     body = rich_text_block(
         text_line(text_run(describe_steps(change), max_length=1_000)),
         text_line(text_run(content, bold=True, max_length=1_000)),
     )
-    return Message(notification_text(end_sentence(head)), (header_block(head), body, context_block(hint)))
+    return Message(notification_text(end_sentence(heading)), (header_block(heading), body, context_block(hint)))
 
 
 def _find_display_problem(card: Message, record: ChangeRecord) -> str | None:
-    longest = max(map(len, _all_texts(json.loads(record.change.canonical_json()))))
-    if longest >= TEXT_LIMIT:
-        return f"one of its fields is {longest} characters long"
+    longest_length = max(map(len, _all_texts(json.loads(record.change.canonical_json()))))
+    if longest_length >= TEXT_LIMIT:
+        return f"one of its fields is {longest_length} characters long"
     details = build_change_details(record)
     if problem := find_violations(card.body()) or find_violations(details):
         return f"it exceeds Slack's limits ({problem[0].message})"
@@ -172,28 +174,28 @@ def _all_texts(part: object) -> Iterator[str]:
     if isinstance(part, str):
         yield sanitize_text(part, 10 * TEXT_LIMIT)
     elif isinstance(part, Mapping):
-        for inner in part.values():
-            yield from _all_texts(inner)
+        for child in part.values():
+            yield from _all_texts(child)
     elif isinstance(part, list):
-        for inner in part:
-            yield from _all_texts(inner)
+        for child in part:
+            yield from _all_texts(child)
 
 
 def _confirmation_text(change: Change) -> str:
     """Repeat the host, change and risk, because a different card may have scrolled under the user's finger."""
-    undo = f"It {describe_reversibility(change)}."
-    begin = f"{describe_change_hosts(change)}: {end_sentence(describe_steps(change))}"
+    rollback_note = f"It {describe_reversibility(change)}."
+    summary = f"{describe_change_hosts(change)}: {end_sentence(describe_steps(change))}"
     risk = f"{overall_risk(change).capitalize()} risk: {end_sentence(describe_impact(change))}"
-    full_text = sanitize_text(f"{begin} {risk} {undo}", TEXT_LIMIT)
+    full_text = sanitize_text(f"{summary} {risk} {rollback_note}", TEXT_LIMIT)
     if len(full_text) <= CONFIRMATION_MAX:
         return full_text
-    return sanitize_text(f"{begin} {undo}", TEXT_LIMIT)
+    return sanitize_text(f"{summary} {rollback_note}", TEXT_LIMIT)
 
 
 def _approve_button(record: ChangeRecord, token: str) -> Element:
-    last = record.people - len(record.votes) <= 1
+    is_last_approval = record.people - len(record.votes) <= 1
     question = build_confirmation(
-        "Run this now?" if last else "Approve this?", _confirmation_text(record.change), "Approve"
+        "Run this now?" if is_last_approval else "Approve this?", _confirmation_text(record.change), "Approve"
     )
     button = build_button(APPROVE, "Approve", token, f"Approve this fix on {record.change.host}")
     return button | {"style": "primary", "confirm": question}

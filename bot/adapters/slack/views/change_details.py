@@ -28,10 +28,10 @@ from bot.core.text import sanitize_text
 TEXT_LIMIT = 4_000
 """Length limit for `sanitize_text`. A change with a longer text cannot be approved in Slack, so nothing is cut."""
 
-_SHOWN_OF_PLAN = frozenset(
+_SHOWN_PLAN_FIELDS = frozenset(
     "steps precondition inverse verify risk summary impact not_fixed undo lasting lasts title does told keep".split()  # noqa: SIM905
 ) | {"bare_summary"}
-_SHOWN_OF_UNDO = frozenset({"summary", "impact", "not_fixed", "risk", "title", "does"})
+_SHOWN_ROLLBACK_FIELDS = frozenset({"summary", "impact", "not_fixed", "risk", "title", "does"})
 _LABELS = {
     "id": "change",
     "with": "parameters",
@@ -53,23 +53,23 @@ def build_change_details(record: ChangeRecord) -> dict[str, Any]:
     plan = change["plan"]
     text = "An approval covers everything below. If a precondition fails, nothing runs."
     if record.state is ChangeState.PENDING:
-        begin = [rich_text_block(text_line(text))]
+        intro_blocks = [rich_text_block(text_line(text))]
     else:
-        begin = []
+        intro_blocks = []
     if record.change.later:
         first_step = [rich_text_block(bold_line(f"Step 1: {plan.get('title', '')}"))]
     else:
         first_step = []
     blocks = [
-        *begin,
+        *intro_blocks,
         *build_history_blocks(record),
         *first_step,
         *_step_blocks(plan),
         _undo_block(change),
         rich_text_block(bold_line("Plan"), bullet_list(_plan_lines(change))),
-        *_later_blocks(change),
-        *_next_block(change["then"]),
-        *_others_block(change),
+        *_build_later_step_blocks(change),
+        *_build_follow_up_blocks(change["then"]),
+        *_build_rollout_blocks(change),
         _log_block(change, record),
     ]
     return modal_view("Full program", blocks)
@@ -103,22 +103,22 @@ def build_history_blocks(record: ChangeRecord, *, readback: bool = True) -> Iter
 
 
 def _step_blocks(plan: Mapping[str, Any]) -> Iterator[Block]:
-    before = plan["precondition"]
-    after = plan["verify"]
+    preconditions = plan["precondition"]
+    verifications = plan["verify"]
     sections: tuple[tuple[str, Iterable[Element]], ...] = (
-        ("Checked before and after", _check_parts([check for check in before if check in after])),
-        ("Preconditions", _check_parts([check for check in before if check not in after])),
+        ("Checked before and after", _check_parts([check for check in preconditions if check in verifications])),
+        ("Preconditions", _check_parts([check for check in preconditions if check not in verifications])),
         ("Commands", _command_parts(plan["steps"], plan.get("told", ()))),
         (
             "Verification (rolled back on failure)" if plan["inverse"] else "Verification",
-            _check_parts([check for check in after if check not in before]),
+            _check_parts([check for check in verifications if check not in preconditions]),
         ),
         ("Commands that make it persistent, once it is confirmed", _command_parts(plan.get("lasting", ()))),
         ("Verification that it is persistent", _check_parts(plan.get("lasts", ()))),
     )
     for name, parts in sections:
-        if shown := list(parts):
-            yield rich_text_block(bold_line(name), *shown)
+        if elements := list(parts):
+            yield rich_text_block(bold_line(name), *elements)
 
 
 def _command_parts(steps: Sequence[Sequence[str]], descriptions: Sequence[str] = ()) -> Iterator[Element]:
@@ -132,15 +132,15 @@ def _command_parts(steps: Sequence[Sequence[str]], descriptions: Sequence[str] =
 
 def _check_parts(checks: Sequence[Mapping[str, Any]]) -> Iterator[Element]:
     for check in checks:
-        differs = [text_run(" (any output except this)")] if check["compare"] == "differs" else []
-        yield text_line(text_run(check["about"], max_length=TEXT_LIMIT), *differs)
+        negation_note = [text_run(" (any output except this)")] if check["compare"] == "differs" else []
+        yield text_line(text_run(check["about"], max_length=TEXT_LIMIT), *negation_note)
         yield fixed_width_text([f"$ {format_command(check['argv'])}", _exact_output(check["expect"])])
 
 
 def _exact_output(text: str) -> str:
     """An expected output, written as JSON if it is empty or could be mistaken for another."""
-    plain = text and not text.startswith('"') and sanitize_text(text, TEXT_LIMIT) == text
-    return text if plain else json.dumps(text, ensure_ascii=True)
+    is_unambiguous = text and not text.startswith('"') and sanitize_text(text, TEXT_LIMIT) == text
+    return text if is_unambiguous else json.dumps(text, ensure_ascii=True)
 
 
 def _undo_block(change: Mapping[str, Any]) -> Block:
@@ -154,53 +154,55 @@ def _undo_block(change: Mapping[str, Any]) -> Block:
         ("Change", undo.get("summary")),
         (f"{(undo.get('risk') or plan['risk']).capitalize()} risk", undo.get("impact")),
         ("Does not fix", undo.get("not_fixed")),
-        *_remaining_fields(undo, _SHOWN_OF_UNDO),
+        *_remaining_fields(undo, _SHOWN_ROLLBACK_FIELDS),
     )
-    words = list(_fact_lines(facts))
-    timer = f"Runs automatically on {change['host']} unless netdiag reconnects within {change['confirm_within']} s."
-    listed = [bullet_list(words)] if words else []
-    return rich_text_block(bold_line("Rollback"), *_command_parts(plan["inverse"]), text_line(timer), *listed)
+    fact_lines = list(_fact_lines(facts))
+    timer_note = (
+        f"Runs automatically on {change['host']} unless netdiag reconnects within {change['confirm_within']} s."
+    )
+    fact_list = [bullet_list(fact_lines)] if fact_lines else []
+    return rich_text_block(bold_line("Rollback"), *_command_parts(plan["inverse"]), text_line(timer_note), *fact_list)
 
 
-def _later_blocks(change: Mapping[str, Any]) -> Iterator[Block]:
+def _build_later_step_blocks(change: Mapping[str, Any]) -> Iterator[Block]:
     for number, step in enumerate(change.get("later", ()), 2):
         plan = step["plan"]
         if step.get("again"):
-            again = [text_line("This step also runs after a rollback.")]
+            repeat_note = [text_line("This step also runs after a rollback.")]
         else:
-            again = []
-        yield rich_text_block(bold_line(f"Step {number}: {plan.get('title', '')}"), *again)
+            repeat_note = []
+        yield rich_text_block(bold_line(f"Step {number}: {plan.get('title', '')}"), *repeat_note)
         yield from _step_blocks(plan)
         yield _undo_block({**change, "plan": plan})
         facts = [*_plan_lines(step), *_fact_lines(_remaining_fields(step, frozenset({"plan", "say", "again"})))]
         yield rich_text_block(bold_line("Plan"), bullet_list(facts))
 
 
-def _next_block(then: Mapping[str, Any] | None) -> Iterable[Block]:
+def _build_follow_up_blocks(follow_up: Mapping[str, Any] | None) -> Iterable[Block]:
     lines = []
-    while then:
-        text = f"{end_sentence(then['say'])} " if then["say"] else ""
-        also = "This step is part of the fix. " if then.get("expected") else ""
-        action = f"{then['action']} {json.dumps(then['params'], sort_keys=True)}"
+    while follow_up:
+        text = f"{end_sentence(follow_up['say'])} " if follow_up["say"] else ""
+        required_note = "This step is part of the fix. " if follow_up.get("expected") else ""
+        action = f"{follow_up['action']} {json.dumps(follow_up['params'], sort_keys=True)}"
         lines.append(
             text_line(
-                text_run(f"{text}{also}" or " ", max_length=TEXT_LIMIT),
+                text_run(f"{text}{required_note}" or " ", max_length=TEXT_LIMIT),
                 text_run(action, code=True, max_length=TEXT_LIMIT),
             )
         )
-        then = then["then"]
+        follow_up = follow_up["then"]
     if not lines:
         return []
     steps = {"type": "rich_text_list", "style": "ordered", "indent": 0, "elements": lines}
     return [rich_text_block(bold_line("Possible follow-up steps, each with a separate approval"), steps)]
 
 
-def _others_block(change: Mapping[str, Any]) -> Iterable[Block]:
+def _build_rollout_blocks(change: Mapping[str, Any]) -> Iterable[Block]:
     parts: list[Element] = []
     for item in change.get("others", ()):
-        hashed = text_run(f"{item['change']} {item['digest']}", code=True)
+        id_and_digest = text_run(f"{item['change']} {item['digest']}", code=True)
         text = text_run(f"{item['summary']} ", max_length=TEXT_LIMIT)
-        parts.append(bold_line(f"{item['host']}: ", text, hashed))
+        parts.append(bold_line(f"{item['host']}: ", text, id_and_digest))
         if item["steps"] != change["plan"]["steps"]:
             parts += _command_parts(item["steps"])
     if parts:
@@ -221,17 +223,17 @@ def _plan_lines(change: Mapping[str, Any]) -> Iterator[Element]:
             (f"{plan['risk'].capitalize()} risk", plan["impact"]),
             ("Does not fix", plan["not_fixed"]),
             ("Not persistent", plan.get("keep")),
-            *_remaining_fields(plan, _SHOWN_OF_PLAN),
+            *_remaining_fields(plan, _SHOWN_PLAN_FIELDS),
         )
     )
 
 
-def _remaining_fields(part: Mapping[str, Any], shown: frozenset[str]) -> list[tuple[str, str]]:
+def _remaining_fields(part: Mapping[str, Any], shown_fields: frozenset[str]) -> list[tuple[str, str]]:
     """The fields that no section shows. Texts stay as they are, everything else is JSON."""
     return [
         (_LABELS.get(name, name.replace("_", " ")), value if isinstance(value, str) else json.dumps(value))
         for name, value in part.items()
-        if name not in shown and value not in (None, "")
+        if name not in shown_fields and value not in (None, "")
     ]
 
 
@@ -243,6 +245,6 @@ def _fact_lines(facts: Iterable[tuple[str, str | None]]) -> Iterator[Element]:
 
 def _log_block(change: Mapping[str, Any], record: ChangeRecord) -> Block:
     facts = _remaining_fields(change, frozenset({"plan", "then", "because", "say", "reason", "others", "later"}))
-    more = [("approvers", record.approval), ("hash", record.digest)]
-    lines = [sanitize_text(f"{name}: {text}", TEXT_LIMIT) for name, text in (*facts, *more) if text]
+    approval_facts = [("approvers", record.approval), ("hash", record.digest)]
+    lines = [sanitize_text(f"{name}: {text}", TEXT_LIMIT) for name, text in (*facts, *approval_facts) if text]
     return rich_text_block(bold_line("Audit record"), fixed_width_text(lines))

@@ -59,8 +59,8 @@ def build_checkpoint_message(head: ChainHead, activity: AuditActivity) -> Messag
     name = HEAD_DOMAIN.partition("/")[0]
     rows = [row._replace(change=row.change.replace(name, "…")) for row in activity.changes[:MAX_CHECKPOINT_ROWS]]
     lines = [text_line(local_time(row.time, "{time}"), *_describe_row(row)) for row in rows]
-    if more := len(activity.changes) - len(rows):
-        lines.append(text_line(f"The audit command lists {format_count(more, 'more change')}."))
+    if omitted_count := len(activity.changes) - len(rows):
+        lines.append(text_line(f"The audit command lists {format_count(omitted_count, 'more change')}."))
     summary = "; ".join(f"{row.host}: {row.change}, {row.outcome}" for row in rows)
     if not rows:
         summary = f"Routine checkpoint: {format_count(activity.reads, 'read-only run')}, and no completed changes."
@@ -70,12 +70,12 @@ def build_checkpoint_message(head: ChainHead, activity: AuditActivity) -> Messag
 
 
 def _describe_row(row: AuditRow) -> list[Element]:
-    people = {"requested": row.requested_by, "approved": row.approved_by, "denied": row.denied_by}
-    who = ", ".join(f"{verb} by {name}" for verb, name in people.items() if name)
+    names_by_verb = {"requested": row.requested_by, "approved": row.approved_by, "denied": row.denied_by}
+    participants = ", ".join(f"{verb} by {name}" for verb, name in names_by_verb.items() if name)
     return [
         text_run(" "),
         text_run(row.host, code=True, max_length=80),
         text_run(f" {row.change}", max_length=200),
-        text_run(f" · {who} · ", max_length=200),
+        text_run(f" · {participants} · ", max_length=200),
         text_run(row.outcome, bold=True, max_length=200),
     ]

@@ -27,7 +27,7 @@ from bot.core.change.wording import describe_other_hosts
 from bot.core.text import format_count
 
 FULL_PROGRAM = "change.program"
-READABLE_COMMAND = 160
+MAX_COMMAND_LENGTH = 160
 """The length of a command that takes four lines on a phone."""
 MAX_CHECKS = 4
 
@@ -41,51 +41,51 @@ def build_change_summary(record: ChangeRecord, token: str) -> dict[str, Any]:
             rich_text_block(bold_line(f"{label}: {read_plan_title(step.plan)}"), *_describe_step(step, change))
         )
     follow_ups = ", then ".join(step.title or step.action for step in follow_chain(change.then))
-    afterwards = [
-        *_label("Then", describe_other_hosts(change)),
-        *_label("May follow, with a separate approval", follow_ups),
+    follow_up_lines = [
+        *_labeled_lines("Then", describe_other_hosts(change)),
+        *_labeled_lines("May follow, with a separate approval", follow_ups),
     ]
-    if afterwards:
-        blocks.append(rich_text_block(*afterwards))
+    if follow_up_lines:
+        blocks.append(rich_text_block(*follow_up_lines))
     blocks.append(actions_block(build_button(FULL_PROGRAM, "Full program", token)))
     blocks.append(context_block(f"Change {change.id} on {change.host}. The full program has every command and check."))
     return modal_view("Details", blocks)
 
 
-def _describe_step(step: Change, whole: Change) -> Iterator[Element]:
+def _describe_step(step: Change, full_change: Change) -> Iterator[Element]:
     plan = step.plan
     if plan.does:
         yield text_line(text_run(end_sentence(plan.does), max_length=TEXT_LIMIT))
     yield from _describe_commands(plan.shown_steps, plan.told)
-    yield bullet_list(_list_safeguards(step, whole))
+    yield bullet_list(_list_safeguards(step, full_change))
 
 
-def _list_safeguards(step: Change, whole: Change) -> Iterator[Element]:
+def _list_safeguards(step: Change, full_change: Change) -> Iterator[Element]:
     plan = step.plan
-    results = [check for check in (*plan.verify, *plan.lasts) if check not in plan.precondition]
+    verifications = [check for check in (*plan.verify, *plan.lasts) if check not in plan.precondition]
     if plan.lasting:
-        yield from _label("Then made persistent", plan.summary)
-    yield from _label("Checked before", _name_checks(plan.precondition))
-    yield from _label("Checked after", _name_checks(results))
-    yield from _label(f"{plan.risk.capitalize()} risk", plan.impact)
+        yield from _labeled_lines("Then made persistent", plan.summary)
+    yield from _labeled_lines("Checked before", _name_checks(plan.precondition))
+    yield from _labeled_lines("Checked after", _name_checks(verifications))
+    yield from _labeled_lines(f"{plan.risk.capitalize()} risk", plan.impact)
     if not step.later:  # what an earlier step leaves undone is the purpose of the next
-        yield from _label("Does not fix", plan.not_fixed)
-    rollback = "this step runs again" if step in list_repeated_steps(whole) else _name_rollback(plan)
-    yield from _label("Rollback", rollback)
+        yield from _labeled_lines("Does not fix", plan.not_fixed)
+    rollback = "this step runs again" if step in list_repeated_steps(full_change) else _name_rollback(plan)
+    yield from _labeled_lines("Rollback", rollback)
 
 
 def _describe_commands(commands: Sequence[Argv], descriptions: Sequence[str]) -> Iterator[Element]:
     """A readable command stands for itself. A long one is replaced by its description, or else counted."""
-    omitted = 0
+    omitted_count = 0
     for argv, description in zip_longest(commands, descriptions):
-        if argv and len(command := format_command(argv)) <= READABLE_COMMAND:
+        if argv and len(command := format_command(argv)) <= MAX_COMMAND_LENGTH:
             yield fixed_width_text([command])
         elif description:
             yield text_line(text_run(description, max_length=TEXT_LIMIT))
         else:
-            omitted += 1
-    if omitted:
-        yield text_line(text_run(f"{format_count(omitted, 'long command')}: see the full program.", italic=True))
+            omitted_count += 1
+    if omitted_count:
+        yield text_line(text_run(f"{format_count(omitted_count, 'long command')}: see the full program.", italic=True))
 
 
 def _name_checks(checks: Sequence[HostCheck]) -> str:
@@ -103,6 +103,6 @@ def _name_rollback(plan: Plan) -> str:
     return plan.undo.title or plan.undo.summary
 
 
-def _label(name: str, text: str) -> Iterator[Element]:
+def _labeled_lines(name: str, text: str) -> Iterator[Element]:
     if text:
         yield bold_line(f"{name}: ", text_run(end_sentence(text), max_length=TEXT_LIMIT))

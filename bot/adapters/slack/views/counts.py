@@ -10,7 +10,14 @@ from bot.adapters.slack.views.blocks import (
     table_block,
     text_line,
 )
-from bot.core.report.counts import RANKED, CountsReport, list_gaps, list_timeouts, summarize_counts, tabulate_counts
+from bot.core.report.counts import (
+    RANKED_TABLES,
+    CountsReport,
+    list_gaps,
+    list_timeouts,
+    summarize_counts,
+    tabulate_counts,
+)
 
 MAX_ROWS = 10
 MAX_LISTED_ROWS = 45
@@ -20,7 +27,7 @@ MAX_GAPS = 6
 
 def counts_message(report: CountsReport) -> Message:
     summary = summarize_counts(report)
-    max_rows = MAX_ROWS if report.thing in RANKED else MAX_LISTED_ROWS
+    max_rows = MAX_ROWS if report.thing in RANKED_TABLES else MAX_LISTED_ROWS
     headings, rows = tabulate_counts(report, max_rows)
     timeouts = [text_line(line) for line in list_timeouts(report)][:MAX_GAPS]
     blocks: list[Block] = [rich_text_block(bold_line(summary), *timeouts)]

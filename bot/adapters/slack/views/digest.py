@@ -60,10 +60,12 @@ SILENCE_ACTION = "silence.open"
 
 # Maximum number of entries per section of the message. The file has all of them.
 MAX_ITEMS = 10
-MAX_OPEN = 6
-MAX_UNKNOWN = 5
+MAX_OPEN_CAUSES = 6
+MAX_UNKNOWN_LINES = 5
 
-_AGED = frozenset({UpdateKind.REMIND, UpdateKind.WORSE, UpdateKind.SETTLED, UpdateKind.FLAPPING, UpdateKind.BETTER})
+_UPDATES_WITH_AGE = frozenset(
+    {UpdateKind.REMIND, UpdateKind.WORSE, UpdateKind.SETTLED, UpdateKind.FLAPPING, UpdateKind.BETTER}
+)
 _UPDATE_LABELS = {
     UpdateKind.NEW: "New",
     UpdateKind.REOPENED: "Recurred",
@@ -83,23 +85,25 @@ def sweep_title(sweep: Sweep) -> str:
 
 def sweep_progress_message(sweep: Sweep, step: RunProgress) -> Message:
     title = sweep_title(sweep)
-    count = f"{step.done} of {format_count(step.total, 'host')} checked so far."
-    return Message(notification_text(f"{title}: {count}"), (rich_text_block(bold_line(f"{title}: ", count)),))
+    progress_text = f"{step.done} of {format_count(step.total, 'host')} checked so far."
+    return Message(
+        notification_text(f"{title}: {progress_text}"), (rich_text_block(bold_line(f"{title}: ", progress_text)),)
+    )
 
 
 def quiet_message(sweep: Sweep, digest: Digest) -> Message:
     """One line for a sweep with no updates. It still mentions what is open, unknown and suppressed."""
     heading = format_sweep_heading(sweep.name, digest.hosts.get(Status.OK, 0), sum(digest.hosts.values()))
     summary = f"{heading}, nothing new."
-    count = digest.hosts.get(Status.UNKNOWN, 0)
-    if count:
-        unknown = [f"{format_count(count, 'host')} {'is' if count == 1 else 'are'} unknown."]
+    unknown_count = digest.hosts.get(Status.UNKNOWN, 0)
+    if unknown_count:
+        unknown_note = [f"{format_count(unknown_count, 'host')} {'is' if unknown_count == 1 else 'are'} unknown."]
     else:
-        unknown = []
-    sentences = [*_open_sentences(digest), *unknown, *_suppressed_lines(digest)]
-    faulty = sum(digest.hosts.get(status, 0) for status in (Status.CRITICAL, Status.WARNING))
-    if not sentences and faulty:  # seen fewer than `open_after` times so far
-        sentences = [f"Findings on {format_count(faulty, 'host')} are not confirmed yet."]
+        unknown_note = []
+    sentences = [*_open_sentences(digest), *unknown_note, *_suppressed_lines(digest)]
+    unhealthy_count = sum(digest.hosts.get(status, 0) for status in (Status.CRITICAL, Status.WARNING))
+    if not sentences and unhealthy_count:  # seen fewer than `open_after` times so far
+        sentences = [f"Findings on {format_count(unhealthy_count, 'host')} are not confirmed yet."]
     elif not sentences and not digest.hosts.get(Status.OK):
         sentences = ["No hosts were checked."]
     line = bold_line(f"{summary} ", text_run(" ".join(sentences), max_length=900))
@@ -114,25 +118,27 @@ def digest_verdict(
     newly_unknown = [hosts for hosts in _sort_unknown(digest) if hosts.news]
     hosts = {host.host: host for host in report.hosts} if report else {}
     updates = [_add_fixes(_build_cause(item, digest), hosts) for item in items]
-    ongoing = [_build_ongoing_cause(cause, digest) for cause in _list_followed(digest)]
+    open_causes = [_build_ongoing_cause(cause, digest) for cause in _list_tracked_causes(digest)]
     verdict = Verdict(
-        heading="" if items or (newly_unknown and not ongoing) else _empty_digest_heading(sweep, digest, newly_unknown),
+        heading=""
+        if items or (newly_unknown and not open_causes)
+        else _empty_digest_heading(sweep, digest, newly_unknown),
         sweep=sweep.name,
         hosts=sum(digest.hosts.values()),
         fine=digest.hosts.get(Status.OK, 0),
-        causes=tuple(sorted([*updates, *ongoing], key=lambda cause: SEVERITY_RANK[cause.severity])),
-        open=len(_sort_open(digest)) - len(ongoing),
+        causes=tuple(sorted([*updates, *open_causes], key=lambda cause: SEVERITY_RANK[cause.severity])),
+        open=len(_sort_open(digest)) - len(open_causes),
         started=report.started if report else format_timestamp(digest.due),
         unknown=tuple(Unknown(hosts=hosts.hosts, whole=hosts.whole, reason=hosts.reason) for hosts in newly_unknown),
     )
-    resolved = [
+    resolved_findings = [
         (occurrence.host, occurrence.fingerprint)
         for item in items
         if item.news is UpdateKind.RESOLVED
         for occurrence in item.places
     ]
     return verdict, EventsSinceDiagnosis(
-        records={record.change.id: record for record in changes}, absent=frozenset(resolved)
+        records={record.change.id: record for record in changes}, absent=frozenset(resolved_findings)
     )
 
 
@@ -140,26 +146,28 @@ def digest_footer(sweep: Sweep, digest: Digest, key: str, *, evidence: bool = Fa
     lines = [text_line(text_run(row, max_length=400)) for row in (*digest.missed, *_canary_lines(digest))]
     lines += [text_line(text_run(_describe_removed(item), max_length=400)) for item in _removed_items(digest)]
     blocks = [rich_text_block(*lines)] if lines else []
-    ongoing = _sort_open(digest)
-    unfollowed = [_open_line(cause, digest) for cause in ongoing[:MAX_OPEN] if not cause.places]
-    if len(ongoing) > MAX_OPEN and not unfollowed:
-        blocks.append(rich_text_block(text_line(f"{len(ongoing) - MAX_OPEN} more still open: see the file.")))
+    open_causes = _sort_open(digest)
+    untracked_lines = [_open_line(cause, digest) for cause in open_causes[:MAX_OPEN_CAUSES] if not cause.places]
+    if len(open_causes) > MAX_OPEN_CAUSES and not untracked_lines:
+        blocks.append(
+            rich_text_block(text_line(f"{len(open_causes) - MAX_OPEN_CAUSES} more still open: see the file."))
+        )
     sections = (
-        (STILL_OPEN, unfollowed, len(ongoing) - MAX_OPEN),
-        ("Unknown", list(_unknown_lines(digest)), len(digest.blind) - MAX_UNKNOWN),
+        (STILL_OPEN, untracked_lines, len(open_causes) - MAX_OPEN_CAUSES),
+        ("Unknown", list(_unknown_lines(digest)), len(digest.blind) - MAX_UNKNOWN_LINES),
     )
-    for title, rows, omitted in sections:
+    for title, rows, omitted_count in sections:
         if rows:
-            more = [text_line(f"and {omitted} more in the file")] if omitted > 0 else []
-            blocks.append(rich_text_block(bold_line(title), bullet_list(rows), *more))
+            omitted_note = [text_line(f"and {omitted_count} more in the file")] if omitted_count > 0 else []
+            blocks.append(rich_text_block(bold_line(title), bullet_list(rows), *omitted_note))
     buttons = [run_button(SHOW_EVIDENCE, "Evidence", digest.run)] if evidence else []
     unknown_hosts = ",".join(dict.fromkeys(host for hosts in digest.blind if hosts.news for host in hosts.hosts))
     if 0 < len(unknown_hosts) <= MAX_COMMAND_LENGTH:
         if "," in unknown_hosts:
-            what = format_count(unknown_hosts.count(",") + 1, "host")
+            hosts_label = format_count(unknown_hosts.count(",") + 1, "host")
         else:
-            what = unknown_hosts
-        buttons.append(run_button(RUN_AGAIN, f"Diagnose {what}", unknown_hosts))
+            hosts_label = unknown_hosts
+        buttons.append(run_button(RUN_AGAIN, f"Diagnose {hosts_label}", unknown_hosts))
     if silenceable_findings(digest):
         label = {"accessibility_label": "Silence a finding of this sweep"}
         buttons.append(run_button(SILENCE_ACTION, "Silence…", key) | label)
@@ -183,16 +191,18 @@ def build_digest_thread(sweep: Sweep, digest: Digest, report: Report | None, doc
     if report is not None:
         verdict, _ = digest_verdict(sweep, digest, report)
         causes = verdict.causes
-        resolved = {
+        resolved_findings = {
             occurrence.fingerprint
             for item in digest.items
             if item.news in ENDED_OR_BETTER
             for occurrence in item.places
         }
-        skipped = [
-            cause for cause in causes if cause.known or any(fingerprint in resolved for _, fingerprint in cause.places)
+        skipped_causes = [
+            cause
+            for cause in causes
+            if cause.known or any(fingerprint in resolved_findings for _, fingerprint in cause.places)
         ]
-        messages = tuple(manual_step_messages(report, causes, skipped))
+        messages = tuple(manual_step_messages(report, causes, skipped_causes))
     if not is_digest_shortened(digest):
         return ThreadContent(tuple(messages))
     text = full_digest_text(sweep, digest)
@@ -204,19 +214,19 @@ def build_digest_thread(sweep: Sweep, digest: Digest, report: Report | None, doc
 
 
 def silenceable_findings(digest: Digest) -> tuple[tuple[str, str, tuple[str, ...]], ...]:
-    found: dict[str, tuple[str, dict[str, None]]] = {}
+    title_and_hosts_by_id: dict[str, tuple[str, dict[str, None]]] = {}
     for item in digest.items:
         if item.news not in ENDED_OR_BETTER:
-            _, hosts = found.setdefault(item.id, (item.title or item.id, {}))
+            _, hosts = title_and_hosts_by_id.setdefault(item.id, (item.title or item.id, {}))
             hosts.update(dict.fromkeys(occurrence.host for occurrence in item.places))
-    for ongoing in digest.open:
-        _, hosts = found.setdefault(ongoing.id, (ongoing.title or ongoing.id, {}))
-        hosts.update(dict.fromkeys(ongoing.hosts))
-    return tuple((ident, title, tuple(hosts)) for ident, (title, hosts) in found.items())
+    for open_cause in digest.open:
+        _, hosts = title_and_hosts_by_id.setdefault(open_cause.id, (open_cause.title or open_cause.id, {}))
+        hosts.update(dict.fromkeys(open_cause.hosts))
+    return tuple((ident, title, tuple(hosts)) for ident, (title, hosts) in title_and_hosts_by_id.items())
 
 
 def is_digest_shortened(digest: Digest) -> bool:
-    if len(digest.open) > MAX_OPEN or len(digest.blind) > MAX_UNKNOWN:
+    if len(digest.open) > MAX_OPEN_CAUSES or len(digest.blind) > MAX_UNKNOWN_LINES:
         return True
     kinds = [item.news for item in digest.items]
     if any(kinds.count(kind) > MAX_ITEMS for kind in UpdateKind):
@@ -245,17 +255,19 @@ def full_digest_text(sweep: Sweep, digest: Digest) -> str:
             )
             for occurrence in item.places
         ]
-    for ongoing in digest.open:
+    for open_cause in digest.open:
         lines += [
             "",
             (
-                f"still open: {SEVERITY_LABELS[ongoing.severity]} {ongoing.id}, "
-                f"oldest since {format_timestamp(ongoing.oldest)}"
+                f"still open: {SEVERITY_LABELS[open_cause.severity]} {open_cause.id}, "
+                f"oldest since {format_timestamp(open_cause.oldest)}"
             ),
         ]
-        lines += [f"  {occurrence.host}: {sanitize_text(occurrence.summary, 2_000)}" for occurrence in ongoing.places]
-        if not ongoing.places:
-            lines.append(f"  {', '.join(ongoing.hosts)}")
+        lines += [
+            f"  {occurrence.host}: {sanitize_text(occurrence.summary, 2_000)}" for occurrence in open_cause.places
+        ]
+        if not open_cause.places:
+            lines.append(f"  {', '.join(open_cause.hosts)}")
     for unknown in digest.blind:
         lines += ["", f"? {sanitize_text(unknown.reason, 1_000)}", f"  {', '.join(unknown.hosts)}"]
     lines.append("")
@@ -268,14 +280,14 @@ def _list_shown_items(digest: Digest) -> list[DigestItem]:
     return sorted(items, key=lambda item: list(UpdateKind).index(item.news))
 
 
-def _list_followed(digest: Digest) -> list[OpenCause]:
+def _list_tracked_causes(digest: Digest) -> list[OpenCause]:
     """The open problems whose lines follow their fixes. A digest that an earlier release stored has none."""
-    return [cause for cause in _sort_open(digest)[:MAX_OPEN] if cause.places]
+    return [cause for cause in _sort_open(digest)[:MAX_OPEN_CAUSES] if cause.places]
 
 
 def _build_cause(item: DigestItem, digest: Digest) -> VerdictCause:
     label = _UPDATE_LABELS.get(item.news, "")
-    if item.places and item.news in _AGED:
+    if item.places and item.news in _UPDATES_WITH_AGE:
         first_seen = min(occurrence.since for occurrence in item.places)
         label += f" for {format_age(first_seen, digest.due)}"
     if item.news in (UpdateKind.NEW, UpdateKind.REOPENED) and any(occurrence.period for occurrence in item.places):
@@ -295,12 +307,12 @@ def _build_ongoing_cause(cause: OpenCause, digest: Digest) -> VerdictCause:
 
 
 def _describe_line(line: DigestItem | OpenCause, label: str, digest: Digest) -> VerdictCause:
-    first = line.places[0] if line.places else None
+    first_occurrence = line.places[0] if line.places else None
     impact = line.title or line.id
     short = ""
-    if first:
-        impact = first.harm or impact
-        short = first.short or first.summary
+    if first_occurrence:
+        impact = first_occurrence.harm or impact
+        short = first_occurrence.short or first_occurrence.summary
     if line.id == CHANGED and short:  # its title does not name the setting
         impact = short
         short = ""
@@ -308,7 +320,7 @@ def _describe_line(line: DigestItem | OpenCause, label: str, digest: Digest) -> 
         id=line.id,
         severity=line.severity,
         harm=impact,
-        relief=first.relief if first else "",
+        relief=first_occurrence.relief if first_occurrence else "",
         short=short,
         places=tuple((occurrence.host, occurrence.fingerprint) for occurrence in line.places),
         alike=len({occurrence.harm or occurrence.summary for occurrence in line.places}) <= 1,
@@ -320,21 +332,23 @@ def _describe_line(line: DigestItem | OpenCause, label: str, digest: Digest) -> 
 def _add_fixes(cause: VerdictCause, hosts: Mapping[str, HostReport]) -> VerdictCause:
     """Add the fixes and manual steps of this line's own findings, if the run's report is still stored."""
     places = set(cause.places)
-    reduced = []
+    filtered_reports = []
     for host in (hosts[name] for name in cause.hosts if name in hosts):
-        matching = [finding for finding in host.findings if (host.host, finding.fingerprint) in places]
-        symptoms = [symptom for finding in matching for symptom in symptoms_of(host, finding)]
-        reduced.append(host.model_copy(update={"findings": (*matching, *symptoms)}))
-    found = list_causes(reduced)
-    if not found:
+        matching_findings = [finding for finding in host.findings if (host.host, finding.fingerprint) in places]
+        symptoms = [symptom for finding in matching_findings for symptom in symptoms_of(host, finding)]
+        filtered_reports.append(host.model_copy(update={"findings": (*matching_findings, *symptoms)}))
+    causes = list_causes(filtered_reports)
+    if not causes:
         return cause
-    return cause.model_copy(update={"fixes": found[0].fixes, "refused": found[0].refused, "by_hand": found[0].by_hand})
+    return cause.model_copy(
+        update={"fixes": causes[0].fixes, "refused": causes[0].refused, "by_hand": causes[0].by_hand}
+    )
 
 
 def _empty_digest_heading(sweep: Sweep, digest: Digest, newly_unknown: Sequence[UnknownHosts]) -> str:
     """The update of a digest that has no items."""
     if not newly_unknown:
-        return _calm_heading(sweep, digest)
+        return _no_problems_heading(sweep, digest)
     if newly_unknown[0].whole:
         label = "could not be checked"
     else:
@@ -342,18 +356,18 @@ def _empty_digest_heading(sweep: Sweep, digest: Digest, newly_unknown: Sequence[
     return f"{name_hosts(newly_unknown[0].hosts, MAX_HOST_NAMES)}: {label}"
 
 
-def _calm_heading(sweep: Sweep, digest: Digest) -> str:
+def _no_problems_heading(sweep: Sweep, digest: Digest) -> str:
     if digest.sighted:
         return f"{name_hosts(digest.sighted, MAX_HOST_NAMES)}: reachable again"
     return f"{sweep_title(sweep)}: nothing new"
 
 
 def _sort_open(digest: Digest) -> list[OpenCause]:
-    ordered = sorted(digest.open, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts)))
-    found: dict[tuple[object, ...], OpenCause] = {}
-    for cause in ordered:
-        found.setdefault((cause.hosts, _name_open(cause)), cause)
-    return list(found.values())
+    sorted_causes = sorted(digest.open, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts)))
+    unique_causes: dict[tuple[object, ...], OpenCause] = {}
+    for cause in sorted_causes:
+        unique_causes.setdefault((cause.hosts, _name_open(cause)), cause)
+    return list(unique_causes.values())
 
 
 def _name_open(cause: OpenCause) -> str:
@@ -368,12 +382,12 @@ def _open_line(cause: OpenCause, digest: Digest) -> Element:
 
 
 def _open_sentences(digest: Digest) -> Iterator[str]:
-    ordered = _sort_open(digest)
-    for cause in ordered[:2]:
+    sorted_causes = _sort_open(digest)
+    for cause in sorted_causes[:2]:
         hosts = name_hosts(cause.hosts, MAX_HOST_NAMES)
         yield f"Still open for {format_age(cause.oldest, digest.due)}: {hosts}, {sanitize_text(_name_open(cause))}."
-    if len(ordered) > 2:  # noqa: PLR2004 - those above
-        yield f"{len(ordered) - 2} more still open."
+    if len(sorted_causes) > 2:  # noqa: PLR2004 - those above
+        yield f"{len(sorted_causes) - 2} more still open."
 
 
 def _sort_unknown(digest: Digest) -> list[UnknownHosts]:
@@ -381,20 +395,20 @@ def _sort_unknown(digest: Digest) -> list[UnknownHosts]:
 
 
 def _unknown_lines(digest: Digest) -> Iterator[Element]:
-    has_items = bool(_list_shown_items(digest) or _list_followed(digest))
-    found: dict[tuple[object, ...], list[UnknownHosts]] = {}
+    has_items = bool(_list_shown_items(digest) or _list_tracked_causes(digest))
+    groups: dict[tuple[object, ...], list[UnknownHosts]] = {}
     for hosts in _sort_unknown(digest):
         if has_items or not hosts.news:
-            found.setdefault((hosts.hosts, hosts.news, hosts.whole), []).append(hosts)
-    for hosts, *more in list(found.values())[:MAX_UNKNOWN]:
+            groups.setdefault((hosts.hosts, hosts.news, hosts.whole), []).append(hosts)
+    for hosts, *other_reasons in list(groups.values())[:MAX_UNKNOWN_LINES]:
         label = "could not be checked. " if hosts.whole else "some checks are incomplete. "
-        if more:
-            reason = f"{hosts.reason} (and {format_count(len(more), 'more reason')})"
+        if other_reasons:
+            reason = f"{hosts.reason} (and {format_count(len(other_reasons), 'more reason')})"
         else:
             reason = hosts.reason
-        newly_unknown = [text_run("New: ", bold=True)] if hosts.news else []
+        new_label = [text_run("New: ", bold=True)] if hosts.news else []
         yield text_line(
-            *newly_unknown,
+            *new_label,
             text_run(f"{name_hosts(hosts.hosts, MAX_HOST_NAMES)}: ", bold=True),
             text_run(f"{label}Reason: {reason}", max_length=350),
         )
@@ -413,9 +427,9 @@ def _describe_removed(item: DigestItem) -> str:
 
 
 def _canary_lines(digest: Digest) -> Iterator[str]:
-    limited = [item for item in digest.items if item.canaries]
+    canary_items = [item for item in digest.items if item.canaries]
     yield from dict.fromkeys(
-        f"{sanitize_text(item.title or item.id, 150)}: {describe_canaries(item)}." for item in limited
+        f"{sanitize_text(item.title or item.id, 150)}: {describe_canaries(item)}." for item in canary_items
     )
 
 

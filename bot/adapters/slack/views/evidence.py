@@ -61,7 +61,7 @@ MAX_HOSTS = 12
 MAX_OCCURRENCES = 3
 MAX_NAMED_CHECKS = 12
 MAX_NAMES = 40
-_BUTTON_ROOM = 4
+_RESERVED_BLOCKS = 4
 """The number of blocks that the modal needs besides the evidence."""
 
 
@@ -79,10 +79,10 @@ def evidence_view(report: Report, origin: EvidenceOrigin, docs_url: str = "", no
     blocks = [rich_text_block(bold_line(notice))] if notice else []
     hosts = [host for host in sort_worst_first(report.hosts) if _has_evidence(host)] or list(report.hosts)
     is_complete = len(hosts) <= MAX_HOSTS and not any(map(is_host_shortened, hosts))
-    causes: set[str] = set()
+    explained_causes: set[str] = set()
     for host in hosts[:MAX_HOSTS]:
-        host_blocks = list(_host_blocks(host, report, docs_url, CHECK_PATH_IN_MODAL, causes))
-        if len(blocks) + len(host_blocks) > MAX_VIEW_BLOCKS - _BUTTON_ROOM:
+        host_blocks = list(_host_blocks(host, report, docs_url, CHECK_PATH_IN_MODAL, explained_causes))
+        if len(blocks) + len(host_blocks) > MAX_VIEW_BLOCKS - _RESERVED_BLOCKS:
             is_complete = False
             break
         blocks += host_blocks
@@ -99,11 +99,11 @@ def read_evidence_origin(private_metadata: str) -> EvidenceOrigin | None:
 def host_messages(host: HostReport, report: Report, docs_url: str = "") -> tuple[Message, ...]:
     roots = root_causes(host)
     if roots:
-        head = f"{host.host}: {roots[0].harm or roots[0].title or roots[0].id}"
+        heading = f"{host.host}: {roots[0].harm or roots[0].title or roots[0].id}"
     else:
-        head = f"{host.host}: evidence"
-    blocks = [header_block(head), *_host_blocks(host, report, docs_url, CHECK_PATH, set())]
-    return split_into_messages(notification_text(f"{head}."), blocks)
+        heading = f"{host.host}: evidence"
+    blocks = [header_block(heading), *_host_blocks(host, report, docs_url, CHECK_PATH, set())]
+    return split_into_messages(notification_text(f"{heading}."), blocks)
 
 
 def is_host_shortened(host: HostReport) -> bool:
@@ -173,36 +173,43 @@ def _finding_rows(finding: Finding) -> Iterator[str]:
             yield f"      $ {sanitize_text(step.run, 2_000)}"
 
 
-def _host_blocks(host: HostReport, report: Report, docs_url: str, check_path: str, causes: set[str]) -> Iterator[Block]:
-    """Root causes, then unknown checks, then passed checks. `causes` were already explained for another host."""
-    shown = 0
+def _host_blocks(
+    host: HostReport, report: Report, docs_url: str, path_action_id: str, explained_causes: set[str]
+) -> Iterator[Block]:
+    """Root causes, then unknown checks, then passed checks.
+
+    `explained_causes` were already explained for another host.
+    """
+    shown_count = 0
     for group in order.group_same_findings(root_causes(host)):
-        listed = group[: min(MAX_OCCURRENCES, MAX_FINDINGS - shown)]
-        for finding in listed:
-            at = local_time(report.started, DAY_AND_TIME)
-            first = [text_run(" Measured at "), at, text_run(".")] if not shown else []
-            shown += 1
-            yield rich_text_block(*_value_elements(host, finding, docs_url, first))
-            if explanation := list(_cause_elements(host, finding, causes)):
+        shown_findings = group[: min(MAX_OCCURRENCES, MAX_FINDINGS - shown_count)]
+        for finding in shown_findings:
+            measured_at = local_time(report.started, DAY_AND_TIME)
+            time_note = [text_run(" Measured at "), measured_at, text_run(".")] if not shown_count else []
+            shown_count += 1
+            yield rich_text_block(*_value_elements(host, finding, docs_url, time_note))
+            if explanation := list(_cause_elements(host, finding, explained_causes)):
                 yield rich_text_block(*explanation)
-            yield from _path_button(host, finding, check_path)
-        if listed and len(group) > len(listed):
-            yield rich_text_block(*_more_occurrences(group[len(listed) :]))
-    if remote := order.list_remote_symptoms(host):
-        impacts = dict.fromkeys(sanitize_text(symptom.harm or symptom.title or symptom.id, 240) for symptom in remote)
-        title = bold_line(f"{host.host}: ", text_run(f"{order.describe_remote_cause(remote)}."))
+            yield from _path_button(host, finding, path_action_id)
+        if shown_findings and len(group) > len(shown_findings):
+            yield rich_text_block(*_more_occurrences(group[len(shown_findings) :]))
+    if remote_symptoms := order.list_remote_symptoms(host):
+        impacts = dict.fromkeys(
+            sanitize_text(symptom.harm or symptom.title or symptom.id, 240) for symptom in remote_symptoms
+        )
+        title = bold_line(f"{host.host}: ", text_run(f"{order.describe_remote_cause(remote_symptoms)}."))
         yield rich_text_block(title, bullet_list(list(impacts)[:MAX_FINDINGS]))
     if host.failure is not None:
         reason = host.failure.describe_without(host.host)
         notice = f"{sanitize_text(reason, 300)}; {sanitize_text(host.failure.remedy, 300)}".removesuffix("; ")
         yield rich_text_block(bold_line(f"{host.host} could not be checked: ", text_run(notice)))
-    refused = [proposal for proposal in host.proposals if proposal.refused is not None]
-    if refused:
-        rows = [f"{proposal.summary or proposal.action}: {proposal.refused}" for proposal in refused]
+    refused_proposals = [proposal for proposal in host.proposals if proposal.refused is not None]
+    if refused_proposals:
+        rows = [f"{proposal.summary or proposal.action}: {proposal.refused}" for proposal in refused_proposals]
         yield rich_text_block(bold_line("No fix proposed"), bullet_list(rows[:MAX_NAMES]))
-    unknown = order.reasons_for_unknown(host)
-    if unknown:
-        lines: list[Element | str] = [_unknown_line(reason) for reason in unknown[:MAX_NAMES]]
+    unknown_reasons = order.reasons_for_unknown(host)
+    if unknown_reasons:
+        lines: list[Element | str] = [_unknown_line(reason) for reason in unknown_reasons[:MAX_NAMES]]
         if host.not_root:
             advice = [text_line(end_sentence(host.not_root[:1].upper() + host.not_root[1:]))]
         else:
@@ -213,18 +220,20 @@ def _host_blocks(host: HostReport, report: Report, docs_url: str, check_path: st
         yield rich_text_block(text_line(*_passed_elements(host, report)))
 
 
-def _value_elements(host: HostReport, finding: Finding, docs_url: str, first: Sequence[Element]) -> Iterator[Element]:
+def _value_elements(
+    host: HostReport, finding: Finding, docs_url: str, time_note: Sequence[Element]
+) -> Iterator[Element]:
     if docs_url:
-        page = [text_run(" "), text_link(f"{docs_url.rstrip('/')}/{finding.id}.md", "What it means")]
+        docs_link = [text_run(" "), text_link(f"{docs_url.rstrip('/')}/{finding.id}.md", "What it means")]
     else:
-        page = []
+        docs_link = []
     impact = finding.harm or finding.title or finding.id
-    yield bold_line(f"{host.host}: ", text_run(f"{impact}."), *first, *page)
+    yield bold_line(f"{host.host}: ", text_run(f"{impact}."), *time_note, *docs_link)
     rows = _merge_names(describe_evidence(finding, host.sample_seconds))
-    where = describe_finding_scope(finding)
+    scope = describe_finding_scope(finding)
     lines = [_value_line(label, value) for label, value in rows[:EVIDENCE_LINES]]
-    if where:
-        lines.append(_value_line("Where", where))
+    if scope:
+        lines.append(_value_line("Where", scope))
     yield bullet_list(lines or [finding.summary])
     if finding.inspect:
         yield bold_line("To confirm, ", text_run("run as root on "), text_run(host.host, code=True))
@@ -233,26 +242,26 @@ def _value_elements(host: HostReport, finding: Finding, docs_url: str, first: Se
 
 def _merge_names(rows: Sequence[tuple[str, str]]) -> Sequence[tuple[str, str]]:
     """Merge labels that have the same name as their value: `Process, service, container: shop`."""
-    found: dict[tuple[int, str], list[str]] = {}
+    labels_by_value: dict[tuple[int, str], list[str]] = {}
     for number, (label, value) in enumerate(rows):
         group = 0 if value[:1].isalpha() else number  # equal numbers stay on separate lines
-        same = found.setdefault((group, value), [])
-        if same and label[1:2].islower():  # an acronym keeps its case
-            same.append(label[:1].lower() + label[1:])
+        merged_labels = labels_by_value.setdefault((group, value), [])
+        if merged_labels and label[1:2].islower():  # an acronym keeps its case
+            merged_labels.append(label[:1].lower() + label[1:])
         else:
-            same.append(label)
-    return [(", ".join(labels), value) for (_, value), labels in found.items()]
+            merged_labels.append(label)
+    return [(", ".join(labels), value) for (_, value), labels in labels_by_value.items()]
 
 
-def _cause_elements(host: HostReport, finding: Finding, causes: set[str]) -> Iterator[Element]:
+def _cause_elements(host: HostReport, finding: Finding, explained_causes: set[str]) -> Iterator[Element]:
     reason = finding.cause or finding.short
-    if reason and reason not in causes:
-        causes.add(reason)
+    if reason and reason not in explained_causes:
+        explained_causes.add(reason)
         yield bold_line("Why: ", text_run(reason))
-    folded = symptoms_of(host, finding)
-    if folded:
-        yield bold_line(f"This explains {format_count(len(folded), 'more symptom')}")
-        names = dict.fromkeys(part.title or part.harm or part.id for part in folded)
+    symptoms = symptoms_of(host, finding)
+    if symptoms:
+        yield bold_line(f"This explains {format_count(len(symptoms), 'more symptom')}")
+        names = dict.fromkeys(part.title or part.harm or part.id for part in symptoms)
         yield bullet_list([sanitize_text(name, 240) for name in list(names)[:8]])
     if finding.by_hand:
         yield bold_line("Manual steps")
@@ -270,21 +279,21 @@ def _path_button(host: HostReport, finding: Finding, action: str) -> Iterator[Bl
         yield actions_block(button | label)
 
 
-def _more_occurrences(omitted: Sequence[Finding]) -> Iterator[Element]:
-    yield bold_line(f"Also in {format_count(len(omitted), 'more place')}")
-    yield bullet_list([sanitize_text(finding.summary, 200) for finding in omitted[:8]])
-    if len(omitted) > 8:  # noqa: PLR2004 - the list above
-        yield text_line(f"and {len(omitted) - 8} more in the full report")
+def _more_occurrences(omitted_findings: Sequence[Finding]) -> Iterator[Element]:
+    yield bold_line(f"Also in {format_count(len(omitted_findings), 'more place')}")
+    yield bullet_list([sanitize_text(finding.summary, 200) for finding in omitted_findings[:8]])
+    if len(omitted_findings) > 8:  # noqa: PLR2004 - the list above
+        yield text_line(f"and {len(omitted_findings) - 8} more in the full report")
 
 
 def _unknown_line(reason: UnknownReason) -> Element:
-    what = format_count(len(reason.checks), "check") if reason.checks else "Some facts"
-    clear = " (incomplete, no problem found so far)" if reason.clear else ""
+    subject = format_count(len(reason.checks), "check") if reason.checks else "Some facts"
+    incomplete_note = " (incomplete, no problem found so far)" if reason.clear else ""
     if reason.checks:
         names = f" ({format_first_names([sanitize_text(name, 80) for name in reason.checks], 8)})"
     else:
         names = ""
-    return bold_line(f"{what}{clear}: ", text_run(f"{reason.reason}{names}"))
+    return bold_line(f"{subject}{incomplete_note}: ", text_run(f"{reason.reason}{names}"))
 
 
 def _unknown_rows(host: HostReport, limit: int) -> list[str]:
@@ -304,8 +313,8 @@ def _passed_elements(host: HostReport, report: Report) -> Iterator[Element]:
         yield text_run(f"They include: {format_first_names([sanitize_text(name, 80) for name in names], MAX_NAMES)}.")
     else:
         yield text_run("The full report lists them.")
-    if skipped := order.list_inapplicable(host):
-        yield text_run(f" Not applicable to this host: {format_count(len(skipped), 'check')}.")
+    if inapplicable_checks := order.list_inapplicable(host):
+        yield text_run(f" Not applicable to this host: {format_count(len(inapplicable_checks), 'check')}.")
     yield from (text_run(f" {sentence[:1].upper()}{sentence[1:]}.") for sentence in order.describe_overrides(report))
 
 

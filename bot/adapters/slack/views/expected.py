@@ -50,26 +50,26 @@ def build_expected_lines(verdict: Verdict) -> Iterator[Block]:
     for host, entry in verdict.expected:
         suffix = "" if verdict.host else f" on {host}"
         lines.setdefault((host, entry.silence), f"Expected{suffix}: {entry.harm} ({entry.why}).")
-    shown = list(lines.values())[:MAX_IN_DIAGNOSIS]
-    if len(lines) > len(shown):
-        shown.append(f"And {len(lines) - len(shown)} more expected.")
-    if shown:
-        yield context_block(" ".join(shown))
+    shown_lines = list(lines.values())[:MAX_IN_DIAGNOSIS]
+    if len(lines) > len(shown_lines):
+        shown_lines.append(f"And {len(lines) - len(shown_lines)} more expected.")
+    if shown_lines:
+        yield context_block(" ".join(shown_lines))
 
 
 def format_expected(entries: Sequence[Silence], name: str, hosts: str = "") -> Message:
     host_suffix = f" on {hosts}" if hosts else ""
-    head = f"Expected findings{host_suffix}: {len(entries)}"
+    heading = f"Expected findings{host_suffix}: {len(entries)}"
     if entries:
-        blocks = [header_block(head)]
+        blocks = [header_block(heading)]
     else:
         blocks = [rich_text_block(text_line(NOTHING_EXPECTED))]
     for entry in entries[:MAX_LISTED]:
         blocks += [_describe_entry(entry, ""), _remove_button(entry)]
     if len(entries) > MAX_LISTED:
-        omitted = format_count(len(entries) - MAX_LISTED, "more finding")
-        blocks.append(context_block(f"{omitted}: type {name} expected HOST, or run netdiag expected list"))
-    return Message(fallback_text(head), tuple(blocks))
+        omitted_text = format_count(len(entries) - MAX_LISTED, "more finding")
+        blocks.append(context_block(f"{omitted_text}: type {name} expected HOST, or run netdiag expected list"))
+    return Message(fallback_text(heading), tuple(blocks))
 
 
 def confirm_expected(entry: Silence) -> Message:
@@ -78,8 +78,8 @@ def confirm_expected(entry: Silence) -> Message:
 
 
 def confirm_removal(entry: Silence) -> Message:
-    head = bold_line("No longer expected on ", text_run(entry.hosts, code=True), ", and reported again:")
-    block = rich_text_block(head, list_selectors(parse_selectors(entry.findings)))
+    heading = bold_line("No longer expected on ", text_run(entry.hosts, code=True), ", and reported again:")
+    block = rich_text_block(heading, list_selectors(parse_selectors(entry.findings)))
     return Message(fallback_text(f"No longer expected on {entry.hosts}: {entry.findings}"), (block,))
 
 

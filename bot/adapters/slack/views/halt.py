@@ -33,23 +33,23 @@ MAX_LISTED = 8
 
 
 def halted_message(status: HaltStatus) -> Message:
-    waiting = len(status.approved) + len(status.pending)
-    queued = f", {format_count(waiting, 'change')} on hold" if waiting else ""
+    waiting_count = len(status.approved) + len(status.pending)
+    on_hold_suffix = f", {format_count(waiting_count, 'change')} on hold" if waiting_count else ""
     if status.switch:
-        who = f"{status.switch.by} stopped"
-        until = f"Resuming needs {format_count(status.quorum, 'approver')}."
+        stopped_by = f"{status.switch.by} stopped"
+        resume_note = f"Resuming needs {format_count(status.quorum, 'approver')}."
         reason = status.switch.why
     else:
-        who = "A halt file stopped"
-        until = "Fixes are on hold."
+        stopped_by = "A halt file stopped"
+        resume_note = "Fixes are on hold."
         reason = status.reason
-    text = notification_text(f"{who} all changes: {reason}.", until)
-    return Message(text, (header_block(f"All changes are stopped{queued}"), *halt_blocks(status)))
+    text = notification_text(f"{stopped_by} all changes: {reason}.", resume_note)
+    return Message(text, (header_block(f"All changes are stopped{on_hold_suffix}"), *halt_blocks(status)))
 
 
 def halt_blocks(status: HaltStatus) -> tuple[Block, ...]:
-    rest = "No change will start on any host. Diagnoses and sweeps continue."
-    lines = [_stopped_by_line(status), text_line(rest), bold_line("To resume: ", *_resume_requirement(status))]
+    explanation = "No change will start on any host. Diagnoses and sweeps continue."
+    lines = [_stopped_by_line(status), text_line(explanation), bold_line("To resume: ", *_resume_requirement(status))]
     if status.approved:
         lines.append(bold_line("Runs on resume: ", f"{'; '.join(describe_ready(status))}."))
     blocks = [rich_text_block(*lines)]
@@ -85,22 +85,22 @@ def resume_request_message(status: HaltStatus) -> Message:
 
 
 def agreed_message(status: HaltStatus) -> Message:
-    head = "You agreed to resume. Changes are still stopped."
-    line = bold_line(head)
-    return Message(fallback_text(head), (rich_text_block(line, text_line(*_resume_requirement(status))),))
+    heading = "You agreed to resume. Changes are still stopped."
+    line = bold_line(heading)
+    return Message(fallback_text(heading), (rich_text_block(line, text_line(*_resume_requirement(status))),))
 
 
 def resume_message(status: HaltStatus) -> Message:
-    head = _ready_head(status)
-    return Message(fallback_text(f"{head}. Resume?"), tuple(_ready_blocks(status)))
+    heading = _ready_head(status)
+    return Message(fallback_text(f"{heading}. Resume?"), tuple(_ready_blocks(status)))
 
 
 def home_blocks(status: HaltStatus, *, guest: bool) -> tuple[Block, ...]:
     """The top of the Home tab while changes are stopped. Guests do not see the changes."""
-    head = header_block("All changes are stopped")
+    heading = header_block("All changes are stopped")
     if guest or status.switch is None:
-        return (head, rich_text_block(_stopped_by_line(status)))
-    return (head, rich_text_block(_stopped_by_line(status)), *_ready_blocks(status, brief=True))
+        return (heading, rich_text_block(_stopped_by_line(status)))
+    return (heading, rich_text_block(_stopped_by_line(status)), *_ready_blocks(status, brief=True))
 
 
 def _ready_head(status: HaltStatus) -> str:
@@ -148,9 +148,9 @@ def _resume_requirement(status: HaltStatus) -> Iterable[Element | str]:
 
 
 def _mention_missing(status: HaltStatus) -> Iterable[Element]:
-    missing = [mention_element(approver.name, approver.slack_id) for approver in status.missing_approvers]
-    if missing:
-        return join_mentions(missing)
+    mentions = [mention_element(approver.name, approver.slack_id) for approver in status.missing_approvers]
+    if mentions:
+        return join_mentions(mentions)
     return (text_run("no other approver is available"),)
 
 
@@ -160,10 +160,10 @@ def _agree_button(status: HaltStatus) -> Element:
     if status.approved:
         return build_button(RESUME, "Agree to resume…")
     if status.votes_needed <= 1:
-        when = "immediately"
+        timing = "immediately"
     else:
-        when = f"as soon as {status.votes_needed} approvers agree"
-    sentence = f"Changes will resume {when}. {status.switch.by} stopped them: {status.switch.why}"
+        timing = f"as soon as {status.votes_needed} approvers agree"
+    sentence = f"Changes will resume {timing}. {status.switch.by} stopped them: {status.switch.why}"
     question = build_confirmation("Resume changes?", sentence, "Agree")
     return build_button(RESUME, "Agree to resume") | {"confirm": question}
 

@@ -70,10 +70,10 @@ def build_home_view(
     blocks += _past_blocks(user_runs, sweep_list)
     blocks.append(DIVIDER)
     if pending is not None and not halted:
-        halt = build_button(
+        halt_button = build_button(
             HALT, "Stop all changes…", accessibility_label="Stop all changes on every host, with a reason"
         )
-        blocks.append(actions_block(halt))
+        blocks.append(actions_block(halt_button))
     sweeps = list(sweep_view.format_sweep_lines(sweep_list, now))
     if sweeps:
         blocks += [header_block("Sweeps"), rich_text_block(bullet_list(sweeps))]
@@ -84,42 +84,42 @@ def build_home_view(
 
 
 def _list_fixes(pending: Sequence[ChangeRecord], severities: Mapping[str, Severity]) -> list[ChangeRecord]:
-    newest: dict[tuple[str, ...], ChangeRecord] = {}
+    newest_by_fix: dict[tuple[str, ...], ChangeRecord] = {}
     for record in sorted(pending, key=lambda record: record.change.created):
         change = record.change
-        newest[change.host, change.action, repr(sorted(change.with_.items())), change.reverts or ""] = record
+        newest_by_fix[change.host, change.action, repr(sorted(change.with_.items())), change.reverts or ""] = record
 
     def urgency(record: ChangeRecord) -> tuple[int, str]:
         return SEVERITY_RANK[severities.get(record.change.id, Severity.WARNING)], record.change.expires
 
-    return sorted(newest.values(), key=urgency)
+    return sorted(newest_by_fix.values(), key=urgency)
 
 
 def _waiting_blocks(
     fixes: Sequence[ChangeRecord], approvable: Collection[str], links: Mapping[str, str], *, halted: bool
 ) -> Iterator[Block]:
-    for_reader = [record for record in fixes if record.change.id in approvable]
-    others = [record for record in fixes if record.change.id not in approvable]
-    count = {0: "Nothing", 1: "1 fix"}.get(len(for_reader), f"{len(for_reader)} fixes")
-    if halted and for_reader:
-        waits = "on hold"
+    approvable_fixes = [record for record in fixes if record.change.id in approvable]
+    other_fixes = [record for record in fixes if record.change.id not in approvable]
+    count_text = {0: "Nothing", 1: "1 fix"}.get(len(approvable_fixes), f"{len(approvable_fixes)} fixes")
+    if halted and approvable_fixes:
+        state_text = "on hold"
     else:
-        waits = "need your approval" if len(for_reader) > 1 else "needs your approval"
-    yield header_block(f"{count} {waits}")
-    for record in for_reader[:MAX_FIXES]:
+        state_text = "need your approval" if len(approvable_fixes) > 1 else "needs your approval"
+    yield header_block(f"{count_text} {state_text}")
+    for record in approvable_fixes[:MAX_FIXES]:
         yield rich_text_block(_fix_line(record, {}))
         if link := links.get(record.change.id):
-            open_ = build_button(
+            view_button = build_button(
                 OPEN, "View request", accessibility_label=f"View the request for the fix on {record.change.host}"
             )
-            yield actions_block(open_ | {"url": link})
-    rest = for_reader[MAX_FIXES:]
-    if rest:
-        yield rich_text_block(bullet_list(_fix_line(record, links) for record in rest[:MAX_ROWS]))
-    if others:
+            yield actions_block(view_button | {"url": link})
+    overflow_fixes = approvable_fixes[MAX_FIXES:]
+    if overflow_fixes:
+        yield rich_text_block(bullet_list(_fix_line(record, links) for record in overflow_fixes[:MAX_ROWS]))
+    if other_fixes:
         yield rich_text_block(
             bold_line("Waiting for other approvers:"),
-            bullet_list(_fix_line(record, links) for record in others[:MAX_ROWS]),
+            bullet_list(_fix_line(record, links) for record in other_fixes[:MAX_ROWS]),
         )
 
 
@@ -141,33 +141,33 @@ def _fix_line(record: ChangeRecord, links: Mapping[str, str]) -> Element:
 
 
 def _manual_blocks(faults: Sequence[Fault]) -> Iterator[Block]:
-    hosts: dict[str, list[str]] = {}
+    hosts_by_impact: dict[str, list[str]] = {}
     for fault in faults:
-        hosts.setdefault(fault.harm or fault.title or fault.summary, []).append(fault.host)
-    if not hosts:
+        hosts_by_impact.setdefault(fault.harm or fault.title or fault.summary, []).append(fault.host)
+    if not hosts_by_impact:
         return
     rows = [
         bold_line(f"{join_names(sorted(set(names))[:4], 'and')}: ", text_run(f"{summary}."))
-        for summary, names in list(hosts.items())[:MAX_ROWS]
+        for summary, names in list(hosts_by_impact.items())[:MAX_ROWS]
     ]
     yield from (DIVIDER, header_block("Needs a manual fix"), rich_text_block(bullet_list(rows)))
 
 
 def _past_blocks(user_runs: Sequence[PastRun], sweep_list: SweepList) -> Iterator[Block]:
     lines = []
-    last = max(
+    last_run = max(
         (sweep.last_run for sweep in sweep_list.sweeps if sweep.last_run is not None),
         key=lambda run: run.due,
         default=None,
     )
-    if last is not None:
-        at = local_time(format_timestamp(last.due), DAY_AND_TIME)
-        lines.append(bold_line("Last sweep: ", text_run(f"{last.sweep}, at "), at, text_run(".")))
+    if last_run is not None:
+        at = local_time(format_timestamp(last_run.due), DAY_AND_TIME)
+        lines.append(bold_line("Last sweep: ", text_run(f"{last_run.sweep}, at "), at, text_run(".")))
     if user_runs:
-        found = "healthy" if user_runs[0].status == Status.OK else user_runs[0].status
+        status_label = "healthy" if user_runs[0].status == Status.OK else user_runs[0].status
         names = user_runs[0].hosts
         max_names = 3  # as many as fit on one line
         hosts = join_names(names, "and") if len(names) <= max_names else f"{len(names)} hosts"
-        lines.append(bold_line("Your last diagnosis: ", text_run(f"{hosts}, {found}.", max_length=300)))
+        lines.append(bold_line("Your last diagnosis: ", text_run(f"{hosts}, {status_label}.", max_length=300)))
     if lines:
         yield rich_text_block(*lines)

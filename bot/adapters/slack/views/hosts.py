@@ -28,7 +28,7 @@ from bot.core.text import format_count
 
 LISTED_HOSTS = 20
 LISTED_GROUPS = 25
-NAMES_FIRST = 4
+MAX_LEADING_NAMES = 4
 """If more hosts than this share a line, their status comes before their names."""
 _STATUS_LABELS: Mapping[Status | None, str] = {
     Status.CRITICAL: "critical",
@@ -50,19 +50,19 @@ def list_hosts(
     name: str,
 ) -> Message:
     """List these hosts, or their groups if there are many. `target` is "" for the whole inventory."""
-    ranked = sorted(hosts, key=lambda host: _ORDER.index(_status_of(host, states)))
+    hosts_worst_first = sorted(hosts, key=lambda host: _ORDER.index(_status_of(host, states)))
     title = f"{target}: {format_count(len(hosts), 'host')}" if target else format_count(len(hosts), "host")
     groups = [] if target or len(hosts) <= LISTED_HOSTS else _group_names(inventory)
     if groups:
         lines = [_group_line(group, inventory.groups[group], states) for group in groups[:LISTED_GROUPS]]
         footnote = f"{name} hosts {groups[0]} lists the hosts of a group. Labels and globs work too: role=web, web-*."
     else:
-        lines = list(_host_lines(ranked[:LISTED_HOSTS], states, now))
+        lines = list(_host_lines(hosts_worst_first[:LISTED_HOSTS], states, now))
         footnote = f"Run {name} HOST for details."
-    omitted = (len(groups) - LISTED_GROUPS) if groups else len(hosts) - LISTED_HOSTS
-    if omitted > 0:
-        lines.append(text_line(f"and {omitted} more"))
-    names = [*([] if target else _group_names(inventory)), *(host.name for host in ranked)]
+    omitted_count = (len(groups) - LISTED_GROUPS) if groups else len(hosts) - LISTED_HOSTS
+    if omitted_count > 0:
+        lines.append(text_line(f"and {omitted_count} more"))
+    names = [*([] if target else _group_names(inventory)), *(host.name for host in hosts_worst_first)]
     blocks = (
         header_block(title),
         rich_text_block(text_line(_count_states(hosts, states)), bullet_list(lines)),
@@ -81,14 +81,14 @@ def _status_of(host: Host, states: Mapping[str, HostState]) -> Status | None:
 
 
 def _count_states(hosts: Sequence[Host], states: Mapping[str, HostState]) -> str:
-    found = [_status_of(host, states) for host in hosts]
-    counts = [f"{found.count(status)} {label}" for status, label in _STATUS_LABELS.items() if status in found]
+    statuses = [_status_of(host, states) for host in hosts]
+    counts = [f"{statuses.count(status)} {label}" for status, label in _STATUS_LABELS.items() if status in statuses]
     return ", ".join(counts) + "."
 
 
 def _host_lines(hosts: Sequence[Host], states: Mapping[str, HostState], now: datetime) -> Iterator[Element]:
     """One line per group of hosts in the same state. Healthy hosts share a line, whenever they were checked."""
-    by_state: dict[tuple[object, ...], list[str]] = {}
+    hosts_by_state: dict[tuple[object, ...], list[str]] = {}
     for host in hosts:
         state = states.get(host.name)
         group_key: tuple[object, ...]
@@ -98,15 +98,15 @@ def _host_lines(hosts: Sequence[Host], states: Mapping[str, HostState], now: dat
             group_key = (Status.OK,)
         else:
             group_key = (state.status, state.fault, _format_age(state.at, now))
-        by_state.setdefault(group_key, []).append(host.name)
-    for names in by_state.values():
+        hosts_by_state.setdefault(group_key, []).append(host.name)
+    for names in hosts_by_state.values():
         state = min((states[name] for name in names if name in states), key=lambda state: state.at, default=None)
         label = _STATUS_LABELS[state.status if state else None]
         if state is not None:
             fault = f" ({_lowercase_first(state.fault)})" if state.fault and state.status is not Status.OK else ""
             label = f"{label}{fault}, {_format_age(state.at, now)}"
         host_names = shorten_heading(", ".join(names), *names)
-        if len(names) > NAMES_FIRST:
+        if len(names) > MAX_LEADING_NAMES:
             yield bold_line(f"{label[:1].upper()}{label[1:]}: ", text_run(host_names, max_length=2_000))
         else:
             yield bold_line(f"{host_names}: ", text_run(label))
@@ -124,8 +124,8 @@ def _format_age(at: datetime, now: datetime) -> str:
 
 
 def _group_line(group: str, members: Sequence[str], states: Mapping[str, HostState]) -> Element:
-    unhealthy = [
+    unhealthy_hosts = [
         name for name in members if name in states and states[name].status in (Status.CRITICAL, Status.WARNING)
     ]
-    suffix = f", {len(unhealthy)} with findings" if unhealthy else ""
+    suffix = f", {len(unhealthy_hosts)} with findings" if unhealthy_hosts else ""
     return bold_line(group, f": {format_count(len(members), 'host')}{suffix}")

@@ -55,9 +55,9 @@ class EventsSinceDiagnosis:
     def status(self, key: FindingRef) -> FindingStatus:
         host, fingerprint = key
         diagnosed_at = self.diagnosed_at.get(host, EPOCH)
-        absent = self.absent_at.get(fingerprint, diagnosed_at) if key in self.absent else None
+        cleared_at = self.absent_at.get(fingerprint, diagnosed_at) if key in self.absent else None
         return finding_status(
-            self.faults.get(key), self._fixes.get(key, ()), reported_at=diagnosed_at, absent_at=absent
+            self.faults.get(key), self._fixes.get(key, ()), reported_at=diagnosed_at, absent_at=cleared_at
         )
 
     def status_of(self, cause: VerdictCause, key: FindingRef) -> FindingStatus:
@@ -66,8 +66,8 @@ class EventsSinceDiagnosis:
         if cause.in_progress or status.state is FindingState.FIXED:
             return status
         host, _ = key
-        unchecked = finding_status(None, self._fixes.get(key, ()), reported_at=self.diagnosed_at.get(host, EPOCH))
-        return status if unchecked.state is FindingState.FIXED else unchecked  # it has recurred since the fix
+        fix_status = finding_status(None, self._fixes.get(key, ()), reported_at=self.diagnosed_at.get(host, EPOCH))
+        return status if fix_status.state is FindingState.FIXED else fix_status  # it has recurred since the fix
 
     def count_later_events(self, key: FindingRef) -> int:
         host, _ = key
@@ -134,7 +134,7 @@ _STAGE_TEXTS: Mapping[FixStage, _StageText] = {
     ),
 }
 _EXPECTED = NextStep("Marked as expected. ", "It is no longer posted.", "Marked as expected.")
-_MOST_URGENT = (FixStage.AWAITING_APPROVAL, *_STAGE_TEXTS)
+_STAGES_BY_URGENCY = (FixStage.AWAITING_APPROVAL, *_STAGE_TEXTS)
 
 
 def _is_expected(status: FindingStatus) -> bool:
@@ -145,37 +145,37 @@ def _is_expected(status: FindingStatus) -> bool:
 def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep:
     statuses = [since.status_of(cause, key) for key in cause.places]
     states = {status.state for status in statuses}
-    expected = sum(map(_is_expected, statuses))
-    resolved = sum(status.state in ABSENT_STATES and not _is_expected(status) for status in statuses)
+    expected_count = sum(map(_is_expected, statuses))
+    resolved_count = sum(status.state in ABSENT_STATES and not _is_expected(status) for status in statuses)
     # one fix may address two causes, but it is stored only under the first
-    shared = [follow_fix(fix.change, since.records, since.now) for fix in cause.fixes]
+    offered_steps = [follow_fix(fix.change, since.records, since.now) for fix in cause.fixes]
     steps = [step for status in statuses for step in status.fixes]
-    steps += [step for step in shared if step and _key_of(step.record) not in cause.places]
-    if resolved + expected == len(statuses):
-        return _EXPECTED if expected else _describe_resolution(steps)
-    active = [step for step in steps if step.stage is not FixStage.FIXED]
-    waiting = [step for step in active if step.stage is FixStage.AWAITING_APPROVAL]
-    if since.halted and waiting:
+    steps += [step for step in offered_steps if step and _key_of(step.record) not in cause.places]
+    if resolved_count + expected_count == len(statuses):
+        return _EXPECTED if expected_count else _describe_resolution(steps)
+    active_steps = [step for step in steps if step.stage is not FixStage.FIXED]
+    pending_steps = [step for step in active_steps if step.stage is FixStage.AWAITING_APPROVAL]
+    if since.halted and pending_steps:
         reason = f"All changes are stopped: {sanitize_text(since.halted, 200)}."
         return NextStep("The fix is on hold. ", reason, "The fix is on hold.")
-    if len(waiting) > 1 or (not steps and len(cause.fixes) > 1):
-        count = len(waiting) or len(cause.fixes)
-        elsewhere = next((fix.card for fix in cause.fixes if fix.card), "")
-        text = "need approval, some of them in another thread." if elsewhere else "need approval (see thread)."
-        return NextStep(f"{count} fixes ", text, f"{count} fixes need approval.", card=elsewhere)
-    if active:
-        step = min(active, key=lambda progress: _MOST_URGENT.index(progress.stage))
+    if len(pending_steps) > 1 or (not steps and len(cause.fixes) > 1):
+        count = len(pending_steps) or len(cause.fixes)
+        other_card_url = next((fix.card for fix in cause.fixes if fix.card), "")
+        text = "need approval, some of them in another thread." if other_card_url else "need approval (see thread)."
+        return NextStep(f"{count} fixes ", text, f"{count} fixes need approval.", card=other_card_url)
+    if active_steps:
+        step = min(active_steps, key=lambda progress: _STAGES_BY_URGENCY.index(progress.stage))
         if step.stage is FixStage.AWAITING_APPROVAL:
             return _ask_for_approval(cause, step, since.approvers)
-        undo = since.records.get(step.record.reverted_by or "")
-        return _describe_stage(step, undo, unchecked=FindingState.ROLLED_BACK in states)
-    recurred = FindingState.RECURRED in states
-    if recurred or steps:
-        if recurred:
-            some = "The problem has recurred."
+        rollback = since.records.get(step.record.reverted_by or "")
+        return _describe_stage(step, rollback, unchecked=FindingState.ROLLED_BACK in states)
+    has_recurred = FindingState.RECURRED in states
+    if has_recurred or steps:
+        if has_recurred:
+            summary = "The problem has recurred."
         else:
-            some = f"Fixed in {resolved} of {len(cause.places)} places."
-        return NextStep(f"{some} ", "Diagnose again for the current state.", some)
+            summary = f"Fixed in {resolved_count} of {len(cause.places)} places."
+        return NextStep(f"{summary} ", "Diagnose again for the current state.", summary)
     return _offer_fix(cause.fixes[0]) if cause.fixes else _describe_manual_fix(cause)
 
 
@@ -193,11 +193,11 @@ def _describe_resolution(progress: Sequence[FixProgress]) -> NextStep:
         return NextStep(brief="No action is needed.", resolved=True)
     steps = (*resolution.earlier_steps, resolution.record)
     people = dict.fromkeys(vote.person for record in steps for vote in record.votes)
-    approved = f" Approved by {' and '.join(people)}." if people else ""
-    done = ", ".join(describe_result(step.change) for step in steps)
+    approval_note = f" Approved by {' and '.join(people)}." if people else ""
+    results_text = ", ".join(describe_result(step.change) for step in steps)
     notes = [describe_persistence(record.change) for record in steps]
     persistence_note = " ".join(dict.fromkeys(end_sentence(text) for text in notes if text))
-    text = f"{done}.{approved}"
+    text = f"{results_text}.{approval_note}"
     brief = "The fix is not persistent." if persistence_note else ""
     return NextStep(
         "Fixed. ", text, brief, resolved=True, persistence_note=persistence_note, fixed_by=resolution.record.change.id
@@ -207,58 +207,65 @@ def _describe_resolution(progress: Sequence[FixProgress]) -> NextStep:
 def _offer_fix(fix: OfferedFix, claimed_by: str = "") -> NextStep:
     if len(fix.steps) > 1:
         steps = ", then ".join(fix.steps)
-        text = f"{steps}. Step 1 {_waits_for(fix, claimed_by)}"
+        text = f"{steps}. Step 1 {_describe_pending_approval(fix, claimed_by)}"
         return NextStep(f"Fix in {len(fix.steps)} steps: ", text, "A fix needs approval.", card=fix.card)
-    text = f"{fix.title}. It {_waits_for(fix, claimed_by)}"
+    text = f"{fix.title}. It {_describe_pending_approval(fix, claimed_by)}"
     return NextStep("Fix: ", text, "A fix needs approval.", card=fix.card)
 
 
 def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping[str, PendingApprovers]) -> NextStep:
     record = step.record
-    missing = record.people - len(record.votes)
-    pending = approvers.get(record.change.id, PendingApprovers())
-    approver_text = format_approvers(pending.names, missing) or describe_quorum(record.people, record.groups)
-    claimed_by = pending.claimed_by
+    missing_approvals = record.people - len(record.votes)
+    pending_approvers = approvers.get(record.change.id, PendingApprovers())
+    approver_text = format_approvers(pending_approvers.names, missing_approvals) or describe_quorum(
+        record.people, record.groups
+    )
+    claimed_by = pending_approvers.claimed_by
     first_step = step.earlier_steps[0] if step.earlier_steps else record
-    first = first_step.change.id
-    card = next((fix.card for fix in cause.fixes if fix.change == first and fix.card), pending.card)
+    first_change_id = first_step.change.id
+    card = next((fix.card for fix in cause.fixes if fix.change == first_change_id and fix.card), pending_approvers.card)
     fix = OfferedFix(change=record.change.id, title=describe_steps(record.change), approval=approver_text, card=card)
     if record.votes:
-        text = f"{record.voters} approved: {fix.title}. It {_waits_for(fix, claimed_by)}"
+        text = f"{record.voters} approved: {fix.title}. It {_describe_pending_approval(fix, claimed_by)}"
         brief = f"{len(record.votes)} of {record.people} approved."
         return NextStep(f"{brief} ", text, brief, card=card)
     if step.earlier_steps:
-        done = len(step.earlier_steps)
-        expected = record.change.steps
-        if expected:
-            lead = f"Step {done} of {expected} is done. "
+        completed_count = len(step.earlier_steps)
+        total_steps = record.change.steps
+        if total_steps:
+            lead = f"Step {completed_count} of {total_steps} is done. "
         else:
             lead = "The fix is applied, but the problem persists. "
-        text = f"Next: {fix.title}. It {_waits_for(fix, claimed_by)}"
-        return NextStep(lead, text, f"Step {done + 1} needs approval.", card=card)
-    known = next((known for known in cause.fixes if known.change == fix.change), fix)
-    return _offer_fix(known.model_copy(update={"approval": approver_text}), claimed_by)
+        text = f"Next: {fix.title}. It {_describe_pending_approval(fix, claimed_by)}"
+        return NextStep(lead, text, f"Step {completed_count + 1} needs approval.", card=card)
+    offered_fix = next((offered_fix for offered_fix in cause.fixes if offered_fix.change == fix.change), fix)
+    return _offer_fix(offered_fix.model_copy(update={"approval": approver_text}), claimed_by)
 
 
-def _describe_stage(step: FixProgress, undo: ChangeRecord | None, *, unchecked: bool) -> NextStep:
-    """Describe the state of a fix. `undo` is its rollback. `unchecked`: the host has not been checked since then."""
+def _describe_stage(step: FixProgress, rollback: ChangeRecord | None, *, unchecked: bool) -> NextStep:
+    """Describe the state of a fix.
+
+    `rollback` is its rollback. `unchecked`: the host has not been checked since then.
+    """
     record = step.record
-    words = _STAGE_TEXTS[step.stage]
+    stage_text = _STAGE_TEXTS[step.stage]
     reason = record.reason.rstrip(".") or "see the audit log for the reason"
     if record.reverted_by:
-        if undo:
-            by = f" by {undo.change.requester}, approved by {undo.voters or 'the policy'}"
+        if rollback:
+            attribution = f" by {rollback.change.requester}, approved by {rollback.voters or 'the policy'}"
         else:
-            by = ""
+            attribution = ""
         if unchecked:
             text = "Diagnose again to see whether the problem is back."
-            return NextStep(f"Rolled back{by}. ", text, "Diagnose again.", heading="the fix was rolled back")
-        return NextStep(f"The fix was rolled back{by}. ", "", "The fix was rolled back.", manual=True)
-    text = words.text.format(
+            return NextStep(f"Rolled back{attribution}. ", text, "Diagnose again.", heading="the fix was rolled back")
+        return NextStep(f"The fix was rolled back{attribution}. ", "", "The fix was rolled back.", manual=True)
+    text = stage_text.text.format(
         fix=label_steps(record.change), reason=reason, host=record.change.host, voters=record.voters or "the policy"
     )
-    lead = words.lead.format(voters=record.voters or "the policy")
-    return NextStep(lead, text[:1].upper() + text[1:], words.brief, manual=words.manual, heading=words.heading)
+    lead = stage_text.lead.format(voters=record.voters or "the policy")
+    return NextStep(
+        lead, text[:1].upper() + text[1:], stage_text.brief, manual=stage_text.manual, heading=stage_text.heading
+    )
 
 
 def _describe_manual_fix(cause: VerdictCause) -> NextStep:
@@ -274,7 +281,7 @@ def format_approvers(names: Sequence[str], needed: int) -> str:
     return f"{needed} of {', '.join(names)}"
 
 
-def _waits_for(fix: OfferedFix, claimed_by: str) -> str:
+def _describe_pending_approval(fix: OfferedFix, claimed_by: str) -> str:
     if claimed_by:
         approver_text = f", and {claimed_by} is on it"
     elif fix.approval:

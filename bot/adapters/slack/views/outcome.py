@@ -32,26 +32,28 @@ def add_outcomes(
 
     See `EventsSinceDiagnosis` for the arguments.
     """
-    reported = read_verdict(verdict)
+    posted_verdict = read_verdict(verdict)
     if verdict.newer:
-        return superseded_message(reported, verdict.newer, verdict.blocks)
-    if not reported.places:
+        return superseded_message(posted_verdict, verdict.newer, verdict.blocks)
+    if not posted_verdict.places:
         return None
-    since = replace(collect_events_since(verdict, records, faults, now or EPOCH), halted=halted, approvers=approvers)
-    resolved = all(find_next_step(cause, since).resolved for cause in reported.causes)
+    later_events = replace(
+        collect_events_since(verdict, records, faults, now or EPOCH), halted=halted, approvers=approvers
+    )
+    is_resolved = all(find_next_step(cause, later_events).resolved for cause in posted_verdict.causes)
     footer: Sequence[Block] = verdict.blocks if verdict.verdict is not None else ()
     if halted:
         tokens = []
     else:
         tokens = [approver.token for approver in approvers.values() if approver.token and not approver.claimed_by]
-    footer = footer[-verdict.lasting :] if resolved else _add_claim_button(footer, tokens)
-    return verdict_message(reported, footer, since)
+    footer = footer[-verdict.lasting :] if is_resolved else _add_claim_button(footer, tokens)
+    return verdict_message(posted_verdict, footer, later_events)
 
 
 def collect_events_since(
     parent: ParentMessage, records: Sequence[ChangeRecord], faults: Sequence[Fault], now: datetime
 ) -> EventsSinceDiagnosis:
-    reported = read_verdict(parent)
+    posted_verdict = read_verdict(parent)
     return EventsSinceDiagnosis(
         now,
         {record.change.id: record for record in records},
@@ -60,8 +62,8 @@ def collect_events_since(
         faults={(fault.host, fault.fingerprint): fault for fault in faults},
         diagnosed_at={
             host: parse_timestamp(at)
-            for host, _ in reported.places
-            if (at := reported.joined.get(host, reported.started))
+            for host, _ in posted_verdict.places
+            if (at := posted_verdict.joined.get(host, posted_verdict.started))
         },
         absent_at={fingerprint: parse_timestamp(at) for fingerprint, at in parent.absent_at.items()},
     )
@@ -72,11 +74,11 @@ def _add_claim_button(footer: Sequence[Block], tokens: Sequence[str]) -> Sequenc
     if not tokens:
         return footer
     button = claim_button("the pending fixes", " ".join(tokens))
-    row = next((place for place, block in enumerate(footer) if block["type"] == "actions"), None)
-    if row is None:
+    actions_index = next((index for index, block in enumerate(footer) if block["type"] == "actions"), None)
+    if actions_index is None:
         return (actions_block(button), *footer)
     blocks = list(footer)
-    blocks[row] = footer[row] | {"elements": [*footer[row]["elements"], button]}
+    blocks[actions_index] = footer[actions_index] | {"elements": [*footer[actions_index]["elements"], button]}
     return tuple(blocks)
 
 
@@ -84,17 +86,21 @@ def reports_impact(
     verdict: ParentMessage, causes: Collection[VerdictCause], since: EventsSinceDiagnosis, *, accepts_hosts: bool
 ) -> bool:
     """Whether a message reports these causes, or can add their hosts (`accepts_hosts`). A recurrence never counts."""
-    reported = {impact_key(cause): cause for cause in read_verdict(verdict).causes}
-    if verdict.newer or any(impact_key(cause) not in reported for cause in causes):
+    cause_by_impact = {impact_key(cause): cause for cause in read_verdict(verdict).causes}
+    if verdict.newer or any(impact_key(cause) not in cause_by_impact for cause in causes):
         return False
     for cause in causes:
-        existing = reported[impact_key(cause)]
-        resolved = {place for place in existing.places if since.status(place).state is not FindingState.OPEN}
-        same = set(cause.places) <= set(existing.places) and not verdict.ended
-        worse = SEVERITY_RANK[cause.severity] < SEVERITY_RANK[existing.severity]
-        is_new_incident = resolved.issuperset(existing.places) or not resolved.isdisjoint(cause.places)
-        covers_hosts = same or accepts_hosts
-        if worse or is_new_incident or not covers_hosts:
+        posted_cause = cause_by_impact[impact_key(cause)]
+        resolved_findings = {
+            place for place in posted_cause.places if since.status(place).state is not FindingState.OPEN
+        }
+        is_already_reported = set(cause.places) <= set(posted_cause.places) and not verdict.ended
+        is_worse = SEVERITY_RANK[cause.severity] < SEVERITY_RANK[posted_cause.severity]
+        is_new_incident = resolved_findings.issuperset(posted_cause.places) or not resolved_findings.isdisjoint(
+            cause.places
+        )
+        covers_hosts = is_already_reported or accepts_hosts
+        if is_worse or is_new_incident or not covers_hosts:
             return False
     return True
 

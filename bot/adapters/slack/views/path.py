@@ -46,15 +46,15 @@ _SEVERITY = {PathStatus.BROKEN: "Critical. ", PathStatus.SLOW: "Warning. "}
 
 
 def path_message(report: PathReport) -> Message:
-    head, reason = split_summary(report)
+    heading, reason = split_summary(report)
     steps = list_manual_steps(report)
-    text = _write_notification(report, head, steps)
+    text = _write_notification(report, heading, steps)
     phases = _list_phases(report.request) if report.request else ()
     if report.status is PathStatus.OK:
-        line = bold_line(f"{head}. ", text_run(reason))
+        line = bold_line(f"{heading}. ", text_run(reason))
         packets = _list_packets(report.capture) if report.capture else ()
         return Message(text, (rich_text_block(line, *phases, *packets), *build_path_footer(report)))
-    blocks = [header_block(head)]
+    blocks = [header_block(heading)]
     if reason:
         if report.status in _SEVERITY:
             severity = [text_run(_SEVERITY[report.status], bold=True)]
@@ -109,20 +109,20 @@ def list_path_files(report: PathReport) -> tuple[File, ...]:
     return (File(f"{name}.pcapng", f"{endpoints}: headers", data=report.capture.file),)
 
 
-def _write_notification(report: PathReport, head: str, steps: Sequence[ManualStep]) -> str:
+def _write_notification(report: PathReport, heading: str, steps: Sequence[ManualStep]) -> str:
     summary = sanitize_text(
-        report.summary if len(report.summary) < MAX_NOTIFICATION_LENGTH else head, MAX_NOTIFICATION_LENGTH
+        report.summary if len(report.summary) < MAX_NOTIFICATION_LENGTH else heading, MAX_NOTIFICATION_LENGTH
     )
-    waits = any(proposal.refused is None for proposal in report.proposals)
-    if waits:
-        following = " A fix needs approval."
+    needs_approval = any(proposal.refused is None for proposal in report.proposals)
+    if needs_approval:
+        next_step = " A fix needs approval."
     elif steps:
-        following = " It needs a manual fix."
+        next_step = " It needs a manual fix."
     else:
-        following = ""
-    if len(summary + following) >= MAX_NOTIFICATION_LENGTH:
-        following = ""
-    return escape_markup(f"{summary}.{following}")
+        next_step = ""
+    if len(summary + next_step) >= MAX_NOTIFICATION_LENGTH:
+        next_step = ""
+    return escape_markup(f"{summary}.{next_step}")
 
 
 def _describe_hop(hop: PathHop, report: PathReport) -> Element:
@@ -132,13 +132,13 @@ def _describe_hop(hop: PathHop, report: PathReport) -> Element:
 
 def _describe_proposal(proposal: Proposal, host: str) -> Element:
     # This line outlives the approval, so the approvers and the expiry are only on the card.
-    start = f"Fix on {host}: "
-    end = " (see thread)."
+    prefix = f"Fix on {host}: "
+    suffix = " (see thread)."
     if proposal.refused is not None:
-        start = f"No fix proposed for {host}: "
-        end = f": {proposal.refused}"
+        prefix = f"No fix proposed for {host}: "
+        suffix = f": {proposal.refused}"
     change = text_run(proposal.title or proposal.summary or proposal.action, max_length=300)
-    return bold_line(start, change, text_run(end, max_length=300))
+    return bold_line(prefix, change, text_run(suffix, max_length=300))
 
 
 def _list_phases(request: PathRequest) -> tuple[Element, ...]:

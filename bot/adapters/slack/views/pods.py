@@ -45,30 +45,30 @@ MAX_HOSTS = 8
 
 
 def pods_message(report: PodsReport) -> Message:
-    affected = [(host, row) for host in report.hosts for row in host.rows if row.hurts]
-    affected.sort(key=lambda pair: min(_RANK[problem.severity] for problem in pair[1].hurts))
-    where = report.hosts[0].host if len(report.hosts) == 1 else f"{len(report.hosts)} hosts"
-    head = f"{_status_symbol(report)} Pods on {where}".lstrip()
-    if affected:
+    affected_rows = [(host, row) for host in report.hosts for row in host.rows if row.hurts]
+    affected_rows.sort(key=lambda pair: min(_RANK[problem.severity] for problem in pair[1].hurts))
+    hosts_label = report.hosts[0].host if len(report.hosts) == 1 else f"{len(report.hosts)} hosts"
+    heading = f"{_status_symbol(report)} Pods on {hosts_label}".lstrip()
+    if affected_rows:
         show_hosts = len(report.hosts) > 1
-        parts = [bullet_list(_problem_line(host, row, show_hosts) for host, row in affected[:MAX_PROBLEMS])]
+        parts = [bullet_list(_problem_line(host, row, show_hosts) for host, row in affected_rows[:MAX_PROBLEMS])]
     else:
         parts = [text_line(_healthy_text(report))]
-    if len(affected) > MAX_PROBLEMS:
-        parts.append(text_line(f"and {len(affected) - MAX_PROBLEMS} more in the thread"))
-    if any(problem.severity is Severity.INFO for _, row in affected for problem in row.hurts):
+    if len(affected_rows) > MAX_PROBLEMS:
+        parts.append(text_line(f"and {len(affected_rows) - MAX_PROBLEMS} more in the thread"))
+    if any(problem.severity is Severity.INFO for _, row in affected_rows for problem in row.hurts):
         parts.append(text_line("High counts can be normal under load. Diagnose the host to find out."))
-    incomplete = [host.host for host in report.hosts if not host.known]
-    if incomplete:
-        parts.append(bold_line("? Incomplete data: ", sanitize_text(", ".join(incomplete), 400)))
+    incomplete_hosts = [host.host for host in report.hosts if not host.known]
+    if incomplete_hosts:
+        parts.append(bold_line("? Incomplete data: ", sanitize_text(", ".join(incomplete_hosts), 400)))
     footnote = f"{report.target} · pods · {report.seconds:.1f} s · raw counters, not a diagnosis · "
     blocks = (
-        header_block(head),
+        header_block(heading),
         rich_text_block(*parts),
         context_block(f"{footnote}run {report.run}"),
         rich_text_block(text_line("Requested by ", actor_mention(report.asker))),
     )
-    return Message(notification_text(head, *(summarize_pods(host) for host in report.hosts[:1])), blocks)
+    return Message(notification_text(heading, *(summarize_pods(host) for host in report.hosts[:1])), blocks)
 
 
 def build_pods_thread(report: PodsReport) -> ThreadContent:
@@ -109,9 +109,9 @@ def _status_symbol(report: PodsReport) -> str:
     rows = [row for host in report.hosts for row in host.rows]
     severities = {problem.severity for row in rows for problem in row.hurts}
     if severities:
-        worst = min(severities, key=lambda severity: _RANK[severity])
-        symbol, _ = SEVERITY_LABELS[worst].split()
-        return "" if worst == Severity.INFO else symbol
+        worst_severity = min(severities, key=lambda severity: _RANK[severity])
+        symbol, _ = SEVERITY_LABELS[worst_severity].split()
+        return "" if worst_severity == Severity.INFO else symbol
     return "✔" if all(host.known for host in report.hosts) and report.hosts else "?"
 
 
@@ -121,32 +121,32 @@ def _healthy_text(report: PodsReport) -> str:
     return "No problems found."
 
 
-def _problem_line(host: HostPods, row: PodsRow, named: bool = False, more: str = "") -> Element:
-    prefix = f"{host.host} " if named else ""
+def _problem_line(host: HostPods, row: PodsRow, show_host: bool = False, suffix: str = "") -> Element:
+    prefix = f"{host.host} " if show_host else ""
     label = text_run(f"{prefix}{problem_symbol(row)} {row.label}: ", bold=True, max_length=300)
-    return text_line(label, text_run(f"{'; '.join(problem.say for problem in row.hurts)}{more}"))
+    return text_line(label, text_run(f"{'; '.join(problem.say for problem in row.hurts)}{suffix}"))
 
 
 def _host_messages(host: HostPods) -> tuple[Message, ...]:
-    head = f"{host.host}: {summarize_pods(host)}"
-    blocks: list[Block] = [rich_text_block(bold_line(head))]
+    heading = f"{host.host}: {summarize_pods(host)}"
+    blocks: list[Block] = [rich_text_block(bold_line(heading))]
     if host.failure is not None and host.failure.remedy:
         blocks.append(context_block(host.failure.remedy))
-    affected = [row for row in host.rows if row.hurts][:MAX_PROBLEMS]
-    if affected:
-        lines = (_problem_line(host, row, more=f" ({describe_processes(row)})") for row in affected)
+    affected_rows = [row for row in host.rows if row.hurts][:MAX_PROBLEMS]
+    if affected_rows:
+        lines = (_problem_line(host, row, suffix=f" ({describe_processes(row)})") for row in affected_rows)
         blocks.append(rich_text_block(bullet_list(lines)))
     if host.rows:
         blocks.append(_table_block(host.rows[:MAX_ROWS]))
-    omitted = len(host.rows) - MAX_ROWS
-    if omitted > 0:
-        blocks.append(context_block(f"{omitted} more rows in the file"))
+    omitted_count = len(host.rows) - MAX_ROWS
+    if omitted_count > 0:
+        blocks.append(context_block(f"{omitted_count} more rows in the file"))
     reasons = _unknown_reasons(host, MAX_PROBLEMS)
     if reasons:
         blocks.append(rich_text_block(bold_line("? Missing data"), bullet_list(reasons)))
     if host.rows:
         blocks.append(context_block(LEGEND))
-    return split_into_messages(notification_text(head), blocks)
+    return split_into_messages(notification_text(heading), blocks)
 
 
 def _table_block(rows: Sequence[PodsRow]) -> Block:
@@ -158,10 +158,10 @@ def _table_block(rows: Sequence[PodsRow]) -> Block:
     return table_block(body, columns)
 
 
-def _unknown_reasons(host: HostPods, labels: int) -> list[str]:
-    found = [
+def _unknown_reasons(host: HostPods, max_labels: int) -> list[str]:
+    reasons = [
         *host.unread,
         *unexplained_probes(host),
-        *(format_unknown_cells(unknown, labels) for unknown in group_unknown_cells(host)),
+        *(format_unknown_cells(unknown, max_labels) for unknown in group_unknown_cells(host)),
     ]
-    return [sanitize_text(reason, 600 if labels <= MAX_PROBLEMS else 20_000) for reason in found]
+    return [sanitize_text(reason, 600 if max_labels <= MAX_PROBLEMS else 20_000) for reason in reasons]

@@ -55,11 +55,11 @@ def run_progress_message(
     if step is not None and step.is_watch:
         return watch_progress_message(subject, step)
     if name:
-        owner = f" for {name}"
+        requester_suffix = f" for {name}"
     elif requester and not requester.startswith("slack:"):
-        owner = f" for {requester}"
+        requester_suffix = f" for {requester}"
     else:
-        owner = ""
+        requester_suffix = ""
     if step is not None and step.total > 1:
         subject = f"all {step.total} hosts" if subject == "all" else subject.replace(",", ", ")
     if seconds:
@@ -69,13 +69,13 @@ def run_progress_message(
     if step is not None and step.hops is None and step.total > 1 and step.done:
         progress = f"{step.done} of {step.total} hosts have answered."
     if overdue and step is not None and step.hops is None:
-        left = format_count(step.total - step.done, "host")
+        remaining_hosts = format_count(step.total - step.done, "host")
         if step.done < step.total:
-            waiting = f"Still waiting for {left} to answer over SSH."
+            waiting_note = f"Still waiting for {remaining_hosts} to answer over SSH."
         else:
-            waiting = "Still running checks."
-        progress = f"{progress} {waiting}".strip()
-    line = text_line("Checking ", text_run(subject, bold=True), f"{owner}… {progress}".rstrip())
+            waiting_note = "Still running checks."
+        progress = f"{progress} {waiting_note}".strip()
+    line = text_line("Checking ", text_run(subject, bold=True), f"{requester_suffix}… {progress}".rstrip())
     hops = (bullet_list(step.hops),) if step and step.hops else ()
     buttons = (cancel_button(step.run),) if step else ()
     text = notification_text(f"Checking {subject}.", progress)
@@ -95,8 +95,8 @@ def superseded_message(verdict: Verdict, newer: str, footer: Sequence[Block] = (
     line = bold_line(f"{text} ", text_link(newer, "See the latest result"))
     buttons = [part for block in footer if block["type"] == "actions" for part in block["elements"]]
     evidence_buttons = [button for button in buttons if button["action_id"] == SHOW_EVIDENCE]
-    below = (actions_block(*evidence_buttons),) if evidence_buttons else ()
-    return Message(notification_text(text, "See the latest result."), (rich_text_block(line), *below))
+    button_blocks = (actions_block(*evidence_buttons),) if evidence_buttons else ()
+    return Message(notification_text(text, "See the latest result."), (rich_text_block(line), *button_blocks))
 
 
 def build_run_footer(verdict: Verdict, run: str, rerun_command: str, *, watch: bool = False) -> tuple[Block, ...]:
@@ -107,17 +107,23 @@ def build_run_footer(verdict: Verdict, run: str, rerun_command: str, *, watch: b
     blocks: list[Block] = []
     if verdict.causes and verdict.unknown:
         blocks.append(unknown_block(verdict, "Unknown"))
-    if verdict.causes and verdict.hosts > 1 and (others := _describe_others(verdict)):
-        blocks.append(rich_text_block(text_line(others)))
+    if verdict.causes and verdict.hosts > 1 and (other_hosts_note := _describe_others(verdict)):
+        blocks.append(rich_text_block(text_line(other_hosts_note)))
     blocks += build_expected_lines(verdict)
     has_problems = bool(verdict.causes or verdict.unknown)
     if has_problems or verdict.notes or verdict.earlier:
         buttons = [run_button(SHOW_EVIDENCE, "Evidence", run)]
     else:
         buttons = []
-    wider = next((part.ask for part in verdict.unknown if part.ask), "")
-    if has_problems and 0 < len(wider or rerun_command) <= MAX_COMMAND_LENGTH:
-        buttons.append(run_button(RUN_AGAIN, f"Diagnose {wider}" if wider else "Run again", wider or rerun_command))
+    suggested_target = next((part.ask for part in verdict.unknown if part.ask), "")
+    if has_problems and 0 < len(suggested_target or rerun_command) <= MAX_COMMAND_LENGTH:
+        buttons.append(
+            run_button(
+                RUN_AGAIN,
+                f"Diagnose {suggested_target}" if suggested_target else "Run again",
+                suggested_target or rerun_command,
+            )
+        )
     if verdict.causes:
         buttons.append(expected_button(run))
     can_watch = watch and verdict.hosts <= MAX_WATCHED_HOSTS and len(rerun_command) <= MAX_COMMAND_LENGTH
@@ -137,9 +143,9 @@ def build_alert_footer(
 ) -> tuple[Block, ...]:
     """Replace the requester in a footer with the alert. `outcome` are the alert's lines that repeat the result."""
     rows = [line for line in lines if line not in outcome]
-    more = [f"and {len(rows) - MAX_ALERTS} more"] if len(rows) > MAX_ALERTS else []
-    head = [title] if len(rows) != 1 else []
-    elements = [text_line(*split_times(row)) for row in (*head, *rows[:MAX_ALERTS], *more)]
+    omitted_note = [f"and {len(rows) - MAX_ALERTS} more"] if len(rows) > MAX_ALERTS else []
+    heading = [title] if len(rows) != 1 else []
+    elements = [text_line(*split_times(row)) for row in (*heading, *rows[:MAX_ALERTS], *omitted_note)]
     blocks = list(footer[:-1])
     if elements:
         blocks.append(rich_text_block(*elements))
@@ -161,21 +167,21 @@ def manual_step_messages(
     """The manual steps of each cause without a fix. A single cause has its steps in the run's message instead."""
     if len(causes) == 1:
         return
-    found = {(host.host, finding.fingerprint): finding for host in report.hosts for finding in host.findings}
+    finding_by_ref = {(host.host, finding.fingerprint): finding for host in report.hosts for finding in host.findings}
     manual_causes = [cause for cause in causes if not cause.fixes and cause not in fixed]
     for cause in manual_causes[:MAX_STEPS]:
-        finding = found.get(cause.places[0])
+        finding = finding_by_ref.get(cause.places[0])
         if finding is not None and finding.by_hand:
             yield _steps_message(cause, finding)
 
 
 def _steps_message(cause: VerdictCause, finding: Finding) -> Message:
-    first, *others = cause.hosts
-    head = format_heading(cause, cause.harm)
-    lines = [bold_line(f"{head}."), *step_lines(add_host_to_steps(finding.by_hand, first))]
-    if others:
-        lines.append(text_line(f"The evidence has the commands for {name_hosts(others)}."))
-    return Message(notification_text(f"{head}.", "It needs a manual fix."), (rich_text_block(*lines),))
+    first_host, *other_hosts = cause.hosts
+    heading = format_heading(cause, cause.harm)
+    lines = [bold_line(f"{heading}."), *step_lines(add_host_to_steps(finding.by_hand, first_host))]
+    if other_hosts:
+        lines.append(text_line(f"The evidence has the commands for {name_hosts(other_hosts)}."))
+    return Message(notification_text(f"{heading}.", "It needs a manual fix."), (rich_text_block(*lines),))
 
 
 def _describe_others(verdict: Verdict) -> str:

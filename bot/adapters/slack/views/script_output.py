@@ -16,8 +16,8 @@ def build_output_message(record: ChangeRecord) -> Message:
     """The output is a text element of a code block, where Slack interprets no markup, link or mention."""
     change = record.change
     program = "".join(change.plan.runs[:1]) or "the script"
-    head = text_line(
+    heading = text_line(
         text_run("Output of "), text_run(program, code=True), text_run(" on "), text_run(change.host, code=True)
     )
     output = fixed_width_text(escape_lines(record.output).split("\n"))
-    return Message(notification_text(f"{change.host}: output of {program}."), (rich_text_block(head, output),))
+    return Message(notification_text(f"{change.host}: output of {program}."), (rich_text_block(heading, output),))

@@ -35,23 +35,23 @@ NO_SILENCES = "Nothing is silenced."
 
 def format_sweep_table(listing: SweepList, now: datetime, name: str = "/netdiag") -> Message:
     """List all sweeps. Despite the name this is a list, because a table does not fit on a phone."""
-    head = f"Sweeps: {len(listing.sweeps)}"
+    heading = f"Sweeps: {len(listing.sweeps)}"
     footnote = f"{name} sweep NAME now  ·  {name} sweep NAME pause 2h REASON  ·  {name} sweep NAME resume"
     if len(listing.sweeps) > MAX_ROWS:
-        overflow = [f"and {len(listing.sweeps) - MAX_ROWS} more: netdiag sweep"]
+        omitted_note = [f"and {len(listing.sweeps) - MAX_ROWS} more: netdiag sweep"]
     else:
-        overflow = []
+        omitted_note = []
     if listing.sweeps or listing.error:
         body = bullet_list(format_sweep_lines(listing, now))
     else:
         body = text_line(NO_SWEEPS)
-    blocks = [header_block(head), rich_text_block(body)]
+    blocks = [header_block(heading), rich_text_block(body)]
     if listing.sweeps:
         details = [f"{entry.sweep.name}: {_sweep_state(entry, now)}" for entry in listing.sweeps[:6]]
-        blocks.append(context_block(*overflow, footnote))
+        blocks.append(context_block(*omitted_note, footnote))
     else:
         details = [listing.error or NO_SWEEPS]
-    return split_into_messages(fallback_text(head, *details), blocks)[0]
+    return split_into_messages(fallback_text(heading, *details), blocks)[0]
 
 
 def format_sweep_lines(listing: SweepList, now: datetime) -> Iterator[Element]:
@@ -59,10 +59,10 @@ def format_sweep_lines(listing: SweepList, now: datetime) -> Iterator[Element]:
         yield bold_line("▲ ", text_run(listing.error))
     for entry in listing.sweeps[:MAX_ROWS]:
         if entry.last_run:
-            last = f"Last run {format_age(entry.last_run.due, now)} ago: {_run_outcome(entry.last_run)}."
+            last_run_text = f"Last run {format_age(entry.last_run.due, now)} ago: {_run_outcome(entry.last_run)}."
         else:
-            last = "Not run yet."
-        details = text_run(f"{entry.schedule[:CELL_MAX]}. {last} ", max_length=400)
+            last_run_text = "Not run yet."
+        details = text_run(f"{entry.schedule[:CELL_MAX]}. {last_run_text} ", max_length=400)
         yield bold_line(f"{entry.sweep.name}: ", details, *_next_run(entry))
 
 
@@ -79,13 +79,13 @@ def _next_run(entry: SweepStatus) -> Iterator[Element]:
 
 
 def format_silences(listing: Sequence[Silence], name: str = "/netdiag") -> Message:
-    head = f"Silences: {len(listing)}"
+    heading = f"Silences: {len(listing)}"
     if listing:
         rows = bullet_list(format_silence(entry) for entry in listing)
     else:
         rows = text_line(NO_SILENCES)
-    blocks = (header_block(head), rich_text_block(rows), context_block(f"To end one early: {name} unsilence ID"))
-    text = fallback_text(head, *(f"{entry.hosts} {entry.findings}: {entry.why}" for entry in listing[:4]))
+    blocks = (header_block(heading), rich_text_block(rows), context_block(f"To end one early: {name} unsilence ID"))
+    text = fallback_text(heading, *(f"{entry.hosts} {entry.findings}: {entry.why}" for entry in listing[:4]))
     return split_into_messages(text, blocks)[0]
 
 
@@ -171,10 +171,10 @@ def _run_outcome(run: SweepRun) -> str:
     if run.digest is None:
         reason = f": {sanitize_text(run.why, 60)}" if run.why else ""
         return f"{run.phase}{reason}"
-    updates = sum(item.news not in ENDED_OR_BETTER for item in run.digest.items)
+    update_count = sum(item.news not in ENDED_OR_BETTER for item in run.digest.items)
     details = []
-    if updates > 0:
-        details.append(format_count(updates, "update"))
+    if update_count > 0:
+        details.append(format_count(update_count, "update"))
     if run.digest.open:
         details.append(f"{len(run.digest.open)} open")
     unknown = len({host for unknown in run.digest.blind if unknown.whole for host in unknown.hosts})

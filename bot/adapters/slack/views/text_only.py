@@ -10,7 +10,7 @@ from bot.blockkit import UPDATE_TEXT_MAX
 from bot.blockkit.plain_text import Part, read_text, render_plain_text
 
 EXPLANATION = "Slack rejected this message's formatting, so it is shown as plain text."
-TRUNCATED = "\n… (truncated)"
+TRUNCATION_MARKER = "\n… (truncated)"
 FENCE = "```"
 _INCOMPLETE_MARKUP = re.compile(r"(&[a-z]*|<[^>]*)\Z")
 
@@ -20,9 +20,9 @@ def build_text_only(message: Message) -> Message:
     content = [block for block in message.blocks if block["type"] != "actions"]
     body = "\n".join(render_plain_text(content, _render_leaf))
     body = re.sub("`(?=`)", "` ", body)  # three in a row would end the code block
-    before = f"{message.text}\n{FENCE}\n"
-    after = f"\n{FENCE}\n{EXPLANATION} {escape_markup(message.without_buttons)}".rstrip()
-    return Message(before + _truncate(body, UPDATE_TEXT_MAX - _count_bytes(before + after)) + after, ())
+    prefix = f"{message.text}\n{FENCE}\n"
+    suffix = f"\n{FENCE}\n{EXPLANATION} {escape_markup(message.without_buttons)}".rstrip()
+    return Message(prefix + _truncate(body, UPDATE_TEXT_MAX - _count_bytes(prefix + suffix)) + suffix, ())
 
 
 def _render_leaf(leaf: Part) -> str:
@@ -42,8 +42,8 @@ def _truncate(text: str, limit: int) -> str:
     """`limit` is in bytes, which is within Slack's limit however it counts characters."""
     if _count_bytes(text) <= limit:
         return text
-    kept = text.encode()[: max(limit - _count_bytes(TRUNCATED), 0)].decode(errors="ignore")
-    return _INCOMPLETE_MARKUP.sub("", kept) + TRUNCATED
+    truncated_text = text.encode()[: max(limit - _count_bytes(TRUNCATION_MARKER), 0)].decode(errors="ignore")
+    return _INCOMPLETE_MARKUP.sub("", truncated_text) + TRUNCATION_MARKER
 
 
 def _count_bytes(text: str) -> int:

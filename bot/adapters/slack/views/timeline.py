@@ -37,23 +37,23 @@ def build_timeline_message(timeline: Timeline) -> Message:
         status = f"{format_count(len(timeline.open_faults), 'finding')} still open"
     else:
         status = "no open findings"
-    shown = select_key_events(timeline.events, MAX_EVENTS)
+    key_events = select_key_events(timeline.events, MAX_EVENTS)
     blocks = [header_block(f"{_name_hosts(timeline)}: {status}")]
     if timeline.open_faults:
         blocks.append(rich_text_block(bullet_list([_event_line(event, timeline) for event in timeline.open_faults])))
     if timeline.current_state:
         lines = [text_line(*_text_runs(line, timeline)) for line in timeline.current_state[:MAX_EVENTS]]
         blocks.append(rich_text_block(bold_line("Now"), bullet_list(lines)))
-    rows = [_event_line(event, timeline) for event in shown]
+    rows = [_event_line(event, timeline) for event in key_events]
     blocks.append(
         rich_text_block(bold_line("Events"), bullet_list(rows) if rows else text_line("No findings or changes."))
     )
-    if omitted := len(timeline.events) - len(shown):
+    if omitted_count := len(timeline.events) - len(key_events):
         if len(timeline.events) > MAX_EVENTS:
             source = "the file"
         else:
             source = "netdiag timeline in a terminal"
-        blocks.append(context_block(f"{format_count(omitted, 'more event')}: see {source}."))
+        blocks.append(context_block(f"{format_count(omitted_count, 'more event')}: see {source}."))
     if timeline.data_gaps:
         blocks.append(
             rich_text_block(*(text_line(*_text_runs(f"Note: {line}.", timeline)) for line in timeline.data_gaps))
@@ -83,16 +83,16 @@ def _event_line(event: TimelineEvent, timeline: Timeline) -> Element:
 
 def _text_runs(text: str, timeline: Timeline, *, bold: bool = False) -> Iterator[Element]:
     content = sanitize_text(text, MAX_LINE)
-    at = 0
+    offset = 0
     for time in _UTC_TIME.finditer(content):
         moment = _read_time(time, timeline)
         if moment is None:
             continue
-        if before := content[at : time.start()]:
-            yield text_run(before, bold=bold)
+        if leading_text := content[offset : time.start()]:
+            yield text_run(leading_text, bold=bold)
         yield _local_time(moment, timeline)
-        at = time.end()
-    if rest := content[at:]:
+        offset = time.end()
+    if rest := content[offset:]:
         yield text_run(rest, bold=bold)
 
 
@@ -107,6 +107,6 @@ def _read_time(time: re.Match[str], timeline: Timeline) -> datetime | None:
 
 
 def _local_time(at: datetime, timeline: Timeline) -> Element:
-    today = at.astimezone(UTC).date() == timeline.until.astimezone(UTC).date()
-    shown = "{time}" if today else "{date_short_pretty} {time}"
-    return {"type": "date", "timestamp": int(at.timestamp()), "format": shown, "fallback": format_utc(at)}
+    is_last_day = at.astimezone(UTC).date() == timeline.until.astimezone(UTC).date()
+    date_format = "{time}" if is_last_day else "{date_short_pretty} {time}"
+    return {"type": "date", "timestamp": int(at.timestamp()), "format": date_format, "fallback": format_utc(at)}

@@ -39,7 +39,7 @@ SEVERITY_WORDS: Mapping[Severity, str] = {
 }
 MAX_STILL_OPEN = 3
 STILL_OPEN = "Still open"
-MAX_EARLIER = 3
+MAX_EARLIER_EVENTS = 3
 ACRONYMS = frozenset({"dns", "ipvs", "mtu", "udp", "vrrp"})
 NO_EVENTS = EventsSinceDiagnosis()
 
@@ -49,13 +49,14 @@ def verdict_message(verdict: Verdict, footer: Sequence[Block] = (), since: Event
     message = _build_message(verdict, footer, since)
     if not verdict.sweep:
         return message
-    first, *rest = message.blocks
-    if "text" in first:
-        lead = rich_text_block(text_line(text_run(first["text"]["text"], bold=True)))
+    first_block, *other_blocks = message.blocks
+    if "text" in first_block:
+        lead = rich_text_block(text_line(text_run(first_block["text"]["text"], bold=True)))
     else:
-        lead = first
+        lead = first_block
     return Message(
-        message.text, (header_block(format_sweep_heading(verdict.sweep, verdict.fine, verdict.hosts)), lead, *rest)
+        message.text,
+        (header_block(format_sweep_heading(verdict.sweep, verdict.fine, verdict.hosts)), lead, *other_blocks),
     )
 
 
@@ -65,34 +66,34 @@ def format_sweep_heading(name: str, healthy: int, hosts: int) -> str:
 
 def _build_message(verdict: Verdict, footer: Sequence[Block], since: EventsSinceDiagnosis) -> Message:
     steps = _merge_duplicates((cause, find_next_step(cause, since)) for cause in verdict.causes)
-    active = [(cause, step) for cause, step in steps if not step.resolved]
-    resolved = [(cause, step) for cause, step in steps if step.resolved]
-    remaining = [
+    open_causes = [(cause, step) for cause, step in steps if not step.resolved]
+    resolved_causes = [(cause, step) for cause, step in steps if step.resolved]
+    open_findings = [
         finding
         for finding in verdict.still_open
         if since.status((finding.host, finding.fingerprint)).state not in ABSENT_STATES
     ]
-    footer = (*_still_open_blocks(remaining, show_hosts=verdict.hosts > 1), *_earlier_blocks(verdict), *footer)
-    if active:
-        head, text, blocks = _open_blocks(verdict, active, resolved, since)
-    elif resolved:
-        head, text, blocks = _resolved_blocks(resolved, verdict.open + len(remaining))
+    footer = (*_still_open_blocks(open_findings, show_hosts=verdict.hosts > 1), *_earlier_blocks(verdict), *footer)
+    if open_causes:
+        headline, text, blocks = _open_blocks(verdict, open_causes, resolved_causes, since)
+    elif resolved_causes:
+        headline, text, blocks = _resolved_blocks(resolved_causes, verdict.open + len(open_findings))
     else:
-        return _message_without_causes(verdict, footer, remaining)
-    return Message(text, (header_block(head), *blocks, *footer))
+        return _message_without_causes(verdict, footer, open_findings)
+    return Message(text, (header_block(headline), *blocks, *footer))
 
 
 def step_lines(steps: Sequence[ManualStep]) -> Iterator[Element]:
     """Numbered manual steps, each command in its own code block so that it can be copied."""
     for number, step in enumerate(steps):
         if step.on and step.run:
-            where = f". On {step.on}:"
+            suffix = f". On {step.on}:"
         elif step.run:
-            where = ":"
+            suffix = ":"
         else:
-            where = "."
+            suffix = "."
         instruction = step.say.rstrip(".")
-        yield numbered_item(text_line(text_run(f"{instruction}{where}")), number)
+        yield numbered_item(text_line(text_run(f"{instruction}{suffix}")), number)
         if step.run:
             yield fixed_width_text([sanitize_text(step.run, 1_000)])
 
@@ -101,19 +102,22 @@ _CauseStep = tuple[VerdictCause, NextStep]
 
 
 def _open_blocks(
-    verdict: Verdict, active: Sequence[_CauseStep], resolved: Sequence[_CauseStep], since: EventsSinceDiagnosis
+    verdict: Verdict,
+    open_causes: Sequence[_CauseStep],
+    resolved_causes: Sequence[_CauseStep],
+    since: EventsSinceDiagnosis,
 ) -> tuple[str, str, list[Block]]:
-    (cause, step), *others = active
-    others.sort(key=lambda pair: pair[0].known)
-    ended = since.ended_heading if cause.in_progress else ""
+    (cause, step), *other_causes = open_causes
+    other_causes.sort(key=lambda pair: pair[0].known)
+    ended_heading = since.ended_heading if cause.in_progress else ""
     custom_heading = verdict.heading if cause is verdict.causes[0] and not cause.known else ""
     if step.heading:
-        head = format_heading(cause, step.heading)
+        headline = format_heading(cause, step.heading)
     else:
-        head = custom_heading or format_heading(cause, cause.harm)
-    head = ended or head
+        headline = custom_heading or format_heading(cause, cause.harm)
+    headline = ended_heading or headline
     in_thread = len(verdict.causes) > 1 and not step.lead  # the same condition as in `manual_step_messages`
-    reason = _cause_lines(cause, past=bool(ended or step.heading))
+    reason = _cause_lines(cause, past=bool(ended_heading or step.heading))
     if cause.symptoms:
         symptoms = [text_line("Symptoms:"), *_symptom_list(cause, indent=0)]
     else:
@@ -121,17 +125,17 @@ def _open_blocks(
     blocks = [rich_text_block(*reason, *_repeat_lines(cause, since), *symptoms)]
     blocks += _fix_blocks(cause, step, in_thread=in_thread)
     # a digest labels each cause with its update, while a diagnosis groups them by severity
-    for label, same in groupby(others, key=lambda pair: _name_section(pair[0])):
-        blocks.append(_cause_list(label, list(same), verdict.hosts > 1))
-    if resolved:
-        blocks.append(_cause_list("Fixed", resolved, verdict.hosts > 1))
-    more = [f"{format_count(len(others), 'more finding')}."] if others else []
+    for label, section_causes in groupby(other_causes, key=lambda pair: _name_section(pair[0])):
+        blocks.append(_cause_list(label, list(section_causes), verdict.hosts > 1))
+    if resolved_causes:
+        blocks.append(_cause_list("Fixed", resolved_causes, verdict.hosts > 1))
+    overflow_note = [f"{format_count(len(other_causes), 'more finding')}."] if other_causes else []
     if cause.known:
-        update = _name_first_update(others, resolved) or verdict.heading
+        update = _name_first_update(other_causes, resolved_causes) or verdict.heading
         if update:
-            open_count = sum(other.known for other, _ in active) + verdict.open
-            return head, notification_text(f"{update}.", _count_still_open(open_count)), blocks
-    return head, notification_text(f"{head}.", step.brief, *more), blocks
+            open_count = sum(other.known for other, _ in open_causes) + verdict.open
+            return headline, notification_text(f"{update}.", _count_still_open(open_count)), blocks
+    return headline, notification_text(f"{headline}.", step.brief, *overflow_note), blocks
 
 
 def _count_still_open(count: int) -> str:
@@ -144,12 +148,12 @@ def _name_section(cause: VerdictCause) -> str:
     return "Also" if cause.news else _label(cause)
 
 
-def _name_first_update(others: Sequence[_CauseStep], resolved: Sequence[_CauseStep]) -> str:
+def _name_first_update(other_causes: Sequence[_CauseStep], resolved_causes: Sequence[_CauseStep]) -> str:
     """What a digest's notification says if a known problem leads the message."""
-    for cause, _ in others:
+    for cause, _ in other_causes:
         if not cause.known:
             return format_heading(cause, cause.harm)
-    for cause, _ in resolved:
+    for cause, _ in resolved_causes:
         return format_heading(cause, cause.relief or f"resolved: {cause.harm}")
     return ""
 
@@ -157,11 +161,11 @@ def _name_first_update(others: Sequence[_CauseStep], resolved: Sequence[_CauseSt
 def _repeat_lines(cause: VerdictCause, since: EventsSinceDiagnosis) -> Iterator[Element]:
     """The events that have followed the one in a message, and that got no message of their own."""
     if cause.is_event:
-        again = max(map(since.count_later_events, cause.places), default=0)
+        repeat_count = max(map(since.count_later_events, cause.places), default=0)
     else:
-        again = 0
-    if again:
-        yield text_line(text_run(f"It has happened {format_count(again, 'more time')} since."))
+        repeat_count = 0
+    if repeat_count:
+        yield text_line(text_run(f"It has happened {format_count(repeat_count, 'more time')} since."))
 
 
 def _symptom_list(cause: VerdictCause, *, indent: int) -> Iterator[Element]:
@@ -171,98 +175,98 @@ def _symptom_list(cause: VerdictCause, *, indent: int) -> Iterator[Element]:
 
 
 def _merge_duplicates(pairs: Iterable[_CauseStep]) -> list[_CauseStep]:
-    found: dict[tuple[object, ...], _CauseStep] = {}
+    unique_pairs: dict[tuple[object, ...], _CauseStep] = {}
     for cause, step in pairs:
-        found.setdefault((cause.hosts, cause.harm, step.brief, step.resolved), (cause, step))
-    return list(found.values())
+        unique_pairs.setdefault((cause.hosts, cause.harm, step.brief, step.resolved), (cause, step))
+    return list(unique_pairs.values())
 
 
-def _resolved_blocks(resolved: Sequence[_CauseStep], remaining: int) -> tuple[str, str, list[Block]]:
-    (cause, step), *others = resolved
+def _resolved_blocks(resolved_causes: Sequence[_CauseStep], open_count: int) -> tuple[str, str, list[Block]]:
+    (cause, step), *other_causes = resolved_causes
     if step.lead and cause.relief:
         outcome = f"fixed. {cause.relief}"
     else:
         outcome = cause.relief or "fixed"
-    head = f"{name_hosts(cause.hosts)}: {outcome}"
+    headline = f"{name_hosts(cause.hosts)}: {outcome}"
     lines = [text_line(text_run(step.text))] if step.text else []
     if not (step.text and cause.relief):
         lines.insert(0, bold_line("Resolved: ", text_run(f"{cause.harm}.")))
     if step.persistence_note:
         lines.append(bold_line("Not persistent: ", "see the thread for how to make it permanent."))
     blocks = [rich_text_block(*lines)]
-    if others:
-        blocks.append(_cause_list("Also resolved", others, show_hosts=True))
-    brief = _count_still_open(remaining) if remaining else step.brief
-    return head, notification_text(f"{head}.", brief), blocks
+    if other_causes:
+        blocks.append(_cause_list("Also resolved", other_causes, show_hosts=True))
+    brief = _count_still_open(open_count) if open_count else step.brief
+    return headline, notification_text(f"{headline}.", brief), blocks
 
 
-def _still_open_blocks(remaining: Sequence[OpenFinding], *, show_hosts: bool) -> Iterator[Block]:
-    for finding in remaining[:MAX_STILL_OPEN]:
+def _still_open_blocks(open_findings: Sequence[OpenFinding], *, show_hosts: bool) -> Iterator[Block]:
+    for finding in open_findings[:MAX_STILL_OPEN]:
         host_prefix = f"{finding.host}, " if show_hosts else ""
         sentence = text_run(f": {host_prefix}{finding.harm} ({finding.severity}).", max_length=300)
         yield rich_text_block(bold_line("Still open", " from ", local_time(finding.since), sentence))
-    if len(remaining) > MAX_STILL_OPEN:
-        yield rich_text_block(text_line(f"and {len(remaining) - MAX_STILL_OPEN} more"))
+    if len(open_findings) > MAX_STILL_OPEN:
+        yield rich_text_block(text_line(f"and {len(open_findings) - MAX_STILL_OPEN} more"))
 
 
 def _earlier_blocks(verdict: Verdict) -> Iterator[Block]:
-    for event in verdict.earlier[:MAX_EARLIER]:
+    for event in verdict.earlier[:MAX_EARLIER_EVENTS]:
         sentence = f"{event.host}: {event.said}." if verdict.hosts > 1 else f"{event.said}."
         yield rich_text_block(bold_line("Earlier: ", text_run(sentence, max_length=400)))
-    if len(verdict.earlier) > MAX_EARLIER:
-        yield rich_text_block(text_line(f"and {len(verdict.earlier) - MAX_EARLIER} more under Evidence"))
+    if len(verdict.earlier) > MAX_EARLIER_EVENTS:
+        yield rich_text_block(text_line(f"and {len(verdict.earlier) - MAX_EARLIER_EVENTS} more under Evidence"))
 
 
-def _message_without_causes(verdict: Verdict, footer: Sequence[Block], remaining: Sequence[OpenFinding]) -> Message:
+def _message_without_causes(verdict: Verdict, footer: Sequence[Block], open_findings: Sequence[OpenFinding]) -> Message:
     """The message without findings. It says "healthy" only if every check could run."""
     if verdict.heading:
         line = text_line(text_run(verdict.heading, bold=True))
         return Message(notification_text(verdict.heading), (rich_text_block(line), *footer))
     if verdict.unknown:
-        first = verdict.unknown[0]
-        names = name_hosts(first.hosts)
-        head = f"{names}: could not be checked, so the state is unknown"
-        sentence = f"{names}: could not be checked" if first.remedy else head
-        if not first.whole:
-            head = sentence = f"{names}: no problems found, but some checks are incomplete"
-        if first.remedy:
-            brief = _end_sentence(first.remedy)
+        first_unknown = verdict.unknown[0]
+        names = name_hosts(first_unknown.hosts)
+        headline = f"{names}: could not be checked, so the state is unknown"
+        sentence = f"{names}: could not be checked" if first_unknown.remedy else headline
+        if not first_unknown.whole:
+            headline = sentence = f"{names}: no problems found, but some checks are incomplete"
+        if first_unknown.remedy:
+            brief = _end_sentence(first_unknown.remedy)
         else:
-            brief = f"Diagnose {first.ask or 'again'}."
-        blocks = (header_block(head), unknown_block(verdict, ""))
+            brief = f"Diagnose {first_unknown.ask or 'again'}."
+        blocks = (header_block(headline), unknown_block(verdict, ""))
         return Message(notification_text(f"{sentence}.", brief), (*blocks, *footer))
     if not verdict.hosts or not verdict.checks:
         sentence = "No checks apply" if verdict.hosts else "There are no hosts to check"
         sentence = f"{sentence}: {verdict.idle}." if verdict.idle else f"{sentence}."
         return Message(notification_text(sentence), (rich_text_block(bold_line(sentence)), *footer))
-    head, sentence = _describe_health(verdict)
-    line = bold_line(f"{head} ", text_run(sentence))
-    if remaining:
-        sentence = f"Still open: {remaining[0].harm}."
+    headline, sentence = _describe_health(verdict)
+    line = bold_line(f"{headline} ", text_run(sentence))
+    if open_findings:
+        sentence = f"Still open: {open_findings[0].harm}."
     elif verdict.earlier:
         sentence = f"Earlier: {verdict.earlier[0].said}."
-    return Message(notification_text(head, sentence), (rich_text_block(line), *footer))
+    return Message(notification_text(headline, sentence), (rich_text_block(line), *footer))
 
 
 def _describe_health(verdict: Verdict) -> tuple[str, str]:
     """The heading of a result without problems, and the checks and the period that it rests on."""
     checks = format_count(verdict.checks, "check")
-    clear = f"{describe_all_clear(verdict.covered, has_earlier_events=bool(verdict.earlier)).capitalize()}."
+    all_clear_text = f"{describe_all_clear(verdict.covered, has_earlier_events=bool(verdict.earlier)).capitalize()}."
     if verdict.scope or verdict.still_open:
         names = format_first_names([name.upper() if name in ACRONYMS else name for name in verdict.scope], 3)
         if names:
-            fine = f"{names} {'is' if len(verdict.scope) == 1 else 'are'} fine"
+            health_text = f"{names} {'is' if len(verdict.scope) == 1 else 'are'} fine"
         else:
-            fine = "nothing new found"
+            health_text = "nothing new found"
         hosts = verdict.host or f"{verdict.hosts} hosts"
-        return f"{hosts}: {fine}.", f"{clear} {checks} ran."
-    ran = f"All {checks} ran" if verdict.checks > 1 else "The only check ran"
+        return f"{hosts}: {health_text}.", f"{all_clear_text} {checks} ran."
+    checks_text = f"All {checks} ran" if verdict.checks > 1 else "The only check ran"
     if verdict.off:
-        ran = f"{checks} ran ({verdict.off} more disabled)"
+        checks_text = f"{checks} ran ({verdict.off} more disabled)"
     notes = ", with only informational findings" if verdict.notes else ""
-    who = f"{verdict.host} is" if verdict.host else f"All {verdict.hosts} hosts are"
+    subject = f"{verdict.host} is" if verdict.host else f"All {verdict.hosts} hosts are"
     state = "healthy now" if verdict.earlier else "healthy"
-    return f"{who} {state}.", f"{clear} {ran}{notes}."
+    return f"{subject} {state}.", f"{all_clear_text} {checks_text}{notes}."
 
 
 def _cause_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:
@@ -273,13 +277,13 @@ def _cause_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:
         yield bold_line(f"{_label(cause)}.")
     else:
         yield bold_line(f"{_label(cause)}. ", text_run(_end_sentence(cause.short), max_length=300))
-    first, *others = cause.hosts
-    if others and not cause.alike:
-        yield text_line(text_run(f"Also affects {shorten_heading(name_hosts(others), *others)}."))
-    elif len(others) > 1:
+    first_host, *other_hosts = cause.hosts
+    if other_hosts and not cause.alike:
+        yield text_line(text_run(f"Also affects {shorten_heading(name_hosts(other_hosts), *other_hosts)}."))
+    elif len(other_hosts) > 1:
         yield text_line(text_run(f"On {name_hosts(cause.hosts, MAX_HOSTS)}."))
     elif len(cause.places) > len(cause.hosts):
-        yield text_line(text_run(f"Also in {format_count(len(cause.places) - 1, 'more place')} on {first}."))
+        yield text_line(text_run(f"Also in {format_count(len(cause.places) - 1, 'more place')} on {first_host}."))
 
 
 def _fix_blocks(cause: VerdictCause, step: NextStep, *, in_thread: bool) -> Iterator[Block]:
@@ -314,58 +318,58 @@ def _cause_list(title: str, pairs: Sequence[_CauseStep], show_hosts: bool) -> Bl
                 brief += f" {step.brief}"
         names = shorten_heading(name_hosts(cause.hosts), *cause.hosts) if show_hosts else ""
         card = [text_run(" "), text_link(step.card, "View request")] if step.card else []
-        who = [text_run(f"{names}: ", bold=True)] if names else []
-        lines.append(text_line(*who, text_run(f"{sentence}.{brief}", max_length=300), *card))
+        subject = [text_run(f"{names}: ", bold=True)] if names else []
+        lines.append(text_line(*subject, text_run(f"{sentence}.{brief}", max_length=300), *card))
         if cause.symptoms and not step.resolved:  # Slack nests a list by ending it and starting an indented one
             lists += [bullet_list(lines), *_symptom_list(cause, indent=1)]
             lines = []
     if lines:
         lists.append(bullet_list(lines))
-    remaining = len(pairs) - MAX_CAUSES
-    more = [text_line(f"and {remaining} more under Evidence")] if remaining > 0 else []
-    return rich_text_block(bold_line(title), *lists, *more)
+    omitted_count = len(pairs) - MAX_CAUSES
+    overflow_note = [text_line(f"and {omitted_count} more under Evidence")] if omitted_count > 0 else []
+    return rich_text_block(bold_line(title), *lists, *overflow_note)
 
 
 def unknown_block(verdict: Verdict, title: str) -> Block:
     lines = []
-    parts = _merge_by_advice(verdict.unknown)
-    for part in parts[:MAX_CAUSES]:
+    unknowns = _merge_by_advice(verdict.unknown)
+    for part in unknowns[:MAX_CAUSES]:
         if not part.reason:
-            what = "Some checks are incomplete. "
+            gap_text = "Some checks are incomplete. "
         elif part.checks:
-            what = f"{format_count(part.checks, 'check')} incomplete. "
+            gap_text = f"{format_count(part.checks, 'check')} incomplete. "
         else:
-            what = "Some data is missing. "
+            gap_text = "Some data is missing. "
         # Without a title, the heading of the message already names the hosts of a single entry.
-        if verdict.host or (not title and len(parts) == 1):
+        if verdict.host or (not title and len(unknowns) == 1):
             names = ""
         else:
             names = name_hosts(part.hosts)
         sentence = " ".join(_end_sentence(text) for text in (part.reason, part.remedy) if text)
-        unchecked = f"{names} could not be checked. " if names else ""
+        unchecked_text = f"{names} could not be checked. " if names else ""
         if part.whole:
-            head = unchecked
+            headline = unchecked_text
         elif names:
-            head = f"{names}: {what[:1].lower()}{what[1:]}"
+            headline = f"{names}: {gap_text[:1].lower()}{gap_text[1:]}"
         else:
-            head = what
-        lines.append(bold_line(head, sentence) if head else text_line(sentence))
-    remaining = len(parts) - len(lines)
-    more = [text_line(f"and {remaining} more under Evidence")] if remaining else []
+            headline = gap_text
+        lines.append(bold_line(headline, sentence) if headline else text_line(sentence))
+    omitted_count = len(unknowns) - len(lines)
+    overflow_note = [text_line(f"and {omitted_count} more under Evidence")] if omitted_count else []
     heading = [bold_line(title)] if title else []
     body = lines[0] if len(lines) == 1 else bullet_list(lines)
-    return rich_text_block(*heading, body, *more)
+    return rich_text_block(*heading, body, *overflow_note)
 
 
 def _merge_by_advice(unknown: Sequence[Unknown]) -> Sequence[Unknown]:
     """Merge the entries that have the same advice. Their reasons are dropped, since the evidence has them."""
-    found: dict[object, Unknown] = {}
+    unknown_by_advice: dict[object, Unknown] = {}
     for number, part in enumerate(unknown):
         key = number if part.whole or not part.remedy else part.remedy
-        hosts = (*found[key].hosts, *part.hosts) if key in found else ()
+        hosts = (*unknown_by_advice[key].hosts, *part.hosts) if key in unknown_by_advice else ()
         merged = part.model_copy(update={"reason": "", "hosts": tuple(dict.fromkeys(hosts))})
-        found[key] = merged if hosts else part
-    return list(found.values())
+        unknown_by_advice[key] = merged if hosts else part
+    return list(unknown_by_advice.values())
 
 
 def format_heading(cause: VerdictCause, sentence: str) -> str:

@@ -32,16 +32,18 @@ def build_watch_summary(report: Report) -> tuple[Block, ...]:
     """The period that was covered, and how often and when each finding was seen. Empty for an ordinary run."""
     if report.watch is None:
         return ()
-    visits = report.watch.visits
+    visit_count = report.watch.visits
     sightings = list_sightings(report)
-    head = bold_line("Watched ", *_describe_period(report.watch.period), f" in {format_count(visits, 'visit')}.")
+    heading = bold_line(
+        "Watched ", *_describe_period(report.watch.period), f" in {format_count(visit_count, 'visit')}."
+    )
     rows = []
     for finding, sighting in sightings[:MAX_SIGHTINGS]:
         host_prefix = f"{sighting.host}: " if len(report.hosts) > 1 else ""
         title = text_run(f"{host_prefix}{finding.title or finding.id}", max_length=200)
-        frequency = text_run(f" ({finding.severity}): {sighting.visits} of {visits} visits, ")
+        frequency = text_run(f" ({finding.severity}): {sighting.visits} of {visit_count} visits, ")
         rows.append(text_line(title, frequency, *_describe_period(sighting.period)))
-    elements = [head]
+    elements = [heading]
     if rows:
         elements.append(bullet_list(rows))
     if omitted_count := len(sightings) - len(rows):

@@ -42,8 +42,8 @@ class StoreSummary:
 def summarize_store(database: Path) -> StoreSummary:
     """Summarise an SQLite store without changing it. Raises ConfigError if it is corrupt or not netdiag's."""
     try:
-        with open_read_only(database) as opened:
-            return summarize_database(opened, database)
+        with open_read_only(database) as connection:
+            return summarize_database(connection, database)
     except sqlite3.Error as error:
         raise ConfigError(f"{database}: cannot be opened ({error})") from error
 
@@ -90,12 +90,14 @@ def unpack_backup(file: Path, into: Path, modes: Mapping[str, int]) -> frozenset
         with tarfile.open(file, "r:") as tar:
             members = {member.name: member for member in tar.getmembers() if member.isreg()}
             manifest = _read_manifest(tar, members, file)
-            for name, recorded in manifest.items():
+            for name, manifest_entry in manifest.items():
                 source = tar.extractfile(members[name])
                 assert source is not None  # a regular file
                 with open(open_or_create(into / name, os.O_WRONLY, modes[name]), "wb") as target:
                     shutil.copyfileobj(source, target)
-                if (into / name).stat().st_size != recorded["size"] or _hash_file(into / name) != recorded["sha256"]:
+                if (into / name).stat().st_size != manifest_entry["size"] or _hash_file(into / name) != manifest_entry[
+                    "sha256"
+                ]:
                     raise ConfigError(
                         f"{file}: {name} in this backup is corrupt (wrong size or checksum); use another backup"
                     )
@@ -118,14 +120,16 @@ def _read_manifest(tar: tarfile.TarFile, members: Mapping[str, tarfile.TarInfo],
             f"{file}: the backup has format {manifest['format']!r}, not {FORMAT}; use the version that created it"
         )
     if int(manifest["schema"]) > tables.SCHEMA:
-        newer = f"{file}: its store has schema {manifest['schema']}, this netdiag supports up to {tables.SCHEMA}"
-        raise ConfigError(f"{newer}: install a newer netdiag")
+        problem = f"{file}: its store has schema {manifest['schema']}, this netdiag supports up to {tables.SCHEMA}"
+        raise ConfigError(f"{problem}: install a newer netdiag")
     files: Mapping[str, Any] = manifest["files"]
-    invalid = {
+    invalid_names = {
         name for name in (*REQUIRED_FILES, *files) if name not in members or name not in files or name not in ALL_FILES
     }
-    if invalid:
-        raise ConfigError(f"{file}: not a complete netdiag backup ({', '.join(sorted(invalid))}); use another one")
+    if invalid_names:
+        raise ConfigError(
+            f"{file}: not a complete netdiag backup ({', '.join(sorted(invalid_names))}); use another one"
+        )
     return files
 
 
@@ -136,5 +140,5 @@ def _remove_owner(member: tarfile.TarInfo) -> tarfile.TarInfo:
 
 
 def _hash_file(file: Path) -> str:
-    with file.open("rb") as opened:
-        return hashlib.file_digest(opened, "sha256").hexdigest()
+    with file.open("rb") as stream:
+        return hashlib.file_digest(stream, "sha256").hexdigest()

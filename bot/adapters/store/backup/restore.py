@@ -31,7 +31,7 @@ from bot.core.errors import ConfigError
 
 BACKUP_EVENT_KINDS = frozenset({"StoreBackedUp", "StoreRestored"})
 """Entries that backups and restores write after the snapshot. Dropping them loses nothing."""
-MAX_KINDS = 5
+MAX_LISTED_EVENT_KINDS = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,11 +50,11 @@ def restore_backup(file: Path, state: Path, *, force: bool, name: str) -> Restor
     Raises ConfigError, without changing anything, if the backup is incomplete or fails verification, the store is in
     use, or the signing key would be missing.
     """
-    with _unpack(file, state, name) as backup, _lock_store(backup.state_dir) as locked:
+    with _unpack(file, state, name) as backup, _lock_store(backup.state_dir) as locked_connection:
         if not force:
-            _check_replaceable(backup.state_dir, locked, backup.store, backup.work_dir / DATABASE)
+            _check_replaceable(backup.state_dir, locked_connection, backup.store, backup.work_dir / DATABASE)
         names = _choose_files(backup, force)
-        halt = _keep_halted(backup.state_dir, locked)
+        halt = _keep_halted(backup.state_dir, locked_connection)
         return RestoreResult(
             backup.store, backup.verification, _swap_files(backup, [DATABASE, *names], state / name), halt
         )
@@ -109,21 +109,21 @@ def _make_directory(directory: Path) -> None:
         os.chown(directory, owner.st_uid, owner.st_gid)
 
 
-def _verify_log(work_dir: Path, new: StoreSummary, file: Path) -> Verification:
-    with open_read_only(work_dir / DATABASE) as opened:
-        signed = opened.execute("SELECT seq, hash, signature FROM heads ORDER BY seq")
-        heads = [ChainHead(new.epoch, *row) for row in signed]
+def _verify_log(work_dir: Path, summary: StoreSummary, file: Path) -> Verification:
+    with open_read_only(work_dir / DATABASE) as connection:
+        checkpoint_rows = connection.execute("SELECT seq, hash, signature FROM heads ORDER BY seq")
+        heads = [ChainHead(summary.epoch, *row) for row in checkpoint_rows]
         anchors = find_anchors((work_dir / HEADS_FILE).read_text(errors="replace"))
         verifier = LogVerifier(heads, read_public_key(work_dir / PUBLIC), anchors)
-        for seq, prev, body, digest in opened.execute("SELECT seq, prev, body, hash FROM audit ORDER BY seq"):
+        for seq, prev, body, digest in connection.execute("SELECT seq, prev, body, hash FROM audit ORDER BY seq"):
             content = body if isinstance(body, bytes) else str(body).encode()
-            if not verifier.add_entry(AuditEntry(seq, prev, content, digest, new.epoch)):
+            if not verifier.add_entry(AuditEntry(seq, prev, content, digest, summary.epoch)):
                 break
     verification = verifier.result()
     if verification.verdict is not LogState.OK:
-        where = "" if verification.seq is None else f" at entry {verification.seq}"
+        entry_suffix = "" if verification.seq is None else f" at entry {verification.seq}"
         raise ConfigError(
-            f"{file}: the audit log in this backup is {verification.verdict}{where}: "
+            f"{file}: the audit log in this backup is {verification.verdict}{entry_suffix}: "
             f"{verification.reason}; use another backup"
         )
     return verification
@@ -132,63 +132,79 @@ def _verify_log(work_dir: Path, new: StoreSummary, file: Path) -> Verification:
 @contextmanager
 def _lock_store(state_dir: StateDir) -> Iterator[sqlite3.Connection]:
     """Lock the store exclusively. Raises ConfigError when another process has it open."""
-    where = state_dir.database if state_dir.database.exists() else ":memory:"
-    with closing(sqlite3.connect(where, timeout=0, isolation_level=None)) as locked:
+    database = state_dir.database if state_dir.database.exists() else ":memory:"
+    with closing(sqlite3.connect(database, timeout=0, isolation_level=None)) as locked_connection:
         try:
             # SQLite refuses to leave WAL mode while another process has the database open, even an idle one.
-            locked.execute("PRAGMA journal_mode=DELETE")
-            locked.execute("BEGIN EXCLUSIVE")
+            locked_connection.execute("PRAGMA journal_mode=DELETE")
+            locked_connection.execute("BEGIN EXCLUSIVE")
         except sqlite3.OperationalError as error:
             if error.sqlite_errorcode & 0xFF in (sqlite3.SQLITE_BUSY, sqlite3.SQLITE_LOCKED):
                 raise ConfigError(f"{state_dir.database}: the store is in use; stop netdiag, then restore") from error
         except sqlite3.DatabaseError:
             pass  # a corrupt store is exactly what a restore is for
-        yield locked
+        yield locked_connection
         with suppress(sqlite3.Error):
-            locked.execute("ROLLBACK")
+            locked_connection.execute("ROLLBACK")
 
 
-def _check_replaceable(state_dir: StateDir, locked: sqlite3.Connection, new: StoreSummary, database: Path) -> None:
+def _check_replaceable(
+    state_dir: StateDir, locked_connection: sqlite3.Connection, backup_store: StoreSummary, database: Path
+) -> None:
     """Raise ConfigError if the old store has another log, a newer schema, or entries that the backup lacks."""
     if not state_dir.database.exists() or not state_dir.database.stat().st_size:
         return
     try:
-        old = summarize_database(locked, state_dir.database)
+        current_store = summarize_database(locked_connection, state_dir.database)
     except ConfigError:
         return  # a corrupt store is exactly what a restore is for
-    if old.moved_to:
-        raise ConfigError(f"{state_dir.database}: {explain_move(old.moved_to)}; --force restores the backup here")
-    if old.epoch != new.epoch:
+    if current_store.moved_to:
         raise ConfigError(
-            f"{state_dir.path}: contains a different audit log, with {old.entries} entries; --force replaces it"
+            f"{state_dir.database}: {explain_move(current_store.moved_to)}; --force restores the backup here"
         )
-    newer = f"{state_dir.path}: the current store is newer"
-    if old.schema > new.schema:
-        raise ConfigError(f"{newer}: schema {old.schema}, the backup has {new.schema}; --force replaces it")
-    with open_read_only(database) as opened:
-        lost = _count_lost_entries(locked, opened, min(old.entries, new.entries))
-    if lost:
-        count = "1 log entry" if lost.total() == 1 else f"{lost.total()} log entries"
-        kinds = ", ".join(f"{kind} ({times})" for kind, times in lost.most_common(MAX_KINDS))
-        more = ", …" if len(lost) > MAX_KINDS else ""
-        raise ConfigError(f"{newer} and has {count} that the backup lacks: {kinds}{more}; --force replaces it")
+    if current_store.epoch != backup_store.epoch:
+        raise ConfigError(
+            f"{state_dir.path}: contains a different audit log, "
+            f"with {current_store.entries} entries; --force replaces it"
+        )
+    problem = f"{state_dir.path}: the current store is newer"
+    if current_store.schema > backup_store.schema:
+        raise ConfigError(
+            f"{problem}: schema {current_store.schema}, the backup has {backup_store.schema}; --force replaces it"
+        )
+    with open_read_only(database) as connection:
+        lost_by_kind = _count_lost_entries(
+            locked_connection, connection, min(current_store.entries, backup_store.entries)
+        )
+    if lost_by_kind:
+        count = "1 log entry" if lost_by_kind.total() == 1 else f"{lost_by_kind.total()} log entries"
+        kinds = ", ".join(
+            f"{kind} ({occurrences})" for kind, occurrences in lost_by_kind.most_common(MAX_LISTED_EVENT_KINDS)
+        )
+        ellipsis = ", …" if len(lost_by_kind) > MAX_LISTED_EVENT_KINDS else ""
+        raise ConfigError(f"{problem} and has {count} that the backup lacks: {kinds}{ellipsis}; --force replaces it")
 
 
-def _count_lost_entries(old: sqlite3.Connection, new: sqlite3.Connection, shorter: int) -> Counter[str]:
+def _count_lost_entries(
+    current_db: sqlite3.Connection, backup_db: sqlite3.Connection, shorter_length: int
+) -> Counter[str]:
     """Count the entries that only the old store has, by kind. Hash chains diverge at one point, so this can bisect."""
 
     def differs(seq: int) -> bool:
-        hashes = {opened.execute("SELECT hash FROM audit WHERE seq = ?", (seq,)).fetchone() for opened in (old, new)}
+        hashes = {
+            connection.execute("SELECT hash FROM audit WHERE seq = ?", (seq,)).fetchone()
+            for connection in (current_db, backup_db)
+        }
         return len(hashes) > 1
 
-    common = bisect_left(range(1, shorter + 1), True, key=differs)
+    common_length = bisect_left(range(1, shorter_length + 1), True, key=differs)
     kinds: Counter[str] = Counter()
-    for (body,) in old.execute("SELECT body FROM audit WHERE seq > ?", (common,)):
+    for (body,) in current_db.execute("SELECT body FROM audit WHERE seq > ?", (common_length,)):
         try:
             kinds[str(json.loads(body)["kind"])] += 1
         except (ValueError, KeyError, TypeError):
             kinds["damaged"] += 1
-    return Counter({kind: times for kind, times in kinds.items() if kind not in BACKUP_EVENT_KINDS})
+    return Counter({kind: occurrences for kind, occurrences in kinds.items() if kind not in BACKUP_EVENT_KINDS})
 
 
 def _choose_files(backup: _UnpackedBackup, force: bool) -> list[str]:
@@ -210,11 +226,13 @@ def _choose_files(backup: _UnpackedBackup, force: bool) -> list[str]:
     )
 
 
-def _keep_halted(state_dir: StateDir, locked: sqlite3.Connection) -> Path | None:
+def _keep_halted(state_dir: StateDir, locked_connection: sqlite3.Connection) -> Path | None:
     """Carry over a set kill switch as a `halt` file, since an older backup would silently clear it."""
     file = state_dir.path / HALT_FILE
     try:
-        rows = locked.execute("SELECT value FROM memory WHERE kind = ? AND key = ?", KILL_SWITCH_KEY).fetchall()
+        rows = locked_connection.execute(
+            "SELECT value FROM memory WHERE kind = ? AND key = ?", KILL_SWITCH_KEY
+        ).fetchall()
         switches = [KillSwitch.model_validate_json(value) for (value,) in rows if value != "{}"]
     except (sqlite3.Error, ValueError):
         return None  # corrupt or empty, so its kill switch cannot be read
@@ -229,10 +247,10 @@ def _keep_halted(state_dir: StateDir, locked: sqlite3.Connection) -> Path | None
 def _swap_files(backup: _UnpackedBackup, names: list[str], archive_dir: Path) -> Path | None:
     state_dir = backup.state_dir.path
     side_files = SQLITE_SIDE_FILES if DATABASE in names else ()  # otherwise the local database stays, and needs them
-    old = [name for name in (*names, *side_files) if (state_dir / name).exists()]
-    if old:
+    existing_names = [name for name in (*names, *side_files) if (state_dir / name).exists()]
+    if existing_names:
         _make_directory(archive_dir)
-        for name in old:
+        for name in existing_names:
             os.link(state_dir / name, archive_dir / name)
         flush_to_disk(archive_dir)
         for name in side_files:
@@ -240,4 +258,4 @@ def _swap_files(backup: _UnpackedBackup, names: list[str], archive_dir: Path) ->
     for name in names:
         (backup.work_dir / name).replace(state_dir / name)
     flush_to_disk(state_dir)
-    return archive_dir if old else None
+    return archive_dir if existing_names else None

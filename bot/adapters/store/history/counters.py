@@ -13,7 +13,7 @@ from bot.adapters.store.history.rows import split_items, upsert_rows
 from bot.adapters.store.history.tables import counter_totals, events
 from bot.core.report.events import MAX_EVENTS, list_events_to_keep
 from bot.core.report.report import Finding, HostReport
-from bot.core.visit.totals import MAX_TOTALS, SWEEP_KEY, PackedTotals
+from bot.core.visit.totals import MAX_TOTALS_PER_HOST, SWEEP_KEY_PREFIX, PackedTotals
 
 
 async def get_totals(connection: AsyncConnection, host: str) -> Sequence[PackedTotals]:
@@ -23,35 +23,39 @@ async def get_totals(connection: AsyncConnection, host: str) -> Sequence[PackedT
 
 async def put_totals(connection: AsyncConnection, totals: Mapping[str, PackedTotals], at: datetime) -> None:
     for hosts in split_items(list(totals)):
-        found = [{"host": host, "key": totals[host].key, "seen": at, "body": totals[host].body} for host in hosts]
-        await upsert_rows(connection, counter_totals, found)
-        of_sweep = counter_totals.c.key.startswith(SWEEP_KEY)
-        await _delete_surplus(connection, counter_totals, hosts, (of_sweep, counter_totals.c.seen), MAX_TOTALS)
+        new_rows = [{"host": host, "key": totals[host].key, "seen": at, "body": totals[host].body} for host in hosts]
+        await upsert_rows(connection, counter_totals, new_rows)
+        is_from_sweep = counter_totals.c.key.startswith(SWEEP_KEY_PREFIX)
+        await _delete_surplus(
+            connection, counter_totals, hosts, (is_from_sweep, counter_totals.c.seen), MAX_TOTALS_PER_HOST
+        )
 
 
 async def get_events(
     connection: AsyncConnection, hosts: Sequence[str], since: datetime
 ) -> Mapping[str, Sequence[Finding]]:
-    found: dict[str, list[Finding]] = defaultdict(list)
+    events_by_host: dict[str, list[Finding]] = defaultdict(list)
     for batch in split_items(hosts):
         query = select(events).where(events.c.host.in_(batch), events.c.ended >= since).order_by(events.c.ended)
         for row in await rows.fetch_all(connection, query):
-            found[row["host"]].append(Finding.model_validate_json(zlib.decompress(row["body"])))
-    return dict(found)
+            events_by_host[row["host"]].append(Finding.model_validate_json(zlib.decompress(row["body"])))
+    return dict(events_by_host)
 
 
 async def put_events(connection: AsyncConnection, hosts: Sequence[HostReport]) -> None:
     for batch in split_items(hosts):
-        found = {
+        body_by_key = {
             (host.host, period.end, event.fingerprint): zlib.compress(event.model_dump_json().encode())
             for host in batch
             for period, event in list_events_to_keep(host)
         }
-        if found:
+        if body_by_key:
             columns = ("host", "ended", "fingerprint", "body")
-            new_rows = [dict(zip(columns, (*key, body), strict=True)) for key, body in found.items()]
+            new_rows = [dict(zip(columns, (*key, body), strict=True)) for key, body in body_by_key.items()]
             await upsert_rows(connection, events, new_rows)
-            await _delete_surplus(connection, events, [host for host, _, _ in found], (events.c.ended,), MAX_EVENTS)
+            await _delete_surplus(
+                connection, events, [host for host, _, _ in body_by_key], (events.c.ended,), MAX_EVENTS
+            )
 
 
 async def _delete_surplus(
@@ -63,6 +67,6 @@ async def _delete_surplus(
 ) -> None:
     """Keep only the `limit` rows of each host that are highest in `order_by`."""
     rank = func.row_number().over(partition_by=table.c.host, order_by=[part.desc() for part in order_by])
-    ranked = select(*table.primary_key, rank.label("place")).where(table.c.host.in_(set(hosts))).subquery()
-    surplus = select(*(ranked.c[column.name] for column in table.primary_key)).where(ranked.c.place > limit)
+    ranked_rows = select(*table.primary_key, rank.label("place")).where(table.c.host.in_(set(hosts))).subquery()
+    surplus = select(*(ranked_rows.c[column.name] for column in table.primary_key)).where(ranked_rows.c.place > limit)
     await connection.execute(delete(table).where(tuple_(*table.primary_key).in_(surplus)))

@@ -39,24 +39,24 @@ OldRows = tuple[str, Table, ColumnElement[bool]]
 
 
 async def downsample_history(transactions: Transactions, retention: Retention, now: datetime) -> Mapping[str, int]:
-    deleted = {"measures": await _downsample_measures(transactions, retention, now)}
-    old = list(_select_old_rows(retention, now))
-    old += [part async for part in _select_old_visits(transactions, retention, now)]
-    deleted |= {name: 0 for name, _table, _condition in old}
-    deleted.setdefault("visits", 0)
-    for name, table, condition in await _keep_existing(transactions, old):
-        deleted[name] += await _delete_rows(transactions, retention, table, condition)
-    deleted["digests"] = await _delete_old_digests(transactions, retention, now)
-    return deleted
+    deleted_by_kind = {"measures": await _downsample_measures(transactions, retention, now)}
+    old_rows = list(_select_old_rows(retention, now))
+    old_rows += [part async for part in _select_old_visits(transactions, retention, now)]
+    deleted_by_kind |= {name: 0 for name, _table, _condition in old_rows}
+    deleted_by_kind.setdefault("visits", 0)
+    for name, table, condition in await _filter_nonempty(transactions, old_rows):
+        deleted_by_kind[name] += await _delete_rows(transactions, retention, table, condition)
+    deleted_by_kind["digests"] = await _delete_old_digests(transactions, retention, now)
+    return deleted_by_kind
 
 
-async def _keep_existing(transactions: Transactions, old: Sequence[OldRows]) -> Sequence[OldRows]:
+async def _filter_nonempty(transactions: Transactions, old_rows: Sequence[OldRows]) -> Sequence[OldRows]:
     """Keep the kinds that have rows to delete. One read query checks them all, so most calls need no write lock."""
-    checks = [select(literal(1)).select_from(table).where(condition).exists() for _name, table, condition in old]
+    checks = [select(literal(1)).select_from(table).where(condition).exists() for _name, table, condition in old_rows]
     async with transactions.read_history() as connection:
         query = select(*(check.label(f"l{index}") for index, check in enumerate(checks)))
-        found = (await connection.execute(query)).one()
-    return [part for part, has_rows in zip(old, found, strict=True) if has_rows]
+        exists_flags = (await connection.execute(query)).one()
+    return [part for part, has_rows in zip(old_rows, exists_flags, strict=True) if has_rows]
 
 
 def _select_old_rows(retention: Retention, now: datetime) -> Iterator[OldRows]:
@@ -76,17 +76,19 @@ def _select_old_rows(retention: Retention, now: datetime) -> Iterator[OldRows]:
     yield "memory", memory, memory.c.kind.in_(EXPIRING_KINDS) & (memory.c.at < cutoff)
 
 
-async def _delete_rows(transactions: Transactions, retention: Retention, table: Table, old: ColumnElement[bool]) -> int:
+async def _delete_rows(
+    transactions: Transactions, retention: Retention, table: Table, condition: ColumnElement[bool]
+) -> int:
     key = tuple_(*table.primary_key)
-    statement = delete(table).where(key.in_(select(*table.primary_key).where(old).limit(ROWS_PER_TRANSACTION)))
-    deleted = 0
-    while deleted < retention.batch:
+    statement = delete(table).where(key.in_(select(*table.primary_key).where(condition).limit(ROWS_PER_TRANSACTION)))
+    deleted_count = 0
+    while deleted_count < retention.batch:
         async with transactions.exclusive() as connection:
             count = (await connection.execute(statement)).rowcount
-        deleted += count
+        deleted_count += count
         if count < ROWS_PER_TRANSACTION:
             break
-    return deleted
+    return deleted_count
 
 
 async def _select_old_visits(transactions: Transactions, retention: Retention, now: datetime) -> AsyncIterator[OldRows]:
@@ -94,11 +96,11 @@ async def _select_old_visits(transactions: Transactions, retention: Retention, n
     name = None
     column = tables.visits.c.sweep
     while True:
-        following = select(func.min(column))
+        next_sweep_query = select(func.min(column))
         if name is not None:
-            following = following.where(column > name)
+            next_sweep_query = next_sweep_query.where(column > name)
         async with transactions.read_history() as connection:
-            name = (await connection.execute(following)).scalar()
+            name = (await connection.execute(next_sweep_query)).scalar()
         if name is None:
             return
         yield (
@@ -111,89 +113,91 @@ async def _select_old_visits(transactions: Transactions, retention: Retention, n
 async def _delete_old_digests(transactions: Transactions, retention: Retention, now: datetime) -> int:
     """Delete the digests of old runs; the runs themselves are kept longer."""
     cutoff = now - timedelta(seconds=retention.visits)
-    old = (tables.sweep_runs.c.due < cutoff) & tables.sweep_runs.c.digest.is_not(None)
-    if not await _keep_existing(transactions, [("digests", tables.sweep_runs, old)]):
+    is_old = (tables.sweep_runs.c.due < cutoff) & tables.sweep_runs.c.digest.is_not(None)
+    if not await _filter_nonempty(transactions, [("digests", tables.sweep_runs, is_old)]):
         return 0
     async with transactions.exclusive() as connection:
-        return (await connection.execute(update(tables.sweep_runs).where(old).values(digest=None))).rowcount
+        return (await connection.execute(update(tables.sweep_runs).where(is_old).values(digest=None))).rowcount
 
 
 async def _downsample_measures(transactions: Transactions, retention: Retention, now: datetime) -> int:
-    deleted = 0
+    deleted_count = 0
     for workload in (True, False):
-        for fine, coarse, age in retention.list_stages(workload=workload):
+        for fine_step, coarse_step, age in retention.list_stages(workload=workload):
             cutoff = to_microseconds(floor_to_step(now - timedelta(seconds=age), DAY))
-            while pending := await _find_pending_series(transactions, fine, cutoff, workload=workload):
-                for day, chunk in _split_by_day(pending):
-                    if deleted >= retention.batch:
-                        return deleted
+            while pending_series := await _find_pending_series(transactions, fine_step, cutoff, workload=workload):
+                for day, chunk in _split_by_day(pending_series):
+                    if deleted_count >= retention.batch:
+                        return deleted_count
                     async with transactions.exclusive() as connection:
-                        deleted += await _merge_day(connection, chunk, day, fine, coarse)
-    deleted += await _delete_removed_series(transactions, retention, retention.batch - deleted)
+                        deleted_count += await _merge_day(connection, chunk, day, fine_step, coarse_step)
+    deleted_count += await _delete_removed_series(transactions, retention, retention.batch - deleted_count)
     await _delete_empty_series(transactions)
-    return deleted
+    return deleted_count
 
 
 async def _find_pending_series(
-    transactions: Transactions, fine: int, cutoff: int, *, workload: bool
+    transactions: Transactions, fine_step: int, cutoff: int, *, workload: bool
 ) -> Sequence[PendingSeries]:
     point = tables.points.c
-    oldest = select(func.min(point.at)).where(point.series == tables.series.c.id, point.step == fine).scalar_subquery()
+    oldest = (
+        select(func.min(point.at)).where(point.series == tables.series.c.id, point.step == fine_step).scalar_subquery()
+    )
     query = select(tables.series.c.id, oldest).where(IS_WORKLOAD if workload else ~IS_WORKLOAD, oldest < cutoff)
     async with transactions.read_history() as connection:
-        found = (await connection.execute(query)).all()
-    day = DAY * series.SECOND
-    return sorted(((number, at // day * day) for number, at in found), key=itemgetter(1, 0))
+        oldest_points = (await connection.execute(query)).all()
+    day = DAY * series.MICROSECONDS_PER_SECOND
+    return sorted(((series_id, at // day * day) for series_id, at in oldest_points), key=itemgetter(1, 0))
 
 
-def _split_by_day(pending: Sequence[PendingSeries]) -> Iterator[tuple[int, Sequence[int]]]:
-    for day, aged in groupby(pending, key=itemgetter(1)):
-        for chunk in split_items([number for number, _ in aged], SERIES_PER_TRANSACTION):
+def _split_by_day(pending_series: Sequence[PendingSeries]) -> Iterator[tuple[int, Sequence[int]]]:
+    for day, day_series in groupby(pending_series, key=itemgetter(1)):
+        for chunk in split_items([series_id for series_id, _ in day_series], SERIES_PER_TRANSACTION):
             yield day, chunk
 
 
-async def _delete_removed_series(transactions: Transactions, retention: Retention, batch: int) -> int:
-    """Delete the points of containers that are gone, until about `batch` are deleted. Return how many were."""
+async def _delete_removed_series(transactions: Transactions, retention: Retention, max_rows: int) -> int:
+    """Delete the points of containers that are gone, until about `max_rows` are deleted. Return how many were."""
     async with transactions.read_history() as connection:
         hosts = (await connection.execute(select(tables.series.c.host).distinct())).scalars().all()
-    deleted = 0
+    deleted_count = 0
     for host in hosts:
         async with transactions.read_history() as connection:
-            found = await series.read_newest_times(connection, host)
-        removed = find_removed_series({key: at for key, (_, at) in found.items()}, retention)
-        id_by_key = {key: series_id for key, (series_id, _) in found.items()}
-        for chunk in split_items([id_by_key[key] for key in removed], SERIES_PER_TRANSACTION):
-            if deleted >= batch:
-                return deleted
-            points = delete(tables.points).where(tables.points.c.series.in_(chunk))
+            newest_by_key = await series.read_newest_times(connection, host)
+        removed_keys = find_removed_series({key: at for key, (_, at) in newest_by_key.items()}, retention)
+        id_by_key = {key: series_id for key, (series_id, _) in newest_by_key.items()}
+        for chunk in split_items([id_by_key[key] for key in removed_keys], SERIES_PER_TRANSACTION):
+            if deleted_count >= max_rows:
+                return deleted_count
+            statement = delete(tables.points).where(tables.points.c.series.in_(chunk))
             async with transactions.exclusive() as connection:
-                deleted += (await connection.execute(points)).rowcount
-    return deleted
+                deleted_count += (await connection.execute(statement)).rowcount
+    return deleted_count
 
 
 async def _merge_day(
-    connection: AsyncConnection, series_ids: Sequence[int], day: int, fine: int, coarse: int | None
+    connection: AsyncConnection, series_ids: Sequence[int], day: int, fine_step: int, coarse_step: int | None
 ) -> int:
-    """Downsample one day of these series, or delete it if `coarse` is None; return how many rows were removed."""
+    """Downsample one day of these series, or delete it if `coarse_step` is None; return how many rows were removed."""
     point = tables.points.c
-    span = point.series.in_(series_ids) & (point.at >= day) & (point.at < day + DAY * series.SECOND)
-    if coarse is not None:
+    in_day = point.series.in_(series_ids) & (point.at >= day) & (point.at < day + DAY * series.MICROSECONDS_PER_SECOND)
+    if coarse_step is not None:
         # Coarse points are read too, because late fine points are merged into them.
-        query = select(tables.points).where(span, point.step.in_((fine, coarse))).order_by(point.series)
-        found = groupby(await rows.fetch_all(connection, query), key=itemgetter("series"))
-        merged = [
-            series.format_point_row(number, merged_point)
-            for number, group in found
-            for merged_point in downsample_points(map(series.parse_point_row, group), coarse)
+        query = select(tables.points).where(in_day, point.step.in_((fine_step, coarse_step))).order_by(point.series)
+        rows_by_series = groupby(await rows.fetch_all(connection, query), key=itemgetter("series"))
+        merged_rows = [
+            series.format_point_row(series_id, merged_point)
+            for series_id, group in rows_by_series
+            for merged_point in downsample_points(map(series.parse_point_row, group), coarse_step)
         ]
-        await upsert_rows(connection, tables.points, merged)
-    return (await connection.execute(delete(tables.points).where(span, point.step == fine))).rowcount
+        await upsert_rows(connection, tables.points, merged_rows)
+    return (await connection.execute(delete(tables.points).where(in_day, point.step == fine_step))).rowcount
 
 
 async def _delete_empty_series(transactions: Transactions) -> None:
-    empty = ~exists().where(tables.points.c.series == tables.series.c.id)
+    is_empty = ~exists().where(tables.points.c.series == tables.series.c.id)
     async with transactions.read_history() as connection:
-        found = await rows.fetch_first(connection, select(tables.series.c.id).where(empty).limit(1))
-    if found is not None:
+        first_empty = await rows.fetch_first(connection, select(tables.series.c.id).where(is_empty).limit(1))
+    if first_empty is not None:
         async with transactions.exclusive() as connection:
-            await connection.execute(delete(tables.series).where(empty))
+            await connection.execute(delete(tables.series).where(is_empty))

@@ -46,11 +46,11 @@ class HistoryStore:
 
     async def save_evaluation(self, sweep_run: SweepRun, results: VisitResults) -> bool:
         async with self._transactions.exclusive() as connection:
-            stored = await runs.get_owned_run(connection, sweep_run)
-            if stored is None or stored.phase not in ACTIVE_PHASES:
+            stored_run = await runs.get_owned_run(connection, sweep_run)
+            if stored_run is None or stored_run.phase not in ACTIVE_PHASES:
                 return False
-            if stored.phase is RunPhase.RUNNING:  # otherwise an earlier call stored it and its response was lost
-                await runs.put_run(connection, replace(sweep_run, phase=RunPhase.EVALUATED, beat=stored.beat))
+            if stored_run.phase is RunPhase.RUNNING:  # otherwise an earlier call stored it and its response was lost
+                await runs.put_run(connection, replace(sweep_run, phase=RunPhase.EVALUATED, beat=stored_run.beat))
                 await visits.store_visits(connection, results, with_notifications=False)
         await self._put_measures(results)  # that earlier call never got this far
         return True

@@ -43,6 +43,8 @@ def _compose_upsert(table: Table, dialect: str) -> Executable:
         from sqlalchemy.dialects.postgresql import insert  # noqa: PLC0415 - slow to import, and rarely needed
     statement = insert(table)
     keys = [column.name for column in table.primary_key]
-    rest = {column.name: statement.excluded[column.name] for column in table.columns if column.name not in keys}
-    upsert: Executable = statement.on_conflict_do_update(index_elements=keys, set_=rest)
+    updated_columns = {
+        column.name: statement.excluded[column.name] for column in table.columns if column.name not in keys
+    }
+    upsert: Executable = statement.on_conflict_do_update(index_elements=keys, set_=updated_columns)
     return upsert

@@ -19,20 +19,22 @@ from bot.core.trends.retention import DAY, HOUR, visit_points
 
 STEPS = (DAY, HOUR, 0)
 """Seconds that a stored point covers; 0 is a single value. Coarse points come first because they are older."""
-SECOND = 1_000_000
+MICROSECONDS_PER_SECOND = 1_000_000
 
 SeriesKey = tuple[str, str]
 _COLUMNS = ("series", "at", "step", "count", "mean", "low", "high", "limit")
 
 
 async def put_measures(connection: AsyncConnection, hosts: Sequence[HostReport], at: datetime) -> None:
-    found = {(host.host, key): point for host in hosts for key, point in visit_points(host, at).items()}
-    ids = await _fetch_series_ids(connection, {host for host, _ in found})
-    new = sorted(found.keys() - ids.keys())
-    if new:
-        await connection.execute(insert(tables.series), [{"host": host, "key": key} for host, key in new])
-        ids = await _fetch_series_ids(connection, {host for host, _ in found})
-    await upsert_rows(connection, tables.points, [format_point_row(ids[key], point) for key, point in found.items()])
+    point_by_key = {(host.host, key): point for host in hosts for key, point in visit_points(host, at).items()}
+    ids = await _fetch_series_ids(connection, {host for host, _ in point_by_key})
+    new_keys = sorted(point_by_key.keys() - ids.keys())
+    if new_keys:
+        await connection.execute(insert(tables.series), [{"host": host, "key": key} for host, key in new_keys])
+        ids = await _fetch_series_ids(connection, {host for host, _ in point_by_key})
+    await upsert_rows(
+        connection, tables.points, [format_point_row(ids[key], point) for key, point in point_by_key.items()]
+    )
 
 
 async def list_keys(connection: AsyncConnection, host: str) -> Sequence[str]:
@@ -46,13 +48,13 @@ async def read_newest_times(connection: AsyncConnection, host: str) -> Mapping[s
     # One subquery for each step, finest first: each reads one end of a range of the primary key.
     end_times = [
         select(func.max(point.at)).where(point.series == columns.id, point.step == step).scalar_subquery()
-        + step * SECOND
+        + step * MICROSECONDS_PER_SECOND
         for step in reversed(STEPS)
     ]
-    found = await connection.execute(
+    result = await connection.execute(
         select(columns.key, columns.id, func.coalesce(*end_times)).where(columns.host == host)
     )
-    return {key: (number, from_microseconds(at)) for key, number, at in found if at is not None}
+    return {key: (series_id, from_microseconds(at)) for key, series_id, at in result if at is not None}
 
 
 async def read_series(
@@ -70,46 +72,50 @@ async def read_some_series(
 ) -> Mapping[SeriesKey, Sequence[Point]]:
     hosts = sorted({host for host, _ in series_keys})
     keys = {key for _, key in series_keys}
-    found: dict[SeriesKey, Sequence[Point]] = {}
+    points_by_key: dict[SeriesKey, Sequence[Point]] = {}
     for batch in split_items(hosts):
         ids = await _fetch_series_ids(connection, set(batch), keys)
-        condition = tables.series.c.id.in_([number for series_key, number in ids.items() if series_key in series_keys])
-        found |= await _fetch_series(connection, condition, since)
-    return found
+        condition = tables.series.c.id.in_(
+            [series_id for series_key, series_id in ids.items() if series_key in series_keys]
+        )
+        points_by_key |= await _fetch_series(connection, condition, since)
+    return points_by_key
 
 
 async def _fetch_series(
     connection: AsyncConnection, condition: ColumnElement[bool], since: datetime
 ) -> Mapping[SeriesKey, Sequence[Point]]:
-    found: list[Any] = []
+    point_rows: list[Any] = []
     for step in STEPS:
         # Each series and step is one range of the primary key, so no table is scanned. No text is selected: two days
         # of a fleet are a million points, and text would cost more than all their numbers.
-        edge = to_microseconds(since) - step * SECOND
+        earliest_start = to_microseconds(since) - step * MICROSECONDS_PER_SECOND
         if step:  # a point that ends exactly at `since` does not cover it
-            edge += 1
-        joined = tables.series.join(tables.points, tables.points.c.series == tables.series.c.id)
-        query = select(*(tables.points.c[name] for name in _COLUMNS)).select_from(joined)
-        query = query.where(condition, tables.points.c.step == step, tables.points.c.at >= edge)
-        found += (await connection.execute(query)).all()
-    named = {
+            earliest_start += 1
+        series_points = tables.series.join(tables.points, tables.points.c.series == tables.series.c.id)
+        query = select(*(tables.points.c[name] for name in _COLUMNS)).select_from(series_points)
+        query = query.where(condition, tables.points.c.step == step, tables.points.c.at >= earliest_start)
+        point_rows += (await connection.execute(query)).all()
+    key_by_id = {
         item.id: (item.host, item.key) for item in await connection.execute(select(tables.series).where(condition))
     }
-    return await asyncio.to_thread(_group_points, named, found)  # in a thread, so that the event loop is not blocked
+    return await asyncio.to_thread(
+        _group_points, key_by_id, point_rows
+    )  # in a thread, so that the event loop is not blocked
 
 
-def _group_points(named: Mapping[int, SeriesKey], found: Sequence[Any]) -> Mapping[SeriesKey, Sequence[Point]]:
-    moments: dict[int, datetime] = {}
-    by_series: dict[int, list[Point]] = defaultdict(list)
-    for series, at, step, count, mean, least, greatest, limit in found:
-        when = moments.get(at)
-        if when is None:
-            when = moments[at] = from_microseconds(at)
-        low = mean if least is None else least
-        high = mean if greatest is None else greatest
-        point = Point(when, step, count, low, high, mean, limit)
-        by_series[series].append(point)
-    return {named[series]: sorted(points, key=attrgetter("at")) for series, points in by_series.items()}
+def _group_points(key_by_id: Mapping[int, SeriesKey], point_rows: Sequence[Any]) -> Mapping[SeriesKey, Sequence[Point]]:
+    datetime_cache: dict[int, datetime] = {}
+    points_by_series: dict[int, list[Point]] = defaultdict(list)
+    for series, at, step, count, mean, stored_low, stored_high, limit in point_rows:
+        point_time = datetime_cache.get(at)
+        if point_time is None:
+            point_time = datetime_cache[at] = from_microseconds(at)
+        low = mean if stored_low is None else stored_low
+        high = mean if stored_high is None else stored_high
+        point = Point(point_time, step, count, low, high, mean, limit)
+        points_by_series[series].append(point)
+    return {key_by_id[series]: sorted(points, key=attrgetter("at")) for series, points in points_by_series.items()}
 
 
 def format_point_row(series: int, point: Point) -> Mapping[str, Any]:
@@ -139,4 +145,4 @@ async def _fetch_series_ids(
     query = select(columns.host, columns.key, columns.id).where(columns.host.in_(hosts))
     if keys is not None:
         query = query.where(columns.key.in_(keys))
-    return {(host, key): number for host, key, number in (await connection.execute(query)).all()}
+    return {(host, key): series_id for host, key, series_id in (await connection.execute(query)).all()}

@@ -29,10 +29,10 @@ async def get_run(connection: AsyncConnection, sweep: str, due: datetime) -> Swe
 
 
 async def claim_run(connection: AsyncConnection, sweep_run: SweepRun, lease: float) -> SweepRun | None:
-    claimed = resolve_claim(await get_run(connection, sweep_run.sweep, sweep_run.due), sweep_run, lease)
-    if claimed is not None:
-        await put_run(connection, claimed)
-    return claimed
+    claimed_run = resolve_claim(await get_run(connection, sweep_run.sweep, sweep_run.due), sweep_run, lease)
+    if claimed_run is not None:
+        await put_run(connection, claimed_run)
+    return claimed_run
 
 
 async def insert_new_runs(connection: AsyncConnection, runs: Sequence[SweepRun]) -> Sequence[SweepRun]:
@@ -40,35 +40,37 @@ async def insert_new_runs(connection: AsyncConnection, runs: Sequence[SweepRun])
         return []
     times = sorted(run.due for run in runs)
     in_range = sweep_runs.c.sweep.in_({run.sweep for run in runs}) & sweep_runs.c.due.between(times[0], times[-1])
-    existing = set(map(tuple, await connection.execute(select(sweep_runs.c.sweep, sweep_runs.c.due).where(in_range))))
-    new = [run for run in runs if (run.sweep, run.due) not in existing]
-    await upsert_rows(connection, sweep_runs, [_format_run(run) for run in new])
-    return new
+    existing_keys = set(
+        map(tuple, await connection.execute(select(sweep_runs.c.sweep, sweep_runs.c.due).where(in_range)))
+    )
+    new_runs = [run for run in runs if (run.sweep, run.due) not in existing_keys]
+    await upsert_rows(connection, sweep_runs, [_format_run(run) for run in new_runs])
+    return new_runs
 
 
 async def update_heartbeat(connection: AsyncConnection, sweep: str, due: datetime, owner: str, now: datetime) -> bool:
-    owned = (sweep_runs.c.sweep == sweep) & (sweep_runs.c.due == due) & (sweep_runs.c.owner == owner)
-    alive = owned & sweep_runs.c.phase.in_([phase.value for phase in ACTIVE_PHASES])
-    return bool((await connection.execute(update(sweep_runs).where(alive).values(beat=now))).rowcount)
+    is_owned = (sweep_runs.c.sweep == sweep) & (sweep_runs.c.due == due) & (sweep_runs.c.owner == owner)
+    is_active = is_owned & sweep_runs.c.phase.in_([phase.value for phase in ACTIVE_PHASES])
+    return bool((await connection.execute(update(sweep_runs).where(is_active).values(beat=now))).rowcount)
 
 
 async def get_owned_run(connection: AsyncConnection, sweep_run: SweepRun) -> SweepRun | None:
-    stored = await get_run(connection, sweep_run.sweep, sweep_run.due)
-    if stored is not None and (stored.owner, stored.attempt) == (sweep_run.owner, sweep_run.attempt):
-        return stored
+    stored_run = await get_run(connection, sweep_run.sweep, sweep_run.due)
+    if stored_run is not None and (stored_run.owner, stored_run.attempt) == (sweep_run.owner, sweep_run.attempt):
+        return stored_run
     return None
 
 
 async def update_run(connection: AsyncConnection, sweep_run: SweepRun) -> bool:
     condition = (sweep_runs.c.sweep == sweep_run.sweep) & (sweep_runs.c.due == sweep_run.due)
-    same = condition & (sweep_runs.c.owner == sweep_run.owner) & (sweep_runs.c.attempt == sweep_run.attempt)
+    is_same_attempt = condition & (sweep_runs.c.owner == sweep_run.owner) & (sweep_runs.c.attempt == sweep_run.attempt)
     values = {
         "phase": sweep_run.phase.value,
         "why": escape_text(sweep_run.why),
         "ended": sweep_run.ended,
         "told": sweep_run.told,
     }
-    return bool((await connection.execute(update(sweep_runs).where(same).values(**values))).rowcount)
+    return bool((await connection.execute(update(sweep_runs).where(is_same_attempt).values(**values))).rowcount)
 
 
 async def list_runs(
@@ -102,13 +104,13 @@ def _format_run(run: SweepRun) -> Mapping[str, Any]:
 
 def format_digest(digest: Digest) -> bytes:
     """A digest as compressed JSON with its long parts last. Each part is serialised separately to save memory."""
-    packer = zlib.compressobj()
+    compressor = zlib.compressobj()
     # The slices remove braces, so that the parts join into one JSON object.
-    packed = [packer.compress(to_json(digest, exclude=set(EMPTY_LARGE_FIELDS), by_alias=True)[:-1])]
+    chunks = [compressor.compress(to_json(digest, exclude=set(EMPTY_LARGE_FIELDS), by_alias=True)[:-1])]
     for name in EMPTY_LARGE_FIELDS:
         part = memoryview(to_json(digest, include={name}, by_alias=True))
-        packed += [packer.compress(b","), packer.compress(part[1:-1])]
-    return b"".join([*packed, packer.compress(b"}"), packer.flush()])
+        chunks += [compressor.compress(b","), compressor.compress(part[1:-1])]
+    return b"".join([*chunks, compressor.compress(b"}"), compressor.flush()])
 
 
 def _parse_digest(packed: bytes) -> Digest:
@@ -116,10 +118,10 @@ def _parse_digest(packed: bytes) -> Digest:
 
 
 def parse_short_digest(packed: bytes) -> Digest:
-    start = zlib.decompressobj().decompress(packed, MAX_SHORT_DIGEST_BYTES)
-    if (found := _LONG_PARTS_FOLLOW.search(start)) is None:  # an older release wrote them in another order
+    json_prefix = zlib.decompressobj().decompress(packed, MAX_SHORT_DIGEST_BYTES)
+    if (match := _LONG_PARTS_FOLLOW.search(json_prefix)) is None:  # an older release wrote them in another order
         return _parse_digest(packed).shorten()
-    return Digest.model_validate_json(start[: found.end()] + b"}")
+    return Digest.model_validate_json(json_prefix[: match.end()] + b"}")
 
 
 def _upgrade_digest(digest: Digest) -> Digest:

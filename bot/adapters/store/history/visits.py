@@ -65,24 +65,24 @@ async def store_visits(connection: AsyncConnection, results: VisitResults, *, wi
 async def list_statuses(
     connection: AsyncConnection, hosts: Sequence[str], sweep: str, last: int
 ) -> Mapping[str, Sequence[tuple[datetime, str]]]:
-    found: dict[str, list[tuple[datetime, str]]] = {host: [] for host in hosts}
+    statuses_by_host: dict[str, list[tuple[datetime, str]]] = {host: [] for host in hosts}
     runs = select(visits.c.at, visits.c.run).where(visits.c.sweep == sweep).distinct()
-    newest = runs.order_by(visits.c.at.desc(), visits.c.run.desc()).limit(last)
-    moments = [(row["at"], row["run"]) for row in await rows.fetch_all(connection, newest)]
-    if not moments:
-        return found
-    oldest_at, _ = moments[-1]
+    newest_runs_query = runs.order_by(visits.c.at.desc(), visits.c.run.desc()).limit(last)
+    run_keys = [(row["at"], row["run"]) for row in await rows.fetch_all(connection, newest_runs_query)]
+    if not run_keys:
+        return statuses_by_host
+    oldest_at, _ = run_keys[-1]
     query = select(visits.c.at, visits.c.run, visits.c.host, visits.c.status)
     query = query.where(visits.c.sweep == sweep, visits.c.at >= oldest_at)
-    interned: dict[tuple[datetime, str], dict[str, tuple[datetime, str]]] = {moment: {} for moment in moments}
-    ordered = query.order_by(visits.c.at, visits.c.run)
-    result = await connection.stream(ordered, execution_options={"yield_per": ROWS_AT_ONCE})
+    shared_tuples: dict[tuple[datetime, str], dict[str, tuple[datetime, str]]] = {moment: {} for moment in run_keys}
+    ordered_query = query.order_by(visits.c.at, visits.c.run)
+    result = await connection.stream(ordered_query, execution_options={"yield_per": ROWS_AT_ONCE})
     async for batch in result.partitions():
         for at, run, host, status in batch:
-            if host in found and (at, run) in interned:
+            if host in statuses_by_host and (at, run) in shared_tuples:
                 # Share the tuples: a day has a million statuses, but each run has only a few distinct ones.
-                found[host].append(interned[at, run].setdefault(status, (at, status)))
-    return found
+                statuses_by_host[host].append(shared_tuples[at, run].setdefault(status, (at, status)))
+    return statuses_by_host
 
 
 async def get_faults(
@@ -122,15 +122,15 @@ async def put_faults(
     connection: AsyncConnection, incoming: Sequence[Fault], merge: FaultMerger = _update_notifications
 ) -> None:
     for batch in split_items(incoming):
-        existing = {
+        stored_faults = {
             (fault.host, fault.fingerprint): fault
             for fault in await _get_faults_of_hosts(connection, {part.host for part in batch})
         }
-        merged = {}
+        merged_faults = {}
         for fault in batch:
             key = (fault.host, fault.fingerprint)
-            merged[key] = merge(fault, existing[key]) if key in existing else fault
-        await upsert_rows(connection, faults, [_format_fault_row(fault) for fault in merged.values()])
+            merged_faults[key] = merge(fault, stored_faults[key]) if key in stored_faults else fault
+        await upsert_rows(connection, faults, [_format_fault_row(fault) for fault in merged_faults.values()])
 
 
 async def claim_notifications(
@@ -138,11 +138,11 @@ async def claim_notifications(
 ) -> Sequence[FaultNotification]:
     notifications: list[FaultNotification] = []
     for batch in split_items(requested):
-        existing = await _get_faults_of_hosts(connection, {part.host for part in batch})
-        remaining = remaining_notifications(existing, batch, channel)
-        marked = mark_notified(existing, remaining, channel)
-        await upsert_rows(connection, faults, [_format_fault_row(fault) for fault in marked])
-        notifications += remaining
+        stored_faults = await _get_faults_of_hosts(connection, {part.host for part in batch})
+        unsent_notifications = remaining_notifications(stored_faults, batch, channel)
+        notified_faults = mark_notified(stored_faults, unsent_notifications, channel)
+        await upsert_rows(connection, faults, [_format_fault_row(fault) for fault in notified_faults])
+        notifications += unsent_notifications
     return tuple(notifications)
 
 
@@ -150,9 +150,9 @@ async def release_notifications(
     connection: AsyncConnection, channel: str, requested: Sequence[FaultNotification]
 ) -> None:
     for batch in split_items(requested):
-        existing = await _get_faults_of_hosts(connection, {part.host for part in batch})
-        undone = undo_notified(existing, batch, channel)
-        await upsert_rows(connection, faults, [_format_fault_row(fault) for fault in undone])
+        stored_faults = await _get_faults_of_hosts(connection, {part.host for part in batch})
+        reset_faults = undo_notified(stored_faults, batch, channel)
+        await upsert_rows(connection, faults, [_format_fault_row(fault) for fault in reset_faults])
 
 
 async def _get_faults_of_hosts(connection: AsyncConnection, hosts: Collection[str]) -> Sequence[Fault]:
@@ -175,9 +175,9 @@ async def get_settings(
 ) -> Sequence[KernelSetting]:
     query = select(settings).where(settings.c.host.in_(hosts)).order_by(settings.c.host)
     return [
-        KernelSetting(row["host"], key, value, from_microseconds(since), before)
+        KernelSetting(row["host"], key, value, from_microseconds(since), previous_value)
         for row in await rows.fetch_all(connection, query)
-        for key, (value, since, before) in sorted(json.loads(row["body"]).items())
+        for key, (value, since, previous_value) in sorted(json.loads(row["body"]).items())
         if include_parts or "\t" not in key
     ]
 
@@ -185,11 +185,13 @@ async def get_settings(
 async def get_changes(
     connection: AsyncConnection, hosts: Sequence[str], since: datetime
 ) -> dict[str, Sequence[ConfigChange]]:
-    found: dict[str, Sequence[ConfigChange]] = {}
+    changes_by_host: dict[str, Sequence[ConfigChange]] = {}
     for batch in split_items(hosts):
         query = select(config_changes).where(config_changes.c.host.in_(batch), config_changes.c.seen >= since)
-        found |= {row["host"]: _CHANGES.validate_json(row["body"]) for row in await rows.fetch_all(connection, query)}
-    return found
+        changes_by_host |= {
+            row["host"]: _CHANGES.validate_json(row["body"]) for row in await rows.fetch_all(connection, query)
+        }
+    return changes_by_host
 
 
 async def put_settings(
@@ -202,26 +204,26 @@ async def put_settings(
 ) -> None:
     for batch in split_items([host for host in hosts if host.settings or host.config]):
         query = select(settings).where(settings.c.host.in_([host.host for host in batch]))
-        stored = {row["host"]: row for row in await rows.fetch_all(connection, query)}
-        changed = []
-        same = []
+        row_by_host = {row["host"]: row for row in await rows.fetch_all(connection, query)}
+        changed_rows = []
+        unchanged_rows = []
         for host in batch:
-            row = stored.get(host.host)
-            taken = find_reading_time(host, at)
-            if row is not None and is_superseded(taken, row["seen"], at + delay):
+            row = row_by_host.get(host.host)
+            read_at = find_reading_time(host, at)
+            if row is not None and is_superseded(read_at, row["seen"], at + delay):
                 continue
-            existing = json.loads(row["body"]) if row else {}
-            merged, changes = merge_reading(
-                existing, {**host.config, **host.settings}, to_microseconds(since or at), taken
+            stored_settings = json.loads(row["body"]) if row else {}
+            merged_settings, changes = merge_reading(
+                stored_settings, {**host.config, **host.settings}, to_microseconds(since or at), read_at
             )
-            if merged == existing:
-                same.append({"name": host.host, "seen": taken})
+            if merged_settings == stored_settings:
+                unchanged_rows.append({"name": host.host, "seen": read_at})
             else:
-                changed.append({"host": host.host, "seen": taken, "body": json.dumps(merged)})
+                changed_rows.append({"host": host.host, "seen": read_at, "body": json.dumps(merged_settings)})
             if changes:
-                previous = (await get_changes(connection, [host.host], taken - RETENTION)).get(host.host, ())
-                body = _CHANGES.dump_json(limit_changes([*previous, *changes])).decode()
-                await upsert_rows(connection, config_changes, [{"host": host.host, "seen": taken, "body": body}])
-        await upsert_rows(connection, settings, changed)
-        if same:
-            await connection.execute(update(settings).where(settings.c.host == bindparam("name")), same)
+                previous_changes = (await get_changes(connection, [host.host], read_at - RETENTION)).get(host.host, ())
+                body = _CHANGES.dump_json(limit_changes([*previous_changes, *changes])).decode()
+                await upsert_rows(connection, config_changes, [{"host": host.host, "seen": read_at, "body": body}])
+        await upsert_rows(connection, settings, changed_rows)
+        if unchanged_rows:
+            await connection.execute(update(settings).where(settings.c.host == bindparam("name")), unchanged_rows)

@@ -44,7 +44,7 @@ from bot.core.change.approval.record import (
     Vote,
     is_in_progress,
 )
-from bot.core.change.approval.transition_request import CLOCK_TOLERANCE, explain_expiry
+from bot.core.change.approval.transition_request import CLOCK_TOLERANCE, find_expiry_reason
 from bot.core.change.approval.transition_table import (
     FINAL_STATES,
     IN_FLIGHT_STATES,

@@ -10,7 +10,7 @@ from datetime import datetime
 from typing import Any
 
 from bot.core.change.approval.record import ChangeRecord, Decision, Transitioned
-from bot.core.change.approval.transition_request import TransitionRequest, explain_expiry
+from bot.core.change.approval.transition_request import TransitionRequest, find_expiry_reason
 from bot.core.change.approval.transition_table import ChangeState, ChangeTransition
 from bot.core.change.change import Change, Plan
 from bot.core.change.sequence import list_steps
@@ -53,39 +53,51 @@ def admit_proposal(
 
     `open_records` has the host's open changes, `offered` the finding's fixes.
     """
-    new = proposal.record
-    competing = [
-        old
-        for old in open_records
-        if not explain_expiry(old.change, now) and _competes(old.change, new.change, offered)
+    new_record = proposal.record
+    competing_records = [
+        old_record
+        for old_record in open_records
+        if not find_expiry_reason(old_record.change, now) and _competes(old_record.change, new_record.change, offered)
     ]
-    replacement_reasons = {old.change.id: _explain_replacement(old, new, now) for old in competing}
-    still_valid = [old for old in competing if not replacement_reasons[old.change.id]]
+    replacement_reasons = {
+        old_record.change.id: _explain_replacement(old_record, new_record, now) for old_record in competing_records
+    }
+    valid_records = [old_record for old_record in competing_records if not replacement_reasons[old_record.change.id]]
     # Keep the change that is closest to being applied, so that the fewest votes are lost.
-    survivor = max(still_valid, key=lambda old: (OPEN_STATES.index(old.state), len(old.votes)), default=new)
+    survivor = max(
+        valid_records,
+        key=lambda old_record: (OPEN_STATES.index(old_record.state), len(old_record.votes)),
+        default=new_record,
+    )
     transitions = [
-        replace_change(old, survivor, replacement_reasons[old.change.id] or "it was proposed twice", now)
-        for old in competing
-        if old.state is ChangeState.PENDING and old is not survivor
+        replace_change(old_record, survivor, replacement_reasons[old_record.change.id] or "it was proposed twice", now)
+        for old_record in competing_records
+        if old_record.state is ChangeState.PENDING and old_record is not survivor
     ]
-    last = proposal if survivor is new else record_repeated_request(survivor, new.asker, new.run, now)
+    final_decision = (
+        proposal if survivor is new_record else record_repeated_request(survivor, new_record.asker, new_record.run, now)
+    )
     return Admission(
-        last.record, tuple(transition for transition in (*transitions, last) if isinstance(transition, Transitioned))
+        final_decision.record,
+        tuple(transition for transition in (*transitions, final_decision) if isinstance(transition, Transitioned)),
     )
 
 
 def has_same_behavior(plan: Plan, other: Plan) -> bool:
     """Whether two plans have the same commands, checks and risk, which implies that the host has not changed."""
-    return all(getattr(plan, part) == getattr(other, part) for part in _BEHAVIOR_FIELDS)
+    return all(getattr(plan, field_name) == getattr(other, field_name) for field_name in _BEHAVIOR_FIELDS)
 
 
 def replace_change(record: ChangeRecord, replacement: ChangeRecord, reason: str, now: datetime) -> Decision:
     transition = TransitionRequest(record, ChangeTransition.REPLACE, replacement.asker, now)
     if problem := transition.invalid_transition_reason:
         return transition.refuse(problem)
-    new = replacement.change.id
+    replacement_id = replacement.change.id
     return transition.move_to(
-        ChangeState.REPLACED, {"by": new}, reason=f"replaced by change {new}: {reason}", replaced_by=new
+        ChangeState.REPLACED,
+        {"by": replacement_id},
+        reason=f"replaced by change {replacement_id}: {reason}",
+        replaced_by=replacement_id,
     )
 
 
@@ -120,11 +132,11 @@ def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) ->
         return ""
     created = parse_timestamp(old.change.created)
     expires = parse_timestamp(old.change.expires)
-    hosts = [other.host for other in old.change.others]
-    others = [other.host for other in new.change.others]
+    old_hosts = [other.host for other in old.change.others]
+    new_hosts = [other.host for other in new.change.others]
     reasons = (
         (old.approval != new.approval, "the access policy has changed"),
-        (hosts != others, "the set of hosts has changed"),
+        (old_hosts != new_hosts, "the set of hosts has changed"),
         (len(old.change.later) != len(new.change.later) and not old.change.reason, "its steps have changed"),
         (new.change.reason not in {"", old.change.reason}, "it was requested with a different reason"),
         # a playbook's offer never replaces a user's request

@@ -66,11 +66,11 @@ def claim_change(
     votes = _evaluate_approval(transition, accounts, conditions)
     if not isinstance(votes, tuple):
         return votes
-    until = format_timestamp(conditions.now + lease_time(record.change.plan, lease))
+    lease_expires_at = format_timestamp(conditions.now + lease_time(record.change.plan, lease))
     fence = record.fence + 1
-    data = {"fence": fence, "lease": until}
+    data = {"fence": fence, "lease": lease_expires_at}
     return transition.move_to(
-        ChangeState.CLAIMED, data, reason="claimed", votes=votes, fence=fence, owner=owner, lease=until
+        ChangeState.CLAIMED, data, reason="claimed", votes=votes, fence=fence, owner=owner, lease=lease_expires_at
     )
 
 
@@ -83,8 +83,8 @@ def _evaluate_approval(
         return transition.expire()
     if conditions.halt_reason:
         return transition.refuse(f"stopped by the kill switch: {conditions.halt_reason}")
-    if remaining := seconds_until_ready(record, conditions.now):
-        return transition.refuse(explain_stability_wait(record, remaining))
+    if wait_seconds := seconds_until_ready(record, conditions.now):
+        return transition.refuse(explain_stability_wait(record, wait_seconds))
     requirement = current_requirement(transition, conditions)
     if isinstance(requirement, PolicyDenial):
         return transition.refuse(requirement.reason)
@@ -114,8 +114,8 @@ def has_claim_ended(record: ChangeRecord, now: datetime) -> bool:
     """Whether the lease has expired. An impossibly distant expiry means the clock was set back, and also counts."""
     if record.lease is None:
         return True
-    remaining = parse_timestamp(record.lease) - now
-    return remaining <= timedelta() or remaining > lease_time(record.change.plan) + CLOCK_TOLERANCE
+    lease_remaining = parse_timestamp(record.lease) - now
+    return lease_remaining <= timedelta() or lease_remaining > lease_time(record.change.plan) + CLOCK_TOLERANCE
 
 
 def end_expired_claim(record: ChangeRecord, now: datetime) -> Decision:
@@ -159,17 +159,19 @@ def record_intent(
     if not isinstance(votes, tuple):
         return votes
     plan = record.change.plan
-    until = format_timestamp(deadline)
+    deadline_text = format_timestamp(deadline)
     data = {
-        "deadline": until,
+        "deadline": deadline_text,
         "steps": [list(step) for step in plan.steps],
         "precondition": [check.model_dump(mode="json") for check in plan.precondition],
         "inverse": [list(step) for step in plan.inverse],
         **({"lasting": [list(step) for step in plan.lasting]} if plan.lasting else {}),
         "votes": [vote.model_dump(mode="json") for vote in votes],
     }
-    at = format_timestamp(conditions.now)
-    return transition.move_to(ChangeState.INTENT, data, reason="applying", votes=votes, deadline=until, intent_at=at)
+    intent_at = format_timestamp(conditions.now)
+    return transition.move_to(
+        ChangeState.INTENT, data, reason="applying", votes=votes, deadline=deadline_text, intent_at=intent_at
+    )
 
 
 def settle_change(record: ChangeRecord, result: ChangeOutcome, now: datetime, *, fence: int) -> Decision:
@@ -203,8 +205,8 @@ def record_still_unknown(
     transition = TransitionRequest(record, ChangeTransition.STILL_UNKNOWN, "system:reconcile", now)
     if state_problem := transition.invalid_transition_reason:
         return transition.refuse(state_problem)
-    until = record.deadline if deadline is None else format_timestamp(deadline)
-    return transition.move_to(ChangeState.UNKNOWN, {}, reason=reason, deadline=until)
+    deadline_text = record.deadline if deadline is None else format_timestamp(deadline)
+    return transition.move_to(ChangeState.UNKNOWN, {}, reason=reason, deadline=deadline_text)
 
 
 def settle_manually(
@@ -228,13 +230,13 @@ def settle_manually(
         return transition.refuse(f"its outcome is already known: {record.state}, {record.reason}")
     if problem := transition.invalid_transition_reason:
         return transition.refuse(problem)
-    name = _find_settling_user(record, account, conditions, in_inventory=in_inventory)
-    if isinstance(name, PolicyDenial):
-        return transition.refuse(name.reason)
+    voter = _find_settling_user(record, account, conditions, in_inventory=in_inventory)
+    if isinstance(voter, PolicyDenial):
+        return transition.refuse(voter.reason)
     if refusal := _explain_invalid_settlement(record, outcome, reason, conditions.now, busy_reason):
         return transition.refuse(refusal)
-    data = {"person": name, "said": reason}
-    description = f"settled by {name}: {reason}"
+    data = {"person": voter, "said": reason}
+    description = f"settled by {voter}: {reason}"
     return transition.move_to(
         outcome, data, reason=description, lease=None, settled_at=format_timestamp(conditions.now)
     )
@@ -274,9 +276,9 @@ def _find_settling_user(
 def _latest_finish_time(record: ChangeRecord) -> datetime:
     """The time after which no part of a sent change, including its automatic rollback, can still be running."""
     change = record.change
-    linger = 0 if change.plan.inverse else DEFAULT_LAYOUT.linger_seconds * len(change.plan.steps)
-    longest = timedelta(seconds=max_duration(change) + change.confirm_within + linger)
-    return parse_timestamp(record.deadline or change.created) + longest
+    linger_seconds = 0 if change.plan.inverse else DEFAULT_LAYOUT.linger_seconds * len(change.plan.steps)
+    max_runtime = timedelta(seconds=max_duration(change) + change.confirm_within + linger_seconds)
+    return parse_timestamp(record.deadline or change.created) + max_runtime
 
 
 def record_effect(
@@ -329,19 +331,19 @@ def _recount_votes(
     conditions: Conditions,
     requirement: ApprovalRequirement,
 ) -> tuple[tuple[Vote, ...], tuple[str, ...]]:
-    counted: dict[str, Vote] = {}
+    votes_by_person: dict[str, Vote] = {}
     void_reasons: list[str] = []
     for vote in record.votes:
         account = accounts.get(vote.actor)
         if account is None or account.actor.key != vote.actor:
             void_reasons.append(f"{vote.person} could not be looked up")
             continue
-        name = find_counted_voter(record, account, conditions.policy, requirement)
-        if isinstance(name, PolicyDenial):
-            void_reasons.append(name.reason)
+        voter = find_counted_voter(record, account, conditions.policy, requirement)
+        if isinstance(voter, PolicyDenial):
+            void_reasons.append(voter.reason)
         else:
-            counted.setdefault(name, vote.model_copy(update={"person": name}))
-    return tuple(counted.values()), tuple(void_reasons)
+            votes_by_person.setdefault(voter, vote.model_copy(update={"person": voter}))
+    return tuple(votes_by_person.values()), tuple(void_reasons)
 
 
 def _explain_unproven(transition: TransitionRequest, result: ChangeOutcome) -> str | None:

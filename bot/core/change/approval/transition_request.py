@@ -22,7 +22,7 @@ CLOCK_TOLERANCE = timedelta(seconds=60)
 """Allowed clock skew between two bots. A stored time further in the future means the clock was set back."""
 
 
-def explain_expiry(change: Change, now: datetime) -> str | None:
+def find_expiry_reason(change: Change, now: datetime) -> str | None:
     """Why a change has expired, or None.
 
     If the clock was set back past the proposal, its age is unknown: it expires.
@@ -58,7 +58,7 @@ class TransitionRequest:
 
     @property
     def is_expired(self) -> bool:
-        return bool(explain_expiry(self.record.change, self.now))
+        return bool(find_expiry_reason(self.record.change, self.now))
 
     @property
     def is_lease_expired(self) -> bool:
@@ -66,33 +66,33 @@ class TransitionRequest:
 
     @property
     def digest_mismatch(self) -> str | None:
-        same = self.record.change.digest == self.record.digest
-        return None if same else "the stored change is not the one that was approved"
+        digest_matches = self.record.change.digest == self.record.digest
+        return None if digest_matches else "the stored change is not the one that was approved"
 
     def explain_stale_fence(self, fence: int) -> str | None:
-        current = self.record.fence
-        if fence == current:
+        current_fence = self.record.fence
+        if fence == current_fence:
             return None
-        return f"fence {fence} is outdated (now {current}): another process has the claim"
+        return f"fence {fence} is outdated (now {current_fence}): another process has the claim"
 
     def move_to(self, to: ChangeState, data: Mapping[str, Any], *, reason: str, **fields: Any) -> Transitioned:
         """The record in its next state, with the event. A transition that is not in the table is a bug: KeyError."""
         kind = TRANSITIONS[self.record.state, self.kind][to]
-        updated = self.record.model_copy(update={"state": to, "reason": reason, **fields})
-        event = self._audit_event(kind, updated, {"from": self.record.state.value, "reason": reason, **data})
-        return Transitioned(updated, (event,))
+        updated_record = self.record.model_copy(update={"state": to, "reason": reason, **fields})
+        event = self._audit_event(kind, updated_record, {"from": self.record.state.value, "reason": reason, **data})
+        return Transitioned(updated_record, (event,))
 
     def expire(self) -> Transitioned:
         change = self.record.change
-        reason = explain_expiry(change, self.now) or ""
+        reason = find_expiry_reason(change, self.now) or ""
         return self.move_to(ChangeState.EXPIRED, {"expires": change.expires}, reason=reason, owner=None, lease=None)
 
     def refuse(self, reason: str, data: Mapping[str, Any] | None = None) -> Declined:
         kind = REFUSAL_EVENTS.get(self.kind)
-        successor = self.record.replaced_by or self.record.reverted_by  # named in the reason for a late request
+        successor_id = self.record.replaced_by or self.record.reverted_by  # named in the reason for a late request
         event_data = {"reason": reason}
-        if successor:
-            event_data["other"] = successor
+        if successor_id:
+            event_data["other"] = successor_id
         event_data.update(data or {})
         events = (self._audit_event(kind, self.record, event_data),) if kind else ()
         return Declined(self.record, reason, events)

@@ -57,8 +57,8 @@ def create_proposal(
         )
     fields = {"people": requirement.quorum, "groups": requirement.groups, "approval": requirement.description}
     if requirement.quorum > 1:
-        rule = requirement.location.rpartition("/")[2]
-        fields["approval_reason"] = f"{requirement.reason} ({rule})" if rule else requirement.reason
+        rule_location = requirement.location.rpartition("/")[2]
+        fields["approval_reason"] = f"{requirement.reason} ({rule_location})" if rule_location else requirement.reason
     record = record.model_copy(update=fields)
     document = change.model_dump(mode="json", by_alias=True)
     data = {
@@ -83,12 +83,12 @@ def create_proposal(
 
 def _describe_finding(finding: Finding) -> dict[str, Any]:
     """The finding as logged. The audit log needs its own copy, because the store expires old findings."""
-    texts, truncated = limit_values({"summary": finding.summary, "cause": finding.cause})
+    texts, truncated_values = limit_values({"summary": finding.summary, "cause": finding.cause})
     evidence, truncated_evidence = limit_values(finding.evidence)
-    truncated |= {f"evidence.{name}": original for name, original in truncated_evidence.items()}
+    truncated_values |= {f"evidence.{name}": original for name, original in truncated_evidence.items()}
     fields = {**texts, "evidence": evidence}
-    if truncated:
-        fields["cut"] = truncated
+    if truncated_values:
+        fields["cut"] = truncated_values
     return fields
 
 
@@ -102,16 +102,16 @@ def approve_change(record: ChangeRecord, account: AccountStatus, conditions: Con
     requirement = current_requirement(transition, conditions)
     if isinstance(requirement, PolicyDenial):
         return transition.refuse(requirement.reason)
-    name = find_counted_voter(record, account, conditions.policy, requirement)
-    if isinstance(name, PolicyDenial):
-        return transition.refuse_voter(name)
+    voter = find_counted_voter(record, account, conditions.policy, requirement)
+    if isinstance(voter, PolicyDenial):
+        return transition.refuse_voter(voter)
     quorum = max(requirement.quorum, record.people)
-    if any(vote.person == name for vote in record.votes):
-        return transition.refuse(f"{name} has already approved; {quorum - len(record.votes)} more needed")
-    is_self_approval = name in names_of_requester(record, conditions.policy)
+    if any(vote.person == voter for vote in record.votes):
+        return transition.refuse(f"{voter} has already approved; {quorum - len(record.votes)} more needed")
+    is_self_approval = voter in names_of_requester(record, conditions.policy)
     reason_data = limit_reason(reason)
     vote = Vote(
-        person=name,
+        person=voter,
         actor=transition.actor,
         at=format_timestamp(conditions.now),
         self_approval=is_self_approval,
@@ -119,13 +119,13 @@ def approve_change(record: ChangeRecord, account: AccountStatus, conditions: Con
     )
     votes = (*record.votes, vote)
     has_quorum = len(votes) >= quorum
-    rule = {"approval": requirement.description, "rule": requirement.location, "policy": conditions.policy.version}
+    rule_data = {"approval": requirement.description, "rule": requirement.location, "policy": conditions.policy.version}
     data = {
-        "person": name,
+        "person": voter,
         "votes": len(votes),
         "needed": quorum,
         "self_approval": is_self_approval,
-        **rule,
+        **rule_data,
         **reason_data,
     }
     if not _is_requester_known(record, conditions.policy):
@@ -198,24 +198,29 @@ def find_counted_voter(
     record: ChangeRecord, account: AccountStatus, policy: Policy, requirement: ApprovalRequirement
 ) -> str | PolicyDenial:
     """The person whose vote counts under the rule at proposal and under the current one, or why it does not count."""
-    name = policy_rules.find_eligible_voter(policy, record.groups, account)
-    if isinstance(name, str) and requirement.groups != record.groups:
-        name = policy_rules.find_eligible_voter(policy, requirement.groups, account)
-    if isinstance(name, PolicyDenial):
-        return name
+    voter = policy_rules.find_eligible_voter(policy, record.groups, account)
+    if isinstance(voter, str) and requirement.groups != record.groups:
+        voter = policy_rules.find_eligible_voter(policy, requirement.groups, account)
+    if isinstance(voter, PolicyDenial):
+        return voter
     if not policy.allow_unknown_requesters and not _is_requester_known(record, policy):
-        person = record.change.requester
+        requester = record.change.requester
         return PolicyDenial(
-            f"{person} requested it but is not in the access policy: add them under `people`, then run it again"
+            f"{requester} requested it but is not in the access policy: add them under `people`, then run it again"
         )
-    if name in names_of_requester(record, policy) and not may_requester_vote(record, policy):
-        others = policy_rules.format_approvers(policy, requirement.groups, without=names_of_requester(record, policy))
-        person = f"an assistant of {name}" if is_by_assistant(record) else name
+    if voter in names_of_requester(record, policy) and not may_requester_vote(record, policy):
+        other_approvers = policy_rules.format_approvers(
+            policy, requirement.groups, without=names_of_requester(record, policy)
+        )
+        requester = f"an assistant of {voter}" if is_by_assistant(record) else voter
         return PolicyDenial(
-            f"{person} requested this change, so someone else must approve it: {others} ({record.approval})",
+            (
+                f"{requester} requested this change, so someone else must approve it: "
+                f"{other_approvers} ({record.approval})"
+            ),
             Refusal.OWN_CHANGE,
         )
-    return name
+    return voter
 
 
 def is_by_assistant(record: ChangeRecord) -> bool:

@@ -8,7 +8,7 @@ from typing import Any
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.typed_names import quote_word
-from bot.adapters.slack.views.answers import OPEN_CHANGE_FORM, VALUE_MAX, Catalog
+from bot.adapters.slack.views.answers import BUTTON_VALUE_MAX, OPEN_CHANGE_FORM, Catalog
 from bot.adapters.slack.views.blocks import (
     Block,
     Element,
@@ -55,15 +55,15 @@ def build_change_request_form(
     catalog: Catalog, origin: RunFormOrigin, filled: Command, targets: Sequence[Target] | None = None, notice: str = ""
 ) -> dict[str, Any]:
     """Build the form. `targets` is None until the host has been checked. `notice` is an error or a progress note."""
-    chosen = "".join(filled.playbooks)
-    if dotted := next((name for name in filled.params if "." in name), ""):  # typed as `net.core.somaxconn=4096`
-        filled = replace(filled, params={**filled.params, "key": dotted, "value": filled.params[dotted]})
+    action_name = "".join(filled.playbooks)
+    if sysctl_key := next((name for name in filled.params if "." in name), ""):  # typed as `net.core.somaxconn=4096`
+        filled = replace(filled, params={**filled.params, "key": sysctl_key, "value": filled.params[sysctl_key]})
     blocks: list[Block] = [rich_text_block(text_line(text_run(notice, bold=True, max_length=1_000)))] if notice else []
     blocks.append(build_input(HOST, "Host", _host_select(catalog, filled.target), dispatch_action=True))
     actions = [build_option(f"{action_help.title} ({name})", name) for name, action_help in catalog.actions.items()]
-    blocks.append(build_input(ACTION, "Action", _build_menu(ACTION, actions, chosen), dispatch_action=True))
-    if chosen in catalog.actions:
-        blocks += _list_fields(catalog.actions[chosen], filled, targets)
+    blocks.append(build_input(ACTION, "Action", _build_menu(ACTION, actions, action_name), dispatch_action=True))
+    if action_name in catalog.actions:
+        blocks += _list_fields(catalog.actions[action_name], filled, targets)
     reason = build_text_input(REASON, filled.rest, "INC-42: the accept queue overflows at peak", MAX_REASON_LENGTH)
     blocks.append(build_input(REASON, "Reason", reason))
     if not origin.channel:
@@ -77,10 +77,10 @@ def build_notice_view(notice: str, origin: RunFormOrigin) -> dict[str, Any]:
 
 
 def refusal_message(notice: str, command: Command) -> Message:
-    typed = command.to_text("").strip()
-    offer: Element = build_button(OPEN_CHANGE_FORM, "Edit the request…", typed)
+    typed_text = command.to_text("").strip()
+    offer: Element = build_button(OPEN_CHANGE_FORM, "Edit the request…", typed_text)
     lines = rich_text_block(bold_line("No change was requested."), text_line(text_run(notice, max_length=1_000)))
-    buttons = [actions_block(offer)] if len(typed) <= VALUE_MAX else []
+    buttons = [actions_block(offer)] if len(typed_text) <= BUTTON_VALUE_MAX else []
     return Message(fallback_text(f"No change was requested. {notice}"), (lines, *buttons))
 
 
@@ -92,8 +92,8 @@ def missing_fields_message(command: Command) -> Message:
         "the values": command.params,
         "a reason (because …)": command.rest,
     }
-    missing = [name for name, value in parts.items() if not value]
-    return refusal_message(f"Still missing: {', '.join(missing)}.", command)
+    missing_fields = [name for name, value in parts.items() if not value]
+    return refusal_message(f"Still missing: {', '.join(missing_fields)}.", command)
 
 
 def read_change_request_form(state: Mapping[str, Any]) -> Command:
@@ -116,29 +116,29 @@ def find_field(name: str, state: Mapping[str, Any]) -> str:
     return next((block for block in (f"{PARAMETER}{name}", TARGET) if block in state), ACTION)
 
 
-def match_hosts(catalog: Catalog, typed: str) -> Sequence[Element]:
-    wanted = typed.strip().lower()
-    return build_options(name for name in catalog.hosts if wanted in name.lower())
+def match_hosts(catalog: Catalog, typed_text: str) -> Sequence[Element]:
+    query = typed_text.strip().lower()
+    return build_options(name for name in catalog.hosts if query in name.lower())
 
 
 def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] | None) -> Iterator[Block]:
-    listed = [_target_option(target) for target in targets or ()]
-    options = [option for option in listed if len(option["value"]) <= OPTION_VALUE_MAX]
-    named = {name for target in targets or () for name in target.params}
-    if options and len(options) == len(listed) < OPTIONS_MAX:
+    all_options = [_target_option(target) for target in targets or ()]
+    options = [option for option in all_options if len(option["value"]) <= OPTION_VALUE_MAX]
+    covered_params = {name for target in targets or () for name in target.params}
+    if options and len(options) == len(all_options) < OPTIONS_MAX:
         preselected = _find_preselected([option["value"] for option in options], filled.params)
         yield build_input(TARGET, "Target and current value", _build_menu(TARGET, options, preselected))
     else:
-        named = set()
+        covered_params = set()
         if targets is not None:
             yield context_block("The host has no options to list, or too many for a menu. Type the values.")
     for parameter in action.parameters:
-        if parameter.name not in {*named, "netns"} and not parameter.found:
+        if parameter.name not in {*covered_params, "netns"} and not parameter.found:
             yield _parameter_field(parameter, filled.params.get(parameter.name, ""))
     if action.takes_any_key:
-        declared = {parameter.name for parameter in action.parameters}
-        typed = " ".join(f"{name}={value}" for name, value in filled.params.items() if name not in declared)
-        yield build_input(ARGUMENTS, "Arguments", build_text_input(ARGUMENTS, typed, "name=value"), optional=True)
+        declared_params = {parameter.name for parameter in action.parameters}
+        typed_text = " ".join(f"{name}={value}" for name, value in filled.params.items() if name not in declared_params)
+        yield build_input(ARGUMENTS, "Arguments", build_text_input(ARGUMENTS, typed_text, "name=value"), optional=True)
 
 
 def _find_preselected(options: Sequence[str], params: Mapping[str, str]) -> str:
@@ -147,14 +147,14 @@ def _find_preselected(options: Sequence[str], params: Mapping[str, str]) -> str:
     if exact_matches:
         return max(exact_matches, key=len)
     # A partial request selects the only option that agrees with it.
-    partial_matches = [option for option in options if _agrees(option, params)]
+    partial_matches = [option for option in options if _matches_params(option, params)]
     return partial_matches[0] if len(partial_matches) == 1 else ""
 
 
-def _agrees(option: str, given: Mapping[str, str]) -> bool:
+def _matches_params(option: str, params: Mapping[str, str]) -> bool:
     """Whether an option has each given value that it names. An address may be given without its port."""
     values = dict(word.split("=", 1) for word in shlex.split(option) if "=" in word)
-    return all(f"{values[name]}:".startswith(f"{given[name]}:") for name in values.keys() & given.keys())
+    return all(f"{values[name]}:".startswith(f"{params[name]}:") for name in values.keys() & params.keys())
 
 
 def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
@@ -178,9 +178,9 @@ def _target_option(target: Target) -> Element:
 
 
 def _host_select(catalog: Catalog, chosen: str) -> Element:
-    typed = [chosen] if chosen not in catalog.hosts else []  # several hosts, or a group
+    custom_targets = [chosen] if chosen not in catalog.hosts else []  # several hosts, or a group
     if 0 < len(catalog.hosts) < OPTIONS_MAX:
-        hosts = build_options([*typed, *catalog.hosts])
+        hosts = build_options([*custom_targets, *catalog.hosts])
     else:
         hosts = None
     return build_menu(HOST, hosts, chosen, "One host")

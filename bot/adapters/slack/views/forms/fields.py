@@ -66,9 +66,9 @@ def read_state(view: Mapping[str, Any]) -> Mapping[str, Any]:
 
 
 def read_field(state: Mapping[str, Any], block: str) -> Mapping[str, Any]:
-    outer = state.get(block)
-    found = outer.get(block) if isinstance(outer, Mapping) else None
-    return found if isinstance(found, Mapping) else {}
+    block_state = state.get(block)
+    field_state = block_state.get(block) if isinstance(block_state, Mapping) else None
+    return field_state if isinstance(field_state, Mapping) else {}
 
 
 def read_option_value(option: Mapping[str, Any]) -> str:

@@ -55,9 +55,9 @@ def build_run_form(
     catalog: Catalog, origin: RunFormOrigin, filled: Command | None = None, *, name: str = "/netdiag"
 ) -> dict[str, Any]:
     """Build the form. `filled` has the values so far, which the form also shows as the equivalent command."""
-    current = filled or Command(CommandWord.FORM)
+    command = filled or Command(CommandWord.FORM)
     targets = build_options(catalog.targets) if len(catalog.targets) <= OPTIONS_MAX else None
-    target = build_menu(TARGET, targets, current.target, "A host or a group")
+    target = build_menu(TARGET, targets, command.target, "A host or a group")
     blocks = [build_input(TARGET, "Target", target, optional=False, dispatch_action=True)]
     playbooks = [*_pods_option(catalog), *build_options(sorted(catalog.playbooks))][:OPTIONS_MAX]
     element: Element = {
@@ -66,27 +66,27 @@ def build_run_form(
         "placeholder": plain_text("All playbooks", 150),
         "options": playbooks,
     }
-    wanted = (CommandWord.PODS.value,) if current.word is CommandWord.PODS else current.playbooks
-    chosen = [option for option in playbooks if option["value"] in wanted]
-    if chosen:
-        element["initial_options"] = chosen
+    selected_names = (CommandWord.PODS.value,) if command.word is CommandWord.PODS else command.playbooks
+    selected_options = [option for option in playbooks if option["value"] in selected_names]
+    if selected_options:
+        element["initial_options"] = selected_options
     blocks.append(build_input(PLAYBOOKS, "Playbooks", element, optional=True, dispatch_action=True))
-    typed = " ".join(f"{key}={value}" for key, value in current.params.items())
-    params = build_text_input(PARAMS, typed, "port=443")
+    params_text = " ".join(f"{key}={value}" for key, value in command.params.items())
+    params = build_text_input(PARAMS, params_text, "port=443")
     blocks.append(build_input(PARAMS, "Parameters", params, optional=True, dispatch_action=True))
     if not origin.channel:
         channel_menu = build_channel_menu(CHANNEL)
         blocks.append(build_input(CHANNEL, "Post the result in", channel_menu, optional=False, dispatch_action=False))
-    if current.word in (CommandWord.RUN, CommandWord.PODS):
-        blocks.append(context_block(f"Equivalent command: {current.to_text(name)}"))
+    if command.word in (CommandWord.RUN, CommandWord.PODS):
+        blocks.append(context_block(f"Equivalent command: {command.to_text(name)}"))
     return modal_view("Diagnose hosts", blocks, close="Cancel", submit="Run", callback=CALLBACK, origin=origin)
 
 
 def match_targets(catalog: Catalog, typed: str) -> Sequence[Element]:
-    wanted = typed.strip().lower()
-    matching = [name for name in catalog.targets if wanted in name.lower()]
-    close = get_close_matches(wanted, catalog.targets, n=10, cutoff=0.5) if wanted else []
-    return build_options(list(dict.fromkeys([*matching, *close])))
+    query = typed.strip().lower()
+    matching_names = [name for name in catalog.targets if query in name.lower()]
+    close_names = get_close_matches(query, catalog.targets, n=10, cutoff=0.5) if query else []
+    return build_options(list(dict.fromkeys([*matching_names, *close_names])))
 
 
 def read_run_form(state: Mapping[str, Any], catalog: Catalog) -> RunFormResult:
@@ -101,16 +101,18 @@ def read_run_form(state: Mapping[str, Any], catalog: Catalog) -> RunFormResult:
         return RunFormResult(None, {TARGET: "Choose a target."})
     try:
         # "x" stands in for the target, so that the parameters are parsed as in a typed command.
-        typed = parse_diagnosis(
+        parsed_command = parse_diagnosis(
             CommandWord.RUN, f"x {strip_formatting(params, bool)}", TypedNames(("x",), catalog.playbooks)
         )
     except RequestError as error:
         return RunFormResult(None, {PARAMS: str(error)[:150]})
-    if typed.playbooks or typed.is_watch:
+    if parsed_command.playbooks or parsed_command.is_watch:
         return RunFormResult(None, {PARAMS: "Use the form name=value."})
     if CommandWord.PODS.value in playbooks and CommandWord.PODS.value not in catalog.playbooks:
-        return replace(_check_pods_choice(Command(CommandWord.PODS, target), playbooks, typed.params), channel=channel)
-    return RunFormResult(Command(CommandWord.RUN, target, playbooks, typed.params), {}, channel)
+        return replace(
+            _check_pods_choice(Command(CommandWord.PODS, target), playbooks, parsed_command.params), channel=channel
+        )
+    return RunFormResult(Command(CommandWord.RUN, target, playbooks, parsed_command.params), {}, channel)
 
 
 def _check_pods_choice(command: Command, playbooks: Sequence[str], params: Mapping[str, str]) -> RunFormResult:

@@ -64,11 +64,11 @@ def build_silence_form(offered: Sequence[SilenceChoice], origin: DigestOrigin) -
         build_option(_choice_label(choice), str(number)) for number, choice in enumerate(offered[:MAX_CHOICES])
     ]
     host_options = [build_option("The affected hosts", AFFECTED), build_option("All hosts", ALL)]
-    spans = [build_option(words, value) for value, words in DURATIONS.items()]
+    duration_options = [build_option(label, value) for value, label in DURATIONS.items()]
     blocks = [
         build_input(FINDING, "Finding", build_menu(FINDING, finding_options, "0")),
         build_input(HOSTS, "Hosts", build_menu(HOSTS, host_options, AFFECTED)),
-        build_input(DURATION, "Duration", build_menu(DURATION, spans, "1h")),
+        build_input(DURATION, "Duration", build_menu(DURATION, duration_options, "1h")),
         build_input(REASON, "Reason", build_text_input(REASON, max_length=REASON_MAX)),
         context_block("Sweeps keep checking, and report it when the silence expires. Your name and reason are logged."),
     ]
@@ -83,15 +83,15 @@ def read_silence_form(state: Mapping[str, Any], offered: Sequence[SilenceChoice]
     number = read_selected_value(state, FINDING)
     if not number.isdecimal() or int(number) >= len(offered):
         return {FINDING: "Choose a finding. If it is no longer listed, open the form again."}
-    chosen = offered[int(number)]
-    span = read_selected_value(state, DURATION)
+    choice = offered[int(number)]
+    duration = read_selected_value(state, DURATION)
     reason = " ".join(read_typed_text(state, REASON).split())
-    if span not in DURATIONS:
+    if duration not in DURATIONS:
         return {DURATION: "Choose a duration."}
     if not reason:
         return {REASON: "A reason is required."}
-    hosts = "all" if read_selected_value(state, HOSTS) == ALL else ",".join(chosen.hosts)
-    return Command(CommandWord.SILENCE, rest=f"{hosts} {chosen.finding} for {span} because {reason}")
+    hosts = "all" if read_selected_value(state, HOSTS) == ALL else ",".join(choice.hosts)
+    return Command(CommandWord.SILENCE, rest=f"{hosts} {choice.finding} for {duration} because {reason}")
 
 
 def _choice_label(choice: SilenceChoice) -> str:

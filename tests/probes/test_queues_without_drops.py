@@ -8,9 +8,9 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import AWAY, NONCE, SHELLS, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, SHELLS, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
 
-HOST = """
+HOST_PROGRAM = """
 import ctypes, os, socket, subprocess, sys, time
 ready, tell = os.pipe()
 QUEUES = [("127.0.0.1", [13]), ("::1", [14]), ("127.0.0.1", [15, 0, 0]), ("127.0.0.1", [0, 0, 16]), ("::1", [0])]
@@ -34,7 +34,7 @@ subprocess.run(sys.argv[1:], check=True)
 def test_only_the_namespaces_with_a_queue_are_entered(shell: tuple[str, ...]) -> None:
     probes = with_dependencies(["listen_queues"], catalog())
     program = compose_program(probes, nonce=NONCE, window=0.2).encode()
-    argv = [*AWAY, sys.executable, "-c", HOST, *shell]
-    done = subprocess.run(argv, input=program, capture_output=True, timeout=100, check=True)
-    listeners = parse_output(done.stdout, probes, nonce=NONCE, root=True)["listen_queues"][0].listeners
+    argv = [*UNSHARE, sys.executable, "-c", HOST_PROGRAM, *shell]
+    result = subprocess.run(argv, input=program, capture_output=True, timeout=100, check=True)
+    listeners = parse_output(result.stdout, probes, nonce=NONCE, root=True)["listen_queues"][0].listeners
     assert sorted(listener.recv_q for listener in listeners) == [0, 0, 0, 0, 13, 14, 15, 16]

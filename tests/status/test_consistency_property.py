@@ -24,12 +24,12 @@ from bot.engine.alert.inbox import AlertInbox
 from bot.engine.ports import value_kinds
 from tests.adapters.slack.test_live import actions
 from tests.fakes.alerts import make_alert, make_delivery
-from tests.status.team import HOSTS, IMPACT, RELIEF, TTL, Team, open_team, read
+from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, IMPACT, RECOVERY_TEXT, Team, message_text, open_team
 
-FIRST = int(os.environ.get("STATUS_SEED") or 1)
+FIRST_SEED = int(os.environ.get("STATUS_SEED") or 1)
 RUNS = int(os.environ.get("STATUS_RUNS") or 2)
 STEPS = int(os.environ.get("STATUS_STEPS") or 12)
-WEIGHTS = {
+WEIGHT_BY_EVENT = {
     "run": 4,
     "approve": 6,
     "roll back": 3,
@@ -44,102 +44,102 @@ WEIGHTS = {
 }
 
 
-async def act(team: Team, event: str, chance: random.Random) -> None:
-    host = chance.choice(HOSTS)
-    typed = {"run": host, "partial run": f"{host} dns", "sweep": "sweep fleet now"}
-    typed["several hosts"] = "propose all value.set value=new because INC-1"
+async def perform_event(team: Team, event: str, rng: random.Random) -> None:
+    host = rng.choice(HOSTS)
+    command_by_event = {"run": host, "partial run": f"{host} dns", "sweep": "sweep fleet now"}
+    command_by_event["several hosts"] = "propose all value.set value=new because INC-1"
     match event:
         case "approve" | "roll back":
-            approves = event == "approve"
-            action = "change.approve" if approves else "change.revert"
-            for record in await team.changes("pending" if approves else "done"):
+            is_approval = event == "approve"
+            action = "change.approve" if is_approval else "change.revert"
+            for record in await team.changes("pending" if is_approval else "done"):
                 card = await team.card(record)
-                if card and action in actions(card) and (approves or not record.change.reverts):
-                    return await team.press("bob" if approves else "alice", record, action)
+                if card and action in actions(card) and (is_approval or not record.change.reverts):
+                    return await team.press("bob" if is_approval else "alice", record, action)
         case "terminal run":
             team.clock.offset_seconds += 1
             await team.app.operations.diagnose(RunRequest(Actor("assistant", "alice/x"), host), lambda _progress: None)
         case "alert":
-            sent = make_alert(starts=team.clock.now(), instance=host)
-            await AlertInbox(team.app.store).enqueue(make_delivery(sent))
+            alert = make_alert(starts=team.clock.now(), instance=host)
+            await AlertInbox(team.app.store).enqueue(make_delivery(alert))
         case "expiry":
-            await team.pass_time(TTL)
+            await team.pass_time(APPROVAL_TTL_SECONDS)
         case "restart":
             await team.stop_bot()
             await team.start_bot()
         case "outage":
-            team.slack.faults.arm("status", times=chance.randint(1, 8), status=500)
+            team.slack.faults.arm("status", times=rng.randint(1, 8), status=500)
         case _:
-            await team.type(typed[event])
+            await team.type(command_by_event[event])
     return None
 
 
 async def check_cards(team: Team) -> AsyncIterator[str]:
     """What the cards show that the store contradicts."""
     records = await team.changes()
-    waiting = [record for record in records if record.state is ChangeState.PENDING]
+    pending_records = [record for record in records if record.state is ChangeState.PENDING]
     related = {record.change.id: record for record in records}
     for record in records:
         finding = await team.app.store.get_value(value_kinds.FINDING, record.change.id)
-        around = CardContext(team.clock.now(), finding=Finding(**finding) if finding else None, related=related)
+        context = CardContext(team.clock.now(), finding=Finding(**finding) if finding else None, related=related)
         card = await team.card(record)
         name = f"{record.change.id} is {record.state}"
-        if record not in waiting and not is_finished(record):
+        if record not in pending_records and not is_finished(record):
             yield f"{name}, and has not settled"
         elif card is None:
-            if record in waiting:
+            if record in pending_records:
                 yield f"{name}, and has no card"
-        elif ("change.approve" in actions(card)) != (record in waiting):
+        elif ("change.approve" in actions(card)) != (record in pending_records):
             yield f"{name}, and its card offers {actions(card)}"
-        elif record not in waiting and not card.text.startswith(describe_phase(record, around).head):
+        elif record not in pending_records and not card.text.startswith(describe_phase(record, context).head):
             yield f"{name}, and its card says: {card.text}"
-        elif record not in waiting and around.status(record).describe_hosts()[:40] not in read(card):
-            yield f"{name}, and its card lacks the hosts: {read(card)}"
+        elif record not in pending_records and context.status(record).describe_hosts()[:40] not in message_text(card):
+            yield f"{name}, and its card lacks the hosts: {message_text(card)}"
 
 
 async def check_messages(team: Team) -> AsyncIterator[str]:
     """What messages and the host list show that the store or the hosts contradict. Only netdiag changes the hosts."""
     messages = team.messages()
-    waiting = await team.changes("pending")
+    pending_records = await team.changes("pending")
     keys = Counter(str(message.metadata) for message in messages if message.metadata)
     for key in [key for key, count in keys.items() if count > 1]:
         yield f"posted twice: {key}"
     for message in messages:
         if "run.cancel" in actions(message):
             yield f"a run never ended: {message.text}"
-        if not waiting and {"change.take", "change.approve"} & {*actions(message)}:
+        if not pending_records and {"change.take", "change.approve"} & {*actions(message)}:
             yield f"nothing is waiting: {message.text}"
     for host in HOSTS:
-        fixed = team.hosts.value(host) == "new"
+        is_fixed = team.hosts.value(host) == "new"
         status = await team.status(host)
-        if status is (Status.CRITICAL if fixed else Status.OK):
+        if status is (Status.CRITICAL if is_fixed else Status.OK):
             yield f"{host} is listed as {status}, and its value is {team.hosts.value(host)}"
         for message in [message for message in messages if message.text.startswith((f"{host}:", f"{host} fixed"))]:
-            reports = "run.evidence" in actions(message)
-            if (fixed and reports and IMPACT in message.text) or (not fixed and RELIEF in message.text):
+            is_report = "run.evidence" in actions(message)
+            if (is_fixed and is_report and IMPACT in message.text) or (not is_fixed and RECOVERY_TEXT in message.text):
                 yield f"the value is {team.hosts.value(host)}: {message.text}"
 
 
-async def settle(team: Team, story: list[str]) -> None:
-    end = time.monotonic() + 45
+async def wait_until_consistent(team: Team, events: list[str]) -> None:
+    deadline = time.monotonic() + 45
     while True:
         await asyncio.sleep(0.3)
-        untrue = [claim for check in (check_cards, check_messages) async for claim in check(team)]
-        if not untrue:
+        contradictions = [claim for check in (check_cards, check_messages) async for claim in check(team)]
+        if not contradictions:
             return
-        assert time.monotonic() < end, "\n".join((*untrue, f"after: {', '.join(story)}"))
+        assert time.monotonic() < deadline, "\n".join((*contradictions, f"after: {', '.join(events)}"))
 
 
-@pytest.mark.parametrize("seed", range(FIRST, FIRST + RUNS))
+@pytest.mark.parametrize("seed", range(FIRST_SEED, FIRST_SEED + RUNS))
 async def test_every_message_agrees_with_the_store_once_things_settle(tmp_path: Path, seed: int) -> None:
-    chance = random.Random(seed)
-    story = ["run", "approve", *chance.choices(list(WEIGHTS), list(WEIGHTS.values()), k=STEPS)]
+    rng = random.Random(seed)
+    events = ["run", "approve", *rng.choices(list(WEIGHT_BY_EVENT), list(WEIGHT_BY_EVENT.values()), k=STEPS)]
     async with open_team(tmp_path, bots=1 + seed % 2) as team:
-        for number, event in enumerate(story, 1):
-            await act(team, event, chance)
+        for number, event in enumerate(events, 1):
+            await perform_event(team, event, rng)
             if number == 1:
                 await team.wait_until(lambda: team.changes("pending"))
-            await settle(team, story[:number])
+            await wait_until_consistent(team, events[:number])
         team.slack.faults.disarm()
-        await settle(team, story)
+        await wait_until_consistent(team, events)
         assert await team.changes("done", "reverted"), "the sequence applied nothing"

@@ -46,21 +46,21 @@ async def test_users_are_notified_of_a_file_error_even_if_it_is_in_the_policy(
 ) -> None:
     (tmp_path / "hosts.yaml").write_text("hosts: {node-3: {address: 192.0.2.13}}\n")
     (tmp_path / "policy.yaml").write_text(POLICY)
-    patience: Any = GRACE_PERIODS
-    for need in MaintenanceKind:
-        monkeypatch.setitem(patience, need, timedelta())
+    grace_periods: Any = GRACE_PERIODS
+    for kind in MaintenanceKind:
+        monkeypatch.setitem(grace_periods, kind, timedelta())
     chat: Any = FakeFrontEnd()
     settings = load_settings(environ={"NETDIAG_STATE": str(tmp_path / "state"), "NETDIAG_INVENTORY": str(tmp_path)})
     async with open_app(settings) as app:
-        upkeep = create_maintenance(app, chat)
-        assert await describe_maintenance(upkeep) == []
+        maintenance = create_maintenance(app, chat)
+        assert await describe_maintenance(maintenance) == []
         (tmp_path / "policy.yaml").write_text(f"{POLICY}\nhalts: {{people: 2}}\n")
         for source in app.file_watcher.sources:
             source.current()
         chat.token_problem = "Slack refused the bot token (xoxb-...): token_revoked"
-        assert [text.partition(":")[0] for _, text in await describe_maintenance(upkeep)] == [
+        assert [text.partition(":")[0] for _, text in await describe_maintenance(maintenance)] == [
             "Error in the policy configuration",
             "Slack refused the bot token (xoxb-...)",
         ]
-        await upkeep.remind(await upkeep.poll())
+        await maintenance.remind(await maintenance.poll())
     assert [(user, "halts" in line) for user, line in chat.sent] == [("U0ALICE", True), ("U0ALICE", False)]

@@ -43,6 +43,6 @@ def test_the_summary_splits_into_a_heading_and_a_detail(outcomes: list[str], exp
     assert split_summary(build_report(*outcomes)) == expected
 
 
-def test_a_report_without_parts_is_shown_whole() -> None:
+def test_summary_without_parts_is_not_split() -> None:
     report = build_report("refused").model_copy(update={"parts": None})
     assert (split_summary(report), describe_path_after_change(report)) == ((report.summary, ""), report.summary)

@@ -6,14 +6,14 @@ from tests.machines.controller import Netdiag
 from tests.machines.machine import Machine
 
 KEY = "net.core.somaxconn"
-KILL = "/etc/systemd/logind.conf.d/kill.conf"
+LOGIND_DROP_IN = "/etc/systemd/logind.conf.d/kill.conf"
 ONE_MORE_LOGIN = """
 iptables -A INPUT -p tcp --dport 22 --syn -m limit --limit 1/hour --limit-burst 1 -j ACCEPT
 iptables -A INPUT -p tcp --dport 22 --syn -j REJECT
 """
 
 
-def request(netdiag: Netdiag, *params: str) -> str:
+def propose_somaxconn(netdiag: Netdiag, *params: str) -> str:
     """Request a change of somaxconn. Returns what the terminal shows."""
     return netdiag.cli("propose", "web", "sysctl.set", f"key={KEY}", *params, "--reason=test").text
 
@@ -26,12 +26,12 @@ def approve(netdiag: Netdiag) -> str:
     return pending["change"]
 
 
-def somaxconn(machine: Machine) -> str:
+def read_somaxconn(machine: Machine) -> str:
     return machine.sh(f"sysctl -n {KEY}")
 
 
 def configure_logind(machine: Machine, *lines: str) -> None:
-    machine.write(KILL, "\n".join(("[Login]", *lines, "")))
+    machine.write(LOGIND_DROP_IN, "\n".join(("[Login]", *lines, "")))
     machine.sh("systemctl restart systemd-logind")
 
 
@@ -42,27 +42,27 @@ def test_persist_survives_a_reboot_and_its_rollback_does_too(machine: Machine, n
     machine.sh("ln -s /dev/null /etc/sysctl.d/99-z.conf")
     machine.reboot()
     # Debian 13 no longer has the symlink through which systemd reads /etc/sysctl.conf.
-    line, at_boot = {
+    line, boot_value = {
         "debian12": ("/etc/sysctl.conf:2", "128"),
         "debian13": ("/usr/lib/sysctl.d/60-vendor.conf:1", "256"),
     }[machine.release]
-    assert somaxconn(machine) == at_boot
-    assert f"not persistent {line} sets {at_boot} at boot" in request(netdiag, "value=4096")
+    assert read_somaxconn(machine) == boot_value
+    assert f"not persistent {line} sets {boot_value} at boot" in propose_somaxconn(netdiag, "value=4096")
     result = netdiag.cli("approve", netdiag.pending()[0]["change"], "--yes", user="bob").text
-    assert f"not persistent: {line} sets {at_boot} at boot" in result
+    assert f"not persistent: {line} sets {boot_value} at boot" in result
 
-    assert "persist somaxconn 4096" in request(netdiag, "value=4096", "persist=true")
+    assert "persist somaxconn 4096" in propose_somaxconn(netdiag, "value=4096", "persist=true")
     approve(netdiag)
-    request(netdiag, "value=8192", "persist=true")
-    raised = approve(netdiag)
+    propose_somaxconn(netdiag, "value=8192", "persist=true")
+    change_id = approve(netdiag)
     machine.reboot()
-    assert somaxconn(machine) == "8192"
+    assert read_somaxconn(machine) == "8192"
 
-    rollback = netdiag.cli("revert", raised)
+    rollback = netdiag.cli("revert", change_id)
     assert rollback.status == 0, rollback.text
     approve(netdiag)
     machine.reboot()
-    assert somaxconn(machine) == "4096"
+    assert read_somaxconn(machine) == "4096"
 
 
 def test_persist_is_refused_where_ufw_resets_the_value(machine: Machine, netdiag: Netdiag) -> None:
@@ -70,30 +70,32 @@ def test_persist_is_refused_where_ufw_resets_the_value(machine: Machine, netdiag
     machine.write(f"/etc/sysctl.d/zz-netdiag-{KEY}.conf", f"{KEY} = 1024\n")
     machine.sh("ufw allow 22/tcp; ufw logging off; ufw --force enable; systemctl enable ufw")
     machine.reboot()
-    assert somaxconn(machine) == "200"
-    assert "/etc/ufw/sysctl.conf:1 sets 200 at boot" in request(netdiag, "value=8192", "persist=true")
+    assert read_somaxconn(machine) == "200"
+    assert "/etc/ufw/sysctl.conf:1 sets 200 at boot" in propose_somaxconn(netdiag, "value=8192", "persist=true")
     assert not netdiag.pending()
 
 
 def test_the_rollback_outlives_a_session_whose_processes_logind_kills(machine: Machine, netdiag: Netdiag) -> None:
     configure_logind(machine, "KillUserProcesses=yes")
     assert "the rollback runs in its own scope" in netdiag.cli("doctor", "web").text
-    request(netdiag, "value=8192")
+    propose_somaxconn(netdiag, "value=8192")
     (pending,) = netdiag.pending()
-    entry = f"/var/lib/netdiag/changes/{pending['change']}"
+    ledger_directory = f"/var/lib/netdiag/changes/{pending['change']}"
     machine.sh(ONE_MORE_LOGIN)
     command = f"cd {netdiag.directory}; NETDIAG_STATE=$PWD/state netdiag approve {pending['change']} --yes"
     netdiag.controller.sh(f"systemd-run --unit=approval --collect --uid=bob sh -c '{command}'")
     try:
-        machine.wait_until(f"grep -q applied {entry}/state")
+        machine.wait_until(f"grep -q applied {ledger_directory}/state")
     finally:
         netdiag.controller.sh("systemctl kill --signal=KILL approval")  # this ends its SSH session
     machine.wait_until("! grep -qs /session- /proc/[0-9]*/cgroup")
-    machine.wait_until(f"grep -q reverted {entry}/state")
-    assert somaxconn(machine) == "4096"
+    machine.wait_until(f"grep -q reverted {ledger_directory}/state")
+    assert read_somaxconn(machine) == "4096"
     # Inside the session, logind's SIGTERM would have cut short the 20 s in which the change can be confirmed.
-    armed, reverted = map(float, machine.sh(f"stat -c %.1Y {entry}/deadman {entry}/state").split())
-    assert reverted - armed > 19
+    armed_at, reverted_at = map(
+        float, machine.sh(f"stat -c %.1Y {ledger_directory}/deadman {ledger_directory}/state").split()
+    )
+    assert reverted_at - armed_at > 19
     machine.wait_until("! systemctl list-units --all 'netdiag-*' | grep -q scope")
 
 
@@ -104,14 +106,14 @@ def test_without_a_scope_the_change_is_refused_until_the_advice_is_followed(
     machine.sh("rm /usr/bin/busctl")
     configure_logind(machine, setting)
     advice = "add netdiag to KillExcludeUsers="
-    assert advice in request(netdiag, "value=8192")
+    assert advice in propose_somaxconn(netdiag, "value=8192")
     assert not netdiag.pending()
     assert advice in netdiag.cli("doctor", "web").text
 
     configure_logind(machine, setting, "KillExcludeUsers=root netdiag")
-    request(netdiag, "value=8192")
+    propose_somaxconn(netdiag, "value=8192")
     approve(netdiag)
-    assert somaxconn(machine) == "8192"
+    assert read_somaxconn(machine) == "8192"
 
 
 def test_doctor_and_a_proposal_report_what_the_host_lacks(machine: Machine, netdiag: Netdiag) -> None:
@@ -123,7 +125,7 @@ def test_doctor_and_a_proposal_report_what_the_host_lacks(machine: Machine, netd
     assert "nginx.service" not in report
 
     machine.sh("rm /usr/sbin/sysctl")
-    missing = "sysctl (package procps or procps-ng)"
-    assert missing in netdiag.cli("doctor", "web").text
-    assert missing in request(netdiag, "value=8192")
+    missing_tool = "sysctl (package procps or procps-ng)"
+    assert missing_tool in netdiag.cli("doctor", "web").text
+    assert missing_tool in propose_somaxconn(netdiag, "value=8192")
     assert not netdiag.pending()

@@ -32,10 +32,10 @@ PLAN = Plan(
     summary="s",
     impact="i",
 )
-NEW = CheckResult("the value", "new", True)
+NEW_VALUE_RESULT = CheckResult("the value", "new", True)
 
 
-def hexed(text: str) -> str:
+def to_hex(text: str) -> str:
     return text.encode().hex() or "-"
 
 
@@ -44,21 +44,23 @@ def frame(*lines: str, nonce: str = NONCE) -> bytes:
     return f"netdiag-answer {nonce} {len(body)}\n{body}netdiag-end {nonce}\n".encode()
 
 
-def format_check_line(kind: str, value: str, holds: int, status: int = 0, err: str = "") -> str:
-    return f"look {kind} 0 {holds} {status} {hexed(value)} {hexed(err)}"
+def format_check_line(kind: str, value: str, passed: int, status: int = 0, err: str = "") -> str:
+    return f"look {kind} 0 {passed} {status} {to_hex(value)} {to_hex(err)}"
 
 
 APPLIED = frame(format_check_line("pre", "old", 1), format_check_line("post", "new", 1), "result applied")
 
-ANSWERS = [
-    (APPLIED, 0, Applied((NEW,))),
-    (frame("look post 0 1 0 = -", "result confirmed"), 0, Confirmed((NEW,))),
+RESPONSE_CASES = [
+    (APPLIED, 0, Applied((NEW_VALUE_RESULT,))),
+    (frame("look post 0 1 0 = -", "result confirmed"), 0, Confirmed((NEW_VALUE_RESULT,))),
     (frame(format_check_line("pre", "x", 0), "result stale"), 10, Stale((CheckResult("the value", "x", False),))),
-    (frame(f"result refused late {hexed('too late')}"), 11, RefusedOnHost("late", "too late")),
+    (frame(f"result refused late {to_hex('too late')}"), 11, RefusedOnHost("late", "too late")),
     (frame("result refused tools -"), 11, RefusedOnHost("tools", "this host has no od command")),
     (frame("result seen applied 17"), 12, AlreadySeen("applied")),
     (
-        frame(f"step 0 3 {hexed('no such device')}", format_check_line("pre", "old", 1), "result failed step restored"),
+        frame(
+            f"step 0 3 {to_hex('no such device')}", format_check_line("pre", "old", 1), "result failed step restored"
+        ),
         13,
         FailedOnHost("a step failed", "exit 3: no such device", True, (CheckResult("the value", "old", True),)),
     ),
@@ -88,18 +90,18 @@ ANSWERS = [
 ]
 
 
-@pytest.mark.parametrize(("stdout", "status", "value"), ANSWERS, ids=lambda value: type(value).__name__)
+@pytest.mark.parametrize(("stdout", "status", "value"), RESPONSE_CASES, ids=lambda value: type(value).__name__)
 def test_each_answer_type_is_parsed(stdout: bytes, status: int, value: object) -> None:
     assert parse_response(stdout, status, NONCE, PLAN) == value
 
 
-@pytest.mark.parametrize(("stdout", "status", "value"), ANSWERS, ids=lambda value: type(value).__name__)
+@pytest.mark.parametrize(("stdout", "status", "value"), RESPONSE_CASES, ids=lambda value: type(value).__name__)
 def test_truncated_answer_is_rejected(stdout: bytes, status: int, value: object) -> None:
-    for cut in range(len(stdout)):
-        assert isinstance(parse_response(stdout[:cut], status, NONCE, PLAN), NoResponse), cut
+    for length in range(len(stdout)):
+        assert isinstance(parse_response(stdout[:length], status, NONCE, PLAN), NoResponse), length
 
 
-@pytest.mark.parametrize(("stdout", "status", "value"), ANSWERS, ids=lambda value: type(value).__name__)
+@pytest.mark.parametrize(("stdout", "status", "value"), RESPONSE_CASES, ids=lambda value: type(value).__name__)
 def test_answer_without_an_exit_status_is_rejected(stdout: bytes, status: int, value: object) -> None:
     assert isinstance(parse_response(stdout, None, NONCE, PLAN), NoResponse)
 
@@ -136,15 +138,15 @@ def test_inconsistent_answer_is_rejected(stdout: bytes, status: int) -> None:
 
 def test_noise_around_the_answer_is_ignored() -> None:
     noisy = b"Welcome!\n\xff\x00\n" + APPLIED + b"bye\n"
-    assert parse_response(noisy, 0, NONCE, PLAN) == Applied((NEW,))
+    assert parse_response(noisy, 0, NONCE, PLAN) == Applied((NEW_VALUE_RESULT,))
 
 
 def test_host_output_is_escaped() -> None:
-    answered = parse_response(
+    response = parse_response(
         frame(format_check_line("pre", "\x1b[2J\u202e<!channel>", 0), "result stale"), 10, NONCE, PLAN
     )
-    assert isinstance(answered, Stale)
-    assert answered.check_results[0].output == "\\x1b[2J\\u202e<!channel>"
+    assert isinstance(response, Stale)
+    assert response.check_results[0].output == "\\x1b[2J\\u202e<!channel>"
 
 
 @given(st.binary(max_size=400), st.one_of(st.none(), st.integers(0, 20)))
@@ -154,7 +156,7 @@ def test_any_bytes_are_read_without_an_exception_and_never_as_success(noise: byt
 
 @given(st.data())
 def test_one_changed_byte_never_turns_another_answer_into_success(data: st.DataObject) -> None:
-    stdout, status, _ = data.draw(st.sampled_from([answer for answer in ANSWERS if answer[1] != 0]))
-    at = data.draw(st.integers(0, len(stdout) - 1))
-    changed = stdout[:at] + bytes([data.draw(st.integers(0, 255))]) + stdout[at + 1 :]
-    assert not isinstance(parse_response(changed, status, NONCE, PLAN), Applied | Confirmed)
+    stdout, status, _ = data.draw(st.sampled_from([answer for answer in RESPONSE_CASES if answer[1] != 0]))
+    offset = data.draw(st.integers(0, len(stdout) - 1))
+    corrupted = stdout[:offset] + bytes([data.draw(st.integers(0, 255))]) + stdout[offset + 1 :]
+    assert not isinstance(parse_response(corrupted, status, NONCE, PLAN), Applied | Confirmed)

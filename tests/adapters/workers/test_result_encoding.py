@@ -11,7 +11,7 @@ from bot.engine.diagnosis.batch import drop_unneeded_facts
 from bot.engine.diagnosis.observe import add_inventory, diagnose_host
 from bot.probes import catalog
 from tests.fakes.clock import FakeClock
-from tests.fakes.recorded import Episode, ReplayObserver, Script, states
+from tests.fakes.recorded import Episode, FaultScript, ReplayObserver, states
 from tests.playbooks.shipped import load_shipped
 
 EXPECTED = {"reach": {"db": {"to": "db:5432"}}}
@@ -22,27 +22,29 @@ INVENTORY = Inventory(hosts={"node-1": HOST}, expect=EXPECTED, expect_at={"reach
 @pytest.mark.parametrize("state", states())
 async def test_worker_result_survives_serialization(state: str) -> None:
     clock = FakeClock()
-    books = tuple(load_shipped().values())
-    script = Script()
+    playbooks = tuple(load_shipped().values())
+    script = FaultScript()
     script.add(Episode("node-1", state, clock.now(), clock.tick(60)))
     clock.tick(-60)
-    visit = await ReplayObserver(clock, script).visit(HOST, required_by_playbooks(books))
+    visit = await ReplayObserver(clock, script).visit(HOST, required_by_playbooks(playbooks))
     assert isinstance(visit, Snapshot)
     visit = add_inventory(visit, HOST, INVENTORY.expect, INVENTORY.expect_at)
-    report = diagnose_host(HOST, visit, books, {})
+    report = diagnose_host(HOST, visit, playbooks, {})
 
-    sent = encode_result(drop_unneeded_facts(visit, report, books), report)
-    there, host_report = decode_result(sent, HOST, INVENTORY, catalog())
+    payload = encode_result(drop_unneeded_facts(visit, report, playbooks), report)
+    decoded_visit, host_report = decode_result(payload, HOST, INVENTORY, catalog())
 
     assert host_report == report
     assert [(measure.notable, measure.at_limit) for measure in host_report.measures] == [
         (m.notable, m.at_limit) for m in report.measures
     ]
-    kept = probes_to_keep(books)
-    assert retain_visit(HOST, there, kept, clock.now()) == retain_visit(HOST, visit, kept, clock.now())
+    retained_probes = probes_to_keep(playbooks)
+    assert retain_visit(HOST, decoded_visit, retained_probes, clock.now()) == retain_visit(
+        HOST, visit, retained_probes, clock.now()
+    )
     if any(finding.offers for finding in report.findings):
-        assert there == visit
-    assert len(sent) < 60_000
+        assert decoded_visit == visit
+    assert len(payload) < 60_000
 
 
 def test_result_in_an_unknown_format_is_refused() -> None:

@@ -6,11 +6,11 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from tests.machines.controller import CHECKOUT, CREATE_LOGIN, LOCK, pip, pip_locked
+from tests.machines.controller import CHECKOUT, CREATE_LOGIN, LOCK_FILE, pip, pip_locked
 from tests.machines.machine import Machine
-from tests.machines.roots import cached
+from tests.machines.roots import build_cached
 
-PYTHON = {"debian12": "3.11", "debian13": "3.13"}
+PYTHON_BY_RELEASE = {"debian12": "3.11", "debian13": "3.13"}
 MANUAL = (CHECKOUT / "docs" / "operations.md").read_text().partition("## With systemd")[2]
 KEY = "/run/credentials/netdiag.service/ssh-key"
 
@@ -19,18 +19,18 @@ def wheels_for(release: str) -> Path:
     """What deploy/install.sh would download: the machines have no route to a package index."""
 
     def download(target: Path) -> None:
-        pip_locked("download", PYTHON[release], "--dest", target)
-        pip("download", PYTHON[release], "hatchling", "--dest", target)
+        pip_locked("download", PYTHON_BY_RELEASE[release], "--dest", target)
+        pip("download", PYTHON_BY_RELEASE[release], "hatchling", "--dest", target)
 
-    return cached(f"wheels-{release}", LOCK.read_text(), download)
+    return build_cached(f"wheels-{release}", LOCK_FILE.read_text(), download)
 
 
 def install(bot: Machine) -> None:
     """Run the manual's first block of commands as it is written."""
     commands = re.search(r"(?<=```sh\n).*?(?=```)", MANUAL, re.DOTALL)
     assert commands
-    offline = "export PIP_NO_INDEX=1 PIP_FIND_LINKS=/mnt/wheels; cd /mnt/checkout\n"
-    bot.sh(offline + commands[0], within=900)
+    offline_setup = "export PIP_NO_INDEX=1 PIP_FIND_LINKS=/mnt/wheels; cd /mnt/checkout\n"
+    bot.sh(offline_setup + commands[0], within=900)
 
 
 def start_slack(bot: Machine) -> dict[str, Any]:
