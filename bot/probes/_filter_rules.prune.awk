@@ -43,7 +43,7 @@
       if ((element || text ~ /^add /) && ++elements > MAX_ELEMENTS) { first_omitted[k] = elements == MAX_ELEMENTS + 1; continue }
       keep[k]
       if (match(text, /--to-[a-z]* |(dnat|snat|redirect) .*to /)) add_targets(substr(text, RSTART + RLENGTH))
-      else for (n = node in map ? split(text, word, " : ") : 0; n > 1; n--) {
+      else if (node in map) for (n = split(text, word, " : "); n > 1; n--) {
         sub(/,.*/, "", word[n]); if (word[n] ~ /^[0-9a-f]*[.:0-9]/) add_targets(word[n])
       }
       gsub(/,/, " ", text); n = split(text, word, " ")
@@ -62,10 +62,12 @@
   /^\[/ { node = table SUBSEP $3 }
   /^(create|add) / { node = "ipset" SUBSEP $2 }
   node == "" { keep[NR]; next }
+  # The lines of a chain need not be adjacent, so they are kept as a linked list.
   { if (node in last) next_line[last[node]] = NR; else { first[node] = NR; table_of[node] = table }; last[node] = NR }
   END {
     for (n = split(wanted, word, " "); n; n--) want[word[n]]
     large = NR > LARGE
+    # A new NAT target can make more rules relevant, so the search repeats until it finds none.
     for (grown = 1; grown; ) { grown = 0; split("", visited); for (node in base) visit(node) }
     for (k = 1; k <= NR; k++)
       if (k in keep) print line[k]

@@ -48,6 +48,6 @@ resolve() {
   fi
   printf '%s\n' "$lookup_output" | awk '
     /^Name:/ { on = 1 }
-    { address = $2 == "STREAM" ? $1 : on && /^Address/ ? $NF : "" }
+    { if ($2 == "STREAM") address = $1; else if (on && /^Address/) address = $NF; else address = "" }
     address ~ /^[0-9A-Fa-f.:]+$/ && !seen[address]++ && ++n < 9 { print "name " address }'
 }

@@ -13,6 +13,7 @@ IFS='
 print_files() {
   levels=$1
   shift
+  # The arguments are the shell's only array. Each file is removed from it, and appended again if it is readable.
   for file in "$@"; do
     shift
     check_host_file "$file"

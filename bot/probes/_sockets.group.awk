@@ -1,4 +1,6 @@
 # Groups the failing connections in the output of `ss -tanoie` by kind, direction, peer and port.
+#
+# The columns are the state ($1), Recv-Q ($2), Send-Q ($3), the local endpoint ($4) and the peer's ($5).
 
 # Returns the value of NAME:NUMBER in the current row, or 0.
 function field(name,   at) { at = index($0, " " name ":"); return at ? substr($0, at + length(name) + 2) + 0 : 0 }
@@ -24,39 +26,39 @@ function add_to_group(kind, seconds, idle,   key) {
 }
 
 # Counts the socket in `row` as a listener, a failing connection or a limited transfer.
-function classify_socket(   tries, rto, first, k, stalled, n, holders) {
-  $0 = row; pid = field("owner")
-  if ($1 == "LISTEN") {
-    listens[port($4)] = 1; if (listeners++ < 200) print "listener", address($4), port($4)
+function classify_socket(   tries, rto, first, k, stalled, n, holders, socket_state, receive_queue, send_queue, local_end, peer_end) {
+  $0 = row; socket_state = $1; receive_queue = $2; send_queue = $3; local_end = $4; peer_end = $5; pid = field("owner")
+  if (socket_state == "LISTEN") {
+    listens[port(local_end)] = 1; if (listeners++ < 200) print "listener", address(local_end), port(local_end)
     # Servers are identified by their port, and any user can listen on the same port of another address.
-    if (port($4) in listener_uid && listener_uid[port($4)] != field("uid")) contested[port($4)] = 1
-    listener_uid[port($4)] = field("uid")
-    if (name_owners && pid) add_server_row(port($4), "owner " pid)
-    if ($2 > 0 && match($0, / holders:[0-9,]+/)) n = split(substr($0, RSTART + 9, RLENGTH - 9), holders, ",")
-    for (k = 1; k <= n; k++) if (acceptors++ < 300) add_server_row(port($4), "acceptor " port($4) " " holders[k])
+    if (port(local_end) in listener_uid && listener_uid[port(local_end)] != field("uid")) contested[port(local_end)] = 1
+    listener_uid[port(local_end)] = field("uid")
+    if (name_owners && pid) add_server_row(port(local_end), "owner " pid)
+    if (receive_queue > 0 && match($0, / holders:[0-9,]+/)) n = split(substr($0, RSTART + 9, RLENGTH - 9), holders, ",")
+    for (k = 1; k <= n; k++) if (acceptors++ < 300) add_server_row(port(local_end), "acceptor " port(local_end) " " holders[k])
     return
   }
-  inbound = port($4) in listens; tries = 0
+  inbound = port(local_end) in listens; tries = 0
   if (match($0, /timer:[(]on,[^,]*,/)) tries = substr($0, RSTART + RLENGTH) + 0
   # the first retransmission comes after a second, and each further one at least a second later
-  if ($1 == "SYN-SENT") { inbound = 0; if (tries) add_to_group("unanswered", tries, 0); else recent_attempts[address($5) " " port($5)]++; return }
-  if ($1 == "SYN-RECV") { inbound = 1; if (tries) add_to_group("half-open", tries, 0); return }
-  if (inbound && $1 ~ /^(ESTAB|CLOSE-WAIT)$/) {
-    if (!/ ino:0( |$)/) { accepted[port($4)]++; if (count_held && field("lastrcv") >= 1000) count_idle(port($4), address($5)) }
+  if (socket_state == "SYN-SENT") { inbound = 0; if (tries) add_to_group("unanswered", tries, 0); else recent_attempts[address(peer_end) " " port(peer_end)]++; return }
+  if (socket_state == "SYN-RECV") { inbound = 1; if (tries) add_to_group("half-open", tries, 0); return }
+  if (inbound && socket_state ~ /^(ESTAB|CLOSE-WAIT)$/) {
+    if (!/ ino:0( |$)/) { accepted[port(local_end)]++; if (count_held && field("lastrcv") >= 1000) count_idle(port(local_end), address(peer_end)) }
     # a connection that nobody has accepted has no inode, and has sent nothing since the handshake
     else { if (field("lastsnd") >= 3000) add_to_group("waiting", field("lastsnd") / 1000, 0); return }
   }
   # a peer on the LAN answers within 2 ms, and says nothing about the uplink
   if ((field("rtt") >= 2 || field("rcv_rtt") >= 100) && field("lastack") < 2000) time_connection()
-  if (tries >= 2 && $3 > 1) {
+  if (tries >= 2 && send_queue > 1) {
     # the RTO doubles with each retransmission up to two minutes, so it tells when the data was first sent
     first = rto = field("rto"); for (k = field("backoff"); k > 0; k--) first /= 2
     stalled = rto < 120000 ? rto - first + field("lastsnd") : field("busy")
     add_to_group("stalled", stalled / 1000, (field("lastack") - stalled) / 1000)
-  } else if ($1 == "ESTAB" && field("minrtt") > 10 && transfers < 20) {
+  } else if (socket_state == "ESTAB" && field("minrtt") > 10 && transfers < 20) {
     if (field("lastsnd") < 1000 && percentage("rwnd_limited") > 20) transfer("peer", field("bytes_acked"), field("snd_wnd"))
-    else if (field("lastsnd") < 1000 && percentage("sndbuf_limited") > 20) transfer("buffer", field("bytes_acked"), $3)
-    else if (field("lastrcv") < 500 && field("bytes_received") > 262144 && field("rcv_ssthresh") <= 262144 && $2 < 32768)
+    else if (field("lastsnd") < 1000 && percentage("sndbuf_limited") > 20) transfer("buffer", field("bytes_acked"), send_queue)
+    else if (field("lastrcv") < 500 && field("bytes_received") > 262144 && field("rcv_ssthresh") <= 262144 && receive_queue < 32768)
       transfer("own", field("bytes_received"), field("rcv_ssthresh"))
   }
 }

@@ -10,6 +10,7 @@ function addresses(   i, path, line, word, has_ipv6) {
     path = net(i, "if_inet6")
     while ((getline line <path) > 0) {
       if (!has_ipv6++) say(path ":")
+      # The fifth column has the flags, and 0x08 is IFA_F_DADFAILED.
       if (split(line, word) && word[5] ~ /^[0-9a-f]?[89a-f]$/) say(path ":" line)
     }
     close(path)

@@ -10,7 +10,8 @@ function kernel_tables(   i, k, is_initial_netns, n, path, part, column) {
   say("machine " (is_initial_netns ? "yes" : ""))
   path = "/proc/meminfo"
   for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^MemAvailable:/) say(ROW[path, k])
-  n = is_initial_netns ? split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", part, " ") : 0
+  n = 0
+  if (is_initial_netns) n = split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", part, " ")
   for (i = 1; i <= n; i++) {
     path = "/proc/" part[i]
     for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])

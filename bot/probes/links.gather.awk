@@ -18,7 +18,7 @@ function links(   directory, path, k, n, part, name, where, drivers, masters, re
           if (ROW[path, k] == "DEVTYPE=vxlan") say(directory substr(part[9], 7) "/carried_by:" name)
         continue
       }
-      for (k = 9; k <= n; k++) part[9] = k == 9 ? part[9] : part[9] "/" part[k]
+      for (k = 10; k <= n; k++) part[9] = part[9] "/" part[k]
       say(directory name "/" part[9] ":" ROW[path, 1])
     } else for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
   }

@@ -13,7 +13,8 @@ function next_hops(   i, k, word, has_baseline, before, pending, ipv4, ipv6, rec
   }
   if (SAMPLE == 1) carry("unresolved")
   for (i = 1; i <= SPACES; i++) if (!is_idle(i) || !has_baseline || ID[i] in pending) {
-    ipv4 = i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0 ? next_hops_ipv4(i, before, has_baseline) : ""
+    ipv4 = ""
+    if (i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0) ipv4 = next_hops_ipv4(i, before, has_baseline)
     ipv6 = counter6(net(i, "snmp6"), "Icmp6OutDestUnreachs") + 0
     if (SAMPLE == 1) { if (ipv6 > 0) carry("unreached " ID[i] " " ipv6); continue }
     ipv6 = ipv6 > (i == OWN ? 0 : before[ID[i]] + 0)

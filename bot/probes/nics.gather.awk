@@ -6,8 +6,10 @@ function nics(   k, n, path, part, name, driver_of, lost, softnet_events, word, 
     for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^DRIVER=/) driver_of[part[5]] = substr(ROW[path, k], 8)
   for (k = 1; k <= ROWS["/proc/net/dev"]; k++) {
     n = ROW["/proc/net/dev", k]; sub(/:/, " ", n); split(n, word)
+    # These columns are the receive drops and FIFO errors.
     if (word[1] in driver_of) lost[word[1]] = low_digits(word[5]) + low_digits(word[6])
   }
+  # The second and third columns count drops and time squeezes.
   path = "/proc/net/softnet_stat"
   for (k = 1; k <= ROWS[path]; k++)
     if (split(ROW[path, k], word)) softnet_events += nics_hexadecimal(word[2]) + nics_hexadecimal(word[3])

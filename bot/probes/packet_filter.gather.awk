@@ -9,9 +9,13 @@ function packet_filter(   k, word, tools, path, now, line, before, user, lost, u
   # only root can list the tables, but any user can read the loss counters
   while ((getline line <"/proc/self/status") > 0) if (line ~ /^Uid:/ && split(line, word)) user = word[3]
   close("/proc/self/status"); if (user + 0) tools = " closed"
-  for (k = 0; (getline line <"/proc/net/ip_vs") > 0 && k < 4; k++) ;
+  # The header has three lines, so a fourth is a virtual service.
+  k = 0
+  while ((getline line <"/proc/net/ip_vs") > 0 && k < 4) k++
   close("/proc/net/ip_vs")
   if (!OWN || k > 3) { say("lost 0 0"); return }
+  # The counts are IPv4 packets lost on input (1) and output (2), the same for IPv6 (3, 4), IPv6 multicast received (5),
+  # and IPv6 packets delivered or forwarded (6).
   line = "InDelivers InHdrErrors InAddrErrors InUnknownProtos InDiscards ReasmReqds"; path = net(OWN, "snmp")
   now[1] = packet_filter_sum(path, "Ip", "InReceives ReasmOKs") - packet_filter_sum(path, "Ip", line " ForwDatagrams")
   now[2] = counter(path, "Ip", "OutTransmits")
@@ -58,20 +62,20 @@ function packet_filter(   k, word, tools, path, now, line, before, user, lost, u
 
 # A frame that br_netfilter drops never reaches the IP layer, so this compares what enters each bridge with what leaves.
 # It compares bytes, because GRO merges packets. Returns a bridge that lost a quarter, with a space before its name.
-function packet_filter_bridged(   k, on, word, path, bridge, entered, left, found, records, count) {
-  getline on <(path = "/proc/sys/net/bridge/bridge-nf-call-iptables"); close(path)
+function packet_filter_bridged(   k, on, word, path, bridge, entered, left, found, records, count, entered_since, bridge_name) {
+  path = "/proc/sys/net/bridge/bridge-nf-call-iptables"; getline on <path; close(path)
   if (on + 0) for (k = 3; k <= ROWS["/proc/net/dev"]; k++) {
     split(" " ROW["/proc/net/dev", k], word, /[ :]+/); path = "/sys/class/net/" word[2] "/master/uevent"
     # the bridge's own counters leave out the Ethernet header of what it receives
     entered[word[2]] += low_digits(word[11]); left[word[2]] += low_digits(word[3]) + 14 * low_digits(word[4])
     if (!(path in ROWS) || ROW[path, 1] != "DEVTYPE=bridge") continue
-    bridge[path = substr(ROW[path, 2], 11)]; entered[path] += low_digits(word[3]); left[path] += low_digits(word[11])
+    bridge_name = substr(ROW[path, 2], 11); bridge[bridge_name]; entered[bridge_name] += low_digits(word[3]); left[bridge_name] += low_digits(word[11])
   }
   count = read_records("bridged", records)
   if (SAMPLE == 1) for (k in bridge) carry(sprintf("bridged %s %.0f %.0f", k, entered[k], left[k]))
   else for (k = 1; k <= count; k++) if (split(records[k], word) && word[1] in bridge) {
-    on = entered[word[1]] - word[2]
-    if (on - left[word[1]] + word[3] > (on > 1000 ? on / 4 : 250)) found = " " word[1]
+    entered_since = entered[word[1]] - word[2]
+    if (entered_since - left[word[1]] + word[3] > (entered_since > 1000 ? entered_since / 4 : 250)) found = " " word[1]
   }
   return found
 }

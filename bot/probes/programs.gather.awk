@@ -4,7 +4,7 @@
 # the kernel truncated, and `ns/net` to find the pod of a container's process.
 
 # Prints a "run" line for each group, and requests the links to read.
-function programs(   k, n, pid, word, path, user, key, m, row, count, first, last, lowest_limit, oldest, printed) {
+function programs(   k, n, pid, word, path, user, key, m, row, count, first, last, lowest_limit, oldest, printed, start_time) {
   path = "/proc/owner"
   for (k = 1; k <= ROWS[path]; k++) { split(ROW[path, k], word); user[substr(word[2], 7)] = word[1] }
   n = processes()
@@ -12,11 +12,12 @@ function programs(   k, n, pid, word, path, user, key, m, row, count, first, las
     pid = PROC[k]
     # skip zombies and kernel threads (PF_KTHREAD)
     if (!(pid in user) || split(AFTER[pid], word) < 20 || word[1] ~ /[ZX]/ || int(word[7] / 2097152) % 2) continue
+    start_time = word[20]
     key = user[pid] "\t" programs_cgroup("/proc/" pid "/cgroup") "\t" NAME[pid]
-    if (!(key in count)) { row[++m] = key; first[key] = last[key] = word[20]; oldest[key] = pid }
+    if (!(key in count)) { row[++m] = key; first[key] = last[key] = start_time; oldest[key] = pid }
     count[key]++
-    if (word[20] + 0 < first[key] + 0) { first[key] = word[20]; oldest[key] = pid }
-    if (word[20] + 0 > last[key] + 0) last[key] = word[20]
+    if (start_time + 0 < first[key] + 0) { first[key] = start_time; oldest[key] = pid }
+    if (start_time + 0 > last[key] + 0) last[key] = start_time
     path = "/proc/" pid "/limits"
     if (split(ROW[path, 1], word) < 5) continue
     if (!(key in lowest_limit) || word[4] + 0 < lowest_limit[key] + 0) lowest_limit[key] = word[4] + 0

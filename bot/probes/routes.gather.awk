@@ -16,6 +16,7 @@ function routes(   i, gateways) {
 function routes_print_ipv4(path,   got, line, word, seen, gateway) {
   while ((got = (getline line <path)) > 0) {
     split(line, word)
+    # The columns are Iface, Destination, Gateway, Flags (0x0200 is RTF_REJECT), RefCnt, Use, Metric, Mask and MTU.
     if (word[1] == "Iface") continue
     if (word[2] == "00000000" && word[3] != "00000000") gateway = 1
     if (word[2] == "00000000" && word[8] == "00000000" || word[4] ~ /^0[2367ABEFabef]..$/) {
@@ -31,6 +32,7 @@ function routes_print_ipv4(path,   got, line, word, seen, gateway) {
 # Prints a table's default routes and interfaces. Ignores link-local and multicast routes, which every interface has.
 function routes_print_ipv6(path,   line, word, seen) {
   while ((getline line <path) > 0) if (line !~ /^f[ef]/ && split(line, word) && word[10] != "lo") {
+    # These columns are the interface, next hop, metric and flags.
     if (line ~ /^0+ 00 /) say(path ":" word[10] " " word[5] " " word[6] " " word[9])
     else if (!seen[word[10]]++) say(path ":" word[10])
   }

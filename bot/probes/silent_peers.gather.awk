@@ -24,7 +24,7 @@ function silent_peers(   i, path, open, timeout_count, known) {
 }
 
 # Groups a TCP table's retransmitting sockets, and returns the number of open ones read.
-function silent_peers_read_table(i, name, is_large,   path, command, line, got, word, part, tries, serves, open, key, age, is_inbound, n) {
+function silent_peers_read_table(i, name, is_large,   path, command, line, got, word, part, tries, serves, open, key, age, is_inbound, n, server_end) {
   path = net(i, name) # on a long table, grep selects the same rows much faster
   command = "grep -sE ' 0(A [0-9A-F]+:[0-9A-F]+|[128] [0-9A-F]+:[0-9A-F]+ 0[14]:[0-9A-F]+) ' " path
   while ((got = is_large ? (command | getline line) : (getline line <path)) > 0) {
@@ -36,7 +36,8 @@ function silent_peers_read_table(i, name, is_large,   path, command, line, got, 
     if (!tries) continue
     age = silent_peers_age(part[1], tries, word[13], silent_peers_hex(part[2]))
     is_inbound = substr(word[2], length(word[2]) - 3) in serves; n = length(word[3]) - 3
-    key = ID[i] " " substr(word[3], 1, n - 2) " " substr(word[is_inbound ? 2 : 3], length(word[is_inbound ? 2 : 3]) - 3) " " is_inbound
+    server_end = is_inbound ? word[2] : word[3]
+    key = ID[i] " " substr(word[3], 1, n - 2) " " substr(server_end, length(server_end) - 3) " " is_inbound
     if (!(key in silent_peers_age_of)) { silent_peers_key[++silent_peers_keys] = key; silent_peers_age_of[key] = -1 }
     if (word[4] == "02") silent_peers_connects[key]++
     else {

@@ -22,9 +22,10 @@ while [ $# -ge 2 ]; do
   printf '%s\n' "$rows"
   # established, with at least three retransmissions and more than one segment queued
   for path in $(printf '%s\n' "$rows" | awk '
-    $1 == "row" && $3 == "ESTAB" && $7 >= 3 && $4 >= $9 && $9 > 0 && $10 >= 576 {
+    { state = $3; send_queue = $4; retransmissions = $7; mss = $9; mtu = $10 }
+    $1 == "row" && state == "ESTAB" && retransmissions >= 3 && send_queue >= mss && mss > 0 && mtu >= 576 {
       peer = $6; sub(/:[0-9]+$/, "", peer); gsub(/[][]/, "", peer); sub(/^::ffff:/, "", peer)
-      if (!((peer) in seen) && n++ < 3) { seen[peer] = 1; print peer "," $10 }
+      if (!((peer) in seen) && n++ < 3) { seen[peer] = 1; print peer "," mtu }
     }'); do
     command -v ping >/dev/null || { echo "echo $namespace ${path%,*} ${path#*,} 127"; continue; }
     ping_peer "$namespace" "${path%,*}" "${path#*,}" &

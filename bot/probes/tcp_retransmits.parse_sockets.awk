@@ -19,6 +19,7 @@
     }
     if (!retransmitted && !total || n++ >= shown) return
     mss = field("mss"); size = field("pmtu")
+    # The IP and TCP headers take 40 bytes, or 60 with IPv6, and timestamps another 12.
     if (!size && mss) size = mss + ($5 ~ /^[0-9.]+:|::ffff:/ ? 40 : 60) + (/ ts / ? 12 : 0)
     # many small responses also add up, so most of the data must have been in full-sized segments
     large = field("bytes_acked") >= 4 * mss && 2 * field("bytes_acked") > mss * (field("data_segs_out") - total - field("unacked"))

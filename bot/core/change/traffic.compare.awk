@@ -4,15 +4,21 @@
 function report(pair, why,   end) {
   if (pair in REPORTED) return
   REPORTED[pair] = 1; split(pair, end, " ")
-  if (++broken <= 3) text = text (broken > 1 ? "; " : "") (pair in LOGIN ? "the SSH session from " : "") end[2] " " why
+  if (++broken > 3) return
+  if (broken > 1) text = text "; "
+  if (pair in LOGIN) text = text "the SSH session from "
+  text = text end[2] " " why
 }
 
 $0 == "---" { after = 1 }
+# The rows are "address ADDRESS", "route SOURCE PEER INTERFACE [GATEWAY]" and
+# "connection SOURCE PEER SOURCE_PORT PEER_PORT ROLE STATE BYTES_ACKED".
 { pair = $2 " " $3; socket = pair " " $4 " " $5 }
 $1 == "address" { if (after) HAS_ADDRESS[$2] = 1; else HAD_ADDRESS[$2] = 1 }
 $1 == "route" && !after { OLD_ROUTE[pair] = $4 " " $5; OLD_DEVICE[pair] = $4 }
 $1 == "route" && after { NEW_ROUTE[pair] = $4 " " $5; NEW_DEVICE[pair] = $4 }
 $1 == "connection" && !after && (scope == "check" || $6 == "login") {
+  # The counter is kept as text, because a number would lose digits.
   ACKED[socket] = $8 ""
   if ($6 == "login") LOGIN[pair] = 1
 }

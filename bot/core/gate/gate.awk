@@ -64,6 +64,7 @@ function matches(word, pattern,   range, at, k) {
     return word ~ "^(" NUMBER ")$" && word + 0 >= range[1] + 0 && word + 0 <= range[2] + 0
   }
   if (bits(pattern) != "") return index(bits(word), bits(pattern)) == 1
+  # Appending "" compares the words as text, so that 010 does not equal 10.
   if (!(at = index(pattern, "*"))) return word "" == pattern ""
   if (substr(word, 1, at - 1) != substr(pattern, 1, at - 1)) return 0
   for (k = at; k <= length(word) + 1; k++) if (matches_glob(substr(word, k), substr(pattern, at + 1))) return 1
@@ -89,12 +90,18 @@ function find_missing_rule(action, pid, subject, partial, min_patterns,   n, wor
   n = split(subject, word, "|")
   for (k = 1; k <= n; k++) if (word[k] !~ /[^ ]/) word[k] = "-"
   for (r = 1; r <= RULES; r++) {
+    # A rule is "allow ACTION host|anywhere PATTERN...".
     m = split(RULE[r], rule, " ") - 3
-    if (rule[2] != action || pid != "0" && rule[3] != "anywhere" || m > n && !partial || min_patterns && m < min_patterns) continue
+    if (rule[2] != action) continue
+    if (pid != "0" && rule[3] != "anywhere") continue
+    if (m > n && !partial) continue
+    if (min_patterns && m < min_patterns) continue
+    # The loop stops at the first word that its pattern rejects.
     for (k = 1; k <= m && k <= n && matches_all(word[k], rule[k + 3]); k++) continue
     if (k > m || k > n) return ""
   }
-  subject = "allow " action (action == "read" ? "" : pid == "0" ? " host" : " anywhere")
+  subject = "allow " action
+  if (action != "read") subject = subject (pid == "0" ? " host" : " anywhere")
   for (k = 1; k <= n; k++) { gsub(/ /, ",", word[k]); subject = subject " " word[k] }
   return limits " needs the line `" subject "`"
 }
@@ -202,7 +209,7 @@ function deny(reason) { if (DENIED == "") DENIED = reason }
 
 # Appends a record (KIND|SHAPE|PID|ARGUMENT…, and |COMPARISON|EXPECTED for a check) to its function in BODY.
 function add_record(record,   n, word, kind, is_check, m, shape, pid, k, at, part, j, piece, argv, target, subject, reason, proven,
-    action, role, scope, template, target_template, value_template, proof, proof_output) {
+    action, role, scope, template, target_template, value_template, proof, proof_output, name, piece_count) {
   n = split(record, word, "|"); kind = require_type(word[1], "pre|post|same|last|step|lasting|undo", "record")
   if (word[2] == "undeclared") return deny("the action does not declare one of its commands, so it needs root mode")
   if (!(word[2] in COMMAND)) return deny("a command of this change is not installed: " reinstall)
@@ -211,22 +218,23 @@ function add_record(record,   n, word, kind, is_check, m, shape, pid, k, at, par
   action = shape[3]; role = shape[4]; scope = shape[5]; template = shape[6]
   target_template = shape[7]; value_template = shape[8]; proof = shape[9]; proof_output = shape[10]
   is_check = kind ~ /^(pre|post|same|last)$/
+  # The row has 10 fields before its placeholders, and the record has 3 before its arguments: hence the offset of 7.
   if (n != m - 7 + 2 * is_check || is_check && role != "read") refuse("malformed record for " word[2])
   pid = require_type(word[3], scope == "anywhere" ? NUMBER : "0", "pid"); split("", ARGUMENT); GUARD = ""; TARGET_PID = pid
   for (k = 11; k <= m; k++) {
-    at = index(shape[k], "="); j = substr(shape[k], 1, at - 1)
-    if (length(word[k - 7]) > (j ~ /[.]$/ ? 32768 : 400)) refuse(j " is too long")
-    ARGUMENT[j] = require_type(word[k - 7], fill_template(substr(shape[k], at + 1), "type"), j)
+    at = index(shape[k], "="); name = substr(shape[k], 1, at - 1)
+    if (length(word[k - 7]) > (name ~ /[.]$/ ? 32768 : 400)) refuse(name " is too long")
+    ARGUMENT[name] = require_type(word[k - 7], fill_template(substr(shape[k], at + 1), "type"), name)
   }
   if (pid != "0") argv = " 'nsenter' '-t' " quote(pid) " '-n'"
   m = split(template, part, "|")
   for (k = 1; k <= m; k++)
     if (part[k] in SCRIPT) argv = argv " " quote(SCRIPT[part[k]])
-    else { at = split(fill_template(part[k], "argv"), piece, "|"); for (j = 1; j <= at; j++) argv = argv " " quote(piece[j]) }
+    else { piece_count = split(fill_template(part[k], "argv"), piece, "|"); for (j = 1; j <= piece_count; j++) argv = argv " " quote(piece[j]) }
   gsub(/ /, "|", target_template); gsub(/ /, "|", value_template); target = fill_template(target_template, "limit")
   subject = target (target_template != "" && value_template != "" ? "|" : "") fill_template(value_template, "limit")
   if (role != "read") {
-    reason = role == "change" ? find_missing_rule(action, TARGET_PID, subject) : "this command may only restore a state that the host had"
+    if (role == "change") reason = find_missing_rule(action, TARGET_PID, subject); else reason = "this command may only restore a state that the host had"
     # A rollback may leave the allowed values, but only for one that the host has now, or had before a confirmed change.
     proven = kind == "undo" && proof != "" &&
       (pid, flatten(fill_template(proof, "argv")), flatten(fill_template(proof_output, "argv"))) in PROVEN
@@ -241,7 +249,7 @@ function add_record(record,   n, word, kind, is_check, m, shape, pid, k, at, par
     SUMMARY = SUMMARY flatten((kind == "step" ? "" : kind) " " action " pid=" pid " " subject)
     SUMMARY = SUMMARY " (" flatten(fill_template(template, "argv")) ")\n"
     if (kind == "step") CHANGES = 1
-  } else if (target_template != "") READ_DENIED = READ_DENIED != "" ? READ_DENIED : find_missing_rule(action, TARGET_PID, target, 1)
+  } else if (target_template != "" && READ_DENIED == "") READ_DENIED = find_missing_rule(action, TARGET_PID, target, 1)
   if (!is_check)
     argv = (kind == "step" ? "SAME && " : "") GUARD "act " kind " " (COUNT[kind]++) argv (kind == "undo" ? "" : " || return 1")
   else argv = "check " kind " " (COUNT[kind]++) " " require_type(word[n - 1], "equals|differs", "comparison") " " quote(word[n]) argv " || ok=1"
@@ -263,6 +271,7 @@ function read_ledger_entry(id, record,   file, state, line, n) {
 
 # Returns the shell code that checks, applies, confirms or inquires about the change in RECORD.
 function compose_change(verb,   id, plan, state, old, k, text, checks) {
+  # HEAD has the verb, nonce, change ID, ID of the reverted change, bot's time, step timeout and confirmation time.
   id = require_type(HEAD[3], ID, "change ID")
   # Confirmations and inquiries use the plan in the ledger, which passed the limits when the change was applied.
   if (verb ~ /^(confirm|inquire)$/) state = read_ledger_entry(id, plan)
@@ -280,7 +289,7 @@ function compose_change(verb,   id, plan, state, old, k, text, checks) {
   for (k = 1; k <= plan[0]; k++) add_record(plan[k])
   deny(READ_DENIED); deny(CHANGES ? "" : "the request changes nothing")
   if (DENIED != "" && verb ~ /^(check|apply)$/) refuse(DENIED)
-  SCRIPT_CALLS = SCRIPT_CALLS != "" && verb ~ /^(check|apply)$/ ? ". \"$DIR/current/runbooks\"\n" SCRIPT_CALLS : ""
+  if (SCRIPT_CALLS != "" && verb ~ /^(check|apply)$/) SCRIPT_CALLS = ". \"$DIR/current/runbooks\"\n" SCRIPT_CALLS; else SCRIPT_CALLS = ""
   if (verb == "check") return SCRIPT_CALLS "gate_check_ledger"
   if (DENIED != "") BODY["lasting"] = ""
   if (DENIED != "" && !IN_LEDGER) { split("", BODY); text = PROOFS = SUMMARY = "" }
@@ -318,6 +327,7 @@ END {
   if (length(REQUEST) > 65536 || REQUEST !~ /^[0-9a-f]+\t/) {
     print "this key only reaches the netdiag gate, which takes no commands: set gate: true in the inventory"; exit 1
   }
+  # A request has the frame, the protocol and the head. Its records begin with the fourth field.
   RECORDS = split(REQUEST, RECORD, "\t"); FRAME = RECORD[1]; n = split(RECORD[3], HEAD, "|")
   if (REQUEST ~ /[^\t -~]/) refuse("the request contains a character that is not printable ASCII")
   if (RECORD[2] != protocol "") refuse("the gate speaks protocol " protocol ": " reinstall)
@@ -332,6 +342,7 @@ END {
   else if (HEAD[1] !~ /^(visit|check|apply|confirm|inquire)$/) refuse("unknown verb: " substr(HEAD[1], 1, 60))
   else if (LIMITS_ERROR != "") refuse(LIMITS_ERROR)
   else if (find_missing_rule("read", "0", "") != "") refuse(find_missing_rule("read", "0", ""))
-  else out = HEAD[1] == "visit" ? compose_visit() : compose_change(HEAD[1])
+  else if (HEAD[1] == "visit") out = compose_visit()
+  else out = compose_change(HEAD[1])
   print FRAME; print out
 }

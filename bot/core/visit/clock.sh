@@ -5,6 +5,7 @@ nl='
 '
 
 # Sets $up to the uptime in seconds, and $cs to the same in centiseconds.
+# The 1 before the fraction keeps 08 and 09 from being read as octal.
 now() { read -r up rest </proc/uptime; up_frac=${up#*.}; cs=$(( ${up%.*} * 100 + 1$up_frac - 100 )); }
 
 # Sleeps until a sample is due, and sets $last.
@@ -17,6 +18,7 @@ wait_until() {
   [ $due -ge $(( last + sample_min_gap )) ] || due=$(( last + sample_min_gap ))
   left=$(( due - cs ))
   if [ $left -gt 0 ]; then
+    # Adding 100 pads the fraction to two digits. Some versions of sleep take only whole seconds.
     frac=$(( left % 100 + 100 )); sleep $(( left / 100 )).${frac#1} || sleep $(( left / 100 + 1 ))
   fi
   now; last=$cs

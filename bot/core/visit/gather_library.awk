@@ -38,6 +38,7 @@ function spaces() { say(SPACES ? SPACE_LINES : "\n") }
 # Returns a file's cached text, or "". It begins with a newline, so that every line can be searched for by its start.
 function file_text(path,   text, part) {
   if (path in FILE_TEXT) return FILE_TEXT[path]
+  # With this separator, one getline usually reads the whole file.
   RS = "\001"; while ((getline part <path) > 0) text = text part; RS = "\n"; close(path)
   return FILE_TEXT[path] = text == "" ? "" : "\n" text
 }
@@ -71,7 +72,8 @@ function counter(path, group, name,   n, word, key) {
     }
     CUT_PATH = path; CUT_GROUP = group; split(COUNTERS[key], VALUE)
   }
-  return (n = COLUMN[VALUE[1] name]) ? low_digits(VALUE[n]) : ""
+  n = COLUMN[VALUE[1] name]
+  return n ? low_digits(VALUE[n]) : ""
 }
 
 # Returns a counter of snmp6, or "". No name in snmp6 is the end of another.

@@ -10,6 +10,7 @@ function carry(record) { print record | "cat >&4" }
 
 # Tells `container_network` that a container is running, with its pid if it has a published port.
 function carry_container() {
+  # A numeric engine is the uid of a rootless Podman, which gets fewer records.
   if (pid ~ /^[1-9][0-9]*$/ && length(pid) <= 10 && (publishes || !carried) && carried++ < (engine + 0 ? 20 : 100))
     carry("contained " engine " " (publishes ? pid : "-"))
   pid = publishes = ""

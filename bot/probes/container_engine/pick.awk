@@ -22,6 +22,7 @@ BEGIN { RS = "\""; wanted = "^(" wanted ") $" }
 FNR == 1 { depth = in_string = 0; text = ""; prefix = FILENAME ~ /hostconfig\.json$/ ? "HostConfig " : "" }
 in_string {
   text = text $0
+  # After an odd number of backslashes, the quote is part of the string.
   if (/\\$/ && match($0, /\\+$/) && RLENGTH % 2) { text = text "\""; next }
   if (expects_key) key[depth] = text; else emit(text)
   in_string = 0; text = ""

@@ -1,7 +1,7 @@
 # Reduces a log line to the phrases of `phrases.py` that it contains, and to an address and port.
 
 # Returns up to six known phrases of a line, in their order.
-function find_phrases(line,   text, phrase, phrases, k, at, found, width, message, gap, shown) {
+function find_phrases(line,   text, phrase, phrases, k, at, found, width, message, gap, shown, separator) {
   text = " " tolower(line) " "
   phrases = split(PHRASES, phrase, "|")
   for (k = 1; k <= phrases; k++) {
@@ -11,7 +11,8 @@ function find_phrases(line,   text, phrase, phrases, k, at, found, width, messag
   }
   for (at = 2; at < length(text) && shown < 6; at++) {
     if (!(at in found)) { gap = gap substr(text, at, 1); continue }
-    message = message (message == "" ? "" : gap == " " ? " " : gap ~ /[a-z]/ ? " ... " : ": ") found[at]
+    if (message == "") separator = ""; else if (gap == " ") separator = " "; else if (gap ~ /[a-z]/) separator = " ... "; else separator = ": "
+    message = message separator found[at]
     at += length(found[at]) - 1; gap = ""; shown++
   }
   return message

@@ -75,7 +75,8 @@ pid {
   clock = last_clock[source] = seconds_of_day(substr($0, RSTART, 8))
   date = last_date[source] = RSTART > 11 ? substr($0, RSTART - 11, 11) : substr($0, 1, RSTART - 1)
   text = /^[{]"log":/ ? substr($0, 9) : substr($0, RSTART + 8)
-  requests[source] += is_new = age_by_minutes(clock) <= 6
+  is_new = age_by_minutes(clock) <= 6
+  requests[source] += is_new
   # 503 is left out, because a standby answers health checks with it
   if (is_new && match($0, /(HTTP\/[0-9.]+"|[0-9]\/-?[0-9]+) 50[24] /)) { kind = "gateway"; text = "HTTP " substr($0, RSTART + RLENGTH - 4, 3) }
   else if (source ~ /access/ || !(kind = classify(tolower(line = redact(text))))) next
@@ -92,7 +93,8 @@ function match_age(k,   source, before, local, utc, age) {
   if (digits(MATCH_DATE[k]) != digits(last_date[source])) { if (before > 6) return -1; if (before < -2) before += 86400 }
   if (before < -2) return -1
   local = age_by_clock(seconds_of_day(now), last_clock[source]); utc = age_by_clock(substr(now, 10) % 86400, last_clock[source])
-  if ((age = local < utc ? local : utc) <= LOOK_BACK_SECONDS) age += before
+  age = local < utc ? local : utc
+  if (age <= LOOK_BACK_SECONDS) age += before
   else if ((age = age_by_minutes(last_clock[source]) + before) > 6) return -1
   return age < 0 ? 0 : age
 }

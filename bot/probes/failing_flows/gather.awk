@@ -27,10 +27,16 @@ function failing_flows(   i, k, now, before, word, previous, delta, silent, queu
     early = delta["opens"] >= 3 && (delta["aborts"] >= 2 && 4 * delta["aborts"] >= delta["opens"] ||
       2 * (delta["aborts"] + delta["time_waits"]) >= delta["opens"] &&
       (10 * delta["aborts"] >= delta["opens"] || delta["data"] - 2 * delta["connects"] < 1.5 * delta["opens"]))
-    symptoms[i] = (delta["timeouts"] > 0 || ID[i] in silent ? "+timeouts" : "") (delta["handshakes"] > 0 ? "+handshakes" : "") \
-      (delta["errors"] >= 3 ? "+errors" : "") (aborts ? "+aborts" : "") (early ? "+early" : "") \
-      (delta["closed"] >= 5 ? "+closed" : "") (i == OWN && delta["forwarded"] >= 3 ? "+forwarded" : "") \
-      (delta["sent"] > 2 * delta["received"] && failing_flows_find(i, "udp", ":0035 01 ") ? "+dns" : "")
+    symptoms[i] = ""
+    if (delta["timeouts"] > 0 || ID[i] in silent) symptoms[i] = symptoms[i] "+timeouts"
+    if (delta["handshakes"] > 0) symptoms[i] = symptoms[i] "+handshakes"
+    if (delta["errors"] >= 3) symptoms[i] = symptoms[i] "+errors"
+    if (aborts) symptoms[i] = symptoms[i] "+aborts"
+    if (early) symptoms[i] = symptoms[i] "+early"
+    if (delta["closed"] >= 5) symptoms[i] = symptoms[i] "+closed"
+    if (i == OWN && delta["forwarded"] >= 3) symptoms[i] = symptoms[i] "+forwarded"
+    # the pattern matches a socket that is connected to port 53
+    if (delta["sent"] > 2 * delta["received"] && failing_flows_find(i, "udp", ":0035 01 ")) symptoms[i] = symptoms[i] "+dns"
     if (symptoms[i] == "" && (ID[i] in queued || delta["segments"] >= 300 && open && open <= FAILING_FLOWS_MAX_ROUTINE ||
       delta["opens"] > 0 && open && failing_flows_find(i, "tcp", " 0A [0-9A-F]+:0*[1-9A-F]"))) symptoms[i] = "-busy"
     if (symptoms[i] ~ /^[+](forwarded|closed)$/ && ID[i] in queued) symptoms[i] = symptoms[i] "-busy"

@@ -7,7 +7,8 @@ $0 == "unlisted" || $0 == "sampled" { print }
 /\[UNREPLIED\]/ && !/ zone=[1-9]/ && ($3 == "tcp" && $6 == "SYN_SENT" || $3 == "udp" && / dport=53 /) {
   n = 0
   for (i = 6; i <= NF; i++) if ($i ~ /^(src|dst|sport|dport)=/) part[++n] = substr($i, index($i, "=") + 1)
-  key = $3 " " part[2] " " part[4]; age = ($3 == "tcp" ? tcp_timeout : udp_timeout) - $5
+  # Items 1 to 4 are the original src, dst, sport and dport, and 5 to 8 are those of the reply.
+  protocol = $3; seconds_left = $5; key = protocol " " part[2] " " part[4]; age = (protocol == "tcp" ? tcp_timeout : udp_timeout) - seconds_left
   if (age > longest[key]) longest[key] = age
   if (age > 3) next
   recent[key]++

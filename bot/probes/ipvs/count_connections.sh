@@ -20,6 +20,7 @@ read_connections() {
 counted=$(for pid in $tables; do
   read_connections "$pid" | awk -v pid="$pid" -v most="$MAX_CONNECTIONS" '
     $1 == "cut" { cut = 1; next }
+    # The columns are Pro, FromIP, FPrt, ToIP, TPrt, DestIP, DPrt, State and Expires.
     $1 != "Pro" && NF > 8 { n[$1 " " $4 " " $5 " " $6 " " $7 " " $8]++; if (++rows >= most) cut = 1 }
     $1 == "UDP" && $9 > lasts[$4 " " $5 " " $6 " " $7] + 0 { lasts[$4 " " $5 " " $6 " " $7] = $9 }
     END {

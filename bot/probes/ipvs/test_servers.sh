@@ -26,6 +26,7 @@ plan=$({ printf '%s\n' "$counted"; printf '%s\n' "$rows"; } | awk -v most="$MAX_
   }
   # Returns ADDRESS:PORT, with brackets for IPv6.
   function format_endpoint(h, p) { return (h ~ /:/ ? "[" h "]" : h) ":" p }
+  # conn PID PROTOCOL SERVICE_ADDRESS SERVICE_PORT SERVER_ADDRESS SERVER_PORT STATE COUNT
   $1 == "conn" {
     if ($3 != "TCP" || $8 == "NONE") next
     key = $2 " " format_endpoint($4, $5) " " format_endpoint($6, $7); all[key] += $9

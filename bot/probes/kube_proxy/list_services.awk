@@ -120,8 +120,9 @@ BEGIN {
 /^table ip6? kube-proxy/ { mode = "nftables"; family = $2 }
 /^\t(map|chain) / { block = $2 }
 block ~ /^(service|no-endpoint)-(ips|services|nodeports)$/ && / : / && $1 !~ /^(type|typeof|comment)$/ {
-  sub(/^.*\{/, ""); sub(/ *[,}] *$/, ""); n = $4 == "." ? 2 : 0
-  frontend = format_endpoint(n ? $1 : "", $(n + 3)) "/" $(n + 1)
+  # An element's key is "ADDRESS . PROTOCOL . PORT", or "PROTOCOL . PORT" for a NodePort.
+  sub(/^.*\{/, ""); sub(/ *[,}] *$/, ""); offset = $4 == "." ? 2 : 0
+  frontend = format_endpoint(offset ? $1 : "", $(offset + 3)) "/" $(offset + 1)
   if (block ~ /^no/) { # `drop` is for a Service whose endpoints are all on other nodes
     key = word_after("comment"); gsub(/"/, "", key)
     if (/ : (goto|jump) reject/) { EMPTY[key]; add_frontend(key, key == "" ? "-" : key, frontend) } else if (!/ : drop/) unread++

@@ -18,6 +18,7 @@ read -r now _ </proc/uptime
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $NETNS
 count=$(($# / 3)); [ "$count" -gt 1 ] || exit 0
+# The list is doubled, so that it wraps around from any starting point.
 set -- "$@" "$@"; shift $((1${now%.*}${now#*.} % count * 3))
 while [ "$count" -gt 0 ] && [ "$OTHERS" -gt 0 ]; do
   namespace=$1 pid=$2

@@ -109,7 +109,8 @@ function list_tcp(command, only,   inode, word, rows, address, closing) {
   while ((command | getline) > 0) {
     if (/^[ \t]/) { if (word == "CLOSE-WAIT") age[inode] = value_of(" lastack:"); continue }
     if ((inode = value_of(" ino:")) == "") continue
-    if ((word = only ? only : tcp_state($1)) == "") continue
+    word = only ? only : tcp_state($1)
+    if (word == "") continue
     rows += word != "SYN-RECV"
     if (word == "LISTEN") listener[inode] = state[inode] = "listen"
     else if (word != "CLOSE-WAIT") state[inode] = state_name(word)
@@ -152,7 +153,7 @@ function state_name(word,   name) {
 # Loads a socket table of /proc/PID/net into `state`.
 function read_table(pid, name,   path, family, column) {
   path = "/proc/" pid "/net/" name; family = name; sub(/(lite)?6?$/, "", family)
-  column = name == "unix" ? 7 : name == "packet" ? 9 : 10
+  if (name == "unix") column = 7; else if (name == "packet") column = 9; else column = 10
   while ((getline <path) > 0) {
     # the path of a unix socket can imitate a row, so only TCP may replace a state
     if (family == "tcp") state[$column] = names[$4]; else if (state[$column] == "") state[$column] = family
@@ -178,9 +179,9 @@ function count_all(all_namespaces,   pid) {
 }
 
 # Stores a process's counts by state in `counts`, and its finished sockets in `dead`.
-function count_process(pid, complete,   i, inode, name, tally, count, word, most, lowest, kept, ages, oldest) {
+function count_process(pid, complete,   i, inode, name, tally, count, word, most, lowest, kept, ages, oldest, oldest_age) {
   for (i = first[pid]; i <= last[pid]; i++) {
-    tally[name = state[inode = inodes[i]]]++
+    inode = inodes[i]; name = state[inode]; tally[name]++
     if (name == "listen") { update_owner(inode, pid); if (inode in queued) acceptors[inode " " pid] = 1 }
     # without an age, the inode number gives the order of creation
     else if (name ~ /^close_wait/) kept = keep_oldest(i, inode in age ? age[inode] + 0 : -inode, kept, ages, oldest)
@@ -192,20 +193,24 @@ function count_process(pid, complete,   i, inode, name, tally, count, word, most
   }
   counts[pid] = ""
   for (name in tally) {
-    split(name, word); count[name != "" ? word[1] : complete ? "detached" : "unread"] += tally[name]
+    split(name, word); if (name != "") count[word[1]] += tally[name]; else if (complete) count["detached"] += tally[name]; else count["unread"] += tally[name]
     if (word[2] != "" && tally[name] > most) { most = tally[name]; counts[pid] = " close_wait_port=" word[2] }
   }
   for (name in count) counts[pid] = counts[pid] " " name "=" count[name]
-  if ((unlisted[pid] = count["detached"] + 0) > large) dead["detached " pid " 0"] = lowest
+  unlisted[pid] = count["detached"] + 0
+  if (unlisted[pid] > large) dead["detached " pid " 0"] = lowest
   if (count["close_wait"] <= large) return
-  name = sprintf("close_wait %s %.0f", pid, ages_read++ < 8 ? read_age(pid, inodes[oldest[1]]) : age[inodes[oldest[1]]])
+  # Reading an age can start ss, so it is done only for the first few processes.
+  if (ages_read++ < 8) oldest_age = read_age(pid, inodes[oldest[1]]); else oldest_age = age[inodes[oldest[1]]]
+  name = sprintf("close_wait %s %.0f", pid, oldest_age)
   for (i = 1; i <= kept; i++) dead[name] = dead[name] " " descriptors[oldest[i]] ":" inodes[oldest[i]]
 }
 
 # Inserts a socket into the sorted list of the oldest. Returns how many are kept.
 function keep_oldest(socket, own_age, kept, ages, oldest,   k) {
   if (kept >= large && own_age <= ages[kept]) return kept
-  for (k = kept < large ? ++kept : kept; k > 1 && ages[k - 1] < own_age; k--) {
+  if (kept < large) kept++
+  for (k = kept; k > 1 && ages[k - 1] < own_age; k--) {
     ages[k] = ages[k - 1]; oldest[k] = oldest[k - 1]
   }
   ages[k] = own_age; oldest[k] = socket

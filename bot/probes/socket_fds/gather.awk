@@ -4,16 +4,18 @@
 
 # Requests the tables to read "now" and "later", and passes on each namespace's socket counts.
 function socket_fds(   i, k, n, pid, size, has_sizes, path, now, later, unread, word, inuse, alloc, closed, example_pids,
-    leaders, count) {
+    leaders, count, closed_count, space_at, leader_count, tcp_count, open_count) {
   processes()
   # processes that this user may not inspect; kernel threads (PF_KTHREAD) have no descriptors
   n = split(ENVIRON["NETNS_CLOSED"], closed)
-  for (i = k = 0; i < n; ) if ((pid = closed[++i]) in AFTER && split(AFTER[pid], word) && !(int(word[7] / 2097152) % 2))
-    if (++k <= 3) example_pids = example_pids " " pid
-  if (k) ask("closed " k example_pids)
+  for (i = 1; i <= n; i++) {
+  pid = closed[i]
+  if (pid in AFTER && split(AFTER[pid], word) && !(int(word[7] / 2097152) % 2)) if (++closed_count <= 3) example_pids = example_pids " " pid
+  }
+  if (closed_count) ask("closed " closed_count example_pids)
   path = "/proc/sizes"
   for (k = 1; k <= ROWS[path]; k++) {
-    i = index(ROW[path, k], " "); pid = substr(ROW[path, k], i + 7) + 0; size[pid] = substr(ROW[path, k], 1, i - 1) + 0
+    space_at = index(ROW[path, k], " "); pid = substr(ROW[path, k], space_at + 7) + 0; size[pid] = substr(ROW[path, k], 1, space_at - 1) + 0
     if (size[pid] > 0) has_sizes = 1
   }
   for (pid in size) {
@@ -24,15 +26,15 @@ function socket_fds(   i, k, n, pid, size, has_sizes, path, now, later, unread, 
     } else unread += size[pid] > 0
   }
   # only the largest processes are reported, so the smallest leaders are read only to find an owner
-  n = 0
+  leader_count = 0
   for (k = SOCKET_FDS_LARGE; k; k--)
-    if ((n += count[k]) <= SOCKET_FDS_SHOWN) now = now leaders[k]; else { later = later leaders[k]; unread += count[k] }
+    if ((leader_count += count[k]) <= SOCKET_FDS_SHOWN) now = now leaders[k]; else { later = later leaders[k]; unread += count[k] }
   ask("now" now); ask("later" later); ask("unwalked " unread + 0)
   for (i = 1; i <= SPACES; i++) {
-    k = tcp4_sockets(i) + tcp6_sockets(i); inuse += k
-    if (k) ask("tcp " ID[i] " " PID[i] " " k)
-    path = net(i, "snmp"); k = counter(path, "Tcp", "ActiveOpens") + counter(path, "Tcp", "PassiveOpens")
-    if (file_text(path) != "") ask("ended " ID[i] " " (k - counter(path, "Tcp", "CurrEstab")) " " \
+    tcp_count = tcp4_sockets(i) + tcp6_sockets(i); inuse += tcp_count
+    if (tcp_count) ask("tcp " ID[i] " " PID[i] " " tcp_count)
+    path = net(i, "snmp"); open_count = counter(path, "Tcp", "ActiveOpens") + counter(path, "Tcp", "PassiveOpens")
+    if (file_text(path) != "") ask("ended " ID[i] " " (open_count - counter(path, "Tcp", "CurrEstab")) " " \
       (counter(path, "Tcp", "EstabResets") + counter(path, "Tcp", "AttemptFails")))
   }
   alloc = sockets_of(OWN ? OWN : 1, "TCP", "alloc")

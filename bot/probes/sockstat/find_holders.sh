@@ -43,6 +43,7 @@ files=
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $holders
 while [ "${1-}" = barred ]; do shift 2; done
+# holds NAMESPACE PID SOCKETS BYTES UNREAD UNSENT CLOSE_WAIT
 while [ $# -ge 8 ]; do
   pid=$3
   files="$files /proc/$pid/stat /proc/$pid/cgroup"

@@ -11,7 +11,8 @@ function sockstat(   i, used, listed, pressure, threshold_of) {
     sockstat_print(net(i, "sockstat"))
     if (!has_only_tcp4(i)) sockstat_print(net(i, "sockstat6"))
     used = all_sockets(i)
-    if ((listed = used && sockstat_is_accounted(i) ? used : sockstat_listed(i)) == "") continue
+    if (used && sockstat_is_accounted(i)) listed = used; else listed = sockstat_listed(i)
+    if (listed == "") continue
     say(net(i, "protocols") ":sockets: listed " listed)
     if (SAMPLE == 1 && used - listed > SOCKSTAT_MIN_UNLISTED && used - listed > 0.3 * used) {
       carry("adrift " ID[i] " " PID[i]); carry("unlisted " ID[i] " " used - listed)

@@ -12,6 +12,7 @@ function tracked_flows_row(line, short, long, hint, n, unreplied, idle, source, 
     else if (word[i] == "[UNREPLIED]") is_unreplied = 1
     else if (word[i] ~ /^zone=[1-9]/) return
   }
+  # Items 1 to 4 are the original src, dst, sport and dport, and 5 to 8 are those of the reply.
   if (k != 8) return
   # a flow without NAT only matters if it is unicast and unanswered
   if (part[5] == part[2] && part[7] == part[4] &&

@@ -11,6 +11,7 @@ function centiseconds(   line) { getline line <"/proc/uptime"; close("/proc/upti
 function read_table(i, waiting,   file, line, word, name, inodes, count, longest) {
   file = "/proc/" pid[i] "/net/unix"
   while ((getline line <file) > 0) {
+    # The flag 00010000 marks a listener, and state 02 a socket that is connecting.
     if (line !~ / 00010000 | 02 +0 / || split(line, word) < 8 || word[7] !~ /^[0-9]+$/ || length(word[7]) > 20) continue
     name = line; sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ /, "", name)
     if (word[4] == "00010000") inodes[name] = word[7]
@@ -70,7 +71,8 @@ function update_extremes(i, waiting,   inode, key) {
 # Reads the queues of namespace i once.
 function sample_namespace(i,   listed, exact, crowded) {
   samples[i]++; split("", listed); split("", exact)
-  if ((crowded = read_table(i, listed) >= MIN_WAITING)) busy = 1
+  crowded = read_table(i, listed) >= MIN_WAITING
+  if (crowded) busy = 1
   if (crowded && read_with_ss(i, exact)) { add_unnamed(i, listed, exact); update_extremes(i, exact) }
   else update_extremes(i, listed)
 }
