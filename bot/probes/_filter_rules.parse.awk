@@ -3,14 +3,14 @@
 # Counters stay text, because awk's numbers lose digits.
 
   # Notes that the current chain jumps to another.
-  function add_jump(to) { if (pass) callers[tool, table, to] = callers[tool, table, to] " " chain }
+  function add_jump(target) { if (pass) callers[tool, table, target] = callers[tool, table, target] " " chain }
   # Returns the hooks from which a chain can be reached, each after a space.
-  function list_hooks(key, depth,   part, k, n, names, all) {
+  function list_hooks(key, depth,   part, k, caller_count, names, hooks) {
     if (key in hook) return " " hook[key]
     if (depth > 20 || key in visiting) return ""
-    visiting[key] = 1; split(key, part, SUBSEP); n = split(callers[key], names, " ")
-    for (k = 1; k <= n; k++) all = all list_hooks(part[1] SUBSEP part[2] SUBSEP names[k], depth + 1)
-    delete visiting[key]; return all
+    visiting[key] = 1; split(key, part, SUBSEP); caller_count = split(callers[key], names, " ")
+    for (k = 1; k <= caller_count; k++) hooks = hooks list_hooks(part[1] SUBSEP part[2] SUBSEP names[k], depth + 1)
+    delete visiting[key]; return hooks
   }
   $1 == "again" { pass = 1; next }
   $1 == "between" { seconds = $3 - $2; next }

@@ -12,9 +12,9 @@ label_files() {
 # Prints the configuration that a keepalived was started with.
 # Arguments: pid.
 print_running_configuration() {
-  its_hostname=$(nsenter -t "$1" -u uname -n 2>/dev/null)
-  case $its_hostname in -* | *[!A-Za-z0-9_.-]*) its_hostname=unusual ;; esac
-  run_as_process "$1" "$READ_KEEPALIVED_FILES" '' "$its_hostname" | label_files "$1"
+  process_hostname=$(nsenter -t "$1" -u uname -n 2>/dev/null)
+  case $process_hostname in -* | *[!A-Za-z0-9_.-]*) process_hostname=unusual ;; esac
+  run_as_process "$1" "$READ_KEEPALIVED_FILES" '' "$process_hostname" | label_files "$1"
 }
 
 # Prints the configuration in $DEFAULT_CONFIG, with pid 0.

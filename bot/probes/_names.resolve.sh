@@ -47,7 +47,7 @@ resolve() {
   else lookup_output=$(resolve_inside "$name" "$@") || return 125
   fi
   printf '%s\n' "$lookup_output" | awk '
-    /^Name:/ { on = 1 }
-    { if ($2 == "STREAM") address = $1; else if (on && /^Address/) address = $NF; else address = "" }
-    address ~ /^[0-9A-Fa-f.:]+$/ && !seen[address]++ && ++n < 9 { print "name " address }'
+    /^Name:/ { in_answer = 1 }
+    { if ($2 == "STREAM") address = $1; else if (in_answer && /^Address/) address = $NF; else address = "" }
+    address ~ /^[0-9A-Fa-f.:]+$/ && !seen[address]++ && ++printed < 9 { print "name " address }'
 }

@@ -26,7 +26,7 @@ function add_to_group(kind, seconds, idle,   key) {
 }
 
 # Counts the socket in `row` as a listener, a failing connection or a limited transfer.
-function classify_socket(   tries, rto, first, k, stalled, n, holders, socket_state, receive_queue, send_queue, local_end, peer_end) {
+function classify_socket(   tries, rto, first_rto, k, stalled, holder_count, holders, socket_state, receive_queue, send_queue, local_end, peer_end) {
   $0 = row; socket_state = $1; receive_queue = $2; send_queue = $3; local_end = $4; peer_end = $5; pid = field("owner")
   if (socket_state == "LISTEN") {
     listens[port(local_end)] = 1; if (listeners++ < 200) print "listener", address(local_end), port(local_end)
@@ -34,8 +34,8 @@ function classify_socket(   tries, rto, first, k, stalled, n, holders, socket_st
     if (port(local_end) in listener_uid && listener_uid[port(local_end)] != field("uid")) contested[port(local_end)] = 1
     listener_uid[port(local_end)] = field("uid")
     if (name_owners && pid) add_server_row(port(local_end), "owner " pid)
-    if (receive_queue > 0 && match($0, / holders:[0-9,]+/)) n = split(substr($0, RSTART + 9, RLENGTH - 9), holders, ",")
-    for (k = 1; k <= n; k++) if (acceptors++ < 300) add_server_row(port(local_end), "acceptor " port(local_end) " " holders[k])
+    if (receive_queue > 0 && match($0, / holders:[0-9,]+/)) holder_count = split(substr($0, RSTART + 9, RLENGTH - 9), holders, ",")
+    for (k = 1; k <= holder_count; k++) if (acceptors++ < 300) add_server_row(port(local_end), "acceptor " port(local_end) " " holders[k])
     return
   }
   inbound = port(local_end) in listens; tries = 0
@@ -52,8 +52,8 @@ function classify_socket(   tries, rto, first, k, stalled, n, holders, socket_st
   if ((field("rtt") >= 2 || field("rcv_rtt") >= 100) && field("lastack") < 2000) time_connection()
   if (tries >= 2 && send_queue > 1) {
     # the RTO doubles with each retransmission up to two minutes, so it tells when the data was first sent
-    first = rto = field("rto"); for (k = field("backoff"); k > 0; k--) first /= 2
-    stalled = rto < 120000 ? rto - first + field("lastsnd") : field("busy")
+    first_rto = rto = field("rto"); for (k = field("backoff"); k > 0; k--) first_rto /= 2
+    stalled = rto < 120000 ? rto - first_rto + field("lastsnd") : field("busy")
     add_to_group("stalled", stalled / 1000, (field("lastack") - stalled) / 1000)
   } else if (socket_state == "ESTAB" && field("minrtt") > 10 && transfers < 20) {
     if (field("lastsnd") < 1000 && percentage("rwnd_limited") > 20) transfer("peer", field("bytes_acked"), field("snd_wnd"))
@@ -67,7 +67,7 @@ function classify_socket(   tries, rto, first, k, stalled, n, holders, socket_st
 function time_connection(   peer, delay, sending) {
   peer = address($5)
   if (peer == address($4) || peer ~ /^127[.]/) return
-  if (timed < 5000) { timed_peer[++timed] = peer; timed_rtt[timed] = field("rtt"); timed_least[timed] = field("minrtt") }
+  if (timed < 5000) { timed_peer[++timed] = peer; timed_rtt[timed] = field("rtt"); timed_min_rtt[timed] = field("minrtt") }
   sending = field("unacked") >= 10 && field("bytes_acked") > 1000000
   if (!sending && (field("bytes_received") <= 1000000 || field("lastrcv") > 200 || $2 > 32768)) return
   delay = field(sending ? "rtt" : "rcv_rtt") - field("minrtt")
@@ -82,7 +82,7 @@ function print_queue(   k, others, delayed) {
   for (k = 1; k <= timed; k++) if (timed_peer[k] != queue_peer) {
     others++
     # a new connection has never seen the empty queue, so only a delay that distance cannot explain counts
-    delayed += timed_rtt[k] - timed_least[k] > queue_delay / 2 || timed_rtt[k] > 0.6 * queue_delay && timed_rtt[k] > 200
+    delayed += timed_rtt[k] - timed_min_rtt[k] > queue_delay / 2 || timed_rtt[k] > 0.6 * queue_delay && timed_rtt[k] > 200
   }
   printf "transfer queued %s %d %d %d\n", queue_row, others, delayed, queue_owner
 }
@@ -93,7 +93,7 @@ function add_server_row(local_port, text) { server_port[++server_rows] = local_p
 # Counts an idle connection that a server keeps open.
 function count_idle(local_port, peer) {
   held[local_port]++; if (pid) holder[local_port] = pid
-  if (++from[local_port, peer] > top_count[local_port]) { top_count[local_port] = from[local_port, peer]; top_peer[local_port] = peer }
+  if (++idle_by_peer[local_port, peer] > top_count[local_port]) { top_count[local_port] = idle_by_peer[local_port, peer]; top_peer[local_port] = peer }
 }
 
 # Prints the current connection as a transfer that a window or buffer limits.

@@ -1,13 +1,13 @@
 # Finds the SSH connection that the visit arrived on.
 
 # Prints and returns the visit's SSH_CONNECTION.
-function units_find_connection(   environ_files, connection, n, path, k, line, command) {
+function units_find_connection(   environ_files, connection, path_count, path, k, line, command) {
   environ_files = units_list_ancestors(ENVIRON["VISIT"])
   # sudo removes the variable, but the login shell under sshd still has it
   connection = ENVIRON["SSH_CONNECTION"]
   if (length(sprintf("%c-", 0)) == 2) {
-    n = split(environ_files, path, " ")
-    for (k = 1; k <= n && connection == ""; k++) {
+    path_count = split(environ_files, path, " ")
+    for (k = 1; k <= path_count && connection == ""; k++) {
       while (connection == "" && (getline line <path[k]) > 0) connection = units_parse_connection(line)
       close(path[k])
     }

@@ -14,8 +14,8 @@ fd_directories=$(list_processes | awk "$READ_RECORDS"'
 holders=$(list_descriptors $fd_directories | awk "$READ_RECORDS"'
   BEGIN { index_records("accepts", owner); for (inode in owner) queued["socket:[" inode "]"] = inode }
   { count[$1]++ }
-  $3 in queued && !(($1, $3) in seen) && m < 32 { seen[$1, $3] = 1; row[++m] = $1 " " queued[$3] }
-  END { for (i = 1; i <= m; i++) { split(row[i], word); print "holds", row[i], count[word[1]] } }')
+  $3 in queued && !(($1, $3) in seen) && row_count < 32 { seen[$1, $3] = 1; row[++row_count] = $1 " " queued[$3] }
+  END { for (i = 1; i <= row_count; i++) { split(row[i], word); print "holds", row[i], count[word[1]] } }')
 printf '%s\n' "$holders"
 files= process_files= groups=
 set -- $holders

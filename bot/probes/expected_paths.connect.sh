@@ -13,7 +13,7 @@ resolve_name() {
   while read -r path flow_to flow_port flow_protocol; do
     ( resolve_name; result=unresolved; [ -z "$flow_to" ] ||
       result=$(attempt); printf 'path %s\n%s\n' "$path" "$result" ) &
-    n=$(( ${n:-0} + 1 )); [ $(( n % AT_ONCE )) -gt 0 ] || wait
+    paths_started=$(( ${paths_started:-0} + 1 )); [ $(( paths_started % AT_ONCE )) -gt 0 ] || wait
   done
   wait
 }

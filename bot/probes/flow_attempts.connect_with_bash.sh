@@ -30,8 +30,8 @@ try_connection() {
   esac
   echo "try $1 $outcome $(( now - began )) - 0"
 }
-n=0
-while [ $n -lt "$count" ]; do
-  try_connection $n & n=$(( n + 1 )); [ $(( n % concurrency )) != 0 ] || [ $n -ge "$count" ] || sleep 1
+attempt_number=0
+while [ $attempt_number -lt "$count" ]; do
+  try_connection $attempt_number & attempt_number=$(( attempt_number + 1 )); [ $(( attempt_number % concurrency )) != 0 ] || [ $attempt_number -ge "$count" ] || sleep 1
 done
 wait

@@ -17,16 +17,16 @@ else
   awk -v version="$version" '
     # Returns the last 15 digits of a counter, which a double holds exactly.
     function low_digits(text) { return length(text) > 15 ? substr(text, length(text) - 14) : text }
-    NF == 2 { sub(/^Ip6/, "", $1); n[version == -6 ? $1 : ""] = low_digits($2); next }
+    NF == 2 { sub(/^Ip6/, "", $1); counts[version == -6 ? $1 : ""] = low_digits($2); next }
     version == -6 { next }
-    $1 != head { head = $1; split($0, name); next }
-    { for (i = 2; i <= NF; i++) n[name[i]] = low_digits($i); head = "" }
+    $1 != header { header = $1; split($0, name); next }
+    { for (i = 2; i <= NF; i++) counts[name[i]] = low_digits($i); header = "" }
     END {
-      forwarded = n["ForwDatagrams"] + n["OutForwDatagrams"]
-      lost = n["InReceives"] + n["ReasmOKs"] - n["InDelivers"] - forwarded - n["InHdrErrors"]
-      lost -= n["InAddrErrors"] + n["InUnknownProtos"] + n["InDiscards"] + n["ReasmReqds"]
-      lost -= n["InNoRoutes"] + n["InTruncatedPkts"] + n["IPReversePathFilter"]
-      printf "lost %.0f %.0f\n", lost, ("OutTransmits" in n) ? n["OutRequests"] + forwarded - n["OutTransmits"] : 0
+      forwarded = counts["ForwDatagrams"] + counts["OutForwDatagrams"]
+      lost = counts["InReceives"] + counts["ReasmOKs"] - counts["InDelivers"] - forwarded - counts["InHdrErrors"]
+      lost -= counts["InAddrErrors"] + counts["InUnknownProtos"] + counts["InDiscards"] + counts["ReasmReqds"]
+      lost -= counts["InNoRoutes"] + counts["InTruncatedPkts"] + counts["IPReversePathFilter"]
+      printf "lost %.0f %.0f\n", lost, ("OutTransmits" in counts) ? counts["OutRequests"] + forwarded - counts["OutTransmits"] : 0
     }' "$net/snmp$([ $version = -4 ] || echo 6)" "$net/netstat"
 fi
 

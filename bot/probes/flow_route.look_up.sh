@@ -104,7 +104,7 @@ print_line "asked $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_ca
 print_line "$found"
 table=/proc/net/ip_vs; [ "$flow_pid" = 0 ] || table=/proc/$flow_pid/net/ip_vs
 [ ! -r "$table" ] || awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
-  BEGIN { want = toupper(protocol) " " hexadecimal(to) ":" sprintf("%04X", port) }
-  $1 == "->" { if (on && n++ < 50) print "server", $2, $3, $4; next }
-  { on = ($1 " " $2 == want); if (on) print "virtual" }' "$table"
+  BEGIN { wanted_service = toupper(protocol) " " hexadecimal(to) ":" sprintf("%04X", port) }
+  $1 == "->" { if (in_service && printed++ < 50) print "server", $2, $3, $4; next }
+  { in_service = ($1 " " $2 == wanted_service); if (in_service) print "virtual" }' "$table"
 :

@@ -9,7 +9,7 @@ print_addresses() {
   echo "$name" | run_as_nobody 'read -r name; timeout 1 getent "$@" ahosts "$name"' "$@" |
     row="name $origin $name" awk '
       BEGIN { row = ENVIRON["row"] }
-      $1 ~ /^[0-9a-f.:]+$/ && !seen[$1]++ && n++ < 8 { row = row " " $1 }
+      $1 ~ /^[0-9a-f.:]+$/ && !seen[$1]++ && address_count++ < 8 { row = row " " $1 }
       END { print row }'
 }
 
@@ -51,7 +51,7 @@ if [ -z "$flow_source" ] && [ "$flow_protocol" = tcp ] && [ "$flow_port" != 0 ];
   [ "$flow_pid" != 0 ] || compare_names
   case $flow_to in *:*)
     in_namespace ss -tn state established state time-wait "dport = :$flow_port" | awk '
-      NR > 1 && $5 !~ /^\[?(::ffff:)?127[.]|^\[::1\]/ { n[$5 ~ /[.]/]++ }  END { printf "working %d %d\n", n[1], n[0] }' ;;
+      NR > 1 && $5 !~ /^\[?(::ffff:)?127[.]|^\[::1\]/ { by_family[$5 ~ /[.]/]++ }  END { printf "working %d %d\n", by_family[1], by_family[0] }' ;;
   esac
 fi
 :

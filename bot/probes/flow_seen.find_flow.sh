@@ -32,7 +32,7 @@ case $flow_to in *:*) family=-6 ;; *) family=-4 ;; esac
   function after(word,   i) { for (i = 1; i < NF; i++) if ($i == word) return $(i + 1) }
   $3 ~ /^inet/ { sub(/\/.*/, "", $4); own[$4] }
   $2 == "from" { used[after("lookup")]; if ($3 != "all" && $3 !~ /\// && !($3 in own)) single[after("lookup")] }
-  $1 == "default" && (table = after("table")) != "" && (!(table in used) || table in single) && n++ < 8 {
+  $1 == "default" && (table = after("table")) != "" && (!(table in used) || table in single) && printed++ < 8 {
     print "other-table", table, after("dev")
   }'
 net=/proc/net; [ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net
@@ -45,7 +45,7 @@ select_entries() {
     $0 == "unlisted" { print "untracked the host does not list its conntrack entries; install conntrack" }
     $0 == "sampled" { print "untracked only the beginning of the conntrack table was read; install conntrack" }
     match($0, / dst=[^ ]+ sport=[^ ]+ dport=[^ ]+ /) && split(substr($0, RSTART + 1, RLENGTH - 2), word, " ") &&
-      expand(word[1]) == expand(to) && word[3] == port && $0 ~ "(^| )" protocol " " && n[/UNREPLIED/ ? 1 : 0]++ < 10 {
+      expand(word[1]) == expand(to) && word[3] == port && $0 ~ "(^| )" protocol " " && printed[/UNREPLIED/ ? 1 : 0]++ < 10 {
       print "tracked", $0
     }'
 }
@@ -64,5 +64,5 @@ fi
 [ ! -r "$net/ip_vs_conn" ] || head -n "$MAX_BALANCED" "$net/ip_vs_conn" |
   awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
     BEGIN { to = hexadecimal(to); port = sprintf("%04X", port); protocol = toupper(protocol) }
-    $1 == protocol && $4 == to && $5 == port && n[$8 == "SYN_RECV"]++ < 10 { print "balanced", $2, $3, $6, $7, $8 }'
+    $1 == protocol && $4 == to && $5 == port && printed[$8 == "SYN_RECV"]++ < 10 { print "balanced", $2, $3, $6, $7, $8 }'
 :

@@ -4,13 +4,13 @@
 # beginning is read.
 
 # Prints "PATH:ADDRESS" lines, then "INTERFACE MAC" lines.
-function host_addresses(   i, k, path, word, line, last, n, seen, name) {
+function host_addresses(   i, k, path, word, line, last_address, rows, seen, name) {
   spaces()
   for (i = 1; i <= SPACES; i++) {
-    path = net(i, "fib_trie"); n = 0; split("", seen)
-    while ((getline line <path) > 0 && n++ < 200000) {
-      if (line ~ /\|--/) { last = line; sub(/.*\|-- */, "", last) }
-      else if (line ~ /\/32 host LOCAL/ && last !~ /^127\./ && !(last in seen)) { seen[last] = 1; say(path ":" last) }
+    path = net(i, "fib_trie"); rows = 0; split("", seen)
+    while ((getline line <path) > 0 && rows++ < 200000) {
+      if (line ~ /\|--/) { last_address = line; sub(/.*\|-- */, "", last_address) }
+      else if (line ~ /\/32 host LOCAL/ && last_address !~ /^127\./ && !(last_address in seen)) { seen[last_address] = 1; say(path ":" last_address) }
     }
     close(path)
     path = net(i, "if_inet6")

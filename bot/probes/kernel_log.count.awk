@@ -9,7 +9,7 @@ function is_network_message() {
     /entered promiscuous|Route cache is full|[Cc]locksource.* unstable|blocked for more than|nfs: server|ut of memory: Kill/
 }
 NR == 1 { # shows how far back the log goes
-  if ($0 == "!") { none = 1; exit }
+  if ($0 == "!") { is_unreadable = 1; exit }
   print source " " (match($0, /\[ *[0-9]+\.[0-9]+\]/) ? substr($0, RSTART, RLENGTH) : "")
 }
 # A crash report names the program's file, and other messages quote a user's text, such as a mount option. Line breaks in
@@ -37,21 +37,21 @@ is_network_message() && !continues_user_text() {
   if (key ~ /timed out [0-9]+ ms/) sub(/timed out [0-9]+ ms/, "timed out", key)
   if (key ~ /entered promiscuous/) key = "promiscuous" # logged for every bridge port
   if (key ~ /^IPv6: ADDRCONF/) next
-  if (!(key in count)) { first[key] = time; order[++n] = key }
-  count[key]++; last[key] = time; shown[key] = text; at[key] = NR
+  if (!(key in count)) { first_time[key] = time; order[++message_count] = key }
+  count[key]++; last_time[key] = time; last_text[key] = text; last_line[key] = NR
 }
 END {
-  if (none || some && !NR) exit 1
+  if (is_unreadable || some && !NR) exit 1
   if (!NR) print source " "
   oldest_line = 0
-  if (n > MAX_MESSAGES) { # keep the newest
-    for (i = 1; i <= n; i++) seen[at[order[i]]] = 1
-    for (i = NR; i > 0; i--) if (i in seen && ++m == MAX_MESSAGES) { oldest_line = i; break }
+  if (message_count > MAX_MESSAGES) { # keep the newest
+    for (i = 1; i <= message_count; i++) seen[last_line[order[i]]] = 1
+    for (i = NR; i > 0; i--) if (i in seen && ++kept_count == MAX_MESSAGES) { oldest_line = i; break }
   }
-  for (i = 1; i <= n; i++) {
+  for (i = 1; i <= message_count; i++) {
     key = order[i]
-    if (at[key] < oldest_line || (message = reduce(shown[key])) == "") continue
-    print count[key], first[key], last[key], substr(message, 1, 200)
-    if (i > n - MAX_QUOTES) quote_line(source, substr(message, 1, 200), shown[key])
+    if (last_line[key] < oldest_line || (message = reduce(last_text[key])) == "") continue
+    print count[key], first_time[key], last_time[key], substr(message, 1, 200)
+    if (i > message_count - MAX_QUOTES) quote_line(source, substr(message, 1, 200), last_text[key])
   }
 }

@@ -4,16 +4,16 @@
 # only the columns for drops and errors are kept, and only rows in which one is not 0.
 
 # Prints "PATH:LINE" for each table.
-function kernel_tables(   i, k, is_initial_netns, n, path, part, column) {
+function kernel_tables(   i, k, is_initial_netns, file_count, path, file_names, column) {
   spaces()
   is_initial_netns = ROWS["/proc/sys/net/core/netdev_max_backlog"] > 0
   say("machine " (is_initial_netns ? "yes" : ""))
   path = "/proc/meminfo"
   for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^MemAvailable:/) say(ROW[path, k])
-  n = 0
-  if (is_initial_netns) n = split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", part, " ")
-  for (i = 1; i <= n; i++) {
-    path = "/proc/" part[i]
+  file_count = 0
+  if (is_initial_netns) file_count = split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", file_names, " ")
+  for (i = 1; i <= file_count; i++) {
+    path = "/proc/" file_names[i]
     for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
   }
   for (i = 1; i <= SPACES; i++)
@@ -32,9 +32,9 @@ function kernel_tables_conntrack(path, column,   k, line, word, rows, lost) {
 }
 
 # Stores the positions of the drop and error columns. Puts the names into column[0].
-function kernel_tables_columns(header, column,   k, n, word, kept) {
-  n = split(header, word); column[0] = word[1]
-  for (k = 2; k <= n; k++) if (word[k] ~ /^(invalid|insert_failed|drop|early_drop|clashres|clash_resolve)$/) {
+function kernel_tables_columns(header, column,   k, column_count, word, kept) {
+  column_count = split(header, word); column[0] = word[1]
+  for (k = 2; k <= column_count; k++) if (word[k] ~ /^(invalid|insert_failed|drop|early_drop|clashres|clash_resolve)$/) {
     column[++kept] = k; column[0] = column[0] " " word[k]
   }
 }

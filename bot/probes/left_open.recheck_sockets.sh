@@ -14,12 +14,12 @@ list_descriptors "$@" | awk -v up="$up" "$READ_RECORDS"'
   END {
     count = read_records("left-open", records)
     for (i = 1; i <= count; i++) {
-      n = split(records[i], field)
+      field_count = split(records[i], field)
       if (field[1] == "since") { printf "seconds %.2f\n", up - field[2]; continue }
       state = field[1]; pid = field[2]; age = field[3]; still_open = 0
-      for (k = 4; k <= n; k++) {
+      for (k = 4; k <= field_count; k++) {
         split(field[k], part, ":"); if (open[pid, part[1]] == "socket:[" part[2] "]") still_open++
       }
-      print state, pid, n - 3, still_open, age
+      print state, pid, field_count - 3, still_open, age
     }
   }'

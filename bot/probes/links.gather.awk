@@ -4,21 +4,21 @@
 # the master from `INTERFACE` in the master's uevent file.
 
 # Prints "PATH:LINE" for the interfaces. Requests the NICs for ethtool, and "/rules" to check MSS clamping.
-function links(   directory, path, k, n, part, name, where, drivers, masters, requested) {
+function links(   directory, path, k, part_count, part, name, entry_name, drivers, masters, requested) {
   directory = "/sys/class/net/"
   for (k = 1; k <= ROWS["/proc/net/dev"]; k++) say("/proc/net/dev:" ROW["/proc/net/dev", k])
   for (path in ROWS) if (index(path, directory) == 1) {
-    n = split(path, part, "/"); name = part[5]; where = part[6]
-    if (where == "master") masters[name] = path
+    part_count = split(path, part, "/"); name = part[5]; entry_name = part[6]
+    if (entry_name == "master") masters[name] = path
     else if (part[7] == "uevent") drivers[name] = path
-    else if (where == "device") {
+    else if (entry_name == "device") {
       if (part[8] != name) continue
       if (part[9] ~ /^upper_/) {
         for (k = 1; k <= ROWS[path]; k++)
           if (ROW[path, k] == "DEVTYPE=vxlan") say(directory substr(part[9], 7) "/carried_by:" name)
         continue
       }
-      for (k = 10; k <= n; k++) part[9] = part[9] "/" part[k]
+      for (k = 10; k <= part_count; k++) part[9] = part[9] "/" part[k]
       say(directory name "/" part[9] ":" ROW[path, 1])
     } else for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
   }

@@ -10,16 +10,16 @@ print_next_hops() {
   [ -n "$neighbors" ] || return 0
   { printf '%s\n' "$neighbors"; echo; $enter "$ip" -o "-$family" route show table all | head -n 20000; } |
     awk -v family="$family" -v wanted="$addresses" '
-      BEGIN { n = split(wanted, word, ","); for (i = 1; i <= n; i++) asked[word[i]] = 1 }
-      !NF { routes = 1; next }
-      !routes { if ($NF ~ /^(FAILED|INCOMPLETE)$/ && (!n || $1 in asked)) hop[$1 " " $3] = $0; next }
+      BEGIN { wanted_count = split(wanted, word, ","); for (i = 1; i <= wanted_count; i++) asked[word[i]] = 1 }
+      !NF { in_routes = 1; next }
+      !in_routes { if ($NF ~ /^(FAILED|INCOMPLETE)$/ && (!wanted_count || $1 in asked)) hop[$1 " " $3] = $0; next }
       {
         for (i = 1; i < NF; i++) if ($i == "via") {
-          at = $(i + 1) ~ /^inet6?$/ ? i + 2 : i + 1; to = $at " " $(at + 2)
-          if (to in hop && seen[to]++ < 5) print "route " to " " $0
+          gateway_column = $(i + 1) ~ /^inet6?$/ ? i + 2 : i + 1; next_hop = $gateway_column " " $(gateway_column + 2)
+          if (next_hop in hop && seen[next_hop]++ < 5) print "route " next_hop " " $0
         }
       }
-      END { for (to in seen) print "hop " family " " hop[to] }'
+      END { for (next_hop in seen) print "hop " family " " hop[next_hop] }'
 }
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN

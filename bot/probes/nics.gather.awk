@@ -1,11 +1,11 @@
 # Selects the NICs that are dropping packets or running at a low speed. The first sample only carries a baseline.
 
 # Requests the name of each selected NIC.
-function nics(   k, n, path, part, name, driver_of, lost, softnet_events, word, has_baseline, before, slow) {
+function nics(   k, line, path, part, name, driver_of, lost, softnet_events, word, has_baseline, before, slow) {
   for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/device\/uevent$/ && split(path, part, "/"))
     for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^DRIVER=/) driver_of[part[5]] = substr(ROW[path, k], 8)
   for (k = 1; k <= ROWS["/proc/net/dev"]; k++) {
-    n = ROW["/proc/net/dev", k]; sub(/:/, " ", n); split(n, word)
+    line = ROW["/proc/net/dev", k]; sub(/:/, " ", line); split(line, word)
     # These columns are the receive drops and FIFO errors.
     if (word[1] in driver_of) lost[word[1]] = low_digits(word[5]) + low_digits(word[6])
   }

@@ -35,7 +35,7 @@ compare_rules() {
       if (!(key in before) || low_digits(count) <= low_digits(before[key])) return
       count = sprintf("%.0f", low_digits(count) - low_digits(before[key]))
     }
-    found[++n] = count; at[n] = chain_key; rule[n] = text
+    increase[++denials] = count; chain_of[denials] = chain_key; rule[denials] = text
   }
   # Prints a rule as tab-separated fields.
   function show(word, count, chain_key, text,   part) {
@@ -47,7 +47,7 @@ compare_rules() {
     if (seconds != "") {
       print "seconds " seconds
       for (k in accepts_replies) print "answers\t" k
-      for (k = 1; k <= n; k++) show("deny", found[k], at[k], rule[k])
+      for (k = 1; k <= denials; k++) show("deny", increase[k], chain_of[k], rule[k])
     }
     for (k = 1; k <= totals && k <= most; k++) show("total", total[k], total_at[k], total_rule[k])
   }'
@@ -108,11 +108,11 @@ awk -v guests="$containers" -v most="$MAX_TRACKED" '
     return n
   }
   # Returns an address of a socket table as conntrack prints it.
-  function address(hex,   k, out) {
-    if (length(hex) == 8) for (k = 7; k > 0; k -= 2) out = out "." number(substr(hex, k, 2))
+  function address(hex,   k, text) {
+    if (length(hex) == 8) for (k = 7; k > 0; k -= 2) text = text "." number(substr(hex, k, 2))
     else for (k = 1; k < 32; k += 8)
-      out = out ":" substr(hex, k + 6, 2) substr(hex, k + 4, 2) ":" substr(hex, k + 2, 2) substr(hex, k, 2)
-    return tolower(substr(out, 2))
+      text = text ":" substr(hex, k + 6, 2) substr(hex, k + 4, 2) ":" substr(hex, k + 2, 2) substr(hex, k, 2)
+    return tolower(substr(text, 2))
   }
   # Stores the namespace of each socket in one state, by its conntrack tuple.
   function read_flows(inode, file, kind, state,   line, word, from, to) {
@@ -120,7 +120,7 @@ awk -v guests="$containers" -v most="$MAX_TRACKED" '
       gsub(/ 0000000000000000FFFF0000/, " ", line); split(line, word)
       if (word[4] != state || word[3] ~ /^0+:/) continue
       split(word[2], from, ":"); split(word[3], to, ":"); flows++
-      at[kind " src=" address(from[1]) " dst=" address(to[1]) " sport=" number(from[2]) " dport=" number(to[2])] = inode
+      namespace_of[kind " src=" address(from[1]) " dst=" address(to[1]) " sport=" number(from[2]) " dport=" number(to[2])] = inode
     }
     close(file)
   }
@@ -134,9 +134,9 @@ awk -v guests="$containers" -v most="$MAX_TRACKED" '
       if (++rows > 2 * most) exit # the table has grown since it was counted
       tracked = 1; split(line, word)
       if (match(line, /src=[^ ]+ dst=[^ ]+ sport=[0-9]+ dport=[0-9]+/))
-        delete at[word[3] " " substr(line, RSTART, RLENGTH)]
+        delete namespace_of[word[3] " " substr(line, RSTART, RLENGTH)]
     }
     if (tracked) print "tracked"
-    if (tracked) for (flow in at) print "stopped " at[flow] " " flow
+    if (tracked) for (flow in namespace_of) print "stopped " namespace_of[flow] " " flow
   }'
 print_rules_and_exit

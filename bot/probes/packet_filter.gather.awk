@@ -3,7 +3,7 @@
 # IPVS takes packets out of the IP layer, which looks like a loss, so IPVS directors are skipped.
 
 # Prints "lost" and "ever" counts, and requests the tools, families and containers to inspect.
-function packet_filter(   k, word, tools, path, now, line, before, user, lost, unsent, bridged, only_multicast,
+function packet_filter(   k, word, tools, path, packet_counts, line, has_baseline, user, lost, unsent, bridged, only_multicast,
     total_lost4, total_lost6, records) {
   tools = (ROWS["/proc/net/ip_tables_names"] ? " ip" : "") (ROWS["/proc/net/ip6_tables_names"] ? " ip6" : "")
   # only root can list the tables, but any user can read the loss counters
@@ -17,32 +17,32 @@ function packet_filter(   k, word, tools, path, now, line, before, user, lost, u
   # The counts are IPv4 packets lost on input (1) and output (2), the same for IPv6 (3, 4), IPv6 multicast received (5),
   # and IPv6 packets delivered or forwarded (6).
   line = "InDelivers InHdrErrors InAddrErrors InUnknownProtos InDiscards ReasmReqds"; path = net(OWN, "snmp")
-  now[1] = packet_filter_sum(path, "Ip", "InReceives ReasmOKs") - packet_filter_sum(path, "Ip", line " ForwDatagrams")
-  now[2] = counter(path, "Ip", "OutTransmits")
-  if (now[2] != "") now[2] = packet_filter_sum(path, "Ip", "OutRequests ForwDatagrams") - now[2]
+  packet_counts[1] = packet_filter_sum(path, "Ip", "InReceives ReasmOKs") - packet_filter_sum(path, "Ip", line " ForwDatagrams")
+  packet_counts[2] = counter(path, "Ip", "OutTransmits")
+  if (packet_counts[2] != "") packet_counts[2] = packet_filter_sum(path, "Ip", "OutRequests ForwDatagrams") - packet_counts[2]
   path = net(OWN, "netstat")
-  now[1] -= packet_filter_sum(path, "IpExt", "InNoRoutes InTruncatedPkts")
-  now[1] -= counter(path, "TcpExt", "IPReversePathFilter")
+  packet_counts[1] -= packet_filter_sum(path, "IpExt", "InNoRoutes InTruncatedPkts")
+  packet_counts[1] -= counter(path, "TcpExt", "IPReversePathFilter")
   path = net(OWN, "snmp6")
   # IPv6 also discards multicast for groups that the host has not joined, without counting a reason
   line = line " OutForwDatagrams InNoRoutes InTruncatedPkts InTooBigErrors InMcastPkts"
-  now[3] = packet_filter_sum(path, "", "InReceives ReasmOKs") - packet_filter_sum(path, "", line)
-  now[4] = counter6(path, "Ip6OutTransmits")
-  if (now[4] != "") now[4] = packet_filter_sum(path, "", "OutRequests OutForwDatagrams") - now[4]
-  now[5] = counter6(path, "Ip6InMcastPkts") + 0; now[6] = packet_filter_sum(path, "", "InDelivers OutForwDatagrams")
+  packet_counts[3] = packet_filter_sum(path, "", "InReceives ReasmOKs") - packet_filter_sum(path, "", line)
+  packet_counts[4] = counter6(path, "Ip6OutTransmits")
+  if (packet_counts[4] != "") packet_counts[4] = packet_filter_sum(path, "", "OutRequests OutForwDatagrams") - packet_counts[4]
+  packet_counts[5] = counter6(path, "Ip6InMcastPkts") + 0; packet_counts[6] = packet_filter_sum(path, "", "InDelivers OutForwDatagrams")
   bridged = packet_filter_bridged()
   if (SAMPLE == 1) {
-    carry(sprintf("undelivered %.0f %.0f %.0f %.0f %.0f %.0f", now[1], now[2], now[3], now[4], now[5], now[6]))
+    carry(sprintf("undelivered %.0f %.0f %.0f %.0f %.0f %.0f", packet_counts[1], packet_counts[2], packet_counts[3], packet_counts[4], packet_counts[5], packet_counts[6]))
     return
   }
-  before = read_records("undelivered", records) && split(records[1], word) == 6
-  total_lost4 = packet_filter_positive(now[1]) + packet_filter_positive(now[2] + 0)
-  total_lost6 = packet_filter_positive(now[3]) + packet_filter_positive(now[4] + 0)
-  for (k = 1; k <= 6; k++) now[k] = before ? packet_filter_positive(now[k] - word[k]) : 0
+  has_baseline = read_records("undelivered", records) && split(records[1], word) == 6
+  total_lost4 = packet_filter_positive(packet_counts[1]) + packet_filter_positive(packet_counts[2] + 0)
+  total_lost6 = packet_filter_positive(packet_counts[3]) + packet_filter_positive(packet_counts[4] + 0)
+  for (k = 1; k <= 6; k++) packet_counts[k] = has_baseline ? packet_filter_positive(packet_counts[k] - word[k]) : 0
   # if neighbor solicitations are denied, multicast is all that arrives
-  only_multicast = now[5] >= 2 && !now[6] && tools != " closed"
+  only_multicast = packet_counts[5] >= 2 && !packet_counts[6] && tools != " closed"
   only_multicast = only_multicast && file_text("/proc/net/if_inet6") ~ /\n[0-9a-f]+ [0-9a-f]+ [0-9a-f]+ 00 /
-  unsent = now[2] + now[4]; lost = now[1] + now[3] + unsent
+  unsent = packet_counts[2] + packet_counts[4]; lost = packet_counts[1] + packet_counts[3] + unsent
   say(sprintf("lost %.0f %.0f", lost, unsent) bridged)
   say(sprintf("ever %.0f", total_lost4 + total_lost6))
   total_lost4 = total_lost4 >= PACKET_FILTER_MIN_EVER; total_lost6 = total_lost6 >= PACKET_FILTER_MIN_EVER
@@ -53,7 +53,7 @@ function packet_filter(   k, word, tools, path, now, line, before, user, lost, u
     if (line != "" && tools != " closed") ask("totals" tools line)
     return
   }
-  line = (now[1] + now[2] || bridged != "" ? " family ip" : "") (now[3] + now[4] ? " family ip6" : "")
+  line = (packet_counts[1] + packet_counts[2] || bridged != "" ? " family ip" : "") (packet_counts[3] + packet_counts[4] ? " family ip6" : "")
   if (total_lost4 && line !~ / ip( |$)/) line = line " also ip"
   if ((only_multicast || total_lost6) && line !~ /6/) line = line " also ip6"
   ask(substr(tools line, 2))
@@ -62,9 +62,9 @@ function packet_filter(   k, word, tools, path, now, line, before, user, lost, u
 
 # A frame that br_netfilter drops never reaches the IP layer, so this compares what enters each bridge with what leaves.
 # It compares bytes, because GRO merges packets. Returns a bridge that lost a quarter, with a space before its name.
-function packet_filter_bridged(   k, on, word, path, bridge, entered, left, found, records, count, entered_since, bridge_name) {
-  path = "/proc/sys/net/bridge/bridge-nf-call-iptables"; getline on <path; close(path)
-  if (on + 0) for (k = 3; k <= ROWS["/proc/net/dev"]; k++) {
+function packet_filter_bridged(   k, is_filtering, word, path, bridge, entered, left, found, records, count, entered_since, bridge_name) {
+  path = "/proc/sys/net/bridge/bridge-nf-call-iptables"; getline is_filtering <path; close(path)
+  if (is_filtering + 0) for (k = 3; k <= ROWS["/proc/net/dev"]; k++) {
     split(" " ROW["/proc/net/dev", k], word, /[ :]+/); path = "/sys/class/net/" word[2] "/master/uevent"
     # the bridge's own counters leave out the Ethernet header of what it receives
     entered[word[2]] += low_digits(word[11]); left[word[2]] += low_digits(word[3]) + 14 * low_digits(word[4])
@@ -81,11 +81,11 @@ function packet_filter_bridged(   k, on, word, path, bridge, entered, left, foun
 }
 
 # Returns the sum of the named counters. An empty group means snmp6.
-function packet_filter_sum(path, group, names,   n, word, total) {
-  for (n = split(names, word, " "); n; n--)
-    total += group ? counter(path, group, word[n]) : counter6(path, "Ip6" word[n])
+function packet_filter_sum(path, group, names,   name_index, word, total) {
+  for (name_index = split(names, word, " "); name_index; name_index--)
+    total += group ? counter(path, group, word[name_index]) : counter6(path, "Ip6" word[name_index])
   return total
 }
 
 # Returns the number, or 0 if it is negative.
-function packet_filter_positive(n) { return n > 0 ? n : 0 }
+function packet_filter_positive(value) { return value > 0 ? value : 0 }

@@ -1,9 +1,9 @@
 # Counts the ephemeral ports in use, by destination and by source address.
 # shellcheck disable=SC2086 # split into words on purpose
 
-decimal='function decimal(hex,   i, n) {
-  n = 0; for (i = 1; i <= length(hex); i++) n = n * 16 + index("0123456789ABCDEF", substr(hex, i, 1)) - 1
-  return n
+decimal='function decimal(hex,   i, value) {
+  value = 0; for (i = 1; i <= length(hex); i++) value = value * 16 + index("0123456789ABCDEF", substr(hex, i, 1)) - 1
+  return value
 }'
 base=/proc/sys/net/ipv4
 files="$base/ip_local_port_range $base/ip_local_reserved_ports $base/tcp_tw_reuse $base/tcp_timestamps"
@@ -20,21 +20,21 @@ count_ports() {
       split($2, local, ":"); port = decimal(local[2])
       if (port < low || port > high) next
       if ($4 == "0A") { serves[port] = 1; next } # listeners are listed before connections
-      key = local[1] " " $3; n[key]++
+      key = local[1] " " $3; count[key]++
       if ($4 == "01") open[key]++
       if ($4 == "06") time_wait[key]++
       if ($4 == "08") close_wait[key]++
       if ($4 == "02") syn_sent[key]++
       if (port in serves) next
-      from = local[1]; all[from]++; if ($4 == "06") source_time_wait[from]++
-      if (!((from, port) in held)) { held[from, port] = 1; taken[from]++ }
-      if (n[key] == 1) destinations[from]++
+      source = local[1]; source_sockets[source]++; if ($4 == "06") source_time_wait[source]++
+      if (!((source, port) in held)) { held[source, port] = 1; taken[source]++ }
+      if (count[key] == 1) destinations[source]++
     }
     END {
-      for (key in n) if (n[key] >= half)
-        print "group", limit[1], key, n[key], open[key] + 0, time_wait[key] + 0, close_wait[key] + 0, syn_sent[key] + 0
-      for (from in taken) if (taken[from] >= half)
-        print "source", limit[1], from, taken[from], all[from], destinations[from], source_time_wait[from] + 0
+      for (key in count) if (count[key] >= half)
+        print "group", limit[1], key, count[key], open[key] + 0, time_wait[key] + 0, close_wait[key] + 0, syn_sent[key] + 0
+      for (source in taken) if (taken[source] >= half)
+        print "source", limit[1], source, taken[source], source_sockets[source], destinations[source], source_time_wait[source] + 0
     }'
 }
 

@@ -13,8 +13,8 @@ function routes(   i, gateways) {
 }
 
 # Prints a table's selected routes, and returns whether it has a default gateway.
-function routes_print_ipv4(path,   got, line, word, seen, gateway) {
-  while ((got = (getline line <path)) > 0) {
+function routes_print_ipv4(path,   read_status, line, word, seen, gateway) {
+  while ((read_status = (getline line <path)) > 0) {
     split(line, word)
     # The columns are Iface, Destination, Gateway, Flags (0x0200 is RTF_REJECT), RefCnt, Use, Metric, Mask and MTU.
     if (word[1] == "Iface") continue
@@ -25,7 +25,7 @@ function routes_print_ipv4(path,   got, line, word, seen, gateway) {
     seen[word[1]] = 1
   }
   close(path)
-  if (!got) say(path ":Iface")
+  if (!read_status) say(path ":Iface")
   return gateway
 }
 

@@ -1,7 +1,7 @@
 # Prints the host's network sysctls, and selects the other namespaces that show signs of trouble.
 
 # Prints "PATH:VALUE" for the host, and requests "NAMESPACE PID" for each suspect.
-function sysctl_net(   i, k, n, retransmitted, before, has_baseline, suspect, path, errors) {
+function sysctl_net(   i, k, path_count, retransmitted, before, has_baseline, suspect, path, errors) {
   split(SYSCTL_NET_ERROR_COUNTERS, errors)
   has_baseline = has_record("watched")
   index_records("sent", before)
@@ -17,8 +17,8 @@ function sysctl_net(   i, k, n, retransmitted, before, has_baseline, suspect, pa
   }
   if (!OWN) return
   say("in " ID[OWN])
-  n = split(SYSCTL_NET_PATHS " " ENVIRON["sysctl_path"], path)
-  for (k = 1; k <= n; k++) if (ROWS[path[k]]) say(path[k] ":" ROW[path[k], 1])
+  path_count = split(SYSCTL_NET_PATHS " " ENVIRON["sysctl_path"], path)
+  for (k = 1; k <= path_count; k++) if (ROWS[path[k]]) say(path[k] ":" ROW[path[k], 1])
 }
 
 # Returns whether a namespace has errors or many sockets.

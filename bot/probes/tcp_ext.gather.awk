@@ -4,9 +4,9 @@
 # only once for all namespaces, and not again in the last sample: headers are the longest part, and always the same.
 
 # Prints "PATH:VALUES" for each group of counters, or "idle NAMESPACE".
-function tcp_ext(   i, k, n, groups, group, path, shown, wanted, names, values, word, words, found, at) {
+function tcp_ext(   i, k, word_count, groups, group, path, shown, wanted, names, values, word, previous_count, found, value_index) {
   spaces()
-  for (n = split(TCP_EXT_IPV6_COUNTERS, word); n; n--) wanted[word[n]] = 1
+  for (word_count = split(TCP_EXT_IPV6_COUNTERS, word); word_count; word_count--) wanted[word[word_count]] = 1
   groups = split("TcpExt IpExt Ip Icmp Tcp Udp", group)
   for (i = 1; i <= SPACES; i++) {
     if (is_idle(i)) { say("idle " ID[i]); continue }
@@ -14,12 +14,12 @@ function tcp_ext(   i, k, n, groups, group, path, shown, wanted, names, values, 
       path = net(i, group[k] ~ /Ext/ ? "netstat" : "snmp")
       if (counter_table(path, group[k])) tcp_ext_print(path, group[k], NAMES, NUMBERS, shown)
     }
-    path = net(i, "snmp6"); n = split(file_text(path), word); values = ""
-    if (n != words) { # the file has the same layout in every namespace, unless the namespace is gone
-      words = n; names = ""; found = 0
-      for (k = 1; k < n; k += 2) if (word[k] in wanted) { names = names " " word[k]; at[++found] = k + 1 }
+    path = net(i, "snmp6"); word_count = split(file_text(path), word); values = ""
+    if (word_count != previous_count) { # the file has the same layout in every namespace, unless the namespace is gone
+      previous_count = word_count; names = ""; found = 0
+      for (k = 1; k < word_count; k += 2) if (word[k] in wanted) { names = names " " word[k]; value_index[++found] = k + 1 }
     }
-    for (k = 1; k <= found; k++) values = values " " word[at[k]]
+    for (k = 1; k <= found; k++) values = values " " word[value_index[k]]
     if (names != "") tcp_ext_print(path, "Six", "Six:" names, "Six:" values, shown)
   }
 }

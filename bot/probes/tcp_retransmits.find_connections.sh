@@ -25,7 +25,7 @@ while [ $# -ge 2 ]; do
     { state = $3; send_queue = $4; retransmissions = $7; mss = $9; mtu = $10 }
     $1 == "row" && state == "ESTAB" && retransmissions >= 3 && send_queue >= mss && mss > 0 && mtu >= 576 {
       peer = $6; sub(/:[0-9]+$/, "", peer); gsub(/[][]/, "", peer); sub(/^::ffff:/, "", peer)
-      if (!((peer) in seen) && n++ < 3) { seen[peer] = 1; print peer "," mtu }
+      if (!((peer) in seen) && printed++ < 3) { seen[peer] = 1; print peer "," mtu }
     }'); do
     command -v ping >/dev/null || { echo "echo $namespace ${path%,*} ${path#*,} 127"; continue; }
     ping_peer "$namespace" "${path%,*}" "${path#*,}" &

@@ -7,7 +7,7 @@ if [ -e /dev/kvm ]; then
   used=yes
   # a loaded module's use count shows whether VMs are running; a built-in one has no count
   for module in kvm_intel kvm_amd; do
-    [ ! -r /sys/module/$module/refcnt ] || { read -r n </sys/module/$module/refcnt; [ "$n" -gt 0 ] || used=no; }
+    [ ! -r /sys/module/$module/refcnt ] || { read -r use_count </sys/module/$module/refcnt; [ "$use_count" -gt 0 ] || used=no; }
   done
 fi
 [ $used = yes ] || [ $tap = yes ] || { echo absent; exit 0; }

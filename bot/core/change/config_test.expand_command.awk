@@ -10,13 +10,13 @@ function assign(text,   name, value) {
 }
 
 # Returns the text with each $NAME and ${NAME} replaced from VALUE.
-function expand(text,   name, out) {
+function expand(text,   name, expanded) {
   while (match(text, /[$]([A-Za-z0-9_]+|[{][A-Za-z0-9_]+[}])/)) {
-    name = substr(text, RSTART, RLENGTH); out = out substr(text, 1, RSTART - 1); text = substr(text, RSTART + RLENGTH)
+    name = substr(text, RSTART, RLENGTH); expanded = expanded substr(text, 1, RSTART - 1); text = substr(text, RSTART + RLENGTH)
     gsub(/[${}]/, "", name)
-    if (name in VALUE) out = out VALUE[name]
+    if (name in VALUE) expanded = expanded VALUE[name]
   }
-  return out text
+  return expanded text
 }
 in_files { sub(/^[ \t]+/, ""); sub(/[ \t\r]+$/, ""); assign($0); next }
 $0 == "---" { in_files = 1 }

@@ -10,11 +10,11 @@ checked=$IFS links=0
 # Succeeds if only root can modify the entries and the targets of their symlinks.
 # Arguments: paths whose parents have been checked.
 check_entries() {
-  doubtful=$(find "$@" -prune \( -type l -o ! -user 0 -o -perm /022 \) -print) || return
-  [ -n "$doubtful" ] || return 0
+  suspect_entries=$(find "$@" -prune \( -type l -o ! -user 0 -o -perm /022 \) -print) || return
+  [ -n "$suspect_entries" ] || return 0
   set -f
   # shellcheck disable=SC2086 # split into lines on purpose
-  set -- $doubtful
+  set -- $suspect_entries
   set +f
   for link in "$@"; do
     [ -L "$link" ] && [ $((links += 1)) -le 5000 ] && target=$(readlink "$link") || return

@@ -85,8 +85,8 @@ print_listed_pids() {
   # shellcheck disable=SC2016 # this is code for another program
   names=$(run_as_owner "$1" 'cd "$1" && for name in *.pid; do
     with_file "./$name" grep -q "^ *[0-9]" && printf %s/ "$name"; done')
-  left=$MAX_LISTED_FILES
-  while [ $(( left -= 1 )) -ge 0 ] && [ "$names" != "${names#*/}" ]; do
+  files_left=$MAX_LISTED_FILES
+  while [ $(( files_left -= 1 )) -ge 0 ] && [ "$names" != "${names#*/}" ]; do
     print_pid "$1/${names%%/*}"
     names=${names#*/}
   done

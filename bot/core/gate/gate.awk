@@ -5,16 +5,16 @@
 function refuse(reason) { print FRAME; print "gate_refuse " quote(substr(reason, 1, 500)); exit 0 }
 
 # Returns the value, or refuses the request unless it has the type. A type is ACCEPT or ACCEPT!REJECT.
-function require_type(value, type, what,   at) {
-  at = index(type, "!")
-  if (value !~ "^(" (at ? substr(type, 1, at - 1) : type) ")$" || at && value ~ substr(type, at + 1))
-    refuse("malformed " what ": " substr(value, 1, 60))
+function require_type(value, type, label,   reject_at) {
+  reject_at = index(type, "!")
+  if (value !~ "^(" (reject_at ? substr(type, 1, reject_at - 1) : type) ")$" || reject_at && value ~ substr(type, reject_at + 1))
+    refuse("malformed " label ": " substr(value, 1, 60))
   return value ""
 }
 
 # Returns the value, or refuses the request unless it is a number up to the maximum.
-function require_number(value, maximum, what) {
-  if (require_type(value, NUMBER, what) + 0 > maximum) refuse(what " is too large")
+function require_number(value, maximum, label) {
+  if (require_type(value, NUMBER, label) + 0 > maximum) refuse(label " is too large")
   return value ""
 }
 
@@ -38,36 +38,36 @@ function read_table(file,   line, field, known) {
 }
 
 # Loads the limits into RULE and PRIVACY. Returns what is wrong with the file.
-function read_limits(   line, n, word, k, m, choice, at, valid) {
+function read_limits(   line, word_count, word, k, choice_index, choice, line_number, valid) {
   if (!OWNED) return limits " is missing, or it and its directory are not writable only by root"
   while ((getline line <limits) > 0) {
-    at++; sub(/#.*/, "", line); gsub(/[\r\t]/, " ", line)
-    if (!(n = split(line, word, " "))) continue
+    line_number++; sub(/#.*/, "", line); gsub(/[\r\t]/, " ", line)
+    if (!(word_count = split(line, word, " "))) continue
     # The probes enforce these lines themselves, because they apply in root mode too.
     if (line ~ /^ *(deny +(logs|configuration)|allow +log-lines) *$/) { PRIVACY[word[1] " " word[2]] = 1; continue }
     valid = word[1] == "allow" && word[2] ~ /^[a-z][a-z0-9_.]*$/
-    valid = valid && (word[2] == "read" ? n == 2 : word[3] ~ /^(host|anywhere)$/)
+    valid = valid && (word[2] == "read" ? word_count == 2 : word[3] ~ /^(host|anywhere)$/)
     # "10.*" would also match names, and a mistyped range or network would silently match nothing.
-    if (word[2] == "connect" && n == 7 && word[7] ~ /^\//) n-- # the paths of URLs are neither
-    for (k = 4; k <= n; k++) for (m = split(word[k], choice, ","); m; m--)
-      if (choice[m] ~ /^[0-9.*]*([0-9][.]?[*]|[*][.]?[0-9])[0-9.*]*$/ || choice[m] ~ /[.][.]/ && choice[m] !~ RANGE ||
-        choice[m] ~ /\/[0-9]*$/ && bits(choice[m]) == "") valid = 0
-    if (!valid) return limits ":" at " is malformed"
+    if (word[2] == "connect" && word_count == 7 && word[7] ~ /^\//) word_count-- # the paths of URLs are neither
+    for (k = 4; k <= word_count; k++) for (choice_index = split(word[k], choice, ","); choice_index; choice_index--)
+      if (choice[choice_index] ~ /^[0-9.*]*([0-9][.]?[*]|[*][.]?[0-9])[0-9.*]*$/ || choice[choice_index] ~ /[.][.]/ && choice[choice_index] !~ RANGE ||
+        choice[choice_index] ~ /\/[0-9]*$/ && bits(choice[choice_index]) == "") valid = 0
+    if (!valid) return limits ":" line_number " is malformed"
     RULE[++RULES] = line
   }
 }
 
 # Returns whether a word matches a range, network, glob or literal.
-function matches(word, pattern,   range, at, k) {
+function matches(word, pattern,   range, star_at, k) {
   if (pattern ~ RANGE) {
     split(pattern, range, "[.][.]")
     return word ~ "^(" NUMBER ")$" && word + 0 >= range[1] + 0 && word + 0 <= range[2] + 0
   }
   if (bits(pattern) != "") return index(bits(word), bits(pattern)) == 1
   # Appending "" compares the words as text, so that 010 does not equal 10.
-  if (!(at = index(pattern, "*"))) return word "" == pattern ""
-  if (substr(word, 1, at - 1) != substr(pattern, 1, at - 1)) return 0
-  for (k = at; k <= length(word) + 1; k++) if (matches_glob(substr(word, k), substr(pattern, at + 1))) return 1
+  if (!(star_at = index(pattern, "*"))) return word "" == pattern ""
+  if (substr(word, 1, star_at - 1) != substr(pattern, 1, star_at - 1)) return 0
+  for (k = star_at; k <= length(word) + 1; k++) if (matches_glob(substr(word, k), substr(pattern, star_at + 1))) return 1
   return 0
 }
 
@@ -75,10 +75,10 @@ function matches(word, pattern,   range, at, k) {
 function matches_glob(word, pattern) { return matches("=" word, "=" pattern) }
 
 # Returns whether every word matches one of the comma-separated patterns.
-function matches_all(words, patterns,   word, pattern, n, m) {
-  for (n = split(words, word, " "); n; n--) {
-    for (m = split(patterns, pattern, ","); m && !matches(word[n], pattern[m]); m--) continue
-    if (!m) return 0
+function matches_all(words, patterns,   word, pattern, word_index, pattern_index) {
+  for (word_index = split(words, word, " "); word_index; word_index--) {
+    for (pattern_index = split(patterns, pattern, ","); pattern_index && !matches(word[word_index], pattern[pattern_index]); pattern_index--) continue
+    if (!pattern_index) return 0
   }
   return 1
 }
@@ -86,23 +86,23 @@ function matches_all(words, patterns,   word, pattern, n, m) {
 # Returns "" if a rule allows the "|"-separated subject, and otherwise the rule to add. With `partial`, the subject is
 # only a target, and the rule's further patterns are ignored. A rule with fewer than `min_patterns` patterns does not
 # count.
-function find_missing_rule(action, pid, subject, partial, min_patterns,   n, word, r, m, rule, k) {
-  n = split(subject, word, "|")
-  for (k = 1; k <= n; k++) if (word[k] !~ /[^ ]/) word[k] = "-"
-  for (r = 1; r <= RULES; r++) {
+function find_missing_rule(action, pid, subject, partial, min_patterns,   word_count, word, rule_index, pattern_count, rule, k) {
+  word_count = split(subject, word, "|")
+  for (k = 1; k <= word_count; k++) if (word[k] !~ /[^ ]/) word[k] = "-"
+  for (rule_index = 1; rule_index <= RULES; rule_index++) {
     # A rule is "allow ACTION host|anywhere PATTERN...".
-    m = split(RULE[r], rule, " ") - 3
+    pattern_count = split(RULE[rule_index], rule, " ") - 3
     if (rule[2] != action) continue
     if (pid != "0" && rule[3] != "anywhere") continue
-    if (m > n && !partial) continue
-    if (min_patterns && m < min_patterns) continue
+    if (pattern_count > word_count && !partial) continue
+    if (min_patterns && pattern_count < min_patterns) continue
     # The loop stops at the first word that its pattern rejects.
-    for (k = 1; k <= m && k <= n && matches_all(word[k], rule[k + 3]); k++) continue
-    if (k > m || k > n) return ""
+    for (k = 1; k <= pattern_count && k <= word_count && matches_all(word[k], rule[k + 3]); k++) continue
+    if (k > pattern_count || k > word_count) return ""
   }
   subject = "allow " action
   if (action != "read") subject = subject (pid == "0" ? " host" : " anywhere")
-  for (k = 1; k <= n; k++) { gsub(/ /, ",", word[k]); subject = subject " " word[k] }
+  for (k = 1; k <= word_count; k++) { gsub(/ /, ",", word[k]); subject = subject " " word[k] }
   return limits " needs the line `" subject "`"
 }
 
@@ -117,9 +117,9 @@ function find_missing_connect_rule(pid, endpoint, path, searches_body) {
 }
 
 # Returns the shell code for the visit in RECORD.
-function compose_visit(   r, word, value, name, pid, n, k, denied, out, seen, entry, refusals, probes, endpoint) {
-  for (r = 4; r <= RECORDS; r++) if (RECORD[r] ~ /^with\|/) {
-    if (split(RECORD[r], word, "|") != 3 || !(word[2] in PARAMETER)) refuse("unknown parameter " word[2] ": " reinstall)
+function compose_visit(   record_index, word, value, name, pid, word_count, k, denied, code, seen, log_entry, refusals, probes, endpoint) {
+  for (record_index = 4; record_index <= RECORDS; record_index++) if (RECORD[record_index] ~ /^with\|/) {
+    if (split(RECORD[record_index], word, "|") != 3 || !(word[2] in PARAMETER)) refuse("unknown parameter " word[2] ": " reinstall)
     # require_type() would quote the value, which may be a secret.
     if (word[2] == "request_query" && word[3] !~ "^(" PARAMETER[word[2]] ")$") refuse("malformed request_query")
     value[word[2]] = require_type(word[3], PARAMETER[word[2]], word[2])
@@ -136,45 +136,45 @@ function compose_visit(   r, word, value, name, pid, n, k, denied, out, seen, en
     denied["flow_request"] = find_missing_connect_rule(pid, endpoint "|tcp", value["request_path"] (value["request_query"] == "" ? "" : "?"),
       value["request_pattern"] != "")
   }
-  if ((n = split(value["expected_paths"], word, " ")) > 4 * 256) refuse("too many paths")
-  for (k = 1; k < n && denied["expected_paths"] == ""; k += 4)
+  if ((word_count = split(value["expected_paths"], word, " ")) > 4 * 256) refuse("too many paths")
+  for (k = 1; k < word_count && denied["expected_paths"] == ""; k += 4)
     denied["expected_paths"] = find_missing_connect_rule(pid, word[k + 1] "|" word[k + 2] "|" word[k + 3], "")
-  if ((n = split(value["capture_pids"], word, " ")) > 64) refuse("too many namespaces")
-  for (k = 1; k <= n && denied["flow_capture"] == ""; k++) denied["flow_capture"] = find_missing_rule("capture", word[k], "")
+  if ((word_count = split(value["capture_pids"], word, " ")) > 64) refuse("too many namespaces")
+  for (k = 1; k <= word_count && denied["flow_capture"] == ""; k++) denied["flow_capture"] = find_missing_rule("capture", word[k], "")
   # The parameters go too, because other probes use them to connect.
   if (denied["flow_attempts"] != "") value["flow_attempts"] = 0
   if (denied["flow_request"] != "") value["request_path"] = ""
   if (denied["expected_paths"] != "") value["expected_paths"] = ""
   if (denied["flow_capture"] != "") value["capture_pids"] = ""
-  out = "mark=@" require_type(HEAD[2], "[a-z0-9]+", "nonce") "\n"
+  code = "mark=@" require_type(HEAD[2], "[a-z0-9]+", "nonce") "\n"
   # gawk 5.2 corrupts its memory if a function gets an element that was never assigned.
-  for (name in value) out = out "export " name "=" quote(value[name] "") "\n"
+  for (name in value) code = code "export " name "=" quote(value[name] "") "\n"
   # What the visit sends or captures comes first, because syslog truncates long lines.
-  n = split("flow_to flow_port flow_protocol flow_pid flow_attempts request_authority request_path capture_pids expected_paths", word, " ")
-  for (k = 1; k <= n; k++) if (value[word[k]] != "") entry = entry " " word[k] "=" substr(value[word[k]], 1, 200)
-  out = out ". \"$DIR/current/visit\"\n"
-  for (r = 4; r <= RECORDS; r++) if (RECORD[r] !~ /^with\|/) {
-    split(require_type(RECORD[r], "probe[|][a-z][a-z0-9_]*[.][0-9a-f]+", "record"), word, "[|.]"); name = word[2]
+  word_count = split("flow_to flow_port flow_protocol flow_pid flow_attempts request_authority request_path capture_pids expected_paths", word, " ")
+  for (k = 1; k <= word_count; k++) if (value[word[k]] != "") log_entry = log_entry " " word[k] "=" substr(value[word[k]], 1, 200)
+  code = code ". \"$DIR/current/visit\"\n"
+  for (record_index = 4; record_index <= RECORDS; record_index++) if (RECORD[record_index] !~ /^with\|/) {
+    split(require_type(RECORD[record_index], "probe[|][a-z][a-z0-9_]*[.][0-9a-f]+", "record"), word, "[|.]"); name = word[2]
     if (seen[name]++) refuse("probe " name " is named twice")
-    if (denied[name] == "") { out = out "gate_probe " quote(name "." word[3]) "\n"; probes = probes " " name }
-    else { out = out "gate_skip " name " " quote(denied[name]) "\n"; refusals = refusals " refused: " denied[name] ";" }
+    if (denied[name] == "") { code = code "gate_probe " quote(name "." word[3]) "\n"; probes = probes " " name }
+    else { code = code "gate_skip " name " " quote(denied[name]) "\n"; refusals = refusals " refused: " denied[name] ";" }
   }
-  return "gate_log " quote(substr("visit:" refusals entry " probes:" probes, 1, 1000)) "\n" out "run_visit " require_number(HEAD[3], 3000, "interval")
+  return "gate_log " quote(substr("visit:" refusals log_entry " probes:" probes, 1, 1000)) "\n" code "run_visit " require_number(HEAD[3], 3000, "interval")
 }
 
 # --- changes ---
 
 # Fills the placeholders of a template. `as` is "argv", "limit" or "type".
-function fill_template(text, as,   out, placeholder, at, value) {
+function fill_template(text, as,   filled, placeholder, colon_at, value) {
   while (match(text, /<[a-z:.-]+>/)) {
-    placeholder = substr(text, RSTART + 1, RLENGTH - 2); out = out substr(text, 1, RSTART - 1)
-    text = substr(text, RSTART + RLENGTH); at = index(placeholder, ":"); value = ARGUMENT[substr(placeholder, at + 1)]
+    placeholder = substr(text, RSTART + 1, RLENGTH - 2); filled = filled substr(text, 1, RSTART - 1)
+    text = substr(text, RSTART + RLENGTH); colon_at = index(placeholder, ":"); value = ARGUMENT[substr(placeholder, colon_at + 1)]
     if (placeholder ~ /[.]$/) gsub(/;/, as == "argv" ? "|" : " ", value)
     if (as == "type") gsub(/[.]/, "[.]", value)
     if (as == "limit" && placeholder ~ /^(process|container)$/) value = find_target_name(placeholder, require_type(value, "[0-9a-f]+", placeholder))
-    out = out (at && value != "" ? substr(placeholder, 1, at - 1) "|" : "") value
+    filled = filled (colon_at && value != "" ? substr(placeholder, 1, colon_at - 1) "|" : "") value
   }
-  return out text
+  return filled text
 }
 
 # Returns the whole name of a process. Sets TARGET_PID if it is in a container, and GUARD to check both again before a
@@ -208,27 +208,27 @@ function find_target_name(kind, id,   source, name) {
 function deny(reason) { if (DENIED == "") DENIED = reason }
 
 # Appends a record (KIND|SHAPE|PID|ARGUMENT…, and |COMPARISON|EXPECTED for a check) to its function in BODY.
-function add_record(record,   n, word, kind, is_check, m, shape, pid, k, at, part, j, piece, argv, target, subject, reason, proven,
+function add_record(record,   word_count, word, kind, is_check, field_count, shape, pid, k, equals_at, part, j, piece, argv, target, subject, reason, proven,
     action, role, scope, template, target_template, value_template, proof, proof_output, name, piece_count) {
-  n = split(record, word, "|"); kind = require_type(word[1], "pre|post|same|last|step|lasting|undo", "record")
+  word_count = split(record, word, "|"); kind = require_type(word[1], "pre|post|same|last|step|lasting|undo", "record")
   if (word[2] == "undeclared") return deny("the action does not declare one of its commands, so it needs root mode")
   if (!(word[2] in COMMAND)) return deny("a command of this change is not installed: " reinstall)
   # command, ID, action, role, place, template, target, values, proof, its output, placeholders
-  m = split(COMMAND[word[2]], shape, "\t")
+  field_count = split(COMMAND[word[2]], shape, "\t")
   action = shape[3]; role = shape[4]; scope = shape[5]; template = shape[6]
   target_template = shape[7]; value_template = shape[8]; proof = shape[9]; proof_output = shape[10]
   is_check = kind ~ /^(pre|post|same|last)$/
   # The row has 10 fields before its placeholders, and the record has 3 before its arguments: hence the offset of 7.
-  if (n != m - 7 + 2 * is_check || is_check && role != "read") refuse("malformed record for " word[2])
+  if (word_count != field_count - 7 + 2 * is_check || is_check && role != "read") refuse("malformed record for " word[2])
   pid = require_type(word[3], scope == "anywhere" ? NUMBER : "0", "pid"); split("", ARGUMENT); GUARD = ""; TARGET_PID = pid
-  for (k = 11; k <= m; k++) {
-    at = index(shape[k], "="); name = substr(shape[k], 1, at - 1)
+  for (k = 11; k <= field_count; k++) {
+    equals_at = index(shape[k], "="); name = substr(shape[k], 1, equals_at - 1)
     if (length(word[k - 7]) > (name ~ /[.]$/ ? 32768 : 400)) refuse(name " is too long")
-    ARGUMENT[name] = require_type(word[k - 7], fill_template(substr(shape[k], at + 1), "type"), name)
+    ARGUMENT[name] = require_type(word[k - 7], fill_template(substr(shape[k], equals_at + 1), "type"), name)
   }
   if (pid != "0") argv = " 'nsenter' '-t' " quote(pid) " '-n'"
-  m = split(template, part, "|")
-  for (k = 1; k <= m; k++)
+  field_count = split(template, part, "|")
+  for (k = 1; k <= field_count; k++)
     if (part[k] in SCRIPT) argv = argv " " quote(SCRIPT[part[k]])
     else { piece_count = split(fill_template(part[k], "argv"), piece, "|"); for (j = 1; j <= piece_count; j++) argv = argv " " quote(piece[j]) }
   gsub(/ /, "|", target_template); gsub(/ /, "|", value_template); target = fill_template(target_template, "limit")
@@ -252,11 +252,11 @@ function add_record(record,   n, word, kind, is_check, m, shape, pid, k, at, par
   } else if (target_template != "" && READ_DENIED == "") READ_DENIED = find_missing_rule(action, TARGET_PID, target, 1)
   if (!is_check)
     argv = (kind == "step" ? "SAME && " : "") GUARD "act " kind " " (COUNT[kind]++) argv (kind == "undo" ? "" : " || return 1")
-  else argv = "check " kind " " (COUNT[kind]++) " " require_type(word[n - 1], "equals|differs", "comparison") " " quote(word[n]) argv " || ok=1"
+  else argv = "check " kind " " (COUNT[kind]++) " " require_type(word[word_count - 1], "equals|differs", "comparison") " " quote(word[word_count]) argv " || ok=1"
   BODY[kind] = BODY[kind] "  " argv "\n"
-  if (kind ~ /^(pre|post)$/ && word[n - 1] == "equals" && template == "readlink|/proc/<pid>/ns/net")
-    NAMESPACES = NAMESPACES " /proc/" ARGUMENT["pid"] "/ns/net=" word[n]
-  if (kind == "pre" && word[n - 1] == "equals") PROVEN[pid, flatten(fill_template(template, "argv")), word[n]] = 1
+  if (kind ~ /^(pre|post)$/ && word[word_count - 1] == "equals" && template == "readlink|/proc/<pid>/ns/net")
+    NAMESPACES = NAMESPACES " /proc/" ARGUMENT["pid"] "/ns/net=" word[word_count]
+  if (kind == "pre" && word[word_count - 1] == "equals") PROVEN[pid, flatten(fill_template(template, "argv")), word[word_count]] = 1
 }
 
 # Loads the plan of a ledger entry; returns the entry's state.
@@ -270,7 +270,7 @@ function read_ledger_entry(id, record,   file, state, line, n) {
 }
 
 # Returns the shell code that checks, applies, confirms or inquires about the change in RECORD.
-function compose_change(verb,   id, plan, state, old, k, text, checks) {
+function compose_change(verb,   id, plan, state, reverted_plan, k, text, checks) {
   # HEAD has the verb, nonce, change ID, ID of the reverted change, bot's time, step timeout and confirmation time.
   id = require_type(HEAD[3], ID, "change ID")
   # Confirmations and inquiries use the plan in the ledger, which passed the limits when the change was applied.
@@ -282,9 +282,9 @@ function compose_change(verb,   id, plan, state, old, k, text, checks) {
   while (IN_LEDGER && plan[plan[0]] ~ /^proven\|/) plan[0]-- # the ledger lists the proven undo records again, at the end
   if (plan[0] > 100) refuse("too many records")
   for (k = 1; k <= plan[0]; k++) { text = text plan[k] "\n"; checks[plan[k]] = 1 }
-  if (require_type(HEAD[4], "(" ID ")?", "change ID") != "" && read_ledger_entry(HEAD[4], old) == "confirmed") for (k = 1; k <= old[0]; k++) {
-    if (old[k] ~ /^proven\|/) RESTORES[substr(old[k], 7)] = 1
-    if (old[k] ~ /^post\|/ && !(("pre" substr(old[k], 5)) in checks)) UNCHECKED = 1
+  if (require_type(HEAD[4], "(" ID ")?", "change ID") != "" && read_ledger_entry(HEAD[4], reverted_plan) == "confirmed") for (k = 1; k <= reverted_plan[0]; k++) {
+    if (reverted_plan[k] ~ /^proven\|/) RESTORES[substr(reverted_plan[k], 7)] = 1
+    if (reverted_plan[k] ~ /^post\|/ && !(("pre" substr(reverted_plan[k], 5)) in checks)) UNCHECKED = 1
   }
   for (k = 1; k <= plan[0]; k++) add_record(plan[k])
   deny(READ_DENIED); deny(CHANGES ? "" : "the request changes nothing")
@@ -310,13 +310,13 @@ function define_checks(name, kind) {
 }
 
 # Returns the shell code that lists the limits and the installed files, for `netdiag doctor`.
-function describe(   out, k, id) {
-  out = "printf '%s\\n' " quote("error " LIMITS_ERROR)
-  for (k = 1; k <= RULES && LIMITS_ERROR == ""; k++) out = out " " quote(flatten(RULE[k]))
-  if (LIMITS_ERROR == "") for (k in PRIVACY) out = out " " quote("privacy " k)
-  for (id in COMMAND) out = out " " quote("has " id)
-  if (LIMITS_ERROR == "") out = out "\n. \"$DIR/current/runbooks\"; gate_list_scripts"
-  return out "\nfor file in \"$DIR\"/*/probes/*; do echo \"has ${file##*/}\"; done"
+function describe(   code, k, id) {
+  code = "printf '%s\\n' " quote("error " LIMITS_ERROR)
+  for (k = 1; k <= RULES && LIMITS_ERROR == ""; k++) code = code " " quote(flatten(RULE[k]))
+  if (LIMITS_ERROR == "") for (k in PRIVACY) code = code " " quote("privacy " k)
+  for (id in COMMAND) code = code " " quote("has " id)
+  if (LIMITS_ERROR == "") code = code "\n. \"$DIR/current/runbooks\"; gate_list_scripts"
+  return code "\nfor file in \"$DIR\"/*/probes/*; do echo \"has ${file##*/}\"; done"
 }
 
 NR == 1 { OWNED = $0 == "owned" }
@@ -328,21 +328,21 @@ END {
     print "this key only reaches the netdiag gate, which takes no commands: set gate: true in the inventory"; exit 1
   }
   # A request has the frame, the protocol and the head. Its records begin with the fourth field.
-  RECORDS = split(REQUEST, RECORD, "\t"); FRAME = RECORD[1]; n = split(RECORD[3], HEAD, "|")
+  RECORDS = split(REQUEST, RECORD, "\t"); FRAME = RECORD[1]; head_count = split(RECORD[3], HEAD, "|")
   if (REQUEST ~ /[^\t -~]/) refuse("the request contains a character that is not printable ASCII")
   if (RECORD[2] != protocol "") refuse("the gate speaks protocol " protocol ": " reinstall)
   if (length(FRAME RECORD[3]) > 2000) refuse("the request's head is too long")
   read_table(dir "/previous/table"); read_table(dir "/current/table"); LIMITS_ERROR = read_limits()
   if (HEAD[1] == "run") {
-    out = "gate_run " require_type(HEAD[2], "hello|greet|access|services|preflight", "script")
-    for (k = 3; k <= n; k++) out = out " " quote(require_type(HEAD[k], "(/[a-z0-9/]*bin/)?[A-Za-z0-9_][A-Za-z0-9_.-]*", "argument"))
+    code = "gate_run " require_type(HEAD[2], "hello|greet|access|services|preflight", "script")
+    for (k = 3; k <= head_count; k++) code = code " " quote(require_type(HEAD[k], "(/[a-z0-9/]*bin/)?[A-Za-z0-9_][A-Za-z0-9_.-]*", "argument"))
     # The other scripts must work whatever the limits, so that `netdiag doctor` can report what is wrong with them.
     if (HEAD[2] == "services" && (reason = LIMITS_ERROR != "" ? LIMITS_ERROR : find_missing_rule("read", "0", "")) != "") refuse(reason)
-  } else if (HEAD[1] == "describe") out = describe()
+  } else if (HEAD[1] == "describe") code = describe()
   else if (HEAD[1] !~ /^(visit|check|apply|confirm|inquire)$/) refuse("unknown verb: " substr(HEAD[1], 1, 60))
   else if (LIMITS_ERROR != "") refuse(LIMITS_ERROR)
   else if (find_missing_rule("read", "0", "") != "") refuse(find_missing_rule("read", "0", ""))
-  else if (HEAD[1] == "visit") out = compose_visit()
-  else out = compose_change(HEAD[1])
-  print FRAME; print out
+  else if (HEAD[1] == "visit") code = compose_visit()
+  else code = compose_change(HEAD[1])
+  print FRAME; print code
 }

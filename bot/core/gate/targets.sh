@@ -86,20 +86,20 @@ deletes_exact_route() {
   shift 10
   word_after via "$*"; via=$found
   word_after dev "$*"; dev=$found
-  while read -r its_type route; do
+  while read -r listed_type route; do
     # The command cannot match a route for one type of service, or for one source.
     case " $route " in *' tos '* | *' from '*) continue ;; esac
-    word_after via "$route"; its_via=$found
-    word_after dev "$route"; its_dev=$found
-    word_after metric "$route"; its_metric=${found:-0}
-    [ "$its_type" = unicast ] || its_dev=
-    case " $route " in *nexthop* | *' nhid '*) its_via=several ;; esac
-    if [ "$its_type/$its_via/$its_dev/$its_metric" = "$type/$via/$dev/$metric" ]; then
+    word_after via "$route"; listed_via=$found
+    word_after dev "$route"; listed_dev=$found
+    word_after metric "$route"; listed_metric=${found:-0}
+    [ "$listed_type" = unicast ] || listed_dev=
+    case " $route " in *nexthop* | *' nhid '*) listed_via=several ;; esac
+    if [ "$listed_type/$listed_via/$listed_dev/$listed_metric" = "$type/$via/$dev/$metric" ]; then
       exists=yes
       ! has_options "$route" "$*" || return 0
     # The kernel takes metric 0 for any metric, and ignores the type of an IPv6 route.
-    elif [ "$metric" = 0 ] || [ "$metric" = "$its_metric" ]; then
-      [ "$family" = -6 ] || [ "$its_type" = "$type" ] || continue
+    elif [ "$metric" = 0 ] || [ "$metric" = "$listed_metric" ]; then
+      [ "$family" = -6 ] || [ "$listed_type" = "$type" ] || continue
       ! has_words "$route" ${via:+"$via"} ${dev:+"$dev"} || return 1
     fi
   done

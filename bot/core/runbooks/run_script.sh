@@ -18,9 +18,9 @@ read_state() {
   state=not-applied repeated=
   for file in $reverted "$entry_directory/script"; do
     [ -f "$file" ] || continue
-    while read -r its_verb its_state its_call; do
-      [ "$its_verb" != "$change:$verb" ] || repeated=yes
-      [ "$its_call" != "$call" ] || state=$its_state
+    while read -r recorded_verb recorded_state recorded_call; do
+      [ "$recorded_verb" != "$change:$verb" ] || repeated=yes
+      [ "$recorded_call" != "$call" ] || state=$recorded_state
     done <"$file"
   done
 }

@@ -48,21 +48,21 @@ add_closed_processes() {
   # shellcheck disable=SC2046,SC2086 # split into words on purpose
   eval "$(ls -id $(printf ' /proc/%s/net/dev' "$@" $closed) | awk -v self="$1" -v known="$*" -v closed="$closed" \
     -v own="$NETNS_SELF" -v total="$NETNS_TOTAL" -v most="$MAX_NETNS" "$PRINT_NAMESPACES"'
-    $1 ~ /^[0-9]+$/ && $2 ~ /^\/proc\/[0-9]+\/net\/dev$/ { split($2, part, "/"); file[part[3]] = $1 }
+    $1 ~ /^[0-9]+$/ && $2 ~ /^\/proc\/[0-9]+\/net\/dev$/ { split($2, part, "/"); inode_of[part[3]] = $1 }
     END {
-      n = split(known, word, " ")
-      for (i = 2; i + 2 <= n; i += 3) {
+      word_count = split(known, word, " ")
+      for (i = 2; i + 2 <= word_count; i += 3) {
         id = word[i]; lowest_pid[id] = word[i + 1] + 0; count[id] = word[i + 2]
-        if (lowest_pid[id] in file) name[file[lowest_pid[id]]] = id
+        if (lowest_pid[id] in inode_of) namespace_of[inode_of[lowest_pid[id]]] = id
       }
-      if (self in file && own != "") name[file[self]] = own
-      n = split(closed, word, " ")
-      for (i = 1; i <= n; i++) {
+      if (self in inode_of && own != "") namespace_of[inode_of[self]] = own
+      word_count = split(closed, word, " ")
+      for (i = 1; i <= word_count; i++) {
         pid = word[i] + 0
-        if (!(pid in file)) { if (unread++ < 50) unread_pids = unread_pids pid " "; continue }
+        if (!(pid in inode_of)) { if (unread++ < 50) unread_pids = unread_pids pid " "; continue }
         if (closed_count++ < 5000) closed_pids = closed_pids pid " "
-        if (!(file[pid] in name)) { name[file[pid]] = file[pid]; nameless = nameless file[pid] " "; total++ }
-        id = name[file[pid]]
+        if (!(inode_of[pid] in namespace_of)) { namespace_of[inode_of[pid]] = inode_of[pid]; nameless = nameless inode_of[pid] " "; total++ }
+        id = namespace_of[inode_of[pid]]
         if (!(id in lowest_pid) || pid < lowest_pid[id]) lowest_pid[id] = pid
         count[id]++
       }

@@ -5,12 +5,12 @@
 BEGIN { CONVFMT = OFMT = "%.20g" } # by default, mawk turns 3000000000 into 3e+09
 
 # Returns the last 15 digits of a counter, which a double holds exactly.
-function low_digits(n) { return length(n) > 15 ? substr(n, length(n) - 14) + 0 : n }
+function low_digits(value) { return length(value) > 15 ? substr(value, length(value) - 14) + 0 : value }
 
 # Loads the namespaces and the sample number from the environment.
-function start(   n, word, i) {
-  n = split(ENVIRON["NETNS"], word)
-  for (i = 1; i + 2 <= n; i += 3) {
+function start(   word_count, word, i) {
+  word_count = split(ENVIRON["NETNS"], word)
+  for (i = 1; i + 2 <= word_count; i += 3) {
     ID[++SPACES] = word[i]; PID[SPACES] = word[i + 1]; MEMBERS[SPACES] = word[i + 2]
     SPACE_LINES = SPACE_LINES word[i] " " word[i + 1] "\n"
     if (word[i] == ENVIRON["NETNS_SELF"]) OWN = SPACES
@@ -60,20 +60,20 @@ function counter_table(path, group,   text, at) {
 }
 
 # Returns a counter of netstat or snmp, or "".
-function counter(path, group, name,   n, word, key) {
+function counter(path, group, name,   column, word, key) {
   if (path != CUT_PATH || group != CUT_GROUP) {
     if (!((key = path group) in COUNTERS)) {
       if (!counter_table(path, group)) return ""
       if (NAMES != TITLE[group]) { # usually the same as in the previous namespace, so the columns are reused
         TITLE[group] = NAMES; LAYOUT[group] = ++LAYOUTS ""
-        for (n = split(NAMES, word); n; n--) COLUMN[LAYOUTS group ":" word[n]] = n
+        for (column = split(NAMES, word); column; column--) COLUMN[LAYOUTS group ":" word[column]] = column
       }
       COUNTERS[key] = LAYOUT[group] NUMBERS # the first word, such as "2Tcp:", now identifies the columns
     }
     CUT_PATH = path; CUT_GROUP = group; split(COUNTERS[key], VALUE)
   }
-  n = COLUMN[VALUE[1] name]
-  return n ? low_digits(VALUE[n]) : ""
+  column = COLUMN[VALUE[1] name]
+  return column ? low_digits(VALUE[column]) : ""
 }
 
 # Returns a counter of snmp6, or "". No name in snmp6 is the end of another.
@@ -108,21 +108,21 @@ function has_only_tcp(i) { return i != OWN && all_sockets(i) == tcp4_sockets(i) 
 function short_unix_table(i) { return i != OWN && all_sockets(i) <= 100 ? file_text(net(i, "unix")) : "" }
 
 # Returns the packet count of an snmp6 file, or 0 if there was only autoconfiguration multicast.
-function ipv6_packets(path,   n) {
-  n = counter6(path, "Ip6InReceives") + counter6(path, "Ip6OutRequests") + counter6(path, "Ip6OutNoRoutes")
-  if (!n || counter6(path, "Ip6InDelivers")) return n
-  return n == counter6(path, "Ip6InMcastPkts") + counter6(path, "Ip6OutMcastPkts") ? 0 : n
+function ipv6_packets(path,   packet_count) {
+  packet_count = counter6(path, "Ip6InReceives") + counter6(path, "Ip6OutRequests") + counter6(path, "Ip6OutNoRoutes")
+  if (!packet_count || counter6(path, "Ip6InDelivers")) return packet_count
+  return packet_count == counter6(path, "Ip6InMcastPkts") + counter6(path, "Ip6OutMcastPkts") ? 0 : packet_count
 }
 
 # Returns whether a namespace's packet and socket counts are unchanged since the first sample.
-function is_idle(i,   path, state, six) {
+function is_idle(i,   path, state, ipv6_count) {
   if (i in IDLE) return IDLE[i]
   if (i == (OWN ? OWN : 1) || file_text(path = net(i, "snmp")) == "") return IDLE[i] = 0
   state = counter(path, "Ip", "InReceives") + counter(path, "Ip", "OutRequests") + counter(path, "Ip", "OutNoRoutes")
   state += counter(path, "Tcp", "InSegs") + counter(path, "Tcp", "OutSegs") # these count IPv6 too
   state = " " ID[i] ":" state ":" all_sockets(i)
   if (index(ENVIRON["ACTIVITY"], state " ")) return IDLE[i] = 1 # it was not using IPv6, so snmp6 is not read again
-  if ((six = ipv6_packets(net(i, "snmp6")))) state = state ":" six
+  if ((ipv6_count = ipv6_packets(net(i, "snmp6")))) state = state ":" ipv6_count
   if (SAMPLE == 1) ACTIVITY = ACTIVITY state " "
   return IDLE[i] = index(ENVIRON["ACTIVITY"], state " ") > 0
 }
@@ -141,10 +141,10 @@ function processes(   path, part, line) {
 }
 
 # Returns the text escaped for use inside single quotes.
-function quoted(text,   n, part, k, out) {
-  n = split(text, part, "'"); out = part[1]
-  for (k = 2; k <= n; k++) out = out "'\\''" part[k]
-  return out
+function quoted(text,   part_count, part, k, escaped_text) {
+  part_count = split(text, part, "'"); escaped_text = part[1]
+  for (k = 2; k <= part_count; k++) escaped_text = escaped_text "'\\''" part[k]
+  return escaped_text
 }
 
 # Returns the seconds since boot.

@@ -67,10 +67,10 @@ restore_carry() {
 
 # Prints the first six lines with the prefix "e", and discards the rest.
 tag_stderr() {
-  n=0
-  while [ $n -lt 6 ] && IFS= read -r line; do printf 'e %.400s\n' "$line"; line=; n=$(( n + 1 )); done
+  stderr_lines=0
+  while [ $stderr_lines -lt 6 ] && IFS= read -r line; do printf 'e %.400s\n' "$line"; line=; stderr_lines=$(( stderr_lines + 1 )); done
   [ -z "$line" ] || printf 'e %.400s\n' "$line"
-  [ $n -lt 6 ] || exec cat >/dev/null
+  [ $stderr_lines -lt 6 ] || exec cat >/dev/null
 }
 
 # Splits $report into a section's exit status, its stderr and the lines that it carries.

@@ -1,7 +1,7 @@
 # Collects the probe files of a visit, works out which probes run in which sample, and runs them.
 # shellcheck disable=SC2154,SC2034 # shared with other parts of the program: nl, uid, cs, sent, needs_namespaces, began, alone
 
-sent='sent_lib sent_awk_lib sent_UNPRIVILEGED' rank0= rank1= rank2= rank3= added=0 longest=0 largest=0
+sent='sent_lib sent_awk_lib sent_UNPRIVILEGED' rank0= rank1= rank2= rank3= added=0 longest_timeout=0 largest_output=0
 files1= files2= files3= more1= more2= more3= needs_namespaces= needs_sizes= separate_sections=
 skips1=$SKIP_NOTHING skips2=$SKIP_NOTHING skips3=$SKIP_NOTHING
 
@@ -9,12 +9,12 @@ skips1=$SKIP_NOTHING skips2=$SKIP_NOTHING skips3=$SKIP_NOTHING
 # Arguments: sample, file patterns, lines to skip, code for more lines.
 add_files() {
   add_sample=$1 add_patterns=$2 add_skips=$3 add_more=$4
-  eval "have=\$files$add_sample"
+  eval "known_patterns=\$files$add_sample"
   [ -z "$add_skips" ] || eval "skips$add_sample=\$skips$add_sample\|\$add_skips"
   [ -z "$add_more" ] || eval "more$add_sample=\$more$add_sample\$add_more\$nl"
-  new=
-  for file in $add_patterns; do case $have in *" $file "*) ;; *) new="$new$file " ;; esac; done
-  [ -z "$new" ] || eval "files$add_sample=\${have:- }\$new"
+  new_patterns=
+  for file in $add_patterns; do case $known_patterns in *" $file "*) ;; *) new_patterns="$new_patterns$file " ;; esac; done
+  [ -z "$new_patterns" ] || eval "files$add_sample=\${known_patterns:- }\$new_patterns"
 }
 
 # Registers a probe for the visit.
@@ -31,16 +31,16 @@ add_probe() {
   eval "about_$probe_name=\"\$probe_samples \$probe_seconds \$probe_bytes \$probe_traits\""
   eval "idles_$probe_name=\$probe_idle triggers_$probe_name=\$probe_triggers"
   sent="$sent $probe_variables" added=$(( added + 1 ))
-  [ "$probe_seconds" -le $longest ] || longest=$probe_seconds
-  [ "$probe_bytes" -le $largest ] || largest=$probe_bytes
+  [ "$probe_seconds" -le $longest_timeout ] || longest_timeout=$probe_seconds
+  [ "$probe_bytes" -le $largest_output ] || largest_output=$probe_bytes
   case $probe_traits in *n*) needs_namespaces=yes ;; esac
   case $probe_traits in *s*) needs_sizes=yes ;; esac
   case $probe_traits in *g*) ;; *) return ;; esac
   eval "files_$probe_name=\"\$probe_files \$probe_first\""
   eval "skips_$probe_name=\${probe_skips:-\$SKIP_NOTHING} more_$probe_name=\$probe_more"
   set -f; add_files 1 "$probe_files $probe_first" "$probe_skips" "$probe_more"
-  for later in 2 3; do
-    case $probe_samples in *$later*) add_files $later "$probe_files" "$probe_skips" "$probe_more" ;; esac
+  for later_sample in 2 3; do
+    case $probe_samples in *$later_sample*) add_files $later_sample "$probe_files" "$probe_skips" "$probe_more" ;; esac
   done
   set +f
 }
@@ -85,8 +85,8 @@ run_visit() {
   now; began=$cs last=$cs
   if [ $added -le 1 ]; then alone=yes
   else
-    [ $(( longest *= 2 )) -le "$BATCH_SECONDS" ] || longest=$BATCH_SECONDS
-    run_batch $(( ($1 * 2 + 99) / 100 + longest )) $(( largest * 6 )) "$steps"
+    [ $(( longest_timeout *= 2 )) -le "$BATCH_SECONDS" ] || longest_timeout=$BATCH_SECONDS
+    run_batch $(( ($1 * 2 + 99) / 100 + longest_timeout )) $(( largest_output * 6 )) "$steps"
   fi
   eval "$retries$separate_sections"
   printf '\n%s.\n' "$mark"

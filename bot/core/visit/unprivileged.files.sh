@@ -87,20 +87,20 @@ make_printable() {
 # walk starts again at the root, so it cannot climb above it. The limit on steps ends symlink loops.
 # Arguments: absolute path, command.
 with_file_below_root() {
-  todo=$1 walked='' steps=0
+  path_left=$1 walked='' steps=0
   shift
-  while [ -n "$todo" ] && [ $(( steps += 1 )) -le 256 ]; do
+  while [ -n "$path_left" ] && [ $(( steps += 1 )) -le 256 ]; do
     [ -r "$root/." ] || return "$DENIED"
     [ -n "$walked" ] || exec 7<"$root/."
-    part=${todo%%/*}; todo=${todo#"$part"}; entry=/proc/self/fd/7/$part
-    if [ "${part:-.}" = . ]; then todo=${todo#/}
-    elif [ "$part" = .. ]; then todo=${walked%/*}$todo walked=
+    part=${path_left%%/*}; path_left=${path_left#"$part"}; entry=/proc/self/fd/7/$part
+    if [ "${part:-.}" = . ]; then path_left=${path_left#/}
+    elif [ "$part" = .. ]; then path_left=${walked%/*}$path_left walked=
     elif [ -L "$entry" ]; then
       link=$(readlink "$entry" && echo .) || return
-      case $link in /*) todo=${link%?.}$todo ;; *) todo=$walked/${link%?.}$todo ;; esac; walked=
+      case $link in /*) path_left=${link%?.}$path_left ;; *) path_left=$walked/${link%?.}$path_left ;; esac; walked=
     elif [ ! -e "$entry" ]; then return 1
     elif [ ! -r "$entry" ]; then return "$DENIED"
-    elif [ -z "$todo" ]; then with_entry "$entry" "$@"; return
+    elif [ -z "$path_left" ]; then with_entry "$entry" "$@"; return
     elif [ ! -d "$entry" ]; then return 1
     else exec 8<"$entry/."; [ /proc/self/fd/8/.. -ef /proc/self/fd/7 ] || return; exec 7<&8; walked=$walked/$part
     fi

@@ -1,7 +1,7 @@
 # Selects the namespaces whose counters suggest that traffic is failing, and says what to read in each.
 
 # Requests "NAMESPACE PID SYMPTOMS" for each suspect, and "0 0 logs" if the host is serving.
-function failing_flows(   i, k, now, before, word, previous, delta, silent, queued, symptoms, pass, open, aborts, early, serving,
+function failing_flows(   i, k, current_counters, before, word, previous, delta, silent, queued, symptoms, pass, open, is_aborting, closes_early, serving,
     has_ip_loss, has_containers, has_gateway, counter_name) {
   split("timeouts handshakes errors opens segments sent received forwarded aborts closed time_waits data connects", counter_name)
   index_records("traffic", before)
@@ -12,27 +12,27 @@ function failing_flows(   i, k, now, before, word, previous, delta, silent, queu
   for (k in has_gateway) if (k != ID[OWN]) has_containers = 1
   for (i = 1; i <= SPACES; i++) {
     if (is_idle(i) && !(ID[i] in silent || ID[i] in queued)) continue
-    now = failing_flows_counters(i)
+    current_counters = failing_flows_counters(i)
     if (SAMPLE == 1) {
-      if (now ~ /[1-9]/ && (i == OWN || failing_flows_kept++ < FAILING_FLOWS_MAX_COMPARED)) carry("traffic " ID[i] " " now)
+      if (current_counters ~ /[1-9]/ && (i == OWN || failing_flows_kept++ < FAILING_FLOWS_MAX_COMPARED)) carry("traffic " ID[i] " " current_counters)
       continue
     }
-    split(now, word, ","); split(before[ID[i]], previous, ",")
+    split(current_counters, word, ","); split(before[ID[i]], previous, ",")
     for (k = 1; k <= 13; k++) delta[counter_name[k]] = word[k] - previous[k]
     open = counter(net(i, "snmp"), "Tcp", "CurrEstab") + 0
     # a server that closes most new connections with their request unread
-    aborts = delta["opens"] >= 3 && delta["aborts"] >= 0.8 * delta["opens"] && open >= 10
+    is_aborting = delta["opens"] >= 3 && delta["aborts"] >= 0.8 * delta["opens"] && open >= 10
     # a server that resets many of its new connections, or closes them first and sends nothing but the FIN;
     # each outgoing connection accounts for a request and a FIN
-    early = delta["opens"] >= 3 && (delta["aborts"] >= 2 && 4 * delta["aborts"] >= delta["opens"] ||
+    closes_early = delta["opens"] >= 3 && (delta["aborts"] >= 2 && 4 * delta["aborts"] >= delta["opens"] ||
       2 * (delta["aborts"] + delta["time_waits"]) >= delta["opens"] &&
       (10 * delta["aborts"] >= delta["opens"] || delta["data"] - 2 * delta["connects"] < 1.5 * delta["opens"]))
     symptoms[i] = ""
     if (delta["timeouts"] > 0 || ID[i] in silent) symptoms[i] = symptoms[i] "+timeouts"
     if (delta["handshakes"] > 0) symptoms[i] = symptoms[i] "+handshakes"
     if (delta["errors"] >= 3) symptoms[i] = symptoms[i] "+errors"
-    if (aborts) symptoms[i] = symptoms[i] "+aborts"
-    if (early) symptoms[i] = symptoms[i] "+early"
+    if (is_aborting) symptoms[i] = symptoms[i] "+aborts"
+    if (closes_early) symptoms[i] = symptoms[i] "+early"
     if (delta["closed"] >= 5) symptoms[i] = symptoms[i] "+closed"
     if (i == OWN && delta["forwarded"] >= 3) symptoms[i] = symptoms[i] "+forwarded"
     # the pattern matches a socket that is connected to port 53
@@ -63,14 +63,14 @@ function failing_flows(   i, k, now, before, word, previous, delta, silent, queu
 }
 
 # Returns a namespace's counters, separated by commas, in the order of `counter_name`.
-function failing_flows_counters(i,   snmp, ext, snmp6, timeouts, handshakes, errors, aborts, opens, segments, sent,
+function failing_flows_counters(i,   snmp, netstat_path, snmp6, timeouts, handshakes, errors, aborts, opens, segments, sent,
     received, forwarded, time_waits, data, connects, closed) {
-  ext = net(i, "netstat"); timeouts = counter(ext, "TcpExt", "TCPTimeouts")
-  handshakes = counter(ext, "TcpExt", "TCPSynRetrans")
+  netstat_path = net(i, "netstat"); timeouts = counter(netstat_path, "TcpExt", "TCPTimeouts")
+  handshakes = counter(netstat_path, "TcpExt", "TCPSynRetrans")
   # resets that a program caused by closing its own socket are routine
-  aborts = counter(ext, "TcpExt", "TCPAbortOnData") + counter(ext, "TcpExt", "TCPAbortOnClose")
-  errors = counter(ext, "TcpExt", "ListenDrops") - counter(ext, "TcpExt", "ListenOverflows") - aborts
-  time_waits = counter(ext, "TcpExt", "TW"); data = counter(ext, "TcpExt", "TCPOrigDataSent")
+  aborts = counter(netstat_path, "TcpExt", "TCPAbortOnData") + counter(netstat_path, "TcpExt", "TCPAbortOnClose")
+  errors = counter(netstat_path, "TcpExt", "ListenDrops") - counter(netstat_path, "TcpExt", "ListenOverflows") - aborts
+  time_waits = counter(netstat_path, "TcpExt", "TW"); data = counter(netstat_path, "TcpExt", "TCPOrigDataSent")
   snmp = net(i, "snmp"); snmp6 = net(i, "snmp6")
   errors += counter(snmp, "Tcp", "AttemptFails") + counter(snmp, "Tcp", "EstabResets") + counter(snmp, "Tcp", "OutRsts")
   opens = counter(snmp, "Tcp", "PassiveOpens"); segments = counter(snmp, "Tcp", "InSegs") + counter(snmp, "Tcp", "OutSegs")

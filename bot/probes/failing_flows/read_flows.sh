@@ -6,13 +6,13 @@
 # Arguments: label.
 list_queries() {
   PROC_NET_UDP=/proc/net/udp PROC_NET_UDP6=/proc/net/udp6 $enter ss -un 'dport = :53' |
-    awk -v word="$1" '$NF ~ /:(53|domain)$/ && n++ < 100 { print word, $(NF - 1), $NF }'
+    awk -v word="$1" '$NF ~ /:(53|domain)$/ && printed++ < 100 { print word, $(NF - 1), $NF }'
 }
 
 # Prints what is wrong with the route back to each client with half-open connections.
 # Arguments: rows.
 check_replies() {
-  printf '%s\n' "$1" | awk '$2 == "half-open" && n++ < 8 { print $4, $6 }' | while read -r peer local_address; do
+  printf '%s\n' "$1" | awk '$2 == "half-open" && printed++ < 8 { print $4, $6 }' | while read -r peer local_address; do
     route=$($enter ip -o route get "$peer" from "$local_address")
     set -f; set -- $($enter ip -o addr show to "$local_address"); set +f
     # an address on lo or a dummy interface is meant to be answered through another one

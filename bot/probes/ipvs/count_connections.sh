@@ -21,11 +21,11 @@ counted=$(for pid in $tables; do
   read_connections "$pid" | awk -v pid="$pid" -v most="$MAX_CONNECTIONS" '
     $1 == "cut" { cut = 1; next }
     # The columns are Pro, FromIP, FPrt, ToIP, TPrt, DestIP, DPrt, State and Expires.
-    $1 != "Pro" && NF > 8 { n[$1 " " $4 " " $5 " " $6 " " $7 " " $8]++; if (++rows >= most) cut = 1 }
-    $1 == "UDP" && $9 > lasts[$4 " " $5 " " $6 " " $7] + 0 { lasts[$4 " " $5 " " $6 " " $7] = $9 }
+    $1 != "Pro" && NF > 8 { count[$1 " " $4 " " $5 " " $6 " " $7 " " $8]++; if (++rows >= most) cut = 1 }
+    $1 == "UDP" && $9 > seconds_left[$4 " " $5 " " $6 " " $7] + 0 { seconds_left[$4 " " $5 " " $6 " " $7] = $9 }
     END {
-      for (key in n) print "conn", pid, key, n[key]
-      for (key in lasts) print "lasts", pid, key, lasts[key]
+      for (key in count) print "conn", pid, key, count[key]
+      for (key in seconds_left) print "lasts", pid, key, seconds_left[key]
       if (cut) print "cut", pid, rows + 0
     }'
 done)

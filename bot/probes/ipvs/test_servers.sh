@@ -8,7 +8,7 @@
 # shellcheck disable=SC2154 # set by other parts of the program: counted, rows
 plan=$({ printf '%s\n' "$counted"; printf '%s\n' "$rows"; } | awk -v most="$MAX_TESTED_SERVERS" '
   # Returns the value of a hexadecimal digit.
-  function digit(c) { return index("0123456789ABCDEF", c) - 1 }
+  function digit(character) { return index("0123456789ABCDEF", character) - 1 }
   # Returns the value of a hexadecimal number.
   function decimal(hex,   i, n) {
     n = 0; for (i = 1; i <= length(hex); i++) n = n * 16 + digit(substr(hex, i, 1))
@@ -20,16 +20,16 @@ plan=$({ printf '%s\n' "$counted"; printf '%s\n' "$rows"; } | awk -v most="$MAX_
     host = substr(endpoint, 1, length(endpoint) - length(port) - 1)
   }
   # Returns an address of IPVS in the usual notation.
-  function dotted(h) {
-    if (h ~ /^\[/) return substr(h, 2, length(h) - 2)
-    return decimal(substr(h,1,2)) "." decimal(substr(h,3,2)) "." decimal(substr(h,5,2)) "." decimal(substr(h,7,2))
+  function dotted(ip_address) {
+    if (ip_address ~ /^\[/) return substr(ip_address, 2, length(ip_address) - 2)
+    return decimal(substr(ip_address,1,2)) "." decimal(substr(ip_address,3,2)) "." decimal(substr(ip_address,5,2)) "." decimal(substr(ip_address,7,2))
   }
   # Returns ADDRESS:PORT, with brackets for IPv6.
-  function format_endpoint(h, p) { return (h ~ /:/ ? "[" h "]" : h) ":" p }
+  function format_endpoint(ip_address, port_number) { return (ip_address ~ /:/ ? "[" ip_address "]" : ip_address) ":" port_number }
   # conn PID PROTOCOL SERVICE_ADDRESS SERVICE_PORT SERVER_ADDRESS SERVER_PORT STATE COUNT
   $1 == "conn" {
     if ($3 != "TCP" || $8 == "NONE") next
-    key = $2 " " format_endpoint($4, $5) " " format_endpoint($6, $7); all[key] += $9
+    key = $2 " " format_endpoint($4, $5) " " format_endpoint($6, $7); total[key] += $9
     if ($8 == "ESTABLISHED") open[key] += $9
     if ($8 == "SYN_RECV" || $8 == "CLOSE") failed[key] += $9
     next
@@ -41,13 +41,13 @@ plan=$({ printf '%s\n' "$counted"; printf '%s\n' "$rows"; } | awk -v most="$MAX_
     key = pid " " service " " word[2]; order[++rows] = key; split_endpoint(word[2])
     address[key] = host; number[key] = decimal(port); service_of[key] = pid " " service
     address_count[service_of[key] " " host]++
-    size[service_of[key]]++; port_count[service_of[key] " " port]++; hex_port[key] = port
+    server_count[service_of[key]]++; port_count[service_of[key] " " port]++; hex_port[key] = port
   }
   END {
     for (i = 1; i <= rows; i++) {
       key = order[i]
-      has_unusual_port = size[service_of[key]] > 1 && port_count[service_of[key] " " hex_port[key]] * 2 <= size[service_of[key]]
-      if (has_unusual_port || address_count[service_of[key] " " address[key]] > 1 || (!open[key] && failed[key] * 2 > all[key])) {
+      has_unusual_port = server_count[service_of[key]] > 1 && port_count[service_of[key] " " hex_port[key]] * 2 <= server_count[service_of[key]]
+      if (has_unusual_port || address_count[service_of[key] " " address[key]] > 1 || (!open[key] && failed[key] * 2 > total[key])) {
         if (tests >= most) continue
         tests++; chosen[key] = 1; wanted[service_of[key]]++; print key, dotted(address[key]), number[key]
       }

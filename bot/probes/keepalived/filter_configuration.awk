@@ -23,15 +23,15 @@
   /^[$][A-Za-z0-9_]+=/ { # the value may be a whole statement, such as auth_pass with its argument
     sub(/=[ \t]+/, "="); print substr($1 (is_setting(substr($1, index($1, "=") + 1)) ? " " $2 : ""), 1, 300); next
   }
-  !depth && $1 ~ /^(virtual_server|real_server)/ { inside = 1 }
+  !depth && $1 ~ /^(virtual_server|real_server)/ { in_virtual_server = 1 }
   { opened = gsub(/[{]/, "{"); closed = gsub(/[}]/, "}"); depth += opened - closed }
-  inside { if (depth <= 0 && closed) { inside = 0; depth = 0 } next }
+  in_virtual_server { if (depth <= 0 && closed) { in_virtual_server = 0; depth = 0 } next }
   {
     # The braces of a variable are not a block.
     while (match($0, /[$][{][A-Za-z0-9_]+[}]/))
       $0 = substr($0, 1, RSTART) substr($0, RSTART + 2, RLENGTH - 3) substr($0, RSTART + RLENGTH)
-    for (rest = $0; at = match(rest, /[{}]/); rest = substr(rest, at + 1)) {
-      print_statement(substr(rest, 1, at - 1)); brace = substr(rest, at, 1)
+    for (rest = $0; brace_at = match(rest, /[{}]/); rest = substr(rest, brace_at + 1)) {
+      print_statement(substr(rest, 1, brace_at - 1)); brace = substr(rest, brace_at, 1)
       print (brace == "{" && unnamed ? "block {" : brace)
       tracking = brace == "{" && head ~ /^track_/; head = ""; unnamed = 0
     }

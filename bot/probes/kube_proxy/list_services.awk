@@ -66,8 +66,8 @@ function is_flushed(chain) {
 
 # Prints the listeners of a TCP table, and stores its connections in PEERS. Listeners come first, so the limit cuts off
 # only connections.
-function read_sockets(path,   line, word, n) {
-  while ((getline line <path) > 0 && n++ < 3000 && split(line, word)) {
+function read_sockets(path,   line, word, rows) {
+  while ((getline line <path) > 0 && rows++ < 3000 && split(line, word)) {
     if (word[4] == "0A") { print "listens", word[2]; if (sub(/^0+:/, "", word[2])) OPEN[NAMESPACE, word[2]] }
     if (word[4] ~ /^0[12]/) PEERS["peer " NAMESPACE " " word[3] " " (word[4] == "02" ? "waiting" : "open")]
   }
@@ -86,13 +86,13 @@ function read_addresses(net,   line, last, word) {
 }
 
 # Prints a Service's line. Also notes its ports, which IPVS gives in hexadecimal.
-function report(line,   n, part, k) {
-  print line; n = split(line, part, /[ ,:\/]/)
-  for (k = 1; k <= n; k++) PORTS[mode == "ipvs" ? part[k] : sprintf("%04X", part[k])]
+function report(line,   part_count, part, k) {
+  print line; part_count = split(line, part, /[ ,:\/]/)
+  for (k = 1; k <= part_count; k++) PORTS[mode == "ipvs" ? part[k] : sprintf("%04X", part[k])]
 }
 BEGIN {
-  n = split(ENVIRON["NETNS"], word)
-  for (i = 1; i < n; i += 3) {
+  word_count = split(ENVIRON["NETNS"], word)
+  for (i = 1; i < word_count; i += 3) {
     NAMESPACE = word[i]; print "namespace", NAMESPACE; net = "/proc/" word[i + 1] "/net/"
     if (word[i] != ENVIRON["NETNS_SELF"]) read_addresses(net)
     read_sockets(net "tcp"); read_sockets(net "tcp6")
@@ -133,8 +133,8 @@ block ~ /^(service|no-endpoint)-(ips|services|nodeports)$/ && / : / && $1 !~ /^(
   split($2, word, "__"); key = family "," service_port_of(word[1]); split(word[2], word, "/")
   if (family == "ip6") gsub(/\./, ":", word[1])
   TARGETS[key] = TARGETS[key] " " family "," $2; ENDPOINT[family "," $2] = format_endpoint(word[1], word[2])
-  space = find_namespace(format_endpoint(word[1], word[2]))
-  if (space != "" && !((space, sprintf("%04X", word[2])) in OPEN)) SUSPECT[key]
+  pod_namespace = find_namespace(format_endpoint(word[1], word[2]))
+  if (pod_namespace != "" && !((pod_namespace, sprintf("%04X", word[2])) in OPEN)) SUSPECT[key]
 }
 
 END {
@@ -143,16 +143,16 @@ END {
     key = ORDER[i]; line = "service " NAMES[key] " " substr(FRONTENDS[key], 2)
     # Since 1.36, only Services with session affinity have endpoint chains.
     if (key ~ /^ip6?,/ && (TARGETS[key] == "" || key in SUSPECT)) read_rules(substr(key, 1, index(key, ",") - 1))
-    n = split(TARGETS[key], word)
-    if (!n && !(key in EMPTY)) unread++
-    else if (!n && empty++ < most) report(line)
-    for (k = 1; k <= n; k++) {
+    word_count = split(TARGETS[key], word)
+    if (!word_count && !(key in EMPTY)) unread++
+    else if (!word_count && empty_count++ < most) report(line)
+    for (k = 1; k <= word_count; k++) {
       if (ENDPOINT[word[k]] == "") { unread++; continue }
       if (find_namespace(ENDPOINT[word[k]]) == "" || key in SUSPECT && is_flushed(word[k])) continue
-      if (local++ < most) report(line " " ENDPOINT[word[k]])
+      if (local_count++ < most) report(line " " ENDPOINT[word[k]])
     }
   }
   for (line in PEERS) if (split(line, word, /[ :]/) && word[4] in PORTS) print line
-  if (empty > most || local > most) print "cut"
+  if (empty_count > most || local_count > most) print "cut"
   if (unread) print "unread", unread
 }

@@ -70,9 +70,9 @@ printf '%s\n' "$listeners"
   $1 == "in" { id = $2; up = $3; next }
   ($1 ~ /^[1-9]/ || $1 == "LISTEN" && $2 > 0) && !(id in seen) { seen[id] = 1; carry("waiting " id " -") }
   /^[0-9]|^LISTEN/ {
-    listener_count[id]++; at = $1 == "LISTEN" ? 2 : 1
-    local = $(at + 2); port = local; sub(/.*:/, "", port)
-    if ($at > ignored) { queue[id " " port] += $at; read_at[id " " port] = up }
+    listener_count[id]++; queue_column = $1 == "LISTEN" ? 2 : 1
+    local = $(queue_column + 2); port = local; sub(/.*:/, "", port)
+    if ($queue_column > ignored) { queue[id " " port] += $queue_column; read_at[id " " port] = up }
     # for `certificates`
     if (id == ENVIRON["NETNS_SELF"] && port ~ /'"$TLS_PORTS"'/ && !(port in tls)) {
       tls[port] = 1; carry("tls " port " " local)
@@ -80,8 +80,8 @@ printf '%s\n' "$listeners"
   }
   match($0, / ino:[0-9]+/) {
     inode = substr($0, RSTART + 5, RLENGTH - 5); carry("listens " id " " inode)
-    at = $1 == "LISTEN" ? 2 : 1
-    if ($at > 0 && $at >= 0.8 * $(at + 1)) carry("queued " id " " inode)
+    queue_column = $1 == "LISTEN" ? 2 : 1
+    if ($queue_column > 0 && $queue_column >= 0.8 * $(queue_column + 1)) carry("queued " id " " inode)
   }
   END {
     carry("looked")

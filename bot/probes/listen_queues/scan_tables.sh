@@ -44,7 +44,7 @@ scan_tables() {
 scan_row() {
   row_state=$4 row_queues=$5 row_timer=$6
   case $row_state${row_timer:+.} in
-    0A.) n=$(( 0x${row_queues#*:} )); [ $n -le "$longest_queue" ] || longest_queue=$n ;;
+    0A.) queue_length=$(( 0x${row_queues#*:} )); [ $queue_length -le "$longest_queue" ] || longest_queue=$queue_length ;;
     03. | st. | '' | *[!.]) ;;
     *) past_listeners=yes ;;
   esac

@@ -3,11 +3,11 @@
 # One program runs find and ss itself, because a shell is slow at passing tens of thousands of lines between commands.
 
 # Reads the given /proc/PID/fd directories in batches. A command line of sh -c is limited to 128 kB.
-function scan_tables(tables,   n, table, i, batch, size) {
-  n = split(tables, table)
-  for (i = 1; i <= n; i++) {
+function scan_tables(tables,   table_count, table, i, batch, size) {
+  table_count = split(tables, table)
+  for (i = 1; i <= table_count; i++) {
     if (!walked[table[i]]++ && !(table[i] in huge && read_huge_table(table[i]))) { batch = batch " " table[i]; size++ }
-    if (size == 2000 || size && i == n) { read_links(batch); batch = size = "" }
+    if (size == 2000 || size && i == table_count) { read_links(batch); batch = size = "" }
   }
 }
 
@@ -27,7 +27,7 @@ function read_links(tables,   command, rows, table, pid) {
     rows++
     if ($1 != table) {
       if (!is_socket($3) || !with_ls && $1 !~ /^\/proc\/[0-9]+\/fd$/) { count_tun($3); continue }
-      table = $1; pid = substr(table, with_ls ? 1 : 7) + 0; first[pid] = total + 1
+      table = $1; pid = substr(table, with_ls ? 1 : 7) + 0; first_socket[pid] = total + 1
     }
     add_link(pid, $2, $3)
   }
@@ -39,23 +39,23 @@ function read_links(tables,   command, rows, table, pid) {
 # readlink needs one system call for each link instead of two, but prints no names. They are matched by position, which
 # fails with the readlink of busybox. A newline in a target adds a line, so the result is then discarded.
 function read_huge_table(table,   pid, high, succeeded) {
-  pid = substr(table, 7) + 0; first[pid] = total + 1; gaps = 0
+  pid = substr(table, 7) + 0; first_socket[pid] = total + 1; gaps = 0
   # New descriptors take the lowest free number, so a huge table is usually dense and need not be listed.
   high = huge[table] + large
   succeeded = read_descriptors(table, pid, "seq 0 " high)
   if (succeeded && gaps > large + 1) # the rest has higher numbers
     succeeded = read_descriptors(table, pid, "ls -f | awk '$1 == \".\" || $1 + 0 > " high "'")
-  if (!succeeded) { total = first[pid] - 1; delete last[pid] }
+  if (!succeeded) { total = first_socket[pid] - 1; delete last_socket[pid] }
   return succeeded
 }
 
 # Reads the descriptors that the command `list` prints, and returns whether each gave one line.
-function read_descriptors(table, pid, list,   command, n, name, i) {
+function read_descriptors(table, pid, list,   command, name_count, name, i) {
   command = "exec 2>/dev/null; cd " table " && set -- $(" list ") && echo \"$*\" && exec readlink -v \"$@\" 2>&1"
-  if ((command | getline) > 0) n = split($0, name)
+  if ((command | getline) > 0) name_count = split($0, name)
   while ((command | getline) > 0) if (!add_link(pid, name[++i], $0) && /^readlink: /) gaps++
   close(command)
-  return n && i == n
+  return name_count && i == name_count
 }
 
 # Returns whether a link's target is a socket.
@@ -68,18 +68,18 @@ function count_tun(target) { tuns += target ~ /^\/dev\/(net\/tun|tap[0-9]+)$/ }
 function add_link(pid, descriptor, target) {
   if (!is_socket(target)) { count_tun(target); return 0 }
   inodes[++total] = substr(target, 9, length(target) - 9); descriptors[total] = descriptor
-  return last[pid] = total
+  return last_socket[pid] = total
 }
 
 # Returns the number of a process's sockets.
-function sockets_held(pid) { return last[pid] - first[pid] + 1 }
+function sockets_held(pid) { return last_socket[pid] - first_socket[pid] + 1 }
 
 # Marks the namespaces in which a process has many sockets in `is_large`.
-function find_large_namespaces(   pid, links, command, part, n) {
-  for (pid in last) if (sockets_held(pid) > large) links = links " /proc/" pid "/ns/net"
+function find_large_namespaces(   pid, links, command, part, part_count) {
+  for (pid in last_socket) if (sockets_held(pid) > large) links = links " /proc/" pid "/ns/net"
   command = "exec ls -ln" links " 2>/dev/null"
   while (links != "" && (command | getline) > 0) if (/ -> net:/) {
-    n = split($0, part, /[^0-9]+/); netns[part[n - 2]] = part[n - 1]; is_large[part[n - 1]] = 1
+    part_count = split($0, part, /[^0-9]+/); netns[part[part_count - 2]] = part[part_count - 1]; is_large[part[part_count - 1]] = 1
   }
   close(command)
 }
@@ -104,16 +104,16 @@ function read_tcp(id, listeners_only,   pid, command) {
 
 # Loads the output of an ss command into `state`, and returns the number of sockets. ss omits the state if `only` one is
 # listed.
-function list_tcp(command, only,   inode, word, rows, address, closing) {
+function list_tcp(command, only,   inode, socket_state, rows, address, closing) {
   command = command " 2>/dev/null"
   while ((command | getline) > 0) {
-    if (/^[ \t]/) { if (word == "CLOSE-WAIT") age[inode] = value_of(" lastack:"); continue }
+    if (/^[ \t]/) { if (socket_state == "CLOSE-WAIT") age[inode] = value_of(" lastack:"); continue }
     if ((inode = value_of(" ino:")) == "") continue
-    word = only ? only : tcp_state($1)
-    if (word == "") continue
-    rows += word != "SYN-RECV"
-    if (word == "LISTEN") listener[inode] = state[inode] = "listen"
-    else if (word != "CLOSE-WAIT") state[inode] = state_name(word)
+    socket_state = only ? only : tcp_state($1)
+    if (socket_state == "") continue
+    rows += socket_state != "SYN-RECV"
+    if (socket_state == "LISTEN") listener[inode] = state[inode] = "listen"
+    else if (socket_state != "CLOSE-WAIT") state[inode] = state_name(socket_state)
     else {
       if ($4 != address) { address = $4; closing = "close_wait " port_of(address) }
       state[inode] = closing; peer[inode] = $5
@@ -124,17 +124,17 @@ function list_tcp(command, only,   inode, word, rows, address, closing) {
 }
 
 # Returns the port of ADDRESS:PORT.
-function port_of(address,   n, part) { n = split(address, part, ":"); return part[n] + 0 }
+function port_of(address,   part_count, part) { part_count = split(address, part, ":"); return part[part_count] + 0 }
 
 # Returns the age of a CLOSE_WAIT socket in milliseconds, or 0 if it is unknown.
-function read_age(pid, inode,   word, command, most) {
+function read_age(pid, inode,   word, command, max_age) {
   if (inode in age || !(netns[pid] in crowded)) return age[inode] + 0
   split(state[inode], word)
   command = crowded[netns[pid]] " -tni state close-wait sport = :" word[2] " dport = :" port_of(peer[inode])
   command = command " 2>/dev/null"
-  while ((command | getline) > 0) if (value_of(" lastack:") + 0 > most + 0) most = value_of(" lastack:")
+  while ((command | getline) > 0) if (value_of(" lastack:") + 0 > max_age + 0) max_age = value_of(" lastack:")
   close(command)
-  return most + 0
+  return max_age + 0
 }
 
 # Returns the text after a key in the current row, or "". match() is slow on the long rows of ss.
@@ -151,21 +151,21 @@ function state_name(word,   name) {
 }
 
 # Loads a socket table of /proc/PID/net into `state`.
-function read_table(pid, name,   path, family, column) {
+function read_table(pid, name,   path, family, inode_column) {
   path = "/proc/" pid "/net/" name; family = name; sub(/(lite)?6?$/, "", family)
-  if (name == "unix") column = 7; else if (name == "packet") column = 9; else column = 10
+  if (name == "unix") inode_column = 7; else if (name == "packet") inode_column = 9; else inode_column = 10
   while ((getline <path) > 0) {
     # the path of a unix socket can imitate a row, so only TCP may replace a state
-    if (family == "tcp") state[$column] = names[$4]; else if (state[$column] == "") state[$column] = family
-    if (family == "tcp" && $4 == "0A") listener[$column] = "listen"
+    if (family == "tcp") state[$inode_column] = names[$4]; else if (state[$inode_column] == "") state[$inode_column] = family
+    if (family == "tcp" && $4 == "0A") listener[$inode_column] = "listen"
   }
   close(path)
 }
 
 # Loads the socket tables of the large namespaces, or of all.
-function read_namespaces(all,   n, word, i, k, name) {
-  n = split(ENVIRON["NETNS"], word)
-  for (i = 1; i < n; i += 3) if ((all || word[i] in is_large) && !tables_read[word[i]]++) {
+function read_namespaces(all,   word_count, word, i, k, name) {
+  word_count = split(ENVIRON["NETNS"], word)
+  for (i = 1; i < word_count; i += 3) if ((all || word[i] in is_large) && !tables_read[word[i]]++) {
     read_tcp(word[i], 0)
     for (k = split("unix netlink packet raw raw6 udp udp6 udplite udplite6 icmp icmp6", name); k; k--)
       read_table(word[i + 1], name[k])
@@ -175,12 +175,12 @@ function read_namespaces(all,   n, word, i, k, name) {
 # Counts the sockets of every process again. `all_namespaces` says that the tables of all namespaces were read.
 function count_all(all_namespaces,   pid) {
   detached = 0; split("", counted); split("", dead)
-  for (pid in last) count_process(pid, all_namespaces || sockets_held(pid) > large)
+  for (pid in last_socket) count_process(pid, all_namespaces || sockets_held(pid) > large)
 }
 
 # Stores a process's counts by state in `counts`, and its finished sockets in `dead`.
-function count_process(pid, complete,   i, inode, name, tally, count, word, most, lowest, kept, ages, oldest, oldest_age) {
-  for (i = first[pid]; i <= last[pid]; i++) {
+function count_process(pid, complete,   i, inode, name, tally, count, word, top_count, lowest, kept, ages, oldest, oldest_age) {
+  for (i = first_socket[pid]; i <= last_socket[pid]; i++) {
     inode = inodes[i]; name = state[inode]; tally[name]++
     if (name == "listen") { update_owner(inode, pid); if (inode in queued) acceptors[inode " " pid] = 1 }
     # without an age, the inode number gives the order of creation
@@ -194,7 +194,7 @@ function count_process(pid, complete,   i, inode, name, tally, count, word, most
   counts[pid] = ""
   for (name in tally) {
     split(name, word); if (name != "") count[word[1]] += tally[name]; else if (complete) count["detached"] += tally[name]; else count["unread"] += tally[name]
-    if (word[2] != "" && tally[name] > most) { most = tally[name]; counts[pid] = " close_wait_port=" word[2] }
+    if (word[2] != "" && tally[name] > top_count) { top_count = tally[name]; counts[pid] = " close_wait_port=" word[2] }
   }
   for (name in count) counts[pid] = counts[pid] " " name "=" count[name]
   unlisted[pid] = count["detached"] + 0
@@ -236,47 +236,47 @@ function has_unexplained(   pid, id, held) {
 }
 
 # Prints the totals, the listeners' owners and the counts of the largest processes.
-function report(   inode, threshold, n, pid, wanted) {
+function report(   inode, threshold, process_count, pid, wanted) {
   print "unwalked", (unwalked + 0) closed
   if (detached) print "spare", unlisted_tcp ended
   print "detached", detached; print "tuns", tuns + 0; print "lost", count_unowned(); print "total", total + 0
   for (inode in owner) { print "owner", inode, owner[inode]; wanted[owner[inode]] = 1 }
   for (threshold = 1; ; threshold *= 2) {
-    n = 0; for (pid in last) n += sockets_held(pid) >= threshold
-    if (n <= shown) break
+    process_count = 0; for (pid in last_socket) process_count += sockets_held(pid) >= threshold
+    if (process_count <= shown) break
   }
-  for (pid in last) if (sockets_held(pid) >= threshold || pid in wanted) print "holds", pid counts[pid]
+  for (pid in last_socket) if (sockets_held(pid) >= threshold || pid in wanted) print "holds", pid counts[pid]
 }
 
 # Writes a record for later probes.
 function carry(line) { print line >"/proc/self/fd/4" }
 
 # Writes the records `owner` and `accepts`.
-function carry_listeners(   key, n) {
+function carry_listeners(   key, written) {
   # `listen_queues` reads the configuration of these servers in its last sample
   if (has_record("drops") || has_record("waiting"))
-    for (key in owner) if (n++ < 500) carry("owner " key " " owner[key])
-  n = 0; for (key in acceptors) if (n++ < 64) carry("accepts " key)
+    for (key in owner) if (written++ < 500) carry("owner " key " " owner[key])
+  written = 0; for (key in acceptors) if (written++ < 64) carry("accepts " key)
 }
 
 # Writes the `left-open` records, for `left_open` to check again.
-function carry_dead_sockets(   key, groups, n, i, socket, line) {
+function carry_dead_sockets(   key, groups, socket_count, i, socket, line) {
   for (key in dead) groups++
   if (groups && (getline <"/proc/uptime") > 0) carry("left-open since " $1)
   for (key in dead) {
-    n = split(dead[key], socket); line = key
-    for (i = 1; i <= n && i * groups <= 2000; i++) line = line " " socket[i] # $CARRY is small
+    socket_count = split(dead[key], socket); line = key
+    for (i = 1; i <= socket_count && i * groups <= 2000; i++) line = line " " socket[i] # $CARRY is small
     carry("left-open " line)
   }
 }
 
 # Loads the records of `listen_queues` and `sockstat`.
-function load_records(   n, records, field) {
+function load_records(   i, records, field) {
   has_listeners = has_record("looked") # whether `listen_queues` has read the listeners
-  for (n = read_records("only-listeners", records); n; n--) delete has_tcp[records[n]]
-  for (n = read_records("listens", records); n; n--) { split(records[n], field); listener[field[2]] = state[field[2]] = "listen" }
-  for (n = read_records("queued", records); n; n--) { split(records[n], field); queued[field[2]] = 1 }
-  for (n = read_records("unlisted", records); n; n--) { split(records[n], field); unlisted_in[field[1]] = field[2] }
+  for (i = read_records("only-listeners", records); i; i--) delete has_tcp[records[i]]
+  for (i = read_records("listens", records); i; i--) { split(records[i], field); listener[field[2]] = state[field[2]] = "listen" }
+  for (i = read_records("queued", records); i; i--) { split(records[i], field); queued[field[2]] = 1 }
+  for (i = read_records("unlisted", records); i; i--) { split(records[i], field); unlisted_in[field[1]] = field[2] }
 }
 $1 == "now" { first_tables = substr($0, 4) }
 $1 == "later" { deferred_tables = substr($0, 6) }

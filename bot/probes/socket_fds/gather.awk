@@ -3,12 +3,12 @@
 # Kernels before 6.2 do not report the sizes, so every table is read. `spare` is the number of TCP sockets in no list.
 
 # Requests the tables to read "now" and "later", and passes on each namespace's socket counts.
-function socket_fds(   i, k, n, pid, size, has_sizes, path, now, later, unread, word, inuse, alloc, closed, example_pids,
+function socket_fds(   i, k, pid_count, pid, size, has_sizes, path, first_tables, deferred_tables, unread, word, inuse, alloc, closed, example_pids,
     leaders, count, closed_count, space_at, leader_count, tcp_count, open_count) {
   processes()
   # processes that this user may not inspect; kernel threads (PF_KTHREAD) have no descriptors
-  n = split(ENVIRON["NETNS_CLOSED"], closed)
-  for (i = 1; i <= n; i++) {
+  pid_count = split(ENVIRON["NETNS_CLOSED"], closed)
+  for (i = 1; i <= pid_count; i++) {
   pid = closed[i]
   if (pid in AFTER && split(AFTER[pid], word) && !(int(word[7] / 2097152) % 2)) if (++closed_count <= 3) example_pids = example_pids " " pid
   }
@@ -20,7 +20,7 @@ function socket_fds(   i, k, n, pid, size, has_sizes, path, now, later, unread, 
   }
   for (pid in size) {
     if (size[pid] > SOCKET_FDS_HUGE) ask("huge /proc/" pid "/fd " size[pid])
-    if (!has_sizes || size[pid] > SOCKET_FDS_LARGE) now = now " /proc/" pid "/fd"
+    if (!has_sizes || size[pid] > SOCKET_FDS_LARGE) first_tables = first_tables " /proc/" pid "/fd"
     else if (size[pid] && split(substr(AFTER[pid], 1, 40), word) && word[4] == pid) {
       leaders[size[pid]] = leaders[size[pid]] " /proc/" pid "/fd"; count[size[pid]]++
     } else unread += size[pid] > 0
@@ -28,8 +28,8 @@ function socket_fds(   i, k, n, pid, size, has_sizes, path, now, later, unread, 
   # only the largest processes are reported, so the smallest leaders are read only to find an owner
   leader_count = 0
   for (k = SOCKET_FDS_LARGE; k; k--)
-    if ((leader_count += count[k]) <= SOCKET_FDS_SHOWN) now = now leaders[k]; else { later = later leaders[k]; unread += count[k] }
-  ask("now" now); ask("later" later); ask("unwalked " unread + 0)
+    if ((leader_count += count[k]) <= SOCKET_FDS_SHOWN) first_tables = first_tables leaders[k]; else { deferred_tables = deferred_tables leaders[k]; unread += count[k] }
+  ask("now" first_tables); ask("later" deferred_tables); ask("unwalked " unread + 0)
   for (i = 1; i <= SPACES; i++) {
     tcp_count = tcp4_sockets(i) + tcp6_sockets(i); inuse += tcp_count
     if (tcp_count) ask("tcp " ID[i] " " PID[i] " " tcp_count)

@@ -23,20 +23,20 @@ holders=$(
       if (state == "CLOSE-WAIT") waiting[key]++
     }
     match($0, /skmem:\([^()]*\)/) {
-      n = split(substr($0, RSTART + 7, RLENGTH - 8), part, ",")
-      for (i = 1; i <= n; i++) {
-        if (part[i] ~ /^r[0-9]/) { unread[key] += substr(part[i], 2); all[key] += substr(part[i], 2) }
-        if (part[i] ~ /^w[0-9]/) { unsent[key] += substr(part[i], 2); all[key] += substr(part[i], 2) }
-        if (part[i] ~ /^f[0-9]/) all[key] += substr(part[i], 2)
+      count = split(substr($0, RSTART + 7, RLENGTH - 8), part, ",")
+      for (i = 1; i <= count; i++) {
+        if (part[i] ~ /^r[0-9]/) { unread[key] += substr(part[i], 2); bytes[key] += substr(part[i], 2) }
+        if (part[i] ~ /^w[0-9]/) { unsent[key] += substr(part[i], 2); bytes[key] += substr(part[i], 2) }
+        if (part[i] ~ /^f[0-9]/) bytes[key] += substr(part[i], 2)
       }
     }
     END {
       for (threshold = 1; ; threshold *= 2) {
-        n = 0; for (key in all) if (all[key] >= threshold) n++
-        if (n <= 30) break
+        count = 0; for (key in bytes) if (bytes[key] >= threshold) count++
+        if (count <= 30) break
       }
-      for (key in all) if (all[key] >= threshold)
-        printf "holds %s %d %.0f %.0f %.0f %d\n", key, sockets[key], all[key], unread[key], unsent[key], waiting[key]
+      for (key in bytes) if (bytes[key] >= threshold)
+        printf "holds %s %d %.0f %.0f %.0f %d\n", key, sockets[key], bytes[key], unread[key], unsent[key], waiting[key]
     }') || exit 0
 printf '\n%s\n' "$holders"
 files=

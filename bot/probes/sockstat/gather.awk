@@ -24,9 +24,9 @@ function sockstat(   i, used, listed, pressure, threshold_of) {
 }
 
 # Prints the socket, TCP and UDP lines of a file.
-function sockstat_print(path,   k, n, line) {
-  n = split(file_text(path), line, "\n")
-  for (k = 1; k <= n; k++) if (line[k] ~ /^(sockets|TCP6?|UDP6?):/) say(path ":" line[k])
+function sockstat_print(path,   k, line_count, line) {
+  line_count = split(file_text(path), line, "\n")
+  for (k = 1; k <= line_count; k++) if (line[k] ~ /^(sockets|TCP6?|UDP6?):/) say(path ":" line[k])
 }
 
 # Returns whether the files that other probes read too account for every socket.
@@ -38,19 +38,19 @@ function sockstat_is_accounted(i,   unix, line) {
 }
 
 # Returns the number of sockets in the protocols' tables, or "" if it cannot be read.
-function sockstat_listed(i,   k, n, line, word, listed) {
-  n = split(file_text(net(i, "protocols")), line, "\n")
-  for (k = 1; k <= n; k++) if (split(substr(line[k], 1, 50), word) && word[3] > 0) listed += word[3]
-  return n ? listed + 0 : ""
+function sockstat_listed(i,   k, line_count, line, word, listed) {
+  line_count = split(file_text(net(i, "protocols")), line, "\n")
+  for (k = 1; k <= line_count; k++) if (split(substr(line[k], 1, 50), word) && word[3] > 0) listed += word[3]
+  return line_count ? listed + 0 : ""
 }
 
 # Prints the host's memory, TCP limits, kernel version and page size.
-function sockstat_print_limits(   k, n, at, file, path, word, size) {
+function sockstat_print_limits(   k, file_count, directory, file, path, word, size) {
   path = "/proc/meminfo"
   for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^Mem(Total|Available): /) say(path ":" ROW[path, k])
-  at = "/proc/sys/net/ipv4/"; n = split("tcp_rmem tcp_mem udp_mem tcp_max_orphans", file)
-  for (k = 1; k <= n; k++) if (ROWS[at file[k]]) say(at file[k] ":" ROW[at file[k], 1])
-  if (split(ROW[at "tcp_mem", 1], word) == 3) carry("pressure x " word[2])
+  directory = "/proc/sys/net/ipv4/"; file_count = split("tcp_rmem tcp_mem udp_mem tcp_max_orphans", file)
+  for (k = 1; k <= file_count; k++) if (ROWS[directory file[k]]) say(directory file[k] ":" ROW[directory file[k], 1])
+  if (split(ROW[directory "tcp_mem", 1], word) == 3) carry("pressure x " word[2])
   if (match(ROW["/proc/sys/kernel/osrelease", 1], /^[0-9.]+/))
     say("kernel " substr(ROW["/proc/sys/kernel/osrelease", 1], 1, RLENGTH))
   path = "/proc/self/status"

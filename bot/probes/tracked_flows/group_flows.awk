@@ -4,24 +4,24 @@
 # zones, which are skipped.
 
 # Adds a conntrack entry to its group in the four arrays.
-function tracked_flows_row(line, short, long, hint, n, unreplied, idle, source,   i, k, m, word, part, is_unreplied, key, age) {
-  if (!index(line, " udp ") || !(m = split(line, word)) || word[1] !~ /^ipv[46]$/) return
-  for (i = 6; i <= m; i++) {
+function tracked_flows_row(line, udp_timeout, stream_timeout, has_unanswered, flow_count, unreplied, idle, source,   i, item_count, word_count, word, flow_tuple, is_unreplied, key, age) {
+  if (!index(line, " udp ") || !(word_count = split(line, word)) || word[1] !~ /^ipv[46]$/) return
+  for (i = 6; i <= word_count; i++) {
     if (word[i] ~ /^(src|dst|sport|dport)=/)
-      part[++k] = tracked_flows_shorten(substr(word[i], index(word[i], "=") + 1))
+      flow_tuple[++item_count] = tracked_flows_shorten(substr(word[i], index(word[i], "=") + 1))
     else if (word[i] == "[UNREPLIED]") is_unreplied = 1
     else if (word[i] ~ /^zone=[1-9]/) return
   }
   # Items 1 to 4 are the original src, dst, sport and dport, and 5 to 8 are those of the reply.
-  if (k != 8) return
+  if (item_count != 8) return
   # a flow without NAT only matters if it is unicast and unanswered
-  if (part[5] == part[2] && part[7] == part[4] &&
-    (!hint || !is_unreplied || part[2] ~ /^((127|22[4-9]|23[0-9]|255)\.|ff..:|::1$)/)) return
-  age = (is_unreplied ? short : long) - word[5]
+  if (flow_tuple[5] == flow_tuple[2] && flow_tuple[7] == flow_tuple[4] &&
+    (!has_unanswered || !is_unreplied || flow_tuple[2] ~ /^((127|22[4-9]|23[0-9]|255)\.|ff..:|::1$)/)) return
+  age = (is_unreplied ? udp_timeout : stream_timeout) - word[5]
   if (age > TRACKED_FLOWS_MAX_IDLE) return
-  key = part[2] " " part[4] " " part[5] " " part[7]
-  n[key]++; unreplied[key] += is_unreplied
-  if (!(key in idle) || age < idle[key]) { idle[key] = age < 0 ? 0 : age; source[key] = part[1] " " part[3] }
+  key = flow_tuple[2] " " flow_tuple[4] " " flow_tuple[5] " " flow_tuple[7]
+  flow_count[key]++; unreplied[key] += is_unreplied
+  if (!(key in idle) || age < idle[key]) { idle[key] = age < 0 ? 0 : age; source[key] = flow_tuple[1] " " flow_tuple[3] }
 }
 
 # Returns an abbreviated address. /proc prints IPv6 addresses in full, but rules abbreviate them.
@@ -34,11 +34,11 @@ function tracked_flows_shorten(address,   k, zeros) {
 }
 
 # Prints the groups, those with NAT first, and requests "PORT ADDRESS" for each.
-function tracked_flows_print(hint, n, unreplied, idle, source,   key, printed, part, without_nat) {
-  for (without_nat = 0; without_nat < 2; without_nat++) for (key in n) {
+function tracked_flows_print(has_unanswered, flow_count, unreplied, idle, source,   key, printed, part, without_nat) {
+  for (without_nat = 0; without_nat < 2; without_nat++) for (key in flow_count) {
     split(key, part, " ")
-    if ((part[1] == part[3] && part[2] == part[4]) != without_nat || (!hint && !unreplied[key])) continue
+    if ((part[1] == part[3] && part[2] == part[4]) != without_nat || (!has_unanswered && !unreplied[key])) continue
     if (++printed > TRACKED_FLOWS_MAX_GROUPS) continue
-    say("flow " key " " n[key] " " unreplied[key] + 0 " " idle[key] " " source[key]); ask(part[2] " " part[3])
+    say("flow " key " " flow_count[key] " " unreplied[key] + 0 " " idle[key] " " source[key]); ask(part[2] " " part[3])
   }
 }

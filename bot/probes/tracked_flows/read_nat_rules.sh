@@ -36,8 +36,8 @@ case $PLAN in list*)
       function ask(text) { }
       $1 == "unlisted" { print; exit }
       $1 == "sampled" { print "cut"; next }
-      { tracked_flows_row($0, short, long, hint, n, unreplied, idle, source) }
-      END { if (NR == most) print "cut"; tracked_flows_print(hint, n, unreplied, idle, source) }')
+      { tracked_flows_row($0, short, long, hint, flow_count, unreplied, idle, source) }
+      END { if (NR == most) print "cut"; tracked_flows_print(hint, flow_count, unreplied, idle, source) }')
   [ -n "$found" ] || exit 0
   printf '%s\n' "$found"
   case $found in *unlisted*) exit 0 ;; esac
@@ -56,7 +56,7 @@ families=; case $PLAN in *.*) families=ip ;; esac; case $PLAN in *:*) families="
   done
   ! has_command nft || ! has_nf_tables || nft list ruleset || echo unread
 } 2>/dev/null | awk -v plan="$(echo $PLAN)" -v most="$MAX_RULES" '
-  BEGIN { n = split(plan, word); for (i = 1; i < n; i += 2) { port[word[i]]; address[word[i + 1]] } }
+  BEGIN { word_count = split(plan, word); for (i = 1; i < word_count; i += 2) { port[word[i]]; address[word[i + 1]] } }
   # Prints the current rule for each requested family, or exits at the limit.
   function print_rule() {
     if (++printed > most) { partial = 1; print "rules cut"; exit }
@@ -71,7 +71,7 @@ families=; case $PLAN in *.*) families=ip ;; esac; case $PLAN in *:*) families="
   /REDIRECT|redirect|NETMAP|\.[0-9]+-[0-9]+\.|:[0-9a-f]+]?-\[?[0-9a-f]+:[0-9a-f]*:/ { print_rule(); next }
   {
     # print_rule() shortens the line, and a map can have any number of backends
-    for (a in address) if (index(substr($0, 550), a) && !named[a]++) print (a ~ /:/ ? "rule6 " : "rule ") a
-    for (a in address) if (index($0, a)) { print_rule(); next }
-    if (/udp/) for (p in port) if (index($0, p)) { print_rule(); next }
+    for (flow_address in address) if (index(substr($0, 550), flow_address) && !named[flow_address]++) print (flow_address ~ /:/ ? "rule6 " : "rule ") flow_address
+    for (flow_address in address) if (index($0, flow_address)) { print_rule(); next }
+    if (/udp/) for (flow_port in port) if (index($0, flow_port)) { print_rule(); next }
   }'

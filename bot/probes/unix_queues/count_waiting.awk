@@ -30,13 +30,13 @@ function read_table(i, waiting,   file, line, word, name, inodes, count, longest
 function command_prefix(i) { return id[i] == ENVIRON["NETNS_SELF"] ? "" : "nsenter -t " (pid[i] + 0) " -n " }
 
 # Fills `waiting` with the exact queue lengths. Returns whether ss answered.
-function read_with_ss(i, waiting,   command, line, word, n, inode, rows, limits, ended) {
+function read_with_ss(i, waiting,   command, line, word, word_count, inode, rows, limits, ended) {
   # ss prints names unchanged too, but can leave out those with a line break.
   command = command_prefix(i) "ss -xln not src '*\n*' 2>/dev/null && echo end"
   while ((command | getline line) > 0) {
     if (line == "end") ended = 1
-    if ((n = split(line, word)) < 7 || word[2] != "LISTEN") continue
-    rows++; limits += word[4] > 0; inode = word[n - 2]; named[i, inode] = 1
+    if ((word_count = split(line, word)) < 7 || word[2] != "LISTEN") continue
+    rows++; limits += word[4] > 0; inode = word[word_count - 2]; named[i, inode] = 1
     if (word[3] == 0) continue
     waiting[inode] = word[3] + 0; limit[i, inode] = word[4]
     sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +/, "", line); sub(/ *[0-9]+ +[^ ]+ +[^ ]+ *$/, "", line)
@@ -77,10 +77,10 @@ function sample_namespace(i,   listed, exact, crowded) {
   else update_extremes(i, listed)
 }
 BEGIN {
-  spaces = split(ENVIRON["PLAN"], plan) / 3
-  for (i = 1; i <= spaces; i++) { mode[i] = plan[3 * i - 2]; id[i] = plan[3 * i - 1]; pid[i] = plan[3 * i]; sample_namespace(i) }
+  namespace_count = split(ENVIRON["PLAN"], plan) / 3
+  for (i = 1; i <= namespace_count; i++) { mode[i] = plan[3 * i - 2]; id[i] = plan[3 * i - 1]; pid[i] = plan[3 * i]; sample_namespace(i) }
   while (centiseconds() + 10 < ENVIRON["NEXT_SAMPLE"] + 0 && !system(busy ? "exec sleep 0.03" : "exec sleep 0.1"))
-    for (i = 1; i <= spaces; i++) if (mode[i] == "unix-watch") sample_namespace(i)
+    for (i = 1; i <= namespace_count; i++) if (mode[i] == "unix-watch") sample_namespace(i)
   for (key in peak) if (peak[key] >= MIN_WAITING) {
     split(key, part, SUBSEP); i = part[1]
     printf "%s %s %.0f %d %d %d %s\n", id[i], part[2], limit[key], samples[i], (seen[key] < samples[i] ? 0 : lowest[key]), \
