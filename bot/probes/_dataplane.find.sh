@@ -5,9 +5,21 @@
 # Prints "Cilium", "Calico" or nothing.
 find_dataplane() {
   while read -r interface _; do
-    case $interface in cilium_host:*) echo Cilium; return ;; bpfin.cali:*) echo Calico; return ;; esac
+    case $interface in
+      cilium_host:*)
+        echo Cilium
+        return
+        ;;
+      bpfin.cali:*)
+        echo Calico
+        return
+        ;;
+    esac
   done </proc/net/dev
   for pinned in /sys/fs/bpf/tc/globals/cali_v[46]_nat_fe*; do
-    [ ! -e "$pinned" ] || { echo Calico; return; }
+    [ ! -e "$pinned" ] || {
+      echo Calico
+      return
+    }
   done
 }

@@ -8,7 +8,12 @@
 # Prints "tool NAME" and a command's output, then "failed NAME" if it fails.
 # Arguments: name, command.
 # shellcheck disable=SC2154 # set by other parts of the program: within
-run_tool() { tool_name=$1; shift; echo "tool $tool_name"; $within "$@" || echo "failed $tool_name"; }
+run_tool() {
+  tool_name=$1
+  shift
+  echo "tool $tool_name"
+  $within "$@" || echo "failed $tool_name"
+}
 
 # Succeeds if a table was written with nft, not with iptables-nft.
 # Arguments: family, table.
@@ -21,9 +26,14 @@ is_native() {
 dump_rules() {
   tables= ipsets=
   # shellcheck disable=SC2154 # set by other parts of the program: kinds
-  case $kinds in *' nft '*)
-    if command -v nft >/dev/null; then tables=$($within nft list chains) || echo 'failed nft'
-    else echo 'unread nft is not installed, so native nftables rules cannot be read'; fi ;;
+  case $kinds in
+    *' nft '*)
+      if command -v nft >/dev/null; then
+        tables=$($within nft list chains) || echo 'failed nft'
+      else
+        echo 'unread nft is not installed, so native nftables rules cannot be read'
+      fi
+      ;;
   esac
   if [ -n "$tables" ]; then
     # nft joins its arguments and runs them as a script, and the kernel accepts any text as the name of a table.
@@ -32,10 +42,17 @@ dump_rules() {
     tables=$(printf '%s\n' "$tables" | grep -E "$plain" | cut -d ' ' -f 1-3)
   fi
   for family in ${families:-ip ip6}; do
-    name=${family}tables saved= native=; find_savers "$family"
-    case $kinds in *" $family "*) saved=$(run_tool "$name-legacy" "${legacy:-false}" -c); printf '%s\n' "$saved" ;; esac
+    name=${family}tables saved= native=
+    find_savers "$family"
+    case $kinds in
+      *" $family "*)
+        saved=$(run_tool "$name-legacy" "${legacy:-false}" -c)
+        printf '%s\n' "$saved"
+        ;;
+    esac
     case $saved in *--match-set*) ipsets=1 ;; esac
-    saved=; case $kinds in *' nft '*) [ -z "$modern" ] || saved=$(run_tool "$name" "$modern" -c) ;; esac
+    saved=
+    case $kinds in *' nft '*) [ -z "$modern" ] || saved=$(run_tool "$name" "$modern" -c) ;; esac
     case $saved in *--match-set*) ipsets=1 ;; esac
     table_headers=$(printf '%s\n' "$saved" | grep -E '^(\*|# Table|failed )')
     for table in $(printf '%s\n' "$tables" | sed -n "s/^table $family //p"); do
@@ -43,7 +60,8 @@ dump_rules() {
         *"\`$table'"* | *failed*) ;;
         *"*$table"*) [ ${#saved} -lt 200000 ] && is_native "$family" "$table" || continue ;;
       esac
-      native="$native $table "; run_tool nft nft list table "$family" "$table"
+      native="$native $table "
+      run_tool nft nft list table "$family" "$table"
     done
     printf '%s\n' "$saved" | awk -v native="$native" '
       /^# Table .*incompatible/ && native == "" { print "unread nft is needed to read the table " $3 }
@@ -53,5 +71,8 @@ dump_rules() {
   printf '%s\n' "$tables" | while read -r _ family table; do
     case $family in inet | bridge | netdev) run_tool nft nft list table "$family" "$table" ;; esac
   done
-  [ -z "$ipsets" ] || { echo 'tool ipset'; $within ipset save; }
+  [ -z "$ipsets" ] || {
+    echo 'tool ipset'
+    $within ipset save
+  }
 }

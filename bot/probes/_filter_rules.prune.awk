@@ -8,28 +8,49 @@
     return word ~ /^([0-9]+\.[0-9]+\.[0-9]+\.[0-9]+|[0-9a-f]+:[0-9a-f:]*:[0-9a-f]+)$/ && word !~ /^..:..:..:..:..:..$/
   }
   # Returns whether a word is a single address that is not wanted.
-  function is_other_address(word) { sub(/\/(32|128)$/, "", word); return is_host(word) && !(word in want) }
+  function is_other_address(word) {
+    sub(/\/(32|128)$/, "", word)
+    return is_host(word) && !(word in want)
+  }
   # Returns whether a word is a server port that is not wanted.
   function is_other_port(word) { return !any_port && word ~ /^[0-9]+$/ && word + 0 < 32768 && !(word in want) }
   # Returns whether a rule or set element matches only other addresses or ports.
   function irrelevant(text, is_element,   word, item, count, k) {
     if (is_element) {
-      for (count = split(text, item, ","); count; count--) if (split(item[count], word, " ") && !is_other_address(word[1]) &&
-        !(word[1] ~ /^(tcp|udp|sctp)$/ && is_other_port(word[3]))) return 0
+      for (count = split(text, item, ","); count; count--) {
+        if (split(item[count], word, " ") && !is_other_address(word[1]) &&
+            !(word[1] ~ /^(tcp|udp|sctp)$/ && is_other_port(word[3]))) {
+          return 0
+        }
+      }
       return 1
     }
     count = split(text, word, " ")
-    if (word[1] == "add") { sub(/,.*/, "", word[3]); return is_other_address(word[3]) }
-    for (k = 2; k < count; k++) if (word[k - 1] != "!" &&
-      (word[k] ~ /^-[sd]$/ && is_other_address(word[k + 1]) || word[k] == "--dport" && is_other_port(word[k + 1]))) return 1
+    if (word[1] == "add") {
+      sub(/,.*/, "", word[3])
+      return is_other_address(word[3])
+    }
+    for (k = 2; k < count; k++) {
+      if (word[k - 1] != "!" &&
+          (word[k] ~ /^-[sd]$/ && is_other_address(word[k + 1]) ||
+          word[k] == "--dport" && is_other_port(word[k + 1]))) {
+        return 1
+      }
+    }
     return 0
   }
   # Adds the addresses and ports of a NAT target to `want`, and prints the new addresses.
   function add_targets(text,   word, word_index) {
     if (text ~ /[0-9]-[0-9]/) is_large = 0 # a range
-    gsub(/\]:/, " ", text); gsub(/[][,{}]/, " ", text); if (text !~ /::|:[^ ]*:/) gsub(/:/, " ", text)
-    for (word_index = split(text, word, " "); word_index; word_index--) if (!(word[word_index] in want)) {
-      want[word[word_index]]; has_new_targets = 1; if (is_host(word[word_index])) print "target " word[word_index]
+    gsub(/\]:/, " ", text)
+    gsub(/[][,{}]/, " ", text)
+    if (text !~ /::|:[^ ]*:/) gsub(/:/, " ", text)
+    for (word_index = split(text, word, " "); word_index; word_index--) {
+      if (!(word[word_index] in want)) {
+        want[word[word_index]]
+        has_new_targets = 1
+        if (is_host(word[word_index])) print "target " word[word_index]
+      }
     }
   }
   # Marks the relevant lines of a chain or set in `keep`, and follows its references.
@@ -37,39 +58,86 @@
     if (node in visited) return
     visited[node]
     for (line_number = first[node]; line_number; line_number = next_line[line_number]) {
-      text = line[line_number]; gsub(/\\./, "", text); gsub(/"[^"]*"/, "", text)
+      text = line[line_number]
+      gsub(/\\./, "", text)
+      gsub(/"[^"]*"/, "", text)
       is_element = text ~ /^\t\t\t .*,$/
       if (is_large && irrelevant(text, is_element)) continue
-      if ((is_element || text ~ /^add /) && ++elements > MAX_ELEMENTS) { first_omitted[line_number] = elements == MAX_ELEMENTS + 1; continue }
-      keep[line_number]
-      if (match(text, /--to-[a-z]* |(dnat|snat|redirect) .*to /)) add_targets(substr(text, RSTART + RLENGTH))
-      else if (node in map) for (word_count = split(text, word, " : "); word_count > 1; word_count--) {
-        sub(/,.*/, "", word[word_count]); if (word[word_count] ~ /^[0-9a-f]*[.:0-9]/) add_targets(word[word_count])
+      if ((is_element || text ~ /^add /) && ++elements > MAX_ELEMENTS) {
+        first_omitted[line_number] = elements == MAX_ELEMENTS + 1
+        continue
       }
-      gsub(/,/, " ", text); word_count = split(text, word, " ")
-      for (i = 1; i <= word_count; i++)
+      keep[line_number]
+      if (match(text, /--to-[a-z]* |(dnat|snat|redirect) .*to /)) {
+        add_targets(substr(text, RSTART + RLENGTH))
+      } else if (node in map) {
+        for (word_count = split(text, word, " : "); word_count > 1; word_count--) {
+          sub(/,.*/, "", word[word_count])
+          if (word[word_count] ~ /^[0-9a-f]*[.:0-9]/) add_targets(word[word_count])
+        }
+      }
+      gsub(/,/, " ", text)
+      word_count = split(text, word, " ")
+      for (i = 1; i <= word_count; i++) {
         if (word[i] ~ /^(-j|-g|jump|goto)$/) visit(table_of[node] SUBSEP word[i + 1])
         else if (word[i] == "--match-set") visit("ipset" SUBSEP word[i + 1])
         else if (word[i] ~ /^@/) visit(table_of[node] SUBSEP word[i])
+      }
     }
   }
-  { line[NR] = $0; node = "" }
-  $1 == "tool" { tool = $2; block = "" }
+  {
+    line[NR] = $0
+    node = ""
+  }
+  $1 == "tool" {
+    tool = $2
+    block = ""
+  }
   /^\*|^table / { table = tool " " $0 }
-  /^\t(chain|set|map) / { block = table SUBSEP ($1 == "chain" ? "" : "@") $2; if ($1 == "map") map[block] }
-  /^\t/ { node = block; if (node != "" && /^[^"]*[ \t]hook /) base[node]; if (/^\t}/) block = "" }
-  /^:/ { node = table SUBSEP substr($1, 2); if ($2 != "-") base[node] }
+  /^\t(chain|set|map) / {
+    block = table SUBSEP ($1 == "chain" ? "" : "@") $2
+    if ($1 == "map") map[block]
+  }
+  /^\t/ {
+    node = block
+    if (node != "" && /^[^"]*[ \t]hook /) base[node]
+    if (/^\t}/) block = ""
+  }
+  /^:/ {
+    node = table SUBSEP substr($1, 2)
+    if ($2 != "-") base[node]
+  }
   /^\[/ { node = table SUBSEP $3 }
   /^(create|add) / { node = "ipset" SUBSEP $2 }
-  node == "" { keep[NR]; next }
+  node == "" {
+    keep[NR]
+    next
+  }
   # The lines of a chain need not be adjacent, so they are kept as a linked list.
-  { if (node in last) next_line[last[node]] = NR; else { first[node] = NR; table_of[node] = table }; last[node] = NR }
+  {
+    if (node in last) {
+      next_line[last[node]] = NR
+    } else {
+      first[node] = NR
+      table_of[node] = table
+    }
+    last[node] = NR
+  }
   END {
     for (n = split(wanted, word, " "); n; n--) want[word[n]]
     is_large = NR > LARGE
     # A new NAT target can make more rules relevant, so the search repeats until it finds none.
-    for (has_new_targets = 1; has_new_targets; ) { has_new_targets = 0; split("", visited); for (node in base) visit(node) }
-    for (k = 1; k <= NR; k++)
-      if (k in keep) print line[k]
-      else if (k in first_omitted && first_omitted[k]) { split(line[k], word, " "); print word[1] == "add" ? "add " word[2] " ?" : "?," }
+    for (has_new_targets = 1; has_new_targets; ) {
+      has_new_targets = 0
+      split("", visited)
+      for (node in base) visit(node)
+    }
+    for (k = 1; k <= NR; k++) {
+      if (k in keep) {
+        print line[k]
+      } else if (k in first_omitted && first_omitted[k]) {
+        split(line[k], word, " ")
+        print word[1] == "add" ? "add " word[2] " ?" : "?,"
+      }
+    }
   }

@@ -3,6 +3,7 @@
 # Rules of iptables stay as they are: they have no such comments, and a name in them may contain the character.
 
   /#/ && !/^(\[|-A |:|add |create )/ && match($0, /^([^"#]|"[^"]*")*#/) {
-    $0 = substr($0, 1, RLENGTH - 1); sub(/[ \t]+$/, "")
+    $0 = substr($0, 1, RLENGTH - 1)
+    sub(/[ \t]+$/, "")
     if ($0 == "") next
   }

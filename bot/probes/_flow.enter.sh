@@ -1,6 +1,9 @@
 # Exits unless a flow was given, and defines `in_namespace`, which runs a command in the flow's network namespace.
 
-[ -n "${flow_to:-}" ] || { echo unasked; exit 0; }
+[ -n "${flow_to:-}" ] || {
+  echo unasked
+  exit 0
+}
 
 # Runs its arguments in the flow's network namespace.
 # shellcheck disable=SC2154 # set by other parts of the program: flow_pid
@@ -10,7 +13,8 @@ in_namespace() { if [ "$flow_pid" -gt 0 ]; then nsenter -t "$flow_pid" -n "$@"; 
 # Arguments: words.
 print_line() { printf '%s\n' "$*"; }
 [ "$flow_pid" = 0 ] || in_namespace true 2>/dev/null || {
-  echo "the network namespace cannot be entered: permission denied" >&2; exit 1
+  echo "the network namespace cannot be entered: permission denied" >&2
+  exit 1
 }
 
 # Sets $flow_card to the interface that has the contacted address; no packet arrives on a dummy one.

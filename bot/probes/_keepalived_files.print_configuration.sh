@@ -5,7 +5,11 @@
 # Arguments: pid.
 label_files() {
   awk -v pid="$1" '
-    /^-- file \/./ { started = 1; print "-- file " pid " " substr($0, 9, 300); next }
+    /^-- file \/./ {
+      started = 1
+      print "-- file " pid " " substr($0, 9, 300)
+      next
+    }
     started { print (/^(--|not-read)/ ? "" : $0) }'
 }
 

@@ -8,15 +8,19 @@
 # Arguments: absolute path, levels of includes left.
 print_file() (
   config_path=$1 levels_left=$2
-  text=$(with_file "$config_path" head -c "$MAX_CONFIG_BYTES") || { [ $? = 1 ]; exit; }
+  text=$(with_file "$config_path" head -c "$MAX_CONFIG_BYTES") || {
+    [ $? = 1 ]
+    exit
+  }
   make_printable "$config_path"
   text=$(printf '%s\n' "$text" | awk "$CONFIG_FILTER")
   printf -- '-- file %s\n%s\n' "$printable" "$text"
   printf '%s\n' "$text" | grep '^include' | while read -r _ pattern _; do
-    pattern=${pattern#\"}; pattern=${pattern%\"}
+    pattern=${pattern#\"}
+    pattern=${pattern%\"}
     case $pattern in /*) directory=$root/ pattern=${pattern#/} ;; *) directory=$root${config_path%/*}/ ;; esac
     [ "$levels_left" -gt 0 ] && can_expand "$directory" "$pattern" || exit
-    for file in "$directory"$pattern; do print_file "${file#"$root"}" $(( levels_left - 1 )) || exit; done
+    for file in "$directory"$pattern; do print_file "${file#"$root"}" $((levels_left - 1)) || exit; done
   done
 )
 
@@ -24,7 +28,10 @@ print_file() (
 # Arguments: letter, long name.
 read_option() {
   flags='-[CDGIPRVXdln]*'
-  { option_values "$flags$1|--$2"; printf '%s\n' "$arguments" | sed -n "s/^$flags$1\\(.\\)/\\1/p"; } | tail -n 1
+  {
+    option_values "$flags$1|--$2"
+    printf '%s\n' "$arguments" | sed -n "s/^$flags$1\\(.\\)/\\1/p"
+  } | tail -n 1
 }
 
 hostname=${2:-$(uname -n)}

@@ -3,5 +3,6 @@
   $1 ~ /^@/ {
     negated = $1 ~ /^@\^/
     applies = (substr($1, 2 + negated) == ENVIRON["CONFIG_ID"] "") != negated
-    sub(/^[ \t]*@[^ \t]*[ \t]*/, ""); if (!applies) $0 = ""
+    sub(/^[ \t]*@[^ \t]*[ \t]*/, "")
+    if (!applies) $0 = ""
   }

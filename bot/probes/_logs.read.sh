@@ -23,7 +23,10 @@ read_centiseconds() {
 # Arguments: path.
 print_name() {
   case $1 in
-    *[!!-~]*) printf %s "$1" | tr '\001-\040\177' '?'; echo ;;
+    *[!!-~]*)
+      printf %s "$1" | tr '\001-\040\177' '?'
+      echo
+      ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -51,7 +54,9 @@ list_written_files() {
   list_links "/proc/$writer_pid/fd" | awk -v wanted="$wanted_paths" -v unwanted="$unwanted_paths" '
     /^l.w/ && match($0, / [0-9]+ -> \//) {
       target = substr($0, RSTART + RLENGTH - 1)
-      if (target ~ wanted && target !~ unwanted && !seen[target]++ && files++ < 4) print substr($0, RSTART + 1, RLENGTH - 6)
+      if (target ~ wanted && target !~ unwanted && !seen[target]++ && files++ < 4) {
+        print substr($0, RSTART + 1, RLENGTH - 6)
+      }
     }'
 }
 
@@ -73,7 +78,9 @@ read_process_file() {
   read_end='with_file "$1" tail -c "$2"'
   if ! has_own_ids "$writer_pid" || [ "$process_uid" != 0 ] || [ ! "/proc/$writer_pid/root" -ef / ]; then
     run_as_process "$writer_pid" "$read_end" "$log_path" "$log_bytes"
-  elif [ "/proc/$writer_pid/root$log_path" -ef "$log_path" ]; then run_as_owner "$log_path" "$read_end" "$log_bytes"
-  else run_beside_process "$NOBODY" "$UNUSED_GROUP" "$writer_pid" "$read_end" "$log_path" "$log_bytes"
+  elif [ "/proc/$writer_pid/root$log_path" -ef "$log_path" ]; then
+    run_as_owner "$log_path" "$read_end" "$log_bytes"
+  else
+    run_beside_process "$NOBODY" "$UNUSED_GROUP" "$writer_pid" "$read_end" "$log_path" "$log_bytes"
   fi
 }

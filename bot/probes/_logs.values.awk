@@ -4,7 +4,9 @@
 function is_ipv4(word,   part, k) {
   if (word !~ /^[0-9]+[.][0-9]+[.][0-9]+[.][0-9]+$/) return 0
   split(word, part, ".")
-  for (k = 1; k <= 4; k++) if (length(part[k]) > 3 || part[k] + 0 > 255) return 0
+  for (k = 1; k <= 4; k++) {
+    if (length(part[k]) > 3 || part[k] + 0 > 255) return 0
+  }
   return 1
 }
 
@@ -12,7 +14,9 @@ function is_ipv4(word,   part, k) {
 function is_ipv6(word,   part, groups, k) {
   if (word !~ /^[0-9a-fA-F:]+$/ || word ~ /:::|::.*::/) return 0
   groups = split(word, part, ":")
-  for (k = 1; k <= groups; k++) if (length(part[k]) > 4) return 0
+  for (k = 1; k <= groups; k++) {
+    if (length(part[k]) > 4) return 0
+  }
   return word ~ /::/ ? groups <= 8 : groups == 8
 }
 

@@ -22,14 +22,24 @@ function reduce(text,   head) {
   return substr(head, 1, 200) matched(text, " backlog[ =]+-?[0-9]+") matched(text, " maxconn +[0-9]+") \
     matched(text, " from +[^ ]+")
 }
-FNR == 1 { file = FILENAME; gsub(/[\001-\037\177:]/, "?", file) } # a colon ends the name in the output
+FNR == 1 {
+  # a colon ends the name in the output
+  file = FILENAME
+  gsub(/[\001-\037\177:]/, "?", file)
+}
 /^[ \t]*;/ { next }
 {
-  sub(/#.*/, ""); gsub(/[\t\r"']/, " ")
+  sub(/#.*/, "")
+  gsub(/[\t\r"']/, " ")
   count = split($0, statement, /[;}{]/)
   for (i = 1; i <= count; i++) {
-    text = statement[i]; sub(/^ +/, "", text); sub(/ +$/, "", text)
-    if (sub(/^include[ =]+/, "", text)) { if (!included[text]++) print "include " text }
-    else if ((text = reduce(text)) != "") print file ":" FNR ":" text
+    text = statement[i]
+    sub(/^ +/, "", text)
+    sub(/ +$/, "", text)
+    if (sub(/^include[ =]+/, "", text)) {
+      if (!included[text]++) print "include " text
+    } else if ((text = reduce(text)) != "") {
+      print file ":" FNR ":" text
+    }
   }
 }

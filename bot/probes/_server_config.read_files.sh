@@ -31,7 +31,7 @@ print_files() {
     # shellcheck disable=SC2086 # the pattern is expanded here
     set -- "$@" "$directory"$pattern
   done
-  print_files $(( levels - 1 )) "$@"
+  print_files $((levels - 1)) "$@"
 }
 
 # Prints the statements of a whole configuration.
@@ -39,26 +39,48 @@ print_files() {
 print_main_file() {
   make_absolute "$1"
   include_directory=${absolute%/*}
-  [ -d "$absolute" ] || { print_files 4 "$absolute"; return; }
+  [ -d "$absolute" ] || {
+    print_files 4 "$absolute"
+    return
+  }
   can_expand "$absolute/" '*.cfg' && print_files 4 "$absolute"/*.cfg
 }
 
 read_arguments
 # nginx and php-fpm replace their arguments with one title: "… process nginx -c FILE -g …" and "… process (FILE)".
-case $arguments in *'master process '*)
-  arguments=$(printf '%s\n' "$arguments" | awk '
-    sub(/^.* process [(]/, "") { sub(/[)] *$/, ""); print "process"; print; next }
-    { count = split($0, option, / -/); for (i = 2; i <= count; i++) { sub(/ /, "\n", option[i]); print "-" option[i] } }') ;;
+case $arguments in
+  *'master process '*)
+    arguments=$(printf '%s\n' "$arguments" | awk '
+    sub(/^.* process [(]/, "") {
+      sub(/[)] *$/, "")
+      print "process"
+      print
+      next
+    }
+    {
+      count = split($0, option, / -/)
+      for (i = 2; i <= count; i++) {
+        sub(/ /, "\n", option[i])
+        print "-" option[i]
+      }
+    }')
+    ;;
 esac
 option_values --backlog | sed -n 's/^[0-9][0-9]*$/:0:--backlog &/p'
 
 case $software in
-  nginx) paths=$(option_values -c); paths=${paths:-/etc/nginx/nginx.conf} ;;
+  nginx)
+    paths=$(option_values -c)
+    paths=${paths:-/etc/nginx/nginx.conf}
+    ;;
   haproxy) paths=$(option_values -f) ;;
   php-fpm) paths=$(option_values process) ;;
   # Redis replaces its command line with its address, so the instance is recognised by its port.
   redis) paths=$(printf '%s\n' /etc/redis.conf /etc/redis/*.conf /etc/valkey/*.conf) ;;
-  gunicorn) paths=$(option_values '-c|--config'); paths=${paths:-gunicorn.conf.py} ;;
+  gunicorn)
+    paths=$(option_values '-c|--config')
+    paths=${paths:-gunicorn.conf.py}
+    ;;
   *) exit 0 ;;
 esac
 set -f

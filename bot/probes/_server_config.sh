@@ -22,6 +22,11 @@ print_server_config() {
   [ "/proc/$master/root" -ef / ] || software=other
   run_as_process "$master" "$READ_SERVER_CONFIG" "$software" |
     awk -v most="$MAX_STATEMENTS" -v software="$software" '
-      NR <= most { print "config " substr($0, 1, 1000); complete = $0 == ":0:files" }
-      END { if (!complete && software != "other") print "config :0:incomplete" }'
+      NR <= most {
+        print "config " substr($0, 1, 1000)
+        complete = $0 == ":0:files"
+      }
+      END {
+        if (!complete && software != "other") print "config :0:incomplete"
+      }'
 }

@@ -6,8 +6,16 @@
 function add_holder(inode, pid) {
   if (latest[inode] == pid) return
   latest[inode] = pid
-  if (!(inode in owner)) { owner[inode] = pid; return }
-  if (pid < owner[inode]) { other = owner[inode]; owner[inode] = pid } else other = pid
+  if (!(inode in owner)) {
+    owner[inode] = pid
+    return
+  }
+  if (pid < owner[inode]) {
+    other = owner[inode]
+    owner[inode] = pid
+  } else {
+    other = pid
+  }
   if (count[inode]++ < MAX_HOLDERS) others[inode] = others[inode] other ","
 }
 !in_rows {

@@ -5,6 +5,8 @@
 
 # Returns the TCP state at the end of a word, or "".
 function tcp_state(word) {
-  if (!match(word, /(ESTAB|SYN-SENT|SYN-RECV|FIN-WAIT-[12]|TIME-WAIT|UNCONN|CLOSE-WAIT|LAST-ACK|LISTEN|CLOSING)$/)) return ""
+  if (!match(word, /(ESTAB|SYN-SENT|SYN-RECV|FIN-WAIT-[12]|TIME-WAIT|UNCONN|CLOSE-WAIT|LAST-ACK|LISTEN|CLOSING)$/)) {
+    return ""
+  }
   return substr(word, RSTART)
 }

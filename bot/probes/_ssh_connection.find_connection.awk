@@ -11,12 +11,14 @@ function units_find_connection(   environ_files, connection, path_count, path, k
       while (connection == "" && (getline line <path[k]) > 0) connection = units_parse_connection(line)
       close(path[k])
     }
-  } else { # busybox awk ends a line at NUL, which separates the variables
+  } else {
+    # busybox awk ends a line at NUL, which separates the variables
     command = "cat" environ_files " 2>/dev/null | tr \"\\000\" \"\\n\""
     while (connection == "" && (command | getline line) > 0) connection = units_parse_connection(line)
     close(command)
   }
-  say("way connection " connection); say("way netns " ENVIRON["NETNS_SELF"])
+  say("way connection " connection)
+  say("way netns " ENVIRON["NETNS_SELF"])
   return connection
 }
 

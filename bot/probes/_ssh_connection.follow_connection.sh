@@ -10,6 +10,9 @@ print_ssh_route() {
   prepare_unprivileged
   # shellcheck disable=SC2154 # set by prepare_unprivileged
   pids=$($unprivileged ss -Htne state established "( sport = :$client_port and dport = :$server_port )" | add_holders |
-    awk "$REMOVE_NAMES"'sub(/.* holders:/, "") { gsub(/,/, " ", $1); printf " %s", $1 }')
+    awk "$REMOVE_NAMES"'sub(/.* holders:/, "") {
+      gsub(/,/, " ", $1)
+      printf " %s", $1
+    }')
   [ -z "$pids" ] || awk -v pids="$pids" "$LIST_ANCESTORS"'function say(text) { print text } BEGIN { units_list_ancestors(pids) }'
 }

@@ -12,11 +12,19 @@ list_links() {
 list_descriptors() {
   # /dev/null makes ls print a header even for a single directory.
   list_links /dev/null "$@" | awk '
-    /^\/proc\/[0-9]+\/fd:$/ { pid = substr($0, 7) + 0; next }
-    (arrow = index($0, " -> ")) { # any further arrow is part of the target
+    /^\/proc\/[0-9]+\/fd:$/ {
+      pid = substr($0, 7) + 0
+      next
+    }
+    (arrow = index($0, " -> ")) {
+      # any further arrow is part of the target
       name = word[split(substr($0, 1, arrow - 1), word)]
-      if (split(name, part, "/") > 1) { pid = part[3]; name = part[5] }
-      target = substr($0, arrow + 4); gsub(/ /, "?", target)
+      if (split(name, part, "/") > 1) {
+        pid = part[3]
+        name = part[5]
+      }
+      target = substr($0, arrow + 4)
+      gsub(/ /, "?", target)
       print pid, name, target
     }'
 }

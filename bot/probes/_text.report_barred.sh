@@ -4,7 +4,7 @@
 # command itself was at fault.
 # Arguments: namespace, pid.
 report_inaccessible() {
-  [ -e "/proc/$2/net/dev" ] || return 0 # the process has exited
+  [ -e "/proc/$2/net/dev" ] || return 0                                              # the process has exited
   command -v nsenter >/dev/null && ! nsenter -t "$2" -n true 2>/dev/null || return 1 # the command itself failed
   printf 'barred %s\n' "$1"
 }

@@ -4,26 +4,54 @@
 awk "$READ_RECORDS"'BEGIN {
   index_records("accepts", owner)
   count = read_records("queued", records)
-  for (i = 1; i <= count; i++) { split(records[i], field); queued[field[2]] = 1 }
-  for (inode in queued) if (!(inode in owner)) print "unowned", inode }'
+  for (i = 1; i <= count; i++) {
+    split(records[i], field)
+    queued[field[2]] = 1
+  }
+  for (inode in queued) {
+    if (!(inode in owner)) print "unowned", inode
+  }
+}'
 # the known owners and their children: workers inherit the socket from their parent
 fd_directories=$(list_processes | awk "$READ_RECORDS"'
-  BEGIN { for (i = read_records("accepts", records); i; i--) { split(records[i], field); holder[field[2]] = 1 } }
+  BEGIN {
+    for (i = read_records("accepts", records); i; i--) {
+      split(records[i], field)
+      holder[field[2]] = 1
+    }
+  }
   $1 in holder || $2 in holder { print "/proc/" $1 "/fd" }' | head -n 256)
-[ -n "$fd_directories" ] || { echo none; exit 0; }
+[ -n "$fd_directories" ] || {
+  echo none
+  exit 0
+}
 holders=$(list_descriptors $fd_directories | awk "$READ_RECORDS"'
-  BEGIN { index_records("accepts", owner); for (inode in owner) queued["socket:[" inode "]"] = inode }
+  BEGIN {
+    index_records("accepts", owner)
+    for (inode in owner) queued["socket:[" inode "]"] = inode
+  }
   { count[$1]++ }
-  $3 in queued && !(($1, $3) in seen) && row_count < 32 { seen[$1, $3] = 1; row[++row_count] = $1 " " queued[$3] }
-  END { for (i = 1; i <= row_count; i++) { split(row[i], word); print "holds", row[i], count[word[1]] } }')
+  $3 in queued && !(($1, $3) in seen) && row_count < 32 {
+    seen[$1, $3] = 1
+    row[++row_count] = $1 " " queued[$3]
+  }
+  END {
+    for (i = 1; i <= row_count; i++) {
+      split(row[i], word)
+      print "holds", row[i], count[word[1]]
+    }
+  }')
 printf '%s\n' "$holders"
 files= process_files= groups=
 set -- $holders
 while [ $# -ge 4 ]; do
   pid=$2
-  case $files in *" /proc/$pid/task/"*) ;; *)
-    files="$files $(echo "/proc/$pid"/task/*/stat "/proc/$pid"/task/*/wchan)"
-    process_files="$process_files /proc/$pid/limits /proc/$pid/comm" groups="$groups /proc/$pid/cgroup" ;;
+  case $files in
+    *" /proc/$pid/task/"*) ;;
+    *)
+      files="$files $(echo "/proc/$pid"/task/*/stat "/proc/$pid"/task/*/wchan)"
+      process_files="$process_files /proc/$pid/limits /proc/$pid/comm" groups="$groups /proc/$pid/cgroup"
+      ;;
   esac
   shift 4
 done
@@ -36,7 +64,8 @@ print_throttled() {
 }
 print_throttled
 for round in 1 2 3; do
-  echo "look $round"; grep -sH '' $files
+  echo "look $round"
+  grep -sH '' $files
   [ $round = 3 ] || sleep 0.2 || sleep 1
 done
 print_throttled

@@ -6,14 +6,17 @@
 # Prints the failed rows of if_inet6, and always requests the script.
 function addresses(   i, path, line, word, has_ipv6) {
   spaces()
-  for (i = 1; i <= SPACES; i++) if (!has_ipv6 || counter6(net(i, "snmp6"), "Icmp6InMsgs")) {
-    path = net(i, "if_inet6")
-    while ((getline line <path) > 0) {
-      if (!has_ipv6++) say(path ":")
-      # The fifth column has the flags, and 0x08 is IFA_F_DADFAILED.
-      if (split(line, word) && word[5] ~ /^[0-9a-f]?[89a-f]$/) say(path ":" line)
+  for (i = 1; i <= SPACES; i++) {
+    if (!has_ipv6 || counter6(net(i, "snmp6"), "Icmp6InMsgs")) {
+      path = net(i, "if_inet6")
+      while ((getline line <path) > 0) {
+        if (!has_ipv6++) say(path ":")
+        # The fifth column has the flags, and 0x08 is IFA_F_DADFAILED.
+        if (split(line, word) && word[5] ~ /^[0-9a-f]?[89a-f]$/) say(path ":" line)
+      }
+      close(path)
     }
-    close(path)
   }
-  say(""); ask("way out")
+  say("")
+  ask("way out")
 }

@@ -5,7 +5,10 @@
 # Arguments: user, seconds, command.
 run_check() {
   check_user=$1 seconds=$2 check_path=$3
-  check_program "$check_path" && choose_user "$check_user" || { printf 'refused %s\n' "$problem" | head -n 1; return; }
+  check_program "$check_path" && choose_user "$check_user" || {
+    printf 'refused %s\n' "$problem" | head -n 1
+    return
+  }
   shift 2
   # shellcheck disable=SC2086 # fixed words and numbers
   env -i PATH="$PATH" LC_ALL=C setsid sh -c "$SUPERVISE_CHECK" sh "$seconds" $become "$@" | awk "$REDUCE_CHECK"

@@ -6,7 +6,16 @@ shift
 
 # Prints the last line, and kills the process group.
 # Arguments: status.
-end_session() { printf '\n%s\n' "$1"; kill -KILL 0; }
-{ sleep "$seconds"; end_session "timeout:$seconds"; } &
+end_session() {
+  printf '\n%s\n' "$1"
+  kill -KILL 0
+}
+{
+  sleep "$seconds"
+  end_session "timeout:$seconds"
+} &
 exec 5>&1
-end_session "$({ { "$@" 3>&- 5>&-; echo "$?" >&3; } | head -c "$MAX_OUTPUT" | tr '\000' '?' >&5; } 3>&1)"
+end_session "$({ {
+  "$@" 3>&- 5>&-
+  echo "$?" >&3
+} | head -c "$MAX_OUTPUT" | tr '\000' '?' >&5; } 3>&1)"

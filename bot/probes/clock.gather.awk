@@ -2,6 +2,8 @@
 
 # Requests "running NAME…" with the names of the time daemons.
 function clock(   k, names) {
-  for (k = processes(); k; k--) if (NAME[PROC[k]] ~ /^(chronyd|ntpd|systemd-timesyn)$/) names = names " " NAME[PROC[k]]
+  for (k = processes(); k; k--) {
+    if (NAME[PROC[k]] ~ /^(chronyd|ntpd|systemd-timesyn)$/) names = names " " NAME[PROC[k]]
+  }
   ask("running" names)
 }

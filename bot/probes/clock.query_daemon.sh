@@ -1,6 +1,7 @@
 # Prints the time, the clock source and the status of the time daemon.
 
-printf 'now '; date +%s
+printf 'now '
+date +%s
 read -r source </sys/devices/system/clocksource/clocksource0/current_clocksource && echo "clocksource $source"
 
 # Succeeds if a daemon is in $PLAN and has a pid file.
@@ -13,20 +14,32 @@ is_running() {
   return 1
 }
 daemon=none
-if is_running chronyd /run/chrony/chronyd.pid /run/chronyd.pid /var/run/chrony/chronyd.pid; then daemon=chrony
-elif is_running ntpd /run/ntpd.pid /var/run/ntpd.pid /run/ntp.pid; then daemon=ntp
-elif [ -d /run/systemd/timesync ]; then daemon=timesyncd
+if is_running chronyd /run/chrony/chronyd.pid /run/chronyd.pid /var/run/chrony/chronyd.pid; then
+  daemon=chrony
+elif is_running ntpd /run/ntpd.pid /var/run/ntpd.pid /run/ntp.pid; then
+  daemon=ntp
+elif [ -d /run/systemd/timesync ]; then
+  daemon=timesyncd
 else # the pid file is unreadable or missing
-  case $PLAN in *chronyd*) daemon=chrony ;; *ntpd*) daemon=ntp ;; *systemd*) daemon=timesyncd ;; esac
+  case $PLAN in
+    *chronyd*) daemon=chrony ;;
+    *ntpd*) daemon=ntp ;;
+    *systemd*) daemon=timesyncd ;;
+  esac
 fi
 echo "daemon $daemon"
 case $daemon in
   chrony) # UDP, because the Unix socket would make chronyc create a file; the parser explains status 1
     chronyc -n -h 127.0.0.1 tracking || chronyc -n -h ::1 tracking || [ $? = 1 ] ;;
   ntp) # ntpq is slow to give up and then exits with 0, so the address is chosen first
-    if ! grep -qsE ': (0100007F|7F000001):007B ' /proc/net/udp && grep -qs ':007B ' /proc/net/udp6; then ntpq -pn ::1
-    else ntpq -pn 127.0.0.1; fi ;;
+    if ! grep -qsE ': (0100007F|7F000001):007B ' /proc/net/udp && grep -qs ':007B ' /proc/net/udp6; then
+      ntpq -pn ::1
+    else
+      ntpq -pn 127.0.0.1
+    fi ;;
   timesyncd)
+    # before systemd 239
     [ ! -e /run/systemd/timesync/synchronized ] || echo synchronized
-    timedatectl timesync-status 2>/dev/null || timedatectl ;; # before systemd 239
+    timedatectl timesync-status 2>/dev/null || timedatectl
+    ;;
 esac

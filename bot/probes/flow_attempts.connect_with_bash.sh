@@ -5,10 +5,13 @@ to=$1 port=$2 protocol=$3 count=$4 concurrency=$5 limit=$6
 
 # Sets $now to an uptime in milliseconds.
 # Arguments: uptime in seconds.
-set_time() { now=$(( ${1%.*} * 1000 + 10#${1#*.} * 10 )); }
+set_time() { now=$((${1%.*} * 1000 + 10#${1#*.} * 10)); }
 
 # Sets $now to the current uptime in milliseconds.
-read_time() { read -r up rest </proc/uptime; set_time "$up"; }
+read_time() {
+  read -r up rest </proc/uptime
+  set_time "$up"
+}
 # Once connected, it prints the time, and waits 0.2 s for the server to close: `read` then fails with status 1.
 # shellcheck disable=SC2016 # this is code for another program
 connect='exec 3<>"/dev/$1/$2/$3" || exit
@@ -18,20 +21,36 @@ connect='exec 3<>"/dev/$1/$2/$3" || exit
 # Connects once, and prints a "try" line with the outcome.
 # Arguments: number of the attempt.
 try_connection() {
-  read_time; began=$now
+  read_time
+  began=$now
   output=$(timeout "$limit" bash -c "$connect" bash "$protocol" "$to" "$port" 2>&1)
-  status=$?; read_time
-  case $output in [0-9]*) status=0; set_time "${output%%[!0-9.]*}" ;; esac
+  status=$?
+  read_time
+  case $output in
+    [0-9]*)
+      status=0
+      set_time "${output%%[!0-9.]*}"
+      ;;
+  esac
   case $status$output in
     0*closed) outcome=closed ;;
-    0*) outcome=connected; [ "$protocol" = tcp ] || outcome=sent ;;
-    124*) outcome=silent ;; *refused*) outcome=refused ;; *nreachable*|*"No route"*) outcome=unreachable ;;
-    *"assign requested"*) outcome=no-port ;; *permitted*) outcome=forbidden ;; *) outcome=silent ;;
+    0*)
+      outcome=connected
+      [ "$protocol" = tcp ] || outcome=sent
+      ;;
+    124*) outcome=silent ;;
+    *refused*) outcome=refused ;;
+    *nreachable* | *"No route"*) outcome=unreachable ;;
+    *"assign requested"*) outcome=no-port ;;
+    *permitted*) outcome=forbidden ;;
+    *) outcome=silent ;;
   esac
-  echo "try $1 $outcome $(( now - began )) - 0"
+  echo "try $1 $outcome $((now - began)) - 0"
 }
 attempt_number=0
 while [ $attempt_number -lt "$count" ]; do
-  try_connection $attempt_number & attempt_number=$(( attempt_number + 1 )); [ $(( attempt_number % concurrency )) != 0 ] || [ $attempt_number -ge "$count" ] || sleep 1
+  try_connection $attempt_number &
+  attempt_number=$((attempt_number + 1))
+  [ $((attempt_number % concurrency)) != 0 ] || [ $attempt_number -ge "$count" ] || sleep 1
 done
 wait

@@ -13,19 +13,26 @@ in_namespace ip -o "-$family" addr show | grep -E "$ADDRESS_ROWS" | grep -v '^[0
 in_namespace ip -o "-$family" route show table all | grep -vE '^(local|broadcast|multicast|anycast) ' | label route
 in_namespace ip -o "-$family" rule show 2>/dev/null | label rule
 in_namespace ip -o "-$family" neigh show | label neighbor
-case $links in *' vxlan '*)
-  if fdb=$(in_namespace bridge fdb show 2>/dev/null); then
-    print_line 'read fdb'
-    print_line "$fdb" | grep -E '^[0-9a-f:]+ dev [^ ]+ (.* )?(dst|nhid) ' | label fdb
-  fi ;;
+case $links in
+  *' vxlan '*)
+    if fdb=$(in_namespace bridge fdb show 2>/dev/null); then
+      print_line 'read fdb'
+      print_line "$fdb" | grep -E '^[0-9a-f:]+ dev [^ ]+ (.* )?(dst|nhid) ' | label fdb
+    fi
+    ;;
 esac
 in_namespace ss -tn "-$family" state established 2>/dev/null |
-  awk -v most="$MAX_ROWS" 'NR > most { exit } NR > 1 { sub(/:[0-9]+$/, "", $3); if (!seen[$3]++) print $3 }' | label socket
+  awk -v most="$MAX_ROWS" 'NR > most { exit }
+  NR > 1 {
+    sub(/:[0-9]+$/, "", $3)
+    if (!seen[$3]++) print $3
+  }' | label socket
 # The patterns must be expanded inside the namespace.
 # shellcheck disable=SC2016 # this is code for another shell
 in_namespace sh -c 'cd /proc/sys/net && grep -sH "" "ipv$1"/conf/*/forwarding "ipv$1"/neigh/*/mcast_solicit \
   "ipv$1"/neigh/*/app_solicit ipv4/ip_default_ttl ipv4/tcp_notsent_lowat' sh "$family" | label sysctl
 if read_flow_file /etc/resolv.conf "$MAX_CONF_BYTES" 2>/dev/null; then
   print_line "$contents" | awk "$PICK_RESOLV_CONF" | label resolver
-else print_line 'unread resolv.conf'
+else
+  print_line 'unread resolv.conf'
 fi

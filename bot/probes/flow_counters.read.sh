@@ -1,7 +1,10 @@
 # Prints the counters of the given interfaces and of TCP, and the send queues of the flow's connections on a server.
 # shellcheck disable=SC2154 # set by other parts of the program: flow_*
 
-[ -n "${counted_links:-}" ] || { echo unasked; exit 0; }
+[ -n "${counted_links:-}" ] || {
+  echo unasked
+  exit 0
+}
 # Run by its path, because the shell of busybox may prefer its own tc, which prints no statistics.
 for tc in /usr/sbin/tc /sbin/tc /usr/bin/tc /bin/tc; do [ ! -x "$tc" ] || break; done
 [ -x "$tc" ] || echo 'no tc'

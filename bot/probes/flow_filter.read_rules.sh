@@ -8,19 +8,38 @@ net=/proc/net within=
 [ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net within="nsenter -t $flow_pid -n"
 case $flow_to in *:*) families=ip6 version=-6 ;; *) families=ip version=-4 ;; esac
 kinds=' ' rest=
-{ read -r rest <"$net/${families}_tables_names"; } 2>/dev/null; [ -z "$rest" ] || kinds=" $families "
+{ read -r rest <"$net/${families}_tables_names"; } 2>/dev/null
+[ -z "$rest" ] || kinds=" $families "
 ! has_nf_tables || kinds="$kinds""nft "
-[ ! -e "$net/${families}_tables_names" ] || [ -r "$net/${families}_tables_names" ] || { echo closed; exit 0; }
-[ "$kinds" != ' ' ] || { echo 'lost 0 0'; exit 0; }
-if [ "$(head -n 4 "$net/ip_vs" 2>/dev/null | wc -l)" -gt 3 ]; then echo 'lost 0 0'
+[ ! -e "$net/${families}_tables_names" ] || [ -r "$net/${families}_tables_names" ] || {
+  echo closed
+  exit 0
+}
+[ "$kinds" != ' ' ] || {
+  echo 'lost 0 0'
+  exit 0
+}
+if [ "$(head -n 4 "$net/ip_vs" 2>/dev/null | wc -l)" -gt 3 ]; then
+  echo 'lost 0 0'
 else
   awk -v version="$version" '
     # Returns the last 15 digits of a counter, which a double holds exactly.
     function low_digits(text) { return length(text) > 15 ? substr(text, length(text) - 14) : text }
-    NF == 2 { sub(/^Ip6/, "", $1); counts[version == -6 ? $1 : ""] = low_digits($2); next }
+    NF == 2 {
+      sub(/^Ip6/, "", $1)
+      counts[version == -6 ? $1 : ""] = low_digits($2)
+      next
+    }
     version == -6 { next }
-    $1 != header { header = $1; split($0, name); next }
-    { for (i = 2; i <= NF; i++) counts[name[i]] = low_digits($i); header = "" }
+    $1 != header {
+      header = $1
+      split($0, name)
+      next
+    }
+    {
+      for (i = 2; i <= NF; i++) counts[name[i]] = low_digits($i)
+      header = ""
+    }
     END {
       forwarded = counts["ForwDatagrams"] + counts["OutForwDatagrams"]
       lost = counts["InReceives"] + counts["ReasmOKs"] - counts["InDelivers"] - forwarded - counts["InHdrErrors"]
@@ -36,7 +55,10 @@ show_route() { print_line "route $1 $(in_namespace ip -o route get "$@" 2>/dev/n
 find_ingress
 print_line "flow $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}"
 ! in_namespace ip $version rule show 2>/dev/null | grep -q fwmark || echo 'marks'
-routes=$(show_route "$flow_to"; [ -z "$flow_source" ] || show_route "$flow_source")
+routes=$(
+  show_route "$flow_to"
+  [ -z "$flow_source" ] || show_route "$flow_source"
+)
 local_addresses=$(print_line "$routes" | sed -n 's/.* src \([0-9a-f]*[.:][0-9a-f.:]*\) .*/\1/p' | sort -u | tr '\n' ' ')
 # Routing rules can give a forwarded packet a different route than the host's own packets.
 ingress=${flow_card:-$(print_line "$routes" | sed -n '2s/.* dev \([^ ]*\).*/\1/p')}
@@ -51,7 +73,10 @@ show_both_routes() {
 for address in "$flow_to" $local_addresses; do show_both_routes "$address"; done
 rules=$(dump_rules 2>/dev/null |
   awk -v wanted="$flow_to $flow_source $flow_port 127.0.0.1 $local_addresses" "$PRUNE_RULES")
-[ ${#rules} -le "$MAX_RULE_BYTES" ] || { echo 'unread the firewall has too many rules for this destination'; exit 0; }
+[ ${#rules} -le "$MAX_RULE_BYTES" ] || {
+  echo 'unread the firewall has too many rules for this destination'
+  exit 0
+}
 printf '%s\n' "$rules" | sed -n 's/^target \([0-9a-f.:]*\)$/\1/p' | head -n "$MAX_ROUTES" | while read -r address; do
   show_both_routes "$address"
 done

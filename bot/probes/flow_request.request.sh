@@ -1,16 +1,28 @@
 # Times the lookup of the URL's name, and runs the HTTP client without privileges in the flow's network namespace.
 # shellcheck disable=SC2154 # set by other parts of the program: flow_*, request_*, unprivileged
 
-[ -n "${request_path:-}" ] || { echo unasked; exit 0; }
-command -v python3 >/dev/null || { echo 'no tool'; exit 0; }
-find_drop_tool || { echo 'no drop'; exit 0; }
+[ -n "${request_path:-}" ] || {
+  echo unasked
+  exit 0
+}
+command -v python3 >/dev/null || {
+  echo 'no tool'
+  exit 0
+}
+find_drop_tool || {
+  echo 'no drop'
+  exit 0
+}
 
 # Prints a timestamp in microseconds.
 print_microseconds() {
   nanoseconds=$(date +%s%N)
   case $nanoseconds in
     *[!0-9]*) ;; # the date of busybox may not know %N
-    ???????????????????*) echo "${nanoseconds%???}"; return ;;
+    ???????????????????*)
+      echo "${nanoseconds%???}"
+      return
+      ;;
   esac
   read -r uptime _ </proc/uptime
   echo "${uptime%.*}${uptime#*.}0000"
@@ -18,13 +30,17 @@ print_microseconds() {
 if [ -n "${flow_name:-}" ]; then
   lookup_began=$(print_microseconds)
   found=$(resolve "$flow_name" timeout "$LOOKUP_SECONDS")
-  [ -z "$found" ] || echo "dns $(( $(print_microseconds) - lookup_began ))"
+  [ -z "$found" ] || echo "dns $(($(print_microseconds) - lookup_began))"
 fi
 prepare_unprivileged
 printf '%s\n' "$request_path${request_query:+?$request_query}" "${request_pattern:-}" | (
   cd / || exit
   # shellcheck disable=SC3045 # dash, bash and busybox have these limits
-  { ulimit -v "$MAX_KILOBYTES"; ulimit -c 0; ulimit -f 0; }
+  {
+    ulimit -v "$MAX_KILOBYTES"
+    ulimit -c 0
+    ulimit -f 0
+  }
   # shellcheck disable=SC2086 # the command consists of fixed words and numbers
   in_namespace env -i PATH="$PATH" $unprivileged python3 -I -S -c "$CLIENT" "$flow_to" "$flow_port" "$request_scheme" \
     "$request_authority" "$request_count" "$request_mss" "$request_seconds" "$BUDGET_SECONDS" "$MAX_BODY"

@@ -3,7 +3,14 @@
 
 # Prints the word that follows a keyword.
 # Arguments: keyword, text.
-word_after() { printf '%s\n' "$2" | awk -v key="$1" '{ for (i = 1; i < NF; i++) if ($i == key) { print $(i + 1); exit } }'; }
+word_after() { printf '%s\n' "$2" | awk -v key="$1" '{
+  for (i = 1; i < NF; i++) {
+    if ($i == key) {
+      print $(i + 1)
+      exit
+    }
+  }
+}'; }
 
 # Prints an interface's details. The alias is left out, because it may contain anything.
 # Arguments: interface.
@@ -25,15 +32,19 @@ describe_link() {
     *" vxlan "*) print_line "remote $(word_after dst "$(find_mac dev "$device")")" ;;
     *" bridge forward_delay "*)
       port=$(word_after dev "$(find_mac br "$device")")
-      [ -z "$port" ] || print_line "port $(show_link "$port")" ;;
+      [ -z "$port" ] || print_line "port $(show_link "$port")"
+      ;;
     *@if*" veth "*)
       # The ends are matched by their indexes, which anybody can choose in a user namespace of their own.
       [ "$flow_pid" != 0 ] && [ "/proc/$flow_pid/ns/user" -ef /proc/self/ns/user ] || return 0
-      index=${link#*: }; index=${index%%:*}; index=${index##*@if}
+      index=${link#*: }
+      index=${index%%:*}
+      index=${index##*@if}
       case $index in '' | *[!0-9]*) return 0 ;; esac
       other=$(ip -d -o link show | grep -m 1 "^$index: [^ ]*@if${link%%:*}: ") || return 0
       print_line "port $other"
       address=$(in_namespace ip -o addr show dev "$device" scope global | awk '{ sub(/\/.*/, "", $4); print $4; exit }')
-      [ -z "$address" ] || print_line "routed $(word_after dev "$(ip -o route get "$address")")" ;;
+      [ -z "$address" ] || print_line "routed $(word_after dev "$(ip -o route get "$address")")"
+      ;;
   esac
 }

@@ -8,10 +8,17 @@ read_route() {
   [ "$1" = local ] || next=$1
   while [ $# -gt 1 ]; do
     case $1 in
-      dev) device=$2; shift ;; # the name may be a keyword
+      dev)
+        # the name may be a keyword
+        device=$2
+        shift
+        ;;
       iif) shift ;;
       src) source=$2 ;;
-      via) next=$2; case $2 in inet*) next=$3 ;; esac ;;
+      via)
+        next=$2
+        case $2 in inet*) next=$3 ;; esac
+        ;;
     esac
     shift
   done
@@ -23,7 +30,10 @@ read_route() {
 find_blackhole() {
   for address; do
     case $(in_namespace ip -o route get "$address" 2>&1) in
-      *'Invalid argument') print_line "blackhole $address"; return ;;
+      *'Invalid argument')
+        print_line "blackhole $address"
+        return
+        ;;
     esac
   done
 }
@@ -31,16 +41,22 @@ find_blackhole() {
 # Prints the route, interface and neighbour; sets $device and $source.
 # Arguments: label, arguments of `ip route get`.
 print_route() {
-  direction=$1 device= next= source=; shift
+  direction=$1 device= next= source=
+  shift
   route_to=$1 route_from=${3-}
-  route_output=$(in_namespace ip -o route get "$@" 2>&1); status=$?
+  route_output=$(in_namespace ip -o route get "$@" 2>&1)
+  status=$?
   print_line "$direction $status $route_output"
   case $route_output in *'Invalid argument') find_blackhole "$route_to" ${route_from:+"$route_from"} ;; esac
   [ $status = 0 ] || return 0
-  set -f; read_route $route_output; set +f
+  set -f
+  read_route $route_output
+  set +f
   [ -n "$next" ] || return 0
-  link=$(show_link "$device"); print_line "link $link"
-  neighbor=$(in_namespace ip -o neigh show to "$next" dev "$device"); print_line "neighbour $neighbor"
+  link=$(show_link "$device")
+  print_line "link $link"
+  neighbor=$(in_namespace ip -o neigh show to "$next" dev "$device")
+  print_line "neighbour $neighbor"
   print_line "matched $(in_namespace ip -o route get fibmatch "$@" 2>/dev/null)"
   describe_link 2>/dev/null
 }
@@ -50,33 +66,45 @@ found=
 if [ -n "$flow_name" ] && [ -z "$flow_known" ]; then
   found=$(resolve "$flow_name" timeout 1) || [ $? = 127 ] || exit 125
 fi
-if [ -n "$found" ]; then print_line "called $flow_name"
+if [ -n "$found" ]; then
+  print_line "called $flow_name"
 else
   found="name $flow_to"
   case $flow_to in
-    *:*) ;; *[!0-9.]*) found=$(resolve "$flow_to" timeout 1) || exit; print_line "called $flow_to" ;;
+    *:*) ;;
+    *[!0-9.]*)
+      found=$(resolve "$flow_to" timeout 1) || exit
+      print_line "called $flow_to"
+      ;;
   esac
 fi
 [ -z "$flow_known" ] || print_line "called $flow_name $flow_known"
 # shellcheck disable=SC2154 # set by other parts of the program: flow_port, flow_protocol
-[ -n "$found" ] || { print_line "asked $flow_to $flow_port $flow_protocol - - 0"; exit 0; }
+[ -n "$found" ] || {
+  print_line "asked $flow_to $flow_port $flow_protocol - - 0"
+  exit 0
+}
 flow_to=${found%%"
-"*}; flow_to=${flow_to#name }
+"*}
+flow_to=${flow_to#name }
 if [ -z "$flow_source" ]; then
   set -- "$flow_to"
   # policy routing may depend on the source address, which can only be given while this namespace has it
   if [ -n "$flow_local" ]; then
     case $(in_namespace ip -o route get "$flow_local" 2>&1) in
-      local*) set -- "$flow_to" from "$flow_local" ;; *) print_line "gone $flow_local" ;;
+      local*) set -- "$flow_to" from "$flow_local" ;;
+      *) print_line "gone $flow_local" ;;
     esac
   fi
-  print_route forth "$@"; source=${route_from:-$source}
+  print_route forth "$@"
+  source=${route_from:-$source}
   [ -z "$source" ] || [ "$source" = "$flow_to" ] || print_route back "$source" from "$flow_to" iif "$device"
 else
   find_ingress # or else it is the interface that replies leave by
   [ -n "$flow_card" ] || flow_card=$(in_namespace ip -o route get "$flow_source" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
   # without a return route the interface is unknown, so only the destination can be looked up
-  set -- "$flow_to"; [ -z "$flow_card" ] || set -- "$flow_to" from "$flow_source" iif "$flow_card"
+  set -- "$flow_to"
+  [ -z "$flow_card" ] || set -- "$flow_to" from "$flow_source" iif "$flow_card"
   print_route forth "$@"
   case $status$route_output in
     0local*) print_route back "$flow_source" from "$flow_to" ;;
@@ -95,16 +123,26 @@ done
 dataplane=$(find_dataplane)
 [ -z "$dataplane" ] || print_line "dataplane $dataplane $flow_pid"
 print_line "bridge_filter $(in_namespace cat "/proc/sys/net/bridge/bridge-nf-call-ip${family%4}tables" 2>/dev/null)"
-case $flow_to in *:*) set -- ipv6/conf/all/forwarding ;; *)
-  set -- ipv4/ip_forward ipv4/conf/all/rp_filter ${flow_card:+"ipv4/conf/$flow_card/rp_filter"} ;;
+case $flow_to in
+  *:*) set -- ipv6/conf/all/forwarding ;;
+  *)
+    set -- ipv4/ip_forward ipv4/conf/all/rp_filter ${flow_card:+"ipv4/conf/$flow_card/rp_filter"}
+    ;;
 esac
 # shellcheck disable=SC2046 # split into words on purpose
 print_line "asked $flow_to $flow_port $flow_protocol ${flow_source:--} ${flow_card:--}" $(cd /proc/sys/net &&
   in_namespace cat "$@")
 print_line "$found"
-table=/proc/net/ip_vs; [ "$flow_pid" = 0 ] || table=/proc/$flow_pid/net/ip_vs
+table=/proc/net/ip_vs
+[ "$flow_pid" = 0 ] || table=/proc/$flow_pid/net/ip_vs
 [ ! -r "$table" ] || awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
   BEGIN { wanted_service = toupper(protocol) " " hexadecimal(to) ":" sprintf("%04X", port) }
-  $1 == "->" { if (in_service && printed++ < 50) print "server", $2, $3, $4; next }
-  { in_service = ($1 " " $2 == wanted_service); if (in_service) print "virtual" }' "$table"
+  $1 == "->" {
+    if (in_service && printed++ < 50) print "server", $2, $3, $4
+    next
+  }
+  {
+    in_service = ($1 " " $2 == wanted_service)
+    if (in_service) print "virtual"
+  }' "$table"
 :

@@ -1,7 +1,12 @@
 # Queries the host's routing daemons, lists their processes, and finds those that are configured but not running.
 # shellcheck disable=SC2154 # set by other parts of the program: flow_to, of_directory, of_entry
 
-case ${flow_to:-} in '' | *[!0-9A-Fa-f.:]*) echo unasked; exit 0 ;; esac
+case ${flow_to:-} in
+  '' | *[!0-9A-Fa-f.:]*)
+    echo unasked
+    exit 0
+    ;;
+esac
 
 # Runs a script as the owner of a daemon's socket.
 # Unlike `run_as_owner`, this keeps uid 0 for a socket that only root can replace, because root may run the daemon.
@@ -32,19 +37,28 @@ has_process() {
 report_state() {
   daemon=$1 pattern=$2
   shift 2
-  if has_process "$daemon"; then echo "process $daemon"; return; fi
+  if has_process "$daemon"; then
+    echo "process $daemon"
+    return
+  fi
   for file in "$@"; do
     [ -e "$file" ] || continue
     may_read configuration || return 0
     # shellcheck disable=SC2016 # this is code for another shell
-    if run_as_owner "$file" 'with_file "$1" grep -qE "$2"' "$pattern" >/dev/null; then echo "stopped $daemon"; return; fi
+    if run_as_owner "$file" 'with_file "$1" grep -qE "$2"' "$pattern" >/dev/null; then
+      echo "stopped $daemon"
+      return
+    fi
   done
 }
 
 echo asked
 for socket in /run/bird/bird.ctl /run/bird.ctl; do query_as_owner "$socket" "$QUERY_BIRD"; done
 for socket in /run/frr/zebra.vty /run/frr/bgpd.vty /run/frr/ospfd.vty; do
-  if [ -S "$socket" ]; then query_as_owner "$socket" "$QUERY_FRR"; break; fi
+  if [ -S "$socket" ]; then
+    query_as_owner "$socket" "$QUERY_FRR"
+    break
+  fi
 done
 report_state bird '^[[:space:]]*protocol[[:space:]]+(bgp|ospf)' /etc/bird/bird.conf /etc/bird.conf
 report_state bgpd '^router bgp' /etc/frr/frr.conf /etc/frr/bgpd.conf

@@ -8,7 +8,13 @@ exec 3>&1
 # Arguments: words of the command.
 query() {
   answer=$(timeout "$QUERY_SECONDS" birdc -r -s "$socket" "$@") ||
-    case $answer in *"Network not "*) ;; *) echo "failed bird" >&3; return 1 ;; esac
+    case $answer in
+      *"Network not "*) ;;
+      *)
+        echo "failed bird" >&3
+        return 1
+        ;;
+    esac
   printf '%s\n' "$answer"
 }
 
@@ -17,20 +23,30 @@ print_prefix() { sed -n 's/^\([0-9a-f.:]*\/[1-9][0-9]*\) .*/\1/p' | head -n 1; }
 
 protocols=$(query show protocols all) || exit
 echo "running bird"
-printf '%s\n' "$protocols" | awk '$2 == "Device" && $4 == "up" { found = 1 } END { if (!found) print "no-device bird" }'
+printf '%s\n' "$protocols" | awk '$2 == "Device" && $4 == "up" { found = 1 }
+END {
+  if (!found) print "no-device bird"
+}'
 query show status | sed -n 's/^Router ID is /router-id /p'
 sessions=$(printf '%s\n' "$protocols" | awk '
   # Prints the session that has been read, and resets its fields.
   function print_session() {
     if (neighbor != "") print name, neighbor, state, local_as, peer_as, error
-    neighbor = error = ""; local_as = peer_as = 0
+    neighbor = error = ""
+    local_as = peer_as = 0
   }
-  /^[^ ]/ { print_session(); name = $1 }
+  /^[^ ]/ {
+    print_session()
+    name = $1
+  }
   /^ +BGP state:/ { state = $3 }
   /^ +Neighbor (address|range):/ { neighbor = $3 }
   /^ +Neighbor AS:/ { peer_as = $3 }
   /^ +Local AS:/ { local_as = $3 }
-  /^ +Last error:/ { error = $0; sub(/^[^:]*: +/, "", error) }
+  /^ +Last error:/ {
+    error = $0
+    sub(/^[^:]*: +/, "", error)
+  }
   END { print_session() }' | head -n "$MAX_SESSIONS")
 printf '%s\n' "$sessions" | while read -r name neighbor state local_as peer_as error; do
   case $name in '' | *[!A-Za-z0-9_]*) continue ;; esac
@@ -43,8 +59,14 @@ done
 
 for name in $(printf '%s\n' "$protocols" | awk '$2 == "OSPF" && $4 == "up" && $1 ~ /^[A-Za-z0-9_]+$/ { print $1 }'); do
   query show ospf neighbors "$name" | awk '
-    $1 ~ /^[0-9.]+$/ { found = 1; sub(/\/.*/, "", $3); print "session bird OSPF", $NF, $3 }
-    END { if (!found) print "session bird OSPF - Alone" }' | head -n "$MAX_SESSIONS"
+    $1 ~ /^[0-9.]+$/ {
+      found = 1
+      sub(/\/.*/, "", $3)
+      print "session bird OSPF", $NF, $3
+    }
+    END {
+      if (!found) print "session bird OSPF - Alone"
+    }' | head -n "$MAX_SESSIONS"
   query show ospf interface "$name" | awk '
     /^[^ \t]/ { name = $1 == "Interface" ? $2 : "" }
     $1 == "Area:" { area = $2 }

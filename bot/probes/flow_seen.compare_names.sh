@@ -4,7 +4,8 @@
 # Prints "name ORIGIN NAME ADDRESS…".
 # Arguments: where the name was found, the name, options for getent.
 print_addresses() {
-  origin=$1 name=$2; shift 2
+  origin=$1 name=$2
+  shift 2
   # shellcheck disable=SC2016 # this is code for another program
   echo "$name" | run_as_nobody 'read -r name; timeout 1 getent "$@" ahosts "$name"' "$@" |
     row="name $origin $name" awk '
@@ -16,9 +17,14 @@ print_addresses() {
 # Prints a process's arguments, environment and public configuration.
 # Arguments: pid, program.
 read_settings() {
-  case $flow_port in 80) scheme=http ;; 443) scheme=https ;; *) scheme=none ;; esac
+  case $flow_port in
+    80) scheme=http ;;
+    443) scheme=https ;;
+    *) scheme=none ;;
+  esac
   # A process can block these reads by keeping its memory map locked.
-  { timeout 2 cat "/proc/$1/cmdline" "/proc/$1/environ" 4>&- | tr '\0' '\n'
+  {
+    timeout 2 cat "/proc/$1/cmdline" "/proc/$1/environ" 4>&- | tr '\0' '\n'
     # A process chooses its own name, so only files that every user can read are searched.
     # shellcheck disable=SC2016 # this is code for another program
     printf '%s\n' "$2" |
@@ -30,12 +36,18 @@ read_settings() {
 # Prints the current addresses of the names by which the client may know the destination.
 compare_names() {
   name=$(awk -v to="$flow_to" '$1 == to && $1 !~ /^(127[.]|::1$)/ && $2 ~ /^[A-Za-z0-9][A-Za-z0-9.-]*$/ && !n++ { print $2 }' /etc/hosts)
-  [ -z "$name" ] || { may_read files && print_addresses /etc/hosts "$name" -s dns; return; }
+  [ -z "$name" ] || {
+    may_read files && print_addresses /etc/hosts "$name" -s dns
+    return
+  }
   # shellcheck disable=SC2086 # split into words on purpose
   connecting=$($unprivileged ss -tne state syn-sent "dst $destination:$flow_port")
   case $connecting in *' ino:'*) ;; *) return 0 ;; esac
   pid=$(printf '%s\n' "$connecting" | add_holders |
-    awk "$REMOVE_NAMES"'match($0, / owner:[0-9]+/) { print substr($0, RSTART + 7, RLENGTH - 7); exit }')
+    awk "$REMOVE_NAMES"'match($0, / owner:[0-9]+/) {
+      print substr($0, RSTART + 7, RLENGTH - 7)
+      exit
+    }')
   [ -n "$pid" ] && read -r program <"/proc/$pid/comm" || return 0
   case $program in '' | *[!A-Za-z0-9_-]*) return 0 ;; esac
   may_read configuration || return 0
@@ -49,9 +61,11 @@ compare_names() {
 if [ -z "$flow_source" ] && [ "$flow_protocol" = tcp ] && [ "$flow_port" != 0 ]; then
   # a container has its own resolver and its own /etc
   [ "$flow_pid" != 0 ] || compare_names
-  case $flow_to in *:*)
-    in_namespace ss -tn state established state time-wait "dport = :$flow_port" | awk '
-      NR > 1 && $5 !~ /^\[?(::ffff:)?127[.]|^\[::1\]/ { by_family[$5 ~ /[.]/]++ }  END { printf "working %d %d\n", by_family[1], by_family[0] }' ;;
+  case $flow_to in
+    *:*)
+      in_namespace ss -tn state established state time-wait "dport = :$flow_port" | awk '
+      NR > 1 && $5 !~ /^\[?(::ffff:)?127[.]|^\[::1\]/ { by_family[$5 ~ /[.]/]++ }  END { printf "working %d %d\n", by_family[1], by_family[0] }'
+      ;;
   esac
 fi
 :

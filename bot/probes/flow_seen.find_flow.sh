@@ -19,7 +19,10 @@ if [ "$flow_port" != 0 ]; then
     awk -v count_served=1 "$GROUP_SOCKETS" | grep -E '^(group|served) '
 fi
 ! command -v wg >/dev/null ||
-  { in_namespace wg show all public-key; in_namespace wg show all allowed-ips; } 2>/dev/null |
+  {
+    in_namespace wg show all public-key
+    in_namespace wg show all allowed-ips
+  } 2>/dev/null |
   head -n 1000 | sed 's/^/wireguard /'
 # tables with a default route that no rule uses, or that rules assign to single forwarded addresses
 case $flow_to in *:*) family=-6 ;; *) family=-4 ;; esac
@@ -29,13 +32,24 @@ case $flow_to in *:*) family=-6 ;; *) family=-4 ;; esac
   in_namespace ip -o "$family" route show table all default
 } | awk '
   # Returns the field that follows a keyword.
-  function after(word,   i) { for (i = 1; i < NF; i++) if ($i == word) return $(i + 1) }
-  $3 ~ /^inet/ { sub(/\/.*/, "", $4); own[$4] }
-  $2 == "from" { used[after("lookup")]; if ($3 != "all" && $3 !~ /\// && !($3 in own)) single[after("lookup")] }
+  function after(word,   i) {
+    for (i = 1; i < NF; i++) {
+      if ($i == word) return $(i + 1)
+    }
+  }
+  $3 ~ /^inet/ {
+    sub(/\/.*/, "", $4)
+    own[$4]
+  }
+  $2 == "from" {
+    used[after("lookup")]
+    if ($3 != "all" && $3 !~ /\// && !($3 in own)) single[after("lookup")]
+  }
   $1 == "default" && (table = after("table")) != "" && (!(table in used) || table in single) && printed++ < 8 {
     print "other-table", table, after("dev")
   }'
-net=/proc/net; [ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net
+net=/proc/net
+[ "$flow_pid" = 0 ] || net=/proc/$flow_pid/net
 
 # Prints the first ten replied and ten unreplied conntrack entries with this original destination.
 select_entries() {
@@ -45,7 +59,8 @@ select_entries() {
     $0 == "unlisted" { print "untracked the host does not list its conntrack entries; install conntrack" }
     $0 == "sampled" { print "untracked only the beginning of the conntrack table was read; install conntrack" }
     match($0, / dst=[^ ]+ sport=[^ ]+ dport=[^ ]+ /) && split(substr($0, RSTART + 1, RLENGTH - 2), word, " ") &&
-      expand(word[1]) == expand(to) && word[3] == port && $0 ~ "(^| )" protocol " " && printed[/UNREPLIED/ ? 1 : 0]++ < 10 {
+        expand(word[1]) == expand(to) && word[3] == port && $0 ~ "(^| )" protocol " " &&
+        printed[/UNREPLIED/ ? 1 : 0]++ < 10 {
       print "tracked", $0
     }'
 }
@@ -56,13 +71,19 @@ set -- $(cd /proc/sys/net/netfilter && in_namespace cat nf_conntrack_count nf_co
 while read -r name memory _; do [ "$name" != MemAvailable: ] || break; done </proc/meminfo
 entry_count=${1:-0} udp_timeout=${2:-0} max_entries=${3:-0} buckets=${4:-0}
 echo "table $entry_count $max_entries $udp_timeout $buckets ${memory:-0}"
-if [ $# = 0 ]; then echo 'untracked this kernel tracks no connections'
-elif [ "$(id -u)" != 0 ]; then echo 'untracked only root may read the conntrack table'
+if [ $# = 0 ]; then
+  echo 'untracked this kernel tracks no connections'
+elif [ "$(id -u)" != 0 ]; then
+  echo 'untracked only root may read the conntrack table'
 elif [ "$entry_count" != 0 ] && [ "$flow_port" != 0 ]; then
   list_conntrack "$flow_pid" -p "$flow_protocol" -d "$flow_to" --dport "$flow_port" | select_entries
 fi
 [ ! -r "$net/ip_vs_conn" ] || head -n "$MAX_BALANCED" "$net/ip_vs_conn" |
   awk -v to="$flow_to" -v port="$flow_port" -v protocol="$flow_protocol" "$HEX_ADDRESS"'
-    BEGIN { to = hexadecimal(to); port = sprintf("%04X", port); protocol = toupper(protocol) }
+    BEGIN {
+      to = hexadecimal(to)
+      port = sprintf("%04X", port)
+      protocol = toupper(protocol)
+    }
     $1 == protocol && $4 == to && $5 == port && printed[$8 == "SYN_RECV"]++ < 10 { print "balanced", $2, $3, $6, $7, $8 }'
 :

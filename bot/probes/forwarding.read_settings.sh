@@ -8,8 +8,11 @@ set -- $PLAN
 while [ $# -ge 2 ]; do
   namespace=$1 pid=$2
   echo "in $namespace"
-  if [ "$namespace" = "$NETNS_SELF" ]; then (eval "$read_settings")
-  else nsenter -t "$pid" -n sh -c "$read_settings" || report_inaccessible "$namespace" "$pid"; fi
+  if [ "$namespace" = "$NETNS_SELF" ]; then
+    (eval "$read_settings")
+  else
+    nsenter -t "$pid" -n sh -c "$read_settings" || report_inaccessible "$namespace" "$pid"
+  fi
   shift 2
 done
 :

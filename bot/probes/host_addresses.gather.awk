@@ -7,17 +7,30 @@
 function host_addresses(   i, k, path, word, line, last_address, rows, seen, name) {
   spaces()
   for (i = 1; i <= SPACES; i++) {
-    path = net(i, "fib_trie"); rows = 0; split("", seen)
+    path = net(i, "fib_trie")
+    rows = 0
+    split("", seen)
     while ((getline line <path) > 0 && rows++ < 200000) {
-      if (line ~ /\|--/) { last_address = line; sub(/.*\|-- */, "", last_address) }
-      else if (line ~ /\/32 host LOCAL/ && last_address !~ /^127\./ && !(last_address in seen)) { seen[last_address] = 1; say(path ":" last_address) }
+      if (line ~ /\|--/) {
+        last_address = line
+        sub(/.*\|-- */, "", last_address)
+      } else if (line ~ /\/32 host LOCAL/ && last_address !~ /^127\./ && !(last_address in seen)) {
+        seen[last_address] = 1
+        say(path ":" last_address)
+      }
     }
     close(path)
     path = net(i, "if_inet6")
-    for (k = 1; k <= ROWS[path]; k++) { split(ROW[path, k], word); if (word[4] == "00") say(path ":" word[1]) }
+    for (k = 1; k <= ROWS[path]; k++) {
+      split(ROW[path, k], word)
+      if (word[4] == "00") say(path ":" word[1])
+    }
   }
   say("")
-  for (name in ROWS) if (name ~ /^\/sys\/class\/net\/[^\/]*\/address$/) {
-    split(name, word, "/"); say(word[5] " " ROW[name, 1])
+  for (name in ROWS) {
+    if (name ~ /^\/sys\/class\/net\/[^\/]*\/address$/) {
+      split(name, word, "/")
+      say(word[5] " " ROW[name, 1])
+    }
   }
 }

@@ -2,20 +2,31 @@
 
 # Prints KEY=VALUE lines, and requests "page" and "machine" if they are missing.
 function identity(   k, path, word, size, page) {
-  say("hostname=" ROW["/proc/sys/kernel/hostname", 1]); say("kernel=" ROW["/proc/sys/kernel/osrelease", 1])
+  say("hostname=" ROW["/proc/sys/kernel/hostname", 1])
+  say("kernel=" ROW["/proc/sys/kernel/osrelease", 1])
   say("boot_id=" ROW["/proc/sys/kernel/random/boot_id", 1])
   path = "/proc/self/status"
-  for (k = 1; k <= ROWS[path]; k++) if (split(ROW[path, k], word) && word[1] ~ /^(Uid|VmSize):$/) {
-    if (word[1] == "Uid:") say("uid=" word[3]); else size = word[2] * 1024
+  for (k = 1; k <= ROWS[path]; k++) {
+    if (split(ROW[path, k], word) && word[1] ~ /^(Uid|VmSize):$/) {
+      if (word[1] == "Uid:") say("uid=" word[3])
+      else size = word[2] * 1024
+    }
   }
   path = "/proc/stat"
-  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^(btime [0-9]+$|cpu[0-9])/) say(ROW[path, k])
+  for (k = 1; k <= ROWS[path]; k++) {
+    if (ROW[path, k] ~ /^(btime [0-9]+$|cpu[0-9])/) say(ROW[path, k])
+  }
   path = "/etc/os-release"
-  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^(ID|PRETTY_NAME|VERSION_ID)=/) say(ROW[path, k])
+  for (k = 1; k <= ROWS[path]; k++) {
+    if (ROW[path, k] ~ /^(ID|PRETTY_NAME|VERSION_ID)=/) say(ROW[path, k])
+  }
   # the same size in bytes and in pages; it may grow between the two reads
-  if (split(ROW["/proc/self/statm", 1], word) && size > 0 && word[1] > 0)
+  if (split(ROW["/proc/self/statm", 1], word) && size > 0 && word[1] > 0) {
     for (page = 4096; page * 1.5 < size / word[1]; ) page *= 2
-  if (page) say("page_size=" page); else ask("page")
+  }
+  if (page) say("page_size=" page)
+  else ask("page")
   path = "/proc/sys/kernel/arch" # since Linux 6.1
-  if (ROWS[path]) say("machine=" ROW[path, 1]); else ask("machine")
+  if (ROWS[path]) say("machine=" ROW[path, 1])
+  else ask("machine")
 }

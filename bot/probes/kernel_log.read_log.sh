@@ -12,7 +12,8 @@ check_quoting
 # A container that is denied the log has none of its own. Only the initial network namespace has netdev_max_backlog.
 if [ -e /run/systemd/container ] ||
   { [ -e /proc/sys/net/core/somaxconn ] && [ ! -e /proc/sys/net/core/netdev_max_backlog ]; }; then
-  echo container; exit
+  echo container
+  exit
 fi
 command -v journalctl >/dev/null || exit 1
 # a journal without kernel messages either does not store them or hides them from this user

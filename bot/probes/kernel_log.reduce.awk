@@ -2,7 +2,10 @@
 # driver, a process, a clocksource or an NFS server.
 
 # Registers a known message, and whether an interface's name precedes it.
-function add_pattern(pattern, follows_interface) { PATTERN[++PATTERNS] = pattern; FOLLOWS_INTERFACE[PATTERNS] = follows_interface }
+function add_pattern(pattern, follows_interface) {
+  PATTERN[++PATTERNS] = pattern
+  FOLLOWS_INTERFACE[PATTERNS] = follows_interface
+}
 BEGIN {
   ADDRESS = "[0-9a-f.:]+"
   add_pattern("TCP: out of memory( -- consider tuning tcp_mem)?")
@@ -33,17 +36,26 @@ BEGIN {
 function reduce(text,   k, before, after, message) {
   if (match(text, /^([A-Za-z0-9 :.+_-]* )?kernel: /)) text = substr(text, RLENGTH + 1)
   # These two come first, because the name of a process can imitate another message.
-  if (match(text, /^(INFO: )?task .*:[0-9]+ blocked for more than [0-9]+ seconds/) && RLENGTH < 100)
+  if (match(text, /^(INFO: )?task .*:[0-9]+ blocked for more than [0-9]+ seconds/) && RLENGTH < 100) {
     return substr(text, 1, RLENGTH)
+  }
   if (match(text, /^(Memory cgroup o|O)ut of memory: Kill(ed)? process [0-9]+ [(]/)) {
-    message = substr(text, 1, RLENGTH); after = substr(text, RLENGTH + 1, 16)
+    message = substr(text, 1, RLENGTH)
+    after = substr(text, RLENGTH + 1, 16)
     return message (match(after, /^.*[)]/) ? substr(after, 1, RLENGTH) : substr(after, 1, 15) ")")
   }
-  for (k = 1; k <= PATTERNS; k++) if (match(text, PATTERN[k])) {
-    before = substr(text, 1, RSTART - 1); message = substr(text, RSTART, RLENGTH); after = substr(text, RSTART + RLENGTH)
-    # Other messages have such a phrase as the name of a process or a file.
-    if (before ~ /(Comm:|process|task) |[='"]|\[ *[0-9]+\]/ || after ~ /^[^ ]*\[[0-9]+\]|^ [(][0-9]+[)]|invoked oom/) return ""
-    return (FOLLOWS_INTERFACE[k] ? name_interface(before) : "") message
+  for (k = 1; k <= PATTERNS; k++) {
+    if (match(text, PATTERN[k])) {
+      before = substr(text, 1, RSTART - 1)
+      message = substr(text, RSTART, RLENGTH)
+      after = substr(text, RSTART + RLENGTH)
+      # Other messages have such a phrase as the name of a process or a file.
+      if (before ~ /(Comm:|process|task) |[='"]|\[ *[0-9]+\]/ ||
+          after ~ /^[^ ]*\[[0-9]+\]|^ [(][0-9]+[)]|invoked oom/) {
+        return ""
+      }
+      return (FOLLOWS_INTERFACE[k] ? name_interface(before) : "") message
+    }
   }
   return ""
 }
@@ -51,7 +63,8 @@ function reduce(text,   k, before, after, message) {
 # Returns "DRIVER BUS-ADDRESS INTERFACE: ", or a part of it.
 function name_interface(before,   driver, word, words) {
   if (match(before, /^[a-z][a-z0-9_-]+ [0-9a-f]+:[0-9a-f][0-9a-f]:[0-9a-f][0-9a-f][.][0-9]:? /) && RLENGTH < 40) {
-    driver = substr(before, 1, RLENGTH); before = substr(before, RLENGTH + 1)
+    driver = substr(before, 1, RLENGTH)
+    before = substr(before, RLENGTH + 1)
   }
   words = split(before, word, " ")
   return driver (words && length(word[words]) <= 16 ? word[words] " " : "")

@@ -9,22 +9,33 @@ function kernel_tables(   i, k, is_initial_netns, file_count, path, file_names, 
   is_initial_netns = ROWS["/proc/sys/net/core/netdev_max_backlog"] > 0
   say("machine " (is_initial_netns ? "yes" : ""))
   path = "/proc/meminfo"
-  for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^MemAvailable:/) say(ROW[path, k])
+  for (k = 1; k <= ROWS[path]; k++) {
+    if (ROW[path, k] ~ /^MemAvailable:/) say(ROW[path, k])
+  }
   file_count = 0
-  if (is_initial_netns) file_count = split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", file_names, " ")
+  if (is_initial_netns) {
+    file_count = split("net/softnet_stat net/stat/arp_cache net/stat/ndisc_cache sys/fs/file-nr", file_names, " ")
+  }
   for (i = 1; i <= file_count; i++) {
     path = "/proc/" file_names[i]
     for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
   }
-  for (i = 1; i <= SPACES; i++)
-    if (is_idle(i)) say("idle " ID[i]); else kernel_tables_conntrack(net(i, "stat/nf_conntrack"), column)
+  for (i = 1; i <= SPACES; i++) {
+    if (is_idle(i)) say("idle " ID[i])
+    else kernel_tables_conntrack(net(i, "stat/nf_conntrack"), column)
+  }
 }
 
 # Prints the selected columns of one namespace's conntrack statistics.
 function kernel_tables_conntrack(path, column,   k, line, word, rows, lost) {
   while ((getline line <path) > 0) {
-    if (!rows++) { if (!(0 in column)) kernel_tables_columns(line, column); say(path ":" column[0]); continue }
-    split(line, word); lost = ""
+    if (!rows++) {
+      if (!(0 in column)) kernel_tables_columns(line, column)
+      say(path ":" column[0])
+      continue
+    }
+    split(line, word)
+    lost = ""
     for (k = 1; k in column; k++) lost = lost " " word[column[k]]
     if (rows == 2 || lost ~ /[1-9a-f]/) say(path ":" word[1] lost)
   }
@@ -33,8 +44,12 @@ function kernel_tables_conntrack(path, column,   k, line, word, rows, lost) {
 
 # Stores the positions of the drop and error columns. Puts the names into column[0].
 function kernel_tables_columns(header, column,   k, column_count, word, kept) {
-  column_count = split(header, word); column[0] = word[1]
-  for (k = 2; k <= column_count; k++) if (word[k] ~ /^(invalid|insert_failed|drop|early_drop|clashres|clash_resolve)$/) {
-    column[++kept] = k; column[0] = column[0] " " word[k]
+  column_count = split(header, word)
+  column[0] = word[1]
+  for (k = 2; k <= column_count; k++) {
+    if (word[k] ~ /^(invalid|insert_failed|drop|early_drop|clashres|clash_resolve)$/) {
+      column[++kept] = k
+      column[0] = column[0] " " word[k]
+    }
   }
 }

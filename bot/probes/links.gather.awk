@@ -7,23 +7,35 @@
 function links(   directory, path, k, part_count, part, name, entry_name, drivers, masters, requested) {
   directory = "/sys/class/net/"
   for (k = 1; k <= ROWS["/proc/net/dev"]; k++) say("/proc/net/dev:" ROW["/proc/net/dev", k])
-  for (path in ROWS) if (index(path, directory) == 1) {
-    part_count = split(path, part, "/"); name = part[5]; entry_name = part[6]
-    if (entry_name == "master") masters[name] = path
-    else if (part[7] == "uevent") drivers[name] = path
-    else if (entry_name == "device") {
-      if (part[8] != name) continue
-      if (part[9] ~ /^upper_/) {
-        for (k = 1; k <= ROWS[path]; k++)
-          if (ROW[path, k] == "DEVTYPE=vxlan") say(directory substr(part[9], 7) "/carried_by:" name)
-        continue
+  for (path in ROWS) {
+    if (index(path, directory) == 1) {
+      part_count = split(path, part, "/")
+      name = part[5]
+      entry_name = part[6]
+      if (entry_name == "master") {
+        masters[name] = path
+      } else if (part[7] == "uevent") {
+        drivers[name] = path
+      } else if (entry_name == "device") {
+        if (part[8] != name) continue
+        if (part[9] ~ /^upper_/) {
+          for (k = 1; k <= ROWS[path]; k++) {
+            if (ROW[path, k] == "DEVTYPE=vxlan") say(directory substr(part[9], 7) "/carried_by:" name)
+          }
+          continue
+        }
+        for (k = 10; k <= part_count; k++) part[9] = part[9] "/" part[k]
+        say(directory name "/" part[9] ":" ROW[path, 1])
+      } else {
+        for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
       }
-      for (k = 10; k <= part_count; k++) part[9] = part[9] "/" part[k]
-      say(directory name "/" part[9] ":" ROW[path, 1])
-    } else for (k = 1; k <= ROWS[path]; k++) say(path ":" ROW[path, k])
+    }
   }
-  for (name in drivers) for (k = 1; k <= ROWS[drivers[name]]; k++)
-    if (ROW[drivers[name], k] ~ /^DRIVER=(hv_netvsc|ena|gve|vmxnet3)$/) requested = requested " " name
+  for (name in drivers) {
+    for (k = 1; k <= ROWS[drivers[name]]; k++) {
+      if (ROW[drivers[name], k] ~ /^DRIVER=(hv_netvsc|ena|gve|vmxnet3)$/) requested = requested " " name
+    }
+  }
   if (SAMPLE == 1) {
     for (name in drivers) links_print_symlink(drivers[name], "DRIVER=", directory name "/device/driver")
     for (name in masters) links_print_symlink(masters[name], "INTERFACE=", directory name "/master")
@@ -36,21 +48,31 @@ function links(   directory, path, k, part_count, part, name, entry_name, driver
 function links_has_small_uplink(directory, drivers,   line, word, path, part, uplink_mtu) {
   # the default route is the first row after the header
   if ((getline line <"/proc/net/route") > 0 && (getline line <"/proc/net/route") > 0 && split(line, word) && \
-    word[2] == "00000000" && word[8] == "00000000") uplink_mtu = ROW[directory word[1] "/mtu", 1] + 0
+      word[2] == "00000000" && word[8] == "00000000") {
+    uplink_mtu = ROW[directory word[1] "/mtu", 1] + 0
+  }
   close("/proc/net/route")
-  while (!uplink_mtu && (getline line <"/proc/net/ipv6_route") > 0)
+  while (!uplink_mtu && (getline line <"/proc/net/ipv6_route") > 0) {
     if (line ~ /^0+ 00 / && split(line, word) && word[10] != "lo") uplink_mtu = ROW[directory word[10] "/mtu", 1] + 0
+  }
   close("/proc/net/ipv6_route")
-  if (uplink_mtu) for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/mtu$/ && ROW[path, 1] + 0 > uplink_mtu) {
-    split(path, part, "/")
-    if (!(part[5] in drivers) && part[5] != "lo") return 1
+  if (uplink_mtu) {
+    for (path in ROWS) {
+      if (path ~ /^\/sys\/class\/net\/[^\/]+\/mtu$/ && ROW[path, 1] + 0 > uplink_mtu) {
+        split(path, part, "/")
+        if (!(part[5] in drivers) && part[5] != "lo") return 1
+      }
+    }
   }
   return 0
 }
 
 # Prints a value of a uevent file as ls would print the symlink.
 function links_print_symlink(path, key, link,   k) {
-  for (k = 1; k <= ROWS[path]; k++) if (index(ROW[path, k], key) == 1) {
-    say("l " link " -> " substr(ROW[path, k], length(key) + 1)); return
+  for (k = 1; k <= ROWS[path]; k++) {
+    if (index(ROW[path, k], key) == 1) {
+      say("l " link " -> " substr(ROW[path, k], length(key) + 1))
+      return
+    }
   }
 }

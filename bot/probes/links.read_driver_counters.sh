@@ -4,8 +4,14 @@
 
 for name in $PLAN; do
   if [ "$name" = /rules ]; then
-    ! grep -qs '^xt_TCPMSS [0-9]* [1-9]' /proc/modules || { echo "mss clamped"; continue; }
-    has_nf_tables || { echo "mss free"; continue; }
+    ! grep -qs '^xt_TCPMSS [0-9]* [1-9]' /proc/modules || {
+      echo "mss clamped"
+      continue
+    }
+    has_nf_tables || {
+      echo "mss free"
+      continue
+    }
     rules=$(for family in ip ip6; do
       find_savers $family
       ! command -v nft >/dev/null || case $family in ip) modern='nft list ruleset' ;; *) modern=: ;; esac
@@ -21,9 +27,10 @@ for name in $PLAN; do
     while read -r key value; do
       case $key in
         stop_queue: | wake_queue: | tx_no_space: | tx_busy: | vf_tx_dropped: | tx_queue_*_packets: | *_allowance_*:)
-          printf '%s/%s%s\n' "$directory" "$key" "$value" ;;
-        rx_no_buffers_posted\[* | rx_queue_drop_cnt\[*) buffer_drops=$(( ${buffer_drops:-0} + value )) ;;
-        pkts) case $value in "rx OOB: "*) buffer_drops=$(( ${buffer_drops:-0} + ${value##* } )) ;; esac ;;
+          printf '%s/%s%s\n' "$directory" "$key" "$value"
+          ;;
+        rx_no_buffers_posted\[* | rx_queue_drop_cnt\[*) buffer_drops=$((${buffer_drops:-0} + value)) ;;
+        pkts) case $value in "rx OOB: "*) buffer_drops=$((${buffer_drops:-0} + ${value##* })) ;; esac ;;
       esac
     done
     [ -z "$buffer_drops" ] || printf '%s/rx_out_of_buffers:%s\n' "$directory" "$buffer_drops"

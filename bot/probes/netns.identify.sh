@@ -16,8 +16,11 @@ set -- $NETNS
 while [ $# -ge 3 ]; do
   namespace=$1 pid=$2
   files="$files /proc/$pid/stat /proc/$pid/cgroup"
-  if [ "$namespace" = "$NETNS_SELF" ]; then files="$files /proc/$pid/mountinfo" # the host itself may be a container
-  elif [ ! "/proc/$pid/ns/mnt" -ef /proc/self/ns/mnt ]; then groups="$groups /proc/$pid/cgroup"; fi
+  if [ "$namespace" = "$NETNS_SELF" ]; then
+    files="$files /proc/$pid/mountinfo" # the host itself may be a container
+  elif [ ! "/proc/$pid/ns/mnt" -ef /proc/self/ns/mnt ]; then
+    groups="$groups /proc/$pid/cgroup"
+  fi
   shift 3
 done
 # Mounts are slow to list, and are only needed for a container whose cgroup does not identify it.
@@ -25,7 +28,10 @@ done
 [ -z "$groups" ] || for group in $(grep -sLE 'pod[0-9a-f]{8}[-_]|(/|docker-|libpod-)[0-9a-f]{64}' $groups /dev/null); do
   [ "$group" != /dev/null ] || continue
   # In a user namespace of their own, anybody can mount files that look like a runtime's.
-  { read -r own_users </proc/self/uid_map; read -r users <"${group%cgroup}uid_map"; } 2>/dev/null
+  {
+    read -r own_users </proc/self/uid_map
+    read -r users <"${group%cgroup}uid_map"
+  } 2>/dev/null
   [ "$users" != "$own_users" ] || files="$files ${group%cgroup}mountinfo"
 done
 for pid in $NETNS_UNREAD; do files="$files /proc/$pid/stat"; done

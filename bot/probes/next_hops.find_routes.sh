@@ -8,25 +8,44 @@ print_next_hops() {
   neighbors=$($enter "$ip" -s "-$family" neigh show nud failed nud incomplete 2>/dev/null) ||
     neighbors=$($enter "$ip" "-$family" neigh show) || return
   [ -n "$neighbors" ] || return 0
-  { printf '%s\n' "$neighbors"; echo; $enter "$ip" -o "-$family" route show table all | head -n 20000; } |
+  {
+    printf '%s\n' "$neighbors"
+    echo
+    $enter "$ip" -o "-$family" route show table all | head -n 20000
+  } |
     awk -v family="$family" -v wanted="$addresses" '
-      BEGIN { wanted_count = split(wanted, word, ","); for (i = 1; i <= wanted_count; i++) asked[word[i]] = 1 }
-      !NF { in_routes = 1; next }
-      !in_routes { if ($NF ~ /^(FAILED|INCOMPLETE)$/ && (!wanted_count || $1 in asked)) hop[$1 " " $3] = $0; next }
+      BEGIN {
+        wanted_count = split(wanted, word, ",")
+        for (i = 1; i <= wanted_count; i++) asked[word[i]] = 1
+      }
+      !NF {
+        in_routes = 1
+        next
+      }
+      !in_routes {
+        if ($NF ~ /^(FAILED|INCOMPLETE)$/ && (!wanted_count || $1 in asked)) hop[$1 " " $3] = $0
+        next
+      }
       {
-        for (i = 1; i < NF; i++) if ($i == "via") {
-          gateway_column = $(i + 1) ~ /^inet6?$/ ? i + 2 : i + 1; next_hop = $gateway_column " " $(gateway_column + 2)
-          if (next_hop in hop && seen[next_hop]++ < 5) print "route " next_hop " " $0
+        for (i = 1; i < NF; i++) {
+          if ($i == "via") {
+            gateway_column = $(i + 1) ~ /^inet6?$/ ? i + 2 : i + 1
+            next_hop = $gateway_column " " $(gateway_column + 2)
+            if (next_hop in hop && seen[next_hop]++ < 5) print "route " next_hop " " $0
+          }
         }
       }
-      END { for (next_hop in seen) print "hop " family " " hop[next_hop] }'
+      END {
+        for (next_hop in seen) print "hop " family " " hop[next_hop]
+      }'
 }
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $PLAN
 while [ $# -ge 4 ]; do
   namespace=$1 pid=$2 ipv4_addresses=$3 check_ipv6=$4
   echo "in $namespace"
-  enter="nsenter -t $pid -n"; [ "$namespace" != "$NETNS_SELF" ] || enter=
+  enter="nsenter -t $pid -n"
+  [ "$namespace" != "$NETNS_SELF" ] || enter=
   [ "$ipv4_addresses" = - ] || print_next_hops 4 "$ipv4_addresses" || report_inaccessible "$namespace" "$pid" || exit 1
   [ "$check_ipv6" = - ] || print_next_hops 6 '' || report_inaccessible "$namespace" "$pid" || exit 1
   shift 4

@@ -12,13 +12,20 @@ function next_hops(   i, k, word, has_baseline, before, pending, ipv4, ipv6, rec
     has_baseline = before[word[1], word[2]] = pending[word[1]] = 1
   }
   if (SAMPLE == 1) carry("unresolved")
-  for (i = 1; i <= SPACES; i++) if (!is_idle(i) || !has_baseline || ID[i] in pending) {
-    ipv4 = ""
-    if (i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0) ipv4 = next_hops_ipv4(i, before, has_baseline)
-    ipv6 = counter6(net(i, "snmp6"), "Icmp6OutDestUnreachs") + 0
-    if (SAMPLE == 1) { if (ipv6 > 0) carry("unreached " ID[i] " " ipv6); continue }
-    ipv6 = ipv6 > (i == OWN ? 0 : before[ID[i]] + 0)
-    if (ipv4 != "" || ipv6) ask(ID[i] " " PID[i] " " (ipv4 == "" ? "-" : ipv4) " " (ipv6 ? "yes" : "-"))
+  for (i = 1; i <= SPACES; i++) {
+    if (!is_idle(i) || !has_baseline || ID[i] in pending) {
+      ipv4 = ""
+      if (i == OWN || counter(net(i, "snmp"), "Icmp", "OutDestUnreachs") > 0) {
+        ipv4 = next_hops_ipv4(i, before, has_baseline)
+      }
+      ipv6 = counter6(net(i, "snmp6"), "Icmp6OutDestUnreachs") + 0
+      if (SAMPLE == 1) {
+        if (ipv6 > 0) carry("unreached " ID[i] " " ipv6)
+        continue
+      }
+      ipv6 = ipv6 > (i == OWN ? 0 : before[ID[i]] + 0)
+      if (ipv4 != "" || ipv6) ask(ID[i] " " PID[i] " " (ipv4 == "" ? "-" : ipv4) " " (ipv6 ? "yes" : "-"))
+    }
   }
 }
 
@@ -31,7 +38,9 @@ function next_hops_ipv4(i, before, has_baseline,   path, line, word, unresolved_
     if (SAMPLE == 1) {
       # any user can create namespaces with unresolved entries, and $CARRY is shared by all probes
       if (i == OWN || next_hops_carried++ < NEXT_HOPS_MAX_CARRIED) carry("unresolved " ID[i] " " word[1])
-    } else if (!has_baseline || (ID[i], word[1]) in before) found = found "," word[1]
+    } else if (!has_baseline || (ID[i], word[1]) in before) {
+      found = found "," word[1]
+    }
   }
   close(path)
   return substr(found, 2)

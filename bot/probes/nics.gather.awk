@@ -2,35 +2,49 @@
 
 # Requests the name of each selected NIC.
 function nics(   k, line, path, part, name, driver_of, lost, softnet_events, word, has_baseline, before, slow) {
-  for (path in ROWS) if (path ~ /^\/sys\/class\/net\/[^\/]+\/device\/uevent$/ && split(path, part, "/"))
-    for (k = 1; k <= ROWS[path]; k++) if (ROW[path, k] ~ /^DRIVER=/) driver_of[part[5]] = substr(ROW[path, k], 8)
+  for (path in ROWS) {
+    if (path ~ /^\/sys\/class\/net\/[^\/]+\/device\/uevent$/ && split(path, part, "/")) {
+      for (k = 1; k <= ROWS[path]; k++) {
+        if (ROW[path, k] ~ /^DRIVER=/) driver_of[part[5]] = substr(ROW[path, k], 8)
+      }
+    }
+  }
   for (k = 1; k <= ROWS["/proc/net/dev"]; k++) {
-    line = ROW["/proc/net/dev", k]; sub(/:/, " ", line); split(line, word)
+    line = ROW["/proc/net/dev", k]
+    sub(/:/, " ", line)
+    split(line, word)
     # These columns are the receive drops and FIFO errors.
     if (word[1] in driver_of) lost[word[1]] = low_digits(word[5]) + low_digits(word[6])
   }
   # The second and third columns count drops and time squeezes.
   path = "/proc/net/softnet_stat"
-  for (k = 1; k <= ROWS[path]; k++)
+  for (k = 1; k <= ROWS[path]; k++) {
     if (split(ROW[path, k], word)) softnet_events += nics_hexadecimal(word[2]) + nics_hexadecimal(word[3])
+  }
   if (SAMPLE == 1) {
     carry("nic all " softnet_events + 0)
-    for (name in driver_of) if (lost[name] || nics_is_slow(name, driver_of[name])) {
-      carry("nic " name " " lost[name] + 0 " " nics_is_slow(name, driver_of[name]))
+    for (name in driver_of) {
+      if (lost[name] || nics_is_slow(name, driver_of[name])) {
+        carry("nic " name " " lost[name] + 0 " " nics_is_slow(name, driver_of[name]))
+      }
     }
     return
   }
   has_baseline = index_records("nic", before, slow)
-  for (name in driver_of)
+  for (name in driver_of) {
     if (!has_baseline || slow[name] || lost[name] - before[name] >= NICS_MIN_DROPS ||
-      softnet_events - before["all"] >= NICS_MIN_DROPS) ask(name)
+        softnet_events - before["all"] >= NICS_MIN_DROPS) {
+      ask(name)
+    }
+  }
 }
 
 # Returns whether a link is slower than is usual for its driver.
 function nics_is_slow(name, driver,   directory, speed) {
   directory = "/sys/class/net/" name
   if (ROW[directory "/carrier", 1] != 1) return 0
-  directory = directory "/device/net/" name; speed = ROW[directory "/speed", 1] + 0
+  directory = directory "/device/net/" name
+  speed = ROW[directory "/speed", 1] + 0
   if (ROW[directory "/duplex", 1] == "half" || speed > 0 && speed <= 100) return 1
   return speed == 1000 && driver ~ /^(ixgbe|i40e|ice|mlx[45]_core|bnx2x|bnxt_en|qede|cxgb4|sfc|be2net|atlantic)$/
 }

@@ -5,15 +5,35 @@
 
 # shellcheck disable=SC2034 # read by other parts of the program: within, families
 # shellcheck disable=SC2086 # split into words on purpose
-kinds=' ' containers= within= families= lossy_families= totals_only=; set -- $PLAN
-[ "${1-}" != closed ] || { echo 'failed the packet filter'; exit 0; }
+kinds=' ' containers= within= families= lossy_families= totals_only=
+set -- $PLAN
+[ "${1-}" != closed ] || {
+  echo 'failed the packet filter'
+  exit 0
+}
 while [ $# -gt 0 ]; do
   case $1 in
-    totals) totals_only=1; shift ;;
-    guest) namespace=$2 pid=$3; containers="$containers$namespace $pid "; shift 3 ;;
-    family) families="$families $2" lossy_families="$lossy_families $2"; shift 2 ;;
-    also) families="$families $2"; shift 2 ;;
-    *) kinds="$kinds$1 "; shift ;;
+    totals)
+      totals_only=1
+      shift
+      ;;
+    guest)
+      namespace=$2 pid=$3
+      containers="$containers$namespace $pid "
+      shift 3
+      ;;
+    family)
+      families="$families $2" lossy_families="$lossy_families $2"
+      shift 2
+      ;;
+    also)
+      families="$families $2"
+      shift 2
+      ;;
+    *)
+      kinds="$kinds$1 "
+      shift
+      ;;
   esac
 done
 ! has_nf_tables || kinds="$kinds""nft "
@@ -28,14 +48,24 @@ compare_rules() {
   function deny(count, text,   key, chain_key) {
     if (count == "-" && text ~ /ct state invalid/) return # matches stray packets of closed connections
     chain_key = tool SUBSEP table SUBSEP chain
-    key = tool "\t" table "\t" chain "\t" text; key = key "\t" seen[pass, key]++
-    if (pass && count + 0 > 0) { total[++totals] = count; total_at[totals] = chain_key; total_rule[totals] = text }
-    if (!pass) { before[key] = count; return }
+    key = tool "\t" table "\t" chain "\t" text
+    key = key "\t" seen[pass, key]++
+    if (pass && count + 0 > 0) {
+      total[++totals] = count
+      total_at[totals] = chain_key
+      total_rule[totals] = text
+    }
+    if (!pass) {
+      before[key] = count
+      return
+    }
     if (count != "-") {
       if (!(key in before) || low_digits(count) <= low_digits(before[key])) return
       count = sprintf("%.0f", low_digits(count) - low_digits(before[key]))
     }
-    increase[++denials] = count; chain_of[denials] = chain_key; rule[denials] = text
+    increase[++denials] = count
+    chain_of[denials] = chain_key
+    rule[denials] = text
   }
   # Prints a rule as tab-separated fields.
   function show(word, count, chain_key, text,   part) {
@@ -60,27 +90,48 @@ dump_filter_tables() {
   # shellcheck disable=SC2154 # set by find_savers: legacy, modern
   for family in $families; do
     find_savers "$family"
-    case $kinds in *" $family "*) echo "tool ${family}tables-legacy"; "${legacy:-false}" -c ;; esac
+    case $kinds in
+      *" $family "*)
+        echo "tool ${family}tables-legacy"
+        "${legacy:-false}" -c
+        ;;
+    esac
     case $kinds in *' nft '*) saved=$("${modern:-false}" -c -t filter) ;; *) continue ;; esac
     case $saved in
       '' | *'# Table '*incompatible*) native="$native $family" ;;
       *) printf 'tool %stables\n%s\n' "$family" "$saved" ;;
     esac
   done
-  case $kinds in *' nft '*) echo 'tool nft'; for family in $native; do nft -t list ruleset "$family"; done ;; esac
+  case $kinds in
+    *' nft '*)
+      echo 'tool nft'
+      for family in $native; do nft -t list ruleset "$family"; done
+      ;;
+  esac
 }
 if [ -n "$totals_only" ]; then
-  { echo again; dump_filter_tables; } 2>/dev/null | compare_rules
+  {
+    echo again
+    dump_filter_tables
+  } 2>/dev/null | compare_rules
   exit 0
 fi
 
 # Prints the entries of the xt_recent lists.
 list_recent() { cat /proc/net/xt_recent/* 2>/dev/null | head -n 1000; }
 # The period includes both dumps. On a busy host, a shorter one would make routine denials look more frequent.
-read -r began rest </proc/uptime; first=$(dump_rules 2>/dev/null); recent=$(list_recent); sleep 1.5 || sleep 2
-second=$(dump_rules 2>/dev/null); read -r ended rest </proc/uptime
+read -r began rest </proc/uptime
+first=$(dump_rules 2>/dev/null)
+recent=$(list_recent)
+sleep 1.5 || sleep 2
+second=$(dump_rules 2>/dev/null)
+read -r ended rest </proc/uptime
 # the sources that a `recent` rule saw in between, each with the number of its stored hits
-{ echo "$recent"; echo again; list_recent; } |
+{
+  echo "$recent"
+  echo again
+  list_recent
+} |
   awk '$1 == "again" { again = 1 } !again { old[$0] } /^src=/ && !($0 in old) { print "recent", substr($1, 5), NF - 7 }'
 denials=$(printf '%s\n' "$first" again "$second" "between $began $ended" | compare_rules)
 printf '%s\n' "$denials"
@@ -89,13 +140,15 @@ case $denials in
   *"deny	"*forward*) case $second in *DNAT* | *dnat*) awk -v guests="$containers" "$LIST_SERVED" ;; esac ;;
 esac
 # shellcheck disable=SC2154 # set by other parts of the program: ip
-addresses=$($ip -o addr show); echo "$addresses"
+addresses=$($ip -o addr show)
+echo "$addresses"
 rules=$(printf '%s\n' "$second" | awk -v any_port=1 \
   -v wanted="$(echo "$addresses" | awk '{ sub(/\/.*/, "", $4); printf "%s ", $4 }')" "$PRUNE_RULES" | grep -v '^target ')
 
 # Prints $rules unless they are too large, and ends the script.
 print_rules_and_exit() {
-  [ ${#rules} -gt "$MAX_RULE_BYTES" ] || printf 'rules %s\n%s\n' "$lossy_families" "$rules"; exit 0
+  [ ${#rules} -gt "$MAX_RULE_BYTES" ] || printf 'rules %s\n%s\n' "$lossy_families" "$rules"
+  exit 0
 }
 # Look up unanswered connections in conntrack. Reading a large table takes minutes on Linux 6.1.
 count=$(cat /proc/sys/net/netfilter/nf_conntrack_count 2>/dev/null) || print_rules_and_exit
@@ -109,34 +162,47 @@ awk -v guests="$containers" -v most="$MAX_TRACKED" '
   }
   # Returns an address of a socket table as conntrack prints it.
   function address(hex,   k, text) {
-    if (length(hex) == 8) for (k = 7; k > 0; k -= 2) text = text "." number(substr(hex, k, 2))
-    else for (k = 1; k < 32; k += 8)
-      text = text ":" substr(hex, k + 6, 2) substr(hex, k + 4, 2) ":" substr(hex, k + 2, 2) substr(hex, k, 2)
+    if (length(hex) == 8) {
+      for (k = 7; k > 0; k -= 2) text = text "." number(substr(hex, k, 2))
+    } else {
+      for (k = 1; k < 32; k += 8) {
+        text = text ":" substr(hex, k + 6, 2) substr(hex, k + 4, 2) ":" substr(hex, k + 2, 2) substr(hex, k, 2)
+      }
+    }
     return tolower(substr(text, 2))
   }
   # Stores the namespace of each socket in one state, by its conntrack tuple.
   function read_flows(inode, file, kind, state,   line, word, from, to) {
     while ((getline line <file) > 0 && flows < 1000) {
-      gsub(/ 0000000000000000FFFF0000/, " ", line); split(line, word)
+      gsub(/ 0000000000000000FFFF0000/, " ", line)
+      split(line, word)
       if (word[4] != state || word[3] ~ /^0+:/) continue
-      split(word[2], from, ":"); split(word[3], to, ":"); flows++
+      split(word[2], from, ":")
+      split(word[3], to, ":")
+      flows++
       namespace_of[kind " src=" address(from[1]) " dst=" address(to[1]) " sport=" number(from[2]) " dport=" number(to[2])] = inode
     }
     close(file)
   }
   BEGIN {
     n = split(guests, guest, " ")
-    for (k = 1; k < n; k += 2) for (six = 0; six < 2; six++) {
-      read_flows(guest[k], "/proc/" guest[k + 1] "/net/tcp" (six ? "6" : ""), "tcp", "02")
-      read_flows(guest[k], "/proc/" guest[k + 1] "/net/udp" (six ? "6" : ""), "udp", "01")
+    for (k = 1; k < n; k += 2) {
+      for (is_ipv6 = 0; is_ipv6 < 2; is_ipv6++) {
+        read_flows(guest[k], "/proc/" guest[k + 1] "/net/tcp" (is_ipv6 ? "6" : ""), "tcp", "02")
+        read_flows(guest[k], "/proc/" guest[k + 1] "/net/udp" (is_ipv6 ? "6" : ""), "udp", "01")
+      }
     }
     while ((getline line <"/proc/net/nf_conntrack") > 0) {
       if (++rows > 2 * most) exit # the table has grown since it was counted
-      tracked = 1; split(line, word)
-      if (match(line, /src=[^ ]+ dst=[^ ]+ sport=[0-9]+ dport=[0-9]+/))
+      tracked = 1
+      split(line, word)
+      if (match(line, /src=[^ ]+ dst=[^ ]+ sport=[0-9]+ dport=[0-9]+/)) {
         delete namespace_of[word[3] " " substr(line, RSTART, RLENGTH)]
+      }
     }
     if (tracked) print "tracked"
-    if (tracked) for (flow in namespace_of) print "stopped " namespace_of[flow] " " flow
+    if (tracked) {
+      for (flow in namespace_of) print "stopped " namespace_of[flow] " " flow
+    }
   }'
 print_rules_and_exit

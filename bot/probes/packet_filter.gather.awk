@@ -3,23 +3,33 @@
 # IPVS takes packets out of the IP layer, which looks like a loss, so IPVS directors are skipped.
 
 # Prints "lost" and "ever" counts, and requests the tools, families and containers to inspect.
-function packet_filter(   k, word, tools, path, packet_counts, line, has_baseline, user, lost, unsent, bridged, only_multicast,
-    total_lost4, total_lost6, records) {
+function packet_filter(   k, word, tools, path, packet_counts, line, has_baseline, user, lost, unsent, bridged,
+    only_multicast, total_lost4, total_lost6, records) {
   tools = (ROWS["/proc/net/ip_tables_names"] ? " ip" : "") (ROWS["/proc/net/ip6_tables_names"] ? " ip6" : "")
   # only root can list the tables, but any user can read the loss counters
-  while ((getline line <"/proc/self/status") > 0) if (line ~ /^Uid:/ && split(line, word)) user = word[3]
-  close("/proc/self/status"); if (user + 0) tools = " closed"
+  while ((getline line <"/proc/self/status") > 0) {
+    if (line ~ /^Uid:/ && split(line, word)) user = word[3]
+  }
+  close("/proc/self/status")
+  if (user + 0) tools = " closed"
   # The header has three lines, so a fourth is a virtual service.
   k = 0
   while ((getline line <"/proc/net/ip_vs") > 0 && k < 4) k++
   close("/proc/net/ip_vs")
-  if (!OWN || k > 3) { say("lost 0 0"); return }
+  if (!OWN || k > 3) {
+    say("lost 0 0")
+    return
+  }
   # The counts are IPv4 packets lost on input (1) and output (2), the same for IPv6 (3, 4), IPv6 multicast received (5),
   # and IPv6 packets delivered or forwarded (6).
-  line = "InDelivers InHdrErrors InAddrErrors InUnknownProtos InDiscards ReasmReqds"; path = net(OWN, "snmp")
-  packet_counts[1] = packet_filter_sum(path, "Ip", "InReceives ReasmOKs") - packet_filter_sum(path, "Ip", line " ForwDatagrams")
+  line = "InDelivers InHdrErrors InAddrErrors InUnknownProtos InDiscards ReasmReqds"
+  path = net(OWN, "snmp")
+  packet_counts[1] = packet_filter_sum(path, "Ip", "InReceives ReasmOKs") - packet_filter_sum(path, "Ip",
+    line " ForwDatagrams")
   packet_counts[2] = counter(path, "Ip", "OutTransmits")
-  if (packet_counts[2] != "") packet_counts[2] = packet_filter_sum(path, "Ip", "OutRequests ForwDatagrams") - packet_counts[2]
+  if (packet_counts[2] != "") {
+    packet_counts[2] = packet_filter_sum(path, "Ip", "OutRequests ForwDatagrams") - packet_counts[2]
+  }
   path = net(OWN, "netstat")
   packet_counts[1] -= packet_filter_sum(path, "IpExt", "InNoRoutes InTruncatedPkts")
   packet_counts[1] -= counter(path, "TcpExt", "IPReversePathFilter")
@@ -28,11 +38,15 @@ function packet_filter(   k, word, tools, path, packet_counts, line, has_baselin
   line = line " OutForwDatagrams InNoRoutes InTruncatedPkts InTooBigErrors InMcastPkts"
   packet_counts[3] = packet_filter_sum(path, "", "InReceives ReasmOKs") - packet_filter_sum(path, "", line)
   packet_counts[4] = counter6(path, "Ip6OutTransmits")
-  if (packet_counts[4] != "") packet_counts[4] = packet_filter_sum(path, "", "OutRequests OutForwDatagrams") - packet_counts[4]
-  packet_counts[5] = counter6(path, "Ip6InMcastPkts") + 0; packet_counts[6] = packet_filter_sum(path, "", "InDelivers OutForwDatagrams")
+  if (packet_counts[4] != "") {
+    packet_counts[4] = packet_filter_sum(path, "", "OutRequests OutForwDatagrams") - packet_counts[4]
+  }
+  packet_counts[5] = counter6(path, "Ip6InMcastPkts") + 0
+  packet_counts[6] = packet_filter_sum(path, "", "InDelivers OutForwDatagrams")
   bridged = packet_filter_bridged()
   if (SAMPLE == 1) {
-    carry(sprintf("undelivered %.0f %.0f %.0f %.0f %.0f %.0f", packet_counts[1], packet_counts[2], packet_counts[3], packet_counts[4], packet_counts[5], packet_counts[6]))
+    carry(sprintf("undelivered %.0f %.0f %.0f %.0f %.0f %.0f", packet_counts[1], packet_counts[2], packet_counts[3],
+      packet_counts[4], packet_counts[5], packet_counts[6]))
     return
   }
   has_baseline = read_records("undelivered", records) && split(records[1], word) == 6
@@ -42,10 +56,12 @@ function packet_filter(   k, word, tools, path, packet_counts, line, has_baselin
   # if neighbor solicitations are denied, multicast is all that arrives
   only_multicast = packet_counts[5] >= 2 && !packet_counts[6] && tools != " closed"
   only_multicast = only_multicast && file_text("/proc/net/if_inet6") ~ /\n[0-9a-f]+ [0-9a-f]+ [0-9a-f]+ 00 /
-  unsent = packet_counts[2] + packet_counts[4]; lost = packet_counts[1] + packet_counts[3] + unsent
+  unsent = packet_counts[2] + packet_counts[4]
+  lost = packet_counts[1] + packet_counts[3] + unsent
   say(sprintf("lost %.0f %.0f", lost, unsent) bridged)
   say(sprintf("ever %.0f", total_lost4 + total_lost6))
-  total_lost4 = total_lost4 >= PACKET_FILTER_MIN_EVER; total_lost6 = total_lost6 >= PACKET_FILTER_MIN_EVER
+  total_lost4 = total_lost4 >= PACKET_FILTER_MIN_EVER
+  total_lost6 = total_lost6 >= PACKET_FILTER_MIN_EVER
   if (lost >= 3) carry("swallowed")
   if (lost < PACKET_FILTER_MIN_LOST && bridged == "" && !only_multicast) {
     # nothing is being lost now, but the next visit compares the totals of the rules
@@ -53,37 +69,58 @@ function packet_filter(   k, word, tools, path, packet_counts, line, has_baselin
     if (line != "" && tools != " closed") ask("totals" tools line)
     return
   }
-  line = (packet_counts[1] + packet_counts[2] || bridged != "" ? " family ip" : "") (packet_counts[3] + packet_counts[4] ? " family ip6" : "")
+  line = (packet_counts[1] + packet_counts[2] ||
+    bridged != "" ? " family ip" : "") (packet_counts[3] + packet_counts[4] ? " family ip6" : "")
   if (total_lost4 && line !~ / ip( |$)/) line = line " also ip"
   if ((only_multicast || total_lost6) && line !~ /6/) line = line " also ip6"
   ask(substr(tools line, 2))
-  for (k = 1; k <= SPACES; k++) if (k != OWN) ask("guest " ID[k] " " PID[k])
+  for (k = 1; k <= SPACES; k++) {
+    if (k != OWN) ask("guest " ID[k] " " PID[k])
+  }
 }
 
 # A frame that br_netfilter drops never reaches the IP layer, so this compares what enters each bridge with what leaves.
 # It compares bytes, because GRO merges packets. Returns a bridge that lost a quarter, with a space before its name.
-function packet_filter_bridged(   k, is_filtering, word, path, bridge, entered, left, found, records, count, entered_since, bridge_name) {
-  path = "/proc/sys/net/bridge/bridge-nf-call-iptables"; getline is_filtering <path; close(path)
-  if (is_filtering + 0) for (k = 3; k <= ROWS["/proc/net/dev"]; k++) {
-    split(" " ROW["/proc/net/dev", k], word, /[ :]+/); path = "/sys/class/net/" word[2] "/master/uevent"
-    # the bridge's own counters leave out the Ethernet header of what it receives
-    entered[word[2]] += low_digits(word[11]); left[word[2]] += low_digits(word[3]) + 14 * low_digits(word[4])
-    if (!(path in ROWS) || ROW[path, 1] != "DEVTYPE=bridge") continue
-    bridge_name = substr(ROW[path, 2], 11); bridge[bridge_name]; entered[bridge_name] += low_digits(word[3]); left[bridge_name] += low_digits(word[11])
+function packet_filter_bridged(   k, is_filtering, word, path, bridge, entered, left, found, records, count,
+    entered_since, bridge_name) {
+  path = "/proc/sys/net/bridge/bridge-nf-call-iptables"
+  getline is_filtering <path
+  close(path)
+  if (is_filtering + 0) {
+    for (k = 3; k <= ROWS["/proc/net/dev"]; k++) {
+      split(" " ROW["/proc/net/dev", k], word, /[ :]+/)
+      path = "/sys/class/net/" word[2] "/master/uevent"
+      # the bridge's own counters leave out the Ethernet header of what it receives
+      entered[word[2]] += low_digits(word[11])
+      left[word[2]] += low_digits(word[3]) + 14 * low_digits(word[4])
+      if (!(path in ROWS) || ROW[path, 1] != "DEVTYPE=bridge") continue
+      bridge_name = substr(ROW[path, 2], 11)
+      bridge[bridge_name]
+      entered[bridge_name] += low_digits(word[3])
+      left[bridge_name] += low_digits(word[11])
+    }
   }
   count = read_records("bridged", records)
-  if (SAMPLE == 1) for (k in bridge) carry(sprintf("bridged %s %.0f %.0f", k, entered[k], left[k]))
-  else for (k = 1; k <= count; k++) if (split(records[k], word) && word[1] in bridge) {
-    entered_since = entered[word[1]] - word[2]
-    if (entered_since - left[word[1]] + word[3] > (entered_since > 1000 ? entered_since / 4 : 250)) found = " " word[1]
+  if (SAMPLE == 1) {
+    for (k in bridge) carry(sprintf("bridged %s %.0f %.0f", k, entered[k], left[k]))
+  } else {
+    for (k = 1; k <= count; k++) {
+      if (split(records[k], word) && word[1] in bridge) {
+        entered_since = entered[word[1]] - word[2]
+        if (entered_since - left[word[1]] + word[3] > (entered_since > 1000 ? entered_since / 4 : 250)) {
+          found = " " word[1]
+        }
+      }
+    }
   }
   return found
 }
 
 # Returns the sum of the named counters. An empty group means snmp6.
 function packet_filter_sum(path, group, names,   name_index, word, total) {
-  for (name_index = split(names, word, " "); name_index; name_index--)
+  for (name_index = split(names, word, " "); name_index; name_index--) {
     total += group ? counter(path, group, word[name_index]) : counter6(path, "Ip6" word[name_index])
+  }
   return total
 }
 

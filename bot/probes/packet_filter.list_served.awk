@@ -13,18 +13,24 @@ function print_listeners(pid, file,   line, word, rows) {
 # Prints "holds PID ADDRESS" for a namespace's addresses.
 function print_addresses(pid, net,   line, word, last_address, rows, seen) {
   while ((getline line <(net "fib_trie")) > 0 && rows++ < 200) {
-    if (split(line, word) == 2 && word[1] == "|--") last_address = word[2]
-    else if (line ~ /\/32 host LOCAL/ && last_address !~ /^127[.]/ && !seen[last_address]++) print "holds", pid, last_address
+    if (split(line, word) == 2 && word[1] == "|--") {
+      last_address = word[2]
+    } else if (line ~ /\/32 host LOCAL/ && last_address !~ /^127[.]/ && !seen[last_address]++) {
+      print "holds", pid, last_address
+    }
   }
   close(net "fib_trie")
-  for (rows = 0; rows < 10 && (getline line <(net "if_inet6")) > 0; rows++)
+  for (rows = 0; rows < 10 && (getline line <(net "if_inet6")) > 0; rows++) {
     if (split(line, word) && word[4] == "00") print "holds", pid, word[1]
+  }
   close(net "if_inet6")
 }
 BEGIN {
   word_count = split(guests, guest, " ")
   for (k = 2; k <= word_count && k <= 2 * MAX_GUESTS; k += 2) {
     net = "/proc/" guest[k] "/net/"
-    print_addresses(guest[k], net); print_listeners(guest[k], net "tcp"); print_listeners(guest[k], net "tcp6")
+    print_addresses(guest[k], net)
+    print_listeners(guest[k], net "tcp")
+    print_listeners(guest[k], net "tcp6")
   }
 }

@@ -2,7 +2,8 @@
 # shellcheck disable=SC2086 # split into words on purpose
 
 decimal='function decimal(hex,   i, value) {
-  value = 0; for (i = 1; i <= length(hex); i++) value = value * 16 + index("0123456789ABCDEF", substr(hex, i, 1)) - 1
+  value = 0
+  for (i = 1; i <= length(hex); i++) value = value * 16 + index("0123456789ABCDEF", substr(hex, i, 1)) - 1
   return value
 }'
 base=/proc/sys/net/ipv4
@@ -14,27 +15,51 @@ count_ports() {
   pid=$1 low_port=$2 high_port=$3 usable_ports=$4
   cat "/proc/$pid/net/tcp" "/proc/$pid/net/tcp6" 2>/dev/null |
     awk -v limits="$pid $low_port $high_port $usable_ports" "$decimal"'
-    BEGIN { split(limits, limit, " "); low = limit[2] + 0; high = limit[3] + 0; half = limit[4] / 2 }
+    BEGIN {
+      split(limits, limit, " ")
+      low = limit[2] + 0
+      high = limit[3] + 0
+      half = limit[4] / 2
+    }
     $1 ~ /^[0-9]+:$/ {
       gsub(/ 0000000000000000FFFF0000/, " ") # IPv4-mapped sockets compete for the same ports as IPv4 ones
-      split($2, local, ":"); port = decimal(local[2])
+      split($2, local, ":")
+      port = decimal(local[2])
       if (port < low || port > high) next
-      if ($4 == "0A") { serves[port] = 1; next } # listeners are listed before connections
-      key = local[1] " " $3; count[key]++
+      if ($4 == "0A") {
+        # listeners are listed before connections
+        serves[port] = 1
+        next
+      }
+      key = local[1] " " $3
+      count[key]++
       if ($4 == "01") open[key]++
       if ($4 == "06") time_wait[key]++
       if ($4 == "08") close_wait[key]++
       if ($4 == "02") syn_sent[key]++
       if (port in serves) next
-      source = local[1]; source_sockets[source]++; if ($4 == "06") source_time_wait[source]++
-      if (!((source, port) in held)) { held[source, port] = 1; taken[source]++ }
+      source = local[1]
+      source_sockets[source]++
+      if ($4 == "06") source_time_wait[source]++
+      if (!((source, port) in held)) {
+        held[source, port] = 1
+        taken[source]++
+      }
       if (count[key] == 1) destinations[source]++
     }
     END {
-      for (key in count) if (count[key] >= half)
-        print "group", limit[1], key, count[key], open[key] + 0, time_wait[key] + 0, close_wait[key] + 0, syn_sent[key] + 0
-      for (source in taken) if (taken[source] >= half)
-        print "source", limit[1], source, taken[source], source_sockets[source], destinations[source], source_time_wait[source] + 0
+      for (key in count) {
+        if (count[key] >= half) {
+          print "group", limit[1], key, count[key], open[key] + 0, time_wait[key] + 0, close_wait[key] + 0,
+            syn_sent[key] + 0
+        }
+      }
+      for (source in taken) {
+        if (taken[source] >= half) {
+          print "source", limit[1], source, taken[source], source_sockets[source], destinations[source],
+            source_time_wait[source] + 0
+        }
+      }
     }'
 }
 
@@ -42,10 +67,20 @@ count_ports() {
 read_namespace() {
   pid=$1 sockets=$2
   inside=$(nsenter -t "$pid" -n grep -sH '' $files)
-  [ -n "$inside" ] || { report_inaccessible "$pid" "$pid"; return 0; }
+  [ -n "$inside" ] || {
+    report_inaccessible "$pid" "$pid"
+    return 0
+  }
   # on old kernels some of these sysctls are global, and visible only in the initial namespace
-  limits=$({ grep -sH '' $files; printf '%s\n' "$inside"; } | awk -F: -v pid="$pid" -v n="$sockets" '
-    { key = $1; sub(/.*\//, "", key); value[key] = $2 }
+  limits=$({
+    grep -sH '' $files
+    printf '%s\n' "$inside"
+  } | awk -F: -v pid="$pid" -v n="$sockets" '
+    {
+      key = $1
+      sub(/.*\//, "", key)
+      value[key] = $2
+    }
     END {
       print ports_range(pid, value["ip_local_port_range"], value["ip_local_reserved_ports"], value["tcp_tw_reuse"],
         value["tcp_timestamps"], n)
@@ -54,14 +89,18 @@ read_namespace() {
   echo "range $limits"
   set -- $limits
   usable_ports=$4 range_sockets=${7:?}
-  [ $(( range_sockets * 2 )) -lt "$usable_ports" ] || count_ports "$@"
+  [ $((range_sockets * 2)) -lt "$usable_ports" ] || count_ports "$@"
 }
 set -- $PLAN
 while [ $# -ge 3 ]; do
   mode=$1
   shift
-  if [ "$mode" = enter ]; then read_namespace "$@"; shift 2
-  else count_ports "$@"; shift 7
+  if [ "$mode" = enter ]; then
+    read_namespace "$@"
+    shift 2
+  else
+    count_ports "$@"
+    shift 7
   fi
 done
 :

@@ -4,9 +4,13 @@
 # the kernel truncated, and `ns/net` to find the pod of a container's process.
 
 # Prints a "run" line for each group, and requests the links to read.
-function programs(   k, process_count, pid, word, path, user, key, group_count, group_keys, count, first_start, last_start, lowest_limit, oldest, printed, start_time) {
+function programs(   k, process_count, pid, word, path, user, key, group_count, group_keys, count, first_start,
+    last_start, lowest_limit, oldest, printed, start_time) {
   path = "/proc/owner"
-  for (k = 1; k <= ROWS[path]; k++) { split(ROW[path, k], word); user[substr(word[2], 7)] = word[1] }
+  for (k = 1; k <= ROWS[path]; k++) {
+    split(ROW[path, k], word)
+    user[substr(word[2], 7)] = word[1]
+  }
   process_count = processes()
   for (k = 1; k <= process_count; k++) {
     pid = PROC[k]
@@ -14,9 +18,16 @@ function programs(   k, process_count, pid, word, path, user, key, group_count, 
     if (!(pid in user) || split(AFTER[pid], word) < 20 || word[1] ~ /[ZX]/ || int(word[7] / 2097152) % 2) continue
     start_time = word[20]
     key = user[pid] "\t" programs_cgroup("/proc/" pid "/cgroup") "\t" NAME[pid]
-    if (!(key in count)) { group_keys[++group_count] = key; first_start[key] = last_start[key] = start_time; oldest[key] = pid }
+    if (!(key in count)) {
+      group_keys[++group_count] = key
+      first_start[key] = last_start[key] = start_time
+      oldest[key] = pid
+    }
     count[key]++
-    if (start_time + 0 < first_start[key] + 0) { first_start[key] = start_time; oldest[key] = pid }
+    if (start_time + 0 < first_start[key] + 0) {
+      first_start[key] = start_time
+      oldest[key] = pid
+    }
     if (start_time + 0 > last_start[key] + 0) last_start[key] = start_time
     path = "/proc/" pid "/limits"
     if (split(ROW[path, 1], word) < 5) continue
@@ -24,8 +35,10 @@ function programs(   k, process_count, pid, word, path, user, key, group_count, 
   }
   say("programs " group_count + 0)
   programs_users(group_keys, group_count)
-  for (k = 1; k <= 2 * group_count; k++) { # host processes first
-    key = group_keys[k > group_count ? k - group_count : k]; pid = oldest[key]
+  for (k = 1; k <= 2 * group_count; k++) {
+    # host processes first
+    key = group_keys[k > group_count ? k - group_count : k]
+    pid = oldest[key]
     if ((k > group_count) != (key ~ /docker|kubepods|containerd|libpod|crio|lxc|machine\.slice/)) continue
     if (printed++ >= PROGRAMS_MAX_SHOWN) continue
     say("run " count[key] " " pid " " first_start[key] " " last_start[key] " " (key in lowest_limit ? lowest_limit[key] : "-") " " key)
@@ -36,9 +49,15 @@ function programs(   k, process_count, pid, word, path, user, key, group_count, 
 
 # Prints "user UID NAME" for the users of the groups.
 function programs_users(group_keys, group_count,   k, line, word, uid) {
-  for (k = 1; k <= group_count; k++) { split(group_keys[k], word, "\t"); uid[word[1]] = 1 }
-  while ((getline line <"/etc/passwd") > 0) if (split(line, word, ":") > 3 && word[3] in uid) {
-    say("user " word[3] " " word[1]); delete uid[word[3]]
+  for (k = 1; k <= group_count; k++) {
+    split(group_keys[k], word, "\t")
+    uid[word[1]] = 1
+  }
+  while ((getline line <"/etc/passwd") > 0) {
+    if (split(line, word, ":") > 3 && word[3] in uid) {
+      say("user " word[3] " " word[1])
+      delete uid[word[3]]
+    }
   }
   close("/etc/passwd")
 }

@@ -2,7 +2,10 @@
 
 # Run by its path, because the shell of busybox may prefer its own tc, which prints no statistics.
 for tc in /usr/sbin/tc /sbin/tc /usr/bin/tc /bin/tc; do [ ! -x "$tc" ] || break; done
-[ -x "$tc" ] || { echo "tc: not found" >&2; exit 127; }
+[ -x "$tc" ] || {
+  echo "tc: not found" >&2
+  exit 127
+}
 nl='
 '
 
@@ -11,7 +14,10 @@ nl='
 print_qdiscs() {
   namespace=$1 enter=$2
   # Rates need a queue in both samples, so a namespace without one is only read once.
-  if has_record "no-qdisc $namespace"; then echo "in $namespace"; return; fi
+  if has_record "no-qdisc $namespace"; then
+    echo "in $namespace"
+    return
+  fi
   rows=$($enter "$tc" -s qdisc show) || return
   printf 'in %s\n%s\n' "$namespace" "$rows"
   # noqueue and noop are the only kinds that begin with "no"
@@ -19,7 +25,10 @@ print_qdiscs() {
 }
 print_qdiscs "$NETNS_SELF" || exit
 default_file=/proc/sys/net/core/default_qdisc
-[ ! -r $default_file ] || { read -r kind <$default_file; echo "default_qdisc $kind"; }
+[ ! -r $default_file ] || {
+  read -r kind <$default_file
+  echo "default_qdisc $kind"
+}
 
 # Prints the qdiscs of a namespace other than the host's.
 print_other_qdiscs() {

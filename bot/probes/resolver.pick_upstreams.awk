@@ -5,6 +5,9 @@
 {
   sub(/^[ \t]*(nameserver|server=|forward-addr:|forwarders)/, "")
   count = split($0, word, /[ \t{};]+/)
-  for (i = 1; i <= count; i++) { sub(/[#@]53$/, "", word[i]); print word[i] }
+  for (i = 1; i <= count; i++) {
+    sub(/[#@]53$/, "", word[i])
+    print word[i]
+  }
   if (/}/) inside = 0
 }

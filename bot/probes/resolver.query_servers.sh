@@ -4,30 +4,50 @@
 # shellcheck disable=SC2086 # split into words on purpose
 
 servers=$PLAN
-case $servers in *[[:space:]]stub*)
-  servers=${servers%stub*}
-  ! may_read configuration || servers=$servers$(list_upstreams) ;;
+case $servers in
+  *[[:space:]]stub*)
+    servers=${servers%stub*}
+    ! may_read configuration || servers=$servers$(list_upstreams)
+    ;;
 esac
-case $servers in look*)
-  conf=/etc/resolv.conf
-  [ -e $conf ] || [ -L $conf ] || { echo 'conf absent'; exit 0; }
-  [ ! -d $conf ] || { echo "$conf: is a directory" >&2; exit 1; }
-  [ ! -e $conf ] || true <$conf || exit 1
-  printf 'conf\n---\n'
-  [ ! -e $conf ] || grep -qiE '^[#;].*(generated|created) by' $conf || exit 0
-  servers=127.0.0.1 ;;
+case $servers in
+  look*)
+    conf=/etc/resolv.conf
+    [ -e $conf ] || [ -L $conf ] || {
+      echo 'conf absent'
+      exit 0
+    }
+    [ ! -d $conf ] || {
+      echo "$conf: is a directory" >&2
+      exit 1
+    }
+    [ ! -e $conf ] || true <$conf || exit 1
+    printf 'conf\n---\n'
+    [ ! -e $conf ] || grep -qiE '^[#;].*(generated|created) by' $conf || exit 0
+    servers=127.0.0.1
+    ;;
 esac
 if command -v bash >/dev/null && command -v od >/dev/null && command -v timeout >/dev/null; then
   bash -c "$BASH_CLIENT" bash $servers
 elif command -v nslookup >/dev/null; then
-  read -r random_label </proc/sys/kernel/random/uuid; random_label=netdiag-${random_label%%-*}
-  search_domain=; case $servers in *own=*) search_domain=${servers##*own=}; search_domain=${search_domain%%[!A-Za-z0-9_.-]*} ;; esac
+  read -r random_label </proc/sys/kernel/random/uuid
+  random_label=netdiag-${random_label%%-*}
+  search_domain=
+  case $servers in
+    *own=*)
+      search_domain=${servers##*own=}
+      search_domain=${search_domain%%[!A-Za-z0-9_.-]*}
+      ;;
+  esac
   # Prints the flags byte with the RCODE in hex, or nothing without a response.
   # Arguments: output of nslookup.
   parse_rcode() {
     case $1 in
-      *'timed out'*|*'no servers could'*|*[Rr]efused*|*nreachable*|'') ;;
-      *SERVFAIL*) echo 82 ;; *REFUSED*) echo 85 ;; *NXDOMAIN*|*"can't "*) echo 83 ;; *) echo 80 ;;
+      *'timed out'* | *'no servers could'* | *[Rr]efused* | *nreachable* | '') ;;
+      *SERVFAIL*) echo 82 ;;
+      *REFUSED*) echo 85 ;;
+      *NXDOMAIN* | *"can't "*) echo 83 ;;
+      *) echo 80 ;;
     esac
   }
   # Prints "LABEL SERVER FLAGS" if the server responds.
@@ -39,9 +59,12 @@ elif command -v nslookup >/dev/null; then
   for server in $servers; do
     case $server in own=*) continue ;; esac
     {
-      read -r up rest </proc/uptime; began=$(( ${up%.*} * 100 + 1${up#*.} - 100 ))
-      response=$(timeout 3 nslookup "$random_label.example.com" "${server#behind=}" 2>&1); code=$(parse_rcode "$response")
-      read -r up rest </proc/uptime; elapsed=$(( (${up%.*} * 100 + 1${up#*.} - 100 - began) * 10 ))
+      read -r up rest </proc/uptime
+      began=$((${up%.*} * 100 + 1${up#*.} - 100))
+      response=$(timeout 3 nslookup "$random_label.example.com" "${server#behind=}" 2>&1)
+      code=$(parse_rcode "$response")
+      read -r up rest </proc/uptime
+      elapsed=$(((${up%.*} * 100 + 1${up#*.} - 100 - began) * 10))
       case $server,$code,$response in
         behind=*,,*) echo "behind ${server#*=} silent" ;;
         behind=*) echo "behind ${server#*=} answered" ;;
@@ -50,13 +73,17 @@ elif command -v nslookup >/dev/null; then
         *,,*) echo "asked $server silent" ;;
         *) echo "asked $server answered $elapsed 1 $code" ;;
       esac
-      case $server,$code in behind=*) ;; *,|*,82|*,85)
-        query_name cached "$server" . -type=ns
-        [ -z "$search_domain" ] || query_name own "$server" "$random_label.$search_domain" ;;
+      case $server,$code in
+        behind=*) ;;
+        *, | *,82 | *,85)
+          query_name cached "$server" . -type=ns
+          [ -z "$search_domain" ] || query_name own "$server" "$random_label.$search_domain"
+          ;;
       esac
     } &
   done
   wait
-else echo 'no tool'
+else
+  echo 'no tool'
 fi
 :

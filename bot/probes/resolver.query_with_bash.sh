@@ -5,9 +5,13 @@
 # Sets $packet to the query, as a printf format.
 # Arguments: name, type.
 build_query() {
-  packet='nd\1\0\0\1\0\0\0\0\0\0'; rest=${1:+$1.}
+  packet='nd\1\0\0\1\0\0\0\0\0\0'
+  rest=${1:+$1.}
   while [ -n "$rest" ]; do
-    part=${rest%%.*}; rest=${rest#*.}; printf -v size '\\x%02x' "${#part}"; packet=$packet$size$part
+    part=${rest%%.*}
+    rest=${rest#*.}
+    printf -v size '\\x%02x' "${#part}"
+    packet=$packet$size$part
   done
   packet="$packet\\0\\0\\$2\\0\\1"
 }
@@ -16,36 +20,60 @@ build_query() {
 read_header() { timeout 1 od -An -v -tx1 -N12 <&5 2>&1; }
 
 # Sets $now to the uptime in centiseconds.
-read_time() { read -r up rest </proc/uptime; now=$(( ${up%.*} * 100 + 10#${up#*.} )); }
+read_time() {
+  read -r up rest </proc/uptime
+  now=$((${up%.*} * 100 + 10#${up#*.}))
+}
 
 # May lower $elapsed, which is in hundredths of a second.
 # The time includes starting a process, which a busy host can delay by a second. The faster of two queries counts.
 measure_again() {
-  build_query "again-$random_label.example.com" 1; read_time; began=$now
-  printf "$packet" >&5; response=$(read_header); read_time
-  case $response in ' 6e 64 '*) [ $(( now - began )) -ge $elapsed ] || elapsed=$(( now - began )) ;; esac
+  build_query "again-$random_label.example.com" 1
+  read_time
+  began=$now
+  printf "$packet" >&5
+  response=$(read_header)
+  read_time
+  case $response in ' 6e 64 '*) [ $((now - began)) -ge $elapsed ] || elapsed=$((now - began)) ;; esac
 }
 
 # Queries an uncached name, and prints "asked SERVER OUTCOME".
 query_server() {
   server=$1
-  { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null || { echo "asked $server unreachable"; return; }
-  build_query "$random_label.example.com" 1; read_time; began=$now; result=silent
+  { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null || {
+    echo "asked $server unreachable"
+    return
+  }
+  build_query "$random_label.example.com" 1
+  read_time
+  began=$now
+  result=silent
   for try in 1 2 3; do
-    printf "$packet" >&5; response=$(read_header); read_time
+    printf "$packet" >&5
+    response=$(read_header)
+    read_time
     case $response in
-      *[Rr]efused*) result=refused; break ;;
-      *host*|*[Uu]nreachable*) result=unreachable; break ;;
+      *[Rr]efused*)
+        result=refused
+        break
+        ;;
+      *host* | *[Uu]nreachable*)
+        result=unreachable
+        break
+        ;;
       ' 6e 64 '*)
         set -- $response
-        flags=$4 elapsed=$(( now - began ))
+        flags=$4 elapsed=$((now - began))
         [ $try != 1 ] || [ $elapsed -lt 10 ] || measure_again
-        result="answered $(( elapsed * 10 )) $try $flags"; break ;;
+        result="answered $((elapsed * 10)) $try $flags"
+        break
+        ;;
     esac
     [ $try != 1 ] || query_fallback_names "$server" &
   done 2>/dev/null
   case $result in answered*[25]) query_fallback_names "$server" ;; esac
-  wait; echo "asked $server $result"
+  wait
+  echo "asked $server $result"
 }
 
 # Queries the root zone and the search domain, which may work when other names fail.
@@ -62,25 +90,44 @@ query_name() {
   { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null || return
   build_query "$name" "$type"
   for try in 1 2; do
-    printf "$packet" >&5; response=$(read_header)
-    case $response in ' 6e 64 '*) set -- $response; flags=$4; echo "$label $server $flags"; return ;; esac
+    printf "$packet" >&5
+    response=$(read_header)
+    case $response in
+      ' 6e 64 '*)
+        set -- $response
+        flags=$4
+        echo "$label $server $flags"
+        return
+        ;;
+    esac
   done 2>/dev/null
 }
 
 # Prints "behind SERVER OUTCOME". The shell reads the reply itself, which saves a process.
 query_upstream() {
   server=$1
-  result=silent; build_query "$random_label.example.com" 1
+  result=silent
+  build_query "$random_label.example.com" 1
   { exec 5<>"/dev/udp/$server/53"; } 2>/dev/null && for try in 1 2 3; do
-    printf "$packet" >&5; read -r -t 1 -n 1 -u 5 response && { result=answered; break; }
+    printf "$packet" >&5
+    read -r -t 1 -n 1 -u 5 response && {
+      result=answered
+      break
+    }
   done 2>/dev/null
   echo "behind $server $result"
 }
-search_domain=; read -r random_label </proc/sys/kernel/random/uuid; random_label=netdiag-${random_label%%-*}
+search_domain=
+read -r random_label </proc/sys/kernel/random/uuid
+random_label=netdiag-${random_label%%-*}
 for server in "$@"; do
   case $server in own=*) search_domain=${server#*=} ;; esac
 done
 for server in "$@"; do
-  case $server in own=*) ;; behind=*) query_upstream "${server#*=}" & ;; *) query_server "$server" & ;; esac
+  case $server in
+    own=*) ;;
+    behind=*) query_upstream "${server#*=}" & ;;
+    *) query_server "$server" & ;;
+  esac
 done
 wait

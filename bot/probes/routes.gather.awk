@@ -21,7 +21,9 @@ function routes_print_ipv4(path,   read_status, line, word, seen, gateway) {
     if (word[2] == "00000000" && word[3] != "00000000") gateway = 1
     if (word[2] == "00000000" && word[8] == "00000000" || word[4] ~ /^0[2367ABEFabef]..$/) {
       say(path ":" word[1] " " word[2] " " word[3] " " word[4] " " word[7] " " word[8] " " word[9])
-    } else if (!(word[1] in seen)) say(path ":" word[1])
+    } else if (!(word[1] in seen)) {
+      say(path ":" word[1])
+    }
     seen[word[1]] = 1
   }
   close(path)
@@ -31,10 +33,12 @@ function routes_print_ipv4(path,   read_status, line, word, seen, gateway) {
 
 # Prints a table's default routes and interfaces. Ignores link-local and multicast routes, which every interface has.
 function routes_print_ipv6(path,   line, word, seen) {
-  while ((getline line <path) > 0) if (line !~ /^f[ef]/ && split(line, word) && word[10] != "lo") {
-    # These columns are the interface, next hop, metric and flags.
-    if (line ~ /^0+ 00 /) say(path ":" word[10] " " word[5] " " word[6] " " word[9])
-    else if (!seen[word[10]]++) say(path ":" word[10])
+  while ((getline line <path) > 0) {
+    if (line !~ /^f[ef]/ && split(line, word) && word[10] != "lo") {
+      # These columns are the interface, next hop, metric and flags.
+      if (line ~ /^0+ 00 /) say(path ":" word[10] " " word[5] " " word[6] " " word[9])
+      else if (!seen[word[10]]++) say(path ":" word[10])
+    }
   }
   close(path)
 }

@@ -3,9 +3,13 @@
 # Prints the host's settings, and requests "NAMESPACE PID" for the selected namespaces.
 function rp_filter(   i, path, part) {
   if (OWN) say("in " ID[OWN])
-  for (path in ROWS) if (OWN && path ~ /^\/proc\/sys\/net\/ipv4\/conf\/[^\/]+\/rp_filter$/) {
-    split(path, part, "/"); say(part[7] "/rp_filter:" ROW[path, 1])
+  for (path in ROWS) {
+    if (OWN && path ~ /^\/proc\/sys\/net\/ipv4\/conf\/[^\/]+\/rp_filter$/) {
+      split(path, part, "/")
+      say(part[7] "/rp_filter:" ROW[path, 1])
+    }
   }
-  for (i = 1; i <= SPACES; i++)
+  for (i = 1; i <= SPACES; i++) {
     if (i != OWN && counter(net(i, "netstat"), "TcpExt", "IPReversePathFilter") > 0) ask(ID[i] " " PID[i])
+  }
 }

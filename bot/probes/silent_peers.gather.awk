@@ -9,7 +9,8 @@
 function silent_peers(   i, path, open, timeout_count, known) {
   for (i = 1; i <= SPACES; i++) {
     timeout_count = counter(net(i, "netstat"), "TcpExt", "TCPTimeouts")
-    path = net(i, "snmp"); open = counter(path, "Tcp", "CurrEstab")
+    path = net(i, "snmp")
+    open = counter(path, "Tcp", "CurrEstab")
     if (timeout_count == "" || open == "") continue # the namespace's last process exited
     silent_peers_read++
     if (timeout_count < 3 || open + counter(path, "Tcp", "ActiveOpens") == 0) continue
@@ -19,32 +20,47 @@ function silent_peers(   i, path, open, timeout_count, known) {
     known = silent_peers_keys
   }
   say("read " silent_peers_read + 0)
-  silent_peers_print(0); silent_peers_print(1)
+  silent_peers_print(0)
+  silent_peers_print(1)
   if (silent_peers_more) say("more " silent_peers_more)
 }
 
 # Groups a TCP table's retransmitting sockets, and returns the number of open ones read.
-function silent_peers_read_table(i, name, is_large,   path, command, line, read_status, word, part, tries, listening_ports, open, key, age, is_inbound, port_at, server_end) {
+function silent_peers_read_table(i, name, is_large,   path, command, line, read_status, word, part, tries,
+    listening_ports, open, key, age, is_inbound, port_at, server_end) {
   path = net(i, name) # on a long table, grep selects the same rows much faster
   command = "grep -sE ' 0(A [0-9A-F]+:[0-9A-F]+|[128] [0-9A-F]+:[0-9A-F]+ 0[14]:[0-9A-F]+) ' " path
   while ((read_status = is_large ? (command | getline line) : (getline line <path)) > 0) {
-    if (line ~ / 0A [0-9A-F]+:[0-9A-F]+ /) { split(line, word); listening_ports[substr(word[2], length(word[2]) - 3)] = 1 }
+    if (line ~ / 0A [0-9A-F]+:[0-9A-F]+ /) {
+      split(line, word)
+      listening_ports[substr(word[2], length(word[2]) - 3)] = 1
+    }
     if (line ~ / 0[18] [0-9A-F]+:[0-9A-F]+ /) open++
     if (line !~ / 0[128] [0-9A-F]+:[0-9A-F]+ 0[14]:/) continue
-    split(line, word); split(word[6], part, ":")
+    split(line, word)
+    split(word[6], part, ":")
     tries = part[1] == "01" ? silent_peers_hex(word[7]) : word[9] + 0
     if (!tries) continue
     age = silent_peers_age(part[1], tries, word[13], silent_peers_hex(part[2]))
-    is_inbound = substr(word[2], length(word[2]) - 3) in listening_ports; port_at = length(word[3]) - 3
+    is_inbound = substr(word[2], length(word[2]) - 3) in listening_ports
+    port_at = length(word[3]) - 3
     server_end = is_inbound ? word[2] : word[3]
     key = ID[i] " " substr(word[3], 1, port_at - 2) " " substr(server_end, length(server_end) - 3) " " is_inbound
-    if (!(key in silent_peers_age_of)) { silent_peers_key[++silent_peers_keys] = key; silent_peers_age_of[key] = -1 }
-    if (word[4] == "02") silent_peers_connects[key]++
-    else {
-      silent_peers_open[key]++; split(word[5], part, ":"); silent_peers_bytes[key] += silent_peers_hex(part[1])
+    if (!(key in silent_peers_age_of)) {
+      silent_peers_key[++silent_peers_keys] = key
+      silent_peers_age_of[key] = -1
+    }
+    if (word[4] == "02") {
+      silent_peers_connects[key]++
+    } else {
+      silent_peers_open[key]++
+      split(word[5], part, ":")
+      silent_peers_bytes[key] += silent_peers_hex(part[1])
     }
     if (age > silent_peers_age_of[key]) {
-      silent_peers_age_of[key] = age; silent_peers_tries[key] = tries; silent_peers_local[key] = word[2]
+      silent_peers_age_of[key] = age
+      silent_peers_tries[key] = tries
+      silent_peers_local[key] = word[2]
     }
   }
   close(is_large ? command : path)
@@ -60,7 +76,10 @@ function silent_peers_age(timer, tries, rto, remaining,   retry_delay, k, age) {
     for (k = 0; k < tries; k++) retry_delay /= 2
     if (rto >= 12000 && retry_delay < 20) retry_delay = 20
   }
-  for (k = 0; k <= tries; k++) { age += retry_delay < 12000 ? retry_delay : 12000; retry_delay *= 2 }
+  for (k = 0; k <= tries; k++) {
+    age += retry_delay < 12000 ? retry_delay : 12000
+    retry_delay *= 2
+  }
   return age > remaining ? age - remaining : 0
 }
 
@@ -74,7 +93,8 @@ function silent_peers_hex(text,   k, value) {
 function silent_peers_address(text,   k, word, ipv6_text) {
   sub(/^0000000000000000FFFF0000/, "", text)
   for (k = 1; k < length(text); k += 8) {
-    word = substr(text, k, 8); word = substr(word, 7) substr(word, 5, 2) substr(word, 3, 2) substr(word, 1, 2)
+    word = substr(text, k, 8)
+    word = substr(word, 7) substr(word, 5, 2) substr(word, 3, 2) substr(word, 1, 2)
     ipv6_text = ipv6_text (k > 1 ? ":" : "") substr(word, 1, 4) ":" substr(word, 5)
   }
   if (length(text) > 8) return ipv6_text
@@ -87,10 +107,15 @@ function silent_peers_print(clients,   k, key, word, local_end) {
   for (k = 1; k <= silent_peers_keys; k++) {
     key = silent_peers_key[k]
     if (substr(key, length(key)) != clients) continue
-    if (silent_peers_printed++ >= SILENT_PEERS_MAX_SHOWN) { silent_peers_more++; continue }
-    split(key, word, " "); split(silent_peers_local[key], local_end, ":")
+    if (silent_peers_printed++ >= SILENT_PEERS_MAX_SHOWN) {
+      silent_peers_more++
+      continue
+    }
+    split(key, word, " ")
+    split(silent_peers_local[key], local_end, ":")
     say(sprintf("peer %s %s %d %d %d %d %.0f %d %.0f %s %d", word[1], silent_peers_address(word[2]), \
       silent_peers_hex(word[3]), clients, silent_peers_open[key], silent_peers_connects[key], silent_peers_bytes[key], \
-      silent_peers_tries[key], silent_peers_age_of[key], silent_peers_address(local_end[1]), silent_peers_hex(local_end[2])))
+      silent_peers_tries[key], silent_peers_age_of[key], silent_peers_address(local_end[1]),
+      silent_peers_hex(local_end[2])))
   }
 }

@@ -8,7 +8,10 @@ NUMERIC_GLOB='[*?[][^./=]*=[-0-9[:space:]]*$'
 print_file() {
   role=$1 path=$2
   [ -e "$path" ] && [ ! -d "$path" ] || return 0
-  [ -r "$path" ] || { echo "$path: permission denied" >&2; exit 1; }
+  [ -r "$path" ] || {
+    echo "$path: permission denied" >&2
+    exit 1
+  }
   printf '%s %s\n' "$role" "$path"
   [ ! -L "$path" ] || printf 'target %s\n' "$(readlink -f "$path")"
   [ -f "$path" ] || return 0
@@ -20,7 +23,9 @@ for directory in $DIRECTORIES; do for file in "$directory"/*.conf; do print_file
 print_file conf /etc/sysctl.conf
 
 if grep -sqiE "^ENABLED=[\"']?yes" /etc/ufw/ufw.conf; then
-  file=$(grep -s '^IPT_SYSCTL=' /etc/default/ufw); file=${file##*IPT_SYSCTL=}; file=${file#[\"\']}
+  file=$(grep -s '^IPT_SYSCTL=' /etc/default/ufw)
+  file=${file##*IPT_SYSCTL=}
+  file=${file#[\"\']}
   print_file ufw "${file%%[\"\' ]*}"
 fi
 for module in $MODULES; do

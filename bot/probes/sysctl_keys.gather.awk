@@ -2,6 +2,7 @@
 
 # Requests "NAMESPACE PID" for each selected namespace.
 function sysctl_keys(   i) {
-  for (i = 1; i <= SPACES; i++)
+  for (i = 1; i <= SPACES; i++) {
     if (i == OWN || index(" " ENVIRON["sysctl_namespaces"] " ", " " ID[i] " ")) ask(ID[i] " " PID[i])
+  }
 }

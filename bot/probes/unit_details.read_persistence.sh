@@ -6,8 +6,13 @@
 print_settings() {
   grep -iE '^[[:space:]]*(save|appendonly|include)([[:space:]]|$)' | tr -d '"\r\047' | while read -r directive value; do
     case $directive in
-      [Ii]*) [ "$1" -gt 0 ] && text=$(with_file "$value" cat) || { echo unread; continue; }
-        printf '%s\n' "$text" | print_settings $(($1 - 1)) ;;
+      [Ii]*)
+        [ "$1" -gt 0 ] && text=$(with_file "$value" cat) || {
+          echo unread
+          continue
+        }
+        printf '%s\n' "$text" | print_settings $(($1 - 1))
+        ;;
       *) printf '%s %s\n' "$directive" "$value" ;;
     esac
   done
@@ -19,4 +24,6 @@ printf '%s\n' "$1" | print_settings 4 | awk '
   $1 == "unread" { unread = 1 }
   $1 == "save" { snapshots = NF > 1 }
   $1 == "appendonly" { journal = $2 == "yes" }
-  END { if (!unread) print (snapshots || journal ? "yes" : "no") }'
+  END {
+    if (!unread) print (snapshots || journal ? "yes" : "no")
+  }'

@@ -29,7 +29,13 @@ list_dependents() {
     related=$(list_related RequiredBy,RequisiteOf,BoundBy,ConsistsOf,PropagatesStopTo $next)
     next=
     for unit in $related; do
-      case $found in *" $unit "*) ;; *) found="$found$unit " next="$next $unit"; printf '%s ' "$unit" ;; esac
+      case $found in
+        *" $unit "*) ;;
+        *)
+          found="$found$unit " next="$next $unit"
+          printf '%s ' "$unit"
+          ;;
+      esac
     done
   done
 }
@@ -39,7 +45,10 @@ list_dependents() {
 show_init_script() {
   init_script=/etc/init.d/$1
   echo "Id=$1"
-  [ -f "$init_script" ] && [ -x "$init_script" ] || { echo LoadState=not-found; return; }
+  [ -f "$init_script" ] && [ -x "$init_script" ] || {
+    echo LoadState=not-found
+    return
+  }
   echo LoadState=loaded
   grep -qiE 'pid_?file|[.]pid' "$init_script" || echo Type=oneshot
   ! grep -qE '^# *Default-Start:[[:space:]S016]*$' "$init_script" || echo DefaultDependencies=no
@@ -51,12 +60,20 @@ show_server() (
   set +f
   find_server "$1" && [ -n "$software" ] || return 0
   printf 'Server=%s\nSoftware=%s\n' "$1" "$software"
-  if [ "$software" != redis ]; then prepare_config_test || echo "Untestable=$obstacle"
+  if [ "$software" != redis ]; then
+    prepare_config_test || echo "Untestable=$obstacle"
   elif [ -d /run/systemd/system ] && [ -n "$invocation" ] && may_read configuration >/dev/null; then
     # Redis replaces its command line, so only a unit says which file it was started with. Other arguments may be secret.
     arguments=$(printf '%s\n' "$invocation" | awk '
-      NR == 1 && /^arg \// { print "include " substr($0, 5); next }
-      /^arg --/ { kept = $2 ~ /^--(save|appendonly|include)$/; if (kept) printf "\n%s", substr($2, 3); next }
+      NR == 1 && /^arg \// {
+        print "include " substr($0, 5)
+        next
+      }
+      /^arg --/ {
+        kept = $2 ~ /^--(save|appendonly|include)$/
+        if (kept) printf "\n%s", substr($2, 3)
+        next
+      }
       kept && /^arg / { printf " %s", $2 }')
     run_as_process "$server_pid" "$READ_PERSISTENCE" "$arguments" | sed -nE '1s/^(yes|no)$/Persists=&/p'
   fi
@@ -71,7 +88,8 @@ for name in $unit_names; do
     printf 'Dependents=%s\n' "$(list_dependents "$name")"
     printf 'Conflicts=%s\n' "$(list_related Conflicts,ConflictedBy "$name" | tr '\n' ' ')"
     case $name in *.socket) name=$(list_related Triggers "$name") ;; esac
-  else show_init_script "$name"
+  else
+    show_init_script "$name"
   fi
   [ -z "$name" ] || show_server "$name"
   echo

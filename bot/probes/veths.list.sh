@@ -8,11 +8,16 @@ echo
 case $links in
   *" link-netns "*) ;;
   *" link-netnsid "*)
-    version=$($ip -V); version=${version##*-ss}
+    version=$($ip -V)
+    version=${version##*-ss}
     case $version in *[!0-9]* | '') ;; *) [ "$version" -ge 180813 ] || echo nameless ;; esac
-    exit 0 ;;
+    exit 0
+    ;;
   *) exit 0 ;;
 esac
-command -v grep >/dev/null || { echo "grep: not found" >&2; exit 127; }
+command -v grep >/dev/null || {
+  echo "grep: not found" >&2
+  exit 127
+}
 grep -sE ' - nsfs ' /proc/self/mountinfo
 :

@@ -38,7 +38,7 @@
   output: "arg -p\narg <N>\nenv PORT=<N>"
 - {program: 'modsecurity', input: "include /<N>.conf; worker_connections <N>;", output: include /<N>.conf}
 - {program: 'print "arg " $k', input: "nginx <N>", output: "arg nginx\narg <N>"}
-- {program: 'is_value { print', vars: {option: "^(-L)$"}, input: "arg -L\narg <N>\narg -L<N+5>", output: "<N>\n<N+5>"}
+- {program: 'is_value = 1', vars: {option: "^(-L)$"}, input: "arg -L\narg <N>\narg -L<N+5>", output: "<N>\n<N+5>"}
 - {program: 'inside = $2 == "-g"', input: "arg -g\narg <N>;\narg -c\narg /a", output: <N>;}
 - {program: 'ActiveState=(active|reloading)', input: "Id=a@<N>\nActiveState=active\n\nId=b\nActiveState=failed", output: a@<N>}
 - {program: '(save|appendonly|include)$/', input: "arg --save\narg <N>\narg --requirepass\narg b", output: "\nsave <N>"}
@@ -126,7 +126,7 @@
 - {program: /STREAM/, input: "::1 STREAM h<N>", output: "::1"}
 - {program: '(53|domain)', vars: {word: query}, input: "<N> <N> a:1 b:53", output: "query a:1 b:53"}
 - {program: '(group|acceptor|transfer|held)', input: transfer <N> 7, output: /proc/7/stat}
-- {program: '$2 == "waiting" { print pid', input: "acceptor 80 7\ngroup waiting 1 - 80 a <N>", output: "7"}
+- {program: 'print pid[$5]', input: "acceptor 80 7\ngroup waiting 1 - 80 a <N>", output: "7"}
 - {program: 'RLENGTH >= 64', separator: /, input: "0::/user.slice/<N>", output: ""}
 - {program: 'target !~ unwanted', vars: {wanted: log$, unwanted: access}, input: "l-wx------ 1 0 0 64 Jan 1 00:00 <N> -> /a.log", output: <N>}
 - {program: '$2 == "half-open"', input: group half-open 1 a 80 b <N>, output: a b}
@@ -164,7 +164,7 @@
 - {program: '$NF ~ /^net:/', input: &link "l 1 0 0 0 Jan 1 00:00 /proc/7/ns/net -> net:[<N>]", output: 7 <N>}
 - {program: '!($2 in seen)', input: "7 <N>\n8 <N+1>\n9 <N>", output: "<N> 7\n<N+1> 8"}
 - {program: 'print "holds", $1, substr', input: "7 3 socket:[<N>]", output: holds 7 <N>}
-- {program: 'RSTART + 7, RLENGTH - 7); exit', input: 'SYN-SENT owner:7 holders:7 ino:<N> sk:1 <->', output: "7"}
+- {program: 'RSTART + 7, RLENGTH - 7)', input: 'SYN-SENT owner:7 holders:7 ino:<N> sk:1 <->', output: "7"}
 - program: gratuitous ARP
   input: "Jan 1 00:00:00 gw k[7]: A thread timer expired <N> seconds ago"
   output: "from Jan 1 00:00:00 -\nJan 1 00:00:00 - keepalived[7]: A thread timer expired <N> seconds ago"
@@ -227,7 +227,7 @@
 - {program: NETMAP, vars: {plan: 53 10.0.0.1, most: 9}, input: "udp dport 53 counter packets <N>\npartial", output: rule udp dport 53 counter packets <N>}
 - {program: 'listing = 1', input: "1: a b <N> 2 0 <N>\n-\n7 3 socket:[<N>]\n7 4 socket:[<N+1>]", output: holds 7 <N>}
 - {program: function centiseconds, env: {PLAN: unix-watch <N> 0, NEXT_SAMPLE: 0}, input: "", output: ""}
-- {program: 'print inode, owner[inode] }', vars: {inodes: <N>}, input: *descriptors, output: <N> 7}
+- {program: 'print inode, owner[inode]', vars: {inodes: <N>}, input: *descriptors, output: <N> 7}
 - {program: 'option ~ /^--?(name', input: "-netdev\ntap,id=n<N>,cookie=s3cret\n-device\n{\"driver\":\"virtio-net\",\"x\":1}", output: "-netdev tap,id=n<N>\n-device {\"driver\":\"virtio-net\"}"}
 - {program: /dev/vhost-net, input: 7 <N> /dev/vhost-net, output: opened 7 1}
 - {program: 'row = row " " $1', env: {row: name a b}, input: "10.0.0.1 STREAM <N>", output: name a b 10.0.0.1}
@@ -247,8 +247,8 @@
   output: "logged /var/log/a?log 1 worker_connections are not enough"
 
 # The configuration and the DNS servers of a path
-- {program: 'NR > most { exit } NR > 1', vars: {most: "9"}, input: "Recv-Q\n<N> <N> 10.0.0.1:22 10.0.0.2:9", output: "10.0.0.1"}
-- {program: 'END { if (!n) print "127.0.0.1" }', input: "options timeout:<N>\nnameserver 10.0.0.53", output: "10.0.0.53"}
+- {program: '!seen[$3]++) print $3', vars: {most: "9"}, input: "Recv-Q\n<N> <N> 10.0.0.1:22 10.0.0.2:9", output: "10.0.0.1"}
+- {program: 'print "127.0.0.1"', input: "options timeout:<N>\nnameserver 10.0.0.53", output: "10.0.0.53"}
 - {program: '$1 == "search" || $1 == "domain" { count', vars: {name: db}, input: "search <N>.example", output: "db\ndb.<N>.example"}
 
 # Routing daemons

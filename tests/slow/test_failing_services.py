@@ -179,7 +179,9 @@ async def test_forwarded_flows_are_not_checked_if_conntrack_cannot_be_read() -> 
         # as on Ubuntu: no conntrack(8), and a kernel without the file in /proc
         service = net.service()
         probe = service.observer.probes["failing_flows"]
-        restricted_probe = replace(probe, script=probe.script.replace("=/proc/net/nf_conntrack;", "=/proc/net/absent;"))
+        restricted_probe = replace(
+            probe, script=probe.script.replace("=/proc/net/nf_conntrack\n", "=/proc/net/absent\n")
+        )
         observer = replace(service.observer, probes={**service.observer.probes, probe.name: restricted_probe})
         await perform(net, 'router! ! command -v conntrack || mount --bind /bin/false "$(command -v conntrack)"')
         host = service.inventory.hosts["router"]

@@ -80,8 +80,10 @@ prepare_config_test() {
   [ -z "$obstacle" ] || return 1
   set -- prepare "$software" "$program" "${directory:-/}"
   obstacle=$(printf '%s\n' "$invocation" |
-    if [ "$server_uid" = 0 ]; then env -i PATH="$PATH" LC_ALL=C sh -c "$TRUST$RUN_TEST" sh "$@"
-    else cd / && run_as "$server_uid" "$server_gid" host "$TRUST$RUN_TEST" "$@"
+    if [ "$server_uid" = 0 ]; then
+      env -i PATH="$PATH" LC_ALL=C sh -c "$TRUST$RUN_TEST" sh "$@"
+    else
+      cd / && run_as "$server_uid" "$server_gid" host "$TRUST$RUN_TEST" "$@"
     fi) && return 0
   case $obstacle in untrusted | script) ;; *) obstacle=unresolved ;; esac
   return 1

@@ -2,7 +2,8 @@
 
 # Prints what one statement loads.
 function report(text,   count, word, name, k) {
-  count = split(text, word, " "); name = tolower(word[1])
+  count = split(text, word, " ")
+  name = tolower(word[1])
   if (name ~ /^(lua[-_]|perl|js_|modsecurity|ssl_engine)|_by_lua/) print "script"
   # nginx allows a line break before the argument.
   pending = count == 1 && name ~ /^(include|load_module)$/ ? name " " : ""
@@ -14,9 +15,15 @@ function report(text,   count, word, name, k) {
 }
 /^[ \t]*[#;]/ { next }
 # These paths have a variable, an escape or a space, or change the meaning of others.
-/^[ \t]*(ServerRoot|([Ii]nclude|Load(Module|File)).*([$\\]|["'][^"';]* [^"';]*["']))/ { print "include ?"; next }
+/^[ \t]*(ServerRoot|([Ii]nclude|Load(Module|File)).*([$\\]|["'][^"';]* [^"';]*["']))/ {
+  print "include ?"
+  next
+}
 {
   gsub(/[\t\r"'=]/, " ")
   statements = split($0, statement, /[;}{]/)
-  for (i = 1; i <= statements; i++) { sub(/(^| )#.*/, "", statement[i]); report(pending statement[i]) }
+  for (i = 1; i <= statements; i++) {
+    sub(/(^| )#.*/, "", statement[i])
+    report(pending statement[i])
+  }
 }

@@ -9,16 +9,29 @@ input=$(cat)
 
 # Prints why the test cannot run, and exits with 3.
 # Arguments: reason.
-skip() { echo "$1"; exit 3; }
+skip() {
+  echo "$1"
+  exit 3
+}
 
 # Prints its values.
 # Arguments: pattern of the option's names.
 list_option() {
   printf '%s\n' "$input" | awk -v option="^($1)\$" '
     !sub(/^arg /, "") { next }
-    is_value { print; is_value = 0; next }
-    $0 ~ option { is_value = 1; next }
-    (sign = index($0, "=")) && substr($0, 1, sign - 1) ~ option { print substr($0, sign + 1); next }
+    is_value {
+      print
+      is_value = 0
+      next
+    }
+    $0 ~ option {
+      is_value = 1
+      next
+    }
+    (sign = index($0, "=")) && substr($0, 1, sign - 1) ~ option {
+      print substr($0, sign + 1)
+      next
+    }
     substr($0, 1, 2) ~ option { print substr($0, 3) }'
 }
 
@@ -31,7 +44,14 @@ keep_option() {
 # Sets $resolved.
 # Arguments: path or pattern, the directory that a relative one refers to or "".
 require_trusted() {
-  case $1 in '?') skip unresolved ;; /*) resolved=$1 ;; *) [ -n "$2" ] || skip unresolved; resolved=$2/$1 ;; esac
+  case $1 in
+    '?') skip unresolved ;;
+    /*) resolved=$1 ;;
+    *)
+      [ -n "$2" ] || skip unresolved
+      resolved=$2/$1
+      ;;
+  esac
   set +f
   check_path "$resolved" || skip untrusted
   set -f
@@ -53,7 +73,8 @@ check_includes() {
         for hidden in "$file"/.[!.]* "$file"/..?*; do
           [ "$software" != apache ] || { [ ! -e "$hidden" ] && [ ! -L "$hidden" ]; } || skip unresolved
         done
-      elif [ -f "$file" ]; then files=$files$IFS$file
+      elif [ -f "$file" ]; then
+        files=$files$IFS$file
       fi
     done
     set -f
@@ -89,30 +110,42 @@ case $software in
     configs=${configs:-$default} module_directory=${module_directory:-$prefix}
     include_directory=${configs%/*}
     # systemd shows the arguments joined by spaces, so the directives of -g extend to the next option.
-    globals=$(printf '%s\n' "$input" | awk '/^arg -/ { inside = $2 == "-g"; next } inside && /^arg / { printf "%s ", $2 }')
+    globals=$(printf '%s\n' "$input" | awk '/^arg -/ {
+      inside = $2 == "-g"
+      next
+    }
+    inside && /^arg / { printf "%s ", $2 }')
     case $globals in *include* | *load_module*) skip unresolved ;; esac
-    keep_option -p; keep_option -e
-    options=-t$IFS-q$IFS-c$IFS$configs$options${globals:+$IFS-g$IFS$globals} ;;
+    keep_option -p
+    keep_option -e
+    options=-t$IFS-q$IFS-c$IFS$configs$options${globals:+$IFS-g$IFS$globals}
+    ;;
   haproxy)
     DIRECTORY_PATTERN='*.cfg' configs=$(list_option -f) options=-c
     case $input$IFS in *"arg -C$IFS"* | *"arg --$IFS"*) skip unresolved ;; esac
-    keep_option -f; keep_option -L ;;
+    keep_option -f
+    keep_option -L
+    ;;
   php-fpm)
     configs=$(list_option '-y|--fpm-config')
     configs=${configs:-/etc/php-fpm.conf}
     # -n omits php.ini, which loads extensions and cannot keep the server from starting. -R allows what the unit may allow.
     options=-t$IFS-n$IFS-R$IFS-y$IFS$configs
-    keep_option -p ;;
+    keep_option -p
+    ;;
   sshd)
     configs=$(list_option -f) include_directory=/etc/ssh
     configs=${configs:-/etc/ssh/sshd_config}
     options=-t$IFS-f$IFS$configs
-    keep_option -h; keep_option -o ;;
+    keep_option -h
+    keep_option -o
+    ;;
   apache)
     include_directory=$(printf '%s\n' "$input" | sed -n 's/^env APACHE_CONFDIR=//p')
     include_directory=${include_directory:-/etc/apache2}
     configs=$include_directory/apache2.conf module_directory=$include_directory options=-t
-    require_trusted envvars "$include_directory" ;;
+    require_trusted envvars "$include_directory"
+    ;;
 esac
 [ -n "$configs" ] || skip unresolved
 for config in $configs; do

@@ -7,17 +7,27 @@ schedule_rollback() {
   # shellcheck disable=SC2016 # this is code for another program
   ROLLBACK_PROCESS=$(NETDIAG_UNDO=$UNDO NETDIAG_APPLIER=$OWN_IDENTITY setsid "$SH" -c 'eval "$NETDIAG_UNDO"' "$ENTRY/undo" \
     </dev/null 2>/dev/null 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- 9>&- &)
-  [ -n "$ROLLBACK_PROCESS" ] || { write_state void; refuse unarmed 'the automatic revert could not be started'; }
+  [ -n "$ROLLBACK_PROCESS" ] || {
+    write_state void
+    refuse unarmed 'the automatic revert could not be started'
+  }
 }
 
 # fail_change WHY: roll back a reversible change at once, and report the host's state. An irreversible step that timed
 # out has not necessarily failed: what it started may still be running, so the host's state decides later.
 fail_change() {
   if [ -n "$REVERSIBLE" ]; then
-    if roll_back_with_retries; then write_state failed; cancel_rollback; answer 13 failed "$1" restored; fi
+    if roll_back_with_retries; then
+      write_state failed
+      cancel_rollback
+      answer 13 failed "$1" restored
+    fi
     write_state unrestored
   else
-    if [ -n "$TIMED_OUT" ]; then write_state underway; answer 15 underway "$STEP"; fi
+    if [ -n "$TIMED_OUT" ]; then
+      write_state underway
+      answer 15 underway "$STEP"
+    fi
     write_state unrestored
     retry 1 PRE
   fi
@@ -50,7 +60,10 @@ main() {
   [ -z "$REVERSIBLE" ] || schedule_rollback
   # The host may have been suspended during the checks.
   read_time
-  [ "$NOW" -le "$NOT_AFTER" ] || { write_state void; refuse late 'the deadline passed while the host was read'; }
+  [ "$NOW" -le "$NOT_AFTER" ] || {
+    write_state void
+    refuse late 'the deadline passed while the host was read'
+  }
   write_state begun || refuse_ledger_error
   sync_ledger
   record_start

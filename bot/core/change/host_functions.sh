@@ -27,7 +27,8 @@ encode_hex() {
 
 # answer EXIT WORD...: print the framed answer and exit.
 answer() {
-  code=$1; shift
+  code=$1
+  shift
   add_script_output
   add_to_answer result "$@"
   # Printing blocks for as long as the client does not read.
@@ -39,7 +40,10 @@ answer() {
 
 # Answers that the request was refused, and exits.
 # Arguments: reason code, message.
-refuse() { encode_hex "$2"; answer 11 refused "$1" "$HEX"; }
+refuse() {
+  encode_hex "$2"
+  answer 11 refused "$1" "$HEX"
+}
 
 # Refuses the request unless the tools and a working timeout(1) are installed.
 # Arguments: tools.
@@ -51,7 +55,10 @@ require_tools() {
 }
 
 # read_uptime: set UPTIME to the seconds since boot. Unlike the wall clock, it never jumps.
-read_uptime() { read -r UPTIME rest </proc/uptime; UPTIME=${UPTIME%%.*}; }
+read_uptime() {
+  read -r UPTIME rest </proc/uptime
+  UPTIME=${UPTIME%%.*}
+}
 
 # read_time: set NOW to the Unix time. The wall clock is read only once; uptime advances it afterwards.
 read_time() {
@@ -101,7 +108,8 @@ lock() {
 wait_for_lock() {
   [ "$lock_seconds" -gt 0 ] || return 1
   [ -z "$IS_ROLLBACK" ] || join_queue
-  lock_seconds=$((lock_seconds - 1)); sleep 1
+  lock_seconds=$((lock_seconds - 1))
+  sleep 1
 }
 
 # acquire SECONDS: flock is released when its process exits. Without flock, a symlink names the owner, and removing a
@@ -109,9 +117,15 @@ wait_for_lock() {
 acquire() {
   lock_seconds=$1 idle=0
   if command -v flock >/dev/null 2>&1; then
-    open_lock_file || { [ -n "$IS_ROLLBACK" ] && return 0; refuse_lock_error; }
+    open_lock_file || {
+      [ -n "$IS_ROLLBACK" ] && return 0
+      refuse_lock_error
+    }
     until is_first_in_queue && flock -n 9; do
-      wait_for_lock || { exec 9>&-; return 1; }
+      wait_for_lock || {
+        exec 9>&-
+        return 1
+      }
     done
     return 0
   fi
@@ -141,10 +155,14 @@ refuse_lock_error() { refuse lock "the lock $LOCK cannot be opened as uid $(id -
 # open_lock_file: open the lock file as descriptor 9. Falls back to read-only, then to descriptor 8 if the file was
 # deleted.
 open_lock_file() {
-  if { true >>"$LOCK"; } 2>/dev/null; then exec 9>>"$LOCK"
-  elif { true <"$LOCK"; } 2>/dev/null; then exec 9<"$LOCK"
-  elif { true <&8; } 2>/dev/null; then exec 9<&8
-  else return 1
+  if { true >>"$LOCK"; } 2>/dev/null; then
+    exec 9>>"$LOCK"
+  elif { true <"$LOCK"; } 2>/dev/null; then
+    exec 9<"$LOCK"
+  elif { true <&8; } 2>/dev/null; then
+    exec 9<&8
+  else
+    return 1
   fi
 }
 
@@ -168,7 +186,10 @@ was_started() {
   { true <"$LOCK"; } 2>/dev/null || return 1
   while read -r started_id rest; do
     LAST_STARTED=$started_id
-    [ "$started_id" != "$ID" ] || { found=0; ROLLBACK_PROCESS=$rest; }
+    [ "$started_id" != "$ID" ] || {
+      found=0
+      ROLLBACK_PROCESS=$rest
+    }
   done <"$LOCK"
   return "$found"
 }
@@ -204,7 +225,10 @@ require_deadline() {
 read_state() {
   [ -d "$ENTRY" ] || return 1
   STATE=none STATE_TIME=0
-  { read -r STATE STATE_TIME <"$ENTRY/state"; } 2>/dev/null || { STATE=none; STATE_TIME=0; }
+  { read -r STATE STATE_TIME <"$ENTRY/state"; } 2>/dev/null || {
+    STATE=none
+    STATE_TIME=0
+  }
 }
 
 # write_entry_file FILE TEXT: write and fsync a file of the ledger entry. On failure, WRITE_ERROR has the error.
@@ -213,8 +237,11 @@ write_entry_file() { WRITE_ERROR=$(printf '%s' "$2" | dd of="$ENTRY/$1" conv=fsy
 # write_state STATE: atomically replace this change's state in the ledger.
 write_state() {
   read_time
-  WRITE_ERROR=$(exec 2>&1; printf '%s\n' "$1 $NOW" | dd of="$ENTRY/state.new" conv=fsync &&
-    exec mv -f "$ENTRY/state.new" "$ENTRY/state")
+  WRITE_ERROR=$(
+    exec 2>&1
+    printf '%s\n' "$1 $NOW" | dd of="$ENTRY/state.new" conv=fsync &&
+      exec mv -f "$ENTRY/state.new" "$ENTRY/state"
+  )
   on_state_written "$1" "$?"
 }
 
@@ -226,9 +253,16 @@ sync_ledger() { timeout -s KILL 10 sync "$ENTRY" "$LEDGER" >/dev/null 2>&1 9>&-;
 
 # create_entry STATE: create the ledger entry, writing its state last. An existing entry is left untouched.
 create_entry() {
-  WRITE_ERROR=$(exec 2>&1; [ -d "$LEDGER" ] || mkdir -p "$LEDGER"; exec mkdir "$ENTRY") || refuse_ledger_error
+  WRITE_ERROR=$(
+    exec 2>&1
+    [ -d "$LEDGER" ] || mkdir -p "$LEDGER"
+    exec mkdir "$ENTRY"
+  ) || refuse_ledger_error
   write_entry_file change "$CHANGE" && write_entry_file undo "$UNDO" && write_state "$1" ||
-    { rm -rf "$ENTRY"; refuse_ledger_error; }
+    {
+      rm -rf "$ENTRY"
+      refuse_ledger_error
+    }
 }
 
 # Refuses the request with the error in $WRITE_ERROR.
@@ -241,7 +275,12 @@ refuse_ledger_error() {
 read_until_mark() {
   OUTPUT= TRAILER=
   while IFS= read -r line; do
-    case $line in "$1 "*) TRAILER=${line#* }; break ;; esac
+    case $line in
+      "$1 "*)
+        TRAILER=${line#* }
+        break
+        ;;
+    esac
     [ "${#OUTPUT}" -ge 65536 ] || OUTPUT="$OUTPUT $line"
   done
   # shellcheck disable=SC2086 # split into words on purpose
@@ -287,9 +326,18 @@ run_read_only() {
   read -r mark </proc/sys/kernel/random/uuid
   captured=$(
     {
-      { (launch "$LOOK" "$@") </dev/null 2>&1 >&4 4>&- 8>&- 9>&-; printf '\n%s %s\n' "$mark" "$?"; } |
-        { read_until_mark "$mark"; printf '\n%s %s %s\n' "$mark" "$TRAILER" "$OUTPUT"; }
-    } 4>&1 | { read_until_mark "$mark"; printf '%s\n%s' "$OUTPUT" "$TRAILER"; }
+      {
+        (launch "$LOOK" "$@") </dev/null 2>&1 >&4 4>&- 8>&- 9>&-
+        printf '\n%s %s\n' "$mark" "$?"
+      } |
+        {
+          read_until_mark "$mark"
+          printf '\n%s %s %s\n' "$mark" "$TRAILER" "$OUTPUT"
+        }
+    } 4>&1 | {
+      read_until_mark "$mark"
+      printf '%s\n%s' "$OUTPUT" "$TRAILER"
+    }
   )
   STDOUT=${captured%%"$NL"*} captured=${captured#*"$NL"}
   STATUS=${captured%% *} STDERR=${captured#* }
@@ -306,8 +354,15 @@ check() {
   case $STATUS in '' | 125) CHECK_NOT_STARTED=yes ;; esac
   same=equals printed='=' errors=-
   # shellcheck disable=SC2268 # some shells misread a value such as ! or (
-  [ "x$STDOUT" = "x$expected" ] || { same=differs; encode_hex "$STDOUT"; printed=$HEX; }
-  [ "$STATUS" = 0 ] || { encode_hex "$STDERR"; errors=$HEX; }
+  [ "x$STDOUT" = "x$expected" ] || {
+    same=differs
+    encode_hex "$STDOUT"
+    printed=$HEX
+  }
+  [ "$STATUS" = 0 ] || {
+    encode_hex "$STDERR"
+    errors=$HEX
+  }
   passed=0
   [ "$STATUS" != 0 ] || [ "$same" != "$compare" ] || passed=1
   [ "$passed" = 1 ] || FAILED_CHECKS="$FAILED_CHECKS$* (exit ${STATUS:-?}): $STDOUT$NL"
@@ -321,7 +376,10 @@ act() {
   kind=$1 index=$2 out=$LOCK.out TIMED_OUT= HEX=-
   shift 2
   yield_lock_if_due
-  { printf '%4096s' '' >"$out"; } 2>/dev/null || { rm -f "$out" 2>/dev/null; out=/dev/null; }
+  { printf '%4096s' '' >"$out"; } 2>/dev/null || {
+    rm -f "$out" 2>/dev/null
+    out=/dev/null
+  }
   read_uptime
   started=$UPTIME
   (
@@ -356,11 +414,15 @@ explain_failure() {
     'service '* | 'rc-service '*) verdict= ;;
     "$TEST_CONFIG_COMMAND 1") verdict='the configuration test found an error, so the service was left running; ' ;;
     "$TEST_CONFIG_COMMAND "*) verdict='the configuration could not be tested, so the service was left running; ' ;;
-    *) encode_hex "$failed_output"; return ;;
+    *)
+      encode_hex "$failed_output"
+      return
+      ;;
   esac
   if write_entry_file "$output_name" "$failed_output$NL"; then
     encode_hex "${verdict}its output is in $ENTRY/$output_name on the host"
-  else encode_hex "${verdict}its output could not be saved in $ENTRY on the host"
+  else
+    encode_hex "${verdict}its output could not be saved in $ENTRY on the host"
   fi
 }
 
@@ -370,7 +432,10 @@ is_permitted() { :; }
 # retry N FUNCTION: try up to N times, a second apart; only the last attempt is reported.
 retry() {
   before=$P tries=$1
-  until P=$before FAILED_CHECKS=; "$2"; do
+  until
+    P=$before FAILED_CHECKS=
+    "$2"
+  do
     tries=$((tries - 1))
     [ "$tries" -gt 0 ] || return 1
     sleep 1
@@ -379,7 +444,10 @@ retry() {
 
 # roll_back: run the inverse steps if the target is unchanged, then verify that the preconditions hold again. The
 # inverse may fail because there is nothing to undo, such as a route that was never added.
-roll_back() { FAILED_CHECKS=; SAME && if INVERSE; then retry "$SETTLE" PRE; else PRE; fi; }
+roll_back() {
+  FAILED_CHECKS=
+  SAME && if INVERSE; then retry "$SETTLE" PRE; else PRE; fi
+}
 
 # roll_back_with_retries: retry the rollback, because a shortage of memory, processes or disk space may be temporary.
 roll_back_with_retries() {

@@ -15,17 +15,25 @@ join_queue() {
 }
 
 # Removes this rollback's ticket, if it has one.
-leave_queue() { [ -z "$TICKET" ] || rm -f "$TICKET" 2>/dev/null; TICKET=; }
+leave_queue() {
+  [ -z "$TICKET" ] || rm -f "$TICKET" 2>/dev/null
+  TICKET=
+}
 
 # read_queue: set AHEAD if a rollback must get the lock before this program, and ROLLBACK_OVERDUE if one has waited too
 # long.
 read_queue() {
   AHEAD= ROLLBACK_OVERDUE=
   read_uptime
-  set +f; set -- "$LOCK".waits.*; set -f
+  set +f
+  set -- "$LOCK".waits.*
+  set -f
   for ticket in "$@"; do
     [ "$ticket" != "$TICKET" ] && { read -r rank due refreshed waiter <"$ticket"; } 2>/dev/null || continue
-    is_running "$waiter" || { rm -f "$ticket" 2>/dev/null; continue; }
+    is_running "$waiter" || {
+      rm -f "$ticket" 2>/dev/null
+      continue
+    }
     # A rollback that was suspended, with Ctrl-Z for example, must not block the others.
     [ $((UPTIME - refreshed)) -le 10 ] || continue
     [ -n "$RANK" ] && [ "$RANK" -le "$rank" ] || AHEAD=yes
@@ -34,7 +42,10 @@ read_queue() {
 }
 
 # Succeeds unless a waiting rollback has priority.
-is_first_in_queue() { read_queue; [ -z "$AHEAD" ]; }
+is_first_in_queue() {
+  read_queue
+  [ -z "$AHEAD" ]
+}
 
 # offer_interruption: name this process as the one that a waiting rollback kills to end the holder's turn.
 offer_interruption() {

@@ -4,7 +4,10 @@
 # restart_rollback: a shell exits when fork fails. While the process table is full, re-exec the rollback in the same
 # process once a second.
 restart_rollback() {
-  [ -z "$FINISHED" ] || { unlock; exit; }
+  [ -z "$FINISHED" ] || {
+    unlock
+    exit
+  }
   read_uptime
   began=$UPTIME
   while [ "$UPTIME" = "$began" ]; do read_uptime; done
@@ -17,7 +20,10 @@ restart_rollback() {
 # interrupt each other forever, so the third interruption is final.
 yield_lock() {
   export NETDIAG_INTERRUPTIONS=$((${NETDIAG_INTERRUPTIONS:-0} + 1))
-  if [ "$NETDIAG_INTERRUPTIONS" -lt 3 ]; then unlock; else write_state unrestored; FINISHED=yes; fi
+  if [ "$NETDIAG_INTERRUPTIONS" -lt 3 ]; then unlock; else
+    write_state unrestored
+    FINISHED=yes
+  fi
   exit
 }
 
@@ -35,18 +41,32 @@ is_unchanged() { PRE && ! POST; }
 roll_back_manually() {
   # An administrator goes first, and is never interrupted.
   RANK=0
-  lock 60 || { leave_queue; echo "another change is in progress: $LOCK is held"; exit 1; }
+  lock 60 || {
+    leave_queue
+    echo "another change is in progress: $LOCK is held"
+    exit 1
+  }
   TURN_END=
   trap unlock EXIT
   read_state
-  case $STATE in intent | void | stale) echo 'nothing to undo'; exit 0 ;; esac
-  if is_unchanged; then echo 'nothing to undo'; exit 0; fi
+  case $STATE in
+    intent | void | stale)
+      echo 'nothing to undo'
+      exit 0
+      ;;
+  esac
+  if is_unchanged; then
+    echo 'nothing to undo'
+    exit 0
+  fi
   if [ -z "$REVERSIBLE" ]; then
     FAILED_CHECKS='this change cannot be undone
 '
   elif roll_back; then
-    write_state reverted; cancel_rollback
-    echo reverted; exit 0
+    write_state reverted
+    cancel_rollback
+    echo reverted
+    exit 0
   else
     # A pending automatic rollback will try again.
     is_rollback_pending || write_state unrestored

@@ -6,8 +6,10 @@ in_session() {
   while read -r line; do
     case $line in
       0::*/user-*.slice/session-*.scope* | *:name=systemd:*/user-*.slice/session-*.scope*)
-        LOGIN=${line##*/user-}; LOGIN=${LOGIN%%.*}
-        return 0 ;;
+        LOGIN=${line##*/user-}
+        LOGIN=${LOGIN%%.*}
+        return 0
+        ;;
     esac
   done </proc/self/cgroup
   return 1
@@ -15,7 +17,8 @@ in_session() {
 
 # call_systemd VERB ARGUMENT...: a D-Bus request. Pids only mean the same to systemd if it is our own process 1.
 call_systemd() {
-  verb=$1; shift
+  verb=$1
+  shift
   read -r init </proc/1/comm && [ "$init" = systemd ] && [ -w /run/systemd/system ] &&
     timeout -s KILL 5 busctl "$verb" org.freedesktop.systemd1 /org/freedesktop/systemd1 \
       org.freedesktop.systemd1.Manager "$@" >/dev/null 2>&1 9>&-

@@ -86,7 +86,7 @@ print_listed_pids() {
   names=$(run_as_owner "$1" 'cd "$1" && for name in *.pid; do
     with_file "./$name" grep -q "^ *[0-9]" && printf %s/ "$name"; done')
   files_left=$MAX_LISTED_FILES
-  while [ $(( files_left -= 1 )) -ge 0 ] && [ "$names" != "${names#*/}" ]; do
+  while [ $((files_left -= 1)) -ge 0 ] && [ "$names" != "${names#*/}" ]; do
     print_pid "$1/${names%%/*}"
     names=${names#*/}
   done
@@ -116,9 +116,12 @@ list_pid_files() {
   wanted_service=${1:-}
   private_paths=$(find -H /run -maxdepth 2 \( ! -user 0 -o -perm /022 \) -prune -o \( -type d -o -name '*.pid' \) -print)
   for parent in /run /run/*; do
-    if is_private "$parent"; then for file in "$parent"/*.pid; do print_pid "$file"; done
-    elif [ "$parent" != /run ] && [ -k "$parent" ]; then continue # anybody can create files there, as in /run/lock
-    elif [ -d "$parent" ]; then search_shared_directory "$parent"
+    if is_private "$parent"; then
+      for file in "$parent"/*.pid; do print_pid "$file"; done
+    elif [ "$parent" != /run ] && [ -k "$parent" ]; then
+      continue # anybody can create files there, as in /run/lock
+    elif [ -d "$parent" ]; then
+      search_shared_directory "$parent"
     fi
   done
 } 2>/dev/null

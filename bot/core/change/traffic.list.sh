@@ -5,11 +5,21 @@
 list_login_pids() {
   grep -sHE '^(Name|PPid|Uid):' /proc/[0-9]*/status |
     awk -v names=" $SSH_SERVERS " -v unauthenticated="$(id -u sshd 2>/dev/null)" '
-      { split($1, path, "/"); pid = path[3] }
+      {
+        split($1, path, "/")
+        pid = path[3]
+      }
       $1 ~ /Name:$/ { is_server = NF == 2 && index(names, " " $2 " ") }
       $1 ~ /PPid:$/ { parent = $2 }
-      $1 ~ /Uid:$/ && is_server { if ($2 == "0") root[pid] = 1; else if ($2 == unauthenticated) waiting[parent] = 1 }
-      END { for (pid in root) if (!(pid in waiting)) print pid }'
+      $1 ~ /Uid:$/ && is_server {
+        if ($2 == "0") root[pid] = 1
+        else if ($2 == unauthenticated) waiting[parent] = 1
+      }
+      END {
+        for (pid in root) {
+          if (!(pid in waiting)) print pid
+        }
+      }'
 }
 
 # Prints "LOCAL_PORT:PEER_PORT" in hexadecimal for each SSH session.
@@ -18,11 +28,20 @@ list_login_ports() {
     sed -n 's/.* -> socket:[[]\([0-9]*\)[]]$/\1/p')
   [ -n "$inodes" ] || return 0
   cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | inodes=$inodes awk '
-    BEGIN { for (n = split(ENVIRON["inodes"], inode); n; n--) held[inode[n]] = 1 }
-    { sub(/.*:/, "", $2); sub(/.*:/, "", $3) }
+    BEGIN {
+      for (n = split(ENVIRON["inodes"], inode); n; n--) held[inode[n]] = 1
+    }
+    {
+      sub(/.*:/, "", $2)
+      sub(/.*:/, "", $3)
+    }
     $4 == "0A" { listening[$2] = 1 }
     $4 == "01" && $10 in held { local_port[$2 ":" $3] = $2 }
-    END { for (ports in local_port) if (local_port[ports] in listening) printf "%s ", ports }'
+    END {
+      for (ports in local_port) {
+        if (local_port[ports] in listening) printf "%s ", ports
+      }
+    }'
 }
 
 # Prints a line of traffic.parse_sockets.awk for each established connection.
@@ -34,15 +53,25 @@ list_connections() {
 # Prints "route SOURCE PEER INTERFACE [GATEWAY]" for each that has one, logins first.
 # Arguments: connections.
 look_up_routes() {
-  pairs=$({ printf '%s\n' "$1" | grep ' login '; printf '%s\n' "$1"; } |
+  pairs=$({
+    printf '%s\n' "$1" | grep ' login '
+    printf '%s\n' "$1"
+  } |
     awk -v left="$MAX_ROUTES" '$1 == "connection" && !seen[$2, $3]++ && left-- > 0 { print "route get", $3, "from", $2 }')
   # ip fails for a destination without a route, and then prints nothing for it.
-  { printf '%s\n' "$pairs" | grep -v : | ip -4 -o -force -batch -; printf '%s\n' "$pairs" | grep : | ip -6 -o -force -batch -; } 2>/dev/null |
+  {
+    printf '%s\n' "$pairs" | grep -v : | ip -4 -o -force -batch -
+    printf '%s\n' "$pairs" | grep : | ip -6 -o -force -batch -
+  } 2>/dev/null |
     awk '$2 == "from" {
       device = gateway = ""
       for (k = 4; k < NF; k++) {
         if ($k == "via") gateway = $(k + 1) ~ /^inet6?$/ ? $(k + 2) : $(k + 1)
-        if ($k == "dev") { device = $(k + 1); break }
+        if ($k == "dev") {
+          device = $(k + 1)
+          break
+        }
       }
-      print "route", $3, $1, device, gateway }'
+      print "route", $3, $1, device, gateway
+    }'
 }

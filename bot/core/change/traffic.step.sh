@@ -7,12 +7,20 @@ mode=$1 baseline_file=$2
 if [ "$mode" = note ]; then
   connections=$(list_connections) || exit
   connections=$(printf '%s\n' "$connections" | grep ' working ')
-  { printf '%s\n' "$connections"; look_up_routes "$connections"; list_addresses; } >"$baseline_file"
+  {
+    printf '%s\n' "$connections"
+    look_up_routes "$connections"
+    list_addresses
+  } >"$baseline_file"
   exit
 fi
 
 before=$(cat "$baseline_file") && rm "$baseline_file" || exit
 case $before in *'connection '*) sleep "$WATCH_SECONDS" ;; *) exit 0 ;; esac
 connections=$(list_connections) || exit
-{ printf '%s\n---\n%s\n' "$before" "$connections"; look_up_routes "$before"; list_addresses; } |
+{
+  printf '%s\n---\n%s\n' "$before" "$connections"
+  look_up_routes "$before"
+  list_addresses
+} |
   awk -v scope="$mode" "$COMPARE"

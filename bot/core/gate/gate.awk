@@ -2,13 +2,19 @@
 # Nothing is printed until the whole request has passed, and every word of it is printed through quote().
 
 # Prints the call that refuses the request, and exits.
-function refuse(reason) { print FRAME; print "gate_refuse " quote(substr(reason, 1, 500)); exit 0 }
+function refuse(reason) {
+  print FRAME
+  print "gate_refuse " quote(substr(reason, 1, 500))
+  exit 0
+}
 
 # Returns the value, or refuses the request unless it has the type. A type is ACCEPT or ACCEPT!REJECT.
 function require_type(value, type, label,   reject_at) {
   reject_at = index(type, "!")
-  if (value !~ "^(" (reject_at ? substr(type, 1, reject_at - 1) : type) ")$" || reject_at && value ~ substr(type, reject_at + 1))
+  if (value !~ "^(" (reject_at ? substr(type, 1, reject_at - 1) : type) ")$" ||
+      reject_at && value ~ substr(type, reject_at + 1)) {
     refuse("malformed " label ": " substr(value, 1, 60))
+  }
   return value ""
 }
 
@@ -19,7 +25,12 @@ function require_number(value, maximum, label) {
 }
 
 # Returns the text with single spaces as its only separators.
-function flatten(text) { gsub(/[|; ]+/, " ", text); sub(/^ /, "", text); sub(/ $/, "", text); return text }
+function flatten(text) {
+  gsub(/[|; ]+/, " ", text)
+  sub(/^ /, "", text)
+  sub(/ $/, "", text)
+  return text
+}
 
 # --- the installed table and the owner's limits ---
 
@@ -27,12 +38,15 @@ function flatten(text) { gsub(/[|; ]+/, " ", text); sub(/^ /, "", text); sub(/ $
 function read_table(file,   line, field, known) {
   while ((getline line <file) > 0) {
     split(line, field, "\t")
-    if (field[1] == "command") COMMAND[field[2]] = line
-    else if (field[1] == "parameter" && file ~ /current\/table$/) PARAMETER[field[2]] = field[3]
-    else if (field[1] == "script") {
+    if (field[1] == "command") {
+      COMMAND[field[2]] = line
+    } else if (field[1] == "parameter" && file ~ /current\/table$/) {
+      PARAMETER[field[2]] = field[3]
+    } else if (field[1] == "script") {
       sub(/^script\t[^\t]*\t/, "", line)
       if (field[2] in known) line = SCRIPT[field[2]] "\n" line
-      SCRIPT[field[2]] = line; known[field[2]] = 1
+      SCRIPT[field[2]] = line
+      known[field[2]] = 1
     }
   }
 }
@@ -41,17 +55,28 @@ function read_table(file,   line, field, known) {
 function read_limits(   line, word_count, word, k, choice_index, choice, line_number, valid) {
   if (!OWNED) return limits " is missing, or it and its directory are not writable only by root"
   while ((getline line <limits) > 0) {
-    line_number++; sub(/#.*/, "", line); gsub(/[\r\t]/, " ", line)
+    line_number++
+    sub(/#.*/, "", line)
+    gsub(/[\r\t]/, " ", line)
     if (!(word_count = split(line, word, " "))) continue
     # The probes enforce these lines themselves, because they apply in root mode too.
-    if (line ~ /^ *(deny +(logs|configuration)|allow +log-lines) *$/) { PRIVACY[word[1] " " word[2]] = 1; continue }
+    if (line ~ /^ *(deny +(logs|configuration)|allow +log-lines) *$/) {
+      PRIVACY[word[1] " " word[2]] = 1
+      continue
+    }
     valid = word[1] == "allow" && word[2] ~ /^[a-z][a-z0-9_.]*$/
     valid = valid && (word[2] == "read" ? word_count == 2 : word[3] ~ /^(host|anywhere)$/)
     # "10.*" would also match names, and a mistyped range or network would silently match nothing.
     if (word[2] == "connect" && word_count == 7 && word[7] ~ /^\//) word_count-- # the paths of URLs are neither
-    for (k = 4; k <= word_count; k++) for (choice_index = split(word[k], choice, ","); choice_index; choice_index--)
-      if (choice[choice_index] ~ /^[0-9.*]*([0-9][.]?[*]|[*][.]?[0-9])[0-9.*]*$/ || choice[choice_index] ~ /[.][.]/ && choice[choice_index] !~ RANGE ||
-        choice[choice_index] ~ /\/[0-9]*$/ && bits(choice[choice_index]) == "") valid = 0
+    for (k = 4; k <= word_count; k++) {
+      for (choice_index = split(word[k], choice, ","); choice_index; choice_index--) {
+        if (choice[choice_index] ~ /^[0-9.*]*([0-9][.]?[*]|[*][.]?[0-9])[0-9.*]*$/ ||
+            choice[choice_index] ~ /[.][.]/ && choice[choice_index] !~ RANGE ||
+            choice[choice_index] ~ /\/[0-9]*$/ && bits(choice[choice_index]) == "") {
+          valid = 0
+        }
+      }
+    }
     if (!valid) return limits ":" line_number " is malformed"
     RULE[++RULES] = line
   }
@@ -67,7 +92,9 @@ function matches(word, pattern,   range, star_at, k) {
   # Appending "" compares the words as text, so that 010 does not equal 10.
   if (!(star_at = index(pattern, "*"))) return word "" == pattern ""
   if (substr(word, 1, star_at - 1) != substr(pattern, 1, star_at - 1)) return 0
-  for (k = star_at; k <= length(word) + 1; k++) if (matches_glob(substr(word, k), substr(pattern, star_at + 1))) return 1
+  for (k = star_at; k <= length(word) + 1; k++) {
+    if (matches_glob(substr(word, k), substr(pattern, star_at + 1))) return 1
+  }
   return 0
 }
 
@@ -77,7 +104,10 @@ function matches_glob(word, pattern) { return matches("=" word, "=" pattern) }
 # Returns whether every word matches one of the comma-separated patterns.
 function matches_all(words, patterns,   word, pattern, word_index, pattern_index) {
   for (word_index = split(words, word, " "); word_index; word_index--) {
-    for (pattern_index = split(patterns, pattern, ","); pattern_index && !matches(word[word_index], pattern[pattern_index]); pattern_index--) continue
+    for (pattern_index = split(patterns, pattern, ","); pattern_index &&
+        !matches(word[word_index], pattern[pattern_index]); pattern_index--) {
+      continue
+    }
     if (!pattern_index) return 0
   }
   return 1
@@ -86,9 +116,12 @@ function matches_all(words, patterns,   word, pattern, word_index, pattern_index
 # Returns "" if a rule allows the "|"-separated subject, and otherwise the rule to add. With `partial`, the subject is
 # only a target, and the rule's further patterns are ignored. A rule with fewer than `min_patterns` patterns does not
 # count.
-function find_missing_rule(action, pid, subject, partial, min_patterns,   word_count, word, rule_index, pattern_count, rule, k) {
+function find_missing_rule(action, pid, subject, partial, min_patterns,   word_count, word, rule_index, pattern_count,
+    rule, k) {
   word_count = split(subject, word, "|")
-  for (k = 1; k <= word_count; k++) if (word[k] !~ /[^ ]/) word[k] = "-"
+  for (k = 1; k <= word_count; k++) {
+    if (word[k] !~ /[^ ]/) word[k] = "-"
+  }
   for (rule_index = 1; rule_index <= RULES; rule_index++) {
     # A rule is "allow ACTION host|anywhere PATTERN...".
     pattern_count = split(RULE[rule_index], rule, " ") - 3
@@ -102,7 +135,10 @@ function find_missing_rule(action, pid, subject, partial, min_patterns,   word_c
   }
   subject = "allow " action
   if (action != "read") subject = subject (pid == "0" ? " host" : " anywhere")
-  for (k = 1; k <= word_count; k++) { gsub(/ /, ",", word[k]); subject = subject " " word[k] }
+  for (k = 1; k <= word_count; k++) {
+    gsub(/ /, ",", word[k])
+    subject = subject " " word[k]
+  }
   return limits " needs the line `" subject "`"
 }
 
@@ -117,30 +153,43 @@ function find_missing_connect_rule(pid, endpoint, path, searches_body) {
 }
 
 # Returns the shell code for the visit in RECORD.
-function compose_visit(   record_index, word, value, name, pid, word_count, k, denied, code, seen, log_entry, refusals, probes, endpoint) {
-  for (record_index = 4; record_index <= RECORDS; record_index++) if (RECORD[record_index] ~ /^with\|/) {
-    if (split(RECORD[record_index], word, "|") != 3 || !(word[2] in PARAMETER)) refuse("unknown parameter " word[2] ": " reinstall)
-    # require_type() would quote the value, which may be a secret.
-    if (word[2] == "request_query" && word[3] !~ "^(" PARAMETER[word[2]] ")$") refuse("malformed request_query")
-    value[word[2]] = require_type(word[3], PARAMETER[word[2]], word[2])
+function compose_visit(   record_index, word, value, name, pid, word_count, k, denied, code, seen, log_entry, refusals,
+    probes, endpoint) {
+  for (record_index = 4; record_index <= RECORDS; record_index++) {
+    if (RECORD[record_index] ~ /^with\|/) {
+      if (split(RECORD[record_index], word, "|") != 3 || !(word[2] in PARAMETER)) {
+        refuse("unknown parameter " word[2] ": " reinstall)
+      }
+      # require_type() would quote the value, which may be a secret.
+      if (word[2] == "request_query" && word[3] !~ "^(" PARAMETER[word[2]] ")$") refuse("malformed request_query")
+      value[word[2]] = require_type(word[3], PARAMETER[word[2]], word[2])
+    }
   }
   # To ss and other tools, an empty word means "any".
-  if (value["flow_to"] != "" && (value["flow_port"] == "" || value["flow_protocol"] == "" || value["flow_pid"] == ""))
+  if (value["flow_to"] != "" && (value["flow_port"] == "" || value["flow_protocol"] == "" || value["flow_pid"] == "")) {
     refuse("the flow is incomplete")
+  }
   pid = value["flow_pid"] == "" ? "0" : value["flow_pid"]
   endpoint = value["flow_to"] "|" value["flow_port"]
-  if (value["flow_attempts"] + 0 && value["flow_to"] != "")
+  if (value["flow_attempts"] + 0 && value["flow_to"] != "") {
     denied["flow_attempts"] = find_missing_connect_rule(pid, endpoint "|" value["flow_protocol"], "")
+  }
   if (value["request_path"] != "") {
-    if (length(value["request_path"] value["request_query"] value["request_pattern"]) > 12000) refuse("the URL is too long")
-    denied["flow_request"] = find_missing_connect_rule(pid, endpoint "|tcp", value["request_path"] (value["request_query"] == "" ? "" : "?"),
+    if (length(value["request_path"] value["request_query"] value["request_pattern"]) > 12000) {
+      refuse("the URL is too long")
+    }
+    denied["flow_request"] = find_missing_connect_rule(pid, endpoint "|tcp",
+      value["request_path"] (value["request_query"] == "" ? "" : "?"),
       value["request_pattern"] != "")
   }
   if ((word_count = split(value["expected_paths"], word, " ")) > 4 * 256) refuse("too many paths")
-  for (k = 1; k < word_count && denied["expected_paths"] == ""; k += 4)
+  for (k = 1; k < word_count && denied["expected_paths"] == ""; k += 4) {
     denied["expected_paths"] = find_missing_connect_rule(pid, word[k + 1] "|" word[k + 2] "|" word[k + 3], "")
+  }
   if ((word_count = split(value["capture_pids"], word, " ")) > 64) refuse("too many namespaces")
-  for (k = 1; k <= word_count && denied["flow_capture"] == ""; k++) denied["flow_capture"] = find_missing_rule("capture", word[k], "")
+  for (k = 1; k <= word_count && denied["flow_capture"] == ""; k++) {
+    denied["flow_capture"] = find_missing_rule("capture", word[k], "")
+  }
   # The parameters go too, because other probes use them to connect.
   if (denied["flow_attempts"] != "") value["flow_attempts"] = 0
   if (denied["flow_request"] != "") value["request_path"] = ""
@@ -151,15 +200,26 @@ function compose_visit(   record_index, word, value, name, pid, word_count, k, d
   for (name in value) code = code "export " name "=" quote(value[name] "") "\n"
   # What the visit sends or captures comes first, because syslog truncates long lines.
   word_count = split("flow_to flow_port flow_protocol flow_pid flow_attempts request_authority request_path capture_pids expected_paths", word, " ")
-  for (k = 1; k <= word_count; k++) if (value[word[k]] != "") log_entry = log_entry " " word[k] "=" substr(value[word[k]], 1, 200)
-  code = code ". \"$DIR/current/visit\"\n"
-  for (record_index = 4; record_index <= RECORDS; record_index++) if (RECORD[record_index] !~ /^with\|/) {
-    split(require_type(RECORD[record_index], "probe[|][a-z][a-z0-9_]*[.][0-9a-f]+", "record"), word, "[|.]"); name = word[2]
-    if (seen[name]++) refuse("probe " name " is named twice")
-    if (denied[name] == "") { code = code "gate_probe " quote(name "." word[3]) "\n"; probes = probes " " name }
-    else { code = code "gate_skip " name " " quote(denied[name]) "\n"; refusals = refusals " refused: " denied[name] ";" }
+  for (k = 1; k <= word_count; k++) {
+    if (value[word[k]] != "") log_entry = log_entry " " word[k] "=" substr(value[word[k]], 1, 200)
   }
-  return "gate_log " quote(substr("visit:" refusals log_entry " probes:" probes, 1, 1000)) "\n" code "run_visit " require_number(HEAD[3], 3000, "interval")
+  code = code ". \"$DIR/current/visit\"\n"
+  for (record_index = 4; record_index <= RECORDS; record_index++) {
+    if (RECORD[record_index] !~ /^with\|/) {
+      split(require_type(RECORD[record_index], "probe[|][a-z][a-z0-9_]*[.][0-9a-f]+", "record"), word, "[|.]")
+      name = word[2]
+      if (seen[name]++) refuse("probe " name " is named twice")
+      if (denied[name] == "") {
+        code = code "gate_probe " quote(name "." word[3]) "\n"
+        probes = probes " " name
+      } else {
+        code = code "gate_skip " name " " quote(denied[name]) "\n"
+        refusals = refusals " refused: " denied[name] ";"
+      }
+    }
+  }
+  return "gate_log " quote(substr("visit:" refusals log_entry " probes:" probes, 1, 1000)) "\n" code "run_visit " \
+    require_number(HEAD[3], 3000, "interval")
 }
 
 # --- changes ---
@@ -167,11 +227,16 @@ function compose_visit(   record_index, word, value, name, pid, word_count, k, d
 # Fills the placeholders of a template. `as` is "argv", "limit" or "type".
 function fill_template(text, as,   filled, placeholder, colon_at, value) {
   while (match(text, /<[a-z:.-]+>/)) {
-    placeholder = substr(text, RSTART + 1, RLENGTH - 2); filled = filled substr(text, 1, RSTART - 1)
-    text = substr(text, RSTART + RLENGTH); colon_at = index(placeholder, ":"); value = ARGUMENT[substr(placeholder, colon_at + 1)]
+    placeholder = substr(text, RSTART + 1, RLENGTH - 2)
+    filled = filled substr(text, 1, RSTART - 1)
+    text = substr(text, RSTART + RLENGTH)
+    colon_at = index(placeholder, ":")
+    value = ARGUMENT[substr(placeholder, colon_at + 1)]
     if (placeholder ~ /[.]$/) gsub(/;/, as == "argv" ? "|" : " ", value)
     if (as == "type") gsub(/[.]/, "[.]", value)
-    if (as == "limit" && placeholder ~ /^(process|container)$/) value = find_target_name(placeholder, require_type(value, "[0-9a-f]+", placeholder))
+    if (as == "limit" && placeholder ~ /^(process|container)$/) {
+      value = find_target_name(placeholder, require_type(value, "[0-9a-f]+", placeholder))
+    }
     filled = filled (colon_at && value != "" ? substr(placeholder, 1, colon_at - 1) "|" : "") value
   }
   return filled text
@@ -182,22 +247,29 @@ function fill_template(text, as,   filled, placeholder, colon_at, value) {
 function inspect_process(id,   file, line, lines, name, field) {
   file = "/proc/" id "/comm"
   while ((getline line <file) > 0) name = name (lines++ ? "\n" : "") line
-  close(file); file = "/proc/" id "/status"
-  # A thread has a name of its own, but a signal to it reaches its whole process.
-  while ((getline line <file) > 0) if (split(line, field, " ") == 2 && field[1] == "Tgid:" && field[2] != id)
-    deny(id " is a thread, not a process")
   close(file)
-  if (system("[ ! -e /proc/" id "/ns/net ] || { . " quote(dir "/current/targets") "; on_host " id "; }")) TARGET_PID = id
+  file = "/proc/" id "/status"
+  # A thread has a name of its own, but a signal to it reaches its whole process.
+  while ((getline line <file) > 0) {
+    if (split(line, field, " ") == 2 && field[1] == "Tgid:" && field[2] != id) deny(id " is a thread, not a process")
+  }
+  close(file)
+  if (system("[ ! -e /proc/" id "/ns/net ] || { . " quote(dir "/current/targets") "; on_host " id "; }")) {
+    TARGET_PID = id
+  }
   GUARD = GUARD (TARGET_PID == id ? "named_anywhere " : "named ") id " " quote(name) " && "
   return name
 }
 
 # Returns the name that limits use for a pid or a container ID.
 function find_target_name(kind, id,   source, name) {
-  if (kind == "process") name = inspect_process(id)
-  else {
+  if (kind == "process") {
+    name = inspect_process(id)
+  } else {
     source = "cd /var/log/containers 2>/dev/null && ls -d -- *-" id ".log 2>/dev/null"
-    source | getline name; close(source); sub(/-[0-9a-f]+[.]log$/, "", name)
+    source | getline name
+    close(source)
+    sub(/-[0-9a-f]+[.]log$/, "", name)
   }
   gsub(/[^A-Za-z0-9_.:@-]/, "_", name)
   gsub(/[.][.]/, "__", name) # in a rule, two dots are a range
@@ -205,66 +277,108 @@ function find_target_name(kind, id,   source, name) {
 }
 
 # Stores the first reason for denying the change in DENIED.
-function deny(reason) { if (DENIED == "") DENIED = reason }
+function deny(reason) {
+  if (DENIED == "") DENIED = reason
+}
 
 # Appends a record (KIND|SHAPE|PID|ARGUMENT…, and |COMPARISON|EXPECTED for a check) to its function in BODY.
-function add_record(record,   word_count, word, kind, is_check, field_count, shape, pid, k, equals_at, part, j, piece, argv, target, subject, reason, proven,
-    action, role, scope, template, target_template, value_template, proof, proof_output, name, piece_count) {
-  word_count = split(record, word, "|"); kind = require_type(word[1], "pre|post|same|last|step|lasting|undo", "record")
+function add_record(record,   word_count, word, kind, is_check, field_count, shape, pid, k, equals_at, part, j, piece,
+    argv, target, subject, reason, proven, action, role, scope, template, target_template, value_template, proof,
+    proof_output, name, piece_count) {
+  word_count = split(record, word, "|")
+  kind = require_type(word[1], "pre|post|same|last|step|lasting|undo", "record")
   if (word[2] == "undeclared") return deny("the action does not declare one of its commands, so it needs root mode")
   if (!(word[2] in COMMAND)) return deny("a command of this change is not installed: " reinstall)
   # command, ID, action, role, place, template, target, values, proof, its output, placeholders
   field_count = split(COMMAND[word[2]], shape, "\t")
-  action = shape[3]; role = shape[4]; scope = shape[5]; template = shape[6]
-  target_template = shape[7]; value_template = shape[8]; proof = shape[9]; proof_output = shape[10]
+  action = shape[3]
+  role = shape[4]
+  scope = shape[5]
+  template = shape[6]
+  target_template = shape[7]
+  value_template = shape[8]
+  proof = shape[9]
+  proof_output = shape[10]
   is_check = kind ~ /^(pre|post|same|last)$/
   # The row has 10 fields before its placeholders, and the record has 3 before its arguments: hence the offset of 7.
-  if (word_count != field_count - 7 + 2 * is_check || is_check && role != "read") refuse("malformed record for " word[2])
-  pid = require_type(word[3], scope == "anywhere" ? NUMBER : "0", "pid"); split("", ARGUMENT); GUARD = ""; TARGET_PID = pid
+  if (word_count != field_count - 7 + 2 * is_check || is_check && role != "read") {
+    refuse("malformed record for " word[2])
+  }
+  pid = require_type(word[3], scope == "anywhere" ? NUMBER : "0", "pid")
+  split("", ARGUMENT)
+  GUARD = ""
+  TARGET_PID = pid
   for (k = 11; k <= field_count; k++) {
-    equals_at = index(shape[k], "="); name = substr(shape[k], 1, equals_at - 1)
+    equals_at = index(shape[k], "=")
+    name = substr(shape[k], 1, equals_at - 1)
     if (length(word[k - 7]) > (name ~ /[.]$/ ? 32768 : 400)) refuse(name " is too long")
     ARGUMENT[name] = require_type(word[k - 7], fill_template(substr(shape[k], equals_at + 1), "type"), name)
   }
   if (pid != "0") argv = " 'nsenter' '-t' " quote(pid) " '-n'"
   field_count = split(template, part, "|")
-  for (k = 1; k <= field_count; k++)
-    if (part[k] in SCRIPT) argv = argv " " quote(SCRIPT[part[k]])
-    else { piece_count = split(fill_template(part[k], "argv"), piece, "|"); for (j = 1; j <= piece_count; j++) argv = argv " " quote(piece[j]) }
-  gsub(/ /, "|", target_template); gsub(/ /, "|", value_template); target = fill_template(target_template, "limit")
+  for (k = 1; k <= field_count; k++) {
+    if (part[k] in SCRIPT) {
+      argv = argv " " quote(SCRIPT[part[k]])
+    } else {
+      piece_count = split(fill_template(part[k], "argv"), piece, "|")
+      for (j = 1; j <= piece_count; j++) argv = argv " " quote(piece[j])
+    }
+  }
+  gsub(/ /, "|", target_template)
+  gsub(/ /, "|", value_template)
+  target = fill_template(target_template, "limit")
   subject = target (target_template != "" && value_template != "" ? "|" : "") fill_template(value_template, "limit")
   if (role != "read") {
-    if (role == "change") reason = find_missing_rule(action, TARGET_PID, subject); else reason = "this command may only restore a state that the host had"
+    if (role == "change") reason = find_missing_rule(action, TARGET_PID, subject)
+    else reason = "this command may only restore a state that the host had"
     # A rollback may leave the allowed values, but only for one that the host has now, or had before a confirmed change.
     proven = kind == "undo" && proof != "" &&
       (pid, flatten(fill_template(proof, "argv")), flatten(fill_template(proof_output, "argv"))) in PROVEN
     if (proven) PROOFS = PROOFS "proven" substr(record, 5) "\n"
-    if (proven || kind == "step" && (substr(record, 5)) in RESTORES && !UNCHECKED)
+    if (proven || kind == "step" && (substr(record, 5)) in RESTORES && !UNCHECKED) {
       reason = find_missing_rule(action, TARGET_PID, target, 1)
+    }
     # A script needs no rule: its declaration is the permission.
     if (template ~ /^netdiag-script[|]/) SCRIPT_CALLS = SCRIPT_CALLS "gate_check_script" argv "\n"
     else deny(reason)
     # Limits see both as one word, which a wildcard for tables would match.
-    if (target_template ~ /<table><type>/ && ARGUMENT["table"] != "" && ARGUMENT["type"] != "") deny("a rule has a table or a type, not both")
+    if (target_template ~ /<table><type>/ && ARGUMENT["table"] != "" && ARGUMENT["type"] != "") {
+      deny("a rule has a table or a type, not both")
+    }
     SUMMARY = SUMMARY flatten((kind == "step" ? "" : kind) " " action " pid=" pid " " subject)
     SUMMARY = SUMMARY " (" flatten(fill_template(template, "argv")) ")\n"
     if (kind == "step") CHANGES = 1
-  } else if (target_template != "" && READ_DENIED == "") READ_DENIED = find_missing_rule(action, TARGET_PID, target, 1)
-  if (!is_check)
-    argv = (kind == "step" ? "SAME && " : "") GUARD "act " kind " " (COUNT[kind]++) argv (kind == "undo" ? "" : " || return 1")
-  else argv = "check " kind " " (COUNT[kind]++) " " require_type(word[word_count - 1], "equals|differs", "comparison") " " quote(word[word_count]) argv " || ok=1"
+  } else if (target_template != "" && READ_DENIED == "") {
+    READ_DENIED = find_missing_rule(action, TARGET_PID, target, 1)
+  }
+  if (!is_check) {
+    argv = (kind == "step" ? "SAME && " : "") GUARD "act " kind " " (COUNT[kind]++) \
+      argv (kind == "undo" ? "" : " || return 1")
+  } else {
+    argv = "check " kind " " (COUNT[kind]++) " " require_type(word[word_count - 1], "equals|differs", "comparison") \
+      " " quote(word[word_count]) argv " || ok=1"
+  }
   BODY[kind] = BODY[kind] "  " argv "\n"
-  if (kind ~ /^(pre|post)$/ && word[word_count - 1] == "equals" && template == "readlink|/proc/<pid>/ns/net")
+  if (kind ~ /^(pre|post)$/ && word[word_count - 1] == "equals" && template == "readlink|/proc/<pid>/ns/net") {
     NAMESPACES = NAMESPACES " /proc/" ARGUMENT["pid"] "/ns/net=" word[word_count]
-  if (kind == "pre" && word[word_count - 1] == "equals") PROVEN[pid, flatten(fill_template(template, "argv")), word[word_count]] = 1
+  }
+  if (kind == "pre" && word[word_count - 1] == "equals") {
+    PROVEN[pid, flatten(fill_template(template, "argv")), word[word_count]] = 1
+  }
 }
 
 # Loads the plan of a ledger entry; returns the entry's state.
 function read_ledger_entry(id, record,   file, state, line, n) {
-  file = ledger "/" id "/state"; getline line <file; close(file); state = line; sub(/ .*/, "", state)
-  file = ledger "/" id "/change"; record[0] = 0
-  if (state != "" && (getline line <file) > 0 && line == "netdiag-gate " protocol)
+  file = ledger "/" id "/state"
+  getline line <file
+  close(file)
+  state = line
+  sub(/ .*/, "", state)
+  file = ledger "/" id "/change"
+  record[0] = 0
+  if (state != "" && (getline line <file) > 0 && line == "netdiag-gate " protocol) {
     while ((getline line <file) > 0) record[++record[0]] = line
+  }
   close(file)
   return state
 }
@@ -278,42 +392,62 @@ function compose_change(verb,   id, plan, state, reverted_plan, k, text, checks)
   if (verb == "confirm" && state != "" && !plan[0]) refuse("change " id " was not applied through the gate")
   if (HEAD[6] == "0") refuse("a step needs a timeout") # to timeout(1), 0 means none
   IN_LEDGER = plan[0] > 0
-  if (!IN_LEDGER && verb != "confirm") for (k = 4; k <= RECORDS; k++) plan[++plan[0]] = RECORD[k]
-  while (IN_LEDGER && plan[plan[0]] ~ /^proven\|/) plan[0]-- # the ledger lists the proven undo records again, at the end
+  if (!IN_LEDGER && verb != "confirm") {
+    for (k = 4; k <= RECORDS; k++) plan[++plan[0]] = RECORD[k]
+  }
+  while (IN_LEDGER && plan[plan[0]] ~ /^proven\|/) {
+    plan[0]-- # the ledger lists the proven undo records again, at the end
+  }
   if (plan[0] > 100) refuse("too many records")
-  for (k = 1; k <= plan[0]; k++) { text = text plan[k] "\n"; checks[plan[k]] = 1 }
-  if (require_type(HEAD[4], "(" ID ")?", "change ID") != "" && read_ledger_entry(HEAD[4], reverted_plan) == "confirmed") for (k = 1; k <= reverted_plan[0]; k++) {
-    if (reverted_plan[k] ~ /^proven\|/) RESTORES[substr(reverted_plan[k], 7)] = 1
-    if (reverted_plan[k] ~ /^post\|/ && !(("pre" substr(reverted_plan[k], 5)) in checks)) UNCHECKED = 1
+  for (k = 1; k <= plan[0]; k++) {
+    text = text plan[k] "\n"
+    checks[plan[k]] = 1
+  }
+  if (require_type(HEAD[4], "(" ID ")?", "change ID") != "" &&
+      read_ledger_entry(HEAD[4], reverted_plan) == "confirmed") {
+    for (k = 1; k <= reverted_plan[0]; k++) {
+      if (reverted_plan[k] ~ /^proven\|/) RESTORES[substr(reverted_plan[k], 7)] = 1
+      if (reverted_plan[k] ~ /^post\|/ && !(("pre" substr(reverted_plan[k], 5)) in checks)) UNCHECKED = 1
+    }
   }
   for (k = 1; k <= plan[0]; k++) add_record(plan[k])
-  deny(READ_DENIED); deny(CHANGES ? "" : "the request changes nothing")
+  deny(READ_DENIED)
+  deny(CHANGES ? "" : "the request changes nothing")
   if (DENIED != "" && verb ~ /^(check|apply)$/) refuse(DENIED)
-  if (SCRIPT_CALLS != "" && verb ~ /^(check|apply)$/) SCRIPT_CALLS = ". \"$DIR/current/runbooks\"\n" SCRIPT_CALLS; else SCRIPT_CALLS = ""
+  if (SCRIPT_CALLS != "" && verb ~ /^(check|apply)$/) SCRIPT_CALLS = ". \"$DIR/current/runbooks\"\n" SCRIPT_CALLS
+  else SCRIPT_CALLS = ""
   if (verb == "check") return SCRIPT_CALLS "gate_check_ledger"
   if (DENIED != "") BODY["lasting"] = ""
-  if (DENIED != "" && !IN_LEDGER) { split("", BODY); text = PROOFS = SUMMARY = "" }
-  return SCRIPT_CALLS "NONCE=" quote(require_type(HEAD[2], ID, "nonce")) " ID=" quote(id) " BOT_NOW=" require_number(HEAD[5], 99999999999, "time") \
+  if (DENIED != "" && !IN_LEDGER) {
+    split("", BODY)
+    text = PROOFS = SUMMARY = ""
+  }
+  return SCRIPT_CALLS "NONCE=" quote(require_type(HEAD[2], ID,
+    "nonce")) " ID=" quote(id) " BOT_NOW=" require_number(HEAD[5], 99999999999, "time") \
     " CHANGE=" quote("netdiag-gate " protocol "\n" text PROOFS) "\ngate_check_ledger; gate_change " verb " " \
-    quote("ID=" id " STEP=" require_number(HEAD[6], 1200, "step timeout") " WITHIN=" require_number(HEAD[7], 600, "confirmation time") \
-      " REVERSIBLE=" (BODY["undo"] == "" ? "" : "setsid") " NAMESPACES=" quote(NAMESPACES "") \
-      " REVERTS=" HEAD[4] "\n") " " \
+    quote("ID=" id " STEP=" require_number(HEAD[6], 1200, "step timeout") " WITHIN=" require_number(HEAD[7], 600,
+    "confirmation time") \
+    " REVERSIBLE=" (BODY["undo"] == "" ? "" : "setsid") " NAMESPACES=" quote(NAMESPACES "") \
+    " REVERTS=" HEAD[4] "\n") " " \
     quote(define_checks("PRE", "pre") define_checks("POST", "post") define_checks("SAME", "same") \
-      "INVERSE() {\n" BODY["undo"] "  return 0\n}\n") " " \
+    "INVERSE() {\n" BODY["undo"] "  return 0\n}\n") " " \
     quote("STEPS() {\n" BODY["step"] "  :\n}\n" define_checks("LASTS", "last") \
-      "LASTING() {\n" BODY["lasting"] "  return 0\n}\n") " " quote(verb == "apply" ? SUMMARY : "")
+    "LASTING() {\n" BODY["lasting"] "  return 0\n}\n") " " quote(verb == "apply" ? SUMMARY : "")
 }
 
 # Returns a shell function that runs the checks of one kind.
 function define_checks(name, kind) {
-  return name "() {\n  ok=0\n" (kind == "same" ? "  kept=$P\n" BODY[kind] "  P=$kept\n" : BODY[kind]) "  return \"$ok\"\n}\n"
+  return name "() {\n  ok=0\n" (kind == "same" ? "  kept=$P\n" BODY[kind] "  P=$kept\n" : BODY[kind]) \
+    "  return \"$ok\"\n}\n"
 }
 
 # Returns the shell code that lists the limits and the installed files, for `netdiag doctor`.
 function describe(   code, k, id) {
   code = "printf '%s\\n' " quote("error " LIMITS_ERROR)
   for (k = 1; k <= RULES && LIMITS_ERROR == ""; k++) code = code " " quote(flatten(RULE[k]))
-  if (LIMITS_ERROR == "") for (k in PRIVACY) code = code " " quote("privacy " k)
+  if (LIMITS_ERROR == "") {
+    for (k in PRIVACY) code = code " " quote("privacy " k)
+  }
   for (id in COMMAND) code = code " " quote("has " id)
   if (LIMITS_ERROR == "") code = code "\n. \"$DIR/current/runbooks\"; gate_list_scripts"
   return code "\nfor file in \"$DIR\"/*/probes/*; do echo \"has ${file##*/}\"; done"
@@ -323,26 +457,46 @@ NR == 1 { OWNED = $0 == "owned" }
 NR == 2 { REQUEST = $0 }
 END {
   if (NR < 2) exit 1
-  NUMBER = "0|[1-9][0-9]*"; RANGE = "^[0-9]+[.][.][0-9]+$"; ID = "[A-Za-z0-9][A-Za-z0-9-]*"
+  NUMBER = "0|[1-9][0-9]*"
+  RANGE = "^[0-9]+[.][.][0-9]+$"
+  ID = "[A-Za-z0-9][A-Za-z0-9-]*"
   if (length(REQUEST) > 65536 || REQUEST !~ /^[0-9a-f]+\t/) {
-    print "this key only reaches the netdiag gate, which takes no commands: set gate: true in the inventory"; exit 1
+    print "this key only reaches the netdiag gate, which takes no commands: set gate: true in the inventory"
+    exit 1
   }
   # A request has the frame, the protocol and the head. Its records begin with the fourth field.
-  RECORDS = split(REQUEST, RECORD, "\t"); FRAME = RECORD[1]; head_count = split(RECORD[3], HEAD, "|")
+  RECORDS = split(REQUEST, RECORD, "\t")
+  FRAME = RECORD[1]
+  head_count = split(RECORD[3], HEAD, "|")
   if (REQUEST ~ /[^\t -~]/) refuse("the request contains a character that is not printable ASCII")
   if (RECORD[2] != protocol "") refuse("the gate speaks protocol " protocol ": " reinstall)
   if (length(FRAME RECORD[3]) > 2000) refuse("the request's head is too long")
-  read_table(dir "/previous/table"); read_table(dir "/current/table"); LIMITS_ERROR = read_limits()
+  read_table(dir "/previous/table")
+  read_table(dir "/current/table")
+  LIMITS_ERROR = read_limits()
   if (HEAD[1] == "run") {
     code = "gate_run " require_type(HEAD[2], "hello|greet|access|services|preflight", "script")
-    for (k = 3; k <= head_count; k++) code = code " " quote(require_type(HEAD[k], "(/[a-z0-9/]*bin/)?[A-Za-z0-9_][A-Za-z0-9_.-]*", "argument"))
+    for (k = 3; k <= head_count; k++) {
+      code = code " " quote(require_type(HEAD[k], "(/[a-z0-9/]*bin/)?[A-Za-z0-9_][A-Za-z0-9_.-]*", "argument"))
+    }
     # The other scripts must work whatever the limits, so that `netdiag doctor` can report what is wrong with them.
-    if (HEAD[2] == "services" && (reason = LIMITS_ERROR != "" ? LIMITS_ERROR : find_missing_rule("read", "0", "")) != "") refuse(reason)
-  } else if (HEAD[1] == "describe") code = describe()
-  else if (HEAD[1] !~ /^(visit|check|apply|confirm|inquire)$/) refuse("unknown verb: " substr(HEAD[1], 1, 60))
-  else if (LIMITS_ERROR != "") refuse(LIMITS_ERROR)
-  else if (find_missing_rule("read", "0", "") != "") refuse(find_missing_rule("read", "0", ""))
-  else if (HEAD[1] == "visit") code = compose_visit()
-  else code = compose_change(HEAD[1])
-  print FRAME; print code
+    if (HEAD[2] == "services" && (reason = LIMITS_ERROR != "" ? LIMITS_ERROR : find_missing_rule("read", "0",
+        "")) != "") {
+      refuse(reason)
+    }
+  } else if (HEAD[1] == "describe") {
+    code = describe()
+  } else if (HEAD[1] !~ /^(visit|check|apply|confirm|inquire)$/) {
+    refuse("unknown verb: " substr(HEAD[1], 1, 60))
+  } else if (LIMITS_ERROR != "") {
+    refuse(LIMITS_ERROR)
+  } else if (find_missing_rule("read", "0", "") != "") {
+    refuse(find_missing_rule("read", "0", ""))
+  } else if (HEAD[1] == "visit") {
+    code = compose_visit()
+  } else {
+    code = compose_change(HEAD[1])
+  }
+  print FRAME
+  print code
 }

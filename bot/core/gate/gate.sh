@@ -10,7 +10,11 @@ gate_log() {
 
 # Logs and prints a refusal, and exits with 77.
 # Arguments: reason.
-gate_refuse() { gate_log "refused: $1"; printf 'netdiag-refused %s\n' "$1"; exit 77; }
+gate_refuse() {
+  gate_log "refused: $1"
+  printf 'netdiag-refused %s\n' "$1"
+  exit 77
+}
 
 # Succeeds if only root can write it and its directory.
 # Arguments: path.
@@ -28,7 +32,11 @@ gate_check_ledger() {
 
 # Runs an installed script.
 # Arguments: name, its arguments.
-gate_run() { gate_file=$DIR/current/scripts/$1; shift; . "$gate_file"; }
+gate_run() {
+  gate_file=$DIR/current/scripts/$1
+  shift
+  . "$gate_file"
+}
 
 # Reports that this probe failed, so that the rest of the visit stays useful.
 # Arguments: probe, reason.
@@ -43,9 +51,12 @@ gate_skip() {
 # Loads a probe file of the current or previous release, or reports that it is missing.
 # Arguments: NAME.DIGEST.
 gate_probe() {
-  if [ -f "$DIR/current/probes/$1" ]; then . "$DIR/current/probes/$1"
-  elif [ -f "$DIR/previous/probes/$1" ]; then . "$DIR/previous/probes/$1"
-  else gate_skip "${1%.*}" "this version is not installed: $REINSTALL"
+  if [ -f "$DIR/current/probes/$1" ]; then
+    . "$DIR/current/probes/$1"
+  elif [ -f "$DIR/previous/probes/$1" ]; then
+    . "$DIR/previous/probes/$1"
+  else
+    gate_skip "${1%.*}" "this version is not installed: $REINSTALL"
   fi
 }
 
@@ -61,7 +72,12 @@ gate_change() {
   UNDO="NONCE=none$gate_nl$gate_library$gate_rollback$gate_nl"
   printf '%s' "$gate_summary" | while read -r gate_line; do gate_log "$gate_verb $ID: $gate_line"; done
   # The shell reports a killed step on standard error, which blocks if the client does not read it.
-  ( eval "$gate_library$gate_other_functions"; . "$DIR/current/$gate_verb"; main ) 2>/dev/null; gate_status=$?
+  (
+    eval "$gate_library$gate_other_functions"
+    . "$DIR/current/$gate_verb"
+    main
+  ) 2>/dev/null
+  gate_status=$?
   gate_log "$gate_verb $ID: exit status $gate_status"
   return $gate_status
 }
@@ -89,23 +105,41 @@ gate_is_authorized() {
 
 # Reads requests until the input ends, and prints a framed response to each.
 gate_serve() {
-  export PATH="$SEARCH_PATH" LC_ALL=C NETDIAG_LIMITS="$LIMITS"; unset IFS ENV BASH_ENV CDPATH; cd / || exit
+  export PATH="$SEARCH_PATH" LC_ALL=C NETDIAG_LIMITS="$LIMITS"
+  unset IFS ENV BASH_ENV CDPATH
+  cd / || exit
   gate_nl='
 '
-  [ -z "$KEYS" ] || { gate_read_keys; gate_first_keys=$gate_keys; }
+  [ -z "$KEYS" ] || {
+    gate_read_keys
+    gate_first_keys=$gate_keys
+  }
   while gate_program=$(
     # shellcheck disable=SC3045 # dash, bash and busybox have these limits, which stop an endless request
-    { ulimit -d 65536; ulimit -t 10; } 2>/dev/null
-    { IFS= read -r line && { ! gate_trusts "$LIMITS" || printf owned; printf '\n%s\n' "$line"; }; } |
+    {
+      ulimit -d 65536
+      ulimit -t 10
+    } 2>/dev/null
+    { IFS= read -r line && {
+      ! gate_trusts "$LIMITS" || printf owned
+      printf '\n%s\n' "$line"
+    }; } |
       awk -v dir="$DIR" -v limits="$LIMITS" -v ledger="$LEDGER" -v protocol="$PROTOCOL" -v reinstall="$REINSTALL" \
         -f "$DIR/current/gate.awk"
   ); do
-    gate_is_authorized || { gate_program="a key was removed from $KEYS"; break; }
+    gate_is_authorized || {
+      gate_program="a key was removed from $KEYS"
+      break
+    }
     gate_frame=${gate_program%%"$gate_nl"*}
     printf 'b%s\n' "$gate_frame"
-    ( eval "${gate_program#*"$gate_nl"}" ) </dev/null
+    (eval "${gate_program#*"$gate_nl"}") </dev/null
     printf '\ne%s %s\n' "$gate_frame" "$?"
   done
-  [ -z "$gate_program" ] || { gate_log "refused: $gate_program"; echo "$gate_program" >&2; exit 77; }
+  [ -z "$gate_program" ] || {
+    gate_log "refused: $gate_program"
+    echo "$gate_program" >&2
+    exit 77
+  }
 }
 gate_serve

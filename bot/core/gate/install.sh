@@ -1,13 +1,18 @@
 # Installs, upgrades or removes the gate. The generated function `unpack` writes its files into the current directory.
 # shellcheck disable=SC2016 # the commands for `on_failure` are expanded when they run
 
-set -eu; umask 022; PATH=/usr/sbin:/usr/bin:/sbin:/bin
+set -eu
+umask 022
+PATH=/usr/sbin:/usr/bin:/sbin:/bin
 home=/home/$LOGIN sudoers=/etc/sudoers.d/netdiag-gate marker='netdiag gate'
 keys=$home/.ssh/authorized_keys changed= upgraded= revoked= undo= leftovers=
 
 # Prints an error and exits.
 # Arguments: message.
-fail() { echo "netdiag gate: $1" >&2; exit 1; }
+fail() {
+  echo "netdiag gate: $1" >&2
+  exit 1
+}
 
 # Registers a command to run if the installation fails. The last one runs first.
 # Arguments: command.
@@ -15,7 +20,7 @@ on_failure() { undo="$1; $undo"; }
 
 # Prints the checksums of a release's files, because minimal hosts have no diff.
 # Arguments: directory.
-checksums() ( cd "$1" && cksum ./* ./*/* || : ) 2>/dev/null
+checksums() (cd "$1" && cksum ./* ./*/* || :) 2>/dev/null
 
 # Prints a release's security revision, or 0.
 # Arguments: "current" or "previous".
@@ -34,8 +39,11 @@ make_directory() {
 back_up() {
   rm -rf "$1.netdiag-old"
   if [ -e "$1" ] || [ -L "$1" ]; then
-    "${2:-mv}" "$1" "$1.netdiag-old"; on_failure "rm -rf $1; mv $1.netdiag-old $1"; leftovers="$leftovers $1.netdiag-old"
-  else on_failure "rm -rf $1"
+    "${2:-mv}" "$1" "$1.netdiag-old"
+    on_failure "rm -rf $1; mv $1.netdiag-old $1"
+    leftovers="$leftovers $1.netdiag-old"
+  else
+    on_failure "rm -rf $1"
   fi
 }
 
@@ -45,10 +53,14 @@ back_up() {
 install_file() {
   destination=$1 file_mode=$2 contents=$3
   [ ! -f "$destination" ] || [ -L "$destination" ] || [ "$(cat "$destination")" != "$contents" ] || return 0
-  rm -f "$destination.netdiag-new"; on_failure "rm -f $destination.netdiag-new"
-  printf '%s\n' "$contents" >"$destination.netdiag-new"; chmod "$file_mode" "$destination.netdiag-new"
+  rm -f "$destination.netdiag-new"
+  on_failure "rm -f $destination.netdiag-new"
+  printf '%s\n' "$contents" >"$destination.netdiag-new"
+  chmod "$file_mode" "$destination.netdiag-new"
   [ "$destination" != $sudoers ] || visudo -qcf "$destination.netdiag-new" || fail 'sudo rejects the rule'
-  back_up "$destination" ln; mv -f "$destination.netdiag-new" "$destination"; changed=yes
+  back_up "$destination" ln
+  mv -f "$destination.netdiag-new" "$destination"
+  changed=yes
 }
 
 # Succeeds if the gate can be installed in a directory. It must not be read-only or noexec, and only root may be able to
@@ -76,8 +88,11 @@ choose_directory() {
 # Creates the system user $LOGIN.
 add_user() {
   on_failure 'remove_user >/dev/null 2>&1'
-  if command -v useradd >/dev/null; then useradd --system -M -d "$home" -s /bin/sh -c "$marker" -p '*' "$LOGIN"
-  else adduser -S -H -h "$home" -s /bin/sh -g "$marker" "$LOGIN"; echo "$LOGIN:*" | chpasswd -e >/dev/null
+  if command -v useradd >/dev/null; then
+    useradd --system -M -d "$home" -s /bin/sh -c "$marker" -p '*' "$LOGIN"
+  else
+    adduser -S -H -h "$home" -s /bin/sh -g "$marker" "$LOGIN"
+    echo "$LOGIN:*" | chpasswd -e >/dev/null
   fi
 }
 
@@ -86,17 +101,26 @@ remove_user() { if command -v userdel >/dev/null; then userdel -f "$LOGIN"; else
 
 # Unpacks the release into $DIR/current, and sets $changed and $upgraded if it differs.
 install_files() {
-  rm -rf "$DIR/new"; on_failure 'rm -rf "$DIR/new"'; mkdir -p "$DIR/new/probes" "$DIR/new/scripts"
-  (cd "$DIR/new"; unpack)
+  rm -rf "$DIR/new"
+  on_failure 'rm -rf "$DIR/new"'
+  mkdir -p "$DIR/new/probes" "$DIR/new/scripts"
+  (
+    cd "$DIR/new"
+    unpack
+  )
   gate=$(sed "s|^DIR=.*|DIR=$DIR|; s|^KEYS=.*|KEYS=$keys|" "$DIR/new/gate")
   printf '%s\n' "$gate" >"$DIR/new/gate"
-  if [ "$(checksums "$DIR/new")" = "$(checksums "$DIR/current")" ]; then rm -r "$DIR/new"
+  if [ "$(checksums "$DIR/new")" = "$(checksums "$DIR/current")" ]; then
+    rm -r "$DIR/new"
   else
     # The previous release stays, so that a bot that has not been upgraded yet keeps working.
     if [ -d "$DIR/current" ]; then
-      back_up "$DIR/previous"; mv "$DIR/current" "$DIR/previous"; on_failure 'mv "$DIR/previous" "$DIR/current"'
+      back_up "$DIR/previous"
+      mv "$DIR/current" "$DIR/previous"
+      on_failure 'mv "$DIR/previous" "$DIR/current"'
     fi
-    mv "$DIR/new" "$DIR/current"; on_failure 'rm -rf "$DIR/current"'
+    mv "$DIR/new" "$DIR/current"
+    on_failure 'rm -rf "$DIR/current"'
     changed=yes upgraded=yes
   fi
   install_file "$DIR/gate" 755 "$gate"
@@ -105,8 +129,10 @@ install_files() {
 # Gives a directory and its contents to root.
 # Arguments: path.
 chown_to_root() {
-  on_failure "chown -hR $(stat -c %u:%g "$1") $1"; chown -hR 0:0 "$1"
-  on_failure "chmod $(stat -c %a "$1") $1"; chmod 755 "$1"
+  on_failure "chown -hR $(stat -c %u:%g "$1") $1"
+  chown -hR 0:0 "$1"
+  on_failure "chmod $(stat -c %a "$1") $1"
+  chmod 755 "$1"
 }
 
 # Writes authorized_keys, and sets $revoked if a key was removed.
@@ -120,7 +146,10 @@ install_keys() {
   [ ! -L "$home/.ssh" ] || back_up "$home/.ssh"
   make_directory "$home/.ssh"
   chown_to_root "$home/.ssh"
-  [ ! -e "${keys}2" ] || { back_up "${keys}2"; changed=yes; }
+  [ ! -e "${keys}2" ] || {
+    back_up "${keys}2"
+    changed=yes
+  }
   install_file "$keys" 644 "$authorized"
 }
 
@@ -137,15 +166,19 @@ install_gate() {
   install_keys
   [ -n "$account" ] || add_user
   if [ -n "$(find "$DIR" "$home/.ssh" $sudoers ! -type l \( ! -user 0 -o -perm /022 \))" ]; then
-    chown -hR 0:0 "$DIR" $sudoers; chmod -R go-w "$DIR" "$home/.ssh" $sudoers; changed=yes
+    chown -hR 0:0 "$DIR" $sudoers
+    chmod -R go-w "$DIR" "$home/.ssh" $sudoers
+    changed=yes
   fi
   ! command -v restorecon >/dev/null || restorecon -R "$home" "$DIR"
   if [ "$(cat /etc/sudoers.d/netdiag 2>/dev/null)" = "$LOGIN $ROOT_RULE" ]; then
-    back_up /etc/sudoers.d/netdiag; changed=yes
+    back_up /etc/sudoers.d/netdiag
+    changed=yes
   fi
   # The key can name any installed probe, so those with a known vulnerability must not wait for `prune`.
   if [ -d "$DIR/previous/probes" ] && [ "$(revision previous)" -lt "$(revision current)" ]; then
-    back_up "$DIR/previous/probes"; changed=yes
+    back_up "$DIR/previous/probes"
+    changed=yes
   fi
 
   # The installation is complete. A second run would find nothing to do, so the rest must not be interrupted.
@@ -154,8 +187,11 @@ install_gate() {
   # shellcheck disable=SC2086 # split into words on purpose
   rm -rf $leftovers || :
   # A session keeps the code of the gate that started it.
-  if [ -n "$revoked" ]; then end_sessions
-  elif [ -n "$upgraded" ]; then wait_for_changes; end_sessions
+  if [ -n "$revoked" ]; then
+    end_sessions
+  elif [ -n "$upgraded" ]; then
+    wait_for_changes
+    end_sessions
   fi
 }
 
@@ -175,23 +211,37 @@ remove_from_places() {
 uninstall_gate() {
   ours=
   case $account in *":$marker:"*) ours=yes ;; esac
-  [ ! -e $sudoers ] || { rm $sudoers; changed=yes; }
+  [ ! -e $sudoers ] || {
+    rm $sudoers
+    changed=yes
+  }
   for DIR in $PLACES; do
-    ! grep -qsF "$DIR/gate" "$keys" || { rm "$keys"; revoked=yes; }
+    ! grep -qsF "$DIR/gate" "$keys" || {
+      rm "$keys"
+      revoked=yes
+    }
   done
   # The connections of a user in root mode are not the gate's.
   [ -n "$ours$revoked" ] || account=
   end_sessions
-  [ -z "$ours" ] || { remove_user; rm -rf "$home"; changed=yes; }
+  [ -z "$ours" ] || {
+    remove_user
+    rm -rf "$home"
+    changed=yes
+  }
   remove_from_places ''
 }
 
 [ "$(id -u)" = 0 ] || fail 'run this as root'
 account=$(grep "^$LOGIN:" /etc/passwd) || ! id "$LOGIN" >/dev/null 2>&1 || fail "$LOGIN is not a local user"
 # The installer replaces the user's keys, so it must never take over a person's account or the bot's own.
-own_key=; for file in "$home"/.ssh/id_*; do [ ! -e "$file" ] || own_key=yes; done
-case $own_key$account in '' | *":$marker:$home:"* | netdiag:*":$home:"*) ;; *)
-  fail "the user $LOGIN already exists for another purpose: choose a new one with netdiag gate script --user" ;;
+own_key=
+for file in "$home"/.ssh/id_*; do [ ! -e "$file" ] || own_key=yes; done
+case $own_key$account in
+  '' | *":$marker:$home:"* | netdiag:*":$home:"*) ;;
+  *)
+    fail "the user $LOGIN already exists for another purpose: choose a new one with netdiag gate script --user"
+    ;;
 esac
 [ -n "$account" ] || [ ! -e "$home" ] || fail "$home already exists: remove it, or choose another --user"
 

@@ -12,7 +12,10 @@ gate_check_script() {
       call_user=$1 call_program=$3
       check_program "$call_program" && choose_user "$call_user"
     }
-    read_declarations "$@" || { printf '%s' "$problem"; exit 1; }
+    read_declarations "$@" || {
+      printf '%s' "$problem"
+      exit 1
+    }
   ) || gate_refuse "$gate_problem"
 }
 

@@ -45,7 +45,10 @@ is_connection() {
 # Waits up to a minute until no gate is applying a change.
 wait_for_changes() {
   seconds=60
-  while [ $seconds -gt 0 ] && [ -n "$(list_processes is_changing)" ]; do sleep 1; seconds=$((seconds - 1)); done
+  while [ $seconds -gt 0 ] && [ -n "$(list_processes is_changing)" ]; do
+    sleep 1
+    seconds=$((seconds - 1))
+  done
 }
 
 # Kills the gates and their SSH connections.
@@ -53,7 +56,10 @@ wait_for_changes() {
 end_sessions() {
   uid=$(printf '%s\n' "$account" | cut -d : -f 3)
   for _ in 1 2 3 4 5 6 7 8 9 10; do
-    pids=$([ "${uid:-0}" = 0 ] || list_processes is_connection; list_processes is_gate)
+    pids=$(
+      [ "${uid:-0}" = 0 ] || list_processes is_connection
+      list_processes is_gate
+    )
     [ -n "$pids" ] || return 0
     # shellcheck disable=SC2086 # split into words on purpose
     kill -s KILL $pids 2>/dev/null || :

@@ -10,9 +10,15 @@ on_host() {
 
 # named_anywhere PID NAME: the pid may have been reused since the request was checked, by a thread too.
 named_anywhere() {
-  [ "$(cat "/proc/$1/comm" 2>/dev/null; echo .)" = "$2$NL." ] || return 1
+  [ "$(
+    cat "/proc/$1/comm" 2>/dev/null
+    echo .
+  )" = "$2$NL." ] || return 1
   while read -r field value; do
-    [ "$field" != Tgid: ] || { [ "$value" = "$1" ]; return; }
+    [ "$field" != Tgid: ] || {
+      [ "$value" = "$1" ]
+      return
+    }
   done <"/proc/$1/status"
   return 1
 }
@@ -25,16 +31,23 @@ named() { named_anywhere "$@" && on_host "$1"; }
 # an absent one. So what the kernel would delete must be exactly what the command says.
 is_permitted() {
   enter=
-  [ "$1" != nsenter ] || { enter="nsenter $2"; shift 2; }
+  [ "$1" != nsenter ] || {
+    enter="nsenter $2"
+    shift 2
+  }
   case $* in
     'ip '*' rule delete priority '*) is_exact=deletes_exact_rule list="$2 rule show" ;;
     'ip '*' route delete '*' table '*' metric '*)
       route_family=$2 route_destination=$6 route_table=$8
-      is_exact=deletes_exact_route list="$route_family -o -d route show table $route_table exact $route_destination" ;;
+      is_exact=deletes_exact_route list="$route_family -o -d route show table $route_table exact $route_destination"
+      ;;
     *) return 0 ;;
   esac
-  case $* in *' table 0'* | *' lookup 0'* | *' table unspec '* | *' lookup unspec'* | *' table all '*)
-    echo 'the gate needs the name or number of one table'; return 1 ;;
+  case $* in
+    *' table 0'* | *' lookup 0'* | *' table unspec '* | *' lookup unspec'* | *' table all '*)
+      echo 'the gate needs the name or number of one table'
+      return 1
+      ;;
   esac
   # shellcheck disable=SC2086 # split into words on purpose
   listed=$(timeout -s KILL "$LOOK" $enter ip $list) || return
@@ -46,12 +59,19 @@ is_permitted() {
 
 # word_after KEYWORD TEXT: set $found to the word that follows the keyword, or to nothing.
 word_after() {
-  case " $2 " in *" $1 "*) found=" $2 "; found=${found#*" $1 "}; found=${found%% *} ;; *) found= ;; esac
+  case " $2 " in
+    *" $1 "*)
+      found=" $2 "
+      found=${found#*" $1 "}
+      found=${found%% *}
+      ;;
+    *) found= ;; esac
 }
 
 # has_words TEXT WORD...: a word also matches with a mask after it, as an fwmark does in the kernel.
 has_words() {
-  text=" $1 "; shift
+  text=" $1 "
+  shift
   for word in "$@"; do
     case $text in *" $word"[\ /]*) ;; *) return 1 ;; esac
   done
@@ -84,14 +104,19 @@ deletes_exact_rule() {
 deletes_exact_route() {
   family=$2 type=$5 metric=${10} exists=
   shift 10
-  word_after via "$*"; via=$found
-  word_after dev "$*"; dev=$found
+  word_after via "$*"
+  via=$found
+  word_after dev "$*"
+  dev=$found
   while read -r listed_type route; do
     # The command cannot match a route for one type of service, or for one source.
     case " $route " in *' tos '* | *' from '*) continue ;; esac
-    word_after via "$route"; listed_via=$found
-    word_after dev "$route"; listed_dev=$found
-    word_after metric "$route"; listed_metric=${found:-0}
+    word_after via "$route"
+    listed_via=$found
+    word_after dev "$route"
+    listed_dev=$found
+    word_after metric "$route"
+    listed_metric=${found:-0}
     [ "$listed_type" = unicast ] || listed_dev=
     case " $route " in *nexthop* | *' nhid '*) listed_via=several ;; esac
     if [ "$listed_type/$listed_via/$listed_dev/$listed_metric" = "$type/$via/$dev/$metric" ]; then

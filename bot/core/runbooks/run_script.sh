@@ -51,7 +51,11 @@ start_timer() {
 # Arguments: file.
 save_output() {
   # shellcheck disable=SC3045 # dash, bash and busybox have this limit
-  { (trap '' XFSZ; ulimit -f 128; exec cat) || tail -c 4096; } >>"$1" 2>/dev/null
+  { (
+    trap '' XFSZ
+    ulimit -f 128
+    exec cat
+  ) || tail -c 4096; } >>"$1" 2>/dev/null
 }
 
 # Sets $status.
@@ -64,8 +68,18 @@ run_program() {
   # shellcheck disable=SC2086 # fixed words and numbers
   report=$(
     exec 3>&1
-    { $become "$@" 2>&1 3>&-; echo "status=$?" >&3; } |
-      { exec 4<&0 >/dev/null 2>&1; (exec 3>&- <&4 4<&-; save_output "$output") & echo "reader=$!" >&3; }
+    {
+      $become "$@" 2>&1 3>&-
+      echo "status=$?" >&3
+    } |
+      {
+        exec 4<&0 >/dev/null 2>&1
+        (
+          exec 3>&- <&4 4<&-
+          save_output "$output"
+        ) &
+        echo "reader=$!" >&3
+      }
   )
   kill "$timer"
   status=125 reader=
@@ -81,16 +95,25 @@ on_call() {
   shift
   read_state
   [ "$verb $state" != 'rollback not-applied' ] || return 0
-  [ -z "$repeated" ] || [ "$rank" = 0 ] || { problem="$program has already run for this change"; return 1; }
+  [ -z "$repeated" ] || [ "$rank" = 0 ] || {
+    problem="$program has already run for this change"
+    return 1
+  }
   # The inverse of a requested rollback is the script itself, which may still be in effect if that rollback has failed.
   if [ "$verb" = run ] && [ "$state" != not-applied ]; then
     problem="$program was not run again, because its rollback has not succeeded"
     return 1
   fi
   # A rollback must not depend on free disk space.
-  write_state incomplete || [ "$verb" = rollback ] || { problem='the ledger cannot be written'; return 1; }
+  write_state incomplete || [ "$verb" = rollback ] || {
+    problem='the ledger cannot be written'
+    return 1
+  }
   run_program "$@"
-  [ "$status" = 0 ] || { echo "$program failed"; exit "$status"; }
+  [ "$status" = 0 ] || {
+    echo "$program failed"
+    exit "$status"
+  }
   if [ "$verb" = run ]; then write_state applied; else write_state not-applied; fi
 }
 
@@ -100,15 +123,27 @@ on_script() {
   script_name=$1 script_program=$3 rollback_program=$4 declaration=$5
   case $subject in
     command) hash_program "$script_program" ;;
-    rollback) problem="script $script_name has no rollback"; [ -n "$rollback_program" ] &&
-      hash_program "$rollback_program" ;;
+    rollback)
+      problem="script $script_name has no rollback"
+      [ -n "$rollback_program" ] &&
+        hash_program "$rollback_program"
+      ;;
     *) hash_text "$declaration" ;;
   esac && echo "$digest"
 }
 
 problem='the ledger cannot be written'
 cd / && case $verb in
-  state) read_state; echo "$state" ;;
-  sha256) subject=$2; read_declarations scripts "$1" ;;
+  state)
+    read_state
+    echo "$state"
+    ;;
+  sha256)
+    subject=$2
+    read_declarations scripts "$1"
+    ;;
   *) read_declarations "$verb" "$@" ;;
-esac || { printf '%s\n' "$problem" >&2; exit 1; }
+esac || {
+  printf '%s\n' "$problem" >&2
+  exit 1
+}

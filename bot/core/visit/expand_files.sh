@@ -3,11 +3,16 @@
 # Expands net/NAME and pid/NAME, and puts the paths into $files.
 # Arguments: patterns.
 files_of() {
-  files= netns_files= process_files=; set -f
+  files= netns_files= process_files=
+  set -f
   for file in $1; do
     case $file in
-      net/*/*) dir=${file%/*}; [ ! -d "/proc/$dir" ] ||
-        netns_files="$netns_files $file" ;; # a module adds it to all namespaces
+      net/*/*)
+        # a module adds it to all namespaces
+        dir=${file%/*}
+        [ ! -d "/proc/$dir" ] ||
+          netns_files="$netns_files $file"
+        ;;
       net/*) netns_files="$netns_files $file" ;;
       pid/*) process_files="$process_files ${file#pid/}" ;;
       *) files="$files $file" ;;

@@ -11,7 +11,9 @@ function low_digits(value) { return length(value) > 15 ? substr(value, length(va
 function start(   word_count, word, i) {
   word_count = split(ENVIRON["NETNS"], word)
   for (i = 1; i + 2 <= word_count; i += 3) {
-    ID[++SPACES] = word[i]; PID[SPACES] = word[i + 1]; MEMBERS[SPACES] = word[i + 2]
+    ID[++SPACES] = word[i]
+    PID[SPACES] = word[i + 1]
+    MEMBERS[SPACES] = word[i + 2]
     SPACE_LINES = SPACE_LINES word[i] " " word[i + 1] "\n"
     if (word[i] == ENVIRON["NETNS_SELF"]) OWN = SPACES
   }
@@ -27,7 +29,10 @@ function say(text) { BODY[++SAID] = text }
 function ask(text) { PLAN[++ASKED] = text }
 
 # Writes a record for later probes and samples.
-function carry(text) { CARRIED[++LINES] = text; KEPT[++KEEPS] = text }
+function carry(text) {
+  CARRIED[++LINES] = text
+  KEPT[++KEEPS] = text
+}
 
 # Returns the path of a file in a namespace's /proc/PID/net.
 function net(i, name) { return "/proc/" PID[i] "/net/" name }
@@ -39,23 +44,34 @@ function spaces() { say(SPACES ? SPACE_LINES : "\n") }
 function file_text(path,   text, part) {
   if (path in FILE_TEXT) return FILE_TEXT[path]
   # With this separator, one getline usually reads the whole file.
-  RS = "\001"; while ((getline part <path) > 0) text = text part; RS = "\n"; close(path)
+  RS = "\001"
+  while ((getline part <path) > 0) text = text part
+  RS = "\n"
+  close(path)
   return FILE_TEXT[path] = text == "" ? "" : "\n" text
 }
 
 # Returns the line that follows the newline at a position.
-function line_after(text, at) { text = substr(text, at + 1); return substr(text, 1, index(text, "\n") - 1) }
+function line_after(text, at) {
+  text = substr(text, at + 1)
+  return substr(text, 1, index(text, "\n") - 1)
+}
 
 # Returns a file's first line with the prefix, or "".
 function file_row(path, prefix,   text, at) {
-  text = file_text(path); at = index(text, "\n" prefix)
+  text = file_text(path)
+  at = index(text, "\n" prefix)
   return at ? line_after(text, at) : ""
 }
 
 # Sets NAMES and NUMBERS to a group's two lines in netstat or snmp. Returns 0 if it is missing.
 function counter_table(path, group,   text, at) {
-  text = file_text(path); at = index(text, "\n" group ": ")
-  if (at) { NAMES = line_after(text, at); NUMBERS = line_after(text, at + length(NAMES) + 1) }
+  text = file_text(path)
+  at = index(text, "\n" group ": ")
+  if (at) {
+    NAMES = line_after(text, at)
+    NUMBERS = line_after(text, at + length(NAMES) + 1)
+  }
   return at
 }
 
@@ -64,13 +80,17 @@ function counter(path, group, name,   column, word, key) {
   if (path != CUT_PATH || group != CUT_GROUP) {
     if (!((key = path group) in COUNTERS)) {
       if (!counter_table(path, group)) return ""
-      if (NAMES != TITLE[group]) { # usually the same as in the previous namespace, so the columns are reused
-        TITLE[group] = NAMES; LAYOUT[group] = ++LAYOUTS ""
+      if (NAMES != TITLE[group]) {
+        # usually the same as in the previous namespace, so the columns are reused
+        TITLE[group] = NAMES
+        LAYOUT[group] = ++LAYOUTS ""
         for (column = split(NAMES, word); column; column--) COLUMN[LAYOUTS group ":" word[column]] = column
       }
       COUNTERS[key] = LAYOUT[group] NUMBERS # the first word, such as "2Tcp:", now identifies the columns
     }
-    CUT_PATH = path; CUT_GROUP = group; split(COUNTERS[key], VALUE)
+    CUT_PATH = path
+    CUT_GROUP = group
+    split(COUNTERS[key], VALUE)
   }
   column = COLUMN[VALUE[1] name]
   return column ? low_digits(VALUE[column]) : ""
@@ -78,25 +98,36 @@ function counter(path, group, name,   column, word, key) {
 
 # Returns a counter of snmp6, or "". No name in snmp6 is the end of another.
 function counter6(path, name,   text, at, word) {
-  text = file_text(path); at = index(text, name " ")
+  text = file_text(path)
+  at = index(text, name " ")
   return at && split(substr(text, at, 55), word) ? low_digits(word[2]) + 0 : ""
 }
 
 # Returns a value of sockstat or sockstat6, or 0.
 function sockets_of(i, group, name,   text, at) {
   if (group ~ /6/ && has_only_tcp4(i)) return 0
-  text = file_row(net(i, group ~ /6/ ? "sockstat6" : "sockstat"), group ":"); at = index(text, " " name " ")
+  text = file_row(net(i, group ~ /6/ ? "sockstat6" : "sockstat"), group ":")
+  at = index(text, " " name " ")
   return at ? substr(text, at + length(name) + 2) + 0 : 0
 }
 
 # Returns the number of sockets in a namespace.
-function all_sockets(i) { if (!(i in USED)) USED[i] = sockets_of(i, "sockets", "used"); return USED[i] }
+function all_sockets(i) {
+  if (!(i in USED)) USED[i] = sockets_of(i, "sockets", "used")
+  return USED[i]
+}
 
 # Returns the number of IPv4 TCP sockets in use.
-function tcp4_sockets(i) { if (!(i in TCP4)) TCP4[i] = sockets_of(i, "TCP", "inuse"); return TCP4[i] }
+function tcp4_sockets(i) {
+  if (!(i in TCP4)) TCP4[i] = sockets_of(i, "TCP", "inuse")
+  return TCP4[i]
+}
 
 # Returns the number of IPv6 TCP sockets in use.
-function tcp6_sockets(i) { if (!(i in TCP6)) TCP6[i] = sockets_of(i, "TCP6", "inuse"); return TCP6[i] }
+function tcp6_sockets(i) {
+  if (!(i in TCP6)) TCP6[i] = sockets_of(i, "TCP6", "inuse")
+  return TCP6[i]
+}
 
 # Returns whether all sockets of a container are in its IPv4 TCP table.
 function has_only_tcp4(i) { return i != OWN && all_sockets(i) == tcp4_sockets(i) }
@@ -130,19 +161,31 @@ function is_idle(i,   path, state, ipv6_count) {
 # Fills PROC, NAME and AFTER from the stat files, and returns the number of processes.
 function processes(   path, part, line) {
   if (PROCS) return PROCS
-  for (path in ROWS) if (path ~ /^\/proc\/[0-9]+\/stat$/) {
-    split(path, part, "/"); line = ROW[path, 1]; PROC[++PROCS] = part[3]
-    # So short a line ends at a line break in the name. The rest may look like a line that some probe skips.
-    if (length(line) < 40) { line = substr(file_text(path), 2); gsub(/\n/, " ", line) }
-    if (match(line, /^.*\)/)) { AFTER[part[3]] = substr(line, RLENGTH + 2); line = substr(line, 1, RLENGTH - 1) }
-    sub(/^[0-9]+ \(/, "", line); NAME[part[3]] = line
+  for (path in ROWS) {
+    if (path ~ /^\/proc\/[0-9]+\/stat$/) {
+      split(path, part, "/")
+      line = ROW[path, 1]
+      PROC[++PROCS] = part[3]
+      # So short a line ends at a line break in the name. The rest may look like a line that some probe skips.
+      if (length(line) < 40) {
+        line = substr(file_text(path), 2)
+        gsub(/\n/, " ", line)
+      }
+      if (match(line, /^.*\)/)) {
+        AFTER[part[3]] = substr(line, RLENGTH + 2)
+        line = substr(line, 1, RLENGTH - 1)
+      }
+      sub(/^[0-9]+ \(/, "", line)
+      NAME[part[3]] = line
+    }
   }
   return PROCS + 0
 }
 
 # Returns the text escaped for use inside single quotes.
 function quoted(text,   part_count, part, k, escaped_text) {
-  part_count = split(text, part, "'"); escaped_text = part[1]
+  part_count = split(text, part, "'")
+  escaped_text = part[1]
   for (k = 2; k <= part_count; k++) escaped_text = escaped_text "'\\''" part[k]
   return escaped_text
 }
@@ -150,7 +193,9 @@ function quoted(text,   part_count, part, k, escaped_text) {
 # Returns the seconds since boot.
 function uptime(   line, word) {
   if ((getline line <"/proc/uptime") < 1) return UP
-  close("/proc/uptime"); split(line, word); return word[1]
+  close("/proc/uptime")
+  split(line, word)
+  return word[1]
 }
 
 # In the batch: prints the whole section if the probe's script need not run, and otherwise hands the shell its start.
@@ -173,14 +218,18 @@ function emit_section(name,   k) {
 # Hands the carried lines to the shell, and resets the buffers for the next probe.
 function emit_carry(   k, words) {
   for (k = 1; k <= KEEPS && CARRY_BYTES <= 64000; k++) {
-    words = words " '" quoted(KEPT[k]) "'"; CARRY_BYTES += length(KEPT[k]) + 1
+    words = words " '" quoted(KEPT[k]) "'"
+    CARRY_BYTES += length(KEPT[k]) + 1
   }
   if (words != "") print "add_to_carry" words >CODE # in one call, because each call copies $CARRY
   SAID = ASKED = KEEPS = 0
 }
 
 # Hands the shell the baseline of is_idle, and the line that marks the output as complete.
-function emit_end() { if (SAMPLE == 1) print "activity='" ACTIVITY "'" >CODE; print "whole=yes" >CODE }
+function emit_end() {
+  if (SAMPLE == 1) print "activity='" ACTIVITY "'" >CODE
+  print "whole=yes" >CODE
+}
 
 # Prints the results of a probe that runs outside the batch.
 function alone(   k) {
@@ -188,10 +237,18 @@ function alone(   k) {
   for (k = 1; k <= ASKED; k++) print PLAN[k] >CODE
   for (k = 1; k <= KEEPS; k++) print KEPT[k] >"/proc/self/fd/4"
 }
-NR == 1 { MARK = $1; UP = $2; next }
+NR == 1 {
+  MARK = $1
+  UP = $2
+  next
+}
 {
-  at = index($0, ":"); path = substr($0, 1, at - 1)
-  if (path != BEFORE) { BEFORE = path; six = path ~ /\/net\/snmp6$/ }
+  at = index($0, ":")
+  path = substr($0, 1, at - 1)
+  if (path != BEFORE) {
+    BEFORE = path
+    six = path ~ /\/net\/snmp6$/
+  }
   if (six) SIX[path] = SIX[path] " " substr($1, at + 1) " " $2
   else ROW[path, ++ROWS[path]] = substr($0, at + 1)
 }

@@ -9,7 +9,10 @@ read_process_ids() {
     case $status_key in
       PPid:) process_parent=$status_real ;;
       Uid:) process_uid=$status_real process_euid=$status_effective ;;
-      Gid:) process_gid=$status_real; return 0 ;;
+      Gid:)
+        process_gid=$status_real
+        return 0
+        ;;
     esac
   done <"/proc/$1/status"
   return 1

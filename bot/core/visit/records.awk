@@ -7,8 +7,9 @@ BEGIN {
 # Returns the number of records with a name, and puts the text after each name into records[1], records[2] and so on.
 function read_records(name, records,   k, count) {
   split("", records)
-  for (k = 1; k <= LINES; k++)
+  for (k = 1; k <= LINES; k++) {
     if (index(CARRIED[k] " ", name " ") == 1) records[++count] = substr(CARRIED[k], length(name) + 2)
+  }
   return count + 0
 }
 
@@ -21,7 +22,8 @@ function index_records(name, second, third,   records, count, k, word) {
   count = read_records(name, records)
   for (k = 1; k <= count; k++) {
     split(records[k], word, " ")
-    second[word[1]] = word[2]; third[word[1]] = word[3]
+    second[word[1]] = word[2]
+    third[word[1]] = word[3]
   }
   return count
 }

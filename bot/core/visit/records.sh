@@ -15,7 +15,8 @@ has_record() {
 # Arguments: key, command.
 for_each_record() {
   has_record "$1" || return 0
-  set -f; IFS=$RECORD_END
+  set -f
+  IFS=$RECORD_END
   for record in $CARRY; do
     unset IFS
     # shellcheck disable=SC2086 # split into fields on purpose

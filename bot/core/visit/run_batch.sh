@@ -7,7 +7,9 @@ activity=
 # Arguments: lines.
 add_to_carry() {
   [ ${#CARRY} -le 64000 ] || return 0
-  IFS=$nl; CARRY=$CARRY"$*"$nl; unset IFS
+  IFS=$nl
+  CARRY=$CARRY"$*"$nl
+  unset IFS
   printf 'c %s\n' "$@" >&6
 }
 
@@ -19,11 +21,18 @@ begin_section() {
 
 # Prints a section's closing marks, and marks it as done.
 # Arguments: probe.
-end_section() { now; printf '\n%s- %s %s %s 0\n%s=\n' "$mark" "$1" "$SAMPLE" "$up" "$mark"; mark_done "$1"; }
+end_section() {
+  now
+  printf '\n%s- %s %s %s 0\n%s=\n' "$mark" "$1" "$SAMPLE" "$up" "$mark"
+  mark_done "$1"
+}
 
 # Adds a probe to $completed, and reports it on descriptor 6.
 # Arguments: probe.
-mark_done() { echo "done $1 $SAMPLE" >&6; completed="$completed$1 "; }
+mark_done() {
+  echo "done $1 $SAMPLE" >&6
+  completed="$completed$1 "
+}
 
 # Succeeds if one of the conditions holds. "record:NAME" requires that record. Any other word may be anywhere in $CARRY,
 # which plugins and the probe files of earlier releases rely on.
@@ -47,9 +56,14 @@ run_gathers() {
   for name in $gather_probes; do program="$program\$awk_$name" run="$run$name(); emit_section(\"$name\")$nl"; done
   for name in $gather_baselines; do program="$program\$awk_$name" run="$run$name(); emit_carry()$nl"; done
   eval "program=\$awk_lib$program"
-  files_of "$gather_patterns"; now
+  files_of "$gather_patterns"
+  now
   # shellcheck disable=SC2086 # split into words on purpose
-  code=$({ echo "$mark $up"; grep -sHvE "$gather_skips" $files /dev/null; eval "$gather_more"; } 3>&- 6>&- |
+  code=$({
+    echo "$mark $up"
+    grep -sHvE "$gather_skips" $files /dev/null
+    eval "$gather_more"
+  } 3>&- 6>&- |
     ACTIVITY=$activity awk "$program END {$nl$run emit_end()$nl}" 9>&1 >&3 3>&- 6>&-)
   case $nl$code in *"${nl}whole=yes") eval "$code" ;; esac
 }
@@ -61,7 +75,11 @@ run_script() {
   eval "begun=\${begun_$1-} PLAN=\${plan_$1-} gathers=\${awk_$1:+yes} word=\${word_$1-} idle=\${idle_$1-}"
   [ -z "$gathers" ] || [ -n "$PLAN" ] || return
   begin_section "$1" "$begun"
-  [ -z "$word" ] || any_carried "$word" || { echo "$idle"; end_section "$1"; return; }
+  [ -z "$word" ] || any_carried "$word" || {
+    echo "$idle"
+    end_section "$1"
+    return
+  }
   carried_lines=$(
     exec 4>&1 >&3 3>&- 6>&-
     eval "script=\$ask_$1"
@@ -69,13 +87,23 @@ run_script() {
       awk_$1 begun_$1 plan_$1 sized SIZES tables files netns_files process_files file dir found n up up_frac cs rest due left \
       frac began last closed nl${nl}set --
       $script"
-  ) || { now; return; }
+  ) || {
+    now
+    return
+  }
   end_section "$1"
   # shellcheck disable=SC2086 # split into words on purpose
   [ -z "$carried_lines" ] || {
-    set -f; IFS=$nl; set -- $carried_lines; unset IFS; set +f
-    if [ $(( ${#CARRY} + ${#carried_lines} )) -le 64000 ]; then add_to_carry "$@"
-    else for line in "$@"; do add_to_carry "$line"; done; fi
+    set -f
+    IFS=$nl
+    set -- $carried_lines
+    unset IFS
+    set +f
+    if [ $((${#CARRY} + ${#carried_lines})) -le 64000 ]; then
+      add_to_carry "$@"
+    else
+      for line in "$@"; do add_to_carry "$line"; done
+    fi
   }
 }
 
@@ -85,7 +113,8 @@ skip_sample() {
   SAMPLE=$1
   for name in $2; do
     case $completed in *" $name "*) ;; *) continue ;; esac
-    begin_section "$name"; end_section "$name"
+    begin_section "$name"
+    end_section "$name"
   done
 }
 

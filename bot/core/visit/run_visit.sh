@@ -11,16 +11,27 @@ eval "$sent_lib"
 # reliably kill the process group.
 # Arguments: seconds, script.
 run_with_watchdog() {
-  session_command=; ! command -v setsid >/dev/null || session_command=setsid
-  $session_command sh -c "$2" 3>&- & child=$!
+  session_command=
+  ! command -v setsid >/dev/null || session_command=setsid
+  $session_command sh -c "$2" 3>&- &
+  child=$!
   (
     exec >/dev/null 2>&1 3>&- 4>&- 5>&- 6>&-
     trap 'kill "$sleeper"; exit' TERM
-    sleep "$1" & sleeper=$!; wait "$sleeper"
-    kill -TERM "${session_command:+-}$child"; sleep 1; kill -KILL "${session_command:+-}$child"
-  ) & watchdog=$!
-  wait "$child"; child_status=$?
-  { kill -TERM "$watchdog"; [ -z "$session_command" ] || kill -KILL "-$child"; } 2>/dev/null
+    sleep "$1" &
+    sleeper=$!
+    wait "$sleeper"
+    kill -TERM "${session_command:+-}$child"
+    sleep 1
+    kill -KILL "${session_command:+-}$child"
+  ) &
+  watchdog=$!
+  wait "$child"
+  child_status=$?
+  {
+    kill -TERM "$watchdog"
+    [ -z "$session_command" ] || kill -KILL "-$child"
+  } 2>/dev/null
   return "$child_status"
 }
 
@@ -31,7 +42,7 @@ run_batch() {
   # The signal is KILL because after TERM, timeout(1) only waits for the shell, not for children that ignore TERM.
   # The program is passed in the environment because bash reads a script from a pipe one byte at a time.
   # The batch moves it to variables that are not exported, so that the tools that it starts do not inherit it.
-  completed=$( {
+  completed=$({
     echo "$mark" | {
       exec 5<&0 6>&4 4>&- 3>&-
       export files1 files2 files3 skips1 skips2 skips3 more1 more2 more3
@@ -45,37 +56,54 @@ run_batch() {
         unset $sent sent lib steps
         eval "$program"
         echo end >&6'
-      if [ -n "$timeout_command" ]; then timeout -s KILL "$batch_seconds" sh -c "$batch_main"
-      else run_with_watchdog "$batch_seconds" "$batch_main"; fi
+      if [ -n "$timeout_command" ]; then
+        timeout -s KILL "$batch_seconds" sh -c "$batch_main"
+      else
+        run_with_watchdog "$batch_seconds" "$batch_main"
+      fi
     } | { # One more byte shows that the output was truncated. Without head, read would wait for a newline.
       head -c "$batch_bytes" >&3
-      line=; head -c 1 | if IFS= read -r line || [ -n "$line" ]; then echo over >&4; fi
+      line=
+      head -c 1 | if IFS= read -r line || [ -n "$line" ]; then echo over >&4; fi
     }
-  } 4>&1 )
+  } 4>&1)
   completed=$nl$completed$nl
-  case $completed in *"${nl}over$nl"*) completed= alone=yes ;; *"${nl}end$nl"*) ;; *) alone=yes ;; esac
+  case $completed in
+    *"${nl}over$nl"*) completed= alone=yes ;;
+    *"${nl}end$nl"*) ;;
+    *) alone=yes ;;
+  esac
 }
 
 # Takes over the lines that the batch carried.
 restore_carry() {
-  restored=yes; set -f; IFS=$nl
+  restored=yes
+  set -f
+  IFS=$nl
   for line in $completed; do
     case $line in c\ *) [ ${#CARRY} -gt 64000 ] || CARRY=$CARRY${line#c }$nl ;; esac
   done
-  set +f; unset IFS
+  set +f
+  unset IFS
 }
 
 # Prints the first six lines with the prefix "e", and discards the rest.
 tag_stderr() {
   stderr_lines=0
-  while [ $stderr_lines -lt 6 ] && IFS= read -r line; do printf 'e %.400s\n' "$line"; line=; stderr_lines=$(( stderr_lines + 1 )); done
+  while [ $stderr_lines -lt 6 ] && IFS= read -r line; do
+    printf 'e %.400s\n' "$line"
+    line=
+    stderr_lines=$((stderr_lines + 1))
+  done
   [ -z "$line" ] || printf 'e %.400s\n' "$line"
   [ $stderr_lines -lt 6 ] || exec cat >/dev/null
 }
 
 # Splits $report into a section's exit status, its stderr and the lines that it carries.
 parse_report() {
-  status= errors=; set -f; IFS=$nl
+  status= errors=
+  set -f
+  IFS=$nl
   for line in $report; do
     case $line in
       s\ *) status=${line#s } ;;
@@ -83,7 +111,8 @@ parse_report() {
       *) [ ${#CARRY} -gt 64000 ] || CARRY=$CARRY$line$nl ;;
     esac
   done
-  set +f; unset IFS
+  set +f
+  unset IFS
 }
 
 # Runs one sample of one probe under its own limits, unless the batch completed it.
@@ -93,21 +122,30 @@ section() {
   case $completed in *"${nl}done $section_probe $section_sample$nl"*) return ;; esac
   case $failed in *" $section_probe "*) return ;; esac # the probe is already unknown, and each retry could time out
   [ -n "$restored" ] || restore_carry
-  [ -z "$needs_namespaces" ] || { find_namespaces "$self"; needs_namespaces=; }
+  [ -z "$needs_namespaces" ] || {
+    find_namespaces "$self"
+    needs_namespaces=
+  }
   eval "AWK=\${sent_awk_$section_probe-} FILES=\${files_$section_probe-} SKIPS=\${skips_$section_probe-}"
   eval "MORE=\${more_$section_probe-} script=\$sent_ask_$section_probe"
   [ -z "$AWK" ] || {
     AWK="$sent_awk_lib$AWK END { start(); $section_probe(); alone() }"
     script=$sent_gather_alone$nl$script
   }
-  now; printf '\n%s+ %s %s %s\n' "$mark" "$section_probe" "$section_sample" "$up"
+  now
+  printf '\n%s+ %s %s %s\n' "$mark" "$section_probe" "$section_sample" "$up"
   export SAMPLE="$section_sample" UNPRIVILEGED="$sent_UNPRIVILEGED" CARRY AWK FILES SKIPS MORE
-  report=$( { { {
-    if [ -n "$timeout_command" ]; then $timeout_command "$section_seconds" sh -c "$script" 3>&-
-    else run_with_watchdog "$section_seconds" "$script"; fi
-    printf 's %s\n' "$?" >&4; } 2>&5 5>&- | head -c "$section_bytes" >&3; } 5>&1 | tag_stderr; } 4>&1 )
+  report=$({ { {
+    if [ -n "$timeout_command" ]; then
+      $timeout_command "$section_seconds" sh -c "$script" 3>&-
+    else
+      run_with_watchdog "$section_seconds" "$script"
+    fi
+    printf 's %s\n' "$?" >&4
+  } 2>&5 5>&- | head -c "$section_bytes" >&3; } 5>&1 | tag_stderr; } 4>&1)
   parse_report
-  now; printf '\n%s- %s %s %s %s%s\n%s=\n' "$mark" "$section_probe" "$section_sample" "$up" "${status:-lost}" "$errors" "$mark"
+  now
+  printf '\n%s- %s %s %s %s%s\n%s=\n' "$mark" "$section_probe" "$section_sample" "$up" "${status:-lost}" "$errors" "$mark"
   [ "$status" = 0 ] || failed="$failed$section_probe "
 }
 
@@ -116,7 +154,13 @@ pause() { [ -z "$alone" ] || wait_until "$@"; }
 CARRY= restored= alone= completed= failed=' '
 # shellcheck disable=SC2034 # read by other parts of the program: uid
 while read -r key value euid rest; do
-  case $key in Pid:) self=$value ;; Uid:) uid=$euid; break ;; esac
+  case $key in
+    Pid:) self=$value ;;
+    Uid:)
+      uid=$euid
+      break
+      ;;
+  esac
 done </proc/self/status
 export VISIT="$self"
 renice -n 19 -p "$self" >&2

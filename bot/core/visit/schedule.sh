@@ -13,7 +13,7 @@ add_files() {
   [ -z "$add_skips" ] || eval "skips$add_sample=\$skips$add_sample\|\$add_skips"
   [ -z "$add_more" ] || eval "more$add_sample=\$more$add_sample\$add_more\$nl"
   new_patterns=
-  for file in $add_patterns; do case $known_patterns in *" $file "*) ;; *) new_patterns="$new_patterns$file " ;; esac; done
+  for file in $add_patterns; do case $known_patterns in *" $file "*) ;; *) new_patterns="$new_patterns$file " ;; esac done
   [ -z "$new_patterns" ] || eval "files$add_sample=\${known_patterns:- }\$new_patterns"
 }
 
@@ -25,12 +25,15 @@ add_probe() {
   probe_triggers=$8 probe_files=$9 probe_first=${10} probe_skips=${11} probe_more=${12} probe_variables=${13}
   case $uid:$probe_traits in 0:*a*) ;; *r*a*) return ;; esac
   case $probe_traits in
-    *a*) separate_sections="${separate_sections}section $probe_name 1 $probe_seconds $probe_bytes$nl"; return ;;
+    *a*)
+      separate_sections="${separate_sections}section $probe_name 1 $probe_seconds $probe_bytes$nl"
+      return
+      ;;
   esac
   eval "rank$probe_rank=\"\$rank$probe_rank \$probe_name\""
   eval "about_$probe_name=\"\$probe_samples \$probe_seconds \$probe_bytes \$probe_traits\""
   eval "idles_$probe_name=\$probe_idle triggers_$probe_name=\$probe_triggers"
-  sent="$sent $probe_variables" added=$(( added + 1 ))
+  sent="$sent $probe_variables" added=$((added + 1))
   [ "$probe_seconds" -le $longest_timeout ] || longest_timeout=$probe_seconds
   [ "$probe_bytes" -le $largest_output ] || largest_output=$probe_bytes
   case $probe_traits in *n*) needs_namespaces=yes ;; esac
@@ -38,7 +41,8 @@ add_probe() {
   case $probe_traits in *g*) ;; *) return ;; esac
   eval "files_$probe_name=\"\$probe_files \$probe_first\""
   eval "skips_$probe_name=\${probe_skips:-\$SKIP_NOTHING} more_$probe_name=\$probe_more"
-  set -f; add_files 1 "$probe_files $probe_first" "$probe_skips" "$probe_more"
+  set -f
+  add_files 1 "$probe_files $probe_first" "$probe_skips" "$probe_more"
   for later_sample in 2 3; do
     case $probe_samples in *$later_sample*) add_files $later_sample "$probe_files" "$probe_skips" "$probe_more" ;; esac
   done
@@ -49,7 +53,7 @@ add_probe() {
 # Arguments: number, hundredths of a second between samples.
 plan_sample() {
   number=$1 sample_interval=$2
-  times="$(( sample_interval * (number - 1) )) $(( sample_interval / 2 ))"
+  times="$((sample_interval * (number - 1))) $((sample_interval / 2))"
   next_due="\$(( began + $sample_interval * $number ))"
   names= gathering= baselines= sections= idles= triggers= busy= always= watch=
   [ "$number" != 3 ] || next_due=0
@@ -82,11 +86,13 @@ plan_sample() {
 run_visit() {
   steps="now; began=\$cs last=\$cs$nl${needs_namespaces:+sized=$needs_sizes; find_namespaces \$self}$nl" retries=
   for sample in 1 2 3; do plan_sample $sample "$1"; done
-  now; began=$cs last=$cs
-  if [ $added -le 1 ]; then alone=yes
+  now
+  began=$cs last=$cs
+  if [ $added -le 1 ]; then
+    alone=yes
   else
-    [ $(( longest_timeout *= 2 )) -le "$BATCH_SECONDS" ] || longest_timeout=$BATCH_SECONDS
-    run_batch $(( ($1 * 2 + 99) / 100 + longest_timeout )) $(( largest_output * 6 )) "$steps"
+    [ $((longest_timeout *= 2)) -le "$BATCH_SECONDS" ] || longest_timeout=$BATCH_SECONDS
+    run_batch $((($1 * 2 + 99) / 100 + longest_timeout)) $((largest_output * 6)) "$steps"
   fi
   eval "$retries$separate_sections"
   printf '\n%s.\n' "$mark"

@@ -2,14 +2,19 @@
 # shellcheck disable=SC2154,SC2034 # $view is set by run_as; the results are read by the script
 
 # A pattern for the process's files begins with this, as in `for file in "$root"/etc/*`.
-root=; [ "$view" = host ] || root=/proc/self/fd/6
+root=
+[ "$view" = host ] || root=/proc/self/fd/6
 
 # Runs the command with a regular file as its input. The status is $DENIED if this user may not read the file or look
 # for it, and 1 if there is no regular file.
 # Arguments: path, command.
 with_file() (
   make_absolute "$1"
-  if [ "$view" != host ]; then shift; with_file_below_root "$absolute" "$@"; exit; fi
+  if [ "$view" != host ]; then
+    shift
+    with_file_below_root "$absolute" "$@"
+    exit
+  fi
   check_host_file "$1" || exit
   exec <"$1"
   shift
@@ -36,7 +41,7 @@ check_host_file() {
 # Arguments: literal beginning, pattern.
 can_expand() {
   parents=./$2
-  while case $parents in *[*?[]*) ;; *) false ;; esac; do
+  while case $parents in *[*?[]*) ;; *) false ;; esac do
     parents=${parents%/*}
     for parent in "${1:-/}"$parents; do
       [ ! -d "$parent" ] || { [ -r "$parent" ] && [ -x "$parent" ]; } || return
@@ -58,15 +63,27 @@ restore_line_breaks() {
 # Arguments: pattern of the option's names.
 option_values() {
   printf '%s\n' "$arguments" | awk -v names="^($1)\$" '
-    wanted { print; wanted = 0; next }
-    $0 ~ names { wanted = 1; next }
+    wanted {
+      print
+      wanted = 0
+      next
+    }
+    $0 ~ names {
+      wanted = 1
+      next
+    }
     (equals = index($0, "=")) && substr($0, 1, equals - 1) ~ names { print substr($0, equals + 1) }'
 }
 
 # Sets $absolute.
 # Arguments: path.
 make_absolute() {
-  case $1 in /*) absolute=$1; return ;; esac
+  case $1 in
+    /*)
+      absolute=$1
+      return
+      ;;
+  esac
   absolute=$(readlink /proc/self/cwd && echo .) # the dot preserves line breaks at the end of the name
   absolute=${absolute%?.}
   absolute=${absolute%/}/${1#./}
@@ -89,20 +106,34 @@ make_printable() {
 with_file_below_root() {
   path_left=$1 walked='' steps=0
   shift
-  while [ -n "$path_left" ] && [ $(( steps += 1 )) -le 256 ]; do
+  while [ -n "$path_left" ] && [ $((steps += 1)) -le 256 ]; do
     [ -r "$root/." ] || return "$DENIED"
     [ -n "$walked" ] || exec 7<"$root/."
-    part=${path_left%%/*}; path_left=${path_left#"$part"}; entry=/proc/self/fd/7/$part
-    if [ "${part:-.}" = . ]; then path_left=${path_left#/}
-    elif [ "$part" = .. ]; then path_left=${walked%/*}$path_left walked=
+    part=${path_left%%/*}
+    path_left=${path_left#"$part"}
+    entry=/proc/self/fd/7/$part
+    if [ "${part:-.}" = . ]; then
+      path_left=${path_left#/}
+    elif [ "$part" = .. ]; then
+      path_left=${walked%/*}$path_left walked=
     elif [ -L "$entry" ]; then
       link=$(readlink "$entry" && echo .) || return
-      case $link in /*) path_left=${link%?.}$path_left ;; *) path_left=$walked/${link%?.}$path_left ;; esac; walked=
-    elif [ ! -e "$entry" ]; then return 1
-    elif [ ! -r "$entry" ]; then return "$DENIED"
-    elif [ -z "$path_left" ]; then with_entry "$entry" "$@"; return
-    elif [ ! -d "$entry" ]; then return 1
-    else exec 8<"$entry/."; [ /proc/self/fd/8/.. -ef /proc/self/fd/7 ] || return; exec 7<&8; walked=$walked/$part
+      case $link in /*) path_left=${link%?.}$path_left ;; *) path_left=$walked/${link%?.}$path_left ;; esac
+      walked=
+    elif [ ! -e "$entry" ]; then
+      return 1
+    elif [ ! -r "$entry" ]; then
+      return "$DENIED"
+    elif [ -z "$path_left" ]; then
+      with_entry "$entry" "$@"
+      return
+    elif [ ! -d "$entry" ]; then
+      return 1
+    else
+      exec 8<"$entry/."
+      [ /proc/self/fd/8/.. -ef /proc/self/fd/7 ] || return
+      exec 7<&8
+      walked=$walked/$part
     fi
   done
   return 1
@@ -118,7 +149,10 @@ with_entry() {
   [ -f "$entry" ] || return
   # Files of these file systems look regular, but reading them can block or change the kernel's state.
   case $(stat -f -c %T /proc/self/fd/7/.) in proc | sysfs | debugfs | tracefs) return 1 ;; esac
-  if command -v python3 >/dev/null; then python3 -I -S -c "$OPEN_PINNED" "$entry" "$@"; return; fi
+  if command -v python3 >/dev/null; then
+    python3 -I -S -c "$OPEN_PINNED" "$entry" "$@"
+    return
+  fi
   exec <"$entry"
   [ -f /proc/self/fd/0 ] && opened=$(stat -L -c %d:%i /proc/self/fd/0) && [ "$opened" = "$(stat -c %d:%i "$entry")" ] &&
     "$@"

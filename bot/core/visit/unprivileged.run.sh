@@ -8,7 +8,8 @@ choose_drop_command() {
     # With another primary group, the user's processes cannot reach the script's root directory or descriptors in /proc.
     *setpriv)
       drop_command="$drop_tool --reuid $1 --regid $UNUSED_GROUP --groups $2"
-      drop_command="$drop_command --inh-caps=-all --bounding-set=-all --no-new-privs" ;;
+      drop_command="$drop_command --inh-caps=-all --bounding-set=-all --no-new-privs"
+      ;;
     nsenter) drop_command="nsenter -S $1 -G $2" ;;
     *) drop_command= ;;
   esac
@@ -20,7 +21,10 @@ find_drop_tool() {
   # The subshell preserves the caller's results of read_process_ids.
   command -v setsid >/dev/null && own_euid=$(read_process_ids self && echo "$process_euid") || return
   # Any other login has no privileges to drop.
-  [ "$own_euid" = 0 ] || { drop_tool=none; return 0; }
+  [ "$own_euid" = 0 ] || {
+    drop_tool=none
+    return 0
+  }
   # Each tool is tried, because the setpriv of busybox cannot change the user, and a user namespace may forbid it.
   for drop_tool in /usr/bin/setpriv /bin/setpriv nsenter; do
     choose_drop_command "$NOBODY" "$UNUSED_GROUP"
@@ -51,14 +55,20 @@ limits_have() {
 # If the host's owner denies them, prints that and fails.
 # Arguments: "logs", "configuration" or "files".
 is_allowed() {
-  if limits_have "deny[[:space:]]+$1"; then echo "not-read $1 denied"; return 1; fi
+  if limits_have "deny[[:space:]]+$1"; then
+    echo "not-read $1 denied"
+    return 1
+  fi
 }
 
 # If they cannot be read, prints why and fails.
 # Arguments: "logs", "configuration" or "files".
 may_read() {
   is_allowed "$1" || return
-  find_drop_tool || { echo "not-read $1 unsafe"; return 1; }
+  find_drop_tool || {
+    echo "not-read $1 unsafe"
+    return 1
+  }
 }
 
 # Runs a script as a user, and returns its status: 125 if it cannot start, 137 on timeout.
@@ -105,9 +115,10 @@ has_own_ids() {
 run_as_process() (
   case $1 in '' | *[!0-9]*) exit 125 ;; esac
   [ -d "/proc/$1" ] || exit 125
-  if has_own_ids "$1"
-  then run_beside_process "$process_uid" "$process_gid" "$@"
-  else run_beside_process "$NOBODY" "$UNUSED_GROUP" "$@"
+  if has_own_ids "$1"; then
+    run_beside_process "$process_uid" "$process_gid" "$@"
+  else
+    run_beside_process "$NOBODY" "$UNUSED_GROUP" "$@"
   fi
 )
 
@@ -118,15 +129,18 @@ run_beside_process() (
   shift 3
   exec <"$process/cmdline"
   cd "$process/cwd" || cd / || exit 125
-  if sees_host_files "$pid"; then run_as "$user" "$group" host "$@" 6>&-
+  if sees_host_files "$pid"; then
+    run_as "$user" "$group" host "$@" 6>&-
   elif [ -d "$process/root/." ]; then
     [ "$process/root" -ef / ] || user=$NOBODY group=$UNUSED_GROUP
     # nsenter cannot add a group, and with its own group a sandboxed service could leave its sandbox through the script.
     find_drop_tool && [ "$drop_tool" != nsenter ] || group=$UNUSED_GROUP
     run_as "$user" "$group" process "$@" 6<"$process/root/."
   # This login may not inspect the process. Its files are the host's, unless it is in a container.
-  elif grep -qE '[0-9a-f]{64}' "$process/cgroup"; then exit 125
-  else run_as "$NOBODY" "$UNUSED_GROUP" host "$@" 6>&-
+  elif grep -qE '[0-9a-f]{64}' "$process/cgroup"; then
+    exit 125
+  else
+    run_as "$NOBODY" "$UNUSED_GROUP" host "$@" 6>&-
   fi
 ) 2>/dev/null
 
@@ -134,7 +148,11 @@ run_beside_process() (
 # From then on, renaming a parent directory no longer changes which file is meant.
 # Arguments: absolute path.
 enter_parent() {
-  case $1 in /*/*) directory=${1%/*} ;; /?*) directory=/ ;; *) return 1 ;; esac
+  case $1 in
+    /*/*) directory=${1%/*} ;;
+    /?*) directory=/ ;;
+    *) return 1 ;;
+  esac
   entry=./${1##*/}
   cd "$directory" && owners=$(stat -c '%u:%A' . "$entry") || return
   of_directory=${owners%%[!0-9A-Za-z:-]*} of_entry=${owners##*[!0-9A-Za-z:-]}
@@ -175,7 +193,10 @@ run_as_owner() (
     *:d????w*) [ "$user" = "$NOBODY" ] || pin_entry || exit 125 ;;
   esac
   # A symlink in the path would let its author choose the user, or lead through a closed directory.
-  if [ "$(readlink -n /proc/self/cwd; echo .)" != "$directory." ]; then
+  if [ "$(
+    readlink -n /proc/self/cwd
+    echo .
+  )" != "$directory." ]; then
     user=$NOBODY entry=$directory/${entry#./}
     cd / || exit 125
   fi

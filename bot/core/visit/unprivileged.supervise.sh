@@ -5,12 +5,19 @@
 # NUL bytes are replaced, because a shell would drop them after a filter has accepted the line.
 
 # shellcheck disable=SC3045 # dash, bash and busybox have these limits
-{ ulimit -v "$MAX_KILOBYTES"; ulimit -c 0; ulimit -f 0; }
+{
+  ulimit -v "$MAX_KILOBYTES"
+  ulimit -c 0
+  ulimit -f 0
+}
 sleep "$MAX_SECONDS" >/dev/null &
 timer=$!
 exec 4>&1 5<&0
 (
-  status=$({ { "$@" <&5 3>&- 4>&- 5<&-; echo $? >&3; } | head -c "$MAX_BYTES" | tr '\000' '?' >&4; } 3>&1)
+  status=$({ {
+    "$@" <&5 3>&- 4>&- 5<&-
+    echo $? >&3
+  } | head -c "$MAX_BYTES" | tr '\000' '?' >&4; } 3>&1)
   kill "$timer"
   exit "$status"
 ) &

@@ -23,9 +23,15 @@ query_engine() {
   shift 2
   answer=$(timeout -s KILL "$WAIT_SECONDS" "$@" 2>/dev/null)
   case $?:$answer in
-    137:* | 124:*) echo 'state hung'; return 1 ;;
+    137:* | 124:*)
+      echo 'state hung'
+      return 1
+      ;;
     *:\[*) printf %s "$answer" | pick_values "$kind" "$paths" ;;
-    *) echo 'state unreadable'; return 1 ;;
+    *)
+      echo 'state unreadable'
+      return 1
+      ;;
   esac
 }
 
@@ -51,7 +57,10 @@ read_docker_containers() (
   set -- */config.v2.json
   # A build host can have thousands of stopped containers.
   # shellcheck disable=SC2046 # the directories are named by ID
-  [ $# -le "$MAX_CONTAINERS" ] || { echo partial; set -- $(grep -ls '"Running":true' -- "$@" | head -n "$MAX_CONTAINERS"); }
+  [ $# -le "$MAX_CONTAINERS" ] || {
+    echo partial
+    set -- $(grep -ls '"Running":true' -- "$@" | head -n "$MAX_CONTAINERS")
+  }
   files=
   for file in "$@"; do
     [ ! -f "$file" ] || [ ! -f "${file%/*}/hostconfig.json" ] || files="$files $file ${file%/*}/hostconfig.json"
@@ -63,15 +72,22 @@ read_docker_containers() (
 # Prints Docker's containers, settings, networks and state.
 read_docker() {
   find_dockerd
-  read_docker_containers 2>/dev/null || { echo 'state unreadable'; return; }
+  read_docker_containers 2>/dev/null || {
+    echo 'state unreadable'
+    return
+  }
   [ ! -f /etc/docker/daemon.json ] || pick_values settings "$SETTING_PATHS" /etc/docker/daemon.json
   # A connection to the socket would make systemd start the daemon.
-  [ -n "$dockerd" ] || { echo 'state stopped'; return; }
+  [ -n "$dockerd" ] || {
+    echo 'state stopped'
+    return
+  }
   # shellcheck disable=SC2016 # this is code for another shell
-  if command -v curl >/dev/null
-  then set -- curl -q -s --noproxy '*' --unix-socket /run/docker.sock http://docker/networks
-  else set -- sh -c 'ids=$(timeout -s KILL "$1" $2 ls -q) && exec $2 inspect $ids' sh "$WAIT_SECONDS" \
-    'docker -H unix:///run/docker.sock network'
+  if command -v curl >/dev/null; then
+    set -- curl -q -s --noproxy '*' --unix-socket /run/docker.sock http://docker/networks
+  else
+    set -- sh -c 'ids=$(timeout -s KILL "$1" $2 ls -q) && exec $2 inspect $ids' sh "$WAIT_SECONDS" \
+      'docker -H unix:///run/docker.sock network'
   fi
   query_engine network "$NETWORK_PATHS" "$@" && echo 'state ok'
 }
@@ -108,9 +124,10 @@ read_rootless() {
 # Arguments: pid.
 is_podman_monitor() {
   has_own_ids "$1" && [ "/proc/$1/ns/pid" -ef /proc/self/ns/pid ] || return
-  if [ "$process_uid" = 0 ]
-  then sees_host_files "$1" && ! grep -qsE 'crio|kubepods' "/proc/$1/cgroup"
-  else grep -qsE "^[0-9]+:[^:]*:/user\.slice/user-$process_uid\.slice/" "/proc/$1/cgroup"
+  if [ "$process_uid" = 0 ]; then
+    sees_host_files "$1" && ! grep -qsE 'crio|kubepods' "/proc/$1/cgroup"
+  else
+    grep -qsE "^[0-9]+:[^:]*:/user\.slice/user-$process_uid\.slice/" "/proc/$1/cgroup"
   fi
 }
 
@@ -118,13 +135,16 @@ is_podman_monitor() {
 start_podman_readers() {
   owners=' ' users=0
   for file in $conmons; do
-    pid=${file#/proc/}; pid=${pid%/comm}
+    pid=${file#/proc/}
+    pid=${pid%/comm}
     read_process_ids "$pid" || continue
     case $owners in *" $process_uid "*) continue ;; esac
     is_podman_monitor "$pid" || continue
     owners="$owners$process_uid "
-    if [ "$process_uid" = 0 ]; then read_podman "$pid" | mark_lines podman "$MAX_ROOT_BYTES" &
-    elif [ $(( users += 1 )) -gt "$MAX_USERS" ]; then echo "$process_uid partial"
+    if [ "$process_uid" = 0 ]; then
+      read_podman "$pid" | mark_lines podman "$MAX_ROOT_BYTES" &
+    elif [ $((users += 1)) -gt "$MAX_USERS" ]; then
+      echo "$process_uid partial"
     else
       echo "user $process_uid $(timeout 1 id -nu "$process_uid" 2>/dev/null)" &
       read_rootless "$process_uid" "$pid" | mark_lines "$process_uid" "$MAX_USER_BYTES" &
@@ -136,7 +156,10 @@ conmons= docker=
 case $PLAN in *docker*) docker=yes ;; esac
 case $PLAN in *podman*) conmons=$(grep -lsx conmon /proc/[0-9]*/comm) ;; esac
 [ -n "$docker$conmons" ] || exit 0
-read_process_ids self && [ "$process_euid" = 0 ] || { echo 'needs root'; exit 0; }
+read_process_ids self && [ "$process_euid" = 0 ] || {
+  echo 'needs root'
+  exit 0
+}
 may_read configuration && cd / || exit 0
 [ -z "$docker" ] || read_docker | mark_lines docker "$MAX_ROOT_BYTES" &
 start_podman_readers

@@ -5,8 +5,9 @@
 # Prints the listeners in a TCP table, and returns the number of rows read.
 function print_listeners(pid, file,   line, word, rows) {
   # Listeners come first.
-  while ((getline line <file) > 0 && split(line, word) && (!rows++ || word[4] == "0A") && rows <= most)
+  while ((getline line <file) > 0 && split(line, word) && (!rows++ || word[4] == "0A") && rows <= most) {
     if (rows > 1) print "listener " pid " " word[2]
+  }
   close(file)
   return rows
 }

@@ -3,7 +3,9 @@
 /--to-destination |(^|[ \t])dnat / && !/dnat ip6 |dnat to \[|ct status dnat/ {
   target = "?"
   if (match($0, /(--to-destination|dnat (ip )?to) [0-9]+[.][0-9.]+(:[0-9]+(-[0-9]+)?)?([ \/]|$)/)) {
-    target = substr($0, RSTART, RLENGTH); sub(/[ \/]$/, "", target); sub(/.* /, "", target)
+    target = substr($0, RSTART, RLENGTH)
+    sub(/[ \/]$/, "", target)
+    sub(/.* /, "", target)
   }
   if (!(target in seen) && ++targets > most) target = "?"
   if (!(target in seen)) print "target " target

@@ -8,14 +8,15 @@ add_container() {
   engine=$1 pid=$2
   case $pid in '' | *[!0-9]*) return ;; esac
   case $engine in docker) docker_publishes=yes ;; podman) podman_publishes=yes ;; esac
-  [ $(( count += 1 )) -gt "$MAX_CONTAINERS" ] || pids="$pids $pid"
+  [ $((count += 1)) -gt "$MAX_CONTAINERS" ] || pids="$pids $pid"
 }
 for_each_record contained add_container
 
 # Prints the bridges and the host's IPv4 addresses.
 print_bridges() {
   for directory in /sys/class/net/*/brif; do
-    name=${directory%/brif}; name=${name##*/}
+    name=${directory%/brif}
+    name=${name##*/}
     case $name in *[!A-Za-z0-9_.-]*) continue ;; esac
     read -r flags <"${directory%brif}flags" || continue
     members=veth
@@ -39,8 +40,10 @@ list_rules() {
   printf '%s\n' "$saved"
   # Listing every table is slow, and needless if Docker is the only engine and uses the other tool.
   case $podman_publishes:$saved in :*'-A DOCKER '*DNAT*) return ;; esac
-  if command -v nft >/dev/null; then nft -t list ruleset || echo 'dnat unread'
-  elif [ -z "$modern" ]; then echo 'dnat unread'
+  if command -v nft >/dev/null; then
+    nft -t list ruleset || echo 'dnat unread'
+  elif [ -z "$modern" ]; then
+    echo 'dnat unread'
   fi
 }
 

@@ -5,15 +5,24 @@ function find_phrases(line,   text, phrase, phrases, k, at, found, width, messag
   text = " " tolower(line) " "
   phrases = split(PHRASES, phrase, "|")
   for (k = 1; k <= phrases; k++) {
-    at = index(text, tolower(phrase[k])); width = length(phrase[k])
+    at = index(text, tolower(phrase[k]))
+    width = length(phrase[k])
     if (!at || (substr(text, at - 1, 1) substr(text, at + width, 1)) ~ /[a-z0-9_]/) continue
     if (!(at in found) || width > length(found[at])) found[at] = phrase[k]
   }
   for (at = 2; at < length(text) && shown < 6; at++) {
-    if (!(at in found)) { gap = gap substr(text, at, 1); continue }
-    if (message == "") separator = ""; else if (gap == " ") separator = " "; else if (gap ~ /[a-z]/) separator = " ... "; else separator = ": "
+    if (!(at in found)) {
+      gap = gap substr(text, at, 1)
+      continue
+    }
+    if (message == "") separator = ""
+    else if (gap == " ") separator = " "
+    else if (gap ~ /[a-z]/) separator = " ... "
+    else separator = ": "
     message = message separator found[at]
-    at += length(found[at]) - 1; gap = ""; shown++
+    at += length(found[at]) - 1
+    gap = ""
+    shown++
   }
   return message
 }
@@ -21,7 +30,8 @@ function find_phrases(line,   text, phrase, phrases, k, at, found, width, messag
 # Returns the known service in a syslog tag, or "".
 function find_service(line,   name) {
   if (!match(line, /[A-Za-z0-9_.-]+\[[0-9]+\]: /)) return ""
-  name = substr(line, RSTART, RLENGTH); sub(/\[.*/, "", name)
+  name = substr(line, RSTART, RLENGTH)
+  sub(/\[.*/, "", name)
   return index("|" SERVICES "|", "|" name "|") ? name : ""
 }
 
@@ -30,9 +40,16 @@ function find_service(line,   name) {
 function find_endpoint(line,   word, words, k, address, port, endpoint, first_address) {
   words = split(line, word, /[^][0-9A-Za-z_.:]+/)
   for (k = 1; k <= words; k++) {
-    address = word[k]; sub(/[.:]$/, "", address); port = ""
-    if (match(address, /[]0-9]:[0-9]+$/) && address ~ /[].]/) { port = substr(address, RSTART + 2); address = substr(address, 1, RSTART) }
-    else if (word[k + 1] == "port") { port = word[k + 2]; sub(/[.:]$/, "", port) }
+    address = word[k]
+    sub(/[.:]$/, "", address)
+    port = ""
+    if (match(address, /[]0-9]:[0-9]+$/) && address ~ /[].]/) {
+      port = substr(address, RSTART + 2)
+      address = substr(address, 1, RSTART)
+    } else if (word[k + 1] == "port") {
+      port = word[k + 2]
+      sub(/[.:]$/, "", port)
+    }
     if (address ~ /^\[.*\]$/) address = substr(address, 2, length(address) - 2)
     if (!is_address(address)) continue
     if (is_port(port)) endpoint = (address ~ /:/ ? "[" address "]" : address) ":" port
@@ -47,7 +64,10 @@ function describe(line, whole_line,   message, service, endpoint) {
   if (message == "") message = "unrecognized message"
   service = find_service(line)
   # nginx names the upstream after the client's request
-  if (match(whole_line, /, upstream: "[a-z]*:?\/*[^\/"]*/)) endpoint = find_endpoint(substr(whole_line, RSTART, RLENGTH))
-  else endpoint = find_endpoint(line)
+  if (match(whole_line, /, upstream: "[a-z]*:?\/*[^\/"]*/)) {
+    endpoint = find_endpoint(substr(whole_line, RSTART, RLENGTH))
+  } else {
+    endpoint = find_endpoint(line)
+  }
   return (service == "" ? "" : service ": ") message (endpoint == "" ? "" : " (" endpoint ")")
 }

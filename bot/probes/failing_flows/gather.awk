@@ -1,23 +1,29 @@
 # Selects the namespaces whose counters suggest that traffic is failing, and says what to read in each.
 
 # Requests "NAMESPACE PID SYMPTOMS" for each suspect, and "0 0 logs" if the host is serving.
-function failing_flows(   i, k, current_counters, before, word, previous, delta, silent, queued, symptoms, pass, open, is_aborting, closes_early, serving,
-    has_ip_loss, has_containers, has_gateway, counter_name) {
-  split("timeouts handshakes errors opens segments sent received forwarded aborts closed time_waits data connects", counter_name)
+function failing_flows(   i, k, current_counters, before, word, previous, delta, silent, queued, symptoms, pass, open,
+    is_aborting, closes_early, serving, has_ip_loss, has_containers, has_gateway, counter_name) {
+  split("timeouts handshakes errors opens segments sent received forwarded aborts closed time_waits data connects",
+    counter_name)
   index_records("traffic", before)
   index_records("unacknowledged", silent)
   index_records("waiting", queued)
   index_records("gateway", has_gateway)
   has_ip_loss = has_record("swallowed")
-  for (k in has_gateway) if (k != ID[OWN]) has_containers = 1
+  for (k in has_gateway) {
+    if (k != ID[OWN]) has_containers = 1
+  }
   for (i = 1; i <= SPACES; i++) {
     if (is_idle(i) && !(ID[i] in silent || ID[i] in queued)) continue
     current_counters = failing_flows_counters(i)
     if (SAMPLE == 1) {
-      if (current_counters ~ /[1-9]/ && (i == OWN || failing_flows_kept++ < FAILING_FLOWS_MAX_COMPARED)) carry("traffic " ID[i] " " current_counters)
+      if (current_counters ~ /[1-9]/ && (i == OWN || failing_flows_kept++ < FAILING_FLOWS_MAX_COMPARED)) {
+        carry("traffic " ID[i] " " current_counters)
+      }
       continue
     }
-    split(current_counters, word, ","); split(before[ID[i]], previous, ",")
+    split(current_counters, word, ",")
+    split(before[ID[i]], previous, ",")
     for (k = 1; k <= 13; k++) delta[counter_name[k]] = word[k] - previous[k]
     open = counter(net(i, "snmp"), "Tcp", "CurrEstab") + 0
     # a server that closes most new connections with their request unread
@@ -36,14 +42,21 @@ function failing_flows(   i, k, current_counters, before, word, previous, delta,
     if (delta["closed"] >= 5) symptoms[i] = symptoms[i] "+closed"
     if (i == OWN && delta["forwarded"] >= 3) symptoms[i] = symptoms[i] "+forwarded"
     # the pattern matches a socket that is connected to port 53
-    if (delta["sent"] > 2 * delta["received"] && failing_flows_find(i, "udp", ":0035 01 ")) symptoms[i] = symptoms[i] "+dns"
-    if (symptoms[i] == "" && (ID[i] in queued || delta["segments"] >= 300 && open && open <= FAILING_FLOWS_MAX_ROUTINE ||
-      delta["opens"] > 0 && open && failing_flows_find(i, "tcp", " 0A [0-9A-F]+:0*[1-9A-F]"))) symptoms[i] = "-busy"
+    if (delta["sent"] > 2 * delta["received"] && failing_flows_find(i, "udp", ":0035 01 ")) {
+      symptoms[i] = symptoms[i] "+dns"
+    }
+    if (symptoms[i] == "" && (ID[i] in queued ||
+        delta["segments"] >= 300 && open && open <= FAILING_FLOWS_MAX_ROUTINE ||
+        delta["opens"] > 0 && open && failing_flows_find(i, "tcp", " 0A [0-9A-F]+:0*[1-9A-F]"))) {
+      symptoms[i] = "-busy"
+    }
     if (symptoms[i] ~ /^[+](forwarded|closed)$/ && ID[i] in queued) symptoms[i] = symptoms[i] "-busy"
     if (i == OWN && has_ip_loss) symptoms[i] = "+swallowed" symptoms[i]
     # a host that forwards for its own containers has their sockets as evidence
-    if (symptoms[i] ~ /forwarded/ && !has_containers && file_text("/proc/sys/net/netfilter/nf_conntrack_count") !~ /[1-9]/)
+    if (symptoms[i] ~ /forwarded/ && !has_containers &&
+        file_text("/proc/sys/net/netfilter/nf_conntrack_count") !~ /[1-9]/) {
       symptoms[i] = symptoms[i] "+untracked"
+    }
     if (delta["opens"] >= 3 || delta["received"] >= 3 || delta["errors"] >= 3) serving = 1
     if (symptoms[i] != "" && open > FAILING_FLOWS_MAX_OPEN) symptoms[i] = symptoms[i] "+crowded"
   }
@@ -56,24 +69,32 @@ function failing_flows(   i, k, current_counters, before, word, previous, delta,
   if (serving) ask("0 0 logs")
   else say("idle")
   # namespaces with errors come before those that are only busy
-  for (pass = 1; pass <= 2; pass++) for (i = 1; i <= SPACES; i++) if (substr(symptoms[i], 1, 1) == substr("+-", pass, 1)) {
-    if (failing_flows_asked++ < FAILING_FLOWS_MAX_ENTERED) ask(ID[i] " " PID[i] " " symptoms[i])
-    else if (pass == 1) say("skipped " ID[i] " namespaces")
+  for (pass = 1; pass <= 2; pass++) {
+    for (i = 1; i <= SPACES; i++) {
+      if (substr(symptoms[i], 1, 1) == substr("+-", pass, 1)) {
+        if (failing_flows_asked++ < FAILING_FLOWS_MAX_ENTERED) ask(ID[i] " " PID[i] " " symptoms[i])
+        else if (pass == 1) say("skipped " ID[i] " namespaces")
+      }
+    }
   }
 }
 
 # Returns a namespace's counters, separated by commas, in the order of `counter_name`.
-function failing_flows_counters(i,   snmp, netstat_path, snmp6, timeouts, handshakes, errors, aborts, opens, segments, sent,
-    received, forwarded, time_waits, data, connects, closed) {
-  netstat_path = net(i, "netstat"); timeouts = counter(netstat_path, "TcpExt", "TCPTimeouts")
+function failing_flows_counters(i,   snmp, netstat_path, snmp6, timeouts, handshakes, errors, aborts, opens, segments,
+    sent, received, forwarded, time_waits, data, connects, closed) {
+  netstat_path = net(i, "netstat")
+  timeouts = counter(netstat_path, "TcpExt", "TCPTimeouts")
   handshakes = counter(netstat_path, "TcpExt", "TCPSynRetrans")
   # resets that a program caused by closing its own socket are routine
   aborts = counter(netstat_path, "TcpExt", "TCPAbortOnData") + counter(netstat_path, "TcpExt", "TCPAbortOnClose")
   errors = counter(netstat_path, "TcpExt", "ListenDrops") - counter(netstat_path, "TcpExt", "ListenOverflows") - aborts
-  time_waits = counter(netstat_path, "TcpExt", "TW"); data = counter(netstat_path, "TcpExt", "TCPOrigDataSent")
-  snmp = net(i, "snmp"); snmp6 = net(i, "snmp6")
+  time_waits = counter(netstat_path, "TcpExt", "TW")
+  data = counter(netstat_path, "TcpExt", "TCPOrigDataSent")
+  snmp = net(i, "snmp")
+  snmp6 = net(i, "snmp6")
   errors += counter(snmp, "Tcp", "AttemptFails") + counter(snmp, "Tcp", "EstabResets") + counter(snmp, "Tcp", "OutRsts")
-  opens = counter(snmp, "Tcp", "PassiveOpens"); segments = counter(snmp, "Tcp", "InSegs") + counter(snmp, "Tcp", "OutSegs")
+  opens = counter(snmp, "Tcp", "PassiveOpens")
+  segments = counter(snmp, "Tcp", "InSegs") + counter(snmp, "Tcp", "OutSegs")
   connects = counter(snmp, "Tcp", "ActiveOpens")
   closed = counter(snmp, "Udp", "NoPorts") + counter6(snmp6, "Udp6NoPorts")
   sent = counter(snmp, "Udp", "OutDatagrams") + counter6(snmp6, "Udp6OutDatagrams")
@@ -88,9 +109,13 @@ function failing_flows_counters(i,   snmp, netstat_path, snmp6, timeouts, handsh
 function failing_flows_list_used(path,   line, word, rows, listens, seen) {
   while (rows++ < FAILING_FLOWS_MAX_ROWS && (getline line <path) > 0) {
     if (line !~ / 0A [0-9A-F]+:|:[0-7][0-9A-F][0-9A-F][0-9A-F] 0[16] /) continue
-    split(line, word); sub(/.*:/, "", word[2])
-    if (word[4] == "0A") listens[word[2]] = 1
-    else if (!(word[2] in listens) && !seen[word[3]]++ && failing_flows_used++ < FAILING_FLOWS_MAX_USED) say("uses " word[3])
+    split(line, word)
+    sub(/.*:/, "", word[2])
+    if (word[4] == "0A") {
+      listens[word[2]] = 1
+    } else if (!(word[2] in listens) && !seen[word[3]]++ && failing_flows_used++ < FAILING_FLOWS_MAX_USED) {
+      say("uses " word[3])
+    }
   }
   close(path)
 }

@@ -6,14 +6,21 @@
 $0 == "unlisted" || $0 == "sampled" { print }
 /\[UNREPLIED\]/ && !/ zone=[1-9]/ && ($3 == "tcp" && $6 == "SYN_SENT" || $3 == "udp" && / dport=53 /) {
   item_count = 0
-  for (i = 6; i <= NF; i++) if ($i ~ /^(src|dst|sport|dport)=/) tuple[++item_count] = substr($i, index($i, "=") + 1)
+  for (i = 6; i <= NF; i++) {
+    if ($i ~ /^(src|dst|sport|dport)=/) tuple[++item_count] = substr($i, index($i, "=") + 1)
+  }
   # Items 1 to 4 are the original src, dst, sport and dport, and 5 to 8 are those of the reply.
-  protocol = $3; seconds_left = $5; key = protocol " " tuple[2] " " tuple[4]; age = (protocol == "tcp" ? tcp_timeout : udp_timeout) - seconds_left
+  protocol = $3
+  seconds_left = $5
+  key = protocol " " tuple[2] " " tuple[4]
+  age = (protocol == "tcp" ? tcp_timeout : udp_timeout) - seconds_left
   if (age > longest[key]) longest[key] = age
   if (age > 3) next
   recent[key]++
   if (age >= 2) example[key] = tuple[1] " " (tuple[5] != tuple[2] || tuple[7] != tuple[4])
 }
 END {
-  for (key in example) if (recent[key] >= 3 && longest[key] > 3 && shown++ < 8) print key, recent[key], longest[key], example[key]
+  for (key in example) {
+    if (recent[key] >= 3 && longest[key] > 3 && shown++ < 8) print key, recent[key], longest[key], example[key]
+  }
 }

@@ -8,7 +8,12 @@
 # Arguments: escaped path.
 unescape_path() {
   path=$1
-  case $1 in *\\*) path=$(printf '%b.' "$1"); path=${path%.} ;; esac
+  case $1 in
+    *\\*)
+      path=$(printf '%b.' "$1")
+      path=${path%.}
+      ;;
+  esac
 }
 
 # Prints the stat line of each recent log, and of each directory that it does not enter.
@@ -31,7 +36,10 @@ list_directory() (
   escaped_directory=$1 find_runner=$2 directory_tests=$3
   unescape_path "$escaped_directory"
   cd -P "$path" && [ "$PWD" = "$path" ] || exit # it may have been replaced with a symlink
-  { printf '%s\n' "$escaped_directory"; find_logs "$find_runner" "$directory_tests" .; } | select_logs
+  {
+    printf '%s\n' "$escaped_directory"
+    find_logs "$find_runner" "$directory_tests" .
+  } | select_logs
 )
 
 # Runs its arguments under a time limit.
@@ -56,13 +64,19 @@ expand_directories() {
     case $owner:$mode in
       0:d????[!w]??[!w]*) list=list_private ;;
       0:d*) list=list_shared ;;
-      *) printf '%s\n' "$owner $age $mode $group $escaped"; continue ;;
+      *)
+        printf '%s\n' "$owner $age $mode $group $escaped"
+        continue
+        ;;
     esac
-    [ "$1" = 0 ] || $list "$escaped" </dev/null | expand_directories $(( $1 - 1 ))
+    [ "$1" = 0 ] || $list "$escaped" </dev/null | expand_directories $(($1 - 1))
   done
 }
 
 # Prints "UID current|older MODE GID PATH" for the system's and Docker's logs.
 list_logs() {
-  { echo; find_logs as_root '! -perm /022' "$system_logs" "$docker_logs"; } | select_logs | expand_directories 3
+  {
+    echo
+    find_logs as_root '! -perm /022' "$system_logs" "$docker_logs"
+  } | select_logs | expand_directories 3
 }

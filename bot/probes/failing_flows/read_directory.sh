@@ -16,12 +16,15 @@ find . -maxdepth 3 -type d -name audit -prune -o \
   while [ "$left" -gt 0 ] && IFS= read -r part; do
     case $part in
       *//) file=$file${part%//} ;;
-      *) file="$file$part
-"; continue ;;
+      *)
+        file="$file$part
+"
+        continue
+        ;;
     esac
     make_printable "${file#./}"
     printf '\nlog %s\n' "$printable"
     [ -r "$file" ] || [ ! -e "$file" ] || echo unreadable
     with_file "$file" read_listed_file | tail -n "$MAX_LINES" | sed 's/^/|/'
-    left=$(( left - 1 )) file=
+    left=$((left - 1)) file=
   done

@@ -14,7 +14,9 @@ list_queries() {
 check_replies() {
   printf '%s\n' "$1" | awk '$2 == "half-open" && printed++ < 8 { print $4, $6 }' | while read -r peer local_address; do
     route=$($enter ip -o route get "$peer" from "$local_address")
-    set -f; set -- $($enter ip -o addr show to "$local_address"); set +f
+    set -f
+    set -- $($enter ip -o addr show to "$local_address")
+    set +f
     # an address on lo or a dummy interface is meant to be answered through another one
     interface=${2-}
     case ${interface:-lo}:$route in
@@ -22,7 +24,13 @@ check_replies() {
       *) echo "diverted $peer" ;;
     esac
     hop=$(printf '%s\n' "$route" | # the name of the interface may be "via"
-      awk '{ hop = $1; for (i = 1; i < NF && $i != "dev"; i++) if ($i == "via") hop = $(i + 1) }  END { print hop }')
+      awk '{
+        hop = $1
+        for (i = 1; i < NF && $i != "dev"; i++) {
+          if ($i == "via") hop = $(i + 1)
+        }
+      }
+      END { print hop }')
     case $($enter ip neigh show to "${hop:-$peer}") in *FAILED* | *INCOMPLETE*) echo "unresolved $peer" ;; esac
   done
 }
@@ -34,32 +42,60 @@ read_namespace() {
   states='exclude time-wait'
   case $symptoms in *crowded*) states='state listening state syn-sent state syn-recv' ;; esac
   case $symptoms in *aborts*) count_held=1 ;; *) count_held=0 ;; esac
-  rows=$(list_sockets) || { report_inaccessible "$namespace" "$namespace_pid"; return; }
+  rows=$(list_sockets) || {
+    report_inaccessible "$namespace" "$namespace_pid"
+    return
+  }
   # a client that makes one attempt at a time may be between two of them
-  case $symptoms in *handshakes*) for _ in 1 2 3 4; do
-    case $rows in *"group "*) break ;; esac
-    sleep 0.4; rows=$(list_sockets)
-  done ;; esac
+  case $symptoms in
+    *handshakes*) for _ in 1 2 3 4; do
+      case $rows in *"group "*) break ;; esac
+      sleep 0.4
+      rows=$(list_sockets)
+    done ;; esac
   printf 'in %s\n%s\n' "$namespace" "$rows"
-  case $symptoms in *dns*) list_queries query; sleep 0.3; list_queries still ;; esac
+  case $symptoms in
+    *dns*)
+      list_queries query
+      sleep 0.3
+      list_queries still
+      ;;
+  esac
   case $rows in *"group "* | *"transfer "* | *"held "*) ;; *) return 0 ;; esac
   check_replies "$rows"
   case $rows in *"transfer "* | *"held "*) sleep 0.4 ;; esac
   # add_holders reads the descriptors of every process, so only a namespace with a group pays for it
-  rows=$(list_sockets holders); printf '%s\n' "$rows"; print_processes "$rows"
-  case $rows in *"group waiting "*) sleep 0.3; print_processes "$rows"
-    pid=$(printf '%s\n' "$rows" | awk '$1 == "acceptor" { pid[$2] = $3 } $2 == "waiting" { print pid[$5]; exit }')
-    [ -z "$pid" ] || read_own_log "$pid" ;;
+  rows=$(list_sockets holders)
+  printf '%s\n' "$rows"
+  print_processes "$rows"
+  case $rows in
+    *"group waiting "*)
+      sleep 0.3
+      print_processes "$rows"
+      pid=$(printf '%s\n' "$rows" | awk '$1 == "acceptor" { pid[$2] = $3 }
+      $2 == "waiting" {
+        print pid[$5]
+        exit
+      }')
+      [ -z "$pid" ] || read_own_log "$pid"
+      ;;
   esac
-  case $rows in *"transfer "*) sleep 0.3; list_sockets holders | grep -E '^(look|transfer) ' ;; esac
+  case $rows in
+    *"transfer "*)
+      sleep 0.3
+      list_sockets holders | grep -E '^(look|transfer) '
+      ;;
+  esac
   :
 }
 
 # Prints the groups of unreplied flows, from the records or else from conntrack.
 # Arguments: TCP timeout, UDP timeout.
 group_unreplied() {
-  if has_record unreplied-listed; then for_each_record unreplied echo
-  else list_conntrack 0 -u UNREPLIED | head -n 20000 | awk -v tcp_timeout="$1" -v udp_timeout="$2" "$GROUP_UNREPLIED"
+  if has_record unreplied-listed; then
+    for_each_record unreplied echo
+  else
+    list_conntrack 0 -u UNREPLIED | head -n 20000 | awk -v tcp_timeout="$1" -v udp_timeout="$2" "$GROUP_UNREPLIED"
   fi
 }
 
@@ -72,7 +108,10 @@ read_forwarded() {
     awk -v own="$NETNS_SELF" '$1 != own { print "/proc/" $2 "/net/fib_trie", "/proc/" $2 "/net/if_inet6" }')
   group_unreplied "$tcp_timeout" "$udp_timeout" |
     while read -r protocol to port recent age from translated; do
-      [ -n "$to" ] || { echo "skipped $NETNS_SELF $protocol"; continue; }
+      [ -n "$to" ] || {
+        echo "skipped $NETNS_SELF $protocol"
+        continue
+      }
       case $(ip -o route get "$from") in local*) continue ;; esac
       inside=$(awk -v wanted="$from" "$FIND_LOCAL" $tables /dev/null)
       echo "unreplied $protocol $to $port $recent $age $from $translated ${inside:-0}"
@@ -86,10 +125,15 @@ explain_closing() {
   set -- $PLAN
   while [ "$1" != "$closing_namespace" ]; do shift 3; done
   namespace_pid=$2
-  select_namespace "$closing_namespace" "$namespace_pid"; echo "in $closing_namespace"
+  select_namespace "$closing_namespace" "$namespace_pid"
+  echo "in $closing_namespace"
   pid=$($enter $unprivileged ss -ltne "sport = :$port" | add_holders |
     awk -v name_owners=1 "$GROUP_SOCKETS" | sed -n 's/^owner //p' | head -n 1)
-  [ -z "$pid" ] || { echo "acceptor $port $pid"; print_processes "acceptor $pid"; read_own_log "$pid"; }
+  [ -z "$pid" ] || {
+    echo "acceptor $port $pid"
+    print_processes "acceptor $pid"
+    read_own_log "$pid"
+  }
 }
 # the listeners' output waits in the pipe, so it cannot end up inside another line
 listen_for_errors | {

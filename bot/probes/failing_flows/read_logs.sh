@@ -7,12 +7,19 @@ print_log_lines() {
   log_mode=$1 log_entry=$2
   case $log_mode in
     d*)
-      printf 'directory '; print_name "$log_entry"
-      run_as_owner "$log_entry" "$READ_DIRECTORY" "$recent" | mark_lines $(( MAX_LOGS * (MAX_LINES + 2) )) ;;
+      printf 'directory '
+      print_name "$log_entry"
+      run_as_owner "$log_entry" "$READ_DIRECTORY" "$recent" | mark_lines $((MAX_LOGS * (MAX_LINES + 2)))
+      ;;
     *)
-      printf 'log '; print_name "$log_entry"
-      { { read_log_file "$log_entry" "$MAX_LOG_BYTES" "$MAX_LINES"; [ $? != "$DENIED" ] || echo unreadable >&3; } |
-        mark_lines "$MAX_LINES"; } 3>&1 ;;
+      printf 'log '
+      print_name "$log_entry"
+      { {
+        read_log_file "$log_entry" "$MAX_LOG_BYTES" "$MAX_LINES"
+        [ $? != "$DENIED" ] || echo unreadable >&3
+      } |
+        mark_lines "$MAX_LINES"; } 3>&1
+      ;;
   esac
 }
 
@@ -24,7 +31,7 @@ read_logs_of_owner() {
   while read -r owner age mode _ escaped; do
     [ "$owner" -le "$1" ] || return 0
     [ "$owner" = "$1" ] || continue
-    if [ "$age" = current ]; then left=$(( current -= 1 )); else left=$(( older -= 1 )); fi
+    if [ "$age" = current ]; then left=$((current -= 1)); else left=$((older -= 1)); fi
     read_centiseconds
     [ "$left" -ge 0 ] && [ "$centiseconds" -lt "$deadline" ] || continue
     unescape_path "$escaped"
@@ -41,7 +48,8 @@ summarize_logs() {
 # Prints the limits and network errors in all recent logs.
 read_logs() {
   may_read logs || return 0
-  find_log_directories; check_quoting
+  find_log_directories
+  check_quoting
   log_clock=$(date '+%H:%M:%S %s')
   recent=-0.2
   find / -maxdepth 0 -mmin "$recent" >/dev/null || recent=-1 # busybox takes only whole minutes
@@ -49,11 +57,14 @@ read_logs() {
   logs=$(list_logs | sort -n)
   owners=$(printf '%s\n' "$logs" | awk -v most="$MAX_LOG_OWNERS" '!seen[$1]++ && owners++ < most { print $1 }')
   read_centiseconds
-  deadline=$(( centiseconds + 100 * MAX_READING_SECONDS ))
+  deadline=$((centiseconds + 100 * MAX_READING_SECONDS))
   for owner in $owners; do printf '%s\n' "$logs" | read_logs_of_owner "$owner" | summarize_logs & done
   if [ -d /run/systemd/system ]; then
-    { echo 'log journal'; timeout 2 journalctl -q -n "$MAX_LINES" --since "-${LOOK_BACK_MINUTES}min" |
-      head -c 4194304 | mark_lines 2000; } | summarize_logs
+    {
+      echo 'log journal'
+      timeout 2 journalctl -q -n "$MAX_LINES" --since "-${LOOK_BACK_MINUTES}min" |
+        head -c 4194304 | mark_lines 2000
+    } | summarize_logs
   fi
   wait
 } 2>/dev/null

@@ -19,7 +19,13 @@ list_own_journal() {
 list_own_files() {
   status=0
   read -r name <"/proc/$1/comm"
-  case $name in '' | *[!A-Za-z0-9_.-]*) ;; *) read_process_file "$1" "$system_logs/$name.log" 200000; status=$? ;; esac
+  case $name in
+    '' | *[!A-Za-z0-9_.-]*) ;;
+    *)
+      read_process_file "$1" "$system_logs/$name.log" 200000
+      status=$?
+      ;;
+  esac
   for descriptor in $(list_written_files "$1" 'log$' access); do
     [ "$status" != 137 ] || return 0 # a user who made one read run out of time could do so with each
     echo
@@ -34,9 +40,16 @@ list_container_log() {
   # Below a user's, service's or container's cgroup, a process can choose names, such as the id of another container.
   container=$(awk -F/ '{
     for (i = 2; i <= NF; i++) {
-      if (match($i, /[0-9a-f]+([.]scope)?$/) && RLENGTH >= 64) { print substr($i, RSTART, 64); exit }
-      if ($i ~ /^(user|lxc)|[.](service|scope)$/ && $i !~ /^(containerd|docker|crio|kubelet|k3s|rke2)[a-z-]*[.]service$/) next
-    } }' "/proc/$1/cgroup")
+      if (match($i, /[0-9a-f]+([.]scope)?$/) && RLENGTH >= 64) {
+        print substr($i, RSTART, 64)
+        exit
+      }
+      if ($i ~ /^(user|lxc)|[.](service|scope)$/ &&
+          $i !~ /^(containerd|docker|crio|kubelet|k3s|rke2)[a-z-]*[.]service$/) {
+        next
+      }
+    }
+  }' "/proc/$1/cgroup")
   [ -n "$container" ] || return 0
   read_log_file "$docker_logs/$container/$container-json.log" 200000 5000
   for link in "$system_logs"/containers/*-"$container".log; do
@@ -52,9 +65,16 @@ list_own_log() {
     echo "shared $system_logs/$name"
     read_log_file "$system_logs/$name" 1000000 5000 | mark_lines 5000
   done
-  [ ! -d /run/systemd/system ] || { echo 'log journal'; list_own_journal "$1" | mark_lines 5000; }
+  [ ! -d /run/systemd/system ] || {
+    echo 'log journal'
+    list_own_journal "$1" | mark_lines 5000
+  }
   echo "log pid:$1"
-  { list_own_files "$1"; echo; list_container_log "$1"; } | mark_lines 30000
+  {
+    list_own_files "$1"
+    echo
+    list_container_log "$1"
+  } | mark_lines 30000
 }
 
 # Prints "says PID MESSAGE" with a process's last relevant messages.
@@ -62,6 +82,7 @@ list_own_log() {
 read_own_log() (
   case $1 in '' | *[!0-9]*) exit 0 ;; esac
   may_read logs || exit 0
-  find_log_directories; check_quoting
+  find_log_directories
+  check_quoting
   list_own_log "$1" 2>/dev/null </dev/null | awk -v pid="$1" -v quoting="$quoting" "$FIND_LIMITS"
 )

@@ -5,16 +5,32 @@
 
 # Returns the text escaped for `printf %b`.
 function escape(text) {
-  gsub(/\\/, "&&", text); gsub(/ /, "\\0040", text); gsub(/\t/, "\\0011", text)
+  gsub(/\\/, "&&", text)
+  gsub(/ /, "\\0040", text)
+  gsub(/\t/, "\\0011", text)
   return text
 }
-NR == 1 { directory = $0; next }
-path == "" { owner = $1; mode = $2; group = $3; written = $4; $0 = substr($0, length($1 $2 $3 $4) + 5) }
+NR == 1 {
+  directory = $0
+  next
+}
+path == "" {
+  owner = $1
+  mode = $2
+  group = $3
+  written = $4
+  $0 = substr($0, length($1 $2 $3 $4) + 5)
+}
 { path = path escape($0) }
-!sub(/\/\/$/, "", path) { path = path "\\n"; next }
+!sub(/\/\/$/, "", path) {
+  path = path "\\n"
+  next
+}
 {
   sub(/^[.]/, "", path)
   age = mode ~ /^d/ || now - written <= CURRENT_SECONDS ? "current" : "older"
-  if (count[owner, age]++ < (age == "current" ? MAX_LOGS : MAX_OLDER_LOGS)) print owner, age, mode, group, directory path
+  if (count[owner, age]++ < (age == "current" ? MAX_LOGS : MAX_OLDER_LOGS)) {
+    print owner, age, mode, group, directory path
+  }
   path = ""
 }

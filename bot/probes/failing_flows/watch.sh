@@ -3,7 +3,10 @@
 
 # Sets $enter to the command prefix that enters a namespace.
 # Arguments: namespace, pid.
-select_namespace() { enter="nsenter -t $2 -n"; [ "$1" != "$NETNS_SELF" ] || enter=; }
+select_namespace() {
+  enter="nsenter -t $2 -n"
+  [ "$1" != "$NETNS_SELF" ] || enter=
+}
 
 # Prints the uptime and the grouped sockets of the selected namespace. Call prepare_unprivileged first.
 # Arguments: "holders", or nothing.
@@ -11,7 +14,8 @@ list_sockets() {
   listed=$($enter $unprivileged ss -tanoie $states) || return
   read -r now _ </proc/uptime
   [ -z "${1:-}" ] || listed=$(printf '%s\n' "$listed" | add_holders)
-  echo "look $now"; printf '%s\n' "$listed" | awk -v count_held="$count_held" "$GROUP_SOCKETS"
+  echo "look $now"
+  printf '%s\n' "$listed" | awk -v count_held="$count_held" "$GROUP_SOCKETS"
 }
 
 # Prints the stat files of the processes.
@@ -23,21 +27,27 @@ print_processes() {
 
 # Prints the errors in the packets of the namespaces in $PLAN, or why one was skipped.
 listen_for_errors() {
-  set -- $PLAN; started=0
+  set -- $PLAN
+  started=0
   while [ $# -ge 3 ]; do
     namespace=$1 namespace_pid=$2 symptoms=$3
-    case $symptoms in *errors* | *aborts* | *closed* | *early* | *swallowed* | *untracked*)
-      if ! command -v python3 >/dev/null; then
-        case $symptoms in
-          *errors*) echo "skipped $namespace python3" ;; *untracked*) echo "skipped $namespace untracked" ;;
-        esac
-      elif [ $started -ge "$MAX_LISTENING" ]; then echo "skipped $namespace namespaces"
-      else
-        select_namespace "$namespace" "$namespace_pid"; started=$(( started + 1 ))
-        # a namespace whose process has exited has no traffic left to check
-        { $enter python3 -I -S -c "$LISTEN_FOR_ERRORS" "$namespace" "$symptoms" "$LISTENING_SECONDS" || [ ! -e "/proc/$namespace_pid/net/dev" ] ||
-          echo "skipped $namespace listener"; } &
-      fi ;;
+    case $symptoms in
+      *errors* | *aborts* | *closed* | *early* | *swallowed* | *untracked*)
+        if ! command -v python3 >/dev/null; then
+          case $symptoms in
+            *errors*) echo "skipped $namespace python3" ;;
+            *untracked*) echo "skipped $namespace untracked" ;;
+          esac
+        elif [ $started -ge "$MAX_LISTENING" ]; then
+          echo "skipped $namespace namespaces"
+        else
+          select_namespace "$namespace" "$namespace_pid"
+          started=$((started + 1))
+          # a namespace whose process has exited has no traffic left to check
+          { $enter python3 -I -S -c "$LISTEN_FOR_ERRORS" "$namespace" "$symptoms" "$LISTENING_SECONDS" || [ ! -e "/proc/$namespace_pid/net/dev" ] ||
+            echo "skipped $namespace listener"; } &
+        fi
+        ;;
     esac
     shift 3
   done

@@ -3,14 +3,19 @@
 
 PLAN="$NETNS_SELF $$ +errors+rare"
 listen_for_errors | {
-  select_namespace "$NETNS_SELF" $$; prepare_unprivileged
+  select_namespace "$NETNS_SELF" $$
+  prepare_unprivileged
   states='state listening state syn-sent' count_held=0
   echo "in $NETNS_SELF"
   # A SYN that the host's own firewall drops is never seen as a packet.
   for _ in 1 2 3 4 5 6; do
-    sleep $(( LISTENING_SECONDS / 6 ))
-    case $(list_sockets) in *"group unanswered "*)
-      rows=$(list_sockets holders | grep '^group '); printf '%s\n' "$rows"; print_processes "$rows" ;;
+    sleep $((LISTENING_SECONDS / 6))
+    case $(list_sockets) in
+      *"group unanswered "*)
+        rows=$(list_sockets holders | grep '^group ')
+        printf '%s\n' "$rows"
+        print_processes "$rows"
+        ;;
     esac
   done
   cat

@@ -6,7 +6,7 @@
 # Prints the beginning of a connection table, and "cut" on timeout.
 # Arguments: pid.
 read_connections() {
-  set -- head -n $(( MAX_CONNECTIONS + 1 )) "/proc/$1/net/ip_vs_conn"
+  set -- head -n $((MAX_CONNECTIONS + 1)) "/proc/$1/net/ip_vs_conn"
   timeout "$MAX_SECONDS" "$@"
   case $? in
     0) ;;
@@ -19,9 +19,15 @@ read_connections() {
 # shellcheck disable=SC2154 # set by other parts of the program: tables
 counted=$(for pid in $tables; do
   read_connections "$pid" | awk -v pid="$pid" -v most="$MAX_CONNECTIONS" '
-    $1 == "cut" { cut = 1; next }
+    $1 == "cut" {
+      cut = 1
+      next
+    }
     # The columns are Pro, FromIP, FPrt, ToIP, TPrt, DestIP, DPrt, State and Expires.
-    $1 != "Pro" && NF > 8 { count[$1 " " $4 " " $5 " " $6 " " $7 " " $8]++; if (++rows >= most) cut = 1 }
+    $1 != "Pro" && NF > 8 {
+      count[$1 " " $4 " " $5 " " $6 " " $7 " " $8]++
+      if (++rows >= most) cut = 1
+    }
     $1 == "UDP" && $9 > seconds_left[$4 " " $5 " " $6 " " $7] + 0 { seconds_left[$4 " " $5 " " $6 " " $7] = $9 }
     END {
       for (key in count) print "conn", pid, key, count[key]
@@ -32,5 +38,9 @@ done)
 [ -z "$counted" ] || printf '%s\n' "$counted" # test_servers.sh reads it too
 for pid in $tables; do
   # shellcheck disable=SC2086 # split into words on purpose
-  { read -r _; read -r _; read -r totals; } <"/proc/$pid/net/ip_vs_stats" && echo "total" "$pid" $totals
+  {
+    read -r _
+    read -r _
+    read -r totals
+  } <"/proc/$pid/net/ip_vs_stats" && echo "total" "$pid" $totals
 done

@@ -5,9 +5,16 @@
 # Arguments: table, pid.
 number_lines() {
   awk -v of="$1 $2" '
-    sub(/^-- file [0-9]+ /, "") { print "file", of, $0; line = 0; next }
+    sub(/^-- file [0-9]+ /, "") {
+      print "file", of, $0
+      line = 0
+      next
+    }
     { line++ }
-    NF && ++printed > 20000 { print "line", of, line, "unresolved"; exit }
+    NF && ++printed > 20000 {
+      print "line", of, line, "unresolved"
+      exit
+    }
     NF { print "line", of, line, $0 }'
 }
 
@@ -18,7 +25,10 @@ print_keepalived() {
   read_process_ids "$keepalived_pid" && ! grep -sqx keepalived "/proc/$process_parent/comm" || return 0
   may_read configuration || return 0
   configuration=$(print_running_configuration "$keepalived_pid")
-  [ -n "$configuration" ] || { echo 'not-read configuration private'; return; }
+  [ -n "$configuration" ] || {
+    echo 'not-read configuration private'
+    return
+  }
   printf '%s\n' "$configuration" | grep '^virtual_server' >/dev/null || return 0
   echo "owner $table keepalived"
   printf '%s\n' "$configuration" | number_lines "$table" "$keepalived_pid"
@@ -42,9 +52,10 @@ print_owners() {
     printf '%s\n' "$candidates" | {
       owners=0
       while [ $owners -lt 40 ] && IFS=: read -r file program; do
-        pid=${file#/proc/}; pid=${pid%/comm}
+        pid=${file#/proc/}
+        pid=${pid%/comm}
         may_manage_network "$pid" "$table" || continue
-        owners=$(( owners + 1 ))
+        owners=$((owners + 1))
         case $program in
           keepalived) print_keepalived "$table" "$pid" ;;
           kube-proxy) print_kube_proxy "$table" "$pid" ;;

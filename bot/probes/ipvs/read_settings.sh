@@ -17,7 +17,8 @@ if [ "$SAMPLE" = 1 ]; then
   host_pid=
   while [ $# -ge 3 ]; do
     namespace=$1 pid=$2
-    [ "$namespace" != "$NETNS_SELF" ] || host_pid=$pid; shift 3
+    [ "$namespace" != "$NETNS_SELF" ] || host_pid=$pid
+    shift 3
   done
   devices=
   # shellcheck disable=SC2154 # set by other parts of the program: tables
@@ -30,12 +31,17 @@ if [ "$SAMPLE" = 1 ]; then
   print_owners
   if [ -e /run/docker/netns/ingress_sbox ]; then
     # shellcheck disable=SC2154 # set by other parts of the program: rows
-    printf '%s\n' "$rows" | awk -F/ '/:FWM /  && !($3 in seen) { seen[$3]; print "owner", $3, "docker swarm" }'
+    printf '%s\n' "$rows" | awk -F/ '/:FWM /  && !($3 in seen) {
+      seen[$3]
+      print "owner", $3, "docker swarm"
+    }'
   fi
   for table in $tables; do
     export table
-    if [ "$table" = "$host_pid" ]; then (eval "$read_settings")
-    else nsenter -t "$table" -n sh -c "$read_settings" || report_inaccessible "$table" "$table"
+    if [ "$table" = "$host_pid" ]; then
+      (eval "$read_settings")
+    else
+      nsenter -t "$table" -n sh -c "$read_settings" || report_inaccessible "$table" "$table"
     fi
   done
 fi

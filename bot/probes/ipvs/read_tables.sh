@@ -5,13 +5,28 @@
 # shellcheck disable=SC2154 # set by other parts of the program: files
 # shellcheck disable=SC2086 # split into words on purpose
 rows=$(grep -sHE '^(TCP|UDP|SCTP|FWM) |^  -> [0-9A-F[]|size=' $files /dev/null | awk '
-  { split($0, part, "/"); pid = part[3] }
-  /:IP Virtual Server version/ { head[pid] = $0; next }
-  !(pid in seen) { seen[pid]; tables = tables " " pid }
-  pid in head { print head[pid]; delete head[pid] }
+  {
+    split($0, part, "/")
+    pid = part[3]
+  }
+  /:IP Virtual Server version/ {
+    head[pid] = $0
+    next
+  }
+  !(pid in seen) {
+    seen[pid]
+    tables = tables " " pid
+  }
+  pid in head {
+    print head[pid]
+    delete head[pid]
+  }
   { print }
   END { print "tables" tables }')
 tables=${rows##*tables}
 rows=${rows%tables*}
 printf '%s\n' "$rows"
-[ -n "$tables" ] || { echo; exit 0; }
+[ -n "$tables" ] || {
+  echo
+  exit 0
+}

@@ -3,7 +3,9 @@
 
 nl='
 '
-set -- $PLAN; shift; pids="$*"
+set -- $PLAN
+shift
+pids="$*"
 files= links= fds= nets= groups=
 for pid in $pids; do
   proc=/proc/$pid
@@ -39,7 +41,12 @@ echo "-- links"
 namespaces=
 if [ -n "$pids" ]; then
   rows=$(ls -ln $links | awk '
-    $NF ~ /^net:/ { split($(NF - 2), part, "/"); id = substr($NF, 6); sub(/]$/, "", id); print part[3], id }')
+    $NF ~ /^net:/ {
+      split($(NF - 2), part, "/")
+      id = substr($NF, 6)
+      sub(/]$/, "", id)
+      print part[3], id
+    }')
   for pid in $pids; do # the namespace link may be unreadable, but processes in one namespace share its files
     case $nl$rows$nl in *"$nl$pid "*) continue ;; esac
     [ ! "/proc/$pid/net/dev" -ef /proc/self/net/dev ] || rows=$rows$nl"$pid $NETNS_SELF"
@@ -53,7 +60,8 @@ fi
 set -- $namespaces
 while [ $# -ge 2 ]; do
   namespace=$1 pid=$2
-  enter="nsenter -t $pid -n"; [ "$namespace" != "$NETNS_SELF" ] || enter=
+  enter="nsenter -t $pid -n"
+  [ "$namespace" != "$NETNS_SELF" ] || enter=
   echo "-- addresses $namespace"
   addresses=$($enter ip -o addr show) || [ ! -d "/proc/$pid" ] || exit 1
   printf '%s\n' "$addresses" | grep -E "$ADDRESS_ROWS"
@@ -70,11 +78,11 @@ read -r started _ </proc/uptime
 bytes_left=$MAX_OTHER_BYTES
 for pid in $others; do
   read -r now _ </proc/uptime
-  [ $(( ${now%.*} - ${started%.*} )) -lt "$MAX_READING_SECONDS" ] || break
+  [ $((${now%.*} - ${started%.*})) -lt "$MAX_READING_SECONDS" ] || break
   configuration=$(print_running_configuration "$pid")
   [ -n "$configuration" ] && [ ${#configuration} -le "$bytes_left" ] || continue
   printf '%s\n' "$configuration"
-  bytes_left=$(( bytes_left - ${#configuration} ))
+  bytes_left=$((bytes_left - ${#configuration}))
 done
 [ -n "$pids" ] || print_default_configuration
 :

@@ -17,7 +17,8 @@ read_journal() { journalctl -q --no-pager -o short-unix -n 4000 --since=-35min "
 # Prints $lines.
 # Arguments: the pid that it belongs to or 0, its name.
 print_log() {
-  printf -- '-- %s ' "$1"; print_name "$2"
+  printf -- '-- %s ' "$1"
+  print_name "$2"
   printf '%s\n' "$lines"
   case $lines in *"timer expired"* | *"Entering "*) has_events=yes ;; esac
 }
@@ -28,7 +29,12 @@ print_console() {
   for descriptor in $(list_written_files "$1" . '^/dev/|[.]pid$' 2>/dev/null); do
     find_written_file "$1" "$descriptor" || continue
     lines=$(read_process_file "$1" "$written_file" 400000 | reduce own "$2")
-    case $lines in *STATE*) print_log "$1" "$written_file"; return 0 ;; esac
+    case $lines in
+      *STATE*)
+        print_log "$1" "$written_file"
+        return 0
+        ;;
+    esac
     is_past_deadline && break
   done
   return 1
@@ -48,13 +54,24 @@ print_shared_log() {
     # Any user can log under keepalived's name, but not with root's _UID.
     lines=$(read_journal _UID=0 _COMM=keepalived _COMM=keepalived_vrrp | reduce shared 2000)
     # any user can read their own journal, so an entry of pid 1 proves access to the system journal
-    if [ -n "$lines" ] || [ -n "$(journalctl -q --no-pager -n 1 _PID=1)" ]; then print_log 0 journal; return; fi
+    if [ -n "$lines" ] || [ -n "$(journalctl -q --no-pager -n 1 _PID=1)" ]; then
+      print_log 0 journal
+      return
+    fi
   fi
   for name in keepalived.log messages syslog daemon.log; do
     file=$system_logs/$name
     [ -e "$file" ] || continue
-    lines=$({ read_log_file "$file.1" 200000 10000; read_log_file "$file" 400000 10000; } | reduce shared 2000)
-    case $lines in *keepalived*STATE*) print_log 0 "/var/log/$name"; return ;; esac
+    lines=$({
+      read_log_file "$file.1" 200000 10000
+      read_log_file "$file" 400000 10000
+    } | reduce shared 2000)
+    case $lines in
+      *keepalived*STATE*)
+        print_log 0 "/var/log/$name"
+        return
+        ;;
+    esac
   done
 }
 
@@ -65,31 +82,42 @@ print_pauses() {
     read_journal _SYSTEMD_UNIT=chrony.service _SYSTEMD_UNIT=chronyd.service + _TRANSPORT=kernel
   else
     for name in messages syslog; do
-      [ ! -e "$system_logs/$name" ] || { read_log_file "$system_logs/$name" 400000 10000; break; }
+      [ ! -e "$system_logs/$name" ] || {
+        read_log_file "$system_logs/$name" 400000 10000
+        break
+      }
     done
   fi | reduce others 50
 }
 
 # Succeeds once $deadline has passed.
-is_past_deadline() { read_centiseconds; [ "$centiseconds" -ge "$deadline" ]; }
+is_past_deadline() {
+  read_centiseconds
+  [ "$centiseconds" -ge "$deadline" ]
+}
 
 may_read logs || exit 0
 find_log_directories
 date '+now %s %z'
 read_centiseconds
-deadline=$(( centiseconds + 300 )) has_events='' needs_shared_log='' others=''
+deadline=$((centiseconds + 300)) has_events='' needs_shared_log='' others=''
 # Users and containers can start any number of processes with this name, so root's come first, the host's own at once.
 for pid in $PLAN; do
   read_process_ids "$pid" || continue
-  if [ "$process_uid" = 0 ] && sees_host_files "$pid" && ! is_setuid "$pid"
-  then print_console "$pid" 2000 || needs_shared_log=yes
-  elif [ "$process_uid" = 0 ] && ! is_setuid "$pid"; then others="$pid $others"
-  else others="$others $pid"
+  if [ "$process_uid" = 0 ] && sees_host_files "$pid" && ! is_setuid "$pid"; then
+    print_console "$pid" 2000 || needs_shared_log=yes
+  elif [ "$process_uid" = 0 ] && ! is_setuid "$pid"; then
+    others="$pid $others"
+  else
+    others="$others $pid"
   fi
 done
 left=$MAX_OTHER_PROCESSES
 for pid in $others; do
-  if [ $(( left -= 1 )) -lt 0 ] || is_past_deadline; then needs_shared_log=yes; break; fi
+  if [ $((left -= 1)) -lt 0 ] || is_past_deadline; then
+    needs_shared_log=yes
+    break
+  fi
   print_console "$pid" 300 || print_own_journal "$pid" || needs_shared_log=yes
 done
 [ -z "$needs_shared_log" ] || print_shared_log

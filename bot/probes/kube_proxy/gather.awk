@@ -3,10 +3,12 @@
 # Requests "PID STATE" for each process, or prints "absent".
 function kube_proxy(   k, process_count, found) {
   process_count = processes()
-  for (k = 1; k <= process_count; k++) if (NAME[PROC[k]] ~ /^(kube-proxy|kubelet|kubelite|k3s.*)$/) {
-    found = 1
-    if (NAME[PROC[k]] == "kube-proxy") ask(PROC[k] " " substr(AFTER[PROC[k]], 1, 1))
-    else ask(PROC[k] (NAME[PROC[k]] == "kubelet" ? " -" : " embedded"))
+  for (k = 1; k <= process_count; k++) {
+    if (NAME[PROC[k]] ~ /^(kube-proxy|kubelet|kubelite|k3s.*)$/) {
+      found = 1
+      if (NAME[PROC[k]] == "kube-proxy") ask(PROC[k] " " substr(AFTER[PROC[k]], 1, 1))
+      else ask(PROC[k] (NAME[PROC[k]] == "kubelet" ? " -" : " embedded"))
+    }
   }
   if (!found) say("absent")
 }

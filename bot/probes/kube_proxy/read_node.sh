@@ -8,20 +8,33 @@ while [ $# -ge 2 ]; do
   # A node that runs in a container of this host (kind) has a network namespace of its own.
   if may_manage_network "$pid" self; then
     node=yes
-    case $process_state in -) ;; embedded) embedded=yes ;; *) proxy=$pid state=$process_state ;; esac
+    case $process_state in
+      -) ;;
+      embedded) embedded=yes ;;
+      *) proxy=$pid state=$process_state ;;
+    esac
   fi
   shift 2
 done
-[ -n "$node" ] || { echo absent; exit 0; }
-[ "$(id -u)" = 0 ] || { echo "only root can read kube-proxy's rules" >&2; exit 1; }
+[ -n "$node" ] || {
+  echo absent
+  exit 0
+}
+[ "$(id -u)" = 0 ] || {
+  echo "only root can read kube-proxy's rules" >&2
+  exit 1
+}
 
 # Prints the body, whatever the HTTP status; fails if it cannot connect.
 # Arguments: host, port, path.
 request() {
   host=$1 port=$2 path=$3
-  if command -v curl >/dev/null; then curl -gs -m 2 --noproxy '*' "http://$host:$port$path"; [ $? != 7 ]
+  if command -v curl >/dev/null; then
+    curl -gs -m 2 --noproxy '*' "http://$host:$port$path"
+    [ $? != 7 ]
   elif wget --help | grep -q max-redirect; then
-    wget -q -T 2 -t 1 --no-proxy --max-redirect=0 --content-on-error -O - "http://$host:$port$path"; [ $? != 4 ]
+    wget -q -T 2 -t 1 --no-proxy --max-redirect=0 --content-on-error -O - "http://$host:$port$path"
+    [ $? != 4 ]
   else # BusyBox's wget would follow a redirect to any address
     printf 'GET %s HTTP/1.0\r\n\r\n' "$path" |
       busybox timeout 2 busybox nc "$(echo "$host" | tr -d '[]')" "$port"
@@ -49,7 +62,13 @@ if [ -n "$proxy" ]; then
     list_descriptors "/proc/$proxy/fd"
     [ -d "/proc/$proxy" ] && $unprivileged ss -tne state established '( sport != :10249 and sport != :10256 )' && echo read
   } | awk "$REMOVE_NAMES"'
-    NF == 3 { if ($3 ~ /^socket:/) { own["ino:" substr($3, 9, length($3) - 9)]; sockets++ } next }
+    NF == 3 {
+      if ($3 ~ /^socket:/) {
+        own["ino:" substr($3, 9, length($3) - 9)]
+        sockets++
+      }
+      next
+    }
     /:[0-9]+ .*:[0-9]+/ && !/ino:[0-9]/ { unfamiliar = 1 }
     match($0, /ino:[0-9]+/) && substr($0, RSTART, RLENGTH) in own && !/timer:\(on,[^,]*,([3-9]|[1-9][0-9])/ { open++ }
     $0 == "read" && sockets && !unfamiliar { print "connections", open + 0 }'
@@ -64,7 +83,8 @@ fi
 # shellcheck disable=SC2154 # set by find_savers
 {
   ! grep -q kube-ipvs0: /proc/net/dev || cat /proc/net/ip_vs
-  nftables=; ! has_nf_tables || nftables=yes
+  nftables=
+  ! has_nf_tables || nftables=yes
   for family in ip ip6; do
     find_savers $family
     [ -z "$legacy" ] || ! grep -qs '^nat$' "/proc/net/${family}_tables_names" || $legacy

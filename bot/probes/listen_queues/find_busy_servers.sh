@@ -8,7 +8,12 @@ list_busy_servers() {
     /^[0-9]|^LISTEN/ { load = $1 == "LISTEN" ? $2 : $1 }
     match($0, / ino:[0-9]+/) { pid = owner[substr($0, RSTART + 5, RLENGTH - 5)] }
     sub(/.*skmem:\([^)]*,d/, "") { load += $0 }
-    pid && load { busy[pid] += load; pid = load = 0 }
-    END { for (pid in busy) printf "%.0f %s\n", busy[pid], pid }' | sort -rn |
+    pid && load {
+      busy[pid] += load
+      pid = load = 0
+    }
+    END {
+      for (pid in busy) printf "%.0f %s\n", busy[pid], pid
+    }' | sort -rn |
     awk -v most="$MAX_SERVERS" 'NR <= most { print $2 }'
 }

@@ -14,11 +14,17 @@ print_wait_times() {
     $enter $unprivileged ss -tnei state established state close-wait "( sport = :$port )" 2>/dev/null </dev/null |
       awk -v port="$port" -v first="$first" -v since="$since" -v now="$now" "$REMOVE_NAMES"'
         # Returns a timer of the current row, or 0.
-        function milliseconds_since(timer) { return match($0, " " timer ":[0-9]+") ? substr($0, RSTART + length(timer) + 2) + 0 : 0 }
+        function milliseconds_since(timer) {
+          return match($0, " " timer ":[0-9]+") ? substr($0, RSTART + length(timer) + 2) + 0 : 0
+        }
         /^[^ \t]/ { is_waiting = 0 }
-        / ino:0( |$)/ { is_waiting = 1; waiting_count++ }
+        / ino:0( |$)/ {
+          is_waiting = 1
+          waiting_count++
+        }
         is_waiting && / cwnd:/ {
-          age = milliseconds_since("lastsnd"); if (age > 3600000) age = milliseconds_since("lastack") # old kernels omit it with SYN cookies
+          age = milliseconds_since("lastsnd")
+          if (age > 3600000) age = milliseconds_since("lastack") # old kernels omit it with SYN cookies
           if (age > longest) longest = age
           if (age >= (now - since) * 1000) still_waiting++
         }

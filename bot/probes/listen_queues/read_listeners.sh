@@ -7,10 +7,17 @@ nl='
 # `state listening`, not `-l`: the latter makes the kernel walk the table of connections, too
 print_listeners() {
   mode=$1 namespace=$2 pid=$3
-  enter="nsenter -t $pid -n"; [ "$namespace" != "$NETNS_SELF" ] || enter=
+  enter="nsenter -t $pid -n"
+  [ "$namespace" != "$NETNS_SELF" ] || enter=
   # -e shows the socket's owner, but costs more than everything else
   if [ "$mode" = brief ] && rows=$($enter ss -HOtnm state listening 2>/dev/null); then
-    case $nl$rows in *"$nl"[1-9]*) ;; *) printf 'in %s\n%s\n' "$namespace" "$rows"; return ;; esac
+    case $nl$rows in
+      *"$nl"[1-9]*) ;;
+      *)
+        printf 'in %s\n%s\n' "$namespace" "$rows"
+        return
+        ;;
+    esac
   fi
   prepare_unprivileged
   read -r up rest </proc/uptime
@@ -39,7 +46,11 @@ queued_tables=
 [ -z "$tables" ] || scan_tables $tables
 # shellcheck disable=SC2034,SC2086 # read by scan_tables; split into words on purpose
 [ -z "$singles" ] ||
-  queued_tables=$queued_tables$(HEAD_BYTES=$FIRST_ROW_BYTES single=yes; scan_tables $singles; echo "$queued_tables")
+  queued_tables=$queued_tables$(
+    HEAD_BYTES=$FIRST_ROW_BYTES single=yes
+    scan_tables $singles
+    echo "$queued_tables"
+  )
 listeners=$(
   # shellcheck disable=SC2086 # split into words on purpose
   set -- $PLAN
@@ -50,7 +61,8 @@ listeners=$(
       wait*)
         case $queued_tables in
           *" /proc/$pid/net/tcp "* | *" /proc/$pid/net/tcp6 "*) print_listeners enter "$namespace" "$pid" ;;
-        esac ;;
+        esac
+        ;;
     esac
     shift 3
   done
@@ -61,31 +73,56 @@ esac
 printf '%s\n' "$listeners"
 [ "$SAMPLE" != "$LAST_SAMPLE" ] || for pid in $(list_busy_servers "$listeners"); do (print_server_config "$pid"); done
 [ "$SAMPLE" = 1 ] || exit 0
-{ printf '%s\n' "$PLAN"; printf '%s\n' "$listeners"; } |
+{
+  printf '%s\n' "$PLAN"
+  printf '%s\n' "$listeners"
+} |
   awk -v ignored="$MAX_IGNORED_CONNECTIONS" -v max_ports="$MAX_TIMED_PORTS" '
   # Writes a record: the output of this program is descriptor 4.
   function carry(record) { print record }
   $1 == "enter" || $1 == "brief" || $1 ~ /^wait/ { next }
-  $1 == "used" { used[$2] = $3; next }
-  $1 == "in" { id = $2; up = $3; next }
-  ($1 ~ /^[1-9]/ || $1 == "LISTEN" && $2 > 0) && !(id in seen) { seen[id] = 1; carry("waiting " id " -") }
+  $1 == "used" {
+    used[$2] = $3
+    next
+  }
+  $1 == "in" {
+    id = $2
+    up = $3
+    next
+  }
+  ($1 ~ /^[1-9]/ || $1 == "LISTEN" && $2 > 0) && !(id in seen) {
+    seen[id] = 1
+    carry("waiting " id " -")
+  }
   /^[0-9]|^LISTEN/ {
-    listener_count[id]++; queue_column = $1 == "LISTEN" ? 2 : 1
-    local = $(queue_column + 2); port = local; sub(/.*:/, "", port)
-    if ($queue_column > ignored) { queue[id " " port] += $queue_column; read_at[id " " port] = up }
+    listener_count[id]++
+    queue_column = $1 == "LISTEN" ? 2 : 1
+    local = $(queue_column + 2)
+    port = local
+    sub(/.*:/, "", port)
+    if ($queue_column > ignored) {
+      queue[id " " port] += $queue_column
+      read_at[id " " port] = up
+    }
     # for `certificates`
     if (id == ENVIRON["NETNS_SELF"] && port ~ /'"$TLS_PORTS"'/ && !(port in tls)) {
-      tls[port] = 1; carry("tls " port " " local)
+      tls[port] = 1
+      carry("tls " port " " local)
     }
   }
   match($0, / ino:[0-9]+/) {
-    inode = substr($0, RSTART + 5, RLENGTH - 5); carry("listens " id " " inode)
+    inode = substr($0, RSTART + 5, RLENGTH - 5)
+    carry("listens " id " " inode)
     queue_column = $1 == "LISTEN" ? 2 : 1
     if ($queue_column > 0 && $queue_column >= 0.8 * $(queue_column + 1)) carry("queued " id " " inode)
   }
   END {
     carry("looked")
-    for (id in used) if (used[id] <= listener_count[id]) carry("only-listeners " id)
-    for (port in queue) if (ports++ < max_ports) carry("queue " port " " queue[port] " " read_at[port])
+    for (id in used) {
+      if (used[id] <= listener_count[id]) carry("only-listeners " id)
+    }
+    for (port in queue) {
+      if (ports++ < max_ports) carry("queue " port " " queue[port] " " read_at[port])
+    }
   }' >&4
 :

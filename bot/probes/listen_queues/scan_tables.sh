@@ -8,12 +8,12 @@ has_queue() {
   rows=0
   while read -r _ _ _ state queues rest; do
     case $state in
-      0A) [ $(( 0x${queues#*:} )) -lt "$2" ] || return 0 ;;
+      0A) [ $((0x${queues#*:})) -lt "$2" ] || return 0 ;;
       03) [ $rows -lt 300 ] || return 0 ;;
       st | rem_address | local_address) ;;
       *) return 1 ;;
     esac
-    rows=$(( rows + 1 ))
+    rows=$((rows + 1))
   done <"$1"
   return 1
 }
@@ -23,20 +23,37 @@ has_queue() {
 # shellcheck disable=SC2154 # set by other parts of the program: nl, single
 scan_tables() {
   queued_tables=' ' table= paths=
-  for word in "$@"; do case $word in /*) paths="$paths $word" ;; esac; done
-  set -f; IFS=$nl
+  for word in "$@"; do case $word in /*) paths="$paths $word" ;; esac done
+  set -f
+  IFS=$nl
   # shellcheck disable=SC2086 # split into words on purpose
-  for line in $(unset IFS; head -c "$HEAD_BYTES" $paths /dev/null 2>/dev/null) '==>  <=='; do
+  for line in $(
+    unset IFS
+    head -c "$HEAD_BYTES" $paths /dev/null 2>/dev/null
+  ) '==>  <=='; do
     # shellcheck disable=SC2086 # split into words on purpose
     case $line in
       "==> "*)
         while [ -n "$table" ] && [ $# -gt 2 ] && [ "$1" != "$table" ]; do shift 2; done # skip tables that vanished
-        [ "$1" != "$table" ] || { unset IFS; reaches_threshold "$2" && queued_tables="$queued_tables$table "; IFS=$nl; }
-        table=${line#==> } table=${table% <==} longest_queue=0 size=0 past_listeners= ;;
-      *) size=$(( size + ${#line} + 1 )); [ -n "$past_listeners" ] || { IFS=' '; scan_row $line; IFS=$nl; } ;;
+        [ "$1" != "$table" ] || {
+          unset IFS
+          reaches_threshold "$2" && queued_tables="$queued_tables$table "
+          IFS=$nl
+        }
+        table=${line#==> } table=${table% <==} longest_queue=0 size=0 past_listeners=
+        ;;
+      *)
+        size=$((size + ${#line} + 1))
+        [ -n "$past_listeners" ] || {
+          IFS=' '
+          scan_row $line
+          IFS=$nl
+        }
+        ;;
     esac
   done
-  set +f; unset IFS
+  set +f
+  unset IFS
 }
 
 # Updates $longest_queue and $past_listeners. With fewer than six it was cut off.
@@ -44,7 +61,10 @@ scan_tables() {
 scan_row() {
   row_state=$4 row_queues=$5 row_timer=$6
   case $row_state${row_timer:+.} in
-    0A.) queue_length=$(( 0x${row_queues#*:} )); [ $queue_length -le "$longest_queue" ] || longest_queue=$queue_length ;;
+    0A.)
+      queue_length=$((0x${row_queues#*:}))
+      [ $queue_length -le "$longest_queue" ] || longest_queue=$queue_length
+      ;;
     03. | st. | '' | *[!.]) ;;
     *) past_listeners=yes ;;
   esac

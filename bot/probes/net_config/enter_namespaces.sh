@@ -6,20 +6,26 @@ large=
 [ -n "$full" ] || for module in nf_tables xt_comment; do
   if read -r users <"/sys/module/$module/refcnt" && [ "$users" -gt 5000 ]; then large=yes; fi 2>/dev/null
 done
-nft=; ! has_nf_tables || nft=yes
+nft=
+! has_nf_tables || nft=yes
 export ip lines full large nft SYSCTLS OFFLOADS
 echo "= in $NETNS_SELF"
 # shellcheck disable=SC2034 # read by $READ: own
-(own=yes; eval "$READ") || exit
+(
+  own=yes
+  eval "$READ"
+) || exit
 command -v nsenter >/dev/null || exit 0
 
 # The clock picks where to start, so that successive visits cover all namespaces.
 read -r now _ </proc/uptime
 # shellcheck disable=SC2086 # split into words on purpose
 set -- $NETNS
-count=$(($# / 3)); [ "$count" -gt 1 ] || exit 0
+count=$(($# / 3))
+[ "$count" -gt 1 ] || exit 0
 # The list is doubled, so that it wraps around from any starting point.
-set -- "$@" "$@"; shift $((1${now%.*}${now#*.} % count * 3))
+set -- "$@" "$@"
+shift $((1${now%.*}${now#*.} % count * 3))
 while [ "$count" -gt 0 ] && [ "$OTHERS" -gt 0 ]; do
   namespace=$1 pid=$2
   if [ "$namespace" != "$NETNS_SELF" ]; then
@@ -28,5 +34,6 @@ while [ "$count" -gt 0 ] && [ "$OTHERS" -gt 0 ]; do
     own='' nsenter -t "$pid" -n sh -c "$READ" 2>/dev/null | grep -v '^= in '
     OTHERS=$((OTHERS - 1))
   fi
-  count=$((count - 1)); shift 3
+  count=$((count - 1))
+  shift 3
 done

@@ -1,30 +1,45 @@
 # Reads the conntrack table if it is small or UDP requests are going unanswered.
 
 # Prints the flows of a small table, or requests "list UDP_TIMEOUT STREAM_TIMEOUT HINT [SIZE]".
-function tracked_flows(   i, path, sysctl_prefix, size, has_unanswered, udp_timeout, stream_timeout, line, rows, flow_count, unreplied, idle, source, before,
-    received_before, read_status, snmp6) {
-  sysctl_prefix = TRACKED_FLOWS_SYSCTLS; size = ROW[sysctl_prefix "count", 1] + 0; udp_timeout = ROW[sysctl_prefix "udp_timeout", 1] + 0
+function tracked_flows(   i, path, sysctl_prefix, size, has_unanswered, udp_timeout, stream_timeout, line, rows,
+    flow_count, unreplied, idle, source, before, received_before, read_status, snmp6) {
+  sysctl_prefix = TRACKED_FLOWS_SYSCTLS
+  size = ROW[sysctl_prefix "count", 1] + 0
+  udp_timeout = ROW[sysctl_prefix "udp_timeout", 1] + 0
   stream_timeout = ROW[sysctl_prefix "udp_timeout_stream", 1] + 0
-  if (!size) { say("size 0"); return }
+  if (!size) {
+    say("size 0")
+    return
+  }
   index_records("datagrams", before, received_before)
-  for (i = 1; i <= SPACES; i++) if (!is_idle(i)) {
-    path = net(i, "snmp"); snmp6 = net(i, "snmp6")
-    has_unanswered += tracked_flows_is_unanswered(ID[i], counter(path, "Udp", "OutDatagrams") + 0,
-      counter(path, "Udp", "InDatagrams") + 0, before, received_before)
-    has_unanswered += tracked_flows_is_unanswered(ID[i] "/6", counter6(snmp6, "Udp6OutDatagrams") + 0,
-      counter6(snmp6, "Udp6InDatagrams") + 0, before, received_before)
-    # for forwarded traffic, the sign is the host's own ICMP unreachable messages
-    if (i == OWN) has_unanswered += tracked_flows_is_unanswered("lost",
-      counter(path, "Icmp", "OutDestUnreachs") + counter6(snmp6, "Icmp6OutDestUnreachs"), 0, before, received_before)
+  for (i = 1; i <= SPACES; i++) {
+    if (!is_idle(i)) {
+      path = net(i, "snmp")
+      snmp6 = net(i, "snmp6")
+      has_unanswered += tracked_flows_is_unanswered(ID[i], counter(path, "Udp", "OutDatagrams") + 0,
+        counter(path, "Udp", "InDatagrams") + 0, before, received_before)
+      has_unanswered += tracked_flows_is_unanswered(ID[i] "/6", counter6(snmp6, "Udp6OutDatagrams") + 0,
+        counter6(snmp6, "Udp6InDatagrams") + 0, before, received_before)
+      # for forwarded traffic, the sign is the host's own ICMP unreachable messages
+      if (i == OWN) {
+        has_unanswered += tracked_flows_is_unanswered("lost",
+          counter(path, "Icmp", "OutDestUnreachs") + counter6(snmp6, "Icmp6OutDestUnreachs"), 0, before,
+          received_before)
+      }
+    }
   }
   if (SAMPLE == 1) return
   say("size " size)
   if (size > TRACKED_FLOWS_SMALL_TABLE && !has_unanswered) return
   has_unanswered = has_unanswered > 0
-  if (size > TRACKED_FLOWS_SMALL_TABLE) { ask("list " udp_timeout " " stream_timeout " " has_unanswered " " size); return }
+  if (size > TRACKED_FLOWS_SMALL_TABLE) {
+    ask("list " udp_timeout " " stream_timeout " " has_unanswered " " size)
+    return
+  }
   path = "/proc/net/nf_conntrack"
-  while (rows++ < 2 * TRACKED_FLOWS_SMALL_TABLE && (read_status = (getline line <path)) > 0)
+  while (rows++ < 2 * TRACKED_FLOWS_SMALL_TABLE && (read_status = (getline line <path)) > 0) {
     tracked_flows_row(line, udp_timeout, stream_timeout, has_unanswered, flow_count, unreplied, idle, source)
+  }
   close(path)
   if (read_status) ask("list " udp_timeout " " stream_timeout " " has_unanswered)
   else tracked_flows_print(has_unanswered, flow_count, unreplied, idle, source)

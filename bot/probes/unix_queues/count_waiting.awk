@@ -5,7 +5,11 @@
 # when it is worth asking ss, which loads unix_diag. If ss cannot answer, the limit is 0, and no fix is proposed.
 
 # Returns the uptime in centiseconds.
-function centiseconds(   line) { getline line <"/proc/uptime"; close("/proc/uptime"); return line * 100 }
+function centiseconds(   line) {
+  getline line <"/proc/uptime"
+  close("/proc/uptime")
+  return line * 100
+}
 
 # Fills `waiting` with the queue lengths in namespace i, by inode. Returns the longest queue.
 function read_table(i, waiting,   file, line, word, name, inodes, count, longest) {
@@ -13,15 +17,21 @@ function read_table(i, waiting,   file, line, word, name, inodes, count, longest
   while ((getline line <file) > 0) {
     # The flag 00010000 marks a listener, and state 02 a socket that is connecting.
     if (line !~ / 00010000 | 02 +0 / || split(line, word) < 8 || word[7] !~ /^[0-9]+$/ || length(word[7]) > 20) continue
-    name = line; sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ /, "", name)
-    if (word[4] == "00010000") inodes[name] = word[7]
-    # A connection that was not accepted yet has the path of its listener, and no inode.
-    else if (word[6] == "02" && word[7] == 0 && ++count[name] > longest) longest = count[name]
+    name = line
+    sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ /, "", name)
+    if (word[4] == "00010000") {
+      inodes[name] = word[7]
+    } else if (word[6] == "02" && word[7] == 0 && ++count[name] > longest) {
+      # A connection that was not accepted yet has the path of its listener, and no inode.
+      longest = count[name]
+    }
   }
   close(file)
-  for (name in count) if (name in inodes) {
-    waiting[inodes[name]] = count[name]
-    if (!((i, inodes[name]) in limit)) path[i, inodes[name]] = name
+  for (name in count) {
+    if (name in inodes) {
+      waiting[inodes[name]] = count[name]
+      if (!((i, inodes[name]) in limit)) path[i, inodes[name]] = name
+    }
   }
   return longest + 0
 }
@@ -36,10 +46,15 @@ function read_with_ss(i, waiting,   command, line, word, word_count, inode, rows
   while ((command | getline line) > 0) {
     if (line == "end") ended = 1
     if ((word_count = split(line, word)) < 7 || word[2] != "LISTEN") continue
-    rows++; limits += word[4] > 0; inode = word[word_count - 2]; named[i, inode] = 1
+    rows++
+    limits += word[4] > 0
+    inode = word[word_count - 2]
+    named[i, inode] = 1
     if (word[3] == 0) continue
-    waiting[inode] = word[3] + 0; limit[i, inode] = word[4]
-    sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +/, "", line); sub(/ *[0-9]+ +[^ ]+ +[^ ]+ *$/, "", line)
+    waiting[inode] = word[3] + 0
+    limit[i, inode] = word[4]
+    sub(/^[^ ]+ +[^ ]+ +[^ ]+ +[^ ]+ +/, "", line)
+    sub(/ *[0-9]+ +[^ ]+ +[^ ]+ *$/, "", line)
     path[i, inode] = line == "" ? "?" : line
   }
   close(command)
@@ -48,13 +63,18 @@ function read_with_ss(i, waiting,   command, line, word, word_count, inode, rows
 
 # Adds the listeners that ss left out.
 function add_unnamed(i, listed, waiting,   inode, missing, command, line, word) {
-  for (inode in listed) if (listed[inode] >= MIN_WAITING && !((i, inode) in named)) missing = 1
+  for (inode in listed) {
+    if (listed[inode] >= MIN_WAITING && !((i, inode) in named)) missing = 1
+  }
   if (!missing) return
   command = command_prefix(i) "python3 -I -S -c \"$LIST_LISTENERS\" 2>/dev/null"
   while ((command | getline line) > 0) {
-    split(line, word); inode = word[1]
+    split(line, word)
+    inode = word[1]
     if (word[2] == 0 || (i, inode) in named) continue
-    waiting[inode] = word[2] + 0; limit[i, inode] = word[3]; path[i, inode] = "?"
+    waiting[inode] = word[2] + 0
+    limit[i, inode] = word[3]
+    path[i, inode] = "?"
   }
   close(command)
 }
@@ -70,20 +90,38 @@ function update_extremes(i, waiting,   inode, key) {
 
 # Reads the queues of namespace i once.
 function sample_namespace(i,   listed, exact, crowded) {
-  samples[i]++; split("", listed); split("", exact)
+  samples[i]++
+  split("", listed)
+  split("", exact)
   crowded = read_table(i, listed) >= MIN_WAITING
   if (crowded) busy = 1
-  if (crowded && read_with_ss(i, exact)) { add_unnamed(i, listed, exact); update_extremes(i, exact) }
-  else update_extremes(i, listed)
+  if (crowded && read_with_ss(i, exact)) {
+    add_unnamed(i, listed, exact)
+    update_extremes(i, exact)
+  } else {
+    update_extremes(i, listed)
+  }
 }
 BEGIN {
   namespace_count = split(ENVIRON["PLAN"], plan) / 3
-  for (i = 1; i <= namespace_count; i++) { mode[i] = plan[3 * i - 2]; id[i] = plan[3 * i - 1]; pid[i] = plan[3 * i]; sample_namespace(i) }
-  while (centiseconds() + 10 < ENVIRON["NEXT_SAMPLE"] + 0 && !system(busy ? "exec sleep 0.03" : "exec sleep 0.1"))
-    for (i = 1; i <= namespace_count; i++) if (mode[i] == "unix-watch") sample_namespace(i)
-  for (key in peak) if (peak[key] >= MIN_WAITING) {
-    split(key, part, SUBSEP); i = part[1]
-    printf "%s %s %.0f %d %d %d %s\n", id[i], part[2], limit[key], samples[i], (seen[key] < samples[i] ? 0 : lowest[key]), \
-      peak[key], path[key]
+  for (i = 1; i <= namespace_count; i++) {
+    mode[i] = plan[3 * i - 2]
+    id[i] = plan[3 * i - 1]
+    pid[i] = plan[3 * i]
+    sample_namespace(i)
+  }
+  while (centiseconds() + 10 < ENVIRON["NEXT_SAMPLE"] + 0 && !system(busy ? "exec sleep 0.03" : "exec sleep 0.1")) {
+    for (i = 1; i <= namespace_count; i++) {
+      if (mode[i] == "unix-watch") sample_namespace(i)
+    }
+  }
+  for (key in peak) {
+    if (peak[key] >= MIN_WAITING) {
+      split(key, part, SUBSEP)
+      i = part[1]
+      printf "%s %s %.0f %d %d %d %s\n", id[i], part[2], limit[key], samples[i],
+        (seen[key] < samples[i] ? 0 : lowest[key]), \
+        peak[key], path[key]
+    }
   }
 }

@@ -4,9 +4,16 @@
 # Arguments: inodes.
 find_owners() {
   list_descriptors /proc/[0-9]*/fd | awk -v inodes="$*" '
-    BEGIN { for (n = split(inodes, word); n; n--) wanted["socket:[" word[n] "]"] = word[n] }
-    $3 in wanted { inode = wanted[$3]; if (owner[inode] <= 1 || ($1 > 1 && $1 < owner[inode])) owner[inode] = $1 + 0 }
-    END { for (inode in owner) print inode, owner[inode] }'
+    BEGIN {
+      for (n = split(inodes, word); n; n--) wanted["socket:[" word[n] "]"] = word[n]
+    }
+    $3 in wanted {
+      inode = wanted[$3]
+      if (owner[inode] <= 1 || ($1 > 1 && $1 < owner[inode])) owner[inode] = $1 + 0
+    }
+    END {
+      for (inode in owner) print inode, owner[inode]
+    }'
 }
 
 # Succeeds if systemd does not hold a socket. Fails if that is unknown.
