@@ -10,7 +10,7 @@ from bot.core.visit.probe import ParseError
 from bot.core.visit.scripts import read_script
 
 DEFAULT_PATH = "/etc/keepalived/keepalived.conf"
-MAX_INCLUDE_DEPTH = 12
+MAX_NESTING_DEPTH = 12
 MAX_LINES = 50_000
 _CHARACTERS_PER_BUDGET_LINE = 100
 """A longer line counts as several, because a file with one huge line can be included many times."""
@@ -105,7 +105,7 @@ def read_statements(
             words = [UNRESOLVED]  # the host applies `@ID`, except in the value of a variable
         if not words:
             continue
-        if words[0].startswith("include") and len(words) > 1 and len(stack) < MAX_INCLUDE_DEPTH:
+        if words[0].startswith("include") and len(words) > 1 and len(stack) < MAX_NESTING_DEPTH:
             includes_left -= 1
             if includes_left < 0:
                 raise ParseError(f"more than {MAX_FILES} `include` lines in the configuration")

@@ -7,7 +7,7 @@ from dataclasses import dataclass, field
 
 from bot.core.text import sanitize_text
 from bot.core.visit.scripts import read_script
-from bot.probes._keepalived_files import MAX_INCLUDE_DEPTH, UNRESOLVED, ParseBudget, Statement, read_statements
+from bot.probes._keepalived_files import MAX_NESTING_DEPTH, UNRESOLVED, ParseBudget, Statement, read_statements
 from bot.probes.ipvs.tables import RealServerRow, SocketAddress
 
 FILTER = read_script(__name__, "filter_keepalived.awk")
@@ -95,7 +95,7 @@ def _build_tree(statements: Iterable[Statement]) -> tuple[_Block, bool]:
         words = statement.words
         if words == ["}"] and len(stack) > 1:
             stack.pop()
-        elif words in (["}"], [UNRESOLVED]) or len(stack) > MAX_INCLUDE_DEPTH:
+        elif words in (["}"], [UNRESOLVED]) or len(stack) > MAX_NESTING_DEPTH:
             complete = False
         elif words[-1] == "{":
             block = _Block(statement._replace(words=words[:-1] or ["block"]))

@@ -7,14 +7,14 @@ from dataclasses import dataclass, field
 
 from bot.probes._keepalived_files import (
     MAX_FILES,
-    MAX_INCLUDE_DEPTH,
     MAX_LINES,
+    MAX_NESTING_DEPTH,
     UNRESOLVED,
     ParseBudget,
     read_statements,
 )
 
-__all__ = ["MAX_FILES", "MAX_INCLUDE_DEPTH", "MAX_LINES", "VirtualRouter", "parse_routers"]
+__all__ = ["MAX_FILES", "MAX_LINES", "MAX_NESTING_DEPTH", "VirtualRouter", "parse_routers"]
 
 MAX_LIST_ENTRIES = 256
 """Limit on the virtual addresses of one instance, on its peers, and on what it tracks."""
@@ -86,7 +86,7 @@ def parse_routers(files: Mapping[str, str], main: str, budget: ParseBudget | Non
             version = _parse_number(words[1:], 2)
         elif keyword in ("vrrp_mcast_group4", "vrrp_mcast_group6"):
             groups[keyword] = _parse_address(words[-1])
-        if opens_block and len(block_stack) < MAX_INCLUDE_DEPTH:
+        if opens_block and len(block_stack) < MAX_NESTING_DEPTH:
             block_stack.append(keyword)
             if keyword == "vrrp_instance":
                 current_router = VirtualRouter(name=words[1] if len(words) > 1 else "", version=version)
