@@ -40,9 +40,10 @@ linted:  # runs alongside the tests, and prints its output when it finishes
 tested:
 	.venv/bin/python $(QUICK_TESTS) $(ARGS)
 
-coverage:  ## run the tests of `make test`, and report branch coverage; ARGS goes to pytest
-	@.ci/setup test
-	.venv/bin/python $(QUICK_TESTS) --cov --cov-report=term --cov-report=html $(ARGS)
+coverage: VERSION = 3.14
+coverage:  ## run the tests of `make test` on Python 3.14, and report branch coverage; ARGS goes to pytest
+	@.ci/setup test $(VERSION)
+	.venvs/$(VERSION)/bin/python $(QUICK_TESTS) --cov --cov-report=term --cov-report=html $(ARGS)
 
 test-python:  ## run the tests of `make test` on another Python, such as VERSION=3.14; ARGS goes to pytest
 	@.ci/setup test $(or $(VERSION),$(error name a Python version, as in VERSION=3.14))

@@ -20,7 +20,7 @@ from packaging.specifiers import SpecifierSet
 
 ROOT = Path(__file__).parents[1]
 LOGS = ROOT / "build" / "release-check"
-LONG_TARGETS = ("coverage", "slow", "machines", "containers", "kubernetes", "accuracy", "chaos", "image", "year")
+LONG_TARGETS = ("slow", "machines", "containers", "kubernetes", "accuracy", "chaos", "image", "year")
 
 PYTEST_TOTALS = re.compile(r"^(?:=+ )?(\d+ [a-z]+(?:, \d+ [a-z]+)*) in [\d.]+s", re.MULTILINE)
 PYTEST_DETAILS = re.compile(r"^(?:FAILED|ERROR|SKIPPED|XFAIL) \S.*", re.MULTILINE)
@@ -78,9 +78,9 @@ def list_supported_pythons() -> list[str]:
 def list_parts() -> dict[str, list[str]]:
     """The command of each part, in the order in which they run."""
     parts = {"lint": ["make", "lint"]}
-    pythons = list_supported_pythons()
-    for version in (pythons[0], pythons[-1]):
-        parts[f"python{version}"] = ["make", "test-python", f"VERSION={version}"]
+    oldest, *_, newest = list_supported_pythons()
+    parts[f"python{oldest}"] = ["make", "test-python", f"VERSION={oldest}"]
+    parts[f"python{newest}"] = ["make", "coverage", f"VERSION={newest}"]
     for target in LONG_TARGETS:
         parts[target] = ["make", target]
     return parts
