@@ -29,6 +29,13 @@ def read_warnings(netdiag: Netdiag, machine: Machine) -> dict[str, str]:
     return {finding["id"]: finding["summary"] for finding in findings if finding["severity"] != "info"}
 
 
+def assert_recovered(netdiag, machine, load):
+    assert load.measure(65).ok > 0  # consecutive searches of a log overlap by a minute
+    # The messages between the previous diagnosis and the fix are reported once more, as an event.
+    assert all("most recently" in summary for summary in read_warnings(netdiag, machine).values())
+    assert read_warnings(netdiag, machine) == {}
+
+
 def test_a_limit_in_the_journal_is_reported(machine: Machine, netdiag: Netdiag) -> None:
     machine.sh(NGINX)  # it proxies to itself, until it has no connections left
     with clients(machine, 8080, rate=5) as load:
@@ -37,10 +44,7 @@ def test_a_limit_in_the_journal_is_reported(machine: Machine, netdiag: Netdiag) 
         assert "journal" in summary
         assert "worker_connections are not enough" in summary
         machine.sh("sed -i 's/proxy_pass [^;]*/return 200/' /etc/nginx/conf.d/app.conf; systemctl reload nginx")
-        assert load.measure(65).ok > 0  # consecutive searches of a log overlap by a minute
-        # The messages between the previous diagnosis and the fix are reported once more, as an event.
-        assert all("most recently" in summary for summary in read_warnings(netdiag, machine).values())
-        assert read_warnings(netdiag, machine) == {}
+        assert_recovered(netdiag, machine, load)
 
 
 def test_an_old_message_explains_why_a_proxy_closes_its_connections(machine: Machine, netdiag: Netdiag) -> None:
@@ -50,6 +54,4 @@ def test_an_old_message_explains_why_a_proxy_closes_its_connections(machine: Mac
         assert load.measure(2).ok == 0
         assert "Layer7 wrong status" in read_warnings(netdiag, machine)["server-closes-connections"]
         machine.sh("sed -i s,/missing,/, /etc/haproxy/haproxy.cfg; systemctl restart haproxy")
-        assert load.measure(5).ok > 0
-        assert "server-closes-connections" not in read_warnings(netdiag, machine)
-        assert read_warnings(netdiag, machine) == {}
+        assert_recovered(netdiag, machine, load)
