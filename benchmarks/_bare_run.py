@@ -1,4 +1,4 @@
-"""The least that `netdiag run` could do: import the libraries that a login needs, log in, and wait out the window."""
+"""The baseline for `netdiag diagnose`: import the libraries that a login needs, log in, and wait out the window."""
 
 import asyncio
 import sys

@@ -43,7 +43,7 @@ from bot.settings import CHECKED_OUT_PLAYBOOKS, load_settings
 from netdiag_demo.fleet.replay import RECORDINGS
 
 LOAD_PHASE = "load the inventory"
-EVALUATE_PHASE = "parse and judge"
+EVALUATE_PHASE = "parse and evaluate"
 COMPARE_PHASE = "compare hosts"
 FIRST_STORE_PHASE = "store the first run"
 SECOND_STORE_PHASE = "store the second run, with its digest"

@@ -2,8 +2,8 @@
 
     python -m benchmarks._sweeping_bot DIR      with NETDIAG_SLACK_... as for `netdiag serve`
 
-The directory has the inventory that `write_fleet` wrote there. Nothing is sent to any host: also those that may be
-changed are recordings, and a change of theirs never begins.
+The directory has the inventory that `write_fleet` wrote there. Nothing is sent to any host: even the faulty hosts
+are recordings, and their changes never start.
 """
 
 import asyncio

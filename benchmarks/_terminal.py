@@ -1,4 +1,4 @@
-"""Times `netdiag run` against a real sshd. Runs as process 1 of its own namespaces; each input line is one run."""
+"""Times `netdiag diagnose` against a real sshd. Runs as process 1 of its own namespaces; each input line is one run."""
 
 import getpass
 import json
@@ -18,7 +18,8 @@ def time_run(directory: Path, window: float, *, bare: bool) -> dict[str, float]:
     # An installed package has its bytecode, whatever the environment of this checkout says.
     environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
     environment.setdefault("PYTHONPYCACHEPREFIX", str(directory / "bytecode"))
-    command = [sys.executable, "-m", "bot", "run", "web-1", f"--window={window}", "--state=state", "-i", "hosts.yaml"]
+    command = [sys.executable, "-m", "bot", "diagnose", "web-1"]
+    command += [f"--window={window}", "--state=state", "-i", "hosts.yaml"]
     if bare:
         command = [sys.executable, "-m", "benchmarks._bare_run", host_address(0), str(PORT), str(window)]
     usage_before = resource.getrusage(resource.RUSAGE_CHILDREN)

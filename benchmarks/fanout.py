@@ -38,7 +38,7 @@ takes longer than all the rest, whoever asks."""
 WARM_CLIENTS = ("netdiag", "parallel-ssh", "ssh, ControlMaster")
 COLD_CLIENTS = ("netdiag", "parallel-ssh", "ssh")
 MAX_SSH_HOSTS = 64
-"""Most hosts for `ssh` itself: each login costs it a tenth of a second of CPU, and more of them show nothing new."""
+"""The maximum number of hosts for `ssh` itself. Each login costs it 0.1 s of CPU, and more show nothing new."""
 CGROUP_PREFIX = "netdiag-bench-"
 
 

@@ -210,7 +210,7 @@ async def _run_command(
         start_index, lambda message: float(message["ts"]) >= float(parent["ts"]) and _shows_result(message)
     )
     traffic_per_host = [relays[name].counts.since(traffic_before[name]) for name in hosts]
-    if "no answer" in answer["text"]:
+    if "could not be checked" in answer["text"]:
         raise RuntimeError(f"{command_text}: {answer['text']}")
     if expects_proposal:
         card_at, _ = await page.wait_for_message(start_index, lambda message: _is_proposal_card(message, answer["ts"]))

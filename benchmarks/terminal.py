@@ -1,4 +1,4 @@
-"""Measures `netdiag run HOST` from start to exit, relative to its sampling window."""
+"""Measures `netdiag diagnose HOST` from start to exit, relative to its sampling window."""
 
 import tempfile
 
@@ -6,10 +6,10 @@ from benchmarks import Effort, ProgressPrinter
 from benchmarks._figures import Result, Table, format_spread
 from benchmarks._namespace import missing_requirement, run_in_namespaces
 
-TITLE = "`netdiag run HOST` at the terminal, relative to its sampling window"
+TITLE = "`netdiag diagnose HOST` at the terminal, relative to its sampling window"
 ROUNDS = 9
 WINDOW_SECONDS = 3.0
-IS_BASELINE_BY_LABEL = {"`netdiag run`": False, "Libraries and login only": True}
+IS_BASELINE_BY_LABEL = {"`netdiag diagnose`": False, "Libraries and login only": True}
 """By label, whether the program is the baseline (`_bare_run`)."""
 
 

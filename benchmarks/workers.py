@@ -42,7 +42,7 @@ def missing() -> str | None:
     """Why this benchmark cannot run here, or None."""
     if find_spec("procrastinate") is None:
         return "procrastinate is not installed"
-    return databases.missing() or None
+    return databases.explain_missing_postgresql() or None
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:

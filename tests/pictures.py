@@ -1,4 +1,4 @@
-"""Takes the pictures of README and docs again: `make pictures`. Tests show them, in a browser.
+"""Retakes the screenshots in the README and the manual by running browser tests: `make pictures`.
 
 With the font Lato, they look like Slack (Debian: apt-get install fonts-lato).
 """
@@ -14,7 +14,7 @@ from PIL import Image
 ROOT = Path(__file__).parents[1]
 PICTURES = {
     "approval.png": (
-        "tests/e2e/test_story.py::test_a_question_becomes_a_cure_that_the_kernel_confirms",
+        "tests/e2e/test_story.py::test_diagnosis_leads_to_an_approved_and_verified_fix",
         "approval.png",
     ),
     "sweep.png": (
@@ -22,8 +22,8 @@ PICTURES = {
         "sweep.png",
     ),
 }
-"""By name in docs/images: the test that shows it, and the name of its screenshot."""
-PALETTE_SIZE = 128  # a quarter of the size, and nobody sees a difference
+"""For each file in docs/images: the test that takes it, and the name of its screenshot."""
+PALETTE_SIZE = 128  # a quarter of the size, with no visible difference
 
 
 def main() -> None:
