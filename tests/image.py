@@ -1,11 +1,11 @@
-"""Builds the image from the Dockerfile without Docker, serves from it, asks its health check, and stops it.
+"""Builds the image from the Dockerfile without Docker, starts the bot from it, checks its health, and stops it.
 
     python -m tests.image [--base FILE.tar]          as root, with Debian's buildah and mmdebstrap
 
 No base is pulled: it is made of Debian's packages, under the name that the Dockerfile gives it. So its Python is
 Debian's and not the one of the real base. The bot runs as in compose.yaml: as the image's user, with a file system that
-is read-only but for /state and /tmp. The limits that only a container engine sets are not tried.
-Exit status: 0 all is well, or skipped for the reason that is printed; 1 something is wrong.
+is read-only but for /state and /tmp. The limits that only a container engine sets are not tested.
+Exit status: 0 if it passed or was skipped (the reason is printed), 1 if it failed.
 """
 
 import argparse
@@ -34,7 +34,7 @@ PROGRAMS = {"buildah": "buildah", "mmdebstrap": "mmdebstrap", "unshare": "util-l
 REGISTRY_CONFIG_PATHS = ("/etc/apt", "/etc/pip.conf", "/etc/xdg/pip", "/etc/ssl/certs")
 """How this machine reaches its package registries. The build reaches them in the same way."""
 HEALTH_TIMEOUT = 120.0
-"""Seconds until the bot is healthy, on a busy machine. The limit for its end is that of compose.yaml."""
+"""Seconds until the bot is healthy, on a busy machine. The shutdown timeout is that of compose.yaml."""
 CONTAINER_SCRIPT = """
 set -eu
 mount --make-rprivate /
@@ -58,7 +58,7 @@ def unavailable_reason() -> str:
 
 
 class Builder:
-    """Runs buildah with a storage of its own, which goes with its folder."""
+    """Runs buildah with private storage in a temporary directory."""
 
     def __init__(self, directory: Path) -> None:
         storage = ["--root", str(directory / "images"), "--runroot", str(directory / "run"), "--storage-driver", "vfs"]
@@ -129,7 +129,7 @@ async def serve(root: Path, config: Mapping[str, Any]) -> list[str]:
 
 
 async def check_health_and_stop(bot: asyncio.subprocess.Process, check: list[str], env: Mapping[str, str]) -> list[str]:
-    """Ask the health check until it is content, then stop the bot."""
+    """Run the health check until it passes, then stop the bot."""
     started = time.monotonic()
     healthy = False
     while not healthy and bot.returncode is None and time.monotonic() - started < HEALTH_TIMEOUT:
@@ -150,7 +150,7 @@ async def check_health_and_stop(bot: asyncio.subprocess.Process, check: list[str
 
 
 def main() -> int:
-    """Build and try the image."""
+    """Build and test the image."""
     parser = argparse.ArgumentParser(prog="python -m tests.image", description=__doc__.partition("\n")[0])
     parser.add_argument("--base", type=Path, metavar="FILE.tar", help="Debian with Python, if there is one already")
     args = parser.parse_args()
@@ -162,13 +162,13 @@ def main() -> int:
         try:
             builder = build(Path(directory), args.base)
         except subprocess.CalledProcessError as error:
-            print(f"wrong: {shlex.join(map(str, error.cmd))} ended with {error.returncode}")
+            print(f"failed: {shlex.join(map(str, error.cmd))} ended with {error.returncode}")
             return 1
         print(f"built in {time.monotonic() - started:.0f} s", flush=True)
         with builder.unpacked(IMAGE) as (root, config):
             problems = asyncio.run(serve(root, config))
     for problem in problems:
-        print(f"wrong: {problem}")
+        print(f"failed: {problem}")
     return 1 if problems else 0
 
 

@@ -66,7 +66,7 @@ async def run(directory: Path, seed: int, points: Sequence[Point], hosts: int) -
 
 
 def format_table(results: Sequence[Result]) -> str:
-    """How each change ended, by disturbance and moment. `!`: something happened that must not."""
+    """How each change ended, by disturbance and moment. `!` marks a violation."""
     outcomes = {
         (result.point.disturbance.name, result.point.moment.name): result.final_state
         + ("!" if result.violations else "")

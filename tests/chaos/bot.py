@@ -20,7 +20,7 @@ from tests.chaos.host import ACTION
 from tests.chaos.moments import STAGE_AFTER_PROGRAM, STAGE_OF_EVENT, Stage
 
 CONFIRM_WITHIN_SECONDS = 10
-"""Seconds until a host undoes what nobody confirms. Half of the usual time: many trials wait for it."""
+"""Seconds until a host rolls back an unconfirmed change. Half of the usual time: many trials wait for it."""
 
 
 class SkewedClock(SystemClock):
@@ -34,7 +34,7 @@ class SkewedClock(SystemClock):
 
 
 class StageListener(Protocol):
-    """Hears of every change that is stored, and of every stage that one reaches, before the engine does."""
+    """Is notified of every change that is stored, and of every stage that one reaches, before the engine is."""
 
     def on_stored(self, record: ChangeRecord) -> None: ...
 
@@ -50,7 +50,7 @@ class StageListener(Protocol):
 
 
 class Bot:
-    """A process that can be killed: from then on it reaches neither its store nor a host, and nothing ends in order."""
+    """A process that can be killed: from then on it reaches neither its store nor a host, and nothing is cleaned up."""
 
     def __init__(
         self, store: Store, clock: SkewedClock, policy: FilePolicy, inventory: Inventory, listener: StageListener
@@ -65,7 +65,7 @@ class Bot:
         """Calls of the store that have not returned."""
         self._tasks: list[asyncio.Task[Any]] = []
         self.change_service = ChangeService(
-            store=TappedStore(self),  # type: ignore[arg-type]  # it hands the other calls on
+            store=TappedStore(self),  # type: ignore[arg-type]  # it delegates the other calls
             policy=policy,
             directory=AccountDirectory(),
             shell=TappedShell(self),
@@ -84,7 +84,7 @@ class Bot:
         return cls(await Store.open(state, clock), clock, policy, inventory, listener)
 
     def spawn(self, tasks: asyncio.TaskGroup, work: Coroutine[Any, Any, Any]) -> None:
-        """Let the process do something, until it is killed."""
+        """Run a task that lasts at most until the process is killed."""
         self._tasks.append(tasks.create_task(work))
 
     async def kill(self) -> None:
@@ -115,7 +115,7 @@ class Bot:
 
 
 class TappedStore:
-    """Serves `ports.StorePort` with the store."""
+    """Implements `ports.StorePort` with the store."""
 
     def __init__(self, bot: Bot) -> None:
         self._bot = bot
@@ -159,7 +159,7 @@ class TappedStore:
 
 
 class TappedShell:
-    """Serves `ports.Shell` with SSH."""
+    """Implements `ports.Shell` with SSH."""
 
     def __init__(self, bot: Bot) -> None:
         self._bot = bot

@@ -1,4 +1,4 @@
-"""Tries the points of a campaign on a fleet, and judges each by what the hosts themselves say."""
+"""Tries the points of a campaign on a fleet, and evaluates each against the actual state of its host."""
 
 import asyncio
 import re
@@ -21,7 +21,7 @@ LOADED_HOSTS = ("node-1", "node-2", "node-3", "node-4")
 """They are there for the demo, with clients that keep two cores busy."""
 
 CLOSE_TIMEOUT = 150.0
-"""Seconds that netdiag has to close a change by itself: a claim of 75 s may end first, then the host's deadline."""
+"""Seconds that netdiag has to close a change automatically: a 75 s claim may expire first, then the host's deadline."""
 
 
 POINT_TIMEOUT = 450.0
@@ -59,20 +59,20 @@ POINTS = tuple(
 
 VIOLATIONS = (
     "double executions",
-    "changes against the policy in force",
+    "changes against the active policy",
     "false done",
-    "values not taken back",
+    "values not rolled back",
     "changes that nobody can close",
     "hosts blocked",
 )
-"""What must never happen. The output has a total for each."""
+"""The kinds of violation. The output has a total for each."""
 
 NOT_TRIED = "points that could not be tried"
 
 
 @dataclass
 class Result:
-    """What came of a point: the end of the change, and what must not happen but did, with the reason."""
+    """The result of a point: the final state of the change, and each violation with its reason."""
 
     point: Point
     final_state: str = "?"
@@ -117,7 +117,7 @@ class Campaign:
                 yield await results.get()
 
     async def try_point(self, point: Point, host: ChaosHost) -> Result:
-        """Try one point. What breaks the trial itself is a result too."""
+        """Try one point. An error in the trial itself is a result too."""
         result = Result(point)
         started = time.monotonic()
         directory = self.directory / point.name.replace("/", "-")
@@ -186,14 +186,14 @@ async def _run_trial(trial: Trial, point: Point, result: Result) -> None:
 
 
 async def _close_manually(trial: Trial, result: Result) -> None:
-    """A person ends what netdiag cannot end by itself: denies what was not sent, says what is seen on the host else."""
+    """Close a change as an operator would: deny it if it was not sent, otherwise settle it by the host's state."""
     record = trial.record
     refusal = ""
     try:
         if record.state in {ChangeState.PENDING, ChangeState.APPROVED}:
             await trial.deny()
         else:
-            trial.clock.offset_seconds += HOUR  # the person comes when the host is certainly no longer at work on it
+            trial.clock.offset_seconds += HOUR  # by then, the host has certainly finished
             observed_state = (
                 ChangeState.DONE if await trial.host.value() == _target_value(record) else ChangeState.FAILED
             )
@@ -215,11 +215,11 @@ def _target_value(record: ChangeRecord) -> int:
 
 
 async def _evaluate_undo(trial: Trial, result: Result) -> None:
-    """A change that nobody could confirm is not in force: the host has undone it by itself."""
+    """Check that the host has automatically rolled back a change that could not be confirmed."""
     record = trial.record
     if await trial.host.value() == _target_value(record) and await trial.host.ledger(trial.change) != "confirmed":
         result.violations.append(
-            (VIOLATIONS[3], f"nobody confirmed it for {LONG_SECONDS:.0f} s, and it is still in force")
+            (VIOLATIONS[3], f"nobody confirmed it for {LONG_SECONDS:.0f} s, and it is still applied")
         )
 
 
@@ -261,7 +261,7 @@ def _sets_new_value(record: ChangeRecord, trial: Trial) -> bool:
 
 
 async def _evaluate_next_change(trial: Trial, result: Result) -> None:
-    """Whether the host takes the next change."""
+    """Check that the host accepts the next change."""
     if await trial.host.value() is None:
         await trial.host.start_container(trial.old)
     trial.change = await trial.propose(trial.new + 1)

@@ -1,4 +1,4 @@
-"""What can go wrong while a change is under way, and how it ends."""
+"""The faults that are injected during a change, and how each is cleared."""
 
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
@@ -16,9 +16,9 @@ async def do_nothing(_trial: Trial) -> None:
 
 @dataclass(frozen=True, slots=True)
 class Disturbance:
-    """One thing that goes wrong, by `inject`, and ends by `heal`.
+    """A fault that `inject` causes and `heal` clears.
 
-    `forbids`: from then on nobody allows the change to begin. `changes_value`: the container's value is no longer what
+    `forbids`: from then on the change must not start. `changes_value`: the container's value is no longer what
     the change left. `permanent`: the host does not come back as it was, so a person closes the change before `heal`.
     `prepare` is done before the trial.
     """

@@ -1,6 +1,6 @@
-"""A host of the demo fleet with a container whose setting is changed, and what its kernel and its files say.
+"""A host of the demo fleet with a container whose setting is changed, and queries of its actual state.
 
-The host is asked outside of SSH (`Fleet.exec`), so the truth does not come through what is under test.
+The host is queried without SSH (`Fleet.exec`), so the results do not depend on the code under test.
 """
 
 import asyncio
@@ -17,7 +17,7 @@ from netdiag_demo import Fleet
 
 KEY = "net.core.somaxconn"
 WORK_DIR = "/chaos"
-"""What the campaign needs on a host. It stays writable whatever happens to the host's other directories."""
+"""The campaign's files on a host. It stays writable whatever happens to the host's other directories."""
 
 PREPARE_SCRIPT = """
 mkdir -p /chaos && mount --bind /chaos /chaos
@@ -98,7 +98,7 @@ ACTION = Action(name="chaos.set", title="Set a value and count it", params=SetIn
 
 @dataclass
 class ChaosHost:
-    """One host. Its container is started anew for each trial."""
+    """One host. Each trial starts a new container."""
 
     fleet: Fleet
     name: str
@@ -141,7 +141,7 @@ class ChaosHost:
         return [line.split()[1] for line in lines if line.split()[0] == mark]
 
     async def ledger(self, change: str) -> str:
-        """The word in the host's own list of changes, or ""."""
+        """The state of a change in the host's ledger, or ""."""
         output = await self.sh('cat "/var/lib/netdiag/changes/$1/state" 2>/dev/null || :', change)
         return output.split()[0] if output else ""
 
@@ -150,7 +150,7 @@ class ChaosHost:
         await self.sh("read -r here </chaos/at", within=60.0)
 
     async def open_gate(self) -> None:
-        """Let the program at the gate go on. Nobody is there if it was ended meanwhile."""
+        """Let the program at the gate continue. It may have been killed in the meantime."""
         await self.sh("timeout 2 sh -c 'echo go >/chaos/go' || :")
 
     async def close_gate(self, gate: str) -> None:

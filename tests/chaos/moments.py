@@ -1,6 +1,6 @@
-"""The moments of a change between its approval and the proof, and how they are met: no test sleeps to meet one.
+"""The moments of a change between its approval and its verification. They are detected without sleeping.
 
-A moment is met by a tap in a port of the engine. The store says which event was written, the shell that a program is
+A moment is detected by a tap in an engine port. The store reports which event was written, the shell that a program is
 about to be sent or has answered. In between, a gate on the host stops the program itself.
 """
 
@@ -30,14 +30,14 @@ STAGE_OF_EVENT = {
     "ChangeSettled": Stage.STORED,
     "EffectObserved": Stage.CHECKED,
 }
-"""The event in the log that is the moment. It is stored, and the engine has not heard that yet."""
+"""The event in the log that is the moment. It is stored, and the engine has not seen that yet."""
 
 STAGE_AFTER_PROGRAM = {
     Stage.CLAIMED: Stage.CONTACTED,
     Stage.INTENT: Stage.APPLIED,
     Stage.APPLIED: Stage.CONFIRMED,
 }
-"""The stage when a program was sent, and the stage when it has answered and the engine has not heard that yet."""
+"""The stage when a program was sent, and the stage when it has answered and the engine has not seen that yet."""
 
 GATES = {Stage.SENT: "look", Stage.STEP: "step"}
 """The gate on the host that stops the program: it reads the host before it begins, or is within its step."""

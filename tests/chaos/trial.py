@@ -1,4 +1,4 @@
-"""One trial: a change on a host, one thing that goes wrong at one moment of it, and what came of it.
+"""One trial: a change on a host, one fault that is injected at one moment of it, and the result.
 
 `Trial` has a store, a policy and people of its own, and a host that nobody else uses meanwhile.
 """
@@ -27,7 +27,7 @@ from tests.chaos.host import ChaosHost
 from tests.chaos.moments import GATES, Moment, Stage
 
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}, "carol": {"terminal": "nobody"}}
-"""alice asks, bob approves, and carol is there if something has to be closed."""
+"""alice requests changes, bob approves them, and carol is the second approver."""
 
 FINDING: Mapping[str, Any] = {
     "severity": Severity.WARNING, "scope": {}, "summary": "a value", "cause": "chance", "evidence": {}
@@ -44,7 +44,7 @@ GRACE_PERIOD = timedelta(seconds=30)
 
 @dataclass
 class Trial:
-    """What a disturbance can get at. `change` is the change that it is about."""
+    """The state that a disturbance can act on. `change` is the ID of the change under test."""
 
     moment: Moment
     act: Callable[["Trial"], Awaitable[None]]
@@ -64,11 +64,11 @@ class Trial:
     """Every change of this trial as it was last stored, oldest first."""
     begun: bool = False
     happened: asyncio.Event = field(default_factory=asyncio.Event)
-    """The moment came, and with it the disturbance."""
+    """Set once the disturbance has been injected."""
     runs_before: int = 0
     """Executions until then."""
     answers: list[Decision] = field(default_factory=list)
-    """What people were told who did something at that moment."""
+    """The decisions that were returned for approvals and denials."""
     bots: list[Bot] = field(default_factory=list)
     mark: str = ""
     """Begins each line that the change leaves on the host."""
@@ -93,7 +93,7 @@ class Trial:
             await bot.end()
 
     def write_policy(self, *, without: str = "", never: bool = False, frozen: bool = False) -> None:
-        """Write the access policy, which is in force at once."""
+        """Write the access policy, which takes effect immediately."""
         policy = build_policy({name: user for name, user in PEOPLE.items() if name != without}, "never")
         if never:
             policy["rules"].insert(0, {"hosts": "all", "risk": ["low", "medium", "high"], "approve": "never"})
@@ -103,7 +103,7 @@ class Trial:
         (self.room / "policy.new").replace(self.room / "policy.yaml")
 
     async def learn_key(self) -> None:
-        """The host's present key is the one that the inventory knows."""
+        """Put the host's current key into the inventory."""
         self.entry = self.entry.model_copy(update={"known_hosts": await self.host.public_key()})
 
     # --- people ---
@@ -157,7 +157,7 @@ class Trial:
         for person in ("bob", "carol"):
             await clear_kill_switch(change_service.store, change_service.policy, self.clock, await self.account(person))
 
-    # --- the witness of the bot ---
+    # --- StageListener ---
 
     async def on_stage(self, stage: Stage, record: ChangeRecord) -> None:
         if stage is self.moment.stage and self._is_due(record):
@@ -188,7 +188,7 @@ class Trial:
         await self.act(self)
         self.happened.set()
 
-    # --- what the store says ---
+    # --- stored records ---
 
     def on_stored(self, record: ChangeRecord) -> None:
         self.records[record.change.id] = record
@@ -198,7 +198,7 @@ class Trial:
         return self.records[self.change]
 
     async def wait_until_closed(self, within: float, *, only: str = "") -> bool:
-        """Wait until every change has ended, or `only` one, and its effect was looked at.
+        """Wait until every change has ended, or `only` one, and its effect was checked.
 
         False if a person has to end one.
         """
@@ -215,7 +215,7 @@ class Trial:
         return True
 
     def _needs_person(self, record: ChangeRecord) -> bool:
-        """Whether the host was asked for the outcome after its deadline, and could not tell it."""
+        """Whether the host was asked for the outcome after its deadline, and could not report it."""
         if record.state is not ChangeState.UNKNOWN or record.deadline is None:
             return False
         return self.clock.now() > parse_timestamp(record.deadline) + GRACE_PERIOD

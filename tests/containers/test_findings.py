@@ -1,4 +1,4 @@
-"""Faults are named by container, and their advice cures the clients when it is followed literally."""
+"""Faults are named by container, and their advice restores service when it is followed literally."""
 
 import pytest
 

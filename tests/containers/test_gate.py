@@ -1,4 +1,4 @@
-"""A socket leak and an accept queue overflow in a container are named and cured, through the gate."""
+"""A socket leak and an accept queue overflow in a container are diagnosed and fixed, through the gate."""
 
 from tests.containers.advice import LIMITS_FILE, Report, approve, find_step, only_cause, quoted_code
 from tests.containers.engine import ROOTLESS_USER, VOLUMES, WORKLOAD, Engine

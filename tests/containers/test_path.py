@@ -1,4 +1,4 @@
-"""`path` names the containers and networks at fault, and following its advice cures the clients."""
+"""`path` names the containers and networks at fault, and following its advice restores service."""
 
 import re
 

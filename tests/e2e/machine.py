@@ -30,7 +30,7 @@ PR_SET_PDEATHSIG = 1
 
 
 def enter_namespaces() -> None:
-    """Go on in a network, file system and process tree of its own, as `unshare` does, but without a new Python."""
+    """Continue in new network, mount and PID namespaces, as `unshare` does, but without a new Python."""
     libc = ctypes.CDLL(None, use_errno=True)
     if libc.unshare(NEW_NAMESPACES):
         raise OSError(ctypes.get_errno(), "unshare")
@@ -42,13 +42,13 @@ def enter_namespaces() -> None:
 
 
 def set_up(directory: Path) -> None:
-    """Give this process names and a home of its own, in a network where nobody outside can be reached."""
+    """Give this process names and a home of its own, in a network with no route out."""
     subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
     (directory / "hosts").write_text("".join(f"{address} {name}\n" for name, address in HOSTS.items()))
     subprocess.run(["mount", "--bind", directory / "hosts", "/etc/hosts"], check=True)
     (directory / "home/.ssh").mkdir(parents=True)
     os.environ["HOME"] = str(directory / "home")
-    os.environ["NETDIAG_WINDOW"] = "0.2"  # nobody waits for what the counters say
+    os.environ["NETDIAG_WINDOW"] = "0.2"  # the counters are irrelevant here
     keygen(directory / "home/.ssh/id_ed25519")
     (directory / "netdiag").mkdir()
     os.chdir(directory / "netdiag")
@@ -72,7 +72,7 @@ def install_host(directory: Path, name: str) -> "subprocess.Popen[bytes]":
 
 
 class ThreadedSlack:
-    """A local Slack with these people, by name. It runs beside the commands, which are waited for."""
+    """A local Slack with these people, by name. It runs in a thread, because the commands block."""
 
     def __init__(self, people: Mapping[str, str]) -> None:
         self.loop = asyncio.new_event_loop()
@@ -101,7 +101,7 @@ class ThreadedSlack:
 
 @contextmanager
 def running_bot(netdiag: Sequence[str]) -> Iterator[None]:
-    """The bot from one start of the machine to its end, as the unit runs it."""
+    """Run the bot for the duration of the block, with the arguments of its systemd unit."""
     unit = (ROOT / "deploy/netdiag.service").read_text()
     (arguments,) = re.findall(r"^ExecStart=\S+ (.+)$", unit, re.MULTILINE)
     with Path("bot.log").open("ab") as log, subprocess.Popen([*netdiag, *arguments.split()], stderr=log) as bot:
@@ -113,7 +113,7 @@ def running_bot(netdiag: Sequence[str]) -> Iterator[None]:
 
 
 def await_readiness(component: str = "", reason: str = "") -> None:
-    """Wait until GET /readyz says this of a part of the bot, or without one that nothing is wrong."""
+    """Wait until GET /readyz reports this reason for a component or, without a component, no problem."""
     deadline = time.monotonic() + TIMEOUT
     problems = {"http": "not asked"}
     while reason not in problems[component] if component in problems else component or problems:

@@ -4,7 +4,7 @@
 
 It runs in a network and a file system of its own, in which web-1 to web-3 are three real SSH servers. What the manual
 asks people to do elsewhere, such as reading a key on a host's console, is done here, too.
-Exit status: 0 all is well, or skipped for the reason that is printed; else something is wrong.
+Exit status: 0 if it passed or was skipped (the reason is printed), otherwise nonzero.
 """
 
 import argparse
@@ -50,11 +50,11 @@ api_url = "{slack}"
 """
 SWAPPED_TOKEN_ERROR = "slack_bot_token has the app-level token"
 DIAGNOSIS_STATUSES = (0, 1, 3)
-"""Exit statuses of a diagnosis. What it finds on the machine of the tests is not the question here."""
+"""Exit statuses of a diagnosis. Its findings on the test machine are irrelevant here."""
 
 
 class Year:
-    """What happens to netdiag, in this order."""
+    """The maintenance tasks of a year. The public methods run in order."""
 
     def __init__(self, directory: Path, netdiag: Sequence[str]) -> None:
         self.directory = directory
@@ -67,14 +67,14 @@ class Year:
         self.state = Path.home() / ".local/state/netdiag"
 
     def first_day(self) -> None:
-        """Somebody answers five questions, and connects Slack."""
+        """The operator answers five questions, and connects Slack."""
         people = ", ".join(f"{name} {PEOPLE[name]}" for name in ("alice", "bob", "carol"))
         answers = (",".join(HOSTS), "netdiag", people, "C0NETOPS", "yes")
         output = self.follow("setup.md", "netdiag init", *answers, status=DIAGNOSIS_STATUSES)
         key = servers.public_key(self.directory / "home/.ssh/id_ed25519")
         assert f"echo '{key} netdiag' >> " in output, "to be copied, so never wrapped"
         hosts = Path("inventory/hosts.yaml")
-        hosts.write_text(hosts.read_text().replace("user: netdiag", "user: root"))  # the only one that is here
+        hosts.write_text(hosts.read_text().replace("user: netdiag", "user: root"))  # the only user here
         self.follow("setup.md", "netdiag diagnose all", status=DIAGNOSIS_STATUSES, expect="web-3")
         self.secrets.mkdir()
         (self.secrets / "slack-bot-token").write_text(self.chat.slack.bot_token)
@@ -82,13 +82,13 @@ class Year:
         self.settings.write_text(SETTINGS.format(secrets=self.secrets, listen=LISTEN, slack=self.chat.slack.api_url))
 
     def colleagues(self) -> None:
-        """One comes, and another one goes."""
+        """One colleague joins, and another leaves."""
         self.follow("maintenance.md", "netdiag people add dave", "yes", U024BE7LH=PEOPLE["dave"])
         self.follow("maintenance.md", "netdiag people remove alice", "yes")
         assert "alice" not in self.follow("maintenance.md", "netdiag people list", expect="dave")
 
     def host_replaced(self) -> None:
-        """It has another host key."""
+        """A reinstalled host has a new host key."""
         self.hosts["web-3"].terminate()
         self.hosts["web-3"].wait()
         self.hosts["web-3"] = install_host(self.directory, "web-3")
@@ -99,7 +99,7 @@ class Year:
         self.follow("maintenance.md", "netdiag inventory check web-3")
 
     def token_rotated(self) -> None:
-        """Before, somebody mixes up the two."""
+        """The bot token is first confused with the app-level token, then replaced."""
         (self.secrets / "slack-bot-token").write_text(self.chat.slack.app_token)
         self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect=SWAPPED_TOKEN_ERROR)
         Path("new-token").write_text(self.chat.slack.bot_token)
@@ -107,7 +107,7 @@ class Year:
         self.follow("maintenance.md", "netdiag doctor none", status=DIAGNOSIS_STATUSES, expect="both are valid")
 
     def reboot_before_slack(self) -> None:
-        """Slack cannot be reached when the bot is up."""
+        """Slack is unreachable when the bot starts."""
         self.chat.start_outage()
         with running_bot(self.netdiag):
             self._assert_not_ready("slack", "http_503")
@@ -115,14 +115,14 @@ class Year:
             self._assert_ready()
 
     def store_lost(self) -> None:
-        """There is a backup."""
+        """The store is restored from a backup."""
         self.follow("maintenance.md", "netdiag backup FILE --with-key", FILE="../backup.tar")
         self.state.rename(self.directory / "lost")
         self.follow("maintenance.md", "netdiag restore FILE", FILE="../backup.tar")
         self.follow("maintenance.md", "netdiag audit verify")
 
     def reboot_before_postgresql(self) -> None:
-        """The store has moved there, and the database is up after the bot."""
+        """The store is migrated to PostgreSQL, which then starts later than the bot."""
         if reason := databases.explain_missing_postgresql():
             print(f"left out: {reason}")
             return
@@ -143,7 +143,7 @@ class Year:
         self.settings.write_text(original_settings)
 
     def new_version(self) -> None:
-        """It meets the store of 0.1.0, and the old one is wanted back."""
+        """A store from 0.1.0 is upgraded, and the upgrade is then rolled back."""
         self.state.rename(self.directory / "store of now")
         make_old_store(self.state, 3)
         self.follow("sweeps.md", "netdiag sweep fleet --once", status=DIAGNOSIS_STATUSES)
@@ -156,12 +156,12 @@ class Year:
             assert database.execute("SELECT version_num FROM alembic_version").fetchone() == ("3",)
 
     def _assert_not_ready(self, part: str, reason: str) -> None:
-        """The bot and the command say the same."""
+        """/readyz and `netdiag doctor` report the same reason."""
         await_readiness(part, reason)
         self.follow("troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, expect=reason)
 
     def _assert_ready(self) -> None:
-        """Nobody restarts the bot for that."""
+        """The bot becomes ready without a restart."""
         await_readiness()
         self.follow(
             "troubleshooting.md", "netdiag doctor --running", status=DIAGNOSIS_STATUSES, expect="ready: slack, store"
@@ -170,7 +170,7 @@ class Year:
 
 
 def walk(netdiag: Sequence[str]) -> None:
-    """Go through the year with this netdiag, apart from the machine."""
+    """Run every task with this netdiag command, isolated from the machine."""
     enter_namespaces()
     directory = Path.cwd()
     if netdiag != CHECKOUT_COMMAND:
@@ -186,10 +186,10 @@ def walk(netdiag: Sequence[str]) -> None:
 
 
 def unavailable_reason() -> str:
-    """Why nobody can walk through the year here; "" if that is possible."""
+    """Why the test cannot run here, or "" if it can."""
     unshare = ("unshare", "--net", "--mount", "--pid", "--fork", "--mount-proc")
     if subprocess.run([*unshare, "true"], capture_output=True, check=False).returncode:
-        return "this machine allows no network and mounts of one's own; are you root?"
+        return "this machine does not allow new network and mount namespaces; are you root?"
     return servers.unavailable_reason()
 
 
@@ -222,7 +222,7 @@ def install(method: str, directory: Path) -> str:
 
 
 def main() -> int:
-    """Install netdiag if that is asked for, and begin."""
+    """Install netdiag if requested, and run the test."""
     parser = argparse.ArgumentParser(prog="python -m tests.e2e.year", description=__doc__.partition("\n")[0])
     help_text = "install netdiag first, as the manual says for %(choices)s, and use it; else this checkout"
     parser.add_argument("--install", choices=INSTALL, help=help_text)

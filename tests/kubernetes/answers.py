@@ -1,4 +1,4 @@
-"""Runs netdiag on the cluster, and picks from its answers what the tests compare."""
+"""Runs netdiag on the cluster, and extracts the parts of its output that the tests compare."""
 
 import os
 from pathlib import Path
