@@ -46,7 +46,7 @@ def pip(command: str, python: str, *args: str | Path, stdin: str = "") -> None:
 
 
 def pip_locked(command: str, python: str, *args: str | Path) -> None:
-    """The same for requirements.lock. pip would evaluate its markers for the Python that it runs on."""
+    """Run `pip` on requirements.lock. Markers are evaluated here, because pip would use its own Python version."""
     marker_environment = {"python_version": python, "python_full_version": f"{python}.0"}
     requirement_lines = []
     for entry in LOCK_FILE.read_text().replace("\\\n", " ").splitlines():
@@ -109,12 +109,12 @@ class Netdiag:
         return machine.sh(f"cat >/run/gate.sh; sh /run/gate.sh {verb}", stdin=self.write_installer(*options))
 
     def cli(self, *args: str, user: str = "alice", within: float = 300) -> Result:
-        """Run `netdiag WORDS` in the installation's directory."""
+        """Run `netdiag ARGS` in the installation's directory."""
         command = f"cd {self.directory}; COLUMNS=160 NETDIAG_STATE=$PWD/state {self.program} {shlex.join(args)}"
         return self.controller.run(command, user=user, within=within)
 
     def json(self, *args: str, user: str = "alice") -> Any:
-        """The output of `netdiag WORDS --format json`, whatever the exit status."""
+        """The output of `netdiag ARGS --format json`, whatever the exit status."""
         result = self.cli(*args, "--format=json", user=user)
         assert result.stdout, result.stderr
         return json.loads(result.stdout)

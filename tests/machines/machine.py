@@ -42,7 +42,7 @@ ln -sf /dev/null ../apparmor.service  # it would load profiles into the shared k
 
 @dataclass(frozen=True)
 class Result:
-    """How a command ended."""
+    """The exit status and output of a command."""
 
     status: int
     stdout: str

@@ -1,4 +1,4 @@
-"""What a change relies on in the host: the sysctl files at boot, logind, and the installed tools."""
+"""Host requirements for a change: the sysctl files at boot, logind, and the installed tools."""
 
 import pytest
 

@@ -129,10 +129,14 @@ def test_a_stopped_process_handles_its_sigterm(machine: Machine, netdiag: Netdia
 
 
 def test_a_restart_that_does_not_bring_the_service_back_is_not_done(machine: Machine, netdiag: Netdiag) -> None:
-    machine.sh("systemctl start nginx; echo 'not a directive' >>/etc/nginx/nginx.conf")
+    machine.sh("systemctl start nginx")
+    # An error in nginx.conf would fail the configuration test, and the restart would never run.
+    machine.write("/etc/systemd/system/nginx.service.d/fail.conf", "[Service]\nExecStartPre=/bin/false\n")
+    machine.sh("systemctl daemon-reload")
     result = propose_and_approve(netdiag, "service.restart", "unit=nginx")
     assert result["state"] == "failed"
     assert "ActiveState=failed" in result["reason"]
+    assert machine.sh("systemctl show -P ActiveState nginx") == "failed"
 
     crash = "[ -e /run/started ] && { sleep 2; exit 1; }; touch /run/started; exec sleep 900"
     machine.sh(f"systemd-run --unit=crashing -p Restart=always sh -c '{crash}'")
@@ -162,7 +166,7 @@ def test_the_manual_steps_for_a_leak_work_as_printed(machine: Machine, netdiag: 
         machine, "systemd-run -p PrivateNetwork=yes -p LimitNOFILE=320:4096 python3 /opt/leaker.py 0"
     )
     report = netdiag.diagnose(machine, "socket-fds")
-    assert machine.sh(manual_step(report, "close-wait-leak", "peers")).count(f"pid={pid},") == 10
+    assert machine.sh(manual_step(report, "close-wait-leak", "remote addresses")).count(f"pid={pid},") == 10
     assert machine.sh(manual_step(report, "fd-near-limit", "Count")).endswith("socket")
     machine.sh(manual_step(report, "fd-near-limit", "Double"))
     assert machine.sh(f"prlimit --pid {pid} --nofile --noheadings -o SOFT,HARD").split() == ["640", "4096"]

@@ -22,7 +22,7 @@ HARDENING_SCRIPTS = {
         printf 'LANG=de_DE.UTF-8\\nLC_ALL=de_DE.UTF-8\\nLANGUAGE=de\\n' >/etc/default/locale
         """,
 }
-ADVICE = re.compile(r"this line (?:to|into) (\S+) there: (.+)")
+ADVICE = re.compile(r"this line to (\S+) on the host: (.+)")
 
 
 def assert_healthy(netdiag: Netdiag, after: str = "") -> None:

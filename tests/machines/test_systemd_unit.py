@@ -16,7 +16,7 @@ KEY = "/run/credentials/netdiag.service/ssh-key"
 
 
 def wheels_for(release: str) -> Path:
-    """What deploy/install.sh would download: the machines have no route to a package index."""
+    """The wheels that deploy/install.sh would download: the machines have no route to a package index."""
 
     def download(target: Path) -> None:
         pip_locked("download", PYTHON_BY_RELEASE[release], "--dest", target)
