@@ -1,4 +1,4 @@
-"""Whoever runs netdiag meets new colleagues, replaced hosts and lost disks. The manual has the commands."""
+"""The manual's commands work for routine maintenance: staff changes, replaced hosts and lost disks."""
 
 from pathlib import Path
 

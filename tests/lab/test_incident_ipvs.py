@@ -49,7 +49,7 @@ print("answered" if held.recv(64) else "closed", flush=True)
 
 
 async def collect_two_outcomes(fleet: Fleet, port: int) -> set[str]:
-    """Call until clients receive two different things, and return them. Traffic of a fault is balanced, too."""
+    """Connect until there are two different outcomes. The fault's own traffic also advances the round robin."""
     responses: Counter[str] = Counter()
     while len(responses) < 2 and responses.total() < 40:
         responses += await count_responses(fleet, port, 4)
@@ -72,7 +72,7 @@ async def hold_connection(fleet: Fleet, port: int) -> AsyncIterator[list[str]]:
 
 
 async def roll_back(netdiag: LabSession, change: str) -> bool:
-    """Revert a change by another one, which another person approves."""
+    """Request a rollback, and approve it as another user."""
     rollback = await netdiag.app.operations.revert(change, AccountStatus(BOB))
     await netdiag.app.operations.approve(rollback.change.id, AccountStatus(ALICE))
     return (await netdiag.app.change_service.wait_until_settled(rollback.change.id)).state is ChangeState.DONE
@@ -141,7 +141,7 @@ async def test_stale_real_server_is_removed_without_breaking_connections(ipvs_la
 async def test_prune_is_proposed_only_if_the_service_has_another_real_server(
     ipvs_lab: Fleet, netdiag: LabSession
 ) -> None:
-    """A server that nobody has is a hole and stale. The only one of a service refuses, and is never called stale."""
+    """An unassigned address is a black hole and stale. A service's only real server is never reported as stale."""
     dead_server, service, sole_server = map(ipvs_lab.fill, ("@BACK@.240:6379", "@NET@.220:444", "@BACK@.223:8000"))
     await faults.inject_fault(ipvs_lab, "dead-real-server")
     await ipvs_lab.sh("lb-1", f"ipvsadm -A -t {service} -s rr && ipvsadm -a -t {service} -r {sole_server} -m")
@@ -229,7 +229,7 @@ async def test_long_fin_timeout_is_detected_and_shortened(ipvs_lab: Fleet, netdi
 
 
 PATTERN_BY_HARMLESS_FAULT = {"drained-real-server": r"223:80\s+Masq\s+0 ", "two-ports": "220:443 "}
-"""States that somebody set on purpose, and how `ipvsadm -Ln` shows them."""
+"""Intentional configurations, and how `ipvsadm -Ln` shows them."""
 
 
 @pytest.mark.slow
@@ -307,7 +307,7 @@ async def test_tunnel_mtu_fault_is_injected_and_healed(ipvs_lab: Fleet) -> None:
 async def test_path_through_the_director_identifies_the_blocking_host_until_fixed(
     ipvs_lab: Fleet, netdiag: LabSession, *, fault: str, port: int, blamed: tuple[str, str, str], mended: bool
 ) -> None:
-    """One of the paths is traced again once it is `mended`: the one that also leads through a tunnel."""
+    """Only the path through the tunnel is traced again after the fault is removed."""
     question = parse_question("client-1", ipvs_lab.fill(f"@NET@.220:{port}"))
     async with faults.active_fault(ipvs_lab, fault):
         report = await netdiag.app.operations.trace_path(question, ALICE, lambda _: None)
@@ -319,7 +319,7 @@ async def test_path_through_the_director_identifies_the_blocking_host_until_fixe
         assert report_after.status == "ok", report_after.document()
 
 
-# Each datagram from a port of its own becomes a connection of the director.
+# Each datagram has its own source port, so it creates an IPVS connection entry.
 SEND_DATAGRAMS = """
 import socket, sys, time
 for number in range(3000):
@@ -407,7 +407,7 @@ async def test_a_steady_udp_client_stays_at_a_drained_server_until_it_is_removed
         (pinned_flow, *_) = await find_pinned_flows()
         assert (pinned_flow.severity, pinned_flow.scope["real_server"]) == ("warning", server)
         assert [offer.params["key"] for offer in pinned_flow.offers] == ["net.ipv4.vs.expire_nodest_conn"]
-        # removed, its entry still swallows what the client sends; with the setting, the next datagram ends it
+        # After removal, the entry still drops the client's datagrams. With the sysctl, the next one expires it.
         await ipvs_lab.sh("lb-1", f"ipvsadm -d -u {service} -r {server}")
         assert (await find_pinned_flows())[0].severity == "info"
         expire_script = """\
@@ -421,7 +421,7 @@ entry && sysctl -qw net.ipv4.vs.expire_nodest_conn=1 && becomes '! entry'
             await ipvs_lab.sh("lb-1", "sysctl -qw net.ipv4.vs.expire_nodest_conn=0")
 
 
-# --- changes that people ask for by name --------------------------------------------------------------------------
+# --- directly requested changes -----------------------------------------------------------------------------------
 
 
 async def test_requested_sysctl_is_applied_to_two_hosts_and_rolled_back(ipvs_lab: Fleet, netdiag: LabSession) -> None:

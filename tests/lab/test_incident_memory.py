@@ -1,4 +1,4 @@
-"""TCP is out of memory in a guest: netdiag names the process, ends it after approval, and the memory is free again."""
+"""TCP is out of memory in a guest: netdiag identifies the process and frees the memory with an approved restart."""
 
 import re
 from collections.abc import AsyncIterator
@@ -114,7 +114,7 @@ async def test_memory_pressure_is_reported_and_tcp_mem_is_raised(here: LabApp) -
 
 
 async def assert_login_works(fleet: Fleet) -> None:
-    """A host whose TCP memory is gone lets the bot in, over a new connection."""
+    """The bot can open a new SSH connection to a host that is out of TCP memory."""
     inventory = load_inventory(fleet.inventory_dir)
     shell = HostShell(inventory)
     try:

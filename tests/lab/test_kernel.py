@@ -1,4 +1,4 @@
-"""Each kernel fault shows in a value of the kernel while it is active, and only then. netdiag names some of them."""
+"""Each fault changes a kernel counter or value only while it is active. Some faults are also diagnosed."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -18,7 +18,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module"), pytest
 
 
 # Counters that rise while the fault is active: a name as in nstat, or a file with the row and column of a hex number.
-# The tests read whole files, because starting a program takes a guest long.
+# The tests read whole files, because starting a program in a guest is slow.
 COUNTER_BY_FAULT = {
     "conntrack-full": ("/proc/net/stat/nf_conntrack", 1, 10),
     "neighbour-overflow": ("/proc/net/stat/arp_cache", 1, 12),
@@ -79,7 +79,7 @@ async def counter_rises(fleet: Fleet, fault: str, seconds: float = 20.0) -> bool
 
 @asynccontextmanager
 async def verified_fault(fleet: Fleet, fault: str) -> AsyncIterator[None]:
-    """Cause a fault while the `with` block runs. Its counter rises meanwhile and not after, and its message comes."""
+    """Inject a fault for the `with` block. Check that it is logged, and that its counter rises only meanwhile."""
     if fault in LOG_MESSAGE_BY_FAULT:
         await fleet.sh("lab-1", "dmesg -C")
     async with faults.active_fault(fleet, fault):
@@ -122,7 +122,7 @@ async def test_kernel_value_changes_only_while_the_fault_is_active(kernel_lab: F
 
 
 DIAGNOSED_FAULTS = {"neighbour-overflow", "conntrack-full", "softnet-drops"}
-"""Those that netdiag names here, in tests of their own."""
+"""Faults that have their own diagnosis tests below."""
 
 
 @pytest.mark.parametrize(
@@ -178,7 +178,7 @@ async def test_duplicate_address_fault_makes_another_host_claim_the_address(kern
     assert await kernel_lab.sh("lab-1", script, *script_args) == "ours"
 
 
-# --- what netdiag says of settings that the whole kernel shares ---------------------------------------------------
+# --- findings about kernel-wide settings --------------------------------------------------------------------------
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -190,7 +190,7 @@ async def netdiag(kernel_lab: Fleet, tmp_path_factory: pytest.TempPathFactory) -
 async def test_neighbor_table_overflow_is_detected_and_a_higher_limit_proposed(
     kernel_lab: Fleet, netdiag: LabSession
 ) -> None:
-    """The next test makes a table of the kernel larger in the same way."""
+    """The fix is not applied, because the next test covers the same action."""
     async with verified_fault(kernel_lab, "neighbour-overflow"):
         report = await netdiag.diagnose("lab-1", "neighbours")
         finding = get_finding(report, "neighbour-table-overflow")

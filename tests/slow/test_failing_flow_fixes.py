@@ -1,4 +1,4 @@
-"""A failing flow leads to its fix, and proves it: on a director with real IPVS, and after a change of MTU."""
+"""A failing flow is used to find and verify a fix, both on a real IPVS director and after an MTU change."""
 
 from pathlib import Path
 

@@ -1,6 +1,6 @@
-"""Real servers that fail their clients although TCP connects, and faults that only one more question reveals.
+"""Real servers that fail their clients although TCP connects, and faults that only a follow-up check reveals.
 
-Each scene has a cured twin that still has the fault's log messages and counters, and must raise no warning.
+Each scenario is diagnosed again after its fix. The fault's log messages and counters remain, but must raise no warning.
 """
 
 import asyncio
@@ -66,7 +66,7 @@ SCENARIOS = {
     "a proxy has marked its backend down": Scenario(
         "haproxy",
         ("server> echo 127.0.0.1 5432", f"server! {HAPROXY}", "wait 8", "client> get 10.66.3.2 5000"),
-        "server> echo 127.0.0.1 5433", "server-closes-connections", "db/db-1 is DOWN",
+        "server> echo 127.0.0.1 5433", "server-closes-connections", "is DOWN ... Layer4 connection problem",
     ),
     "the same over IPv6": Scenario(
         "haproxy",
