@@ -17,6 +17,7 @@ from typing import Any
 
 from netdiag_demo.fleet.instance_number import claim_instance, lock_directory
 from netdiag_demo.fleet.machine import FleetError
+from netdiag_demo.fleet.pidfd import open_pidfd
 from netdiag_demo.fleet.runtime import COMMANDS, FleetRuntime
 
 LOCK_TIMEOUT = 5.0  # seconds to wait for the directory while the fleet of a killed owner is still stopping
@@ -29,7 +30,7 @@ def read_commands(owner_pid: int, run_timers: Callable[[], float | None]) -> Ite
     """
     poll = select.poll()
     buffer = b""
-    owner_pidfd = os.pidfd_open(owner_pid)
+    owner_pidfd = open_pidfd(owner_pid)
     poll.register(0, select.POLLIN)
     poll.register(owner_pidfd, select.POLLIN)
     while True:

@@ -12,6 +12,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 
+from netdiag_demo.fleet.pidfd import open_pidfd
+
 ROOT = Path(__file__).parents[2]
 CHECKOUT_COMMAND = (sys.executable, "-m", "bot")
 """The netdiag of this checkout."""
@@ -39,7 +41,7 @@ def type_command(argv: Sequence[str | Path], answers: Sequence[str]) -> tuple[in
     os.write(master_fd, "".join(f"{answer}\n" for answer in answers).encode() + END_OF_INPUT.encode())
     output = b""
     with subprocess.Popen(argv, stdin=tty_fd, stdout=tty_fd, stderr=tty_fd, start_new_session=True) as program:
-        exit_fd = os.pidfd_open(program.pid)
+        exit_fd = open_pidfd(program.pid)
         while (ready := select.select([master_fd, exit_fd], [], [])[0]) != [exit_fd]:
             output += os.read(master_fd, 1 << 16) if master_fd in ready else b""
     unread_count = int.from_bytes(fcntl.ioctl(tty_fd, termios.FIONREAD, bytes(4)), sys.byteorder)

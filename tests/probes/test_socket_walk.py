@@ -56,7 +56,9 @@ def half_closed():
 if kind == "half-closed":
     fork(half_closed, False)
 def huge():
-    held = [os.memfd_create("a\\nb" if "newline" in kind else "a"), *leaked(3000 if "gaps" in kind else 2100)]
+    import ctypes  # not every build of Python has os.memfd_create
+    memfd = ctypes.CDLL(None).memfd_create(b"a\\nb" if "newline" in kind else b"a", 0)
+    held = [memfd, *leaked(3000 if "gaps" in kind else 2100)]
     return held[:500] + held[1400:] if "gaps" in kind else held
 if kind.startswith("huge"):
     fork(huge, False)

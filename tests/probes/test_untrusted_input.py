@@ -141,7 +141,8 @@ def test_only_the_addresses_in_a_resolvers_answer_are_printed() -> None:
 
 FIRST_DESCRIPTOR_LIKE_A_ROW = r"""
 def imitate():
-    os.dup2(os.memfd_create("\n0 3 socket:[1]"), 0)
+    import ctypes  # not every build of Python has os.memfd_create
+    os.dup2(ctypes.CDLL(None).memfd_create(b"\n0 3 socket:[1]", 0), 0)
     return socket.socket()
 made["pid"] = start(imitate)
 """

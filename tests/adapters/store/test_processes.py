@@ -150,7 +150,7 @@ def make_shared_state(directory: Path) -> Path:
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
-async def test_concurrent_users_do_not_lock_each_other_out(tmp_path: Path) -> None:
+async def test_wal_files_are_writable_by_concurrent_unix_users(tmp_path: Path) -> None:
     """The first process creates SQLite's journal files, and the group can write them from the start."""
     state = make_shared_state(tmp_path)
     await propose(state, [make_pending_record()])
