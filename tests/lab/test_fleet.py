@@ -519,7 +519,7 @@ async def test_next_fleet_cleans_up_after_a_killed_supervisor(tmp_path: Path) ->
 async def test_command_fails_if_the_supervisor_died(tmp_path: Path) -> None:
     async with Fleet.up(tmp_path, hosts=1) as fleet:
         os.kill(fleet._supervisor.pid, signal.SIGKILL)
-        with pytest.raises(FleetError, match="guardian process exited"):
+        with pytest.raises(FleetError, match="supervisor process exited"):
             await fleet.disconnect("node-1")
 
 
