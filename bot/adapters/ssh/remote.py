@@ -39,9 +39,9 @@ MAX_ABORTED_CHANNELS = 7
 _TIMER_PAUSE_SECONDS = 2.0
 """Maximum seconds from a program's start during which its connection has no timer. Short programs end sooner."""
 
-_BYTES_PER_KEEPALIVE_SECOND = 15_000
+_BYTES_PER_KEEPALIVE_SECOND = 5_000
 """Keepalives queue behind a program that is still being sent, so its size extends their interval. The connection closes
-after three intervals, which allows for 5 kB/s: about what a host without free TCP memory receives."""
+after three intervals, which allows for 1.7 kB/s: a host without free TCP memory receives few segments per second."""
 
 _SHELL_TIMEOUT = SLOW_LOGIN_SECONDS
 """Seconds until a shell has to start on an open connection. Both sshd and sudo may wait for PAM, LDAP or DNS first."""
