@@ -166,7 +166,7 @@ def _compare_measures(before: Any, after: Any, unit: EvidenceUnit) -> str:
         return f"{old_text} → 0"
     if unit.unit != "share":
         old_text = format_measure(before)  # the unit is shown once, after the new value
-    return f"{old_text} → {new_text}"
+    return f"{old_text or 'none'} → {new_text or 'none'}"
 
 
 def _has_changed(before: Any, after: Any) -> bool:

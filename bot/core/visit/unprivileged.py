@@ -52,7 +52,7 @@ _SUBJECTS = {"logs": "logs were", "configuration": "configuration files were", "
 _REASONS = {
     "denied": "{subject} not read: the host's limits have the line `deny {kind}`",
     "unsafe": "{subject} not read: " + CANNOT_DROP_PRIVILEGES,
-    "private": "{subject} not read: they are missing, or not readable without privileges",
+    "private": "{subject} not read: they are missing or not readable without privileges, or the read timed out",
 }
 
 

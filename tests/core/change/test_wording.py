@@ -37,6 +37,7 @@ CASES: dict[str, tuple[dict[str, Any], dict[str, Any], str]] = {
     ),
     "nothing has changed": ({"recv_q": 129, "listed": [1]}, {"recv_q": 129, "listed": [2]}, ""),
     "the scope is gone": ({"recv_q": 129}, {}, ""),
+    "a text becomes empty": ({"limit": "somaxconn"}, {"limit": ""}, "Limited by: somaxconn → none."),
 }
 
 

@@ -16,7 +16,7 @@ text: |
   in 1
   acceptor 5000 7
   /proc/7/stat:7 (haproxy) S 0 0 0 0 -1 4194304 1513 0 0 0 4 2 0 0 20 0 16 0 1671108 1148604416 2832
-  says 7 proxy db has no server available!
+  says 7 haproxy: has no server available
 seen:
   netns:
     pinned: []
@@ -25,5 +25,5 @@ seen:
 facts:
   logged_errors: [{log: /var/log/nginx/error.log, count: 18, message: upstream sent too big header, seconds_ago: null}]
   queued: [{netns: "1", peer: 203.0.113.90, port: 873, process: rsync, sending: true, bytes_per_second: 1000000.0, delay: 445.0, others: 4, delayed: 3}]
-  closing_servers: [{netns: "1", netns_label: host, port: 5000, process: haproxy, closed: 19, attempts: 20, client: 10.0.0.9, internal: true, logged: "proxy db has no server available!"}]
+  closing_servers: [{netns: "1", netns_label: host, port: 5000, process: haproxy, closed: 19, attempts: 20, client: 10.0.0.9, internal: true, logged: "haproxy: has no server available"}]
 unseen: "flows that host forwards were not checked"
