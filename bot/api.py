@@ -54,7 +54,7 @@ if TYPE_CHECKING:
     from bot.cli.terminal import print_line
     from bot.settings import Settings, load_settings
 
-_ON_FIRST_USE = {
+_LAZY_IMPORTS = {
     "terminal_actor": "bot.app.system",
     "App": "bot.app.wiring",
     "open_app": "bot.app.wiring",
@@ -137,6 +137,6 @@ __all__ = [
 
 
 def __getattr__(name: str) -> Any:
-    if name not in _ON_FIRST_USE:
+    if name not in _LAZY_IMPORTS:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    return getattr(import_module(_ON_FIRST_USE[name]), name)
+    return getattr(import_module(_LAZY_IMPORTS[name]), name)

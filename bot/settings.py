@@ -47,7 +47,7 @@ MIN_FAULT_DAYS = 30
 """Sweeps need resolved findings for this many days to report a recurrence."""
 MAX_DAYS = 36_500
 
-_PATHS = ("state", "inventory", "config", "playbooks")
+_PATH_SETTINGS = ("state", "inventory", "config", "playbooks")
 
 
 class Settings(BaseModel):
@@ -246,28 +246,30 @@ def load_settings(
     """
     env = os.environ if environ is None else environ
     options = {key: value for key, value in (overrides or {}).items() if value is not None}
-    explicit = SourcedValue(options.pop("config"), "--config") if "config" in options else None
-    if explicit is None and env.get("NETDIAG_CONFIG"):
-        explicit = SourcedValue(env["NETDIAG_CONFIG"], "NETDIAG_CONFIG")
-    file = _choose_file(explicit, (LOCAL_FILE, SYSTEM_CONFIG_FILE) if use_system_file else (LOCAL_FILE,))
+    explicit_config = SourcedValue(options.pop("config"), "--config") if "config" in options else None
+    if explicit_config is None and env.get("NETDIAG_CONFIG"):
+        explicit_config = SourcedValue(env["NETDIAG_CONFIG"], "NETDIAG_CONFIG")
+    file = _choose_file(explicit_config, (LOCAL_FILE, SYSTEM_CONFIG_FILE) if use_system_file else (LOCAL_FILE,))
     sourced = {
         **({} if file is None else _read_file(file)),
         **_read_environment(env),
         **{key: SourcedValue(value, f"--{key}") for key, value in options.items()},
     }
-    if explicit and os.path.isdir(explicit.value):
-        sourced["config"] = SourcedValue(Path(explicit.value), explicit.origin)
+    if explicit_config and os.path.isdir(explicit_config.value):
+        sourced["config"] = SourcedValue(Path(explicit_config.value), explicit_config.origin)
     values = _default_values(env, file)
-    unread = {}
+    unread_reason_by_secret = {}
     denied = []
     for key, (value, origin) in sourced.items():
         try:
-            values[key] = _expand_paths(key, _resolve_value(value), origin) if key in _PATHS else _resolve_value(value)
+            values[key] = (
+                _expand_paths(key, _resolve_value(value), origin) if key in _PATH_SETTINGS else _resolve_value(value)
+            )
         except OSError as error:
             reason = f"cannot read {error.filename}: {error.strerror}"
             if key not in SECRETS or not (lenient or origin.startswith(f"{file}:")):
                 raise ConfigError(f"setting {key}: {reason}") from None
-            unread[key] = f"{origin}: {reason}"  # only the bot needs it, and systemd provides it there
+            unread_reason_by_secret[key] = f"{origin}: {reason}"  # only the bot needs it, and systemd provides it there
             if isinstance(error, PermissionError):
                 denied.append(key)
     values["playbooks"] = _find_playbooks(
@@ -275,14 +277,16 @@ def load_settings(
     )
     try:
         return Settings(**values).set_origins(
-            {key: origin for key, (_, origin) in sourced.items()}, unread, tuple(denied)
+            {key: origin for key, (_, origin) in sourced.items()}, unread_reason_by_secret, tuple(denied)
         )
     except ValidationError as error:
-        origins = {key: f"{origin}: " for key, (_, origin) in sourced.items()}
+        error_prefix_by_key = {key: f"{origin}: " for key, (_, origin) in sourced.items()}
         problems = (
             (str(problem["loc"][0]), problem["msg"].removeprefix("Value error, ")) for problem in error.errors()
         )
-        raise ConfigError(*(f"{origins.get(key, '')}setting {key}: {message}" for key, message in problems)) from None
+        raise ConfigError(
+            *(f"{error_prefix_by_key.get(key, '')}setting {key}: {message}" for key, message in problems)
+        ) from None
 
 
 def _expand_paths(key: str, value: Any, origin: str) -> Any:
@@ -320,11 +324,11 @@ def _default_values(env: Mapping[str, str], file: Path | None) -> dict[str, Any]
     home = Path(env.get("HOME") or "/")
     state_home = Path(env.get("XDG_STATE_HOME") or home / ".local" / "state")
     is_system = file == SYSTEM_CONFIG_FILE
-    playbooks = SYSTEM_CONFIG_FILE.parent / "playbooks" if is_system else Path("playbooks")
+    playbooks_dir = SYSTEM_CONFIG_FILE.parent / "playbooks" if is_system else Path("playbooks")
     return {
         "state": SYSTEM_STATE_DIR if is_system else state_home / "netdiag",
         "inventory": SYSTEM_CONFIG_FILE.parent if is_system else Path("inventory"),
-        "playbooks": playbooks if os.path.isdir(playbooks) else (),
+        "playbooks": playbooks_dir if os.path.isdir(playbooks_dir) else (),
     }
 
 
@@ -370,11 +374,11 @@ def _read_file(path: Path) -> dict[str, SourcedValue]:
         values.update(
             {f"{key}_{sub}": item for sub, item in value.items()} if isinstance(value, dict) else {key: value}
         )
-    lines = {key: f"{path}:{_find_line(text, key)}" for key in values}
-    for key, location in lines.items():
+    location_by_key = {key: f"{path}:{_find_line(text, key)}" for key in values}
+    for key, location in location_by_key.items():
         if key not in Settings.model_fields:
             raise ConfigError(f"{location}: no such setting {key!r}{suggest_name(key, Settings.model_fields)}")
-    return {key: SourcedValue(value, lines[key]) for key, value in values.items()}
+    return {key: SourcedValue(value, location_by_key[key]) for key, value in values.items()}
 
 
 def _find_line(text: str, key: str) -> int:

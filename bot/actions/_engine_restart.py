@@ -79,9 +79,9 @@ RESTART_SCRIPTS = {
 
 def find_container(name_or_id: str, facts: ContainerEngineFacts) -> Container | Refused:
     """The container with this name or ID. Only root's are found by ID, because a user can forge their own."""
-    is_id = len(name_or_id) >= _MIN_ID_DIGITS
+    may_be_id = len(name_or_id) >= _MIN_ID_DIGITS
     matches = [container for container in facts.containers if container.label == name_or_id]
-    if not matches and is_id:
+    if not matches and may_be_id:
         matches = [
             container for container in facts.containers if not container.user and container.id.startswith(name_or_id)
         ]

@@ -120,6 +120,6 @@ def _find_in_other_netns(
             parent_name = name_by_index.get(parent, upper_links[0])
             if parent_name in upper_links and _is_lowered(links, name, new_mtu):
                 namespace = netns_facts.namespaces.get(netns)
-                label = namespace.label if namespace else netns
-                return f"{name} {describe_namespace(label)}"
+                netns_label = namespace.label if namespace else netns
+                return f"{name} {describe_namespace(netns_label)}"
     return ""

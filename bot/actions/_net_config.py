@@ -81,12 +81,15 @@ class NamespaceConfig:
     def plan(self, subject: str, read_argv: Argv, forward: ConfigStep, rollback: ConfigStep) -> Plan:
         """Plan `forward`, with `rollback` as its rollback. `read_argv` prints the state."""
         nsenter, identity_checks = enter_namespace(self.namespace)
-        label = self.namespace.label
+        netns_label = self.namespace.label
         check = HostCheck(
-            about=f"{subject} in {label}", argv=(*nsenter, *read_argv), expect=rollback.expected_output, namespace=label
+            about=f"{subject} in {netns_label}",
+            argv=(*nsenter, *read_argv),
+            expect=rollback.expected_output,
+            namespace=netns_label,
         )
-        namespace_phrase = describe_namespace(label, self.namespace.id)
-        owner = f" in {self.owner}" if self.owner else ""
+        namespace_phrase = describe_namespace(netns_label, self.namespace.id)
+        owner_suffix = f" in {self.owner}" if self.owner else ""
         step = (*nsenter, *forward.argv)
         watch_argv = (*nsenter, TRAFFIC_COMMAND)
         watched_noun = "SSH sessions" if forward.drops_traffic else "connections"
@@ -102,8 +105,8 @@ class NamespaceConfig:
             verify=(*identity_checks, check.model_copy(update={"expect": forward.expected_output})),
             risk=forward.risk,
             summary=f"{forward.title} {namespace_phrase}".replace("→", "->"),
-            title=forward.title + owner,
-            done=forward.done_title + owner,
+            title=forward.title + owner_suffix,
+            done=forward.done_title + owner_suffix,
             does=forward.effect,
             impact=forward.impact,
             keep=f"It is lost when {self.owner} is replaced."
@@ -111,8 +114,8 @@ class NamespaceConfig:
             else "It is lost at the next reboot, and the host's network manager may revert it sooner.",
             undo=Undo(
                 summary=f"{rollback.title} {namespace_phrase}".replace("→", "->"),
-                title=rollback.title + owner,
-                done=rollback.done_title + owner,
+                title=rollback.title + owner_suffix,
+                done=rollback.done_title + owner_suffix,
                 does=rollback.effect,
                 impact=rollback.impact,
                 risk=rollback.risk,

@@ -101,19 +101,19 @@ class Route(RouteKey):
         arguments = self.list_arguments("via", "dev", "src", "mtu", "proto", "scope")
         if self.onlink:
             arguments.append("onlink")
-        key = (self.to, "table", self.table, "metric", self.priority)
-        argv = ("ip", f"-{self.family[-1]}", "route", verb, self.type, *key, *arguments)
+        key_arguments = (self.to, "table", self.table, "metric", self.priority)
+        argv = ("ip", f"-{self.family[-1]}", "route", verb, self.type, *key_arguments, *arguments)
         risk = Risk.HIGH if self.to.endswith("/0") else Risk.MEDIUM
         if old_target:
-            name = f"route {self.key}: {old_target} → {self.target}"
+            route_label = f"route {self.key}: {old_target} → {self.target}"
         else:
-            name = f"route {self.key} {self.target}"
-        done_title = name + {"add": " added", "delete": " deleted"}.get(verb, "")
-        state = " ".join(filter(None, (self.type, self.via, self.dev, self.src, str(self.mtu or ""))))
+            route_label = f"route {self.key} {self.target}"
+        done_title = route_label + {"add": " added", "delete": " deleted"}.get(verb, "")
+        expected_output = " ".join(filter(None, (self.type, self.via, self.dev, self.src, str(self.mtu or ""))))
         effect = f"goes {self.target}"
         impact = f"open connections also go {self.target}"
         if verb == "delete":
-            state = "absent"
+            expected_output = "absent"
             effect = "uses a less specific route"
             impact = "without one, that traffic fails"
         elif self.type != "unicast":
@@ -122,7 +122,14 @@ class Route(RouteKey):
             risk = Risk.HIGH
         drops_traffic = verb != "delete" and self.type != "unicast"
         return ConfigStep(
-            argv, state, f"{verb} {name}", done_title, f"Traffic to {self.to} {effect}.", impact, risk, drops_traffic
+            argv,
+            expected_output,
+            f"{verb} {route_label}",
+            done_title,
+            f"Traffic to {self.to} {effect}.",
+            impact,
+            risk,
+            drops_traffic,
         )
 
     @property
@@ -144,7 +151,7 @@ def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, must_exi
             if must_exist
             else f"the route {key.key} already exists: {current_route_text}"
         )
-    old = _read_route(key, current_route_text) if current_route_text is not None else None
+    old = _parse_current_route(key, current_route_text) if current_route_text is not None else None
     if isinstance(old, Refused):
         return old
     if refusal := _check_route(netns_config, new) or _check_sessions(netns_config, key, old, new):
@@ -163,7 +170,7 @@ def plan_route(key: RouteKey, new: Route | None, snapshot: Snapshot, *, must_exi
     return netns_config.plan(f"route {key.key}", read_command, forward, rollback)
 
 
-def _read_route(key: RouteKey, current_route_text: str) -> Route | Refused:
+def _parse_current_route(key: RouteKey, current_route_text: str) -> Route | Refused:
     fields = parse_route(key.key, current_route_text)
     try:
         return Route.model_validate(fields and {"netns": key.netns, **fields})
@@ -176,7 +183,7 @@ def _read_route(key: RouteKey, current_route_text: str) -> Route | Refused:
 def _check_route(netns_config: NamespaceConfig, route: Route | None) -> Refused | None:
     if route is None:
         return None
-    problems = (
+    refusal_conditions = (
         (route.table in ("local", "255"), "the table local belongs to the kernel"),
         (route.type != "unicast" and route.via + route.dev, f"a {route.type} route has no via or dev"),
         (route.type == "unicast" and not route.dev, "the route needs dev, its outgoing interface"),
@@ -186,7 +193,7 @@ def _check_route(netns_config: NamespaceConfig, route: Route | None) -> Refused 
             f"via and src must be of the same address family as {route.to}",
         ),
     )
-    return next((Refused(reason) for applies, reason in problems if applies), None)
+    return next((Refused(reason) for applies, reason in refusal_conditions if applies), None)
 
 
 def _check_sessions(

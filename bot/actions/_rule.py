@@ -69,25 +69,29 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     if isinstance(netns_config, Refused):
         return netns_config
     selectors = {
-        name: value for name in RULE_KEYWORDS.values() if (value := getattr(rule, name)) and not value.endswith("/0")
+        rule_label: value
+        for rule_label in RULE_KEYWORDS.values()
+        if (value := getattr(rule, rule_label)) and not value.endswith("/0")
     }
     words = _list_rule_words(rule, selectors)
     text = " ".join(words)
-    existing_rules = netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
+    rules_at_priority = netns_config.parts[f"ipv{family} rule"].get(str(rule.priority), "").splitlines()
     noun = "IPv6 rule" if family == "6" else "rule"
-    name = f"{noun} {rule.priority}: {text}"
-    if (text in existing_rules) == add:
-        existing_note = f". Priority {rule.priority} has: {'; '.join(existing_rules)}" if existing_rules else ""
-        return Refused(f"nothing to do: {name} already exists" if add else f"there is no {name}{existing_note}")
+    rule_label = f"{noun} {rule.priority}: {text}"
+    if (text in rules_at_priority) == add:
+        existing_note = f". Priority {rule.priority} has: {'; '.join(rules_at_priority)}" if rules_at_priority else ""
+        return Refused(
+            f"nothing to do: {rule_label} already exists" if add else f"there is no {rule_label}{existing_note}"
+        )
     # The kernel deletes the first rule that has all the given selectors, even if it has more.
     selector_words = set(words) - {"from", "all"}
-    matching_rules = [line for line in existing_rules if selector_words <= set(line.split())]
+    matching_rules = [line for line in rules_at_priority if selector_words <= set(line.split())]
     expected_matches = 0 if add else 1
     if len(matching_rules) > expected_matches:
-        return Refused(f"`ip rule delete` could not distinguish {name} from another rule with that priority")
+        return Refused(f"`ip rule delete` could not distinguish {rule_label} from another rule with that priority")
     for session in netns_config.sessions:
         if _affects_session(netns_config, session, parse_rule("", text) or {}, family, add=add):
-            return session.refuse_cutting(f"changing {name}")
+            return session.refuse_cutting(f"changing {rule_label}")
     risk = Risk.MEDIUM if selectors.keys() - {"table", "proto"} else Risk.HIGH
     ip_rule_argv = ("ip", f"-{family}", "rule")
     spec = ("priority", str(rule.priority), *words)
@@ -100,19 +104,25 @@ def plan_rule(rule: Rule, snapshot: Snapshot, *, add: bool) -> Plan | Refused:
     add_step = ConfigStep(
         (*ip_rule_argv, "add", *spec),
         "1",
-        f"add {name}",
-        f"{name} added",
+        f"add {rule_label}",
+        f"{rule_label} added",
         add_effect,
         impact,
         add_risk,
         bool(rule.type),
     )
     delete_step = ConfigStep(
-        (*ip_rule_argv, "delete", *spec), "0", f"delete {name}", f"{name} deleted", delete_effect, delete_impact, risk
+        (*ip_rule_argv, "delete", *spec),
+        "0",
+        f"delete {rule_label}",
+        f"{rule_label} deleted",
+        delete_effect,
+        delete_impact,
+        risk,
     )
     read_argv = ("sh", "-c", COUNT_RULES, "sh", f"-{family}", f"{rule.priority}: {text}")
     forward, rollback = (add_step, delete_step) if add else (delete_step, add_step)
-    return netns_config.plan(f"number of {name}", read_argv, forward, rollback)
+    return netns_config.plan(f"number of {rule_label}", read_argv, forward, rollback)
 
 
 def _affects_session(

@@ -134,19 +134,23 @@ SYSTEMD_UNIT_PATTERN = f"{UNIT_PATTERN}[.](service|socket)"
 
 
 def declare_commands(verb: str) -> tuple[Command, ...]:
-    properties = "ActiveState|ActiveEnterTimestampMonotonic|CanReload|InvocationID|MainPID"
-    types = {
+    property_pattern = "ActiveState|ActiveEnterTimestampMonotonic|CanReload|InvocationID|MainPID"
+    patterns_by_manager = {
         manager: {"unit": SYSTEMD_UNIT_PATTERN if manager == "systemd" else UNIT_PATTERN}
         for manager in MANAGER_COMMANDS
     }
     return (
         Command(
-            "read", "systemctl show -p <property> <unit>", types={"property": properties, "unit": SYSTEMD_UNIT_PATTERN}
+            "read",
+            "systemctl show -p <property> <unit>",
+            types={"property": property_pattern, "unit": SYSTEMD_UNIT_PATTERN},
         ),
         Command("read", f"{MAIN_PROCESS_COMMAND} <unit>", types={"unit": UNIT_PATTERN}),
         Command("change", f"{TEST_CONFIG_COMMAND} <unit>", "<unit>", types={"unit": UNIT_PATTERN}),
         *(
-            Command("change", " ".join(words).format(verb=verb, unit="<unit>"), "<unit>", types=types[manager])
+            Command(
+                "change", " ".join(words).format(verb=verb, unit="<unit>"), "<unit>", types=patterns_by_manager[manager]
+            )
             for manager, words in MANAGER_COMMANDS.items()
         ),
     )

@@ -29,12 +29,12 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot) -> Plan:
     facts = snapshot.facts("unit_details")
     details = find_details(name, snapshot)
     if isinstance(facts, Unknown) and "unit_details" in snapshot.outcomes:
-        return _add_note(plan, f"its configuration and dependent units were not checked ({facts.reason})")
+        return _append_impact_note(plan, f"its configuration and dependent units were not checked ({facts.reason})")
     if details is None or details.software not in CONFIG_TESTS:
         return plan
     if details.untestable:
         reason = _UNTESTABLE_REASONS.get(details.untestable, "its files could not all be identified")
-        return _add_note(plan, f"its configuration is not tested first, because {reason}")
+        return _append_impact_note(plan, f"its configuration is not tested first, because {reason}")
     # The host's limits know the service by its own name, not by an alias.
     service = details.server if details.name.endswith(".socket") else details.name
     test_description = f"Tests the configuration ({CONFIG_TESTS[details.software]}), and stops if it has an error."
@@ -76,7 +76,7 @@ def add_affected_units(
     return plan
 
 
-def _add_note(plan: Plan, text: str) -> Plan:
+def _append_impact_note(plan: Plan, text: str) -> Plan:
     return plan.model_copy(update={"impact": f"{plan.impact}; {text}"})
 
 

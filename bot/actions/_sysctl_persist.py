@@ -82,17 +82,17 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
         check_before=check,
         check_after=check.model_copy(update={"expect": line}),
         is_new=not old_line,
-        caveat="; ".join(filter(None, (caveat, _describe_kube_proxy(key, snapshot)))),
+        caveat="; ".join(filter(None, (caveat, _describe_kube_proxy_override(key, snapshot)))),
     )
 
 
-def _describe_kube_proxy(key: str, snapshot: Snapshot) -> str:
+def _describe_kube_proxy_override(key: str, snapshot: Snapshot) -> str:
     """Empty unless the host runs pods, and kube-proxy would overwrite the value."""
     netns_facts = snapshot.facts("netns")
-    is_node = isinstance(netns_facts, NetnsFacts) and any(
+    runs_pods = isinstance(netns_facts, NetnsFacts) and any(
         namespace.pod for namespace in netns_facts.namespaces.values()
     )
-    if not is_node or key not in _KUBE_PROXY_SETTINGS:
+    if not runs_pods or key not in _KUBE_PROXY_SETTINGS:
         return ""
     return f"kube-proxy can overwrite it at each start, so set {_KUBE_PROXY_SETTINGS[key]} in its configuration"
 
@@ -127,7 +127,7 @@ def describe_reset(key: str, value: str, namespace: Namespace, owner: str, snaps
     if not namespace.host:
         event = "restarts" if namespace.engine else "is replaced"
         return f"The value is lost when {owner} {event}. {_advise_owner(setting, namespace, owner)}"
-    if kube_proxy_warning := _describe_kube_proxy(key, snapshot):
+    if kube_proxy_warning := _describe_kube_proxy_override(key, snapshot):
         return f"{kube_proxy_warning}."
     return _describe_boot(key, value, snapshot)
 

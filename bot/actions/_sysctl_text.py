@@ -234,8 +234,8 @@ def describe_setting(setting: SysctlChange) -> tuple[str, str, str]:
         words.append(f"on {interface}")
     if setting.owner:
         words.append(f"in {setting.owner}")
-    choice = find_value_texts(key).get(setting.new)
-    effect = describe_choice(key, choice.effect) if choice else _describe_numbers(setting)
+    value_text = find_value_texts(key).get(setting.new)
+    effect = describe_choice(key, value_text.effect) if value_text else _describe_numbers(setting)
     return verb, " ".join(words), effect or f"Sets {key} to {setting.new}."
 
 

@@ -17,7 +17,7 @@ _VALUE_FORMATS: Mapping[str, tuple[int, str]] = {
 }
 KERNEL_MAX: Mapping[str, int] = {"net.ipv4.tcp_keepalive_probes": 255}
 """The largest value that the kernel accepts, where that is less than `MAX_SYSCTL_VALUE`."""
-_ALL_PORTS = "1024 65535"
+_WIDEST_PORT_RANGE = "1024 65535"
 
 
 def validate_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
@@ -45,7 +45,7 @@ def validate_offered_setting(params: Mapping[str, Any]) -> Mapping[str, str]:
     if problems or not isinstance(key, str) or not isinstance(value, str) or key in MEMORY_LIMIT_KEYS:
         return problems
     count = len(parse_numbers(collapse_blanks(value)))
-    assumed_current = _ALL_PORTS if key == PORT_RANGE_KEY else " ".join([str(MAX_SYSCTL_VALUE)] * count)
+    assumed_current = _WIDEST_PORT_RANGE if key == PORT_RANGE_KEY else " ".join([str(MAX_SYSCTL_VALUE)] * count)
     reason = explain_unsafe_value(key, assumed_current, collapse_blanks(value), None)
     return {"value": reason} if reason else {}
 

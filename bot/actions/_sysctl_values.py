@@ -38,7 +38,7 @@ from bot.probes.sysctl_net import KEYS
 NUMBER = re.compile(r"0|[1-9][0-9]{0,18}")
 """The kernel also parses 010 and 0x8 as 8, so such a value could bypass a limit."""
 
-_NO_EFFECT = (Risk.LOW, "no traffic is interrupted")
+_DEFAULT_RISK_AND_IMPACT = (Risk.LOW, "no traffic is interrupted")
 _CONNECTIONS_UNAFFECTED = "no traffic is interrupted; open connections are not affected"
 
 SIGNIFICANT_DECREASE_RATIO = 0.95
@@ -87,7 +87,7 @@ def describe_limits(key: str) -> str:
             for choice in choices
             if not (explain_forbidden_change(key, "", choice) or _check_choice(key, choice, choices))
         )
-    if safe_range := _find_range(key):
+    if safe_range := _find_safe_range(key):
         return f"{safe_range.minimum:,} or more; above {safe_range.maximum:,} the risk is high"
     if key in MEMORY_LIMIT_KEYS:
         return "three numbers of pages: low, pressure, high"
@@ -102,9 +102,11 @@ def describe_effect(key: str, old: str, new: str, sockstat: SockstatFacts | None
             Risk.HIGH,
             f"netdiag does not know the effect of {new or 'an empty value'}; see the kernel's documentation",
         )
-    risk, impact = next(((risk, reason) for pattern, risk, reason in RISKS if fnmatchcase(key, pattern)), _NO_EFFECT)
-    if choice := find_value_texts(key).get(new):
-        return risk, describe_choice(key, choice.impact)
+    risk, impact = next(
+        ((risk, reason) for pattern, risk, reason in RISKS if fnmatchcase(key, pattern)), _DEFAULT_RISK_AND_IMPACT
+    )
+    if value_text := find_value_texts(key).get(new):
+        return risk, describe_choice(key, value_text.impact)
     numbers = parse_numbers(new)
     old_numbers = parse_numbers(old)
     if not _is_numeric(key) or not numbers or len(numbers) != len(old_numbers):
@@ -115,7 +117,7 @@ def describe_effect(key: str, old: str, new: str, sockstat: SockstatFacts | None
 def _check_numbers(key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None) -> str | None:
     if max(new) > MAX_SYSCTL_VALUE:
         return f"{key} can be at most {MAX_SYSCTL_VALUE}: the kernel rejects larger values"
-    if safe_range := _find_range(key):
+    if safe_range := _find_safe_range(key):
         return _check_range(key, safe_range, old[0], new[0], sockstat)
     if key in MEMORY_LIMIT_KEYS:
         return _check_memory(key, old, new, sockstat)
@@ -125,8 +127,8 @@ def _check_numbers(key: str, old: Sequence[int], new: Sequence[int], sockstat: S
 def _describe_numbers(
     key: str, old: Sequence[int], new: Sequence[int], sockstat: SockstatFacts | None
 ) -> tuple[Risk, str]:
-    if safe_range := _find_range(key):
-        return _describe_range(safe_range, old[0], new[0], sockstat)
+    if safe_range := _find_safe_range(key):
+        return _describe_single_number(safe_range, old[0], new[0], sockstat)
     if key in MEMORY_LIMIT_KEYS:
         return _describe_memory(key, old, new, sockstat)
     if key in BUFFER_SIZE_KEYS:
@@ -160,7 +162,9 @@ def _check_range(key: str, safe_range: SafeRange, old: int, new: int, sockstat: 
     return None
 
 
-def _describe_range(safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None) -> tuple[Risk, str]:
+def _describe_single_number(
+    safe_range: SafeRange, old: int, new: int, sockstat: SockstatFacts | None
+) -> tuple[Risk, str]:
     if new < old:
         risk = Risk.HIGH if new < safe_range.minimum else Risk.MEDIUM
         return risk, _format_impact(safe_range.impact_if_lower, new)
@@ -303,10 +307,10 @@ def _describe_ports(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
 
 
 def _is_numeric(key: str) -> bool:
-    return bool(_find_range(key)) or key in (*MEMORY_LIMIT_KEYS, *BUFFER_SIZE_KEYS, PORT_RANGE_KEY)
+    return bool(_find_safe_range(key)) or key in (*MEMORY_LIMIT_KEYS, *BUFFER_SIZE_KEYS, PORT_RANGE_KEY)
 
 
-def _find_range(key: str) -> SafeRange | None:
+def _find_safe_range(key: str) -> SafeRange | None:
     return next((safe_range for safe_range in SAFE_RANGES if fnmatchcase(key, safe_range.key)), None)
 
 

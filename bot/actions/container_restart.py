@@ -100,8 +100,8 @@ def _plan_in_pod(params: ContainerRestart, snapshot: Snapshot) -> Plan | Refused
 
 
 def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan:
-    namespace, _, pod = process.pod.partition("/")
-    log_name_and_id = f"{pod}_{namespace}_{process.container}", process.container_id
+    pod_namespace, _, pod = process.pod.partition("/")
+    log_name_and_id = f"{pod}_{pod_namespace}_{process.container}", process.container_id
     ignores_sigterm = process.pid in runtime.ignoring_sigterm
     grace_seconds = 1 if ignores_sigterm else GRACE_SECONDS
     if ignores_sigterm:

@@ -61,10 +61,10 @@ def plan(params: FlowDelete, snapshot: Snapshot) -> Plan | Refused:
 
 def _build_flow_selector(group: TranslatedFlows) -> tuple[str, ...]:
     """The conntrack options that select the entries. A single entry is selected by its full tuple."""
-    _, _, port = group.backend.rpartition(":")
+    _, _, backend_port = group.backend.rpartition(":")
     client, _, client_port = group.client.rpartition(":")
     options = ["-p", "udp", "--orig-dst", group.address, "--dport", str(group.port)]
-    options += ["--reply-src", group.backend_address, "--reply-port-src", port]
+    options += ["--reply-src", group.backend_address, "--reply-port-src", backend_port]
     if group.flows == 1:
         options += ["--orig-src", client.strip("[]"), "--sport", client_port]
     return tuple(options)

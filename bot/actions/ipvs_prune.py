@@ -162,10 +162,10 @@ def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
     removal_plan = _build_plan(server, namespace, table)
     if table.owner not in SYNCING_OWNERS:
         return removal_plan
-    return removal_plan.model_copy(update={"does": f"{removal_plan.does} {_describe_comparison(server, snapshot)}"})
+    return removal_plan.model_copy(update={"does": f"{removal_plan.does} {_describe_endpoint_check(server, snapshot)}"})
 
 
-def _describe_comparison(server: RealServer, snapshot: Snapshot) -> str:
+def _describe_endpoint_check(server: RealServer, snapshot: Snapshot) -> str:
     kubernetes = snapshot.facts("endpoints")
     if not isinstance(kubernetes, EndpointsFacts) or not kubernetes.asked:
         reason = f" ({kubernetes.why})" if isinstance(kubernetes, EndpointsFacts) and kubernetes.why else ""
@@ -205,7 +205,7 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str | None:
     service = server.service
     kubernetes = snapshot.facts("endpoints")
     endpoints = kubernetes.services.get(service, []) if isinstance(kubernetes, EndpointsFacts) else []
-    reasons = (
+    refusal_conditions = (
         (
             service.startswith("mark "),
             "a service with a firewall mark may cover many addresses: its servers are never removed",
@@ -231,7 +231,7 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str | None:
             f"{address} uses the forwarding method {server.forward}, which a rollback could not restore",
         ),
     )
-    return next((reason for applies, reason in reasons if applies), None)
+    return next((reason for applies, reason in refusal_conditions if applies), None)
 
 
 def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:

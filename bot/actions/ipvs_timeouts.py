@@ -77,7 +77,7 @@ def plan(params: IpvsTimeouts, snapshot: Snapshot) -> Plan | Refused:
         for requested_seconds, old_seconds in zip(requested_timeouts, old, strict=True)
     )
     too_short_names = [name for name, minimum in MIN_TIMEOUT_SECONDS.items() if 0 < getattr(params, name) < minimum]
-    reasons = (
+    refusal_conditions = (
         (None in old, f"the IPVS timeouts {describe_namespace(namespace.label)} could not be read: {table.unread}"),
         (
             bool(too_short_names),
@@ -88,7 +88,7 @@ def plan(params: IpvsTimeouts, snapshot: Snapshot) -> Plan | Refused:
             f"nothing to do: the IPVS timeouts {describe_namespace(namespace.label)} are already {_join_values(old)}",
         ),
     )
-    refusal = next((reason for applies, reason in reasons if applies), "")
+    refusal = next((reason for applies, reason in refusal_conditions if applies), "")
     return Refused(refusal) if refusal else _build_plan(namespace, table, new)
 
 
@@ -96,8 +96,8 @@ def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Pla
     nsenter, identity_checks = enter_namespace(namespace)
     old = tuple(seconds or 0 for seconds in (table.tcp, table.tcpfin, table.udp))
     namespace_phrase = describe_namespace(namespace.label, namespace.id)
-    risk, impact = _describe_effect(old, new)
-    undo_risk, undo_impact = _describe_effect(new, old)
+    risk, impact = _describe_risk_and_impact(old, new)
+    undo_risk, undo_impact = _describe_risk_and_impact(new, old)
     check = HostCheck(
         about=f"IPVS timeouts {describe_namespace(namespace.label)}",
         argv=(*nsenter, "ipvsadm", "-Ln", "--timeout"),
@@ -170,7 +170,7 @@ def _describe_persistence(table: Table, new: Sequence[int]) -> tuple[str, str]:
     return "lost after a reboot", f"Run this at each boot: ipvsadm --set {_join_values(tuple(new))}"
 
 
-def _describe_effect(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
+def _describe_risk_and_impact(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:
     lowered_timeouts = {
         name: (old_value, new_value)
         for name, old_value, new_value in zip(IMPACT_IF_SHORTER, old, new, strict=True)

@@ -64,8 +64,8 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
     dev = params.dev
     attribute = params.attribute
     new = params.value
-    feature = next((long_name for long_name, short_name in OFFLOADS.items() if short_name == attribute), "")
-    parts = ["link", "offload"] if feature else ["link"]
+    offload_name = next((long_name for long_name, short_name in OFFLOADS.items() if short_name == attribute), "")
+    parts = ["link", "offload"] if offload_name else ["link"]
     netns_config = find_namespace_config(snapshot, params.netns, *parts)
     if isinstance(netns_config, Refused):
         return netns_config
@@ -73,23 +73,25 @@ def plan(params: LinkSet, snapshot: Snapshot) -> Plan | Refused:
     if dev not in links:
         interface_names = [name for name in links if " " not in name]  # the other keys are attributes: "eth0 mtu"
         return Refused(f"there is no interface {dev}{suggest_name(dev, interface_names)}")
-    old = netns_config.parts["offload" if feature else "link"].get(f"{dev} {attribute}")
+    old = netns_config.parts["offload" if offload_name else "link"].get(f"{dev} {attribute}")
     if old is None:
-        return Refused(f"{attribute} of {dev} is fixed by its driver" if feature else f"{dev} is not a bridge port")
+        return Refused(
+            f"{attribute} of {dev} is fixed by its driver" if offload_name else f"{dev} is not a bridge port"
+        )
     if old == new:
         return Refused(f"nothing to do: {attribute} of {dev} is already {new}")
     if refusal := _check_value(attribute, old, new) or _check_safety(netns_config, params):
         return refusal
-    if feature:
-        read_command = ("sh", "-c", READ_OFFLOAD, "sh", dev, feature)
+    if offload_name:
+        read_command = ("sh", "-c", READ_OFFLOAD, "sh", dev, offload_name)
     else:
         read_command = ("sh", "-c", READ_LINK, "sh", dev, attribute)
     forward = _build_step(netns_config, params, old, new)
     rollback = _build_step(netns_config, params, new, old)
-    change = netns_config.plan(f"{attribute} of {dev}", read_command, forward, rollback)
+    link_plan = netns_config.plan(f"{attribute} of {dev}", read_command, forward, rollback)
     if attribute == "mtu":
-        return add_stacked_mtu_rollback(change, netns_config, (dev, int(new)), read_command[:-2], snapshot)
-    return change
+        return add_stacked_mtu_rollback(link_plan, netns_config, (dev, int(new)), read_command[:-2], snapshot)
+    return link_plan
 
 
 def _check_value(attribute: str, old: str, new: str) -> Refused | None:
@@ -107,14 +109,18 @@ def _check_value(attribute: str, old: str, new: str) -> Refused | None:
 def _find_session(netns_config: NamespaceConfig, dev: str) -> SshSession | None:
     """An SSH session whose route or address is on the interface, or on a bridge, bond or VLAN on top of it."""
     upper_links = list_upper_links(netns_config.parts["link"], dev)
-    addresses = {**netns_config.parts.get("ipv4 address", {}), **netns_config.parts.get("ipv6 address", {})}
-    sources = {
+    device_by_address = {**netns_config.parts.get("ipv4 address", {}), **netns_config.parts.get("ipv6 address", {})}
+    link_addresses = {
         key.partition("/")[0].split()[0]
-        for key, device in addresses.items()
+        for key, device in device_by_address.items()
         if device.removeprefix("dev ") in upper_links
     }
     return next(
-        (session for session in netns_config.sessions if session.device in upper_links or session.source in sources),
+        (
+            session
+            for session in netns_config.sessions
+            if session.device in upper_links or session.source in link_addresses
+        ),
         None,
     )
 

@@ -133,19 +133,19 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
 
 
 _PLACEHOLDER_PATTERNS = {"module": "|".join(EFFECTS)}
-_write_state_check = partial(write_script_call, READ_MODULE_STATE)
+_format_state_check = partial(write_script_call, READ_MODULE_STATE)
 COMMANDS = (
-    Command("read", _write_state_check("<module>"), types=_PLACEHOLDER_PATTERNS),
+    Command("read", _format_state_check("<module>"), types=_PLACEHOLDER_PATTERNS),
     Command("change", "modprobe <module>", "<module>", types=_PLACEHOLDER_PATTERNS),
     Command(
         "undo",
         "rmmod <module>",
         "<module>",
-        proof=(_write_state_check("<module>"), "absent"),
+        proof=(_format_state_check("<module>"), "absent"),
         types=_PLACEHOLDER_PATTERNS,
     ),
     *(
-        Command("undo", write_script_call(text), name, proof=(_write_state_check(name), "absent"))
+        Command("undo", write_script_call(text), name, proof=(_format_state_check(name), "absent"))
         for name, text in UNLOAD_UNUSED.items()
     ),
 )

@@ -46,30 +46,35 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
     facts = require_facts(snapshot, "keepalived", KeepalivedFacts)
     if isinstance(facts, Refused):
         return facts
-    router = next((instance for instance in facts.instances if instance.pid == params.pid), None)
-    if router is None:
+    vrrp_instance = next((instance for instance in facts.instances if instance.pid == params.pid), None)
+    if vrrp_instance is None:
         return Refused(f"process {params.pid} is not a VRRP process of keepalived: only those can be made real-time")
-    if router.start_time != params.start_time:
+    if vrrp_instance.start_time != params.start_time:
         return Refused(f"process {params.pid} has exited, and its pid has been reused")
-    if router.uid:
-        return Refused(f"process {params.pid} does not run as root (uid {router.uid}): any user can name it keepalived")
-    if reason := _reason_to_refuse(router):
+    if vrrp_instance.uid:
+        return Refused(
+            f"process {params.pid} does not run as root (uid {vrrp_instance.uid}): any user can name it keepalived"
+        )
+    if reason := _reason_to_refuse(vrrp_instance):
         return Refused(reason)
-    pid = str(router.pid)
-    location_phrase = describe_namespace(router.unit or router.container or router.netns_label)
-    identity_check = check_same_process(router.pid, router.start_time)
+    pid = str(vrrp_instance.pid)
+    location_phrase = describe_namespace(vrrp_instance.unit or vrrp_instance.container or vrrp_instance.netns_label)
+    identity_check = check_same_process(vrrp_instance.pid, vrrp_instance.start_time)
     return Plan(
         steps=(
             ("chrt", "--reset-on-fork", "--rr", "--pid", str(PRIORITY), pid),
             ("sh", "-c", WATCH_CPU_WAIT, "sh", pid, str(WATCH_SECONDS)),
         ),
-        precondition=(identity_check, _check_scheduling(router.pid, POLICY_NUMBERS[router.policy], 0)),
-        inverse=(("chrt", f"--{router.policy}", "--pid", "0", pid),),
-        verify=(identity_check, _check_scheduling(router.pid, 2, PRIORITY)),
+        precondition=(identity_check, _check_scheduling(vrrp_instance.pid, POLICY_NUMBERS[vrrp_instance.policy], 0)),
+        inverse=(("chrt", f"--{vrrp_instance.policy}", "--pid", "0", pid),),
+        verify=(identity_check, _check_scheduling(vrrp_instance.pid, 2, PRIORITY)),
         risk=Risk.MEDIUM,
-        summary=f"keepalived[{pid}] {location_phrase}: scheduling {router.policy} -> rr, real-time priority {PRIORITY}",
-        title=f"set keepalived scheduling SCHED_{router.policy.upper()} → SCHED_RR (real-time)",
-        done=f"keepalived scheduling SCHED_{router.policy.upper()} → SCHED_RR (real-time)",
+        summary=(
+            f"keepalived[{pid}] {location_phrase}: scheduling {vrrp_instance.policy} -> rr, "
+            f"real-time priority {PRIORITY}"
+        ),
+        title=f"set keepalived scheduling SCHED_{vrrp_instance.policy.upper()} → SCHED_RR (real-time)",
+        done=f"keepalived scheduling SCHED_{vrrp_instance.policy.upper()} → SCHED_RR (real-time)",
         does="It can send VRRP advertisements on time even when the CPUs are busy.",
         told=(
             f"Gives keepalived (process {pid}) real-time priority {PRIORITY}.",
@@ -78,12 +83,14 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         impact="keepalived preempts normal processes, for at most 95% of a CPU",
         not_fixed="the CPU load, so keepalived's scripts may still time out",
         keep="The priority is lost when keepalived restarts."
-        f' To keep it, add "vrrp_rt_priority {PRIORITY}" to global_defs in {router.config}.',
+        f' To keep it, add "vrrp_rt_priority {PRIORITY}" to global_defs in {vrrp_instance.config}.',
         takes=WATCH_SECONDS,
         undo=Undo(
-            summary=f"keepalived[{pid}] {location_phrase}: scheduling rr -> {router.policy}, no real-time priority",
-            title=f"set keepalived scheduling SCHED_RR → SCHED_{router.policy.upper()}",
-            done=f"keepalived scheduling SCHED_RR → SCHED_{router.policy.upper()}",
+            summary=(
+                f"keepalived[{pid}] {location_phrase}: scheduling rr -> {vrrp_instance.policy}, no real-time priority"
+            ),
+            title=f"set keepalived scheduling SCHED_RR → SCHED_{vrrp_instance.policy.upper()}",
+            done=f"keepalived scheduling SCHED_RR → SCHED_{vrrp_instance.policy.upper()}",
             does="It competes for CPU time like any other process.",
             impact="if it is starved, its VIPs fail over to another host",
             not_fixed="the cause of the CPU load",

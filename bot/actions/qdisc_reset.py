@@ -132,7 +132,7 @@ def _plan_flush(
         commands = [command for flush in flushes if flush.script == script for command in flush.commands]
         flush_step = ("sh", "-c", script, "sh", device, str(max_backlog), *commands)
         description_by_step[flush_step] = "If the backlog remains, empties the qdiscs with tc and keeps their settings."
-    if not flushes and _keeps_backlog(snapshot):
+    if not flushes and _kernel_keeps_backlog(snapshot):
         longest_queue = max(queues, key=lambda queue: queue.qlen)
         return Refused(
             f"netdiag cannot empty {longest_queue.kind} on this kernel without losing its "
@@ -170,7 +170,7 @@ def _plan_flush(
     )
 
 
-def _keeps_backlog(snapshot: Snapshot) -> bool:
+def _kernel_keeps_backlog(snapshot: Snapshot) -> bool:
     identity = snapshot.facts("identity")
     if not isinstance(identity, IdentityFacts):
         return False

@@ -123,15 +123,17 @@ def _plan_socket(socket: SocketUnit, facts: UnitsFacts, snapshot: Snapshot) -> P
     service = facts.units.get(socket.service)
     running_services = [service] if service and service.active else []
     # Any of its other sockets could activate the service again before this one is listening.
-    siblings = [unit.name for unit in facts.sockets.values() if socket.service and unit.service == socket.service]
-    sockets = siblings or [socket.name]
+    service_sockets = [
+        unit.name for unit in facts.sockets.values() if socket.service and unit.service == socket.service
+    ]
+    socket_units = service_sockets or [socket.name]
     # The sockets stop first, or a waiting client would activate the service again. A plain stop would also stop the
     # units that require these, and the start would not bring them back.
     stop_argv = ("systemctl", "stop", "--job-mode=ignore-requirements")
-    stop_steps = [(*stop_argv, *sockets)]
+    stop_steps = [(*stop_argv, *socket_units)]
     if socket.service:
         stop_steps.append((*stop_argv, socket.service))
-    units_to_start = (*sockets, *(unit.name for unit in running_services))
+    units_to_start = (*socket_units, *(unit.name for unit in running_services))
     restart_plan = Plan(
         steps=(*stop_steps, ("systemctl", "start", *units_to_start)),
         # A check that is in both lists must also hold between the steps, where the socket is stopped.

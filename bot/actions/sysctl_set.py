@@ -117,13 +117,13 @@ def parse_raw_params(raw_params: Mapping[str, Any]) -> Mapping[str, Any]:
 
 def list_settings(snapshot: Snapshot) -> Sequence[Target]:
     netns_facts = snapshot.facts("netns")
-    values = snapshot.facts("sysctl_net")
-    if not isinstance(netns_facts, NetnsFacts) or not isinstance(values, SysctlFacts):
+    sysctl_facts = snapshot.facts("sysctl_net")
+    if not isinstance(netns_facts, NetnsFacts) or not isinstance(sysctl_facts, SysctlFacts):
         return ()
-    namespaces = [namespace for namespace in netns_facts.namespaces.values() if namespace.id in values.namespaces]
+    namespaces = [namespace for namespace in netns_facts.namespaces.values() if namespace.id in sysctl_facts.namespaces]
     targets = []
     for namespace in sorted(namespaces, key=lambda namespace: not namespace.host):
-        for key, value in sorted(values.namespaces[namespace.id].items()):
+        for key, value in sorted(sysctl_facts.namespaces[namespace.id].items()):
             if key in COUNTER_KEYS:
                 continue
             if namespace.host:
@@ -154,7 +154,7 @@ def plan(params: SysctlSet, snapshot: Snapshot) -> Plan | Refused:
     sockstat = None if isinstance(sockstat_result, Refused) else sockstat_result
     old = collapse_blanks(old)
     problem = (
-        _check_useful(params, namespace, (old, value), snapshot)
+        _explain_ineffective_change(params, namespace, (old, value), snapshot)
         or explain_forbidden_change(params.key, old, value)
         or explain_unsafe_value(params.key, old, value, sockstat)
     )
@@ -171,7 +171,7 @@ def _check_syntax(key: str, value: str) -> str | None:
     return None
 
 
-def _check_useful(
+def _explain_ineffective_change(
     params: SysctlSet, namespace: Namespace, old_and_new: tuple[str, str], snapshot: Snapshot
 ) -> str | None:
     old, value = old_and_new

@@ -40,8 +40,13 @@ async def check_people(api: SlackApi, policy: Policy) -> AsyncIterator[Preflight
         if not account.ineligible_reason
     ]
     if full_members:
-        names = [f"{person} is @{account.actor.display}" for person, account in full_members]
-        yield SUBJECT, False, f"{format_count(len(full_members), 'full member')}: {format_first_names(names, 12)}", ""
+        member_labels = [f"{person} is @{account.actor.display}" for person, account in full_members]
+        yield (
+            SUBJECT,
+            False,
+            f"{format_count(len(full_members), 'full member')}: {format_first_names(member_labels, 12)}",
+            "",
+        )
     members_by_group: dict[str, Collection[str]] = {}
     for name in approver_groups(policy):
         group = policy.groups[name]

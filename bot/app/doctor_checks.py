@@ -172,8 +172,8 @@ async def _check_playbooks(installation: Installation) -> AsyncIterator[DoctorFi
         yield DoctorFinding("packages", "skipped", note, "rename it in the package to use both")
     directories = PlaybookDirectories.of(installation.settings.playbooks)
     playbooks = installation.playbooks.values()
-    origins = Counter(describe_origin(Path(playbook.file), directories) for playbook in playbooks)
-    details = [", ".join(f"{count} of {origin}" for origin, count in origins.items())]
+    counts_by_origin = Counter(describe_origin(Path(playbook.file), directories) for playbook in playbooks)
+    details = [", ".join(f"{count} of {origin}" for origin, count in counts_by_origin.items())]
     shadowed_names = {name for playbook in playbooks for name in playbook.shadowed}
     details += describe_packs(
         [*(playbook.name for playbook in playbooks if playbook.replaces), *sorted(shadowed_names)],
@@ -318,8 +318,8 @@ async def _check_http(installation: Installation) -> AsyncIterator[DoctorFinding
         )
         return
     host, port = parse_address(settings.http_listen)
-    is_public = host not in ("127.0.0.1", "::1", "localhost") and settings.metrics_token is None
-    if is_public:
+    has_public_metrics = host not in ("127.0.0.1", "::1", "localhost") and settings.metrics_token is None
+    if has_public_metrics:
         note = "; anyone who can connect can read the metrics (metrics_token is not set)"
     else:
         note = ""
@@ -328,9 +328,9 @@ async def _check_http(installation: Installation) -> AsyncIterator[DoctorFinding
 
 async def _check_alerts(installation: Installation) -> AsyncIterator[DoctorFinding]:
     settings = installation.settings
-    routes = FileAlerts(settings.own_files)
-    routing = routes.routing()
-    if not routes.exists:
+    alerts_file = FileAlerts(settings.own_files)
+    routing = alerts_file.routing()
+    if not alerts_file.exists:
         # The shipped settings have a token, so a token does not show that anybody wants alerts.
         advice = "write alerts.yaml to receive alerts; see `netdiag manual alerts`"
         yield DoctorFinding("alerts", "skipped", "no alerts.yaml in the inventory directory", advice)

@@ -187,13 +187,13 @@ async def query_bot(listen: str) -> list[DoctorFinding]:
     from bot.adapters.http.readiness import read_readiness  # noqa: PLC0415 - a client's libraries load only when needed
 
     try:
-        components = await read_readiness(listen)
+        errors_by_component = await read_readiness(listen)
     except ConfigError as error:
         detail = f"its state is unknown because the store is unavailable, and {error}"
         return [DoctorFinding("bot", "unknown", detail, "check whether it is running", "systemctl status netdiag")]
     return [
         DoctorFinding("bot", "ok", f"it is running and responding at {listen}"),
-        _describe_readiness(components),
+        _describe_readiness(errors_by_component),
         DoctorFinding(
             "files", "unknown", "not compared: the active versions are recorded in the store, which is unavailable"
         ),
@@ -206,16 +206,16 @@ async def check_readiness(bot: RunningBot) -> DoctorFinding:
     # If the bot could not bind its address, another process would respond there.
     if bot.http and bot.machine == socket.gethostname() and not bot.checks.get("http"):
         try:
-            components = await read_readiness(bot.http)
+            errors_by_component = await read_readiness(bot.http)
         except ConfigError as error:
             return DoctorFinding("ready", "fault", str(error), "read its log: `journalctl -u netdiag -n 50`")
     else:
-        components = bot.checks
+        errors_by_component = bot.checks
     files = {name.replace(" ", "_"): file for name, file in bot.files.items()}
     return _describe_readiness(
         {
             name: reason
-            for name, reason in components.items()
+            for name, reason in errors_by_component.items()
             if name not in files or (reason and not files[name].refused)
         }
     )
@@ -299,12 +299,14 @@ def _list_related_origins(bot: RunningBot, name: str) -> set[str]:
 
 
 def open_sources(settings: Settings) -> list[FileSource[Any]]:
-    hosts = FileInventory(locate_inventory(settings.inventory), lambda: load_hosts(settings))
-    playbooks = FilePlaybooks(
+    inventory_source = FileInventory(locate_inventory(settings.inventory), lambda: load_hosts(settings))
+    playbook_source = FilePlaybooks(
         settings.playbooks, lambda: load_playbooks(settings.playbooks, probes.catalog(), actions.catalog())
     )
     policy = FilePolicy(settings.own_files)
-    sources: list[FileSource[Any]] = [hosts, playbooks, policy]
+    sources: list[FileSource[Any]] = [inventory_source, playbook_source, policy]
     with suppress(ConfigError):  # without hosts or playbooks, the sweeps cannot be validated
-        sources.append(FileSweepConfig(settings.own_files, hosts.live(), playbooks.live(), policy.policy))
+        sources.append(
+            FileSweepConfig(settings.own_files, inventory_source.live(), playbook_source.live(), policy.policy)
+        )
     return [*sources, FileAlerts(settings.own_files), FileOnCall(settings.own_files, policy.policy)]

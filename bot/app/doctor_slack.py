@@ -23,16 +23,16 @@ async def check_slack(
     """Check the workspace read-only, until a token is rejected. `channels` maps each purpose to a channel ID."""
     assert settings.slack_bot_token is not None
     assert settings.slack_app_token is not None
-    findings: list[DoctorFinding] = []
+    extra_findings: list[DoctorFinding] = []
 
     async def run_extra_checks(api: SlackApi) -> None:
-        findings.extend([finding_from_row(row) async for row in check_people(api, policy)])
-        on_call = check_on_call(rules, policy, OnCallKind.SLACK, SlackUsergroups(api))
-        findings.extend([finding_from_row(row) async for row in on_call])
+        extra_findings.extend([finding_from_row(row) async for row in check_people(api, policy)])
+        on_call_rows = check_on_call(rules, policy, OnCallKind.SLACK, SlackUsergroups(api))
+        extra_findings.extend([finding_from_row(row) async for row in on_call_rows])
         if settings.slack_audit_channel:
             with suppress(NoStore):  # the store check reports it
                 channel_text = await read_own_messages(api, settings.slack_audit_channel)
-                findings.extend(await check_anchors(settings, channel_text))
+                extra_findings.extend(await check_anchors(settings, channel_text))
 
     async for row in check_workspace(
         settings.slack_bot_token.get_secret_value(),
@@ -44,5 +44,5 @@ async def check_slack(
     ):
         finding = finding_from_row(row)
         yield replace(finding, about=f"slack {finding.about}")
-    for finding in findings:
+    for finding in extra_findings:
         yield finding

@@ -149,7 +149,9 @@ async def _check_database(settings: Settings, store: Store) -> list[DoctorFindin
     if not last_backup:
         description = "none recorded; `netdiag backup FILE` creates one without stopping the bot"
         return [store_finding, DoctorFinding("backup", "skipped", description)]
-    backup = DoctorFinding("backup", "ok", f"last {last_backup['at']}: {last_backup['file']}")
+    backup_finding = DoctorFinding("backup", "ok", f"last {last_backup['at']}: {last_backup['file']}")
     if check_backup(parse_timestamp(str(last_backup["at"])), now, now) is not None:
-        backup = replace(backup, state="fault", remedy="schedule a nightly backup; see `netdiag manual maintenance`")
-    return [store_finding, backup]
+        backup_finding = replace(
+            backup_finding, state="fault", remedy="schedule a nightly backup; see `netdiag manual maintenance`"
+        )
+    return [store_finding, backup_finding]

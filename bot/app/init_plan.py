@@ -119,15 +119,15 @@ def plan_hosts(
     file = setup.hosts_file
     if not hosts or file is None:
         return setup.existing, []
-    key = choose_gate_key(setup.existing) if gate else ""
+    key_path = choose_gate_key(setup.existing) if gate else ""
     if setup.existing.hosts:
         old_content = file.read_bytes()
-        gate_fields = {"user": user, "gate": True, "key": key} if gate else {}
+        gate_fields = {"user": user, "gate": True, "key": key_path} if gate else {}
         text = YamlText.read(old_content, str(file), MAX_BYTES)
         text = text.extend(("hosts",), {name: {**fields, **gate_fields} for name, fields in hosts.items()})
         change = FileChange(file, old_content, text.content)
     else:
-        change = FileChange(file, None, write_hosts(hosts, user, gate=gate, key=key).encode())
+        change = FileChange(file, None, write_hosts(hosts, user, gate=gate, key=key_path).encode())
     document = strict_yaml.load(change.after, str(file), max_bytes=MAX_BYTES, max_events=MAX_BYTES, opaque_tags=True)
     return build_inventory(netdiag.read(document, file.parent), setup.config_dir), [change]
 
@@ -143,8 +143,8 @@ def _is_gate_key(file: str | None) -> bool:
 
 def choose_gate_key(existing: Inventory) -> str:
     """The key for new gate hosts: the dedicated key of the existing ones, or the one that `init` creates."""
-    keys = (host.key for host in existing.hosts.values() if host.uses_gate and host.key)
-    return next((key for key in keys if not is_personal_key(key) and not _is_gate_key(key)), GATE_KEY)
+    key_paths = (host.key for host in existing.hosts.values() if host.uses_gate and host.key)
+    return next((key for key in key_paths if not is_personal_key(key) and not _is_gate_key(key)), GATE_KEY)
 
 
 def ensure_gate_key(inventory: Inventory, *, requested: bool) -> Path | None:
@@ -161,8 +161,8 @@ KEY_PLACEHOLDER = "PUBLIC-KEY"
 
 def find_public_key(plan: LoginPlan) -> str:
     """The public key that netdiag logs in with, as `authorized_keys` takes it, or ""."""
-    for key in plan.keys:
-        file = Path(key if key.endswith(".pub") else f"{key}.pub")
+    for key_path in plan.keys:
+        file = Path(key_path if key_path.endswith(".pub") else f"{key_path}.pub")
         if file.is_file():
             words = file.read_text(encoding="utf-8", errors="replace").split()
         else:
@@ -263,8 +263,8 @@ def plan_settings(setup: Setup, config: Path | None) -> list[FileChange]:
     if not values:
         return []
     if file.exists():
-        lines = " and ".join(f'{key} = "{value}"' for key, value in values.items())
-        raise ConfigError(f"{file}: add {lines} so that every command finds the files, then try again")
+        assignments_text = " and ".join(f'{key} = "{value}"' for key, value in values.items())
+        raise ConfigError(f"{file}: add {assignments_text} so that every command finds the files, then try again")
     return [FileChange(file, None, write_settings(values).encode())]
 
 
@@ -283,25 +283,26 @@ def format_host_setup(plans: Sequence[LoginPlan], *, ansible: bool, is_whole_inv
     scripts = []
     for (user, gate), group_plans in plans_by_login.items():
         if len(group_plans) < len(plans) or not is_whole_inventory:
-            hosts = ",".join(plan.host.name for plan in group_plans)
+            host_pattern = ",".join(plan.host.name for plan in group_plans)
         else:
-            hosts = "all"
+            host_pattern = "all"
         key = find_public_key(group_plans[0])
         if gate:
-            scripts.append(_format_gate_setup(user, group_plans[0].host, hosts, ansible=ansible))
+            scripts.append(_format_gate_setup(user, group_plans[0].host, host_pattern, ansible=ansible))
         else:
-            scripts.append(_format_user_setup(user, key, hosts, ansible=ansible))
+            scripts.append(_format_user_setup(user, key, host_pattern, ansible=ansible))
     return "\n\n".join(scripts)
 
 
 def _format_gate_setup(user: str, example_host: Host, hosts: str, *, ansible: bool) -> str:
     user_option = "" if user == "netdiag" else f" --user {user}"
-    script = f"netdiag gate script{user_option} > netdiag-gate.sh\n"
+    generate_command = f"netdiag gate script{user_option} > netdiag-gate.sh\n"
     if ansible:
-        return f"{script}ansible '{hosts}' --become -m ansible.builtin.script -a netdiag-gate.sh"
+        return f"{generate_command}ansible '{hosts}' --become -m ansible.builtin.script -a netdiag-gate.sh"
     port_option = f" -p {example_host.port}" if example_host.port != SSH_PORT else ""
     return (
-        f"{script}ssh{port_option} {example_host.address} sudo sh < netdiag-gate.sh  # on each host, as your admin user"
+        f"{generate_command}ssh{port_option} {example_host.address} sudo sh "
+        "< netdiag-gate.sh  # on each host, as your admin user"
     )
 
 
@@ -321,10 +322,10 @@ def _format_user_setup(user: str, key: str, hosts: str, *, ansible: bool) -> str
         validate: visudo -cf %s
         content: |
           {rule}"""
-    home = f"/home/{user}/.ssh"
+    ssh_dir = f"/home/{user}/.ssh"
     comment = "" if hosts == "all" else f"# {hosts}\n"
     return f"""\
 {comment}useradd --create-home --shell /bin/sh --password '*' {user}
-install -d -m 0700 -o {user} -g {user} {home}
-echo '{key}' >> {home}/authorized_keys
+install -d -m 0700 -o {user} -g {user} {ssh_dir}
+echo '{key}' >> {ssh_dir}/authorized_keys
 echo '{rule}' > /etc/sudoers.d/netdiag && chmod 0440 /etc/sudoers.d/netdiag"""

@@ -26,7 +26,7 @@ YEAR_9999 = 253_370_764_800
 
 
 def create_maintenance(app: App, frontend: SlackFront) -> MaintenanceService:
-    on_call = connect_pagerduty(app.settings).get(OnCallKind.PAGERDUTY)
+    pagerduty = connect_pagerduty(app.settings).get(OnCallKind.PAGERDUTY)
 
     async def find_extra_tasks() -> Sequence[MaintenanceTask]:
         tasks = [
@@ -51,9 +51,9 @@ def create_maintenance(app: App, frontend: SlackFront) -> MaintenanceService:
         if error := await frontend.find_token_problem():
             tasks.append(MaintenanceTask(MaintenanceKind.TOKEN, "slack", f"{error}.", ""))
         sources = chain.from_iterable(app.on_call.current().on_call.values())
-        schedules = [source.id for source in sources if source.kind is OnCallKind.PAGERDUTY]
-        if on_call is not None and schedules:
-            answer = await on_call.list_on_call(schedules[0])
+        schedule_ids = [source.id for source in sources if source.kind is OnCallKind.PAGERDUTY]
+        if pagerduty is not None and schedule_ids:
+            answer = await pagerduty.list_on_call(schedule_ids[0])
             if isinstance(answer, OnCallUnknown):
                 message = f"The PagerDuty on-call lookup failed: {answer.reason}."
                 tasks.append(

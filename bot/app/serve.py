@@ -175,16 +175,16 @@ async def _run_components(  # noqa: PLR0917 - as for `run_bot`
         serve_http(app, policy, frontend, alert_worker, checks, http_retry, maintenance=maintenance),
         asyncio.TaskGroup() as tasks,
     ):
-        workers = [
+        worker_tasks = [
             tasks.create_task(start_when_ready(work, ready))
             for work in (scheduler.run, alert_worker.run, maintenance.run)
         ]
         apply_task = tasks.create_task(app.change_service.apply_approved())
-        workers.append(apply_task)
+        worker_tasks.append(apply_task)
         background_tasks = [tasks.create_task(app.file_watcher.run(reload))]
         background_tasks.append(tasks.create_task(reconnect_store(app, store_retry)))
         background_tasks.append(tasks.create_task(publish_bot_state(app, {**checks, "http": find_http_error})))
-        background_tasks += [*workers, tasks.create_task(cancel_on_stop(workers, stop))]
+        background_tasks += [*worker_tasks, tasks.create_task(cancel_on_stop(worker_tasks, stop))]
         await frontend.run(stop, ready)
         for task in background_tasks:
             # Cancelling twice would interrupt the changes that are being applied.
@@ -215,15 +215,19 @@ async def read_timeline(app: App, target: str, since: str, actor: Actor) -> Time
 
 
 def list_channel_uses(app: App, routes: FileAlerts, channel: str) -> Sequence[ChannelUse]:
-    sweeps = [
+    sweep_uses = [
         (f"sweep {entry.name}", entry.owner)
         for entry in app.sweep_config.get_config().sweeps.values()
         if entry.channel == channel
     ]
-    alerts = [(f"alerts ({entry.name})", entry.owner) for entry in routes.current().routes if entry.channel == channel]
+    alert_uses = [
+        (f"alerts ({entry.name})", entry.owner) for entry in routes.current().routes if entry.channel == channel
+    ]
     policy = app.policy.current()  # the last valid version
     fallback_id = next(filter(None, (find_slack_id(policy, person) for person in policy.people)), "")
-    return [ChannelUse(purpose, find_slack_id(policy, owner) or fallback_id) for purpose, owner in sweeps + alerts]
+    return [
+        ChannelUse(purpose, find_slack_id(policy, owner) or fallback_id) for purpose, owner in sweep_uses + alert_uses
+    ]
 
 
 def chart_timezone(app: App) -> str:

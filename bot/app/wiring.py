@@ -86,10 +86,10 @@ class App:
 
     @property
     def readers(self) -> WorkerPool:
-        store = self.settings.store
-        if store is None or not uses_postgres(self.settings) or find_spec(QUEUE_LIBRARY) is None:
+        store_url = self.settings.store
+        if store_url is None or not uses_postgres(self.settings) or find_spec(QUEUE_LIBRARY) is None:
             return NO_WORKERS
-        return Workers(store, self.inventory, self.operations.observer.probes, self.settings.concurrency)
+        return Workers(store_url, self.inventory, self.operations.observer.probes, self.settings.concurrency)
 
     def create_sweep_context(self, notifier: Notifier, chart_renderer: ChartRenderer | None = None) -> SweepContext:
         """The dependencies of sweeps. `notifier` posts their digests, and `chart_renderer` draws their charts."""
@@ -151,12 +151,12 @@ class App:
         pending_count = len(await self.store.list(states=[ChangeState.PENDING]))
         errors = "; ".join(filter(None, (self.store.unsigned_reason, self.change_service.error_summary)))
         workers = await self.readers.list_names()
-        changes = f"{pending_count} waiting for approval"
+        changes_summary = f"{pending_count} waiting for approval"
         if errors:
-            changes += f"; {errors}"
+            changes_summary += f"; {errors}"
         rows = [
             ("Hosts", f"{len(self.inventory.hosts)} in the inventory, {len(self.operations.playbooks)} playbooks"),
-            ("Changes", changes),
+            ("Changes", changes_summary),
             ("Sweeps", f"{len(self.sweep_config.get_config().sweeps)} configured"),
         ]
         if workers:

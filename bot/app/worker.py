@@ -76,10 +76,10 @@ async def run_worker(settings: Settings, stop: asyncio.Event, reload: asyncio.Ev
     try:
         async with asyncio.TaskGroup() as tasks:
             background_tasks = [
-                tasks.create_task(loop) for loop in (file_watcher.run(reload or asyncio.Event()), run_with_retries())
+                tasks.create_task(job) for job in (file_watcher.run(reload or asyncio.Event()), run_with_retries())
             ]
             await stop.wait()
-            for loop in background_tasks:
-                loop.cancel()
+            for job in background_tasks:
+                job.cancel()
     finally:
         await shell.close()

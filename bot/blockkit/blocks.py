@@ -131,16 +131,16 @@ _BLOCKS: Mapping[str, Shape] = {
 }
 
 BLOCK: Rule = variant(_BLOCKS)
-_VIEW: dict[str, Rule] = {
+_VIEW_FIELDS: dict[str, Rule] = {
     "private_metadata": string(3000, 0),
     "callback_id": string(255, 0),
     "external_id": string(255, 0),
 }
-HOME = Shape(TYPE | {"blocks": anything}, _VIEW)
+HOME = Shape(TYPE | {"blocks": anything}, _VIEW_FIELDS)
 """A Home view without its blocks."""
 MODAL = Shape(
     TYPE | {"title": text_object(24), "blocks": anything},
-    _VIEW
+    _VIEW_FIELDS
     | {
         "submit": text_object(24),
         "close": text_object(24),

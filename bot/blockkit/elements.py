@@ -54,19 +54,23 @@ _OPTIONS: dict[str, Rule] = {
     "option_groups": array(Shape({"label": text_object(75), "options": array(_OPTION, 100)}), 100),
 }
 _FOCUS: dict[str, Rule] = {"focus_on_load": boolean}
-_SELECT = _ACTION_ID | _CONFIRM | _FOCUS | _PLACEHOLDER
-_MULTI: dict[str, Rule] = {"max_selected_items": integer(1, 100)}
+_SELECT_FIELDS = _ACTION_ID | _CONFIRM | _FOCUS | _PLACEHOLDER
+_MULTI_SELECT_FIELDS: dict[str, Rule] = {"max_selected_items": integer(1, 100)}
 _DISPATCH: dict[str, Rule] = {"dispatch_action_config": Shape({}, {"trigger_actions_on": array(string(), 2)})}
 _ONE_OPTION_SOURCE = (at_least_one("options", "option_groups"), at_most_one("options", "option_groups"))
 
-_INPUT = _ACTION_ID | _FOCUS | _PLACEHOLDER | _DISPATCH
+_INPUT_FIELDS = _ACTION_ID | _FOCUS | _PLACEHOLDER | _DISPATCH
 
 
 def _picker_shapes(kind: str, initial: str) -> dict[str, Shape]:
     return {
-        f"{kind}_select": Shape(TYPE, _SELECT | {f"initial_{initial}": string(), **_CONVERSATION_FIELDS}),
+        f"{kind}_select": Shape(TYPE, _SELECT_FIELDS | {f"initial_{initial}": string(), **_CONVERSATION_FIELDS}),
         f"multi_{kind}_select": Shape(
-            TYPE, _SELECT | _MULTI | {f"initial_{initial}s": array(string(), 100)} | _CONVERSATION_FIELDS
+            TYPE,
+            _SELECT_FIELDS
+            | _MULTI_SELECT_FIELDS
+            | {f"initial_{initial}s": array(string(), 100)}
+            | _CONVERSATION_FIELDS,
         ),
     }
 
@@ -77,35 +81,42 @@ _CONVERSATION_FIELDS: dict[str, Rule] = {
     "filter": Shape({}, {}, allow_extra=True),
 }
 
-_BUTTON: dict[str, Rule] = {
+_BUTTON_FIELDS: dict[str, Rule] = {
     "value": string(2000, 0),
     "url": url(),
     "style": enum("primary", "danger"),
     "accessibility_label": string(75),
 }
-_CHOICES = _ACTION_ID | _CONFIRM | _FOCUS
+_CHOICE_FIELDS = _ACTION_ID | _CONFIRM | _FOCUS
 
 INTERACTIVE: Mapping[str, Shape] = {
-    "button": Shape(TYPE | {"text": text_object(75)}, _ACTION_ID | _CONFIRM | _BUTTON),
+    "button": Shape(TYPE | {"text": text_object(75)}, _ACTION_ID | _CONFIRM | _BUTTON_FIELDS),
     "overflow": Shape(TYPE | {"options": array(_OPTION, 5)}, _ACTION_ID | _CONFIRM),
-    "static_select": Shape(TYPE, _SELECT | _OPTIONS | {"initial_option": _OPTION}, _ONE_OPTION_SOURCE),
+    "static_select": Shape(TYPE, _SELECT_FIELDS | _OPTIONS | {"initial_option": _OPTION}, _ONE_OPTION_SOURCE),
     "multi_static_select": Shape(
-        TYPE, _SELECT | _OPTIONS | _MULTI | {"initial_options": array(_OPTION, 100)}, _ONE_OPTION_SOURCE
+        TYPE,
+        _SELECT_FIELDS | _OPTIONS | _MULTI_SELECT_FIELDS | {"initial_options": array(_OPTION, 100)},
+        _ONE_OPTION_SOURCE,
     ),
-    "external_select": Shape(TYPE, _SELECT | {"initial_option": _OPTION, "min_query_length": integer(0, 100)}),
+    "external_select": Shape(TYPE, _SELECT_FIELDS | {"initial_option": _OPTION, "min_query_length": integer(0, 100)}),
     "multi_external_select": Shape(
-        TYPE, _SELECT | _MULTI | {"initial_options": array(_OPTION, 100), "min_query_length": integer(0, 100)}
+        TYPE,
+        _SELECT_FIELDS
+        | _MULTI_SELECT_FIELDS
+        | {"initial_options": array(_OPTION, 100), "min_query_length": integer(0, 100)},
     ),
     **_picker_shapes("users", "user"),
     **_picker_shapes("channels", "channel"),
     **_picker_shapes("conversations", "conversation"),
-    "datepicker": Shape(TYPE, _SELECT | {"initial_date": string(10)}),
-    "timepicker": Shape(TYPE, _SELECT | {"initial_time": string(5), "timezone": string()}),
-    "datetimepicker": Shape(TYPE, _CHOICES | {"initial_date_time": integer(1_000_000_000, 9_999_999_999)}),
-    "checkboxes": Shape(TYPE | {"options": array(_OPTION, 10)}, _CHOICES | {"initial_options": array(_OPTION, 10)}),
-    "radio_buttons": Shape(TYPE | {"options": array(_OPTION, 10)}, _CHOICES | {"initial_option": _OPTION}),
+    "datepicker": Shape(TYPE, _SELECT_FIELDS | {"initial_date": string(10)}),
+    "timepicker": Shape(TYPE, _SELECT_FIELDS | {"initial_time": string(5), "timezone": string()}),
+    "datetimepicker": Shape(TYPE, _CHOICE_FIELDS | {"initial_date_time": integer(1_000_000_000, 9_999_999_999)}),
+    "checkboxes": Shape(
+        TYPE | {"options": array(_OPTION, 10)}, _CHOICE_FIELDS | {"initial_options": array(_OPTION, 10)}
+    ),
+    "radio_buttons": Shape(TYPE | {"options": array(_OPTION, 10)}, _CHOICE_FIELDS | {"initial_option": _OPTION}),
     "workflow_button": Shape(
-        TYPE | {"text": text_object(75), "workflow": Shape(allow_extra=True)}, _ACTION_ID | _BUTTON
+        TYPE | {"text": text_object(75), "workflow": Shape(allow_extra=True)}, _ACTION_ID | _BUTTON_FIELDS
     ),
     "feedback_buttons": Shape(
         TYPE | {"positive_button": Shape(allow_extra=True), "negative_button": Shape(allow_extra=True)}, _ACTION_ID
@@ -121,7 +132,7 @@ INTERACTIVE: Mapping[str, Shape] = {
 INPUTS: Mapping[str, Shape] = {
     "plain_text_input": Shape(
         TYPE,
-        _INPUT
+        _INPUT_FIELDS
         | {
             "initial_value": string(3000, 0),
             "multiline": boolean,
@@ -131,11 +142,11 @@ INPUTS: Mapping[str, Shape] = {
     ),
     "number_input": Shape(
         TYPE | {"is_decimal_allowed": boolean},
-        _INPUT | {"initial_value": string(), "min_value": string(), "max_value": string()},
+        _INPUT_FIELDS | {"initial_value": string(), "min_value": string(), "max_value": string()},
     ),
-    "email_text_input": Shape(TYPE, _INPUT | {"initial_value": string()}),
-    "url_text_input": Shape(TYPE, _INPUT | {"initial_value": string()}),
-    "rich_text_input": Shape(TYPE, _INPUT | {"initial_value": Shape(allow_extra=True)}),
+    "email_text_input": Shape(TYPE, _INPUT_FIELDS | {"initial_value": string()}),
+    "url_text_input": Shape(TYPE, _INPUT_FIELDS | {"initial_value": string()}),
+    "rich_text_input": Shape(TYPE, _INPUT_FIELDS | {"initial_value": Shape(allow_extra=True)}),
     "file_input": Shape(TYPE, _ACTION_ID | {"filetypes": array(string(), None), "max_files": integer(1, 10)}),
 }
 

@@ -35,7 +35,7 @@ SLACK_ALIASES = {
 """The words of the Slack commands, and the commands that they stand for."""
 
 
-class _Commands(TyperGroup):
+class _RootGroup(TyperGroup):
     """The root command. Adds `--config` to every command that takes an inventory.
 
     It also joins the lines of each help paragraph, because typer would keep the line breaks of the source.
@@ -83,9 +83,9 @@ def _describe_arguments(command: Any) -> None:
     paragraphs = command.help.split("\n\n")
     arguments = [param for param in command.params if isinstance(param, TyperArgument)]
     for index, argument in enumerate(arguments, 1):
-        default = f" Default: {argument.default}" if argument.default else ""
+        default_note = f" Default: {argument.default}" if argument.default else ""
         label = (argument.metavar or "").strip("[.]").replace("[", "")
-        paragraphs.insert(index, f"{label}: {argument.help}{default}")
+        paragraphs.insert(index, f"{label}: {argument.help}{default_note}")
         argument.hidden = True
     command.help = "\n\n".join(paragraphs)
 
@@ -125,7 +125,7 @@ def _make_config_option() -> Any:
 
 cli = typer.Typer(
     name="netdiag",
-    cls=_Commands,
+    cls=_RootGroup,
     no_args_is_help=True,
     rich_markup_mode="rich",
     pretty_exceptions_enable=False,

@@ -59,7 +59,7 @@ def confirm_host_keys(
             [key for name, key in new_keys.items() if name in accepted_hosts - verified_hosts],
             "accepted without verification",
         )
-        _print_unverified(fingerprints, expected_fingerprints, new_keys, verified_hosts)
+        _warn_of_impersonation(fingerprints, expected_fingerprints, new_keys, verified_hosts)
         if len({key.fingerprint for key in new_keys.values()}) < len(new_keys):
             terminal.print_note("Some hosts share a host key, so root on one can impersonate the others.")
         if unconfirmed_keys := {name: key for name, key in new_keys.items() if name not in accepted_hosts}:
@@ -113,8 +113,8 @@ def _ask_keys(dialogue: Dialogue, inventory: Inventory, unconfirmed_keys: Mappin
     ]
     if len(unconfirmed_keys) > MAX_LISTED_HOSTS:
         hints.insert(1, "For this many hosts, collect the fingerprints in a file: netdiag init --fingerprints FILE")
-    option = "--fingerprints FILE or --accept-new-host-keys, or --yes to continue without them"
-    return dialogue.answer(None, "Do these host keys match?", hints, option, parse_answer)
+    options_hint = "--fingerprints FILE or --accept-new-host-keys, or --yes to continue without them"
+    return dialogue.answer(None, "Do these host keys match?", hints, options_hint, parse_answer)
 
 
 def _print_keys(keys: Sequence["PresentedKey"], reason: str) -> None:
@@ -124,7 +124,7 @@ def _print_keys(keys: Sequence["PresentedKey"], reason: str) -> None:
         terminal.stdout().print(line)
 
 
-def _print_unverified(
+def _warn_of_impersonation(
     file: Path | None,
     expected_fingerprints: "ConsoleFingerprints",
     new_keys: Mapping[str, "PresentedKey"],

@@ -249,8 +249,8 @@ def print_json(value: object, *, ensure_ascii: bool = True) -> None:
 
 def print_document(document: str) -> None:
     """Print JSON with control characters escaped, which keeps its meaning."""
-    has_unicode = codecs.lookup(sys.stdout.encoding or "utf-8").name.startswith("utf")
-    sys.stdout.write(f"{escape_json(document, ascii_only=not has_unicode)}\n")
+    supports_unicode = codecs.lookup(sys.stdout.encoding or "utf-8").name.startswith("utf")
+    sys.stdout.write(f"{escape_json(document, ascii_only=not supports_unicode)}\n")
     sys.stdout.flush()
 
 

@@ -32,9 +32,9 @@ _SCHEMES_WITH_USERNAME = re.compile(r"postgres|ssh", re.IGNORECASE)
 """Schemes whose user name helps to find a mistake. In all others it may be a token."""
 
 # An unescaped "&" may be part of a password, so the rest of the query is hidden too.
-_NAME_AND_VALUE = r"[\w.-]{0,32}(?:password|passwd|pwd|secret|token|ticket|key|signature|sig)=)\S*[^\s'\"),;:]"
-_SECRET_PARAMETER = re.compile(rf"(\?(?:[^\s?]{_UP_TO_MAX}?&)??{_NAME_AND_VALUE}", re.IGNORECASE)
-_SECRET_OUTSIDE_QUERY = re.compile(rf"(&{_NAME_AND_VALUE}", re.IGNORECASE)
+_CREDENTIAL_ASSIGNMENT = r"[\w.-]{0,32}(?:password|passwd|pwd|secret|token|ticket|key|signature|sig)=)\S*[^\s'\"),;:]"
+_SECRET_PARAMETER = re.compile(rf"(\?(?:[^\s?]{_UP_TO_MAX}?&)??{_CREDENTIAL_ASSIGNMENT}", re.IGNORECASE)
+_SECRET_OUTSIDE_QUERY = re.compile(rf"(&{_CREDENTIAL_ASSIGNMENT}", re.IGNORECASE)
 _SLACK_WEBHOOK = re.compile(r"(://hooks\.slack(?:-gov)?\.com/\w+/)[\w/-]+")
 _AUTHORIZATION = re.compile(r"(authorization['\"]?[:,=] ?b?['\"]?(?:basic|bearer|token) )[^\s'\"]+", re.IGNORECASE)
 _BASIC_AUTH = re.compile(rf"(BasicAuth\()login=.{_UP_TO_MAX}?(?=, encoding=)")

@@ -16,15 +16,15 @@ async def current_policy(source: PolicySource, store: StorePort, clock: Clock) -
     text, so the current one is backfilled. Raises ConfigError if the policy is invalid, and StoreUnavailable.
     """
     policy = source.policy()
-    logged_version = await store.get_value(value_kinds.POLICY, "version") or {}
-    current_version = {"version": policy.version, "text": bool(policy.text)}
-    if logged_version == current_version:
+    logged_state = await store.get_value(value_kinds.POLICY, "version") or {}
+    current_state = {"version": policy.version, "text": bool(policy.text)}
+    if logged_state == current_state:
         return policy
     if policy.text:
         text_data = {"version": policy.version, "text": policy.text}
         event = AuditEvent("PolicyText", "system:policy", format_timestamp(clock.now()), data=text_data)
         await store.put_if_absent(value_kinds.POLICY, f"text {policy.version}", {}, [event])
-    previous_version = logged_version.get("version")
+    previous_version = logged_state.get("version")
     if previous_version != policy.version:
         data = {
             "from": previous_version,
@@ -33,5 +33,5 @@ async def current_policy(source: PolicySource, store: StorePort, clock: Clock) -
             "rules": len(policy.rules),
         }
         await store.append([AuditEvent("PolicyChanged", "system:policy", format_timestamp(clock.now()), data=data)])
-    await store.put_value(value_kinds.POLICY, "version", current_version)
+    await store.put_value(value_kinds.POLICY, "version", current_state)
     return policy

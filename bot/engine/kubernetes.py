@@ -49,7 +49,7 @@ class Kubernetes:
     async def add_endpoints(self, host: Host, snapshot: Snapshot, *, always: bool = False) -> Snapshot:
         """Replace the `endpoints` facts with the API's, if the visit found something to compare or to name."""
         ipvs = snapshot.facts("ipvs")
-        host_facts = snapshot.facts("endpoints")
+        endpoints_from_host = snapshot.facts("endpoints")
         if not isinstance(ipvs, IpvsFacts) or not ipvs.tables or not (always or _has_suspects(ipvs, snapshot)):
             return snapshot
         cluster = self._find_cluster(host)
@@ -58,7 +58,9 @@ class Kubernetes:
         else:
             result = _not_queried(NOT_CONFIGURED)
         api_was_expected = cluster is not None or always
-        keep_host_facts = isinstance(host_facts, EndpointsFacts) and (host_facts.asked or not api_was_expected)
+        keep_host_facts = isinstance(endpoints_from_host, EndpointsFacts) and (
+            endpoints_from_host.asked or not api_was_expected
+        )
         if not result.asked and keep_host_facts:
             return snapshot
         local_endpoints = select_services(
@@ -127,22 +129,22 @@ class Kubernetes:
             return question
         namespace, _, name = question.destination.partition("/")
         cluster = self._find_cluster(self.inventory.hosts[question.host])
-        path = f"/api/v1/namespaces/{namespace}/services"
+        api_path = f"/api/v1/namespaces/{namespace}/services"
         if cluster:
-            result = await self._read(cluster, _list_cluster_ips, path)
+            cluster_ips = await self._read(cluster, _list_cluster_ips, api_path)
         else:
-            result = Unknown(NOT_CONFIGURED)
-        if isinstance(result, Unknown):
+            cluster_ips = Unknown(NOT_CONFIGURED)
+        if isinstance(cluster_ips, Unknown):
             raise RequestError(
-                f"cannot look up Service {question.destination}: {result.reason}. Use its ClusterIP instead"
+                f"cannot look up Service {question.destination}: {cluster_ips.reason}. Use its ClusterIP instead"
             )
-        if name not in result:
-            raise RequestError(f'namespace {namespace} has no Service "{name}"{suggest_name(name, result)}')
-        if not is_address(result[name]):
+        if name not in cluster_ips:
+            raise RequestError(f'namespace {namespace} has no Service "{name}"{suggest_name(name, cluster_ips)}')
+        if not is_address(cluster_ips[name]):
             raise RequestError(
                 f"Service {question.destination} has no ClusterIP. Use the address of one of its pods instead"
             )
-        return replace(question, address=result[name])
+        return replace(question, address=cluster_ips[name])
 
     async def _find_pods(self, pod_ref: str) -> Sequence[tuple[str, Host]]:
         namespace, _, name = pod_ref.partition("/")

@@ -131,11 +131,13 @@ class MaintenanceService:
         runs = await self.history.list_runs(
             sweep.name, phases=(RunPhase.EVALUATED, RunPhase.POSTED), limit=1, whole=False
         )
-        counts = runs[0].digest.hosts if runs and runs[0].digest else {}
+        host_count_by_status = runs[0].digest.hosts if runs and runs[0].digest else {}
         silence_for_all = host_silences[0] if host_silences and all(host_silences) else None
         channel_problem = await self.check_channel(sweep.channel) if sweep.channel else ("", "")
-        unhealthy_count = counts.get(Status.CRITICAL, 0) + counts.get(Status.WARNING, 0)
-        return maintenance.check_sweep(sweep, pause, silence_for_all, channel_problem, unhealthy_count)
+        critical_or_warning_count = host_count_by_status.get(Status.CRITICAL, 0) + host_count_by_status.get(
+            Status.WARNING, 0
+        )
+        return maintenance.check_sweep(sweep, pause, silence_for_all, channel_problem, critical_or_warning_count)
 
 
 async def read_due_tasks(store: StorePort) -> Sequence[tuple[MaintenanceKind, str, str]]:

@@ -102,12 +102,12 @@ class OperationsService:
         )
         # The report names the target as it was typed, even if it is a pod.
         plan = replace(plan, request=request)
-        hold_reason = await self._hold_reason(plan.hosts, request.actor)
+        get_hold_reason = await self._hold_reason(plan.hosts, request.actor)
         now = self.clock.now()
         silences = await self._read_silences(now)
 
         history = self.fault_history.history if self.fault_history else None
-        paths = ExpectedPaths.of(pinned_service._path_service, self.store, history, plan)
+        path_reader = ExpectedPaths.of(pinned_service._path_service, self.store, history, plan)
         quotes: dict[str, Sequence[QuotedLine]] = {}
         visits: dict[str, Snapshot] = {}
         planning_probes = list_planning_probes(self.change_service)
@@ -117,7 +117,7 @@ class OperationsService:
             if not isinstance(visit, Snapshot):
                 return report
             quotes[host.name] = visit.quotes
-            report = await paths.find_causes(host, report)
+            report = await path_reader.find_causes(host, report)
             if history is not None:
                 report = await ConfigHistory(self.observer, history, self.store).add_evidence(host, report)
             if report.findings:
@@ -139,28 +139,32 @@ class OperationsService:
                     findings,
                     request.actor,
                     plan.run,
-                    hold_reason=hold_reason,
+                    hold_reason=get_hold_reason,
                 )
                 report = report.model_copy(update={"proposals": proposals})
-                if hold_reason is None and paths.follower:
+                if get_hold_reason is None and path_reader.follower:
                     return await add_flow_proposals(
-                        self.change_service, report, paths.follower.traces_by_finding, request.actor, plan.run
+                        self.change_service, report, path_reader.follower.traces_by_finding, request.actor, plan.run
                     )
             return report
 
-        hosts = await read_hosts(
-            paths, plan, on_progress, concurrency=self.concurrency, on_report=on_visit, history=history
+        host_reports = await read_hosts(
+            path_reader, plan, on_progress, concurrency=self.concurrency, on_report=on_visit, history=history
         )
         # Fixes are proposed last, because a finding may turn out to be the symptom of a cause on another host.
-        hosts = exclude_expected_findings(plan, paths.link_causes(hosts), silences, now)
-        hosts = await asyncio.gather(*map(propose, plan.hosts, hosts))
-        report = build_report(plan, hosts, self.clock.now())
+        host_reports = exclude_expected_findings(plan, path_reader.link_causes(host_reports), silences, now)
+        host_reports = await asyncio.gather(*map(propose, plan.hosts, host_reports))
+        report = build_report(plan, host_reports, self.clock.now())
         await record_run(self.store, request, report)
         if self.fault_history is not None:
             await self.fault_history.record_result(plan, report)
             with suppress(StoreUnavailable):
-                still_open = await read_still_open(self.fault_history.history, self.store, hosts, checked_scope(plan))
-                reports_with_events = await add_stored_events(self.fault_history.history, hosts, self.clock.now())
+                still_open = await read_still_open(
+                    self.fault_history.history, self.store, host_reports, checked_scope(plan)
+                )
+                reports_with_events = await add_stored_events(
+                    self.fault_history.history, host_reports, self.clock.now()
+                )
                 reports_with_events = tuple(exclude_expected_findings(plan, reports_with_events, silences, now))
                 report = build_report(plan, reports_with_events, self.clock.now()).model_copy(
                     update={"still_open": still_open}
@@ -198,10 +202,10 @@ class OperationsService:
 
     async def read_pods(self, request: RunRequest, on_progress: Callable[[RunProgress], None]) -> PodsReport:
         full_observer = replace(self.observer, probes={**self.observer.probes, EVERY_LISTENER.name: EVERY_LISTENER})
-        fields, hosts = await self._tabulate(
+        fields, host_tables = await self._tabulate(
             request, on_progress, full_observer, PODS_PROBES, build_pods_table, summarize_pods
         )
-        report = PodsReport(**fields, hosts=hosts)
+        report = PodsReport(**fields, hosts=host_tables)
         await self._log_view(request.actor, report, "pods")
         return report
 
@@ -219,10 +223,10 @@ class OperationsService:
         if kind is CountedThing.SYSCTL:
             quick_observer = replace(quick_observer, probes={**quick_observer.probes, "sysctl_net": widen_probe(match)})
         build_table = partial(count_host, kind, match=match)
-        fields, hosts = await self._tabulate(
+        fields, host_tables = await self._tabulate(
             request, on_progress, quick_observer, TABLE_SPECS[kind].probes, build_table, summarize
         )
-        report = CountsReport(**fields, schema_=f"netdiag.{kind}/1", thing=kind, hosts=hosts)
+        report = CountsReport(**fields, schema_=f"netdiag.{kind}/1", thing=kind, hosts=host_tables)
         await self._log_view(request.actor, report, kind)
         return report
 

@@ -66,7 +66,7 @@ async def yield_to_requests(max_seconds: float = MAX_BACKGROUND_WAIT_SECONDS) ->
         await asyncio.sleep(0)
     started = time.monotonic()
     own_request = _current_request.get()
-    waited_seconds = 0.0
+    interactive_wait_seconds = 0.0
     while (remaining_seconds := _remaining_wait(started, max_seconds, own_request)) > 0:
         wait_started = time.monotonic()
         is_interactive = any(
@@ -79,8 +79,8 @@ async def yield_to_requests(max_seconds: float = MAX_BACKGROUND_WAIT_SECONDS) ->
         finally:
             _waiters.discard(waiter)
         if is_interactive:
-            waited_seconds += time.monotonic() - wait_started
-    return waited_seconds
+            interactive_wait_seconds += time.monotonic() - wait_started
+    return interactive_wait_seconds
 
 
 def _remaining_wait(started: float, max_seconds: float, own_request: object) -> float:

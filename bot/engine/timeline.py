@@ -56,10 +56,10 @@ class TimelineReader:
         now = self.clock.now()
         end = min(until or now, now)
         hosts_by_name = {host.name: host for host in hosts}
-        findings = await read_findings(self.history, self.store, list(hosts_by_name), since)
-        faults = [status.fault for status in findings if status.fault]
+        finding_statuses = await read_findings(self.history, self.store, list(hosts_by_name), since)
+        faults = [status.fault for status in finding_statuses if status.fault]
         audit_events, log_start = await self._read_log(since, end)
-        groups = [
+        alert_groups = [
             AlertGroup.model_validate(stored)
             for stored in await self.store.list_recent_values(value_kinds.ALERT_GROUP, since=since)
         ]
@@ -70,19 +70,19 @@ class TimelineReader:
         names = replace(names, findings={fault.id: fault.title for fault in faults})
         fault_events = [event for fault in faults for event in timeline_events.list_fault_events(fault, since, end)]
         past_events = await self.history.events(list(hosts_by_name), since=since)
-        changes = await load_changes(self.history, self.store, list(hosts_by_name), since)
-        fixes = [change for change in stored if change.later]
+        config_changes_by_host = await load_changes(self.history, self.store, list(hosts_by_name), since)
+        multi_step_changes = [change for change in stored if change.later]
         events: list[TimelineEvent] = []
-        for host_name, host_changes in changes.items():
+        for host_name, host_changes in config_changes_by_host.items():
             events += timeline_events.list_config_events(host_name, host_changes, end)
         events += fault_events
         for host_name, host_events in past_events.items():
             events += timeline_events.list_past_events(host_name, host_events, end)
-        events += timeline_events.list_alert_events(groups, hosts_by_name, since, end)
+        events += timeline_events.list_alert_events(alert_groups, hosts_by_name, since, end)
         relevant_runs = [run for run in missed_runs if self._sweep_covers(run.sweep, hosts)]
         events += timeline_events.list_gap_events(relevant_runs, end)
         events += timeline_events.list_audit_events(
-            audit_events, hosts_by_name, names, lambda key: _name_person(policy, key), fixes
+            audit_events, hosts_by_name, names, lambda key: _name_person(policy, key), multi_step_changes
         )
         unread_hosts = _list_unread_hosts(hosts, audit_events)
         data_gaps = (
@@ -92,7 +92,7 @@ class TimelineReader:
         )
         fixed_keys = {
             ((status.fault.host,), status.fault.fingerprint)
-            for status in findings
+            for status in finding_statuses
             if status.fault and status.state is FindingState.FIXED and status.fixes[0].at <= end
         }
         unfixed_events = [
@@ -206,9 +206,9 @@ class TimelineReader:
             "alerts": self.retention.fires,
         }
         for subject, seconds in retention.items():
-            end = now - timedelta(seconds=seconds)
-            if since < end:
-                yield f"{subject} from before {format_utc(end)} are no longer stored"
+            cutoff = now - timedelta(seconds=seconds)
+            if since < cutoff:
+                yield f"{subject} from before {format_utc(cutoff)} are no longer stored"
 
 
 def _name_changes(
@@ -216,11 +216,11 @@ def _name_changes(
 ) -> LogNames:
     """The names from the log, plus those of earlier changes. With a single host, titles omit the host."""
     names = collect_names(audit_events)
-    changes = dict(names.changes)
+    name_by_change_id = dict(names.changes)
     for change in stored_changes:
         label = choose_label(change.plan.title or change.plan.summary, change.plan.done)
-        changes[change.id] = format_change_name(label, "" if is_single_host else change.host)
-    return LogNames(names.people, changes)
+        name_by_change_id[change.id] = format_change_name(label, "" if is_single_host else change.host)
+    return LogNames(names.people, name_by_change_id)
 
 
 def _name_person(policy: Policy, key: str) -> str:

@@ -99,7 +99,7 @@ def find_blocked_listeners(
     if not counter_deltas or not isinstance(sockets, ListenFacts) or not isinstance(netns_facts, NetnsFacts):
         return []
     host_netns = {name for name, namespace in netns_facts.namespaces.items() if namespace.host}
-    process_by_endpoint = _list_targets(interface_by_address, sockets, host_netns)
+    process_by_endpoint = _map_listening_processes(interface_by_address, sockets, host_netns)
     routes = {ip_address(address): Route("local", "lo") for address in interface_by_address}
     results: dict[tuple[Rule, int], BlockedListener] = {}
     for (address, port), process in list(process_by_endpoint.items())[:MAX_ENDPOINTS_EVALUATED]:
@@ -110,10 +110,10 @@ def find_blocked_listeners(
         denials = _list_unintended_denials(decision, counter_deltas)
         for rule, limit, verdict, key in denials:
             lists_clients = limit is not None and "--hitcount" in rule.text
-            clients = [
+            limited_clients = [
                 item for item, hits in recent_hits.items() if limit and lists_clients and hits >= (limit.count or 0)
             ]
-            private_clients = [str(ip_address(client)) for client in clients if is_internal(client)]
+            private_clients = [str(ip_address(client)) for client in limited_clients if is_internal(client)]
             table, chain, text = rule_key(rule)
             blocked_listener = BlockedListener(
                 address=address, port=port, process=process, chain=f"{table} {chain}", rule=text,
@@ -126,7 +126,7 @@ def find_blocked_listeners(
     return list(results.values())
 
 
-def _list_targets(
+def _map_listening_processes(
     interface_by_address: Mapping[str, str], sockets: ListenFacts, host_netns: set[str]
 ) -> dict[tuple[str, int], str]:
     """The listening process for each local address and port."""

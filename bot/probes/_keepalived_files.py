@@ -36,7 +36,7 @@ def define_readers(awk_filter: str, max_bytes: int) -> str:
     They need `UNPRIVILEGED`, and print `-- file PID PATH` and the filtered text for each file. The filter must remove
     secrets and keep `include` lines.
     """
-    reader = read_script(
+    reader_script = read_script(
         __name__,
         "_keepalived_files.read_files.sh",
         DEFAULT_CONFIG=DEFAULT_PATH,
@@ -45,7 +45,10 @@ def define_readers(awk_filter: str, max_bytes: int) -> str:
         DROP_UNUSED=read_script(__name__, "_keepalived_files.drop_unused.awk"),
     )
     return read_script(
-        __name__, "_keepalived_files.print_configuration.sh", DEFAULT_CONFIG=DEFAULT_PATH, READ_KEEPALIVED_FILES=reader
+        __name__,
+        "_keepalived_files.print_configuration.sh",
+        DEFAULT_CONFIG=DEFAULT_PATH,
+        READ_KEEPALIVED_FILES=reader_script,
     )
 
 

@@ -116,7 +116,7 @@ ServerConfigs = Mapping[int, Sequence[Statement]]
 
 _NOT_READ_LINE = -1
 """The line number of a statement that says why the configuration was not read."""
-_INCOMPLETE = "configuration files were not all read: one needs privileges, or there are too many"
+_INCOMPLETE_REASON = "configuration files were not all read: one needs privileges, or there are too many"
 _UNKNOWN_VALUE = "unknown"
 """Stands for a backlog that is set by a variable, an expression or a condition."""
 _CONFIG_LINE = re.compile(r"^(?:server (\d{1,10})|config (.*?):(\d{1,9}):(.*))(?:\n|\Z)", re.MULTILINE)
@@ -131,7 +131,7 @@ def split_server_configs(text: str) -> tuple[str, ServerConfigs]:
         if pid:
             current_statements = configs[int(pid)] = [Statement("", _NOT_READ_LINE, reason) for reason in reasons]
         elif (file, statement) == ("", "incomplete"):
-            current_statements.append(Statement("", _NOT_READ_LINE, _INCOMPLETE))
+            current_statements.append(Statement("", _NOT_READ_LINE, _INCOMPLETE_REASON))
         else:
             current_statements.append(Statement(file, int(line), statement))
     return _CONFIG_LINE.sub("", text), configs
@@ -149,25 +149,25 @@ def describe_server(
     pid = owner.get("pid", 0)
     on_host = namespace is not None and namespace.host
     if on_host and isinstance(units, UnitsFacts):
-        socket = find_socket_unit(units, local_address)
+        socket_unit = find_socket_unit(units, local_address)
     else:
-        socket = None
+        socket_unit = None
     fields = dict(owner)
-    if socket is not None and pid <= 1:
-        unit_stem, _, _ = (socket.service or socket.name).rpartition(".")
-        fields |= {"pid": 0, "process": unit_stem, "unit": socket.service}
+    if socket_unit is not None and pid <= 1:
+        unit_stem, _, _ = (socket_unit.service or socket_unit.name).rpartition(".")
+        fields |= {"pid": 0, "process": unit_stem, "unit": socket_unit.service}
     process = fields.get("process", "")
     unit = fields.get("unit", "")
     software = next((software for software in _SOFTWARE if re.fullmatch(software.process, process)), _UNKNOWN_SOFTWARE)
-    if socket is not None and not software.listens_again:
-        return fields | {"server": _describe_socket_unit(socket)}
+    if socket_unit is not None and not software.listens_again:
+        return fields | {"server": _describe_socket_unit(socket_unit)}
     statements = configs.get(pid, ())
     backlog, source = _find_backlog(software, statements, local_address)
     server = Server(
         backlog=backlog,
         source=sanitize_text(source, 200),
         setting=software.setting,
-        socket_unit=socket.name if socket else "",
+        socket_unit=socket_unit.name if socket_unit else "",
         restart=unit,
         loses_netns=namespace is not None and _dies_with_server(namespace, pid, unit),
         engine=namespace.engine if namespace else "",

@@ -21,7 +21,7 @@ MAX_RULE_SOURCES = 12
 MAX_INGRESS_ADDRESSES = 4
 MAX_PORTS_EVALUATED = 4
 _EXTERNAL_CLIENTS = {4: ip_address("203.0.113.255"), 6: ip_address("2001:db8:ffff::1")}
-_GUEST_BRIDGES = ("docker", "br-", "podman", "cni", "virbr", "lxdbr", "lxcbr", "veth")
+_GUEST_INTERFACE_PREFIXES = ("docker", "br-", "podman", "cni", "virbr", "lxdbr", "lxcbr", "veth")
 _ADDRESS_LINE = re.compile(r"holds (\d{1,10}) ([\d.]{7,15}|[\da-f]{32})")
 _LISTENER_LINE = re.compile(r"serves (\d{1,10}) ([\dA-F]{8}|[\dA-F]{32}):([\dA-F]{4})")
 
@@ -108,7 +108,9 @@ def find_blocked_forwards(
             routes.setdefault(address, Route("unicast", interface))
     guest_interfaces = {route.interface for route in routes.values() if route.kind == "unicast"}
     guest_networks = [
-        network for network, name in networks.items() if name in guest_interfaces or name.startswith(_GUEST_BRIDGES)
+        network
+        for network, name in networks.items()
+        if name in guest_interfaces or name.startswith(_GUEST_INTERFACE_PREFIXES)
     ]
     outcomes_by_target: dict[Target, list[Outcome]] = {}
     translations: dict[Target, Outcome] = {}
@@ -210,15 +212,17 @@ def _list_packets(
     ports: Sequence[int | None],
 ) -> Iterator[Packet]:
     """SYNs to the host, from an external client and from each source that a rule names outside `guest_networks`."""
-    ingresses = [network for network in networks if network not in guest_networks and not network.ip.is_link_local]
+    ingress_addresses = [
+        network for network in networks if network not in guest_networks and not network.ip.is_link_local
+    ]
     rule_clients = [
         client
         for client in _list_named_clients(ruleset)
         if not any(client in network.network for network in guest_networks)
     ]
-    if len(rule_clients) > MAX_RULE_SOURCES or len(ingresses) > MAX_INGRESS_ADDRESSES:
+    if len(rule_clients) > MAX_RULE_SOURCES or len(ingress_addresses) > MAX_INGRESS_ADDRESSES:
         return
-    for ingress in ingresses:
+    for ingress in ingress_addresses:
         family = "ip" if isinstance(ingress, IPv4Interface) else "ip6"
         same_family_clients = [client for client in rule_clients if client.version == ingress.version]
         for client in (_EXTERNAL_CLIENTS[ingress.version], *same_family_clients):

@@ -160,11 +160,11 @@ def _explain_unowned(inodes: Sequence[str], other_facts: JoinedFacts) -> list[st
 def _build_acceptor(
     pid: int, inode: int, descriptor_count: int, process: _Process, samples: Sequence[Mapping[str, _Thread]]
 ) -> Acceptor:
-    stable_threads = set.intersection(*(set(sample) for sample in samples))
+    tids_in_all_samples = set.intersection(*(set(sample) for sample in samples))
     blocked_tids = [
-        tid for tid in sorted(stable_threads, key=int) if all(sample[tid].state == "D" for sample in samples)
+        tid for tid in sorted(tids_in_all_samples, key=int) if all(sample[tid].state == "D" for sample in samples)
     ]
-    stopped_tids = [tid for tid in stable_threads if all(sample[tid].is_stopped() for sample in samples)]
+    stopped_tids = [tid for tid in tids_in_all_samples if all(sample[tid].is_stopped() for sample in samples)]
     wchans = (sanitize_text(samples[-1][tid].wchan, 64) for tid in blocked_tids)
     return Acceptor(
         inode=inode,
@@ -173,7 +173,7 @@ def _build_acceptor(
         threads=len(samples[-1]) or len(samples[0]),
         blocked=len([tid for tid in blocked_tids if tid not in stopped_tids]),
         blocked_in=next((wchan for wchan in wchans if wchan not in ("", "0")), ""),
-        stopped=bool(stable_threads) and len(stopped_tids) == len(stable_threads),
+        stopped=bool(tids_in_all_samples) and len(stopped_tids) == len(tids_in_all_samples),
         descriptors=descriptor_count,
         fd_limit=process.fd_limit,
         throttled=max(0, process.throttled_period_counts[-1] - process.throttled_period_counts[0])

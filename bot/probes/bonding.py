@@ -95,9 +95,9 @@ def _compare_bond(bond: Bond, previous_members: Mapping[tuple[str, str, str], Bo
     members = []
     for member in bond.legs:
         previous = previous_members.get((bond.netns, bond.name, member.name), member)
-        failures = max(0, member.failures - previous.failures)
+        new_failure_count = max(0, member.failures - previous.failures)
         is_out_of_sync = member.out_of_step and previous.out_of_step
-        members.append(member.model_copy(update={"failed_now": failures, "out_of_step": is_out_of_sync}))
+        members.append(member.model_copy(update={"failed_now": new_failure_count, "out_of_step": is_out_of_sync}))
     out_of_sync = [
         member.name for member in members if member.up and member.out_of_step and member.name not in bond.apart
     ]
@@ -145,7 +145,7 @@ def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str =
     lacp = "802.3ad" in mode
     members = [_parse_member(row, lacp=lacp) for row in member_fields]
     active_aggregator = parse_optional_number(bond_fields.get("Aggregator ID"))
-    partner = bond_fields.get("Partner Mac Address", "") if lacp else ""
+    partner_mac = bond_fields.get("Partner Mac Address", "") if lacp else ""
     return Bond(
         name=sanitize_text(name, 40),
         netns=netns,
@@ -156,8 +156,8 @@ def parse_bond(lines: Sequence[str], *, name: str, netns: str = "", label: str =
         monitored=bond_fields.get("MII Polling Interval (ms)", "0") != "0"
         or "ARP Polling Interval (ms)" in bond_fields,
         active=sanitize_text(bond_fields.get("Currently Active Slave", "").removeprefix("None"), 40),
-        partner=sanitize_text(partner, 40),
-        partner_missing=partner == _ZERO_MAC,
+        partner=sanitize_text(partner_mac, 40),
+        partner_missing=partner_mac == _ZERO_MAC,
         legs=members,
         down=[member.name for member in members if not member.up],
         apart=[

@@ -74,7 +74,7 @@ _EMPTY_CERTIFICATE = {
     "unread": "",
 }
 _SECONDS_PER_DAY = 86_400
-_NO_TOOL = "openssl or timeout is not installed"
+_NO_TOOL_REASON = "openssl or timeout is not installed"
 _SKIPPED_REASON = "skipped because another listener did not respond"
 
 
@@ -104,11 +104,11 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> Certificate
     for port, local in list(address_by_port.items())[:MAX_LISTENERS]:
         kind, text = answer_by_port.get(port, ("unasked", ""))
         if kind == "certificate":
-            certificate = read_certificate(text, now)
+            certificate_fields = read_certificate(text, now)
         else:
-            default_reason = _NO_TOOL if lacks_openssl else _SKIPPED_REASON
-            certificate = {"state": kind, "unread": _UNREAD_REASONS.get(kind, default_reason)}
-        listeners.append(TlsListener.model_validate({**_EMPTY_CERTIFICATE, **certificate, "local": local}))
+            default_reason = _NO_TOOL_REASON if lacks_openssl else _SKIPPED_REASON
+            certificate_fields = {"state": kind, "unread": _UNREAD_REASONS.get(kind, default_reason)}
+        listeners.append(TlsListener.model_validate({**_EMPTY_CERTIFICATE, **certificate_fields, "local": local}))
     return CertificatesFacts(listeners=listeners)
 
 

@@ -24,16 +24,16 @@ _LINE = re.compile(r"(socket|client) ([\w./-]{1,100})|deaf (\d{1,10})")
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> ContainerRuntimeFacts:
     """Parse the socket, the first client and the pids. Raises ParseError."""
     fields: dict[str, str] = {}
-    pids = []
+    pids_ignoring_sigterm = []
     for line in readings[-1].text.splitlines():
         if (match := _LINE.fullmatch(line)) is None:
             raise ParseError(f"expected a socket, a client or a pid, got {line[:60]!r}")
         field_name, value, pid = match.groups()
         if pid:
-            pids.append(int(pid))
+            pids_ignoring_sigterm.append(int(pid))
         else:
             fields.setdefault(field_name, value)
-    return ContainerRuntimeFacts(**fields, ignoring_sigterm=pids)
+    return ContainerRuntimeFacts(**fields, ignoring_sigterm=pids_ignoring_sigterm)
 
 
 PROBE = Probe(

@@ -51,9 +51,11 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> EndpointsFa
         )
     if not status_line.startswith("asked "):
         raise ParseError(f"expected a line 'asked' or 'unasked', got {status_line[:60]!r}")
-    services, _, slices = rest.partition("\n")
+    services_json, _, slices_json = rest.partition("\n")
     try:
-        cluster = match_endpoints(_parse_items(services, "ServiceList"), _parse_items(slices, "EndpointSliceList"))
+        cluster_endpoints = match_endpoints(
+            _parse_items(services_json, "ServiceList"), _parse_items(slices_json, "EndpointSliceList")
+        )
     except MALFORMED_OBJECT_ERRORS as error:
         raise ParseError(f"expected services and endpoint slices: {error}"[:200]) from None
     ipvs = _other_facts.get("ipvs")
@@ -61,8 +63,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> EndpointsFa
         local_services = [service.service for service in ipvs.services]
     else:
         local_services = []
-    keys = [*local_services, *(key for key in cluster.services if not key.startswith(":"))]
-    return select_services(cluster, keys).model_copy(
+    keys = [*local_services, *(key for key in cluster_endpoints.services if not key.startswith(":"))]
+    return select_services(cluster_endpoints, keys).model_copy(
         update={"source": sanitize_text(status_line.removeprefix("asked "), 120)}
     )
 
@@ -113,7 +115,7 @@ def _index_slices(slices: Iterable[Mapping[str, Any]]) -> dict[_PortKey, set[str
             endpoint_count += sum(len(endpoint.get("addresses") or ()) for endpoint in endpoints)
             if endpoint_count > MAX_ENDPOINTS:
                 raise ValueError(f"more than {MAX_ENDPOINTS} endpoints over all services")
-            key = (metadata["namespace"], service_name, *_get_port_name(port))
+            key = (metadata["namespace"], service_name, *_get_port_name_and_protocol(port))
             endpoints_by_port.setdefault(key, set()).update(_list_endpoints(endpoints, int(port["port"])))
     return endpoints_by_port
 
@@ -130,11 +132,11 @@ def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapp
     for service in services:
         metadata = service["metadata"]
         spec = service["spec"]
-        for host in (*_list_service_hosts(spec, service.get("status") or {}), ""):
+        for host in (*_list_service_addresses(spec, service.get("status") or {}), ""):
             for port in spec.get("ports") or ():
                 if not host and not port.get("nodePort"):
                     continue
-                name, protocol = _get_port_name(port)
+                name, protocol = _get_port_name_and_protocol(port)
                 backends = endpoints_by_port.get((metadata["namespace"], metadata["name"], name, protocol), set())
                 port_number = int(port["port"] if host else port["nodePort"])
                 key = f"{host}:{port_number}/{protocol}"
@@ -149,7 +151,7 @@ def match_endpoints(services: Iterable[Mapping[str, Any]], slices: Iterable[Mapp
     return EndpointsFacts(asked=True, why="", source="the inventory", services=endpoints_by_service, names=names)
 
 
-def _get_port_name(port: Mapping[str, Any]) -> tuple[str, str]:
+def _get_port_name_and_protocol(port: Mapping[str, Any]) -> tuple[str, str]:
     return str(port.get("name") or ""), str(port.get("protocol") or "TCP").lower()
 
 
@@ -159,7 +161,7 @@ def _list_endpoints(endpoints: Iterable[Mapping[str, Any]], port: int) -> Iterat
             yield f"{host}:{port}"
 
 
-def _list_service_hosts(spec: Mapping[str, Any], status: Mapping[str, Any]) -> list[str]:
+def _list_service_addresses(spec: Mapping[str, Any], status: Mapping[str, Any]) -> list[str]:
     balancers = (status.get("loadBalancer") or {}).get("ingress") or ()
     addresses = [
         *(spec.get("clusterIPs") or [spec.get("clusterIP")]),

@@ -169,14 +169,14 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowConfigF
     default_prefix = "::/0" if rows_by_kind["family"] == ["6"] else "0.0.0.0/0"
     addresses = _parse_addresses(rows_by_kind["address"])
     servers, search, _ = parse_resolv_conf(rows_by_kind["resolver"])
-    sockets = (row.strip("[]").partition("%")[0] for row in rows_by_kind["socket"])
+    socket_addresses = (row.strip("[]").partition("%")[0] for row in rows_by_kind["socket"])
     settings = (sanitize_text(row, 120).rpartition(":") for row in rows_by_kind["sysctl"])
     return FlowConfigFacts(
         links=[_parse_link(row, addresses) for row in rows_by_kind["link"]],
         routes=[_parse_route(row.split(), default_prefix) for row in rows_by_kind["route"]],
         rules=[_parse_rule(row) for row in rows_by_kind["rule"]],
         neighbors=[_parse_neighbor(row.split()) for row in rows_by_kind["neighbor"]],
-        socket_addresses=list(filter(is_address, sockets)),
+        socket_addresses=list(filter(is_address, socket_addresses)),
         sysctls={path: value for path, _, value in settings},
         dns_servers=None if rows_by_kind["unread"] else list(filter(is_address, servers)),
         search=search,
@@ -205,13 +205,13 @@ def _parse_link(row: str, addresses: Mapping[str, list[str]]) -> ConfiguredLink:
     flags = header["flags"].split(",")
     # The name may be a keyword, and the first occurrence of a keyword counts.
     attributes = dict(reversed(list(pairwise(row[header.end() :].split()))))
-    kind = LINK_KIND.search(row)
-    vni = re.search(r"\\ +vxlan id (\d+) ", row)
+    kind_match = LINK_KIND.search(row)
+    vni_match = re.search(r"\\ +vxlan id (\d+) ", row)
     return ConfiguredLink(
         name=sanitize_text(header["name"], 40),
         up="UP" in flags,
         carrier="UP" in flags and "NO-CARRIER" not in flags,
-        kind=kind[1] if kind else "",
+        kind=kind_match[1] if kind_match else "",
         mtu=_parse_number_or_zero(attributes.get("mtu", "")),
         mac=sanitize_text(attributes.get("link/ether", ""), 20),
         master=sanitize_text(attributes.get("master", ""), 40),
@@ -219,7 +219,7 @@ def _parse_link(row: str, addresses: Mapping[str, list[str]]) -> ConfiguredLink:
         tunnel_local=_address_or_empty(attributes.get("local", "")),
         tunnel_remote=_address_or_empty(attributes.get("remote", "")),
         addresses=addresses.get(header["name"], []),
-        vni=_parse_number_or_zero(vni[1]) if vni else 0,
+        vni=_parse_number_or_zero(vni_match[1]) if vni_match else 0,
         tunnel_port=_parse_number_or_zero(attributes.get("dstport", "")),
     )
 

@@ -161,7 +161,7 @@ SCRIPT = (
 )
 
 _Rule = TypeVar("_Rule", bound=FlowDenial)
-_OLD_DENIAL = re.compile(r"deny\t(-|\d{1,20})\t([^\t]+)\t([^\t]+)\t([^\t]+)\t[^\t]*\t(.+)")
+_LEGACY_DENIAL_LINE = re.compile(r"deny\t(-|\d{1,20})\t([^\t]+)\t([^\t]+)\t([^\t]+)\t[^\t]*\t(.+)")
 
 
 def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFacts:  # noqa: ARG001
@@ -172,13 +172,13 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FlowFilterFa
     if text == "closed":
         raise NoEvidence("reading the firewall rules requires root")
     loss_line, *lines = text.splitlines() or [""]
-    counts = re.fullmatch(r"lost (-?\d{1,20}) (-?\d{1,20})", loss_line)
-    if counts is None:
+    loss_match = re.fullmatch(r"lost (-?\d{1,20}) (-?\d{1,20})", loss_line)
+    if loss_match is None:
         raise ParseError(f"expected what the IP layer lost, got {loss_line[:60]!r}")
     if failure_line := next((line for line in lines if line.startswith("failed ")), ""):
         tool = sanitize_text(failure_line.removeprefix("failed "), 40)
         raise NoEvidence(f"the rules of {tool} cannot be read")
-    lost_packets = int(counts[1]) + int(counts[2])
+    lost_packets = int(loss_match[1]) + int(loss_match[2])
     if not lines:
         return _build_facts(Decision(Verdict("accept"), Verdict("accept"), source_nat=""), lost_packets)
     if not lines[0].startswith("flow "):
@@ -281,8 +281,8 @@ def _build_denial(outcome: Outcome, rule: Rule | None = None, counter_rule: Rule
     assert rule is not None  # only "accept" comes without a rule
     packets = (counter_rule or rule).packets
     packet = outcome.packet
-    port = packet.source_port if packet.reply else packet.port
-    zone = re.fullmatch(r"(?:filter_)?(?:IN|FWD)_(?!policy_)([\w-]{1,40}?)(?:_pre|_deny|_post)?", rule.chain)
+    server_port = packet.source_port if packet.reply else packet.port
+    zone_match = re.fullmatch(r"(?:filter_)?(?:IN|FWD)_(?!policy_)([\w-]{1,40}?)(?:_pre|_deny|_post)?", rule.chain)
     return FlowDenial(
         tool=sanitize_text(rule.tool, 20),
         table=sanitize_text(rule.table, 80),
@@ -297,8 +297,8 @@ def _build_denial(outcome: Outcome, rule: Rule | None = None, counter_rule: Rule
         direction=_describe_direction(packet),
         source=str(packet.source or ""),
         destination=str(packet.destination or ""),
-        port=port if isinstance(port, int) else 0,
-        zone=zone[1] if zone else "",
+        port=server_port if isinstance(server_port, int) else 0,
+        zone=zone_match[1] if zone_match else "",
         unknown_action=outcome.verdict == "unknown",
     )
 
@@ -322,7 +322,7 @@ def _describe_near_miss(miss: NearMiss) -> FlowNearMiss:
 
 def _parse_old_denial(line: str) -> FlowDenial:
     """Parse a line recorded by 0.2.0, which only printed the rules that deny."""
-    match = _OLD_DENIAL.fullmatch(line)
+    match = _LEGACY_DENIAL_LINE.fullmatch(line)
     if match is None:
         raise ParseError(f"expected a firewall rule, got {line[:60]!r}")
     count, tool, table, chain, text = match.groups()

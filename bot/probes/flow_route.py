@@ -275,7 +275,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowRouteFa
 
 
 def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
-    link = lines.get("link", "")
+    link_line = lines.get("link", "")
     neighbor = lines.get("neighbour", "")
     status, _, output = lines["answer"].partition(" ")
     if status != "0":
@@ -291,12 +291,12 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
     is_local = words[:1] == ["local"]
     next_hop = route_attributes.get("inet6") or route_attributes.get("via") or next(filter(is_address, words), "")
     # Reversed, so that the first occurrence of a keyword counts.
-    attributes = dict(reversed(list(pairwise(link.split()))))
+    attributes = dict(reversed(list(pairwise(link_line.split()))))
     mtu = route_attributes.get("mtu") or attributes.get("mtu", "")
-    kind = LINK_KIND.search(link)
+    kind_match = LINK_KIND.search(link_line)
     remote = lines.get("remote") or attributes.get("remote", "")
     tunnel_port = attributes.get("dstport", "")
-    header = LINK_HEADER.match(link)
+    header = LINK_HEADER.match(link_line)
     return RouteAnswer(
         outcome="local" if is_local else "sent",
         next_hop="" if is_local else require_address(next_hop),
@@ -307,15 +307,15 @@ def _parse_answer(lines: Mapping[str, str]) -> RouteAnswer:
         mac=next((word for word in neighbor_words if _MAC.fullmatch(word)), ""),
         route=sanitize_text(" ".join(lines.get("matched", "").partition(" proto ")[0].split()), 120),
         own_mac=sanitize_text(attributes.get("link/ether", ""), 20),
-        kind=kind[1] if kind else "",
+        kind=kind_match[1] if kind_match else "",
         tunnel_port=parse_number(tunnel_port) if tunnel_port.isdecimal() else 0,
         tunnel_remote=remote if is_address(remote) else "",
-        port=_parse_port(lines.get("port", ""), lines.get("routed", "")),
+        port=_parse_link_port(lines.get("port", ""), lines.get("routed", "")),
         no_carrier=header is not None and "NO-CARRIER" in header["flags"].split(","),
     )
 
 
-def _parse_port(link: str, routed_interface: str) -> LinkPort | None:
+def _parse_link_port(link: str, routed_interface: str) -> LinkPort | None:
     header = LINK_HEADER.match(link)
     if header is None:
         return None

@@ -154,7 +154,7 @@ _ROW_KINDS = (
 )
 _TUPLES = re.compile(r"src=(\S{2,60}) dst=(\S{2,60}) sport=(\d{1,5}) ")
 _STATE = re.compile(r" ([A-Z][A-Z_]{3,20}) ")
-_UDP_TTL = re.compile(r"(?:^|\s)udp\s+17\s+(\d{1,6}) ")
+_UDP_ENTRY_EXPIRY = re.compile(r"(?:^|\s)udp\s+17\s+(\d{1,6}) ")
 
 
 def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowSeenFacts:
@@ -250,7 +250,7 @@ def _parse_conntrack_entry(line: str, udp_timeout: int) -> TrackedFlow:
     match _TUPLES.findall(line):
         case [(source, _, source_port), (server, client, port)]:
             state = _STATE.search(line.partition("src=")[0])
-            ttl = _UDP_TTL.search(line)
+            expiry_match = _UDP_ENTRY_EXPIRY.search(line)
             answered = "[UNREPLIED]" not in line
             return TrackedFlow(
                 source=parse_ip(source),
@@ -260,7 +260,7 @@ def _parse_conntrack_entry(line: str, udp_timeout: int) -> TrackedFlow:
                 server=parse_ip(server),
                 server_port=int(port),
                 client=parse_ip(client),
-                idle=max(0, udp_timeout - int(ttl[1])) if ttl and not answered else 0,
+                idle=max(0, udp_timeout - int(expiry_match[1])) if expiry_match and not answered else 0,
             )
     raise ParseError(f"expected a conntrack entry, got {line[:60]!r}")
 

@@ -96,13 +96,13 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ForwardingFa
 
 def _build_router(inode: str, lines: str, labels: Mapping[str, str], other_facts: JoinedFacts) -> Router:
     interface_by_address, forwarding_by_interface = _parse_namespace(inode, lines)
-    label = labels[inode]
+    namespace_label = labels[inode]
     routes = other_facts.get("routes")
     links = other_facts.get("links")
     routes_by_netns = routes.namespaces if isinstance(routes, RoutesFacts) else {}
     guest_routes_by_label = {labels[other]: table for other, table in routes_by_netns.items() if other != inode}
     guest_routes_by_label.pop("host", None)  # the host is never a guest, even if a namespace has its gateway's address
-    if label == "host" and isinstance(links, LinksFacts) and not any(map(_may_lead_to_guest, links.links)):
+    if namespace_label == "host" and isinstance(links, LinksFacts) and not any(map(_may_lead_to_guest, links.links)):
         guest_routes_by_label = {}  # anybody can name this host as the gateway of an isolated namespace
     ip_forward = forwarding_by_interface["4", "all"]
     non_forwarding_interfaces = [
@@ -116,7 +116,7 @@ def _build_router(inode: str, lines: str, labels: Mapping[str, str], other_facts
     needed_interfaces = {interface_by_address[gateway] for gateway in gateways if gateway in interface_by_address}
     if inode in routes_by_netns:
         needed_interfaces |= {route.interface for route in routes_by_netns[inode].default4}
-    if label == "host" and isinstance(links, LinksFacts):
+    if namespace_label == "host" and isinstance(links, LinksFacts):
         needed_interfaces |= {link.name for link in links.links if link.kind not in _NIC_KINDS}
     gateway4_by_guest = {
         name: table.default4[0].gateway for name, table in guest_routes_by_label.items() if table.default4
@@ -127,11 +127,11 @@ def _build_router(inode: str, lines: str, labels: Mapping[str, str], other_facts
     guests4 = [
         name
         for name, gateway in gateway4_by_guest.items()
-        if gateway in interface_by_address or (label == "host" and gateway.startswith(LINK_LOCAL))
+        if gateway in interface_by_address or (namespace_label == "host" and gateway.startswith(LINK_LOCAL))
     ]
     guests6 = [name for name, gateway in gateway6_by_guest.items() if gateway in interface_by_address]
     return Router(
-        netns_label=label,
+        netns_label=namespace_label,
         forwards4=ip_forward,
         forwards6=forwarding_by_interface.get(("6", "all")),
         closed=sorted(non_forwarding_interfaces)[:MAX_LISTED],

@@ -123,7 +123,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> KernelLogFa
         raise NotApplicable("a container has no kernel log of its own")
     if source not in ("dmesg", "journal"):
         raise ParseError(f"expected dmesg or journal and its first line, got {source_line[:60]!r}")
-    first_timestamp = _TIME.search(oldest_line[:200])
+    timestamp_match = _TIME.search(oldest_line[:200])
     events: dict[tuple[object, ...], KernelEvent] = {}
     for line in body.splitlines():
         row = _ROW.fullmatch(line)
@@ -144,7 +144,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> KernelLogFa
         events[key] = _merge_events(events[key], event) if key in events else event
     return KernelLogFacts(
         source=source,
-        covers_seconds=_compute_age(reading, first_timestamp[1]) if first_timestamp else None,
+        covers_seconds=_compute_age(reading, timestamp_match[1]) if timestamp_match else None,
         events=sorted(events.values(), key=_rank_by_age),
     )
 

@@ -96,13 +96,13 @@ class KernelTablesFacts(CounterFacts):
         neighbors = {
             name: table.restate(increase, make_item_key(HOST_WIDE, name)) for name, table in self.neighbours.items()
         }
-        cpus = []
+        backlogs = []
         for backlog in self.cpus:
             counts = deltas[make_item_key(HOST_WIDE, backlog.cpu)]
             if counts.keys() == backlog.value.keys():
-                cpus.append(backlog.model_copy(update=counts))
+                backlogs.append(backlog.model_copy(update=counts))
         return self.model_copy(
-            update={"seconds": increase.seconds, "conntrack": conntrack, "neighbours": neighbors, "cpus": cpus}
+            update={"seconds": increase.seconds, "conntrack": conntrack, "neighbours": neighbors, "cpus": backlogs}
         )
 
 
@@ -116,8 +116,8 @@ GATHER = Gather(
     awk=read_script(__name__, "kernel_tables.gather.awk"),
 )  # fmt: skip
 
-_COUNT_SYSCTL = "net.netfilter.nf_conntrack_count"
-_LIMIT_SYSCTL = "net.netfilter.nf_conntrack_max"
+_CONNTRACK_COUNT_SYSCTL = "net.netfilter.nf_conntrack_count"
+_CONNTRACK_MAX_SYSCTL = "net.netfilter.nf_conntrack_max"
 _FILE_NR = "/proc/sys/fs/file-nr"
 _TABLE = re.compile(r"/proc/(?:(\d{1,10})/)?net/(softnet_stat|stat/[a-z_]{1,30})")
 _BACKLOG_COLUMNS = ("processed", "dropped", "squeezed")
@@ -230,11 +230,11 @@ def count_tracked_connections(other_facts: JoinedFacts) -> dict[str, Table]:
     tables = {}
     if isinstance(settings, SysctlFacts):
         for inode, values in settings.namespaces.items():
-            if _COUNT_SYSCTL in values:
-                entries = parse_number(values[_COUNT_SYSCTL])
+            if _CONNTRACK_COUNT_SYSCTL in values:
+                entries = parse_number(values[_CONNTRACK_COUNT_SYSCTL])
                 tables[inode] = Table(value={}, delta={}, rate={}, entries=entries, entries_before=entries)
-            elif _LIMIT_SYSCTL in values:
-                raise NoEvidence(f"conntrack is loaded, but {_COUNT_SYSCTL} was not read")
+            elif _CONNTRACK_MAX_SYSCTL in values:
+                raise NoEvidence(f"conntrack is loaded, but {_CONNTRACK_COUNT_SYSCTL} was not read")
     return tables
 
 

@@ -41,7 +41,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LeftOpenFac
     """Parse how many sockets each process kept open. Raises ParseError."""
     seconds = 0.0
     percent_open: dict[str, dict[str, int]] = {"close_wait": {}, "detached": {}}
-    waited: dict[str, float | None] = {}
+    idle_seconds_by_pid: dict[str, float | None] = {}
     for line in readings[-1].text.splitlines():
         match line.split():
             case ["none"]:
@@ -52,11 +52,14 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> LeftOpenFac
                 percent_open[kind][pid] = 100 * parse_number(still_open) // max(1, parse_number(sampled))
                 if kind == "close_wait":
                     age_ms = parse_number(age)
-                    waited[pid] = age_ms / 1000 if age_ms else None
+                    idle_seconds_by_pid[pid] = age_ms / 1000 if age_ms else None
             case _:
                 raise ParseError(f"expected a process and its sockets, got {line[:60]!r}")
     return LeftOpenFacts(
-        seconds=seconds, close_wait=percent_open["close_wait"], detached=percent_open["detached"], waited=waited
+        seconds=seconds,
+        close_wait=percent_open["close_wait"],
+        detached=percent_open["detached"],
+        waited=idle_seconds_by_pid,
     )
 
 

@@ -211,9 +211,9 @@ def _parse_files(text: str) -> defaultdict[str, _SysfsValues]:
             continue
         if not line or line in _MSS_CLAMPED_BY_LINE:
             continue
-        if (file := _FILE.fullmatch(line)) is None:
+        if (file_match := _FILE.fullmatch(line)) is None:
             raise ParseError(f"expected /sys/class/net/NAME/FILE:VALUE, got {line[:60]!r}")
-        name, path, value = file.groups()
+        name, path, value = file_match.groups()
         if path == "uevent":
             path, _, value = value.partition("=")
         if path.startswith(_STATISTICS):
@@ -230,9 +230,9 @@ def _build_link(
     last_files = last_sysfs.files
     flags = parse_hexadecimal(files["flags"])
     merged_files = {**last_files, **files}  # recordings of 0.1.0 have driver and master in the last reading
-    queues = [path for path in files if path.startswith("queues/tx-")]
-    timeouts = _sum_timeouts(last_files)
-    previous_timeouts = _sum_timeouts(files)
+    tx_queue_files = [path for path in files if path.startswith("queues/tx-")]
+    tx_timeout_count = _sum_timeouts(last_files)
+    previous_tx_timeout_count = _sum_timeouts(files)
     carrier_changes = _parse_if_present(last_files, "carrier_changes")
     flaps = (carrier_changes or 0) - (_parse_if_present(files, "carrier_changes") or 0)
     speed = _parse_if_present(files, "speed")
@@ -249,7 +249,7 @@ def _build_link(
     return Link(
         name=sanitize_text(name, 40),
         index=parse_number(files["IFINDEX"]),
-        physical="device/driver" in merged_files or "speed" in files or bool(queues),
+        physical="device/driver" in merged_files or "speed" in files or bool(tx_queue_files),
         driver=sanitize_text(merged_files.get("device/driver", ""), 40),
         kind=sanitize_text(files.get("DEVTYPE", ""), 40),
         master=sanitize_text(merged_files.get("master", ""), 40),
@@ -263,9 +263,9 @@ def _build_link(
         promiscuous=bool(flags & _IFF_PROMISC),
         speed=speed if speed is not None and 0 < speed < (1 << 31) else None,
         duplex=files["duplex"] if files.get("duplex") in ("full", "half") else "",
-        tx_queues=len(queues),
-        tx_timeouts=timeouts,
-        tx_timeouts_new=max(0, timeouts - previous_timeouts),
+        tx_queues=len(tx_queue_files),
+        tx_timeouts=tx_timeout_count,
+        tx_timeouts_new=max(0, tx_timeout_count - previous_tx_timeout_count),
         value=counters,
         delta=delta,
         rate={key: round(growth / seconds, 3) for key, growth in delta.items()},

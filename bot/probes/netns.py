@@ -97,8 +97,8 @@ SCRIPT = require_tools("grep", "ls") + read_script(__name__, "netns.identify.sh"
 
 _CONTAINER_LOG = re.compile(r"([a-z0-9.-]{1,253})_([a-z0-9-]{1,63})_([a-z0-9-]{1,63})-([0-9a-f]{64})\.log")
 _POD_DIRECTORY = re.compile(r"([a-z0-9-]{1,63})_([a-z0-9.-]{1,253})_([0-9a-f-]{32,36})")
-_MOUNTS = "/proc/self/mountinfo:"
-_SELF_PREFIXES = ("/proc/self/status:", _MOUNTS)
+_MOUNTINFO_PREFIX = "/proc/self/mountinfo:"
+_SELF_PREFIXES = ("/proc/self/status:", _MOUNTINFO_PREFIX)
 _NSFS = re.compile(r"\d+ \d+ \S+ net:\[(\d{1,20})\] ")
 _MOUNT_OVER_PID = re.compile(r"\d+ \d+ \S+ \S+ /proc/(\d{1,10}) ")
 _HIDEPID = re.compile(r"\d+ \d+ \S+ \S+ /proc .*[ ,]hidepid=(\w{1,20})")
@@ -124,7 +124,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
     self_rows = [row for row in rows if row.startswith(_SELF_PREFIXES)]
     hidden_process_reasons = list(_find_hidden_processes(self_rows))
     unseen += hidden_process_reasons
-    mounted_netns = {mount[1] for row in self_rows if (mount := _NSFS.match(row.removeprefix(_MOUNTS)))}
+    mounted_netns = {mount[1] for row in self_rows if (mount := _NSFS.match(row.removeprefix(_MOUNTINFO_PREFIX)))}
     stats, cgroups, mounts = _parse_process_files(row for row in rows if not row.startswith(_SELF_PREFIXES))
     unreadable_pids_text, _, hidden_pids_text = unread_line.removeprefix("unread").partition(" hidden ")
     unreadable_pids = [
@@ -138,11 +138,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
             f"the network namespace of {len(unreadable_pids)} process(es) "
             f"cannot be read (pid {unreadable_pids[0]}): {DENIED}"
         )
-    containers, pods = _parse_log_names(log_names.splitlines())
+    names_by_container_id, pod_by_uid = _parse_log_names(log_names.splitlines())
     units = get_known_facts(other_facts, "units")
     unit_by_pid = units.of_pid if isinstance(units, UnitsFacts) else {}
     engines = get_engines(other_facts)
-    labels = _index_labels(engines)
+    container_labels = _index_labels(engines)
     rootless_memberships = _index_rootless(engines)
     standalone_containers = [
         container
@@ -159,8 +159,11 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
         if membership.uid and not membership.container and not is_host:
             # Rootless Podman starts its port forwarder in the namespace before the container.
             membership = rootless_memberships.get((membership.uid, inode), membership)
-        fallback_names = (pods.get(membership.pod, membership.pod), _find_container_label(membership, labels))
-        pod, container = containers.get(membership.container, fallback_names)
+        fallback_names = (
+            pod_by_uid.get(membership.pod, membership.pod),
+            _find_container_label(membership, container_labels),
+        )
+        pod, container = names_by_container_id.get(membership.container, fallback_names)
         unit = "" if membership.container else sanitize_text(unit_by_pid.get(str(pid), membership.unit), 128)
         owning_container = None if is_host else _find_creator(inode, container, standalone_containers)
         fallback_label = f"{sanitize_text(command, 64)}[{pid}]" if inode in nameless_netns else f"net:[{inode}]"
@@ -188,15 +191,15 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetnsFacts:
         pinned=[] if nameless_netns else sorted(mounted_netns - namespaces.keys()),
         nameless=sorted(nameless_netns & namespaces.keys()),
         hidden=hidden_process_reasons,
-        pod_containers={container: list(names) for container, names in containers.items()},
-        container_labels=labels,
+        pod_containers={container: list(names) for container, names in names_by_container_id.items()},
+        container_labels=container_labels,
         container_engines={container.label: container.engine for container in standalone_containers},
         unseen=unseen,
     )
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class _Labels(Mapping[str, str]):
+class _NamespaceLabels(Mapping[str, str]):
     """Names by namespace id. An unnamed namespace falls back to its id."""
 
     other_facts: JoinedFacts
@@ -226,7 +229,7 @@ def get_engines(other_facts: JoinedFacts) -> ContainerEngineFacts:
 
 def label_namespaces(other_facts: JoinedFacts) -> Mapping[str, str]:
     """Return a display name for every namespace id, including ids that this probe did not find."""
-    return _Labels(other_facts)
+    return _NamespaceLabels(other_facts)
 
 
 def label_container(membership: Membership, other_facts: JoinedFacts) -> str:
@@ -295,7 +298,7 @@ def _find_hidden_processes(lines: Sequence[str]) -> Iterator[str]:
             capabilities = int(match[1], 16) if match else 0
         elif file == "/proc/self/mountinfo" and (mount := _MOUNT_OVER_PID.match(text)):
             yield f"process {mount[1]} is hidden by a mount over /proc/{mount[1]}"
-    hidepid_matches = (_HIDEPID.match(line.removeprefix(_MOUNTS)) for line in lines)
+    hidepid_matches = (_HIDEPID.match(line.removeprefix(_MOUNTINFO_PREFIX)) for line in lines)
     hidepid = next((match[1] for match in hidepid_matches if match and match[1] not in ("0", "off")), None)
     if hidepid is not None and not capabilities & _CAP_SYS_PTRACE:
         yield f"/proc hides the processes of other users (hidepid={hidepid}), and the SSH user lacks CAP_SYS_PTRACE"

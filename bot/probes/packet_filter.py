@@ -246,7 +246,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
         neighbor_denials = list_neighbor_denials(ruleset, parsed_rules.interface_by_address)
         if known_rules := remove_unfamiliar(ruleset):
             parsed_rules.denials = _mark_unfamiliar(parsed_rules.denials, ruleset)
-            would_block = (
+            may_hide_blocking = (
                 len(
                     find_blocked_listeners(
                         known_rules,
@@ -261,7 +261,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> PacketFilter
                 > len(blocked_forwards)
                 or len(list_neighbor_denials(known_rules, parsed_rules.interface_by_address)) > len(neighbor_denials)
             )
-            if would_block:
+            if may_hide_blocking:
                 unseen.append("traffic may be blocked, depending on rules that netdiag does not understand")
         parsed_rules.denials = [_mark_neighbor_discovery(denial, neighbor_denials) for denial in parsed_rules.denials]
     is_losing = bool(lossy_bridge) or int(lost_count) >= MIN_LOST_PACKETS
@@ -323,8 +323,10 @@ def _mark_neighbor_discovery(denial: Denial, neighbor_denials: Collection[RuleKe
 
 
 def _mark_unfamiliar(denials: Sequence[Denial], ruleset: Ruleset) -> list[Denial]:
-    keys = {rule_key(rule) for chain in ruleset.chains.values() for rule in chain.rules if UNKNOWN_MATCH in rule.steps}
-    return [denial.model_copy(update={"unfamiliar": _denial_key(denial) in keys}) for denial in denials]
+    unfamiliar_keys = {
+        rule_key(rule) for chain in ruleset.chains.values() for rule in chain.rules if UNKNOWN_MATCH in rule.steps
+    }
+    return [denial.model_copy(update={"unfamiliar": _denial_key(denial) in unfamiliar_keys}) for denial in denials]
 
 
 def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], list[str]]:
@@ -348,7 +350,7 @@ def _split_totals(lines: Sequence[str]) -> tuple[int | None, list[RuleTotal], li
 
 
 @dataclass(slots=True)
-class _Rules:
+class _FirewallReading:
     """The script's output. `blocked_flows` has the namespace and protocol of each blocked connection."""
 
     used_conntrack: bool
@@ -362,8 +364,8 @@ class _Rules:
     unread_reason: str = ""
 
 
-def _parse_rules(lines: Sequence[str]) -> _Rules:
-    parsed_rules = _Rules(used_conntrack="tracked" in lines)
+def _parse_rules(lines: Sequence[str]) -> _FirewallReading:
+    parsed_rules = _FirewallReading(used_conntrack="tracked" in lines)
     for line in lines:
         word, _, rest = line.partition(" ")
         if word == "failed":
@@ -392,7 +394,7 @@ def _parse_rules(lines: Sequence[str]) -> _Rules:
     return parsed_rules
 
 
-def _add_address(rules: _Rules, interface: str, cidr: str) -> None:
+def _add_address(rules: _FirewallReading, interface: str, cidr: str) -> None:
     if interface != "lo":
         address, _, _ = cidr.partition("/")
         rules.interface_by_address[address] = interface
@@ -432,7 +434,7 @@ def _find_guests(other_facts: JoinedFacts, addresses: Collection[str]) -> dict[s
 
 
 def _find_affected_guests(
-    other_facts: JoinedFacts, parsed_rules: _Rules, guests: Mapping[str, str]
+    other_facts: JoinedFacts, parsed_rules: _FirewallReading, guests: Mapping[str, str]
 ) -> tuple[set[str], set[str]]:
     """Return the names of the guests that get no reply, and of those that get ICMP unreachable errors."""
     unanswered_guests = set[str]()
@@ -459,7 +461,7 @@ def _build_denial(match: "re.Match[str]") -> Denial:
     count, tool, table, chain, hooks, rule = match.groups()
     unquoted = _QUOTED.sub("", rule)
     owner = find_owner(table, chain, unquoted)
-    source = _SINGLE_SOURCE.search(unquoted)
+    source_match = _SINGLE_SOURCE.search(unquoted)
     return Denial(
         tool=tool,
         table=sanitize_text(table, 80),
@@ -471,7 +473,7 @@ def _build_denial(match: "re.Match[str]") -> Denial:
         network_policy=owner == "NetworkPolicy",
         owner=owner,
         service=find_service(rule.partition('--comment "')[2])[:130] if " has no " in rule else "",
-        client=source[1] if source and is_internal(source[1]) else "",
+        client=source_match[1] if source_match and is_internal(source_match[1]) else "",
         family=_find_family(f"{tool} {table}"),
         ports=_list_ports(unquoted),
     )

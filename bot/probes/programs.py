@@ -62,7 +62,7 @@ _PROGRAM_ROW = re.compile(
     r"run (\d{1,9}) (\d{1,10}) (\d{1,20}) (\d{1,20}) (-|\d{1,20}) (\d{1,10})\t([^\t]{0,4000})\t(.{0,100})", re.DOTALL
 )
 _USER = re.compile(r"user (\d{1,10}) (\S{1,64})")
-_LINK = re.compile(r"l[^/]{0,120} /proc/(\d{1,10})/(exe|ns/net)(?: -> (.+))?")
+_SYMLINK_LINE = re.compile(r"l[^/]{0,120} /proc/(\d{1,10})/(exe|ns/net)(?: -> (.+))?")
 """A link that this user may not read has no arrow."""
 _COMM_LENGTH = 15
 """The length at which the kernel truncates a process name."""
@@ -84,7 +84,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ProgramsFact
         elif user_match := _USER.fullmatch(line):
             uid, user_name = user_match.groups()
             user_by_uid[uid] = sanitize_text(user_name, 64)
-        elif link := _LINK.fullmatch(line):
+        elif link := _SYMLINK_LINE.fullmatch(line):
             pid, link_name, target = link.groups(default="")
             symlink_targets[pid, link_name] = target
         elif line:

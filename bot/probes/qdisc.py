@@ -139,12 +139,14 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> QdiscFacts:
     for netns, leaves in last_qdiscs.items():
         namespace = get_namespaces(other_facts).get(netns)
         is_host = namespace.host if namespace is not None else netns == next(iter(last_qdiscs))
-        label = label_namespaces(other_facts)[netns]
+        namespace_label = label_namespaces(other_facts)[netns]
         for key, row in leaves.items():
             previous = first_qdiscs.get(netns, {}).get(key)
             if previous is not None:
                 link = link_by_name.get(row["device"]) if is_host else None
-                qdiscs.append(_build_qdisc(row, previous, netns=netns, label=label, is_host=is_host, link=link))
+                qdiscs.append(
+                    _build_qdisc(row, previous, netns=netns, label=namespace_label, is_host=is_host, link=link)
+                )
     qdiscs.sort(key=lambda queue: (-queue.qlen, queue.netns, queue.device))
     default_match = _DEFAULT_QDISC_LINE.search(last.text)
     return QdiscFacts(
@@ -216,7 +218,7 @@ def _build_qdisc(
     def delta(key: str) -> int:
         return max(0, parse_number(row[key]) - parse_number(previous[key]))
 
-    limit = _LIMIT.search(row["rest"])
+    limit_match = _LIMIT.search(row["rest"])
     return Qdisc(
         netns=netns,
         netns_label=label,
@@ -229,7 +231,7 @@ def _build_qdisc(
         qlen=parse_number(row["qlen"]),
         qlen_before=parse_number(previous["qlen"]),
         backlog=row["backlog"],
-        limit=int(limit[1]) if limit else 0,
+        limit=int(limit_match[1]) if limit_match else 0,
         packets=delta("packets"),
         drops=delta("drops"),
         overlimits=delta("overlimits"),

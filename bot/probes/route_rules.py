@@ -66,14 +66,14 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> RouteRulesF
 
 
 def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
-    rules, _, rest = text.partition("\n\n")
+    rules_text, _, rest = text.partition("\n\n")
     route_count_by_table = {
         match[1]: parse_number(match[2]) for line in rest.splitlines() if (match := _TABLE.fullmatch(line))
     }
     address_rows = filter(None, map(parse_address_row, rest.splitlines()))
     interface_by_address = {cidr.partition("/")[0]: interface for interface, cidr in address_rows}
-    default_count = None if "incomplete" in rest.splitlines() else 0
-    for line in rules.splitlines():
+    unlisted_table_size = None if "incomplete" in rest.splitlines() else 0
+    for line in rules_text.splitlines():
         if (match := _RULE.fullmatch(line)) is None:
             raise ParseError(f"expected a routing rule, got {line[:60]!r}")
         priority, rule_text = match.groups()
@@ -85,7 +85,7 @@ def _parse_rules(text: str, family: str) -> Iterator[RouteRule]:
                 priority=parse_number(priority),
                 selector=sanitize_text(selector, 200),
                 table=sanitize_text(table, 60),
-                routes=route_count_by_table.get(table, default_count),
+                routes=route_count_by_table.get(table, unlisted_table_size),
                 interface=sanitize_text(_find_interface(selector, interface_by_address), 60),
                 family=family,
             )

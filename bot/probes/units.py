@@ -146,23 +146,23 @@ def _parse_unit(block: str) -> Unit | SocketUnit | None:
             raise ParseError(f"expected a unit's properties, got {block[:60]!r}")
         return None
     active = values.get("ActiveState") in ("active", "reloading")
-    started = parse_number(values.get("ActiveEnterTimestampMonotonic") or "0")
+    started_microseconds = parse_number(values.get("ActiveEnterTimestampMonotonic") or "0")
     if name.endswith(".socket"):
         service = "" if values.get("Accept") == "yes" else values.get("Triggers", "")
-        socket = SocketUnit(
+        socket_unit = SocketUnit(
             name=name,
             listens=[sanitize_text(old or new, 120) for old, new in _LISTEN_STREAM_LINE.findall(block)],
             service=service if _NAME.fullmatch(service) else "",
             backlog=parse_number(values.get("Backlog") or "0"),
-            started=started,
+            started=started_microseconds,
         )
-        return socket if active else None
+        return socket_unit if active else None
     return Unit(
         name=name,
         active=active,
         main_pid=parse_number(values.get("MainPID") or "0"),
         invocation=sanitize_text(values.get("InvocationID", ""), 64),
-        started=started,
+        started=started_microseconds,
         can_reload={"yes": True, "no": False}.get(values.get("CanReload", "")),
         refuses_restart="yes" in (values.get("RefuseManualStart"), values.get("RefuseManualStop")),
         kills_children=values.get("KillMode") not in ("process", "none"),

@@ -83,23 +83,23 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> VethsFacts:
     netns_with_process = set(netns_by_pid.values())
     netns_by_name = {}
     for mount in filter(None, map(_NETNS_MOUNT.match, mounts.splitlines())):
-        inode, name = mount.groups()
-        netns_by_name[name] = inode
+        inode, netns_name = mount.groups()
+        netns_by_name[netns_name] = inode
     rows = links.strip("\n").splitlines()
     orphans: list[Veth] = []
     for line in rows:
-        link = _LINK.match(line)
-        if link is None:
+        link_match = _LINK.match(line)
+        if link_match is None:
             raise ParseError(f"expected an interface, got {line[:60]!r}")
-        fields = dict(pairwise(link["rest"].replace("\\", " ").split()))
-        name = fields.get("link-netns", "")
-        if name in netns_by_name and netns_by_name[name] not in netns_with_process:
+        fields = dict(pairwise(link_match["rest"].replace("\\", " ").split()))
+        netns_name = fields.get("link-netns", "")
+        if netns_name in netns_by_name and netns_by_name[netns_name] not in netns_with_process:
             orphans.append(
                 Veth(
-                    name=sanitize_text(link["name"], 60),
-                    namespace=sanitize_text(name, 120),
-                    netns=netns_by_name[name],
-                    by_runtime=name.startswith(RUNTIME_PREFIXES),
+                    name=sanitize_text(link_match["name"], 60),
+                    namespace=sanitize_text(netns_name, 120),
+                    netns=netns_by_name[netns_name],
+                    by_runtime=netns_name.startswith(RUNTIME_PREFIXES),
                     bridge=sanitize_text(fields.get("master", ""), 60),
                     state=sanitize_text(fields.get("state", "").lower(), 20),
                 )

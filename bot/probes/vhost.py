@@ -79,68 +79,73 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> VhostFacts:
     if lines == ["absent"]:
         return VhostFacts(device=False, loaded=None, machines=[])
     options_by_pid: dict[int, list[tuple[str, str]]] = {}
-    vhost_fds: dict[int, int] = {}
+    vhost_fd_count_by_pid: dict[int, int] = {}
     denied_pids: list[int] = []
-    module = ""
+    module_state = ""
     current_options: list[tuple[str, str]] | None = None
     for line in lines:
         word, _, rest = line.partition(" ")
         if word == "module" and rest in STATES:
-            module = rest
+            module_state = rest
         elif word == "machine":
             current_options = options_by_pid.setdefault(parse_number(rest), [])
         elif word == "closed":
             denied_pids.append(parse_number(rest))
         elif word == "opened":
             owner_pid, _, count = rest.partition(" ")
-            vhost_fds[parse_number(owner_pid)] = parse_number(count)
+            vhost_fd_count_by_pid[parse_number(owner_pid)] = parse_number(count)
         elif word.startswith("-") and current_options is not None:
             current_options.append((word.lstrip("-"), rest))
         elif line not in ("device", "loaded"):
             raise ParseError(f"expected a virtual machine and its NICs, got {line[:60]!r}")
     if not options_by_pid and not denied_pids:
         raise ParseError("expected virtual machines or 'absent', got neither")
-    machines = [_build_machine(pid, options, vhost_fds.get(pid, 0)) for pid, options in sorted(options_by_pid.items())]
+    machines = [
+        _build_machine(pid, options, vhost_fd_count_by_pid.get(pid, 0))
+        for pid, options in sorted(options_by_pid.items())
+    ]
     unseen = []
     if denied_pids:
         unseen.append(
             f"the file descriptors of {len(denied_pids)} VM(s) cannot be read (pid {denied_pids[0]}): {DENIED}"
         )
     loaded = True if "loaded" in lines else None
-    return VhostFacts(device="device" in lines, loaded=loaded, machines=machines, module=module, unseen=unseen)
+    return VhostFacts(device="device" in lines, loaded=loaded, machines=machines, module=module_state, unseen=unseen)
 
 
 def _build_machine(pid: int, options: Sequence[tuple[str, str]], vhost_fds: int) -> Machine:
-    name = next((value for option, value in options if option == "name"), "")
+    name_option = next((value for option, value in options if option == "name"), "")
     netdevs = [parse_option(value) for option, value in options if option == "netdev"]
     backends = {netdev["id"]: netdev for netdev in netdevs if "id" in netdev}
-    models: dict[str, str] = {}
+    nic_model_by_backend: dict[str, str] = {}
     for option, value in options:
         if option == "device":
             device = parse_option(value)
             if device.get("netdev") in backends:
-                models[device["netdev"]] = device.get("driver", device.get("", ""))
+                nic_model_by_backend[device["netdev"]] = device.get("driver", device.get("", ""))
         elif option == "nic":
             nic = parse_option(value)
             if nic.get("") in _TAP_BACKEND_TYPES:
                 key = nic.get("id", f"nic{len(backends)}")
                 backends[key] = {**nic, "type": nic[""]}
-                models[key] = nic.get("model", "virtio-net")
+                nic_model_by_backend[key] = nic.get("model", "virtio-net")
     taps = {
         key: backend
         for key, backend in backends.items()
         if (backend.get("type") or backend.get("", "")) in _TAP_BACKEND_TYPES
     }
-    virtio_backends = {key: backend for key, backend in taps.items() if models.get(key, "").startswith("virtio")}
+    virtio_backends = {
+        key: backend for key, backend in taps.items() if nic_model_by_backend.get(key, "").startswith("virtio")
+    }
     vhost_requested_ids = {key for key, backend in virtio_backends.items() if _uses_vhost(backend)}
     # vhost was requested but no descriptor is open: qemu continued without it
     nics_without_vhost = [key for key in virtio_backends if key not in vhost_requested_ids or not vhost_fds]
     return Machine(
         pid=pid,
-        name=sanitize_text(parse_option(name).get("guest", parse_option(name).get("", "")), 64),
+        name=sanitize_text(parse_option(name_option).get("guest", parse_option(name_option).get("", "")), 64),
         virtio=len(virtio_backends),
         without=[sanitize_text(key, 40) for key in nics_without_vhost],
-        emulated=sum(1 for key in taps if key in models and key not in virtio_backends),
+        emulated=sum(1 for key in taps if key in nic_model_by_backend and key not in virtio_backends),
         vhost_open=vhost_fds,
     )
 

@@ -35,10 +35,10 @@ def make_drawable(text: str, max_length: int = 120) -> str:
     line = sanitize_text(text, max_length)
     if line.isascii():
         return line
-    return sanitize_text("".join(map(_draw_character, line)), max_length)
+    return sanitize_text("".join(map(_escape_if_undrawable, line)), max_length)
 
 
-def _draw_character(char: str) -> str:
+def _escape_if_undrawable(char: str) -> str:
     return format_escape(char) if find_family(char) is None else char
 
 

@@ -42,13 +42,13 @@ def draw(fleet: HeatMap, digest: Digest, title: str, zone: tzinfo) -> bytes:
     if fleet.packed:
         omitted_note = f", {fleet.omitted} more not drawn" if fleet.omitted else ""
         if fleet.rows:
-            caption = "one square for each of the other"
+            caption_prefix = "one square for each of the other"
         else:
-            caption = "one square for each of the"
+            caption_prefix = "one square for each of the"
         canvas.write(
             MARGIN,
             packed_top - 0.16,
-            f"Now: {caption} {format_host_count(len(fleet.packed))}{omitted_note}",
+            f"Now: {caption_prefix} {format_host_count(len(fleet.packed))}{omitted_note}",
             8,
             color=MUTED,
         )

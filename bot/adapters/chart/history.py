@@ -108,15 +108,15 @@ def _draw_faults(canvas: Canvas, faults: Sequence[Fault], history: HostHistory, 
 
 def _draw_curve(canvas: Canvas, curve: MeasureCurve, top: float) -> Axes:
     last_point = curve.points[-1]
-    title = wrap_title(curve.title or curve.key, TEXT_WIDTH, 8.5)
-    for number, text in enumerate(title):
+    title_lines = wrap_title(curve.title or curve.key, TEXT_WIDTH, 8.5)
+    for number, text in enumerate(title_lines):
         canvas.write(MARGIN, top + 0.04 + 0.16 * number, text, 8.5, bold=True)
     captions = [(format_quantity(last_point.mean, curve.unit), LINE)]
     if last_point.limit is not None:
         captions.append((f"limit {format_quantity(last_point.limit, curve.unit)}", LIMIT))
     if curve.scope:
         captions.append((curve.scope, MUTED))
-    for number, (text, color) in enumerate(captions, len(title)):
+    for number, (text, color) in enumerate(captions, len(title_lines)):
         canvas.write(MARGIN, top + 0.05 + 0.16 * number, shorten_to_width(text, TEXT_WIDTH, 7.5), 7.5, color=color)
     axes = canvas.axes(LEFT, top, WIDTH - LEFT - MARGIN, CHART_HEIGHT)
     times = [point.at.timestamp() + point.step / 2 for point in curve.points]

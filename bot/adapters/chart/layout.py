@@ -45,17 +45,23 @@ class HeatMap:
 def build_heat_map(digest: Digest) -> HeatMap:
     """The heat map of a digest, worst hosts first: by current status, then by how often a host was not OK."""
     grid = {host: statuses[-MAX_SWEEPS:] for host, statuses in digest.grid.items() if statuses}
-    sweeps = max(map(len, grid.values()), default=0)
+    sweep_count = max(map(len, grid.values()), default=0)
     hosts_worst_first = sorted(grid, key=lambda host: (WORST_FIRST.index(grid[host][-1]), -_count_not_ok(grid[host])))
     row_hosts = [host for host in hosts_worst_first[:MAX_ROWS] if len(grid) <= MAX_ROWS or _count_not_ok(grid[host])]
     other_statuses = [grid[host][-1] for host in hosts_worst_first[len(row_hosts) :]]
     causes = _find_causes(digest)
     rows = tuple(
-        HostRow(host, (None,) * (sweeps - len(grid[host])) + tuple(grid[host]), causes.get(host, ""))
+        HostRow(host, (None,) * (sweep_count - len(grid[host])) + tuple(grid[host]), causes.get(host, ""))
         for host in row_hosts
     )
-    counts = Counter(statuses[-1] for statuses in grid.values())
-    return HeatMap(rows, tuple(other_statuses[:MAX_SQUARES]), sweeps, counts, max(0, len(other_statuses) - MAX_SQUARES))
+    host_count_by_status = Counter(statuses[-1] for statuses in grid.values())
+    return HeatMap(
+        rows,
+        tuple(other_statuses[:MAX_SQUARES]),
+        sweep_count,
+        host_count_by_status,
+        max(0, len(other_statuses) - MAX_SQUARES),
+    )
 
 
 def _count_not_ok(statuses: Sequence[Status]) -> int:
@@ -63,11 +69,11 @@ def _count_not_ok(statuses: Sequence[Status]) -> int:
 
 
 def _find_causes(digest: Digest) -> Mapping[str, str]:
-    worst_by_host: dict[str, tuple[int, str]] = {}
+    worst_fault_by_host: dict[str, tuple[int, str]] = {}
 
     def keep_worst(host: str, severity: Severity, title: str) -> None:
-        if host not in worst_by_host or SEVERITY_RANK[severity] < worst_by_host[host][0]:
-            worst_by_host[host] = (SEVERITY_RANK[severity], title)
+        if host not in worst_fault_by_host or SEVERITY_RANK[severity] < worst_fault_by_host[host][0]:
+            worst_fault_by_host[host] = (SEVERITY_RANK[severity], title)
 
     for item in digest.items:
         if item.news in ENDED_UPDATE_KINDS:
@@ -77,7 +83,7 @@ def _find_causes(digest: Digest) -> Mapping[str, str]:
     for open_fault in digest.open:
         for host in open_fault.hosts:
             keep_worst(host, open_fault.severity, open_fault.title or open_fault.id)
-    titles = {host: title for host, (_, title) in worst_by_host.items()}
+    titles = {host: title for host, (_, title) in worst_fault_by_host.items()}
     failure_by_host = {host: unknown.reason for unknown in digest.blind if unknown.whole for host in unknown.hosts}
     return failure_by_host | titles
 

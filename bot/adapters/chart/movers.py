@@ -59,18 +59,18 @@ def _draw_panel(canvas: Canvas, measure: MovedMeasure, box: tuple[float, float, 
     canvas.write(left, top + 0.06, shorten_to_width(name, width, 8.5, bold=True), 8.5, bold=True)
     is_near_limit = measure.limit is not None and _find_highest(measure) >= NEAR_LIMIT_RATIO * measure.limit
     latest_at, _ = measure.points[-1]
-    forecast = format_outlook(measure, latest_at)
+    forecast_text = format_outlook(measure, latest_at)
     if measure.limit is not None and not is_near_limit:
         limit_text = f"limit {format_quantity(measure.limit, measure.unit)}"
     else:
         limit_text = ""
     previous_value = format_quantity(measure.before, measure.unit if is_bytes(measure.unit) else "")
     label = f"{previous_value} → {format_quantity(measure.now, measure.unit)}"
-    for part in (forecast, limit_text, scope):
+    for part in (forecast_text, limit_text, scope):
         longer_label = f"{label}  ·  {part}"
         if part and measure_width(make_drawable(longer_label), 7.5) <= width:
             label = longer_label
-    canvas.write(left, top + 0.24, shorten_to_width(label, width, 7.5), 7.5, color=FORECAST if forecast else MUTED)
+    canvas.write(left, top + 0.24, shorten_to_width(label, width, 7.5), 7.5, color=FORECAST if forecast_text else MUTED)
     axes = canvas.axes(left + 0.42, top + 0.42, width - 0.45, PANEL_HEIGHT)
     _draw_values(axes, measure)
     if is_near_limit:

@@ -40,9 +40,9 @@ class ChartPainter:
         tz = _load_zone(zone)
         pictures = []
         if digest.grid:
-            fleet = layout.build_heat_map(digest)
-            labels = f"fleet-{digest.run}.png", f"Fleet: {title}", chart_text.describe_heat_map(fleet, digest)
-            pictures.append(await self._draw("heat_map", labels, fleet, digest, title, tz))
+            heat_map = layout.build_heat_map(digest)
+            labels = f"fleet-{digest.run}.png", f"Fleet: {title}", chart_text.describe_heat_map(heat_map, digest)
+            pictures.append(await self._draw("heat_map", labels, heat_map, digest, title, tz))
         if any(len(measure.points) > 1 for measure in digest.moved):
             labels = f"moved-{digest.run}.png", f"Changed measures: {title}", chart_text.describe_movers(digest.moved)
             pictures.append(await self._draw("movers", labels, digest, title, tz))

@@ -113,10 +113,12 @@ def choose_ticks(since: datetime, until: datetime, zone: tzinfo, max_ticks: int 
 
 
 def describe_heat_map(heat_map: HeatMap, digest: Digest) -> str:
-    counts = ", ".join(f"{heat_map.counts[status]} {status}" for status in WORST_FIRST if heat_map.counts.get(status))
-    hosts = format_count(heat_map.total, "host")
-    sweeps = format_count(heat_map.sweeps, "sweep")
-    sentences = [f"Heat map of {hosts} over the last {sweeps}: {counts}."]
+    status_summary = ", ".join(
+        f"{heat_map.counts[status]} {status}" for status in WORST_FIRST if heat_map.counts.get(status)
+    )
+    host_count_text = format_count(heat_map.total, "host")
+    sweep_count_text = format_count(heat_map.sweeps, "sweep")
+    sentences = [f"Heat map of {host_count_text} over the last {sweep_count_text}: {status_summary}."]
     for status in (Status.CRITICAL, Status.WARNING, Status.UNKNOWN):
         host_labels = [
             f"{row.host} ({row.cause})" if row.cause else row.host for row in heat_map.rows if row.history[-1] is status
@@ -137,13 +139,13 @@ def describe_movers(measures: Sequence[MovedMeasure]) -> str:
     sentences = []
     for measure in measures[:8]:
         if measure.limit is not None:
-            limit = f", limit {format_quantity(measure.limit, measure.unit)}"
+            limit_suffix = f", limit {format_quantity(measure.limit, measure.unit)}"
         else:
-            limit = ""
-        forecast = format_outlook(measure, measure.points[-1][0]) if measure.points else ""
+            limit_suffix = ""
+        forecast_text = format_outlook(measure, measure.points[-1][0]) if measure.points else ""
         change = f"{format_quantity(measure.before, measure.unit)} to {format_quantity(measure.now, measure.unit)}"
-        forecast_suffix = f", {forecast}" if forecast else ""
-        sentences.append(f"{measure.host}, {measure.title or measure.key}: {change}{limit}{forecast_suffix}.")
+        forecast_suffix = f", {forecast_text}" if forecast_text else ""
+        sentences.append(f"{measure.host}, {measure.title or measure.key}: {change}{limit_suffix}{forecast_suffix}.")
     omitted_note = f" And {len(measures) - 8} more." if len(measures) > 8 else ""  # noqa: PLR2004 - the list above
     intro = f"Line charts of {format_count(len(measures), 'measure')} that changed."
     return sanitize_text(f"{intro} {' '.join(sentences)}{omitted_note}", ALT_MAX)
@@ -168,14 +170,15 @@ def _describe_curve(curve: MeasureCurve) -> str:
     high = max(point.high for point in curve.points)
     last: Point = curve.points[-1]
     if last.limit is not None:
-        limit = f", limit {format_quantity(last.limit, curve.unit)}"
+        limit_suffix = f", limit {format_quantity(last.limit, curve.unit)}"
     else:
-        limit = ""
+        limit_suffix = ""
     scope_suffix = f" ({curve.scope})" if curve.scope else ""
     if low != high:
         range_suffix = f", between {format_quantity(low, curve.unit)} and {format_quantity(high, curve.unit)}"
     else:
         range_suffix = ""
     return (
-        f"{curve.title or curve.key}{scope_suffix}: {format_quantity(last.mean, curve.unit)} now{range_suffix}{limit}."
+        f"{curve.title or curve.key}{scope_suffix}: "
+        f"{format_quantity(last.mean, curve.unit)} now{range_suffix}{limit_suffix}."
     )

@@ -167,14 +167,14 @@ def _convert_route(
     document: Document, index: int, parsed: _AlertsFile, problems: list[tuple[Location, str]]
 ) -> AlertRoute:
     route = parsed.routes[index]
-    match = [LabelMatch(label, format_scalar(value)) for label, value in route.match.items()]
+    label_matchers = [LabelMatch(label, format_scalar(value)) for label, value in route.match.items()]
     for label, source in route.match_re.items():
         try:
-            match.append(LabelMatch(label, pattern=Pattern.parse(source)))
+            label_matchers.append(LabelMatch(label, pattern=Pattern.parse(source)))
         except ValueError as error:
             location = document.locate(("routes", index, "match_re", label))
             problems.append((location, f"{label}: invalid pattern: {error}; the syntax is RE2"))
-    return _build_route(parsed, route, route.name, tuple(match), str(document.locate(("routes", index))))
+    return _build_route(parsed, route, route.name, tuple(label_matchers), str(document.locate(("routes", index))))
 
 
 def _build_route(

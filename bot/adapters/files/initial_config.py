@@ -19,7 +19,7 @@ GROUP = "net-oncall"
 _PERSON = re.compile(r"\w[\w.-]{0,63}")
 _SLACK_ID = re.compile(r"(?:[TE][A-Z0-9]{2,}:)?[UW](?=[A-Z0-9]*[0-9])[A-Z0-9]{2,}")
 _CHANNEL = re.compile(r"[CG][A-Z0-9]{2,}")
-_MIN_TEAM_SIZE = 3
+_MIN_USERS_FOR_TWO_APPROVALS = 3
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,8 +128,8 @@ def write_hosts(hosts: Mapping[str, Mapping[str, Any]], user: str, *, gate: bool
 
 def write_policy(people: Sequence[InitialUser]) -> str:
     is_single_user = len(people) == 1
-    is_team = len(people) >= _MIN_TEAM_SIZE
-    high_risk_approval = {"people": 2 if is_team else 1, "from": [GROUP], "ttl": "15m"}
+    needs_two_approvals = len(people) >= _MIN_USERS_FOR_TWO_APPROVALS
+    high_risk_approval = {"people": 2 if needs_two_approvals else 1, "from": [GROUP], "ttl": "15m"}
     single_approval = write_value({"people": 1, "from": [GROUP], "ttl": "30m"})
     people_lines = []
     for person in people:
@@ -151,7 +151,11 @@ def write_policy(people: Sequence[InitialUser]) -> str:
         f"  - {{hosts: all, risk: [low, medium], approve: {single_approval}}}",
         "  # restarting a service is high risk, but it is part of routine fixes, so one approval is enough",
         f"  - {{hosts: all, risk: [high], actions: [service.reload, service.restart], approve: {single_approval}}}",
-        *([] if is_team else [f"  # with {_MIN_TEAM_SIZE} or more users, require two approvals for high risk"]),
+        *(
+            []
+            if needs_two_approvals
+            else [f"  # with {_MIN_USERS_FOR_TWO_APPROVALS} or more users, require two approvals for high risk"]
+        ),
         f"  - {{hosts: all, risk: [high], approve: {write_value(high_risk_approval)}}}",
         "",
         "# The highest risk at which users may approve their own changes: never, low, medium or high.",

@@ -30,7 +30,7 @@ class OnRemoval(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class _Pattern:
+class _ReferencePattern:
     """A path at which a file may name a user. Without its last `trailing_keys` keys, it is the whole entry."""
 
     path: tuple[str | None, ...]
@@ -39,25 +39,27 @@ class _Pattern:
     trailing_keys: int = 0
 
 
-REFERENCE_PATTERNS: Final[Mapping[str, Sequence[_Pattern]]] = {
+REFERENCE_PATTERNS: Final[Mapping[str, Sequence[_ReferencePattern]]] = {
     # Files that refer to policy.yaml come first, so that removing a user never leaves a dangling reference.
     sweeps.FILE: (
-        _Pattern(("defaults", "owner"), OnRemoval.OWNER, "default owner of sweeps"),
-        _Pattern(("sweeps", ANY, "owner"), OnRemoval.OWNER, "owner of sweep {}"),
+        _ReferencePattern(("defaults", "owner"), OnRemoval.OWNER, "default owner of sweeps"),
+        _ReferencePattern(("sweeps", ANY, "owner"), OnRemoval.OWNER, "owner of sweep {}"),
     ),
     alerts.FILE: (
-        _Pattern(("owner",), OnRemoval.OWNER, "default owner of alert routes"),
-        _Pattern(("routes", ANY, "owner"), OnRemoval.OWNER, "owner of alert route {}"),
-        _Pattern(("default", "owner"), OnRemoval.OWNER, "owner of the default alert route"),
+        _ReferencePattern(("owner",), OnRemoval.OWNER, "default owner of alert routes"),
+        _ReferencePattern(("routes", ANY, "owner"), OnRemoval.OWNER, "owner of alert route {}"),
+        _ReferencePattern(("default", "owner"), OnRemoval.OWNER, "owner of the default alert route"),
     ),
     on_call.FILE: (
-        _Pattern(("on_call", ANY, ANY, "people", ANY), OnRemoval.MEMBER, "on call for {}"),
-        _Pattern(("pagerduty", PERSON), OnRemoval.ENTRY, "a PagerDuty ID"),
+        _ReferencePattern(("on_call", ANY, ANY, "people", ANY), OnRemoval.MEMBER, "on call for {}"),
+        _ReferencePattern(("pagerduty", PERSON), OnRemoval.ENTRY, "a PagerDuty ID"),
     ),
     policy.FILE: (
-        _Pattern(("people", PERSON), OnRemoval.ENTRY, "a user in the policy"),
-        _Pattern(("groups", ANY, ANY), OnRemoval.MEMBER, "in group {}"),
-        _Pattern(("assistants", "tokens", ANY, "person"), OnRemoval.ENTRY, "assistant token {}", trailing_keys=1),
+        _ReferencePattern(("people", PERSON), OnRemoval.ENTRY, "a user in the policy"),
+        _ReferencePattern(("groups", ANY, ANY), OnRemoval.MEMBER, "in group {}"),
+        _ReferencePattern(
+            ("assistants", "tokens", ANY, "person"), OnRemoval.ENTRY, "assistant token {}", trailing_keys=1
+        ),
     ),
 }
 
@@ -107,7 +109,7 @@ class PeopleFiles:
             if document is None:
                 continue
             for pattern in patterns:
-                for path in _match(document.value, pattern.path, person):
+                for path in _find_matching_paths(document.value, pattern.path, person):
                     entry_path = path[: len(path) - pattern.trailing_keys]
                     description = pattern.description.format(_get_entry_name(document.value, pattern, entry_path))
                     location = str(document.locate(path))
@@ -131,9 +133,11 @@ class PeopleFiles:
             )
             raise RequestError(f"{person} is {format_first_reasons(owned_roles, 5)}. Specify a successor: {advice}")
         texts = dict(self.texts)
-        is_about = partial(_is_about, person, [name for name in self.people if name != person])
+        is_comment_about_person = partial(_is_about, person, [name for name in self.people if name != person])
         for reference in reversed(references):  # keeps the indexes of earlier items valid
-            texts[reference.file] = _update_reference(texts[reference.file], reference, successor, is_about)
+            texts[reference.file] = _update_reference(
+                texts[reference.file], reference, successor, is_comment_about_person
+            )
         return self._build_changes(
             texts, f"without {person}", "specify a replacement with --successor NAME, or fix the rule first"
         )
@@ -203,7 +207,9 @@ def _load(texts: Mapping[str, YamlText]) -> None:
         alerts.read_alerts(*arguments[alerts.FILE])
 
 
-def _match(value: Any, pattern: Sequence[str | None], person: str, path: ValuePath = ()) -> Iterator[ValuePath]:
+def _find_matching_paths(
+    value: Any, pattern: Sequence[str | None], person: str, path: ValuePath = ()
+) -> Iterator[ValuePath]:
     if not pattern:
         if value == person:
             yield path
@@ -221,10 +227,10 @@ def _match(value: Any, pattern: Sequence[str | None], person: str, path: ValuePa
         children = []
     for key, item in children:
         if first_key is ANY or key == first_key:
-            yield from _match(item, rest, person, (*path, key))
+            yield from _find_matching_paths(item, rest, person, (*path, key))
 
 
-def _get_entry_name(value: Any, pattern: _Pattern, path: ValuePath) -> str:
+def _get_entry_name(value: Any, pattern: _ReferencePattern, path: ValuePath) -> str:
     if ANY not in pattern.path:
         return ""
     wildcard_index = pattern.path.index(ANY)

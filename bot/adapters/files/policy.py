@@ -224,11 +224,11 @@ def _check_rules(document: Document, parsed: _PolicyFile) -> Iterator[str]:
         for name in rule.approve.from_:
             if name not in parsed.groups:
                 yield f'{location}: no group "{name}"{format_valid_names(parsed.groups)}'
-        if size_problem := _check_group_size(parsed, rule.approve):
+        if size_problem := _explain_too_few_approvers(parsed, rule.approve):
             yield f"{location}: {size_problem}"
 
 
-def _check_group_size(parsed: _PolicyFile, approve: _Approve) -> str | None:
+def _explain_too_few_approvers(parsed: _PolicyFile, approve: _Approve) -> str | None:
     groups = [parsed.groups[name] for name in approve.from_ if name in parsed.groups]
     if any(isinstance(group, _Usergroup) for group in groups):
         return None

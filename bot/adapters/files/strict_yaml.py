@@ -176,7 +176,7 @@ def _decode_text(text: str | bytes, file: str, max_bytes: int) -> str:
 
 
 @dataclass(slots=True)
-class _Level:
+class _OpenContainer:
     path: ValuePath
     items: Any
     key_marks: dict[str | int, yaml.Mark]
@@ -195,7 +195,7 @@ class _Builder:
     key_marks: Marks = field(default_factory=dict)
     value_marks: Marks = field(default_factory=dict)
     styles: dict[ValuePath, str] = field(default_factory=dict)
-    open_levels: list[_Level] = field(default_factory=list)
+    open_levels: list[_OpenContainer] = field(default_factory=list)
     document_count: int = 0
 
     def refuse(self, event: Event, message: str) -> None:
@@ -227,7 +227,7 @@ class _Builder:
         path = (*parent_path, *self._add_value(event, items, level))
         key_marks = self.key_marks[path] = {}
         value_marks = self.value_marks[path] = {} if is_mapping else key_marks
-        self.open_levels.append(_Level(path, items, key_marks, value_marks))
+        self.open_levels.append(_OpenContainer(path, items, key_marks, value_marks))
 
     def end(self, _event: Event) -> None:
         self.open_levels.pop()
@@ -251,7 +251,7 @@ class _Builder:
             line = self.text.split("\n")[event.start_mark.line]
             self.refuse(event, explain_tag(event.tag, line))
 
-    def _add_key(self, event: Event, level: _Level) -> None:
+    def _add_key(self, event: Event, level: _OpenContainer) -> None:
         key = event.value
         self._check_spaces(event)
         if key == "<<" and not event.style:
@@ -261,7 +261,7 @@ class _Builder:
         level.key = sys.intern(key)  # every host repeats the same keys
         level.key_marks[level.key] = event.start_mark
 
-    def _add_value(self, event: Event, value: Any, level: _Level | None) -> ValuePath:
+    def _add_value(self, event: Event, value: Any, level: _OpenContainer | None) -> ValuePath:
         if level is None:
             self.value = value
             self.start = event.start_mark
@@ -314,8 +314,8 @@ _KEYWORD_VALUES = {
     **dict.fromkeys(("false", "False", "FALSE"), False),
 }
 _NUMBER_STARTS = frozenset("+-.0123456789")
-_INFINITE = re.compile(r"[-+]?\.(inf|Inf|INF)|\.(nan|NaN|NAN)")
-_NUMBERS: tuple[tuple[re.Pattern[str], Callable[[str], int | float]], ...] = (
+_NON_FINITE = re.compile(r"[-+]?\.(inf|Inf|INF)|\.(nan|NaN|NAN)")
+_NUMBER_PARSERS: tuple[tuple[re.Pattern[str], Callable[[str], int | float]], ...] = (
     (re.compile(r"[-+]?[0-9]{1,400}"), int),
     (re.compile(r"0o[0-7]{1,400}"), lambda text: int(text[2:], 8)),
     (re.compile(r"0x[0-9a-fA-F]{1,400}"), lambda text: int(text[2:], 16)),
@@ -336,9 +336,9 @@ def parse_scalar(text: str) -> Any:
         return _KEYWORD_VALUES[text]
     if text[0] not in _NUMBER_STARTS:
         return text
-    if _INFINITE.fullmatch(text):
+    if _NON_FINITE.fullmatch(text):
         return math.inf
-    for pattern, convert in _NUMBERS:
+    for pattern, convert in _NUMBER_PARSERS:
         if pattern.fullmatch(text):
             return convert(text)
     return text

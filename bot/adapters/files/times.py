@@ -85,13 +85,13 @@ def parse_hours(text: str, reason: str, zone_name: str) -> Iterator[TimeWindow]:
             zone=zone_name,
         )
         return
-    first_name, last_name, start_hour, start_minute, end_hour, end_minute = match.groups()
-    if not first_name:
-        first_name, last_name = "mon", "sun"
-    elif first_name in _DAY_RANGES:
-        first_name, last_name = _DAY_RANGES[first_name]
-    first_day = _parse_day(first_name, text)
-    last_day = _parse_day(last_name or first_name, text)
+    first_day_name, last_day_name, start_hour, start_minute, end_hour, end_minute = match.groups()
+    if not first_day_name:
+        first_day_name, last_day_name = "mon", "sun"
+    elif first_day_name in _DAY_RANGES:
+        first_day_name, last_day_name = _DAY_RANGES[first_day_name]
+    first_day = _parse_day(first_day_name, text)
+    last_day = _parse_day(last_day_name or first_day_name, text)
     from_minute = int(start_hour) * 60 + int(start_minute)
     until_minute = int(end_hour) * 60 + int(end_minute)
     if last_day < first_day:  # the range wraps around the end of the week

@@ -33,9 +33,9 @@ def validate_document(model: type[M], document: Document, *, strict: bool = True
     except ValidationError as error:
         details = error.errors(include_url=False)
         problems = [
-            (_strip_location(document.value, detail["loc"]), detail)
+            (_drop_union_branch_names(document.value, detail["loc"]), detail)
             for detail in details
-            if not _is_consequence(detail, details)
+            if not _is_follow_on_length_error(detail, details)
         ]
         problems.sort(key=lambda problem: document.locate(problem[0]).line)
         lines = dict.fromkeys(
@@ -44,7 +44,7 @@ def validate_document(model: type[M], document: Document, *, strict: bool = True
         raise ConfigError(*lines) from None
 
 
-def _is_consequence(detail: ErrorDetails, details: list[ErrorDetails]) -> bool:
+def _is_follow_on_length_error(detail: ErrorDetails, details: list[ErrorDetails]) -> bool:
     """Whether a list is reported as too short only because its items are invalid."""
     size = len(detail["loc"])
     return detail["type"] == "too_short" and any(
@@ -62,10 +62,14 @@ def _keep_causes(
         if detail["type"] == "extra_forbidden"
     }
     specific_paths = {path for path, detail in problems if detail["type"] not in SHAPE_ERRORS}
-    choice_paths = {path for path, detail in problems if detail["type"] in CHOICE_ERRORS and _find_keys(model, path)}
-    first_scalar = {path: detail for path, detail in reversed(problems) if detail["type"] in _SCALAR_ERRORS}
+    choice_paths = {
+        path for path, detail in problems if detail["type"] in CHOICE_ERRORS and _list_nested_keys(model, path)
+    }
+    first_scalar_error_by_path = {
+        path: detail for path, detail in reversed(problems) if detail["type"] in _SCALAR_ERRORS
+    }
     for path, detail in problems:
-        if detail["type"] in _SCALAR_ERRORS and detail is not first_scalar[path]:
+        if detail["type"] in _SCALAR_ERRORS and detail is not first_scalar_error_by_path[path]:
             continue
         if detail["type"] == "missing" and (*path, detail["loc"][-1]) in suggested_paths:
             continue
@@ -94,11 +98,11 @@ def _format_error(model: type[BaseModel], document: Document, path: ValuePath, d
     if detail["type"] == "missing":
         missing = str(detail["loc"][-1])
         return f'{prefix}: "{missing}" is missing'
-    message = describe_validation_error(detail, _find_pattern(model, path), _find_keys(model, path))
+    message = describe_validation_error(detail, _find_pattern(model, path), _list_nested_keys(model, path))
     return f"{prefix}: {message}"
 
 
-def _strip_location(value: Any, loc: tuple[str | int, ...]) -> ValuePath:
+def _drop_union_branch_names(value: Any, loc: tuple[str | int, ...]) -> ValuePath:
     """The error's location without the union branch names that pydantic inserts."""
     path: list[str | int] = []
     for part in loc:
@@ -120,7 +124,7 @@ def _find_pattern(model: type[BaseModel], path: ValuePath) -> str | None:
     return next((rule.pattern for rule in rules if getattr(rule, "pattern", None)), None)
 
 
-def _find_keys(model: type[BaseModel], path: ValuePath) -> list[str]:
+def _list_nested_keys(model: type[BaseModel], path: ValuePath) -> list[str]:
     hints = [field.annotation for name, field in _list_fields(model, path) if path[-1:] == (name,)]
     models = [nested_model for annotation in hints for nested_model in _find_models(annotation)]
     return [field.alias or name for nested_model in models for name, field in nested_model.model_fields.items()]

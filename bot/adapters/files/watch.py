@@ -36,10 +36,10 @@ class FileWatcher:
             return
         for source in self.sources:
             source.start()
-        self._logged_states = {source.name: _get_state(source) for source in self.sources}
+        self._logged_states = {source.name: _get_version_and_error(source) for source in self.sources}
         log.info("files.in.force", **{source.name.replace(" ", "_"): source.version() for source in self.sources})
         for source in self.sources:
-            _log_refusal(source)
+            _log_load_error(source)
 
     async def run(self, reload_requested: asyncio.Event) -> None:
         """Watch the files until cancelled. Setting `reload_requested` forces an immediate reload."""
@@ -54,7 +54,9 @@ class FileWatcher:
 
     async def poll(self, *, force: bool = False) -> float:
         """Poll once and reload stable changes, or everything if `force`. Returns the CPU time of the poll."""
-        self._logged_states = self._logged_states or {source.name: _get_state(source) for source in self.sources}
+        self._logged_states = self._logged_states or {
+            source.name: _get_version_and_error(source) for source in self.sources
+        }
         signatures, cpu_seconds = await asyncio.to_thread(self._stat_sources)
         is_stable = signatures == self._last_signatures
         self._last_signatures = signatures
@@ -75,18 +77,18 @@ class FileWatcher:
 
     async def _reload(self, source: FileSource[Any], *, force: bool) -> None:
         source.activate(await asyncio.to_thread(source.read_safely, force=force))
-        if self._logged_states[source.name] == _get_state(source):
+        if self._logged_states[source.name] == _get_version_and_error(source):
             return
-        self._logged_states[source.name] = _get_state(source)
-        _log_refusal(source)
+        self._logged_states[source.name] = _get_version_and_error(source)
+        _log_load_error(source)
         if source.load_error is None:
             log.info("files.taken", about=source.name, version=source.version())
 
 
-def _log_refusal(source: FileSource[Any]) -> None:
+def _log_load_error(source: FileSource[Any]) -> None:
     if source.load_error is not None:
         log.error("files.refused", about=source.name, why=source.error_message.replace("\n", "; "))
 
 
-def _get_state(source: FileSource[Any]) -> tuple[str, str]:
+def _get_version_and_error(source: FileSource[Any]) -> tuple[str, str]:
     return source.version(), str(source.load_error or "")

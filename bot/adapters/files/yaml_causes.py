@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 import yaml
 
 _KEY = re.compile(r"^(?P<indent>[ ]*(?:- +)*)(?P<key>[\w.-]+|\"[^\"]*\"|'[^']*'):(?:\s+(?P<value>\S.*))?$")
-_EMPTY = re.compile(r"\s*(?:#|$)")
+_BLANK_OR_COMMENT = re.compile(r"\s*(?:#|$)")
 _QUOTE = re.compile(r"\"(?:\\.|[^\"\\])*(?P<double>\"|$)|'(?:''|[^'])*(?P<single>'|$)")
 _INDICATOR = re.compile(r"[@`%]|[&*](?!\w+\s*$)|[|>](?![\d+-]{0,2}\s*(?:#.*)?$)")
 """Characters that cannot start an unquoted string. Well-formed aliases and anchors get their own error."""
@@ -16,7 +16,7 @@ _NEXT_ITEM = re.compile(r",\s+[\w.-]+:(?:\s|$)")
 _TAG_ALONE = re.compile(r"!!|![\w-]+(?:\s|$)")
 _BRACKET_DEPTHS = {"{": 1, "[": 1, "}": -1, "]": -1}
 _MAX_QUOTED_LENGTH = 80
-_PROBLEMS = (
+_EXPLANATIONS_BY_FRAGMENT = (
     ("unexpected end of stream", _UNCLOSED_QUOTE := "the string that starts here has no closing quote"),
     ("unknown escape", "a backslash in double quotes starts an escape sequence: use single quotes (')"),
     ("sequence entries are not allowed", 'list items must start on the next line, each with "- "'),
@@ -48,7 +48,7 @@ def _list_causes(error: yaml.MarkedYAMLError, lines: Sequence[str]) -> Iterator[
         return
     error_line = min(mark.line, len(lines) - 1)
     start_line = error.context_mark.line if error.context_mark and "scanning" in context else error_line
-    yield from ((start_line, cause) for fragment, cause in _PROBLEMS if fragment in problem)
+    yield from ((start_line, cause) for fragment, cause in _EXPLANATIONS_BY_FRAGMENT if fragment in problem)
     if "flow" in context:  # the opening brace may be several lines above
         yield error_line, _explain_item(f"{{{lines[error_line].strip()}")
     yield start_line, _explain_line(lines[start_line])
@@ -65,12 +65,12 @@ def _list_causes(error: yaml.MarkedYAMLError, lines: Sequence[str]) -> Iterator[
             f'"{opening}" has no closing "{closing}", or a comma is missing between its items',
         )
     yield start_line, _explain_indentation(lines, start_line)
-    if start_line and _indent(lines[start_line - 1]) == _indent(lines[start_line]):
+    if start_line and _indent_width(lines[start_line - 1]) == _indent_width(lines[start_line]):
         # The parser joins a line without a colon to the next one.
         yield start_line - 1, _explain_indentation(lines, start_line - 1)
 
 
-def _indent(line: str) -> int:
+def _indent_width(line: str) -> int:
     return len(line) - len(line.lstrip(" "))
 
 
@@ -203,12 +203,12 @@ def _explain_indentation(lines: Sequence[str], error_line: int) -> str:
         if re.match(r"\w", content):
             return 'expected "key: value", or "- " before a list item'
         return ""
-    previous_lines = [line for line in lines[:error_line] if not _EMPTY.match(line)]
+    previous_lines = [line for line in lines[:error_line] if not _BLANK_OR_COMMENT.match(line)]
     if is_item:
         previous_lines = [line for line in previous_lines if line.strip().startswith("- ")]
     if not previous_lines:
         return ""
-    find_column = _indent if is_item else _key_column
+    find_column = _indent_width if is_item else _key_column
     column = find_column(lines[error_line])
     previous_column = find_column(previous_lines[-1])
     if column == previous_column:

@@ -68,9 +68,9 @@ class YamlText:
         if len(container.parts) == 1:
             text = _clear_container(self.text, container, "{}" if isinstance(path[-1], str) else "[]", matches_comment)
         elif container.flow:
-            text = _cut(self.text, *_find_item(self.text, container.parts, part))
+            text = _cut(self.text, *_find_flow_item_span(self.text, container.parts, part))
         else:
-            text = _cut(self.text, *_find_lines(self.text, container.parts, part, matches_comment))
+            text = _cut(self.text, *_find_block_item_span(self.text, container.parts, part, matches_comment))
 
         def change(value: Any) -> None:
             del get_at(value, path[:-1])[path[-1]]
@@ -146,7 +146,7 @@ class YamlText:
 
 
 def _find_parts(text: str) -> Mapping[ValuePath, _Node]:
-    events = (event for event in yaml.parse(text, Loader=yaml.CSafeLoader) if isinstance(event, _NODES))
+    events = (event for event in yaml.parse(text, Loader=yaml.CSafeLoader) if isinstance(event, _NODE_EVENT_TYPES))
     first = next(events, None)
     parts = dict[ValuePath, _Node]()
     if first is None:
@@ -155,7 +155,7 @@ def _find_parts(text: str) -> Mapping[ValuePath, _Node]:
     return parts
 
 
-_NODES = (yaml.ScalarEvent, yaml.CollectionStartEvent, yaml.CollectionEndEvent)
+_NODE_EVENT_TYPES = (yaml.ScalarEvent, yaml.CollectionStartEvent, yaml.CollectionEndEvent)
 
 
 def _read_part(
@@ -216,29 +216,31 @@ def _clear_container(text: str, container: _Node, empty_literal: str, matches_co
     if container.flow or container.colon is None:
         return f"{text[: container.start]}{empty_literal}{text[container.end :]}"
     after = container.colon + 1
-    rest = text[after : _find_comment(text, _line_start(text, container.start), matches_comment)]
+    rest = text[after : _find_comment_start(text, _line_start(text, container.start), matches_comment)]
     return f"{text[:after]} {empty_literal}{rest}{text[_line_end(text, container.end) :]}"
 
 
-def _find_item(text: str, parts: Sequence[_Node], part: _Node) -> tuple[int, int]:
+def _find_flow_item_span(text: str, parts: Sequence[_Node], part: _Node) -> tuple[int, int]:
     number = parts.index(part)
     if number + 1 < len(parts):
         return part.begin, parts[number + 1].begin
-    line = _line_start(text, part.begin)
-    if line <= parts[number - 1].end:
+    line_start = _line_start(text, part.begin)
+    if line_start <= parts[number - 1].end:
         return parts[number - 1].end, part.end
     rest = _REST_OF_LINE.match(text, part.end)
-    return (line, rest.end()) if rest else (part.begin, part.end)
+    return (line_start, rest.end()) if rest else (part.begin, part.end)
 
 
-def _find_lines(text: str, parts: Sequence[_Node], part: _Node, matches_comment: CommentFilter) -> tuple[int, int]:
+def _find_block_item_span(
+    text: str, parts: Sequence[_Node], part: _Node, matches_comment: CommentFilter
+) -> tuple[int, int]:
     begin = _line_start(text, part.begin)
     if text[begin : part.begin].strip():  # the first key of a list item: the next key moves up to the dash
         return part.begin, parts[1].begin
-    return _find_comment(text, begin, matches_comment), _line_end(text, part.end)
+    return _find_comment_start(text, begin, matches_comment), _line_end(text, part.end)
 
 
-def _find_comment(text: str, begin: int, matches_comment: CommentFilter) -> int:
+def _find_comment_start(text: str, begin: int, matches_comment: CommentFilter) -> int:
     """The start of the comment above a line, or the line itself. A multi-line comment goes only as a whole."""
     comment_start = begin
     while comment_start:

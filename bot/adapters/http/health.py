@@ -23,7 +23,7 @@ log = structlog.get_logger()
 
 
 def health_handlers(checks: Mapping[str, ReadinessCheck]) -> tuple[Handler, Handler]:
-    results: dict[str, str] = {}
+    failure_reason_by_check: dict[str, str] = {}
     lock = asyncio.Lock()
     checked_at = -CACHE_SECONDS
 
@@ -34,11 +34,12 @@ def health_handlers(checks: Mapping[str, ReadinessCheck]) -> tuple[Handler, Hand
         nonlocal checked_at
         async with lock:
             if time.monotonic() - checked_at >= CACHE_SECONDS:
-                results.update(await run_checks(checks))
+                failure_reason_by_check.update(await run_checks(checks))
                 checked_at = time.monotonic()
-        is_ready = not any(results.values())
+        is_ready = not any(failure_reason_by_check.values())
         check_statuses = {
-            name: {"ok": False, "why": reason} if reason else {"ok": True} for name, reason in results.items()
+            name: {"ok": False, "why": reason} if reason else {"ok": True}
+            for name, reason in failure_reason_by_check.items()
         }
         body = json.dumps({"ready": is_ready, "checks": check_statuses}, indent=2) + "\n"
         return Reply(200 if is_ready else 503, body, "application/json")

@@ -78,8 +78,8 @@ async def read_at_most(body: StreamReader, max_bytes: int) -> bytes | None:
 
 def extend_deadline(request: web.BaseRequest, seconds: float) -> None:
     """Extend the connection's deadline. Use only for authenticated senders."""
-    if _CONNECTION in request:
-        request[_CONNECTION].extend(seconds)
+    if _CONNECTION_KEY in request:
+        request[_CONNECTION_KEY].extend(seconds)
 
 
 def parse_address(listen: str) -> tuple[str, int]:
@@ -138,14 +138,16 @@ async def _answer_request(
     started = time.monotonic()
     for connection in connections:
         if connection.is_serving(request):
-            request[_CONNECTION] = connection
+            request[_CONNECTION_KEY] = connection
     paths = {path for _, path in routes}
-    name = request.path if request.path in paths else "other"
+    route_label = request.path if request.path in paths else "other"
     reply = await _call_handler(routes, paths, request)
-    meter.count("http_requests", route=name, status=str(reply.status))
-    meter.observe("http_seconds", time.monotonic() - started, route=name)
+    meter.count("http_requests", route=route_label, status=str(reply.status))
+    meter.observe("http_seconds", time.monotonic() - started, route=route_label)
     if reply.status >= 400 and reply.reason:  # noqa: PLR2004 - refusals and failures
-        refusal_log.record((name, reply.status), route=name, status=reply.status, why=reply.reason, peer=request.remote)
+        refusal_log.record(
+            (route_label, reply.status), route=route_label, status=reply.status, why=reply.reason, peer=request.remote
+        )
     body = reply.body.encode() if isinstance(reply.body, str) else reply.body
     headers = {hdrs.CONTENT_TYPE: reply.type, hdrs.CACHE_CONTROL: "no-store", **reply.headers}
     return web.Response(status=reply.status, body=body, headers=headers)
@@ -227,7 +229,7 @@ class _LimitedConnection(asyncio.Protocol):
             self._transport.abort()
 
 
-_CONNECTION = web.RequestKey("connection", _LimitedConnection)
+_CONNECTION_KEY = web.RequestKey("connection", _LimitedConnection)
 
 
 class _RefusalLog:

@@ -43,7 +43,7 @@ def make_server(call_operation: CallOperation) -> Server[Any]:
                 client.client_info.name if client else "", params.name, params.arguments or {}
             )
         except (NetdiagError, StoreUnavailable) as error:
-            return types.CallToolResult(content=[types.TextContent(text=_write_refusal(error))], is_error=True)
+            return types.CallToolResult(content=[types.TextContent(text=_format_refusal(error))], is_error=True)
         text = json.dumps(answer, ensure_ascii=False)
         return types.CallToolResult(content=[types.TextContent(text=text)], structured_content=answer)
 
@@ -57,7 +57,7 @@ def make_server(call_operation: CallOperation) -> Server[Any]:
     )
 
 
-def _write_refusal(error: Exception) -> str:
+def _format_refusal(error: Exception) -> str:
     refusal = answer_refusal(error)
     if "from_host" in refusal:
         return json.dumps(refusal, ensure_ascii=False)

@@ -303,8 +303,8 @@ class SlackFront:
                 await socket.close()
                 await self._wait_for_jobs()
                 self._api.queue.closing = True
-                for loop in background_tasks:
-                    loop.cancel()
+                for background_task in background_tasks:
+                    background_task.cancel()
         finally:
             await socket.close()
             with suppress(StoreUnavailable):  # another bot takes over after a minute anyway

@@ -36,7 +36,7 @@ _TARGET = Arguments("TARGET", TargetSyntax(), collectors.collect_target)
 _HOST_FILTER = Arguments("[HOST]", TargetSyntax(required=False, single_host=True), collectors.collect_filter)
 _CHANGE_FILTER = Arguments("[TARGET]", TargetSyntax(required=False), collectors.collect_change_filter)
 _ID = Arguments("ID", syntax.parse_id, collectors.collect_id)
-_TIME = r"\d.*"
+_STARTS_WITH_DIGIT = r"\d.*"
 
 _CONNECTIVITY_WORDS = (
     "access|connect|connecting|connectivity|curl|get-to|hit|mtr|path|ping|reach|reachability|reachable|reaching|"
@@ -501,7 +501,9 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.DIFF,
         label="Show configuration changes",
         example="diff web-1 2h",
-        arguments=Arguments("HOST [2h]", TargetSyntax(extra=_TIME), collectors.collect_period, single_host=True),
+        arguments=Arguments(
+            "HOST [2h]", TargetSyntax(extra=_STARTS_WITH_DIGIT), collectors.collect_period, single_host=True
+        ),
         keywords=(
             "diff|drift|different|difference",
             "what|what's|whats|anything|something|has changed",
@@ -518,7 +520,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.TIMELINE,
         label="Show recent events",
         example="timeline web-1 2h",
-        arguments=Arguments("TARGET [2h]", TargetSyntax(extra=_TIME), collectors.collect_period),
+        arguments=Arguments("TARGET [2h]", TargetSyntax(extra=_STARTS_WITH_DIGIT), collectors.collect_period),
         keywords=(
             "timeline|event|activity|recap|postmortem",
             "what|what's|whats|anything happened",

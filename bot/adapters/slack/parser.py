@@ -43,7 +43,9 @@ SHORT_COMMAND_WORDS = 3
 """Up to this many words, an unknown word after a command's name is a mistake and not part of a sentence."""
 
 _BOT_NAME = re.compile(r"^[\s:,]*(?:[/@]?netdiag(?=[\s:,]|$)[\s:,]*)*", re.IGNORECASE)
-_DEFINITION = re.compile(r"(?:what(?: is|'?s) an?|define|explain|what does(?=.* mean\b)) (.+?)(?: mean)?[?.]*", re.I)
+_DEFINITION_QUESTION = re.compile(
+    r"(?:what(?: is|'?s) an?|define|explain|what does(?=.* mean\b)) (.+?)(?: mean)?[?.]*", re.I
+)
 _DIAGNOSE = BY_NAME["diagnose"]
 _KEYWORDS = frozenset().union(
     list_keywords(pattern for spec in COMMANDS for pattern in spec.keywords),
@@ -149,16 +151,16 @@ def _parse_sentence_instead(text: str, names: TypedNames, spec: CommandSpec, err
 
 
 def _parse_sentence(text: str, names: TypedNames) -> Command:
-    request, reason = split_reason(text)
-    sentence = read_sentence(request, names, _CHANGE_VERBS, reason)
+    request_text, reason = split_reason(text)
+    sentence = read_sentence(request_text, names, _CHANGE_VERBS, reason)
     if topic := find_help_topic(sentence):
         return Command(CommandWord.HELP, topic)
-    definition = _DEFINITION.fullmatch(text)
+    definition = _DEFINITION_QUESTION.fullmatch(text)
     if definition and not find_target(sentence) and not names.thread.target:
         return Command(CommandWord.HELP, rest=definition[1])
     specs = _find_best_commands(sentence, COMMANDS)
     if reason and not any(spec.changes_state for spec in specs):  # only a change has a reason
-        sentence = read_sentence(f"{request}, {reason}", names, _CHANGE_VERBS)
+        sentence = read_sentence(f"{request_text}, {reason}", names, _CHANGE_VERBS)
         specs = _find_best_commands(sentence, (spec for spec in COMMANDS if not spec.changes_state))
     _check_spelling(sentence, specs[0] if specs else _DIAGNOSE)
     if not specs:
@@ -173,15 +175,15 @@ def _parse_sentence(text: str, names: TypedNames) -> Command:
 
 def _find_best_commands(sentence: Sentence, specs: Iterable[CommandSpec]) -> list[CommandSpec]:
     """The commands with the best score. Among them, those that know more of the words win."""
-    ranks = []
+    ranked_specs = []
     for spec in specs:
         score = max(score_pattern(pattern, sentence, imperative=spec.changes_state) for pattern in spec.keywords)
         if score:
             keywords = list_keywords(spec.keywords) - vocabulary.FILLER
             keyword_count = sum(1 for token in sentence.tokens if token.keywords & keywords)
-            ranks.append(((score, keyword_count), spec))
-    best_rank = max((rank for rank, _ in ranks), default=None)
-    return sorted((spec for rank, spec in ranks if rank == best_rank), key=lambda spec: spec.changes_state)
+            ranked_specs.append(((score, keyword_count), spec))
+    best_rank = max((rank for rank, _ in ranked_specs), default=None)
+    return sorted((spec for rank, spec in ranked_specs if rank == best_rank), key=lambda spec: spec.changes_state)
 
 
 def _check_spelling(sentence: Sentence, spec: CommandSpec) -> None:
@@ -242,7 +244,7 @@ def _check_is_diagnosis(sentence: Sentence) -> None:
     raise AmbiguousCommand(message, (unknown_word,), suggestions)
 
 
-def _write_arguments(spec: CommandSpec, sentence: Sentence) -> str:
+def _format_arguments(spec: CommandSpec, sentence: Sentence) -> str:
     return " ".join(word for word in spec.arguments.collect(sentence) if word)
 
 
@@ -250,7 +252,7 @@ def _list_suggestions(readings: Iterable[tuple[CommandSpec, Sentence]]) -> list[
     """The exact text of each reading that is a valid command."""
     suggestions = []
     for spec, sentence in readings:
-        arguments = _write_arguments(spec, sentence)
+        arguments = _format_arguments(spec, sentence)
         with suppress(RequestError):
             command = _parse_arguments(spec, arguments, sentence.names)
             if command.word is CommandWord.RUN:
@@ -261,7 +263,7 @@ def _list_suggestions(readings: Iterable[tuple[CommandSpec, Sentence]]) -> list[
 
 
 def _build_command(spec: CommandSpec, sentence: Sentence) -> Command:
-    arguments = _write_arguments(spec, sentence)
+    arguments = _format_arguments(spec, sentence)
     try:
         command = _parse_arguments(spec, arguments, sentence.names)
     except RequestError as error:

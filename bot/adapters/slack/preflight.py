@@ -52,8 +52,8 @@ async def check_workspace(
             if audit_channel:
                 yield await _check_channel(api, "audit channel", audit_channel, "set slack_audit_channel to its id")
             else:
-                result = "not set: audit log checkpoints are not posted"
-                yield "audit channel", False, result, "slack_audit_channel"
+                status_text = "not set: audit log checkpoints are not posted"
+                yield "audit channel", False, status_text, "slack_audit_channel"
             for subject, channel in (other_channels or {}).items():
                 yield await _check_channel(api, subject, channel, "set it to a channel id")
             if extra_checks is not None:

@@ -181,5 +181,5 @@ async def find_change_by_token(store: StorePort, token: str) -> str | None:
 
 
 async def find_record_by_token(store: StorePort, token: str) -> ChangeRecord | None:
-    change = await find_change_by_token(store, token) if token else None
-    return await store.get(change) if change else None
+    change_id = await find_change_by_token(store, token) if token else None
+    return await store.get(change_id) if change_id else None

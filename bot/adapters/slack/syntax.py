@@ -126,7 +126,7 @@ def parse_diagnosis(_word: CommandWord, text: str, names: TypedNames) -> Command
             _add_parameter(params, piece)
         elif playbook and (targets or not target):
             playbooks.append(playbook)
-        elif target or "=" in piece or (index == 0 and _is_unknown_target(words, names)):
+        elif target or "=" in piece or (index == 0 and _is_left_to_engine(words, names)):
             targets.append(target or clean_word(piece))
         else:
             raise names.explain(words, index)
@@ -140,7 +140,7 @@ def parse_diagnosis(_word: CommandWord, text: str, names: TypedNames) -> Command
     return Command(CommandWord.RUN, target, unique_playbooks, params, watch["span"])
 
 
-def _is_unknown_target(words: Sequence[str], names: TypedNames) -> bool:
+def _is_left_to_engine(words: Sequence[str], names: TypedNames) -> bool:
     """Whether the first word is left to the engine, which resolves it or lists the hosts."""
     if names.is_keyword(words[0]) or names.thread.target or any(map(names.find_target, words)):
         return False
@@ -219,10 +219,10 @@ def parse_sweep(word: CommandWord, text: str, _names: TypedNames) -> Command:
     name, _, action = text.partition(" ")
     if not name:
         return Command(CommandWord.SWEEPS)
-    return Command(word, name, rest=_check_sweep_action(name, action.strip()))
+    return Command(word, name, rest=_normalize_sweep_action(name, action.strip()))
 
 
-def _check_sweep_action(name: str, action: str) -> str:
+def _normalize_sweep_action(name: str, action: str) -> str:
     """Check the action of `sweep NAME ACTION` and return it in its normal form. Raises RequestError."""
     verb, _, rest = action.partition(" ")
     verb = verb.lower()

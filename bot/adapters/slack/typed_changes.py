@@ -53,7 +53,7 @@ def parse_typed_change(
     syntax: ChangeVerb, text: str, names: TypedNames, split: Callable[[str], Sequence[str]]
 ) -> TypedChange:
     """Parse the text after the verb. Raises RequestError, or AmbiguousCommand for a misspelled host."""
-    before, *reason = _BECAUSE.split(text, maxsplit=1)
+    before, *reason_parts = _BECAUSE.split(text, maxsplit=1)
     typed_words = names.join_numbers(split(re.sub(r"\s*=\s*", "=", before)))
     words = [word for word in typed_words if not names.is_filler(word)]
     hosts, rest = _take_hosts(words, names, len(syntax.positional))
@@ -83,8 +83,8 @@ def parse_typed_change(
         raise RequestError(f'unexpected "{sanitize_text(misplaced_host, 60)}": {syntax.usage}')
     params = {**dict(zip(unfilled_names, positional_values, strict=False)), **params}
     action = syntax.action or params.pop("action", "")
-    explanation = " ".join("".join(reason).split())
-    return TypedChange(",".join(hosts) or names.thread.host, action, tuple(params.items()), explanation)
+    reason_text = " ".join("".join(reason_parts).split())
+    return TypedChange(",".join(hosts) or names.thread.host, action, tuple(params.items()), reason_text)
 
 
 def _take_hosts(words: Sequence[str], names: TypedNames, positional_count: int) -> tuple[list[str], list[str]]:

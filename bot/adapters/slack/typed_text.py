@@ -8,11 +8,11 @@ from html import unescape
 from bot.core.errors import RequestError
 
 _QUOTES = str.maketrans("“”„‘’", '"""\'\'')  # noqa: RUF001 - phones insert curly quotes
-_APOSTROPHE = "\ue000"
+_APOSTROPHE_PLACEHOLDER = "\ue000"
 """A placeholder for an apostrophe inside a word, which must not open a quotation."""
 _CODE = re.compile(r"(`+)([^`]+)\1")
 _EMPHASIS = re.compile(r"(?<![^\s,(!])([*_~])(\S(?:.*?\S)??)\1(?![^\s,.:;!?)])")
-_REASON = re.compile(r"\b(?:because|halt|pause)\s", re.IGNORECASE)
+_REASON_START = re.compile(r"\b(?:because|halt|pause)\s", re.IGNORECASE)
 _LABELED_LINK = re.compile(r"<(?P<url>https?://(?P<rest>[^|<>]*))\|(?P<label>[^<>]*)>")
 
 
@@ -22,7 +22,7 @@ def strip_formatting(text: str, is_name: Callable[[str], bool]) -> str:
     Slack sends bold text as `*node-3*`, which is also a glob. It counts as bold if it starts or ends with an exact
     name (`is_name`), because the glob would also select node-30.
     """
-    text = _LABELED_LINK.sub(_keep_url, text)
+    text = _LABELED_LINK.sub(_choose_url_or_label, text)
     plain = re.sub(r"<(?:https?://|mailto:|tel:)[^|>]*\|([^>]*)>", r"\1", text)  # a linked host name: keep its label
     plain = re.sub(r"<((?:https?://|mailto:|tel:)[^>]*)>", r"\1", plain)
     plain = re.sub(r"[^\S\r\n]", " ", unescape(plain).translate(_QUOTES))
@@ -31,7 +31,7 @@ def strip_formatting(text: str, is_name: Callable[[str], bool]) -> str:
         marker, content = span.groups()
         words = re.split(r"[\s,]+", content.strip("_~"))
         is_glob = marker == "*" and "=" not in content and not (is_name(words[0]) or is_name(words[-1]))
-        is_in_reason = _REASON.search(span.string, 0, span.start())
+        is_in_reason = _REASON_START.search(span.string, 0, span.start())
         if is_glob or is_name(span[0]) or is_in_reason:
             return span[0]
         return content
@@ -41,20 +41,20 @@ def strip_formatting(text: str, is_name: Callable[[str], bool]) -> str:
     return plain.strip()
 
 
-def _keep_url(link: re.Match[str]) -> str:
+def _choose_url_or_label(link: re.Match[str]) -> str:
     """Slack shortens the label of a pasted URL. But it also links a host name, which was not typed as a URL."""
     is_host_name = "/" not in link["label"] and link["rest"].rstrip("/").lower() == link["label"].lower()
-    is_in_reason = _REASON.search(link.string, 0, link.start())
+    is_in_reason = _REASON_START.search(link.string, 0, link.start())
     return link["label"] if is_host_name or is_in_reason else link["url"]
 
 
 def split_words(text: str) -> list[str]:
     """Split at whitespace outside of quotes. Raises RequestError."""
-    lexer = shlex.shlex(re.sub(r"(?<=\w)'(?=\w)", _APOSTROPHE, text), posix=True)
+    lexer = shlex.shlex(re.sub(r"(?<=\w)'(?=\w)", _APOSTROPHE_PLACEHOLDER, text), posix=True)
     lexer.whitespace_split = True
     lexer.commenters = ""
     lexer.escape = ""
     try:
-        return [word.replace(_APOSTROPHE, "'") for word in lexer]
+        return [word.replace(_APOSTROPHE_PLACEHOLDER, "'") for word in lexer]
     except ValueError:
         raise RequestError("a quotation mark is not closed: close or remove it") from None

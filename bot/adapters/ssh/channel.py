@@ -10,7 +10,7 @@ from bot.core.gate.requests import GATE_PATH, REINSTALL_ADVICE
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 
 ROOT = "root"
-_START_GATE = f"sudo -n {GATE_PATH}"
+_GATE_COMMAND = f"sudo -n {GATE_PATH}"
 _WINDOW_BYTES = 1_048_576
 
 
@@ -101,13 +101,13 @@ async def open_channel(connection: asyncssh.SSHClientConnection, host: Host) -> 
 
 async def _open_gate(connection: asyncssh.SSHClientConnection, host: Host) -> ShellChannel | HostFailure:
     """Start the gate. There is no fallback to a shell."""
-    dialogue, pipe, uid = await _start_shell(connection, _START_GATE)
+    dialogue, pipe, uid = await _start_shell(connection, _GATE_COMMAND)
     if uid == 0 and not dialogue.confinement:
         return ShellChannel(dialogue, pipe, uid, "")
     pipe.abort()
     refusal = dialogue.confinement or explain_sudo_error(dialogue.stderr_message or "no response")
-    disabled_options = ", ".join(f"!{option}" for option in refusal.options)
-    sudoers_advice = f"add to sudoers: Defaults:{host.user} {disabled_options}"
+    negated_sudo_options = ", ".join(f"!{option}" for option in refusal.options)
+    sudoers_advice = f"add to sudoers: Defaults:{host.user} {negated_sudo_options}"
     return HostFailure(
         cause=FailureCause.PROTOCOL,
         reason=f"{host.name}: the gate failed to start: {refusal.reason}",
@@ -119,7 +119,7 @@ async def _start_shell(
     connection: asyncssh.SSHClientConnection, command: str
 ) -> tuple[ShellDialogue, asyncssh.SSHClientChannel[bytes], int | None]:
     """The shell that `command` starts, its channel, and its user id (None: the shell does not answer)."""
-    dialogue = ShellDialogue(gate=command == _START_GATE)
+    dialogue = ShellDialogue(gate=command == _GATE_COMMAND)
     pipe, _ = await connection.create_session(
         lambda: _Session(dialogue),
         command,

@@ -81,13 +81,15 @@ class Credentials:
                 target_offer.pairs += [(identity.private_key, certificate) for certificate in certificates]
                 target_offer.pairs.append(identity.private_key)
             else:
-                target_offer.pairs += [_certify(agent_matches[0], certificate) for certificate in certificates]
+                target_offer.pairs += [
+                    _attach_certificate(agent_matches[0], certificate) for certificate in certificates
+                ]
                 target_offer.pairs += agent_matches
             other_agent_keys = [pair for pair in other_agent_keys if pair not in agent_matches]
         if plan.all_agent_keys and other_agent_keys:
             for pair in other_agent_keys:
                 certificates = self._find_certificates(plan.certificates, pair.key_public_data)
-                offer.pairs += [_certify(pair, certificate) for certificate in certificates]
+                offer.pairs += [_attach_certificate(pair, certificate) for certificate in certificates]
                 offer.pairs.append(pair)
             offer.names.append("the agent's keys")
         offer.pairs += default_key_offer.pairs
@@ -149,11 +151,11 @@ class Credentials:
 
     def _read_cached(self, file: str, parse: Any) -> Any:
         status = os.stat(file)
-        version = status.st_mtime_ns, status.st_size
+        mtime_and_size = status.st_mtime_ns, status.st_size
         cached_version, content = self._file_cache.get(file, (None, None))
-        if cached_version != version:
+        if cached_version != mtime_and_size:
             content = parse(file)
-            self._file_cache[file] = version, content
+            self._file_cache[file] = mtime_and_size, content
         return content
 
 
@@ -174,7 +176,7 @@ def _skip_string(data: bytes) -> bytes:
     return data[4 + int.from_bytes(data[:4]) :]
 
 
-def _certify(pair: Any, certificate: Any) -> Any:
+def _attach_certificate(pair: Any, certificate: Any) -> Any:
     certified_pair = copy(pair)
     certified_pair.set_certificate(certificate)
     return certified_pair

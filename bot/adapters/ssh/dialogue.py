@@ -27,7 +27,7 @@ _MAX_BANNER_BYTES = 65_536
 """Bytes that a login shell may print before `sh` starts, from a .bashrc for example."""
 _CACHE_VARIABLES = ("kept_1", "kept_2", "kept_3")
 """Shell variables that cache the reusable parts of programs."""
-_MAX_PREFIX_LENGTH = 4096
+_MAX_CACHE_MARKER_OFFSET = 4096
 """The reusable part of a program starts within this many characters."""
 
 
@@ -134,12 +134,12 @@ class ShellDialogue:
         self._frame = frame = OutputFrame(nonce, max_bytes, banner_bytes)
         self._stderr_bytes = 0
         self.sent = True
-        split_at = program.find(CACHE_MARKER, 0, _MAX_PREFIX_LENGTH)
+        split_at = program.find(CACHE_MARKER, 0, _MAX_CACHE_MARKER_OFFSET)
         reusable_part = program[split_at:] if split_at >= 0 else ""
-        name = ""
+        cache_variable = ""
         self.uploaded = False
         if reusable_part:
-            name = self._find_cached(reusable_part) or self._upload(write, reusable_part, nonce)
+            cache_variable = self._find_cached(reusable_part) or self._upload(write, reusable_part, nonce)
             program = program[:split_at]
         self.pending_size = len(program)
         if self._gate:
@@ -147,7 +147,10 @@ class ShellDialogue:
         else:
             write(
                 wrap_program(
-                    program, nonce, bulk=self._reads_byte_by_byte and len(program) >= _BULK_MIN_BYTES, rest=name
+                    program,
+                    nonce,
+                    bulk=self._reads_byte_by_byte and len(program) >= _BULK_MIN_BYTES,
+                    rest=cache_variable,
                 )
             )
         self._last_output_at = monotonic()
@@ -155,8 +158,8 @@ class ShellDialogue:
             await self._wait(until, self._last_output_at + (idle_timeout or inf))
         if frame.status is not None and not self.has_stray_output:
             self._frame = None
-        if frame.status == 0 and name and name not in self._text_by_variable:
-            self._text_by_variable[name] = _intern(reusable_part)
+        if frame.status == 0 and cache_variable and cache_variable not in self._text_by_variable:
+            self._text_by_variable[cache_variable] = _intern(reusable_part)
         return frame
 
     def _find_cached(self, text: str) -> str:

@@ -46,9 +46,11 @@ class HostKeyReader(RemoteShell):
         """Fetch a host's key, preferring one that ssh already trusts. A changed key is a failure."""
         host_with_defaults = host.model_copy(update={"known_hosts": None})
         plan = await asyncio.to_thread(self._planner.plan, host_with_defaults)
-        lookup = (plan.host, plan.known_hosts, plan.alias, plan.revoked_keys)
-        trusted_keys = self._known_hosts.find_trusted(*lookup)
-        trust = trusted_keys if isinstance(trusted_keys, TrustedKeys) else self._known_hosts.find_revoked(*lookup)
+        lookup_arguments = (plan.host, plan.known_hosts, plan.alias, plan.revoked_keys)
+        trusted_keys = self._known_hosts.find_trusted(*lookup_arguments)
+        trust = (
+            trusted_keys if isinstance(trusted_keys, TrustedKeys) else self._known_hosts.find_revoked(*lookup_arguments)
+        )
         if isinstance(trust, HostFailure):
             return trust
         tunnel = await self._open_tunnel(plan, ()) if plan.jump is not None else None
@@ -58,7 +60,7 @@ class HostKeyReader(RemoteShell):
         async with self._logins.acquire():
             failure = await log_in(plan.host, trust, [], tunnel, plan=plan, recorder=recorder)
         key = recorder.key
-        name = plan.alias or format_known_hosts_name(plan.host)
+        known_hosts_name = plan.alias or format_known_hosts_name(plan.host)
         if key is None:
             assert isinstance(failure, HostFailure)
             return failure
@@ -74,18 +76,20 @@ class HostKeyReader(RemoteShell):
             key_failure = explain_login_error(
                 asyncssh.HostKeyNotVerifiable("changed"), plan.host, trust, recorder.presented_key
             )
-            return key_failure.model_copy(update={"remedy": _CHANGED_KEY_ADVICE.format(name, trust.source)})
-        lines = [f"{name} {_write_key(key)}" for key in trust.keys]
-        lines += [f"@cert-authority {name} {_write_key(authority)}" for authority in trust.authorities]
+            return key_failure.model_copy(update={"remedy": _CHANGED_KEY_ADVICE.format(known_hosts_name, trust.source)})
+        lines = [f"{known_hosts_name} {_format_public_key(key)}" for key in trust.keys]
+        lines += [
+            f"@cert-authority {known_hosts_name} {_format_public_key(authority)}" for authority in trust.authorities
+        ]
         algorithm = key.get_algorithm()
         return PresentedKey(
             host=host.name,
             fingerprint=key.get_fingerprint("sha256"),
             kind=_KINDS.get(algorithm, "ECDSA"),
-            lines=tuple(lines or [f"{name} {_write_key(key)}"]),
+            lines=tuple(lines or [f"{known_hosts_name} {_format_public_key(key)}"]),
             known_in=trust.source if lines else "",
         )
 
 
-def _write_key(key: asyncssh.SSHKey) -> str:
+def _format_public_key(key: asyncssh.SSHKey) -> str:
     return " ".join(key.export_public_key("openssh").decode().split()[:2])

@@ -57,7 +57,7 @@ def list_files(
     """The files of one release by their path below `directory`/current, including those of plugins."""
     # The installer rewrites DIR, and sets KEYS to the user's authorized_keys.
     variables = {"DIR": directory, "KEYS": "", "LIMITS": limits, "LEDGER": layout.ledger, "SEARCH_PATH": layout.path}
-    gate = read_script(
+    gate_script = read_script(
         requests.__name__,
         "gate.sh",
         **variables,
@@ -66,21 +66,21 @@ def list_files(
         REINSTALL=REINSTALL_ADVICE,
     )
     scripts = {"hello": HELLO, "greet": 'echo "netdiag-hello $1"', "preflight": PREFLIGHT, **SCRIPTS}
-    variants = (*probes.catalog().values(), EVERY_LISTENER, RARE_FAILURES, IDLE_LOGS, widen_probe(""))
+    all_probes = (*probes.catalog().values(), EVERY_LISTENER, RARE_FAILURES, IDLE_LOGS, widen_probe(""))
     library = list_library_files(layout)
-    targets = read_script(requests.__name__, "targets.sh")
+    targets_script = read_script(requests.__name__, "targets.sh")
     return {
-        "gate": f"#!/bin/sh\n{gate}",
+        "gate": f"#!/bin/sh\n{gate_script}",
         "gate.awk": WORD_FUNCTIONS + read_script(requests.__name__, "gate.awk"),
         "runbooks": READ_DECLARATIONS + read_script(requests.__name__, "runbooks.sh"),
         "security-revision": f"{SECURITY_REVISION}\n",
         "table": write_table(actions.catalog().values()),
         "visit": compose_library(),
         **library,
-        "change": library["change"] + read_script(requests.__name__, "change.sh", MAX_HOLD=MAX_HOLD) + targets,
-        "targets": targets,
+        "change": library["change"] + read_script(requests.__name__, "change.sh", MAX_HOLD=MAX_HOLD) + targets_script,
+        "targets": targets_script,
         **{f"scripts/{name}": f"{text}\n" for name, text in scripts.items()},
-        **{f"probes/{probe_file_name(probe)}": compose_probe_file(probe) for probe in variants},
+        **{f"probes/{probe_file_name(probe)}": compose_probe_file(probe) for probe in all_probes},
     }
 
 
@@ -102,7 +102,7 @@ def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = ""
     for name, text in list_files().items():
         heredoc_end = f"END_{make_digest(text)}"  # a text cannot contain its own digest
         unpack_script += f"cat >{quote(name)} <<'{heredoc_end}'\n{text}{heredoc_end}\n"
-    lines = "\n".join(dict.fromkeys(restrict_key(key, source) for key in keys))
+    authorized_keys = "\n".join(dict.fromkeys(restrict_key(key, source) for key in keys))
     variables = {
         "PLACES": " ".join(INSTALL_DIRECTORIES),
         "LIMITS": LIMITS_PATH,
@@ -110,7 +110,9 @@ def write_installer(keys: Sequence[str], user: str = "netdiag", source: str = ""
         "ROOT_RULE": SUDO_RULE,
     }
     main_script = read_script(requests.__name__, "sessions.sh")
-    main_script += read_script(requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=lines, **variables)
+    main_script += read_script(
+        requests.__name__, "install.sh", LOGIN=user, AUTHORIZED_KEYS=authorized_keys, **variables
+    )
     # Nothing runs before the last line, so a truncated copy changes nothing.
     header = "#!/bin/sh\n# Installs the netdiag gate. Run as root: sh FILE [install | prune | uninstall]\n"
     return f'{header}main() {{\n{main_script}}}\nunpack() {{\n{unpack_script}}}\nmain "$@"\n'

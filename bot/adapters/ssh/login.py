@@ -59,7 +59,7 @@ _ALGORITHMS: Mapping[str, tuple[str, Callable[[], Sequence[bytes]], Callable[[],
     "macs": ("mac_algs", get_mac_algs, get_default_mac_algs),
 }
 """ssh's algorithm options, each with its asyncssh name, the supported algorithms and the defaults."""
-_DISCONNECTS = (asyncssh.ConnectionLost, ConnectionResetError)
+_DISCONNECT_ERRORS = (asyncssh.ConnectionLost, ConnectionResetError)
 _FAMILIES = {"inet": socket.AF_INET, "inet6": socket.AF_INET6}
 
 
@@ -146,8 +146,8 @@ async def log_in(
     family = socket.AF_UNSPEC
     try:
         if plan is not None:
-            options |= _build_chosen_options(plan)
-            if _accepts_old_keys(plan.options):
+            options |= _convert_ssh_config_options(plan)
+            if _accepts_legacy_key_types(plan.options):
                 options["server_host_key_algs"] += _LEGACY_KEY_TYPES
             timeout_seconds = _parse_seconds(plan.options.get_text("connecttimeout")) or timeout_seconds
             family = _FAMILIES.get(plan.options.get_text("addressfamily").lower(), family)
@@ -166,7 +166,7 @@ async def log_in(
     except asyncssh.PermissionDenied as error:
         return explain_login_error(error, host, trust, offered)
     except (OSError, ValueError, asyncssh.Error, TimeoutError) as error:
-        if isinstance(error, _DISCONNECTS) and recorder.in_key_exchange:
+        if isinstance(error, _DISCONNECT_ERRORS) and recorder.in_key_exchange:
             server_types = await _find_old_key_types(host, tunnel, plan, options, timeout_seconds=timeout_seconds)
             if server_types:
                 return explain_old_algorithms(host, "host key", ",".join(server_types))
@@ -286,7 +286,7 @@ def _build_options(host: Host, trust: TrustedKeys, pairs: list[ClientKey], recor
     }
 
 
-def _build_chosen_options(plan: LoginPlan) -> dict[str, Any]:
+def _convert_ssh_config_options(plan: LoginPlan) -> dict[str, Any]:
     options = plan.options
     arguments = dict[str, Any]()
     for option, (argument, *_) in _ALGORITHMS.items():
@@ -317,7 +317,7 @@ def _choose_algorithms(option: str, option_value: str) -> Sequence[str]:
     return tuple(dict.fromkeys(algorithms_by_prefix.get(option_value[0], matching_names)))
 
 
-def _accepts_old_keys(options: ClientOptions) -> bool:
+def _accepts_legacy_key_types(options: ClientOptions) -> bool:
     option_value = options.get_text("hostkeyalgorithms")
     if option_value.startswith("-"):
         return False

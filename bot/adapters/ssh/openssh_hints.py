@@ -31,9 +31,9 @@ def compare_with_ssh(
     """
     suggestions: list[str] = []
     if failure.cause is FailureCause.HOST_KEY_UNKNOWN:
-        suggestions += _find_known_key(plan, known_hosts)
+        suggestions += _suggest_user_known_hosts(plan, known_hosts)
     elif failure.cause is FailureCause.AUTH:
-        suggestions += _find_other_login(plan, offer or CredentialOffer(), auth_method)
+        suggestions += _suggest_other_logins(plan, offer or CredentialOffer(), auth_method)
     if suggestions:
         advice = f"{'; or '.join(suggestions)}. Otherwise {failure.remedy}"
     else:
@@ -46,7 +46,7 @@ def compare_with_ssh(
     return failure.model_copy(update={"remedy": sanitize_text(". ".join((advice, *notes)), 2000)})
 
 
-def _find_known_key(plan: LoginPlan, known_hosts: KnownHosts) -> Iterator[str]:
+def _suggest_user_known_hosts(plan: LoginPlan, known_hosts: KnownHosts) -> Iterator[str]:
     user_file = f"{plan.options.machine.home}/.ssh/known_hosts"
     if plan.sources.get("known_hosts") == INVENTORY:
         trust = known_hosts.find_trusted(plan.host, (user_file,), plan.alias)
@@ -54,7 +54,7 @@ def _find_known_key(plan: LoginPlan, known_hosts: KnownHosts) -> Iterator[str]:
             yield f"`ssh` knows this host from {user_file}: set known_hosts: {user_file}"
 
 
-def _find_other_login(plan: LoginPlan, offer: CredentialOffer, auth_method: str) -> Iterator[str]:
+def _suggest_other_logins(plan: LoginPlan, offer: CredentialOffer, auth_method: str) -> Iterator[str]:
     host = plan.host
     machine = plan.options.machine
     yield from offer.notes

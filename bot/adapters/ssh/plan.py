@@ -153,8 +153,8 @@ class LoginPlanner:
             keys += tuple(key for key in target_plan.keys if key not in keys)
         agent, all_agent_keys = self._choose_agent(host, options, sources)
         jump, command = self._choose_proxy(host, options, sources)
-        may_run = self._may_run(options.get("proxycommand"), options)
-        is_refused = bool(command) and not may_run
+        may_run_proxy_command = self._may_run(options.get("proxycommand"), options)
+        is_refused = bool(command) and not may_run_proxy_command
         effective_settings = {
             "address": address,
             "user": user,
@@ -181,7 +181,9 @@ class LoginPlanner:
             sources=sources,
             ignored=tuple(options.skipped),
             refusal=f"the service does not run a ProxyCommand from the inventory ({command})" if is_refused else "",
-            fallback=options.expand(options.get_text("proxycommand")) if jump and jump.netcat and may_run else "",
+            fallback=options.expand(options.get_text("proxycommand"))
+            if jump and jump.netcat and may_run_proxy_command
+            else "",
         )
 
     def plan_jump_host(self, plan: LoginPlan, listed_hosts: Mapping[str, Host]) -> Host:
@@ -232,7 +234,7 @@ class LoginPlanner:
                 overrides.setdefault(option, []).append(ConfigValue(words, INVENTORY))
         ssh_directory = f"{self.machine.home}/.ssh"
         config = arguments.config or self._config
-        ignored: list[str] = []
+        skip_notes: list[str] = []
         files = [
             (f"{ssh_directory}/config", ssh_directory, True),
             (f"{_SYSTEM_SSH_DIR}/ssh_config", _SYSTEM_SSH_DIR, False),
@@ -241,9 +243,9 @@ class LoginPlanner:
             file = os.path.expanduser(config)
             files = [(file, ssh_directory, False)] if config != "none" else []
             if files and not os.path.isfile(file):
-                ignored.append(f"it needs {file} (-F), which does not exist")
-        may_run = self._trusts_inventory or arguments.config is None
-        return ClientOptions(self.machine, host.address, overrides, may_run, ignored).read(files)
+                skip_notes.append(f"it needs {file} (-F), which does not exist")
+        allow_match_exec = self._trusts_inventory or arguments.config is None
+        return ClientOptions(self.machine, host.address, overrides, allow_match_exec, skip_notes).read(files)
 
     def _choose_keys(self, options: ClientOptions, sources: dict[str, str]) -> tuple[tuple[str, ...], bool]:
         """The key files, and whether they were set explicitly. A key in the inventory overrides ssh's config."""
@@ -263,15 +265,15 @@ class LoginPlanner:
             sources["agent"] = INVENTORY
             if not host.agent:
                 return "", False
-        socket = self.machine.variable("SSH_AUTH_SOCK") or ""
+        socket_path = self.machine.variable("SSH_AUTH_SOCK") or ""
         value = options.get("identityagent")
         if value is not None and value.text != "SSH_AUTH_SOCK":
             sources["agent"] = value.location
             if value.text.startswith("$") and not value.text.startswith("${"):
-                socket = self.machine.variable(value.text[1:]) or ""
+                socket_path = self.machine.variable(value.text[1:]) or ""
             else:
-                socket = "" if value.text.lower() == "none" else options.expand_file(value.text)
-        return socket, host.agent or options.get_text("identitiesonly").lower() not in _YES
+                socket_path = "" if value.text.lower() == "none" else options.expand_file(value.text)
+        return socket_path, host.agent or options.get_text("identitiesonly").lower() not in _YES
 
     def _choose_known_hosts(self, host: Host, options: ClientOptions, sources: dict[str, str]) -> tuple[str, ...]:
         """The known_hosts files. Values that disable the check, such as /dev/null, are ignored."""

@@ -70,7 +70,7 @@ _CONNECTION_FIELDS = (
 
 
 @dataclass(slots=True, eq=False)
-class _HostLink:
+class _HostConnection:
     """The open connection and shell of one host. The lock allows one program at a time."""
 
     host: Host
@@ -122,15 +122,15 @@ class RemoteShell:
         self._planner = planner or LoginPlanner()
         self._known_hosts = KnownHosts()
         self._credentials = Credentials()
-        self._links: dict[str, _HostLink] = {}
-        self._tunnels: dict[str, _HostLink] = {}
-        self._idle_links: dict[_HostLink, None] = {}
+        self._links: dict[str, _HostConnection] = {}
+        self._tunnels: dict[str, _HostConnection] = {}
+        self._idle_links: dict[_HostConnection, None] = {}
         """The least recently used link is first."""
         self._max_idle = reserve_connections()
         self._host_index_cache: tuple[Mapping[str, Host], Mapping[str, Host]] = ({}, {})
         self._logins = Slots(MAX_CONCURRENT_LOGINS, LOGIN_SLOT_SECONDS)
         self._login_slots: WeakValueDictionary[tuple[str, int], asyncio.Semaphore] = WeakValueDictionary()
-        self._suspended_dialogues: dict[_HostLink, ShellDialogue] = {}
+        self._suspended_dialogues: dict[_HostConnection, ShellDialogue] = {}
         self._resume_at = 0.0
 
     def certificates(self) -> Mapping[str, tuple[int, int]]:
@@ -145,12 +145,12 @@ class RemoteShell:
                 cause=FailureCause.PROTOCOL, reason=f"{host.name}: {problem}", remedy="correct the parameters"
             )
         expires_at = asyncio.get_running_loop().time() + deadline
-        link = _HostLink(host) if fresh else self._get_link(self._links, host)
+        link = _HostConnection(host) if fresh else self._get_link(self._links, host)
         try:
             async with asyncio.timeout_at(expires_at if link.lock.locked() else None):
                 await link.lock.acquire()
         except TimeoutError:
-            return _make_timeout(host, "another netdiag program is still running on the host")
+            return _make_timeout_failure(host, "another netdiag program is still running on the host")
         self._idle_links.pop(link, None)
         try:
             return await self._run_on_link(link, program, expires_at, max_bytes, silence)
@@ -188,7 +188,7 @@ class RemoteShell:
                     connection.abort()
         self._credentials.close()
 
-    def _get_link(self, links: dict[str, _HostLink], host: Host, key: str = "") -> _HostLink:
+    def _get_link(self, links: dict[str, _HostConnection], host: Host, key: str = "") -> _HostConnection:
         key = key or host.name
         link = links.get(key)
         if link is not None and link.host is host:
@@ -196,11 +196,11 @@ class RemoteShell:
         if link is None or any(getattr(link.host, name) != getattr(host, name) for name in _CONNECTION_FIELDS):
             if link is not None:
                 link.drop()
-            link = links[key] = _HostLink(host)
+            link = links[key] = _HostConnection(host)
         return link
 
     async def _run_on_link(
-        self, link: _HostLink, program: str, expires_at: float, max_bytes: int, idle_timeout: float
+        self, link: _HostConnection, program: str, expires_at: float, max_bytes: int, idle_timeout: float
     ) -> ProgramOutput | HostFailure:
         round_trips = await self._prepare(link, expires_at)
         if isinstance(round_trips, HostFailure):
@@ -215,7 +215,7 @@ class RemoteShell:
             round_trips=round_trips + 1,
         )
 
-    async def _prepare(self, link: _HostLink, expires_at: float) -> int | HostFailure:
+    async def _prepare(self, link: _HostConnection, expires_at: float) -> int | HostFailure:
         """Open a shell unless one is ready. Returns the number of round trips."""
         if link.is_ready:
             return 0
@@ -225,12 +225,12 @@ class RemoteShell:
                 trips_or_failure = await self._open_shell(link)
         except TimeoutError:
             link.drop()
-            return _make_timeout(link.host, "timed out starting a shell")
+            return _make_timeout_failure(link.host, "timed out starting a shell")
         if isinstance(trips_or_failure, int) and trips_or_failure > _TRIPS_CHANNEL:
             link.login_seconds = time.monotonic() - started_at
         return trips_or_failure
 
-    def _suspend_timers(self, link: _HostLink) -> None:
+    def _suspend_timers(self, link: _HostConnection) -> None:
         """Suspend the timers briefly: asyncssh restarts one per packet, which adds a sixth to a short answer's cost."""
         assert link.connection is not None
         assert link.channel is not None
@@ -257,13 +257,13 @@ class RemoteShell:
                 interval = KEEPALIVE + dialogue.pending_size // _BYTES_PER_KEEPALIVE_SECOND
                 link.connection.set_keepalive(interval if link.fast_keepalive else IDLE_KEEPALIVE)
 
-    async def _open_shell(self, link: _HostLink) -> int | HostFailure:
+    async def _open_shell(self, link: _HostConnection) -> int | HostFailure:
         """Open a shell and return the number of round trips. Nothing was sent yet, so a dead connection is replaced."""
         link.abort_channel()
-        is_reused = not link.is_disconnected
-        for attempt in range(2 if is_reused else 1):
+        has_open_connection = not link.is_disconnected
+        for attempt in range(2 if has_open_connection else 1):
             round_trips = _TRIPS_CHANNEL
-            if not is_reused or attempt:
+            if not has_open_connection or attempt:
                 link.drop()
                 connection = await self._open_connection(link.host)
                 if isinstance(connection, HostFailure):
@@ -387,7 +387,7 @@ class RemoteShell:
 
 
 async def _run_program(
-    link: _HostLink, program: str, *, expires_at: float, max_bytes: int, idle_timeout: float, round_trips: int
+    link: _HostConnection, program: str, *, expires_at: float, max_bytes: int, idle_timeout: float, round_trips: int
 ) -> ProgramOutput:
     """Send the program and read its answer. From here on the program may have run, even if this fails."""
     channel = link.channel
@@ -425,7 +425,7 @@ async def _run_program(
     )
 
 
-def _make_timeout(host: Host, reason: str) -> HostFailure:
+def _make_timeout_failure(host: Host, reason: str) -> HostFailure:
     return HostFailure(
         cause=FailureCause.TIMEOUT,
         reason=f"{host.name} ({format_known_hosts_name(host)}) timed out: {reason}",

@@ -50,8 +50,8 @@ class ReplayShell:
 
     def _load_recording(self, file: str) -> Recording:
         path = Path(file)
-        status = path.stat()
-        version = status.st_mtime_ns, status.st_size
+        file_stat = path.stat()
+        version = file_stat.st_mtime_ns, file_stat.st_size
         cached_version, recording = self._recording_cache.get(file, (None, None))
         if recording is None or cached_version != version:
             with path.open(encoding="utf-8") as stream:

@@ -51,7 +51,7 @@ class _Line:
 
 
 @dataclass(slots=True)
-class _Lines:
+class _HostKeyIndex:
     """Lines with one marker, indexed by host. Hashed names must be tested against every host."""
 
     lines_by_host: dict[str, list[_Line]] = field(default_factory=dict)
@@ -88,7 +88,7 @@ class _KnownHostsFile:
 
     def __init__(self, file: str, version: tuple[int, int]) -> None:
         self.version = version
-        self.lines = {marker: _Lines() for marker in ("", _AUTHORITY, _REVOKED)}
+        self.lines = {marker: _HostKeyIndex() for marker in ("", _AUTHORITY, _REVOKED)}
         with open(file, encoding="utf-8", errors="replace") as source:
             for text in source:
                 words = text.split(None, 2 if text.lstrip().startswith("@") else 1)
@@ -119,7 +119,7 @@ class KnownHosts:
         if revoked_keys:
             trust = self.find_trusted(host, sources, alias)
             if isinstance(trust, TrustedKeys):
-                return _revoke_keys(trust, host, revoked_keys)
+                return _add_revoked_keys(trust, host, revoked_keys)
             return trust
         if not sources:
             known_hosts_setting = host.known_hosts
@@ -137,10 +137,10 @@ class KnownHosts:
         if not files:
             reason = read_errors[0] if read_errors else "no known_hosts is configured for it"
             return _explain_unknown_key(host, reason, sources)
-        key = (*sources, *(file.version for file in files), host.name, host.address, host.port, alias)
-        if key not in self._cache:
-            self._cache[key] = _match_host(files, host, alias, " or ".join(sources))
-        trust = self._cache[key]
+        cache_key = (*sources, *(file.version for file in files), host.name, host.address, host.port, alias)
+        if cache_key not in self._cache:
+            self._cache[cache_key] = _match_host(files, host, alias, " or ".join(sources))
+        trust = self._cache[cache_key]
         if trust.keys or trust.authorities:
             return trust
         readable_files = [source for source in sources if source in self._files]
@@ -157,7 +157,7 @@ class KnownHosts:
             with suppress(OSError):
                 files.append(self._read_cached(source))
         trust = _match_host(files, host, alias, " or ".join(sources))
-        return _revoke_keys(trust, host, revoked_keys) if revoked_keys else trust
+        return _add_revoked_keys(trust, host, revoked_keys) if revoked_keys else trust
 
     def _read_cached(self, source: str) -> _KnownHostsFile:
         status = os.stat(source)
@@ -187,14 +187,14 @@ def _match_host(files: Sequence[_KnownHostsFile], host: Host, alias: str, source
         name: matching_keys for name in names if (matching_keys := _find_keys(files, _AUTHORITY, name, port))
     }
     lookups = [(name, lookup_port) for name in names for lookup_port in dict.fromkeys((port, None))]
-    revoked = [line for name, lookup_port in lookups for line in _find_lines(files, _REVOKED, name, lookup_port)]
+    revoked_lines = [line for name, lookup_port in lookups for line in _find_lines(files, _REVOKED, name, lookup_port)]
     identity, *other_names = authorities or (primary_name,)
     authority_keys = [pair for matching_keys in authorities.values() for pair in matching_keys]
     key_files = [file for _, file in keys + authority_keys]
     return TrustedKeys(
         keys=tuple(key for key, _ in keys),
         authorities=tuple(dict.fromkeys(key for key, _ in authority_keys)),
-        revoked=tuple(key for key, _ in _parse_keys(revoked)),
+        revoked=tuple(key for key, _ in _parse_keys(revoked_lines)),
         identity=identity,
         source=key_files[0] if key_files else source,
         other_names=tuple(other_names),
@@ -216,7 +216,7 @@ def _find_lines(files: Sequence[_KnownHostsFile], marker: str, name: str, port: 
         yield from file.lines[marker].find(name.lower(), port)
 
 
-def _revoke_keys(trust: TrustedKeys, host: Host, file: str) -> TrustedKeys | HostFailure:
+def _add_revoked_keys(trust: TrustedKeys, host: Host, file: str) -> TrustedKeys | HostFailure:
     """Add the keys of RevokedHostKeys. If they cannot be read, no host is trusted, as for ssh."""
     try:
         with open(file, encoding="ascii") as text:

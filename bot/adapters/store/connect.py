@@ -40,7 +40,7 @@ EXCLUSIVE_OPTIONS = {"netdiag_alone": True}
 
 _EXAMPLE = "for example postgresql://user@host/netdiag (driver: pip install asyncpg)"
 
-_SCHEMA_LOCK = 0x6E657464
+_SCHEMA_LOCK_ID = 0x6E657464
 
 
 def sqlite_url(path: Path) -> str:
@@ -144,4 +144,4 @@ def _begin_transaction(connection: Connection) -> None:
 def lock_schema(connection: Connection) -> None:
     """Lock out concurrent schema changes. In SQLite, every write transaction already does."""
     if connection.dialect.name == "postgresql":
-        connection.execute(select(func.pg_advisory_xact_lock(_SCHEMA_LOCK)))
+        connection.execute(select(func.pg_advisory_xact_lock(_SCHEMA_LOCK_ID)))

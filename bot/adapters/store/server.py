@@ -37,13 +37,13 @@ def create_server_engine(url: URL, **options: Any) -> AsyncEngine:
     timeout = dsn_options.get("connect_timeout", "0")
     if not timeout.isdecimal():
         raise ConfigError("NETDIAG_STORE: connect_timeout must be a whole number of seconds")
-    dsn = urlencode({name: value for name, value in dsn_options.items() if name != "connect_timeout"})
+    dsn_query = urlencode({name: value for name, value in dsn_options.items() if name != "connect_timeout"})
 
     @event.listens_for(engine.sync_engine, "do_connect")
     def move_options(_dialect: object, _record: object, _positional: object, arguments: dict[str, Any]) -> None:
         for name in dsn_options:
             arguments.pop(name, None)
-        arguments.update(dsn=f"postgresql://?{dsn}", timeout=int(timeout) or CONNECT_TIMEOUT)
+        arguments.update(dsn=f"postgresql://?{dsn_query}", timeout=int(timeout) or CONNECT_TIMEOUT)
 
     return engine
 

@@ -61,7 +61,7 @@ def prepare_state_dir(state: Path) -> StateDir:
     try:
         state.mkdir(mode=0o700, parents=True, exist_ok=True)
     except OSError as error:
-        raise _explain(f"{state}: the state directory cannot be created or read", error) from error
+        raise _build_config_error(f"{state}: the state directory cannot be created or read", error) from error
     return find_state_dir(state)
 
 
@@ -72,7 +72,7 @@ def find_state_dir(state: Path) -> StateDir:
     except FileNotFoundError:
         return StateDir(state, 0o600)
     except OSError as error:
-        raise _explain(f"{state}: the state directory cannot be read", error) from error
+        raise _build_config_error(f"{state}: the state directory cannot be read", error) from error
     if mode & stat.S_IWOTH:
         raise ConfigError(f"{state}: the state directory is world-writable; run chmod o-w {state}")
     if not os.access(state, os.X_OK, effective_ids=True):
@@ -120,10 +120,10 @@ def create_database_file(state_dir: StateDir) -> None:
         try:
             os.close(open_or_create(state_dir.database, os.O_RDWR, state_dir.file))
         except OSError as error:
-            raise _explain(f"{state_dir.database}: cannot be created", error) from error
+            raise _build_config_error(f"{state_dir.database}: cannot be created", error) from error
 
 
-def _explain(message: str, error: OSError) -> ConfigError:
+def _build_config_error(message: str, error: OSError) -> ConfigError:
     error_class = Unavailable if error.errno in TRANSIENT_ERRNOS else ConfigError
     return error_class(f"{message} ({error.strerror})")
 
@@ -176,7 +176,7 @@ def open_or_create(path: Path, flags: int, mode: int) -> int:
     except FileNotFoundError:
         handle = os.open(path, flags | os.O_CREAT, mode)
     if os.geteuid() == 0:
-        owner = path.parent.stat()
-        os.fchown(handle, owner.st_uid, owner.st_gid)
+        parent_stat = path.parent.stat()
+        os.fchown(handle, parent_stat.st_uid, parent_stat.st_gid)
     os.fchmod(handle, mode)  # the umask may have removed bits
     return handle

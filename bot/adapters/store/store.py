@@ -75,11 +75,11 @@ class Store:
         is missing or wrong, only changes are blocked (`unsigned_reason`). Raises the errors of `open_store`, and
         StoreUnavailable.
         """
-        exists = url is None and has_store(state)
-        if not (exists or create or url):
+        has_sqlite_store = url is None and has_store(state)
+        if not (has_sqlite_store or create or url):
             raise missing_store_error(state)
         state_dir = prepare_state_dir(state)
-        if exists:
+        if has_sqlite_store:
             shared_files, problem = share_database_files(state_dir)
             if shared_files:
                 log.info("store.shared", files=shared_files)
@@ -194,9 +194,9 @@ class Store:
             record = await transaction.record(change)
             decision = decide(record)
             if isinstance(decision, Transitioned) and decision.record.state is ChangeState.CLAIMED:
-                running_change = await transaction.in_flight(record.change.host, exclude=change)
-                if running_change is not None:
-                    decision = refuse_busy_host(record, running_change, self._clock.now())
+                running_change_id = await transaction.in_flight(record.change.host, exclude=change)
+                if running_change_id is not None:
+                    decision = refuse_busy_host(record, running_change_id, self._clock.now())
             if isinstance(decision, Transitioned):
                 await transaction.put(decision.record, decision.events)
             elif decision.events:
@@ -205,15 +205,15 @@ class Store:
 
     async def get(self, change: str) -> ChangeRecord | None:
         column = tables.changes.c.id
-        by_id = select(tables.changes).where(column == change)
-        by_prefix = select(tables.changes).where(column.startswith(change, autoescape=True)).limit(2)
+        id_query = select(tables.changes).where(column == change)
+        prefix_query = select(tables.changes).where(column.startswith(change, autoescape=True)).limit(2)
         async with self._transactions.read() as connection:
-            row = await rows.fetch_first(connection, by_id)
+            row = await rows.fetch_first(connection, id_query)
             if row is not None:
                 return rows.parse_record(row)
             if len(change) < ID_PREFIX_LENGTH:
                 return None
-            result_rows = await rows.fetch_all(connection, by_prefix)
+            result_rows = await rows.fetch_all(connection, prefix_query)
             return rows.parse_record(result_rows[0]) if len(result_rows) == 1 else None
 
     async def list(
@@ -288,11 +288,13 @@ class Store:
 
     async def newest_entries(self, count: int, *, first: int = 1, change: str = "") -> Sequence[AuditEntry]:
         """The latest entries from `first` on, in order. `change` filters by a change ID prefix."""
-        entry = tables.audit.c
-        query = select(tables.audit).where(entry.seq >= first).order_by(entry.seq.desc()).limit(count)
+        audit_columns = tables.audit.c
+        query = select(tables.audit).where(audit_columns.seq >= first).order_by(audit_columns.seq.desc()).limit(count)
         if change:
-            matching_ids = select(entry.change).where(entry.change.startswith(change, autoescape=True)).distinct()
-            query = query.where(entry.change.in_(matching_ids))
+            matching_ids = (
+                select(audit_columns.change).where(audit_columns.change.startswith(change, autoescape=True)).distinct()
+            )
+            query = query.where(audit_columns.change.in_(matching_ids))
         async with self._transactions.read() as connection:
             newest_first = await rows.fetch_all(connection, query)
             return [rows.parse_entry(row, self.epoch) for row in reversed(newest_first)]

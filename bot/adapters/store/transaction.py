@@ -71,8 +71,12 @@ class WriteTransaction:
         else:
             logged_hash = None
         record = rows.parse_record(row)
-        columns = (record.change.id, record.change.host, record.state)
-        if logged_hash != rows.hash_record(row["record"]) or columns != (row["id"], row["host"], row["state"]):
+        expected_column_values = (record.change.id, record.change.host, record.state)
+        if logged_hash != rows.hash_record(row["record"]) or expected_column_values != (
+            row["id"],
+            row["host"],
+            row["state"],
+        ):
             raise StoreUnavailable(
                 f"the stored change {change} does not match the audit log: it was edited outside netdiag"
             )

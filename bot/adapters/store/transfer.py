@@ -72,7 +72,7 @@ async def move_store(state: Path, url: str | None, target: str | None, on_progre
                 raise ConfigError(explain_move(moved_to))
             await _require_no_other_sessions(source)
             async with _begin(target or sqlite_url(temp_file or state_dir.database), EXCLUSIVE_OPTIONS) as destination:
-                if not await _is_copy(source, destination, location):
+                if not await _holds_earlier_copy(source, destination, location):
                     await _verify_log(source, state)  # fail early: copying a large store takes minutes
                     await _copy_rows(source, destination, on_progress)
                 verification = await _verify_log(destination, state)
@@ -166,7 +166,7 @@ async def _require_no_other_sessions(connection: AsyncConnection) -> None:
     raise ConfigError("the store is in use: stop netdiag on every machine, then move it")
 
 
-async def _is_copy(source: AsyncConnection, destination: AsyncConnection, location: str) -> bool:
+async def _holds_earlier_copy(source: AsyncConnection, destination: AsyncConnection, location: str) -> bool:
     """Whether the target holds the copy from an interrupted move. Raises ConfigError if it holds anything else."""
     await destination.run_sync(lock_schema)
     meta = await destination.run_sync(read_meta)
@@ -191,7 +191,7 @@ async def _copy_rows(
     """Create the tables and copy every row. Raises ConfigError if the row counts differ afterwards."""
     row_counts = await _count_all(source)
     await destination.run_sync(create_tables)
-    copied_rows = 0
+    copied_count = 0
     total = sum(row_counts.values())
     for store_table in row_counts:
         # Copy times as raw integers, which avoids converting them.
@@ -203,8 +203,8 @@ async def _copy_rows(
         row_stream = await source.stream(select(raw_table), execution_options={"yield_per": BATCH_ROWS})
         async for rows in row_stream.partitions(BATCH_ROWS):
             await _write_rows(destination, raw_table, [tuple(row) for row in rows])
-            copied_rows += len(rows)
-            on_progress(copied_rows, total)
+            copied_count += len(rows)
+            on_progress(copied_count, total)
         id_column = store_table.autoincrement_column
         if id_column is not None and destination.dialect.name == "postgresql":
             sequence_name = func.pg_get_serial_sequence(store_table.name, id_column.name)
@@ -231,8 +231,8 @@ async def _write_rows(destination: AsyncConnection, raw_table: TableClause, rows
 
 async def _count_all(connection: AsyncConnection) -> Mapping[Table, int]:
     store_tables = metadata.sorted_tables
-    counts = [select(func.count()).select_from(store_table).scalar_subquery() for store_table in store_tables]
-    return dict(zip(store_tables, (await connection.execute(select(*counts))).one(), strict=True))
+    count_subqueries = [select(func.count()).select_from(store_table).scalar_subquery() for store_table in store_tables]
+    return dict(zip(store_tables, (await connection.execute(select(*count_subqueries))).one(), strict=True))
 
 
 async def _list_incomplete(destination: AsyncConnection, row_counts: Mapping[Table, int]) -> Sequence[str]:

@@ -26,12 +26,12 @@ class BatchAssignments:
     """
 
     def __init__(self, hosts: Sequence[Host], workers: Iterable[Worker], size: int) -> None:
-        names = sorted({worker.name for worker in workers})
+        worker_names = sorted({worker.name for worker in workers})
         groups_by_worker: dict[str, list[Sequence[str]]] = defaultdict(list)
         for key, group in _group_hosts(hosts, size).items():
-            owner = max(names, key=lambda name: hashlib.sha256(f"{name} {key}".encode()).digest())
+            owner = max(worker_names, key=lambda name: hashlib.sha256(f"{name} {key}".encode()).digest())
             groups_by_worker[owner].append(group)
-        self._queued_batches = {name: _pack_batches(groups_by_worker[name], size) for name in names}
+        self._queued_batches = {name: _pack_batches(groups_by_worker[name], size) for name in worker_names}
         self._hosts_by_worker: dict[Worker, set[str]] = {}
         self._proven_workers: set[Worker] = set()
         """Workers with at least one success. One that fails instantly would otherwise drain the whole queue."""
@@ -80,9 +80,9 @@ def _group_hosts(hosts: Sequence[Host], size: int) -> Mapping[tuple[int, str], S
     sizes = Counter(group for host in hosts for group in host.groups)
     hosts_by_group: dict[tuple[int, str], list[str]] = defaultdict(list)
     for host in hosts:
-        groups = [(sizes[group], group) for group in host.groups if 1 < sizes[group] <= size]
-        smallest_group = min(groups, default=(1, host.name))
-        hosts_by_group[smallest_group].append(host.name)
+        sized_groups = [(sizes[group], group) for group in host.groups if 1 < sizes[group] <= size]
+        group_key = min(sized_groups, default=(1, host.name))
+        hosts_by_group[group_key].append(host.name)
     return hosts_by_group
 
 

@@ -151,11 +151,11 @@ async def _with_timeout() -> AsyncIterator[None]:
 @asynccontextmanager
 async def open_database(url: str, *, create: bool = False) -> AsyncIterator[WorkerDatabase | None]:
     """Connect, yielding None if no worker has ever run and `create` is false. Raises Unavailable on any outage."""
-    conninfo = _convert_url(parse_store_url(url))
+    conninfo = _build_conninfo(parse_store_url(url))
     redacted_url = redact_url(url)
     try:
         async with await AsyncConnection.connect(conninfo) as connection:
-            exists = await _find_or_create(connection, create=create)
+            exists = await _find_or_create_schema(connection, create=create)
         if not exists:
             yield None
             return
@@ -171,7 +171,7 @@ def describe_error(error: BaseException) -> str:
     return str(error.__cause__ or error).strip() or type(error).__name__
 
 
-async def _find_or_create(connection: AsyncConnection[Any], *, create: bool) -> bool:
+async def _find_or_create_schema(connection: AsyncConnection[Any], *, create: bool) -> bool:
     """Whether the current schema exists. `create` replaces another version, or raises Unavailable if it is in use."""
     if create:
         await connection.execute("SELECT pg_advisory_xact_lock(%s)", [_SCHEMA_LOCK_ID])
@@ -181,10 +181,10 @@ async def _find_or_create(connection: AsyncConnection[Any], *, create: bool) -> 
     if stored_format == FORMAT:
         return True
     if stored_format is not None:
-        live_workers = await connection.execute(
+        workers_cursor = await connection.execute(
             "SELECT name FROM workers WHERE seen > now() - make_interval(secs => %s)", [TIMEOUT_SECONDS]
         )
-        if names := [name for (name,) in await live_workers.fetchall()]:
+        if names := [name for (name,) in await workers_cursor.fetchall()]:
             advice = f"stop {', '.join(names)}, or install the same packages here"
             raise Unavailable(
                 f"some workers use another version of the queue ({stored_format}; here {FORMAT}): {advice}"
@@ -199,7 +199,7 @@ async def _find_or_create(connection: AsyncConnection[Any], *, create: bool) -> 
     return True
 
 
-def _convert_url(parsed: StoreUrl) -> str:
+def _build_conninfo(parsed: StoreUrl) -> str:
     parameters = {
         "host": parsed.host,
         "port": parsed.port,
@@ -209,6 +209,6 @@ def _convert_url(parsed: StoreUrl) -> str:
         **{name: ",".join(values) for name, values in parsed.options.items()},
     }
     parameters["sslmode"] = parameters.pop("ssl", parameters.get("sslmode"))
-    libpq_options = {option.keyword.decode() for option in Conninfo.get_defaults()}
-    options = {name: value for name, value in parameters.items() if name in libpq_options}
+    libpq_keywords = {option.keyword.decode() for option in Conninfo.get_defaults()}
+    options = {name: value for name, value in parameters.items() if name in libpq_keywords}
     return make_conninfo("", **CONNECTION_TIMEOUTS | options | {"options": f"-c search_path={SCHEMA}"})

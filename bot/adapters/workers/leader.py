@@ -62,8 +62,8 @@ class Workers:
             log.warning("workers.away", why=str(error))
             return hosts
         hashes = {playbook.name: hash_playbook(playbook) for playbook in playbooks}
-        key = hashlib.sha256(json.dumps([run, hashes, dict(params)]).encode()).hexdigest()[:32]
-        leader = _RunLeader(self, Batch(key, {}, hashes, params, sweep), remote_hosts, on_visit)
+        run_key = hashlib.sha256(json.dumps([run, hashes, dict(params)]).encode()).hexdigest()[:32]
+        leader = _RunLeader(self, Batch(run_key, {}, hashes, params, sweep), remote_hosts, on_visit)
         async with asyncio.TaskGroup() as tasks:
             await self._distribute_with_retries(leader, tasks)
         remaining_hosts = [host for host in hosts if host.name not in leader.completed_hosts]
@@ -130,15 +130,15 @@ class _RunLeader:
         await database.delete_stale()
         await self._take_results(database, tasks)  # left by a previous leader of this run
         workers = await self._find_workers(database)
-        hosts = self._hosts.keys() - self.completed_hosts
+        remaining_names = self._hosts.keys() - self.completed_hosts
         if not workers:
             if self.has_started:
                 raise Unavailable("no worker has reconnected yet")
             return
         self.has_started = True
-        log.info("workers.begin", workers=[worker.name for worker in workers], hosts=len(hosts))
+        log.info("workers.begin", workers=[worker.name for worker in workers], hosts=len(remaining_names))
         assignments = BatchAssignments(
-            [host for host in self._hosts.values() if host.name in hosts], workers, self._batch_size
+            [host for host in self._hosts.values() if host.name in remaining_names], workers, self._batch_size
         )
         while workers and not assignments.done:
             busy_tokens = await database.list_busy()
@@ -175,8 +175,8 @@ class _RunLeader:
         return compatible
 
     def _write_batch(self, names: Sequence[str]) -> str:
-        hosts = hash_hosts([self._hosts[name] for name in names], self._inventory)
-        return json.dumps(asdict(replace(self._template, hosts=hosts)))
+        host_hashes = hash_hosts([self._hosts[name] for name in names], self._inventory)
+        return json.dumps(asdict(replace(self._template, hosts=host_hashes)))
 
     async def _handle_result(self, host: Host, answer: bytes, tasks: asyncio.TaskGroup) -> None:
         await yield_to_requests()

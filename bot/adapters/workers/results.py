@@ -32,12 +32,12 @@ def encode_result(snapshot: Snapshot, report: HostReport) -> bytes:
             name: len(outcome) if isinstance(outcome, tuple) else outcome for name, outcome in snapshot.outcomes.items()
         },
     }
-    facts: list[str] = []
+    sample_lines: list[str] = []
     for outcome in snapshot.outcomes.values():
         if isinstance(outcome, tuple):
-            facts += [sample.model_dump_json() for sample in outcome]
+            sample_lines += [sample.model_dump_json() for sample in outcome]
     lines = (json.dumps(part, default=_to_json_value, separators=(",", ":")) for part in (visit, report))
-    return zlib.compress("\n".join((*lines, *facts)).encode(), COMPRESSION_LEVEL)
+    return zlib.compress("\n".join((*lines, *sample_lines)).encode(), COMPRESSION_LEVEL)
 
 
 def decode_result(
@@ -45,12 +45,12 @@ def decode_result(
 ) -> tuple[Snapshot, HostReport]:
     """The inverse of `encode_result`. Raises ValueError if another version of netdiag wrote the data."""
     try:
-        visit, diagnosis, *facts = zlib.decompress(encoded).split(b"\n")
+        visit_json, report_json, *sample_lines = zlib.decompress(encoded).split(b"\n")
     except zlib.error as error:
         raise ValueError(str(error)) from None
-    report = HostReport.model_validate_json(diagnosis)
-    visit_fields = json.loads(visit)
-    lines = iter(facts)
+    report = HostReport.model_validate_json(report_json)
+    visit_fields = json.loads(visit_json)
+    lines = iter(sample_lines)
     outcomes: dict[str, ProbeOutcome] = {}
     for name, outcome in visit_fields["outcomes"].items():
         if name not in probes:
@@ -60,8 +60,13 @@ def decode_result(
         else:
             outcomes[name] = Unknown(**outcome)
     taken_at = datetime.fromisoformat(visit_fields["taken"])
-    login = {"not_root_reason": visit_fields["not_root"], "login_seconds": visit_fields.get("login_seconds", 0.0)}
-    snapshot = Snapshot(host.name, taken_at, visit_fields["seconds"], visit_fields["host_key"], outcomes, **login)
+    login_fields = {
+        "not_root_reason": visit_fields["not_root"],
+        "login_seconds": visit_fields.get("login_seconds", 0.0),
+    }
+    snapshot = Snapshot(
+        host.name, taken_at, visit_fields["seconds"], visit_fields["host_key"], outcomes, **login_fields
+    )
     return add_inventory(snapshot, host, inventory.expect, inventory.expect_at), report
 
 

@@ -23,12 +23,12 @@ def list_actions(output: FormatOption = Format.TEXT) -> None:
     """
     from bot.actions import catalog  # noqa: PLC0415 - not needed for --help
 
-    available_actions = [describe_action(action) for action in catalog().values()]
+    action_descriptions = [describe_action(action) for action in catalog().values()]
     if output is Format.JSON:
-        terminal.print_json([asdict(action_help) for action_help in available_actions])
+        terminal.print_json([asdict(action_help) for action_help in action_descriptions])
         return
     table = terminal.create_table("action", "description", "risk", "rollback")
-    for action_help in available_actions:
+    for action_help in action_descriptions:
         table.add_row(action_help.action, action_help.title, action_help.risk, action_help.undo)
     terminal.stdout().print(table)
 

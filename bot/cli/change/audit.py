@@ -253,7 +253,7 @@ def show(
         return
     for entry, body in change_rows:
         _print_entry(entry, body)
-    _print_policies(rows, change_rows)
+    _print_policy_references(rows, change_rows)
 
 
 def _find_change_rows(rows: Sequence[Row], id_prefix: str) -> list[Row]:
@@ -282,7 +282,7 @@ def _print_entry(entry: AuditEntry, body: dict[str, Any]) -> None:
     out.print(terminal.indent_lines(grid))
 
 
-def _print_policies(rows: Sequence[Row], change_rows: Sequence[Row]) -> None:
+def _print_policy_references(rows: Sequence[Row], change_rows: Sequence[Row]) -> None:
     bodies = "".join(entry.body.decode(errors="replace") for entry, _ in change_rows)
     for entry, body in rows:
         event = _read_event(body)
@@ -338,7 +338,7 @@ def verify(
 
     settings = command_settings(inventory=inventory, state=state)
     result = run_coroutine(lambda: verify_audit_log(settings, file=file, anchors=anchors, key=key, first_seq=first))
-    style, status = VERDICT_STYLES[result.verdict]
+    style, exit_code = VERDICT_STYLES[result.verdict]
     if output is Format.JSON:
         terminal.print_json(asdict(result))
     else:
@@ -346,4 +346,4 @@ def verify(
             result.reason or f"{result.checked} entries, signed up to {result.signed}, anchored up to {result.anchored}"
         )
         terminal.stdout().print(Text.assemble((f"{format_verdict(result)}: ", style), sanitize_text(summary, 600)))
-    raise typer.Exit(status)
+    raise typer.Exit(exit_code)

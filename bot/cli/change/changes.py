@@ -315,8 +315,8 @@ def _report_result(
             )
             out.print(indent_lines(Text(pending_note)))
         if record.follow_up:
-            step = f"next step: {view.describe_action(record)}netdiag approve {record.follow_up}"
-            out.print(indent_lines(Text(step)))
+            next_step_note = f"next step: {view.describe_action(record)}netdiag approve {record.follow_up}"
+            out.print(indent_lines(Text(next_step_note)))
         if status.hosts:
             out.print(indent_lines(Text(f"{status.progress_text}: {view.describe_hosts(status, terminal.today())}")))
         out.print(Group(*view.output_lines(record), *view.settling_lines(record)), crop=False)
@@ -325,8 +325,8 @@ def _report_result(
     if record.state is ChangeState.PENDING:
         raise typer.Exit(0)
     if record.state == success_state:
-        other_hosts_changed = sum(host.changed for host in status.hosts[1:])
-        is_complete = not is_in_progress(record) and other_hosts_changed >= len(record.change.others)
+        other_changed_count = sum(host.changed for host in status.hosts[1:])
+        is_complete = not is_in_progress(record) and other_changed_count >= len(record.change.others)
         raise typer.Exit(0 if is_complete else EXIT_NOT_DONE)
     raise typer.Exit(EXIT_UNKNOWN if record.state is ChangeState.UNKNOWN else EXIT_NOT_DONE)
 

@@ -120,8 +120,8 @@ def _write_picture(file: Path, png: bytes | None) -> None:
 
 def render_history(host_history: HostHistory, measures: Sequence[MeasureHistory]) -> Iterator[RenderableType]:
     period = format_duration((host_history.until - host_history.since).total_seconds())
-    counts = f"{format_count(len(measures), 'measure')}, {format_count(len(host_history.faults), 'finding')}"
-    yield Text.assemble((sanitize_text(host_history.host), "bold"), f"  the last {period}", (f"  {counts}", "dim"))
+    counts_text = f"{format_count(len(measures), 'measure')}, {format_count(len(host_history.faults), 'finding')}"
+    yield Text.assemble((sanitize_text(host_history.host), "bold"), f"  the last {period}", (f"  {counts_text}", "dim"))
     if host_history.finding_ids:
         yield indent_lines(Text(f"only {format_first_names(host_history.finding_ids, 6)}", style="dim"))
     if measures:

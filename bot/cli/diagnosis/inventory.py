@@ -65,8 +65,8 @@ def list_hosts(
                 host.name, f"{host.address}:{host.port}", host.user, transport_label, " ".join(host.groups), labels
             )
         terminal.stdout().print(table)
-    parsed_files = sorted({(reader, file) for file, reader in loaded_inventory.sources.items()})
-    for reader, files in groupby(parsed_files, key=itemgetter(0)):
+    parser_file_pairs = sorted({(reader, file) for file, reader in loaded_inventory.sources.items()})
+    for reader, files in groupby(parser_file_pairs, key=itemgetter(0)):
         terminal.print_note(f"parsed by {reader}: {', '.join(file for _, file in files)}")
     for note in loaded_inventory.notes:
         terminal.print_note(note)
@@ -94,10 +94,10 @@ def check(
         results = run_coroutine(lambda: check_hosts(settings, target, on_progress))
     for problem in check_expectations(settings, target):
         terminal.print_note(f"{problem.message}; {problem.advice}")
-    all_accessible = all(not isinstance(result, HostFailure) and result.root for _, result in results)
+    all_have_root = all(not isinstance(result, HostFailure) and result.root for _, result in results)
     if output is Format.JSON:
         terminal.print_json([{"host": name, **result.model_dump(mode="json")} for name, result in results])
-        raise typer.Exit(0 if all_accessible else EXIT_UNREACHABLE)
+        raise typer.Exit(0 if all_have_root else EXIT_UNREACHABLE)
     headings = ("host", "", "host key", "root", "missing tools", "clock skew", "new connection", "open connection")
     table = terminal.create_table(*headings)
     failure_lines: list[RenderableType] = []
@@ -116,7 +116,7 @@ def check(
         )  # fmt: skip
     sections = [table, *failure_lines] if table.row_count else failure_lines
     terminal.stdout().print(*sections)
-    raise typer.Exit(0 if all_accessible else EXIT_UNREACHABLE)
+    raise typer.Exit(0 if all_have_root else EXIT_UNREACHABLE)
 
 
 @inventory.command()

@@ -98,11 +98,11 @@ def run(
                     await prepare_diagnosis(early, app.operations.playbooks)
                     report = await app.operations.diagnose(replace(request, started=early.started), on_progress)
                     has_idle_playbook = any(host.idle.keys() & set(request.playbooks) for host in report.hosts)
-                    approvers = await _find_approvers(app, report)
+                    approval_notes = await _describe_approvals(app, report)
                     notes = app.inventory.notes if has_idle_playbook else ()
-                    return report, approvers, notes
+                    return report, approval_notes, notes
 
-    report, approvers, notes = run_coroutine(work)
+    report, approval_notes, notes = run_coroutine(work)
     from bot.cli import terminal  # noqa: PLC0415 - not needed to start the visits
     from bot.cli.views.report import render_report  # noqa: PLC0415
     from bot.core.report.report import report_exit_status  # noqa: PLC0415
@@ -111,7 +111,7 @@ def run(
         terminal.print_document(report.document())
     else:
         rendered = render_report(
-            report, docs_url=settings.findings_url, verbose=whole, approvers=approvers, requested=request.playbooks
+            report, docs_url=settings.findings_url, verbose=whole, approvers=approval_notes, requested=request.playbooks
         )
         terminal.stdout().print(rendered, crop=False)
         for note in notes:  # a misspelled label may be why a requested playbook had nothing to check
@@ -121,7 +121,7 @@ def run(
     raise typer.Exit(report_exit_status(report))
 
 
-async def _find_approvers(app: "App", report: "Report") -> Mapping[str, str]:
+async def _describe_approvals(app: "App", report: "Report") -> Mapping[str, str]:
     """The approvers of each proposed change, by its id. Empty if the store cannot be read."""
     from bot.cli.views.change import describe_approval  # noqa: PLC0415 - not needed to start the visits
     from bot.engine.ports.store import StoreUnavailable  # noqa: PLC0415

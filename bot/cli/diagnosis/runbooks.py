@@ -80,10 +80,12 @@ def runbooks(
 def _render_checks(checks: "ChecksFacts") -> Iterator[RenderableType]:
     for name, result in checks.results.items():
         yield Text.assemble("check ", (name, "bold"), ": ", (result.status, STYLES[result.status]))
-        metrics = ", ".join(f"{label}={metric.value:.15g}{metric.unit}" for label, metric in result.metrics.items())
+        metrics_text = ", ".join(
+            f"{label}={metric.value:.15g}{metric.unit}" for label, metric in result.metrics.items()
+        )
         yield from _indent(result.output)
-        if metrics:
-            yield from _indent(f"metrics: {metrics}")
+        if metrics_text:
+            yield from _indent(f"metrics: {metrics_text}")
     for name, reason in checks.unknown.items():
         yield Text.assemble("check ", (name, "bold"), ": ", ("unknown", "magenta"))
         yield from _indent(reason)

@@ -140,16 +140,18 @@ async def _open_sweeps(
 
 async def _print_sweeps(settings: Settings, output: Format) -> int:
     try:
-        return await _print_sweeps_of(settings, output)
+        return await _print_stored_sweeps(settings, output)
     except NoStore as error:
         terminal.print_note(f"no run history is available: {error}")
     with TemporaryDirectory() as empty_state_dir:
-        return await _print_sweeps_of(settings.model_copy(update={"state": Path(empty_state_dir)}), output, create=True)
+        return await _print_stored_sweeps(
+            settings.model_copy(update={"state": Path(empty_state_dir)}), output, create=True
+        )
 
 
-async def _print_sweeps_of(settings: Settings, output: Format, *, create: bool = False) -> int:
-    async with _open_sweeps(settings, create=create) as (app, sweeps, _):
-        overview = await sweeps.list()
+async def _print_stored_sweeps(settings: Settings, output: Format, *, create: bool = False) -> int:
+    async with _open_sweeps(settings, create=create) as (app, sweep_commands, _):
+        overview = await sweep_commands.list()
         if output is Format.JSON:
             terminal.print_document(sweep_view.sweeps_document(overview))
         else:
@@ -158,8 +160,8 @@ async def _print_sweeps_of(settings: Settings, output: Format, *, create: bool =
 
 
 async def _pause_sweep(settings: Settings, name: str, seconds: int, reason: str) -> int:
-    async with _open_sweeps(settings, name, create=False) as (_, sweeps, requester):
-        status = await sweeps.pause(name, requester, seconds=seconds, why=reason)
+    async with _open_sweeps(settings, name, create=False) as (_, sweep_commands, requester):
+        status = await sweep_commands.pause(name, requester, seconds=seconds, why=reason)
         assert status.pause is not None
         until = format_utc(status.pause.until)
         terminal.stdout().print(Text(f"{name} is paused until {until}; `netdiag sweep {name} --resume` ends the pause"))
@@ -167,8 +169,8 @@ async def _pause_sweep(settings: Settings, name: str, seconds: int, reason: str)
 
 
 async def _resume_sweep(settings: Settings, name: str) -> int:
-    async with _open_sweeps(settings, name, create=False) as (_, sweeps, requester):
-        status = await sweeps.resume(name, requester)
+    async with _open_sweeps(settings, name, create=False) as (_, sweep_commands, requester):
+        status = await sweep_commands.resume(name, requester)
         next_note = f"; next run at {format_utc(status.next_due)}" if status.next_due else ""
         terminal.stdout().print(Text(f"{name} has resumed{next_note}"))
     return 0
@@ -177,9 +179,11 @@ async def _resume_sweep(settings: Settings, name: str) -> int:
 async def _run_once(settings: Settings, name: str, output: Format) -> int:
     from bot.engine.sweep.claimed_run import execute_claimed_run  # noqa: PLC0415
 
-    async with _open_sweeps(settings, name) as (app, sweeps, requester):
-        context = replace(sweeps.context, sweep_config=_SweepsWithoutChannels(sweeps.context.sweep_config))
-        requested_sweep, sweep_run = await replace(sweeps, context=context).claim_run(name, requester)
+    async with _open_sweeps(settings, name) as (app, sweep_commands, requester):
+        context = replace(
+            sweep_commands.context, sweep_config=_SweepsWithoutChannels(sweep_commands.context.sweep_config)
+        )
+        requested_sweep, sweep_run = await replace(sweep_commands, context=context).claim_run(name, requester)
         with show_progress() as on_progress:
             finished_run = await execute_claimed_run(context, requested_sweep, sweep_run, on_progress)
         if finished_run is None or finished_run.digest is None:
@@ -206,10 +210,12 @@ async def _run_on_schedule(settings: Settings, name: str, output: Format) -> int
     stop = asyncio.Event()
     for signal_number in (signal.SIGINT, signal.SIGTERM):
         asyncio.get_running_loop().add_signal_handler(signal_number, stop.set)
-    async with _open_sweeps(settings, name) as (app, sweeps, _):
+    async with _open_sweeps(settings, name) as (app, sweep_commands, _):
         if await is_other_worker_alive(app.change_service):
             raise RequestError(f"a bot is already running {name}; to run it here: netdiag sweep {name} --once")
-        context = replace(sweeps.context, sweep_config=_SweepsWithoutChannels(sweeps.context.sweep_config))
+        context = replace(
+            sweep_commands.context, sweep_config=_SweepsWithoutChannels(sweep_commands.context.sweep_config)
+        )
 
         def on_finished(sweep: Sweep, sweep_run: SweepRun) -> None:
             if sweep_run.digest is not None:
@@ -217,7 +223,7 @@ async def _run_on_schedule(settings: Settings, name: str, output: Format) -> int
             else:
                 terminal.print_error(f"{sweep_run.sweep} {sweep_run.phase}: {sanitize_text(sweep_run.why, 600)}")
 
-        await _print_schedule(sweeps, name)
+        await _print_schedule(sweep_commands, name)
         async with asyncio.TaskGroup() as tasks:
             background_tasks = [
                 tasks.create_task(Scheduler(context, only_sweep=name, on_finished=on_finished).run()),

@@ -70,7 +70,7 @@ def demo(
             async with _run_slack_and_hosts(directory, port, hosts, full=full) as (overrides, demo_info):
                 settings = base_settings.model_copy(update=overrides)
                 (directory / "demo.json").write_text(json.dumps(demo_info, indent=2), encoding="utf-8")
-                _write_command(directory / COMMAND_FILE, demo_info)
+                _write_wrapper_script(directory / COMMAND_FILE, demo_info)
                 await _run_demo(settings, demo_info, directory, open_page=open_page)
 
     run_coroutine(work)
@@ -118,7 +118,7 @@ async def _run_slack_and_hosts(
         people = {name: {"slack": slack.people[name]} for name in ("alice", "bob", "carol")}
         login = terminal_actor().id
         people.setdefault(login, {})["terminal"] = login
-        channels = {channel.name: channel.id for channel in demo_channels}
+        channel_ids = {channel.name: channel.id for channel in demo_channels}
         first_sweep_at = (datetime.now(UTC) + _FIRST_SWEEP_DELAY).replace(second=0, microsecond=0)
         overrides = {
             "state": directory / "store",
@@ -127,7 +127,7 @@ async def _run_slack_and_hosts(
             "slack_bot_token": SecretStr(slack.bot_token),
             "slack_app_token": SecretStr(slack.app_token),
             "slack_api_url": slack.api_url,
-            "slack_audit_channel": channels["netdiag-audit"],
+            "slack_audit_channel": channel_ids["netdiag-audit"],
         }
         demo_info = {
             "url": slack.url,
@@ -139,11 +139,11 @@ async def _run_slack_and_hosts(
             "first_sweep": first_sweep_at.isoformat(),
         }
         if reason is not None:
-            inventory = write_recorded_inventory(directory / "recorded", people)
+            inventory_dir = write_recorded_inventory(directory / "recorded", people)
             if full or node_count != _DEFAULT_NODE_COUNT:
                 terminal.print_note("Ignoring --hosts and --full: they do not apply to recorded hosts.")
-            inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=first_sweep_at)
-            yield {**overrides, "inventory": inventory}, {**demo_info, "inventory": str(inventory)}
+            inventory_files.write_sweeps(inventory_dir, "alice", channel_ids["netops"], first=first_sweep_at)
+            yield {**overrides, "inventory": inventory_dir}, {**demo_info, "inventory": str(inventory_dir)}
             return
         extra_host_groups = FULL_DEMO_PARTS if full else ()
         reason = fleet_unavailable_reason(extra_host_groups)
@@ -155,11 +155,11 @@ async def _run_slack_and_hosts(
             directory / "fleet", hosts=node_count, people=people, parts=extra_host_groups, gate=True
         )
         async with fleet_context as fleet, control.serve_requests(fleet):
-            inventory = fleet.inventory_dir
-            inventory_files.write_sweeps(inventory, "alice", channels["netops"], first=first_sweep_at)
+            inventory_dir = fleet.inventory_dir
+            inventory_files.write_sweeps(inventory_dir, "alice", channel_ids["netops"], first=first_sweep_at)
             yield (
-                {**overrides, "inventory": inventory},
-                {**demo_info, "inventory": str(inventory), "fleet": fleet.instance},
+                {**overrides, "inventory": inventory_dir},
+                {**demo_info, "inventory": str(inventory_dir), "fleet": fleet.instance},
             )
     finally:
         await slack.stop()
@@ -204,7 +204,7 @@ async def _report_clients(fleet_id: int, host: str) -> None:
         terminal.stdout().print(Text(f"{datetime.now(UTC).astimezone():%H:%M:%S} {line}", "red" if failed else "green"))
 
 
-def _write_command(path: Path, demo_info: dict[str, Any]) -> None:
+def _write_wrapper_script(path: Path, demo_info: dict[str, Any]) -> None:
     """Write a script that runs this netdiag with the demo's settings. `-P`: do not import `bot` from the cwd."""
     variables = {"STATE": "state", "INVENTORY": "inventory", "CONFIG": "inventory"}
     env_args = shlex.join(

@@ -100,7 +100,7 @@ def init(
     dialogue = Dialogue(yes)
     settings = _load_settings(inventory, state, config)
     setup, new_hosts = _ask_hosts(dialogue, settings, config, " ".join(hosts or []))
-    login, gate = _ask_user(dialogue, setup, new_hosts, user, gate=gate)
+    login, gate = _ask_login_user(dialogue, setup, new_hosts, user, gate=gate)
     planned_inventory, changes = init_plan.plan_hosts(setup, new_hosts, login, gate=gate)
     initial_users: Sequence[InitialUser] = ()
     if not setup.has_file(POLICY):
@@ -180,7 +180,7 @@ def _ask_hosts(
     )
 
 
-def _ask_user(
+def _ask_login_user(
     dialogue: Dialogue,
     setup: "Setup",
     new_hosts: Mapping[str, Mapping[str, object]],
@@ -293,13 +293,13 @@ def _check_setup(
             hosts_needing_setup.add(name)
     instructions = _format_setup_steps(setup, planned_inventory, hosts_needing_setup | hosts_without_key)
     ready_hosts = [name for name in hosts_with_key if name not in hosts_needing_setup or not instructions]
-    status = 0
+    exit_code = 0
     if ready_hosts:
         terminal.print_line("")
         try:
             doctor(format_target(ready_hosts), **paths)
         except typer.Exit as doctor_exit:
-            status = doctor_exit.exit_code
+            exit_code = doctor_exit.exit_code
     terminal.print_line("")
     if instructions:
         terminal.print_line(
@@ -308,12 +308,12 @@ def _check_setup(
         for line in instructions:
             terminal.stdout().print(terminal.command_line(line, 0), soft_wrap=True)
         terminal.print_line("Then run `netdiag init` again to check the access.")
-    elif status or hosts_without_key:
+    elif exit_code or hosts_without_key:
         terminal.print_line("Next step: fix what is listed above, then run `netdiag init` again.")
     else:
         terminal.print_line("Next step: run a diagnosis with `netdiag diagnose all`.")
-    if status:
-        return status
+    if exit_code:
+        return exit_code
     return EXIT_UNREACHABLE if hosts_without_key or hosts_needing_setup else 0
 
 

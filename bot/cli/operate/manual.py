@@ -58,10 +58,10 @@ def manual(
         terminal.stdout().print(table)
         return
     stem = name.removeprefix("docs/").removesuffix(".md")
-    page = (
+    page_path = (
         files_by_name.get(name) or files_by_name.get(f"docs/{stem}.md") or files_by_name.get(_ALIASES.get(stem, stem))
     )
-    text = page.read_text(encoding="utf-8") if page else _look_up_finding(name, files_by_name)
+    text = page_path.read_text(encoding="utf-8") if page_path else _look_up_finding(name, files_by_name)
     if text is None:
         hint = suggest_name(name, files_by_name) or "; run `netdiag manual` to list the pages"
         raise RequestError(f'the manual has no page "{name}"{hint}')
@@ -86,10 +86,10 @@ def _look_up_finding(term: str, pages: Mapping[str, Path]) -> str | None:
         return None
     if len(matches.candidates) > 1:
         return "\n  ".join(matches.describe_choice("read one with `netdiag manual ID`", limit=None)) + "\n"
-    finding = matches.candidates[0].id
-    if packaged_page := pages.get(f"docs/findings/{finding}.md"):
+    finding_id = matches.candidates[0].id
+    if packaged_page := pages.get(f"docs/findings/{finding_id}.md"):
         return packaged_page.read_text(encoding="utf-8")
-    return build_finding_page(finding, directories, probes.catalog(), actions.catalog())
+    return build_finding_page(finding_id, directories, probes.catalog(), actions.catalog())
 
 
 def _read_title(file: Path) -> str:

@@ -64,11 +64,13 @@ def serve(inventory: InventoryOption = None, playbooks: PlaybooksOption = None, 
 
         loop.add_signal_handler(signal.SIGHUP, on_sighup)
         async with asyncio.TaskGroup() as tasks:
-            heartbeat = tasks.create_task(ping_watchdog())  # before the store opens, since a large upgrade can be slow
+            watchdog_task = tasks.create_task(
+                ping_watchdog()
+            )  # before the store opens, since a large upgrade can be slow
             async with open_app(settings, is_service=True) as app:
                 app.file_watcher.start()
                 await run_bot(app, stop=stop, ready=ready, reload=reload)
-            heartbeat.cancel()
+            watchdog_task.cancel()
 
     try:
         run_coroutine(work)

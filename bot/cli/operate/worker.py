@@ -26,8 +26,8 @@ def worker(inventory: InventoryOption = None, playbooks: PlaybooksOption = None)
         for signal_number, event in ((signal.SIGINT, stop), (signal.SIGTERM, stop), (signal.SIGHUP, reload)):
             asyncio.get_running_loop().add_signal_handler(signal_number, event.set)
         async with asyncio.TaskGroup() as tasks:
-            heartbeat = tasks.create_task(ping_watchdog())
+            watchdog_task = tasks.create_task(ping_watchdog())
             await run_worker(settings, stop, reload)
-            heartbeat.cancel()
+            watchdog_task.cancel()
 
     run_coroutine(work)

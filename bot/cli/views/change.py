@@ -63,14 +63,14 @@ def render_changes(
         state = ChangeState.EXPIRED if is_expired(record, now) else record.state
         style = "yellow" if status.phase is Phase.INCOMPLETE else STYLES.get(state, "dim")
         title_grid = Table.grid(padding=(0, 1))
-        host = Text(f"{sanitize_text(describe_change_hosts(record.change))}:", style="bold", no_wrap=True)
-        title_grid.add_row(host, Text(f"{format_title(record)}  ").append(status.label, style=style))
+        hosts_label = Text(f"{sanitize_text(describe_change_hosts(record.change))}:", style="bold", no_wrap=True)
+        title_grid.add_row(hosts_label, Text(f"{format_title(record)}  ").append(status.label, style=style))
         lines.append(title_grid)
-        people = "; ".join(
+        detail_text = "; ".join(
             filter(None, (*_describe_people(record, state, policy, today), describe_hosts(status, today)))
         )
         detail_grid = Table.grid(padding=(0, 2))
-        detail_grid.add_row(Text(record.change.id, no_wrap=True), people)
+        detail_grid.add_row(Text(record.change.id, no_wrap=True), detail_text)
         lines.append(indent_lines(detail_grid))
     return Group(*lines)
 
@@ -114,9 +114,9 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     change = record.change
     plan = record.change.plan
     host = sanitize_text(change.host)
-    undo = describe_undo(change)
-    hosts = sanitize_text(describe_change_hosts(change))
-    parts: list[RenderableType] = [Text.assemble((hosts, "bold"), (f": {format_title(record)}", "bold"))]
+    rollback_text = describe_undo(change)
+    hosts_label = sanitize_text(describe_change_hosts(change))
+    parts: list[RenderableType] = [Text.assemble((hosts_label, "bold"), (f": {format_title(record)}", "bold"))]
     parts += [indent_lines(Text(sanitize_text(text, 1_000))) for text in (describe_benefit(change), change.say) if text]
     parts += [_label_rows((("why", change.because), ("reason", change.reason)))]
     for number, step in enumerate(list_steps(change)):
@@ -130,7 +130,10 @@ def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
     follow_up = _describe_follow_up(change.then) if change.then and not record.effect_note else ""
     rows = (
         ("risk", f"{overall_risk(change)}: {describe_impact(change)}"),
-        ("rollback", f"{undo}; {auto_rollback_note}" if undo else "none, this change is irreversible"),
+        (
+            "rollback",
+            f"{rollback_text}; {auto_rollback_note}" if rollback_text else "none, this change is irreversible",
+        ),
         ("on failure", describe_failure(change)),
         ("does not fix", list_steps(change)[-1].plan.not_fixed),
         ("not persistent", describe_persistence(change)),
@@ -155,10 +158,10 @@ def render_details(record: ChangeRecord, now: datetime | None, status: ChangeSta
     change = record.change
     plan = record.change.plan
     reason = f": {humanize_timestamps(record.reason, now)}" if record.reason else ""
-    votes = []
+    vote_lines = []
     for vote in record.votes:
         comment = f": {vote.why}" if vote.why else ""
-        votes.append(f"{vote.person}, {format_utc(parse_timestamp(vote.at), now)}{comment}")
+        vote_lines.append(f"{vote.person}, {format_utc(parse_timestamp(vote.at), now)}{comment}")
     later_step_lines = [line for step in list_steps(change)[1:] for line in _describe_later_step(step)]
     if record.follow_up:
         next_step = f"{record.follow_up} (netdiag changes show {record.follow_up})"
@@ -169,15 +172,15 @@ def render_details(record: ChangeRecord, now: datetime | None, status: ChangeSta
         rollback_limits = f"does not fix: {plan.undo.not_fixed}"
     else:
         rollback_limits = ""
-    has_effect = record.effect_note or (record.settled_at and record.state is ChangeState.DONE)
+    show_effect = record.effect_note or (record.settled_at and record.state is ChangeState.DONE)
     rows: tuple[tuple[str, str | Sequence[str]], ...] = (
         ("change", change.id),
         ("status", status.label if status else ""),
         ("hosts", describe_hosts(status, now) if status else ""),
         ("state", f"{record.state}{f' on {change.host}' if change.others else ''}{reason}"),
-        ("effect", describe_effect(record) if has_effect else ""),
+        ("effect", describe_effect(record) if show_effect else ""),
         ("next step", f"{describe_action(record)}{next_step}" if next_step else ""),
-        ("approved by", votes),
+        ("approved by", vote_lines),
         ("denied by", record.denied_by or ""),
         ("read back", [f"{about}: {value}" for about, value in record.readback]),
         ("sets", plan.summary),

@@ -34,7 +34,7 @@ MAX_ROWS = 40
 
 def render_digest(digest: Digest, sweep: Sweep) -> RenderableType:
     parts: list[RenderableType] = [*_header_lines(digest, sweep)]
-    for _, heading, lines in sorted(_list_problems(digest), key=lambda section: section[0]):
+    for _, heading, lines in sorted(_list_finding_sections(digest), key=lambda section: section[0]):
         parts += _section(heading, lines)
     parts += _section("Unknown", _unknown_lines(digest.blind, digest.sighted))
     parts += _section("Changed measures", _changed_measure_lines(digest.moved))
@@ -65,7 +65,7 @@ def _header_lines(digest: Digest, sweep: Sweep) -> Iterator[RenderableType]:
     yield Text("")
 
 
-def _list_problems(digest: Digest) -> Iterator[tuple[int, str, list[Text]]]:
+def _list_finding_sections(digest: Digest) -> Iterator[tuple[int, str, list[Text]]]:
     """The sections about findings: the rank of the worst open problem in each, its heading and its lines."""
     ended_rank = len(SEVERITY_RANK)
     for update_kind in UpdateKind:
@@ -95,10 +95,10 @@ def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
     names = format_first_names(hosts, MAX_HOSTS)
     hosts_label = hosts[0] if len(hosts) == 1 else f"{format_count(len(hosts), 'host')}: {names}"
     if item.news not in (UpdateKind.NEW, UpdateKind.EVENT):
-        duration = f", for {format_age(since, now)}"
+        timing_note = f", for {format_age(since, now)}"
     else:
-        duration = ""
-    duration += _describe_timing(item, now)
+        timing_note = ""
+    timing_note += _describe_timing(item, now)
     if item.explains:
         explains_note = f", explains {format_count(len(item.explains), 'more finding')}"
     else:
@@ -109,7 +109,7 @@ def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
             item.severity,
             hosts_label,
             first_occurrence.harm,
-            f"{item.id}{duration}{explains_note}",
+            f"{item.id}{timing_note}{explains_note}",
             single_host=len(hosts) == 1,
         )
         if first_occurrence.short:
@@ -117,7 +117,7 @@ def _item_lines(item: DigestItem, now: datetime) -> Iterator[Text]:
         yield from _symptom_lines(item)
         return
     yield Text.assemble(
-        format_status(item.severity, item.id), "  ", (hosts_label, "bold"), (f"{duration}{explains_note}", "dim")
+        format_status(item.severity, item.id), "  ", (hosts_label, "bold"), (f"{timing_note}{explains_note}", "dim")
     )
     if len(hosts) > 1:
         yield Text(f"  {title}")
@@ -141,13 +141,13 @@ def _describe_timing(cause: DigestItem | OpenCause, now: datetime) -> str:
 
 
 def _open_line(cause: OpenCause, now: datetime) -> Text:
-    flapping = ", flapping" if cause.flapping else ""
-    duration = f"for {format_age(cause.oldest, now)}{flapping}{_describe_timing(cause, now)}"
-    hosts = format_first_names([sanitize_text(host, 80) for host in cause.hosts], MAX_HOSTS)
+    flapping_note = ", flapping" if cause.flapping else ""
+    timing_note = f"for {format_age(cause.oldest, now)}{flapping_note}{_describe_timing(cause, now)}"
+    hosts_label = format_first_names([sanitize_text(host, 80) for host in cause.hosts], MAX_HOSTS)
     if cause.harm:
-        note = f"{cause.id}, {duration}"
-        return impact_line(cause.severity, hosts, cause.harm, note, single_host=len(cause.hosts) == 1)
-    return Text.assemble(format_status(cause.severity, cause.id), f"  {hosts}", (f"  {duration}", "dim"))
+        note = f"{cause.id}, {timing_note}"
+        return impact_line(cause.severity, hosts_label, cause.harm, note, single_host=len(cause.hosts) == 1)
+    return Text.assemble(format_status(cause.severity, cause.id), f"  {hosts_label}", (f"  {timing_note}", "dim"))
 
 
 def _unknown_lines(unknown_groups: Sequence[UnknownHosts], readable_again: Sequence[str]) -> list[Text]:
@@ -170,10 +170,12 @@ def _unknown_lines(unknown_groups: Sequence[UnknownHosts], readable_again: Seque
 def _changed_measure_lines(changed_measures: Sequence[MovedMeasure]) -> list[Text]:
     lines = []
     for measure in changed_measures[:MAX_CHANGED_MEASURES]:
-        limit = f" of {_format_number(measure.limit)}" if measure.limit is not None else ""
+        limit_suffix = f" of {_format_number(measure.limit)}" if measure.limit is not None else ""
         unit = f" {sanitize_text(measure.unit, 40)}" if measure.unit else ""
         text = Text(f"{sanitize_text(measure.host, 80)}  {sanitize_text(measure.title or measure.key, 120)}: ")
-        text.append(f"{_format_number(measure.before)} → {_format_number(measure.now)}{limit}{unit}", style="bold")
+        text.append(
+            f"{_format_number(measure.before)} → {_format_number(measure.now)}{limit_suffix}{unit}", style="bold"
+        )
         if measure.outlook is not None and measure.outlook.soonest is not None:
             text.append(f"  may reach the limit as early as {format_utc(measure.outlook.soonest)}", style="yellow")
         lines.append(text)
@@ -187,17 +189,17 @@ def _format_number(value: float) -> str:
 
 
 def _history_grid(digest: Digest) -> Iterator[RenderableType]:
-    rows = [(host, row) for host, row in digest.grid.items() if any(status is not Status.OK for status in row)]
-    if not rows or all(len(row) < 2 for _, row in rows):  # noqa: PLR2004 - one run is no history
+    non_ok_rows = [(host, row) for host, row in digest.grid.items() if any(status is not Status.OK for status in row)]
+    if not non_ok_rows or all(len(row) < 2 for _, row in non_ok_rows):  # noqa: PLR2004 - one run is no history
         return
-    yield Text(f"The last {max(len(row) for _, row in rows)} runs, newest on the right", style="bold")
-    width = max(len(sanitize_text(host, 40)) for host, _ in rows[:MAX_ROWS])
-    for host, row in rows[:MAX_ROWS]:
+    yield Text(f"The last {max(len(row) for _, row in non_ok_rows)} runs, newest on the right", style="bold")
+    width = max(len(sanitize_text(host, 40)) for host, _ in non_ok_rows[:MAX_ROWS])
+    for host, row in non_ok_rows[:MAX_ROWS]:
         line = Text(f"{sanitize_text(host, 40):<{width}}  ")
         for status in row:
             mark, style = STATUS_STYLES[status]
             line.append("· " if status is Status.OK else f"{mark} ", style=style)
         yield indent_lines(line)
-    if len(rows) > MAX_ROWS:
-        yield indent_lines(Text(f"and {len(rows) - MAX_ROWS} more hosts", style="dim"))
+    if len(non_ok_rows) > MAX_ROWS:
+        yield indent_lines(Text(f"and {len(non_ok_rows) - MAX_ROWS} more hosts", style="dim"))
     yield Text("")

@@ -43,16 +43,16 @@ def render_findings(findings: Sequence[DoctorFinding], now: datetime | None = No
 
 
 def _merge_healthy_hosts(findings: Sequence[DoctorFinding]) -> Iterable[DoctorFinding]:
-    healthy_hosts = [item for item in findings if item.check == "hosts" and item.state == "ok"]
-    if len(healthy_hosts) <= MAX_HEALTHY_ROWS:
+    ok_host_findings = [item for item in findings if item.check == "hosts" and item.state == "ok"]
+    if len(ok_host_findings) <= MAX_HEALTHY_ROWS:
         return findings
     merged_findings = []
-    for mode in dict.fromkeys(item.mode for item in healthy_hosts):
-        names = [item.about for item in healthy_hosts if item.mode == mode]
+    for mode in dict.fromkeys(item.mode for item in ok_host_findings):
+        names = [item.about for item in ok_host_findings if item.mode == mode]
         merged_findings.append(
             DoctorFinding("hosts", "ok", f"{mode}: {format_count(len(names), 'host')} ({format_first_names(names)})")
         )
-    return [*(item for item in findings if item not in healthy_hosts), *merged_findings]
+    return [*(item for item in findings if item not in ok_host_findings), *merged_findings]
 
 
 def _render_finding(item: DoctorFinding, width: int, now: datetime | None) -> Iterator[RenderableType]:

@@ -203,7 +203,7 @@ def _host_section(
     if verbose:
         yield from _render_expected_commands(host)
     if detailed or verbose:
-        yield from _healthy_line(report, host, verbose=verbose)
+        yield from _passed_checks_line(report, host, verbose=verbose)
 
 
 def _render_expected_commands(host: HostReport) -> Iterator[RenderableType]:
@@ -240,12 +240,12 @@ def _finding_line(group: Sequence[Finding]) -> Text:
 
 
 def _headline(finding: Finding, docs_url: str | None = None) -> Text:
-    link = f"link {docs_url.rstrip('/')}/{finding.id}.md" if docs_url else ""
+    link_style = f"link {docs_url.rstrip('/')}/{finding.id}.md" if docs_url else ""
     if finding.harm:
         impact = format_status(finding.severity, sanitize_text(finding.harm))
-        return Text.assemble(impact, "  ", (finding.id, f"dim {link}"))
+        return Text.assemble(impact, "  ", (finding.id, f"dim {link_style}"))
     name = format_status(finding.severity, finding.id)
-    name.stylize(link)
+    name.stylize(link_style)
     return Text.assemble(name, "  ", (sanitize_text(finding.summary, 600), "bold"))
 
 
@@ -356,7 +356,7 @@ def _unknown_line(unknown: UnknownReason, hosts_prefix: str = "") -> Text:
     return line
 
 
-def _healthy_line(report: Report, host: HostReport, *, verbose: bool) -> Iterator[RenderableType]:
+def _passed_checks_line(report: Report, host: HostReport, *, verbose: bool) -> Iterator[RenderableType]:
     if passed_checks := host.passed:
         text = f"✔ {format_count(len(passed_checks), 'check')} passed"
         if len(passed_checks) <= MAX_NAMES:
@@ -388,10 +388,13 @@ def _render_healthy_hosts(report: Report, hosts: Sequence[HostReport], *, verbos
     names = format_first_names([sanitize_text(host.host) for host in hosts], 40)
     label = "" if len(hosts) == 1 else f"{len(hosts)} hosts: "
     duration_note = f", {report.seconds:.1f} s" if len(report.hosts) == 1 else ""
-    checks = format_count(max(len(host.passed) for host in hosts), "check")
-    scope = f" in {format_first_names(report.playbooks, 3)}" if report.partial else ""
+    checks_label = format_count(max(len(host.passed) for host in hosts), "check")
+    playbooks_note = f" in {format_first_names(report.playbooks, 3)}" if report.partial else ""
     yield Text.assemble(
-        (f"{mark} ok", style), f"  {label}", (names, "bold"), (f"  {checks}{scope}, all passed{duration_note}", "dim")
+        (f"{mark} ok", style),
+        f"  {label}",
+        (names, "bold"),
+        (f"  {checks_label}{playbooks_note}, all passed{duration_note}", "dim"),
     )
     if verbose:
         yield indent_lines(Text(f"checked: {format_first_names(report.playbooks, 100)}", style="dim"))

@@ -63,13 +63,13 @@ def _format_last_run(status: SweepStatus, now: datetime) -> Text:
 
 def describe_result(sweep_run: SweepRun) -> str:
     if sweep_run.digest is not None:
-        unhealthy_counts = {
+        non_ok_counts = {
             status: number for status, number in sweep_run.digest.hosts.items() if number and status != "ok"
         }
-        hosts = ", ".join(f"{number} {status}" for status, number in unhealthy_counts.items())
+        hosts_summary = ", ".join(f"{number} {status}" for status, number in non_ok_counts.items())
         unposted_note = "; not posted yet" if sweep_run.phase is RunPhase.EVALUATED else ""
-        hosts = hosts or f"{format_count(sum(sweep_run.digest.hosts.values()), 'host')} ok"
-        return f"{summarize_updates(sweep_run.digest)} ({hosts}){unposted_note}"
+        hosts_summary = hosts_summary or f"{format_count(sum(sweep_run.digest.hosts.values()), 'host')} ok"
+        return f"{summarize_updates(sweep_run.digest)} ({hosts_summary}){unposted_note}"
     if sweep_run.why:
         return f"{sweep_run.phase}: {sanitize_text(sweep_run.why, 160)}"
     return str(sweep_run.phase)
@@ -77,7 +77,7 @@ def describe_result(sweep_run: SweepRun) -> str:
 
 def sweeps_document(listing: SweepList) -> str:
     """The list as one JSON object, `netdiag.sweeps/1`."""
-    sweeps = [_sweep_document(line) for line in listing.sweeps]
+    sweeps = [_sweep_document(status) for status in listing.sweeps]
     value = {"schema": "netdiag.sweeps/1", "trouble": listing.error, "sweeps": sweeps}
     return json.dumps(value, indent=2, ensure_ascii=False)
 
@@ -107,10 +107,10 @@ def _run_document(run: SweepRun) -> dict[str, Any]:
     fields = {"due": format_timestamp(run.due), "phase": str(run.phase), "run": run.run or None, "why": run.why}
     times = {"begun": _optional_timestamp(run.begun), "ended": _optional_timestamp(run.ended)}
     if run.digest:
-        hosts = {"hosts": {str(status): count for status, count in run.digest.hosts.items()}}
+        host_counts_field = {"hosts": {str(status): count for status, count in run.digest.hosts.items()}}
     else:
-        hosts = {}
-    return {**fields, **times, **hosts}
+        host_counts_field = {}
+    return {**fields, **times, **host_counts_field}
 
 
 def _optional_timestamp(moment: datetime | None) -> str | None:

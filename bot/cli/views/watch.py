@@ -15,7 +15,7 @@ from bot.core.text import format_count, sanitize_text
 def watch_lines(report: Report, requested: Sequence[str]) -> Iterator[RenderableType]:
     """`requested` are the playbooks that were requested."""
     if report.watch is None:
-        all_healthy = all(host.status is Status.OK and host.passed for host in report.hosts)
+        all_healthy = all(host_prefix.status is Status.OK and host_prefix.passed for host_prefix in report.hosts)
         if all_healthy and report.target and len(report.hosts) <= MAX_WATCHED_HOSTS:
             command = format_command(["netdiag", "diagnose", report.target, *requested, "--for", SUGGESTED_WATCH])
             yield Text(f"· for an intermittent fault: {command}", style="dim")
@@ -23,9 +23,9 @@ def watch_lines(report: Report, requested: Sequence[str]) -> Iterator[Renderable
     visits_label = format_count(report.watch.visits, "visit")
     yield Text.assemble(("Watched", "bold"), f" {describe_period(report.watch.period)} in {visits_label}")
     for finding, sighting in list_sightings(report):
-        host = f"{sanitize_text(sighting.host)}: " if len(report.hosts) > 1 else ""
-        times = f"  {sighting.visits} of {visits_label}, {describe_period(sighting.period)}"
-        yield indent_lines(Text.assemble(format_status(finding.severity, f"{host}{finding.id}"), times))
+        host_prefix = f"{sanitize_text(sighting.host)}: " if len(report.hosts) > 1 else ""
+        sighting_note = f"  {sighting.visits} of {visits_label}, {describe_period(sighting.period)}"
+        yield indent_lines(Text.assemble(format_status(finding.severity, f"{host_prefix}{finding.id}"), sighting_note))
         yield indent_lines(Text(sanitize_text(finding.summary, 300), style="dim"), 2)
 
 

@@ -279,7 +279,7 @@ def _add_to_diagnoses(
         if _is_same_kind(diagnosis, candidate)
         and candidate.at - diagnosis.at < timedelta(seconds=routing.cooldown_seconds)
     ]
-    hosts = tuple(
+    uncovered_hosts = tuple(
         host for host in candidate.hosts if not any(host in diagnosis.hosts for diagnosis in similar_diagnoses)
     )
     pending_diagnosis = next(
@@ -291,16 +291,16 @@ def _add_to_diagnoses(
         None,
     )
     waiting_host_count = len(pending_diagnosis.hosts) if pending_diagnosis else 0
-    capacity = max(0, routing.hosts_at_once - waiting_host_count)
-    if len(hosts) > capacity:
+    free_host_slots = max(0, routing.hosts_at_once - waiting_host_count)
+    if len(uncovered_hosts) > free_host_slots:
         problem = f"the limit is {routing.hosts_at_once} hosts per diagnosis; diagnose the others manually"
         alert_state = alert_state.model_copy(update={"trouble": problem})
-        hosts = hosts[:capacity]
-    if not hosts:
+        uncovered_hosts = uncovered_hosts[:free_host_slots]
+    if not uncovered_hosts:
         return diagnoses, alert_state
     if pending_diagnosis is None:
-        return (*diagnoses, candidate.model_copy(update={"hosts": hosts})), alert_state
-    extended_diagnosis = pending_diagnosis.model_copy(update={"hosts": (*pending_diagnosis.hosts, *hosts)})
+        return (*diagnoses, candidate.model_copy(update={"hosts": uncovered_hosts})), alert_state
+    extended_diagnosis = pending_diagnosis.model_copy(update={"hosts": (*pending_diagnosis.hosts, *uncovered_hosts)})
     return tuple(
         extended_diagnosis if diagnosis.number == extended_diagnosis.number else diagnosis for diagnosis in diagnoses
     ), alert_state

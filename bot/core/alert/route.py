@@ -135,12 +135,12 @@ def list_host_references(route: AlertRoute, alert: Alert) -> Sequence[HostRefere
         return [] if text is None else [parse_host_reference(text)]
     is_probe_job = _PROBE_JOBS.search(alert.labels.get("job", "")) is not None
     label_names = [name for name in HOST_LABELS if alert.labels.get(name)]
-    if _is_instance_of_exporter(alert):
+    if _is_from_kube_state_metrics(alert):
         label_names = [name for name in label_names if name != "instance"]
     return [parse_host_reference(alert.labels[name], exact=is_probe_job or name in WEB_LABELS) for name in label_names]
 
 
-def _is_instance_of_exporter(alert: Alert) -> bool:
+def _is_from_kube_state_metrics(alert: Alert) -> bool:
     """Whether `instance` is kube-state-metrics, which reports on all nodes of a cluster."""
     return any("kube-state-metrics" in alert.labels.get(name, "") for name in ("job", "service", "container"))
 

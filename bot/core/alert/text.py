@@ -79,8 +79,8 @@ def is_group_settled(group: AlertGroup) -> bool:
 def diagnosis_outcome(report: Report) -> tuple[str, ...]:
     lines = []
     for host in sorted(report.hosts, key=lambda host: _WORST_FIRST.index(host.status)):
-        root_causes = [finding.summary for finding in host.findings if finding.explained_by is None]
-        summary = format_first_reasons(root_causes, MAX_CAUSES) or _explain_no_findings(host)
+        cause_summaries = [finding.summary for finding in host.findings if finding.explained_by is None]
+        summary = format_first_reasons(cause_summaries, MAX_CAUSES) or _explain_no_findings(host)
         lines.append(f"{host.host}: {host.status}: {summary}")
     return tuple(lines)
 

@@ -38,15 +38,15 @@ Item = TypeVar("Item")
 
 def answer_diagnosis(report: Report) -> values.DiagnosisAnswer:
     assert report.summary is not None
-    causes = [
+    ranked_causes = [
         (SEVERITY_RANK[finding.severity], host, finding)
         for host in order.sort_worst_first(report.hosts)
         for finding in order.root_causes(host)
     ]
-    causes.sort(key=lambda item: item[0])
-    finding_ids = [finding.id for _rank, _host, finding in causes]
+    ranked_causes.sort(key=lambda item: item[0])
+    finding_ids = [finding.id for _rank, _host, finding in ranked_causes]
     shown_causes, omission_note = _truncate_list(
-        _interleave_by_id(causes, finding_ids), MAX_FAULTS, "faults", "select one host or one playbook"
+        _interleave_by_id(ranked_causes, finding_ids), MAX_FAULTS, "faults", "select one host or one playbook"
     )
     unknown_reasons, unknown_omission_note = _truncate_list(
         report.summary.unknown, MAX_ROWS, "reasons for unknown results", "select one host"

@@ -118,11 +118,13 @@ _PLACEHOLDER = re.compile(r"\{([\w.]+)(?::(\w+))?\}")
 
 
 def fill_template(template: str, data: Mapping[str, Any]) -> tuple[str, ...] | None:
-    fields = _PLACEHOLDER.findall(template)
-    values = [_find_value(data, path) for path, _ in fields]
+    placeholders = _PLACEHOLDER.findall(template)
+    values = [_find_value(data, path) for path, _ in placeholders]
     if any(value in (None, "", [], {}) for value in values):
         return None
-    formatted_values = [_FORMATTERS[format_name](value) for (_, format_name), value in zip(fields, values, strict=True)]
+    formatted_values = [
+        _FORMATTERS[format_name](value) for (_, format_name), value in zip(placeholders, values, strict=True)
+    ]
     if len(formatted_values) == 1 and template.startswith("{") and template.endswith("}"):
         return tuple(formatted_values[0])
     texts = iter(formatted_values)
@@ -180,7 +182,7 @@ def _format_vote(vote: Any) -> str:
     return f"{text}: {_quote_text(reason)}" if reason else text
 
 
-def _format_reading(pair: Any) -> str:
+def _format_key_value(pair: Any) -> str:
     return ": ".join(_clean_text(part) for part in _list_items(pair))
 
 
@@ -202,7 +204,7 @@ _FORMATTERS: Mapping[str, Callable[[Any], Sequence[str]]] = {
     "": lambda value: [_clean_text(value)],
     "quote": lambda value: [_quote_text(value)],
     "lines": lambda value: [_clean_text(line) for line in str(value).split("\n")],
-    "fields": lambda value: [_format_reading(pair) for pair in _list_items(value)],
+    "fields": lambda value: [_format_key_value(pair) for pair in _list_items(value)],
     "commands": lambda value: [format_command(argv) for argv in _list_items(value)],
     "checks": lambda value: [_format_check(check) for check in _list_items(value)],
     "steps": lambda value: [_format_step(step) for step in _list_items(value)],

@@ -14,7 +14,7 @@ from bot.core.timestamps import humanize_timestamps
 
 MAX_SENTENCE_LENGTH = 1_000
 MAX_FINDINGS = 3
-_NAMESPACE_NUMBER = re.compile(r" \(net:\[\d+\]\)")
+_NETNS_INODE_SUFFIX = re.compile(r" \(net:\[\d+\]\)")
 WORST_FIRST = ("critical", "warning", "unknown", "ok")
 
 _VARIANT_FIELD_BY_KIND = {
@@ -144,7 +144,7 @@ def choose_label(title: str, done_title: str) -> str:
 
 def format_change_name(title: object, host: object) -> str:
     """A change's title, with its host if given. Namespace inode numbers mean nothing to readers and are dropped."""
-    text = _NAMESPACE_NUMBER.sub("", sanitize_text(str(title), 300))
+    text = _NETNS_INODE_SUFFIX.sub("", sanitize_text(str(title), 300))
     return f"'{text}' on {sanitize_text(str(host))}" if host else f"'{text}'"
 
 
@@ -170,9 +170,11 @@ def format_sentence(
         if isinstance(reason := data.get("reason"), str):
             data["reason"] = reason.replace(f"change {related_id}", data[key])
     if isinstance(data.get("hosts"), Mapping) and event.kind == "HostsRead":
-        counts = data.get("statuses")
+        counts_by_status = data.get("statuses")
         data["hosts"] = (
-            _count_statuses(counts) if isinstance(counts, Mapping) else _describe_health(data["hosts"], names)
+            _format_status_counts(counts_by_status)
+            if isinstance(counts_by_status, Mapping)
+            else _describe_health(data["hosts"], names)
         )
     if isinstance(pattern := data.get("findings"), str):
         data["findings"] = describe_finding_pattern(pattern, names)
@@ -198,12 +200,12 @@ def _describe_health(hosts: Mapping[str, Any], names: LogNames) -> str:
     host_results = [host for host in hosts.values() if isinstance(host, Mapping)]
     statuses = [str(host.get("status")) for host in host_results]
     if len(host_results) == 1:
-        findings = [_format_finding(str(name), names) for name in host_results[0].get("findings") or ()]
-        if findings:
-            return f"{statuses[0]}, {format_first_names(findings, MAX_FINDINGS)}"
+        finding_labels = [_format_finding(str(name), names) for name in host_results[0].get("findings") or ()]
+        if finding_labels:
+            return f"{statuses[0]}, {format_first_names(finding_labels, MAX_FINDINGS)}"
         return statuses[0]
-    return _count_statuses(Counter(statuses))
+    return _format_status_counts(Counter(statuses))
 
 
-def _count_statuses(counts: Mapping[str, Any]) -> str:
+def _format_status_counts(counts: Mapping[str, Any]) -> str:
     return ", ".join(f"{counts[status]} {status}" for status in WORST_FIRST if status in counts)

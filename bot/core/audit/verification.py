@@ -63,8 +63,8 @@ class LogVerifier:
         anchored: Iterable[ChainHead] = (),
         first: int = 1,
     ) -> None:
-        self._checkpoints = _group_by_number(heads, first)
-        self._anchors = _group_by_number(anchored, first)
+        self._checkpoints = _group_by_seq(heads, first)
+        self._anchors = _group_by_seq(anchored, first)
         self._public_key = public_key
         self._first_seq = first
         self._last_entry: AuditEntry | None = None
@@ -163,7 +163,7 @@ def verify_log(
     return verifier.result()
 
 
-def _group_by_number(checkpoints: Iterable[ChainHead], first_seq: int) -> dict[int, set[ChainHead]]:
+def _group_by_seq(checkpoints: Iterable[ChainHead], first_seq: int) -> dict[int, set[ChainHead]]:
     by_seq: dict[int, set[ChainHead]] = {}
     for checkpoint in checkpoints:
         if checkpoint.seq >= first_seq:

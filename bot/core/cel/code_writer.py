@@ -119,10 +119,10 @@ class CodeWriter:
         code = self.write(node)
         if isinstance(node, parser.Call) and node.name in _BOOLEAN_OPERATORS:
             return code
-        name = self._new_variable()
+        temp_var = self._new_variable()
         return (
-            f"(({name} := {code}) is True or ({name} is not False and "
-            f"{self._bind_constant(operations.require_bool)}({name})))"
+            f"(({temp_var} := {code}) is True or ({temp_var} is not False and "
+            f"{self._bind_constant(operations.require_bool)}({temp_var})))"
         )
 
     def _write_select(self, operand: str, field: str, *, test_only: bool = False) -> str:
@@ -132,14 +132,14 @@ class CodeWriter:
         return f"{operand}[{field}]"
 
     def _write_loop(self, loop: parser.Loop) -> str:
-        items = f"{self._bind_constant(operations.charge_iterations)}({self.write(loop.iterable)}, world)"
-        name = self._new_variable()
+        items_code = f"{self._bind_constant(operations.charge_iterations)}({self.write(loop.iterable)}, world)"
+        loop_var = self._new_variable()
         outer_scope = self._scope
-        self._scope = {**outer_scope, loop.name: name}
+        self._scope = {**outer_scope, loop.name: loop_var}
         if loop.where is not None:
-            items = (
-                f"{self._bind_constant(operations.filter_items)}({items}, "
-                f"lambda {name}: {self._write_condition(loop.where)})"
+            items_code = (
+                f"{self._bind_constant(operations.filter_items)}({items_code}, "
+                f"lambda {loop_var}: {self._write_condition(loop.where)})"
             )
         if loop.kind == "map":
             body = self.write(loop.body)
@@ -147,8 +147,8 @@ class CodeWriter:
             body = self._write_condition(loop.body)
         self._scope = outer_scope
         if self._slow_path and loop.kind in _SHORT_CIRCUIT_OPERATORS:
-            return self._write_short_circuit(loop.kind == "exists", f"lambda {name}: {body}", items)
-        return f"{self._bind_constant(_LOOP_FUNCTIONS[loop.kind])}({items}, lambda {name}: {body})"
+            return self._write_short_circuit(loop.kind == "exists", f"lambda {loop_var}: {body}", items_code)
+        return f"{self._bind_constant(_LOOP_FUNCTIONS[loop.kind])}({items_code}, lambda {loop_var}: {body})"
 
     def _write_short_circuit(self, deciding_value: bool, predicate: str, cases: str) -> str:
         return (
@@ -174,8 +174,8 @@ class CodeWriter:
             return f"({operator.join(parts)})"
         if len(parts) == 1:
             return parts[0]
-        cases = "".join(f"lambda: {part}, " for part in parts)
-        return self._write_short_circuit(name == "||", self._bind_constant(operations.run_case), f"({cases})")
+        lambdas_code = "".join(f"lambda: {part}, " for part in parts)
+        return self._write_short_circuit(name == "||", self._bind_constant(operations.run_case), f"({lambdas_code})")
 
     def _write_function(self, name: str, args: Sequence[parser.Node]) -> str:
         if name == "in" and (string_literals := _list_string_literals(args[1])):

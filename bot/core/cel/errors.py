@@ -123,10 +123,10 @@ _FOREIGN_SYNTAX: tuple[tuple[re.Pattern[str], str], ...] = tuple(
 
 def _explain_foreign_syntax(source: str) -> ExpressionError | None:
     # String literals are masked at their full length, so that positions stay valid.
-    code = _QUOTED.sub(lambda text: '"' + "_" * (len(text[0]) - 2) + '"', source)
+    masked_source = _QUOTED.sub(lambda text: '"' + "_" * (len(text[0]) - 2) + '"', source)
     for pattern, advice in _FOREIGN_SYNTAX:
-        if match := pattern.search(code):
-            preceding_text = code[: match.start()]
+        if match := pattern.search(masked_source):
+            preceding_text = masked_source[: match.start()]
             if match[0].startswith("not") and not preceding_text.strip():
                 return ExpressionError(f"{advice}; in YAML, quote a value that starts with !")
             return ExpressionError(
@@ -237,7 +237,7 @@ def _describe_checker_type(kind: str) -> str:
 
 def _explain_types(function: str, kinds: Sequence[str]) -> str:
     type_names = [_describe_checker_type(kind) for kind in kinds]
-    operator = "in" if function == "@in" else function.strip("_")
+    operator_symbol = "in" if function == "@in" else function.strip("_")
     if function == "_?_:_":
         return f'both values after "?" must have the same type, but are {" and ".join(type_names[1:])}'
     if function in {"_&&_", "_||_", "!_"}:
@@ -246,19 +246,23 @@ def _explain_types(function: str, kinds: Sequence[str]) -> str:
         )
         parentheses_advice = ", or add parentheses, as in !(x in list)" if function == "!_" else ""
         return (
-            f'"{operator}" needs a boolean, not {non_boolean_type}: use a comparison, such as x > 0{parentheses_advice}'
+            f'"{operator_symbol}" needs a boolean, not {non_boolean_type}: '
+            f"use a comparison, such as x > 0{parentheses_advice}"
         )
     if not re.search(r"\W", function):
         usage = f"; use {_FUNCTION_USAGE[function]}" if function in _FUNCTION_USAGE else ""
         return f"{function}() does not take {', '.join(type_names)}{usage}"
-    if operator == "in" and type_names[-1] not in _TYPE_DESCRIPTIONS.values():
+    if operator_symbol == "in" and type_names[-1] not in _TYPE_DESCRIPTIONS.values():
         return f'"in" needs a list or a map, not {type_names[-1]}: use has(x.name) to test for a field'
-    return f'"{operator}" cannot be applied to {" and ".join(type_names)}{_find_advice(operator, set(type_names))}'
+    return (
+        f'"{operator_symbol}" cannot be applied to '
+        f"{' and '.join(type_names)}{_find_advice(operator_symbol, set(type_names))}"
+    )
 
 
 def _find_advice(operator: str, operand_types: set[str]) -> str:
     numeric_types = operand_types & {_TYPE_DESCRIPTIONS["int"], _TYPE_DESCRIPTIONS["double"]}
-    candidates = (
+    advice_rules = (
         (
             operator == "in" and operand_types == {_TYPE_DESCRIPTIONS["string"]},
             'use x.contains("…") to search a string',
@@ -274,4 +278,4 @@ def _find_advice(operator: str, operand_types: set[str]) -> str:
             'write 80 instead of "80", or convert the string with int(x)',
         ),
     )
-    return next((f"; {advice}" for applies, advice in candidates if applies), "")
+    return next((f"; {advice}" for applies, advice in advice_rules if applies), "")

@@ -41,11 +41,11 @@ _VARIABLE = re.compile(r"(?<![.\w])[A-Za-z_]\w*", re.ASCII)
 _CALL = re.compile(r"\b([A-Za-z_][A-Za-z0-9_]*)\s*\(")
 _DOTTED_PATH = re.compile(r"[a-z_][a-z0-9_]*(\.[a-z_][a-z0-9_]*)*")
 _QUOTED = re.compile(r'"(?:\\.|[^"\\])*(?:"|$)|\'(?:\\.|[^\'\\])*(?:\'|$)')
-_NO_VALUE = re.compile(r'No value with name "(\w+)" found')
-_NO_KEY = re.compile(r'Key not found in map : "(.*)"', re.DOTALL)
+_NO_VALUE_ERROR = re.compile(r'No value with name "(\w+)" found')
+_NO_KEY_ERROR = re.compile(r'Key not found in map : "(.*)"', re.DOTALL)
 _FUNCTION_NAMES = frozenset(function.name for function in FUNCTIONS)
 _PROBE_READER: ContextVar[ReadProbe] = ContextVar("read")
-_NOT_APPLICABLE = "not applicable: "
+_NOT_APPLICABLE_PREFIX = "not applicable: "
 """Marks the message of a `NotApplicable`, because the library passes on only the text of an exception."""
 
 
@@ -55,7 +55,7 @@ def _wrap_function(apply: Callable[..., Any], *, reads_probe: bool) -> Callable[
         try:
             return apply(_PROBE_READER.get(), *args) if reads_probe else apply(*args)
         except NotApplicable as error:
-            raise ValueError(f"{_NOT_APPLICABLE}{error}") from None
+            raise ValueError(f"{_NOT_APPLICABLE_PREFIX}{error}") from None
         except (NoEvidence, KeyError, TypeError, ArithmeticError) as error:
             raise ValueError(str(error)) from None
 
@@ -292,13 +292,15 @@ def _explain_no_value(error: NoValue, variables: VariableValues, names: Iterable
 
 
 def _explain_failure(message: str, variables: VariableValues, names: Iterable[str]) -> Unknown:
-    if match := _NO_VALUE.search(message):
+    if match := _NO_VALUE_ERROR.search(message):
         return _explain_no_value(NoValue(match[1]), variables, names)
     if "Iteration budget exceeded" in message:
         return Unknown(f"the condition iterates over more than {MAX_ITERATIONS:,} items")
-    if key_match := _NO_KEY.search(message):
+    if key_match := _NO_KEY_ERROR.search(message):
         return _explain_no_value(NoValue(key_match[1], key=True), variables, names)
     if "No matching overloads" in message and "null_type" in message:
         return _explain_no_value(NoValue(), variables, names)
     text = strip_status(message)
-    return Unknown(sanitize_text(text.removeprefix(_NOT_APPLICABLE)), applies=not text.startswith(_NOT_APPLICABLE))
+    return Unknown(
+        sanitize_text(text.removeprefix(_NOT_APPLICABLE_PREFIX)), applies=not text.startswith(_NOT_APPLICABLE_PREFIX)
+    )

@@ -76,13 +76,13 @@ def _read_sysctl(read: ReadProbe, netns: str, key: str) -> str:
     # Kernel-wide keys such as tcp_mem are listed only under the host's namespace.
     value = next((namespace[key] for namespace in (netns_values, *namespaces.values()) if key in namespace), None)
     if value is None:
-        hint = _suggest_setting(key, frozenset(next(iter(namespaces.values()))))
+        hint = _suggest_sysctl(key, frozenset(next(iter(namespaces.values()))))
         raise NoEvidence(f"{key} was not read in network namespace {netns}{hint}")
     return str(value)
 
 
 @lru_cache(maxsize=64)
-def _suggest_setting(key: str, known_keys: frozenset[str]) -> str:
+def _suggest_sysctl(key: str, known_keys: frozenset[str]) -> str:
     """Cached, because the same suggestion is needed for every namespace of a host."""
     return suggest_name(key, known_keys)
 
@@ -122,7 +122,7 @@ def _drop_repeats(items: Sequence[Any]) -> Sequence[Any]:
     return list({str(item): item for item in items}.values())
 
 
-def _count_repeats(items: Sequence[Any]) -> Sequence[str]:
+def _format_tally(items: Sequence[Any]) -> Sequence[str]:
     counts = Counter(str(item) for item in items)
     return [item if count == 1 else f"{item} ({count} times)" for item, count in counts.most_common()]
 
@@ -235,7 +235,7 @@ FUNCTIONS: tuple[CelFunction, ...] = (
         "tally",
         'the distinct items with their counts, most frequent first: "10.0.0.9:443 (7 times)"',
         (((_LIST,), _LIST),),
-        _count_repeats,
+        _format_tally,
         is_method=True,
     ),
     CelFunction(

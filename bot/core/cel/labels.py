@@ -18,8 +18,8 @@ def allow_missing_labels(source: str) -> str:
 
 
 def _rewrite_access(match: "re.Match[str]") -> str:
-    labels = match["of"]
-    if labels is None:
+    labels_expression = match["of"]
+    if labels_expression is None:
         return match[0]
     key = match["key"] or f'"{match["name"]}"'
-    return f'({key} in {labels} ? {labels}[{key}] : "")'
+    return f'({key} in {labels_expression} ? {labels_expression}[{key}] : "")'

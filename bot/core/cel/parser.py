@@ -74,7 +74,7 @@ _LITERAL_PARSERS: Mapping[str, Callable[[str], Any]] = {
 _MAX_LITERAL_LENGTH = {"int": 18, "float": 40, "text": 4_096}
 """Maximum length of a literal. A longer integer might not fit in 64 bits."""
 _BRACKETS = {"[": "]", "{": "}"}
-_CONSTANTS = {"true": True, "false": False, "null": None}
+_KEYWORD_LITERALS = {"true": True, "false": False, "null": None}
 _OPERATORS_BY_PRECEDENCE = (("||",), ("&&",), ("==", "!=", "<", "<=", ">", ">=", "in"), ("+", "-"), ("*", "/", "%"))
 """Binary operators, from lowest to highest precedence."""
 _PRECEDENCE = {operator: level for level, operators in enumerate(_OPERATORS_BY_PRECEDENCE) for operator in operators}
@@ -195,8 +195,8 @@ class _Parser:
         raise _NotSupported(text)
 
     def _parse_name(self, text: str) -> Node:
-        if text in _CONSTANTS:
-            return Literal(_CONSTANTS[text])
+        if text in _KEYWORD_LITERALS:
+            return Literal(_KEYWORD_LITERALS[text])
         if not self._is_at("("):
             return Name(text)
         self._advance()

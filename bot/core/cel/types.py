@@ -108,8 +108,8 @@ class _DescriptorFile:
             entry.options.map_entry = True
             entry.field.add(name="key", number=1, type=_FIELD_PROTO.TYPE_STRING, label=_FIELD_PROTO.LABEL_OPTIONAL)
             self._add_single(entry, "value", 2, args[1])
-            path = f".{_PACKAGE}.{message.name}.{entry.name}"
-            self._add_message_field(message, key, number, path).label = _FIELD_PROTO.LABEL_REPEATED
+            entry_type_name = f".{_PACKAGE}.{message.name}.{entry.name}"
+            self._add_message_field(message, key, number, entry_type_name).label = _FIELD_PROTO.LABEL_REPEATED
         elif is_repeated and self._is_simple(args[0]):
             self._add_single(message, key, number, args[0]).label = _FIELD_PROTO.LABEL_REPEATED
         else:

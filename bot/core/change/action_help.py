@@ -94,12 +94,12 @@ def _describe_values(field_schema: Mapping[str, Any]) -> str:
     if (exclusive_minimum := field_schema.get("exclusiveMinimum")) is not None:
         minimum = exclusive_minimum + 1
     if field_schema.get("type") == "integer":
-        limits = ""
+        range_text = ""
         if minimum is not None:
-            limits += f" from {minimum}"
+            range_text += f" from {minimum}"
         if maximum is not None:
-            limits += f" to {maximum}"
-        return f"a number{limits}"
+            range_text += f" to {maximum}"
+        return f"a number{range_text}"
     if field_schema.get("type") == "boolean":
         return "true or false"
     max_length = field_schema.get("maxLength")

@@ -20,8 +20,8 @@ class Approver:
 
 
 def list_missing_approvers(record: ChangeRecord, policy: Policy) -> tuple[Approver, ...]:
-    requesters = set() if may_requester_vote(record, policy) else {record.change.requester}
-    excluded = {vote.person for vote in record.votes} | requesters
+    excluded_requesters = set() if may_requester_vote(record, policy) else {record.change.requester}
+    excluded = {vote.person for vote in record.votes} | excluded_requesters
     return select_approvers(policy, record.groups, excluded)
 
 

@@ -62,12 +62,12 @@ def list_participants(record: ChangeRecord) -> set[str]:
 
 def write_csv(rows: Sequence[AuditRow]) -> bytes:
     """The rows for a spreadsheet, which needs the byte order mark to read UTF-8."""
-    text = io.StringIO()
-    writer = csv.writer(text, quoting=csv.QUOTE_ALL)
+    buffer = io.StringIO()
+    writer = csv.writer(buffer, quoting=csv.QUOTE_ALL)
     writer.writerow(AuditRow._fields)
     for row in rows:
         writer.writerow(map(_escape_formula, row))
-    return text.getvalue().encode("utf-8-sig")
+    return buffer.getvalue().encode("utf-8-sig")
 
 
 def _escape_formula(cell: str) -> str:

@@ -231,5 +231,5 @@ def number_steps(follow_up: FollowUp | None, previous: Change | None = None) -> 
     """
     if previous is not None and previous.step and previous.then is not None and previous.then.expected:
         return previous.step + 1, max(previous.steps, previous.step + 1)
-    remaining_steps = len(list_expected_steps(follow_up))
-    return (1, 1 + remaining_steps) if remaining_steps else (0, 0)
+    remaining_count = len(list_expected_steps(follow_up))
+    return (1, 1 + remaining_count) if remaining_count else (0, 0)

@@ -54,8 +54,8 @@ def parse_change_request(
         raw_params.setdefault("netns", "host")
     discovered_params = action.guide.discovered_params if action.guide else frozenset()
     check_parameters(action, raw_params, may_omit=discovered_params)
-    invalid_params = action.validate_params(raw_params) if action.validate_params else {}
-    for name, reason in invalid_params.items():
+    errors_by_param = action.validate_params(raw_params) if action.validate_params else {}
+    for name, reason in errors_by_param.items():
         raise InvalidParameter(name, reason)
     parse_reason(change_request.reason)
     return action, raw_params

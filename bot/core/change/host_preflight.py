@@ -32,8 +32,8 @@ class Preflight:
 
 
 def compose_preflight_program(tools: Sequence[str], layout: HostLayout = DEFAULT_LAYOUT) -> str:
-    settings = f"export PATH={quote_word(layout.path)} LC_ALL=C\nset -- {' '.join(map(quote_word, tools))}"
-    return f"(\n{settings}\n{PREFLIGHT}) </dev/null\n"
+    preamble = f"export PATH={quote_word(layout.path)} LC_ALL=C\nset -- {' '.join(map(quote_word, tools))}"
+    return f"(\n{preamble}\n{PREFLIGHT}) </dev/null\n"
 
 
 def parse_preflight(stdout: bytes, tools: Sequence[str]) -> Preflight | None:

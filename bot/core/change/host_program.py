@@ -187,11 +187,11 @@ def _define_settings(change: Change, nonce: str, layout: HostLayout) -> str:
     settings = _format_assignments(
         NONCE=nonce, ID=change.id, STEP=step_timeout_seconds, WITHIN=change.confirm_within, REVERSIBLE=rollback_tool
     )
-    target_settings = _format_assignments(NAMESPACES=_list_namespaces(change.plan), REVERTS=change.reverts or "")
+    target_settings = _format_assignments(NAMESPACES=_format_netns_links(change.plan), REVERTS=change.reverts or "")
     return f"{settings}\n{target_settings}\n{_define_layout(layout)}"
 
 
-def _list_namespaces(plan: Plan) -> str:
+def _format_netns_links(plan: Plan) -> str:
     """The links that the plan expects, each as " /proc/PID/ns/net=net:[INODE]"."""
     return "".join(
         f" {check.argv[-1]}={check.expect}"
@@ -210,7 +210,7 @@ def _define_library(plan: Plan) -> str:
 
 
 def _define_layout(layout: HostLayout) -> str:
-    paths = _format_assignments(
+    env_assignments = _format_assignments(
         LEDGER=layout.ledger, LOCK=layout.lock, PATH=layout.path, SH=layout.shell, LC_ALL="C", LANG="C"
     )
     timeouts = _format_assignments(
@@ -219,7 +219,7 @@ def _define_layout(layout: HostLayout) -> str:
         SETTLE=layout.settle_timeout,
         TURN=layout.yield_after_seconds,
     )
-    return f"{paths}\n{timeouts}"
+    return f"{env_assignments}\n{timeouts}"
 
 
 def _format_assignments(**values: str | int) -> str:

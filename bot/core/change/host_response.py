@@ -253,9 +253,11 @@ def _require_all_passed(
 
 
 def _explain_not_persistent(lines: list[list[str]], persistence_results: tuple[CheckResult, ...], plan: Plan) -> str:
-    steps_run = sum(line[0] == "lasting" for line in lines)
+    step_count = sum(line[0] == "lasting" for line in lines)
     failures = [f"{result.subject} is {result.output!r}" for result in persistence_results if not result.passed]
-    is_complete = steps_run == len(plan.lasting) and len(persistence_results) == len(plan.lasts if plan.lasting else ())
+    is_complete = step_count == len(plan.lasting) and len(persistence_results) == len(
+        plan.lasts if plan.lasting else ()
+    )
     return _failed_step_output(lines, "lasting") or "; ".join(failures) or ("" if is_complete else "it was not checked")
 
 

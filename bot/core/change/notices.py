@@ -162,10 +162,10 @@ def list_notified(
 def list_voters(record: ChangeRecord, policy: Policy, members: Mapping[str, Collection[str]]) -> tuple[str, ...]:
     """The people whose approval would still count. `members` maps policy groups to their Slack members."""
     if may_requester_vote(record, policy):
-        requesters = frozenset[str]()
+        excluded_requesters = frozenset[str]()
     else:
-        requesters = names_of_requester(record, policy)
-    excluded_people = {vote.person for vote in record.votes} | requesters
+        excluded_requesters = names_of_requester(record, policy)
+    excluded_people = {vote.person for vote in record.votes} | excluded_requesters
     groups = [(name, policy.groups[name]) for name in record.groups if name in policy.groups]
     candidates = (person for name, group in groups for person in (*group.people, *members.get(name, ())))
     return tuple(person for person in dict.fromkeys(candidates) if person not in excluded_people)
@@ -188,16 +188,16 @@ def choose_next_approvers(
             for person in level.people
             if person in voters and person not in {*notified, *reached_people} and find_slack_id(policy, person)
         ]
-        capacity = MAX_MENTIONED - len(approvers_by_name)
+        mentions_left = MAX_MENTIONED - len(approvers_by_name)
         members_unknown = level.slack and not level.people and level.name not in notified
-        if level.slack and (len(unnotified_people) > capacity or members_unknown):
+        if level.slack and (len(unnotified_people) > mentions_left or members_unknown):
             approvers_by_name[level.name] = Approver(level.name, level.slack)
             reached_people |= dict.fromkeys(unnotified_people or [level.name])
             break
         approvers_by_name |= {
-            person: Approver(person, find_slack_id(policy, person)) for person in unnotified_people[:capacity]
+            person: Approver(person, find_slack_id(policy, person)) for person in unnotified_people[:mentions_left]
         }
-        reached_people |= dict.fromkeys(unnotified_people[:capacity])
+        reached_people |= dict.fromkeys(unnotified_people[:mentions_left])
         if len(reached_people) >= needed or len(approvers_by_name) == MAX_MENTIONED:
             break
     return tuple(approvers_by_name.values()), tuple(reached_people)

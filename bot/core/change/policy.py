@@ -238,12 +238,12 @@ def _requirement_of_rule(policy: Policy, rule: PolicyRule, subject: str) -> Appr
 def find_person(policy: Policy, actor: Actor | str) -> str | None:
     key = actor if isinstance(actor, str) else actor.key
     kind, _, actor_id = key.partition(":")
-    candidate_keys = {key}
+    identity_keys = {key}
     if kind == "slack":
         # The policy may list a Slack user without the team.
         _team_id, _, user_id = actor_id.rpartition(":")
-        candidate_keys.add(f"slack:{user_id}")
-    return next((name for name, identities in policy.people.items() if identities & candidate_keys), None)
+        identity_keys.add(f"slack:{user_id}")
+    return next((name for name, identities in policy.people.items() if identities & identity_keys), None)
 
 
 def requester_name(policy: Policy, actor: Actor) -> str:

@@ -142,7 +142,9 @@ def describe_measures(
     selected_units = {
         key: units.get(key) or default_units[key] for key in (proving_keys or changed_keys)[:MAX_MEASURES]
     }
-    return tuple((unit.label, _compare_measures(before[key], after[key], unit)) for key, unit in selected_units.items())
+    return tuple(
+        (unit.label, _format_before_after(before[key], after[key], unit)) for key, unit in selected_units.items()
+    )
 
 
 def format_measure(value: Any, unit: str = "") -> str:
@@ -157,7 +159,7 @@ def join_measures(measures: Iterable[tuple[str, str]]) -> str:
     return " ".join(f"{label}: {text}." for label, text in measures)
 
 
-def _compare_measures(before: Any, after: Any, unit: EvidenceUnit) -> str:
+def _format_before_after(before: Any, after: Any, unit: EvidenceUnit) -> str:
     old_text = format_measure(before, unit.unit)
     new_text = format_measure(after, unit.unit)
     if old_text == new_text:

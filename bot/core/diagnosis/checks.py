@@ -65,12 +65,12 @@ class CheckedItem:
     def render_inspect(self) -> tuple[str, ...]:
         """The commands that show this item's evidence. One is omitted if a value or its namespace is unknown."""
         commands = []
-        for rule in self.check.inspect:
-            if rule.when and rule.when.evaluate(self.variables) is not True:
+        for inspect_command in self.check.inspect:
+            if inspect_command.when and inspect_command.when.evaluate(self.variables) is not True:
                 continue
-            command = rule.run.render_command(self.variables)
-            if rule.netns:
-                prefix = _build_nsenter_prefix(rule.netns.value(self.variables), self.variables)
+            command = inspect_command.run.render_command(self.variables)
+            if inspect_command.netns:
+                prefix = _build_nsenter_prefix(inspect_command.netns.value(self.variables), self.variables)
             else:
                 prefix = ""
             if command and prefix is not None:
@@ -156,14 +156,14 @@ class PlainFacts:
     @cached_property
     def latest_variables(self) -> VariableValues:
         seconds_ago = self.previous_seconds_ago
-        host = {
+        host_fields = {
             "name": self.host,
             "labels": dict(self.labels),
             "groups": list(self.groups),
             "previous_visit_seconds_ago": seconds_ago,
             "log_seconds": 0.0 if seconds_ago is None else min(seconds_ago + _LOG_OVERLAP_SECONDS, _MAX_LOG_SECONDS),
         }
-        values: dict[str, Any] = {HOST: host}
+        values: dict[str, Any] = {HOST: host_fields}
         unknown_by_probe: dict[str, Unknown] = {}
         for probe, outcome in self.by_probe.items():
             if isinstance(outcome, Unknown):
@@ -237,21 +237,19 @@ def evaluate_check(
     check: FindingCheck, facts: PlainFacts, params: Mapping[str, Any], lets: Mapping[str, LetExpression] = _NO_LETS
 ) -> CheckOutcome:
     """Evaluate a check, with extra values `lets`. Findings from partial facts stand, unless it needs complete ones."""
-    partial_outcome = _evaluate_rows(check, facts, params, lets)
+    rows_outcome = _evaluate_rows(check, facts, params, lets)
     partial_probes = sorted(check.masking_probes & facts.unread_parts.keys())
     unread_reasons = [text for probe in partial_probes for text in facts.unread_parts[probe]]
     if not unread_reasons:
-        return partial_outcome
-    is_absent = partial_outcome.inapplicable and not partial_outcome.matches and not partial_outcome.unknown
-    if is_absent and _is_inapplicable(check, facts.variables(params).bind({}, lets)):
-        return partial_outcome
+        return rows_outcome
+    is_only_inapplicable = rows_outcome.inapplicable and not rows_outcome.matches and not rows_outcome.unknown
+    if is_only_inapplicable and _is_inapplicable(check, facts.variables(params).bind({}, lets)):
+        return rows_outcome
     outcome = CheckOutcome(
-        {} if check.needs_complete_data else partial_outcome.matches, inapplicable=partial_outcome.inapplicable
+        {} if check.needs_complete_data else rows_outcome.matches, inapplicable=rows_outcome.inapplicable
     )
-    outcome.readable_part_healthy = not (
-        partial_outcome.matches or partial_outcome.unknown or partial_outcome.inapplicable
-    )
-    for reason in (*unread_reasons, *partial_outcome.unknown):
+    outcome.readable_part_healthy = not (rows_outcome.matches or rows_outcome.unknown or rows_outcome.inapplicable)
+    for reason in (*unread_reasons, *rows_outcome.unknown):
         outcome.add_undecided(reason)
     return outcome
 

@@ -11,9 +11,9 @@ from bot.core.report.report import Finding
 
 def list_named_containers(facts: PlainFacts) -> Sequence[Mapping[str, Any]]:
     """The namespaces that are labelled with the name of a Docker or Podman container."""
-    netns = facts.by_probe.get("netns")
+    netns_samples = facts.by_probe.get("netns")
     # A plugin can replace the probe with one that has other facts.
-    namespaces = netns[-1].get("namespaces", {}).values() if isinstance(netns, tuple) else ()
+    namespaces = netns_samples[-1].get("namespaces", {}).values() if isinstance(netns_samples, tuple) else ()
     return [namespace for namespace in namespaces if is_named_container(namespace)]
 
 

@@ -69,25 +69,30 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
             if not check.across:
                 results.add(playbook, check, checks.evaluate_check(check, playbook_facts, bound_params))
                 results.note_missing_subject(check, playbook_facts, bound_params)
-        for rule in playbook.measures:
+        for measure_definition in playbook.measures:
             variable_sets = [playbook_facts.variables(bound_params)]
-            if rule.rate and host_past and host_past.previous:
+            if measure_definition.rate and host_past and host_past.previous:
                 variable_sets.append(host_past.full_period.facts.with_expectations(playbook).variables(bound_params))
-            values, omitted_count = compute_measure(rule, *variable_sets)
-            measures += values
+            new_measures, omitted_count = compute_measure(measure_definition, *variable_sets)
+            measures += new_measures
             if omitted_count:
-                omitted_counts[rule.id] = omitted_count
-    coverage = tuple(_explain_coverage(probe, snapshot) for probe in required_by_playbooks(selected_playbooks))
+                omitted_counts[measure_definition.id] = omitted_count
+    coverage = tuple(_read_coverage(probe, snapshot) for probe in required_by_playbooks(selected_playbooks))
     current_findings = list(results.findings)
     if host_past:
         past_results = list(host_past.find_events(selected_playbooks, params))
         results.add_events(result for result in past_results if isinstance(result, Finding))
         results.add_gaps(result for result in past_results if isinstance(result, PastGap))
-    containers = list_named_containers(plain_facts)
-    linked_findings = _link_root_causes(add_container_ids_to_findings(results.findings, containers), selected_playbooks)
-    earlier_events = host_past.select_earlier_events(linked_findings) if host_past else ()
+    container_namespaces = list_named_containers(plain_facts)
+    linked_findings = _link_root_causes(
+        add_container_ids_to_findings(results.findings, container_namespaces), selected_playbooks
+    )
+    earlier_fingerprints = host_past.select_earlier_events(linked_findings) if host_past else ()
     sorted_findings = sort_findings(
-        [_demote_to_info(finding) if finding.fingerprint in earlier_events else finding for finding in linked_findings]
+        [
+            _demote_to_info(finding) if finding.fingerprint in earlier_fingerprints else finding
+            for finding in linked_findings
+        ]
     )
     covers_past = any(check.past or check.age for playbook in selected_playbooks for check in playbook.checks)
     failed_ids = {finding.id for finding in sorted_findings if finding.severity is not Severity.INFO}
@@ -105,7 +110,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         not_applicable=tuple(inapplicable_reasons),
         inapplicable=inapplicable_reasons,
         idle=_find_idle_playbooks(selected_playbooks, results.inapplicable_reasons | no_subject_reasons),
-        measures=tuple(add_container_ids_to_measures(measures, containers)),
+        measures=tuple(add_container_ids_to_measures(measures, container_namespaces)),
         unkept=omitted_counts,
         settings=_read_kernel_settings(plain_facts),
         config=_read_config(plain_facts, snapshot),
@@ -113,7 +118,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         seconds=snapshot.seconds,
         covered_since=snapshot.previous.taken_at if snapshot.previous and covers_past else None,
         sample_seconds=_sample_seconds(plain_facts),
-        earlier_events=earlier_events,
+        earlier_events=earlier_fingerprints,
         totals=host_past.pack_totals(current_findings) if host_past else None,
     )
 
@@ -153,14 +158,14 @@ def add_cross_host_findings(
     # A current finding replaces the past event with the same fingerprint.
     host_findings = [finding for finding in report.findings if finding.fingerprint not in current_fingerprints]
     sorted_findings = sort_findings(_link_root_causes([*host_findings, *results.findings], selected_playbooks))
-    failed_ids = {finding.id for finding in host_findings if finding.severity is not Severity.INFO}
-    failed_ids |= {part.id for part in report.undecided}
+    not_passed_ids = {finding.id for finding in host_findings if finding.severity is not Severity.INFO}
+    not_passed_ids |= {part.id for part in report.undecided}
     has_no_peers = index.is_alone(host_visit)
     # Diagnosing the whole group would not resolve these.
     unread_reasons = {qualify_reason(part.probe, part.reason) for part in report.coverage if part.reason}
-    groups = ",".join(sorted(host_visit.groups)) if has_no_peers else ""
+    suggested_target = ",".join(sorted(host_visit.groups)) if has_no_peers else ""
     no_subject_reasons = {
-        check: reason for check, reason in results.no_subject_reasons.items() if check not in failed_ids
+        check: reason for check, reason in results.no_subject_reasons.items() if check not in not_passed_ids
     }
     inapplicable = {**report.inapplicable, **results.inapplicable_reasons, **no_subject_reasons}
     passed_ids = set(report.passed)
@@ -168,7 +173,7 @@ def add_cross_host_findings(
     undecided = (
         *report.undecided,
         *(
-            part.model_copy(update={"ask": "" if part.reason in unread_reasons else groups})
+            part.model_copy(update={"ask": "" if part.reason in unread_reasons else suggested_target})
             for part in results.undecided
         ),
     )
@@ -178,7 +183,7 @@ def add_cross_host_findings(
             "findings": tuple(sorted_findings),
             "undecided": undecided,
             "healthy": intern_value(
-                (*report.healthy, *(check for check in results.healthy_ids if check not in failed_ids))
+                (*report.healthy, *(check for check in results.healthy_ids if check not in not_passed_ids))
             ),
             "earlier_events": tuple(event for event in report.earlier_events if event not in current_fingerprints),
             "not_applicable": intern_value(
@@ -200,18 +205,18 @@ def _find_idle_playbooks(playbooks: tuple[Playbook, ...], inapplicable: Mapping[
 
 
 def _read_kernel_settings(plain_facts: PlainFacts) -> Mapping[str, str]:
-    netns = plain_facts.by_probe.get("netns")
-    sysctls = plain_facts.by_probe.get("sysctl_net")
-    if isinstance(netns, tuple) and isinstance(sysctls, tuple):
-        return comparable_settings(netns[-1], sysctls[-1])
+    netns_samples = plain_facts.by_probe.get("netns")
+    sysctl_samples = plain_facts.by_probe.get("sysctl_net")
+    if isinstance(netns_samples, tuple) and isinstance(sysctl_samples, tuple):
+        return comparable_settings(netns_samples[-1], sysctl_samples[-1])
     return {}
 
 
 def _read_config(plain_facts: PlainFacts, snapshot: Snapshot) -> Mapping[str, str]:
-    netns = plain_facts.by_probe.get("netns")
-    config = plain_facts.by_probe.get("net_config_full") or plain_facts.by_probe.get("net_config")
-    if isinstance(netns, tuple) and isinstance(config, tuple):
-        return pack_config(netns[-1], config[-1], snapshot.taken)
+    netns_samples = plain_facts.by_probe.get("netns")
+    config_samples = plain_facts.by_probe.get("net_config_full") or plain_facts.by_probe.get("net_config")
+    if isinstance(netns_samples, tuple) and isinstance(config_samples, tuple):
+        return pack_config(netns_samples[-1], config_samples[-1], snapshot.taken)
     return {}
 
 
@@ -375,7 +380,7 @@ def _list_undecided(check: FindingCheck, playbook: Playbook, outcome: CheckOutco
         )
 
 
-def _explain_coverage(probe: str, snapshot: Snapshot) -> ProbeCoverage:
+def _read_coverage(probe: str, snapshot: Snapshot) -> ProbeCoverage:
     if snapshot.outcomes.get(probe) != ():
         outcome = snapshot.facts(probe)
     else:
@@ -431,7 +436,7 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
         for symptom in symptoms_by_check[cause.playbook, cause.id]:
             causes_by_symptom.setdefault((symptom, _namespace_of(cause)), []).append(cause)
             causes_by_symptom.setdefault((symptom, _ANY_NAMESPACE), []).append(cause)
-    direct_causes: dict[str, str] = {}
+    direct_cause_by_fingerprint: dict[str, str] = {}
     for finding in findings:
         namespace = _namespace_of(finding)
         namespaces = (_ANY_NAMESPACE,) if namespace is None else (namespace, None)
@@ -440,24 +445,27 @@ def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]
             (cause for cause in local_causes if _may_explain(cause, finding) and _applies_to(cause, finding)), None
         )
         if worst_cause is None:
-            remote_causes = causes_by_symptom.get((finding.id, _ANY_NAMESPACE), ())
+            any_netns_causes = causes_by_symptom.get((finding.id, _ANY_NAMESPACE), ())
             worst_cause = next(
-                (cause for cause in remote_causes if _may_explain(cause, finding) and _is_client(finding, cause)), None
+                (cause for cause in any_netns_causes if _may_explain(cause, finding) and _is_client(finding, cause)),
+                None,
             )
         if worst_cause is not None:
-            direct_causes[finding.fingerprint] = worst_cause.fingerprint
-    direct_causes |= _link_same_impact([finding for finding in findings if finding.fingerprint not in direct_causes])
+            direct_cause_by_fingerprint[finding.fingerprint] = worst_cause.fingerprint
+    direct_cause_by_fingerprint |= _link_same_impact(
+        [finding for finding in findings if finding.fingerprint not in direct_cause_by_fingerprint]
+    )
 
     def find_root(fingerprint: str) -> str:
         visited = {fingerprint}
-        while fingerprint in direct_causes and direct_causes[fingerprint] not in visited:
-            fingerprint = direct_causes[fingerprint]
+        while fingerprint in direct_cause_by_fingerprint and direct_cause_by_fingerprint[fingerprint] not in visited:
+            fingerprint = direct_cause_by_fingerprint[fingerprint]
             visited.add(fingerprint)
         return fingerprint
 
     return [
         finding.model_copy(update={"explained_by": find_root(finding.fingerprint)})
-        if finding.fingerprint in direct_causes
+        if finding.fingerprint in direct_cause_by_fingerprint
         else finding
         for finding in findings
     ]
@@ -472,8 +480,8 @@ def _link_same_impact(roots: Sequence[Finding]) -> dict[str, str]:
     root_by_symptom = {}
     for finding in sorted(roots, key=lambda root: SEVERITY_RANK[root.severity]):
         if finding.scope and finding.offers:
-            fixes = repr([(offer.action, offer.params) for offer in finding.offers])
-            fault_key = (finding.harm, repr(sorted(finding.scope.items())), fixes, finding.period is None)
+            fixes_key = repr([(offer.action, offer.params) for offer in finding.offers])
+            fault_key = (finding.harm, repr(sorted(finding.scope.items())), fixes_key, finding.period is None)
             root_fingerprint = root_by_fault_key.setdefault(fault_key, finding.fingerprint)
             if root_fingerprint != finding.fingerprint:
                 root_by_symptom[finding.fingerprint] = root_fingerprint

@@ -11,7 +11,7 @@ from bot.core.visit.totals import NamespaceOwner, VisitTotals
 
 _TICKS_PER_SECOND = 100
 """USER_HZ, the unit of a process's start time. It is the same on every architecture except Alpha."""
-_NAMESPACE_PROBE = "tcp_ext"
+_RESET_DETECTION_PROBE = "tcp_ext"
 """The probe whose counters show whether a namespace was replaced."""
 
 
@@ -20,9 +20,9 @@ def read_totals(snapshot: Snapshot, key: str) -> VisitTotals | None:
     identity = _read_fields(snapshot.facts("identity"))
     if "boot_id" not in identity or "uptime" not in identity:
         return None
-    netns = _read_fields(snapshot.facts("netns"))
+    netns_facts = _read_fields(snapshot.facts("netns"))
     owners_by_inode = {}
-    for inode, namespace in netns.get("namespaces", {}).items():
+    for inode, namespace in netns_facts.get("namespaces", {}).items():
         workload_name = ""
         if not namespace.host:
             workload_name = namespace.pod or namespace.container_id or namespace.container
@@ -38,7 +38,7 @@ def read_totals(snapshot: Snapshot, key: str) -> VisitTotals | None:
         boot=identity["boot_id"],
         uptime=identity["uptime"],
         owners=owners_by_inode,
-        pinned=tuple(netns.get("pinned", ())),
+        pinned=tuple(netns_facts.get("pinned", ())),
         probes=totals_by_probe,
     )
 
@@ -84,8 +84,8 @@ def _was_replaced(inode: str, current: VisitTotals, earlier: VisitTotals) -> boo
         return inode not in earlier.pinned
     if earlier.owners[inode].name != current.owners[inode].name:
         return True
-    earlier_counters = earlier.probes.get(_NAMESPACE_PROBE, {}).get(inode)
-    current_counters = current.probes.get(_NAMESPACE_PROBE, {}).get(inode)
+    earlier_counters = earlier.probes.get(_RESET_DETECTION_PROBE, {}).get(inode)
+    current_counters = current.probes.get(_RESET_DETECTION_PROBE, {}).get(inode)
     if earlier_counters is None or current_counters is None:
         return False
     return any(

@@ -18,7 +18,7 @@ MEMORY_DERIVED_TOLERANCE = 0.05
 
 # Keys of `HostReport.config`: the namespaces' labels and skipped parts by id, as JSON, and the time of the reading.
 NAMESPACES_KEY = "\tnamespaces"
-SKIPPED_KEY = "\tskipped"
+SKIPPED_CONFIG_PARTS_KEY = "\tskipped"
 TAKEN_KEY = "\ttaken"
 
 
@@ -36,17 +36,23 @@ def comparable_settings(netns: Mapping[str, Any], sysctl_net: Mapping[str, Any])
 def pack_config(netns: Mapping[str, Any], net_config: Mapping[str, Any], taken: datetime) -> Mapping[str, str]:
     """Return `HostReport.config`: each part as `label<TAB>part`, and tuning as in `comparable_settings`."""
     labels_by_inode = {inode: namespace["label"] for inode, namespace in netns["namespaces"].items()}
-    duplicate_labels = [label for label, count in Counter(labels_by_inode.values()).items() if count > 1]
+    duplicate_labels = [
+        namespace_label for namespace_label, count in Counter(labels_by_inode.values()).items() if count > 1
+    ]
     config = {NAMESPACES_KEY: json.dumps(labels_by_inode), TAKEN_KEY: taken.isoformat()}
     if skipped_parts := net_config.get("skipped"):
-        config[SKIPPED_KEY] = json.dumps(skipped_parts)
+        config[SKIPPED_CONFIG_PARTS_KEY] = json.dumps(skipped_parts)
     for inode, parts in net_config["namespaces"].items():
-        label = labels_by_inode.get(inode)
-        if label and label not in duplicate_labels:
+        namespace_label = labels_by_inode.get(inode)
+        if namespace_label and namespace_label not in duplicate_labels:
             config |= {
-                f"{label}\t{name}": _compress(json.dumps(part)) for name, part in parts.items() if name != "tuning"
+                f"{namespace_label}\t{name}": _compress(json.dumps(part))
+                for name, part in parts.items()
+                if name != "tuning"
             }
-            config |= {intern(f"{label} {key}"): intern(value) for key, value in parts.get("tuning", {}).items()}
+            config |= {
+                intern(f"{namespace_label} {key}"): intern(value) for key, value in parts.get("tuning", {}).items()
+            }
     return config
 
 
@@ -65,12 +71,12 @@ def unpack_part(packed: str) -> dict[str, str]:
 
 def _has_stable_name(namespace: Mapping[str, Any]) -> bool:
     """Whether the namespace keeps its name after a restart: the host's own, a service's, or that of a named pod."""
-    label = namespace["label"]
+    namespace_label = namespace["label"]
     if namespace["host"]:
         return True
-    if label and label == namespace["unit"]:
+    if namespace_label and namespace_label == namespace["unit"]:
         return True
-    return label == namespace["pod"] and "/" in label
+    return namespace_label == namespace["pod"] and "/" in namespace_label
 
 
 def is_same_value(key: str, one: str, other: str) -> bool:

@@ -76,21 +76,21 @@ class HostPast:
     def find_events(self, playbooks: Sequence[Playbook], params: Mapping[str, Any]) -> Iterator[Finding | PastGap]:
         """Yield events and gaps. A first visit has no gaps, because it claims nothing about the time before it."""
         for playbook in playbooks:
-            checks = [(check, check.past) for check in playbook.checks if check.past]
-            for check, rule in checks:
+            checks_with_past = [(check, check.past) for check in playbook.checks if check.past]
+            for check, past_rule in checks_with_past:
                 bound_params = bind_parameters(playbook, params)
                 present_variables = self.present.with_expectations(playbook).variables(bound_params)
-                periods = [self.full_period, *(fix for fix in self.fixes if _is_related(fix, check, playbooks))]
-                for past in periods:
+                period_facts = [self.full_period, *(fix for fix in self.fixes if _is_related(fix, check, playbooks))]
+                for past in period_facts:
                     variables = past.facts.with_expectations(playbook).variables(bound_params)
                     for row in _evaluate_past(
-                        check, rule, variables, present_variables, since_boot=past.earlier is None
+                        check, past_rule, variables, present_variables, since_boot=past.earlier is None
                     ):
                         if isinstance(row, Unknown):
                             if past is self.full_period and past.earlier:
                                 yield PastGap(playbook, check, row)
-                        elif past is _choose_period(periods, row.scope):
-                            yield _make_event(row, rule, past)
+                        elif past is _choose_period(period_facts, row.scope):
+                            yield _make_event(row, past_rule, past)
 
     def select_earlier_events(self, findings: Sequence[Finding]) -> tuple[str, ...]:
         """The fingerprints of the events that are not new, with their symptoms."""
@@ -150,13 +150,13 @@ def compare_visits(
     )
 
     def facts_since(earlier: VisitTotals | None) -> PastFacts:
-        counters = PlainFacts.from_snapshot(rebase_snapshot(snapshot, current_totals, earlier)).by_probe
+        rebased_facts = PlainFacts.from_snapshot(rebase_snapshot(snapshot, current_totals, earlier)).by_probe
         if earlier:
             start = _make_previous_visit(current_totals, earlier).taken_at
         else:
             start = current_totals.taken - timedelta(seconds=current_totals.uptime)
         return PastFacts(
-            replace(facts, by_probe={**facts.by_probe, **counters}),
+            replace(facts, by_probe={**facts.by_probe, **rebased_facts}),
             Period(start=start, end=current_totals.taken),
             earlier,
         )
@@ -188,11 +188,13 @@ def _is_related(fix: PastFacts, check: FindingCheck, playbooks: Sequence[Playboo
 
 def _choose_period(periods: Sequence[PastFacts], scope: Mapping[str, Any]) -> PastFacts:
     """The period since the latest fix in this scope, so that what it fixed is not reported again."""
-    full_period, *fixes = periods
-    matching_fixes = [
-        fix for fix in fixes if fix.earlier and fix.earlier.fixed and scopes_agree(fix.earlier.fixed.scope, scope)
+    full_period, *post_fix_periods = periods
+    matching_periods = [
+        fix
+        for fix in post_fix_periods
+        if fix.earlier and fix.earlier.fixed and scopes_agree(fix.earlier.fixed.scope, scope)
     ]
-    return matching_fixes[-1] if matching_fixes else full_period
+    return matching_periods[-1] if matching_periods else full_period
 
 
 def _evaluate_past(

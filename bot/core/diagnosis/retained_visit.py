@@ -146,7 +146,7 @@ def list_referenced_names(check: FindingCheck) -> Iterable[str]:
     conditions = [check.applies, check.where, check.when, *(condition for _, condition in check.severity_rules)]
     conditions += [rule.when for rule in check.inspect]
     templates = (check.message, check.cause, *check.messages.templates, *(rule.run for rule in check.inspect))
-    namespaces = [rule.netns for rule in check.inspect if rule.netns]
+    netns_expressions = [rule.netns for rule in check.inspect if rule.netns]
     expressions = [
         check.each,
         check.age,
@@ -154,7 +154,7 @@ def list_referenced_names(check: FindingCheck) -> Iterable[str]:
         *(condition.expression for condition in conditions if condition),
         *check.lets.values(), *check.scope.values(), *check.evidence.values(),
         *(part for template in templates for part in template.expressions),
-        *namespaces,
+        *netns_expressions,
     ]  # fmt: skip
     for expression in expressions:
         if expression:
@@ -162,7 +162,7 @@ def list_referenced_names(check: FindingCheck) -> Iterable[str]:
             yield from expression.reads
             if expression.reads and HOST_NETNS in expression.source:
                 yield "netns"  # resolves "host" to a namespace id
-    if namespaces:
+    if netns_expressions:
         yield "netns"
     yield from check.across
 

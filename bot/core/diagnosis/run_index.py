@@ -19,7 +19,7 @@ MAX_UNREAD_PEERS = 20
 UNPACK_CACHE_SIZE = 1_000
 """Cache size for unpacked facts: the hosts of a group are compared with the same peers."""
 MAX_REREAD_BATCH = 64
-_ALL_HOSTS = ""
+_ALL_HOSTS_GROUP = ""
 """Stands for the group of all hosts. No group has this name."""
 
 
@@ -38,7 +38,7 @@ class _MatchIndex:
 
     def add(self, visit: RetainedVisit) -> None:
         host = visit.host
-        groups = (*visit.groups, _ALL_HOSTS)
+        groups = (*visit.groups, _ALL_HOSTS_GROUP)
         if host in self.values_by_host:
             self.read_counts.subtract(groups)
             for value in self.values_by_host.pop(host):
@@ -84,7 +84,7 @@ class RunIndex:
 
     def add(self, visit: RetainedVisit) -> None:
         if visit.host not in self.visits:
-            self._group_sizes.update((*visit.groups, _ALL_HOSTS))
+            self._group_sizes.update((*visit.groups, _ALL_HOSTS_GROUP))
         for match_index in self._match_indexes.values():
             match_index.add(visit)
         self.visits[visit.host] = visit.select(self._list_needed_probes(visit)).pack(self._unpack)
@@ -150,10 +150,10 @@ class RunIndex:
         """Hosts are compared only within a group. An ungrouped host is compared with all."""
         hosts_by_group: dict[str, set[str]] = defaultdict(set)
         for host in hosts:
-            for group in self.visits[host].groups or (_ALL_HOSTS,):
+            for group in self.visits[host].groups or (_ALL_HOSTS_GROUP,):
                 hosts_by_group[group].add(host)
-        if _ALL_HOSTS in hosts_by_group:
-            hosts_by_group[_ALL_HOSTS].update(hosts)
+        if _ALL_HOSTS_GROUP in hosts_by_group:
+            hosts_by_group[_ALL_HOSTS_GROUP].update(hosts)
         return hosts_by_group.values()
 
     def _find_smallest_groups(self, groups: Iterable[str]) -> Set[str]:
@@ -191,7 +191,7 @@ def index_visits(playbooks: Iterable[Playbook], visits: Iterable[RetainedVisit],
 
 def _count_others(sizes: Mapping[str, int], visit: RetainedVisit, *, includes_self: bool) -> int:
     """The size of this host's largest group (or of the run), without the host. `includes_self`: `sizes` includes it."""
-    largest_size = max(sizes.get(group, 0) for group in visit.groups or (_ALL_HOSTS,))
+    largest_size = max(sizes.get(group, 0) for group in visit.groups or (_ALL_HOSTS_GROUP,))
     return largest_size - 1 if includes_self else largest_size
 
 

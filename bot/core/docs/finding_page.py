@@ -105,9 +105,9 @@ def _render_page(sources: PageSources, playbook: PlaybookSpec, finding: FindingS
     yield from ("", f"`{finding.id}` · {_severity_levels(finding)} · playbook `{playbook.name}`", "")
     key = (playbook.name, finding.id)
     examples = [other for other in sources.findings.get(key, ()) if not is_counter_event(other)]
-    findings = sorted(examples, key=lambda finding: _rank_example(finding, examples))
-    if findings:
-        yield from _render_examples(findings, sources.impacts.get(key) or findings[0].harm)
+    ranked_examples = sorted(examples, key=lambda finding: _rank_example(finding, examples))
+    if ranked_examples:
+        yield from _render_examples(ranked_examples, sources.impacts.get(key) or ranked_examples[0].harm)
     elif finding.because or finding.short:
         yield from ("## Cause", "", *template_to_paragraphs(finding.short), *template_to_paragraphs(finding.because))
     if finding.offer:
@@ -125,7 +125,7 @@ def _render_page(sources: PageSources, playbook: PlaybookSpec, finding: FindingS
         yield ""
         if variants:
             yield from (f"Depending on the host, netdiag may instead propose: {'; '.join(variants)}.", "")
-    yield from _render_manual_steps(finding, findings)
+    yield from _render_manual_steps(finding, ranked_examples)
     yield from _render_list("Notes and limitations", finding.looks_like)
     yield from _render_related(sources, finding)
     yield from _render_condition(playbook, finding)
@@ -182,7 +182,7 @@ def _render_manual_steps(finding: FindingSpec, findings: Sequence[Finding]) -> I
     for index, (text, steps) in enumerate(groups):
         is_variant = index > 0
         new_steps = [
-            _find_command(step, findings)
+            _fill_missing_command(step, findings)
             for step in steps
             if not any(_is_similar(step.say, note) for note in shown_instructions)
         ]
@@ -200,7 +200,7 @@ def _render_manual_steps(finding: FindingSpec, findings: Sequence[Finding]) -> I
                 yield ""
 
 
-def _find_command(step: ManualStep, findings: Sequence[Finding]) -> ManualStep:
+def _fill_missing_command(step: ManualStep, findings: Sequence[Finding]) -> ManualStep:
     """A test case may lack a fact that the step's command needs. Another case then supplies the command."""
     if step.run:
         return step
@@ -296,7 +296,7 @@ def _render_past(finding: FindingSpec) -> Iterator[str]:
 
 def _condition_lines(finding: FindingSpec) -> Iterator[str]:
     conditions = [part for part in (finding.where, finding.when) if part is not None]
-    words = re.findall(r"\w+", " ".join([*conditions, *_list_thresholds(finding)]))
+    words = re.findall(r"\w+", " ".join([*conditions, *_list_extra_expressions(finding)]))
     needed_names = find_reachable(words, lambda name: re.findall(r"\w+", finding.let.get(name, "")))
     yield from (f"{name} = {_to_one_line(source)}" for name, source in finding.let.items() if name in needed_names)
     *leading_conditions, last_condition = conditions
@@ -308,7 +308,7 @@ def _condition_lines(finding: FindingSpec) -> Iterator[str]:
     )
 
 
-def _list_thresholds(finding: FindingSpec) -> list[str]:
+def _list_extra_expressions(finding: FindingSpec) -> list[str]:
     """The expressions that a page shows besides the condition: for the severity, and for an event."""
     expressions: list[str | None] = []
     if isinstance(finding.severity, SeverityTable):
@@ -319,7 +319,7 @@ def _list_thresholds(finding: FindingSpec) -> list[str]:
 
 
 def _join_expressions(finding: FindingSpec) -> str:
-    parts = (finding.each, finding.where, finding.when, *finding.let.values(), *_list_thresholds(finding))
+    parts = (finding.each, finding.where, finding.when, *finding.let.values(), *_list_extra_expressions(finding))
     return " ".join(part for part in parts if part)
 
 
@@ -332,8 +332,10 @@ def _render_parameter(name: str, spec: ParamSpec) -> str:
 
 
 def _render_related(sources: PageSources, finding: FindingSpec) -> Iterator[str]:
-    causes = [other.id for playbook in sources.playbooks for other in playbook.findings if finding.id in other.explains]
-    for title, names in (("Can explain", finding.explains), ("Can be explained by", causes)):
+    cause_ids = [
+        other.id for playbook in sources.playbooks for other in playbook.findings if finding.id in other.explains
+    ]
+    for title, names in (("Can explain", finding.explains), ("Can be explained by", cause_ids)):
         if unique_ids := dict.fromkeys(names):
             links = ", ".join(format_link(name, f"{name}.md") for name in unique_ids)
             yield from (f"**{title}:** {links}", "")
@@ -354,10 +356,10 @@ def _render_offer(sources: PageSources, examples: dict[str, PlannedExample], off
             lead_in = "If that does not help"
         list_prefix = "- " if step is offer else f"    - {lead_in}: "
         if step.action == "sysctl.set":
-            key = str(step.with_.get("key", "")).rpartition(".")[2]
+            sysctl_name = str(step.with_.get("key", "")).rpartition(".")[2]
         else:
-            key = ""
-        title = f"Set `{key}`" if key.isidentifier() else sources.actions[step.action].title
+            sysctl_name = ""
+        title = f"Set `{sysctl_name}`" if sysctl_name.isidentifier() else sources.actions[step.action].title
         yield f"{list_prefix}**{title}** (`{step.action}`). {note}".rstrip()
         if example:
             indent = "    " if step is offer else "        "

@@ -11,7 +11,7 @@ DESTINATION_KEYS = (TO, "server", "service", "real_server")
 _CLIENT_ADDRESS_KEYS = ("source", "client")
 _FIRST_EPHEMERAL_PORT = 32_768
 _DIGITS = re.compile(r"[0-9]+")
-_PEERS_ARE_CLIENTS = frozenset({"pmtu-black-hole", "transfer-fills-queue", "transfer-window-limited"})
+_CLIENT_PEER_FINDINGS = frozenset({"pmtu-black-hole", "transfer-fills-queue", "transfer-window-limited"})
 """Findings whose peer may be any visitor of a server."""
 
 
@@ -46,8 +46,8 @@ def has_own_subject(symptom: Fault, cause: Fault) -> bool:
     if is_same_problem(symptom, cause):
         return False
     subject = _drop_ephemeral(symptom)
-    symptom_names = {subject.get(key, "") for key in (*DESTINATION_KEYS, PROCESS)}
-    return bool(symptom_names - {"", *cause.subject.values()})
+    subject_names = {subject.get(key, "") for key in (*DESTINATION_KEYS, PROCESS)}
+    return bool(subject_names - {"", *cause.subject.values()})
 
 
 def _drop_ephemeral(fault: Fault) -> Subject:
@@ -55,7 +55,7 @@ def _drop_ephemeral(fault: Fault) -> Subject:
     for key in _CLIENT_ADDRESS_KEYS:
         if _is_public(subject.get(key, "")):
             del subject[key]
-    if fault.id in _PEERS_ARE_CLIENTS and TO in subject:
+    if fault.id in _CLIENT_PEER_FINDINGS and TO in subject:
         peer = read_destination(subject[TO])
         if peer.port is None or peer.port >= _FIRST_EPHEMERAL_PORT:
             subject[TO] = "" if _is_public(subject[TO]) else str(peer.network)

@@ -38,12 +38,12 @@ class FindingSelector:
         return (self.findings, *(f"{key}={value}" for key, value in self.subject.items()))
 
     def matches(self, finding: str, subject: Subject) -> bool:
-        same_destination = TO in self.subject and {self.findings, finding} <= FAILING_DESTINATION
-        if not (same_destination or fnmatchcase(finding, self.findings)):
+        matches_by_destination = TO in self.subject and {self.findings, finding} <= FAILING_DESTINATION
+        if not (matches_by_destination or fnmatchcase(finding, self.findings)):
             return False
         if CONTAINER_ID in subject and self.subject.get(NAMESPACE) == subject[CONTAINER_ID]:
             subject = {**subject, NAMESPACE: subject[CONTAINER_ID]}
-        if same_destination:
+        if matches_by_destination:
             unknown_keys = {key for key in CLIENT_KEYS if subject.get(key) == ""}
         else:
             unknown_keys = set()

@@ -191,14 +191,14 @@ def _read_occurrence(finding: Finding) -> Occurrence | None:
 
 def _observe_unknown_checks(report: HostReport) -> Iterable[ObservedFault]:
     playbook_by_check = {part.id: part.playbook for part in report.undecided}
-    by_fingerprint: dict[str, tuple[str, dict[str, None], dict[str, None]]] = {}
+    unknowns_by_fingerprint: dict[str, tuple[str, dict[str, None], dict[str, None]]] = {}
     for unknown in reasons_for_unknown(report):
         reason = sanitize_text(unknown.reason)
         fingerprint = unknown_checks_fingerprint(report.host, reason)
-        _, probes, playbooks = by_fingerprint.setdefault(fingerprint, (reason, {}, {}))
+        _, probes, playbooks = unknowns_by_fingerprint.setdefault(fingerprint, (reason, {}, {}))
         probes.update(dict.fromkeys(unknown.probes))
         playbooks.update(dict.fromkeys(playbook_by_check[check] for check in unknown.checks))
-    for fingerprint, (reason, probes, playbooks) in by_fingerprint.items():
+    for fingerprint, (reason, probes, playbooks) in unknowns_by_fingerprint.items():
         depends_on = {"probes": " ".join(probes), "playbooks": " ".join(playbooks)}
         yield ObservedFault(
             fingerprint,
@@ -441,10 +441,12 @@ def update_removed_fault(fault: Fault, at: datetime) -> Fault:
     if fault.stage in ENDED_STAGES and not fault.flapping:
         return fault
     if fault.stage in PRESENT_STAGES:
-        changes = (*fault.changes, at)[-MAX_CHANGE_TIMES:]
+        change_times = (*fault.changes, at)[-MAX_CHANGE_TIMES:]
     else:
-        changes = fault.changes
-    return fault.model_copy(update={"stage": FaultStage.UNTRACKED, "streak": 1, "changes": changes, "flapping": False})
+        change_times = fault.changes
+    return fault.model_copy(
+        update={"stage": FaultStage.UNTRACKED, "streak": 1, "changes": change_times, "flapping": False}
+    )
 
 
 def _required_observations(observed: ObservedFault, tuning: FaultTuning) -> int:

@@ -95,9 +95,9 @@ def parse_expected(text: str) -> SilenceRequest:
 
 
 def _read_request(match: re.Match[str], seconds: int | None) -> SilenceRequest:
-    findings = match["findings"].strip() or "*"
-    parse_selectors(findings)
-    return SilenceRequest(match["hosts"], findings, seconds, match["why"].strip())
+    selector_text = match["findings"].strip() or "*"
+    parse_selectors(selector_text)
+    return SilenceRequest(match["hosts"], selector_text, seconds, match["why"].strip())
 
 
 def _describe_missing_part(text: str) -> str:

@@ -68,11 +68,11 @@ def parse_ruleset(lines: Sequence[str]) -> Ruleset:
 
 def decide(traversal: PacketTraversal, packet: Packet) -> Decision:
     """Evaluate the first packet of a connection and its reply."""
-    unread = traversal.ruleset.unread
+    unread_reasons = traversal.ruleset.unread
     try:
         outcomes = traversal.send(packet)
         accepted_packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
-        replies = [
+        reply_outcomes = [
             outcome
             for request_packet in accepted_packets[:MAX_REPLIES_EVALUATED]
             for outcome in replace(traversal).send_reply(request_packet)
@@ -84,18 +84,18 @@ def decide(traversal: PacketTraversal, packet: Packet) -> Decision:
     if any(outcome.verdict == "unknown" for outcome in outcomes):
         snat_addresses.add("?")
     snat_address = snat_addresses.pop() if len(snat_addresses) == 1 else "?"
-    is_source_unknown = snat_address == "?" or (bool(unread) and not snat_address)
+    is_snat_unknown = snat_address == "?" or (bool(unread_reasons) and not snat_address)
     outcome_by_backend = {
         (outcome.packet.destination, outcome.packet.port): outcome for outcome in traversal.dnat_outcomes
     }
     return Decision(
-        request=_summarize(outcomes, is_ruleset_complete=not unread),
-        reply=_summarize(replies, is_ruleset_complete=not unread),
+        request=_summarize(outcomes, is_ruleset_complete=not unread_reasons),
+        reply=_summarize(reply_outcomes, is_ruleset_complete=not unread_reasons),
         backends=list(outcome_by_backend.values()),
-        source_nat=None if is_source_unknown else snat_address,
+        source_nat=None if is_snat_unknown else snat_address,
         untracked=all(outcome.packet.state == "untracked" for outcome in outcomes),
         rate_limits=limits,
-        unread=unread,
+        unread=unread_reasons,
     )
 
 
@@ -134,8 +134,10 @@ def _find_rate_limits(
     """Find the limits that deny once they are exceeded. Most others only throttle logging."""
     normally_deciding_rules = {outcome.rule for outcome in normal_outcomes}
     # A limit that is the last step of its rule guards no action.
-    candidates = [(rule, limit) for rule, limit in traversal.limits.items() if not isinstance(rule.steps[-1], Limit)]
-    for rule, limit in candidates[:MAX_RATE_LIMITS_TESTED]:
+    guarding_limits = [
+        (rule, limit) for rule, limit in traversal.limits.items() if not isinstance(rule.steps[-1], Limit)
+    ]
+    for rule, limit in guarding_limits[:MAX_RATE_LIMITS_TESTED]:
         outcomes = replace(traversal, exceeded_rule=rule).send(packet)
         denials = [
             outcome

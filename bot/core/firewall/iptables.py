@@ -23,7 +23,7 @@ _PLAIN_MODULES = {
     "", "tcp", "udp", "multiport", "iprange", "addrtype", "pkttype", "conntrack", "state", "mark", "connmark", "set",
     "icmp6",
 }  # fmt: skip
-_ABSENT_HEADERS = {"rt", "frag", "ah", "esp", "hbh", "dst", "mh"}
+_EXTENSION_HEADER_MODULES = {"rt", "frag", "ah", "esp", "hbh", "dst", "mh"}
 _PASSIVE_TARGETS = {
     "", "LOG", "NFLOG", "ULOG", "TRACE", "AUDIT", "TCPMSS", "CHECKSUM", "TOS", "DSCP", "TTL", "HL", "CLASSIFY", "SET",
     "SECMARK", "CONNSECMARK", "TEE", "CT",
@@ -120,7 +120,7 @@ def _parse_module(module: str, options: Mapping[str, str], sets: Mapping[str, Ip
         elif module == "rpfilter":
             key = "fib saddr oif" if "--loose" in options else "fib saddr iif oif"
             yield Match((key,), (("missing",),), "--invert" not in options)
-        elif module in _ABSENT_HEADERS and not any(option.startswith("!") for option in options):
+        elif module in _EXTENSION_HEADER_MODULES and not any(option.startswith("!") for option in options):
             yield Match((), ())
         elif not only_records:
             yield _parse_limit(module, options)
@@ -183,11 +183,11 @@ def _parse_target(target: str, options: Mapping[str, str], *, goto: bool) -> Ite
         value, mask = (int(part, 0) for part in options["--set-xmark"].split("/"))
         yield SetMark("mark" if target == "MARK" else "ct mark", rules.ALL_BITS ^ mask, value)
     elif target == "CONNMARK":
-        packet_mask = int(options["--nfmask"], 0)
-        connection_mask = int(options["--ctmask"], 0)
+        packet_mark_mask = int(options["--nfmask"], 0)
+        ct_mark_mask = int(options["--ctmask"], 0)
         if "--save-mark" in options:
-            yield SetMark("ct mark", rules.ALL_BITS ^ connection_mask, 0, "mark", packet_mask)
+            yield SetMark("ct mark", rules.ALL_BITS ^ ct_mark_mask, 0, "mark", packet_mark_mask)
         else:
-            yield SetMark("mark", rules.ALL_BITS ^ packet_mask, 0, "ct mark", connection_mask)
+            yield SetMark("mark", rules.ALL_BITS ^ packet_mark_mask, 0, "ct mark", ct_mark_mask)
     elif target not in _PASSIVE_TARGETS:
         yield Action("goto" if goto else "jump", target)

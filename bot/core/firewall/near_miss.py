@@ -19,7 +19,7 @@ class NearMiss(NamedTuple):
     reason: str
 
 
-class _Candidate(NamedTuple):
+class _DnatCandidate(NamedTuple):
     """A DNAT rule, with the conditions of the jumps that lead to it."""
 
     rule: Rule
@@ -41,7 +41,9 @@ def find_near_miss(ruleset: Ruleset, packet: Packet, routes: Mapping[Address, Ro
     return None
 
 
-def _list_candidates(ruleset: Ruleset, hook: str, packet: Packet, routes: Mapping[Address, Route]) -> list[_Candidate]:
+def _list_candidates(
+    ruleset: Ruleset, hook: str, packet: Packet, routes: Mapping[Address, Route]
+) -> list[_DnatCandidate]:
     """The DNAT rules below a hook. Each chain is visited once, preferably through jumps that the packet takes."""
     base_chains = [
         base_chain
@@ -58,13 +60,13 @@ def _list_candidates(ruleset: Ruleset, hook: str, packet: Packet, routes: Mappin
         visited.add(chain)
         for rule in chain.rules:
             for matches, action in _list_actions(rule):
-                target = ruleset.chains.get((rule.tool, rule.table, action.target))
+                target_chain = ruleset.chains.get((rule.tool, rule.table, action.target))
                 if action.kind in ("dnat", "redirect"):
-                    candidates.append(_Candidate(rule, action.target, conditions))
-                elif action.kind in ("jump", "goto") and target:
+                    candidates.append(_DnatCandidate(rule, action.target, conditions))
+                elif action.kind in ("jump", "goto") and target_chain:
                     is_taken = all(evaluate(match, packet, routes) is not False for match in matches)
                     enqueue = pending.appendleft if is_taken else pending.append
-                    enqueue((target, (*conditions, *matches)))
+                    enqueue((target_chain, (*conditions, *matches)))
     return candidates
 
 
@@ -85,7 +87,7 @@ def _list_matches(rule: Rule) -> list[Match]:
 
 
 def _explain_miss(
-    candidate: _Candidate, packet: Packet, routes: Mapping[Address, Route], *, sees_packet: bool
+    candidate: _DnatCandidate, packet: Packet, routes: Mapping[Address, Route], *, sees_packet: bool
 ) -> str | None:
     # A port in a jump does not count, or every Kubernetes Service with that port would be a near miss.
     rule_matches = _list_matches(candidate.rule)

@@ -166,15 +166,15 @@ class _Parser:
             )
             return
         operator = self.take("==", "!=", "!", "<", ">", "<=", ">=")
-        is_set = self.words[0].startswith(("{", "@"))
-        if is_set:
+        is_set_operand = self.words[0].startswith(("{", "@"))
+        if is_set_operand:
             values = [element.key for element in self.read_elements()]
         else:
             values = [self.read_value(len(keys))]
         if self.take("/"):
             mask = self.words.popleft()
         is_flag_field = keys[0] in ("ct state", "ct status", "tcp flags")
-        is_plain_value = not is_set and not mask
+        is_plain_value = not is_set_operand and not mask
         try:
             if is_flag_field and is_plain_value and operator in ("", "!"):
                 yield rules.match_any_bit(keys[0], values[0][0], negated=operator == "!")
@@ -199,10 +199,10 @@ class _Parser:
 
     def read_assignment(self, key: str) -> Iterator[Step]:
         if re.fullmatch(r'\d\S*|".*"|cs\d|af\d\d|ef', self.words[0]):
-            source = ""
+            source_key = ""
         else:
-            source = self.read_keys()[0]
-        value = "0" if source else self.words.popleft()
+            source_key = self.read_keys()[0]
+        value = "0" if source_key else self.words.popleft()
         if key not in ("mark", "ct mark"):
             if key.endswith(("addr", "port", "pkttype")):
                 yield Action("unknown")
@@ -220,7 +220,7 @@ class _Parser:
                 xor_mask |= bits
             else:
                 xor_mask ^= bits
-        yield SetMark("mark" if key == "mark" else "ct mark", 0, xor_mask, source, source_mask)
+        yield SetMark("mark" if key == "mark" else "ct mark", 0, xor_mask, source_key, source_mask)
 
     def read_keys(self) -> tuple[str, ...]:
         keys = [self.read_key()]

@@ -36,7 +36,7 @@ def parse_nftables(lines: Sequence[str], ruleset: Ruleset) -> None:
         if isinstance(item, _Block) and item.header.startswith("table "):
             _add_table(ruleset, item)
         else:
-            _skip(ruleset, item)
+            _skip_or_mark_unread(ruleset, item)
 
 
 def strip_comment(line: str) -> str:
@@ -62,7 +62,7 @@ def _split_blocks(lines: Sequence[str], ruleset: Ruleset) -> list[str | _Block]:
     return open_blocks[0].items
 
 
-def _skip(ruleset: Ruleset, item: str | _Block) -> None:
+def _skip_or_mark_unread(ruleset: Ruleset, item: str | _Block) -> None:
     """Ignore a line or an object outside of any chain, unless it looks like a part of one."""
     pending = [item]
     while pending:
@@ -81,7 +81,7 @@ def _add_table(ruleset: Ruleset, block: _Block) -> None:
         if isinstance(item, str):
             if item.startswith("flags ") and "dormant" in item:
                 return
-            _skip(ruleset, item)
+            _skip_or_mark_unread(ruleset, item)
             continue
         match item.header.split():
             case ["chain", name, *_]:
@@ -91,7 +91,7 @@ def _add_table(ruleset: Ruleset, block: _Block) -> None:
             case ["flowtable" | "ct", *_]:
                 pass  # they have hooks and braces, but no rules
             case _:
-                _skip(ruleset, item)
+                _skip_or_mark_unread(ruleset, item)
 
 
 def _read_elements(block: _Block) -> Iterator[Element]:
@@ -130,16 +130,16 @@ def _add_chain(ruleset: Ruleset, table: str, name: str, block: _Block, sets: dic
 
 
 def _add_rule(ruleset: Ruleset, table: str, name: str, line: str, sets: dict[str, list[Element]]) -> None:
-    counter = _COUNTER.search(line)
+    counter_match = _COUNTER.search(line)
     comment = _COMMENT.search(line)
     text = _COUNTER.sub("", line).strip()
     # in a bridge table, these name the bridge's ports, which routes do not show
     if table.startswith("bridge "):
-        code = re.sub(r"\b[io]if(name)?\b", "meta port", text)
+        parsable_text = re.sub(r"\b[io]if(name)?\b", "meta port", text)
     else:
-        code = text
-    steps = parse_steps(_COMMENT.sub("", code), sets)
-    packet_count = int(counter[1]) if counter else None
+        parsable_text = text
+    steps = parse_steps(_COMMENT.sub("", parsable_text), sets)
+    packet_count = int(counter_match[1]) if counter_match else None
     rule = Rule("nft", table, name, text, steps, packet_count, comment[1] if comment else "")
     ruleset.chains["nft", table, name].rules.append(rule)
 
@@ -167,6 +167,6 @@ def _set_hook(ruleset: Ruleset, table: str, name: str, line: str) -> None:
     if is_bridge or devices:
         # The chain sees only some interfaces, so its first rule lets the packets of all others pass.
         names = tuple((device,) for device in re.findall(r'[^\s"{},=]+', devices))
-        other_devices = Match(("iifname" if hook == "ingress" else "oifname",), names, negated=True)
-        bypass_steps: tuple[Step, ...] = (UNKNOWN_MATCH if is_bridge else other_devices, Action("accept"))
+        other_devices_match = Match(("iifname" if hook == "ingress" else "oifname",), names, negated=True)
+        bypass_steps: tuple[Step, ...] = (UNKNOWN_MATCH if is_bridge else other_devices_match, Action("accept"))
         chain.rules.append(Rule("nft", table, name, line, bypass_steps))

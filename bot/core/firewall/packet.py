@@ -88,15 +88,15 @@ def _read_field(key: str, packet: Packet, routes: Mapping[Address, Route]) -> ob
     original_packet = packet.original or packet
     if header == "fib":
         address = packet.source if name.startswith("saddr") else packet.destination
-        return _read_route(name.partition(" ")[2], routes.get(address) if address else None, packet)
+        return _answer_fib_query(name.partition(" ")[2], routes.get(address) if address else None, packet)
     if header == "ct" and packet.state is None:
         return None
-    state = BIT_BY_FLAG_NAME.get(packet.state or "", 0)
-    status = 0
+    ct_state_bits = BIT_BY_FLAG_NAME.get(packet.state or "", 0)
+    nat_status_bits = 0
     if packet.dnat:
-        status |= BIT_BY_FLAG_NAME["dnat"]
+        nat_status_bits |= BIT_BY_FLAG_NAME["dnat"]
     if packet.snat:
-        status |= BIT_BY_FLAG_NAME["snat"]
+        nat_status_bits |= BIT_BY_FLAG_NAME["snat"]
     tcp_flags = BIT_BY_FLAG_NAME["syn"] | BIT_BY_FLAG_NAME["ack"] if packet.reply else BIT_BY_FLAG_NAME["syn"]
     value_by_field = {
         "saddr": packet.source,
@@ -114,9 +114,9 @@ def _read_field(key: str, packet: Packet, routes: Mapping[Address, Route]) -> ob
         "mark": packet.mark,
         "ct mark": packet.ct_mark,
         "flags": tcp_flags,
-        "ct state": state,
-        "ct status": status,
-        "ct state and status": state | status,
+        "ct state": ct_state_bits,
+        "ct status": nat_status_bits,
+        "ct state and status": ct_state_bits | nat_status_bits,
         "ct direction": "reply" if packet.reply else "original",
         "icmpv6 type": _NOT_NEIGHBOR_DISCOVERY,
         "ct original saddr": original_packet.source,
@@ -126,7 +126,7 @@ def _read_field(key: str, packet: Packet, routes: Mapping[Address, Route]) -> ob
     return value_by_field.get(name if header in ("ip", "ip6", "th", "tcp", "udp") else key)
 
 
-def _read_route(fib_query: str, route: Route | None, packet: Packet) -> object:
+def _answer_fib_query(fib_query: str, route: Route | None, packet: Packet) -> object:
     if route is None:
         return None
     if fib_query == "iif type" and route.kind == "local":

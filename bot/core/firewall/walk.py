@@ -85,17 +85,17 @@ class PacketTraversal:
         stages: list[Chain | None] = [chain for chain in chains if not chain.nat]
         nat_position = sum(not chain.nat and chain.priority < nat_priority for chain in chains)
         stages.insert(nat_position, None)  # None stands for the NAT chains
-        packets = [packet]
+        packet_variants = [packet]
         for chain in stages:
             outcomes: list[Outcome] = []
-            for packet_variant in packets:
+            for packet_variant in packet_variants:
                 if chain is None:
                     outcomes += self._pass_nat(hook, chains, packet_variant)
                 else:
                     outcomes += self._pass_base_chain(chain, packet_variant)
             yield from (outcome for outcome in outcomes if outcome.verdict != "accept")
-            packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
-        for packet_variant in packets:
+            packet_variants = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
+        for packet_variant in packet_variants:
             yield from self._leave_hook(hook, packet_variant)
 
     def _leave_hook(self, hook: str, packet: Packet) -> Iterator[Outcome]:
@@ -130,21 +130,23 @@ class PacketTraversal:
             packet = replace(packet, destination=original.source)
         elif packet.reply and hook in ("input", "postrouting"):
             packet = replace(packet, source=original.destination, source_port=original.port)
-        packets = [packet]
+        packet_variants = [packet]
         tracked_as_new = packet.state == "new" and not packet.reply and packet.iif != "lo"
         nat_chains = [chain for chain in chains if chain.nat] if tracked_as_new else []
         for chain in nat_chains:
             outcomes = [
-                outcome for packet_variant in packets for outcome in self._pass_base_chain(chain, packet_variant)
+                outcome
+                for packet_variant in packet_variants
+                for outcome in self._pass_base_chain(chain, packet_variant)
             ]
-            packets = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
+            packet_variants = list(dict.fromkeys(outcome.packet for outcome in outcomes if outcome.verdict == "accept"))
             self.dnat_outcomes += [outcome for outcome in outcomes if outcome.verdict == "dnat"]
             for outcome in outcomes:
                 if outcome.verdict in ("dnat", "snat"):
                     yield Outcome("accept", outcome.packet)
                 elif outcome.verdict != "accept":
                     yield outcome
-        yield from (Outcome("accept", packet_variant) for packet_variant in packets)
+        yield from (Outcome("accept", packet_variant) for packet_variant in packet_variants)
 
     def _pass_base_chain(self, chain: Chain, packet: Packet) -> Iterator[Outcome]:
         before_conntrack = chain.hook == "ingress" or (
@@ -167,19 +169,23 @@ class PacketTraversal:
         if chain in self.allowed_in and not packet.reply:
             return [Outcome("accept", packet)]
         outcomes: list[Outcome] = []
-        packets = [packet]
+        packet_variants = [packet]
         for rule in chain.rules:
-            self._evaluation_count += len(packets)
+            self._evaluation_count += len(packet_variants)
             if self._evaluation_count > MAX_RULE_EVALUATIONS or depth > MAX_JUMP_DEPTH:
                 raise TooComplexError
             results = [
                 outcome
-                for packet_variant in packets
+                for packet_variant in packet_variants
                 for outcome in self._apply_rule(rule, rule.steps, packet_variant, depth)
             ]
             outcomes += [outcome for outcome in results if outcome.verdict != "continue"]
-            packets = list(dict.fromkeys(outcome.packet for outcome in results if outcome.verdict == "continue"))
-        return list(dict.fromkeys([*outcomes, *(Outcome("return", packet_variant) for packet_variant in packets)]))
+            packet_variants = list(
+                dict.fromkeys(outcome.packet for outcome in results if outcome.verdict == "continue")
+            )
+        return list(
+            dict.fromkeys([*outcomes, *(Outcome("return", packet_variant) for packet_variant in packet_variants)])
+        )
 
     def _apply_rule(self, rule: Rule, steps: Iterable[Step], packet: Packet, depth: int) -> Iterator[Outcome]:
         for step in steps:
@@ -228,9 +234,9 @@ class PacketTraversal:
         comment = action.comment or rule.comment
         if not comment and rule.tool == "nft":
             comment = rules.find_service(rule.chain)
-        chain = self.ruleset.chains.get((rule.tool, rule.table, action.target))
-        if action.kind in ("jump", "goto") and chain:
-            for outcome in self._pass_chain(chain, packet, depth + 1):
+        target_chain = self.ruleset.chains.get((rule.tool, rule.table, action.target))
+        if action.kind in ("jump", "goto") and target_chain:
+            for outcome in self._pass_chain(target_chain, packet, depth + 1):
                 if outcome.verdict == "return":
                     yield Outcome("continue" if action.kind == "jump" else "return", outcome.packet)
                 else:
@@ -286,10 +292,10 @@ def _parse_address(text: str) -> Address | None:
 def _set_mark(step: SetMark, packet: Packet) -> Packet:
     marks = {"mark": packet.mark, "ct mark": packet.ct_mark, "": 0}
     old = marks[step.key] if step.keep_mask else 0
-    source = marks.get(step.source)
+    source_mark = marks.get(step.source)
     new = None
-    if old is not None and source is not None:
-        new = (old & step.keep_mask) ^ (source & step.source_mask) ^ step.xor_mask
+    if old is not None and source_mark is not None:
+        new = (old & step.keep_mask) ^ (source_mark & step.source_mask) ^ step.xor_mask
     if step.key == "mark":
         return replace(packet, mark=new)
     return replace(packet, ct_mark=new)

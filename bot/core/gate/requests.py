@@ -34,10 +34,10 @@ def probe_file_name(probe: Probe[Any]) -> str:
 
 
 def format_visit_request(probes: Sequence[Probe[Any]], *, nonce: str, window: float) -> str:
-    parameters = (("with", *item) for item in list_parameters(probes).items())
+    parameter_records = (("with", *item) for item in list_parameters(probes).items())
     probe_records = (("probe", probe_file_name(probe)) for probe in probes)
-    interval = min(sample_interval(window), _MAX_INTERVAL_CENTISECONDS)
-    return join_records(("visit", nonce, str(interval)), *parameters, *probe_records)
+    interval_centiseconds = min(sample_interval(window), _MAX_INTERVAL_CENTISECONDS)
+    return join_records(("visit", nonce, str(interval_centiseconds)), *parameter_records, *probe_records)
 
 
 def format_script_request(name: str, *arguments: str) -> str:

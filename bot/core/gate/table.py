@@ -10,19 +10,19 @@ from bot.core.change.command import ADDRESS, IDENTITY_CHECKS, NAME, NUMBER, PLAC
 from bot.core.gate.requests import make_digest
 from bot.core.hosts.url import PARENT_SEGMENT, URL_CHARACTERS
 
-_IP = f"({ADDRESS})(%[A-Za-z0-9_.@-]+)?"
-_HOST = f"({_IP}|[A-Za-z0-9_][A-Za-z0-9_.-]*)"
+_IP_PATTERN = f"({ADDRESS})(%[A-Za-z0-9_.@-]+)?"
+_HOST_PATTERN = f"({_IP_PATTERN}|[A-Za-z0-9_][A-Za-z0-9_.-]*)"
 _COUNT_PATTERN = "[1-9]|[12][0-9]|30"
 PARAMETERS = {
-    "flow_to": _HOST,
-    "flow_name": f"{_HOST}?",
-    "flow_known": f"-|({_HOST}( |$))*",  # earlier releases also send the name from the inventory
+    "flow_to": _HOST_PATTERN,
+    "flow_name": f"{_HOST_PATTERN}?",
+    "flow_known": f"-|({_HOST_PATTERN}( |$))*",  # earlier releases also send the name from the inventory
     "flow_card": f"({NAME})?",
     "flow_attempts": f"0|{_COUNT_PATTERN}",
     "flow_together": _COUNT_PATTERN,
     "flow_large": "0|1",
     **dict.fromkeys(("flow_port", "flow_pid"), NUMBER),
-    **dict.fromkeys(("flow_source", "flow_via", "flow_local"), f"({_IP})?"),
+    **dict.fromkeys(("flow_source", "flow_via", "flow_local"), f"({_IP_PATTERN})?"),
     **dict.fromkeys(("flow_protocol", "capture_protocol"), "tcp|udp"),
     "flow_only_handshake": "0|1",
     "request_scheme": "https?",
@@ -34,10 +34,10 @@ PARAMETERS = {
     "request_pattern": "([0-9a-f][0-9a-f])*",
     "request_seconds": "[1-9]|10",
     "counted_links": f"(({NAME})( |$))+",
-    "expected_paths": f"([^ ]+ {_HOST} ({NUMBER}) (tcp|udp)( |$))+",
+    "expected_paths": f"([^ ]+ {_HOST_PATTERN} ({NUMBER}) (tcp|udp)( |$))+",
     "capture_pids": f"(({NUMBER})( |$))+",
-    "capture_legs": f"({_IP} {_IP} ({NUMBER})( |$))*",
-    "capture_hops": f"({_IP}( |$))*",
+    "capture_legs": f"({_IP_PATTERN} {_IP_PATTERN} ({NUMBER})( |$))*",
+    "capture_hops": f"({_IP_PATTERN}( |$))*",
     "sysctl_path": "(/proc/sys/net(/[A-Za-z0-9_-]+)+)?!(secret|_key)$",
     "sysctl_paths": "(/proc/sys/(net(/[A-Za-z0-9_-]+)+|fs/file-max)( |$))*!secret|_key( |$)",
     "sysctl_namespaces": "([0-9]+( |$))*",
@@ -65,16 +65,26 @@ def write_table(actions: Iterable[Action[Any]]) -> str:
 
 
 def _write_row(action: str, command: Command) -> str:
-    owner = "read" if command.role == "read" and not command.target else action
+    action_or_read = "read" if command.role == "read" and not command.target else action
     proof_template, expected_output = command.proof
-    argv = _encode_template(command.template)
+    encoded_template = _encode_template(command.template)
     proof = _encode_template(proof_template)
     placeholders = (f"{name}={pattern}" for name, pattern in command.list_placeholders().items())
     scope = "anywhere" if command.netns else "host"
     row = "\t".join(
-        (owner, command.role, scope, argv, command.target, command.values, proof, expected_output, *placeholders)
+        (
+            action_or_read,
+            command.role,
+            scope,
+            encoded_template,
+            command.target,
+            command.values,
+            proof,
+            expected_output,
+            *placeholders,
+        )
     )
-    return f"command\t{owner}-{make_digest(row)}\t{row}"
+    return f"command\t{action_or_read}-{make_digest(row)}\t{row}"
 
 
 def _encode_template(template: str) -> str:

@@ -50,12 +50,12 @@ def normalize_ipvs(raw: Any) -> dict[str, list[str]]:
         raise ValueError('must map services to their real servers: {"192.0.2.1:80/tcp": ["192.0.2.11:80"]}')  # noqa: TRY004
     normalized: dict[str, list[str]] = {}
     for key, servers in raw.items():
-        name = normalize_service(str(key))
-        if name in normalized:
-            raise ValueError(f"{name} is listed twice")
+        virtual_service = normalize_service(str(key))
+        if virtual_service in normalized:
+            raise ValueError(f"{virtual_service} is listed twice")
         if not isinstance(servers, list | tuple) or not all(isinstance(server, str) for server in servers):
-            raise ValueError(f'{name} must list its real servers: ["192.0.2.11:80"]')
-        normalized[name] = [normalize_endpoint(server) for server in servers]
+            raise ValueError(f'{virtual_service} must list its real servers: ["192.0.2.11:80"]')
+        normalized[virtual_service] = [normalize_endpoint(server) for server in servers]
     return normalized
 
 

@@ -21,7 +21,7 @@ _FLAG_OPTIONS = {
 
 _OPTION_SEPARATOR = re.compile(r"\s*=\s*|\s+")
 _STDIO_FORWARD_TARGETS = frozenset({"%h:%p", "[%h]:%p"})
-_NETCAT = re.compile(r"(exec )?(\S*/)?(nc|ncat|netcat)( -\S+( [0-9]+)?)* %h %p")
+_NETCAT_COMMAND = re.compile(r"(exec )?(\S*/)?(nc|ncat|netcat)( -\S+( [0-9]+)?)* %h %p")
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,7 +126,7 @@ def parse_jump_command(command: str) -> JumpCommand | None:
         destination = parse_destination(arguments.destination)
     except ValueError:
         return None
-    if arguments.forward not in _STDIO_FORWARD_TARGETS and not _NETCAT.fullmatch(arguments.command):
+    if arguments.forward not in _STDIO_FORWARD_TARGETS and not _NETCAT_COMMAND.fullmatch(arguments.command):
         return None
     port = arguments.get("port")
     if port is not None and not port.isdecimal():

@@ -74,8 +74,8 @@ def hide_secrets(text: str) -> str:
 
 def _has_credentials(text: str, authority: str) -> bool:
     """A password with a slash ends the authority early, and then looks like an invalid port."""
-    invalid_port = re.fullmatch(r"[^\[:]*:(?![0-9]{1,5}$).*", authority)
-    return "@" in authority or ("@" in text and invalid_port is not None)
+    invalid_port_match = re.fullmatch(r"[^\[:]*:(?![0-9]{1,5}$).*", authority)
+    return "@" in authority or ("@" in text and invalid_port_match is not None)
 
 
 def _percent_encode(text: str) -> str:

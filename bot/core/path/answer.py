@@ -198,9 +198,9 @@ def list_manual_steps(report: PathReport) -> tuple[ManualStep, ...]:
     if (hop_and_cause := locate_cause(report)) is None:
         return (report.next_step,) if report.next_step else ()
     hop, cause = hop_and_cause
-    accepted_proposals = [proposal for proposal in report.proposals if proposal.refused is None]
+    unrefused_proposals = [proposal for proposal in report.proposals if proposal.refused is None]
     proposed_commands = {
-        _normalize_sysctl_keys(" ".join(argv)) for proposal in accepted_proposals for argv in proposal.commands
+        _normalize_sysctl_keys(" ".join(argv)) for proposal in unrefused_proposals for argv in proposal.commands
     }
     return tuple(
         step.model_copy(update={"on": step.on or format_hop(hop)})

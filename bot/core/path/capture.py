@@ -65,7 +65,7 @@ class HostCapture:
 
 
 @dataclass(frozen=True, slots=True)
-class _Observation:
+class _PacketObservation:
     hop_index: int
     packet: CapturedPacket
     kind: PacketKind
@@ -74,16 +74,16 @@ class _Observation:
 def align_clocks(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Sequence[HostCapture]:
     """The captures on a common clock, estimated from packets that several hosts saw."""
     aligned_captures: list[HostCapture] = []
-    known_times: dict[tuple[object, ...], tuple[int, int]] = {}
+    upstream_time_spans: dict[tuple[object, ...], tuple[int, int]] = {}
     for capture in captures:
         time_spans = _packet_time_spans(capture, legs)
         # A packet to the server gets here after the earlier hops saw it, and a reply before. Each bounds the offset.
         lower_bounds = []
         upper_bounds = []
         for key, (first_at, last_at) in time_spans.items():
-            if key not in known_times:
+            if key not in upstream_time_spans:
                 continue
-            upstream_first_at, upstream_last_at = known_times[key]
+            upstream_first_at, upstream_last_at = upstream_time_spans[key]
             to_server = key[0]
             if to_server is True:
                 lower_bounds.append(upstream_last_at - first_at)
@@ -91,7 +91,9 @@ def align_clocks(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Sequ
                 upper_bounds.append(upstream_first_at - last_at)
         shift = _choose_shift(max(lower_bounds, default=None), min(upper_bounds, default=None))
         aligned_captures.append(capture.shifted(shift))
-        known_times |= {key: (first_at + shift, last_at + shift) for key, (first_at, last_at) in time_spans.items()}
+        upstream_time_spans |= {
+            key: (first_at + shift, last_at + shift) for key, (first_at, last_at) in time_spans.items()
+        }
     return aligned_captures
 
 
@@ -127,14 +129,14 @@ def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> 
     until = min(capture.ended for capture in usable_captures) - MAX_TRANSIT_NS
     filtered_since = min(capture.filtered_since for capture in usable_captures) - MAX_TRANSIT_NS
     observations = list(_list_observations(captures, legs))
-    packets = [_sort_observations(copies) for copies in _group_observations(observations)]
+    copies_per_packet = [_sort_observations(copies) for copies in _group_observations(observations)]
     packets_in_window = []
-    for copies in packets:
+    for copies in copies_per_packet:
         original = copies[0]
         window_end = filtered_since if original.kind.label in (DATA, DATAGRAM) else until
         if since < original.packet.at < window_end:
             packets_in_window.append(copies)
-    if packets and not packets_in_window:
+    if copies_per_packet and not packets_in_window:
         return ["The captures did not overlap, because one host was busy. Try again."]
     send_times: dict[tuple[bool, str, str], list[int]] = defaultdict(list)
     for copies in packets_in_window:
@@ -156,16 +158,16 @@ def describe_packets(captures: Sequence[HostCapture], legs: Collection[Leg]) -> 
     ]
 
 
-def _list_observations(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Iterator[_Observation]:
+def _list_observations(captures: Sequence[HostCapture], legs: Collection[Leg]) -> Iterator[_PacketObservation]:
     for hop_index, capture in enumerate(captures):
         for packet in capture.packets:
             if kind := read_packet(packet, legs):
-                yield _Observation(hop_index, packet, kind)
+                yield _PacketObservation(hop_index, packet, kind)
 
 
-def _group_observations(observations: Sequence[_Observation]) -> Iterator[Sequence[_Observation]]:
+def _group_observations(observations: Sequence[_PacketObservation]) -> Iterator[Sequence[_PacketObservation]]:
     """All observations of each relevant packet."""
-    by_key: dict[tuple[object, ...], list[_Observation]] = defaultdict(list)
+    by_key: dict[tuple[object, ...], list[_PacketObservation]] = defaultdict(list)
     syn_sequences = {
         observation.kind.initial_sequence for observation in observations if observation.kind.label == SYN_PACKET
     }
@@ -194,7 +196,7 @@ def _group_observations(observations: Sequence[_Observation]) -> Iterator[Sequen
         ]
 
 
-def _sort_observations(copies: Sequence[_Observation]) -> Sequence[_Observation]:
+def _sort_observations(copies: Sequence[_PacketObservation]) -> Sequence[_PacketObservation]:
     """The observations of a packet in path order, starting at its sender."""
     return sorted(
         copies,
@@ -205,7 +207,7 @@ def _sort_observations(copies: Sequence[_Observation]) -> Sequence[_Observation]
     )
 
 
-def _list_send_times(copies: Sequence[_Observation]) -> Sequence[int]:
+def _list_send_times(copies: Sequence[_PacketObservation]) -> Sequence[int]:
     """The times at which a packet was sent. Identical retransmissions give several."""
     first = copies[0]
     return [
@@ -216,37 +218,37 @@ def _list_send_times(copies: Sequence[_Observation]) -> Sequence[int]:
     ]
 
 
-def _describe_packet(captures: Sequence[HostCapture], copies: Sequence[_Observation]) -> tuple[bool, str, str]:
+def _describe_packet(captures: Sequence[HostCapture], copies: Sequence[_PacketObservation]) -> tuple[bool, str, str]:
     """Whether a packet's fate is normal, what it is and who sent it, and where it was last seen."""
     first_copy = copies[0]
     last_copy = copies[-1]
-    first_hop = captures[first_copy.hop_index]
-    last_hop = captures[last_copy.hop_index]
+    first_capture = captures[first_copy.hop_index]
+    last_capture = captures[last_copy.hop_index]
     kind = first_copy.kind
     if kind.label == ERROR:
         description = kind.detail
     elif first_copy.packet.is_outgoing:
-        description = f"{first_hop.name} sends {kind.label}"
+        description = f"{first_capture.name} sends {kind.label}"
     else:
-        description = f"{kind.label} arrives at {first_hop.name} on {first_copy.packet.interface}"
-    is_at_destination = last_hop.role is Role.SERVER if kind.to_server else last_copy.hop_index == 0
+        description = f"{kind.label} arrives at {first_capture.name} on {first_copy.packet.interface}"
+    is_at_destination = last_capture.role is Role.SERVER if kind.to_server else last_copy.hop_index == 0
     if is_at_destination and not last_copy.packet.is_outgoing:
-        return kind.label not in (ERROR, RST_PACKET), description, f"arrives at {last_hop.name}"
+        return kind.label not in (ERROR, RST_PACKET), description, f"arrives at {last_capture.name}"
     if not last_copy.packet.is_outgoing:
         return (
             False,
             description,
-            f"arrives at {last_hop.name} on {last_copy.packet.interface}, and is not seen after that",
+            f"arrives at {last_capture.name} on {last_copy.packet.interface}, and is not seen after that",
         )
-    fate = f"leaves {last_hop.name} on {last_copy.packet.interface}"
+    fate = f"leaves {last_capture.name} on {last_copy.packet.interface}"
     if kind.to_server:
         next_captures = captures[last_copy.hop_index + 1 :]
     else:
         next_captures = captures[: last_copy.hop_index][::-1]
-    if last_hop.role is not Role.DIRECTOR or not kind.to_server:
+    if last_capture.role is not Role.DIRECTOR or not kind.to_server:
         next_captures = next_captures[:1]
-    if unread_hosts := " and ".join(capture.name for capture in next_captures if capture.unread_reason):
-        return False, description, f"{fate}; there is no capture from {unread_hosts}"
+    if uncaptured_names := " and ".join(capture.name for capture in next_captures if capture.unread_reason):
+        return False, description, f"{fate}; there is no capture from {uncaptured_names}"
     names = " or ".join(capture.name for capture in next_captures)
     if names:
         return False, description, f"{fate}, and is not seen on {names}"
@@ -258,7 +260,7 @@ def _format_repeat_count(times: Sequence[int]) -> str:
 
 
 def _find_silent_neighbors(
-    captures: Sequence[HostCapture], observations: Sequence[_Observation]
+    captures: Sequence[HostCapture], observations: Sequence[_PacketObservation]
 ) -> Iterator[tuple[int, str]]:
     """Next hops that do not answer ARP or neighbour solicitations."""
     request_times: dict[tuple[int, str], list[int]] = defaultdict(list)
@@ -281,7 +283,7 @@ def _find_silent_neighbors(
             )
 
 
-def _find_silent_servers(captures: Sequence[HostCapture], observations: Sequence[_Observation]) -> Iterator[str]:
+def _find_silent_servers(captures: Sequence[HostCapture], observations: Sequence[_PacketObservation]) -> Iterator[str]:
     """Servers that get packets and send none."""
     for hop_index, capture in enumerate(captures):
         server_observations = [

@@ -29,7 +29,7 @@ _ITEM_KEYS = ("rule", "gateway")
 """Keys by which an observation can name the very item that a trace has found to be wrong."""
 
 
-class _Depth(IntEnum):
+class _CauseDepth(IntEnum):
     """How far a trace got, from the deepest cause up."""
 
     BGP_SESSION = auto()
@@ -78,10 +78,10 @@ def link_causes(
     root_by_fingerprint: dict[str, _HostFinding] = {}
     proof_roots: list[tuple[_ProvenTrace, _HostFinding]] = []
     for proofs in proofs_by_cause.values():
-        members = _list_members(proofs, reports, playbooks)
-        root = min(members, key=lambda member: _rank(member, proofs))
+        same_cause_findings = _list_same_cause_findings(proofs, reports, playbooks)
+        root = min(same_cause_findings, key=lambda member: _rank(member, proofs))
         root = root_by_fingerprint.get(root.finding.fingerprint, root)
-        root_by_fingerprint = {member.finding.fingerprint: root for member in members} | root_by_fingerprint
+        root_by_fingerprint = {member.finding.fingerprint: root for member in same_cause_findings} | root_by_fingerprint
         proof_roots += [(proof, root) for proof in proofs if root.finding.severity is not Severity.INFO]
     for proof, root in proof_roots:
         for symptom in (
@@ -119,17 +119,17 @@ def _select_proofs(traces: Iterable[_Trace], addresses: Mapping[str, str]) -> Se
     return proofs
 
 
-def _measure_depth(trace: _Trace) -> _Depth:
+def _measure_depth(trace: _Trace) -> _CauseDepth:
     if not isinstance(trace, _ProvenTrace):
-        return _Depth.UNPROVEN
+        return _CauseDepth.UNPROVEN
     if trace.question.port == BGP_PORT and get_traits(trace.cause).intent is not Intent.DOWNTIME:
-        return _Depth.BGP_SESSION
-    return _Depth.ROOT if get_traits(trace.cause).rank is Rank.ROOT else _Depth.CAUSE
+        return _CauseDepth.BGP_SESSION
+    return _CauseDepth.ROOT if get_traits(trace.cause).rank is Rank.ROOT else _CauseDepth.CAUSE
 
 
 def _supersedes(proof: _ProvenTrace, trace: _Trace, addresses: Mapping[str, str]) -> bool:
     """Whether the cause that one trace has proven is also why another trace failed."""
-    if _is_session_of(proof, trace) or _is_session_of(trace, proof) or _has_removed_route(proof, trace):
+    if _is_bgp_session_of(proof, trace) or _is_bgp_session_of(trace, proof) or _has_removed_route(proof, trace):
         return True
     source = _find_source(proof.question, addresses)
     is_same_source = _find_source(trace.question, addresses) == source
@@ -147,15 +147,15 @@ def _has_removed_route(proof: _ProvenTrace, trace: _Trace) -> bool:
     return is_below_routing and names_interface and format_hop(proof.hop) == format_hop(trace.hop)
 
 
-def _is_session_of(bgp_trace: _Trace, route_trace: _Trace) -> bool:
+def _is_bgp_session_of(bgp_trace: _Trace, route_trace: _Trace) -> bool:
     if (
         bgp_trace.question.port != BGP_PORT
         or not isinstance(route_trace, _ProvenTrace)
         or route_trace.cause.id != ROUTING_DAEMON
     ):
         return False
-    peers = (hop.host for hop in bgp_trace.answer.hops if hop.role is not Role.ROUTER)
-    return route_trace.hop.host in (bgp_trace.origin.host, *peers)
+    endpoint_hosts = (hop.host for hop in bgp_trace.answer.hops if hop.role is not Role.ROUTER)
+    return route_trace.hop.host in (bgp_trace.origin.host, *endpoint_hosts)
 
 
 def _find_source(question: PathQuestion, addresses: Mapping[str, str]) -> str:
@@ -176,11 +176,11 @@ def _cause_key(proof: _ProvenTrace, addresses: Collection[str]) -> Hashable:
     if get_traits(cause).layer is not Layer.CONNECTION:
         item_scope.pop("to", None)
     item_names = (str(cause.evidence.get(key)) for key in ("rule", "route"))
-    kind = _REPLY_EQUIVALENTS.get(cause.id, cause.id)
-    return proof.hop.host, proof.hop.namespace, kind, str(sorted(item_scope.items())), *item_names
+    canonical_id = _REPLY_EQUIVALENTS.get(cause.id, cause.id)
+    return proof.hop.host, proof.hop.namespace, canonical_id, str(sorted(item_scope.items())), *item_names
 
 
-def _list_members(
+def _list_same_cause_findings(
     proofs: Sequence[_ProvenTrace], reports: Mapping[str, HostReport], playbooks: Mapping[str, Playbook]
 ) -> Sequence[_HostFinding]:
     """The findings that report one cause: those that were followed to it, and that of the host at fault."""
@@ -255,8 +255,8 @@ def _follows_from(observation: Finding, hop: PathHop, proof: _ProvenTrace) -> bo
     port = observation.scope.get("port", proof.question.port)
     if port == BGP_PORT and proof.cause.id == ROUTING_DAEMON:
         return True
-    is_for_endpoints = layer in (Layer.CONNECTION, Layer.RESPONSE)
-    return bool(port == proof.question.port) and not (is_for_endpoints and hop.role is Role.ROUTER)
+    is_end_to_end_layer = layer in (Layer.CONNECTION, Layer.RESPONSE)
+    return bool(port == proof.question.port) and not (is_end_to_end_layer and hop.role is Role.ROUTER)
 
 
 def _apply_roots(hosts: Sequence[HostReport], root_by_fingerprint: Mapping[str, _HostFinding]) -> Sequence[HostReport]:

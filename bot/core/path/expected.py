@@ -24,11 +24,11 @@ EntryLocation = tuple[str | int, ...]
 
 def read_expected_paths(inventory: Inventory) -> Mapping[str, Sequence[PathQuestion]]:
     """The expected paths by the host where they begin. Raises RequestError for a section that was not checked."""
-    by_host: dict[str, dict[PathQuestion, None]] = {}
+    questions_by_source: dict[str, dict[PathQuestion, None]] = {}
     for entry in inventory.expect.get(SECTION) or ():
         for question in _list_questions(entry, inventory):
-            by_host.setdefault(question.host, {})[question] = None
-    return {host: tuple(questions) for host, questions in by_host.items()}
+            questions_by_source.setdefault(question.host, {})[question] = None
+    return {host: tuple(questions) for host, questions in questions_by_source.items()}
 
 
 def _list_questions(entry: Mapping[str, Any], inventory: Inventory) -> Iterator[PathQuestion]:
@@ -50,15 +50,15 @@ def check_expected_paths(raw: Any, inventory: Inventory) -> Iterator[tuple[Entry
     if not isinstance(raw, list | tuple):
         yield (), f"must be a list, with a dash before each path: - {EXAMPLE}"
         return
-    by_source: dict[str, set[PathQuestion]] = {}
+    questions_by_source: dict[str, set[PathQuestion]] = {}
     for number, entry in enumerate(raw):
         problems = list(_check_entry(entry, inventory))
         for location, message in problems:
             yield (number, *location), message
         if not problems:
             for question in _list_questions(entry, inventory):
-                by_source.setdefault(question.host, set()).add(question)
-        if problem := _check_path_count(by_source):
+                questions_by_source.setdefault(question.host, set()).add(question)
+        if problem := _check_path_count(questions_by_source):
             yield (number, "from"), problem
             return
 
@@ -68,9 +68,9 @@ def _check_path_count(by_source: Mapping[str, Collection[PathQuestion]]) -> str 
     if total > MAX_PATHS:
         advice = "select fewer hosts, such as one per role"
         return f"{total:,} paths in total exceed the limit of {MAX_PATHS:,}; {advice}"
-    overloaded_host = next((host for host, questions in by_source.items() if len(questions) > MAX_PATHS_PER_HOST), "")
-    if overloaded_host:
-        return f"more than {MAX_PATHS_PER_HOST} paths start at {overloaded_host}; remove some"
+    host_over_limit = next((host for host, questions in by_source.items() if len(questions) > MAX_PATHS_PER_HOST), "")
+    if host_over_limit:
+        return f"more than {MAX_PATHS_PER_HOST} paths start at {host_over_limit}; remove some"
     return None
 
 

@@ -76,15 +76,15 @@ def question_for_routing(host: Host, finding: Finding, inventory: Inventory) -> 
     """
     if finding.id not in FAILING_LOOKUPS or ":" in finding.scope.get("gateway", ""):
         return None
-    namespace = namespace_of_finding(finding)
-    source_namespace = "" if namespace == "host" else namespace
-    other_hosts = [other for other in inventory.hosts.values() if source_namespace or other.name != host.name]
-    addresses = [address for other in other_hosts if (address := _parse_ipv4(other.address))]
+    namespace_label = namespace_of_finding(finding)
+    source_namespace = "" if namespace_label == "host" else namespace_label
+    candidate_hosts = [other for other in inventory.hosts.values() if source_namespace or other.name != host.name]
+    addresses = [address for other in candidate_hosts if (address := _parse_ipv4(other.address))]
     if not addresses:
         return None
     reference_address = int(_parse_ipv4(finding.scope.get("gateway", host.address)) or 0)
-    farthest_address = max(addresses, key=lambda address: int(address) ^ reference_address)
-    return PathQuestion(host.name, str(farthest_address), namespace=source_namespace, attempts=0)
+    least_similar_address = max(addresses, key=lambda address: int(address) ^ reference_address)
+    return PathQuestion(host.name, str(least_similar_address), namespace=source_namespace, attempts=0)
 
 
 def _parse_ipv4(text: str) -> ipaddress.IPv4Address | None:
@@ -121,14 +121,14 @@ def is_shared_cause(traced: PathQuestion, report: PathReport, other: PathQuestio
     if traced.observed is None or other.observed is None:
         return False
     hop, cause = hop_and_cause
-    earlier_hops = [format_hop(hop) for hop in report.hops[: report.hops.index(hop)]]
-    if other.observed.source and other.observed.source == traced.observed.source and other.source in earlier_hops:
+    earlier_hop_labels = [format_hop(hop) for hop in report.hops[: report.hops.index(hop)]]
+    if other.observed.source and other.observed.source == traced.observed.source and other.source in earlier_hop_labels:
         return True
     if get_traits(cause).layer not in _CLIENT_INDEPENDENT_LAYERS:
         return False
     # The address of a container or of loopback leads somewhere else on each host.
     is_on_server = hop.role is Role.SERVER and hop.namespace == "host" and hop.host != traced.host
-    return other.source in earlier_hops or is_on_server
+    return other.source in earlier_hop_labels or is_on_server
 
 
 def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Finding | None:
@@ -136,10 +136,10 @@ def add_path(finding: Finding, question: PathQuestion, report: PathReport) -> Fi
     hop_and_cause = locate_cause(report)
     if finding.id != CONNECTIONS_FAILING and find_proven_cause(report) is None:
         return finding
-    suspected_dns = finding.scope.get("kind") == "dns" and finding.severity is Severity.INFO
-    if suspected_dns and report.status is PathStatus.OK:
+    is_unconfirmed_dns = finding.scope.get("kind") == "dns" and finding.severity is Severity.INFO
+    if is_unconfirmed_dns and report.status is PathStatus.OK:
         return None
-    if suspected_dns and question.attempts:
+    if is_unconfirmed_dns and question.attempts:
         finding = finding.model_copy(update={"severity": Severity.WARNING})
     if hop_and_cause is None:
         observations = report.observations
@@ -190,8 +190,8 @@ def _evaluate_severity(finding: Finding, cause: Finding, *, on_other_host: bool)
     # A rule for this traffic was written on purpose. A default that catches it may only lack an exception.
     rule = str(cause.evidence.get("rule"))
     route = str(cause.evidence.get("route"))
-    is_default = rule.startswith("policy ") or route.endswith(" default")
-    if is_default and finding.severity is Severity.INFO:
+    is_catch_all = rule.startswith("policy ") or route.endswith(" default")
+    if is_catch_all and finding.severity is Severity.INFO:
         return Severity.WARNING
     return finding.severity
 

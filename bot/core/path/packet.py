@@ -125,11 +125,11 @@ def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None
         return PacketKind(DATAGRAM, to_server, (to_server, ip_id, length))
     sequence = int.from_bytes(transport_header[4:8])
     flags = transport_header[13]
-    ip_header_bytes = len(headers) - len(transport_header)
-    tcp_header_bytes = (transport_header[12] >> 4) * 4
-    payload_bytes = packet.length - ip_header_bytes - tcp_header_bytes
-    label = _classify_segment(flags, payload_bytes)
-    payload_range = range(sequence, sequence + payload_bytes) if label == DATA else range(0)
+    ip_header_length = len(headers) - len(transport_header)
+    tcp_header_length = (transport_header[12] >> 4) * 4
+    payload_length = packet.length - ip_header_length - tcp_header_length
+    label = _classify_segment(flags, payload_length)
+    sequence_range = range(sequence, sequence + payload_length) if label == DATA else range(0)
     ack_number = int.from_bytes(transport_header[8:12])
     initial_sequence = None
     if label == SYN_PACKET:
@@ -140,7 +140,7 @@ def _read_ip(packet: CapturedPacket, legs: Collection[Leg]) -> PacketKind | None
         label,
         to_server,
         (to_server, label, sequence, ack_number, ip_id),
-        payload_range,
+        sequence_range,
         initial_sequence=initial_sequence,
     )
 
@@ -183,18 +183,18 @@ def _split_ip(headers: bytes) -> tuple[str, str, int, bytes, int]:
         source = headers[8:24]
         destination = headers[24:40]
         protocol = headers[6]
-        header_bytes = 40
+        header_length = 40
         ip_id = 0
     else:
         source = headers[12:16]
         destination = headers[16:20]
         protocol = headers[9]
-        header_bytes = (headers[0] & 15) * 4
+        header_length = (headers[0] & 15) * 4
         ip_id = int.from_bytes(headers[4:6])
     return (
         str(ipaddress.ip_address(source)),
         str(ipaddress.ip_address(destination)),
         protocol,
-        headers[header_bytes:],
+        headers[header_length:],
         ip_id,
     )

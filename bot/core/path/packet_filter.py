@@ -35,11 +35,11 @@ _X_FROM_IPV4_LENGTH = 0xB1
 _IF_EQUAL = 0x15
 _RETURN = 0x06
 _RETURN_A = 0x16
-_NO_MATCH = -1
+_JUMP_TO_NEXT_BLOCK = -1
 
 # Special offsets at which the kernel provides a packet's metadata.
-_ETHERTYPE = 0xFFFFF000
-_PACKET_TYPE = 0xFFFFF004
+_ETHERTYPE_OFFSET = 0xFFFFF000
+_PACKET_TYPE_OFFSET = 0xFFFFF004
 
 _ARP = 0x0806
 _PACKET_HOST = 0
@@ -85,9 +85,9 @@ def build_filter(
 
 def _match_leg(leg: Leg, protocol: int, rare: bool) -> Iterator[Sequence[Instruction]]:
     family = _IPV6 if ":" in leg.to else _IPV4
-    source = _split_words(leg.source)
-    to = _split_words(leg.to)
-    for sender, receiver, port_offset in ((source, to, 2), (to, source, 0)):
+    source_words = _split_words(leg.source)
+    destination_words = _split_words(leg.to)
+    for sender, receiver, port_offset in ((source_words, destination_words, 2), (destination_words, source_words, 0)):
         if protocol == TCP or not rare:
             yield _join_conditions(
                 _match_protocol(family, protocol),
@@ -125,8 +125,8 @@ def _match_neighbor(hop: str) -> Iterator[Sequence[Instruction]]:
         return
     for offset in (14, 24):  # the sender's and the target's IP address
         yield _join_conditions(
-            _match_field(_LOAD_WORD, _ETHERTYPE, _ARP),
-            _match_field(_LOAD_WORD, _PACKET_TYPE, _PACKET_HOST, _PACKET_OUTGOING),
+            _match_field(_LOAD_WORD, _ETHERTYPE_OFFSET, _ARP),
+            _match_field(_LOAD_WORD, _PACKET_TYPE_OFFSET, _PACKET_HOST, _PACKET_OUTGOING),
             _match_address(_LOAD_WORD, offset, words),
             [(_RETURN, 0, 0, 28)],
         )
@@ -145,17 +145,22 @@ def _match_address(load: int, offset: int, words: Sequence[int]) -> Sequence[Ins
 
 def _match_field(load: int, offset: int, *values: int, mask: int = 0) -> Sequence[Instruction]:
     """Continue only if the field at this offset has one of these values."""
-    masks = [(_AND, 0, 0, mask)] if mask else []
+    mask_instructions = [(_AND, 0, 0, mask)] if mask else []
     last = len(values) - 1
-    compare = [(_IF_EQUAL, last - number, 0, value) for number, value in enumerate(values)]
-    return [(load, 0, 0, offset), *masks, *compare[:-1], (_IF_EQUAL, 0, _NO_MATCH, values[-1])]
+    compare_instructions = [(_IF_EQUAL, last - number, 0, value) for number, value in enumerate(values)]
+    return [
+        (load, 0, 0, offset),
+        *mask_instructions,
+        *compare_instructions[:-1],
+        (_IF_EQUAL, 0, _JUMP_TO_NEXT_BLOCK, values[-1]),
+    ]
 
 
 def _join_conditions(*parts: Collection[Instruction]) -> Sequence[Instruction]:
     """Join conditions into a block. If one fails, the filter jumps to the next block."""
     code = list(chain.from_iterable(parts))
     for index, (opcode, jump_true, jump_false, operand) in enumerate(code):
-        if jump_false == _NO_MATCH:
+        if jump_false == _JUMP_TO_NEXT_BLOCK:
             code[index] = (opcode, jump_true, len(code) - index - 1, operand)
     return code
 

@@ -68,14 +68,20 @@ def _rank(finding: Finding) -> tuple[int, ...]:
     """A sort key: each condition that is true moves the finding back, and the first matters most."""
     traits = get_traits(finding)
     rank = traits.rank
-    depth = layer_order(traits.layer if rank is Rank.ROOT else None)
-    return not is_certain(finding), rank is Rank.FALLBACK, finding.playbook != PLAYBOOK, rank is Rank.SYMPTOM, depth
+    layer_index = layer_order(traits.layer if rank is Rank.ROOT else None)
+    return (
+        not is_certain(finding),
+        rank is Rank.FALLBACK,
+        finding.playbook != PLAYBOOK,
+        rank is Rank.SYMPTOM,
+        layer_index,
+    )
 
 
 def _find_explanation(hops: Sequence[PathHop], symptom: Finding) -> tuple[PathHop, Finding] | None:
     """The finding on any hop that explains this one."""
     causes = [(hop, finding) for hop, finding in list_findings(hops) if _explains(finding, symptom)]
-    return min(causes, key=lambda cause: _measure_depth(cause[1]), default=None)
+    return min(causes, key=lambda cause: _layer_sort_key(cause[1]), default=None)
 
 
 def _explains(cause: Finding, symptom: Finding) -> bool:
@@ -88,7 +94,7 @@ def _explains(cause: Finding, symptom: Finding) -> bool:
     return bool(cause.scope.get(address_key, failing_address) == failing_address)
 
 
-def _measure_depth(finding: Finding) -> int:
+def _layer_sort_key(finding: Finding) -> int:
     """A sort key: the lowest layer first. A wrong name precedes all, because it led to the wrong path."""
     layer = get_traits(finding).layer
     return -1 if layer is Layer.NAME else layer_order(layer)

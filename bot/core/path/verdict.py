@@ -110,8 +110,8 @@ def evaluate_lookup(question: PathQuestion, hops: Sequence[PathHop], failure: Fa
         return evaluate_path(question, (), hops, reached_destination=False)
     if failure:
         forwarding_note = f", which forwards it to {failure.upstream}," if failure.upstream else ""
-        query = f"the DNS query for {failure.name} to {failure.server}{forwarding_note} is failing"
-        explanation = replace(explanation, sentence=f"{query}: {explanation.sentence}")
+        query_failure_text = f"the DNS query for {failure.name} to {failure.server}{forwarding_note} is failing"
+        explanation = replace(explanation, sentence=f"{query_failure_text}: {explanation.sentence}")
     status, parts, _ = _report_unreachable(question, explanation)
     return Verdict(status, parts.join(), PathAttempts(), tuple(hops), explanation.host, explanation.cause, parts)
 
@@ -158,8 +158,8 @@ def _evaluate_without_response(
     question: PathQuestion, results: Sequence[AttemptResult], hops: Sequence[PathHop], *, reached_destination: bool
 ) -> _Evaluation:
     """Nothing was sent, or only datagrams that need no reply, so only a certain finding shows a failure."""
-    candidates = hops if results else _discard_if_source_unknown(hops)
-    if explanation := _explain(*find_cause(candidates), only_certain=True):
+    candidate_hops = hops if results else _discard_if_source_unknown(hops)
+    if explanation := _explain(*find_cause(candidate_hops), only_certain=True):
         return _report_unreachable(question, explanation)
     if question.port is None and reached_destination and all(map(_would_pass, hops)):
         return _report_ok(question, "according to the routes and firewall rules; nothing was sent", separator=", ")
@@ -200,11 +200,11 @@ def _explain(hop: PathHop | None, finding: Finding | None, *, only_certain: bool
 
 def _describe_failed_attempts(results: Sequence[AttemptResult]) -> _Explanation:
     """The most common failure, for when no finding explains it."""
-    failures = Counter(attempt.outcome for attempt in results if attempt.outcome not in REACHED_OUTCOMES)
-    [(outcome, _)] = failures.most_common(1)
+    failure_counts = Counter(attempt.outcome for attempt in results if attempt.outcome not in REACHED_OUTCOMES)
+    [(outcome, _)] = failure_counts.most_common(1)
     summary = OUTCOME_TEXTS.get(outcome, outcome)
-    if senders := [attempt.sender for attempt in results if attempt.outcome == outcome and attempt.sender]:
-        summary += f" (ICMP error from {senders[0]})"
+    if icmp_senders := [attempt.sender for attempt in results if attempt.outcome == outcome and attempt.sender]:
+        summary += f" (ICMP error from {icmp_senders[0]})"
     return _Explanation(cause=PathCause(id=f"path-{outcome.replace(' ', '-')}", summary=summary), sentence=summary)
 
 

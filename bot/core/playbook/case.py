@@ -233,9 +233,9 @@ def _compare_finding(
                 f"{field_name} is {getattr(finding, field_name)!r}, "
                 f"which does not contain {getattr(expectation, field_name)!r}"
             )
-    cause = id_by_fingerprint.get(finding.explained_by or "")
-    if cause != expectation.explained_by:
-        yield f"is explained by {cause or 'nothing'}, not by {expectation.explained_by or 'nothing'}"
+    cause_id = id_by_fingerprint.get(finding.explained_by or "")
+    if cause_id != expectation.explained_by:
+        yield f"is explained by {cause_id or 'nothing'}, not by {expectation.explained_by or 'nothing'}"
     yield from _compare_offers(finding.offers, expectation.offers)
 
 

@@ -207,7 +207,7 @@ def find_inventory_problems(inventory: Inventory, playbooks: Iterable[Playbook])
     """Find unknown or invalid `expect` values, and misspelled labels in playbooks."""
     all_playbooks = list(playbooks)
     known_keys = frozenset(EXPECTED_SECTIONS).union(*(playbook.expect_keys for playbook in all_playbooks))
-    specs = {
+    specs_by_key = {
         name: [playbook.expects[name] for playbook in all_playbooks if name in playbook.expects] for name in known_keys
     }
     problems: dict[InventoryProblem, None] = {}
@@ -215,7 +215,9 @@ def find_inventory_problems(inventory: Inventory, playbooks: Iterable[Playbook])
     expect_sections = [(inventory.expect, inventory.expect_at), *((host.expect, host.expect_at) for host in hosts)]
     for expect, locations in expect_sections:
         for name, value in expect.items():
-            if problem := _check_key(name, value, _location_prefix(locations, name), known_keys, specs.get(name, ())):
+            if problem := _check_key(
+                name, value, _location_prefix(locations, name), known_keys, specs_by_key.get(name, ())
+            ):
                 problems[problem] = None
     return (*problems, *_find_misspelt_labels(inventory, all_playbooks))
 

@@ -31,8 +31,8 @@ def probe_help_schema(catalog: Catalog) -> Schema:
 
 
 def _explain_probe(probe: ProbeFacts) -> Schema:
-    facts = "\n".join(f"- `{fact.path}` ({fact.kind}): {fact.about}" for fact in probe.facts)
-    return {"markdownDescription": f"{probe.question}\n\n{facts}"}
+    facts_markdown = "\n".join(f"- `{fact.path}` ({fact.kind}): {fact.about}" for fact in probe.facts)
+    return {"markdownDescription": f"{probe.question}\n\n{facts_markdown}"}
 
 
 def complete_lists(catalog: Catalog) -> Iterator[Schema]:
@@ -62,7 +62,7 @@ def _make_snippet(label: str, body: str, description: str) -> Schema:
 
 def case_facts_schema(probe: Probe[Any], definitions: Schema) -> Schema:
     """The schema for a probe's facts in a test case: one value, a list of samples, or an `unknown` reason."""
-    sample_schema = _describe_value(probe.facts, definitions)
+    sample_schema = _schema_for_type(probe.facts, definitions)
     unknown_schema: Schema = {"type": "object", "properties": {"unknown": {"type": "string"}}, "required": ["unknown"]}
     return {
         "description": probe.question,
@@ -79,7 +79,7 @@ def case_facts_schema(probe: Probe[Any], definitions: Schema) -> Schema:
 _SCALARS = ((bool, "boolean"), (int, "integer"), (float, "number"), (str, "string"))
 
 
-def _describe_value(hint: Any, definitions: Schema) -> Schema:
+def _schema_for_type(hint: Any, definitions: Schema) -> Schema:
     bare_type, nullable = unwrap_annotation(hint)
     origin = get_origin(bare_type)
     args = get_args(bare_type)
@@ -88,9 +88,9 @@ def _describe_value(hint: Any, definitions: Schema) -> Schema:
         return {"anyOf": [schema, {"type": "null"}]} if nullable else schema
     if isinstance(origin, type) and args:
         if issubclass(origin, Mapping):
-            schema = {"type": "object", "additionalProperties": _describe_value(args[-1], definitions)}
+            schema = {"type": "object", "additionalProperties": _schema_for_type(args[-1], definitions)}
         else:
-            schema = {"type": "array", "items": _describe_value(args[0], definitions)}
+            schema = {"type": "array", "items": _schema_for_type(args[0], definitions)}
     else:
         name = next(
             (name for kind, name in _SCALARS if isinstance(bare_type, type) and issubclass(bare_type, kind)), None
@@ -107,7 +107,7 @@ def _define_model(model: type[BaseModel], definitions: Schema) -> str:
         definitions[name] = {}  # a model may contain itself
         field_docs = read_field_texts(model)
         fields = {
-            field: {**_describe_value(hint, definitions), "description": field_docs.get(field, "")}
+            field: {**_schema_for_type(hint, definitions), "description": field_docs.get(field, "")}
             for field, hint in list_field_types(model).items()
         }
         definitions[name] = {"type": "object", "properties": fields, "additionalProperties": False}

@@ -28,8 +28,8 @@ def playbook_schema(
     schema = _make_schema(PlaybookSpec, file_format, "netdiag playbook")
     schema["anyOf"] = [{"required": [part], "properties": {part: {"minItems": 1}}} for part in ("findings", "measures")]
     definitions = schema["$defs"]
-    functions = "\n".join(f"{function.signature}: {function.description}" for function in FUNCTIONS)
-    definitions["FindingSpec"]["properties"]["when"]["description"] += f"\n\nFunctions:\n{functions}"
+    functions_help = "\n".join(f"{function.signature}: {function.description}" for function in FUNCTIONS)
+    definitions["FindingSpec"]["properties"]["when"]["description"] += f"\n\nFunctions:\n{functions_help}"
     definitions["Expression"] = {**EXPRESSION_SCHEMA}
     schema["properties"]["probes"]["items"] = {"enum": sorted(probes)}
     if isinstance(probes, Mapping):
@@ -44,16 +44,16 @@ def playbook_schema(
                 "description": each_schema["description"],
                 "defaultSnippets": [*facts_schema.complete_lists(catalog)],
             }
-    _constrain_offers(definitions, "OfferSpec", actions, _describe_parameters)
+    _constrain_offers(definitions, "OfferSpec", actions, _parameters_schema)
     return schema
 
 
 def case_schema(probes: Mapping[str, Probe[Any]], actions: Mapping[str, Action[Any]]) -> Mapping[str, Any]:
     schema = _make_schema(PlaybookCase, case, "netdiag test case")
     definitions = schema["$defs"]
-    facts = {name: facts_schema.case_facts_schema(probe, definitions) for name, probe in probes.items()}
+    schemas_by_probe = {name: facts_schema.case_facts_schema(probe, definitions) for name, probe in probes.items()}
     for host_schema in (schema, definitions["OtherHost"]):
-        host_schema["properties"]["facts"] |= {"properties": facts, "additionalProperties": False}
+        host_schema["properties"]["facts"] |= {"properties": schemas_by_probe, "additionalProperties": False}
     schema["properties"]["readings"]["propertyNames"] = {"enum": sorted(probes)}
     definitions["ExpectedFinding"]["properties"]["explained_by"]["type"] = ["string", "null"]  # null: by nothing
     definitions["ExpectedReport"]["properties"]["unknown"]["items"] = {"enum": sorted(probes)}
@@ -94,19 +94,19 @@ def _constrain_offers(
     definitions: Schema, name: str, actions: Iterable[str], describe: Callable[[Action[Any], Schema], Schema]
 ) -> None:
     """Make an offer's allowed parameters depend on its action."""
-    offer = definitions[name]
-    action_schema = offer["properties"]["action"]
+    offer_schema = definitions[name]
+    action_schema = offer_schema["properties"]["action"]
     action_schema["enum"] = sorted(actions)
     if isinstance(actions, Mapping):
         sorted_actions = [actions[action] for action in action_schema["enum"]]
         action_schema["markdownEnumDescriptions"] = [action.title for action in sorted_actions]
-        offer["allOf"] = [
+        offer_schema["allOf"] = [
             {"if": {"properties": {"action": {"const": action.name}}}, "then": describe(action, definitions)}
             for action in sorted_actions
         ]
 
 
-def _describe_parameters(action: Action[Any], definitions: Schema) -> Schema:
+def _parameters_schema(action: Action[Any], definitions: Schema) -> Schema:
     schema: Schema = _simplify(action.params.model_json_schema(ref_template=f"#/$defs/{action.name}.{{model}}"))
     definitions |= {f"{action.name}.{name}": part for name, part in schema.get("$defs", {}).items()}
     field_docs = read_field_texts(action.params)
@@ -127,7 +127,7 @@ def _describe_parameters(action: Action[Any], definitions: Schema) -> Schema:
 
 def _parameter_names_schema(action: Action[Any], _definitions: Schema) -> Schema:
     if action.params.takes_any_key():
-        names = {}
+        names_schema = {}
     else:
-        names = {"enum": sorted(action.params.model_fields)}
-    return {"properties": {"with": {"propertyNames": names}}}
+        names_schema = {"enum": sorted(action.params.model_fields)}
+    return {"properties": {"with": {"propertyNames": names_schema}}}

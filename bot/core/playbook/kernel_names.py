@@ -9,7 +9,7 @@ from collections.abc import Mapping
 
 NEWEST_KERNEL = "6.18"
 
-_COUNTERS: Mapping[str, str] = {
+_COUNTER_NAMES_BY_GROUP: Mapping[str, str] = {
     "Tcp": """
         ActiveOpens AttemptFails CurrEstab EstabResets InCsumErrors InErrs InSegs MaxConn OutRsts OutSegs PassiveOpens
         RetransSegs RtoAlgorithm RtoMax RtoMin
@@ -66,7 +66,7 @@ _COUNTERS: Mapping[str, str] = {
     "Udp6": "InCsumErrors InDatagrams InErrors MemErrors NoPorts OutDatagrams RcvbufErrors SndbufErrors",
 }
 
-_SETTINGS: Mapping[str, str] = {
+_SYSCTL_NAMES_BY_PREFIX: Mapping[str, str] = {
     "net": "nf_conntrack_max",
     "net.core": """
         bpf_jit_enable bpf_jit_harden bpf_jit_kallsyms bpf_jit_limit busy_poll busy_read default_qdisc dev_weight
@@ -199,12 +199,12 @@ _UNPREFIXED_GROUPS = ("Tcp", "TcpExt", "IpExt")
 
 COUNTERS = frozenset(
     ("" if group in _UNPREFIXED_GROUPS else group) + name
-    for group, names in _COUNTERS.items()
+    for group, names in _COUNTER_NAMES_BY_GROUP.items()
     for name in names.split()
 )
 """The counters as the `tcp_ext` probe names them. Only the main IPv6 counters are included."""
 
-SETTINGS = frozenset(f"{group}.{name}" for group, names in _SETTINGS.items() for name in names.split())
+SETTINGS = frozenset(f"{group}.{name}" for group, names in _SYSCTL_NAMES_BY_PREFIX.items() for name in names.split())
 """The sysctls, with `*` in place of an interface name."""
 
 _INTERFACE_KEY = re.compile(r"(net\.ipv[46]\.(?:conf|neigh))\.(.+)\.(\w+)")

@@ -57,8 +57,11 @@ def compile_playbook(
     variable_types = VariableTypes(schema, {name: kind for name, kind in schema.types.items() if name != OTHERS})
     if not spec.expects:  # untyped, as in 0.1
         variable_types = variable_types.bind(EXPECT, ANY_TYPE)
-    applies = checker.condition(("applies",), spec.applies, variable_types)
-    checks = [_compile_finding(checker, spec, number, variable_types, applies) for number in range(len(spec.findings))]
+    applies_condition = checker.condition(("applies",), spec.applies, variable_types)
+    checks = [
+        _compile_finding(checker, spec, number, variable_types, applies_condition)
+        for number in range(len(spec.findings))
+    ]
     measures = check_measures(checker, spec, variable_types)
     if not spec.findings and not spec.measures:
         checker.add_error(("findings",), "the playbook has neither findings nor measures: add at least one")
@@ -139,70 +142,72 @@ def _check_parameters(checker: PlaybookChecker, spec: PlaybookSpec) -> None:
 def _compile_finding(
     checker: PlaybookChecker, spec: PlaybookSpec, number: int, variable_types: VariableTypes, applies: Condition | None
 ) -> FindingCheck | None:
-    finding = spec.findings[number]
+    finding_spec = spec.findings[number]
     path = ("findings", number)
-    finding_applies = checker.condition((*path, "applies"), finding.applies, variable_types)
-    match = _compile_match(checker, path, finding, variable_types)
-    if finding.across:
-        variable_types = _bind_other_hosts(checker, path, finding, variable_types)
-    each, item_names, lets, variable_types = bind_names(checker, path, finding, variable_types)
-    where = checker.condition((*path, "where"), finding.where, variable_types)
-    when = checker.condition((*path, "when"), finding.when, variable_types)
+    own_applies_condition = checker.condition((*path, "applies"), finding_spec.applies, variable_types)
+    match_expressions = _compile_match(checker, path, finding_spec, variable_types)
+    if finding_spec.across:
+        variable_types = _bind_other_hosts(checker, path, finding_spec, variable_types)
+    each, item_names, lets, variable_types = bind_names(checker, path, finding_spec, variable_types)
+    where = checker.condition((*path, "where"), finding_spec.where, variable_types)
+    when = checker.condition((*path, "when"), finding_spec.when, variable_types)
     conditions = [condition.expression for condition in (when, where) if condition]
     used_lets = [name for expression in conditions for name in expression.names & lets.keys()]
     needed_lets = find_reachable(used_lets, lambda name: lets[name].names & lets.keys())
     item_expressions = [*(lets[name] for name in needed_lets), *conditions]
     condition_inputs = [each, *item_expressions] if each else item_expressions
-    momentary_probes = _momentary_probes(checker, path, finding, condition_inputs)
-    thresholds, default_severity = _compile_severity(checker, path, finding, variable_types)
-    scope = compile_expressions(checker, (*path, "scope"), finding.scope, variable_types)
-    evidence = compile_expressions(checker, (*path, "evidence"), finding.evidence, variable_types)
-    summary_template = checker.template((*path, "say"), finding.say, variable_types)
-    cause_template = checker.template((*path, "because"), finding.because, variable_types)
+    momentary_probes = _momentary_probes(checker, path, finding_spec, condition_inputs)
+    severity_rules, default_severity = _compile_severity(checker, path, finding_spec, variable_types)
+    scope = compile_expressions(checker, (*path, "scope"), finding_spec.scope, variable_types)
+    evidence = compile_expressions(checker, (*path, "evidence"), finding_spec.evidence, variable_types)
+    summary_template = checker.template((*path, "say"), finding_spec.say, variable_types)
+    cause_template = checker.template((*path, "because"), finding_spec.because, variable_types)
     offers = [
         check_offer(checker, (*path, "offer", index), offer, variable_types)
-        for index, offer in enumerate(finding.offer)
+        for index, offer in enumerate(finding_spec.offer)
     ]
-    past = compile_past(checker, path, finding, variable_types)
-    if finding.age is None:
-        age = None
+    past = compile_past(checker, path, finding_spec, variable_types)
+    if finding_spec.age is None:
+        age_expression = None
     else:
-        age = checker.expression((*path, "age"), finding.age, variable_types)
-    confirm = re.fullmatch(CONFIRM_PATTERN, finding.confirm) if finding.confirm else None
+        age_expression = checker.expression((*path, "age"), finding_spec.age, variable_types)
+    confirm_match = re.fullmatch(CONFIRM_PATTERN, finding_spec.confirm) if finding_spec.confirm else None
     if when is None:
         return None
     return FindingCheck(
         playbook=spec.name,
-        id=finding.id,
-        title=finding.title or spec.title,
+        id=finding_spec.id,
+        title=finding_spec.title or spec.title,
         each=each,
         item_names=item_names,
         lets=MappingProxyType(dict(lets)),
         where=where,
         when=when,
-        confirm=Confirmation(int(confirm[1]), int(confirm[2])) if confirm else None,
-        severity_rules=thresholds,
+        confirm=Confirmation(int(confirm_match[1]), int(confirm_match[2])) if confirm_match else None,
+        severity_rules=severity_rules,
         default_severity=default_severity,
         scope=scope,
         evidence=evidence,
         message=summary_template,
         cause=cause_template,
-        messages=compile_messages(checker, path, finding, variable_types),
-        explains=finding.explains,
-        across=finding.across,
+        messages=compile_messages(checker, path, finding_spec, variable_types),
+        explains=finding_spec.explains,
+        across=finding_spec.across,
         offers=tuple(offers),
-        match=match,
-        same_moment=finding.same_moment,
+        match=match_expressions,
+        same_moment=finding_spec.same_moment,
         momentary_probes=momentary_probes,
         required_probes=_find_required_probes(checker, condition_inputs),
         masking_probes=_find_required_probes(checker, condition_inputs, include_labels=False),
-        needs_complete_data=_needs_complete_data(item_expressions) if finding.whole is None else finding.whole,
-        age=age,
+        needs_complete_data=_needs_complete_data(item_expressions)
+        if finding_spec.whole is None
+        else finding_spec.whole,
+        age=age_expression,
         past=past,
-        traits=finding.traits,
-        keywords=finding.keywords,
-        applies=finding_applies or applies,
-        inspect=compile_inspect(checker, path, finding, variable_types),
+        traits=finding_spec.traits,
+        keywords=finding_spec.keywords,
+        applies=own_applies_condition or applies,
+        inspect=compile_inspect(checker, path, finding_spec, variable_types),
     )
 
 
@@ -262,9 +267,9 @@ def _compile_match(
     if isinstance(finding.match, str):
         shared_expression = checker.expression((*path, "match"), finding.match, variable_types, expect="LIST")
         return (shared_expression, shared_expression) if shared_expression else None
-    local = checker.expression((*path, "match", "here"), finding.match.here, variable_types, expect="LIST")
-    remote = checker.expression((*path, "match", "there"), finding.match.there, variable_types, expect="LIST")
-    return (local, remote) if local and remote else None
+    own_expression = checker.expression((*path, "match", "here"), finding.match.here, variable_types, expect="LIST")
+    peer_expression = checker.expression((*path, "match", "there"), finding.match.there, variable_types, expect="LIST")
+    return (own_expression, peer_expression) if own_expression and peer_expression else None
 
 
 def _momentary_probes(
@@ -274,10 +279,10 @@ def _momentary_probes(
     momentary_probes = {
         name for name in used_names & checker.probes.keys() if checker.probes[name].sampling is Sampling.MOMENTARY
     }
-    confirm = re.fullmatch(CONFIRM_PATTERN, finding.confirm or "")
-    if confirm:
-        needed_samples = int(confirm[1])
-        total_samples = int(confirm[2])
+    confirm_match = re.fullmatch(CONFIRM_PATTERN, finding.confirm or "")
+    if confirm_match:
+        needed_samples = int(confirm_match[1])
+        total_samples = int(confirm_match[2])
         if not momentary_probes:
             used_probes = ", ".join(sorted(used_names & set(checker.probes))) or "no probe"
             message = (

@@ -67,10 +67,11 @@ def _find_duplicate_ids(
         for number, definition in enumerate(getattr(spec, section)):
             path: PlaybookPath = (section, number, "id")
             owner_index, owner_path = first_definitions.setdefault((layers[index], definition.id), (index, path))
-            owner = specs[owner_index].name
-            if owner != spec.name:
+            owner_playbook = specs[owner_index].name
+            if owner_playbook != spec.name:
                 message = (
-                    f'playbook "{owner}" already has a {section.removesuffix("s")} "{definition.id}": use another id'
+                    f'playbook "{owner_playbook}" already has a {section.removesuffix("s")} "{definition.id}": '
+                    "use another id"
                 )
                 yield index, PlaybookError(path, message, related=(owner_index, owner_path))
 

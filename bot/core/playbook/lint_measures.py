@@ -14,27 +14,27 @@ _NUMERIC_TYPES = ("INT", "DOUBLE", "UINT", "DYN", "NULL")
 
 def check_measures(checker: PlaybookChecker, spec: PlaybookSpec, names: VariableTypes) -> tuple[MeasureRule, ...]:
     checker.require_unique("measure", [measure.id for measure in spec.measures])
-    rules = [
-        _check_measure(checker, ("measures", number), spec.name, measure, names)
+    compiled_measures = [
+        _compile_measure(checker, ("measures", number), spec.name, measure, names)
         for number, measure in enumerate(spec.measures)
     ]
-    return tuple(rule for rule in rules if rule)
+    return tuple(compiled_measure for compiled_measure in compiled_measures if compiled_measure)
 
 
-def _check_measure(
+def _compile_measure(
     checker: PlaybookChecker, path: PlaybookPath, playbook: str, spec: MeasureSpec, variable_types: VariableTypes
 ) -> MeasureRule | None:
     each, item_names, lets, variable_types = bind_names(checker, path, spec, variable_types)
     where = checker.condition((*path, "where"), spec.where, variable_types)
     scope = compile_expressions(checker, (*path, "scope"), spec.scope, variable_types)
-    value = _check_number(checker, (*path, "value"), spec.value, variable_types)
+    value_expression = _compile_number(checker, (*path, "value"), spec.value, variable_types)
     if spec.limit is None:
-        limit = None
+        limit_expression = None
     else:
-        limit = _check_number(checker, (*path, "limit"), spec.limit, variable_types)
+        limit_expression = _compile_number(checker, (*path, "limit"), spec.limit, variable_types)
     if item_names and not spec.scope:
         checker.add_error((*path, "each"), 'add "scope" to identify each item')
-    if value is None:
+    if value_expression is None:
         return None
     return MeasureRule(
         playbook=playbook,
@@ -46,15 +46,15 @@ def _check_measure(
         lets=MappingProxyType(dict(lets)),
         where=where,
         scope=scope,
-        value=value,
-        limit=limit,
+        value=value_expression,
+        limit=limit_expression,
         rate=spec.rate,
         notable=spec.notable,
         at_limit=spec.at_limit,
     )
 
 
-def _check_number(
+def _compile_number(
     checker: PlaybookChecker, path: PlaybookPath, source: str, variable_types: VariableTypes
 ) -> Expression | None:
     expression = checker.expression(path, source, variable_types)

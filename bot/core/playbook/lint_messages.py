@@ -48,21 +48,27 @@ def compile_messages(
 def compile_inspect(
     checker: PlaybookChecker, path: PlaybookPath, finding: FindingSpec, names: VariableTypes
 ) -> tuple[InspectRule, ...]:
-    rules = []
+    compiled_commands = []
     for number, command in enumerate(finding.inspect):
         rule_path = (*path, "inspect", number)
-        run = checker.template((*rule_path, "run"), command.run, names)
+        command_template = checker.template((*rule_path, "run"), command.run, names)
         if command.netns:
-            netns = checker.expression((*rule_path, "netns"), command.netns, names, "STRING")
+            netns_expression = checker.expression((*rule_path, "netns"), command.netns, names, "STRING")
         else:
-            netns = None
-        rules.append(InspectRule(run, netns, checker.condition((*rule_path, "when"), command.when, names)))
-    return tuple(rules)
+            netns_expression = None
+        compiled_commands.append(
+            InspectRule(
+                command_template, netns_expression, checker.condition((*rule_path, "when"), command.when, names)
+            )
+        )
+    return tuple(compiled_commands)
 
 
 def compile_impact(checker: PlaybookChecker, path: PlaybookPath, source: str, names: VariableTypes) -> Template:
     impact = checker.template(path, source, names)
-    length = sum(len(part) for part in impact.parts if isinstance(part, str))
-    if length > MAX_IMPACT_LENGTH:
-        checker.add_error(path, f"{length} characters is too long (at most {MAX_IMPACT_LENGTH}): state only the impact")
+    literal_length = sum(len(part) for part in impact.parts if isinstance(part, str))
+    if literal_length > MAX_IMPACT_LENGTH:
+        checker.add_error(
+            path, f"{literal_length} characters is too long (at most {MAX_IMPACT_LENGTH}): state only the impact"
+        )
     return impact

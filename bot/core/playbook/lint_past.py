@@ -23,18 +23,27 @@ def compile_past(
         checker.add_error(path, "past contradicts present_only: remove one of them")
     if COUNT in names.types:
         checker.add_error(path, f'past defines "{COUNT}": give the item or let value another name')
-    count = _compile_number(checker, (*path, "count"), past.count, names)
+    count_expression = _compile_number(checker, (*path, "count"), past.count, names)
     if past.of is None:
-        traffic = None
+        traffic_expression = None
     else:
-        traffic = _compile_number(checker, (*path, "of"), past.of, names)
+        traffic_expression = _compile_number(checker, (*path, "of"), past.of, names)
     names = names.bind(COUNT, cel.Type.INT)
     when = checker.condition((*path, "when"), past.when, names)
-    warning = checker.condition((*path, "warning"), past.warning, names)
+    warning_condition = checker.condition((*path, "warning"), past.warning, names)
     summary_template = checker.template((*path, "say"), past.say, names)
     impact = compile_impact(checker, (*path, "harm"), past.harm, names)
-    if count:
-        return PastRule(count, traffic, past.least, past.share, when, warning, summary_template, impact)
+    if count_expression:
+        return PastRule(
+            count_expression,
+            traffic_expression,
+            past.least,
+            past.share,
+            when,
+            warning_condition,
+            summary_template,
+            impact,
+        )
     return None
 
 

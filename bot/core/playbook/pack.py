@@ -19,10 +19,10 @@ OFF = "off"
 ON = "on"
 _LEVELS = (OFF, ON, *(severity.value for severity in Severity))
 
-_HOST = r"(?:\w[\w.-]*@)?[A-Za-z0-9][\w.-]*"
+_GIT_HOST_PATTERN = r"(?:\w[\w.-]*@)?[A-Za-z0-9][\w.-]*"
 _URL_PATTERN_BY_PROTOCOL: Mapping[str, re.Pattern[str]] = {
-    "https": re.compile(rf"https://{_HOST}(?::\d+)?/\S+"),
-    "ssh": re.compile(rf"ssh://{_HOST}(?::\d+)?/\S+|{_HOST}:(?!:|//)\S+"),
+    "https": re.compile(rf"https://{_GIT_HOST_PATTERN}(?::\d+)?/\S+"),
+    "ssh": re.compile(rf"ssh://{_GIT_HOST_PATTERN}(?::\d+)?/\S+|{_GIT_HOST_PATTERN}:(?!:|//)\S+"),
     "file": re.compile(r"\.{0,2}/[^\x00-\x1f]*"),
 }
 _COMMIT = re.compile(r"[0-9a-f]{40}|[0-9a-f]{64}")

@@ -66,8 +66,8 @@ class FindingMessages:
 
     @property
     def templates(self) -> tuple[Template, ...]:
-        steps = (part for step in self.manual for part in (step.message, step.on, step.run))
-        return (self.impact, self.resolved_text, self.short_cause, *steps)
+        step_templates = (part for step in self.manual for part in (step.message, step.on, step.run))
+        return (self.impact, self.resolved_text, self.short_cause, *step_templates)
 
 
 @dataclass(frozen=True, slots=True)
@@ -206,8 +206,8 @@ class Playbook:
                 expressions.append(check.past.count)
             if check.applies:
                 expressions.append(check.applies.expression)
-        for rule in self.measures:
-            expressions += [rule.each, *rule.lets.values(), rule.value, rule.limit, *rule.scope.values()]
+        for measure in self.measures:
+            expressions += [measure.each, *measure.lets.values(), measure.value, measure.limit, *measure.scope.values()]
         for expression in filter(None, expressions):
             expression.prepare()
 

@@ -66,19 +66,19 @@ def remove_shadowed(spec: PlaybookSpec, shadowed: Collection[str], probes: Probe
     else:
         typed_expects = expects
     _, errors = check_playbook(spec.model_copy(update={"expects": typed_expects}), "", probes, actions)
-    broken_paths: set[PlaybookPath] = {error.path[:2] for error in errors}
+    error_paths: set[PlaybookPath] = {error.path[:2] for error in errors}
     # `netdiag path` would treat a hop whose check does not apply as passing the connection.
     outcome_function = "unknown" if spec.on_path and spec.on_request else "not_applicable"
     missing_names = " or ".join(name for name in shadowed if not name.startswith("action "))
-    when = f'{outcome_function}("it needs {missing_names}, which you have overridden")'
+    skip_expression = f'{outcome_function}("it needs {missing_names}, which you have overridden")'
     findings = [
-        _make_skipped_finding(finding_spec, when) if ("findings", number) in broken_paths else finding_spec
+        _make_skipped_finding(finding_spec, skip_expression) if ("findings", number) in error_paths else finding_spec
         for number, finding_spec in enumerate(findings)
     ]
     measures = [
-        measure_spec for number, measure_spec in enumerate(spec.measures) if ("measures", number) not in broken_paths
+        measure_spec for number, measure_spec in enumerate(spec.measures) if ("measures", number) not in error_paths
     ]
-    applies = None if ("applies",) in broken_paths else spec.applies
+    applies = None if ("applies",) in error_paths else spec.applies
     return spec.model_copy(
         update={"expects": expects, "applies": applies, "findings": tuple(findings), "measures": tuple(measures)}
     )
@@ -90,7 +90,9 @@ def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:
     If `explains` forms a cycle across layers, the link from the lower layer to the higher one is dropped.
     """
     finding_owners = {check.id: (layer, playbook.file) for layer, playbook in layered for check in playbook.checks}
-    measure_owners = {rule.id: (layer, playbook.file) for layer, playbook in layered for rule in playbook.measures}
+    measure_owners = {
+        measure.id: (layer, playbook.file) for layer, playbook in layered for measure in playbook.measures
+    }
     symptoms_by_check = {check.id: set(check.explains) for _, playbook in layered for check in playbook.checks}
     resolved_playbooks = []
     for layer, playbook in layered:
@@ -100,14 +102,14 @@ def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:
             for check in playbook.checks
             if check.id in overriding_files
         }
-        rules = []
-        for rule in playbook.measures:
-            owner_layer, owner_file = measure_owners[rule.id]
+        kept_measures = []
+        for measure in playbook.measures:
+            owner_layer, owner_file = measure_owners[measure.id]
             if owner_layer > layer:
-                shadowed[f"measure {rule.id}"] = owner_file
+                shadowed[f"measure {measure.id}"] = owner_file
             elif owner_layer == layer:
-                rules.append(rule)
-        checks = []
+                kept_measures.append(measure)
+        kept_checks = []
         for check in playbook.checks:
             if check.id in overriding_files:
                 continue
@@ -117,11 +119,11 @@ def shadow_ids(layered: Sequence[tuple[int, Playbook]]) -> list[Playbook]:
                 if name in overriding_files and check.id in collect_symptoms(name, symptoms_by_check)
             }
             explains = tuple(name for name in check.explains if name not in cyclic_ids)
-            checks.append(replace(check, explains=explains) if cyclic_ids else check)
-        if shadowed or any(new is not old for new, old in zip(checks, playbook.checks, strict=True)):
+            kept_checks.append(replace(check, explains=explains) if cyclic_ids else check)
+        if shadowed or any(new is not old for new, old in zip(kept_checks, playbook.checks, strict=True)):
             all_shadowed = {**playbook.shadowed, **shadowed}
             resolved_playbooks.append(
-                replace(playbook, checks=tuple(checks), measures=tuple(rules), shadowed=all_shadowed)
+                replace(playbook, checks=tuple(kept_checks), measures=tuple(kept_measures), shadowed=all_shadowed)
             )
         else:
             resolved_playbooks.append(playbook)

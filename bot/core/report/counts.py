@@ -107,26 +107,26 @@ def tabulate_counts(report: CountsReport, max_rows: int) -> tuple[tuple[str, ...
         columns = (columns[0], CountColumn("host", "host"), *columns[1:])
     if has_multiple_hosts and report.thing in RANKED_TABLES:
         rows.sort(key=lambda row: -float(row.get(columns[0].name) or 0))
-    cells: list[tuple[str, ...]] = []
+    table_rows: list[tuple[str, ...]] = []
     rows_by_service = groupby(rows[:max_rows], lambda row: (row["host"], row.get("place"), row.get("service")))
     for (_, _, service), group in rows_by_service:
         if service:  # a row of its own, as in ipvsadm: a phone has no room for both addresses
             empty_cells = [""] * (len(columns) - 1)
-            cells.append((str(service), *empty_cells))
-        cells += [tuple(_format_value(column.name, row.get(column.name)) for column in columns) for row in group]
-    return tuple(column.heading for column in columns), cells
+            table_rows.append((str(service), *empty_cells))
+        table_rows += [tuple(_format_value(column.name, row.get(column.name)) for column in columns) for row in group]
+    return tuple(column.heading for column in columns), table_rows
 
 
 def list_timeouts(report: CountsReport) -> Iterator[str]:
     for host in report.hosts:
         for namespace, seconds_by_name in host.timeouts.items():
-            location = ""
+            where_suffix = ""
             if len(report.hosts) > 1:
-                location += f" on {host.host}"
+                where_suffix += f" on {host.host}"
             if namespace != "host":
-                location += f" in {namespace}"
+                where_suffix += f" in {namespace}"
             values = ", ".join(f"{name} {_format_value(name, value)} s" for name, value in seconds_by_name.items())
-            yield sanitize_text(f"Timeouts{location}: {values}")
+            yield sanitize_text(f"Timeouts{where_suffix}: {values}")
 
 
 def list_gaps(report: CountsReport, shown_rows: int) -> Iterator[str]:
@@ -154,13 +154,13 @@ def list_gaps(report: CountsReport, shown_rows: int) -> Iterator[str]:
 
 def summarize_counts(report: CountsReport) -> str:
     if len(report.hosts) == 1:
-        location = report.hosts[0].host
+        hosts_label = report.hosts[0].host
     else:
-        location = format_count(len(report.hosts), "host")
+        hosts_label = format_count(len(report.hosts), "host")
     rows = [row for host in report.hosts for row in host.rows]
     if not rows:
         summary = _EMPTY_TABLE_MESSAGES[report.thing] if report.known else "unknown"
-        return f"{location}: {summary}"
+        return f"{hosts_label}: {summary}"
     if report.thing in RANKED_TABLES:
         key_column = COLUMNS[report.thing][0]
         top_row = max(rows, key=lambda row: float(row.get(key_column.name) or 0))
@@ -185,7 +185,7 @@ def summarize_counts(report: CountsReport) -> str:
                 summary = format_count(len(keys), "sysctl")
             else:
                 summary = "IPVS table"
-    return f"{location}: {summary}"
+    return f"{hosts_label}: {summary}"
 
 
 _EMPTY_TABLE_MESSAGES = {

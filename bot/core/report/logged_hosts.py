@@ -20,9 +20,9 @@ def summarize_hosts_for_audit(report: Report) -> Mapping[str, Any]:
     }
     if len(result_by_host) <= MAX_LOGGED_HOSTS:
         return {"hosts": result_by_host}
-    unhealthy_hosts = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK]
+    non_ok_hosts = [host.host for host in sort_worst_first(report.hosts) if host.status is not Status.OK]
     return {
-        "hosts": {name: result_by_host[name] for name in unhealthy_hosts[:MAX_LOGGED_HOSTS]},
+        "hosts": {name: result_by_host[name] for name in non_ok_hosts[:MAX_LOGGED_HOSTS]},
         "statuses": dict(Counter(str(host.status) for host in report.hosts)),
         "all_hosts": hashlib.sha256(write_canonical_json(result_by_host)).hexdigest(),
     }

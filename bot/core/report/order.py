@@ -72,10 +72,10 @@ def detach_orphans(hosts: Sequence[HostReport]) -> tuple[HostReport, ...]:
     """Make a symptom a finding of its own if its cause on another host is no longer a root cause of the report."""
     if not any(map(list_remote_symptoms, hosts)):
         return tuple(hosts)
-    roots = {finding.fingerprint for host in hosts for finding in root_causes(host)}
+    root_fingerprints = {finding.fingerprint for host in hosts for finding in root_causes(host)}
 
     def detach(finding: Finding) -> Finding:
-        is_orphan = finding.cause_host and finding.explained_by not in roots
+        is_orphan = finding.cause_host and finding.explained_by not in root_fingerprints
         if is_orphan:
             return finding.model_copy(update={"explained_by": None, "cause_host": ""})
         return finding
@@ -131,18 +131,18 @@ def reasons_for_unknown(host: HostReport) -> tuple[UnknownReason, ...]:
     """The reasons for unknown results, each with the checks and probes that it affects."""
     if host.failure is not None:
         return ()
-    failed_probes = {part.probe: part.reason or "no reason" for part in host.coverage if part.state != "ok"}
-    if not failed_probes and not host.undecided:
+    reason_by_failed_probe = {part.probe: part.reason or "no reason" for part in host.coverage if part.state != "ok"}
+    if not reason_by_failed_probe and not host.undecided:
         return ()
     by_reason: dict[tuple[str, bool], tuple[dict[str, None], dict[str, None]]] = {}
-    for probe, reason in failed_probes.items():
+    for probe, reason in reason_by_failed_probe.items():
         _, affected_probes = by_reason.setdefault((reason, False), ({}, {}))
         affected_probes[probe] = None
-    unqualified_reasons = {qualify_reason(probe, reason): reason for probe, reason in failed_probes.items()}
+    unqualified_reasons = {qualify_reason(probe, reason): reason for probe, reason in reason_by_failed_probe.items()}
     for part in host.undecided:
         reason = unqualified_reasons.get(part.reason, part.reason)
-        is_clear = part.clear and reason not in failed_probes.values()
-        affected_checks, _ = by_reason.setdefault((reason, is_clear), ({}, {}))
+        readable_part_healthy = part.clear and reason not in reason_by_failed_probe.values()
+        affected_checks, _ = by_reason.setdefault((reason, readable_part_healthy), ({}, {}))
         affected_checks[part.id] = None
     return tuple(
         UnknownReason(reason=reason, clear=clear, checks=tuple(checks), probes=tuple(probe_names))
@@ -152,17 +152,17 @@ def reasons_for_unknown(host: HostReport) -> tuple[UnknownReason, ...]:
 
 def summarize_report(report: Report) -> RunSummary:
     by_cause: dict[CauseKey, list[tuple[HostReport, Finding]]] = {}
-    reasons: dict[str, tuple[list[str], dict[str, None], dict[str, None]]] = {}
+    affected_by_reason: dict[str, tuple[list[str], dict[str, None], dict[str, None]]] = {}
     for host in sort_worst_first(report.hosts):
         for finding in root_causes(host):
             by_cause.setdefault(identify_cause(finding), []).append((host, finding))
         for unknown in reasons_for_unknown(host):
-            hosts, checks, probes = reasons.setdefault(unknown.reason, ([], {}, {}))
+            hosts, checks, probes = affected_by_reason.setdefault(unknown.reason, ([], {}, {}))
             hosts.append(host.host)
             checks.update(dict.fromkeys(unknown.checks))
             probes.update(dict.fromkeys(unknown.probes))
         if host.failure is not None:
-            hosts, _, _ = reasons.setdefault(f"could not be read: {host.failure.reason}", ([], {}, {}))
+            hosts, _, _ = affected_by_reason.setdefault(f"could not be read: {host.failure.reason}", ([], {}, {}))
             hosts.append(host.host)
     remote_by_cause = index_remote_symptoms(report.hosts)
     causes = [_build_root_cause(findings, remote_by_cause) for findings in by_cause.values()]
@@ -172,7 +172,7 @@ def summarize_report(report: Report) -> RunSummary:
         causes=tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts)))),
         unknown=tuple(
             UnknownReason(reason=reason, checks=tuple(checks), probes=tuple(probes), hosts=tuple(dict.fromkeys(hosts)))
-            for reason, (hosts, checks, probes) in reasons.items()
+            for reason, (hosts, checks, probes) in affected_by_reason.items()
         ),
         checks=len({name for host in report.hosts for name in host.passed}),
         covered=describe_coverage(report),

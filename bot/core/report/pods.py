@@ -214,12 +214,12 @@ def sort_rows(rows: Iterable[PodsRow]) -> tuple[PodsRow, ...]:
             queue_fill = values["queue"] / max(1, values["queue_limit"])
         else:
             queue_fill = 0
-        stuck_sockets = values["close_wait"] + values["detached"]
+        stuck_socket_count = values["close_wait"] + values["detached"]
         socket_count = max(values["sockets"], values["descriptors"])
         return (
             severity_rank,
             -values["drops"],
-            -stuck_sockets,
+            -stuck_socket_count,
             -values["fd_fill"],
             -queue_fill,
             -socket_count,

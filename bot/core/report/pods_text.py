@@ -45,11 +45,11 @@ def _format_cell(row: PodsRow, name: str) -> str:
 
 
 def _format_queue(row: PodsRow) -> str:
-    queue = row.values.get("queue")
+    queue_length = row.values.get("queue")
     limit = row.values.get("queue_limit")
     if row.values.get("listeners") == 0:
         return "-"
-    return "?" if queue is None or limit is None else f"{queue}/{limit}"
+    return "?" if queue_length is None or limit is None else f"{queue_length}/{limit}"
 
 
 @dataclass(frozen=True, slots=True)

@@ -51,9 +51,9 @@ def describe_subject(finding: Finding, others: Iterable[Finding] = ()) -> Subjec
             subject.pop("port", None)
     if finding.id in FAILING_DESTINATION:
         subject = _add_client(finding, subject)
-    cause = next((other.id for other in others if other.fingerprint == finding.explained_by), "")
-    if cause:
-        subject[CAUSE] = cause
+    cause_id = next((other.id for other in others if other.fingerprint == finding.explained_by), "")
+    if cause_id:
+        subject[CAUSE] = cause_id
     return subject
 
 

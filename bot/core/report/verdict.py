@@ -127,8 +127,8 @@ class Verdict(FrozenModel):
 
     @property
     def places(self) -> tuple[FindingRef, ...]:
-        earlier = [(finding.host, finding.fingerprint) for finding in self.still_open]
-        return (*(ref for cause in self.causes for ref in cause.places), *earlier)
+        still_open_refs = [(finding.host, finding.fingerprint) for finding in self.still_open]
+        return (*(ref for cause in self.causes for ref in cause.places), *still_open_refs)
 
 
 class _Occurrence(NamedTuple):
@@ -159,7 +159,7 @@ def list_causes(hosts: Sequence[HostReport], *, watched: bool = False) -> tuple[
 
 def build_verdict(report: Report) -> Verdict:
     unknown_groups = _group_unknown(report.hosts)
-    inconclusive_hosts = {name for group in unknown_groups for name in group.hosts} | {
+    unknown_or_open_hosts = {name for group in unknown_groups for name in group.hosts} | {
         finding.host for finding in report.still_open
     }
     passed_count = len({name for host in report.hosts for name in host.passed})
@@ -167,7 +167,7 @@ def build_verdict(report: Report) -> Verdict:
         asker=report.asker,
         host=report.hosts[0].host if len(report.hosts) == 1 else "",
         hosts=len(report.hosts),
-        fine=sum(host.status is Status.OK and host.host not in inconclusive_hosts for host in report.hosts),
+        fine=sum(host.status is Status.OK and host.host not in unknown_or_open_hosts for host in report.hosts),
         checks=passed_count,
         idle="" if passed_count else next((reason for host in report.hosts for reason in host.idle.values()), ""),
         off=len(order.list_disabled(report.tuned)),

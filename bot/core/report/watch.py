@@ -99,24 +99,24 @@ def _merge_host(visits: Sequence[tuple[Report, HostReport]]) -> tuple[HostReport
     earlier_events = [finding for finding in first_report.findings if finding.fingerprint in earlier_fingerprints]
     findings += earlier_events
     findings.sort(key=lambda finding: (finding.explained_by is not None, SEVERITY_RANK[finding.severity]))
-    gaps = _describe_gaps([host for _, host in visits])
+    failed_visit_findings = _describe_gaps([host for _, host in visits])
     statuses = [
         latest_report.status,
         *(host.status for host in successful_reports if host.status is not Status.UNKNOWN),
     ]
-    if gaps:
+    if failed_visit_findings:
         statuses.append(Status.UNKNOWN)
     proposals = {
         (proposal.change, proposal.refused): proposal for host in successful_reports for proposal in host.proposals
     }
-    expected_findings = {finding.fingerprint: finding for host in successful_reports for finding in host.expected}
+    accepted_by_fingerprint = {finding.fingerprint: finding for host in successful_reports for finding in host.expected}
     update = {
         "status": min(statuses, key=WORST_FIRST.index),
         "findings": tuple(findings),
         "proposals": tuple(proposals.values()),
-        "undecided": (*latest_report.undecided, *gaps),
+        "undecided": (*latest_report.undecided, *failed_visit_findings),
         "healthy": tuple(check for check in latest_report.healthy if check not in finding_ids),
-        "expected": tuple(expected_findings.values()),
+        "expected": tuple(accepted_by_fingerprint.values()),
         "covered_since": first_report.covered_since,
         "earlier_events": tuple(event.fingerprint for event in earlier_events),
     }

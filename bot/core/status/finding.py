@@ -59,13 +59,13 @@ def finding_status(
     cleared_at = max((at for at in (_find_cleared_at(fault), absent_at) if at and at >= reported_at), default=None)
     verified_fixes = [fix for fix in fixes if fix.stage is FixStage.FIXED and fix.at >= reported_at]
     verified_fix = max(verified_fixes, key=lambda fix: fix.at, default=None)
-    rollback = max((fix for fix in fixes if fix.record.reverted_by), key=lambda fix: fix.at, default=None)
+    last_rolled_back_fix = max((fix for fix in fixes if fix.record.reverted_by), key=lambda fix: fix.at, default=None)
     active_fixes = tuple(fix for fix in fixes if fix.stage in _ACTIVE_FIX_STAGES)
-    if rollback:
-        is_newest_evidence = rollback.at >= max(reported_at, last_seen, cleared_at or EPOCH)
-        was_fixed_again = verified_fix is not None and verified_fix.at >= rollback.at
+    if last_rolled_back_fix:
+        is_newest_evidence = last_rolled_back_fix.at >= max(reported_at, last_seen, cleared_at or EPOCH)
+        was_fixed_again = verified_fix is not None and verified_fix.at >= last_rolled_back_fix.at
         if is_newest_evidence and not was_fixed_again:
-            return FindingStatus(FindingState.ROLLED_BACK, active_fixes or (rollback,), fault)
+            return FindingStatus(FindingState.ROLLED_BACK, active_fixes or (last_rolled_back_fix,), fault)
     if verified_fix and verified_fix.at >= last_seen:
         return FindingStatus(FindingState.FIXED, (verified_fix,), fault)
     if cleared_at and not (is_present and last_seen >= cleared_at):
@@ -112,18 +112,20 @@ class HostState:
 
 def host_status(visit: HostState, findings: Sequence[FindingStatus], *, complete: bool = True) -> HostState:
     """The status of a host, from its last visit and its findings. `complete`: a recent visit ran all checks."""
-    causes = [(finding.fault, finding.state) for finding in findings if finding.fault and is_cause(finding.fault)]
+    causes_with_state = [
+        (finding.fault, finding.state) for finding in findings if finding.fault and is_cause(finding.fault)
+    ]
     # after a rollback, the last reading counts again
     present_faults = [
-        fault for fault, state in causes if state not in ABSENT_STATES and fault.stage in _OBSERVED_STAGES
+        fault for fault, state in causes_with_state if state not in ABSENT_STATES and fault.stage in _OBSERVED_STAGES
     ]
     if worst_fault := min(present_faults, key=lambda fault: SEVERITY_RANK[fault.severity], default=None):
         return HostState(Status(worst_fault.severity), visit.at, worst_fault.harm or worst_fault.title)
     # An event is resolved from the start, but the visit that found it did not call the host healthy.
-    for fault, state in causes:
+    for fault, state in causes_with_state:
         if fault.event and state is FindingState.RESOLVED and fault.event.found >= visit.at:
             return HostState(Status(fault.event.severity), visit.at, fault.event.summary)
-    if any(state is FindingState.ROLLED_BACK for _, state in causes):
+    if any(state is FindingState.ROLLED_BACK for _, state in causes_with_state):
         return HostState(Status.UNKNOWN, visit.at, "not diagnosed since a fix was rolled back")
     for finding in findings:
         if finding.fault and finding.state in PRESENT_STATES and is_coverage_gap(finding.fault):

@@ -25,9 +25,9 @@ def build_digest(context: DigestInput) -> Digest:
     updates_to_post = [update for update in updates if not (update.suppressed_by or update.silent)]
     recorded_updates = [update for update in updates if update.silent or not update.suppressed_by]
     disabled_ids = list_disabled(context.report.tuned)
-    causes = [update for update in updates_to_post if update.is_item and update.fault.id not in disabled_ids]
-    items = build_items(context, causes, known_faults, recorded_updates)
-    unknown_hosts, readable_again = _group_unknown_hosts(context.report, updates_to_post)
+    item_updates = [update for update in updates_to_post if update.is_item and update.fault.id not in disabled_ids]
+    items = build_items(context, item_updates, known_faults, recorded_updates)
+    unknown_groups, readable_again = _group_unknown_hosts(context.report, updates_to_post)
     notifications = tuple(_make_notification(context, update) for update in recorded_updates)
     missed_run_lines = () if context.quiet_reason or context.rate_cap_reason else context.missed
     return Digest(
@@ -40,7 +40,7 @@ def build_digest(context: DigestInput) -> Digest:
         before=context.previous_digest.hosts if context.previous_digest else None,
         items=items,
         open=list_open_causes(context, known_faults, recorded_updates),
-        blind=unknown_hosts,
+        blind=unknown_groups,
         sighted=readable_again,
         held=_count_suppressed(context, updates),
         off=disabled_ids,
@@ -51,7 +51,7 @@ def build_digest(context: DigestInput) -> Digest:
             for host in context.report.hosts
         },
         heard=notifications,
-        quiet=not (items or readable_again or missed_run_lines or any(group.news for group in unknown_hosts)),
+        quiet=not (items or readable_again or missed_run_lines or any(group.news for group in unknown_groups)),
     )
 
 
@@ -81,11 +81,11 @@ def _group_unknown_hosts(
             is_new = (host.host, fingerprint) in new_keys
             group_hosts = groups.setdefault((reason, is_unreadable, is_new), {})
             group_hosts[host.host] = None
-    unknown_hosts = [
+    unknown_groups = [
         UnknownHosts(reason=reason, hosts=tuple(hosts), whole=is_unreadable, news=is_new)
         for (reason, is_unreadable, is_new), hosts in groups.items()
     ]
-    unknown_hosts.sort(key=lambda group: (not group.whole, not group.news, -len(group.hosts)))
+    unknown_groups.sort(key=lambda group: (not group.whole, not group.news, -len(group.hosts)))
     readable_again = tuple(
         dict.fromkeys(
             update.fault.host
@@ -93,7 +93,7 @@ def _group_unknown_hosts(
             if update.fault.id == HOST_UNREAD and update.kind is UpdateKind.RESOLVED
         )
     )
-    return tuple(unknown_hosts), readable_again
+    return tuple(unknown_groups), readable_again
 
 
 def _unknown_reasons(host: HostReport) -> Iterable[tuple[str, bool]]:

@@ -46,11 +46,11 @@ def remaining_notifications(
 
     Those that the digest itself recorded are included, so that it can be reposted after a crash.
     """
-    by_key = {(fault.host, fault.fingerprint): fault.told.get(channel) for fault in faults}
+    notified_by_fault = {(fault.host, fault.fingerprint): fault.told.get(channel) for fault in faults}
     return tuple(
         notification
         for notification in notifications
-        if _is_remaining(by_key.get((notification.host, notification.fingerprint)), notification)
+        if _is_remaining(notified_by_fault.get((notification.host, notification.fingerprint)), notification)
     )
 
 
@@ -88,19 +88,19 @@ def reduce_digest(digest: Digest, notifications: Sequence[FaultNotification]) ->
         )
         if affected_hosts:
             items.append(item.model_copy(update={"places": affected_hosts}))
-    unknown_hosts = []
+    unknown_groups = []
     for group in digest.blind:
         is_new = group.news and any(_unknown_fault_key(host, group) not in superseded_keys for host in group.hosts)
-        unknown_hosts.append(group.model_copy(update={"news": is_new}))
+        unknown_groups.append(group.model_copy(update={"news": is_new}))
     readable_again = tuple(
         host for host in digest.sighted if (host, unreadable_host_fingerprint(host)) not in superseded_keys
     )
-    has_new_unknown_hosts = any(group.news for group in unknown_hosts)
+    has_new_unknown_hosts = any(group.news for group in unknown_groups)
     has_updates = any((items, readable_again, digest.missed, has_new_unknown_hosts))
     return digest.model_copy(
         update={
             "items": tuple(items),
-            "blind": tuple(unknown_hosts),
+            "blind": tuple(unknown_groups),
             "sighted": readable_again,
             "heard": tuple(notifications),
             "quiet": not has_updates,

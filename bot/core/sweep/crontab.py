@@ -210,10 +210,10 @@ def _next_by_elapsed_time(trigger: CronTrigger, zone: ZoneInfo, after: datetime)
     begin = after.astimezone(UTC) + timedelta(microseconds=1)
     while True:
         wall_time = _to_wall_clock(begin, zone)
-        match = _next_match(trigger, wall_time)
-        if match is None:
+        next_wall_time = _next_match(trigger, wall_time)
+        if next_wall_time is None:
             return None
-        moment = begin + (match - wall_time)
+        moment = begin + (next_wall_time - wall_time)
         if moment - begin > 2 * MAX_CLOCK_SHIFT:
             begin = moment - MAX_CLOCK_SHIFT  # safe: no clock shift can bring the match forward by more
         elif _utc_offset(moment, zone) == _utc_offset(begin, zone):

@@ -30,9 +30,9 @@ def build_items(
     groups: dict[tuple[UpdateKind, bool, _LineKey], list[Fault]] = {}
     for update in updates:
         groups.setdefault((update.kind, update.folded, _line_key(update.fault)), []).append(update.fault)
-    symptoms = _index_symptoms(known_faults.values(), recorded)
+    symptoms_by_cause = _index_symptoms(known_faults.values(), recorded)
     items = [
-        _build_item(context, kind, _sort_worst_first(faults), symptoms, folded=folded)
+        _build_item(context, kind, _sort_worst_first(faults), symptoms_by_cause, folded=folded)
         for (kind, folded, _), faults in groups.items()
     ]
     return tuple(sorted(items, key=_rank_item))
@@ -78,10 +78,10 @@ def list_open_causes(
     groups: dict[_LineKey, list[Fault]] = {}
     for fault in _drop_repeats(reported_faults):
         groups.setdefault(_line_key(fault), []).append(fault)
-    symptoms = _index_symptoms(
+    symptoms_by_cause = _index_symptoms(
         (fault for fault in known_faults.values() if fault_key(fault) not in shown_keys), recorded
     )
-    causes = [_build_open_cause(context, _sort_worst_first(faults), symptoms) for faults in groups.values()]
+    causes = [_build_open_cause(context, _sort_worst_first(faults), symptoms_by_cause) for faults in groups.values()]
     return tuple(sorted(causes, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts), cause.oldest)))
 
 
@@ -151,7 +151,7 @@ def _build_affected_host(context: DigestInput, fault: Fault, kind: UpdateKind) -
     occurrences = list_occurrences(fault) if is_event_based else ()
     notified = fault.told.get(context.sweep.channel)
     since = notified.at if kind is UpdateKind.EVENT and notified else fault.since
-    missed_this_run = (
+    unseen_this_run = (
         kind not in ENDED_OR_BETTER and kind is not UpdateKind.EVENT and fault.stage is not FaultStage.OPEN
     )
     period = None
@@ -172,7 +172,7 @@ def _build_affected_host(context: DigestInput, fault: Fault, kind: UpdateKind) -
         short=fault.short,
         period=period,
         times=occurrence_count,
-        last_seen=fault.last if missed_this_run else None,
+        last_seen=fault.last if unseen_this_run else None,
     )
 
 

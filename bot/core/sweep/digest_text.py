@@ -51,14 +51,14 @@ def format_age(since: datetime, now: datetime) -> str:
 
 
 def summarize_updates(digest: Digest) -> str:
-    counts = [
+    labeled_counts = [
         (sum(item.news is kind and not item.folded for item in digest.items), UPDATE_LABELS[kind])
         for kind in UpdateKind
     ]
-    parts = [f"{count} {word}" for count, word in counts if count]
-    newly_unreadable = sum(len(unknown.hosts) for unknown in digest.blind if unknown.news and unknown.whole)
-    if newly_unreadable:
-        parts.append(f"{format_count(newly_unreadable, 'host')} unreadable")
+    parts = [f"{count} {word}" for count, word in labeled_counts if count]
+    newly_unreadable_count = sum(len(unknown.hosts) for unknown in digest.blind if unknown.news and unknown.whole)
+    if newly_unreadable_count:
+        parts.append(f"{format_count(newly_unreadable_count, 'host')} unreadable")
     return ", ".join(parts) or describe_no_updates(digest)
 
 
@@ -74,11 +74,11 @@ def format_host_counts(digest: Digest, *, compared: bool = True) -> str:
         current_count = digest.hosts.get(status, 0)
         previous_count = previous_counts.get(status, 0)
         if compared and digest.before is not None and current_count != previous_count:
-            delta = f" ({current_count - previous_count:+d})"
+            delta_suffix = f" ({current_count - previous_count:+d})"
         else:
-            delta = ""
-        if current_count or delta:
-            parts.append(f"{current_count} {status}{delta}")
+            delta_suffix = ""
+        if current_count or delta_suffix:
+            parts.append(f"{current_count} {status}{delta_suffix}")
     return f"{format_count(sum(digest.hosts.values()), 'host')}: {', '.join(parts) or 'none was read'}"
 
 
@@ -116,9 +116,9 @@ def describe_timing(line: DigestItem | OpenCause, now: datetime) -> str:
     """How a line differs from a continuous problem: `3 times, last seen 20 min ago`. Empty if it does not."""
     occurrence_count = max((affected.times for affected in line.places), default=0)
     parts = [f"{occurrence_count} times"] if occurrence_count > 1 else []
-    last_seen = [affected.last_seen for affected in line.places if affected.last_seen]
-    if last_seen and len(last_seen) == len(line.places):
-        parts.append(f"last seen {format_age(max(last_seen), now)} ago")
+    last_seen_times = [affected.last_seen for affected in line.places if affected.last_seen]
+    if last_seen_times and len(last_seen_times) == len(line.places):
+        parts.append(f"last seen {format_age(max(last_seen_times), now)} ago")
     return ", ".join(parts)
 
 

@@ -79,17 +79,17 @@ def decide_next_step(
     delay_seconds = (now - start_time(sweep, latest_due)).total_seconds()
     is_recent = delay_seconds <= max(sweep.catch_up, ON_TIME_SECONDS)
     if has_more:
-        outcome: tuple[RunPhase, str] | None = missed_outcome
+        not_run_outcome: tuple[RunPhase, str] | None = missed_outcome
     elif pause is not None and pause.until > now:
-        outcome = RunPhase.SKIPPED, f"paused by {pause.by}: {pause.why}"
+        not_run_outcome = RunPhase.SKIPPED, f"paused by {pause.by}: {pause.why}"
     elif active_run is not None and (
         not is_recent or (sweep.overlap is Overlap.SKIP and is_due(sweep, active_run.due))
     ):
-        outcome = RunPhase.SKIPPED, overlap_reason
+        not_run_outcome = RunPhase.SKIPPED, overlap_reason
     else:
-        outcome = None if is_recent else missed_outcome
-    if outcome is not None:
-        return NextStep(new_watermark, _unstarted_runs(sweep, outcome, pending_due_times), has_more=has_more)
+        not_run_outcome = None if is_recent else missed_outcome
+    if not_run_outcome is not None:
+        return NextStep(new_watermark, _unstarted_runs(sweep, not_run_outcome, pending_due_times), has_more=has_more)
     if overlap_reason:
         # The watermark stays before the latest run, which is still waiting to start.
         settled_until = older_due_times[-1] if older_due_times else watermark

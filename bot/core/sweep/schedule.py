@@ -80,8 +80,8 @@ def restore_schedule(sweep: Sweep, text: str) -> Sweep | None:
 def describe_schedule(sweep: Sweep) -> str:
     if isinstance(sweep.when, IntervalSchedule):
         return f"every {format_exact_duration(sweep.when.seconds)}"
-    times = _describe_crontab(parse_crontab(sweep.when.text))
-    return times if times.startswith("every ") else f"{times} {sweep.zone}"
+    description = _describe_crontab(parse_crontab(sweep.when.text))
+    return description if description.startswith("every ") else f"{description} {sweep.zone}"
 
 
 def _describe_crontab(cron: Crontab) -> str:

@@ -126,8 +126,8 @@ def _find_event(context: DigestInput, fault: Fault, notified: Notified | None) -
         return None
     if context.now - event.occurrences[-1].end > MAX_EVENT_AGE:
         return None
-    texts = event.model_dump(include={"severity", "summary", "harm", "short"})
-    event_fault = fault.model_copy(update={**texts, "stage": FaultStage.RESOLVED, "flapping": False})
+    event_fields = event.model_dump(include={"severity", "summary", "harm", "short"})
+    event_fault = fault.model_copy(update={**event_fields, "stage": FaultStage.RESOLVED, "flapping": False})
     # Quiet hours and the rate cap delay an event. What happens under a silence is never posted.
     silence_reason = suppression_reason(
         replace(context, quiet_reason="", rate_cap_reason=""), event_fault, UpdateKind.EVENT
@@ -152,19 +152,19 @@ def _decide_symptom(
     if update.silent:
         return update
     is_new = update.kind in PROBLEM_UPDATES or not is_reported(symptom, channel)
-    names_own_subject = has_own_subject(symptom, cause)
+    has_distinct_subject = has_own_subject(symptom, cause)
     if not is_new:
         if cause.stage in ENDED_STAGES:
             if symptom.stage in ENDED_STAGES:
                 return replace(update, suppressed_by="", silent=True)
             return update
         # A counter that comes and goes under an open cause stays reported until the cause ends.
-        return update if names_own_subject else None
+        return update if has_distinct_subject else None
     if cause_update and _posts_problem(cause_update):
-        if names_own_subject:
+        if has_distinct_subject:
             return replace(update, folded=True)
         return replace(update, suppressed_by="", silent=True, folded=True)
-    if names_own_subject or (cause.stage in ENDED_STAGES and update.kind is not UpdateKind.EVENT):
+    if has_distinct_subject or (cause.stage in ENDED_STAGES and update.kind is not UpdateKind.EVENT):
         return update
     return _decide_plain_symptom(update, cause, cause_update, channel)
 
@@ -293,8 +293,8 @@ def _due_reminders(inputs: DigestInput, unchanged_faults: Iterable[Fault]) -> It
     tuning = inputs.sweep.tuning
     channel = inputs.sweep.channel
     open_faults = [fault for fault in unchanged_faults if is_reported(fault, channel) and _may_remind(inputs, fault)]
-    ages = [(inputs.now - fault.told[channel].at, fault) for fault in open_faults]
+    faults_with_age = [(inputs.now - fault.told[channel].at, fault) for fault in open_faults]
     interval = timedelta(seconds=tuning.remind_after)
-    if not any(age >= interval for age, _ in ages):
+    if not any(age >= interval for age, _ in faults_with_age):
         return ()
-    return [fault for age, fault in ages if 2 * age >= interval]
+    return [fault for age, fault in faults_with_age if 2 * age >= interval]

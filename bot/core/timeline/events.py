@@ -210,17 +210,17 @@ def list_audit_events(
 
     `fixes` are the changes with several steps, which a short timeline shows as one.
     """
-    later_steps = {step.change for fix in fixes for step in fix.later}
+    later_step_ids = {step.change for fix in fixes for step in fix.later}
     titles = {fix.id: format_change_name(label_steps(fix), fix.host if len(hosts) > 1 else "") for fix in fixes}
-    fix_names = replace(names, changes={**names.changes, **titles})
+    names_with_fix_titles = replace(names, changes={**names.changes, **titles})
     mentioned_changes: set[str] = set()
     title_counts = Counter(names.changes.values())
     for event in events:
         kind = LOGGED_KINDS.get(event.kind)
         affected_hosts = _concerned_hosts(event, hosts)
-        is_sweep = kind is EventKind.DIAGNOSIS and event.actor.startswith("schedule:")
+        is_sweep_diagnosis = kind is EventKind.DIAGNOSIS and event.actor.startswith("schedule:")
         is_unmeasured = event.data.get("effect") == "not-checked"  # a rollback: the original change has its own entry
-        if kind is None or affected_hosts is None or is_sweep or is_unmeasured:
+        if kind is None or affected_hosts is None or is_sweep_diagnosis or is_unmeasured:
             continue
         filtered_event = brief_event = event
         if isinstance(logged_hosts := event.data.get("hosts"), Mapping):
@@ -249,9 +249,12 @@ def list_audit_events(
             what=event.kind,
             text=format_sentence(filtered_event, names, format_actor, include_id=include_id),
             brief=format_sentence(
-                brief_event, fix_names if event.kind in _WHOLE_FIX_KINDS else names, format_actor, include_id=False
+                brief_event,
+                names_with_fix_titles if event.kind in _WHOLE_FIX_KINDS else names,
+                format_actor,
+                include_id=False,
             ),
-            importance=_classify_importance(event, later_steps),
+            importance=_classify_importance(event, later_step_ids),
             hosts=affected_hosts,
             actor=event.actor,
             change=event.change or "",

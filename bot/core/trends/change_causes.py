@@ -89,18 +89,18 @@ def exceeds_path_mtu(change: ConfigChange, failure: Finding) -> bool:
 def find_removed_snat(changes: Sequence[ConfigChange], flow: Flow, interface: str) -> ConfigChange | None:
     """The SNAT rule that applied to the connection on its outgoing interface, unless another one replaced it."""
     firewall_changes = (change for change in changes if change.kind == "firewall")
-    rules = [
+    snat_changes = [
         change
         for change in firewall_changes
         if _translates_source(change.before or change.after or "", flow, interface)
     ]
-    return rules[-1] if rules and rules[-1].after is None else None
+    return snat_changes[-1] if snat_changes and snat_changes[-1].after is None else None
 
 
 def _translates_source(rule: str, flow: Flow, interface: str) -> bool:
     """Whether a rule is an SNAT rule that certainly matches. One with any other kind of condition does not."""
-    conditions, *target = _SNAT.split(_COMMENT.sub("", rule))
-    if not target or _CONDITION.sub("", conditions).split() not in ([], ["-j"]):
+    conditions, *snat_parts = _SNAT.split(_COMMENT.sub("", rule))
+    if not snat_parts or _CONDITION.sub("", conditions).split() not in ([], ["-j"]):
         return False
     for negation, field, inequality, value in _CONDITION.findall(conditions):
         if field in ("-o", "oif", "oifname"):

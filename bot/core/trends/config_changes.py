@@ -9,7 +9,7 @@ from typing import Any
 
 from bot.core.diagnosis.kernel_settings import (
     NAMESPACES_KEY,
-    SKIPPED_KEY,
+    SKIPPED_CONFIG_PARTS_KEY,
     TAKEN_KEY,
     is_same_value,
     list_namespaces,
@@ -110,19 +110,19 @@ def merge_reading(
     stored: StoredSettings, reading: Mapping[str, str], at: int, taken: datetime
 ) -> tuple[StoredSettings, list[ConfigChange]]:
     """The new state and the changes. Unread entries are kept while their namespace exists; new ones are no change."""
-    existing_namespaces = set(list_namespaces(reading).values())
+    existing_namespace_labels = set(list_namespaces(reading).values())
     merged_settings: StoredSettings = {}
     for key, entry in stored.items():
-        label, _ = _split_key(key)
-        if not existing_namespaces or label in existing_namespaces:
+        namespace_label, _ = _split_key(key)
+        if not existing_namespace_labels or namespace_label in existing_namespace_labels:
             merged_settings[key] = entry
     changes: list[ConfigChange] = []
     for key, value in reading.items():
         stored_value = None
         if key in stored:
             stored_value, _, _ = stored[key]
-        label, name = _split_key(key)
-        if stored_value == value or key in (NAMESPACES_KEY, SKIPPED_KEY, TAKEN_KEY):
+        namespace_label, name = _split_key(key)
+        if stored_value == value or key in (NAMESPACES_KEY, SKIPPED_CONFIG_PARTS_KEY, TAKEN_KEY):
             continue
         is_packed_part = "\t" in key
         merged_settings[key] = (value, at, None if is_packed_part else stored_value)
@@ -133,15 +133,15 @@ def merge_reading(
             has_separate_defaults = key + DEFAULT_ROUTES_SUFFIX in stored
             for entry_key, old_entry, new_entry in _compare_part(name, stored_value, value):
                 if not (has_separate_defaults and is_default_route(entry_key)):
-                    changes.append(ConfigChange(taken, label, part, entry_key, old_entry, new_entry))
+                    changes.append(ConfigChange(taken, namespace_label, part, entry_key, old_entry, new_entry))
         elif not is_same_value(key, stored_value, value):
-            changes.append(ConfigChange(taken, label, "sysctl", name, stored_value, value))
+            changes.append(ConfigChange(taken, namespace_label, "sysctl", name, stored_value, value))
     return merged_settings, _limit_per_part(_collapse_interfaces(changes))
 
 
 def _split_key(key: str) -> tuple[str, str]:
-    label, _, name = key.rpartition("\t" if "\t" in key else " ")
-    return label, name
+    namespace_label, _, name = key.rpartition("\t" if "\t" in key else " ")
+    return namespace_label, name
 
 
 def _compare_part(part: str, packed: str, new_packed: str) -> Iterator[tuple[str, str | None, str | None]]:
@@ -171,24 +171,28 @@ def _is_whole_interface(change: ConfigChange) -> bool:
 
 def _collapse_interfaces(changes: Sequence[ConfigChange]) -> list[ConfigChange]:
     """Report an added or removed interface as one change, together with its addresses and routes."""
-    by_interface: dict[tuple[str, str], list[str]] = {
+    related_keys_by_interface: dict[tuple[str, str], list[str]] = {
         (change.namespace, change.key): [] for change in changes if _is_whole_interface(change)
     }
     remaining_changes = []
     for change in changes:
         value = f" {change.before or change.after} "
         if change.part == "link":
-            name = change.key.split()[0]
+            interface_name = change.key.split()[0]
         else:
-            name = value.partition(" dev ")[2].partition(" ")[0]
+            interface_name = value.partition(" dev ")[2].partition(" ")[0]
         is_modification = change.before is not None and change.after is not None
-        if (change.namespace, name) not in by_interface or is_modification or change.key == name:
+        if (
+            (change.namespace, interface_name) not in related_keys_by_interface
+            or is_modification
+            or change.key == interface_name
+        ):
             remaining_changes.append(change)
         elif change.part != "link" and "proto kernel" not in value:
-            by_interface[change.namespace, name].append(change.key)
+            related_keys_by_interface[change.namespace, interface_name].append(change.key)
 
     def summarize(link: ConfigChange) -> ConfigChange:
-        related_keys = by_interface[link.namespace, link.key][:5]
+        related_keys = related_keys_by_interface[link.namespace, link.key][:5]
         before = ", ".join((link.before, *related_keys)) if link.before else link.before
         after = ", ".join((link.after, *related_keys)) if link.after else link.after
         return replace(link, part="interface", before=before, after=after)

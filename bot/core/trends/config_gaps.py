@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 
-from bot.core.diagnosis.kernel_settings import SKIPPED_KEY, list_namespaces
+from bot.core.diagnosis.kernel_settings import SKIPPED_CONFIG_PARTS_KEY, list_namespaces
 from bot.core.text import format_first_names
 from bot.core.trends.config_changes import DEFAULT_ROUTES_SUFFIX, ConfigChange
 from bot.core.trends.history import KernelSetting
@@ -12,19 +12,19 @@ from bot.core.trends.history import KernelSetting
 
 def describe_unread_parts(config: Mapping[str, str]) -> Iterator[str]:
     """What is missing from a reading of all namespaces."""
-    labels = list_namespaces(config)
+    labels_by_netns = list_namespaces(config)
     read_labels = {key.partition("\t")[0] for key in config}
-    if unread_labels := sorted(set(labels.values()) - read_labels):
+    if unread_labels := sorted(set(labels_by_netns.values()) - read_labels):
         yield (
             f"not compared, because they were not read or their name is not unique: {format_first_names(unread_labels)}"
         )
     skipped_parts: list[str] = []
-    for netns, parts in json.loads(config.get(SKIPPED_KEY, "{}")).items():
+    for netns, parts in json.loads(config.get(SKIPPED_CONFIG_PARTS_KEY, "{}")).items():
         for part in parts:
             if not part.endswith(DEFAULT_ROUTES_SUFFIX):
-                has_defaults = part.endswith(" route") and part + DEFAULT_ROUTES_SUFFIX not in parts
-                name = f"{part}s other than the default routes" if has_defaults else part
-                skipped_parts.append(_format_part(labels.get(netns, netns), name))
+                default_routes_were_read = part.endswith(" route") and part + DEFAULT_ROUTES_SUFFIX not in parts
+                name = f"{part}s other than the default routes" if default_routes_were_read else part
+                skipped_parts.append(_format_part(labels_by_netns.get(netns, netns), name))
     if skipped_parts:
         yield f"not compared, because they are too large or could not be listed: {format_first_names(skipped_parts)}"
 
@@ -39,17 +39,21 @@ def describe_new_parts(
     labels_with_snapshot: set[str] = set()
     new_parts_by_label: dict[str, list[str]] = {}
     for entry in stored:
-        label, is_part, part = entry.key.partition("\t")
+        namespace_label, is_part, part = entry.key.partition("\t")
         if not is_part or part.endswith(DEFAULT_ROUTES_SUFFIX):
             continue
-        if entry.since <= since or (label, part) in changed_parts or label in with_interface_changes:
-            labels_with_snapshot.add(label)
+        if (
+            entry.since <= since
+            or (namespace_label, part) in changed_parts
+            or namespace_label in with_interface_changes
+        ):
+            labels_with_snapshot.add(namespace_label)
         else:
-            new_parts_by_label.setdefault(label, []).append(part)
-    names = [label for label in new_parts_by_label if label not in labels_with_snapshot]
-    for label, parts in new_parts_by_label.items():
-        if label in labels_with_snapshot:
-            names += [_format_part(label, part) for part in parts]
+            new_parts_by_label.setdefault(namespace_label, []).append(part)
+    names = [namespace_label for namespace_label in new_parts_by_label if namespace_label not in labels_with_snapshot]
+    for namespace_label, parts in new_parts_by_label.items():
+        if namespace_label in labels_with_snapshot:
+            names += [_format_part(namespace_label, part) for part in parts]
     if names:
         yield f"no snapshot from the start of the period: {format_first_names(names)}"
 

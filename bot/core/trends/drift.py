@@ -88,7 +88,7 @@ def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSe
         change = record.change
         if change.action != "sysctl.set" or record.state not in (ChangeState.DONE, ChangeState.UNKNOWN):
             continue
-        checks = [(check.namespace, check.expect) for check in change.plan.verify if check.namespace]
+        namespace_values = [(check.namespace, check.expect) for check in change.plan.verify if check.namespace]
         settings += [
             AppliedSetting(
                 host=change.host,
@@ -99,7 +99,7 @@ def list_applied_settings(records: Iterable[ChangeRecord]) -> Sequence[AppliedSe
                 voters=record.voters,
                 at=record.settled_at or record.intent_at or change.created,
             )
-            for namespace, value in checks or read_sysctl_checks(change)
+            for namespace, value in namespace_values or read_sysctl_checks(change)
         ]
     return settings
 

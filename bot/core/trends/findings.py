@@ -25,12 +25,12 @@ def _compare_hosts(  # noqa: PLR0917
     forecasts: Mapping[str, Sequence[Finding]],
 ) -> Mapping[str, Sequence[Finding | str]]:
     reachable_hosts = [host for host in hosts if host.failure is None]
-    stored_settings = _group_settings_by_host(history)
+    settings_by_host = _group_settings_by_host(history)
     results: dict[str, list[Finding | str]] = {
         host.host: [
             *forecasts.get(host.host, ()),
             *find_limit_forecasts(host, history, now, horizon),
-            *_find_setting_changes(host, stored_settings.get(host.host, ()), now, applied_settings),
+            *_find_setting_changes(host, settings_by_host.get(host.host, ()), now, applied_settings),
         ]
         for host in reachable_hosts
     }
@@ -48,11 +48,11 @@ def hosts_with_drift(
 ) -> Sequence[str]:
     """The hosts with a changed or differing kernel setting. netdiag's own changes are loaded only for these."""
     reachable_hosts = [host for host in hosts if host.failure is None]
-    stored_settings = _group_settings_by_host(history)
+    settings_by_host = _group_settings_by_host(history)
     names = {
         host.host
         for host in reachable_hosts
-        if find_changed_settings(host.host, host.settings, stored_settings.get(host.host, ()), (), now)
+        if find_changed_settings(host.host, host.settings, settings_by_host.get(host.host, ()), (), now)
     }
     for role, group in outliers.group_by_role(reachable_hosts, roles).items():
         names |= {name for name, _ in outliers.find_differing_settings(role, group, ())}
@@ -98,17 +98,19 @@ def _add_findings(host: HostReport, results: Sequence[Finding | str], *, has_pee
         (qualify_reason(part.probe, part.reason or "no reason") for part in host.coverage if part.state != "ok"), ""
     )
     has_settings = bool(host.settings)
-    has_evidence = {
+    has_evidence_by_check = {
         LIMIT_FORECAST: not missing_reason,
         OUTLIER: not missing_reason and has_peers,
         CHANGED: has_settings,
         SETTING_DIFFERS: has_settings and has_peers,
     }
     ids = {finding.id for finding in findings}
-    healthy_ids = [name for name, is_sufficient in has_evidence.items() if is_sufficient and name not in ids]
+    healthy_ids = [name for name, is_sufficient in has_evidence_by_check.items() if is_sufficient and name not in ids]
     # The same fault may also exist in a place that could not be read.
     undecided_checks = {
-        (finding.id, finding.playbook): None for finding in findings if not has_evidence[finding.id] and missing_reason
+        (finding.id, finding.playbook): None
+        for finding in findings
+        if not has_evidence_by_check[finding.id] and missing_reason
     }
     undecided = [
         UndecidedFinding(id=name, playbook=playbook, reason=missing_reason) for name, playbook in undecided_checks

@@ -46,17 +46,19 @@ def add_related_changes(
     finding: Finding, changes: Sequence[ConfigChange], config: Mapping[str, str], now: datetime
 ) -> Finding:
     scope = finding.scope
-    labels = list_namespaces(config)
+    namespace_labels = list_namespaces(config)
     if not (changes and scope.keys() >= FLOW_SCOPE_KEYS):
         return finding
-    label = labels.get(str(scope["netns"]), "host")
-    endpoints = (str(scope.get("source", "")), str(scope["to"]))
+    namespace_label = namespace_labels.get(str(scope["netns"]), "host")
+    flow_addresses = (str(scope.get("source", "")), str(scope["to"]))
     interfaces = {
-        (namespace, name) for namespace in (label, "host") for name in _list_interfaces(config, namespace, endpoints)
+        (namespace, name)
+        for namespace in (namespace_label, "host")
+        for name in _list_interfaces(config, namespace, flow_addresses)
     }
-    interfaces.add((label, str(scope.get("interface", ""))))
+    interfaces.add((namespace_label, str(scope.get("interface", ""))))
     related_changes = find_related_changes(
-        changes, Flow(label, *endpoints, int(scope["port"]), scope["protocol"], interfaces)
+        changes, Flow(namespace_label, *flow_addresses, int(scope["port"]), scope["protocol"], interfaces)
     )
     if not related_changes or "changed" in finding.evidence:  # following the flow has found the change that explains it
         return finding
@@ -106,13 +108,13 @@ def _score_relevance(change: ConfigChange, flow: Flow) -> int:
     other_family = "ipv4" if ":" in flow.to else "ipv6"
     if change.namespace not in (flow.namespace, "host") or change.part.startswith(other_family):
         return 0
-    name = change.key.split()[0]
+    subject = change.key.split()[0]
     text = f"{change.before or ''} {change.after or ''}"
-    on_path = (change.namespace, name) in flow.interfaces
-    endpoints = (flow.to, flow.source)
+    on_path = (change.namespace, subject) in flow.interfaces
+    flow_addresses = (flow.to, flow.source)
 
     def covers(networks: Sequence[str]) -> bool:
-        return any(match_prefix(network, endpoint) >= 0 for network in networks for endpoint in endpoints)
+        return any(match_prefix(network, endpoint) >= 0 for network in networks for endpoint in flow_addresses)
 
     addresses = _ADDRESS.findall(text)
     if change.kind == "sysctl":
@@ -122,17 +124,17 @@ def _score_relevance(change: ConfigChange, flow: Flow) -> int:
         return _score_firewall_rule(text, flow, addresses_match)
     # A link that goes down takes its routes with it, so it comes before them.
     link_score = 100 if change.after == "down" else 80
-    rules_by_kind = {
+    relevance_by_kind = {
         "link": (link_score, on_path),
-        "route": (90, covers([name])),
+        "route": (90, covers([subject])),
         "rule": (85, all(covers([network]) for network in addresses)),
         "interface": (75, on_path or covers(addresses)),
-        "address": (95, covers([name])),
+        "address": (95, covers([subject])),
         "offload": (65, on_path),
-        "listener": (70, name.endswith(f":{flow.port}") and flow.protocol == "tcp"),
+        "listener": (70, subject.endswith(f":{flow.port}") and flow.protocol == "tcp"),
         "resolver": (DIRECT_RELEVANCE, flow.to in addresses),
     }
-    score, affects_flow = rules_by_kind.get(change.kind, (0, False))
+    score, affects_flow = relevance_by_kind.get(change.kind, (0, False))
     return score if affects_flow else 0
 
 
@@ -201,10 +203,10 @@ def _list_interfaces(config: Mapping[str, str], namespace: str, endpoints: Seque
         return {}
 
     interfaces: set[str] = set()
-    for endpoint in endpoints:
-        family = "ipv6" if ":" in endpoint else "ipv4"
+    for address in endpoints:
+        family = "ipv6" if ":" in address else "ipv4"
         entries = read_part(f"{family} route") | read_part(f"{family} address")
-        prefix_lengths = {key: match_prefix(key.split()[0], endpoint) for key in entries}
+        prefix_lengths = {key: match_prefix(key.split()[0], address) for key in entries}
         longest_prefix = max((0, *prefix_lengths.values()))
         for key, entry in entries.items():
             if prefix_lengths[key] == longest_prefix:

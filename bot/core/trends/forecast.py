@@ -196,22 +196,22 @@ def _widen_interval(overall_fit: Slope, recent_fit: Slope) -> Slope:
 
 def _extrapolate_line(rise: Slope, limit: float, *, is_uncertain: bool, first_day: bool) -> Forecast:
     """Extrapolate the line. On its first day the daily pattern is unknown, so the range is shorter."""
-    soonest = max(0.0, (limit - rise.level - rise.noise) / rise.high)
-    latest = (limit - rise.level + rise.noise) / rise.low
-    if soonest > MAX_EXTRAPOLATION * rise.span:
+    soonest_seconds = max(0.0, (limit - rise.level - rise.noise) / rise.high)
+    latest_seconds = (limit - rise.level + rise.noise) / rise.low
+    if soonest_seconds > MAX_EXTRAPOLATION * rise.span:
         return _no_forecast("it has not been observed for long enough")
     if first_day:
         max_horizon = min(HOUR, rise.span / 2 * MAX_EXTRAPOLATION)
     else:
         max_horizon = MAX_EXTRAPOLATION * rise.span
-    if is_uncertain or latest > max_horizon:
+    if is_uncertain or latest_seconds > max_horizon:
         if is_uncertain:
             reason = "the rise is slowing or has been reset"
         else:
             reason = "it has only been rising for a short time"
-        upper_bound = latest if latest <= 2 * MAX_EXTRAPOLATION * rise.span else None
-        return Forecast(Confidence.POSSIBLE, reason, rise, soonest, upper_bound)
-    return Forecast(Confidence.LIKELY, "it is rising steadily", rise, soonest, latest)
+        upper_bound = latest_seconds if latest_seconds <= 2 * MAX_EXTRAPOLATION * rise.span else None
+        return Forecast(Confidence.POSSIBLE, reason, rise, soonest_seconds, upper_bound)
+    return Forecast(Confidence.LIKELY, "it is rising steadily", rise, soonest_seconds, latest_seconds)
 
 
 def _find_earlier_rise(samples: Sequence[Sample], rise: Slope) -> tuple[float, float]:

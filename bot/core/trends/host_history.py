@@ -43,7 +43,7 @@ class MeasureHistory:
 
 
 def titles_by_measure(playbooks: Iterable[Playbook]) -> Mapping[str, tuple[str, str]]:
-    return {rule.id: (rule.title, rule.unit) for playbook in playbooks for rule in playbook.measures}
+    return {measure.id: (measure.title, measure.unit) for playbook in playbooks for measure in playbook.measures}
 
 
 def measure_histories(history: HostHistory, pattern: str = "*") -> Sequence[MeasureHistory]:
@@ -60,7 +60,7 @@ def narrow_history(history: HostHistory, matches: FindingMatches, playbooks: Map
     selected_playbooks = [
         playbooks[candidate.playbook] for candidate in matches.candidates if candidate.playbook in playbooks
     ]
-    measure_ids = {rule.id for playbook in selected_playbooks for rule in playbook.measures}
+    measure_ids = {measure.id for playbook in selected_playbooks for measure in playbook.measures}
     return replace(
         history,
         curves=[curve for curve in history.curves if split_measure_key(curve.key)[0] in measure_ids],
@@ -129,7 +129,7 @@ def host_document(history: HostHistory, histories: Sequence[MeasureHistory]) -> 
 def _measure_document(series: MeasureHistory) -> Mapping[str, Any]:
     curve = series.curve
     forecast = series.forecast
-    name, scope = split_measure_key(curve.key)
+    measure_id, scope = split_measure_key(curve.key)
     forecast_document = None
     if forecast is not None:
         forecast_document = {
@@ -139,7 +139,7 @@ def _measure_document(series: MeasureHistory) -> Mapping[str, Any]:
             "latest_seconds": forecast.latest,
         }
     return {
-        "id": name,
+        "id": measure_id,
         "scope": dict(scope),
         "title": curve.title,
         "unit": curve.unit,

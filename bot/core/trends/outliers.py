@@ -55,11 +55,11 @@ def compare_measures(role: str, group: Sequence[HostReport], baselines: Sequence
         for measure in host.measures:
             key = measure.key
             values_by_key.setdefault(key, []).append(measure.value)
-            key_values = notable_by_key.setdefault(key, [])
+            notable_measures = notable_by_key.setdefault(key, [])
             if measure.value > 0 and measure.value >= _get_notable_threshold(measure):
-                key_values.append((host.host, measure))
+                notable_measures.append((host.host, measure))
     for key, candidates in notable_by_key.items():
-        peers = _PeerValues(sorted(values_by_key[key]), sorted(measure.value for _, measure in candidates))
+        peer_values = _PeerValues(sorted(values_by_key[key]), sorted(measure.value for _, measure in candidates))
         for host_name, measure in candidates:
             host_baseline = baselines_by_subject.get((f"host:{host_name}", key))
             if host_baseline is None and measure.container_id:
@@ -68,7 +68,7 @@ def compare_measures(role: str, group: Sequence[HostReport], baselines: Sequence
             if host_baseline is not None and measure.value <= BASELINE_FACTOR * host_baseline.high:
                 continue
             reference = _compare_value(
-                measure, peers, role, baselines_by_subject.get((f"role:{role}", key)), host_baseline
+                measure, peer_values, role, baselines_by_subject.get((f"role:{role}", key)), host_baseline
             )
             if isinstance(reference, Unknown):
                 yield host_name, compute_fingerprint(measure.playbook, OUTLIER, host_name, _measure_scope(measure))
@@ -187,11 +187,13 @@ def compare_settings(
 ) -> Iterator[HostComparison]:
     """Findings for hosts whose kernel setting differs from the majority in their role; undecided without a majority."""
     for key in _list_differing_keys(group):
-        values = {host.host: host.settings[key] for host in group if key in host.settings}
-        majority_value, _ = Counter(values.values()).most_common(1)[0]
-        agreeing_hosts = {host: None for host, value in values.items() if is_same_value(key, value, majority_value)}
-        has_majority = len(agreeing_hosts) >= MIN_PEERS and len(agreeing_hosts) >= MAJORITY * len(values)
-        for name, value in values.items():
+        value_by_host = {host.host: host.settings[key] for host in group if key in host.settings}
+        majority_value, _ = Counter(value_by_host.values()).most_common(1)[0]
+        agreeing_hosts = {
+            host: None for host, value in value_by_host.items() if is_same_value(key, value, majority_value)
+        }
+        has_majority = len(agreeing_hosts) >= MIN_PEERS and len(agreeing_hosts) >= MAJORITY * len(value_by_host)
+        for name, value in value_by_host.items():
             if name in agreeing_hosts:
                 continue
             if not has_majority:

@@ -55,14 +55,14 @@ class Retention:
     """Measures of a container that is gone, counted from its last value to the host's last value."""
 
     def list_stages(self, *, workload: bool) -> Sequence[Stage]:
-        raw = self.raw
-        hourly = self.hourly
-        daily = self.daily
+        raw_max_age = self.raw
+        hourly_max_age = self.hourly
+        daily_max_age = self.daily
         if workload:
-            raw = min(raw, self.workload_raw)
-            hourly = min(hourly, self.workload_hourly)
-            daily = min(daily, self.workload_daily)
-        return (0, HOUR, raw), (HOUR, DAY, hourly), (DAY, None, daily)
+            raw_max_age = min(raw_max_age, self.workload_raw)
+            hourly_max_age = min(hourly_max_age, self.workload_hourly)
+            daily_max_age = min(daily_max_age, self.workload_daily)
+        return (0, HOUR, raw_max_age), (HOUR, DAY, hourly_max_age), (DAY, None, daily_max_age)
 
 
 def is_workload(key: str) -> bool:

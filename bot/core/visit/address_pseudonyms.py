@@ -66,11 +66,13 @@ class AddressPseudonyms:
         """Pseudonyms for the addresses in a text, avoiding collisions with its other addresses where possible."""
         networks = _list_networks(text)
         taken_addresses = _list_addresses(text)
-        blocks = {value >> _BYTE_BITS for value in taken_addresses if _private_prefix_length(value)}
-        attempts = _MAX_ATTEMPTS if len(blocks) < _MAX_BLOCKS_TO_RETRY else 1
+        private_blocks = {value >> _BYTE_BITS for value in taken_addresses if _private_prefix_length(value)}
+        attempts = _MAX_ATTEMPTS if len(private_blocks) < _MAX_BLOCKS_TO_RETRY else 1
         for number in range(attempts):
             pseudonyms = AddressPseudonyms(secret + bytes([number]), networks, taken_addresses)
-            if not any(pseudonyms.replace4(block << _BYTE_BITS) >> _BYTE_BITS in blocks for block in blocks):
+            if not any(
+                pseudonyms.replace4(block << _BYTE_BITS) >> _BYTE_BITS in private_blocks for block in private_blocks
+            ):
                 break
         return pseudonyms
 
@@ -275,10 +277,10 @@ def _replace_route(pseudonyms: AddressPseudonyms, match: re.Match[str]) -> str:
     interface, destination_hex, gateway_hex, other_columns, mask_hex = match.groups()
     mask = int.from_bytes(bytes.fromhex(mask_hex), "little")
     network = IPv4Address(bytes.fromhex(destination_hex)[::-1])
-    target, _, _ = pseudonyms.replace_network(f"{network}/{mask.bit_count()}").partition("/")
+    new_destination, _, _ = pseudonyms.replace_network(f"{network}/{mask.bit_count()}").partition("/")
     gateway = pseudonyms.replace_hexadecimal(gateway_hex, little_endian=True)
-    target_hex = IPv4Address(target).packed[::-1].hex().upper()
-    return f"{interface} {target_hex} {gateway} {other_columns} {mask_hex}"
+    new_destination_hex = IPv4Address(new_destination).packed[::-1].hex().upper()
+    return f"{interface} {new_destination_hex} {gateway} {other_columns} {mask_hex}"
 
 
 def _replace_dns_response(pseudonyms: AddressPseudonyms, match: re.Match[str]) -> str:

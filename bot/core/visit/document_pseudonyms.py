@@ -23,10 +23,10 @@ def replace_documents(line: str, rename: Callable[[str], str]) -> str:
     """Rebuild the certificate or Kubernetes list in a line. Other lines are returned unchanged."""
     if match := _CERTIFICATE.fullmatch(line):
         return f"{match[1]} {_replace_certificate(match[2], rename)}"
-    return _shorten_list(line) if _KUBERNETES_LIST.match(line) else line
+    return _strip_kubernetes_list(line) if _KUBERNETES_LIST.match(line) else line
 
 
-def _shorten_list(text: str) -> str:
+def _strip_kubernetes_list(text: str) -> str:
     try:
         return json.dumps(_keep_used_fields(json.loads(text)), separators=(",", ":"))
     except (ValueError, RecursionError):  # truncated: keep only its size
@@ -71,12 +71,12 @@ def _replace_certificate(text: str, rename: Callable[[str], str]) -> str:
         alt_names: Any = (
             [] if common_names else certificate.extensions.get_extension_for_class(x509.SubjectAlternativeName).value
         )
-        hosts = [x509.DNSName(rename(str(name.value))) for name in alt_names if isinstance(name, x509.DNSName)]
+        dns_names = [x509.DNSName(rename(str(name.value))) for name in alt_names if isinstance(name, x509.DNSName)]
     except Exception:
         return text[:4]  # it cannot be read
     key = Ed25519PrivateKey.from_private_bytes(bytes(32))
     builder = x509.CertificateBuilder(issuer, subject, key.public_key(), 1, *dates)
-    if hosts:
-        builder = builder.add_extension(x509.SubjectAlternativeName(hosts), critical=False)
+    if dns_names:
+        builder = builder.add_extension(x509.SubjectAlternativeName(dns_names), critical=False)
     lines = builder.sign(key, None).public_bytes(Encoding.PEM).decode().splitlines()
     return " ".join(lines[1:-1])

@@ -26,7 +26,7 @@ from bot.core.visit.program import sample_numbers, section_seconds
 from bot.core.visit.quotes import QUOTED_LINE_KEYWORD, QuotedLine, find_quotes, remove_quotes
 from bot.core.visit.snapshot import ProbeOutcome
 
-_Title = tuple[bytes, ...]
+_SectionKey = tuple[bytes, ...]
 """The fields of a marker that identify its section: the probe and the sample."""
 _Section = tuple[float, float, bytes, bytes]
 """The host's uptime at its start and end, its text, and the exit status and errors from its end marker."""
@@ -72,7 +72,7 @@ def collect_quotes(stdout: bytes, probes: Sequence[Probe[Any]], *, nonce: str) -
     return tuple(quote for _, _, text, _ in sections.values() for quote in find_quotes(text))
 
 
-def _index_by_title(probes: Sequence[Probe[Any]]) -> dict[_Title, tuple[Probe[Any], int]]:
+def _index_by_title(probes: Sequence[Probe[Any]]) -> dict[_SectionKey, tuple[Probe[Any], int]]:
     """The probe and the sample number of each section that these probes print."""
     return {
         (probe.name.encode(), b"%d" % sample): (probe, sample) for probe in probes for sample in sample_numbers(probe)
@@ -80,10 +80,10 @@ def _index_by_title(probes: Sequence[Probe[Any]]) -> dict[_Title, tuple[Probe[An
 
 
 def _find_sections(
-    stdout: bytes, expected_titles: Collection[_Title], nonce: str
-) -> tuple[dict[_Title, _Section], bool]:
+    stdout: bytes, expected_titles: Collection[_SectionKey], nonce: str
+) -> tuple[dict[_SectionKey, _Section], bool]:
     """Return the first section with each known title, and whether the program ran to its end."""
-    sections: dict[_Title, _Section] = {}
+    sections: dict[_SectionKey, _Section] = {}
     ran_to_end = False
     opening_piece = closing_piece = b""
     # After the nonce, "+" begins a section, "-" begins its status, "=" completes it, and "." ends the program.
@@ -106,7 +106,7 @@ def _find_sections(
     return sections, ran_to_end
 
 
-def _parse_section(opening_piece: bytes, closing_piece: bytes) -> tuple[_Title, _Section]:
+def _parse_section(opening_piece: bytes, closing_piece: bytes) -> tuple[_SectionKey, _Section]:
     """Parse the text between two markers. Without a title, they are garbled or belong to different sections."""
     try:
         _, name, sample, text = opening_piece.split(b" ", 3)

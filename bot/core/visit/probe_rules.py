@@ -48,14 +48,14 @@ def list_models(model: type[Facts]) -> Iterator[type[Facts]]:
     pending_types: list[Any] = [model]
     seen = set[Any]()
     while pending_types:
-        kind = pending_types.pop()
-        if kind in seen:
+        annotation = pending_types.pop()
+        if annotation in seen:
             continue
-        seen.add(kind)
-        if isinstance(kind, type) and issubclass(kind, Facts):
-            yield kind
-            pending_types += [field.annotation for field in kind.model_fields.values()]
-        pending_types += get_args(kind)
+        seen.add(annotation)
+        if isinstance(annotation, type) and issubclass(annotation, Facts):
+            yield annotation
+            pending_types += [field.annotation for field in annotation.model_fields.values()]
+        pending_types += get_args(annotation)
 
 
 def list_undocumented_fields(model: type[Facts]) -> Iterator[str]:

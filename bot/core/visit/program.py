@@ -97,11 +97,11 @@ def _compose_cached_part(probes: Sequence[Probe[Any]], window: float) -> str:
 
 def compose_library() -> str:
     """The code that precedes the probe files. A gate host has the same text installed."""
-    schedule = read_script(__name__, "schedule.sh", BATCH_SECONDS=_BATCH_SECONDS, SKIP_NOTHING=SKIP_NOTHING)
+    schedule_script = read_script(__name__, "schedule.sh", BATCH_SECONDS=_BATCH_SECONDS, SKIP_NOTHING=SKIP_NOTHING)
     library_assignments = _format_assignments(
         (f"sent_{name}", text) for name, text in {"lib": LIB, "UNPRIVILEGED": UNPRIVILEGED, **GATHER}.items()
     )
-    return f"{library_assignments}batch_lib={quote(RUN_BATCH)}\n{RUN_VISIT}{schedule}"
+    return f"{library_assignments}batch_lib={quote(RUN_BATCH)}\n{RUN_VISIT}{schedule_script}"
 
 
 @lru_cache(maxsize=256)
@@ -133,7 +133,7 @@ def compose_probe_file(probe: Probe[Any]) -> str:
     run_order = 1 if probe.sampling is Sampling.ONCE else 0
     if probe.watches:
         run_order += 2
-    words = (
+    add_probe_arguments = (
         name,
         str(run_order),
         "".join(map(str, sample_numbers(probe))),
@@ -148,7 +148,7 @@ def compose_probe_file(probe: Probe[Any]) -> str:
         gather.extra_script,
         " ".join(variables),
     )
-    return f"{_format_assignments(variables.items())}add_probe {' '.join(map(quote, words))}\n"
+    return f"{_format_assignments(variables.items())}add_probe {' '.join(map(quote, add_probe_arguments))}\n"
 
 
 def with_parameters(probe: Probe[Any], **values: object) -> Probe[Any]:

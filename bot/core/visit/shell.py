@@ -7,11 +7,11 @@ from bot.core.visit.scripts import read_script
 MAX_NETNS = 512
 """Network namespaces that a visit reads. The evidence of a host with more is incomplete."""
 
-_CLOCK = read_script(__name__, "clock.sh")
+_CLOCK_SCRIPT = read_script(__name__, "clock.sh")
 
-_NETNS = read_script(__name__, "find_namespaces.sh", MAX_NETNS=MAX_NETNS)
+_FIND_NAMESPACES_SCRIPT = read_script(__name__, "find_namespaces.sh", MAX_NETNS=MAX_NETNS)
 
-LIB = _CLOCK + _NETNS + EXPAND_FILES_SCRIPT
+LIB = _CLOCK_SCRIPT + _FIND_NAMESPACES_SCRIPT + EXPAND_FILES_SCRIPT
 
 RUN_BATCH = RECORD_FUNCTIONS + read_script(__name__, "run_batch.sh")
 

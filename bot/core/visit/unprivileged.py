@@ -21,7 +21,7 @@ MAX_BYTES = 4 * 1024 * 1024
 IDENTIFY_PROCESS = read_script(__name__, "identify_process.sh")
 """Shell functions `read_process_ids` and `may_manage_network`, which tell a daemon from an imitation."""
 
-_SUPERVISE = read_script(
+_SUPERVISE_SCRIPT = read_script(
     __name__,
     "unprivileged.supervise.sh",
     MAX_SECONDS=MAX_SECONDS,
@@ -41,7 +41,7 @@ UNPRIVILEGED = IDENTIFY_PROCESS + read_script(
     UNUSED_GROUP=UNUSED_GROUP,
     LIMITS_FILE=LIMITS_PATH,
     DENIED=DENIED_STATUS,
-    SUPERVISE=_SUPERVISE,
+    SUPERVISE=_SUPERVISE_SCRIPT,
     FILE_FUNCTIONS=_FILE_FUNCTIONS,
 )
 """Shell functions that run a script without privileges: `run_as_process`, `run_as_owner` and `run_as_nobody`."""

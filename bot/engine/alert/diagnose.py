@@ -68,14 +68,14 @@ class AlertDiagnoser:
             report = await self._diagnose(name, group, diagnosis, report_key)
         if report is None:
             return
-        result = {
+        diagnosis_update = {
             "step": DiagnosisStep.DIAGNOSED,
             "run": report.run,
             "outcome": diagnosis_outcome(report),
             "critical": has_critical_host(report),
         }
-        current_group = await self._update_diagnosis(name, group, diagnosis, result) or group
-        if not current_group.ts and not result["critical"]:
+        current_group = await self._update_diagnosis(name, group, diagnosis, diagnosis_update) or group
+        if not current_group.ts and not diagnosis_update["critical"]:
             return  # the alert comes first
         location = MessageLocation(current_group.posted_in or group.channel, current_group.ts)
         if await self.notifier.post_diagnosis(location, report, partial(self.claim_message, group.channel, report_key)):
@@ -116,14 +116,20 @@ class AlertDiagnoser:
             await self.groups.inbox.update_index(lambda index: index.record_diagnosis(self.clock.now()))
             # Stored first, so that a crash counts as an attempt.
             await self._update_diagnosis(name, group, diagnosis, {"attempt": diagnosis.attempt + 1})
-            report = await self._request_report(group, diagnosis)
-            if isinstance(report, Report):
-                stored = {"report": report.model_dump(mode="json", by_alias=True)}
+            report_or_reason = await self._request_report(group, diagnosis)
+            if isinstance(report_or_reason, Report):
+                stored = {"report": report_or_reason.model_dump(mode="json", by_alias=True)}
                 await self.store.put_value(value_kinds.ALERT_REPORT, report_key, stored)
                 self.meter.count("alert_diagnoses", outcome="done")
-                log.info("alerts.diagnosed", group=name, route=diagnosis.route, run=report.run, hosts=len(report.hosts))
-                return report
-            reason = report
+                log.info(
+                    "alerts.diagnosed",
+                    group=name,
+                    route=diagnosis.route,
+                    run=report_or_reason.run,
+                    hosts=len(report_or_reason.hosts),
+                )
+                return report_or_reason
+            reason = report_or_reason
         if reason:
             await self._give_up(name, group, diagnosis, reason)
         else:

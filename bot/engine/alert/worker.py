@@ -162,8 +162,8 @@ class AlertWorker:
         return True
 
     async def _process_deliveries(self) -> None:
-        while (next_delivery := await self.inbox.peek()) is not None:
-            slot, delivery = next_delivery
+        while (slot_and_delivery := await self.inbox.peek()) is not None:
+            slot, delivery = slot_and_delivery
             opened_groups: list[str] = []
             if delivery is None:
                 log.error("alerts.unreadable", slot=slot)

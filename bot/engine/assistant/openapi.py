@@ -26,13 +26,13 @@ def build_openapi(version: str) -> Mapping[str, Any]:
         for operation in OPERATIONS.values()
         for model in (operation.request_model, operation.response_model)
     ]
-    models, schemas = models_json_schema(
+    refs_by_model, schemas = models_json_schema(
         [*used_models, (Refusal, "validation")],  # type: ignore[list-item]
         ref_template="#/components/schemas/{model}",
         schema_generator=DescribedSchema,
     )
-    errors = {
-        status: _describe_response(description, models[Refusal, "validation"])
+    error_responses = {
+        status: _describe_response(description, refs_by_model[Refusal, "validation"])
         for status, description in _ERROR_RESPONSES.items()
     }
     paths = {
@@ -43,11 +43,11 @@ def build_openapi(version: str) -> Mapping[str, Any]:
                 "description": operation.description,
                 "requestBody": {
                     "required": True,
-                    "content": {"application/json": {"schema": models[operation.request_model, "validation"]}},
+                    "content": {"application/json": {"schema": refs_by_model[operation.request_model, "validation"]}},
                 },
                 "responses": {
-                    "200": _describe_response("Success.", models[operation.response_model, "validation"]),
-                    **errors,
+                    "200": _describe_response("Success.", refs_by_model[operation.response_model, "validation"]),
+                    **error_responses,
                 },
             }
         }

@@ -74,14 +74,14 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
     identity_problem = await _check_host_identity(context, host, change)
     if isinstance(identity_problem, str):
         return await _release_change(context, record, identity_problem)
-    intent = await _write_intent(context, record, host)
-    if isinstance(intent, Postponed) or intent.state is not ChangeState.INTENT:
-        return intent
-    outcome = identity_problem or await _check_kill_switch(context)
-    if outcome:
-        return await store_outcome(context, intent, outcome)
+    intent_result = await _write_intent(context, record, host)
+    if isinstance(intent_result, Postponed) or intent_result.state is not ChangeState.INTENT:
+        return intent_result
+    abort_outcome = identity_problem or await _check_kill_switch(context)
+    if abort_outcome:
+        return await store_outcome(context, intent_result, abort_outcome)
     nonce = context.clock.token()
-    started = parse_timestamp(intent.intent_at or "")
+    started = parse_timestamp(intent_result.intent_at or "")
     if host.uses_gate:
         program = format_change_request("apply", change, context.actions, nonce, int(started.timestamp()))
     else:
@@ -95,8 +95,8 @@ async def _send_change(context: ChangeContext, record: ChangeRecord, host: Host)
     if isinstance(output, ProgramOutput) and output.timed_out and isinstance(answer, host_response.NoResponse):
         answer = host_response.InProgress(int(host_program.max_duration(change, context.layout)))
     if isinstance(answer, host_response.Applied):
-        return await store_outcome(context, intent, await confirm_change(context, host, change))
-    return await store_outcome(context, intent, outcome_of_answer(answer, change))
+        return await store_outcome(context, intent_result, await confirm_change(context, host, change))
+    return await store_outcome(context, intent_result, outcome_of_answer(answer, change))
 
 
 async def _write_intent(context: ChangeContext, record: ChangeRecord, host: Host) -> ChangeRecord | Postponed:

@@ -159,10 +159,10 @@ def _evaluate_symptom(
     report = diagnose_snapshot([playbook], snapshot, params)
     new_evidence = measure_evidence(playbook, change.finding, change.fingerprint, snapshot, params) or {}
     measures = describe_measures(stored_finding.get("evidence", {}), new_evidence, units_of(playbook, change.finding))
-    comparison = join_measures(measures)
+    comparison_text = join_measures(measures)
     finding = next((item for item in report.findings if item.fingerprint == change.fingerprint), None)
     if finding is not None:
-        return SymptomState(Effect.PERSISTS, comparison or finding.summary, measures, (finding, snapshot))
+        return SymptomState(Effect.PERSISTS, comparison_text or finding.summary, measures, (finding, snapshot))
     unknown_reason = next((check.reason for check in report.undecided if check.id == change.finding), None)
     if unknown_reason is not None:
         return SymptomState(Effect.UNKNOWN, f"not verified: {unknown_reason}")
@@ -172,7 +172,9 @@ def _evaluate_symptom(
     if impact:
         remaining_measure = find_remaining_measure(playbook, change.finding, new_evidence)
         is_shown = remaining_measure is not None and remaining_measure[0].label in dict(measures)
-        return SymptomState(Effect.PERSISTS, comparison if is_shown else _join_sentences(impact, comparison), measures)
+        return SymptomState(
+            Effect.PERSISTS, comparison_text if is_shown else _join_sentences(impact, comparison_text), measures
+        )
     causes = causes_of(playbook, change.finding)
     unknown_reason = next((check.reason for check in report.undecided if check.id in causes), None)
     if not unknown_reason:
@@ -181,7 +183,7 @@ def _evaluate_symptom(
         )
     if unknown_reason:
         return SymptomState(Effect.UNKNOWN, f"the finding is gone, but recovery is not verified: {unknown_reason}")
-    recovery_note = _join_sentences(stored_finding.get("relief", ""), comparison)
+    recovery_note = _join_sentences(stored_finding.get("relief", ""), comparison_text)
     return SymptomState(Effect.RESOLVED, recovery_note or "the finding is gone", measures)
 
 

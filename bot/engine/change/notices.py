@@ -145,15 +145,16 @@ class NoticeService:
             log.warning("notices.policy", change=record.change.id, error=str(error))
             return state
         escalation_levels, members_by_group = await self._find_escalation_levels(record, policy, rules)
-        voters = notice_rules.list_voters(record, policy, members_by_group)
+        eligible_voters = notice_rules.list_voters(record, policy, members_by_group)
         recipients = tuple(
-            Approver(approver.name, approver.slack) for approver in notice_rules.list_notified(record, state, voters)
+            Approver(approver.name, approver.slack)
+            for approver in notice_rules.list_notified(record, state, eligible_voters)
         )
         levels_reached: tuple[str, ...] = ()
         if step in (NoticeStep.INITIAL, NoticeStep.ESCALATE) or not recipients:
             approvals_needed = max(1, record.people - len(record.votes))
             recipients, levels_reached = notice_rules.choose_next_approvers(
-                policy, voters, escalation_levels, state.asked, approvals_needed
+                policy, eligible_voters, escalation_levels, state.asked, approvals_needed
             )
         now = format_timestamp(self.clock.now())
         is_muted_sweep = record.asker.startswith("schedule:") and not rules.notify_for_sweeps
@@ -242,13 +243,13 @@ class NoticeService:
         if source.kind is OnCallKind.PEOPLE:
             return source.people
         now = self.clock.now()
-        cached_at, keys = self._on_call_cache.get(source, (None, None))
+        cached_at, on_call_keys = self._on_call_cache.get(source, (None, None))
         if cached_at is None or now >= cached_at + ON_CALL_CACHE_TTL:
-            keys = await self._query_on_call(source)
-            self._on_call_cache[source] = (now, keys)
-        if keys is None:
+            on_call_keys = await self._query_on_call(source)
+            self._on_call_cache[source] = (now, on_call_keys)
+        if on_call_keys is None:
             return None
-        return tuple(dict.fromkeys(filter(None, notice_rules.resolve_people(keys, policy, rules).values())))
+        return tuple(dict.fromkeys(filter(None, notice_rules.resolve_people(on_call_keys, policy, rules).values())))
 
     async def _query_on_call(self, source: OnCallSource) -> tuple[str, ...] | None:
         directory = self.on_call.get(source.kind)

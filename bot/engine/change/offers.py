@@ -86,11 +86,11 @@ async def _list_open_steps(change_service: ChangeService, host: Host) -> Sequenc
             applied_records = ()
     except StoreUnavailable:
         return ()  # proposing will fail too, and each proposal will say why
-    later_ids = set()
+    later_step_ids = set()
     for record in applied_records:
-        later_ids.add(record.follow_up)
-        later_ids.update(step.change for step in record.change.later)
-    return [record for record in open_records if record.change.id in later_ids]
+        later_step_ids.add(record.follow_up)
+        later_step_ids.update(step.change for step in record.change.later)
+    return [record for record in open_records if record.change.id in later_step_ids]
 
 
 async def _can_still_run(change: Change, change_service: ChangeService, host: Host, snapshot: Snapshot) -> bool:

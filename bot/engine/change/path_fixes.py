@@ -106,19 +106,19 @@ async def verify_by_path(
     proposals = await _propose_fixes(context, path_report, actor, record.run)
     for proposal in proposals:
         await _store_question(context, f"{record.run}/{proposal.fingerprint}", question, [proposal])
-    next_change = next((proposal.change for proposal in proposals if proposal.refused is None), None)
-    effect = Effect.NEEDS_FOLLOW_UP if next_change else Effect.PERSISTS
-    return effect, note, next_change
+    next_change_id = next((proposal.change for proposal in proposals if proposal.refused is None), None)
+    effect = Effect.NEEDS_FOLLOW_UP if next_change_id else Effect.PERSISTS
+    return effect, note, next_change_id
 
 
 async def _propose_fixes(
     context: ChangeContext, path_report: PathReport, actor: Actor, run: str
 ) -> tuple[Proposal, ...]:
     """Propose the cause's offers. The facts that they need are read now, because the trace did not need them."""
-    location = locate_cause(path_report)
-    if location is None:
+    hop_and_cause = locate_cause(path_report)
+    if hop_and_cause is None:
         return ()
-    hop, cause = location
+    hop, cause = hop_and_cause
     playbook = context.playbooks.get(cause.playbook)
     if playbook is None or not cause.offers:
         return ()

@@ -45,10 +45,10 @@ def _list_target_probes(actions: Sequence[Action[Any]], offer: Offer) -> Iterato
     for action in {action.name: action for action in actions}.values():
         if not action.reads_target:
             continue
-        steps = [step.params for step in follow_chain(offer) if step.action == action.name]
+        step_params = [step.params for step in follow_chain(offer) if step.action == action.name]
         with suppress(ValidationError):  # planning reports it
-            changes = [action.params.model_validate(dict(params)) for params in steps]
-            if probe := action.reads_target(changes):
+            validated_params = [action.params.model_validate(dict(params)) for params in step_params]
+            if probe := action.reads_target(validated_params):
                 yield probe
 
 

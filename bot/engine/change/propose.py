@@ -335,17 +335,17 @@ def refused_proposal(request: ProposalRequest, reason: str, plan: Plan | None = 
 def proposal_of_record(record: ChangeRecord) -> Proposal:
     proposal = _proposal_of_change(record.change, approval=record.approval)
     voters = tuple(vote.person for vote in record.votes)
-    quorum = describe_quorum(record.people, record.groups)
-    return proposal.model_copy(update={"run": record.run, "approved_by": voters, "quorum": quorum})
+    quorum_text = describe_quorum(record.people, record.groups)
+    return proposal.model_copy(update={"run": record.run, "approved_by": voters, "quorum": quorum_text})
 
 
 def _proposal_of_change(change: Change, *, approval: str = "", refused: str | None = None) -> Proposal:
     plan = change.plan
     plans = [step.plan for step in list_steps(change)]
     is_single_step = not wording.format_step(change)
-    next_step = ""
+    next_step_text = ""
     if change.then:
-        next_step = wording.describe_next_step(change.then.title or change.then.action, change.then.say)
+        next_step_text = wording.describe_next_step(change.then.title or change.then.action, change.then.say)
     return Proposal(
         change="" if refused else change.id,
         action=change.action,
@@ -367,7 +367,7 @@ def _proposal_of_change(change: Change, *, approval: str = "", refused: str | No
         impact=wording.describe_impact(change),
         not_fixed=plans[-1].not_fixed,
         keep=wording.describe_persistence(change),
-        next_step=next_step,
+        next_step=next_step_text,
         approval=approval,
         expires=None if refused else change.expires,
         refused=refused,

@@ -165,8 +165,8 @@ def _may_offer(playbook: Playbook, action: Action[Any], raw_params: Mapping[str,
     """Whether this playbook might offer the same change, in which case the visit includes its probes."""
     if playbook.on_request or action.name not in playbook.actions:
         return False
-    rules = (step for check in playbook.checks for offer in check.offers for step in follow_chain(offer))
-    return any(rule.action == action.name and _may_match(rule, action, raw_params) for rule in rules)
+    offer_rules = (step for check in playbook.checks for offer in check.offers for step in follow_chain(offer))
+    return any(rule.action == action.name and _may_match(rule, action, raw_params) for rule in offer_rules)
 
 
 def _may_match(rule: OfferRule, action: Action[Any], raw_params: Mapping[str, Any]) -> bool:

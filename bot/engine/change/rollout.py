@@ -169,8 +169,8 @@ async def _start_change(context: ChangeContext, canary: ChangeRecord, index: int
     if rollout_data.get("ended"):
         return
     change = Change.model_validate(rollout_data["changes"][index])
-    finding = rollout_data["findings"][index]
-    parsed_finding = Finding.model_validate(finding) if finding else None
+    finding_data = rollout_data["findings"][index]
+    parsed_finding = Finding.model_validate(finding_data) if finding_data else None
     digest_matches = change.digest == canary.change.others[index].digest
     if digest_matches:
         error = await start_covered_change(context, canary, change, parsed_finding)

@@ -37,9 +37,9 @@ async def continue_sequence(context: ChangeContext, first: ChangeRecord) -> Chan
     """Take the next step. Returns the change to wait for, or None at the end. Raises StoreUnavailable, ConfigError."""
     async with context.rollout_lock:  # a finishing change and the periodic check can get here at the same time
         rollback = await context.store.get(_rollback_id(first.change, 0))
-        reason = "" if rollback else await _start_next_step(context, first)
-        if reason:
-            reason = await _start_rollback(context, first, reason)
+        abort_reason = "" if rollback else await _start_next_step(context, first)
+        if abort_reason:
+            abort_reason = await _start_rollback(context, first, abort_reason)
             rollback = await context.store.get(_rollback_id(first.change, 0))
     if rollback is not None:
         if not is_finished(rollback):
@@ -48,12 +48,12 @@ async def continue_sequence(context: ChangeContext, first: ChangeRecord) -> Chan
             error = dict(rollback.measures).get(UNFINISHED, "")
         else:
             error = rollback.reason
-        reason = rollback.change.reason
+        abort_reason = rollback.change.reason
         if error:
-            reason += f"; rolling back the earlier steps failed: {error}"
+            abort_reason += f"; rolling back the earlier steps failed: {error}"
     steps = await read_steps(context, first)
     if steps[-1].state in FINAL_STATES:
-        return await _record_overall_effect(context, steps, reason)
+        return await _record_overall_effect(context, steps, abort_reason)
     return steps[-1]
 
 
@@ -99,13 +99,13 @@ async def _start_rollback(context: ChangeContext, first: ChangeRecord, explanati
     else:
         refusal = f"{', '.join(irreversible_summaries)} is irreversible"
     if not refusal:
-        remaining_titles = [
+        irreversible_titles = [
             step.plan.title or step.plan.summary
             for step in list_irreversible_steps(first.change)
             if step in applied_steps
         ]
-        if remaining_titles:
-            reason = f"{explanation}; irreversible steps stay applied: {', '.join(remaining_titles)}"
+        if irreversible_titles:
+            reason = f"{explanation}; irreversible steps stay applied: {', '.join(irreversible_titles)}"
         else:
             reason = explanation
         new_ids = (_rollback_id(first.change, number) for number in range(len(applied_steps)))

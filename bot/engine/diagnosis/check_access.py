@@ -37,9 +37,9 @@ _SERVICES_SCRIPT = UNPRIVILEGED + read_script(__name__, "check_access.find_servi
 """Prints the systemd version, and the services with a TCP listener that do not support reload."""
 SCRIPTS = {"access": _ACCESS_SCRIPT, "services": _SERVICES_SCRIPT}
 """The scripts that a gate host has installed for these checks."""
-_SYSTEMD = re.compile(r"^systemd ([0-9]{1,4})", re.MULTILINE)
+_SYSTEMD_VERSION = re.compile(r"^systemd ([0-9]{1,4})", re.MULTILINE)
 _NO_RELOAD = re.compile(r"^no-reload (.+)", re.MULTILINE)
-_CLOCK = re.compile(r"([0-9]{1,12})(?:\.([0-9]{9}))?")
+_EPOCH_TIME = re.compile(r"([0-9]{1,12})(?:\.([0-9]{9}))?")
 
 
 class GateAccess(FrozenModel):
@@ -146,10 +146,10 @@ async def check_host_access(shell: Shell, host: Host, clock: Clock) -> AccessRes
     access = _build_access(host, cold_run, warm_run)
     if isinstance(access, HostFailure):
         return access
-    return await _add_change_limits(shell, host, access)
+    return await _add_preflight_results(shell, host, access)
 
 
-async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> AccessResult:
+async def _add_preflight_results(shell: Shell, host: Host, access: HostAccess) -> AccessResult:
     """Run the preflight check that precedes every proposal.
 
     It runs separately so that it does not affect the latency.
@@ -170,8 +170,8 @@ async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> Ac
     if preflight is None:
         return _protocol_failure(host, "the preflight check (tools, systemd, logind) did not finish")
     text = stdout.decode("utf-8", "replace")
-    version = _SYSTEMD.search(text)
-    limits = {
+    version = _SYSTEMD_VERSION.search(text)
+    preflight_fields = {
         "missing_tools": tuple(dict.fromkeys((*access.missing_tools, *preflight.missing))),
         "systemd": int(version[1]) if version else None,
         "cannot_reload": tuple(sorted(sanitize_text(unit, 100) for unit in _NO_RELOAD.findall(text))),
@@ -179,7 +179,7 @@ async def _add_change_limits(shell: Shell, host: Host, access: HostAccess) -> Ac
         "killed_user": preflight.user,
         "gate": await _check_gate(shell, host, text) if host.uses_gate else None,
     }
-    return access.model_copy(update=limits)
+    return access.model_copy(update=preflight_fields)
 
 
 async def _check_gate(shell: Shell, host: Host, text: str) -> GateAccess:
@@ -225,7 +225,7 @@ async def _run_test_program(
 
 def _build_access(host: Host, cold_run: _TimedOutput, warm_run: _TimedOutput) -> AccessResult:
     date_line, *tool_lines = warm_run.output.stdout.decode("utf-8", "replace").splitlines() or [""]
-    match = _CLOCK.match(date_line)
+    match = _EPOCH_TIME.match(date_line)
     if match is None:
         return _protocol_failure(host, f"date +%s printed {sanitize_text(date_line, 40)!r}")
     seconds, nanoseconds = match.groups()

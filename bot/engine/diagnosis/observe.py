@@ -121,8 +121,8 @@ class Observer:
         if "http" in outcomes and not self.probes["http"].package and snapshot.expect.get("http"):
             from bot.engine.diagnosis.http_checks import HttpChecker  # noqa: PLC0415 - its probes are loaded on demand
 
-            results = await HttpChecker(host, self.probes, self.run_probe).run_checks(snapshot)
-            snapshot = replace(snapshot, outcomes={**snapshot.outcomes, "http": results})
+            http_outcome = await HttpChecker(host, self.probes, self.run_probe).run_checks(snapshot)
+            snapshot = replace(snapshot, outcomes={**snapshot.outcomes, "http": http_outcome})
         return snapshot
 
     async def quick_visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:

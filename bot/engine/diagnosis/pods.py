@@ -162,11 +162,11 @@ class _VisitFacts:
 
 def _namespace_row(visit_facts: _VisitFacts, namespace: Namespace) -> PodsRow:
     values = _socket_counts(visit_facts, namespace.id) | _counter_rates(visit_facts, namespace.id)
-    descriptors, is_lower_bound = _descriptor_counts(visit_facts, namespace.id, "")
-    queues, fullest_listener = _accept_queues(visit_facts, namespace.id, "")
+    descriptor_cells, is_lower_bound = _descriptor_counts(visit_facts, namespace.id, "")
+    queue_cells, fullest_listener = _accept_queues(visit_facts, namespace.id, "")
     return _build_row(
         "namespace",
-        {**values, **descriptors, **queues},
+        {**values, **descriptor_cells, **queue_cells},
         is_lower_bound,
         label=namespace.label,
         netns=namespace.id,
@@ -188,12 +188,12 @@ def _host_network_pod_row(visit_facts: _VisitFacts, pod_name: str) -> PodsRow:
         name: Unknown(SHARED_NAMESPACE)
         for name in ("sockets", "tcp", "time_wait", "udp", *_RATE_COUNTERS, "retransmit_share")
     }
-    descriptors, is_lower_bound = _descriptor_counts(visit_facts, visit_facts.host_netns, pod_name)
-    queues, fullest_listener = _accept_queues(visit_facts, visit_facts.host_netns, pod_name)
+    descriptor_cells, is_lower_bound = _descriptor_counts(visit_facts, visit_facts.host_netns, pod_name)
+    queue_cells, fullest_listener = _accept_queues(visit_facts, visit_facts.host_netns, pod_name)
     first_process = processes[0]
     return _build_row(
         "pod",
-        {**shared_cells, **descriptors, **queues},
+        {**shared_cells, **descriptor_cells, **queue_cells},
         is_lower_bound,
         label=f"{pod_name} (host network)",
         netns=visit_facts.host_netns,

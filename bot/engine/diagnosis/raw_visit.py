@@ -21,14 +21,14 @@ async def run_visit(shell: Shell, clock: Clock, host: Host, probes: Sequence[Pro
         program = format_visit_request(probes, nonce=nonce, window=window)
     else:
         program = visit.compose_program(probes, nonce=nonce, window=window)
-    deadline, max_bytes = visit.program_limits(probes, window)
-    deadline += SLOW_LOGIN_SECONDS
+    timeout_seconds, max_bytes = visit.program_limits(probes, window)
+    timeout_seconds += SLOW_LOGIN_SECONDS
     started = clock.now()
     idle_timeout = visit.idle_timeout(probes, window)
-    output = await shell.run(host, program, deadline=deadline, max_bytes=max_bytes, silence=idle_timeout)
+    output = await shell.run(host, program, deadline=timeout_seconds, max_bytes=max_bytes, silence=idle_timeout)
     if isinstance(output, ProgramOutput) and output.is_stale_connection:
         started = clock.now()
-        output = await shell.run(host, program, deadline=deadline, max_bytes=max_bytes, silence=idle_timeout)
+        output = await shell.run(host, program, deadline=timeout_seconds, max_bytes=max_bytes, silence=idle_timeout)
     if host.uses_gate and isinstance(output, ProgramOutput):
         refusal = read_refusal(output.stdout, output.status)
         if refusal:

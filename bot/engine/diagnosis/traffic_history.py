@@ -55,21 +55,21 @@ async def compare_traffic(reader: object, host: Host, snapshot: Snapshot, compar
         seconds_since_last_visit = identity.uptime - latest_totals.uptime
     visit = TrafficVisit(
         facts,
-        _list_listeners(snapshot),
+        _list_host_listen_addresses(snapshot),
         _read_totals(snapshot),
         snapshot.taken.timestamp(),
         memory,
         seconds_since_last_visit,
     )
-    rare_failures = logs = None
+    rare_failures = log_facts = None
     if isinstance(reader, VariantReader) and host.transport is not Transport.REPLAY:
         if visit.needs_follow_up():
             rare_failures = await _run_variant(reader, host, RARE_FAILURES)
         if visit.has_missed_logs():
-            logs = await _run_variant(reader, host, IDLE_LOGS)
+            log_facts = await _run_variant(reader, host, IDLE_LOGS)
     facts, memory = visit.conclude(rare_failures if isinstance(rare_failures, RareFailures) else None)
-    if logs:
-        facts = facts.model_copy(update={name: getattr(logs, name) for name in LOG_FIELDS})
+    if log_facts:
+        facts = facts.model_copy(update={name: getattr(log_facts, name) for name in LOG_FIELDS})
     return _attach_memory(replace(snapshot, outcomes={**snapshot.outcomes, PROBE.name: (facts,)}), comparison, memory)
 
 
@@ -88,7 +88,7 @@ async def _run_variant(reader: VariantReader, host: Host, variant: Probe[Any]) -
     return facts
 
 
-def _list_listeners(snapshot: Snapshot) -> list[str]:
+def _list_host_listen_addresses(snapshot: Snapshot) -> list[str]:
     sockets = snapshot.facts("listen_queues")
     listeners = sockets.listeners if isinstance(sockets, ListenFacts) else []
     return [

@@ -45,12 +45,12 @@ def _describe_so_far(visits: list[Report]) -> str:
         return "first visit"
     hosts = [host for visit in visits for host in visit.hosts]
     findings = (finding for host in hosts for finding in host.findings)
-    problems = {
+    problem_fingerprints = {
         finding.fingerprint
         for finding in findings
         if finding.severity is not Severity.INFO and not finding.explained_by
     }
     failed_count = sum(any(host.failure for host in visit.hosts) for visit in visits)
-    summary = format_count(len(problems), "problem") if problems else "no problems"
+    summary = format_count(len(problem_fingerprints), "problem") if problem_fingerprints else "no problems"
     failure_note = f" ({failed_count} failed)" if failed_count else ""
     return f"{format_count(len(visits), 'visit')}{failure_note}, {summary} so far"

@@ -167,9 +167,9 @@ class FaultHistory:
             )
             if plan.request.channel:
                 updated_faults = mark_answered(updated_faults, plan.request.channel, at)
-            kind = PARTIAL_RUNS if report.partial else ""
+            sweep_name = PARTIAL_RUNS if report.partial else ""
             await self.history.save_results(
-                VisitResults(at, plan.run, report.hosts, changed_faults(stored_faults, updated_faults), kind)
+                VisitResults(at, plan.run, report.hosts, changed_faults(stored_faults, updated_faults), sweep_name)
             )
         except StoreUnavailable as error:
             self.on_store_error(plan.run, str(error))

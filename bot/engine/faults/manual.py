@@ -17,12 +17,12 @@ async def list_manual_faults(
     fixable_checks = {
         (check.playbook, check.id) for playbook in playbooks.values() for check in playbook.checks if check.offers
     }
-    open_faults = []
+    manual_faults = []
     for status in await read_findings(history, store, None):
         fault = status.fault
         if not fault or status.state in ABSENT_STATES or fault.stage is FaultStage.UNCONFIRMED:
             continue
         needs_action = not fault.under and fault.severity is not Severity.INFO and fault.id != CHECKS_UNKNOWN
         if needs_action and (fault.playbook, fault.id) not in fixable_checks:
-            open_faults.append(fault)
-    return sorted(open_faults, key=lambda fault: (SEVERITY_RANK[fault.severity], fault.since))
+            manual_faults.append(fault)
+    return sorted(manual_faults, key=lambda fault: (SEVERITY_RANK[fault.severity], fault.since))

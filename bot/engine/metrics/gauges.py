@@ -54,8 +54,8 @@ class GaugeUpdater:
 
         Raises StoreUnavailable if the store cannot be read; some gauges may be updated by then.
         """
-        for queue, length in self.queues.items():
-            self.meter.set("queue", length(), where=queue)
+        for queue, get_length in self.queues.items():
+            self.meter.set("queue", get_length(), where=queue)
         results = await asyncio.gather(*(check() for check in self.checks.values()))  # one that hangs delays no other
         for name, reason in zip(self.checks, results, strict=True):
             self.meter.set("ready", not reason, check=name)

@@ -101,9 +101,9 @@ class OwnerSearch:
         if owner := self.owners.find_next_hop_owner(address, mac, sender):
             return owner
         cached_facts = self.cache.find_recent(self.clock.now())
-        mac_owners = AddressOwners.of(cached_facts).by_mac.get(mac, ()) if mac else ()
-        if len(mac_owners) == 1:
-            return mac_owners[0]
+        cached_mac_owners = AddressOwners.of(cached_facts).by_mac.get(mac, ()) if mac else ()
+        if len(cached_mac_owners) == 1:
+            return cached_mac_owners[0]
         previous_owners = [
             self.hosts[name]
             for name, facts in cached_facts.items()

@@ -57,7 +57,7 @@ async def read_counters(inspector: HopInspector, hops: Sequence[InspectedHop]) -
     async def read(hop: InspectedHop) -> FlowCountersFacts | None:
         if hop.facts("flow_route", FlowRouteFacts) is None:
             return None
-        names = [name for direction in _list_directions(hop) for name in _list_interfaces(direction)]
+        names = [name for direction in _list_sending_routes(hop) for name in _list_interfaces(direction)]
         probe = with_interfaces(inspector.observer.probes["flow_counters"], names)
         if hop.step.role is Role.SERVER:
             flow = hop.step.flow
@@ -78,14 +78,16 @@ async def find_bottlenecks(
         for index, (hop, before, after) in enumerate(zip(hops, readings.before, readings.after, strict=True))
     }
     if traffic.has_loss:
-        for index, rules in enumerate(await asyncio.gather(*(_check_firewall(inspector, hop) for hop in hops))):
-            bottlenecks_by_hop[index] += rules
+        for index, firewall_bottlenecks in enumerate(
+            await asyncio.gather(*(_check_firewall(inspector, hop) for hop in hops))
+        ):
+            bottlenecks_by_hop[index] += firewall_bottlenecks
         for sender, loss in _check_links(hops, readings):
             bottlenecks_by_hop[sender].append(loss)
     return {index: bottlenecks for index, bottlenecks in bottlenecks_by_hop.items() if bottlenecks}
 
 
-def _list_directions(hop: InspectedHop) -> Sequence[RouteAnswer]:
+def _list_sending_routes(hop: InspectedHop) -> Sequence[RouteAnswer]:
     route = hop.facts("flow_route", FlowRouteFacts)
     if route:
         return [direction for direction in (route.forth, route.back) if direction and direction.outcome == "sent"]
@@ -133,7 +135,7 @@ def _check_interfaces(
 ) -> Iterator[Bottleneck]:
     route = hop.facts("flow_route", FlowRouteFacts)
     flow_bytes: dict[str, int] = {}
-    for direction in _list_directions(hop):
+    for direction in _list_sending_routes(hop):
         for name in _list_interfaces(direction):
             if route and direction is route.forth:
                 byte_count = traffic.forward_bytes
@@ -152,12 +154,12 @@ def check_link_counters(link: LinkCounters, flow_bytes: int, traffic: Traffic) -
     queues = [queue for queue in link.queues if queue.root or total_bytes - queue.sent < flow_bytes]
     shapers = [queue for queue in queues if _is_saturated(queue, traffic.seconds)]
     if shapers:
-        yield _describe_queue("shaper", link, min(shapers, key=lambda queue: queue.rate))
+        yield _make_queue_bottleneck("shaper", link, min(shapers, key=lambda queue: queue.rate))
     if not traffic.has_loss:
         return
     lossy_queues = [queue for queue in queues if _is_lossy(queue.drops, queue.packets)]
     if lossy_queues and not shapers:
-        yield _describe_queue("queue", link, lossy_queues[-1])
+        yield _make_queue_bottleneck("queue", link, lossy_queues[-1])
     for kind, lost, passed_packets in (
         ("transmit", link.tx_errors, link.tx_packets),
         ("receive", link.rx_errors, link.rx_packets),
@@ -178,7 +180,7 @@ def _is_lossy(lost: int, passed_packets: int) -> bool:
     return lost >= max(MIN_LOST_PACKETS, MIN_LOSS_SHARE * (lost + passed_packets))
 
 
-def _describe_queue(kind: str, link: LinkCounters, queue: QueueCounters) -> Bottleneck:
+def _make_queue_bottleneck(kind: str, link: LinkCounters, queue: QueueCounters) -> Bottleneck:
     return Bottleneck(
         kind=kind,
         interface=link.name,
@@ -200,12 +202,12 @@ async def _check_firewall(inspector: HopInspector, hop: InspectedHop) -> list[Bo
         return []
     increase = subtract_counters(before, after, 0)
     rules = (*increase.candidates, *increase.reply_candidates, *increase.rate_limits)
-    counts = {
+    drops_by_rule = {
         f"{rule.tool} {rule.table} {rule.chain}: {rule.rule}": rule.packets
         for rule in rules
         if rule.packets >= MIN_LOST_PACKETS and _PARTIAL_DROP_RULE.search(rule.rule)
     }
-    return [Bottleneck(kind="firewall", name=name, packets=0, lost=lost) for name, lost in counts.items()]
+    return [Bottleneck(kind="firewall", name=name, packets=0, lost=lost) for name, lost in drops_by_rule.items()]
 
 
 def _check_links(hops: Sequence[InspectedHop], readings: Readings) -> Iterator[tuple[int, Bottleneck]]:
@@ -215,19 +217,21 @@ def _check_links(hops: Sequence[InspectedHop], readings: Readings) -> Iterator[t
         far_route = hops[far_index].facts("flow_route", FlowRouteFacts)
         if near_route is None or far_route is None or far_route.back is None:
             continue
-        endpoints = (near_index, near_route.forth), (far_index, far_route.back)
-        for (sender, outgoing), (receiver, incoming) in (endpoints, endpoints[::-1]):
-            sender_counters = _subtract_link(readings.before[sender], readings.after[sender], outgoing.interface)
+        link_ends = (near_index, near_route.forth), (far_index, far_route.back)
+        for (sender_index, outgoing), (receiver_index, incoming) in (link_ends, link_ends[::-1]):
+            sender_counters = _subtract_link(
+                readings.before[sender_index], readings.after[sender_index], outgoing.interface
+            )
             receiver_counters = _subtract_link(
-                readings.outer_before[receiver], readings.outer_after[receiver], incoming.interface
+                readings.outer_before[receiver_index], readings.outer_after[receiver_index], incoming.interface
             )
             # With a second neighbor, the missing packets may have been for that one.
             if not sender_counters or not receiver_counters or sender_counters.neighbors != [incoming.own_mac]:
                 continue
             if lost_packets := count_missing(sender_counters, receiver_counters):
-                peer = format_hop(hops[receiver].result)
+                peer = format_hop(hops[receiver_index].result)
                 yield (
-                    sender,
+                    sender_index,
                     Bottleneck(
                         kind="link",
                         interface=sender_counters.name,

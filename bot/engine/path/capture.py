@@ -77,12 +77,12 @@ def _list_legs(path: NetworkPath) -> Sequence[Leg]:
     """The addresses that the connection has along its path."""
     client_route = path.steps[0].route
     source = client_route.forth.source if isinstance(client_route, FlowRouteFacts) else ""
-    endpoints = [(step.flow.source or source, step.flow.to, step.flow.port) for step in path.steps]
-    endpoints += [(endpoint.source, endpoint.server, endpoint.port) for endpoint in path.endpoints]
+    flow_tuples = [(step.flow.source or source, step.flow.to, step.flow.port) for step in path.steps]
+    flow_tuples += [(endpoint.source, endpoint.server, endpoint.port) for endpoint in path.endpoints]
     # a host without a route has no source
     legs = (
         Leg(str(ip_address(source_address)), str(ip_address(endpoint)), port)
-        for source_address, endpoint, port in endpoints
+        for source_address, endpoint, port in flow_tuples
         if source_address
     )
     return list(dict.fromkeys(legs))

@@ -50,9 +50,11 @@ async def compare_with_history(
     now = inspector.clock.now()
     culprit, failure = find_cause([hop.result for hop in hops])
     hop = next((hop for hop in hops if hop.result is culprit), None)
-    causes: list[_LocatedChange] = []
+    causing_changes: list[_LocatedChange] = []
     if hop and failure:
-        causes = [(hop.namespace, change) for change in _list_related(hop, changes) if explains(change, failure)]
+        causing_changes = [
+            (hop.namespace, change) for change in _list_related(hop, changes) if explains(change, failure)
+        ]
     related_changes = [
         (hop.namespace, item) for hop in hops for item in _list_related(hop, changes) if not is_learned(item)
     ]
@@ -64,17 +66,17 @@ async def compare_with_history(
     removed_routes = [
         (namespace, item) for namespace, item in related_changes if failure and removes_unannounced_route(item, failure)
     ]
-    causes = raised_mtus or removed_routes or causes
+    causing_changes = raised_mtus or removed_routes or causing_changes
     is_specific = failure is not None and _is_specific(failure) and not raised_mtus and not removed_routes
     if failure and not is_specific:
-        causes += _find_removed_address(search, changes, failure)
+        causing_changes += _find_removed_address(search, changes, failure)
     is_proven = failure is not None and is_certain(failure)
     if not is_proven and all(result.outcome == "silent" for result in list_results(attempts)):
-        causes += _find_removed_snat(hops, changes)
-    if not causes:
+        causing_changes += _find_removed_snat(hops, changes)
+    if not causing_changes:
         return hops, _format_notes(related_changes, now)
 
-    namespace, change = causes[0]
+    namespace, change = causing_changes[0]
     local_changes = changes[namespace.host, namespace.label]
     disabled_link = find_disabled_link(change, local_changes)
     if not is_specific:
@@ -83,8 +85,8 @@ async def compare_with_history(
         )
         defect = Defect(kind="change", actual=description, detail=_describe_effect(hop, failure, namespace))
         hops = dismiss_symptoms(await attach_defects(inspector, hops, [(namespace, defect)], attempts))
-    revert = plan_fix(change, local_changes) if len(causes) == 1 and not disabled_link else None
-    other_changes = causes if is_specific else causes[1:]
+    revert = plan_fix(change, local_changes) if len(causing_changes) == 1 and not disabled_link else None
+    other_changes = causing_changes if is_specific else causing_changes[1:]
     return _amend_cause(hops, change, revert, now), _format_notes(other_changes, now)
 
 
@@ -108,7 +110,7 @@ def _is_specific(finding: Finding) -> bool:
     return is_certain(finding) and (traits.rank is Rank.ROOT or (traits.rank is Rank.CAUSE and not is_unanswered))
 
 
-def _describe_flow(hop: InspectedHop, route: FlowRouteFacts) -> Flow:
+def _build_flow(hop: InspectedHop, route: FlowRouteFacts) -> Flow:
     label = hop.namespace.label
     flow = hop.step.flow
     interfaces = (route.card, route.forth.interface, route.back.interface if route.back else "")
@@ -123,15 +125,19 @@ def _list_related(hop: InspectedHop, changes: _Changes) -> Sequence[ConfigChange
     namespace_changes = changes.get((hop.namespace.host, hop.namespace.label), ())
     return [
         change.change
-        for change in find_related_changes(namespace_changes, _describe_flow(hop, route))
+        for change in find_related_changes(namespace_changes, _build_flow(hop, route))
         if change.relevance >= DIRECT_RELEVANCE
     ]
 
 
 def _find_removed_address(search: OwnerSearch, changes: _Changes, failure: Finding) -> Iterator[_LocatedChange]:
-    for (host, label), namespace_changes in changes.items():
-        namespace = NamespaceRef(host) if label == HOST_NAMESPACE else search.owners.find_by_label(host, label)
-        if namespace is None or namespace.label != label:
+    for (host, namespace_label), namespace_changes in changes.items():
+        namespace = (
+            NamespaceRef(host)
+            if namespace_label == HOST_NAMESPACE
+            else search.owners.find_by_label(host, namespace_label)
+        )
+        if namespace is None or namespace.label != namespace_label:
             continue
         for change in namespace_changes:
             has_moved = change.key.partition("/")[0] in search.owners.by_address  # as a virtual address does
@@ -145,7 +151,7 @@ def _find_removed_snat(hops: Sequence[InspectedHop], changes: _Changes) -> Itera
         if route is None or not route.source or route.forth.outcome != "sent":
             continue  # this hop does not forward the connection
         namespace_changes = changes.get((hop.namespace.host, hop.namespace.label), ())
-        if rule := find_removed_snat(namespace_changes, _describe_flow(hop, route), route.forth.interface):
+        if rule := find_removed_snat(namespace_changes, _build_flow(hop, route), route.forth.interface):
             yield hop.namespace, rule
 
 

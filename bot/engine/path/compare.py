@@ -97,7 +97,7 @@ async def compare_hops(
                 "arrives": _has_arrived(next_hop),
                 "next_listens": _is_accepting(next_hop),
                 "foreign_mac": await _has_foreign_mac(search, hop, next_hop),
-                "other_port": _find_other_port(hop, next_hop),
+                "other_port": _find_missed_bridge_port(hop, next_hop),
             }
         compared_hops[index] = add_comparison(inspector, compared_hops[index], **fields)
     return compared_hops
@@ -191,8 +191,8 @@ def _has_dnat(hop: InspectedHop) -> bool:
 
 
 def _list_wireguard_peers(hop: InspectedHop) -> Sequence[WireGuardPeer]:
-    state = hop.facts("flow_seen", FlowSeenFacts)
-    return state.wireguard if state else ()
+    seen_facts = hop.facts("flow_seen", FlowSeenFacts)
+    return seen_facts.wireguard if seen_facts else ()
 
 
 def _find_disallowed_address(hop: InspectedHop, wireguard_keys: Collection[str]) -> str:
@@ -200,23 +200,23 @@ def _find_disallowed_address(hop: InspectedHop, wireguard_keys: Collection[str])
     route = hop.facts("flow_route", FlowRouteFacts)
     if route is None:
         return ""
-    for endpoint, direction in ((route.to, route.forth), (route.source, route.back)):
-        if direction is None or not is_address(endpoint):
+    for address, direction in ((route.to, route.forth), (route.source, route.back)):
+        if direction is None or not is_address(address):
             continue
         peers = [peer for peer in _list_wireguard_peers(hop) if peer.interface == direction.interface]
         ranges = ((ip_network(ip, strict=False), peer.key) for peer in peers for ip in peer.allowed_ips)
         # WireGuard chooses the peer with the longest matching prefix.
         _, owner_key = max(
-            ((item.prefixlen, key) for item, key in ranges if ip_address(endpoint) in item), default=(0, "")
+            ((item.prefixlen, key) for item, key in ranges if ip_address(address) in item), default=(0, "")
         )
         path_peer_keys = [peer.key for peer in peers if peer.key in wireguard_keys and not peer.local]
         is_other_peer = bool(path_peer_keys) and owner_key not in path_peer_keys
         if peers and (not owner_key or is_other_peer):
-            return endpoint
+            return address
     return ""
 
 
-def _find_other_port(hop: InspectedHop, container: InspectedHop) -> str:
+def _find_missed_bridge_port(hop: InspectedHop, container: InspectedHop) -> str:
     """The container's bridge port, if the bridge sends its frames to a different one."""
     route = hop.facts("flow_route", FlowRouteFacts)
     container_route = container.facts("flow_route", FlowRouteFacts)
@@ -235,18 +235,18 @@ def _find_other_port(hop: InspectedHop, container: InspectedHop) -> str:
 
 def _has_arrived(hop: InspectedHop) -> bool | None:
     """Whether a host has a trace of unanswered connections. None if it would have none in any case."""
-    state = hop.facts("flow_seen", FlowSeenFacts)
-    rules = hop.facts("flow_filter", FlowFilterFacts)
-    if state is None or (describe_dead_end(hop.step) and not _has_dnat(hop)):
+    seen_facts = hop.facts("flow_seen", FlowSeenFacts)
+    firewall = hop.facts("flow_filter", FlowFilterFacts)
+    if seen_facts is None or (describe_dead_end(hop.step) and not _has_dnat(hop)):
         return None
-    if state.half_open or any(not flow.answered or flow.state == "SYN_RECV" for flow in state.tracked):
+    if seen_facts.half_open or any(not flow.answered or flow.state == "SYN_RECV" for flow in seen_facts.tracked):
         return True
-    if rules is None or rules.verdict != "accept" or hop.step.flow.protocol != "tcp":
+    if firewall is None or firewall.verdict != "accept" or hop.step.flow.protocol != "tcp":
         return None
     route = hop.facts("flow_route", FlowRouteFacts)
     if route and route.bypasses_firewall:
         return None
-    would_be_tracked = state.entries and not state.why_untracked and not rules.untracked
+    would_be_tracked = seen_facts.entries and not seen_facts.why_untracked and not firewall.untracked
     if _is_accepting(hop) or would_be_tracked:
         return False
     return None
@@ -254,23 +254,26 @@ def _has_arrived(hop: InspectedHop) -> bool | None:
 
 def is_listening(hop: InspectedHop) -> bool | None:
     """Whether a socket on a hop is bound to the destination's address and port. None if that is unknown."""
-    state = hop.facts("flow_seen", FlowSeenFacts)
-    if state is None:
+    seen_facts = hop.facts("flow_seen", FlowSeenFacts)
+    if seen_facts is None:
         return None
     destination = hop.step.flow.to
     bind_addresses = (
         (f"[{destination}]", "[::]") if ":" in destination else (destination, f"[::ffff:{destination}]", "0.0.0.0")  # noqa: S104
     )
-    return any(listener.dual_stack or listener.address in bind_addresses for listener in state.listeners)
+    return any(listener.dual_stack or listener.address in bind_addresses for listener in seen_facts.listeners)
 
 
 def _is_accepting(hop: InspectedHop) -> bool:
-    state = hop.facts("flow_seen", FlowSeenFacts)
-    rules = hop.facts("flow_filter", FlowFilterFacts)
+    seen_facts = hop.facts("flow_seen", FlowSeenFacts)
+    firewall = hop.facts("flow_filter", FlowFilterFacts)
     has_listener = (
-        hop.step.role is Role.SERVER and state is not None and bool(state.listeners) and not hop.result.findings
+        hop.step.role is Role.SERVER
+        and seen_facts is not None
+        and bool(seen_facts.listeners)
+        and not hop.result.findings
     )
-    return has_listener and rules is not None and rules.verdict == "accept" and not rules.rate_limits
+    return has_listener and firewall is not None and firewall.verdict == "accept" and not firewall.rate_limits
 
 
 async def _has_foreign_mac(search: OwnerSearch, hop: InspectedHop, owner: InspectedHop) -> bool:
@@ -293,19 +296,19 @@ async def compare_origins(
 ) -> list[InspectedHop]:
     """Try the destination from the host that should masquerade the connection, and from another of its containers."""
     client_step = hops[0].step
-    host = NamespaceRef(client_step.namespace.host)
+    nat_namespace = NamespaceRef(client_step.namespace.host)
     if _is_missing_source_nat(hops):
-        host = hops[-1].namespace
-    index = next((index for index, hop in enumerate(hops) if hop.namespace == host), None)
+        nat_namespace = hops[-1].namespace
+    index = next((index for index, hop in enumerate(hops) if hop.namespace == nat_namespace), None)
     if index is None or hops[index].step.role is not Role.ROUTER:
         return list(hops)
-    origins = [host]
-    from_container = bool(client_step.namespace.pid) and host.host == client_step.namespace.host
+    origins = [nat_namespace]
+    from_container = bool(client_step.namespace.pid) and nat_namespace.host == client_step.namespace.host
     if from_container:
         path_namespaces = {hop.namespace for hop in hops}
         origins += [
             sibling
-            for sibling in search.owners.list_on_host(host.host)
+            for sibling in search.owners.list_on_host(nat_namespace.host)
             if sibling.pid and sibling not in path_namespaces
         ]
     origins = origins[: min(budget, MAX_ORIGINS)]
@@ -321,9 +324,9 @@ def _is_missing_source_nat(hops: Sequence[InspectedHop]) -> bool:
     rules = last_hop.facts("flow_filter", FlowFilterFacts)
     is_outbound = is_internal(last_hop.step.source) and not is_internal(last_hop.step.flow.to)
     route = last_hop.facts("flow_route", FlowRouteFacts)
-    has_public_address = route is not None and not is_internal(route.forth.next_hop)
+    has_public_next_hop = route is not None and not is_internal(route.forth.next_hop)
     is_untranslated = rules is not None and rules.source_nat == ""
-    return last_hop.step.role is Role.ROUTER and is_outbound and has_public_address and is_untranslated
+    return last_hop.step.role is Role.ROUTER and is_outbound and has_public_next_hop and is_untranslated
 
 
 async def compare_addresses(inspector: HopInspector, hops: Sequence[InspectedHop]) -> list[InspectedHop]:
@@ -353,9 +356,9 @@ def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
     """For a failure without a known cause: what each host rules out, and whether other connections work."""
     for hop in hops:
         name = format_hop(hop.result)
-        state = hop.facts("flow_seen", FlowSeenFacts)
+        seen_facts = hop.facts("flow_seen", FlowSeenFacts)
         route = hop.facts("flow_route", FlowRouteFacts)
-        rules = hop.facts("flow_filter", FlowFilterFacts)
+        firewall = hop.facts("flow_filter", FlowFilterFacts)
         attempts = hop.facts("flow_attempts", FlowAttemptsFacts)
         notes = []
         dead_end = describe_dead_end(hop.step)
@@ -367,11 +370,11 @@ def list_observations(hops: Sequence[InspectedHop]) -> Iterator[str]:
             if route.forth.neighbour == "PERMANENT":
                 neighbor_note = f", with a static neighbor entry for {route.forth.mac} that may be stale"
             notes.append(f"routes it to {route.forth.next_hop} on {route.forth.interface}{neighbor_note}")
-        if rules and rules.verdict == rules.reply_verdict == "accept":
+        if firewall and firewall.verdict == firewall.reply_verdict == "accept":
             notes.append("its firewall accepts it")
-        if state and hop.step.role is Role.SERVER and state.listeners:
-            notes.append(f"listens on the port and holds {state.served} accepted connections")
-        if state and state.half_open and route and route.back:
+        if seen_facts and hop.step.role is Role.SERVER and seen_facts.listeners:
+            notes.append(f"listens on the port and holds {seen_facts.served} accepted connections")
+        if seen_facts and seen_facts.half_open and route and route.back:
             notes.append(f"receives the SYNs and replies on {route.back.interface}, but no ACK comes back")
         if attempts and attempts.compared.host_connects is not None:
             notes.append(f"{'can' if attempts.compared.host_connects else 'cannot'} connect there itself")

@@ -55,10 +55,10 @@ async def follow_proxy(
 def may_be_proxy(hop: InspectedHop) -> bool:
     """Whether a listener that completes handshakes looks like an engine's: it has a DNAT rule, or does not accept."""
     rules = hop.facts("flow_filter", FlowFilterFacts)
-    state = hop.facts("flow_seen", FlowSeenFacts)
+    seen_facts = hop.facts("flow_seen", FlowSeenFacts)
     if rules and rules.near_miss:
         return True
-    return state is not None and any(listener.waiting for listener in state.listeners)
+    return seen_facts is not None and any(listener.waiting for listener in seen_facts.listeners)
 
 
 async def _find_publisher(search: OwnerSearch, hop: InspectedHop) -> tuple[Container, PublishedPort] | None:
@@ -107,7 +107,7 @@ def _check_client(
             yield namespace, defect.model_copy(update={"kind": "icc-off", "actual": network.name})
         return
     if networks and all(network.internal for network in networks) and is_isolated:
-        yield namespace, _describe_internal(client, networks, destination)
+        yield namespace, _internal_network_defect(client, networks, destination)
     if cause is None or layer_order(get_traits(cause).layer) <= layer_order(Layer.ROUTE):
         yield from _check_bridges(search, namespace.host, client, networks)
     outbound_network = next((network for network in networks if not network.internal and network.masquerade), None)
@@ -123,7 +123,7 @@ def _check_client(
         )
 
 
-def _describe_internal(container: Container, networks: Sequence[Network], target: str) -> Defect:
+def _internal_network_defect(container: Container, networks: Sequence[Network], target: str) -> Defect:
     return Defect(
         kind="internal-network", target=target, actual=networks[0].name, container=describe_container(container)
     )
@@ -162,16 +162,18 @@ async def _check_published(
     fields: Mapping[str, str] = {}
     if not port.active or not containers.is_published_on(port, hop.step.flow.to):
         fields = _explain_unpublished(hop, container, port, networks)
-    elif lost_address := next(_check_bridges(search, hop.namespace.host, container, networks), None):
-        return [lost_address]
+    elif bridge_address_defect := next(_check_bridges(search, hop.namespace.host, container, networks), None):
+        return [bridge_address_defect]
     elif server and is_listening(server) is False:
         fields = await _describe_closed_target(inspector, server, port)
     elif _manages_firewall(engines, container) and _lacks_rules(hop, engines, container):
         fields = {"kind": "engine-rules", "detail": f"that forward port {port.port} to the container {container.label}"}
     if not fields:
         return []
-    ports = {"target": str(port.port), "expected": str(port.target_port), "address": port.address}
-    return [(hop.namespace, Defect.model_validate({**ports, **fields, "container": describe_container(container)}))]
+    port_fields = {"target": str(port.port), "expected": str(port.target_port), "address": port.address}
+    return [
+        (hop.namespace, Defect.model_validate({**port_fields, **fields, "container": describe_container(container)}))
+    ]
 
 
 def _explain_unpublished(

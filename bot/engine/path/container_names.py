@@ -58,7 +58,7 @@ def forwards_from_host(engines: ContainerEngineFacts, client: Container, server:
 def compare_with_host(client: Container, failing: Sequence[DnsAnswer], host: FlowDnsFacts) -> Defect | None:
     """Whether the host resolves the name through other DNS servers than those that fail the container."""
     working_servers = [answer.server for answer in (*host.upstreams, *host.answers) if answer.addresses]
-    reachable_servers = [server for server in working_servers if not server.startswith("127.") and server != "::1"]
+    non_loopback_servers = [server for server in working_servers if not server.startswith("127.") and server != "::1"]
     if (
         not failing
         or not working_servers
@@ -69,7 +69,7 @@ def compare_with_host(client: Container, failing: Sequence[DnsAnswer], host: Flo
         kind="container-dns",
         target=host.name,
         actual=failing[0].server,
-        expected=next(iter(reachable_servers), ""),
+        expected=next(iter(non_loopback_servers), ""),
         detail=f"answers {failing[0].rcode}" if failing[0].rcode else "does not answer",
         container=describe_container(client),
     )

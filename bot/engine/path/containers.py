@@ -126,12 +126,12 @@ def _list_address_subnets(engines: ContainerEngineFacts, container: Container) -
 def add_engine_state(route: FlowRouteFacts, engines: ContainerEngineFacts, namespace: NamespaceRef) -> FlowRouteFacts:
     """Add what a finding needs to word its advice for the engine."""
     own_container = find_container_in(engines, namespace)
-    subnets: dict[str, str] = {}
+    subnet_by_address: dict[str, str] = {}
     for container in engines.containers:
         if not container.user:
-            subnets.update(_list_address_subnets(engines, container))
+            subnet_by_address.update(_list_address_subnets(engines, container))
     update = {
         "container": describe_container(own_container) if own_container else FlowContainer(),
-        "container_subnets": subnets,
+        "container_subnets": subnet_by_address,
     }
     return route.model_copy(update=update)

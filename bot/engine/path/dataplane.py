@@ -52,5 +52,5 @@ def _is_on_link(hop: InspectedHop) -> bool:
 
 
 def _has_conntrack_entry(hop: InspectedHop) -> bool:
-    state = hop.facts("flow_seen", FlowSeenFacts)
-    return state is not None and any(flow.source == hop.step.source for flow in state.tracked)
+    seen_facts = hop.facts("flow_seen", FlowSeenFacts)
+    return seen_facts is not None and any(flow.source == hop.step.source for flow in seen_facts.tracked)

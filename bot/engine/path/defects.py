@@ -33,7 +33,9 @@ async def add_defects(
     if not is_address(destination):
         return list(hops)
     survey = await survey_path(inspector, search, hops)
-    suspect_legs = [leg for leg in (*survey.legs, *survey.reverse_legs) if _is_suspect(leg, search.owners)]
+    suspect_legs = [
+        leg for leg in (*survey.legs, *survey.reverse_legs) if _needs_neighbor_comparison(leg, search.owners)
+    ]
     namespaces = [*survey.list_namespaces(), *await _list_neighbors(search, suspect_legs)]
     layout = await read_layout(inspector, search, namespaces, destination)
     located_defects = [*find_link_defects(layout, survey), *find_route_defects(layout, survey)]
@@ -107,7 +109,7 @@ async def attach_defects(
     return result
 
 
-def _is_suspect(leg: Leg, owners: AddressOwners) -> bool:
+def _needs_neighbor_comparison(leg: Leg, owners: AddressOwners) -> bool:
     is_static = leg.route.neighbour == "PERMANENT"
     is_lost = leg.is_misrouted and (leg.uses_default_route or leg.route.kind in TUNNEL_KINDS)
     to_container = any(owner.pid for owner in owners.by_address.get(leg.target, ()))

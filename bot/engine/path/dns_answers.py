@@ -75,9 +75,9 @@ async def compare_resolvers(
     inspector: HopInspector, search: OwnerSearch, client: NamespaceRef, dns: FlowDnsFacts, answer: DnsAnswer
 ) -> Sequence[LocatedDefect]:
     """The line of resolv.conf in which a client differs from all of its peers, if the name resolves for them."""
-    result = _describe_result(answer, dns.name)
-    peers = await _query_peers(inspector, search, client, dns, only_different=answer.outcome != "answered")
-    working_peers = {peer: facts for peer, facts in peers.items() if _has_resolved(facts)}
+    answer_text = _describe_result(answer, dns.name)
+    dns_by_peer = await _query_peers(inspector, search, client, dns, only_different=answer.outcome != "answered")
+    working_peers = {peer: facts for peer, facts in dns_by_peer.items() if _has_resolved(facts)}
     if not dns.listed_servers and answer.outcome == "refused":
         servers = [server for facts in working_peers.values() for server in facts.listed_servers]
         expected_server = next(iter(servers), "")
@@ -89,7 +89,7 @@ async def compare_resolvers(
                 ),
             )
         ]
-    if not working_peers or len(working_peers) < len(peers):
+    if not working_peers or len(working_peers) < len(dns_by_peer):
         return []
     peer_dns = next(iter(working_peers.values()))
     peer_answer = pick_answer(peer_dns)
@@ -108,7 +108,10 @@ async def compare_resolvers(
     else:
         expected_server = _list_effective_servers(peer_dns)[0]
     return [
-        (client, defect.model_copy(update={"actual": actual_server, "expected": expected_server, "detail": result}))
+        (
+            client,
+            defect.model_copy(update={"actual": actual_server, "expected": expected_server, "detail": answer_text}),
+        )
     ]
 
 
@@ -129,15 +132,15 @@ async def compare_servers(
         return []
     if not dns.listed_servers:
         return [(client, Defect(kind="nameserver"))] if answer.outcome == "refused" else []
-    peers = await _query_peers(inspector, search, client, dns, only_different=True)
-    answers = [pick_answer(peer) for peer in peers.values()]
+    dns_by_peer = await _query_peers(inspector, search, client, dns, only_different=True)
+    answers = [pick_answer(peer) for peer in dns_by_peer.values()]
     working_servers = [
         answer.server for answer in answers if answer and answer.rcode in _FINAL_CODES and is_remote(answer.server)
     ]
     # Of two hosts that differ, either may have the intended server.
-    if len(working_servers) < max(2, len(peers)) or len(set(working_servers)) > 1:
+    if len(working_servers) < max(2, len(dns_by_peer)) or len(set(working_servers)) > 1:
         return []
-    defect = Defect(kind="nameserver", actual=server, expected=working_servers[0], witnesses=list_names(peers))
+    defect = Defect(kind="nameserver", actual=server, expected=working_servers[0], witnesses=list_names(dns_by_peer))
     return [(client, defect.model_copy(update={"detail": _TEXT_BY_OUTCOME[answer.outcome]}))]
 
 
@@ -190,28 +193,32 @@ async def compare_answers(
         return []
     answer = pick_answer(dns)
     culprit = client.namespace
-    source = "/etc/hosts"
-    server = None
+    answer_source = "/etc/hosts"
+    dns_server_step = None
     if route.to not in dns.hosts_entries:
         if answer is None or route.to not in answer.addresses:
             return []
         query = Flow(answer.server, DNS_PORT, "udp", pid=client.namespace.pid)
-        server = find_dns_host(await find_path(inspector.look_up_route_cached, search.find, client.namespace, query))
-        source = f"DNS server {answer.server}"
+        dns_server_step = find_dns_host(
+            await find_path(inspector.look_up_route_cached, search.find, client.namespace, query)
+        )
+        answer_source = f"DNS server {answer.server}"
     name = answer.names[0] if answer and route.to in answer.addresses else dns.name
-    other_answers = _list_other_answers(inspector, search, client.namespace, route, dns=dns, server=server)
+    other_answers = _list_other_answers(inspector, search, client.namespace, route, dns=dns, server=dns_server_step)
     async for source_label, addresses, is_peer in other_answers:
         other_address = next((address for address in addresses if (":" in address) == (":" in route.to)), "")
         if not other_address or route.to in addresses:
             continue
         is_allowed = await search.find(other_address, "", client.namespace) is not None or allow_external()
         if is_allowed and await can_connect(inspector, client.namespace, replace(client.step.flow, to=other_address)):
-            if server and not is_peer:
-                culprit = server.namespace
+            if dns_server_step and not is_peer:
+                culprit = dns_server_step.namespace
             defect = Defect(
                 kind="answer", target=name, actual=route.to, expected=other_address, witnesses=[source_label]
             )
-            return [(culprit, defect.model_copy(update={"detail": "" if culprit != client.namespace else source}))]
+            return [
+                (culprit, defect.model_copy(update={"detail": "" if culprit != client.namespace else answer_source}))
+            ]
         break  # each further attempt could take seconds
     return []
 

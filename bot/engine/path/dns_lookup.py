@@ -88,7 +88,7 @@ class LookupTracer:
         async with asyncio.TaskGroup() as tasks:
             query_task = tasks.create_task(self.inspector.look_up_name(namespace, name))
             path = await self._find_path(namespace, first_server)
-            upstreams = await self._query_upstreams(path, name)
+            upstream_answers = await self._query_upstreams(path, name)
             if not query_task.done():
                 await self.inspector.find_rate_limit(
                     [step for step in path.steps if step.namespace.host != namespace.host]
@@ -112,16 +112,16 @@ class LookupTracer:
             return Lookup(hops=await attach_defects(self.inspector, hops, [(namespace, defect)], NOT_REQUESTED))
         if answer.server != first_server:
             path = await self._find_path(namespace, answer.server)
-            upstreams = await self._query_upstreams(path, name)
-        upstreams = upstreams or _list_local_upstreams(dns, answer)
+            upstream_answers = await self._query_upstreams(path, name)
+        upstream_answers = upstream_answers or _list_local_upstreams(dns, answer)
         host_dns = await self.inspector.look_up_name(NamespaceRef(namespace.host), name) if container else None
         if container is None or host_dns is None:
-            return await self._explain(path, dns, answer, upstreams)
+            return await self._explain(path, dns, answer, upstream_answers)
         if forwards_from_host(engines, container, answer.server, dns):
-            upstreams = host_dns.upstreams or host_dns.answers
-            return await self._explain(path, dns, answer, upstreams, forwarder=NamespaceRef(namespace.host))
-        defect = compare_with_host(container, upstreams or dns.answers, host_dns)
-        return await self._explain(path, dns, answer, upstreams, wrong_server=defect)
+            upstream_answers = host_dns.upstreams or host_dns.answers
+            return await self._explain(path, dns, answer, upstream_answers, forwarder=NamespaceRef(namespace.host))
+        defect = compare_with_host(container, upstream_answers or dns.answers, host_dns)
+        return await self._explain(path, dns, answer, upstream_answers, wrong_server=defect)
 
     async def _explain(
         self,
@@ -144,9 +144,9 @@ class LookupTracer:
         else:
             path, hops = await self._inspect(path, answer, sample=not upstreams_down and wrong_server is None)
         failure = FailedLookup(dns.name, answer.server)
-        server = find_dns_host(path)
-        if forwarder is None and server:
-            forwarder = server.namespace
+        dns_server_step = find_dns_host(path)
+        if forwarder is None and dns_server_step:
+            forwarder = dns_server_step.namespace
         is_upstream_failure = upstreams_down and answer.rcode in ("", "SERVFAIL", "REFUSED")
         if is_upstream_failure and forwarder and not find_certain_cause(hops):
             upstream_path = await self._find_path(forwarder, upstreams[0].server)
@@ -171,8 +171,8 @@ class LookupTracer:
         defect = Defect(kind="unresolved", target=dns.name, detail="; ".join(details))
         culprit = hops[0].namespace
         has_no_record = answer.rcode and not answer.addresses and not upstreams_down
-        if has_no_record and server and server.namespace != culprit:
-            culprit = server.namespace
+        if has_no_record and dns_server_step and dns_server_step.namespace != culprit:
+            culprit = dns_server_step.namespace
             defect = defect.model_copy(update={"kind": "no-record"})
         return Lookup(hops=await attach_defects(self.inspector, hops, [(culprit, defect)], attempts), gaps=path.gaps)
 
@@ -194,10 +194,10 @@ class LookupTracer:
         return await find_path(self.inspector.look_up_route_cached, self.search.find, origin, query)
 
     async def _query_upstreams(self, path: NetworkPath, name: str) -> Sequence[DnsAnswer]:
-        server = find_dns_host(path)
-        if server is None or len(path.steps) == 1:
+        dns_server_step = find_dns_host(path)
+        if dns_server_step is None or len(path.steps) == 1:
             return ()
-        dns = await self.inspector.look_up_name(server.namespace, name, client=server.source)
+        dns = await self.inspector.look_up_name(dns_server_step.namespace, name, client=dns_server_step.source)
         return dns.upstreams if dns else ()
 
 

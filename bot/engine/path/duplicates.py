@@ -113,14 +113,14 @@ async def _probe_from_owner(
     inspector: HopInspector, search: OwnerSearch, neighbor_link: NeighborLink, owner: InspectedHop
 ) -> LocatedDefect | None:
     """A machine that answers a host's request for its own address has that address too."""
-    replies = await inspector.probe_neighbor(owner.step, neighbor_link.address)
-    if not replies:
+    reply_macs = await inspector.probe_neighbor(owner.step, neighbor_link.address)
+    if not reply_macs:
         return None
     config = await inspector.read_config(owner.namespace, neighbor_link.address)
     if config is None:
         return None
     # Another interface of the owner answers too, if it is on the same link.
-    other_macs = sorted(set(replies) - {AZURE_MAC, *(link.mac for link in config.links)})
+    other_macs = sorted(set(reply_macs) - {AZURE_MAC, *(link.mac for link in config.links)})
     if not other_macs:
         return None
     if neighbor_link.route.mac in other_macs:
@@ -152,7 +152,7 @@ async def _may_be_proxy_arp(inspector: HopInspector, neighbor_link: NeighborLink
     if config is None:
         return True
     gateways = {gateway for route in config.routes for gateway in route.gateways}
-    return not gateways.isdisjoint(_list_aliases(config, neighbor_link))
+    return not gateways.isdisjoint(_list_same_mac_addresses(config, neighbor_link))
 
 
 async def _serves_instead(inspector: HopInspector, owner: InspectedHop, other_owner: NamespaceRef) -> bool:
@@ -166,23 +166,23 @@ async def _probe_from_sender(
 ) -> LocatedDefect | None:
     """Only a third machine gets both replies of two that share a MAC address, or that netdiag cannot read."""
     sender = neighbor_link.sender
-    replies = await inspector.probe_neighbor(sender.step, neighbor_link.address)
-    if not replies:
+    reply_macs = await inspector.probe_neighbor(sender.step, neighbor_link.address)
+    if not reply_macs:
         return None
-    macs = sorted(set(replies))
+    macs = sorted(set(reply_macs))
     if neighbor_link.route.mac in macs:
         duplicate = await _find_duplicate_mac(inspector, search, neighbor_link)
         if duplicate:
             return duplicate
-    request = f"one request for {neighbor_link.address} on {neighbor_link.route.interface}"
+    request_text = f"one request for {neighbor_link.address} on {neighbor_link.route.interface}"
     if len(macs) > 1 and neighbor_link.owner is None:
         observation = (
-            f"gets replies from {' and '.join(macs)} to {request}, and is using {neighbor_link.route.mac}: "
+            f"gets replies from {' and '.join(macs)} to {request_text}, and is using {neighbor_link.route.mac}: "
             "a duplicate IP address, unless they are NICs of one machine"
         )
-    elif len(macs) == 1 and len(replies) > 1:
+    elif len(macs) == 1 and len(reply_macs) > 1:
         observation = (
-            f"gets {len(replies)} replies from {macs[0]} to {request}: "
+            f"gets {len(reply_macs)} replies from {macs[0]} to {request_text}: "
             "a clone with a duplicate MAC and IP address, unless the network is duplicating frames"
         )
     else:
@@ -197,21 +197,21 @@ async def _find_duplicate_mac(
     sender = neighbor_link.sender
     owner = neighbor_link.owner
     config = await inspector.read_config(sender.namespace, neighbor_link.address)
-    aliases = _list_aliases(config, neighbor_link) if config else []
+    aliases = _list_same_mac_addresses(config, neighbor_link) if config else []
     if owner:
         aliases = [alias for alias in aliases if owner.namespace.host not in _list_hosts(search, alias)]
     if not aliases:
         return None
     alias = aliases[0]
-    port = await _find_bridge_port(inspector, neighbor_link, neighbor_link.address)
+    bridge_port = await _find_bridge_port(inspector, neighbor_link, neighbor_link.address)
     if neighbor_link.route.mac not in await inspector.probe_neighbor(sender.step, alias):
         return None
-    other_port = await _find_bridge_port(inspector, neighbor_link, alias)
-    if port and other_port and port != other_port:
+    alias_bridge_port = await _find_bridge_port(inspector, neighbor_link, alias)
+    if bridge_port and alias_bridge_port and bridge_port != alias_bridge_port:
         detail = (
             f"sees the MAC address {neighbor_link.route.mac} moving between "
             f"the ports of {neighbor_link.route.interface}: "
-            f"{neighbor_link.address} uses it on {port}, and {alias} on {other_port}"
+            f"{neighbor_link.address} uses it on {bridge_port}, and {alias} on {alias_bridge_port}"
         )
         return neighbor_link.build_defect("duplicate-mac", sender.namespace, detail=detail)
     if owner and neighbor_link.arrives is False and await _cannot_answer_for(inspector, neighbor_link, owner, alias):
@@ -221,7 +221,7 @@ async def _find_duplicate_mac(
     return None
 
 
-def _list_aliases(config: FlowConfigFacts, neighbor_link: NeighborLink) -> list[str]:
+def _list_same_mac_addresses(config: FlowConfigFacts, neighbor_link: NeighborLink) -> list[str]:
     """The other addresses that resolve to the next hop's MAC address on that link, recently confirmed ones first."""
     route = neighbor_link.route
     entries = [

@@ -69,9 +69,9 @@ async def investigate(
     may_be_duplicate = may_send_arp and has_unexpected_mac(path.steps)
     is_simple = not (large_packets_lost or path.gaps or inspect_all or may_be_duplicate)
     if is_healthy and is_simple and path.steps[0].flow.protocol == "tcp":
-        endpoints = await _inspect_endpoints(inspector, hops, attempts)
-        if not any(map(find_translations, endpoints.values())):
-            hops = [endpoints.get(index, hop) for index, hop in enumerate(hops)]
+        end_hops = await _inspect_end_hops(inspector, hops, attempts)
+        if not any(map(find_translations, end_hops.values())):
+            hops = [end_hops.get(index, hop) for index, hop in enumerate(hops)]
             return path, await _inspect_behind_listener(inspector, search, hops, attempts)
     hops[0] = replace(hops[0], step=await _add_known_addresses(hops[0].step, search))
     path, hops = await follow_translations(inspector, search, path, await inspector.inspect(hops), attempts)
@@ -167,7 +167,7 @@ def _may_be_wrong_address(hops: Sequence[InspectedHop]) -> bool:
     return is_absent or get_traits(cause).rank is Rank.SYMPTOM
 
 
-async def _inspect_endpoints(
+async def _inspect_end_hops(
     inspector: HopInspector, hops: Sequence[InspectedHop], attempts: Attempts
 ) -> dict[int, InspectedHop]:
     """Inspect the ends of a path whose attempts succeeded. Returns them by their index in `hops`."""
@@ -175,8 +175,8 @@ async def _inspect_endpoints(
     indexes = [0]  # the client's older connections may hang
     if outcomes != {"answered"}:  # a server's kernel completes the handshake even if no program accepts
         indexes += [index for index, hop in enumerate(hops) if index and hop.step.role is Role.SERVER]
-    endpoints = await inspector.inspect([hops[index] for index in indexes])
-    return dict(zip(indexes, endpoints, strict=True))
+    end_hops = await inspector.inspect([hops[index] for index in indexes])
+    return dict(zip(indexes, end_hops, strict=True))
 
 
 async def _inspect_behind_listener(

@@ -69,7 +69,7 @@ class FlowFollower:
     def _select_flows(self, host: Host, report: HostReport) -> dict[str, PathQuestion]:
         if host.transport is Transport.REPLAY:
             return {}
-        observations = {finding.fingerprint for finding in report.findings if is_observation(finding)}
+        observation_fingerprints = {finding.fingerprint for finding in report.findings if is_observation(finding)}
         flow_questions: dict[str, PathQuestion] = {}
         route_questions: dict[str, PathQuestion] = {}
         for finding in report.findings:
@@ -78,7 +78,7 @@ class FlowFollower:
             is_suspected = finding.severity is Severity.INFO
             if is_suspected and (finding.id != CONNECTIONS_FAILING or self.actor.kind == "schedule"):
                 continue
-            if finding.explained_by and finding.explained_by not in observations:
+            if finding.explained_by and finding.explained_by not in observation_fingerprints:
                 continue
             root_finding = finding.model_copy(update={"explained_by": None})
             may_connect = self.service.observer.test_connections
@@ -92,16 +92,16 @@ class FlowFollower:
 
     async def _get_trace(self, question: PathQuestion) -> Trace | None:
         """Trace a flow, unless another trace to its destination has the answer."""
-        flow = _flow_key(question)
+        flow_key = _flow_key(question)
         destination = question.endpoint
-        async with self.locks[flow]:
+        async with self.locks[flow_key]:
             async with self.locks[destination]:  # many hosts often fail at one destination for one reason
                 if all(traced.endpoint != destination for traced, _ in filter(None, self.traces.values())):
-                    await self._trace(flow, question)
+                    await self._trace(flow_key, question)
             shared_traces = [trace for trace in self.traces.values() if trace and is_shared_cause(*trace, question)]
             if not shared_traces:
-                await self._trace(flow, question)
-        trace = self.traces.get(flow) or next(iter(shared_traces), None)
+                await self._trace(flow_key, question)
+        trace = self.traces.get(flow_key) or next(iter(shared_traces), None)
         if trace is None:
             return None
         _, path_report = trace

@@ -99,7 +99,7 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
         container = FlowContainer()
     subnets = route_facts.container_subnets if isinstance(route_facts, FlowRouteFacts) else {}
     findings = tuple(
-        _target_container(_use_subnets(withhold_unproven_offers(finding), subnets), namespace, container)
+        _target_container(_widen_rules_to_subnets(withhold_unproven_offers(finding), subnets), namespace, container)
         for finding in report.findings
         if affects_flow(finding, step) and premises_hold(finding, step, results, has_dnat=bool(backends))
     )
@@ -134,7 +134,7 @@ def summarize_hop(step: RouteStep, visit: VisitResult, report: HostReport) -> Pa
     )
 
 
-def _use_subnets(finding: Finding, subnets: Mapping[str, str]) -> Finding:
+def _widen_rules_to_subnets(finding: Finding, subnets: Mapping[str, str]) -> Finding:
     """A container gets another address when it is recreated, so an advised firewall rule names its network's subnet."""
     if not subnets or finding.id not in ("path-filtered", "path-not-masqueraded"):
         return finding

@@ -201,19 +201,19 @@ class HopInspector:
 
         The counters of candidate rules have been read once. This sends packets and reads them again.
         """
-        rules: dict[NamespaceRef, FlowFilterFacts] = {}
+        firewall_by_namespace: dict[NamespaceRef, FlowFilterFacts] = {}
         for namespace, hop in {hop.namespace: hop for hop in hops}.items():
             facts = hop.facts("flow_filter", FlowFilterFacts)
             if facts and facts.denials:
-                rules[namespace] = facts
-        if not rules:
+                firewall_by_namespace[namespace] = facts
+        if not firewall_by_namespace:
             return list(hops)
         packets_per_server = await self._send_burst(hops)
         if not packets_per_server:
             return list(hops)
 
         async def count(hop: InspectedHop) -> InspectedHop:
-            rules_before = rules.get(hop.namespace)
+            rules_before = firewall_by_namespace.get(hop.namespace)
             if rules_before is None or isinstance(hop.visit, HostFailure):
                 return hop
             rules_after = read_facts(await self._visit(hop.namespace, hop.step.flow, ["flow_filter"]), "flow_filter")

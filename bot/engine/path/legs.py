@@ -93,8 +93,10 @@ async def survey_path(inspector: HopInspector, search: OwnerSearch, hops: Sequen
     steps = [replace(hop.step, route=hop.facts("flow_route", FlowRouteFacts) or hop.step.route) for hop in hops]
     routed_steps = _list_routed_steps(steps, [_find_backend(hop) for hop in hops])
     await asyncio.gather(surveyor.add_requests(routed_steps), surveyor.add_replies(routed_steps))
-    tunnels = {(leg.namespace, leg.route.tunnel_remote): leg for leg in surveyor.survey.legs if leg.route.tunnel_remote}
-    await asyncio.gather(*map(surveyor.add_tunnel, list(tunnels.values())[:MAX_TUNNELS]))
+    leg_by_tunnel = {
+        (leg.namespace, leg.route.tunnel_remote): leg for leg in surveyor.survey.legs if leg.route.tunnel_remote
+    }
+    await asyncio.gather(*map(surveyor.add_tunnel, list(leg_by_tunnel.values())[:MAX_TUNNELS]))
     return surveyor.survey
 
 
@@ -105,8 +107,8 @@ class _Surveyor:
     survey: RoutingSurvey = field(default_factory=RoutingSurvey)
 
     async def add_requests(self, routed_steps: Sequence[_RoutedStep]) -> None:
-        dead_end = _find_dead_end(routed_steps)
-        reverse_steps = await self._trace_reverse(routed_steps[dead_end]) if dead_end is not None else ()
+        dead_end_index = _find_dead_end(routed_steps)
+        reverse_steps = await self._trace_reverse(routed_steps[dead_end_index]) if dead_end_index is not None else ()
         self._add(routed_steps, reverse_steps)
         self.survey.reverse_legs += _list_legs(reverse_steps, routed_steps)
         self.survey.addresses += _list_addresses(reverse_steps)
@@ -228,7 +230,7 @@ def _find_dead_end(routed_steps: Sequence[_RoutedStep]) -> int | None:
 
 
 def _list_legs(routed_steps: Sequence[_RoutedStep], reverse_steps: Sequence[_RoutedStep]) -> Iterator[Leg]:
-    dead_end = _find_dead_end(routed_steps)
+    dead_end_index = _find_dead_end(routed_steps)
     arrivals = {routed_step.step.namespace: routed_step.arrival for routed_step in reverse_steps}
     for index, routed_step in enumerate(routed_steps):
         namespace = routed_step.step.namespace
@@ -245,7 +247,7 @@ def _list_legs(routed_steps: Sequence[_RoutedStep], reverse_steps: Sequence[_Rou
             routed_step.step.source,
             routed_step.facts.card,
             arrivals.get(namespace),
-            is_misrouted=dead_end is not None and index <= dead_end,
+            is_misrouted=dead_end_index is not None and index <= dead_end_index,
             is_endpoint=not flow.source and flow.protocol == "tcp" and bool(flow.port),
             min_routers=min_routers,
         )

@@ -44,10 +44,10 @@ def check_ingress_link(layout: Layout, namespace: NamespaceRef, address: str) ->
     elif not namespace.pid and link.kind != "bridge":  # these two only reflect the state of a container's veth
         yield namespace, Defect(kind="no-carrier", interface=link.name, actual=address)
     else:
-        ports = list_uplinks(layout.configs[namespace], link.name)
-        if len(ports) == 1 and not ports[0].carrier:
-            kind = "no-carrier" if ports[0].up else "link-down"
-            yield namespace, Defect(kind=kind, interface=ports[0].name, actual=address, detail=link.name)
+        uplinks = list_uplinks(layout.configs[namespace], link.name)
+        if len(uplinks) == 1 and not uplinks[0].carrier:
+            kind = "no-carrier" if uplinks[0].up else "link-down"
+            yield namespace, Defect(kind=kind, interface=uplinks[0].name, actual=address, detail=link.name)
 
 
 def _check_egress_link(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
@@ -176,8 +176,8 @@ def _check_next_hop(layout: Layout, leg: Leg, survey: RoutingSurvey) -> Iterator
         yield from check_ingress_link(layout, owner.namespace, next_hop)
     elif bridge is None and layout.is_owned(next_hop):
         return
-    elif former_owners := list(_find_former_owner(layout, leg)):
-        yield from former_owners
+    elif lost_address_defects := list(_find_former_owner(layout, leg)):
+        yield from lost_address_defects
     elif not _is_silent(layout, leg):
         return
     elif next_hop == leg.target:
@@ -230,9 +230,9 @@ def _check_unaddressed_ingress(layout: Layout, leg: Leg, legs: Sequence[Leg]) ->
     config = layout.configs.get(leg.namespace)
     if config is None or not leg.route.reason.startswith("Invalid") or leg.route.blackhole:
         return
-    macs = {link.mac for link in list_unaddressed_links(config) if link.name == leg.ingress}
+    unaddressed_ingress_macs = {link.mac for link in list_unaddressed_links(config) if link.name == leg.ingress}
     for sender in legs:
-        if sender.route.mac in macs and not layout.is_owned(sender.route.next_hop):
+        if sender.route.mac in unaddressed_ingress_macs and not layout.is_owned(sender.route.next_hop):
             reason = f"{sender.namespace.name} expects at its MAC address"
             yield _report_lost_address(layout, leg.namespace, sender.route.next_hop, reason, leg.ingress)
 
@@ -250,15 +250,15 @@ def _find_former_owner(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
 
 def _find_unaddressed_container(layout: Layout, leg: Leg) -> Iterator[LocatedDefect]:
     """The only container of this host that has an interface but no address."""
-    containers = []
+    unaddressed_links = []
     for namespace, config in layout.configs.items():
         is_local_container = namespace.pid and namespace.host == leg.namespace.host
         if not is_local_container or layout.list_attachments(namespace):
             continue
         if links := list_unaddressed_links(config):
-            containers.append((namespace, links[0]))
-    if len(containers) == 1 and leg.route.kind in ("bridge", "veth") and not leg.namespace.pid:
-        [(namespace, link)] = containers
+            unaddressed_links.append((namespace, links[0]))
+    if len(unaddressed_links) == 1 and leg.route.kind in ("bridge", "veth") and not leg.namespace.pid:
+        [(namespace, link)] = unaddressed_links
         yield namespace, Defect(kind="no-address", interface=link.name, expected=leg.target)
 
 
@@ -299,32 +299,34 @@ def _compare_gateway(
     if bridge and not bridge.addresses:
         yield _report_lost_gateway(layout, host, gateway, bridge.name)
         return
-    router = None
+    router_address = None
     if bridge:
-        router = layout.find_attachment(host, bridge.name, gateway)
+        router_address = layout.find_attachment(host, bridge.name, gateway)
     elif leg.reverse_arrival and leg.reverse_arrival.interface == leg.route.interface:
-        router = layout.find_attachment(leg.reverse_arrival.sender, leg.reverse_arrival.sender_interface, gateway)
+        router_address = layout.find_attachment(
+            leg.reverse_arrival.sender, leg.reverse_arrival.sender_interface, gateway
+        )
     elif own_address := layout.find_attachment(leg.namespace, leg.route.interface, gateway):
         # Behind NAT, the replies take another path, but they still pass the router that is nearest to the target.
         traversed_routers = {
             item.namespace for item in survey.reverse_legs if item.ingress and item.source == leg.target
         }
         peers = [peer for peer in layout.list_peers(own_address) if peer.namespace in traversed_routers]
-        router = peers[0] if len(peers) == 1 else None
-    expected_gateway = router.ip if router else _find_common_gateway(layout, leg)
-    gateway_users = layout.list_gateway_users(expected_gateway, leg.namespace)
+        router_address = peers[0] if len(peers) == 1 else None
+    expected_gateway = router_address.ip if router_address else _find_common_gateway(layout, leg)
+    expected_gateway_users = layout.list_gateway_users(expected_gateway, leg.namespace)
     if other_users:
-        if router and router.namespace not in other_users and not gateway_users:
-            yield _report_lost_gateway(layout, router.namespace, gateway, router.link.name)
-    elif gateway_users or (router and _is_address_confirmed(layout, leg, router)):
+        if router_address and router_address.namespace not in other_users and not expected_gateway_users:
+            yield _report_lost_gateway(layout, router_address.namespace, gateway, router_address.link.name)
+    elif expected_gateway_users or (router_address and _is_address_confirmed(layout, leg, router_address)):
         defect = Defect(
             kind="gateway",
             target=leg.target,
             interface=leg.route.interface,
             actual=gateway,
             expected=expected_gateway,
-            witnesses=list_names(user for user in gateway_users if user != leg.namespace),
-            detail=router.namespace.name if router else "",
+            witnesses=list_names(user for user in expected_gateway_users if user != leg.namespace),
+            detail=router_address.namespace.name if router_address else "",
         )
         yield leg.namespace, defect
 

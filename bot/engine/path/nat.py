@@ -49,14 +49,14 @@ def find_translations(hop: InspectedHop) -> Sequence[NatEndpoint]:
 
     Conntrack shows what happened. A refused connection leaves no entry, so the NAT rules are the second source.
     """
-    state = hop.facts("flow_seen", FlowSeenFacts)
+    seen_facts = hop.facts("flow_seen", FlowSeenFacts)
     rules = hop.facts("flow_filter", FlowFilterFacts)
     flow = hop.step.flow
     source = hop.step.source
-    if state is None or hop.step.role is Role.DIRECTOR:
+    if seen_facts is None or hop.step.role is Role.DIRECTOR:
         return ()
     conntrack_entries = sorted(
-        (entry for entry in state.tracked if entry.source == source), key=lambda entry: entry.answered
+        (entry for entry in seen_facts.tracked if entry.source == source), key=lambda entry: entry.answered
     )
     if flow.protocol == "tcp" and rules and rules.verdict == "accept" and not rules.backends:
         # a connection that a deleted DNAT rule once translated says nothing about new ones

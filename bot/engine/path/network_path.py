@@ -161,8 +161,8 @@ async def _follow(look_up_route: LookUpRoute, find_owner: FindOwner, steps: list
                 gap = f"{next_hop}, the next hop of {sender.host}, is not in the inventory"
             else:
                 gap = f"{sender.host} sends it back to {namespace.host}"
-            destination = await find_owner(flow.to, "", sender) if next_hop != flow.to else None
-            namespace, _ = destination or (None, "")
+            destination_owner = await find_owner(flow.to, "", sender) if next_hop != flow.to else None
+            namespace, _ = destination_owner or (None, "")
             if namespace is None or namespace in visited:
                 gaps.append(gap)
                 break

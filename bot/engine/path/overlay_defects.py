@@ -125,31 +125,37 @@ def _check_settings(layout: Layout, leg: Leg, tunnel: _Tunnel) -> Iterator[Locat
     """Whether both ends have the same VNI and UDP port. The other nodes show which one is wrong."""
     if any(entry.overrides for entry in tunnel.fdb):
         return
-    endpoints = {leg.namespace: tunnel.link, tunnel.peer.namespace: tunnel.peer.link}
-    own_settings, peer_settings = map(_describe_settings, endpoints.values())
+    link_by_tunnel_end = {leg.namespace: tunnel.link, tunnel.peer.namespace: tunnel.peer.link}
+    own_settings, peer_settings = map(_describe_settings, link_by_tunnel_end.values())
     if own_settings == peer_settings:
         return
-    settings = {}
+    other_node_settings = {}
     for namespace, config in layout.configs.items():
         link = _find_link(config, tunnel.link.name)
-        if namespace not in endpoints and link and link.vni:
-            settings[namespace] = _describe_settings(link)
-    votes = Counter(settings.values())
-    if votes[own_settings] > votes[peer_settings]:
+        if namespace not in link_by_tunnel_end and link and link.vni:
+            other_node_settings[namespace] = _describe_settings(link)
+    node_count_by_settings = Counter(other_node_settings.values())
+    if node_count_by_settings[own_settings] > node_count_by_settings[peer_settings]:
         culprit = tunnel.peer.namespace
         other = leg.namespace
     else:
         culprit = leg.namespace
         other = tunnel.peer.namespace
-    actual = _describe_settings(endpoints[culprit])
-    expected = _describe_settings(endpoints[other])
-    agreeing_names = list_names([other, *(namespace for namespace, item in settings.items() if item == expected)])
+    actual = _describe_settings(link_by_tunnel_end[culprit])
+    expected = _describe_settings(link_by_tunnel_end[other])
+    agreeing_names = list_names(
+        [other, *(namespace for namespace, item in other_node_settings.items() if item == expected)]
+    )
     sentence = (
-        f"has {actual} on {endpoints[culprit].name}, "
+        f"has {actual} on {link_by_tunnel_end[culprit].name}, "
         f"while the tunnel has {expected} on {format_first_names(agreeing_names, 3)}"
     )
     defect = Defect(
-        kind="overlay", target=leg.target, interface=endpoints[culprit].name, witnesses=agreeing_names, detail=sentence
+        kind="overlay",
+        target=leg.target,
+        interface=link_by_tunnel_end[culprit].name,
+        witnesses=agreeing_names,
+        detail=sentence,
     )
     yield culprit, defect.model_copy(update={"expected": _find_cni_agent(layout.configs[culprit])})
 

@@ -35,8 +35,8 @@ class AddressOwners:
 
     @staticmethod
     def of(facts_by_host: Mapping[str, HostAddressesFacts]) -> "AddressOwners":
-        namespaces: dict[str, list[NamespaceRef]] = {}
-        interfaces: dict[str, list[tuple[NamespaceRef, str]]] = {}
+        owners_by_address: dict[str, list[NamespaceRef]] = {}
+        owners_by_mac: dict[str, list[tuple[NamespaceRef, str]]] = {}
         all_namespaces: list[NamespaceRef] = []
         for host, facts in facts_by_host.items():
             host_namespace = NamespaceRef(host)
@@ -46,10 +46,10 @@ class AddressOwners:
                 if not entry.pid:
                     host_namespace = namespace
                 for address in entry.addresses:
-                    namespaces.setdefault(address, []).append(namespace)
+                    owners_by_address.setdefault(address, []).append(namespace)
             for interface, mac in facts.cards.items():
-                interfaces.setdefault(mac, []).append((host_namespace, interface))
-        return AddressOwners(namespaces, interfaces, all_namespaces)
+                owners_by_mac.setdefault(mac, []).append((host_namespace, interface))
+        return AddressOwners(owners_by_address, owners_by_mac, all_namespaces)
 
     def find_next_hop_owner(self, address: str, mac: str, sender: NamespaceRef) -> tuple[NamespaceRef, str] | None:
         """The owner of a next hop and its interface ("" if unknown). None if it is not in the inventory.

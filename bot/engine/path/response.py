@@ -86,7 +86,7 @@ class _ResponseCheck:
         client = UrlClient(self.inspector, self.hops[0].step, url)
         outer_before = await self._read_counters()
         counters_before = await self._read_counters()
-        facts, queues = await client.send_and_watch(count, self.hops)
+        facts, send_queue_samples = await client.send_and_watch(count, self.hops)
         if isinstance(facts, Unknown):
             return self._report_unsent(facts.reason)
         verdict = evaluate_requests(self.question, facts, ServerView())
@@ -99,10 +99,12 @@ class _ResponseCheck:
         verdict = evaluate_requests(
             self.question,
             facts,
-            self._build_server_view(counters_before, counters_after, is_server_waiting(queues, slow_requests)),
+            self._build_server_view(
+                counters_before, counters_after, is_server_waiting(send_queue_samples, slow_requests)
+            ),
         )
-        if black_hole := await self._find_black_hole(client, facts.requests, verdict):
-            return black_hole
+        if black_hole_report := await self._find_black_hole(client, facts.requests, verdict):
+            return black_hole_report
         if verdict.problem is None:  # only the earlier handshakes had trouble
             verdict = ResponseVerdict(self.report.status, _read_headline(self.report), request=verdict.request)
         if verdict.problem is None or verdict.problem.side in (None, Side.NETWORK):
@@ -131,16 +133,16 @@ class _ResponseCheck:
 
     async def examine_port(self, *, may_send_more: bool) -> PathReport:
         if _has_certain_cause(self.report):
-            black_hole = await self._test_mtu() if may_send_more else None
-            return black_hole or self.report
+            black_hole_report = await self._test_mtu() if may_send_more else None
+            return black_hole_report or self.report
         if may_send_more and self._has_lost_handshakes:
             bottleneck_report = await self._locate_with_burst()
             if bottleneck_report:
                 return bottleneck_report
         if self.report.status is not PathStatus.OK:
             return self.report
-        if may_send_more and (black_hole := await self._test_mtu()):
-            return black_hole
+        if may_send_more and (black_hole_report := await self._test_mtu()):
+            return black_hole_report
         server = self._build_server_view((), (), None)
         was_reset = any(attempt.outcome == "closed" and not attempt.closed_by for attempt in self.attempts.attempts)
         if may_send_more and was_reset:
@@ -164,13 +166,13 @@ class _ResponseCheck:
     def _build_server_view(
         self, counters_before: Reading, counters_after: Reading, has_queued_data: bool | None
     ) -> ServerView:
-        indexes = [index for index, hop in enumerate(self.hops) if hop.step.role is Role.SERVER]
-        indexes = [index for index in indexes if not _has_dnat(self.hops[index])]
-        if not indexes and _is_local(self.hops[0]):
-            indexes = [0]
-        if len(indexes) != 1:
+        server_indexes = [index for index, hop in enumerate(self.hops) if hop.step.role is Role.SERVER]
+        server_indexes = [index for index in server_indexes if not _has_dnat(self.hops[index])]
+        if not server_indexes and _is_local(self.hops[0]):
+            server_indexes = [0]
+        if len(server_indexes) != 1:
             return ServerView(has_queued_data=has_queued_data)
-        [index] = indexes
+        [index] = server_indexes
         old, new = (counters_before[index], counters_after[index]) if counters_before else (None, None)
         if old and new and old.resets is not None and new.resets is not None:
             resets = new.resets - old.resets

@@ -149,8 +149,8 @@ def evaluate_bare_port(question: PathQuestion, facts: FlowAttemptsFacts, server:
         return ResponseVerdict(PathStatus.BROKEN, f"{connect_text}, but {subject_text} closed at once", problem=problem)
     wait_ms = median_high(attempt.wait for attempt in attempts)
     if wait_ms >= SLOW_MS:
-        handshake = format_milliseconds(median_high(attempt.milliseconds for attempt in attempts))
-        text = f"the handshake takes only {handshake}, so the wait is for {server.name} to respond"
+        handshake_time_text = format_milliseconds(median_high(attempt.milliseconds for attempt in attempts))
+        text = f"the handshake takes only {handshake_time_text}, so the wait is for {server.name} to respond"
         problem = RequestProblem("path-slow-response", text, step=_suggest_server_check(server))
         return ResponseVerdict(
             PathStatus.SLOW, f"{connect_text}, but a response takes {format_milliseconds(wait_ms)}", "", problem
@@ -290,10 +290,10 @@ def _explain_close(question: PathQuestion, phase_text: str, resets: int, server:
             f"the connection is reset {phase_text}, but not by the TCP stack of {server.name}: "
             "a firewall or another device on the path is sending the reset"
         )
-        capture = ManualStep(
+        capture_step = ManualStep(
             say="Capture the headers", run=f"netdiag path {question.source} {question.endpoint} --capture"
         )
-        return RequestProblem("path-reset-in-transit", text, Side.NETWORK, step=capture)
+        return RequestProblem("path-reset-in-transit", text, Side.NETWORK, step=capture_step)
     # Packets that were in flight draw further resets. Far more than that means that others get resets too.
     if server.resets is not None and resets <= server.resets <= 4 * (resets + question.attempts):
         text = f"the network works, but {server.name} resets the connection {phase_text}"
@@ -385,8 +385,8 @@ def _suggest_server_check(server: ServerView) -> ManualStep | None:
 
 def _suggest_tls_check(question: PathQuestion) -> ManualStep:
     if is_address(question.destination):
-        name = ""
+        servername_option = ""
     else:
-        name = f" -servername {question.destination}"
-    command = f"openssl s_client -connect {quote(question.endpoint)}{name} </dev/null"
+        servername_option = f" -servername {question.destination}"
+    command = f"openssl s_client -connect {quote(question.endpoint)}{servername_option} </dev/null"
     return ManualStep(say="Show the TLS handshake and the certificate", on=question.source, run=command)

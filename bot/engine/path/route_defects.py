@@ -42,35 +42,35 @@ def find_missing_route(layout: Layout, survey: RoutingSurvey) -> Iterator[Locate
         if config is None or not leg.is_misrouted or leg.target in filtered_targets:
             continue
         if leg.route.outcome == "refused" and match_route(config, leg.target, leg.source) is None:
-            yield leg.namespace, Defect(kind="no-route", target=leg.target, detail=_describe_idle_links(config))
+            yield leg.namespace, Defect(kind="no-route", target=leg.target, detail=_describe_unusable_links(config))
             return
         if leg.uses_default_route and (defect := _explain_detour(layout, config, leg, survey.legs)):
-            yield leg.namespace, defect.model_copy(update={"detail": defect.detail + _describe_idle_links(config)})
+            yield leg.namespace, defect.model_copy(update={"detail": defect.detail + _describe_unusable_links(config)})
             return
 
 
 def _explain_detour(layout: Layout, config: FlowConfigFacts, leg: Leg, legs: Sequence[Leg]) -> Defect | None:
     defect = Defect(kind="no-route", target=leg.target, interface=leg.route.interface, actual=leg.route.next_hop)
     if leg.reverse_arrival and leg.reverse_arrival.interface != leg.route.interface:
-        arrival = (
+        arrival_text = (
             f", but packets from there arrive on {leg.reverse_arrival.interface}, "
             f"from {leg.reverse_arrival.sender.name}"
         )
-        return defect.model_copy(update={"detail": arrival})
+        return defect.model_copy(update={"detail": arrival_text})
     for rule in list_matching_rules(config, leg.target, leg.source):
         if rule.destination and rule.table != "main" and not find_best_route(config, rule.table, leg.target):
             return defect.model_copy(update={"detail": f", because table {rule.table} has none (rule {rule.text})"})
     own_addresses = {attachment.ip for attachment in layout.list_attachments(leg.namespace)}
-    next_hop = layout.find_owner(leg.route.next_hop, leg.namespace)
-    if next_hop is None:
+    next_hop_owner = layout.find_owner(leg.route.next_hop, leg.namespace)
+    if next_hop_owner is None:
         return None
-    next_legs = [other for other in legs if other.namespace == next_hop.namespace and other.target == leg.target]
+    next_legs = [other for other in legs if other.namespace == next_hop_owner.namespace and other.target == leg.target]
     if any(other.route.next_hop in own_addresses and not other.uses_default_route for other in next_legs):
         return defect.model_copy(update={"detail": ", which sends them back: a routing loop"})
     return None
 
 
-def _describe_idle_links(config: FlowConfigFacts) -> str:
+def _describe_unusable_links(config: FlowConfigFacts) -> str:
     """The interfaces that cannot have routes, one of which may be the reason."""
     down_notes = [f"{link.name} is down" for link in config.links if not link.up and link.addresses]
     no_address_notes = [f"{link.name} has no address" for link in list_unaddressed_links(config)]

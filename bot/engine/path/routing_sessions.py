@@ -11,7 +11,7 @@ from bot.probes.flow_routing import MAX_SESSIONS, OspfInterface, RoutingSession
 DaemonProblem = tuple[str, str]
 """A daemon, and a sentence about what is wrong with it."""
 
-_NO_DEVICE = "bird", "bird is configured without `protocol device`, so it has no interfaces"
+_NO_DEVICE_PROTOCOL_PROBLEM = "bird", "bird is configured without `protocol device`, so it has no interfaces"
 
 
 def compare_peers(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
@@ -22,16 +22,16 @@ def compare_peers(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
     sessions = [router.find_session(supplier, protocol) for protocol in ("BGP", "OSPF")]
     is_up = any(session.up for session in sessions if session)
     if defects and not is_up:
-        dead_links = [*_check_link(router, supplier), *_check_link(supplier, router)]
+        link_defects = [*_check_link(router, supplier), *_check_link(supplier, router)]
     else:
-        dead_links = []
-    yield from dead_links or defects
+        link_defects = []
+    yield from link_defects or defects
 
 
 def _check_link(router: Router, peer: Router) -> Iterator[LocatedDefect]:
     """A session cannot come up on an interface that is down or has no carrier."""
-    if link := router.find_link(peer):
-        yield from check_ingress_link(router.layout, router.namespace, link.ip)
+    if attachment := router.find_link(peer):
+        yield from check_ingress_link(router.layout, router.namespace, attachment.ip)
 
 
 def _describe_prefix(supplier: Router) -> str:
@@ -102,7 +102,7 @@ def _check_bgp_side(router: Router, peer: Router) -> DaemonProblem | None:
     if router.read_error or not daemon:
         return None
     if router.daemons.no_device_protocol and not any(session.up for session in router.daemons.sessions):
-        return _NO_DEVICE
+        return _NO_DEVICE_PROTOCOL_PROBLEM
     session = router.find_session(peer, "BGP")
     peer_session = peer.find_session(router, "BGP")
     if session is None:
@@ -133,12 +133,15 @@ def _explain_missing_session(router: Router, peer: Router, daemon: str) -> Daemo
     stray_sessions = _list_stray_sessions(router, peer)
     if not stray_sessions:
         return daemon, f"{daemon} has no BGP session with {peer.name} configured"
-    link = peer.find_link(router)
-    if len(stray_sessions) > 1 or link is None or not peer.is_address_confirmed(link.ip):
+    peer_address = peer.find_link(router)
+    if len(stray_sessions) > 1 or peer_address is None or not peer.is_address_confirmed(peer_address.ip):
         return None  # the peer may be the one that has the wrong address
     return (
         daemon,
-        f"{daemon} is configured with the BGP neighbor {stray_sessions[0].neighbor} instead of {link.ip} ({peer.name})",
+        (
+            f"{daemon} is configured with the BGP neighbor {stray_sessions[0].neighbor} "
+            f"instead of {peer_address.ip} ({peer.name})"
+        ),
     )
 
 
@@ -202,10 +205,12 @@ def _compare_ospf(router: Router, supplier: Router) -> Iterator[LocatedDefect]:
 
 
 def _find_ospf_interface(router: Router, peer: Router) -> OspfInterface | None:
-    link = router.find_link(peer)
-    if link is None:
+    attachment = router.find_link(peer)
+    if attachment is None:
         return None
-    return next((interface for interface in router.daemons.ospf_interfaces if interface.name == link.link.name), None)
+    return next(
+        (interface for interface in router.daemons.ospf_interfaces if interface.name == attachment.link.name), None
+    )
 
 
 def _check_ospf_side(router: Router, peer: Router) -> DaemonProblem | None:
@@ -213,15 +218,15 @@ def _check_ospf_side(router: Router, peer: Router) -> DaemonProblem | None:
     if stopped_problem := _find_stopped_daemon(router, ("bird", "ospfd", "zebra")):
         return stopped_problem
     sessions = router.list_sessions("OSPF")
-    link = router.find_link(peer)
-    if router.read_error or not sessions or link is None or len(router.daemons.ospf_interfaces) >= MAX_SESSIONS:
+    attachment = router.find_link(peer)
+    if router.read_error or not sessions or attachment is None or len(router.daemons.ospf_interfaces) >= MAX_SESSIONS:
         return None
     daemon = sessions[0].daemon
     interface = _find_ospf_interface(router, peer)
     if interface is None and router.daemons.no_device_protocol:
-        return _NO_DEVICE
+        return _NO_DEVICE_PROTOCOL_PROBLEM
     if interface is None:
-        return daemon, f"{daemon} is not configured for OSPF on {link.link.name}, where {peer.name} is"
+        return daemon, f"{daemon} is not configured for OSPF on {attachment.link.name}, where {peer.name} is"
     if interface.passive:
         return daemon, f"{daemon} has {interface.name} configured as a passive OSPF interface, unlike {peer.name}"
     return None
@@ -232,11 +237,11 @@ def _describe_ospf_difference(router: Router, supplier: Router) -> str:
     settings = []
     for side, peer in ((router, supplier), (supplier, router)):
         interface = _find_ospf_interface(side, peer)
-        link = side.find_link(peer)
-        if interface is None or link is None:
+        attachment = side.find_link(peer)
+        if interface is None or attachment is None:
             return ""
         timers = {"hello interval": f"{interface.hello} s", "dead interval": f"{interface.dead} s"}
-        settings.append({"area": interface.area, **timers, "MTU": str(link.link.mtu)})
+        settings.append({"area": interface.area, **timers, "MTU": str(attachment.link.mtu)})
     local, remote = settings
     for key in local:
         if local[key] != remote[key]:

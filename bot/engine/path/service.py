@@ -112,20 +112,22 @@ class PathService:
         )
         path, lookup = await self._find_path(question, search, inspector, may_leave)
         is_resolved = isinstance(path.steps[0].route, FlowRouteFacts) and path.steps[0].route.addresses
-        count = question.attempts if question.port and is_resolved else 0
-        rate_limit = await inspector.find_rate_limit(path.steps) if count else None
+        attempt_count = question.attempts if question.port and is_resolved else 0
+        rate_limit = await inspector.find_rate_limit(path.steps) if attempt_count else None
         max_connections = _max_test_connections(question, path, rate_limit)
-        count = min(count, max_connections)
-        progress.report(1, f"trying {count} connections" if count else "inspecting the hosts on the path")
+        attempt_count = min(attempt_count, max_connections)
+        progress.report(
+            1, f"trying {attempt_count} connections" if attempt_count else "inspecting the hosts on the path"
+        )
         attempts: FlowAttemptsFacts | Unknown
         if question.observed:
-            allowed_count = count if rate_limit is None else 0
+            allowed_count = attempt_count if rate_limit is None else 0
             attempts, connections_left = await _observe_attempts(
                 inspector, path.steps[0], question.observed, allowed_count
             )
         else:
-            attempts = await connect_and_prefetch(inspector, search, path.steps, count)
-            connections_left = max_connections - count
+            attempts = await connect_and_prefetch(inspector, search, path.steps, attempt_count)
+            connections_left = max_connections - attempt_count
         progress.report(2, f"inspecting {len(path.steps)} hosts")
         if lookup.hops:
             path = replace(path, gaps=lookup.gaps)
@@ -147,7 +149,7 @@ class PathService:
             hops, change_notes = await compare_with_history(inspector, search, self.changes, hops, attempts)
             verdict = _evaluate(question, path, hops, attempts, lookup)
         caveats = []
-        if count and isinstance(attempts, Unknown):
+        if attempt_count and isinstance(attempts, Unknown):
             caveats.append(f"no connection could be tested: {attempts.reason}")
         if path.gaps or verdict.status is not PathStatus.OK:
             caveats += [*path.gaps, *search.list_caveats(has_gaps=bool(path.gaps))]
@@ -200,7 +202,7 @@ class PathService:
             return await find_path(inspector.look_up_route, search.find, origin, flow), Lookup()
         if question.namespace:
             await search.query_hosts([host])
-            origin = _find_pod(host.name, question.namespace, search)
+            origin = _find_named_namespace(host.name, question.namespace, search)
         if destination_host:
             to = reachable_address(destination_host)
         else:
@@ -296,12 +298,12 @@ def _suggest_capture(hops: Sequence[InspectedHop]) -> ManualStep:
     last_known_hop = next((hop for hop in reversed(hops) if hop.result.state is not HopState.UNKNOWN), hops[0])
     flow = last_known_hop.step.flow
     pid = last_known_hop.namespace.pid
-    prefix = f"nsenter -t {pid} -n " if pid else ""
+    nsenter_prefix = f"nsenter -t {pid} -n " if pid else ""
     capture_filter = f"icmp or icmp6 or (host {flow.to} and port {flow.port})"
     return ManualStep(
         say="See whether the packets leave and what comes back. Repeat on the next device to find where they stop",
         on=last_known_hop.result.host,
-        run=f"{prefix}tcpdump -ni any -c 40 {quote(capture_filter)}",
+        run=f"{nsenter_prefix}tcpdump -ni any -c 40 {quote(capture_filter)}",
     )
 
 
@@ -311,7 +313,7 @@ class UnknownNamespace(RequestError):
     message_without_host_text = "the host has no such pod, container or service"
 
 
-def _find_pod(host: str, name: str, search: OwnerSearch) -> NamespaceRef:
+def _find_named_namespace(host: str, name: str, search: OwnerSearch) -> NamespaceRef:
     owners = search.owners
     engines = search.engines.get(host, NO_ENGINE)
     labels = [namespace.label for namespace in owners.list_on_host(host)]

@@ -29,16 +29,16 @@ async def find_missed_failover(
     master = next((hop for hop in hops if hop.result is culprit), None)
     if cause is None or master is None:
         return []
-    address = master.step.flow.via
+    virtual_address = master.step.flow.via
     is_closed = master.step.role is Role.SERVER and is_listening(master) is False
     is_below_firewall = layer_order(get_traits(cause).layer) <= layer_order(Layer.ROUTE)
-    is_cut_off = master.step.role is Role.ROUTER and is_below_firewall and not _has_route(master.step.route)
+    is_cut_off = master.step.role is Role.ROUTER and is_below_firewall and not _has_working_route(master.step.route)
     host = search.hosts[master.namespace.host]
-    if address in ("", host.address) or not (is_closed or is_cut_off):
+    if virtual_address in ("", host.address) or not (is_closed or is_cut_off):
         return []
     instances = await inspector.read_vrrp(host.name)
     instance = next(
-        (instance for instance in instances if _is_host_keepalived(instance) and address in instance.held), None
+        (instance for instance in instances if _is_host_keepalived(instance) and virtual_address in instance.held), None
     )
     if instance is None:
         return []
@@ -46,7 +46,7 @@ async def find_missed_failover(
         if advantage := await _describe_backup_advantage(inspector, master, backup):
             defect = Defect(
                 kind="vrrp-closed" if is_closed else "vrrp-cut-off",
-                target=address,
+                target=virtual_address,
                 witnesses=[backup.name],
                 expected=advantage,
                 detail=_explain_no_failover(instance, standby, backup),
@@ -88,12 +88,12 @@ async def _describe_backup_advantage(inspector: HopInspector, master: InspectedH
         return ""
     route = await inspector.look_up_route(backup, Flow(flow.to, source=flow.source))
     # A route back out of the clients' link probably leads to the master.
-    if isinstance(route, FlowRouteFacts) and _has_route(route) and route.forth.interface != route.card:
+    if isinstance(route, FlowRouteFacts) and _has_working_route(route) and route.forth.interface != route.card:
         return f"has a route to it on {route.forth.interface}"
     return ""
 
 
-def _has_route(route: object) -> bool:
+def _has_working_route(route: object) -> bool:
     if not isinstance(route, FlowRouteFacts):
         return False
     forward_route = route.forth

@@ -127,8 +127,8 @@ class RunEvaluator:
         forecasts, moved_measures = await self._forecast(hosts, at, horizon)
         trend_history = await load_settings_and_baselines(self.fault_history.history, hosts, roles)
         # This takes seconds for a large fleet, so it runs in a thread and does not block the event loop.
-        outliers = await asyncio.to_thread(hosts_with_drift, hosts, trend_history, roles, at)
-        applied_settings = await load_applied_settings(self.store, outliers)
+        drifted_hosts = await asyncio.to_thread(hosts_with_drift, hosts, trend_history, roles, at)
+        applied_settings = await load_applied_settings(self.store, drifted_hosts)
         reports_with_trends = await asyncio.to_thread(
             add_trend_findings,
             hosts,
@@ -186,7 +186,7 @@ class RunEvaluator:
             previous_digest=previous_runs[0].digest if previous_runs else None,
             statuses={name: [Status(status) for _, status in entries] for name, entries in statuses.items()},
             missed=describe_missed_runs(
-                await unreported_runs(history, sweep, run), tuple(takewhile(_was_suppressed, previous_runs)), at
+                await unreported_runs(history, sweep, run), tuple(takewhile(_was_rate_capped, previous_runs)), at
             ),
         )
 
@@ -198,20 +198,20 @@ class RunEvaluator:
                 sweep.name, phases=finished_phases, limit=limit, whole=False
             )
             previous_runs = [run for run in runs if run.due != sweep_run.due and run.digest is not None]
-            if previous_runs and not _was_suppressed(previous_runs[0]):
+            if previous_runs and not _was_rate_capped(previous_runs[0]):
                 break
         return previous_runs
 
     async def _propose_changes(
         self, plan: PlannedRun, report: Report, digest: Digest, snapshots: Mapping[str, Snapshot]
     ) -> Report:
-        new_faults = faults_to_propose(digest)
-        if not any(host in snapshots for host, _ in new_faults):
+        fault_keys = faults_to_propose(digest)
+        if not any(host in snapshots for host, _ in fault_keys):
             return report
         hosts_by_name = {host.name: host for host in plan.hosts}
         hosts = []
         for host in report.hosts:
-            findings = [finding for finding in host.findings if (host.host, finding.fingerprint) in new_faults]
+            findings = [finding for finding in host.findings if (host.host, finding.fingerprint) in fault_keys]
             if findings and host.host in snapshots:
                 proposals = await propose_offers(
                     self.change_service,
@@ -235,13 +235,13 @@ async def unreported_runs(history: FleetHistory, sweep: Sweep, sweep_run: SweepR
     return [run for run in runs if not run.told and run.due <= sweep_run.due]
 
 
-def _was_suppressed(run: SweepRun) -> bool:
+def _was_rate_capped(run: SweepRun) -> bool:
     return run.digest is not None and any(item.rate_capped for item in run.digest.held)
 
 
 def _faults_with_offers(report: Report, snapshots: Mapping[str, Snapshot]) -> frozenset[tuple[str, str]]:
-    faults: set[tuple[str, str]] = set()
+    fault_keys: set[tuple[str, str]] = set()
     for host in report.hosts:
         if host.host in snapshots:
-            faults.update((host.host, finding.fingerprint) for finding in host.findings if finding.offers)
-    return frozenset(faults)
+            fault_keys.update((host.host, finding.fingerprint) for finding in host.findings if finding.offers)
+    return frozenset(fault_keys)

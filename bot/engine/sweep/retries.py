@@ -24,14 +24,14 @@ class DigestRetries:
 
     def retain(self, runs: Iterable[SweepRun]) -> None:
         keys = {(run.sweep, run.due) for run in runs}
-        self._next_attempts = {key: next_attempt for key, next_attempt in self._next_attempts.items() if key in keys}
+        self._next_attempts = {key: retry_state for key, retry_state in self._next_attempts.items() if key in keys}
 
     def claim_retry(self, sweep_run: SweepRun, now: datetime) -> bool:
         """Whether it is time to retry a digest. If so, the next attempt is scheduled."""
         key = sweep_run.sweep, sweep_run.due
-        next_attempt, retries = self._next_attempts.get(key, (now, 0))
+        next_attempt_at, retries = self._next_attempts.get(key, (now, 0))
         # An attempt beyond the longest delay means that the clock was set back.
-        if now < next_attempt <= now + MAX_RETRY_DELAY:
+        if now < next_attempt_at <= now + MAX_RETRY_DELAY:
             return False
         self._next_attempts[key] = now + timedelta(seconds=_BACKOFF.delay(retries)), retries + 1
         return True

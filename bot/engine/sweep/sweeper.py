@@ -148,10 +148,10 @@ class Sweeper:
             self.concurrency,
             changes=RecentChanges(config_history),
         )
-        paths = ExpectedPaths.of(service, self.store, self.fault_history.history, plan)
+        path_reader = ExpectedPaths.of(service, self.store, self.fault_history.history, plan)
 
         async def on_report(host: Host, visit: VisitResult, report: HostReport) -> HostReport:
-            report = await config_history.add_evidence(host, await paths.find_causes(host, report))
+            report = await config_history.add_evidence(host, await path_reader.find_causes(host, report))
             if isinstance(visit, Snapshot) and any(finding.offers for finding in root_causes(report)):
                 snapshots[host.name] = pack_snapshot(visit, planning_probes)  # a change may be proposed from it
             return report
@@ -159,8 +159,8 @@ class Sweeper:
         reporter = ProgressReporter(self.notifier, sweep, location, on_progress)
         async with asyncio.TaskGroup() as tasks:
             progress_task = tasks.create_task(reporter.run())
-            hosts = await read_hosts(
-                paths,
+            host_reports = await read_hosts(
+                path_reader,
                 plan,
                 reporter.update,
                 concurrency=self.concurrency,
@@ -171,7 +171,7 @@ class Sweeper:
             )
             progress_task.cancel()
         evaluated_run, report = await self._store_result(
-            sweep, run, plan, paths.link_causes(hosts), snapshots, on_progress
+            sweep, run, plan, path_reader.link_causes(host_reports), snapshots, on_progress
         )
         if evaluated_run is None:
             log.warning("sweep.taken.over", sweep=sweep.name, due=format_timestamp(run.due))

@@ -65,10 +65,10 @@ async def report_clock_set_back(context: SweepContext, sweep: Sweep, now: dateti
     )
     if completed_runs and sweep.channel and context.notifier is not None:
         title = f"The bot's clock was set back by {format_exact_duration(round((watermark - now).total_seconds()))}"
-        until = format_clock_time(completed_runs[0].due, sweep.zone)
+        last_due_text = format_clock_time(completed_runs[0].due, sweep.zone)
         message = (
             f"Sweep {sweep.name} will not repeat {format_count(len(completed_runs), 'completed run')}, "
-            f"due up to {until}."
+            f"due up to {last_due_text}."
         )
         await context.notifier.post_message(
             sweep.channel, f"clock-back:{sweep.name}:{format_timestamp(watermark)}", title, (message,)

@@ -52,7 +52,7 @@ class ConfigHistory:
 
     async def diff(self, host: Host, since: datetime, actor: Actor) -> ConfigDiff:
         """Read the host completely, store the reading, and return what changed. Raises StoreUnavailable."""
-        first_snapshot = min((setting.since for setting in await self.history.settings([host.name])), default=None)
+        first_snapshot_at = min((setting.since for setting in await self.history.settings([host.name])), default=None)
         now = self.observer.clock.now()
         report = await self._read(host)
         gaps = []
@@ -68,14 +68,14 @@ class ConfigHistory:
         stored_changes = await self._load_host_changes(host, since)
         changes = [change for change in stored_changes if change.part != EVICTED_PART]
         gaps += [change.text for change in stored_changes if change.part == EVICTED_PART]
-        if first_snapshot is None:
+        if first_snapshot_at is None:
             gaps.append("there is no earlier snapshot")
         else:
-            if first_snapshot > since:
-                gaps.append(f"the first snapshot is from {format_utc(first_snapshot)}")
+            if first_snapshot_at > since:
+                gaps.append(f"the first snapshot is from {format_utc(first_snapshot_at)}")
             parts = await self.history.settings([host.name], include_parts=True)
-            gaps += describe_new_parts(parts, stored_changes, max(first_snapshot, since))
-            if max(first_snapshot, since) < now - RETENTION:
+            gaps += describe_new_parts(parts, stored_changes, max(first_snapshot_at, since))
+            if max(first_snapshot_at, since) < now - RETENTION:
                 gaps.append(f"changes are kept for {RETENTION.days} days")
         return ConfigDiff(host.name, since, not isinstance(report, str), changes, gaps)
 
@@ -109,10 +109,10 @@ class ConfigHistory:
         flows = [finding.scope for finding in report.findings if finding.scope.keys() >= FLOW_SCOPE_KEYS]
         if not flows:
             return report
-        labels = list_namespaces(report.config)
+        namespace_labels = list_namespaces(report.config)
         now = self.observer.clock.now()
         # A visit skips most containers, and a large firewall.
-        if not all(f"{labels.get(str(flow['netns']))}\tfirewall iptables" in report.config for flow in flows):
+        if not all(f"{namespace_labels.get(str(flow['netns']))}\tfirewall iptables" in report.config for flow in flows):
             full_report = await self._read(host)
             if not isinstance(full_report, str):
                 report = report.model_copy(update={"config": full_report.config})

@@ -42,7 +42,7 @@ SCRIPT = UNPRIVILEGED + read_script(
     READ_DATABASE=read_script(__name__, "read_database.py.txt"),
 )
 
-_SOURCE = re.compile(r"docker|podman|[1-9][0-9]{0,9}")
+_ENGINE_OR_UID = re.compile(r"docker|podman|[1-9][0-9]{0,9}")
 _USER = re.compile(r"[A-Za-z_][A-Za-z0-9_.@-]{0,63}")
 _NAMESPACE = re.compile(r"netns ([0-9]{1,10}) ([0-9]{1,20})")
 _RECORD_KINDS = ("name", "container", "network", "settings")
@@ -120,7 +120,7 @@ def _split_listings(text: str) -> tuple[dict[str, _Listing], dict[str, str], dic
         elif netns_match := _NAMESPACE.fullmatch(line):
             pid, netns = netns_match.groups()
             netns_by_pid[pid] = netns
-        elif _SOURCE.fullmatch(source):
+        elif _ENGINE_OR_UID.fullmatch(source):
             listings.setdefault(source, _Listing()).add_line(rest)
         else:
             raise ParseError(f"expected a line of an engine, got {line[:60]!r}")

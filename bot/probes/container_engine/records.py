@@ -16,18 +16,19 @@ Record = Mapping[tuple[str, ...], str]
 """The values of one JSON object by their paths."""
 
 _COMPOSE_LABEL_PREFIX = "com.docker.compose"
-_BRIDGE_OPTION = "com.docker.network.bridge"
-_BINDING = "[^ ]+ [0-9]+ Host(Ip|Port)"
+_BRIDGE_OPTION_PREFIX = "com.docker.network.bridge"
+_PORT_BINDING_PATH = "[^ ]+ [0-9]+ Host(Ip|Port)"
 NAME_PATHS = "id|names 0"
 CONTAINER_PATHS = (
     f"I[Dd]|Name|State (Running|Paused|Restarting|Pid)|Config Labels {_COMPOSE_LABEL_PREFIX}.(project|service)"
-    f"|NetworkSettings (Networks [^ ]+ (NetworkID|IPAddress|GlobalIPv6Address|Aliases [0-9]+)|Ports {_BINDING})"
-    f"|HostConfig (NetworkMode|RestartPolicy Name|Dns [0-9]+|PortBindings {_BINDING})"
+    "|NetworkSettings (Networks [^ ]+ (NetworkID|IPAddress|GlobalIPv6Address|Aliases "
+    f"[0-9]+)|Ports {_PORT_BINDING_PATH})"
+    f"|HostConfig (NetworkMode|RestartPolicy Name|Dns [0-9]+|PortBindings {_PORT_BINDING_PATH})"
 )
 NETWORK_PATHS = (
     "Id|[Nn]ame|[Dd]river|[Ii]nternal|[Ll]abels "
     f"{_COMPOSE_LABEL_PREFIX}.(project|network)|IPAM Config [0-9]+ (Subnet|Gateway)"
-    f"|Options {_BRIDGE_OPTION}.(name|default_bridge|enable_icc|inhibit_ipv4|enable_ip_masquerade)"
+    f"|Options {_BRIDGE_OPTION_PREFIX}.(name|default_bridge|enable_icc|inhibit_ipv4|enable_ip_masquerade)"
     "|network_interface|dns_enabled|subnets [0-9]+ (subnet|gateway)"
 )
 SETTING_PATHS = "iptables|userland-proxy|dns [0-9]+"
@@ -77,8 +78,10 @@ def build_network(record: Record, engine: Engine) -> Network | None:
     if not name or driver in ("host", "null"):
         return None
     if engine.engine == "docker":
-        is_default = _get(record, "options", f"{_BRIDGE_OPTION}.default_bridge") == "true"
-        bridge = _get(record, "options", f"{_BRIDGE_OPTION}.name") or f"br-{_get(record, 'id')[:SHORT_ID_LENGTH]}"
+        is_default = _get(record, "options", f"{_BRIDGE_OPTION_PREFIX}.default_bridge") == "true"
+        bridge = (
+            _get(record, "options", f"{_BRIDGE_OPTION_PREFIX}.name") or f"br-{_get(record, 'id')[:SHORT_ID_LENGTH]}"
+        )
         has_dns = not is_default
         ranges = select(record, "ipam", "config")
     else:
@@ -97,9 +100,9 @@ def build_network(record: Record, engine: Engine) -> Network | None:
         dns=has_dns,
         default=is_default,
         internal=_get(record, "internal") == "true",
-        icc=_get(record, "options", f"{_BRIDGE_OPTION}.enable_icc") != "false",
-        addressed=_get(record, "options", f"{_BRIDGE_OPTION}.inhibit_ipv4") != "true",
-        masquerade=_get(record, "options", f"{_BRIDGE_OPTION}.enable_ip_masquerade") != "false",
+        icc=_get(record, "options", f"{_BRIDGE_OPTION_PREFIX}.enable_icc") != "false",
+        addressed=_get(record, "options", f"{_BRIDGE_OPTION_PREFIX}.inhibit_ipv4") != "true",
+        masquerade=_get(record, "options", f"{_BRIDGE_OPTION_PREFIX}.enable_ip_masquerade") != "false",
         project=_value_if_valid(_NAME, _get(record, "labels", f"{_COMPOSE_LABEL_PREFIX}.project")),
         compose_name=_value_if_valid(_NAME, _get(record, "labels", f"{_COMPOSE_LABEL_PREFIX}.network")),
     )

@@ -37,11 +37,11 @@ SCRIPT = (
 _IFF_UP = 1
 _LAST_PORT = 65535
 _BRIDGE = re.compile(r"bridge (\S{1,15}) 0x([0-9a-f]{1,8}) (veth|other)")
-_TARGET = re.compile(r"target ([0-9.]{7,15})(?::([0-9]{1,5})(?:-([0-9]{1,5}))?)?")
+_DNAT_TARGET_LINE = re.compile(r"target ([0-9.]{7,15})(?::([0-9]{1,5})(?:-([0-9]{1,5}))?)?")
 _LISTENER = re.compile(r"listener ([0-9]{1,10}) ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})")
 
 
-class _Device(NamedTuple):
+class _BridgeState(NamedTuple):
     is_up: bool
     has_only_containers: bool
 
@@ -51,7 +51,7 @@ class _KernelState:
     """The script's output. `listeners` has (port, whether its address is loopback) by pid."""
 
     markers: set[str] = field(default_factory=set)
-    bridges: dict[str, _Device] = field(default_factory=dict)
+    bridges: dict[str, _BridgeState] = field(default_factory=dict)
     addresses: dict[str, list[str]] = field(default_factory=dict)
     dnat_ports_by_address: dict[str, list[range]] = field(default_factory=dict)
     listeners: dict[int, set[tuple[int, bool]]] = field(default_factory=dict)
@@ -59,10 +59,10 @@ class _KernelState:
     def add_line(self, line: str) -> None:
         if match := _BRIDGE.fullmatch(line):
             name, flags_hex, port_kind = match.groups()
-            self.bridges[name] = _Device(
+            self.bridges[name] = _BridgeState(
                 is_up=bool(int(flags_hex, 16) & _IFF_UP), has_only_containers=port_kind == "veth"
             )
-        elif match := _TARGET.fullmatch(line):
+        elif match := _DNAT_TARGET_LINE.fullmatch(line):
             address, first_port, last_port = match.groups()
             ports = range(_LAST_PORT + 1)  # a target without a port covers all ports
             if first_port:

@@ -65,7 +65,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
     if not text.startswith("read "):
         raise ParseError(f"expected the number of namespaces, got {text[:60]!r}")
     lines, log_fields = split_logs(text)
-    namespaces, unreplied_entries = parse_rows(line for line in lines[1:] if not _WORKING_LINE.fullmatch(line))
+    rows_by_netns, unreplied_entries = parse_rows(line for line in lines[1:] if not _WORKING_LINE.fullmatch(line))
     working_destinations = {
         (str(parse_socket_address(row[1])), int(row[2], 16)) for row in map(_WORKING_LINE.fullmatch, lines) if row
     }
@@ -77,17 +77,17 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
     }
     flows: list[FailingFlow] = []
     unanswered_flows: list[FailingFlow] = []
-    listeners: list[StalledListener] = []
-    transfers: list[LimitedTransfer] = []
+    stalled_listeners: list[StalledListener] = []
+    limited_transfers: list[LimitedTransfer] = []
     full_servers: list[FullServer] = []
     closing_servers: list[ClosingServer] = []
     queued_transfers: list[QueuedTransfer] = []
     closed_port_flows: list[FailingFlow] = []
-    for netns, rows in namespaces.items():
+    for netns, rows in rows_by_netns.items():
         scope = scopes.get(netns) or NamespaceScope(netns, labels[netns], 0)
         for group in rows.groups.values():
             if group.kind == "waiting":
-                listeners.append(_describe_listener(scope, group, rows))
+                stalled_listeners.append(_build_stalled_listener(scope, group, rows))
             elif flow := _evaluate_sockets(scope, group, rows, other_facts):
                 flows.append(flow)
         flows += filter(
@@ -97,23 +97,25 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> FailingFlows
         if not scope.pid:
             working_destinations |= list_working(rows)
         unanswered_flows += _list_unanswered(scope, rows)
-        flows += _list_queries(scope, rows)
+        flows += _list_waiting_dns_flows(scope, rows)
         full_servers += _list_full_servers(scope, rows)
         closing_servers += _list_closing_servers(scope, rows)
         queued_transfers += _list_queued(scope, rows)
-        transfers += {(transfer.peer, transfer.port): transfer for transfer in _list_transfers(scope, rows)}.values()
+        limited_transfers += {
+            (transfer.peer, transfer.port): transfer for transfer in _list_limited_transfers(scope, rows)
+        }.values()
     flows += (flow for flow in closed_port_flows if flow.confirmed)
     flows += filter(
         None, (_evaluate_unreplied(list(scopes.values()), entries, other_facts) for entries in unreplied_entries)
     )
-    destinations = {(flow.to, flow.port) for flow in flows}  # sockets and conntrack entries are better evidence
-    flows += (flow for flow in unanswered_flows if (flow.to, flow.port) not in destinations)
+    failing_destinations = {(flow.to, flow.port) for flow in flows}  # sockets and conntrack entries are better evidence
+    flows += (flow for flow in unanswered_flows if (flow.to, flow.port) not in failing_destinations)
     unseen = explain_inaccessible("the connections", inaccessible_netns, labels)
-    unseen += _explain_skipped(namespaces, labels)
+    unseen += _explain_skipped(rows_by_netns, labels)
     return FailingFlowsFacts(
         flows=_deduplicate(flows)[:MAX_FLOWS],
-        listeners=listeners,
-        transfers=transfers,
+        listeners=stalled_listeners,
+        transfers=limited_transfers,
         full_servers=full_servers,
         closing_servers=closing_servers,
         queued=queued_transfers,
@@ -218,7 +220,7 @@ def _list_unanswered(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[Fai
             )
 
 
-def _list_queries(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[FailingFlow]:
+def _list_waiting_dns_flows(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[FailingFlow]:
     """DNS sockets that were still waiting 0.3 s later. Only an unanswered fresh query confirms them."""
     for server in dict.fromkeys(server for _, server in rows.waiting_queries):
         sources = [source for source, other in rows.waiting_queries if other == server]
@@ -256,14 +258,14 @@ def _evaluate_unreplied(
 def _deduplicate(flows: Sequence[FailingFlow]) -> list[FailingFlow]:
     """Keep the strongest evidence for each flow. A container's inbound view of a local client's flow is left out."""
     ranked_flows = sorted(flows, key=lambda flow: (not flow.confirmed, -flow.connections, not flow.process))
-    outages = {(flow.netns, flow.to, flow.port) for flow in flows if flow.closed and flow.confirmed}
+    closed_port_keys = {(flow.netns, flow.to, flow.port) for flow in flows if flow.closed and flow.confirmed}
     outbound_targets = {(flow.to, flow.port) for flow in flows if flow.direction == "outbound" and flow.confirmed}
     unique: dict[tuple[object, ...], FailingFlow] = {}
     for flow in ranked_flows:
         is_closed_container_port = flow.pid != 0 and flow.closed and flow.direction == "inbound"
         if is_closed_container_port and (flow.to, flow.port) in outbound_targets:
             continue
-        if flow.direction == "inbound" and (flow.netns, flow.to, flow.port) not in outages:
+        if flow.direction == "inbound" and (flow.netns, flow.to, flow.port) not in closed_port_keys:
             client = flow.source
         else:
             client = ""
@@ -271,7 +273,7 @@ def _deduplicate(flows: Sequence[FailingFlow]) -> list[FailingFlow]:
     return list(unique.values())
 
 
-def _describe_listener(scope: NamespaceScope, group: SocketGroup, rows: NamespaceRows) -> StalledListener:
+def _build_stalled_listener(scope: NamespaceScope, group: SocketGroup, rows: NamespaceRows) -> StalledListener:
     pids = sorted(rows.acceptor_pids_by_port.get(group.port, ()))
     samples = [rows.processes.get(pid, []) for pid in pids]
     is_sampled = bool(pids) and all(len(states) > 1 for states in samples)
@@ -336,22 +338,22 @@ def _list_full_servers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[F
     arrivals = [packets for packets in rows.observed_packets if packets.kind == "attempted"]
     for port, samples in rows.connections.items():
         attempts = sum(arrival.packets for arrival in arrivals if arrival.port == port)
-        counts = [sample.accepted for sample in samples]
-        connections = samples[-1]._replace(accepted=min(counts))
-        is_steady = len(samples) > 1 and max(counts) - min(counts) <= CLOSING_TOLERANCE
+        open_connection_counts = [sample.accepted for sample in samples]
+        last_sample = samples[-1]._replace(accepted=min(open_connection_counts))
+        is_steady = len(samples) > 1 and max(open_connection_counts) - min(open_connection_counts) <= CLOSING_TOLERANCE
         gets_most_attempts = 2 * attempts > sum(arrival.packets for arrival in arrivals)
         if is_steady and attempts >= MIN_FAILING_CONNECTIONS and gets_most_attempts:
             yield FullServer(
                 netns=scope.netns,
                 netns_label=scope.label,
                 port=port,
-                process=rows.process_name(connections.pid),
+                process=rows.process_name(last_sample.pid),
                 attempts=attempts,
-                **connections._asdict(),
+                **last_sample._asdict(),
             )
 
 
-def _list_transfers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[LimitedTransfer]:
+def _list_limited_transfers(scope: NamespaceScope, rows: NamespaceRows) -> Iterator[LimitedTransfer]:
     """The transfers that moved about one window per round trip, with the same window in all listings.
 
     A slow reader's window is zero or varies, and it moves several of its small windows at once after each read.

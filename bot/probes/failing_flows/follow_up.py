@@ -40,12 +40,16 @@ class RareFailures(FailingFlowsFacts):
 def _parse_rare_failures(readings: Sequence[Reading], other_facts: JoinedFacts) -> RareFailures:
     require_evidence(other_facts, "netns")
     text = readings[-1].text + "\n"
-    namespaces, _ = parse_rows(_LAST_SUCCESS_LINE.sub("", text).splitlines())
+    rows_by_netns, _ = parse_rows(_LAST_SUCCESS_LINE.sub("", text).splitlines())
     host_namespace = next((namespace for namespace in get_namespaces(other_facts).values() if namespace.host), None)
-    if host_namespace is None or host_namespace.id not in namespaces or namespaces[host_namespace.id].skip_reasons:
+    if (
+        host_namespace is None
+        or host_namespace.id not in rows_by_netns
+        or rows_by_netns[host_namespace.id].skip_reasons
+    ):
         raise NoEvidence("the host's packets could not be watched")
     scope = NamespaceScope(host_namespace.id, host_namespace.label, 0)
-    rows = namespaces[host_namespace.id]
+    rows = rows_by_netns[host_namespace.id]
     outbound_flows = [mark_total_failure(flow, rows, other_facts) for flow in _list_outbound(scope, rows)]
     closed_port_flows = list(list_closed_ports(scope, rows, other_facts, rare=True))
     unanswered_flows = [

@@ -85,9 +85,9 @@ class TrafficVisit:
         )
 
     def needs_follow_up(self) -> bool:
-        outages = [flow for flow in self._evaluate_sample() if flow.confirmed and not flow.pid]
-        if outages:  # a few failed attempts may be a restart
-            return all(map(_is_rare, outages))
+        confirmed_host_flows = [flow for flow in self._evaluate_sample() if flow.confirmed and not flow.pid]
+        if confirmed_host_flows:  # a few failed attempts may be a restart
+            return all(map(_is_rare, confirmed_host_flows))
         if self.memory.outages:
             return True
         if self.seconds is None:  # the totals may be months old, so refusals have to be most of what happened
@@ -106,32 +106,32 @@ class TrafficVisit:
         sampled_flows = [
             flow for flow in self._evaluate_sample() if not (follow_up and flow.total and _is_working(flow, follow_up))
         ]
-        confirmed_flows = [flow for flow in sampled_flows if flow.confirmed and not flow.pid]
+        confirmed_host_flows = [flow for flow in sampled_flows if flow.confirmed and not flow.pid]
         if follow_up:
             follow_up_outages = [flow for flow in follow_up.flows if self._is_outage(flow, follow_up)]
         else:
             follow_up_outages = []
         outages = self._list_outages(
-            [*follow_up_outages, *(flow for flow in confirmed_flows if _is_rare(flow))], follow_up
+            [*follow_up_outages, *(flow for flow in confirmed_host_flows if _is_rare(flow))], follow_up
         )
         # An outage keeps the kind and process that it was first seen with, and so stays the same finding.
         outage_flows = {_flow_key(outage.flow): outage.flow for outage in outages}
         flows = [*outage_flows.values(), *(flow for flow in sampled_flows if _flow_key(flow) not in outage_flows)]
-        failing_flows = [flow for flow in flows if flow.confirmed and flow.total and not flow.pid]
+        total_failures = [flow for flow in flows if flow.confirmed and flow.total and not flow.pid]
         used_destinations = list(self.facts.working)
         if follow_up:
             used_destinations += follow_up.working
-        used_destinations += (_destination_name(flow) for flow in failing_flows if flow.direction == "outbound")
-        closed_destinations = [_destination_name(flow) for flow in failing_flows if flow.closed]
+        used_destinations += (_destination_name(flow) for flow in total_failures if flow.direction == "outbound")
+        closed_destinations = [_destination_name(flow) for flow in total_failures if flow.closed]
         memory = TrafficMemory(
             working=_refresh(self.memory.working, used_destinations, self.now),
             listening=_refresh(self.memory.listening, [*self.listening, *closed_destinations], self.now),
             outages=outages,
             totals=self.totals,
             usual=self._learn_rates(
-                is_harmless=follow_up is not None and not failing_flows and not self.memory.outages
+                is_harmless=follow_up is not None and not total_failures and not self.memory.outages
             ),
-            was_failing=bool(confirmed_flows),
+            was_failing=bool(confirmed_host_flows),
             was_calm=self._counter_delta("outbound") <= (self.seconds or 0) // MINUTE,
         )
         flows.sort(key=lambda flow: not flow.confirmed)

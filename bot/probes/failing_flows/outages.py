@@ -72,14 +72,14 @@ def _is_health_check(
     flow: FailingFlow, running_programs: Collection[str], working_destinations: Collection[tuple[str, int]]
 ) -> bool:
     """A refused connection leaves no socket, so its client may be any of the `running_programs` programs."""
-    clients = {flow.process} if flow.process else set(running_programs)
+    client_programs = {flow.process} if flow.process else set(running_programs)
     has_other_backend = any(
         port == flow.port or (address == flow.to and abs(port - flow.port) <= MAX_PORT_DISTANCE)
         for address, port in working_destinations
     )
-    if clients & MONITORS and (flow.process or flow.port in EXPORTER_PORTS):
+    if client_programs & MONITORS and (flow.process or flow.port in EXPORTER_PORTS):
         return True
-    return has_other_backend and bool(clients & (MONITORS | BALANCERS))
+    return has_other_backend and bool(client_programs & (MONITORS | BALANCERS))
 
 
 def _is_local(client: str, server: str) -> bool:
@@ -90,17 +90,17 @@ def list_closed_ports(
     scope: NamespaceScope, rows: NamespaceRows, other_facts: JoinedFacts, *, rare: bool
 ) -> Iterator[FailingFlow]:
     """One flow for each closed port that others tried. With `rare`, counters have shown that the attempts repeat."""
-    attempts = [
+    closed_port_attempts = [
         packets
         for packets in rows.observed_packets
         if packets.kind == "unserved" and not _is_local(packets.peer, packets.local)
     ]
-    port_count_by_peer = Counter(attempt.peer for attempt in attempts)
+    port_count_by_peer = Counter(attempt.peer for attempt in closed_port_attempts)
     by_port: defaultdict[tuple[str, int], list[ObservedPackets]] = defaultdict(list)
-    for attempt in attempts:
+    for attempt in closed_port_attempts:
         if port_count_by_peer[attempt.peer] < MIN_SCANNED_PORTS:
             by_port[attempt.local, attempt.port].append(attempt)
-    total_packets = _count_packets(attempts)
+    total_packets = _count_packets(closed_port_attempts)
     for (address, port), clients in by_port.items():
         is_virtual_address = address in _list_virtual_addresses(scope.netns, other_facts)
         internal_clients = [client for client in clients if is_internal(client.peer)]
@@ -137,5 +137,5 @@ def _count_packets(attempts: Sequence[ObservedPackets]) -> int:
 
 def _list_virtual_addresses(netns: str, other_facts: JoinedFacts) -> set[str]:
     facts = get_known_facts(other_facts, "keepalived")
-    routers = facts.instances if isinstance(facts, KeepalivedFacts) else []
-    return {address for router in routers if router.netns == netns for address in router.held}
+    vrrp_instances = facts.instances if isinstance(facts, KeepalivedFacts) else []
+    return {address for router in vrrp_instances if router.netns == netns for address in router.held}

@@ -205,19 +205,19 @@ class NamespaceRows:
 
 def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[UnrepliedEntries]]:
     """Return the rows by namespace id, and the unreplied conntrack entries. Raises ParseError."""
-    namespaces: defaultdict[str, NamespaceRows] = defaultdict(NamespaceRows)
+    rows_by_netns: defaultdict[str, NamespaceRows] = defaultdict(NamespaceRows)
     unreplied: list[UnrepliedEntries] = []
     current_rows: NamespaceRows | None = None
     for line in filter(None, lines):
         match line.split():
             case ["in", netns] if netns.isdecimal():
-                current_rows = namespaces[netns]
+                current_rows = rows_by_netns[netns]
             case ["skipped", netns, reason] if reason in SKIP_REASONS:
-                namespaces[netns].skip_reasons.add(reason)
+                rows_by_netns[netns].skip_reasons.add(reason)
             case ["runs", netns, program]:
-                namespaces[netns].health_checkers.add(sanitize_text(program, 16))
+                rows_by_netns[netns].health_checkers.add(sanitize_text(program, 16))
             case ["closing", netns, port, peer, closed, total]:
-                namespaces[netns].closed_early_by_port[parse_number(port)] = (
+                rows_by_netns[netns].closed_early_by_port[parse_number(port)] = (
                     parse_ip(peer),
                     parse_number(closed),
                     parse_number(total),
@@ -232,7 +232,7 @@ def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[Unr
                     sender="" if sender == "-" else parse_ip(sender),
                     packets=parse_number(count),
                 )
-                namespaces[netns].observed_packets.append(packets)
+                rows_by_netns[netns].observed_packets.append(packets)
             case ["unreplied", "tcp" | "udp" as protocol, to, port, recent_count, age, source, translated, pid]:
                 entries = UnrepliedEntries(
                     protocol=protocol,
@@ -249,7 +249,7 @@ def parse_rows(lines: Iterable[str]) -> tuple[dict[str, NamespaceRows], list[Unr
                 current_rows.add(line)
             case _:
                 raise ParseError(f"expected a namespace, got {line[:60]!r}")
-    return namespaces, unreplied
+    return rows_by_netns, unreplied
 
 
 _WINDOW_LIMIT_KINDS = frozenset({"own", "peer", "buffer"})

@@ -206,7 +206,7 @@ class IpvsFacts(PartialFacts):
 
 
 _MAX_STALE_FLOWS = 50
-_MAX_PORTS = 20
+_MAX_OTHER_PORTS = 20
 _SERVICE_OPTIONS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
 _FORWARD_OPTIONS = {"Masq": "-m", "Tunnel": "-i"}
 
@@ -300,24 +300,24 @@ def _build_real_server(key: ServerKey, samples: Sequence[IpvsReading], label: st
     server = last_sample.servers[key]
     state_counts = [sample.state_counts_by_server.get(key, {}) for sample in samples]
     test_results = [sample.test_results[key] for sample in samples if key in sample.test_results]
-    group = index.groups[pid, service]
+    service_stats = index.groups[pid, service]
     has_weight = server.weight > 0
     established_count = max(states.get("ESTABLISHED", 0) for states in state_counts)
     if pid in last_sample.truncated_tables:
         established_count = max(established_count, server.active)
     failed_count = state_counts[-1].get("SYN_RECV", 0) + state_counts[-1].get("CLOSE", 0)
     entry_count = sum(count for state, count in state_counts[-1].items() if state != "NONE")
-    same_address_ports = group.ports_by_address.get(server.endpoint.address, [])[: _MAX_PORTS + 1]
+    same_address_ports = service_stats.ports_by_address.get(server.endpoint.address, [])[: _MAX_OTHER_PORTS + 1]
     other_ports = sorted(port for port in same_address_ports if port != server.endpoint.port)
-    has_minority_port = has_weight and group.is_minority_port(server.endpoint.port)
+    has_minority_port = has_weight and service_stats.is_minority_port(server.endpoint.port)
     is_fwmark_service = service.startswith("mark ")
     needs_family = is_fwmark_service and ":" in server.endpoint.address
     excluded_addresses = index.excluded_addresses.get(pid)
     service_endpoint, _, protocol = service.rpartition("/")
     vip = service_endpoint.rpartition(":")[0].strip("[]")
     mostly_fails = not established_count and failed_count * 2 > entry_count
-    is_suspect = not is_fwmark_service and (bool(other_ports) or has_minority_port or mostly_fails)
-    needs_test = is_suspect and has_weight and server.forward == "Masq" and service.endswith("/tcp")
+    is_mismatched_or_failing = not is_fwmark_service and (bool(other_ports) or has_minority_port or mostly_fails)
+    needs_test = is_mismatched_or_failing and has_weight and server.forward == "Masq" and service.endswith("/tcp")
     untested_reason = _explain_missing_test(test_results, samples) if needs_test else ""
     configured_servers = (config.find_server(service, server) for config in index.configs.get(pid, ()))
     configured_server = next(filter(None, configured_servers), ConfiguredServer())
@@ -336,15 +336,15 @@ def _build_real_server(key: ServerKey, samples: Sequence[IpvsReading], label: st
         entries=entry_count,
         other_ports=other_ports,
         port_disagrees=has_minority_port,
-        others_weighted=group.weighted_count - 1 if has_weight else group.weighted_count,
+        others_weighted=service_stats.weighted_count - 1 if has_weight else service_stats.weighted_count,
         appeared=key not in samples[0].servers,
         left_alone=not is_fwmark_service and excluded_addresses is not None and bool(excluded_addresses.contains(vip)),
-        suspect=is_suspect,
+        suspect=is_mismatched_or_failing,
         attempts=len(test_results),
         refused=None if untested_reason else test_results.count("refused"),
         accepted=test_results.count("accepted"),
         unanswered=test_results.count("silent") + test_results.count("unreachable"),
-        sibling_accepts=any(sibling != address for sibling in group.accepting_servers),
+        sibling_accepts=any(sibling != address for sibling in service_stats.accepting_servers),
         not_tried=untested_reason,
         configured_at=configured_server.location,
         health_check_at=configured_server.check_location,
@@ -390,17 +390,17 @@ def _build_service(
 
 def _build_table(pid: int, samples: Sequence[IpvsReading], label: str, seconds: float, index: ReadingsIndex) -> Table:
     last_sample = samples[-1]
-    states = last_sample.state_counts_by_table.get(pid, {})
-    tcp = tcpfin = udp = None
+    entry_count_by_state = last_sample.state_counts_by_table.get(pid, {})
+    tcp_timeout = tcpfin_timeout = udp_timeout = None
     unread_reason = "they were not read"
     for output in (sample.timeouts[pid] for sample in samples if pid in sample.timeouts):
         try:
-            (tcp, tcpfin, udp) = _ipvs.parse_timeouts(output)
+            (tcp_timeout, tcpfin_timeout, udp_timeout) = _ipvs.parse_timeouts(output)
             unread_reason = ""
         except ParseError as error:
             unread_reason = sanitize_text(str(error))
     totals = [sample.connection_totals[pid] for sample in samples if pid in sample.connection_totals]
-    increase = totals[-1] - totals[0] if len(totals) == len(samples) else -1
+    new_connection_count = totals[-1] - totals[0] if len(totals) == len(samples) else -1
     configs = index.configs.get(pid) or [LvsConfig(0, "", complete=False)]
     config = next((config for config in configs if config.timeouts_location), configs[0])
     return Table(
@@ -409,13 +409,15 @@ def _build_table(pid: int, samples: Sequence[IpvsReading], label: str, seconds: 
         services=index.service_counts[pid],
         real_servers=index.server_counts.get(pid, 0),
         buckets=last_sample.buckets.get(pid, 0),
-        entries=sum(states.values()),
-        unread_entries=_count_unread(last_sample, pid, sum(states.values())),
-        states=states,
-        connections_per_second=round(increase / seconds, 2) if seconds > 0 and increase >= 0 else None,
-        tcp=tcp,
-        tcpfin=tcpfin,
-        udp=udp,
+        entries=sum(entry_count_by_state.values()),
+        unread_entries=_count_unread(last_sample, pid, sum(entry_count_by_state.values())),
+        states=entry_count_by_state,
+        connections_per_second=round(new_connection_count / seconds, 2)
+        if seconds > 0 and new_connection_count >= 0
+        else None,
+        tcp=tcp_timeout,
+        tcpfin=tcpfin_timeout,
+        udp=udp_timeout,
         unread=unread_reason,
         sysctls=next((sample.sysctls[pid] for sample in samples if pid in sample.sysctls), {}),
         keepalived_pid=config.pid,

@@ -111,9 +111,9 @@ def _list_servers(block: _Block, groups: Mapping[str, _Block]) -> Iterator[tuple
     protocol = next((line.argument(1).lower() for line in block.find("protocol")), "udp")
     uses_group = block.argument(1) == "group"
     if uses_group:
-        members = groups[block.argument(2)].body
+        virtual_address_blocks = groups[block.argument(2)].body
     else:
-        members = [_Block(block.statement._replace(words=block.statement.words[1:]))]
+        virtual_address_blocks = [_Block(block.statement._replace(words=block.statement.words[1:]))]
     inhibits_by_default = _inhibits(block, default=False)
     for server in block.find("real_server", "sorry_server"):
         address = str(ipaddress.ip_address(server.argument(1)))
@@ -121,7 +121,7 @@ def _list_servers(block: _Block, groups: Mapping[str, _Block]) -> Iterator[tuple
             (other.location for other in server.body if _CHECKER.fullmatch(other.statement.words[0])), ""
         )
         inhibit_on_failure = _inhibits(server, default=inhibits_by_default)
-        for member in members:
+        for member in virtual_address_blocks:
             for service, service_port in _list_services(member.statement.words, protocol):
                 port = int(server.argument(2) or 0) or service_port
                 yield service, address, ConfiguredServer(port, server.location, check_location, inhibit_on_failure)

@@ -44,7 +44,7 @@ def parse_reading(text: str) -> IpvsReading:
     netns_ids, body = split_netns(text)
     rows, _, rest = body.partition("\n\n")
     reading = IpvsReading(netns_ids)
-    name = ""
+    service_name = ""
     for pid, _path, row in parse_process_lines(rows.strip("\n").splitlines()):
         if pid not in netns_ids:
             raise ParseError(f"unexpected process {pid}")
@@ -52,12 +52,12 @@ def parse_reading(text: str) -> IpvsReading:
             reading.buckets[pid] = buckets
         elif row.startswith("  ->"):
             server = _ipvs.parse_real_server(row)
-            if not name:
+            if not service_name:
                 raise ParseError(f"a real server without a service: {row[:60]!r}")
-            reading.servers[pid, name, str(server.endpoint)] = server
+            reading.servers[pid, service_name, str(server.endpoint)] = server
         else:
             service = _ipvs.parse_virtual_service(row)
-            name = service.name
+            service_name = service.name
             reading.services.append((pid, service))
     for line in rest.splitlines():
         _parse_detail(reading, line.split(" "), netns_ids)
@@ -110,8 +110,8 @@ def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> N
             files = reading.configs.get(pid, {}).get(parse_number(rest[0]), {})
             if not files:
                 raise ParseError("a configuration line without a file")
-            current_file = next(reversed(files.values()))
-            current_file.append((parse_number(rest[1]), " ".join(rest[2:])))
+            current_file_lines = next(reversed(files.values()))
+            current_file_lines.append((parse_number(rest[1]), " ".join(rest[2:])))
         case "conn":
             _add_connections(reading, pid, rest)
         case "lasts":

@@ -159,7 +159,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
     daemon_pids = [pid for pid in daemon_pids if pid not in unread_reason_by_pid]
     if unread_reason_by_pid and not daemon_pids:
         raise NoEvidence(next(iter(unread_reason_by_pid.values())))
-    instances: dict[int, list[VrrpInstance]] = {}
+    instances_by_pid: dict[int, list[VrrpInstance]] = {}
     instances_left = MAX_INSTANCES
     budget = ParseBudget()
     # Pid 0 stands for a keepalived that is configured but not running.
@@ -183,7 +183,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
                 f"only {len(selected_routers)} of the {len(configured_routers)} "
                 f"VRRP instances of keepalived[{pid}] were read"
             )
-        instances[pid] = [
+        instances_by_pid[pid] = [
             _build_instance(router, router_pid, first_reading, last_reading, other_facts) for router in selected_routers
         ]
     return KeepalivedFacts(
@@ -199,7 +199,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedFa
             ),
             3,
         ),
-        instances=[instance for pid in sorted(instances) for instance in instances[pid]],
+        instances=[instance for pid in sorted(instances_by_pid) for instance in instances_by_pid[pid]],
         unseen=list(unread_reason_by_pid.values()),
     )
 
@@ -247,9 +247,9 @@ def _build_instance(
     membership = parse_cgroup(first_reading.cgroups.get(pid, ()))
     local_addresses = first_reading.addresses.get(netns, NO_ADDRESSES)
     # With use_vmac, the addresses are on a macvlan interface.
-    links = {router.interface, router.vmac, f"vrrp.{router.vrid}", f"vrrp1.{router.vrid}"}
-    held_before = _find_assigned_vips(local_addresses, router, links)
-    held_after = _find_assigned_vips(last_reading.addresses.get(netns, NO_ADDRESSES), router, links)
+    interface_names = {router.interface, router.vmac, f"vrrp.{router.vrid}", f"vrrp1.{router.vrid}"}
+    held_before = _find_assigned_vips(local_addresses, router, interface_names)
+    held_after = _find_assigned_vips(last_reading.addresses.get(netns, NO_ADDRESSES), router, interface_names)
     joined_interfaces = (last_reading.groups_joined6 if router.ipv6 else last_reading.groups_joined).get(pid, set())
     counter_prefix = "Ip6" if router.ipv6 else ""
     addresses = sorted(router.addresses, key=lambda address: address.startswith("fe80:"))
@@ -290,7 +290,7 @@ def _build_instance(
         tracked=[sanitize_text(name, 64) for name in router.tracked],
         joined=bool(router.peers)
         or router.multicast_group not in STANDARD_GROUPS
-        or not joined_interfaces.isdisjoint(links),
+        or not joined_interfaces.isdisjoint(interface_names),
         multicast_in=_compute_increase(multicast_before, multicast_after, f"{counter_prefix}InMcastPkts"),
         multicast_out=_compute_increase(multicast_before, multicast_after, f"{counter_prefix}OutMcastPkts"),
         adverts_dropped=max(0, last_reading.drops_by_pid.get(pid, 0) - first_reading.drops_by_pid.get(pid, 0)),

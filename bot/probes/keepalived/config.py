@@ -67,7 +67,7 @@ def parse_routers(files: Mapping[str, str], main: str, budget: ParseBudget | Non
     numbered_lines = {name: list(enumerate(text.splitlines(), 1)) for name, text in files.items()}
     routers: list[VirtualRouter] = []
     version = 2
-    groups: dict[str, list[str]] = {}
+    multicast_groups: dict[str, list[str]] = {}
     block_stack: list[str] = []
     current_router: VirtualRouter | None = None
     for line, _, _ in read_statements(numbered_lines, main, budget or ParseBudget()):
@@ -85,12 +85,14 @@ def parse_routers(files: Mapping[str, str], main: str, budget: ParseBudget | Non
         elif keyword == "vrrp_version":
             version = _parse_number(words[1:], 2)
         elif keyword in ("vrrp_mcast_group4", "vrrp_mcast_group6"):
-            groups[keyword] = _parse_address(words[-1])
+            multicast_groups[keyword] = _parse_address(words[-1])
         if opens_block and len(block_stack) < MAX_NESTING_DEPTH:
             block_stack.append(keyword)
             if keyword == "vrrp_instance":
                 current_router = VirtualRouter(name=words[1] if len(words) > 1 else "", version=version)
-                current_router.groups = [group for family_groups in groups.values() for group in family_groups]
+                current_router.groups = [
+                    group for family_groups in multicast_groups.values() for group in family_groups
+                ]
                 routers.append(current_router)
     return routers
 

@@ -117,7 +117,7 @@ def _parse_section(reading: KeepalivedReading, section: str, arguments: tuple[st
         case "host":
             _parse_host_state(reading, lines)
         case "links":
-            _parse_links(reading, lines)
+            _parse_symlink_targets(reading, lines)
         case "addresses":
             reading.addresses[subject_id] = NamespaceAddresses.of(filter(None, map(parse_address_row, lines)))
         case "file":
@@ -201,7 +201,7 @@ def _parse_host_state(reading: KeepalivedReading, lines: Sequence[str]) -> None:
                 reading.realtime_denied_pids.update(map(parse_number, pids))
 
 
-def _parse_links(reading: KeepalivedReading, lines: Sequence[str]) -> None:
+def _parse_symlink_targets(reading: KeepalivedReading, lines: Sequence[str]) -> None:
     for line in lines:
         match line.split():
             case ["holds", pid, inode]:

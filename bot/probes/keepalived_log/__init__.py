@@ -115,8 +115,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLo
     time_line, _, rest = reading.text.partition("\n")
     if time_line.strip() == "absent":
         return KeepalivedLogFacts(source="", reaches=HORIZON_SECONDS, routers=[])
-    clock = _HOST_TIME_LINE.fullmatch(time_line.strip())
-    if clock is None:
+    time_match = _HOST_TIME_LINE.fullmatch(time_line.strip())
+    if time_match is None:
         raise ParseError(f"expected the host's time, got {time_line[:60]!r}")
     require_evidence(other_facts, "keepalived")
     facts = get_known_facts(other_facts, "keepalived")
@@ -124,7 +124,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLo
         instances = [instance for instance in facts.instances if instance.pid]
     else:
         instances = []
-    epoch, sign, hours, minutes = clock.groups()
+    epoch, sign, hours, minutes = time_match.groups()
     now = float(epoch)
     utc_offset = int(hours) * 3600 + int(minutes) * 60
     if sign == "-":
@@ -143,19 +143,19 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KeepalivedLo
     for pid, (source, lines) in logs.items():
         events_by_pid[pid] = parse_events((line for line in lines if not line.startswith("from ")), now, utc_offset)
         covered_seconds = min(covered_seconds, _compute_coverage(source, lines, events_by_pid[pid], now, utc_offset))
-    stalls = [
+    machine_pauses = [
         (now - event.at, event.detail)
         for event in parse_events(other_programs_log.splitlines(), now, utc_offset)
         if event.kind == "standstill"
     ]
-    routers = [
-        _summarize_router(instance, _select_events(instance, instances, events_by_pid), stalls, now)
+    router_histories = [
+        _summarize_router(instance, _select_events(instance, instances, events_by_pid), machine_pauses, now)
         for instance in instances
     ]
-    if covered_seconds < HORIZON_SECONDS and not any(router.flapping or router.late_now for router in routers):
+    if covered_seconds < HORIZON_SECONDS and not any(router.flapping or router.late_now for router in router_histories):
         raise NoEvidence(f"the keepalived log covers only {covered_seconds:.0f} s; {HORIZON_SECONDS:.0f} s are needed")
     source = ", ".join(dict.fromkeys(sanitize_text(source, 120) for source, _ in logs.values()))
-    return KeepalivedLogFacts(source=source, reaches=round(covered_seconds, 1), routers=routers)
+    return KeepalivedLogFacts(source=source, reaches=round(covered_seconds, 1), routers=router_histories)
 
 
 def _split_logs(lines: Sequence[str]) -> dict[int, tuple[str, list[str]]]:

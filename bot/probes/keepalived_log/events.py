@@ -145,14 +145,14 @@ def _classify_text(at: float, pid: int, message: str) -> list[LogEvent]:
     for kind, pattern in _DAEMON_EVENTS:
         if match := pattern.search(message):
             return [LogEvent(at, pid, kind, detail=match[1] if match.groups() else "")]
-    instance = _INSTANCE.match(message)
-    if instance is None:
+    instance_match = _INSTANCE.match(message)
+    if instance_match is None:
         return []
     for kind, pattern in _ROUTER_EVENTS:
-        if match := pattern.search(instance["said"]):
-            sender = _SENDER_ADDRESS.search(instance["said"])
+        if match := pattern.search(instance_match["said"]):
+            sender = _SENDER_ADDRESS.search(instance_match["said"])
             detail = match[1] if match.groups() else ""
-            return [LogEvent(at, pid, kind, instance["name"], detail, sender[1] if sender else "")]
+            return [LogEvent(at, pid, kind, instance_match["name"], detail, sender[1] if sender else "")]
     return []
 
 
@@ -221,11 +221,11 @@ def build_history(
 ) -> RouterHistory:
     recent_events = [event for event in _add_timeouts(events) if now - horizon <= event.at <= now + _RELATED_SECONDS]
     # the first result of a check after a start is not a change
-    starts = _Timeline(event for event in recent_events if event.kind == "start")
+    start_timeline = _Timeline(event for event in recent_events if event.kind == "start")
     relevant_events = [
         event
         for event in recent_events
-        if event.kind != "check" or not starts.has_near(event, "start", 2 * _RELATED_SECONDS, 0)
+        if event.kind != "check" or not start_timeline.has_near(event, "start", 2 * _RELATED_SECONDS, 0)
     ]
     timeline = _Timeline(relevant_events)
     state = next((event.detail for event in reversed(events) if event.kind == "enter"), "")
@@ -234,7 +234,7 @@ def build_history(
         for event in relevant_events
         if event.kind == "timeout" and not _has_local_reason(event, timeline, master_down)
     ]
-    timeouts = _Timeline(unexplained_timeouts)
+    timeout_timeline = _Timeline(unexplained_timeouts)
     moves: list[tuple[float, str]] = []
     elections = _merge_close_times(
         [event.at for event in relevant_events if event.kind == "election"], max(_ELECTION_MERGE_SECONDS, 2 * interval)
@@ -244,7 +244,7 @@ def build_history(
     for event in sorted([*state_changes, *elections], key=_BY_TIME):
         if timeline.has_near(event, "init", 1.0, 1.0) or (event.kind == "enter" and timeline.repeats_state(event)):
             continue
-        cause = _find_cause(event, timeline, timeouts, master_down, previous_cause)
+        cause = _find_cause(event, timeline, timeout_timeline, master_down, previous_cause)
         if cause == "restart":
             continue  # the first change of state after a start is normal
         # A forced election counts twice: the addresses moved away and came back.
@@ -308,7 +308,7 @@ def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, maste
     check_changed = timeline.has_near(event, "check", lookback_seconds, 1.0)
     # A failed check without a weight leads to the FAULT state too.
     is_link_fault = event.detail == "FAULT" and not check_changed
-    candidates = {
+    applies_by_cause = {
         "stall": timeline.has_near(event, "stall", _RELATED_SECONDS, _RELATED_SECONDS),
         "interface": is_link_fault or timeline.has_near(event, "link", lookback_seconds, 1.0),
         "check": check_changed,
@@ -319,7 +319,7 @@ def _find_cause(event: LogEvent, timeline: _Timeline, timeouts: _Timeline, maste
         "peer": leaves_backup and timeline.has_near(event, "lower", lookback_seconds, 0),
         "election": event.kind == "election",
     }
-    for cause, applies in candidates.items():
+    for cause, applies in applies_by_cause.items():
         if applies:
             return cause
     if last_cause and not leaves_backup:  # a return to BACKUP has the same cause as the move before it

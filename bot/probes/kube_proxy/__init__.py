@@ -55,23 +55,23 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> KubeProxyFac
         raise ParseError(f"expected the time, got {readings[-1].text[:60]!r}")
     now = parse_number(fields["now"])
     try:
-        ages = {}
+        age_by_metric = {}
         for match in filter(None, map(_METRIC.fullmatch, lines)):
             queued_prefix, family, timestamp = match.groups()
-            ages[bool(queued_prefix), family] = now - float(timestamp)
+            age_by_metric[bool(queued_prefix), family] = now - float(timestamp)
         endpoints, empty_services = parse_services(lines, other_facts)
     except ValueError as error:
         raise ParseError(f"expected Services, sockets and metrics: {error}"[:200]) from None
-    if fields.get("dataplane") and "process" not in fields and not ages:
+    if fields.get("dataplane") and "process" not in fields and not age_by_metric:
         return KubeProxyFacts(replaced_by=sanitize_text(fields["dataplane"], 20))
-    sync_ages = [age for (is_queued, _), age in ages.items() if not is_queued and age < now]
+    sync_ages = [age for (is_queued, _), age in age_by_metric.items() if not is_queued and age < now]
     mode = next(
         (candidate for candidate in ("iptables", "nftables", "ipvs") if fields.get("mode", "").startswith(candidate)),
         "",
     )
     return KubeProxyFacts(
         mode=mode,
-        stalled=_explain_stall(fields, ages) if mode else "",
+        stalled=_explain_stall(fields, age_by_metric) if mode else "",
         synced_ago=max(0, round(min(sync_ages))) if sync_ages else None,
         endpoints=endpoints,
         empty=empty_services,

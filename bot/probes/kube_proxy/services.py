@@ -94,15 +94,13 @@ def parse_services(lines: Iterable[str], other_facts: JoinedFacts) -> tuple[list
 
     pod_by_address = _find_owners(namespaces_by_address, other_facts)
     service_targets.sort(key=lambda route: route[0].name == "hostPort")  # a Service is the more familiar name
-    local_endpoints = [
+    tcp_targets = [
         (service, *addr) for service, addr in service_targets if addr and service.frontends[0].endswith("/tcp")
     ]
-    local_endpoints = [
-        (service, address, port) for service, address, port in local_endpoints if address in pod_by_address
-    ]
+    tcp_targets = [(service, address, port) for service, address, port in tcp_targets if address in pod_by_address]
     reachable_endpoints = {
         (_service_key(service), addr)
-        for service, addr, port in local_endpoints
+        for service, addr, port in tcp_targets
         if port in pod_by_address[addr].list_open_ports(addr)
     }
     endpoints = [
@@ -120,7 +118,7 @@ def parse_services(lines: Iterable[str], other_facts: JoinedFacts) -> tuple[list
             other_ports=sorted(pod_by_address[address].list_open_ports(address) - {port})[:10],
             useless=(_service_key(service), address) not in reachable_endpoints,
         )
-        for service, address, port in local_endpoints
+        for service, address, port in tcp_targets
     ]
     empty_services = (
         service.model_copy(update={"clients": list_clients(service.frontends, only_waiting=True)})

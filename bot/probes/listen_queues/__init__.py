@@ -106,7 +106,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ListenFacts:
     require_evidence(other_facts, "netns")
     last_text, configs = split_server_configs(readings[-1].text)
     samples = [_parse_sample(text) for text in (*(reading.text for reading in readings[:-1]), last_text)]
-    peaks = _find_peaks([by_namespace for by_namespace, _ in samples])
+    peak_by_inode = _find_peaks([by_namespace for by_namespace, _ in samples])
     latest_queues: dict[str, _Queues] = {}
     inaccessible_netns: dict[str, None] = {}
     for by_namespace, denied_netns in samples:
@@ -127,7 +127,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> ListenFacts:
         for listener in queues.listeners:
             owner = _describe_owner(namespaces.get(inode), owners.get(str(listener.inode)))
             field_updates = describe_server(owner, listener.local, namespaces.get(inode), configs, other_facts)
-            field_updates["peak"] = peaks[listener.inode] if listener.inode else listener.recv_q
+            field_updates["peak"] = peak_by_inode[listener.inode] if listener.inode else listener.recv_q
             client_lists = (
                 endpoint.clients for endpoint in endpoints if (endpoint.netns, endpoint.port) == (inode, listener.port)
             )
@@ -245,8 +245,8 @@ def parse_listener(row: str, netns: str = "") -> Listener:
     if not colon or not port.isdecimal():
         raise ParseError(f"expected address:port, got {endpoint[:60]!r}")
     rest = details[0] if details else ""
-    inode = _INODE.search(rest)
-    drops = _DROPS.findall(rest)
+    inode_match = _INODE.search(rest)
+    drop_matches = _DROPS.findall(rest)
     return Listener(
         netns=netns,
         netns_label=f"net:[{netns}]",
@@ -255,8 +255,8 @@ def parse_listener(row: str, netns: str = "") -> Listener:
         port=parse_number(port),
         recv_q=parse_number(recv_q),
         send_q=parse_number(send_q),
-        inode=int(inode[1]) if inode else 0,
-        drops=int(drops[-1]) if drops else None,
+        inode=int(inode_match[1]) if inode_match else 0,
+        drops=int(drop_matches[-1]) if drop_matches else None,
         pid=0,
         process="",
         container="",

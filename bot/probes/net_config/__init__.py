@@ -87,12 +87,12 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> NetConfigFac
     if isinstance(queues, ListenFacts) and not queues.unseen:
         # The listeners of other namespaces are read only when their queues fill.
         host_netns = sections[0].removeprefix("in ")
-        ports = (
+        listen_endpoints = (
             listener.local
             for listener in queues.listeners
             if listener.netns == host_netns and listener.port < FIRST_EPHEMERAL_PORT
         )
-        by_namespace[host_netns]["listener"] = dict.fromkeys(ports, "tcp")
+        by_namespace[host_netns]["listener"] = dict.fromkeys(listen_endpoints, "tcp")
     missing_parts_by_netns = {
         netns: [name for name in names if name not in by_namespace[netns]]
         for netns, names in expected_parts_by_netns.items()

@@ -63,9 +63,9 @@ def parse_ip(family: str, lines: Sequence[str]) -> Iterator[tuple[str, Entries]]
 def _list_links(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
     for match in filter(None, map(_LINK.fullmatch, lines)):
         name, parent, flags, rest = match.groups()
-        kind = _LINK_TYPE.search(rest)
-        yield name, kind[1] if kind else "device"
-        if parent and kind and kind[1] != "veth":
+        kind_match = _LINK_TYPE.search(rest)
+        yield name, kind_match[1] if kind_match else "device"
+        if parent and kind_match and kind_match[1] != "veth":
             yield f"{name} parent", parent
         yield f"{name} state", "up" if "UP" in flags.split(",") else "down"
         yield f"{name} arp", "off" if "NOARP" in flags.split(",") else "on"
@@ -83,8 +83,8 @@ def _list_addresses(lines: Sequence[str]) -> Iterator[tuple[str, str]]:
 def _list_routes(lines: Sequence[str], family: str) -> Iterator[tuple[str, str]]:
     for match in filter(None, map(_ROUTE.fullmatch, lines)):
         kind, destination, rest = match.groups()
-        key = dict(_ROUTE_KEY.findall(f" {rest}"))
-        if key.get("table") == "local" or destination in ("fe80::/64", "ff00::/8"):
+        key_fields = dict(_ROUTE_KEY.findall(f" {rest}"))
+        if key_fields.get("table") == "local" or destination in ("fe80::/64", "ff00::/8"):
             continue
         value = _ROUTE_NOISE.sub("", _ROUTE_KEY.sub("", f" {rest}"))
         if destination != "default":
@@ -97,7 +97,7 @@ def _list_routes(lines: Sequence[str], family: str) -> Iterator[tuple[str, str]]
             value = kind + value
         elif kind != "unicast":
             value = kind + value.replace(" dev lo", "")
-        yield format_route_key(network, key.get("table", "main"), key.get("metric", "0")), value
+        yield format_route_key(network, key_fields.get("table", "main"), key_fields.get("metric", "0")), value
 
 
 def list_firewall_rules(lines: Sequence[str]) -> Iterator[tuple[str, str]]:

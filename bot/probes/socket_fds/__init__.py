@@ -84,10 +84,12 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
     if not separator or not holders_text.startswith("unwalked "):
         raise ParseError(f"expected a line 'unwalked' and the processes, got {holders_text[:60]!r}")
     summary, pid_by_listener, states_by_pid = _parse_holders(holders_text.splitlines())
-    details, _, links = rest.partition("\n\n")
-    netns_by_pid = {int(pid): netns for pid, netns in _NETNS_SYMLINK.findall(links)}
-    tables = [_FD_DIRECTORY_ROW.fullmatch(line) for line in links.splitlines() if line.endswith("/fd")]
-    fd_count_by_pid = {int(table[2]): int(table[1]) for table in tables if table}
+    details, _, symlink_listing = rest.partition("\n\n")
+    netns_by_pid = {int(pid): netns for pid, netns in _NETNS_SYMLINK.findall(symlink_listing)}
+    fd_directory_matches = [
+        _FD_DIRECTORY_ROW.fullmatch(line) for line in symlink_listing.splitlines() if line.endswith("/fd")
+    ]
+    fd_count_by_pid = {int(table[2]): int(table[1]) for table in fd_directory_matches if table}
     lines = details.strip("\n").splitlines()
     stats, cgroups = parse_process_files(lines)
     fd_limit_by_pid = {
@@ -96,7 +98,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
     netns_facts = get_known_facts(other_facts, "netns")
     units = get_known_facts(other_facts, "units")
     pod_containers = netns_facts.pod_containers if isinstance(netns_facts, NetnsFacts) else {}
-    engines = netns_facts.container_engines if isinstance(netns_facts, NetnsFacts) else {}
+    engine_by_container = netns_facts.container_engines if isinstance(netns_facts, NetnsFacts) else {}
     unit_by_pid = units.of_pid if isinstance(units, UnitsFacts) else {}
     if isinstance(units, UnitsFacts):
         main_pids = {unit.main_pid for unit in units.units.values()}
@@ -104,17 +106,17 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
         main_pids = set()
     processes = []
     unseen = _explain_denied(summary.denied_count_and_pids, stats)
-    for pid, states in states_by_pid.items():
+    for pid, count_by_state in states_by_pid.items():
         if pid not in stats:
             continue  # it exited while it was being read
         command, start_time = stats[pid]
-        unlisted_count = states.pop("detached", 0)
-        close_wait_port = states.pop("close_wait_port", 0)
-        socket_count = sum(states.values()) + unlisted_count
+        unlisted_count = count_by_state.pop("detached", 0)
+        close_wait_port = count_by_state.pop("close_wait_port", 0)
+        socket_count = sum(count_by_state.values()) + unlisted_count
         netns = netns_by_pid.get(pid, "")
         min_detached, max_detached = summary.estimate_disconnected(unlisted_count, netns) if unlisted_count else (0, 0)
         if min_detached < unlisted_count:
-            states["other"] = unlisted_count - min_detached
+            count_by_state["other"] = unlisted_count - min_detached
         if min_detached <= LARGE_FD_COUNT < max_detached:
             name = f"{sanitize_text(command, 64)}[{pid}]"
             unseen.append(f"{unlisted_count} sockets of {name} are in no kernel table, and may or may not be leaked")
@@ -127,7 +129,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
             pod, container = names
             owner |= {"pod": pod, "container": container, "container_id": membership.container}
         elif not owner["pod"] and (membership.container or membership.uid):
-            owner["engine"] = engines.get(owner["container"], "")
+            owner["engine"] = engine_by_container.get(owner["container"], "")
         processes.append(
             ProcessSockets(
                 pid=pid,
@@ -135,7 +137,7 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SocketFdsFac
                 start_time=start_time,
                 age=max(0.0, round(readings[-1].uptime - start_time / _TICKS_PER_SECOND, 1)),
                 sockets=socket_count,
-                by_state=states,
+                by_state=count_by_state,
                 detached=min_detached,
                 close_wait_port=close_wait_port,
                 descriptors=max(fd_count_by_pid.get(pid, 0), socket_count),
@@ -190,7 +192,7 @@ def _explain_denied(denied_count_and_pids: Sequence[int], stats: Mapping[int, tu
 
 def _parse_holders(lines: Sequence[str]) -> tuple[_Summary, dict[str, int], dict[int, dict[str, int]]]:
     summary = _Summary()
-    owners: dict[str, int] = {}
+    pid_by_listener: dict[str, int] = {}
     states_by_pid: dict[int, dict[str, int]] = {}
     for line in lines:
         if row := _SOCKET_COUNTS_LINE.fullmatch(line):
@@ -206,7 +208,7 @@ def _parse_holders(lines: Sequence[str]) -> tuple[_Summary, dict[str, int], dict
             case ["closed", count_text, pid, *more]:
                 summary.denied_count_and_pids = tuple(map(parse_number, [count_text, pid, *more]))
             case ["owner", inode, pid]:
-                owners[str(parse_number(inode))] = parse_number(pid)
+                pid_by_listener[str(parse_number(inode))] = parse_number(pid)
             case ["apart", *_]:
                 pass  # only `left_open` needs these sockets
             case ["holds", *_]:
@@ -215,7 +217,7 @@ def _parse_holders(lines: Sequence[str]) -> tuple[_Summary, dict[str, int], dict
                 raise ParseError(f"expected total, owner or holds, got {line[:60]!r}")
     if "total" not in summary.counts:
         raise ParseError("the total number of sockets is missing")
-    return summary, owners, states_by_pid
+    return summary, pid_by_listener, states_by_pid
 
 
 def parse_open_file_limit(line: str) -> int:

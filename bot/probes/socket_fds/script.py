@@ -17,10 +17,10 @@ without their details."""
 MAX_LISTED = 128
 """Approximate number of processes in the result: those with the most sockets, and every owner of a listener."""
 
-_SELECT_TABLES = read_script(
+_SELECT_FD_TABLES_AWK = read_script(
     __name__, "gather.awk", SOCKET_FDS_LARGE=LARGE_FD_COUNT, SOCKET_FDS_HUGE=HUGE_FD_COUNT, SOCKET_FDS_SHOWN=MAX_LISTED
 )
-GATHER = Gather(("pid/stat",), extra_script=DESCRIPTOR_COUNTS_SCRIPT, awk=_SELECT_TABLES)
+GATHER = Gather(("pid/stat",), extra_script=DESCRIPTOR_COUNTS_SCRIPT, awk=_SELECT_FD_TABLES_AWK)
 
 SCRIPT = (
     require_tools("awk", "grep", "find", "ls")

@@ -100,8 +100,8 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> SockstatFact
     text, idle_netns = split_idle(last.text)
     text, inaccessible_netns = split_inaccessible(text)
     _, _, last_body = text.partition("\n\n")
-    counts, separator, holder_text = last_body.partition("\n\n")
-    last_counts, _ = _parse_counts(counts, last.text)
+    counts_text, separator, holder_text = last_body.partition("\n\n")
+    last_counts, _ = _parse_counts(counts_text, last.text)
     per_namespace = _parse_kernel_release(host_values) >= _PER_NAMESPACE_SINCE
     # Every namespace shows the same kernel-wide totals.
     totals = next(iter(last_counts.values()))

@@ -35,17 +35,17 @@ def parse_limits(host_values: Mapping[str, str]) -> Limits | None:
     if "tcp_mem" not in host_values and "tcp_rmem" in host_values:
         return None  # inside a container: the kernel shows its limits only in the machine's own namespace
     require_keys(host_values, "tcp_mem", "udp_mem", "tcp_max_orphans", "page", "MemTotal")
-    tcp_pages = [parse_number(word) for word in host_values["tcp_mem"].split()]
-    udp_pages = [parse_number(word) for word in host_values["udp_mem"].split()]
-    if len(tcp_pages) != 3 or len(udp_pages) != 3:  # noqa: PLR2004 - low, pressure, most
+    tcp_mem_thresholds = [parse_number(word) for word in host_values["tcp_mem"].split()]
+    udp_mem_thresholds = [parse_number(word) for word in host_values["udp_mem"].split()]
+    if len(tcp_mem_thresholds) != 3 or len(udp_mem_thresholds) != 3:  # noqa: PLR2004 - low, pressure, most
         raise ParseError(f"expected three numbers in tcp_mem and udp_mem, got {host_values['tcp_mem'][:60]!r}")
     return Limits(
-        tcp_pressure=tcp_pages[1],
-        tcp_max=tcp_pages[2],
-        udp_max=udp_pages[0],
+        tcp_pressure=tcp_mem_thresholds[1],
+        tcp_max=tcp_mem_thresholds[2],
+        udp_max=udp_mem_thresholds[0],
         max_orphans=parse_number(host_values["tcp_max_orphans"]),
-        tcp_mem=" ".join(map(str, tcp_pages)),
-        udp_mem=" ".join(map(str, udp_pages)),
+        tcp_mem=" ".join(map(str, tcp_mem_thresholds)),
+        udp_mem=" ".join(map(str, udp_mem_thresholds)),
         page_size=_compute_page_size(host_values["page"]),
         memory=_parse_kilobytes(host_values["MemTotal"]),
         available=_parse_kilobytes(host_values.get("MemAvailable", "0 kB")),

@@ -100,16 +100,16 @@ def _build_flows(line: str, rulesets: Mapping[int, Ruleset], *, has_all_rules: b
         raise ParseError(f"expected a translated flow, got {line[:80]!r}")
     service, backend, client = addresses
     _, service_port, _, backend_port, flow_count, unanswered_count, idle_seconds, _, client_port = row.groups()
-    rules = rulesets.get(service.version)
-    current_rules = rules.find(service, int(service_port)) if rules else []
-    if rules is None:
+    ruleset = rulesets.get(service.version)
+    matching_rules = ruleset.find(service, int(service_port)) if ruleset else []
+    if ruleset is None:
         stale = False
     elif (service, service_port) == (backend, backend_port):
-        stale = rules.translates(client, service, int(service_port))
+        stale = ruleset.translates(client, service, int(service_port))
     else:
-        stale = bool(current_rules or has_all_rules) and not rules.mentions(backend, int(backend_port))
+        stale = bool(matching_rules or has_all_rules) and not ruleset.mentions(backend, int(backend_port))
     targets = dict.fromkeys(
-        _format_endpoint(to, port or service_port) for rule in current_rules for to, port in rule.targets
+        _format_endpoint(to, port or service_port) for rule in matching_rules for to, port in rule.targets
     )
     return TranslatedFlows(
         service=_format_endpoint(service, service_port),
@@ -122,7 +122,7 @@ def _build_flows(line: str, rulesets: Mapping[int, Ruleset], *, has_all_rules: b
         idle=int(idle_seconds),
         client=_format_endpoint(client, client_port),
         stale=stale,
-        served=bool(current_rules),
+        served=bool(matching_rules),
         leads_to=list(targets),
     )
 

@@ -18,10 +18,10 @@ _DESTINATION_PORTS = re.compile(r"--dports? ([\d:,]{1,200}) ")
 _NFT = re.compile(r"\budp dport (\{[^{}]{1,200}\}|[\d-]{1,11}) .{0,200}\bdnat\b")
 _NFT_DESTINATION = re.compile(r"\bip6? daddr (\{[^{}]{1,300}\}|[\da-f.:/]{2,43}) ")
 _NFT_ELEMENT = re.compile(rf"{_ADDRESS} \. udp \. (\d{{1,5}})\b.{{0,200}}: (?:goto|jump) ")
-_TARGET = re.compile(rf"(?:--to-destination |\bdnat (?:ip6? )?to ){_ADDRESS}(?::(\d{{1,5}}))?")
+_DNAT_TARGET = re.compile(rf"(?:--to-destination |\bdnat (?:ip6? )?to ){_ADDRESS}(?::(\d{{1,5}}))?")
 _NETWORK = re.compile(rf"{_ADDRESS}(?:/(\d{{1,3}}))?")
 _PORTS = re.compile(r"(\d{1,5})(?:[:-](\d{1,5}))?")
-_RANGE = re.compile(rf"{_ADDRESS}-{_ADDRESS}")
+_ADDRESS_RANGE = re.compile(rf"{_ADDRESS}-{_ADDRESS}")
 _SOURCE = re.compile(r"-s [\da-f.:/]{2,43} ")
 _IMPLICIT_TARGET = re.compile(r"\bREDIRECT\b|\bredirect\b|\bNETMAP\b")
 _NON_DNAT_TARGETS = frozenset(
@@ -68,7 +68,7 @@ class Ruleset:
         """Parse rules. Those that do not translate UDP only contribute the addresses that they mention."""
         rule_lines = list(lines)
         text = _SOURCE.sub("", "\n".join(rule_lines))
-        ranges = [_parse_networks((bound, "") for bound in bounds) for bounds in _RANGE.findall(text)]
+        ranges = [_parse_networks((bound, "") for bound in bounds) for bounds in _ADDRESS_RANGE.findall(text)]
         return Ruleset(
             text=text,
             rules=tuple(rule for rule in map(_parse_rule, rule_lines) if rule is not None),
@@ -94,7 +94,7 @@ class Ruleset:
             if rule.restricts_clients:
                 continue
             may_exclude_client = rule.excludes_interface and any(
-                _are_neighbors(client, target) for target, _port in rule.targets
+                _may_share_bridge(client, target) for target, _port in rule.targets
             )
             if not may_exclude_client:
                 return True
@@ -105,15 +105,15 @@ class Ruleset:
 
 
 def _parse_rule(line: str) -> TranslationRule | None:
-    targets = tuple((rule_match[1], rule_match[2] or "") for rule_match in _TARGET.finditer(line))
+    targets = tuple((rule_match[1], rule_match[2] or "") for rule_match in _DNAT_TARGET.finditer(line))
     if rule_match := _IPTABLES.match(line):
         conditions, jump_target = rule_match.groups()
-        ports = _DESTINATION_PORTS.search(conditions)
-        if jump_target in _NON_DNAT_TARGETS or not _UDP.search(conditions) or ports is None:
+        ports_match = _DESTINATION_PORTS.search(conditions)
+        if jump_target in _NON_DNAT_TARGETS or not _UDP.search(conditions) or ports_match is None:
             return None
         networks = _parse_networks(_DESTINATION.findall(conditions))
         return TranslationRule(
-            _parse_ports(ports[1]),
+            _parse_ports(ports_match[1]),
             networks,
             "! -d " in conditions,
             targets,
@@ -136,7 +136,7 @@ def _parse_rule(line: str) -> TranslationRule | None:
     return None
 
 
-def _are_neighbors(client: Address, target: str) -> bool:
+def _may_share_bridge(client: Address, target: str) -> bool:
     """Whether both could be on one bridge, assuming that its network is at most a /16 or a /64."""
     return any(client in network for network in _parse_networks([(target, "64" if ":" in target else "16")]))
 

@@ -91,15 +91,15 @@ def parse(readings: Sequence[Reading], other_facts: JoinedFacts) -> UnixQueueFac
     for reading in readings:
         text, configs = split_server_configs(reading.text)
         for line in filter(str.strip, text.splitlines()):
-            if queue := _QUEUE.fullmatch(line):
-                netns, inode, *numbers, path = queue.groups()
+            if queue_match := _QUEUE.fullmatch(line):
+                netns, inode, *numbers, path = queue_match.groups()
                 limit, samples, lowest, peak = map(int, numbers)
                 rows.setdefault((netns, inode), []).append(_Row(limit, samples, lowest, peak, path))
-            elif owner := _OWNER.fullmatch(line):
-                inode, pid, process = owner.groups()
+            elif owner_match := _OWNER.fullmatch(line):
+                inode, pid, process = owner_match.groups()
                 owners[inode] = _describe_owner(int(pid), process, other_facts)
-            elif socket := _UNMANAGED.fullmatch(line):
-                unmanaged_inodes.add(socket[1])
+            elif unmanaged_match := _UNMANAGED.fullmatch(line):
+                unmanaged_inodes.add(unmanaged_match[1])
             else:
                 raise ParseError(f"expected a queue or its owner, got {line[:60]!r}")
     facts_without_units = {name: facts for name, facts in other_facts.items() if name != "units"}

@@ -41,7 +41,7 @@ from bot.core.errors import ConfigError, Location
 from bot.core.hosts.ssh_arguments import Destination, parse_destination
 
 _IMPLICIT_GROUPS = frozenset({ALL, UNGROUPED})
-_NO_MAPPING = "was skipped: it must be a mapping (key: value)"
+_NOT_A_MAPPING_NOTE = "was skipped: it must be a mapping (key: value)"
 _NOT_IN_NAMES = re.compile(r"[^A-Za-z0-9._:-]")
 
 
@@ -54,13 +54,15 @@ def read_ansible(files: Sequence[SourceFile], directories: Sequence[Path]) -> In
         if str(file.path) not in draft.sources:
             _read_file(draft, tree, file)
     tree.finalize(draft.add_problem)
-    for memberships in accumulate(len(tree.lineage(host)) for host in tree.hosts):
-        check_size(tree.location, len(tree.hosts), memberships)
-    search_dirs = [list(directories)]
+    for membership_count in accumulate(len(tree.lineage(host)) for host in tree.hosts):
+        check_size(tree.location, len(tree.hosts), membership_count)
+    directory_layers = [list(directories)]
     if config.directory not in [directory.absolute() for directory in directories]:
-        search_dirs.append([config.directory])
+        directory_layers.append([config.directory])
     variable_files = (
-        [] if was_read_by_ansible else [VariableFiles(location, draft.notes.append) for location in search_dirs]
+        []
+        if was_read_by_ansible
+        else [VariableFiles(layer_directories, draft.notes.append) for layer_directories in directory_layers]
     )
     scope = AnsibleScope(tree, config, variable_files, RELEVANT_VARIABLES)
     _add_hosts(draft, scope, [file.path for file in files if file.kind is not Kind.UNREADABLE])
@@ -70,7 +72,7 @@ def read_ansible(files: Sequence[SourceFile], directories: Sequence[Path]) -> In
             draft.expect = section
             draft.expect_at = section_location
         else:
-            draft.notes.append(f"{section_location}: {EXPECT} {_NO_MAPPING}")
+            draft.notes.append(f"{section_location}: {EXPECT} {_NOT_A_MAPPING_NOTE}")
     return draft
 
 
@@ -175,21 +177,21 @@ def _add_hosts(draft: InventoryDraft, scope: AnsibleScope, sources: Sequence[Pat
         ).items():
             settings.convert(host, values)
     _resolve_jump_hosts(settings.raw_values)
-    valid_names = _make_names(draft, tree.hosts, "host")
-    paths = ProjectPaths(scope.config.directory, draft.notes.append)
+    valid_names = _map_to_valid_names(draft, tree.hosts, "host")
+    path_resolver = ProjectPaths(scope.config.directory, draft.notes.append)
     for host, valid_name in valid_names.items():
         raw_values = settings.raw_values[host]
         location = tree.locations[host]
         if valid_name != host:
             raw_values.setdefault("address", RawValue(host, location))
-        paths.resolve(raw_values)
+        path_resolver.resolve(raw_values)
         draft.hosts[valid_name] = HostDraft(location, raw_values, from_ansible=True)
         if host in settings.problems:
             draft.skip_host(valid_name, *settings.problems[host])
         if host in settings.expected:
             raw_expect, location = settings.expected[host]
             _add_expected(draft, valid_name, partial(scope.compute, host, raw_expect), location)
-    for group, valid_name in _make_names(
+    for group, valid_name in _map_to_valid_names(
         draft, [name for name in tree.groups if name not in _IMPLICIT_GROUPS], "group"
     ).items():
         location = tree.groups[group].location
@@ -205,7 +207,7 @@ def _add_expected(draft: InventoryDraft, valid_name: str, compute: Callable[[], 
         draft.notes.append(f"{location}: {EXPECT} of {valid_name} was skipped: it cannot be evaluated here ({error})")
         return
     if not isinstance(value, dict):
-        draft.notes.append(f"{location}: {EXPECT} of {valid_name} {_NO_MAPPING}")
+        draft.notes.append(f"{location}: {EXPECT} of {valid_name} {_NOT_A_MAPPING_NOTE}")
         return
     try:
         draft.add_expect("host", valid_name, value, lambda _key: location)
@@ -258,7 +260,7 @@ def _is_same_login(destination: Destination, settings: Mapping[str, RawValue]) -
     return destination.user in (None, user) and destination.port in (None, port or 22)
 
 
-def _make_names(draft: InventoryDraft, names: Iterable[str], kind: str) -> dict[str, str]:
+def _map_to_valid_names(draft: InventoryDraft, names: Iterable[str], kind: str) -> dict[str, str]:
     """Map names to ones that are valid in a target: a VM may be called "Web server (old)"."""
     valid_names = {name: name if NAME.fullmatch(name) and name not in RESERVED else "" for name in names}
     used_names = {*valid_names.values(), *RESERVED}

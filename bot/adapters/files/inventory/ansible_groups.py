@@ -19,7 +19,7 @@ MAX_GROUPS = 200_000
 MAX_ENTRIES = 2_000_000
 """Limit on group memberships and inline variables, which ranges and nested groups multiply."""
 _RANGE = re.compile(r"\[([0-9]*|[A-Za-z]):([0-9]+|[A-Za-z])(?::([0-9]+))?\]")
-_PORT = re.compile(r"(?P<host>(?:[^:\[\]]|\[[^\]]*\])+):(?P<port>[0-9]+)")
+_HOST_AND_PORT = re.compile(r"(?P<host>(?:[^:\[\]]|\[[^\]]*\])+):(?P<port>[0-9]+)")
 _ADDRESS_6 = re.compile(r"\[([0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)\]")
 
 
@@ -29,14 +29,16 @@ class InventoryTooLarge(ConfigError):
 
 def check_size(location: object, hosts: int, entries: int = 0, groups: int = 0) -> None:
     if hosts > MAX_HOSTS:
-        limit = f"{MAX_HOSTS} hosts"
+        exceeded_limit = f"{MAX_HOSTS} hosts"
     elif groups > MAX_GROUPS:
-        limit = f"{MAX_GROUPS} groups"
+        exceeded_limit = f"{MAX_GROUPS} groups"
     elif entries > MAX_ENTRIES:
-        limit = f"{MAX_ENTRIES} group memberships and inline variables"
+        exceeded_limit = f"{MAX_ENTRIES} group memberships and inline variables"
     else:
         return
-    raise InventoryTooLarge(f"{location}: the inventory has more than {limit}; check its ranges, or use a part of it")
+    raise InventoryTooLarge(
+        f"{location}: the inventory has more than {exceeded_limit}; check its ranges, or use a part of it"
+    )
 
 
 @dataclass(slots=True)
@@ -111,19 +113,21 @@ class AnsibleTree:
 
     def _compute_depths(self, report_problem: ReportError) -> None:
         """As in Ansible, a group's depth is its longest path to `all`."""
-        pending_parents = {name: len(parents) for name, parents in self._parents.items()}
-        ready_groups = [name for name, count in pending_parents.items() if not count]
+        pending_parent_counts = {name: len(parents) for name, parents in self._parents.items()}
+        ready_groups = [name for name, count in pending_parent_counts.items() if not count]
         self.depths = dict.fromkeys(self.groups, 0)
         while ready_groups:
             name = ready_groups.pop()
-            del pending_parents[name]
+            del pending_parent_counts[name]
             for child in self.groups[name].children:
                 self.depths[child] = max(self.depths[child], self.depths[name] + 1)
-                pending_parents[child] -= 1
-                if not pending_parents[child]:
+                pending_parent_counts[child] -= 1
+                if not pending_parent_counts[child]:
                     ready_groups.append(child)
-        if pending_parents:
-            cyclic_group = next(name for name in pending_parents if name in self._find_ancestors(self._parents[name]))
+        if pending_parent_counts:
+            cyclic_group = next(
+                name for name in pending_parent_counts if name in self._find_ancestors(self._parents[name])
+            )
             report_problem(
                 self.groups[cyclic_group].location,
                 f'group "{cyclic_group}" is its own descendant; remove one group from the cycle of children',
@@ -170,7 +174,7 @@ class AnsibleTree:
 
 
 def split_port(pattern: str) -> tuple[str, int | None]:
-    match = _PORT.fullmatch(pattern)
+    match = _HOST_AND_PORT.fullmatch(pattern)
     host, port = (match["host"], int(match["port"])) if match else (pattern, None)
     address = _ADDRESS_6.fullmatch(host)
     if address and not _RANGE.fullmatch(host):

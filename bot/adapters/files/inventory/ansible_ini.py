@@ -11,7 +11,7 @@ from bot.adapters.files.limited import iter_lines
 from bot.core.errors import Location
 
 _SECTION = re.compile(r"\[([^:\]]+)(?::([^\]]*))?\]\s*(?:[#;].*)?")
-_NOT_PLAIN = re.compile(r"""["'\\#]""")
+_NEEDS_SHLEX = re.compile(r"""["'\\#]""")
 _WORD = re.compile(r"[A-Za-z_/~.][\w./:@~-]*|[0-9]+(\.[0-9]+){2,}")
 _NUMBER = re.compile(r"0|[1-9][0-9]{0,18}")
 _CONSTANTS = {"True": True, "False": False, "None": None}
@@ -66,7 +66,7 @@ def _parse_variable(tree: AnsibleTree, group: str, line: str, location: Location
 
 def _parse_hosts(tree: AnsibleTree, group: str, line: str, location: Location, report_problem: ReportError) -> None:
     try:
-        words = shlex.split(line, comments=True) if _NOT_PLAIN.search(line) else line.split()
+        words = shlex.split(line, comments=True) if _NEEDS_SHLEX.search(line) else line.split()
         assignments = [word.partition("=") for word in words[1:]]
         for key, separator, _ in assignments:
             if not separator:

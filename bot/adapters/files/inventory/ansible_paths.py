@@ -19,9 +19,13 @@ class ProjectPaths:
 
     def resolve(self, settings: dict[str, RawValue]) -> None:
         """Make the paths of the key and of `ssh -F` absolute, where the file exists."""
-        key = settings.get("key")
-        if key is not None and _is_relative(key.value) and (file := self._find(key.value)):
-            settings["key"] = RawValue(str(file), key.location)
+        key_file_setting = settings.get("key")
+        if (
+            key_file_setting is not None
+            and _is_relative(key_file_setting.value)
+            and (file := self._find(key_file_setting.value))
+        ):
+            settings["key"] = RawValue(str(file), key_file_setting.location)
         if "ssh_args" in settings:
             settings["ssh_args"] = self._resolve_ssh_config(settings["ssh_args"])
 
@@ -30,15 +34,16 @@ class ProjectPaths:
             arguments = parse_ssh_arguments(str(setting.value))
         except ValueError:
             return setting  # reported when the settings are validated
-        name = arguments.config
-        if name is None or name == "none" or not _is_relative(name):
+        config_path = arguments.config
+        if config_path is None or config_path == "none" or not _is_relative(config_path):
             return setting
-        if file := self._find(name):
+        if file := self._find(config_path):
             return RawValue(write_arguments(arguments.options, str(file)), setting.location)
-        if name not in self._reported:  # a whole group usually shares it
-            self._reported.add(name)
+        if config_path not in self._reported:  # a whole group usually shares it
+            self._reported.add(config_path)
             self.add_note(
-                f"{setting.location}: the SSH configuration {name} (-F) is not in {self.project}, so it is ignored"
+                f"{setting.location}: the SSH configuration {config_path} "
+                f"(-F) is not in {self.project}, so it is ignored"
             )
         return setting
 

@@ -15,7 +15,7 @@ EXPORT_COMMAND = "ansible-inventory --list > hosts.json"
 _TRUE = frozenset({"true", "yes", "on", "1", "y", "t"})
 _FALSE = frozenset({"false", "no", "off", "0", "n", "f"})
 _TRANSPORTS = {"local": "local", **dict.fromkeys(("ssh", "smart", "paramiko", "paramiko_ssh", "libssh"), "ssh")}
-_LONGEST_NUMBER = 9
+_PORT_DIGITS_LIMIT = 9
 _WINDOWS_SHELLS = frozenset({"powershell", "cmd"})
 
 _ANSIBLE_VARIABLES = {
@@ -30,7 +30,7 @@ _VARIABLES_BY_SETTING = {key: (f"netdiag_{key}", *_ANSIBLE_VARIABLES.get(key, ()
 """The variables for each setting. The first one present wins, since Ansible prefers its older names."""
 
 _SSH_ARGUMENT_VARIABLES = ("ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args")
-_NETDIAG_ARGUMENTS = ("netdiag_ssh_args",)
+_NETDIAG_ARGUMENT_VARIABLES = ("netdiag_ssh_args",)
 PROXIES = frozenset({"proxyjump", "proxycommand"})
 
 CONNECTION_VARIABLES = (*(name for names in _ANSIBLE_VARIABLES.values() for name in names), *_SSH_ARGUMENT_VARIABLES)
@@ -53,13 +53,15 @@ def convert_variables(
 
     `aliases` maps the names and addresses of jump hosts. `compute` evaluates templates.
     """
-    values = _Values(variables, report_problem, compute)
+    variable_reader = _VariableReader(variables, report_problem, compute)
     settings = {
-        key: setting for key, names in _VARIABLES_BY_SETTING.items() if (setting := values.find(key, names)) is not None
+        key: setting
+        for key, names in _VARIABLES_BY_SETTING.items()
+        if (setting := variable_reader.find(key, names)) is not None
     }
-    _check_system(settings, values, report_problem)
-    if not variables.keys().isdisjoint(_NETDIAG_ARGUMENTS + _SSH_ARGUMENT_VARIABLES):
-        _add_arguments(settings, values, report_problem)
+    _check_linux_over_ssh(settings, variable_reader, report_problem)
+    if not variables.keys().isdisjoint(_NETDIAG_ARGUMENT_VARIABLES + _SSH_ARGUMENT_VARIABLES):
+        _add_arguments(settings, variable_reader, report_problem)
     jump = settings.get("jump")
     if jump is not None and jump.value in aliases:
         jump = settings["jump"] = RawValue(aliases[jump.value], jump.location)
@@ -68,7 +70,7 @@ def convert_variables(
     return settings
 
 
-class _Values:
+class _VariableReader:
     def __init__(self, variables: Variables, report_problem: ReportError, compute: Callable[[Any], Any] | None) -> None:
         self.variables = variables
         self._report_problem = report_problem
@@ -107,13 +109,13 @@ def _convert(key: str, value: Any) -> Any:
         return False if word in _FALSE else value
     if key == "port":
         word = word.removesuffix(".0")  # JSON exports may write 2222.0
-        return int(word) if word.isdecimal() and len(word) < _LONGEST_NUMBER else value
+        return int(word) if word.isdecimal() and len(word) < _PORT_DIGITS_LIMIT else value
     if isinstance(value, dict | list) or key == "ssh_args":
         return value
     return str(value).partition(" #")[0].rstrip()  # Ansible's INI parser keeps a trailing comment in the value
 
 
-def _check_system(settings: dict[str, RawValue], values: _Values, report_problem: ReportError) -> None:
+def _check_linux_over_ssh(settings: dict[str, RawValue], values: _VariableReader, report_problem: ReportError) -> None:
     if "netdiag_transport" in values.variables:
         return
     if (connection := settings.get("transport")) is not None:
@@ -133,13 +135,15 @@ def _check_system(settings: dict[str, RawValue], values: _Values, report_problem
             )
 
 
-def _add_arguments(settings: dict[str, RawValue], values: _Values, report_problem: ReportError) -> None:
+def _add_arguments(settings: dict[str, RawValue], values: _VariableReader, report_problem: ReportError) -> None:
     """Add the settings found in SSH arguments. Host keys are always checked, regardless of StrictHostKeyChecking.
 
     The first value wins, in Ansible's order: `ansible_ssh_args`, then user, port and key, then the other arguments.
     """
     parsed: dict[str, tuple[SshArguments, Location]] = {}
-    names = _NETDIAG_ARGUMENTS if _NETDIAG_ARGUMENTS[0] in values.variables else _SSH_ARGUMENT_VARIABLES
+    names = (
+        _NETDIAG_ARGUMENT_VARIABLES if _NETDIAG_ARGUMENT_VARIABLES[0] in values.variables else _SSH_ARGUMENT_VARIABLES
+    )
     for name in names:
         if name in values.variables:
             text, location = values.get(name, "ssh_args")

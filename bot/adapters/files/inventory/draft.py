@@ -228,8 +228,10 @@ def build_inventory(draft: InventoryDraft, config_dir: Path | None = None) -> In
     """
     _check_names(draft)
     common_settings = {"known_hosts": _find_known_hosts(draft.directory, config_dir)}
-    values = {name: _convert_values(draft, name, host, common_settings) for name, host in list(draft.hosts.items())}
-    _check_jumps(draft, values)
+    settings_by_host = {
+        name: _convert_values(draft, name, host, common_settings) for name, host in list(draft.hosts.items())
+    }
+    _check_jumps(draft, settings_by_host)
     groups = _resolve_groups(draft)
     if not draft.hosts and not draft.problems:
         draft.problems += draft.notes or [f"{draft.directory}: the inventory has no hosts; add one under `hosts`"]
@@ -243,13 +245,17 @@ def build_inventory(draft: InventoryDraft, config_dir: Path | None = None) -> In
     for group, names in groups.items():
         for name in names:
             groups_by_host[name].append(group)
-    _note_unused_labels(draft, values)
+    _note_unused_labels(draft, settings_by_host)
     if draft.scoped_expect:
         for name in draft.hosts:
-            if override := _collect_expected(draft, name, values[name].get("labels", {}), groups_by_host[name]):
-                values[name]["expect"] = {key: raw.value for key, raw in override.items()}
-                values[name]["expect_at"] = {key: str(raw.location) for key, raw in override.items()}
-    hosts = {name: Host(name=name, groups=tuple(groups_by_host[name]), **values[name]) for name in draft.hosts}
+            if override := _collect_expected(
+                draft, name, settings_by_host[name].get("labels", {}), groups_by_host[name]
+            ):
+                settings_by_host[name]["expect"] = {key: raw.value for key, raw in override.items()}
+                settings_by_host[name]["expect_at"] = {key: str(raw.location) for key, raw in override.items()}
+    hosts = {
+        name: Host(name=name, groups=tuple(groups_by_host[name]), **settings_by_host[name]) for name in draft.hosts
+    }
     inventory = Inventory(
         hosts=hosts,
         groups=groups,
@@ -260,7 +266,7 @@ def build_inventory(draft: InventoryDraft, config_dir: Path | None = None) -> In
         left_out=draft.skip_notes,
         kubernetes=draft.clusters,
     )
-    return _check_paths(draft, inventory)
+    return _check_expected_network_paths(draft, inventory)
 
 
 def _collect_expected(
@@ -316,7 +322,7 @@ def _raise_problems(draft: InventoryDraft) -> None:
         raise ConfigError(*dict.fromkeys(draft.problems))
 
 
-def _check_paths(draft: InventoryDraft, inventory: Inventory) -> Inventory:
+def _check_expected_network_paths(draft: InventoryDraft, inventory: Inventory) -> Inventory:
     """Validate the expected paths. This runs last, because they refer to hosts, groups and labels."""
     for at, message in check_expected_paths(inventory.expect.get(SECTION) or (), inventory):
         draft.problems.append(f"{draft.find_expected((SECTION, *at))}: expect.{SECTION}: {message}")

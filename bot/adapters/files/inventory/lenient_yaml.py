@@ -44,7 +44,7 @@ def get_location(key: str, file: str) -> Location:
 def _build(events: Iterator[Any], file: str, check: CheckPartial | None) -> Any:
     root: list[Any] = []
     stack: list[Any] = [root]
-    keys: list[Key | None] = [None]
+    pending_keys: list[Key | None] = [None]
     anchors: dict[str, Any] = {}
     size_by_anchor: dict[str, int] = {}
     open_anchors: list[tuple[str, int]] = []
@@ -61,22 +61,22 @@ def _build(events: Iterator[Any], file: str, check: CheckPartial | None) -> Any:
             anchor, count_at_start = open_anchors.pop()
             size_by_anchor[anchor] = element_count - count_at_start
             closed_container = stack.pop()
-            keys.pop()
+            pending_keys.pop()
             if type(closed_container) is dict and "<<" in closed_container:
                 _merge(closed_container)
-        elif kind is yaml.ScalarEvent and keys[-1] is None and type(stack[-1]) is dict:
-            key = keys[-1] = Key(event.value)
+        elif kind is yaml.ScalarEvent and pending_keys[-1] is None and type(stack[-1]) is dict:
+            key = pending_keys[-1] = Key(event.value)
             key.line = event.start_mark.line + 1
         elif (build_value := _BUILDER_BY_EVENT.get(kind)) is not None:
             value = build_value(event, anchors)
-            _add(stack[-1], keys, value, event, file)
+            _add(stack[-1], pending_keys, value, event, file)
             if kind is not yaml.AliasEvent and event.anchor:
                 anchors[event.anchor] = value
             if kind in _CONTAINERS:
                 open_anchors.append((event.anchor, element_count))
                 size_by_anchor[event.anchor] = MAX_ELEMENTS  # an alias to an unfinished value expands forever
                 stack.append(value)
-                keys.append(None)
+                pending_keys.append(None)
                 if len(stack) > MAX_DEPTH:
                     raise ConfigError(f"{file}:{event.start_mark.line + 1}: nested deeper than {MAX_DEPTH} levels")
     return root[0] if root else None

@@ -55,11 +55,11 @@ def run_script(file: Path) -> Any:
 
 def _read_each_host(file: Path, names: set[str]) -> dict[str, Any]:
     hostvars = {}
-    size = 0
+    total_output_size = 0
     for name in names:
         text = _run([str(file.absolute()), "--host", name], file.parent)
-        size += len(text)
-        if size > MAX_HOST_OUTPUT:
+        total_output_size += len(text)
+        if total_output_size > MAX_HOST_OUTPUT:
             raise ConfigError(
                 f"{file.name} printed more than {MAX_HOST_OUTPUT // 1_000_000} MB in all its --host calls; "
                 'add "_meta" to its --list output'

@@ -133,8 +133,8 @@ def detect_format(path: Path, *, explicit: bool = True) -> SourceFile:
     text = decode_text(data)
     if text.startswith(VAULT):
         return SourceFile(path, Kind.VAULT, explicit=explicit)
-    is_data = text.lstrip().startswith("{") or path.suffix.lower() in (".json", ".toml")
-    if not is_data:
+    is_json_or_toml = text.lstrip().startswith("{") or path.suffix.lower() in (".json", ".toml")
+    if not is_json_or_toml:
         if not _looks_like_yaml(text, path):
             return SourceFile(path, Kind.INI, text, explicit=explicit)
         top_keys = {"".join(groups) for groups in _TOP_KEY.findall(text)}

@@ -36,12 +36,12 @@ def build_facts(model: type[Facts], value: Any) -> Facts:
 def _fill_missing_fields(hint: Any, value: Any) -> Any:
     if isinstance(hint, type) and issubclass(hint, BaseModel) and isinstance(value, dict):
         provided_fields = {
-            name: _fill_missing_fields(_get_list_hint(field.annotation), value[name])
+            name: _fill_missing_fields(_unwrap_optional_list(field.annotation), value[name])
             for name, field in hint.model_fields.items()
             if name in value
         }
         empty_fields = {
-            name: _get_empty_value(_get_list_hint(field.annotation))
+            name: _get_empty_value(_unwrap_optional_list(field.annotation))
             for name, field in hint.model_fields.items()
             if name not in value and (field.is_required() or field.default is None)
         }
@@ -54,7 +54,7 @@ def _fill_missing_fields(hint: Any, value: Any) -> Any:
     return value
 
 
-def _get_list_hint(hint: Any) -> Any:
+def _unwrap_optional_list(hint: Any) -> Any:
     """Reduce `list[X] | None` to `list[X]`: null only means that an older probe did not report the field."""
     first_option = get_args(hint)[0] if get_origin(hint) is UnionType else None
     return first_option if get_origin(first_option) is list else hint

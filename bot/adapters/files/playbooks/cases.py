@@ -59,10 +59,12 @@ def run_cases(directory: Path | PlaybookDirectories, probes: Probes, actions: Ac
     playbooks = load_playbooks(directory, probes, actions, tuned=False)
     directories = PlaybookDirectories.of(directory)
     user_results = [
-        verdict for directory in directories.user_layers for verdict in _run_directory(directory, playbooks, probes)
+        case_result
+        for directory in directories.user_layers
+        for case_result in _run_directory(directory, playbooks, probes)
     ]
     return user_results or [
-        verdict for directory in directories.layers for verdict in _run_directory(directory, playbooks, probes)
+        case_result for directory in directories.layers for case_result in _run_directory(directory, playbooks, probes)
     ]
 
 
@@ -162,10 +164,15 @@ def replay_visit(case: PlaybookCase, file: Path, playbook: Playbook, probes: Pro
         if mutation := find_host_change(probe.script):
             raise ConfigError(f"{file}: a probe would change the host: {mutation}")
     stdout = recordings.replay_recording(recording, program)
-    reason = recording.root_reason or "not root"
+    not_root_reason = recording.root_reason or "not root"
     outcomes = dict(
         parse_output(
-            stdout, required_probes, nonce=_NONCE, root=recording.root, root_reason=reason, visit_span=case.asked
+            stdout,
+            required_probes,
+            nonce=_NONCE,
+            root=recording.root,
+            root_reason=not_root_reason,
+            visit_span=case.asked,
         )
     )
     case_facts = {name: {} for name in _list_empty_probes(case, playbook, outcomes)} | case.facts
@@ -242,9 +249,9 @@ def _load_recording(case: PlaybookCase, file: Path) -> Recording:
         if not path.is_file():
             raise ConfigError(f"{file}: no recording {path}")
         recording = recordings.load_recording(decode_text(read_limited(path, recordings.MAX_FILE_LENGTH)), str(path))
-    probes = {**recording.probes, **case.readings}
-    root = recording.root if case.root is None else case.root
-    return recording.model_copy(update={"probes": probes, "root": root})
+    readings = {**recording.probes, **case.readings}
+    is_root = recording.root if case.root is None else case.root
+    return recording.model_copy(update={"probes": readings, "root": is_root})
 
 
 def list_all_cases(directory: Path) -> Iterator[Path]:

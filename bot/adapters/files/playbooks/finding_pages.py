@@ -33,17 +33,17 @@ def build_finding_pages(
         playbooks_by_name = {
             name: book for name, book in playbooks_by_name.items() if any(check.id == only for check in book.checks)
         }
-    examples: dict[tuple[str, str], list[PlannedExample]] = {}
+    examples_by_finding: dict[tuple[str, str], list[PlannedExample]] = {}
     findings: dict[tuple[str, str], list[Finding]] = {}
     for playbook in playbooks_by_name.values():
         for case, snapshot, finding in _find_in_cases(playbook, probes):
             name = (playbook.name, finding.id)
             findings.setdefault(name, []).append(finding)
-            finding_examples = examples.setdefault(name, [])
+            finding_examples = examples_by_finding.setdefault(name, [])
             for example in _plan_offers(case, snapshot, finding, actions):
                 if all(planned_example.action != example.action for planned_example in finding_examples):
                     finding_examples.append(example)
-    return render_pages(PageSources(read_specs(playbooks), probes, actions, examples, findings=findings))
+    return render_pages(PageSources(read_specs(playbooks), probes, actions, examples_by_finding, findings=findings))
 
 
 def write_pages(directory: Path, pages: Mapping[str, str]) -> tuple[int, int]:

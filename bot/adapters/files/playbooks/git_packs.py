@@ -33,7 +33,7 @@ ReadObject = Callable[[str, str], bytes]
 
 _PLAIN_NAME: Final = re.compile(r"[A-Za-z0-9_][\w.-]*")
 _REGULAR_FILE_MODES: Final = ("100644", "100755")
-_ENVIRONMENT: Final = (
+_INHERITED_VARIABLES: Final = (
     "PATH", "HOME", "USER", "LOGNAME", "XDG_CONFIG_HOME", "SSH_AUTH_SOCK", "GIT_SSH", "GIT_SSH_COMMAND",
     "GIT_SSL_CAINFO", "SSL_CERT_FILE", "SSL_CERT_DIR",
     "http_proxy", "https_proxy", "no_proxy", "all_proxy", "HTTPS_PROXY", "NO_PROXY", "ALL_PROXY",
@@ -66,22 +66,22 @@ def read_pack_files(pack: GitPackSpec, git_cache: Path | None) -> Mapping[Path, 
 
 def fetch_pack(pack: GitPackSpec, base: Path, git_cache: Path) -> bool:
     """Fetch a pack, resolving a relative path against `base`. Returns whether it was new. Raises ConfigError."""
-    target = _pack_directory(pack, git_cache)
-    if target.is_dir():
+    pack_directory = _pack_directory(pack, git_cache)
+    if pack_directory.is_dir():
         try:
             read_pack_files(pack, git_cache)
         except ConfigError:
-            shutil.rmtree(target)
+            shutil.rmtree(pack_directory)
         else:
             return False
     for directory in (git_cache.parent, git_cache):
         directory.mkdir(parents=True, exist_ok=True, mode=0o700)
     with TemporaryDirectory(dir=git_cache, prefix=".new-") as temp_dir:
         git = _Git(Path(temp_dir) / "git", find_protocol(pack.git) or "")
-        address = str((base / pack.git).resolve()) if git.protocol == "file" else pack.git
+        repository = str((base / pack.git).resolve()) if git.protocol == "file" else pack.git
         format_option = f"--object-format={_hash_algorithm(pack.commit)}"
         git.run("init", "--quiet", "--bare", "--template=", format_option, str(git.directory))
-        git.run("fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", address, pack.commit)
+        git.run("fetch", "--quiet", "--depth=1", "--no-tags", "--no-recurse-submodules", "--", repository, pack.commit)
         staging_dir = Path(temp_dir) / "pack"
         (staging_dir / OBJECTS_DIRECTORY).mkdir(parents=True)
 
@@ -92,7 +92,7 @@ def fetch_pack(pack: GitPackSpec, base: Path, git_cache: Path) -> bool:
 
         for name, object_id in _list_files(pack, read).items():
             (staging_dir / name).write_bytes(git.read_object("blob", object_id, name))
-        staging_dir.rename(target)
+        staging_dir.rename(pack_directory)
     read_pack_files(pack, git_cache)
     return True
 
@@ -104,7 +104,7 @@ class _Git:
 
     def run(self, *args: str) -> bytes:
         """Raises ConfigError with Git's message."""
-        inherited_env = {name: os.environ[name] for name in _ENVIRONMENT if name in os.environ}
+        inherited_env = {name: os.environ[name] for name in _INHERITED_VARIABLES if name in os.environ}
         git_env = {
             "LC_ALL": "C",
             "GIT_DIR": str(self.directory),

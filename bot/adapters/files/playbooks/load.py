@@ -185,12 +185,12 @@ def _apply_overrides(
     """Remove what higher layers override in `expects` and, in a built-in playbook, what plugins override."""
     probes = checked.probes
     actions = checked.actions
-    plugins = find_plugin_names(checked.spec, probes, actions) if is_built_in else {}
+    shadowed_by_plugins = find_plugin_names(checked.spec, probes, actions) if is_built_in else {}
     higher_specs = [
         (other_checked.spec, str(other.file)) for other, other_checked in checked_files if other.layer > source.layer
     ]
-    shadowed = plugins | find_retyped_keys(checked.spec, higher_specs)
-    if not shadowed or (checked.errors and not plugins):
+    shadowed = shadowed_by_plugins | find_retyped_keys(checked.spec, higher_specs)
+    if not shadowed or (checked.errors and not shadowed_by_plugins):
         return checked
     spec = remove_shadowed(checked.spec, shadowed, probes, actions)
     playbook, errors = check_playbook(spec, hashlib.sha256(source.data).hexdigest(), probes, actions)
@@ -254,13 +254,15 @@ def _format_errors(document: Document, errors: Sequence[PlaybookError]) -> list[
     ]
     lines = []
     for location, problem in sorted(located_errors, key=lambda pair: pair[0].line):
-        key_path = ".".join(_format_step(document, problem.path[: size + 1]) for size in range(len(problem.path)))
+        key_path = ".".join(
+            _format_path_segment(document, problem.path[: size + 1]) for size in range(len(problem.path))
+        )
         column = f" (column {problem.column})" if problem.column else ""
         lines.append(f"{location}: {key_path}: {problem.message}{column}")
     return list(dict.fromkeys(lines))
 
 
-def _format_step(document: Document, path: tuple[str | int, ...]) -> str:
+def _format_path_segment(document: Document, path: tuple[str | int, ...]) -> str:
     try:
         value = get_at(document.value, path)
     except (LookupError, TypeError):

@@ -21,7 +21,7 @@ def keep_valid_entries(document: Document, convert: Convert, previous: SweepConf
         return None
     defaults = {"defaults": sections["defaults"]} if "defaults" in sections else {}
     sweeps: dict[str, Sweep] = {}
-    unchanged_names = []
+    names_using_previous = []
     stopped_sweeps = []
     for name, entry in sections["sweeps"].items():
         try:
@@ -29,7 +29,7 @@ def keep_valid_entries(document: Document, convert: Convert, previous: SweepConf
         except ConfigError as error:
             if name in previous.sweeps:
                 sweeps[name] = previous.sweeps[name]
-                unchanged_names.append(name)
+                names_using_previous.append(name)
             else:
                 stopped_sweeps.append(StoppedSweep(name, str(error), _find_channel(entry, sections.get("defaults"))))
     config = convert(replace(document, value={}))
@@ -39,7 +39,7 @@ def keep_valid_entries(document: Document, convert: Convert, previous: SweepConf
             source_config = convert(replace(document, value={key: sections[key]} if key in sections else {}))
         config = replace(config, **{key: getattr(source_config, key)})
     sentences = [
-        _describe_sweeps(unchanged_names, "keeps its previous settings", "keep their previous settings"),
+        _describe_sweeps(names_using_previous, "keeps its previous settings", "keep their previous settings"),
         _describe_sweeps([sweep.name for sweep in stopped_sweeps]),
     ]
     consequence = ", and ".join(filter(None, sentences)) or "the sweeps run without the invalid entries"

@@ -27,13 +27,13 @@ async def try_accept_job(api: SlackApi, inbox: Inbox, job: Job, ack: Callable[[]
     async with asyncio.TaskGroup() as tasks:
         store_task = tasks.create_task(admit_job(inbox, job))
         await asyncio.wait({store_task}, timeout=STORE_WAIT_SECONDS)
-        is_acknowledged = not store_task.done()
-        if is_acknowledged:
+        acknowledges_early = not store_task.done()
+        if acknowledges_early:
             await ack()
     job, store_result = store_task.result()
-    if isinstance(store_result, str) and not is_acknowledged:
+    if isinstance(store_result, str) and not acknowledges_early:
         return store_result
-    if not is_acknowledged:
+    if not acknowledges_early:
         await ack()
     await dispatch_stored_job(api, inbox, job, store_result)
     return None

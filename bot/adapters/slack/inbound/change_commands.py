@@ -82,15 +82,17 @@ class ChangeCommands:
         rows.sort(key=_row_time, reverse=True)
         filters = {"on": command.target, "by": person}
         filters |= {name: format_utc(at, now) for name, at in (("since", since), ("until", until)) if at}
-        scope = "".join(f" {name} {value}" for name, value in filters.items() if value)
-        event = AuditEvent("LogRead", origin.actor.key, format_timestamp(now), None, {"what": f"the changes{scope}"})
+        filter_suffix = "".join(f" {name} {value}" for name, value in filters.items() if value)
+        event = AuditEvent(
+            "LogRead", origin.actor.key, format_timestamp(now), None, {"what": f"the changes{filter_suffix}"}
+        )
         with suppress(StoreUnavailable):  # a full disk must stop changes but not reading
             await self.store.append([event])
-        title = f"Audit log: {format_count(len(rows), 'change')}{scope}"
+        title = f"Audit log: {format_count(len(rows), 'change')}{filter_suffix}"
         notes = [] if searched_all else [f"Only the newest {MAX_AUDIT_CHANGES:,} changes were searched."]
         if len(rows) > MAX_LINES or (rows and "format" in command.params):
             notes.append(await self._send_csv(origin, title, rows))
-        if not scope:
+        if not filter_suffix:
             notes.append("To filter: audit web-1 by alice since 2d")
         return build_change_list(title, rows[:MAX_LINES], now, note=" ".join(notes))
 
@@ -122,12 +124,12 @@ class ChangeCommands:
     async def _offer_rollback(self, target: str) -> Message:
         changes, _ = await self._find_changes(target)
         now = self.clock.now()
-        pending_changes = [
+        pending_rollbacks = [
             change for change in changes if change.record.change.reverts and is_waiting(change.record, now)
         ]
-        if pending_changes:
+        if pending_rollbacks:
             return await self._render_list(
-                "A rollback is already waiting for approval.", pending_changes[:MAX_ROLLBACK_OFFERS]
+                "A rollback is already waiting for approval.", pending_rollbacks[:MAX_ROLLBACK_OFFERS]
             )
         fixes = (change for change in changes if not change.record.change.reverts)
         revertible_fixes = [fix for fix in fixes if available_buttons(fix.record, now).revert][:MAX_ROLLBACK_OFFERS]

@@ -141,9 +141,9 @@ class ChangeRequestCommands:
         """Update the open form. Returns False if it was closed."""
         if body.get("submitted"):
             await self._wait_for_ack(str(body["view"]), str(body["submitted"]), _read_origin(body))
-        view_hash = {"hash": body["hash"]} if body.get("hash") else {}
+        hash_argument = {"hash": body["hash"]} if body.get("hash") else {}
         try:
-            await self.api.client.views_update(view=dict(view), view_id=str(body["view"]), **view_hash)
+            await self.api.client.views_update(view=dict(view), view_id=str(body["view"]), **hash_argument)
         except CALL_ERRORS as error:
             log.info("slack.form.closed", fault=error_code(error))
             return False

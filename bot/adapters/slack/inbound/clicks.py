@@ -155,26 +155,26 @@ class ClickHandler:
 
     async def handle(self, job: Job) -> None:
         click = Click(**job.body)
-        change: str | None = None
+        change_id: str | None = None
         try:
-            change = await find_change_by_token(self.store, click.token) if click.token else None
-            card = await self.cards.find_card(change) if change else None
-            clicked_card = await self._find_clicked_card(click, change, card) if change and card else None
+            change_id = await find_change_by_token(self.store, click.token) if click.token else None
+            card = await self.cards.find_card(change_id) if change_id else None
+            clicked_card = await self._find_clicked_card(click, change_id, card) if change_id and card else None
             if problem := explain_invalid_origin(click, clicked_card, self.api.me.team, self.app):
-                await self._reject_click(click, change, problem)
+                await self._reject_click(click, change_id, problem)
                 return
             problem, account = await asyncio.gather(
                 notify_if_slow(self.api, click.where, explain_unusable_channel(self.api, click.channel)),
                 self.directory.get_account(click.where.actor.key),
             )
-            if problem or change is None or card is None:
-                await self._reject_click(click, change, problem or "its token is unknown")
+            if problem or change_id is None or card is None:
+                await self._reject_click(click, change_id, problem or "its token is unknown")
                 return
-            await self._execute(click, change, card, account)
+            await self._execute(click, change_id, card, account)
         except RequestError as error:
             await self._answer_user(click, "Not done.", str(error))
         except StoreUnavailable as error:
-            log.exception("slack.click.undecided", change=change)
+            log.exception("slack.click.undecided", change=change_id)
             await self._answer_user(click, "Not recorded: the store cannot be written.", str(error), "Try again later.")
         except Exception:
             await self._answer_user(click, "Internal error.", "The card shows whether your click was recorded.")

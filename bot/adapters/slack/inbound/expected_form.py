@@ -78,15 +78,17 @@ class ExpectedForms:
         view = body.get("view") or {}
         origin = read_evidence_origin(str(view.get("private_metadata", "")))
         try:
-            parsed = form.read_expected_form(read_state(view), await self._read_candidates(origin))
+            command_or_errors = form.read_expected_form(read_state(view), await self._read_candidates(origin))
         except StoreUnavailable:
-            parsed = {form.REASON: STORE_DOWN_TEXT}
-        if not isinstance(parsed, Command):
-            await ack(response_action="errors", errors=dict(parsed))
+            command_or_errors = {form.REASON: STORE_DOWN_TEXT}
+        if not isinstance(command_or_errors, Command):
+            await ack(response_action="errors", errors=dict(command_or_errors))
             return
         assert origin is not None, "nothing is offered without an origin"
         requester = submitting_user(body, origin.channel, origin.thread)
-        await self.forms.store_submission(ack, view, inbox_kind(parsed), to_body(requester, parsed), form.REASON)
+        await self.forms.store_submission(
+            ack, view, inbox_kind(command_or_errors), to_body(requester, command_or_errors), form.REASON
+        )
 
     async def _read_candidates(self, origin: EvidenceOrigin | None) -> Sequence[Candidate]:
         """The message's own findings come first, in its order. Raises StoreUnavailable."""

@@ -49,6 +49,6 @@ class HomeButtons:
 
 def build_halt_form() -> dict[str, object]:
     explanation = "No change will start on any host until approvers agree to resume. Changes in progress will finish."
-    reason = build_input(REASON, "Reason", build_text_input(REASON, "", "Bad rollout", REASON_MAX))
-    blocks = [rich_text_block(text_line(explanation)), reason]
+    reason_input = build_input(REASON, "Reason", build_text_input(REASON, "", "Bad rollout", REASON_MAX))
+    blocks = [rich_text_block(text_line(explanation)), reason_input]
     return modal_view("Stop all changes?", blocks, submit="Stop changes", callback=HALT_FORM)

@@ -153,7 +153,7 @@ class SlackListeners:
         try:
             command = self._parse_text(resolve_references(text, await look_up_names(self.api, text)), subject)
             if event.get("edited"):
-                _confirm_edit(command)
+                _reject_state_changing_edit(command)
         except RequestError as error:
             explanation = self._explain(error, subject)
         else:
@@ -274,7 +274,7 @@ class SlackListeners:
         return [label, command_text]
 
 
-def _confirm_edit(command: Command) -> None:
+def _reject_state_changing_edit(command: Command) -> None:
     """Raise AmbiguousCommand for a command that changes state, because the original message may have run."""
     if find_spec(command).changes_state:
         command_text = command.to_text("").strip()

@@ -151,21 +151,23 @@ class FormHandlers:
         except StoreUnavailable:
             await ack(response_action="errors", errors={silence_form.REASON: STORE_DOWN_TEXT})
             return
-        parsed = silence_form.read_silence_form(
+        command_or_errors = silence_form.read_silence_form(
             read_state(view), silence_form.read_silence_choices(stored_choices or {})
         )
-        if origin is None or not isinstance(parsed, Command):
-            if isinstance(parsed, Mapping):
-                problem = parsed
+        if origin is None or not isinstance(command_or_errors, Command):
+            if isinstance(command_or_errors, Mapping):
+                field_errors = command_or_errors
             else:
-                problem = {silence_form.FINDING: "Open the form again."}
-            await ack(response_action="errors", errors=dict(problem))
+                field_errors = {silence_form.FINDING: "Open the form again."}
+            await ack(response_action="errors", errors=dict(field_errors))
             return
-        if refusal := self._find_problem(parsed):
+        if refusal := self._find_problem(command_or_errors):
             await ack(response_action="errors", errors={silence_form.HOSTS: refusal})
             return
         requester = submitting_user(body, origin.channel, origin.thread)
-        await self.store_submission(ack, view, inbox_kind(parsed), to_body(requester, parsed), silence_form.REASON)
+        await self.store_submission(
+            ack, view, inbox_kind(command_or_errors), to_body(requester, command_or_errors), silence_form.REASON
+        )
 
     def _find_problem(self, command: Command) -> str | None:
         """The reason why a command would fail, or None. Checking while the form is open preserves the user's input."""

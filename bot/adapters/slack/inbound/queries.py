@@ -135,11 +135,11 @@ class QueryCommands:
         except StoreUnavailable as error:
             sweep_list = SweepList(error=f"The store cannot be read: {error}")
             silences = ()
-        is_guest = bool(await self._find_ineligible_reason(actor))
+        is_non_member = bool(await self._find_ineligible_reason(actor))
         halt_status = await self._halt_status()
         approvable_ids, links = await self._find_awaiting_user(pending, actor)
         view = home.build_home_view(
-            None if is_guest else pending,
+            None if is_non_member else pending,
             user_runs,
             sweep_list,
             silences,
@@ -152,7 +152,7 @@ class QueryCommands:
             severities={record.change.id: await self._find_severity(record) for record in pending},
         )
         if halt_status:
-            view["blocks"] = [*halt.home_blocks(halt_status, guest=is_guest), *view["blocks"]]
+            view["blocks"] = [*halt.home_blocks(halt_status, guest=is_non_member), *view["blocks"]]
         return view
 
     async def _find_severity(self, record: ChangeRecord) -> Severity:
@@ -225,9 +225,9 @@ def _summarize_run(event: AuditEvent, hosts: dict[str, object]) -> answers.PastR
     else:
         scope_suffix = ""
     status = f"{worst_status}{scope_suffix}"
-    run = str(event.data.get("run", ""))
+    run_id = str(event.data.get("run", ""))
     finding_ids = tuple(dict.fromkeys(findings))
-    return answers.PastRun(run, event.at, event.actor, status, finding_ids, tuple(hosts))
+    return answers.PastRun(run_id, event.at, event.actor, status, finding_ids, tuple(hosts))
 
 
 def _status_rank(status: str) -> int:

@@ -50,12 +50,12 @@ _WORDINGS: Mapping[str, _Wording] = {
 def build_reason_form(click: Click, change_title: str) -> dict[str, Any]:
     """Build the form, titled with `change_title`. It carries the click, but the user is taken from the submission."""
     wording = _WORDINGS[click.action]
-    reason = build_input(REASON, "Reason", build_text_input(REASON, "", wording.hint, REASON_MAX))
+    reason_input = build_input(REASON, "Reason", build_text_input(REASON, "", wording.hint, REASON_MAX))
     if change_title:
         title_lines = [text_line(text_run(change_title, bold=True, max_length=500))]
     else:
         title_lines = []
-    blocks = [rich_text_block(*title_lines, text_line(wording.consequence)), reason]
+    blocks = [rich_text_block(*title_lines, text_line(wording.consequence)), reason_input]
     return modal_view(wording.title, blocks, submit=wording.submit, callback=CALLBACK, origin=click)
 
 

@@ -90,16 +90,18 @@ class ApproverNotices:
 
     async def __call__(self, record: ChangeRecord) -> CardContext:
         """The context of a change's card. On the first post, this also decides who is mentioned on it."""
-        change = record.change.id
+        change_id = record.change.id
         is_pending = is_waiting(record, self.clock.now())
         # a rollback or a late outcome reopens messages that were final
-        self._redrawn_changes.add(change)
-        if change not in self._open_changes and (is_pending or await self.store.get_value(value_kinds.NOTICES, change)):
-            await self._save_open(self._open_changes | {change})
+        self._redrawn_changes.add(change_id)
+        if change_id not in self._open_changes and (
+            is_pending or await self.store.get_value(value_kinds.NOTICES, change_id)
+        ):
+            await self._save_open(self._open_changes | {change_id})
         self.wake.set()  # the copies in DMs follow the card
         if not is_pending:
             return await self._build_context(record, NoticeState())
-        card = await CardReceipt.read(self.store, change)
+        card = await CardReceipt.read(self.store, change_id)
         state = await self.service.advance(record, on_card=card is None or not card.ts)
         return await self._build_context(record, state)
 
@@ -138,24 +140,26 @@ class ApproverNotices:
             pending_records = await self.store.list(states=[ChangeState.PENDING], limit=500)
         else:
             pending_records = ()
-        for change in sorted(self._open_changes):
-            record = await self.store.get(change)
-            card = await CardReceipt.read(self.store, change)
+        for change_id in sorted(self._open_changes):
+            record = await self.store.get(change_id)
+            card = await CardReceipt.read(self.store, change_id)
             try:
-                async with self.locks.hold(f"notices:{change}"):
+                async with self.locks.hold(f"notices:{change_id}"):
                     if record is None or await self._show_notices(record, card, pending_records):
-                        finished_changes.add(change)
+                        finished_changes.add(change_id)
             except StoreUnavailable:
                 raise
             except Exception:
-                log.exception("slack.notices.failed", change=change)  # the other changes are still processed
+                log.exception("slack.notices.failed", change=change_id)  # the other changes are still processed
         finished_changes -= self._redrawn_changes
         if finished_changes:
-            self._states = {change: state for change, state in self._states.items() if change not in finished_changes}
+            self._states = {
+                change_id: state for change_id, state in self._states.items() if change_id not in finished_changes
+            }
             self._pending_similar = {
-                change: similar_ids
-                for change, similar_ids in self._pending_similar.items()
-                if change not in finished_changes
+                change_id: similar_ids
+                for change_id, similar_ids in self._pending_similar.items()
+                if change_id not in finished_changes
             }
             await self._save_open(self._open_changes - finished_changes)
 
@@ -206,7 +210,7 @@ class ApproverNotices:
     ) -> bool:
         is_settled = True
         thread_notices = []
-        change = notice_context.record.change.id
+        change_id = notice_context.record.change.id
         for recipient in batch:
             if recipient.step is NoticeStep.INITIAL and recipient.name == notice_context.requester_name:
                 continue  # the requester already sees the card
@@ -214,20 +218,20 @@ class ApproverNotices:
                 if not recipient.on_card:
                     thread_notices.append(recipient)
                 continue
-            key = _message_key(change, recipient)
+            key = _message_key(change_id, recipient)
             message = build_direct_notice(notice_context, recipient)
             if newest_by_name[recipient.name] is not recipient and await self._remove(
-                key, _message_key(change, newest_by_name[recipient.name])
+                key, _message_key(change_id, newest_by_name[recipient.name])
             ):
                 continue
             receipt = await self._put(key, recipient.slack, "", message)
             is_settled &= _is_settled(receipt)
             if receipt.get("ts") and not await CardCopy.read(self.store, receipt["channel"], receipt["ts"]):
-                await CardCopy(change, recipient.slack).save(self.store, receipt["channel"], receipt["ts"])
+                await CardCopy(change_id, recipient.slack).save(self.store, receipt["channel"], receipt["ts"])
             if receipt.get("refused"):
                 thread_notices.append(recipient)
         if thread_notices:
-            key = _message_key(change, thread_notices[0], thread=True)
+            key = _message_key(change_id, thread_notices[0], thread=True)
             message = build_thread_notice(notice_context, thread_notices)
             receipt = await self._put(key, card.channel, card.thread or card.ts, message)
             is_settled &= _is_settled(receipt)

@@ -178,17 +178,19 @@ class ChangeCards:
             self._waiting_records.pop(record.change.id, None)
             if record.state in WAITING_STATES:
                 self._waiting_records[record.change.id] = record
-        expired_ids = [key for key, record in self._waiting_records.items() if is_expired(record, self.clock.now())]
-        for key in expired_ids:
-            del self._waiting_records[key]
+        expired_ids = [
+            change_id for change_id, record in self._waiting_records.items() if is_expired(record, self.clock.now())
+        ]
+        for change_id in expired_ids:
+            del self._waiting_records[change_id]
         record_by_id = {record.change.id: record for _, record in changed_records}
         halt_reason = await self.store.read_halt_reason()
         if halt_reason != self._halt_reason:
             record_by_id = {**self._waiting_records, **record_by_id}
-        for key in [*self._tries_by_change, *expired_ids]:
-            current_record = record_by_id.get(key) or await self.store.get(key)
+        for change_id in [*self._tries_by_change, *expired_ids]:
+            current_record = record_by_id.get(change_id) or await self.store.get(change_id)
             if current_record is not None:
-                record_by_id[key] = current_record
+                record_by_id[change_id] = current_record
         for record in sorted(
             record_by_id.values(), key=lambda record: bool(record.replaced_by)
         ):  # after what they link to
@@ -217,28 +219,28 @@ class ChangeCards:
 
     async def answer_click(self, record: ChangeRecord, card: CardReceipt) -> None:
         """Show a stored decision on the card immediately. The next poll completes it, or retries if this fails."""
-        change = record.change.id
+        change_id = record.change.id
         message = build_change_card(record, card.token, CardContext(self.clock.now()))
-        is_busy = self.locks.is_locked(f"card:{change}")
+        is_busy = self.locks.is_locked(f"card:{change_id}")
         try:
-            async with self.locks.hold(f"card:{change}"):
-                if not is_busy or await self.store.get(change) == record:  # otherwise the card may be newer already
+            async with self.locks.hold(f"card:{change_id}"):
+                if not is_busy or await self.store.get(change_id) == record:  # otherwise the card may be newer already
                     await self.api.update(PostedMessage(card.channel, card.ts), message, urgency=Urgency.ANSWER)
-                    await replace(card, shown=message_fingerprint(message)).save(self.store, change)
+                    await replace(card, shown=message_fingerprint(message)).save(self.store, change_id)
         except (*CALL_ERRORS, StoreUnavailable) as error:
-            log.warning("slack.card.later", change=change, fault=error_code(error))
-        self.refresh(change)  # the change may have advanced in the meantime
+            log.warning("slack.card.later", change=change_id, fault=error_code(error))
+        self.refresh(change_id)  # the change may have advanced in the meantime
 
     async def show(self, record: ChangeRecord, urgency: Urgency = Urgency.RESULT) -> None:
         """Update the card of one change now. A failure affects only this card and is retried."""
-        key = record.change.id
+        change_id = record.change.id
         tries = (
-            self._tries_by_change.pop(key, 0) + 1
+            self._tries_by_change.pop(change_id, 0) + 1
         )  # first, so that a refresh that is requested meanwhile is not lost
         try:
-            async with self.locks.hold(f"card:{key}"):
+            async with self.locks.hold(f"card:{change_id}"):
                 # Read again under the lock: while waiting, a newer record may have reached the card.
-                record = await self.store.get(key) or record
+                record = await self.store.get(change_id) or record
                 card_and_context = await self._update_card(record, urgency)
             await self._post_output(record)
             if card_and_context is not None:  # outside the lock, so that the next click waits only for the card
@@ -246,14 +248,14 @@ class ChangeCards:
         except SlackApiError as error:
             code = error_code(error)
             if code in PERMANENT_ERRORS or code in ADVICE_BY_POST_ERROR:
-                log.warning("slack.card.gone", change=key, fault=code)
+                log.warning("slack.card.gone", change=change_id, fault=code)
                 await self._notify_requester(record, code)
                 return
-            self._retry_later(key, code, tries)
+            self._retry_later(change_id, code, tries)
         except (*CALL_ERRORS, aiohttp.ClientError) as error:
-            self._retry_later(key, error_code(error), tries)
+            self._retry_later(change_id, error_code(error), tries)
         except (StoreUnavailable, asyncio.CancelledError):
-            self._tries_by_change.setdefault(key, 0)
+            self._tries_by_change.setdefault(change_id, 0)
             raise
 
     def _retry_later(self, key: str, code: str, tries: int) -> None:
@@ -264,10 +266,14 @@ class ChangeCards:
     async def _update_card(self, record: ChangeRecord, urgency: Urgency) -> tuple[CardReceipt, CardContext] | None:
         """Post or edit the card. Returns its receipt and context, or None if the change has no card."""
         receipt = await CardReceipt.read(self.store, record.change.id)
-        first_step = await self.store.get(record.change.follows) if record.change.follows else None
-        if first_step:
-            self.refresh(first_step.change.id)  # its card covers this step or host, too
-            if receipt is None and first_step.change.host == record.change.host and record.state not in OWN_CARD_STATES:
+        preceding_step = await self.store.get(record.change.follows) if record.change.follows else None
+        if preceding_step:
+            self.refresh(preceding_step.change.id)  # its card covers this step or host, too
+            if (
+                receipt is None
+                and preceding_step.change.host == record.change.host
+                and record.state not in OWN_CARD_STATES
+            ):
                 return None
         if receipt is None and record.denied_by == record.change.requester:
             return None  # it was withdrawn before anyone saw it
@@ -313,17 +319,17 @@ class ChangeCards:
 
     async def _post_card(self, record: ChangeRecord, thread: RunThread, previous: CardReceipt | None) -> CardReceipt:
         """Post the card. Its token is stored first, so that after a crash the card is found and not posted twice."""
-        change = record.change.id
+        change_id = record.change.id
         receipt = previous or CardReceipt(self.clock.token())
         message = build_change_card(record, receipt.token, await self.read_context(record))
         if previous is None:
-            await self.store.put_value(value_kinds.SLACK_TOKEN, receipt.token, {"change": change})
-            await receipt.save(self.store, change)
+            await self.store.put_value(value_kinds.SLACK_TOKEN, receipt.token, {"change": change_id})
+            await receipt.save(self.store, change_id)
         posted = await post_or_find(
-            self.api, thread.channel, f"card:{change}", message, thread=thread.ts, retry=previous is not None
+            self.api, thread.channel, f"card:{change_id}", message, thread=thread.ts, retry=previous is not None
         )
         receipt = CardReceipt(receipt.token, posted.channel, posted.ts, thread.ts, posted.shown)
-        await receipt.save(self.store, change)
+        await receipt.save(self.store, change_id)
         await self.placement.start_thread(record, thread, receipt)
         return receipt
 
@@ -376,9 +382,9 @@ class ChangeCards:
         if NotificationAudience.REQUESTER in wording.notifies:
             for run in record.later_runs:
                 thread = await RunThread.read(self.store, run)
-                key = self._user_key(thread)
-                if thread and key and not any(key in mentions for _, mentions in announcements):
-                    announcements.append((thread, (key,)))
+                user_key = self._user_key(thread)
+                if thread and user_key and not any(user_key in mentions for _, mentions in announcements):
+                    announcements.append((thread, (user_key,)))
         return announcements
 
     def _user_key(self, thread: RunThread | None) -> str:

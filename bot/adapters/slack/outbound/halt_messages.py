@@ -119,8 +119,8 @@ class HaltMessages:
         cleared_switch = await read_cleared_switch(self.store)
         if cleared_switch is not None and cleared_switch.why != notified_channels.why:
             cleared_switch = None  # the halt came from a file
-        recipients = (command_channel,) if command_channel else notified_channels.channels
-        for channel in recipients:
+        target_channels = (command_channel,) if command_channel else notified_channels.channels
+        for channel in target_channels:
             if not command_channel:
                 await self._put(
                     channel,

@@ -78,18 +78,18 @@ class MessageLocks:
 
     async def _claim(self, key: str, store: StorePort, dead_bots: Collection[str]) -> set[str]:
         """Record the lock unless other bots than the `dead_bots` hold it. Returns those bots."""
-        holders = set[str]()
+        other_live_holders = set[str]()
 
         def claim(values: Values) -> Values:
-            holders.update(bot for bot, keys in values.get(LOCKS_KEY, {}).items() if key in keys)
-            holders.difference_update(dead_bots, [self.bot])
-            if holders:
+            other_live_holders.update(bot for bot, keys in values.get(LOCKS_KEY, {}).items() if key in keys)
+            other_live_holders.difference_update(dead_bots, [self.bot])
+            if other_live_holders:
                 return {}
             self._held_keys.add(key)
             return self._merge_held_locks(values.get(LOCKS_KEY, {}))
 
         await store.update_values([LOCKS_KEY], claim)
-        return holders
+        return other_live_holders
 
     def _merge_held_locks(self, locks: Mapping[str, Any]) -> Values:
         keys_by_bot = {**locks, self.bot: sorted(self._held_keys)}

@@ -49,7 +49,7 @@ TIMEOUT_SECONDS = 180.0
 T = TypeVar("T")
 
 
-def _keep_open_faults(report: Report, digest: Digest) -> Report:
+def _mark_unseen_faults_unclear(report: Report, digest: Digest) -> Report:
     """Mark the faults that the sweep missed but keeps open, so that no earlier message calls them resolved."""
     unseen_by_host: dict[str, list[str]] = {}
     for cause in digest.open:
@@ -135,7 +135,7 @@ class SlackSweepMessages:
                 posted = await self._publish_digest(sweep, key, digest, report, pictures)
             if report is not None and not sweep.params:
                 with suppress(StoreUnavailable):  # the digest is already posted
-                    await self.cards.verdicts.compare(_keep_open_faults(report, digest), posted)
+                    await self.cards.verdicts.compare(_mark_unseen_faults_unclear(report, digest), posted)
             await self.cards.release(digest.run)
             await self._finish_message(posted)
             return True

@@ -67,7 +67,7 @@ class UnwritableChannels:
         except CALL_ERRORS as error:
             reason = error_code(error) if error_code(error) in REASONS else previous_reason  # an outage changes nothing
         else:
-            reason = _evaluate_channel(info)
+            reason = _find_unwritable_code(info)
             if not reason and previous_reason == DETECTED_ONLY_ON_POST:
                 reason = previous_reason
         if reason:
@@ -112,7 +112,7 @@ class UnwritableChannels:
         return reached_slack
 
 
-def _evaluate_channel(channel: Mapping[str, Any]) -> str:
+def _find_unwritable_code(channel: Mapping[str, Any]) -> str:
     if channel.get("is_archived"):
         return "is_archived"
     if not (channel.get("is_member") or channel.get("is_im")):

@@ -80,9 +80,9 @@ class VerdictMessages:
                     names = (await self.find_approvers(record)).names
                 else:
                     names = ()
-                approvers = format_approvers(names, record.people - len(record.votes)) if record else ""
-                card = await self._link_card(fix.change, run)
-                fixes.append(fix.model_copy(update={"card": card, "approval": approvers or fix.approval}))
+                approvers_text = format_approvers(names, record.people - len(record.votes)) if record else ""
+                card_url = await self._link_card(fix.change, run)
+                fixes.append(fix.model_copy(update={"card": card_url, "approval": approvers_text or fix.approval}))
             causes.append(cause.model_copy(update={"fixes": tuple(fixes)}))
         return verdict.model_copy(update={"causes": tuple(causes)})
 
@@ -270,10 +270,10 @@ class VerdictMessages:
         async with self.locks.hold(LOCK_KEY):
             open_runs = await self._read_open_runs()
             for run in [run for run, entry in open_runs.items() if now - parse_timestamp(entry["at"]) > RETIRE_AFTER]:
-                names = format_first_names(open_runs.pop(run)["hosts"], 2)
+                hosts_text = format_first_names(open_runs.pop(run)["hosts"], 2)
                 parent = await ParentMessage.read(self.store, run)
                 if parent is not None:
-                    ended_heading = parent.ended or f"{names}: not checked in the last 24 hours"
+                    ended_heading = parent.ended or f"{hosts_text}: not checked in the last 24 hours"
                     await replace(parent, ended=ended_heading).save(self.store, run)
                     await self._refresh(run)
                 await self._save_open_runs(open_runs)
@@ -286,10 +286,10 @@ class VerdictMessages:
         if newer_url and parent.ts > newer_ts:
             return True  # of two concurrent results, the later message wins
         verdict = read_verdict(parent)
-        keys = [(cause.id, key) for cause in verdict.causes for key in cause.places]
+        finding_places = [(cause.id, key) for cause in verdict.causes for key in cause.places]
         current_findings = {(host.host, finding.fingerprint) for host in report.hosts for finding in host.findings}
-        reported_findings = {key for _, key in keys}
-        resolved_findings = find_absent(keys, report)
+        reported_findings = {key for _, key in finding_places}
+        resolved_findings = find_absent(finding_places, report)
         absent_findings = set(parent.absent)
         if not reported_findings <= absent_findings:  # once everything was resolved, a recurrence is a new incident
             absent_findings -= current_findings
@@ -320,17 +320,17 @@ class VerdictMessages:
             return
         now = self.clock.now()
         posted_verdict = read_verdict(parent)
-        approvers = {}
+        approvers_by_change = {}
         records = await self._read_changes(run, posted_verdict)
         faults = await self._read_faults(dict(posted_verdict.places))
         if parent.lasting and not (records or parent.absent or parent.ended):
             return  # a path result keeps its hops until there is an update
         for record in records:
             if self.find_approvers and find_phase(record, now) is Phase.PENDING:
-                card = await self._link_card(record.change.id, run)
-                approvers[record.change.id] = replace(await self.find_approvers(record), card=card)
+                card_url = await self._link_card(record.change.id, run)
+                approvers_by_change[record.change.id] = replace(await self.find_approvers(record), card=card_url)
         halt = await read_halt(self.store)
-        message = add_outcomes(parent, records, now, halt.short_reason, approvers, faults=faults)
+        message = add_outcomes(parent, records, now, halt.short_reason, approvers_by_change, faults=faults)
         if message is None:
             return
         message = split_into_messages(message.text, message.blocks)[0]
@@ -352,13 +352,13 @@ class VerdictMessages:
         return await self.history.faults(hosts=list(hosts), since=self.clock.now() - REOPEN_WINDOW)
 
     async def _read_changes(self, run: str, posted_verdict: Verdict) -> Sequence[ChangeRecord]:
-        keys = set(posted_verdict.places)
+        finding_places = set(posted_verdict.places)
         fix_ids = {fix.change for cause in posted_verdict.causes for fix in cause.fixes}
         matching_records = []
         for record in reversed(await self.store.list(host=posted_verdict.host or None, limit=MAX_CHANGES)):
             change = record.change
             # an earlier fix is only relevant once it is rolled back, which may end an all-clear
-            is_relevant = (change.host, change.fingerprint) in keys and (
+            is_relevant = (change.host, change.fingerprint) in finding_places and (
                 change.expires > posted_verdict.started or record.reverted_by
             )
             if record.run == run or change.id in fix_ids or is_relevant:

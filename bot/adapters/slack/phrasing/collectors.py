@@ -22,7 +22,7 @@ def find_target(sentence: Sentence) -> str:
     host_tokens = [token for token in sentence.find(Kind.HOST) if not token.negated]
     if any(looks_like_host(token.value) for token in host_tokens):
         # In "the web server on node-3", the group `web` only describes the host.
-        host_tokens = [token for token in host_tokens if not token.value.isalpha() or _is_listed(token, sentence)]
+        host_tokens = [token for token in host_tokens if not token.value.isalpha() or _is_in_host_list(token, sentence)]
     hosts = [token.value for token in host_tokens]
     if not hosts:
         endpoint_hosts = (
@@ -33,13 +33,13 @@ def find_target(sentence: Sentence) -> str:
     return ",".join(dict.fromkeys([*hosts, *excluded_hosts])) if hosts else ""
 
 
-def _is_listed(token: Token, sentence: Sentence) -> bool:
+def _is_in_host_list(token: Token, sentence: Sentence) -> bool:
     index = sentence.tokens.index(token)
     neighbors = sentence.tokens[max(index - 1, 0) : index] + sentence.tokens[index + 1 : index + 2]
     return token.previous == "on" or any(neighbor.kind is Kind.HOST or neighbor.word == "and" for neighbor in neighbors)
 
 
-def _list_names(sentence: Sentence) -> list[Token]:
+def _list_name_tokens(sentence: Sentence) -> list[Token]:
     """The tokens that may be the name of a service, script or sweep, starting with the most likely."""
     tokens = [token for token in sentence.find(Kind.UNKNOWN, Kind.NAME) if not token.negated]
     return sorted(tokens, key=lambda token: not _follows_verb(token, sentence))
@@ -286,7 +286,7 @@ def _find_change_target(sentence: Sentence) -> str:
     return find_target(sentence)
 
 
-def _write_change(sentence: Sentence, values: Mapping[str, str], action: str = "") -> list[str]:
+def _format_change_arguments(sentence: Sentence, values: Mapping[str, str], action: str = "") -> list[str]:
     """The arguments of a change request. Values that were not found are left for the form."""
     assignments = [f"{name}={value}" for name, value in values.items() if value] + sentence.values(Kind.PARAMETER)
     words = [_find_change_target(sentence), action, *map(quote_word, assignments)]
@@ -300,14 +300,14 @@ def collect_setting(sentence: Sentence) -> list[str]:
     if not keys and sentence.has("conntrack"):
         keys = [vocabulary.SYSCTL_NAMES["conntrack-max"]]
     if not keys:
-        return _write_change(sentence, {})
+        return _format_change_arguments(sentence, {})
     key, _, value = keys[0].partition("=")
     value = value or _find_new_value(sentence)
     if not value and sentence.has("enable|turn-on"):
         value = "1"
     if not value and sentence.has("disable|turn-off"):
         value = "0"
-    return _write_change(sentence, {key: value} if value else {"key": key})
+    return _format_change_arguments(sentence, {key: value} if value else {"key": key})
 
 
 def collect_timeouts(sentence: Sentence) -> list[str]:
@@ -316,8 +316,8 @@ def collect_timeouts(sentence: Sentence) -> list[str]:
         timeout_names = ["tcpfin"]
     value = _find_new_value(sentence) or _find_only(sentence, Kind.DURATION).removesuffix("s")
     if len(timeout_names) == 1 and value.isdigit():
-        return _write_change(sentence, {timeout_names[0]: value})
-    return _write_change(sentence, {})
+        return _format_change_arguments(sentence, {timeout_names[0]: value})
+    return _format_change_arguments(sentence, {})
 
 
 def collect_real_server(sentence: Sentence) -> list[str]:
@@ -330,24 +330,24 @@ def collect_real_server(sentence: Sentence) -> list[str]:
         services = [servers.pop(0)]  # the order of the exact syntax
     service = services[0].value if services else ""
     real_server = servers[0].value if servers else ""
-    return _write_change(sentence, {"service": service, "real_server": real_server})
+    return _format_change_arguments(sentence, {"service": service, "real_server": real_server})
 
 
 def _find_unit(sentence: Sentence) -> str:
     """The word after the verb, or else the only word that can be a name."""
     daemons = [token for token in sentence.tokens if token.word in vocabulary.DAEMONS]
-    candidates = _list_names(sentence) + daemons
+    candidates = _list_name_tokens(sentence) + daemons
     likely_tokens = [token for token in candidates if _follows_verb(token, sentence)] or candidates
     return likely_tokens[0].text if len(likely_tokens) == 1 else ""
 
 
 def collect_unit(sentence: Sentence) -> list[str]:
-    return _write_change(sentence, {"unit": _find_unit(sentence)})
+    return _format_change_arguments(sentence, {"unit": _find_unit(sentence)})
 
 
 def collect_script(sentence: Sentence) -> list[str]:
-    names = _list_names(sentence)
-    return _write_change(sentence, {"script": names[0].text if names else ""})
+    names = _list_name_tokens(sentence)
+    return _format_change_arguments(sentence, {"script": names[0].text if names else ""})
 
 
 def collect_action(sentence: Sentence) -> list[str]:
@@ -357,8 +357,8 @@ def collect_action(sentence: Sentence) -> list[str]:
     }
     action = max(scores, key=lambda name: scores[name])
     if not scores[action]:
-        return _write_change(sentence, {})
-    return _write_change(sentence, _find_action_values(action, sentence), action)
+        return _format_change_arguments(sentence, {})
+    return _format_change_arguments(sentence, _find_action_values(action, sentence), action)
 
 
 def _find_action_values(action: str, sentence: Sentence) -> Mapping[str, str]:
@@ -377,7 +377,7 @@ def _find_action_values(action: str, sentence: Sentence) -> Mapping[str, str]:
         return {"to": network, "via": via, "dev": device}
     if action == "link.set" and sentence.has("mtu"):
         return {"dev": device, "attribute": "mtu", "value": _find_new_value(sentence)}
-    values = {
+    values_by_action = {
         "link.set": {"dev": device},
         "service.reload": {"unit": _find_unit(sentence)},
         "container.restart": {"container": _find_unit(sentence) if sentence.has("container") else ""},
@@ -385,4 +385,4 @@ def _find_action_values(action: str, sentence: Sentence) -> Mapping[str, str]:
         "sockets.kill": {"port": _find_after(sentence, ["port"], Kind.NUMBER)},
         "module.load": {"module": _find_unit(sentence)},
     }
-    return values[action]
+    return values_by_action[action]

@@ -100,7 +100,7 @@ class Sentence:
         return replace(self, tokens=tuple(corrected if token is instead_of else token for token in self.tokens))
 
 
-_REASON = re.compile(r"(?:^|[\s,;(]+)(?:because|cuz|due to|reason:|reason is)(?:\s+|$)", re.IGNORECASE)
+_REASON_SEPARATOR = re.compile(r"(?:^|[\s,;(]+)(?:because|cuz|due to|reason:|reason is)(?:\s+|$)", re.IGNORECASE)
 _UNIT = r"(?:s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?)"
 _TOKEN_PATTERNS: Sequence[tuple[Kind, re.Pattern[str]]] = (
     (Kind.TIME, re.compile(r"\d\d?:\d\d|\d{4}-\d\d-\d\d")),
@@ -134,10 +134,10 @@ _TIME_PHRASES = (
     (re.compile(r"\b(?:today|this (?:morning|afternoon))\b", re.IGNORECASE), "00:00"),
     (re.compile(r"\b(?:last|past|next|this) (h)our\b|\b(?:last|past|this) (?:(d)ay|(w)eek)\b", re.I), r"1\1\2\3"),
 )
-_COUNTED_SPAN = re.compile(rf"(?<![\w.:=-])(\d+|{'|'.join(_NUMBER_WORDS)}) ({_UNIT})\b(?![-=])", re.IGNORECASE)
+_SPELLED_DURATION = re.compile(rf"(?<![\w.:=-])(\d+|{'|'.join(_NUMBER_WORDS)}) ({_UNIT})\b(?![-=])", re.IGNORECASE)
 _ARTICLES = frozenset({"a", "an", "the"})
 _INFLECTION = re.compile(r".{4,}(?:ed|ing|ly)")
-_NOT_CORRECTIONS = vocabulary.COMMON_WORDS - {"help"}
+_EXCLUDED_CORRECTIONS = vocabulary.COMMON_WORDS - {"help"}
 MAX_KEYWORD_WORDS = 3
 """The most words that one keyword has."""
 MIN_TYPO_LENGTH = 4
@@ -146,7 +146,7 @@ MIN_TYPO_SIMILARITY = 0.82
 
 
 def split_reason(text: str) -> tuple[str, str]:
-    request, *reason = _REASON.split(text, maxsplit=1)
+    request, *reason = _REASON_SEPARATOR.split(text, maxsplit=1)
     return request, " ".join("".join(reason).split())
 
 
@@ -161,9 +161,9 @@ def read_sentence(text: str, names: TypedNames, verbs: Collection[str], reason: 
 def _split_clauses(text: str, names: TypedNames) -> Iterator[list[str]]:
     text = re.sub(r"\s*(?:->|→|=>)\s*", " to ", text)
     text = re.sub(r"\s+=\s+", "=", text)
-    for pattern, span in _TIME_PHRASES:
-        text = pattern.sub(span, text)
-    text = _COUNTED_SPAN.sub(lambda span: _format_duration(span, names), text)
+    for time_phrase, span in _TIME_PHRASES:
+        text = time_phrase.sub(span, text)
+    text = _SPELLED_DURATION.sub(lambda span: _format_duration(span, names), text)
     try:
         words = split_words(text)
     except RequestError:
@@ -297,13 +297,13 @@ def _correct_typos(tokens: Sequence[Token], names: TypedNames) -> Iterator[Token
         if token.kind is not Kind.UNKNOWN or len(token.word) < MIN_TYPO_LENGTH:
             yield token
             continue
-        candidates = [word for word in names.keywords if word[0] == token.word[0] and word not in _NOT_CORRECTIONS]
+        candidates = [word for word in names.keywords if word[0] == token.word[0] and word not in _EXCLUDED_CORRECTIONS]
         similarity, close_words = find_closest(token.word, candidates)
         is_inflected = _INFLECTION.fullmatch(token.word) and not any(map(_INFLECTION.fullmatch, close_words))
-        is_swap = any(sorted(word) == sorted(token.word) for word in close_words)
+        is_anagram = any(sorted(word) == sorted(token.word) for word in close_words)
         if is_inflected or similarity <= names.find_close(token.word)[0] - 0.01:
             yield token
-        elif close_words and (index == 0 or is_swap or similarity >= MIN_TYPO_SIMILARITY):
+        elif close_words and (index == 0 or is_anagram or similarity >= MIN_TYPO_SIMILARITY):
             keywords = frozenset().union(*(_find_keywords(word, names) for word in close_words))
             yield replace(token, kind=Kind.WORD, keywords=keywords, corrected=True)
         else:

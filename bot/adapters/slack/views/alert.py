@@ -50,7 +50,7 @@ def alert_footer(
 
 
 def _link_lines(links: Sequence[DiagnosisLink]) -> Iterator[Element]:
-    for address in dict.fromkeys(link.address for link in links):
-        hosts = dict.fromkeys(host for link in links if link.address == address for host in link.hosts)
-        names = format_first_names([sanitize_text(host, 80) for host in hosts], MAX_HOSTS)
-        yield bold_line(f"{names}: ", text_link(address, "See the diagnosis"))
+    for url in dict.fromkeys(link.address for link in links):
+        hosts = dict.fromkeys(host for link in links if link.address == url for host in link.hosts)
+        hosts_text = format_first_names([sanitize_text(host, 80) for host in hosts], MAX_HOSTS)
+        yield bold_line(f"{hosts_text}: ", text_link(url, "See the diagnosis"))

@@ -110,9 +110,9 @@ def help_message(name: str, *, full: bool = False) -> Message:
 
 def topic_message(topic: HelpTopic) -> Message:
     manual_line = text_line("For details, run ", text_run(f"netdiag manual {topic.page}", code=True))
-    text = rich_text_block(bold_line(topic.title), text_line(topic.text), manual_line)
+    text_block = rich_text_block(bold_line(topic.title), text_line(topic.text), manual_line)
     button = build_button(RUN_AGAIN, BY_NAME[topic.command.split()[0]].label, topic.command)
-    return Message(fallback_text(topic.title, topic.text), (text, actions_block(button)))
+    return Message(fallback_text(topic.title, topic.text), (text_block, actions_block(button)))
 
 
 def list_finding_pages(matches: FindingMatches) -> Message:
@@ -168,7 +168,7 @@ def history_message(
         )
         for item in runs[:MAX_ROWS]
     ]
-    changes = [_change_line(record, related or {}, now) for record in records[:MAX_ROWS]]
+    change_rows = [_change_line(record, related or {}, now) for record in records[:MAX_ROWS]]
     event_rows = [
         text_line(
             text_run(f"{event.period.end:%Y-%m-%d}: ", bold=True), text_run(f"{describe_event(event)}.", max_length=400)
@@ -180,7 +180,7 @@ def history_message(
     if event_rows:
         blocks.append(rich_text_block(bold_line("Events"), bullet_list(event_rows)))
     blocks.append(rich_text_block(bold_line("Diagnoses"), _rows_or_text(rows, "None in the audit log.")))
-    blocks.append(rich_text_block(bold_line("Changes"), _rows_or_text(changes, "None have been proposed.")))
+    blocks.append(rich_text_block(bold_line("Changes"), _rows_or_text(change_rows, "None have been proposed.")))
     text = fallback_text(f"History of {target}", format_count(len(runs), "run"), format_count(len(records), "change"))
     return split_into_messages(text, blocks)[0]
 

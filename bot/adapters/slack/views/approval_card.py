@@ -145,7 +145,7 @@ def _consequences(change: Change) -> Iterator[Element]:
     explanation = [
         end_sentence(text) for text in (reason, *(step.say for step in steps)) if text and not change.reverts
     ]
-    facts = (
+    labeled_texts = (
         (format_step(change).capitalize() or "Why", " ".join(explanation)),
         (f"{overall_risk(change).capitalize()} risk", describe_impact(change)),
         ("Rollback", _describe_rollback(change)),
@@ -155,7 +155,7 @@ def _consequences(change: Change) -> Iterator[Element]:
         ("Verification", describe_verification(change)),
         ("Then", describe_other_hosts(change) or _describe_next(change)),
     )
-    for name, text in facts:
+    for name, text in labeled_texts:
         if text:
             yield bold_line(f"{name}: ", text_run(end_sentence(text), max_length=TEXT_LIMIT))
 

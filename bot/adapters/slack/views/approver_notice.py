@@ -70,7 +70,7 @@ def build_permalink(workspace: str, channel: str, ts: str, thread: str = "") -> 
 def build_direct_notice(context: NoticeContext, notice: Notice) -> Message:
     """The DM to one approver: why they are notified, the card, and a link to its thread."""
     buttons = [_link_button(context)] if context.link else []
-    if summary := _build_idle_notice(context, notice.name):
+    if summary := _build_no_action_notice(context, notice.name):
         lines = []
         content = context.card.blocks or summary.blocks
     else:
@@ -97,14 +97,14 @@ def build_thread_notice(context: NoticeContext, notices: Sequence[Notice]) -> Me
         text_run(". "),
         *mentions,
     ]
-    heading = f"{_name_kind(context.record).capitalize()} needs your approval."
-    if idle_notice := _build_idle_notice(context, ""):
+    heading = f"{_name_fix_or_rollback(context.record).capitalize()} needs your approval."
+    if idle_notice := _build_no_action_notice(context, ""):
         return idle_notice
     button = claim_button(context.record.change.host, context.token)
     return _build_message(heading, _format_host_impact(context.record), body, [button])
 
 
-def _build_idle_notice(notice: NoticeContext, reader: str) -> Message | None:
+def _build_no_action_notice(notice: NoticeContext, reader: str) -> Message | None:
     """The notice when the reader has nothing to do. None while a decision is needed."""
     record = notice.record
     host = notice.record.change.host
@@ -114,7 +114,7 @@ def _build_idle_notice(notice: NoticeContext, reader: str) -> Message | None:
         return _build_message(outcome, similar_note or f"{label_steps(record.change)}.")
     if notice.halted:
         return _build_message(
-            shorten_heading(f"{_name_kind(record, 'the').capitalize()} on {host} is on hold.", host),
+            shorten_heading(f"{_name_fix_or_rollback(record, 'the').capitalize()} on {host} is on hold.", host),
             f"All changes are stopped: {notice.halted}.",
         )
     if is_acknowledged(record, notice.state):
@@ -130,20 +130,20 @@ def describe_end(record: ChangeRecord, reader: str = "", *, more_waiting: bool =
     """The outcome of a change, addressed to `reader`. `more_waiting`: similar changes are still pending."""
     no_action_note = "" if more_waiting else "No action needed."
     host = shorten_heading(record.change.host, record.change.host)
-    fix = f"{format_step(record.change) or _name_kind(record, 'the')} on {host}"
+    fix_label = f"{format_step(record.change) or _name_fix_or_rollback(record, 'the')} on {host}"
     if record.state is ChangeState.DENIED:
         denier = "You" if record.denied_by == reader else record.denied_by
-        return f"{denier} denied {fix}. {no_action_note}".rstrip()
+        return f"{denier} denied {fix_label}. {no_action_note}".rstrip()
     if record.state is ChangeState.REPLACED:
-        replaced_label = _name_kind(record, "the") if record.change.reverts else "the one"
+        replaced_label = _name_fix_or_rollback(record, "the") if record.change.reverts else "the one"
         return f"A newer fix replaced {format_step(record.change) or replaced_label} on {host}."
     voters = ["You" if vote.person == reader else vote.person for vote in record.votes]
     if len(voters) >= record.people:
         names = join_names(sorted(voters, key=lambda name: name != "You"), "and")
         status_note = f"Status: {status}." if status else no_action_note
-        return f"{names} approved {fix}. {status_note}".rstrip()
+        return f"{names} approved {fix_label}. {status_note}".rstrip()
     subject = "Not enough people" if voters else "Nobody"
-    return f"{subject} approved {fix} in time. Nothing was changed."
+    return f"{subject} approved {fix_label} in time. Nothing was changed."
 
 
 def join_names(names: Sequence[str], word: str = "or") -> str:
@@ -170,7 +170,7 @@ def describe_impact(record: ChangeRecord) -> str:
     return f"{(record.change.because or label_steps(record.change)).rstrip('.')}."
 
 
-def _name_kind(record: ChangeRecord, article: str = "a") -> str:
+def _name_fix_or_rollback(record: ChangeRecord, article: str = "a") -> str:
     noun = "rollback" if record.change.reverts else "fix"
     return f"{article} {noun}"
 
@@ -194,9 +194,9 @@ def _needs_all_approvers(view: NoticeContext, notice: Notice) -> bool:
 def _ask_to_approve(view: NoticeContext, notice: Notice) -> str:
     record = view.record
     if notice.name == view.requester_name:
-        return f"{_name_kind(record, 'your').capitalize()} needs your approval."
+        return f"{_name_fix_or_rollback(record, 'your').capitalize()} needs your approval."
     approvers = join_names(_list_approver_names(view, notice), "and" if _needs_all_approvers(view, notice) else "or")
-    subject = format_step(record.change) or _name_kind(record)
+    subject = format_step(record.change) or _name_fix_or_rollback(record)
     return f"{describe_requester(record, view.requester_name)} is asking {approvers} to approve {subject}."
 
 
@@ -205,8 +205,8 @@ def _shorten_head(view: NoticeContext, notice: Notice) -> str:
     record = view.record
     if notice.step is NoticeStep.INITIAL and notice.name != view.requester_name:
         if record.asker.partition(":")[0] in MACHINE_ACTORS:
-            return f"{_name_kind(record).capitalize()} needs your approval."
-        return f"{describe_requester(record, view.requester_name)} requested {_name_kind(record)}."
+            return f"{_name_fix_or_rollback(record).capitalize()} needs your approval."
+        return f"{describe_requester(record, view.requester_name)} requested {_name_fix_or_rollback(record)}."
     if notice.step is NoticeStep.MORE_APPROVALS:
         voters = join_names([vote.person for vote in record.votes], "and")
         return f"{voters} approved, {record.people - len(record.votes)} more needed."
@@ -214,20 +214,23 @@ def _shorten_head(view: NoticeContext, notice: Notice) -> str:
 
 
 def _ask_next_person(notice: NoticeContext, _notice: Notice) -> str:
-    return f"{_name_kind(notice.record).capitalize()} is still pending and nobody has responded. Can you review it?"
+    return (
+        f"{_name_fix_or_rollback(notice.record).capitalize()} is still "
+        "pending and nobody has responded. Can you review it?"
+    )
 
 
 def _ask_for_more(notice: NoticeContext, _notice: Notice) -> str:
     record = notice.record
     voters = join_names([vote.person for vote in record.votes], "and")
-    missing_approvals = format_count(record.people - len(record.votes), "more approval")
-    return f"{voters} approved {_name_kind(record)}. It needs {missing_approvals}."
+    missing_approvals_text = format_count(record.people - len(record.votes), "more approval")
+    return f"{voters} approved {_name_fix_or_rollback(record)}. It needs {missing_approvals_text}."
 
 
 def _remind_of_deadline(view: NoticeContext, notice: Notice) -> str:
     time_left = parse_timestamp(view.record.change.expires) - parse_timestamp(notice.at)
-    minutes = format_count(max(1, round(time_left.total_seconds() / MINUTE)), "minute")
-    return f"{minutes} left to approve or deny."
+    minutes_text = format_count(max(1, round(time_left.total_seconds() / MINUTE)), "minute")
+    return f"{minutes_text} left to approve or deny."
 
 
 _HEADINGS: Mapping[NoticeStep, Callable[[NoticeContext, Notice], str]] = {
@@ -245,10 +248,10 @@ def _describe_risk(record: ChangeRecord) -> list[Element]:
 
 
 def _describe_similar(notice: NoticeContext) -> str:
-    count = format_count(notice.similar, "similar change")
+    count_text = format_count(notice.similar, "similar change")
     if notice.similar:
         verb = "is" if notice.similar == 1 else "are"
-        return f"{count} {verb} pending: see the Home tab."
+        return f"{count_text} {verb} pending: see the Home tab."
     return ""
 
 

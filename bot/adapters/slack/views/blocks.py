@@ -26,7 +26,7 @@ ALT_MAX = 1_000
 LINE_MAX = 600
 CELL_MAX = 90
 CONFIRMATION_MAX = 300
-_USER = re.compile(r"slack:[TE][A-Z0-9]{1,20}:([UW][A-Z0-9]{1,20})")
+_SLACK_USER_KEY = re.compile(r"slack:[TE][A-Z0-9]{1,20}:([UW][A-Z0-9]{1,20})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -123,7 +123,7 @@ MACHINE_ACTORS = {"schedule": "sweep", "alert": "alert route", "assistant": "ass
 
 
 def actor_mention(key: str) -> Element:
-    match = _USER.fullmatch(key)
+    match = _SLACK_USER_KEY.fullmatch(key)
     if match:
         return {"type": "user", "user_id": match.group(1)}
     kind, _, _ = key.partition(":")
@@ -179,7 +179,7 @@ def split_times(text: str, max_length: int = LINE_MAX) -> Iterator[Element]:
 TIME_ONLY_WINDOW = timedelta(hours=12)
 
 
-_NAME = re.compile(
+_CODE_STYLED_NAME = re.compile(
     r"""(?<![\w./:@-])(
         /(?:etc|proc|sys|run|var|usr)/[\w./@-]*\w(?::\d+)?          # a file, and its line
         | [\w@.-]+\.(?:service|socket)                              # a unit
@@ -195,7 +195,7 @@ def _style_names(element: Element) -> list[Element]:
     if element["type"] != "text" or "style" in element:
         return [element]
     runs = []
-    for index, part in enumerate(_NAME.split(element["text"])):
+    for index, part in enumerate(_CODE_STYLED_NAME.split(element["text"])):
         if not part:
             continue
         run = element | {"text": part}

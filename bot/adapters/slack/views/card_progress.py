@@ -67,9 +67,9 @@ class Wording:
     """Whether the card is reduced to two lines because nothing ran."""
 
 
-_WHY = ("Why", "{reason}.")
-_HOSTS = ("{count}", "{hosts}.")
-_UNFINISHED = (UNFINISHED, "{unfinished}.")
+_WHY_LINE = ("Why", "{reason}.")
+_HOSTS_LINE = ("{count}", "{hosts}.")
+_UNFINISHED_LINE = (UNFINISHED, "{unfinished}.")
 _REQUESTER = (NotificationAudience.REQUESTER,)
 _REQUESTER_AND_VOTERS = (NotificationAudience.REQUESTER, NotificationAudience.VOTERS)
 
@@ -96,23 +96,23 @@ WORDINGS: Mapping[str, Wording] = {
         (("Change", "{title}."), ("Next", "{next_title}. See its card below.")),
     ),
     "done": Wording(("{host}: applied, checking the effect",), (("Change", "{result}."),)),
-    "rolling-out": Wording(("{all_hosts}: in progress",), (("Change", "{title}."), _HOSTS)),
+    "rolling-out": Wording(("{all_hosts}: in progress",), (("Change", "{title}."), _HOSTS_LINE)),
     "incomplete": Wording(
         ("{all_hosts}: incomplete",),
-        (("Change", "{title}."), _HOSTS, ("Not persistent", "{keep}.")),
+        (("Change", "{title}."), _HOSTS_LINE, ("Not persistent", "{keep}.")),
         "Not every host was changed.",
         _REQUESTER_AND_VOTERS,
     ),
     "resolved": Wording(
         ("{host}: change applied and verified",),
-        (("Not persistent", "{keep}."), _HOSTS),
+        (("Not persistent", "{keep}."), _HOSTS_LINE),
         "The problem is fixed.",
         _REQUESTER,
         measured=True,
     ),
     "needs-next-step": Wording(
         ("{host}: {step} done, not fixed yet", "{host}: one step done, not fixed yet"),
-        (("Now", "{note}."), ("Next", "{next_title}. See its card below."), ("Not persistent", "{keep}."), _HOSTS),
+        (("Now", "{note}."), ("Next", "{next_title}. See its card below."), ("Not persistent", "{keep}."), _HOSTS_LINE),
         "The next step needs approval.",
     ),
     "fixed-since": Wording(
@@ -120,17 +120,17 @@ WORDINGS: Mapping[str, Wording] = {
         (("Now", "{relief}."), ("Not persistent", "{keep}.")),
     ),
     "persists": Wording(
-        ("{host}: applied, but it did not help",), (("", "{outcome}."), _HOSTS), "", _REQUESTER, offers_rerun=True
+        ("{host}: applied, but it did not help",), (("", "{outcome}."), _HOSTS_LINE), "", _REQUESTER, offers_rerun=True
     ),
     "unfinished": Wording(
         ("{host}: the change is only partly applied",),
-        (("", "{outcome}."), _HOSTS),
+        (("", "{outcome}."), _HOSTS_LINE),
         "",
         _REQUESTER_AND_VOTERS,
         offers_rerun=True,
     ),
     "effect-unknown": Wording(
-        ("{host}: applied, effect unknown",), (("Why", "{note}."), _HOSTS), "", _REQUESTER, offers_rerun=True
+        ("{host}: applied, effect unknown",), (("Why", "{note}."), _HOSTS_LINE), "", _REQUESTER, offers_rerun=True
     ),
     "not-measured": Wording(
         ("{all_hosts}: change applied",),
@@ -138,37 +138,41 @@ WORDINGS: Mapping[str, Wording] = {
             ("Change", "{result}."),
             ("", "{does}."),
             ("Verification", "{proof}. Its effect was not measured."),
-            _UNFINISHED,
+            _UNFINISHED_LINE,
             ("Not persistent", "{keep}."),
-            _HOSTS,
+            _HOSTS_LINE,
         ),
         "It was read back from the host.",
         _REQUESTER,
     ),
     "undo-done": Wording(("{host}: rollback complete",), (("Change", "{result}."),)),
     "undo-unfinished": Wording(
-        ("{host}: the rollback is incomplete",), (_UNFINISHED,), "Check the host.", _REQUESTER_AND_VOTERS
+        ("{host}: the rollback is incomplete",), (_UNFINISHED_LINE,), "Check the host.", _REQUESTER_AND_VOTERS
     ),
     "undone": Wording(
         ("{host}: rolled back by {undoer}", "{host}: rolled back"),
-        (("Change", "{title}."), _HOSTS),
+        (("Change", "{title}."), _HOSTS_LINE),
         "",
         _REQUESTER,
         offers_rerun=True,
     ),
     "taken-back": Wording(
         ("{host}: rolled back automatically",),
-        (_WHY, ("Now", "{restored}."), _HOSTS),
+        (_WHY_LINE, ("Now", "{restored}."), _HOSTS_LINE),
         "Find out why.",
         _REQUESTER_AND_VOTERS,
         offers_rerun=True,
     ),
-    "failed": Wording(("{host}: the change failed",), (_WHY, _HOSTS), "", _REQUESTER_AND_VOTERS, offers_rerun=True),
-    "stale": Wording(("{host}: not run, the host has changed",), (_WHY, _HOSTS), "", _REQUESTER, offers_rerun=True),
+    "failed": Wording(
+        ("{host}: the change failed",), (_WHY_LINE, _HOSTS_LINE), "", _REQUESTER_AND_VOTERS, offers_rerun=True
+    ),
+    "stale": Wording(
+        ("{host}: not run, the host has changed",), (_WHY_LINE, _HOSTS_LINE), "", _REQUESTER, offers_rerun=True
+    ),
     "unknown": Wording(
         ("{host}: unknown whether the change ran",),
         (
-            _WHY,
+            _WHY_LINE,
             ("Next", "netdiag keeps checking {host}, and never resends the change."),
             ("If it stays unknown", "check the host, then run {settle}"),
         ),
@@ -235,9 +239,9 @@ class PhaseText:
         for metric, measured in self.measures:
             yield bold_line(f"{metric}: ", text_run(end_sentence(measured), max_length=1_000))
         for label, text in self.wording.lines:
-            name = [text_run(f"{self._text(label)}: ", bold=True)] if label else []
+            label_runs = [text_run(f"{self._text(label)}: ", bold=True)] if label else []
             if parts := fill_template(text, self.values):
-                yield text_line(*name, *(piece for part in parts for piece in _split_part(part)))
+                yield text_line(*label_runs, *(piece for part in parts for piece in _split_part(part)))
 
     def reply_lines(self) -> Iterator[Element]:
         """The lines of the thread reply. Measurements are left out because the card above it has them."""
@@ -265,11 +269,13 @@ def list_recipients(record: ChangeRecord, wording: Wording, requester: str = "")
     if record.denied_by == record.change.requester or (record.change.follows and has_succeeded):
         return ()
     requester = record.asker if record.asker.startswith("slack:") else requester
-    keys = {
+    user_keys_by_audience = {
         NotificationAudience.REQUESTER: (requester,),
         NotificationAudience.VOTERS: tuple(vote.actor for vote in record.votes),
     }
-    recipients = [key for audience in wording.notifies for key in keys[audience] if key.startswith("slack:")]
+    recipients = [
+        key for audience in wording.notifies for key in user_keys_by_audience[audience] if key.startswith("slack:")
+    ]
     return tuple(dict.fromkeys(recipients))
 
 
@@ -315,7 +321,7 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
     elif change.plan.undo and change.plan.undo.does:
         restored_state = change.plan.undo.does
     is_pending = record.state is ChangeState.PENDING
-    switch = context.switch
+    kill_switch = context.switch
     lifetime = parse_timestamp(change.expires) - parse_timestamp(change.created)
     values: dict[str, Any] = {
         "host": change.host.strip() or "the host",
@@ -338,10 +344,10 @@ def _collect_values(record: ChangeRecord, context: CardContext) -> dict[str, Val
         "note": record.effect_note,
         "restored": restored_state,
         "outcome": record.effect_note[:1].upper() + record.effect_note[1:],
-        "halted": switch.why if switch else "",
-        "stopper": switch.by if switch else "",
-        "stopped": clock_time(switch.at, context.now) if switch else "",
-        "halt_file": "" if switch else context.halted,
+        "halted": kill_switch.why if kill_switch else "",
+        "stopper": kill_switch.by if kill_switch else "",
+        "stopped": clock_time(kill_switch.at, context.now) if kill_switch else "",
+        "halt_file": "" if kill_switch else context.halted,
         "after_hold": "it can be approved when changes resume" if is_pending else "it runs when changes resume",
         "next_title": ", ".join(filter(None, (format_step(next_change), describe_steps(next_change))))
         if next_change

@@ -87,11 +87,11 @@ def build_change_card(record: ChangeRecord, token: str, now: datetime | CardCont
 def _build_approval_card(record: ChangeRecord, token: str, context: CardContext) -> Message:
     content = write_approval_text(record, context)
     deny = build_button(DENY, "Deny…", token, f"Deny this fix on {record.change.host}, with a reason")
-    decisions = [_approve_button(record, token), deny]
-    row = actions_block(*decisions, _details_button(record, token), _build_menu(APPROVE_WITH_REASON, token))
+    decision_buttons = [_approve_button(record, token), deny]
+    row = actions_block(*decision_buttons, _details_button(record, token), _build_menu(APPROVE_WITH_REASON, token))
     terminal_hint = f"To review and approve this change in a terminal, run: netdiag approve {record.change.id}"
-    *body, approvers = content.blocks
-    return Message(content.text, (*body, row, approvers), terminal_hint)
+    *body, approvers_block = content.blocks
+    return Message(content.text, (*body, row, approvers_block), terminal_hint)
 
 
 def _build_progress_card(record: ChangeRecord, token: str, context: CardContext) -> Message:
@@ -156,8 +156,8 @@ def _find_display_problem(card: Message, record: ChangeRecord) -> str | None:
     if longest_length >= TEXT_LIMIT:
         return f"one of its fields is {longest_length} characters long"
     details = build_change_details(record)
-    if problem := find_violations(card.body()) or find_violations(details):
-        return f"it exceeds Slack's limits ({problem[0].message})"
+    if violations := find_violations(card.body()) or find_violations(details):
+        return f"it exceeds Slack's limits ({violations[0].message})"
     if (length := text_length(details)) > TEXT_BUDGET:
         return f"it is {length} characters long, and Slack may truncate it after {TEXT_BUDGET}"
     question = _confirmation_text(record.change)
@@ -194,11 +194,11 @@ def _confirmation_text(change: Change) -> str:
 
 def _approve_button(record: ChangeRecord, token: str) -> Element:
     is_last_approval = record.people - len(record.votes) <= 1
-    question = build_confirmation(
+    confirmation_dialog = build_confirmation(
         "Run this now?" if is_last_approval else "Approve this?", _confirmation_text(record.change), "Approve"
     )
     button = build_button(APPROVE, "Approve", token, f"Approve this fix on {record.change.host}")
-    return button | {"style": "primary", "confirm": question}
+    return button | {"style": "primary", "confirm": confirmation_dialog}
 
 
 def _details_button(record: ChangeRecord, token: str) -> Element:

@@ -57,20 +57,20 @@ def build_change_details(record: ChangeRecord) -> dict[str, Any]:
     else:
         intro_blocks = []
     if record.change.later:
-        first_step = [rich_text_block(bold_line(f"Step 1: {plan.get('title', '')}"))]
+        first_step_heading = [rich_text_block(bold_line(f"Step 1: {plan.get('title', '')}"))]
     else:
-        first_step = []
+        first_step_heading = []
     blocks = [
         *intro_blocks,
         *build_history_blocks(record),
-        *first_step,
+        *first_step_heading,
         *_step_blocks(plan),
         _undo_block(change),
         rich_text_block(bold_line("Plan"), bullet_list(_plan_lines(change))),
         *_build_later_step_blocks(change),
         *_build_follow_up_blocks(change["then"]),
         *_build_rollout_blocks(change),
-        _log_block(change, record),
+        _audit_record_block(change, record),
     ]
     return modal_view("Full program", blocks)
 
@@ -243,7 +243,7 @@ def _fact_lines(facts: Iterable[tuple[str, str | None]]) -> Iterator[Element]:
             yield bold_line(f"{name}: ", text_run(text, max_length=TEXT_LIMIT))
 
 
-def _log_block(change: Mapping[str, Any], record: ChangeRecord) -> Block:
+def _audit_record_block(change: Mapping[str, Any], record: ChangeRecord) -> Block:
     facts = _remaining_fields(change, frozenset({"plan", "then", "because", "say", "reason", "others", "later"}))
     approval_facts = [("approvers", record.approval), ("hash", record.digest)]
     lines = [sanitize_text(f"{name}: {text}", TEXT_LIMIT) for name, text in (*facts, *approval_facts) if text]

@@ -56,8 +56,11 @@ def build_change_list(
 def build_checkpoint_message(head: ChainHead, activity: AuditActivity) -> Message:
     """The checkpoint is also in `text`, for exports that have no blocks."""
     # A title can contain text from a host or a user, which `audit verify` must never take for a checkpoint.
-    name = HEAD_DOMAIN.partition("/")[0]
-    rows = [row._replace(change=row.change.replace(name, "…")) for row in activity.changes[:MAX_CHECKPOINT_ROWS]]
+    checkpoint_marker = HEAD_DOMAIN.partition("/")[0]
+    rows = [
+        row._replace(change=row.change.replace(checkpoint_marker, "…"))
+        for row in activity.changes[:MAX_CHECKPOINT_ROWS]
+    ]
     lines = [text_line(local_time(row.time, "{time}"), *_describe_row(row)) for row in rows]
     if omitted_count := len(activity.changes) - len(rows):
         lines.append(text_line(f"The audit command lists {format_count(omitted_count, 'more change')}."))
@@ -65,8 +68,10 @@ def build_checkpoint_message(head: ChainHead, activity: AuditActivity) -> Messag
     if not rows:
         summary = f"Routine checkpoint: {format_count(activity.reads, 'read-only run')}, and no completed changes."
         lines = [text_line(summary)]
-    checkpoint = f"Audit log checkpoint {head.seq}: {head.format_line()}"
-    return Message(f"{fallback_text(summary)}\n{checkpoint}", (rich_text_block(*lines), context_block(checkpoint)))
+    checkpoint_text = f"Audit log checkpoint {head.seq}: {head.format_line()}"
+    return Message(
+        f"{fallback_text(summary)}\n{checkpoint_text}", (rich_text_block(*lines), context_block(checkpoint_text))
+    )
 
 
 def _describe_row(row: AuditRow) -> list[Element]:

@@ -29,14 +29,14 @@ def counts_message(report: CountsReport) -> Message:
     summary = summarize_counts(report)
     max_rows = MAX_ROWS if report.thing in RANKED_TABLES else MAX_LISTED_ROWS
     headings, rows = tabulate_counts(report, max_rows)
-    timeouts = [text_line(line) for line in list_timeouts(report)][:MAX_GAPS]
-    blocks: list[Block] = [rich_text_block(bold_line(summary), *timeouts)]
+    timeout_lines = [text_line(line) for line in list_timeouts(report)][:MAX_GAPS]
+    blocks: list[Block] = [rich_text_block(bold_line(summary), *timeout_lines)]
     if rows:
-        columns = []
+        column_settings = []
         for cells in zip(*rows, strict=True):
             is_numeric = not "".join(cells).strip("0123456789,%? ")
-            columns.append({"align": "right" if is_numeric else "left"})
-        blocks.append(table_block((headings, *rows), columns))
+            column_settings.append({"align": "right" if is_numeric else "left"})
+        blocks.append(table_block((headings, *rows), column_settings))
     gaps = list(list_gaps(report, max_rows))
     if gaps:
         blocks.append(context_block(*gaps[:MAX_GAPS]))

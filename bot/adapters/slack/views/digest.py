@@ -101,9 +101,9 @@ def quiet_message(sweep: Sweep, digest: Digest) -> Message:
     else:
         unknown_note = []
     sentences = [*_open_sentences(digest), *unknown_note, *_suppressed_lines(digest)]
-    unhealthy_count = sum(digest.hosts.get(status, 0) for status in (Status.CRITICAL, Status.WARNING))
-    if not sentences and unhealthy_count:  # seen fewer than `open_after` times so far
-        sentences = [f"Findings on {format_count(unhealthy_count, 'host')} are not confirmed yet."]
+    critical_or_warning_count = sum(digest.hosts.get(status, 0) for status in (Status.CRITICAL, Status.WARNING))
+    if not sentences and critical_or_warning_count:  # seen fewer than `open_after` times so far
+        sentences = [f"Findings on {format_count(critical_or_warning_count, 'host')} are not confirmed yet."]
     elif not sentences and not digest.hosts.get(Status.OK):
         sentences = ["No hosts were checked."]
     line = bold_line(f"{summary} ", text_run(" ".join(sentences), max_length=900))
@@ -127,7 +127,7 @@ def digest_verdict(
         hosts=sum(digest.hosts.values()),
         fine=digest.hosts.get(Status.OK, 0),
         causes=tuple(sorted([*updates, *open_causes], key=lambda cause: SEVERITY_RANK[cause.severity])),
-        open=len(_sort_open(digest)) - len(open_causes),
+        open=len(_sort_unique_open_causes(digest)) - len(open_causes),
         started=report.started if report else format_timestamp(digest.due),
         unknown=tuple(Unknown(hosts=hosts.hosts, whole=hosts.whole, reason=hosts.reason) for hosts in newly_unknown),
     )
@@ -146,7 +146,7 @@ def digest_footer(sweep: Sweep, digest: Digest, key: str, *, evidence: bool = Fa
     lines = [text_line(text_run(row, max_length=400)) for row in (*digest.missed, *_canary_lines(digest))]
     lines += [text_line(text_run(_describe_removed(item), max_length=400)) for item in _removed_items(digest)]
     blocks = [rich_text_block(*lines)] if lines else []
-    open_causes = _sort_open(digest)
+    open_causes = _sort_unique_open_causes(digest)
     untracked_lines = [_open_line(cause, digest) for cause in open_causes[:MAX_OPEN_CAUSES] if not cause.places]
     if len(open_causes) > MAX_OPEN_CAUSES and not untracked_lines:
         blocks.append(
@@ -161,13 +161,13 @@ def digest_footer(sweep: Sweep, digest: Digest, key: str, *, evidence: bool = Fa
             omitted_note = [text_line(f"and {omitted_count} more in the file")] if omitted_count > 0 else []
             blocks.append(rich_text_block(bold_line(title), bullet_list(rows), *omitted_note))
     buttons = [run_button(SHOW_EVIDENCE, "Evidence", digest.run)] if evidence else []
-    unknown_hosts = ",".join(dict.fromkeys(host for hosts in digest.blind if hosts.news for host in hosts.hosts))
-    if 0 < len(unknown_hosts) <= MAX_COMMAND_LENGTH:
-        if "," in unknown_hosts:
-            hosts_label = format_count(unknown_hosts.count(",") + 1, "host")
+    newly_unknown_target = ",".join(dict.fromkeys(host for hosts in digest.blind if hosts.news for host in hosts.hosts))
+    if 0 < len(newly_unknown_target) <= MAX_COMMAND_LENGTH:
+        if "," in newly_unknown_target:
+            hosts_label = format_count(newly_unknown_target.count(",") + 1, "host")
         else:
-            hosts_label = unknown_hosts
-        buttons.append(run_button(RUN_AGAIN, f"Diagnose {hosts_label}", unknown_hosts))
+            hosts_label = newly_unknown_target
+        buttons.append(run_button(RUN_AGAIN, f"Diagnose {hosts_label}", newly_unknown_target))
     if silenceable_findings(digest):
         label = {"accessibility_label": "Silence a finding of this sweep"}
         buttons.append(run_button(SILENCE_ACTION, "Silence…", key) | label)
@@ -191,7 +191,7 @@ def build_digest_thread(sweep: Sweep, digest: Digest, report: Report | None, doc
     if report is not None:
         verdict, _ = digest_verdict(sweep, digest, report)
         causes = verdict.causes
-        resolved_findings = {
+        ended_or_better_fingerprints = {
             occurrence.fingerprint
             for item in digest.items
             if item.news in ENDED_OR_BETTER
@@ -200,7 +200,7 @@ def build_digest_thread(sweep: Sweep, digest: Digest, report: Report | None, doc
         skipped_causes = [
             cause
             for cause in causes
-            if cause.known or any(fingerprint in resolved_findings for _, fingerprint in cause.places)
+            if cause.known or any(fingerprint in ended_or_better_fingerprints for _, fingerprint in cause.places)
         ]
         messages = tuple(manual_step_messages(report, causes, skipped_causes))
     if not is_digest_shortened(digest):
@@ -282,7 +282,7 @@ def _list_shown_items(digest: Digest) -> list[DigestItem]:
 
 def _list_tracked_causes(digest: Digest) -> list[OpenCause]:
     """The open problems whose lines follow their fixes. A digest that an earlier release stored has none."""
-    return [cause for cause in _sort_open(digest)[:MAX_OPEN_CAUSES] if cause.places]
+    return [cause for cause in _sort_unique_open_causes(digest)[:MAX_OPEN_CAUSES] if cause.places]
 
 
 def _build_cause(item: DigestItem, digest: Digest) -> VerdictCause:
@@ -295,7 +295,7 @@ def _build_cause(item: DigestItem, digest: Digest) -> VerdictCause:
     is_over = item.news is UpdateKind.RESOLVED
     is_intermittent = item.news in (UpdateKind.EVENT, UpdateKind.FLAPPING) or item.id == CHANGED
     update = {"in_progress": is_over or not is_intermittent, "is_event": item.news is UpdateKind.EVENT}
-    return _describe_line(item, label, digest).model_copy(update=update)
+    return _build_base_cause(item, label, digest).model_copy(update=update)
 
 
 def _build_ongoing_cause(cause: OpenCause, digest: Digest) -> VerdictCause:
@@ -303,10 +303,12 @@ def _build_ongoing_cause(cause: OpenCause, digest: Digest) -> VerdictCause:
     if cause.flapping:
         label += ", flapping"
     is_intermittent = cause.flapping or cause.id == CHANGED or any(occurrence.last_seen for occurrence in cause.places)
-    return _describe_line(cause, label, digest).model_copy(update={"known": True, "in_progress": not is_intermittent})
+    return _build_base_cause(cause, label, digest).model_copy(
+        update={"known": True, "in_progress": not is_intermittent}
+    )
 
 
-def _describe_line(line: DigestItem | OpenCause, label: str, digest: Digest) -> VerdictCause:
+def _build_base_cause(line: DigestItem | OpenCause, label: str, digest: Digest) -> VerdictCause:
     first_occurrence = line.places[0] if line.places else None
     impact = line.title or line.id
     short = ""
@@ -348,7 +350,7 @@ def _add_fixes(cause: VerdictCause, hosts: Mapping[str, HostReport]) -> VerdictC
 def _empty_digest_heading(sweep: Sweep, digest: Digest, newly_unknown: Sequence[UnknownHosts]) -> str:
     """The update of a digest that has no items."""
     if not newly_unknown:
-        return _no_problems_heading(sweep, digest)
+        return _no_new_problems_heading(sweep, digest)
     if newly_unknown[0].whole:
         label = "could not be checked"
     else:
@@ -356,13 +358,13 @@ def _empty_digest_heading(sweep: Sweep, digest: Digest, newly_unknown: Sequence[
     return f"{name_hosts(newly_unknown[0].hosts, MAX_HOST_NAMES)}: {label}"
 
 
-def _no_problems_heading(sweep: Sweep, digest: Digest) -> str:
+def _no_new_problems_heading(sweep: Sweep, digest: Digest) -> str:
     if digest.sighted:
         return f"{name_hosts(digest.sighted, MAX_HOST_NAMES)}: reachable again"
     return f"{sweep_title(sweep)}: nothing new"
 
 
-def _sort_open(digest: Digest) -> list[OpenCause]:
+def _sort_unique_open_causes(digest: Digest) -> list[OpenCause]:
     sorted_causes = sorted(digest.open, key=lambda cause: (SEVERITY_RANK[cause.severity], -len(cause.hosts)))
     unique_causes: dict[tuple[object, ...], OpenCause] = {}
     for cause in sorted_causes:
@@ -375,14 +377,14 @@ def _name_open(cause: OpenCause) -> str:
 
 
 def _open_line(cause: OpenCause, digest: Digest) -> Element:
-    flapping = ", flapping" if cause.flapping else ""
+    flapping_suffix = ", flapping" if cause.flapping else ""
     age = format_age(cause.oldest, digest.due)
     names = shorten_heading(name_hosts(cause.hosts, MAX_HOST_NAMES), *cause.hosts)
-    return bold_line(f"{names}: ", text_run(f"{_name_open(cause)}, for {age}{flapping}"))
+    return bold_line(f"{names}: ", text_run(f"{_name_open(cause)}, for {age}{flapping_suffix}"))
 
 
 def _open_sentences(digest: Digest) -> Iterator[str]:
-    sorted_causes = _sort_open(digest)
+    sorted_causes = _sort_unique_open_causes(digest)
     for cause in sorted_causes[:2]:
         hosts = name_hosts(cause.hosts, MAX_HOST_NAMES)
         yield f"Still open for {format_age(cause.oldest, digest.due)}: {hosts}, {sanitize_text(_name_open(cause))}."
@@ -397,19 +399,19 @@ def _sort_unknown(digest: Digest) -> list[UnknownHosts]:
 def _unknown_lines(digest: Digest) -> Iterator[Element]:
     has_items = bool(_list_shown_items(digest) or _list_tracked_causes(digest))
     groups: dict[tuple[object, ...], list[UnknownHosts]] = {}
-    for hosts in _sort_unknown(digest):
-        if has_items or not hosts.news:
-            groups.setdefault((hosts.hosts, hosts.news, hosts.whole), []).append(hosts)
-    for hosts, *other_reasons in list(groups.values())[:MAX_UNKNOWN_LINES]:
-        label = "could not be checked. " if hosts.whole else "some checks are incomplete. "
+    for unknown_group in _sort_unknown(digest):
+        if has_items or not unknown_group.news:
+            groups.setdefault((unknown_group.hosts, unknown_group.news, unknown_group.whole), []).append(unknown_group)
+    for unknown_group, *other_reasons in list(groups.values())[:MAX_UNKNOWN_LINES]:
+        label = "could not be checked. " if unknown_group.whole else "some checks are incomplete. "
         if other_reasons:
-            reason = f"{hosts.reason} (and {format_count(len(other_reasons), 'more reason')})"
+            reason = f"{unknown_group.reason} (and {format_count(len(other_reasons), 'more reason')})"
         else:
-            reason = hosts.reason
-        new_label = [text_run("New: ", bold=True)] if hosts.news else []
+            reason = unknown_group.reason
+        new_label = [text_run("New: ", bold=True)] if unknown_group.news else []
         yield text_line(
             *new_label,
-            text_run(f"{name_hosts(hosts.hosts, MAX_HOST_NAMES)}: ", bold=True),
+            text_run(f"{name_hosts(unknown_group.hosts, MAX_HOST_NAMES)}: ", bold=True),
             text_run(f"{label}Reason: {reason}", max_length=350),
         )
     if digest.sighted:

@@ -229,7 +229,7 @@ def _value_elements(
         docs_link = []
     impact = finding.harm or finding.title or finding.id
     yield bold_line(f"{host.host}: ", text_run(f"{impact}."), *time_note, *docs_link)
-    rows = _merge_names(describe_evidence(finding, host.sample_seconds))
+    rows = _merge_labels_by_value(describe_evidence(finding, host.sample_seconds))
     scope = describe_finding_scope(finding)
     lines = [_value_line(label, value) for label, value in rows[:EVIDENCE_LINES]]
     if scope:
@@ -240,7 +240,7 @@ def _value_elements(
         yield fixed_width_text([sanitize_text(command, 1_000) for command in finding.inspect])
 
 
-def _merge_names(rows: Sequence[tuple[str, str]]) -> Sequence[tuple[str, str]]:
+def _merge_labels_by_value(rows: Sequence[tuple[str, str]]) -> Sequence[tuple[str, str]]:
     """Merge labels that have the same name as their value: `Process, service, container: shop`."""
     labels_by_value: dict[tuple[int, str], list[str]] = {}
     for number, (label, value) in enumerate(rows):
@@ -305,10 +305,10 @@ def _unknown_rows(host: HostReport, limit: int) -> list[str]:
 
 
 def _passed_elements(host: HostReport, report: Report) -> Iterator[Element]:
-    count = format_count(len(host.passed), "check")
+    count_text = format_count(len(host.passed), "check")
     # A stored report does not say which playbooks applied, so they cannot stand in for a long list of checks.
     names = host.passed if len(host.passed) <= MAX_NAMED_CHECKS else ()
-    yield text_run(f"{count} on {host.host} passed. ", bold=True)
+    yield text_run(f"{count_text} on {host.host} passed. ", bold=True)
     if names:
         yield text_run(f"They include: {format_first_names([sanitize_text(name, 80) for name in names], MAX_NAMES)}.")
     else:

@@ -91,8 +91,8 @@ def agreed_message(status: HaltStatus) -> Message:
 
 
 def resume_message(status: HaltStatus) -> Message:
-    heading = _ready_head(status)
-    return Message(fallback_text(f"{heading}. Resume?"), tuple(_ready_blocks(status)))
+    heading = _approved_changes_heading(status)
+    return Message(fallback_text(f"{heading}. Resume?"), tuple(_approved_changes_blocks(status)))
 
 
 def home_blocks(status: HaltStatus, *, guest: bool) -> tuple[Block, ...]:
@@ -100,19 +100,19 @@ def home_blocks(status: HaltStatus, *, guest: bool) -> tuple[Block, ...]:
     heading = header_block("All changes are stopped")
     if guest or status.switch is None:
         return (heading, rich_text_block(_stopped_by_line(status)))
-    return (heading, rich_text_block(_stopped_by_line(status)), *_ready_blocks(status, brief=True))
+    return (heading, rich_text_block(_stopped_by_line(status)), *_approved_changes_blocks(status, brief=True))
 
 
-def _ready_head(status: HaltStatus) -> str:
+def _approved_changes_heading(status: HaltStatus) -> str:
     if not status.approved:
         return "No approved changes are waiting"
     return f"{format_count(len(status.approved), 'approved change')} will start as soon as changes resume"
 
 
-def _ready_blocks(status: HaltStatus, *, brief: bool = False) -> Iterable[Block]:
+def _approved_changes_blocks(status: HaltStatus, *, brief: bool = False) -> Iterable[Block]:
     """The changes that would start, and the button to resume. `brief` omits the heading if there are none."""
     if status.approved or not brief:
-        yield rich_text_block(bold_line(f"{_ready_head(status)}."))
+        yield rich_text_block(bold_line(f"{_approved_changes_heading(status)}."))
     for record in status.approved[:MAX_LISTED]:
         voters = f" Approved by {record.voters}." if record.voters else ""
         yield rich_text_block(bold_line(f"{record.change.host}: ", f"{label_steps(record.change)}.{voters}"))
@@ -164,8 +164,8 @@ def _agree_button(status: HaltStatus) -> Element:
     else:
         timing = f"as soon as {status.votes_needed} approvers agree"
     sentence = f"Changes will resume {timing}. {status.switch.by} stopped them: {status.switch.why}"
-    question = build_confirmation("Resume changes?", sentence, "Agree")
-    return build_button(RESUME, "Agree to resume") | {"confirm": question}
+    confirmation_dialog = build_confirmation("Resume changes?", sentence, "Agree")
+    return build_button(RESUME, "Agree to resume") | {"confirm": confirmation_dialog}
 
 
 def _cancel_button(record: ChangeRecord) -> Element:

@@ -74,9 +74,9 @@ def build_home_view(
             HALT, "Stop all changes…", accessibility_label="Stop all changes on every host, with a reason"
         )
         blocks.append(actions_block(halt_button))
-    sweeps = list(sweep_view.format_sweep_lines(sweep_list, now))
-    if sweeps:
-        blocks += [header_block("Sweeps"), rich_text_block(bullet_list(sweeps))]
+    sweep_lines = list(sweep_view.format_sweep_lines(sweep_list, now))
+    if sweep_lines:
+        blocks += [header_block("Sweeps"), rich_text_block(bullet_list(sweep_lines))]
     if silences:
         rows = bullet_list(sweep_view.format_silence(silence) for silence in silences[:MAX_ROWS])
         blocks += [header_block("Silenced"), rich_text_block(rows)]
@@ -127,17 +127,17 @@ def _fix_line(record: ChangeRecord, links: Mapping[str, str]) -> Element:
     change = record.change
     link = links.get(record.change.id)
     name = shorten_heading(change.host, change.host)
-    host = text_link(link, name) if link else text_run(name, bold=True)
+    host_element = text_link(link, name) if link else text_run(name, bold=True)
     if record.votes:
-        votes = f"{len(record.votes)} of {record.people} approved"
+        votes_text = f"{len(record.votes)} of {record.people} approved"
     else:
-        votes = f"needs {record.people} approvals"
+        votes_text = f"needs {record.people} approvals"
     risk = f"{overall_risk(change).capitalize()} risk"
     if record.people > 1:
-        risk += f", {votes}"
+        risk += f", {votes_text}"
     fix = f" Fix: {label_steps(change)}." if change.because else ""
     summary = text_run(f": {describe_impact(record)}{fix} {risk}. Expires at ")
-    return text_line(host, summary, deadline_element(record), text_run("."))
+    return text_line(host_element, summary, deadline_element(record), text_run("."))
 
 
 def _manual_blocks(faults: Sequence[Fault]) -> Iterator[Block]:

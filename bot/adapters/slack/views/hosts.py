@@ -65,11 +65,11 @@ def list_hosts(
     names = [*([] if target else _group_names(inventory)), *(host.name for host in hosts_worst_first)]
     blocks = (
         header_block(title),
-        rich_text_block(text_line(_count_states(hosts, states)), bullet_list(lines)),
+        rich_text_block(text_line(_format_status_counts(hosts, states)), bullet_list(lines)),
         actions_block(build_menu(RUN_AGAIN, build_options(names), hint="Diagnose…")),
         context_block(footnote),
     )
-    return Message(fallback_text(f"{title}. {_count_states(hosts, states)}"), blocks)
+    return Message(fallback_text(f"{title}. {_format_status_counts(hosts, states)}"), blocks)
 
 
 def _group_names(inventory: Inventory) -> list[str]:
@@ -80,7 +80,7 @@ def _status_of(host: Host, states: Mapping[str, HostState]) -> Status | None:
     return states[host.name].status if host.name in states else None
 
 
-def _count_states(hosts: Sequence[Host], states: Mapping[str, HostState]) -> str:
+def _format_status_counts(hosts: Sequence[Host], states: Mapping[str, HostState]) -> str:
     statuses = [_status_of(host, states) for host in hosts]
     counts = [f"{statuses.count(status)} {label}" for status, label in _STATUS_LABELS.items() if status in statuses]
     return ", ".join(counts) + "."
@@ -103,8 +103,10 @@ def _host_lines(hosts: Sequence[Host], states: Mapping[str, HostState], now: dat
         state = min((states[name] for name in names if name in states), key=lambda state: state.at, default=None)
         label = _STATUS_LABELS[state.status if state else None]
         if state is not None:
-            fault = f" ({_lowercase_first(state.fault)})" if state.fault and state.status is not Status.OK else ""
-            label = f"{label}{fault}, {_format_age(state.at, now)}"
+            fault_suffix = (
+                f" ({_lowercase_first(state.fault)})" if state.fault and state.status is not Status.OK else ""
+            )
+            label = f"{label}{fault_suffix}, {_format_age(state.at, now)}"
         host_names = shorten_heading(", ".join(names), *names)
         if len(names) > MAX_LEADING_NAMES:
             yield bold_line(f"{label[:1].upper()}{label[1:]}: ", text_run(host_names, max_length=2_000))
@@ -124,8 +126,8 @@ def _format_age(at: datetime, now: datetime) -> str:
 
 
 def _group_line(group: str, members: Sequence[str], states: Mapping[str, HostState]) -> Element:
-    unhealthy_hosts = [
+    critical_or_warning_hosts = [
         name for name in members if name in states and states[name].status in (Status.CRITICAL, Status.WARNING)
     ]
-    suffix = f", {len(unhealthy_hosts)} with findings" if unhealthy_hosts else ""
+    suffix = f", {len(critical_or_warning_hosts)} with findings" if critical_or_warning_hosts else ""
     return bold_line(group, f": {format_count(len(members), 'host')}{suffix}")

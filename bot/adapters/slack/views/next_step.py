@@ -133,7 +133,7 @@ _STAGE_TEXTS: Mapping[FixStage, _StageText] = {
         heading="nobody approved the fix in time",
     ),
 }
-_EXPECTED = NextStep("Marked as expected. ", "It is no longer posted.", "Marked as expected.")
+_MARKED_EXPECTED_STEP = NextStep("Marked as expected. ", "It is no longer posted.", "Marked as expected.")
 _STAGES_BY_URGENCY = (FixStage.AWAITING_APPROVAL, *_STAGE_TEXTS)
 
 
@@ -152,9 +152,9 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
     steps = [step for status in statuses for step in status.fixes]
     steps += [step for step in offered_steps if step and _key_of(step.record) not in cause.places]
     if resolved_count + expected_count == len(statuses):
-        return _EXPECTED if expected_count else _describe_resolution(steps)
-    active_steps = [step for step in steps if step.stage is not FixStage.FIXED]
-    pending_steps = [step for step in active_steps if step.stage is FixStage.AWAITING_APPROVAL]
+        return _MARKED_EXPECTED_STEP if expected_count else _describe_resolution(steps)
+    unresolved_steps = [step for step in steps if step.stage is not FixStage.FIXED]
+    pending_steps = [step for step in unresolved_steps if step.stage is FixStage.AWAITING_APPROVAL]
     if since.halted and pending_steps:
         reason = f"All changes are stopped: {sanitize_text(since.halted, 200)}."
         return NextStep("The fix is on hold. ", reason, "The fix is on hold.")
@@ -163,8 +163,8 @@ def find_next_step(cause: VerdictCause, since: EventsSinceDiagnosis) -> NextStep
         other_card_url = next((fix.card for fix in cause.fixes if fix.card), "")
         text = "need approval, some of them in another thread." if other_card_url else "need approval (see thread)."
         return NextStep(f"{count} fixes ", text, f"{count} fixes need approval.", card=other_card_url)
-    if active_steps:
-        step = min(active_steps, key=lambda progress: _STAGES_BY_URGENCY.index(progress.stage))
+    if unresolved_steps:
+        step = min(unresolved_steps, key=lambda progress: _STAGES_BY_URGENCY.index(progress.stage))
         if step.stage is FixStage.AWAITING_APPROVAL:
             return _ask_for_approval(cause, step, since.approvers)
         rollback = since.records.get(step.record.reverted_by or "")
@@ -223,12 +223,16 @@ def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping
     claimed_by = pending_approvers.claimed_by
     first_step = step.earlier_steps[0] if step.earlier_steps else record
     first_change_id = first_step.change.id
-    card = next((fix.card for fix in cause.fixes if fix.change == first_change_id and fix.card), pending_approvers.card)
-    fix = OfferedFix(change=record.change.id, title=describe_steps(record.change), approval=approver_text, card=card)
+    card_url = next(
+        (fix.card for fix in cause.fixes if fix.change == first_change_id and fix.card), pending_approvers.card
+    )
+    fix = OfferedFix(
+        change=record.change.id, title=describe_steps(record.change), approval=approver_text, card=card_url
+    )
     if record.votes:
         text = f"{record.voters} approved: {fix.title}. It {_describe_pending_approval(fix, claimed_by)}"
         brief = f"{len(record.votes)} of {record.people} approved."
-        return NextStep(f"{brief} ", text, brief, card=card)
+        return NextStep(f"{brief} ", text, brief, card=card_url)
     if step.earlier_steps:
         completed_count = len(step.earlier_steps)
         total_steps = record.change.steps
@@ -237,7 +241,7 @@ def _ask_for_approval(cause: VerdictCause, step: FixProgress, approvers: Mapping
         else:
             lead = "The fix is applied, but the problem persists. "
         text = f"Next: {fix.title}. It {_describe_pending_approval(fix, claimed_by)}"
-        return NextStep(lead, text, f"Step {completed_count + 1} needs approval.", card=card)
+        return NextStep(lead, text, f"Step {completed_count + 1} needs approval.", card=card_url)
     offered_fix = next((offered_fix for offered_fix in cause.fixes if offered_fix.change == fix.change), fix)
     return _offer_fix(offered_fix.model_copy(update={"approval": approver_text}), claimed_by)
 

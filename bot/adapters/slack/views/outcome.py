@@ -43,10 +43,12 @@ def add_outcomes(
     is_resolved = all(find_next_step(cause, later_events).resolved for cause in posted_verdict.causes)
     footer: Sequence[Block] = verdict.blocks if verdict.verdict is not None else ()
     if halted:
-        tokens = []
+        unclaimed_tokens = []
     else:
-        tokens = [approver.token for approver in approvers.values() if approver.token and not approver.claimed_by]
-    footer = footer[-verdict.lasting :] if is_resolved else _add_claim_button(footer, tokens)
+        unclaimed_tokens = [
+            approver.token for approver in approvers.values() if approver.token and not approver.claimed_by
+        ]
+    footer = footer[-verdict.lasting :] if is_resolved else _add_claim_button(footer, unclaimed_tokens)
     return verdict_message(posted_verdict, footer, later_events)
 
 
@@ -91,12 +93,10 @@ def reports_impact(
         return False
     for cause in causes:
         posted_cause = cause_by_impact[impact_key(cause)]
-        resolved_findings = {
-            place for place in posted_cause.places if since.status(place).state is not FindingState.OPEN
-        }
+        non_open_places = {place for place in posted_cause.places if since.status(place).state is not FindingState.OPEN}
         is_already_reported = set(cause.places) <= set(posted_cause.places) and not verdict.ended
         is_worse = SEVERITY_RANK[cause.severity] < SEVERITY_RANK[posted_cause.severity]
-        is_new_incident = resolved_findings.issuperset(posted_cause.places) or not resolved_findings.isdisjoint(
+        is_new_incident = non_open_places.issuperset(posted_cause.places) or not non_open_places.isdisjoint(
             cause.places
         )
         covers_hosts = is_already_reported or accepts_hosts

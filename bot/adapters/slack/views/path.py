@@ -42,27 +42,27 @@ CAPTURE = "path.capture"
 
 MAX_HOPS = 12
 MAX_NOTIFICATION_LENGTH = 100
-_SEVERITY = {PathStatus.BROKEN: "Critical. ", PathStatus.SLOW: "Warning. "}
+_SEVERITY_PREFIX_BY_STATUS = {PathStatus.BROKEN: "Critical. ", PathStatus.SLOW: "Warning. "}
 
 
 def path_message(report: PathReport) -> Message:
     heading, reason = split_summary(report)
     steps = list_manual_steps(report)
     text = _write_notification(report, heading, steps)
-    phases = _list_phases(report.request) if report.request else ()
+    timing_elements = _list_phases(report.request) if report.request else ()
     if report.status is PathStatus.OK:
         line = bold_line(f"{heading}. ", text_run(reason))
-        packets = _list_packets(report.capture) if report.capture else ()
-        return Message(text, (rich_text_block(line, *phases, *packets), *build_path_footer(report)))
+        packet_elements = _list_packets(report.capture) if report.capture else ()
+        return Message(text, (rich_text_block(line, *timing_elements, *packet_elements), *build_path_footer(report)))
     blocks = [header_block(heading)]
     if reason:
-        if report.status in _SEVERITY:
-            severity = [text_run(_SEVERITY[report.status], bold=True)]
+        if report.status in _SEVERITY_PREFIX_BY_STATUS:
+            severity_runs = [text_run(_SEVERITY_PREFIX_BY_STATUS[report.status], bold=True)]
         else:
-            severity = []
-        blocks.append(rich_text_block(text_line(*severity, text_run(reason))))
-    if phases:
-        blocks.append(rich_text_block(*phases))
+            severity_runs = []
+        blocks.append(rich_text_block(text_line(*severity_runs, text_run(reason))))
+    if timing_elements:
+        blocks.append(rich_text_block(*timing_elements))
     if report.capture:
         blocks.append(rich_text_block(*_list_packets(report.capture)))
     if report.proposals:

@@ -69,17 +69,17 @@ def run_progress_message(
     if step is not None and step.hops is None and step.total > 1 and step.done:
         progress = f"{step.done} of {step.total} hosts have answered."
     if overdue and step is not None and step.hops is None:
-        remaining_hosts = format_count(step.total - step.done, "host")
+        remaining_hosts_text = format_count(step.total - step.done, "host")
         if step.done < step.total:
-            waiting_note = f"Still waiting for {remaining_hosts} to answer over SSH."
+            waiting_note = f"Still waiting for {remaining_hosts_text} to answer over SSH."
         else:
             waiting_note = "Still running checks."
         progress = f"{progress} {waiting_note}".strip()
     line = text_line("Checking ", text_run(subject, bold=True), f"{requester_suffix}… {progress}".rstrip())
-    hops = (bullet_list(step.hops),) if step and step.hops else ()
+    hop_elements = (bullet_list(step.hops),) if step and step.hops else ()
     buttons = (cancel_button(step.run),) if step else ()
     text = notification_text(f"Checking {subject}.", progress)
-    return Message(text, (rich_text_block(line, *hops), *buttons))
+    return Message(text, (rich_text_block(line, *hop_elements), *buttons))
 
 
 def failure_message(command: str, requester: str, reason: str) -> Message:
@@ -131,10 +131,10 @@ def build_run_footer(verdict: Verdict, run: str, rerun_command: str, *, watch: b
         buttons.append(run_button(RUN_AGAIN, f"Watch for {SUGGESTED_WATCH}", f"{rerun_command} for {SUGGESTED_WATCH}"))
     if buttons:
         blocks.append(actions_block(*buttons))
-    checks = ""
+    passed_checks_text = ""
     if verdict.causes and verdict.hosts == 1 and verdict.checks:
-        checks = f"{format_count(verdict.checks, 'other check')} passed"
-    blocks.append(_requester_line(verdict.asker, checks))
+        passed_checks_text = f"{format_count(verdict.checks, 'other check')} passed"
+    blocks.append(_requester_line(verdict.asker, passed_checks_text))
     return tuple(blocks)
 
 

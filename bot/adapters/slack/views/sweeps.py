@@ -63,10 +63,10 @@ def format_sweep_lines(listing: SweepList, now: datetime) -> Iterator[Element]:
         else:
             last_run_text = "Not run yet."
         details = text_run(f"{entry.schedule[:CELL_MAX]}. {last_run_text} ", max_length=400)
-        yield bold_line(f"{entry.sweep.name}: ", details, *_next_run(entry))
+        yield bold_line(f"{entry.sweep.name}: ", details, *_next_run_elements(entry))
 
 
-def _next_run(entry: SweepStatus) -> Iterator[Element]:
+def _next_run_elements(entry: SweepStatus) -> Iterator[Element]:
     if entry.pause is not None:
         yield text_run("Paused")
         yield from _describe_pause(entry)

@@ -65,9 +65,9 @@ def format_sweep_heading(name: str, healthy: int, hosts: int) -> str:
 
 
 def _build_message(verdict: Verdict, footer: Sequence[Block], since: EventsSinceDiagnosis) -> Message:
-    steps = _merge_duplicates((cause, find_next_step(cause, since)) for cause in verdict.causes)
-    open_causes = [(cause, step) for cause, step in steps if not step.resolved]
-    resolved_causes = [(cause, step) for cause, step in steps if step.resolved]
+    cause_steps = _merge_duplicates((cause, find_next_step(cause, since)) for cause in verdict.causes)
+    open_causes = [(cause, step) for cause, step in cause_steps if not step.resolved]
+    resolved_causes = [(cause, step) for cause, step in cause_steps if step.resolved]
     open_findings = [
         finding
         for finding in verdict.still_open
@@ -117,12 +117,12 @@ def _open_blocks(
         headline = custom_heading or format_heading(cause, cause.harm)
     headline = ended_heading or headline
     in_thread = len(verdict.causes) > 1 and not step.lead  # the same condition as in `manual_step_messages`
-    reason = _cause_lines(cause, past=bool(ended_heading or step.heading))
+    cause_lines = _cause_lines(cause, past=bool(ended_heading or step.heading))
     if cause.symptoms:
         symptoms = [text_line("Symptoms:"), *_symptom_list(cause, indent=0)]
     else:
         symptoms = []
-    blocks = [rich_text_block(*reason, *_repeat_lines(cause, since), *symptoms)]
+    blocks = [rich_text_block(*cause_lines, *_repeat_lines(cause, since), *symptoms)]
     blocks += _fix_blocks(cause, step, in_thread=in_thread)
     # a digest labels each cause with its update, while a diagnosis groups them by severity
     for label, section_causes in groupby(other_causes, key=lambda pair: _name_section(pair[0])):
@@ -134,11 +134,11 @@ def _open_blocks(
         update = _name_first_update(other_causes, resolved_causes) or verdict.heading
         if update:
             open_count = sum(other.known for other, _ in open_causes) + verdict.open
-            return headline, notification_text(f"{update}.", _count_still_open(open_count)), blocks
+            return headline, notification_text(f"{update}.", _format_still_open_count(open_count)), blocks
     return headline, notification_text(f"{headline}.", step.brief, *overflow_note), blocks
 
 
-def _count_still_open(count: int) -> str:
+def _format_still_open_count(count: int) -> str:
     return f"{format_count(count, 'other finding')} {'is' if count == 1 else 'are'} still open."
 
 
@@ -196,7 +196,7 @@ def _resolved_blocks(resolved_causes: Sequence[_CauseStep], open_count: int) -> 
     blocks = [rich_text_block(*lines)]
     if other_causes:
         blocks.append(_cause_list("Also resolved", other_causes, show_hosts=True))
-    brief = _count_still_open(open_count) if open_count else step.brief
+    brief = _format_still_open_count(open_count) if open_count else step.brief
     return headline, notification_text(f"{headline}.", brief), blocks
 
 
@@ -250,7 +250,7 @@ def _message_without_causes(verdict: Verdict, footer: Sequence[Block], open_find
 
 def _describe_health(verdict: Verdict) -> tuple[str, str]:
     """The heading of a result without problems, and the checks and the period that it rests on."""
-    checks = format_count(verdict.checks, "check")
+    check_count_text = format_count(verdict.checks, "check")
     all_clear_text = f"{describe_all_clear(verdict.covered, has_earlier_events=bool(verdict.earlier)).capitalize()}."
     if verdict.scope or verdict.still_open:
         names = format_first_names([name.upper() if name in ACRONYMS else name for name in verdict.scope], 3)
@@ -259,14 +259,14 @@ def _describe_health(verdict: Verdict) -> tuple[str, str]:
         else:
             health_text = "nothing new found"
         hosts = verdict.host or f"{verdict.hosts} hosts"
-        return f"{hosts}: {health_text}.", f"{all_clear_text} {checks} ran."
-    checks_text = f"All {checks} ran" if verdict.checks > 1 else "The only check ran"
+        return f"{hosts}: {health_text}.", f"{all_clear_text} {check_count_text} ran."
+    checks_text = f"All {check_count_text} ran" if verdict.checks > 1 else "The only check ran"
     if verdict.off:
-        checks_text = f"{checks} ran ({verdict.off} more disabled)"
-    notes = ", with only informational findings" if verdict.notes else ""
+        checks_text = f"{check_count_text} ran ({verdict.off} more disabled)"
+    notes_suffix = ", with only informational findings" if verdict.notes else ""
     subject = f"{verdict.host} is" if verdict.host else f"All {verdict.hosts} hosts are"
     state = "healthy now" if verdict.earlier else "healthy"
-    return f"{subject} {state}.", f"{all_clear_text} {checks_text}{notes}."
+    return f"{subject} {state}.", f"{all_clear_text} {checks_text}{notes_suffix}."
 
 
 def _cause_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:
@@ -289,8 +289,8 @@ def _cause_lines(cause: VerdictCause, *, past: bool) -> Iterator[Element]:
 def _fix_blocks(cause: VerdictCause, step: NextStep, *, in_thread: bool) -> Iterator[Block]:
     """The fix, or the manual steps, which are never truncated. `in_thread`: the steps are in the thread."""
     if step.lead:
-        card = [text_run(" "), text_link(step.card, "View request")] if step.card else []
-        yield rich_text_block(text_line(text_run(step.lead, bold=True), text_run(step.text), *card))
+        card_link = [text_run(" "), text_link(step.card, "View request")] if step.card else []
+        yield rich_text_block(text_line(text_run(step.lead, bold=True), text_run(step.text), *card_link))
     if step.manual and cause.by_hand:
         title = text_run("Manual steps", bold=True)
         if in_thread:
@@ -317,9 +317,9 @@ def _cause_list(title: str, pairs: Sequence[_CauseStep], show_hosts: bool) -> Bl
             if step.brief:
                 brief += f" {step.brief}"
         names = shorten_heading(name_hosts(cause.hosts), *cause.hosts) if show_hosts else ""
-        card = [text_run(" "), text_link(step.card, "View request")] if step.card else []
+        card_link = [text_run(" "), text_link(step.card, "View request")] if step.card else []
         subject = [text_run(f"{names}: ", bold=True)] if names else []
-        lines.append(text_line(*subject, text_run(f"{sentence}.{brief}", max_length=300), *card))
+        lines.append(text_line(*subject, text_run(f"{sentence}.{brief}", max_length=300), *card_link))
         if cause.symptoms and not step.resolved:  # Slack nests a list by ending it and starting an indented one
             lists += [bullet_list(lines), *_symptom_list(cause, indent=1)]
             lines = []

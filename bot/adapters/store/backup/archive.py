@@ -52,8 +52,8 @@ def summarize_database(opened: sqlite3.Connection, database: Path) -> StoreSumma
     try:
         (integrity,) = opened.execute("PRAGMA quick_check(1)").fetchone()
         meta = dict(opened.execute("SELECT key, value FROM meta").fetchall())
-        (entries,) = opened.execute("SELECT seq FROM tail WHERE id = 1").fetchone()
-        summary = StoreSummary(int(meta["schema"]), str(meta["epoch"]), int(entries), meta.get(tables.MOVED, ""))
+        (entry_count,) = opened.execute("SELECT seq FROM tail WHERE id = 1").fetchone()
+        summary = StoreSummary(int(meta["schema"]), str(meta["epoch"]), int(entry_count), meta.get(tables.MOVED, ""))
     except (sqlite3.Error, KeyError, TypeError, ValueError) as error:
         raise ConfigError(f"{database}: corrupt, or not a netdiag store ({error})") from error
     if integrity != "ok":
@@ -89,8 +89,8 @@ def unpack_backup(file: Path, into: Path, modes: Mapping[str, int]) -> frozenset
     try:
         with tarfile.open(file, "r:") as tar:
             members = {member.name: member for member in tar.getmembers() if member.isreg()}
-            manifest = _read_manifest(tar, members, file)
-            for name, manifest_entry in manifest.items():
+            manifest_files = _read_manifest(tar, members, file)
+            for name, manifest_entry in manifest_files.items():
                 source = tar.extractfile(members[name])
                 assert source is not None  # a regular file
                 with open(open_or_create(into / name, os.O_WRONLY, modes[name]), "wb") as target:
@@ -106,7 +106,7 @@ def unpack_backup(file: Path, into: Path, modes: Mapping[str, int]) -> frozenset
         raise ConfigError(f"{file}: not a complete netdiag backup ({error}); use another one") from error
     except OSError as error:
         raise ConfigError(f"{file}: cannot be read or unpacked ({error.strerror or error})") from error
-    return frozenset(manifest)
+    return frozenset(manifest_files)
 
 
 def _read_manifest(tar: tarfile.TarFile, members: Mapping[str, tarfile.TarInfo], file: Path) -> Mapping[str, Any]:

@@ -54,9 +54,9 @@ def restore_backup(file: Path, state: Path, *, force: bool, name: str) -> Restor
         if not force:
             _check_replaceable(backup.state_dir, locked_connection, backup.store, backup.work_dir / DATABASE)
         names = _choose_files(backup, force)
-        halt = _keep_halted(backup.state_dir, locked_connection)
+        halt_file = _keep_halted(backup.state_dir, locked_connection)
         return RestoreResult(
-            backup.store, backup.verification, _swap_files(backup, [DATABASE, *names], state / name), halt
+            backup.store, backup.verification, _swap_files(backup, [DATABASE, *names], state / name), halt_file
         )
 
 
@@ -68,8 +68,8 @@ async def restore_to_database(file: Path, url: str, state: Path, *, force: bool,
             raise ConfigError(f"{file}: its store has schema {backup.store.schema}, not {SCHEMA}; {advice}")
         names = _choose_files(backup, force)
         async with copy_from_file(backup.work_dir / DATABASE, url):
-            replaced = _swap_files(backup, names, state / name)
-        return RestoreResult(backup.store, backup.verification, replaced, None)
+            archive_dir = _swap_files(backup, names, state / name)
+        return RestoreResult(backup.store, backup.verification, archive_dir, None)
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,8 +92,8 @@ def _unpack(file: Path, state: Path, name: str) -> Iterator[_UnpackedBackup]:
         raise ConfigError(f"{work_dir}: cannot be created ({error.strerror})") from error
     try:
         names = unpack_backup(file, work_dir, {DATABASE: state_dir.file, PUBLIC: 0o644, HEADS_FILE: 0o644, KEY: 0o600})
-        store = summarize_store(work_dir / DATABASE)
-        yield _UnpackedBackup(state_dir, work_dir, names, store, _verify_log(work_dir, store, file))
+        store_summary = summarize_store(work_dir / DATABASE)
+        yield _UnpackedBackup(state_dir, work_dir, names, store_summary, _verify_log(work_dir, store_summary, file))
     except sqlite3.Error as error:
         raise ConfigError(f"{file}: the store in this backup cannot be read ({error}); use another backup") from error
     except OSError as error:
@@ -105,8 +105,8 @@ def _unpack(file: Path, state: Path, name: str) -> Iterator[_UnpackedBackup]:
 def _make_directory(directory: Path) -> None:
     directory.mkdir(0o700)
     if os.geteuid() == 0:
-        owner = directory.parent.stat()
-        os.chown(directory, owner.st_uid, owner.st_gid)
+        parent_stat = directory.parent.stat()
+        os.chown(directory, parent_stat.st_uid, parent_stat.st_gid)
 
 
 def _verify_log(work_dir: Path, summary: StoreSummary, file: Path) -> Verification:
@@ -177,12 +177,14 @@ def _check_replaceable(
             locked_connection, connection, min(current_store.entries, backup_store.entries)
         )
     if lost_by_kind:
-        count = "1 log entry" if lost_by_kind.total() == 1 else f"{lost_by_kind.total()} log entries"
+        count_text = "1 log entry" if lost_by_kind.total() == 1 else f"{lost_by_kind.total()} log entries"
         kinds = ", ".join(
             f"{kind} ({occurrences})" for kind, occurrences in lost_by_kind.most_common(MAX_LISTED_EVENT_KINDS)
         )
         ellipsis = ", …" if len(lost_by_kind) > MAX_LISTED_EVENT_KINDS else ""
-        raise ConfigError(f"{problem} and has {count} that the backup lacks: {kinds}{ellipsis}; --force replaces it")
+        raise ConfigError(
+            f"{problem} and has {count_text} that the backup lacks: {kinds}{ellipsis}; --force replaces it"
+        )
 
 
 def _count_lost_entries(
@@ -198,13 +200,13 @@ def _count_lost_entries(
         return len(hashes) > 1
 
     common_length = bisect_left(range(1, shorter_length + 1), True, key=differs)
-    kinds: Counter[str] = Counter()
+    count_by_kind: Counter[str] = Counter()
     for (body,) in current_db.execute("SELECT body FROM audit WHERE seq > ?", (common_length,)):
         try:
-            kinds[str(json.loads(body)["kind"])] += 1
+            count_by_kind[str(json.loads(body)["kind"])] += 1
         except (ValueError, KeyError, TypeError):
-            kinds["damaged"] += 1
-    return Counter({kind: occurrences for kind, occurrences in kinds.items() if kind not in BACKUP_EVENT_KINDS})
+            count_by_kind["damaged"] += 1
+    return Counter({kind: occurrences for kind, occurrences in count_by_kind.items() if kind not in BACKUP_EVENT_KINDS})
 
 
 def _choose_files(backup: _UnpackedBackup, force: bool) -> list[str]:
@@ -233,14 +235,14 @@ def _keep_halted(state_dir: StateDir, locked_connection: sqlite3.Connection) -> 
         rows = locked_connection.execute(
             "SELECT value FROM memory WHERE kind = ? AND key = ?", KILL_SWITCH_KEY
         ).fetchall()
-        switches = [KillSwitch.model_validate_json(value) for (value,) in rows if value != "{}"]
+        kill_switches = [KillSwitch.model_validate_json(value) for (value,) in rows if value != "{}"]
     except (sqlite3.Error, ValueError):
         return None  # corrupt or empty, so its kill switch cannot be read
-    if not switches:
+    if not kill_switches:
         return None
     if not file.exists():
         with os.fdopen(open_or_create(file, os.O_WRONLY, state_dir.file), "w") as out:
-            out.write(f"the kill switch was set when the store was restored: {switches[0].description}\n")
+            out.write(f"the kill switch was set when the store was restored: {kill_switches[0].description}\n")
     return file
 
 

@@ -40,11 +40,11 @@ OldRows = tuple[str, Table, ColumnElement[bool]]
 
 async def downsample_history(transactions: Transactions, retention: Retention, now: datetime) -> Mapping[str, int]:
     deleted_by_kind = {"measures": await _downsample_measures(transactions, retention, now)}
-    old_rows = list(_select_old_rows(retention, now))
-    old_rows += [part async for part in _select_old_visits(transactions, retention, now)]
-    deleted_by_kind |= {name: 0 for name, _table, _condition in old_rows}
+    deletion_filters = list(_select_old_rows(retention, now))
+    deletion_filters += [part async for part in _select_old_visits(transactions, retention, now)]
+    deleted_by_kind |= {name: 0 for name, _table, _condition in deletion_filters}
     deleted_by_kind.setdefault("visits", 0)
-    for name, table, condition in await _filter_nonempty(transactions, old_rows):
+    for name, table, condition in await _filter_nonempty(transactions, deletion_filters):
         deleted_by_kind[name] += await _delete_rows(transactions, retention, table, condition)
     deleted_by_kind["digests"] = await _delete_old_digests(transactions, retention, now)
     return deleted_by_kind
@@ -93,31 +93,33 @@ async def _delete_rows(
 
 async def _select_old_visits(transactions: Transactions, retention: Retention, now: datetime) -> AsyncIterator[OldRows]:
     """Old visits, one condition per sweep: each is a range of the primary key, so the table is not scanned."""
-    name = None
+    sweep_name = None
     column = tables.visits.c.sweep
     while True:
         next_sweep_query = select(func.min(column))
-        if name is not None:
-            next_sweep_query = next_sweep_query.where(column > name)
+        if sweep_name is not None:
+            next_sweep_query = next_sweep_query.where(column > sweep_name)
         async with transactions.read_history() as connection:
-            name = (await connection.execute(next_sweep_query)).scalar()
-        if name is None:
+            sweep_name = (await connection.execute(next_sweep_query)).scalar()
+        if sweep_name is None:
             return
         yield (
             "visits",
             tables.visits,
-            (column == name) & (tables.visits.c.at < now - timedelta(seconds=retention.visits)),
+            (column == sweep_name) & (tables.visits.c.at < now - timedelta(seconds=retention.visits)),
         )
 
 
 async def _delete_old_digests(transactions: Transactions, retention: Retention, now: datetime) -> int:
     """Delete the digests of old runs; the runs themselves are kept longer."""
     cutoff = now - timedelta(seconds=retention.visits)
-    is_old = (tables.sweep_runs.c.due < cutoff) & tables.sweep_runs.c.digest.is_not(None)
-    if not await _filter_nonempty(transactions, [("digests", tables.sweep_runs, is_old)]):
+    old_digest_condition = (tables.sweep_runs.c.due < cutoff) & tables.sweep_runs.c.digest.is_not(None)
+    if not await _filter_nonempty(transactions, [("digests", tables.sweep_runs, old_digest_condition)]):
         return 0
     async with transactions.exclusive() as connection:
-        return (await connection.execute(update(tables.sweep_runs).where(is_old).values(digest=None))).rowcount
+        return (
+            await connection.execute(update(tables.sweep_runs).where(old_digest_condition).values(digest=None))
+        ).rowcount
 
 
 async def _downsample_measures(transactions: Transactions, retention: Retention, now: datetime) -> int:
@@ -139,15 +141,20 @@ async def _downsample_measures(transactions: Transactions, retention: Retention,
 async def _find_pending_series(
     transactions: Transactions, fine_step: int, cutoff: int, *, workload: bool
 ) -> Sequence[PendingSeries]:
-    point = tables.points.c
+    point_columns = tables.points.c
     oldest = (
-        select(func.min(point.at)).where(point.series == tables.series.c.id, point.step == fine_step).scalar_subquery()
+        select(func.min(point_columns.at))
+        .where(point_columns.series == tables.series.c.id, point_columns.step == fine_step)
+        .scalar_subquery()
     )
     query = select(tables.series.c.id, oldest).where(IS_WORKLOAD if workload else ~IS_WORKLOAD, oldest < cutoff)
     async with transactions.read_history() as connection:
         oldest_points = (await connection.execute(query)).all()
-    day = DAY * series.MICROSECONDS_PER_SECOND
-    return sorted(((series_id, at // day * day) for series_id, at in oldest_points), key=itemgetter(1, 0))
+    day_microseconds = DAY * series.MICROSECONDS_PER_SECOND
+    return sorted(
+        ((series_id, at // day_microseconds * day_microseconds) for series_id, at in oldest_points),
+        key=itemgetter(1, 0),
+    )
 
 
 def _split_by_day(pending_series: Sequence[PendingSeries]) -> Iterator[tuple[int, Sequence[int]]]:
@@ -179,11 +186,19 @@ async def _merge_day(
     connection: AsyncConnection, series_ids: Sequence[int], day: int, fine_step: int, coarse_step: int | None
 ) -> int:
     """Downsample one day of these series, or delete it if `coarse_step` is None; return how many rows were removed."""
-    point = tables.points.c
-    in_day = point.series.in_(series_ids) & (point.at >= day) & (point.at < day + DAY * series.MICROSECONDS_PER_SECOND)
+    point_columns = tables.points.c
+    in_day = (
+        point_columns.series.in_(series_ids)
+        & (point_columns.at >= day)
+        & (point_columns.at < day + DAY * series.MICROSECONDS_PER_SECOND)
+    )
     if coarse_step is not None:
         # Coarse points are read too, because late fine points are merged into them.
-        query = select(tables.points).where(in_day, point.step.in_((fine_step, coarse_step))).order_by(point.series)
+        query = (
+            select(tables.points)
+            .where(in_day, point_columns.step.in_((fine_step, coarse_step)))
+            .order_by(point_columns.series)
+        )
         rows_by_series = groupby(await rows.fetch_all(connection, query), key=itemgetter("series"))
         merged_rows = [
             series.format_point_row(series_id, merged_point)
@@ -191,13 +206,13 @@ async def _merge_day(
             for merged_point in downsample_points(map(series.parse_point_row, group), coarse_step)
         ]
         await upsert_rows(connection, tables.points, merged_rows)
-    return (await connection.execute(delete(tables.points).where(in_day, point.step == fine_step))).rowcount
+    return (await connection.execute(delete(tables.points).where(in_day, point_columns.step == fine_step))).rowcount
 
 
 async def _delete_empty_series(transactions: Transactions) -> None:
-    is_empty = ~exists().where(tables.points.c.series == tables.series.c.id)
+    empty_condition = ~exists().where(tables.points.c.series == tables.series.c.id)
     async with transactions.read_history() as connection:
-        first_empty = await rows.fetch_first(connection, select(tables.series.c.id).where(is_empty).limit(1))
+        first_empty = await rows.fetch_first(connection, select(tables.series.c.id).where(empty_condition).limit(1))
     if first_empty is not None:
         async with transactions.exclusive() as connection:
-            await connection.execute(delete(tables.series).where(is_empty))
+            await connection.execute(delete(tables.series).where(empty_condition))

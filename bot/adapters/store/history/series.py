@@ -44,15 +44,17 @@ async def list_keys(connection: AsyncConnection, host: str) -> Sequence[str]:
 async def read_newest_times(connection: AsyncConnection, host: str) -> Mapping[str, tuple[int, datetime]]:
     """The ID of each series of a host that has points, and the end of its newest point, by key."""
     columns = tables.series.c
-    point = tables.points.c
+    point_columns = tables.points.c
     # One subquery for each step, finest first: each reads one end of a range of the primary key.
-    end_times = [
-        select(func.max(point.at)).where(point.series == columns.id, point.step == step).scalar_subquery()
+    end_time_subqueries = [
+        select(func.max(point_columns.at))
+        .where(point_columns.series == columns.id, point_columns.step == step)
+        .scalar_subquery()
         + step * MICROSECONDS_PER_SECOND
         for step in reversed(STEPS)
     ]
     result = await connection.execute(
-        select(columns.key, columns.id, func.coalesce(*end_times)).where(columns.host == host)
+        select(columns.key, columns.id, func.coalesce(*end_time_subqueries)).where(columns.host == host)
     )
     return {key: (series_id, from_microseconds(at)) for key, series_id, at in result if at is not None}
 
@@ -107,15 +109,17 @@ async def _fetch_series(
 def _group_points(key_by_id: Mapping[int, SeriesKey], point_rows: Sequence[Any]) -> Mapping[SeriesKey, Sequence[Point]]:
     datetime_cache: dict[int, datetime] = {}
     points_by_series: dict[int, list[Point]] = defaultdict(list)
-    for series, at, step, count, mean, stored_low, stored_high, limit in point_rows:
+    for series_id, at, step, count, mean, stored_low, stored_high, limit in point_rows:
         point_time = datetime_cache.get(at)
         if point_time is None:
             point_time = datetime_cache[at] = from_microseconds(at)
         low = mean if stored_low is None else stored_low
         high = mean if stored_high is None else stored_high
         point = Point(point_time, step, count, low, high, mean, limit)
-        points_by_series[series].append(point)
-    return {key_by_id[series]: sorted(points, key=attrgetter("at")) for series, points in points_by_series.items()}
+        points_by_series[series_id].append(point)
+    return {
+        key_by_id[series_id]: sorted(points, key=attrgetter("at")) for series_id, points in points_by_series.items()
+    }
 
 
 def format_point_row(series: int, point: Point) -> Mapping[str, Any]:

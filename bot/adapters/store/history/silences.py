@@ -15,8 +15,8 @@ from bot.core.trends.history import Baseline
 
 
 async def get_silences(connection: AsyncConnection, now: datetime) -> Sequence[Silence]:
-    is_active = (silences.c.begun <= now) & (silences.c.until > now)
-    query = select(silences).where(is_active, or_(silences.c.ended.is_(None), silences.c.ended > now))
+    in_period_condition = (silences.c.begun <= now) & (silences.c.until > now)
+    query = select(silences).where(in_period_condition, or_(silences.c.ended.is_(None), silences.c.ended > now))
     silence_rows = await rows.fetch_all(connection, query.order_by(silences.c.begun, silences.c.id))
     return [Silence(**row) for row in silence_rows]
 

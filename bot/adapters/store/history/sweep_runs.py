@@ -49,9 +49,11 @@ async def insert_new_runs(connection: AsyncConnection, runs: Sequence[SweepRun])
 
 
 async def update_heartbeat(connection: AsyncConnection, sweep: str, due: datetime, owner: str, now: datetime) -> bool:
-    is_owned = (sweep_runs.c.sweep == sweep) & (sweep_runs.c.due == due) & (sweep_runs.c.owner == owner)
-    is_active = is_owned & sweep_runs.c.phase.in_([phase.value for phase in ACTIVE_PHASES])
-    return bool((await connection.execute(update(sweep_runs).where(is_active).values(beat=now))).rowcount)
+    owned_condition = (sweep_runs.c.sweep == sweep) & (sweep_runs.c.due == due) & (sweep_runs.c.owner == owner)
+    owned_and_active_condition = owned_condition & sweep_runs.c.phase.in_([phase.value for phase in ACTIVE_PHASES])
+    return bool(
+        (await connection.execute(update(sweep_runs).where(owned_and_active_condition).values(beat=now))).rowcount
+    )
 
 
 async def get_owned_run(connection: AsyncConnection, sweep_run: SweepRun) -> SweepRun | None:
@@ -63,14 +65,16 @@ async def get_owned_run(connection: AsyncConnection, sweep_run: SweepRun) -> Swe
 
 async def update_run(connection: AsyncConnection, sweep_run: SweepRun) -> bool:
     condition = (sweep_runs.c.sweep == sweep_run.sweep) & (sweep_runs.c.due == sweep_run.due)
-    is_same_attempt = condition & (sweep_runs.c.owner == sweep_run.owner) & (sweep_runs.c.attempt == sweep_run.attempt)
+    same_attempt_condition = (
+        condition & (sweep_runs.c.owner == sweep_run.owner) & (sweep_runs.c.attempt == sweep_run.attempt)
+    )
     values = {
         "phase": sweep_run.phase.value,
         "why": escape_text(sweep_run.why),
         "ended": sweep_run.ended,
         "told": sweep_run.told,
     }
-    return bool((await connection.execute(update(sweep_runs).where(is_same_attempt).values(**values))).rowcount)
+    return bool((await connection.execute(update(sweep_runs).where(same_attempt_condition).values(**values))).rowcount)
 
 
 async def list_runs(

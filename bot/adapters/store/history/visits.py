@@ -34,7 +34,7 @@ OPEN_STAGES = [stage.value for stage in FaultStage if stage not in ENDED_STAGES]
 
 ROWS_AT_ONCE = 5_000
 
-_CHANGES = TypeAdapter(list[ConfigChange], config={"defer_build": True})
+_CONFIG_CHANGES_ADAPTER = TypeAdapter(list[ConfigChange], config={"defer_build": True})
 
 
 async def store_visits(connection: AsyncConnection, results: VisitResults, *, with_notifications: bool) -> None:
@@ -66,15 +66,15 @@ async def list_statuses(
     connection: AsyncConnection, hosts: Sequence[str], sweep: str, last: int
 ) -> Mapping[str, Sequence[tuple[datetime, str]]]:
     statuses_by_host: dict[str, list[tuple[datetime, str]]] = {host: [] for host in hosts}
-    runs = select(visits.c.at, visits.c.run).where(visits.c.sweep == sweep).distinct()
-    newest_runs_query = runs.order_by(visits.c.at.desc(), visits.c.run.desc()).limit(last)
+    runs_query = select(visits.c.at, visits.c.run).where(visits.c.sweep == sweep).distinct()
+    newest_runs_query = runs_query.order_by(visits.c.at.desc(), visits.c.run.desc()).limit(last)
     run_keys = [(row["at"], row["run"]) for row in await rows.fetch_all(connection, newest_runs_query)]
     if not run_keys:
         return statuses_by_host
     oldest_at, _ = run_keys[-1]
     query = select(visits.c.at, visits.c.run, visits.c.host, visits.c.status)
     query = query.where(visits.c.sweep == sweep, visits.c.at >= oldest_at)
-    shared_tuples: dict[tuple[datetime, str], dict[str, tuple[datetime, str]]] = {moment: {} for moment in run_keys}
+    shared_tuples: dict[tuple[datetime, str], dict[str, tuple[datetime, str]]] = {run_key: {} for run_key in run_keys}
     ordered_query = query.order_by(visits.c.at, visits.c.run)
     result = await connection.stream(ordered_query, execution_options={"yield_per": ROWS_AT_ONCE})
     async for batch in result.partitions():
@@ -189,7 +189,8 @@ async def get_changes(
     for batch in split_items(hosts):
         query = select(config_changes).where(config_changes.c.host.in_(batch), config_changes.c.seen >= since)
         changes_by_host |= {
-            row["host"]: _CHANGES.validate_json(row["body"]) for row in await rows.fetch_all(connection, query)
+            row["host"]: _CONFIG_CHANGES_ADAPTER.validate_json(row["body"])
+            for row in await rows.fetch_all(connection, query)
         }
     return changes_by_host
 
@@ -222,7 +223,7 @@ async def put_settings(
                 changed_rows.append({"host": host.host, "seen": read_at, "body": json.dumps(merged_settings)})
             if changes:
                 previous_changes = (await get_changes(connection, [host.host], read_at - RETENTION)).get(host.host, ())
-                body = _CHANGES.dump_json(limit_changes([*previous_changes, *changes])).decode()
+                body = _CONFIG_CHANGES_ADAPTER.dump_json(limit_changes([*previous_changes, *changes])).decode()
                 await upsert_rows(connection, config_changes, [{"host": host.host, "seen": read_at, "body": body}])
         await upsert_rows(connection, settings, changed_rows)
         if unchanged_rows:

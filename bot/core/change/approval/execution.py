@@ -63,14 +63,20 @@ def claim_change(
     transition = TransitionRequest(record, ChangeTransition.CLAIM, f"system:{owner}", conditions.now)
     if state_problem := transition.invalid_transition_reason:
         return transition.refuse(state_problem)
-    votes = _evaluate_approval(transition, accounts, conditions)
-    if not isinstance(votes, tuple):
-        return votes
+    votes_or_decision = _evaluate_approval(transition, accounts, conditions)
+    if not isinstance(votes_or_decision, tuple):
+        return votes_or_decision
     lease_expires_at = format_timestamp(conditions.now + lease_time(record.change.plan, lease))
     fence = record.fence + 1
     data = {"fence": fence, "lease": lease_expires_at}
     return transition.move_to(
-        ChangeState.CLAIMED, data, reason="claimed", votes=votes, fence=fence, owner=owner, lease=lease_expires_at
+        ChangeState.CLAIMED,
+        data,
+        reason="claimed",
+        votes=votes_or_decision,
+        fence=fence,
+        owner=owner,
+        lease=lease_expires_at,
     )
 
 
@@ -155,9 +161,9 @@ def record_intent(
         return transition.refuse(problem)
     if transition.is_lease_expired:
         return transition.refuse(f"the lease expired at {record.lease}")
-    votes = _evaluate_approval(transition, accounts, conditions)
-    if not isinstance(votes, tuple):
-        return votes
+    votes_or_decision = _evaluate_approval(transition, accounts, conditions)
+    if not isinstance(votes_or_decision, tuple):
+        return votes_or_decision
     plan = record.change.plan
     deadline_text = format_timestamp(deadline)
     data = {
@@ -166,11 +172,16 @@ def record_intent(
         "precondition": [check.model_dump(mode="json") for check in plan.precondition],
         "inverse": [list(step) for step in plan.inverse],
         **({"lasting": [list(step) for step in plan.lasting]} if plan.lasting else {}),
-        "votes": [vote.model_dump(mode="json") for vote in votes],
+        "votes": [vote.model_dump(mode="json") for vote in votes_or_decision],
     }
     intent_at = format_timestamp(conditions.now)
     return transition.move_to(
-        ChangeState.INTENT, data, reason="applying", votes=votes, deadline=deadline_text, intent_at=intent_at
+        ChangeState.INTENT,
+        data,
+        reason="applying",
+        votes=votes_or_decision,
+        deadline=deadline_text,
+        intent_at=intent_at,
     )
 
 
@@ -180,7 +191,7 @@ def settle_change(record: ChangeRecord, result: ChangeOutcome, now: datetime, *,
     problem = (
         transition.invalid_transition_reason
         or transition.explain_stale_fence(fence)
-        or _explain_unproven(transition, result)
+        or _explain_invalid_outcome(transition, result)
     )
     if problem:
         return transition.refuse(problem, {"fence": fence})
@@ -190,7 +201,7 @@ def settle_change(record: ChangeRecord, result: ChangeOutcome, now: datetime, *,
 def resolve_unknown(record: ChangeRecord, result: ChangeOutcome, now: datetime) -> Decision:
     """Settle an UNKNOWN change from the host's answer, after the host's deadline: until then it may still start."""
     transition = TransitionRequest(record, ChangeTransition.RESOLVE, "system:reconcile", now)
-    problem = transition.invalid_transition_reason or _explain_unproven(transition, result)
+    problem = transition.invalid_transition_reason or _explain_invalid_outcome(transition, result)
     if problem:
         return transition.refuse(problem)
     if record.deadline is not None and now <= parse_timestamp(record.deadline):
@@ -249,9 +260,9 @@ def _explain_invalid_settlement(
         return f"the outcome must be one of {', '.join(MANUAL_OUTCOMES)}, not {outcome}"
     if not reason.strip():
         return "describe what you found on the host: it is the only evidence of the outcome"
-    idle_at = _latest_finish_time(record)
-    if now <= idle_at:
-        return f"the host may still be applying it until {format_timestamp(idle_at)}"
+    latest_finish_at = _latest_finish_time(record)
+    if now <= latest_finish_at:
+        return f"the host may still be applying it until {format_timestamp(latest_finish_at)}"
     if busy_reason:
         return f"the host may still be applying it: {busy_reason}"
     return None
@@ -346,7 +357,7 @@ def _recount_votes(
     return tuple(votes_by_person.values()), tuple(void_reasons)
 
 
-def _explain_unproven(transition: TransitionRequest, result: ChangeOutcome) -> str | None:
+def _explain_invalid_outcome(transition: TransitionRequest, result: ChangeOutcome) -> str | None:
     if result.state not in TRANSITIONS[transition.record.state, transition.kind]:
         return f"a change that is {transition.record.state} cannot become {result.state}"
     if result.state is ChangeState.DONE and not result.readback:

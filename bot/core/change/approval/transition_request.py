@@ -77,9 +77,11 @@ class TransitionRequest:
 
     def move_to(self, to: ChangeState, data: Mapping[str, Any], *, reason: str, **fields: Any) -> Transitioned:
         """The record in its next state, with the event. A transition that is not in the table is a bug: KeyError."""
-        kind = TRANSITIONS[self.record.state, self.kind][to]
+        event_kind = TRANSITIONS[self.record.state, self.kind][to]
         updated_record = self.record.model_copy(update={"state": to, "reason": reason, **fields})
-        event = self._audit_event(kind, updated_record, {"from": self.record.state.value, "reason": reason, **data})
+        event = self._audit_event(
+            event_kind, updated_record, {"from": self.record.state.value, "reason": reason, **data}
+        )
         return Transitioned(updated_record, (event,))
 
     def expire(self) -> Transitioned:
@@ -88,13 +90,13 @@ class TransitionRequest:
         return self.move_to(ChangeState.EXPIRED, {"expires": change.expires}, reason=reason, owner=None, lease=None)
 
     def refuse(self, reason: str, data: Mapping[str, Any] | None = None) -> Declined:
-        kind = REFUSAL_EVENTS.get(self.kind)
+        event_kind = REFUSAL_EVENTS.get(self.kind)
         successor_id = self.record.replaced_by or self.record.reverted_by  # named in the reason for a late request
         event_data = {"reason": reason}
         if successor_id:
             event_data["other"] = successor_id
         event_data.update(data or {})
-        events = (self._audit_event(kind, self.record, event_data),) if kind else ()
+        events = (self._audit_event(event_kind, self.record, event_data),) if event_kind else ()
         return Declined(self.record, reason, events)
 
     def refuse_voter(self, denial: PolicyDenial) -> Declined:

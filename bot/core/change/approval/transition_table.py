@@ -45,11 +45,11 @@ class ChangeTransition(StrEnum):
     STOP = "stop"
 
 
-_OUTCOMES = MappingProxyType(
+_EVENT_BY_OUTCOME = MappingProxyType(
     dict.fromkeys((ChangeState.DONE, ChangeState.FAILED, ChangeState.STALE, ChangeState.REVERTED), "ChangeSettled")
 )
 
-FINAL_STATES = frozenset({*_OUTCOMES, ChangeState.DENIED, ChangeState.EXPIRED, ChangeState.REPLACED})
+FINAL_STATES = frozenset({*_EVENT_BY_OUTCOME, ChangeState.DENIED, ChangeState.EXPIRED, ChangeState.REPLACED})
 """A change in one of these states is never applied (again)."""
 
 MANUAL_OUTCOMES = (ChangeState.DONE, ChangeState.FAILED, ChangeState.REVERTED)
@@ -88,14 +88,14 @@ TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeTransition], Mapping[Change
             ChangeState.PENDING: "VotesVoided",
             ChangeState.EXPIRED: "ChangeExpired",
         },
-        (ChangeState.INTENT, ChangeTransition.SETTLE): {**_OUTCOMES, ChangeState.UNKNOWN: "OutcomeUnknown"},
+        (ChangeState.INTENT, ChangeTransition.SETTLE): {**_EVENT_BY_OUTCOME, ChangeState.UNKNOWN: "OutcomeUnknown"},
         (ChangeState.INTENT, ChangeTransition.EXPIRE_CLAIM): {ChangeState.UNKNOWN: "OutcomeUnknown"},
-        (ChangeState.UNKNOWN, ChangeTransition.RESOLVE): _OUTCOMES,
+        (ChangeState.UNKNOWN, ChangeTransition.RESOLVE): _EVENT_BY_OUTCOME,
         (ChangeState.UNKNOWN, ChangeTransition.STILL_UNKNOWN): {ChangeState.UNKNOWN: "OutcomeStillUnknown"},
         (ChangeState.UNKNOWN, ChangeTransition.SETTLE_MANUALLY): dict.fromkeys(MANUAL_OUTCOMES, "ChangeSettledByHand"),
         (ChangeState.DONE, ChangeTransition.RECORD_EFFECT): {ChangeState.DONE: "EffectObserved"},
         (ChangeState.DONE, ChangeTransition.REVERT): {ChangeState.REVERTED: "ChangeReverted"},
-        **{(state, ChangeTransition.STOP): {state: "RolloutStopped"} for state in _OUTCOMES},
+        **{(state, ChangeTransition.STOP): {state: "RolloutStopped"} for state in _EVENT_BY_OUTCOME},
     }
 )
 

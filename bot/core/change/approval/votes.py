@@ -67,12 +67,12 @@ def create_proposal(
         "host": change.host,
         "approval": requirement.description,
     }
-    extra_data: dict[str, Any] = {} if finding is None else {"finding": _describe_finding(finding)}
+    extra_data: dict[str, Any] = {} if finding is None else {"finding": _finding_audit_fields(finding)}
     if change.follows:  # covered by another change's approval
         extra_data["covered"] = "undo" if change.reverts else "next"
-    kind = TRANSITIONS[None, ChangeTransition.PROPOSE][ChangeState.PENDING]
+    event_kind = TRANSITIONS[None, ChangeTransition.PROPOSE][ChangeState.PENDING]
     event = AuditEvent(
-        kind,
+        event_kind,
         requester,
         format_timestamp(conditions.now),
         change.id,
@@ -81,7 +81,7 @@ def create_proposal(
     return Transitioned(record, (event,))
 
 
-def _describe_finding(finding: Finding) -> dict[str, Any]:
+def _finding_audit_fields(finding: Finding) -> dict[str, Any]:
     """The finding as logged. The audit log needs its own copy, because the store expires old findings."""
     texts, truncated_values = limit_values({"summary": finding.summary, "cause": finding.cause})
     evidence, truncated_evidence = limit_values(finding.evidence)
@@ -150,9 +150,9 @@ def deny_change(record: ChangeRecord, account: AccountStatus, reason: str, condi
     if isinstance(voter, PolicyDenial) and not may_withdraw:
         return transition.refuse_voter(voter)
     reason_data = limit_reason(reason)
-    denial = reason_data.get("why", "")
-    description = f"denied by {person}: {denial}" if denial else f"denied by {person}"
-    fields = {"denied_by": person, "denial": denial, "owner": None, "lease": None}
+    denial_reason = reason_data.get("why", "")
+    description = f"denied by {person}: {denial_reason}" if denial_reason else f"denied by {person}"
+    fields = {"denied_by": person, "denial": denial_reason, "owner": None, "lease": None}
     return transition.move_to(ChangeState.DENIED, {"person": person, **reason_data}, reason=description, **fields)
 
 

@@ -60,12 +60,16 @@ def build_change_request_form(
         filled = replace(filled, params={**filled.params, "key": sysctl_key, "value": filled.params[sysctl_key]})
     blocks: list[Block] = [rich_text_block(text_line(text_run(notice, bold=True, max_length=1_000)))] if notice else []
     blocks.append(build_input(HOST, "Host", _host_select(catalog, filled.target), dispatch_action=True))
-    actions = [build_option(f"{action_help.title} ({name})", name) for name, action_help in catalog.actions.items()]
-    blocks.append(build_input(ACTION, "Action", _build_menu(ACTION, actions, action_name), dispatch_action=True))
+    action_options = [
+        build_option(f"{action_help.title} ({name})", name) for name, action_help in catalog.actions.items()
+    ]
+    blocks.append(build_input(ACTION, "Action", _build_menu(ACTION, action_options, action_name), dispatch_action=True))
     if action_name in catalog.actions:
         blocks += _list_fields(catalog.actions[action_name], filled, targets)
-    reason = build_text_input(REASON, filled.rest, "INC-42: the accept queue overflows at peak", MAX_REASON_LENGTH)
-    blocks.append(build_input(REASON, "Reason", reason))
+    reason_input = build_text_input(
+        REASON, filled.rest, "INC-42: the accept queue overflows at peak", MAX_REASON_LENGTH
+    )
+    blocks.append(build_input(REASON, "Reason", reason_input))
     if not origin.channel:
         blocks.append(build_input(CHANNEL, "Channel", build_channel_menu(CHANNEL)))
     return modal_view("Request a change", blocks, close="Close", submit="Request", callback=CALLBACK, origin=origin)
@@ -102,11 +106,11 @@ def read_change_request_form(state: Mapping[str, Any]) -> Command:
     for word in re.sub(r"\s*=\s*", "=", read_typed_text(state, ARGUMENTS)).replace(",", " ").split():
         name, _, value = word.partition("=")
         params.setdefault(name, value)  # a word without a value is refused by name, and not dropped
-    for block in state:
-        if block.startswith(PARAMETER):
-            value = read_selected_value(state, block) or read_typed_text(state, block).strip()
+    for block_id in state:
+        if block_id.startswith(PARAMETER):
+            value = read_selected_value(state, block_id) or read_typed_text(state, block_id).strip()
             if value:
-                params[block.removeprefix(PARAMETER)] = value
+                params[block_id.removeprefix(PARAMETER)] = value
     action = read_selected_value(state, ACTION)
     reason = " ".join(read_typed_text(state, REASON).split())
     return Command(CommandWord.PROPOSE, read_selected_value(state, HOST), (action,) if action else (), params, reason)
@@ -158,16 +162,16 @@ def _matches_params(option: str, params: Mapping[str, str]) -> bool:
 
 
 def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
-    block = f"{PARAMETER}{parameter.name}"
+    block_id = f"{PARAMETER}{parameter.name}"
     choices = parameter.choices
     if not choices and parameter.takes == "true or false":
         choices = ("true", "false")
     if choices:
-        element = _build_menu(block, build_options(choices), value)
+        element = _build_menu(block_id, build_options(choices), value)
     else:
-        element = build_text_input(block, value, parameter.example)
+        element = build_text_input(block_id, value, parameter.example)
     label = parameter.name.replace("_", " ").capitalize()
-    field = build_input(block, label, element, optional=not parameter.required)
+    field = build_input(block_id, label, element, optional=not parameter.required)
     return field | {"hint": plain_text(f"{parameter.about} Allowed: {parameter.takes}.", 2_000)}
 
 
@@ -180,10 +184,10 @@ def _target_option(target: Target) -> Element:
 def _host_select(catalog: Catalog, chosen: str) -> Element:
     custom_targets = [chosen] if chosen not in catalog.hosts else []  # several hosts, or a group
     if 0 < len(catalog.hosts) < OPTIONS_MAX:
-        hosts = build_options([*custom_targets, *catalog.hosts])
+        host_options = build_options([*custom_targets, *catalog.hosts])
     else:
-        hosts = None
-    return build_menu(HOST, hosts, chosen, "One host")
+        host_options = None
+    return build_menu(HOST, host_options, chosen, "One host")
 
 
 def _build_menu(action: str, options: Sequence[Element], chosen: str) -> Element:

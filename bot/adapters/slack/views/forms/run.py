@@ -56,24 +56,24 @@ def build_run_form(
 ) -> dict[str, Any]:
     """Build the form. `filled` has the values so far, which the form also shows as the equivalent command."""
     command = filled or Command(CommandWord.FORM)
-    targets = build_options(catalog.targets) if len(catalog.targets) <= OPTIONS_MAX else None
-    target = build_menu(TARGET, targets, command.target, "A host or a group")
-    blocks = [build_input(TARGET, "Target", target, optional=False, dispatch_action=True)]
-    playbooks = [*_pods_option(catalog), *build_options(sorted(catalog.playbooks))][:OPTIONS_MAX]
+    target_options = build_options(catalog.targets) if len(catalog.targets) <= OPTIONS_MAX else None
+    target_menu = build_menu(TARGET, target_options, command.target, "A host or a group")
+    blocks = [build_input(TARGET, "Target", target_menu, optional=False, dispatch_action=True)]
+    playbook_options = [*_pods_option(catalog), *build_options(sorted(catalog.playbooks))][:OPTIONS_MAX]
     element: Element = {
         "type": "multi_static_select",
         "action_id": PLAYBOOKS,
         "placeholder": plain_text("All playbooks", 150),
-        "options": playbooks,
+        "options": playbook_options,
     }
     selected_names = (CommandWord.PODS.value,) if command.word is CommandWord.PODS else command.playbooks
-    selected_options = [option for option in playbooks if option["value"] in selected_names]
+    selected_options = [option for option in playbook_options if option["value"] in selected_names]
     if selected_options:
         element["initial_options"] = selected_options
     blocks.append(build_input(PLAYBOOKS, "Playbooks", element, optional=True, dispatch_action=True))
     params_text = " ".join(f"{key}={value}" for key, value in command.params.items())
-    params = build_text_input(PARAMS, params_text, "port=443")
-    blocks.append(build_input(PARAMS, "Parameters", params, optional=True, dispatch_action=True))
+    params_input = build_text_input(PARAMS, params_text, "port=443")
+    blocks.append(build_input(PARAMS, "Parameters", params_input, optional=True, dispatch_action=True))
     if not origin.channel:
         channel_menu = build_channel_menu(CHANNEL)
         blocks.append(build_input(CHANNEL, "Post the result in", channel_menu, optional=False, dispatch_action=False))
@@ -95,14 +95,14 @@ def read_run_form(state: Mapping[str, Any], catalog: Catalog) -> RunFormResult:
     playbooks = tuple(
         read_option_value(option) for option in read_field(state, PLAYBOOKS).get("selected_options") or ()
     )
-    params = read_typed_text(state, PARAMS)
+    params_text = read_typed_text(state, PARAMS)
     channel = str(read_field(state, CHANNEL).get("selected_conversation") or "")
     if not target:
         return RunFormResult(None, {TARGET: "Choose a target."})
     try:
         # "x" stands in for the target, so that the parameters are parsed as in a typed command.
         parsed_command = parse_diagnosis(
-            CommandWord.RUN, f"x {strip_formatting(params, bool)}", TypedNames(("x",), catalog.playbooks)
+            CommandWord.RUN, f"x {strip_formatting(params_text, bool)}", TypedNames(("x",), catalog.playbooks)
         )
     except RequestError as error:
         return RunFormResult(None, {PARAMS: str(error)[:150]})
