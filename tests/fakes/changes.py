@@ -1,6 +1,7 @@
 """A small world to fix: one host with one value, a playbook that checks it, and a network that can fail."""
 
 import asyncio
+import inspect
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, timedelta
@@ -319,7 +320,7 @@ class CrashingPort:
 
     def __getattr__(self, name: str) -> Any:
         method = getattr(self._port, name)
-        if not asyncio.iscoroutinefunction(method):
+        if not inspect.iscoroutinefunction(method):
             return method
 
         async def call(*args: Any, **kwargs: Any) -> Any:

@@ -181,7 +181,7 @@ def test_a_partly_written_checkpoint_is_written_again(tmp_path: Path, monkeypatc
         full_disk.setattr(os, "write", lambda handle, data: write(handle, data[:30]))
         checkpoint_log.append(checkpoint)
         assert checkpoint_log.flush()
-    assert (checkpoint_log.flush(), checkpoint_log.flush(), checkpoint_log.all()) == ("", "", [checkpoint])
+    assert (checkpoint_log.flush(), checkpoint_log.flush(), checkpoint_log.all()) == (None, None, [checkpoint])
 
 
 @pytest.mark.parametrize("left", ["netdiag.db", "heads.log", "audit.pub"])

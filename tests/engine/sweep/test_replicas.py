@@ -1,6 +1,7 @@
 """Tests two processes that run sweeps over one store: wherever one is delayed, each change is notified once."""
 
 import asyncio
+import inspect
 from collections.abc import AsyncIterator, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -48,7 +49,7 @@ class PausingProxy:
 
     def __getattr__(self, name: str) -> Any:
         method = getattr(self._real, name)
-        if not asyncio.iscoroutinefunction(method):
+        if not inspect.iscoroutinefunction(method):
             return method
 
         async def call(*args: Any, **kwargs: Any) -> Any:
