@@ -16,7 +16,7 @@ echo '{"_meta": {"hostvars": {"web1": {"ansible_host": "192.0.2.1"}}}, "cloud": 
 """
 FAKE_ANSIBLE = """#!/bin/sh
 echo 'web1 | SUCCESS => {
-    "msg": {"ansible_user": "ops", "ansible_host": "192.0.2.9", "ansible_port": null}
+    "msg": {"ansible_user": "b3Bz", "ansible_host": "MTkyLjAuMi45", "ansible_port": null}
 }
 web2 | FAILED! => {
     "msg": "no vault secrets found"

@@ -15,6 +15,7 @@ EXPORT_COMMAND = "ansible-inventory --list > hosts.json"
 _TRUE = frozenset({"true", "yes", "on", "1", "y", "t"})
 _FALSE = frozenset({"false", "no", "off", "0", "n", "f"})
 _TRANSPORTS = {"local": "local", **dict.fromkeys(("ssh", "smart", "paramiko", "paramiko_ssh", "libssh"), "ssh")}
+_MASKED = "$REDACTED$"
 _PORT_DIGITS_LIMIT = 9
 _WINDOWS_SHELLS = frozenset({"powershell", "cmd"})
 
@@ -88,6 +89,9 @@ class _VariableReader:
     def get(self, name: str, key: str) -> tuple[Any, Location]:
         """A variable and its location. If it cannot be evaluated, this reports an error and the value is None."""
         value, location = self.variables[name]
+        if isinstance(value, str) and _MASKED in value:
+            self._report_problem(location, f"Ansible masked {name} as a secret; export again with --output FILE")
+            return None, location
         is_plain_text = isinstance(value, str) and "{" not in value and not value.startswith("$")
         if is_plain_text or isinstance(value, int | float | None):
             return value, location  # fast path: an inventory may have 100,000 plain values

@@ -5,6 +5,7 @@ import os
 import re
 import stat
 import subprocess
+from base64 import b64decode
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -27,6 +28,8 @@ INVENTORY_PROGRAM = "ansible-inventory"
 ADHOC_PROGRAM = "ansible"
 
 _HOST_RESULT = re.compile(r"^(\S.*?) \| [A-Z]+!? => (?=\{)", re.MULTILINE)
+_VALUE_TEMPLATE = "{{ None if NAME | default(None) is none else NAME | string | b64encode }}"
+"""Encoded, because since 2.22 Ansible would display a user name or address from Vault as `$REDACTED$`."""
 _QUIET_ENVIRONMENT = {
     "ANSIBLE_DEPRECATION_WARNINGS": "0",
     "ANSIBLE_INVENTORY_UNPARSED_FAILED": "1",
@@ -70,7 +73,8 @@ def _read_each_host(file: Path, names: set[str]) -> dict[str, Any]:
 
 def list_with_ansible(sources: Sequence[Path], directory: Path) -> Any:
     """The groups and hosts of an inventory as `ansible-inventory --list` prints them. Raises ConfigError."""
-    text = _run([INVENTORY_PROGRAM, *_source_arguments(sources), "--list"], directory)
+    # Since 2.22, Ansible masks the values from Vault in what it displays, but not in an output file.
+    text = _run([INVENTORY_PROGRAM, *_source_arguments(sources), "--list", "--output", "/dev/stdout"], directory)
     json_start = max(text.find("{"), 0)
     return _parse_object(text[json_start:], sources[0])
 
@@ -79,7 +83,7 @@ def compute_with_ansible(
     sources: Sequence[Path], directory: Path, hosts: Sequence[str], variables: Sequence[str]
 ) -> dict[str, Mapping[str, Any]]:
     """Evaluate variables with Ansible. A host that fails has the reason under the key "". Raises ConfigError."""
-    templates = {name: f"{{{{ {name} | default(None) }}}}" for name in variables}
+    templates = {name: _VALUE_TEMPLATE.replace("NAME", name) for name in variables}
     with NamedTemporaryFile("w", prefix="netdiag-", suffix=".hosts") as limit_file:
         limit_file.write("".join(f"{name}\n" for name in hosts))
         limit_file.flush()
@@ -101,8 +105,17 @@ def compute_with_ansible(
         with suppress(ValueError):
             task_result, _ = decoder.raw_decode(text, answer.end())
             message = task_result.get("msg")
-            result[answer[1]] = message if isinstance(message, dict) else {"": sanitize_text(str(message), 200)}
+            if isinstance(message, dict):
+                result[answer[1]] = {name: _decode_value(value) for name, value in message.items()}
+            else:
+                result[answer[1]] = {"": sanitize_text(str(message), 200)}
     return result
+
+
+def _decode_value(value: str | None) -> str | None:
+    if value is None:
+        return None
+    return b64decode(value).decode()
 
 
 def _source_arguments(sources: Sequence[Path]) -> list[str]:
