@@ -27,6 +27,7 @@ DESCRIPTIVE_FIELDS = {
 """Fields that say what something is, for readers of `netdiag run --format json`. There is nothing to judge in them."""
 
 RELEASED_FIELDS = {
+    "Limits": {"available"},
     "MemoryHolder": {"unsent"},
     "ProcessSockets": {"close_wait_port"},
     "Retransmitting": {"mss", "pmtu"},
