@@ -8,6 +8,7 @@ all of them default to the system-wide file, `SYSTEM_CONFIG_FILE`.
 """
 
 import os
+import stat
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Literal, NamedTuple, Self, get_args
@@ -314,9 +315,11 @@ def _choose_file(explicit: SourcedValue | None, defaults: Sequence[Path]) -> Pat
 def _exists(file: Path) -> bool:
     """Whether the file exists. `sudo -u netdiag` may start in a directory that the bot's user cannot enter."""
     try:
-        return file.is_file()
+        return stat.S_ISREG(file.stat().st_mode)  # since Python 3.14, `is_file` hides a PermissionError
     except PermissionError:
         return file.is_absolute()  # an explicit or system-wide file: reading it reports the error
+    except OSError:
+        return False
 
 
 def _default_values(env: Mapping[str, str], file: Path | None) -> dict[str, Any]:
