@@ -94,7 +94,7 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> FlowDnsFact
         server, _, message = row.partition(" ")
         responses[server] += _parse_response(message)
     answers = {}
-    for row in rows_by_kind["server"]:
+    for row in dict.fromkeys(rows_by_kind["server"]):
         server, _, outcome = row.partition(" ")
         answers[server] = _summarize(require_address(server), outcome, responses[server], candidates)
     return FlowDnsFacts(
