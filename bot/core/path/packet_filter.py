@@ -1,6 +1,6 @@
 """Builds the classic BPF filter that captures the headers of one connection.
 
-The kernel truncates each packet to the length that the filter returns. That is the length of the headers, so no program
+The kernel shortens each packet to the length that the filter returns. That is the length of the headers, so no program
 ever sees a payload. The filter also accepts ICMP errors about the connection, with the headers that they quote, and ARP
 and neighbor discovery for the next hops.
 

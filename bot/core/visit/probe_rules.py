@@ -18,7 +18,7 @@ _MODIFYING_COMMANDS = re.compile(
     r"|nft\s[^|;\n]*\b(add|create|insert|replace|delete|destroy|flush|reset|rename)\b"
     r"|nft\s([^|;\n]*\s)?(-\w*f|--file)\b"
     r"|systemctl\s+(start|stop|restart|reload|kill|mask|enable|disable)|pkill|killall|reboot|rm\s|mv\s|cp\s|tee\b"
-    r'|kill\s(?!"\$timer"|-KILL 0;)'  # the time limit of an unprivileged script ends only its own processes
+    r'|kill\s(?!"\$timer"|-KILL 0[;\n])'  # an unprivileged script's time limit ends only its own processes
     r"|dd\s[^|;\n]*\bof=|mkdir|touch\s|chmod|chown|truncate|tcpdump|nstat)"
 )
 """Commands that a visit must never contain, because they change the host or load kernel modules."""
