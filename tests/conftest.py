@@ -28,8 +28,8 @@ from bot.core.visit.program import section_seconds
 from netdiag_demo.slack import DeliveryTiming
 from netdiag_demo.slack import local as local_slack
 
-# What a busy machine is slow at is no fault of the example. Each run tries the same examples;
-# `HYPOTHESIS_PROFILE=thorough` tries many others.
+# A slow example on a busy machine is not a failure. Each run tries the same examples; `HYPOTHESIS_PROFILE=thorough`
+# tries many others.
 SUPPRESSED_CHECKS = [hypothesis.HealthCheck.too_slow]
 hypothesis.settings.register_profile(
     "netdiag", deadline=None, suppress_health_check=SUPPRESSED_CHECKS, max_examples=25, derandomize=True
@@ -40,8 +40,8 @@ hypothesis.settings.register_profile(
 hypothesis.settings.load_profile(os.environ.get("HYPOTHESIS_PROFILE", "netdiag"))
 
 for number in (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT):
-    # Ignored after `nohup`, or `&` in a script. The programs that a test starts would inherit that and never hear the
-    # signal; one that is caught begins as usual in new programs.
+    # Ignored after `nohup`, or `&` in a script. The programs that a test starts would inherit that and never receive
+    # the signal, whereas exec resets a handled signal to its default.
     if signal.getsignal(number) is signal.SIG_IGN:
         signal.signal(number, lambda _signal, _frame: None)
 
@@ -54,13 +54,13 @@ structlog.configure(
 
 
 def _extended_probe_timeout(probe: Probe[Any]) -> str:
-    """Seconds that a probe may take here: a busy machine is no fault of the host that a test makes."""
+    """The probe timeout in seconds, long enough that a busy machine does not look like a faulty host."""
     seconds = int(section_seconds(probe))
     return str(seconds * 4 if seconds >= MIN_SHIPPED_TIMEOUT_SECONDS else seconds)
 
 
 MIN_SHIPPED_TIMEOUT_SECONDS = 5
-"""Probes with a shorter limit are made by tests, which wait for it to pass."""
+"""Probes with a shorter timeout are defined by tests that wait for it to expire."""
 program.section_seconds = output.section_seconds = _extended_probe_timeout
 # At the lowest priority, a visit would not end while other tests keep the machine busy.
 program.RUN_VISIT = program.RUN_VISIT.replace("renice -n 19", "renice -n 0")
@@ -76,14 +76,14 @@ IO_BOUND_TESTS = (
         "actions/test_on_real_kernels.py", "probes/test_resolver.py", "accuracy/",
     ),
 )  # fmt: skip
-"""Tests that mostly wait: for whole kernels, and for other hosts or a limit of time."""
+"""Tests that mostly wait: for guest kernels, and for other hosts or a timeout."""
 SLOWEST_FILES = (
     "incident_ipvs", "month", "lifecycle", "untrusted_text", "common_faults", "incident_vrrp", "incident_starved",
     "rollback_guarantees", "incident_memory", "visit", "fleet", "visit_guarantees", "host_program", "openssh",
     "flows", "terminal", "incident_accept", "kernel", "demo", "story", "year", "history", "url_credentials",
     "name_collisions",
 )  # fmt: skip
-"""Files that take longest, in this order. They begin first: one that begins late is alone at the end."""
+"""The slowest files, in order. They start first, because one that starts late would run alone at the end."""
 CLONE_NEWNET = 0x40000000
 
 
@@ -114,24 +114,24 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Let the processor serve hosts that are waited for first: their clients must keep pace, and they cost while up.
+    """Give CPU priority to tests that wait for hosts: their clients must keep up, and running hosts use CPU time.
 
-    The difference is small, so that the others go on as well.
+    The difference is small, so that other tests still make progress.
     """
-    if os.geteuid() == 0:  # others may not raise their priority again
+    if os.geteuid() == 0:  # only root can raise its priority again
         waits_for_kernels, waits_for_hosts = (_is_io_bound(item.path, prefixes) for prefixes in IO_BOUND_TESTS)
-        with contextlib.suppress(PermissionError):  # below 0 in a container
+        with contextlib.suppress(PermissionError):  # a container may forbid negative values
             os.setpriority(os.PRIO_PROCESS, 0, -2 if waits_for_kernels else 0 if waits_for_hosts else 2)
 
 
 def pytest_collection_finish() -> None:
-    """What was collected stays to the end: the collector of garbage need not look through it again and again."""
+    """Collected tests live until the run ends, so the garbage collector need not scan them repeatedly."""
     gc.collect()
     gc.freeze()
 
 
 CHROMIUM_ARGS = [
-    "--no-sandbox",  # as root there is no other way; the only pages it opens are our own
+    "--no-sandbox",  # required as root; it only opens our own pages
     "--disable-gpu",
     "--disable-quic",
     "--no-first-run",
@@ -156,7 +156,7 @@ def restored_logs() -> Iterator[None]:
 
 @pytest.fixture
 def screenshot_dir() -> Path | None:
-    """Where screenshots go, for people to look at: taken only when STORY_SHOTS names a directory."""
+    """The directory for screenshots. They are taken only if STORY_SHOTS is set."""
     if not (name := os.environ.get("STORY_SHOTS")):
         return None
     directory = Path(name)
@@ -165,7 +165,7 @@ def screenshot_dir() -> Path | None:
 
 
 def find_chromium() -> str:
-    """The path of a browser; the test is skipped without one. The headless shell takes half of the processor time."""
+    """The path of a browser; the test is skipped without one. The headless shell takes half of the CPU time."""
     paths = filter(
         None, map(shutil.which, ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"))
     )
@@ -185,7 +185,7 @@ async def browser() -> AsyncIterator[Browser]:
 
 @asynccontextmanager
 async def fresh_page(window: BrowserContext) -> AsyncIterator[Page]:
-    """A new tab for one test, without cookies; what it stored goes with it. A window for each costs a second of CPU."""
+    """A new tab for one test, without cookies; its storage is discarded. A window per test costs a second of CPU."""
     await window.clear_cookies()
     page = await window.new_page()
     yield page

@@ -65,7 +65,7 @@ class Builder:
         self.argv = ["buildah", *storage]
 
     def __call__(self, *args: str | Path) -> str:
-        """Run a command of buildah, and return what it prints."""
+        """Run a buildah command, and return its output."""
         return subprocess.run([*self.argv, *map(str, args)], check=True, stdout=subprocess.PIPE, text=True).stdout
 
     def make_base(self, name: str, tarball: Path) -> None:

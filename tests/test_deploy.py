@@ -1,7 +1,7 @@
-"""What the bot is run by is as strict as it says: the image, compose, the systemd unit, Prometheus' rules.
+"""The deployment files are as strict as they claim: the image, compose, the systemd unit and Prometheus rules.
 
-No image is built here and no unit started: the files are read, and whatever can be tried without that is tried.
-`python -m tests.image` builds the image and serves from it.
+No image is built and no unit is started here: the files are parsed, and tested as far as possible without that. `python
+-m tests.image` builds and runs the image.
 """
 
 import ast
@@ -38,8 +38,8 @@ SECRETS = {
     f"NETDIAG_{key.upper()}" for key, field in Settings.model_fields.items() if "SecretStr" in str(field.annotation)
 }
 DEPLOYED_SECRETS = SECRETS - {"NETDIAG_PAGERDUTY_TOKEN", "NETDIAG_API_TOKEN"}
-"""What containers and the unit name. Not everybody has PagerDuty, and a missing file would keep the bot down. Only a
-command needs the token for the API.
+"""The secrets that the containers and the unit reference. PagerDuty is optional, and a missing file would keep the bot
+from starting. Only the CLI needs the API token.
 """
 
 
@@ -47,7 +47,7 @@ command needs the token for the API.
 
 
 def read_dockerfile() -> list[tuple[str, str]]:
-    """(instruction, its words) of the Dockerfile, continued lines joined."""
+    """The Dockerfile's (instruction, arguments) pairs, with continuation lines joined."""
     text = re.sub(r"^\s*#.*\n", "", (ROOT / "Dockerfile").read_text(), flags=re.MULTILINE)
     lines = re.sub(r"\\\n\s*", " ", text).splitlines()
     return [(line.split()[0], line.split(None, 1)[1]) for line in lines if line.strip()]
@@ -73,13 +73,13 @@ def test_base_images_are_pinned_to_one_version() -> None:
     bases = [arguments.split()[0] for arguments in instruction_args("FROM")]
     assert len(bases) == 2
     assert all(re.fullmatch(r"python:3\.\d+-slim-\w+", base) for base in bases)
-    assert len(set(bases)) == 1  # what was built for one interpreter runs on it
+    assert len(set(bases)) == 1  # build and runtime use the same interpreter
 
 
 def test_image_runs_as_a_numeric_non_root_user() -> None:
     kinds = [kind for kind, _ in last_stage()]
     (user,) = instruction_args("USER", last_stage())
-    assert re.fullmatch(r"[1-9]\d{3,}:[1-9]\d{3,}", user)  # by number: an orchestrator can see that it is not root
+    assert re.fullmatch(r"[1-9]\d{3,}:[1-9]\d{3,}", user)  # numeric: an orchestrator can see that it is not root
     assert not set(kinds[kinds.index("USER") :]) & {"RUN", "COPY", "ADD"}
 
 
@@ -118,7 +118,7 @@ def test_image_writes_only_to_state_and_tmp() -> None:
 
 
 def test_entrypoint_runs_netdiag_without_a_shell() -> None:
-    assert instruction_args("ENTRYPOINT", last_stage()) == ['["netdiag"]']  # no shell between
+    assert instruction_args("ENTRYPOINT", last_stage()) == ['["netdiag"]']  # no wrapping shell
     assert instruction_args("CMD", last_stage()) == ['["serve"]']
 
 
@@ -204,7 +204,7 @@ printf '#!/bin/sh\necho "$0 $*" >>%s; exit %s\n' "$LOG" "$PIP" >"$4/bin/pip"
 printf '#!/bin/sh\necho netdiag\n' >"$4/bin/netdiag"
 chmod +x "$4"/bin/*
 """
-"""In the place of python3: an environment with the manual, whose pip does nothing, and ends with $PIP."""
+"""A fake python3: it creates an environment with the manual, and a pip that only exits with $PIP."""
 
 
 def install(directory: Path, *packages: str, pip: int = 0) -> tuple[int, str]:
@@ -308,12 +308,12 @@ async def test_bot_sends_systemd_watchdog_notifications(tmp_path: Path) -> None:
             messages = [await asyncio.get_running_loop().sock_recv(manager, 100) for _ in range(3)]
             watchdog_task.cancel()
     assert messages == [b"WATCHDOG=1"] * 3
-    await ping_watchdog({"NOTIFY_SOCKET": socket_path})  # nobody asks for it
+    await ping_watchdog({"NOTIFY_SOCKET": socket_path})  # the watchdog is not enabled
 
 
 @pytest.fixture
 def unit(tmp_path: Path) -> Path:
-    """The unit with a program that is here."""
+    """The unit with a program that exists on this machine."""
     copy = tmp_path / UNIT.name
     copy.write_text(re.sub(r"^ExecStart=\S+", "ExecStart=/bin/true", UNIT.read_text(), flags=re.MULTILINE))
     return copy
@@ -343,7 +343,7 @@ RULES = yaml.safe_load((ROOT / "deploy" / "prometheus-rules.yaml").read_text())[
 
 
 def list_metrics() -> dict[str, set[str]]:
-    """Every figure that can be read, with its labels."""
+    """Every exposed metric, with its labels."""
     labels_by_metric = {f"netdiag_{name}_total": set(labels) for name, (_, labels) in COUNTERS.items()}
     labels_by_metric |= {f"netdiag_{name}": set(labels) for name, (_, labels) in GAUGES.items()}
     for name, (_, labels) in HISTOGRAMS.items():
@@ -380,7 +380,7 @@ def test_every_reminder_kind_is_documented_and_has_an_alert_rule() -> None:
         *MaintenanceKind,
     }
     kinds_with_rule = set(re.findall(r'need="(\w+)"', str(RULES)))
-    assert kinds_with_rule == {*MaintenanceKind} - {MaintenanceKind.FILE}  # netdiag_ready tells of it
+    assert kinds_with_rule == {*MaintenanceKind} - {MaintenanceKind.FILE}  # netdiag_ready reports it
 
 
 def test_every_metric_is_documented() -> None:

@@ -1,4 +1,4 @@
-"""The examples of docs/contributing/extending.md are added to a checkout as they stand, and used on a real kernel."""
+"""The examples of docs/contributing/extending.md are added to a checkout verbatim, and used on a real kernel."""
 
 import json
 import os

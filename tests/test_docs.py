@@ -53,7 +53,7 @@ def list_documented_commands(name: str) -> Iterator[str]:
     lines = [line.strip().removeprefix("$ ") for block in blocks for line in block.splitlines()]
     for line in [*lines, *SPAN.findall(FENCE.sub("", page))]:
         for part in line.split("&&"):
-            # in a block, what stands behind two blanks or a hash explains the command; `> file` is the shell's
+            # in a block, text after two spaces or a hash is a comment, and `> file` is a shell redirection
             command = re.split(r"\s{2,}|\s#|\s>\s", part.strip())[0].removeprefix("sudo ")
             if re.match(r"(\.venv/bin/)?netdiag [a-z-]", command):
                 yield from alternatives(command)
@@ -66,7 +66,7 @@ def alternatives(command: str) -> Iterator[str]:
 
 
 def parse(command: str) -> None:
-    """Let the real command line read it, without doing it."""
+    """Parse it with the real CLI, without running it."""
     arguments = shlex.split(command)[1:]
     current_command: Any = COMMANDS
     while isinstance(current_command, TyperGroup):
@@ -122,7 +122,7 @@ def test_every_documented_setting_exists() -> None:
     assert not {(name, setting) for name, setting in mentions if setting not in known_names}
 
 
-# --- files shown -----------------------------------------------------------------------------------------------------
+# --- example files ---------------------------------------------------------------------------------------------------
 
 
 def list_code_blocks(name: str, language: str) -> list[str]:

@@ -1,4 +1,4 @@
-"""Settings are read from file and environment, and wrong ones are refused with a remedy."""
+"""Settings are read from file and environment, and invalid ones are rejected with advice."""
 
 import os
 import re
@@ -86,13 +86,13 @@ def test_configured_playbooks_add_layers_and_the_option_replaces_them(
 
 
 def test_machine_wide_settings_file_is_the_fallback(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Neither cron nor sudo hands over the environment of the bot, and both must find its store."""
+    """Neither cron nor sudo passes on the bot's environment, and both must find its store."""
     system_file = tmp_path / "etc" / "netdiag.toml"
     system_file.parent.mkdir()
     system_file.write_text('state = "/srv/state"\nwindow = 5\n')
     monkeypatch.setattr(settings, "SYSTEM_CONFIG_FILE", system_file)
     monkeypatch.chdir(tmp_path)
-    (tmp_path / "playbooks").mkdir()  # what lies around in a working directory changes nothing
+    (tmp_path / "playbooks").mkdir()  # stray files in the working directory are ignored
     loaded_settings = load_settings(environ={"NETDIAG_WINDOW": "4"})
     assert (str(loaded_settings.state), loaded_settings.window, loaded_settings.inventory) == (
         "/srv/state",
@@ -116,7 +116,7 @@ def test_machine_wide_settings_file_is_the_fallback(tmp_path: Path, monkeypatch:
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as another user")
 def test_settings_load_from_an_inaccessible_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """`sudo -u netdiag netdiag doctor` is typed in root's own folder."""
+    """`sudo -u netdiag netdiag doctor` is typed in root's home directory."""
     make_world_readable(tmp_path)
     private_directory = tmp_path / "root"
     system_file = tmp_path / "etc" / "netdiag.toml"
@@ -166,7 +166,7 @@ def test_unreadable_slack_secret_is_tolerated_but_an_unreadable_store_url_is_not
     serve_result = CliRunner().invoke(cli, ["serve"])
     assert str(serve_result.exception) == f"setting slack_bot_token: {loaded_settings.unread['slack_bot_token']}"
     url.unlink()
-    with pytest.raises(ConfigError, match="setting store: cannot read"):  # never another store instead
+    with pytest.raises(ConfigError, match="setting store: cannot read"):  # no fallback to another store
         load_settings(environ={"NETDIAG_CONFIG": str(file)})
 
 

@@ -1,6 +1,6 @@
-"""What a host, a file or a person wrote stays text: each name goes through every way in and every way out.
+"""Text from a host, a file or a user stays text: each name goes through every input and every output.
 
-A new probe with names belongs into `PROBES_WITH_NAMES`, a new command into `COMMANDS`.
+Add a new probe that reads names to `PROBES_WITH_NAMES`, and a new command to `COMMANDS`.
 """
 
 import asyncio
@@ -80,7 +80,7 @@ def remove_whitespace(text: str) -> str:
 
 
 def as_displayed(name: str) -> str:
-    """How a name reads wherever netdiag shows it, apart from blanks."""
+    """How a name reads wherever netdiag shows it, apart from whitespace."""
     return remove_whitespace(sanitize_text(name))
 
 
@@ -88,7 +88,7 @@ def collapse_whitespace(text: str) -> str:
     return " ".join(text.split())
 
 
-# --- the ways in: hosts -----------------------------------------------------------------------------------------------
+# --- inputs: hosts ----------------------------------------------------------------------------------------------------
 
 PROBES_WITH_NAMES: Mapping[str, tuple[str, str, str]] = {
     "acceptors": ("process", "blocked", "nginx"),
@@ -124,18 +124,18 @@ PROBES_WITHOUT_NAMES = frozenset({
     "silent_peers", "sysctl_net", "sysctl_keys", "tcp_ext", "tcp_retransmits",  # numbers, addresses, settings
     "kernel_log", "keepalived_log",  # free text: tests/probes/cases/kernel_log/hostile-name.yaml
     "container_runtime", "kube_proxy",  # fixed paths, numbers, and names that Kubernetes restricts to DNS labels
-    "container_engine", "container_network",  # names are matched against letters, digits and a few signs
+    "container_engine", "container_network",  # names are matched against letters, digits and a few symbols
     "flow_counters",  # only the plain names that `with_interfaces` lets through
     "flow_request", "http",  # numbers and fixed words
     "kernel_modules",  # a fixed list of modules and states
     "tracked_flows", "flow_seen", "flow_attempts", "expected_paths",  # addresses, and what the inventory calls them
-    "certificates", "packet_filter", "flow_filter", "route_rules", "sysctl_boot",  # words of the host's administrator
+    "certificates", "packet_filter", "flow_filter", "route_rules", "sysctl_boot",  # text from the host's administrator
     "logins",  # addresses, and the interfaces that the host's administrator named
     "checks", "scripts",  # free text: test_checks_and_scripts_print_text
     "flow_arp",  # MAC addresses
-    "flow_routing",  # addresses, and words of a routing daemon
+    "flow_routing",  # addresses, and text from a routing daemon
     "flow_dns",  # addresses, and names that are checked against the question
-    "units", "unit_details",  # systemd and init take letters, digits and a few signs alone
+    "units", "unit_details",  # systemd and init accept only letters, digits and a few symbols
 })  # fmt: skip
 _FILE = re.compile(r"/proc/\d+/(?:task/\d+/)?(?:stat|comm):")
 
@@ -146,8 +146,8 @@ FORBIDDEN_CHARS_BY_KIND = {
     "setting": "\t\n\v\f\r /:{}",
     "machine": "\n/",
 }
-"""Characters that the kernel does not take in such a name, nor keepalived or libvirt in theirs. The probe itself writes
-the name of a program in one line.
+"""Characters that the kernel does not allow in such a name, nor keepalived or libvirt in theirs. The probe itself
+writes the name of a program in one line.
 """
 
 
@@ -201,7 +201,7 @@ for line in sys.stdin:
     said = subprocess.run(sys.argv[1:], capture_output=True).stdout.decode() if sys.argv[1:] else ""
     print(json.dumps([began, said]), flush=True)
 """
-"""A process that takes each name it is told, runs a command, and says when it began itself and what that printed."""
+"""A process that takes each name that it is sent, runs a command, and prints its own start time and the output."""
 SHELLS = {name: argv for name, *argv in (["dash"] * 2, ["bash"] * 2, ["busybox", "busybox", "sh"]) if which(name)}
 
 
@@ -228,7 +228,7 @@ def named_process(*command: str) -> Iterator[tuple[Popen[str], Callable[[str], t
 def test_visit_finds_its_ssh_connection_despite_odd_ancestor_names(shell: str) -> None:
     nonce = "0" * 32
     program = compose_program([units.PROBE], nonce=nonce, window=0.2)
-    # as below sudo, which takes the variable away
+    # as under sudo, which removes the variable
     with named_process("env", "-u", "SSH_CONNECTION", *SHELLS[shell], "-c", program) as (process, set_name):
         for name in list(NAMES)[list(SHELLS).index(shell) :: len(SHELLS)]:  # each shell has its share of the names
             start_time, output = set_name(name)
@@ -267,7 +267,7 @@ def test_a_change_finds_its_process_whatever_its_name(shell: str) -> None:
         assert run_command(*state_command) == "ended"
 
 
-# --- the ways in: files and alerts ------------------------------------------------------------------------------------
+# --- inputs: files and alerts -----------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("sign", ["\u2028", "\x85", "\x0c"], ids=ascii)
@@ -283,10 +283,10 @@ def test_alert_names_and_summaries_are_sanitized() -> None:
     assert [(alert.name, alert.summary) for alert in delivery.alerts] == [(sanitize_text(name),) * 2 for name in NAMES]
 
 
-# --- the ways out: commands -------------------------------------------------------------------------------------------
+# --- outputs: commands ------------------------------------------------------------------------------------------------
 
 REASONS = [name for name in NAMES if name.strip()]
-"""People must give a reason that can be seen."""
+"""A reason must contain visible characters."""
 COMMANDS: Sequence[tuple[str, Sequence[str], str]] = (
     ("inventory list", NAMES, "json"),
     ("inventory check host-0", (), "json"),
@@ -468,7 +468,7 @@ def test_errors_and_files_are_printed_without_terminal_control_sequences(
         ] == []
 
 
-# --- the other ways out -----------------------------------------------------------------------------------------------
+# --- other outputs ----------------------------------------------------------------------------------------------------
 
 
 def test_slack_gets_every_name_as_text(netdiag: Callable[[str], Any]) -> None:

@@ -98,7 +98,7 @@ class Site:
         return [Namespace(name, container) for name, host in hosts for container in ("", *host.containers)]
 
     def enter(self, namespace: Namespace) -> list[str]:
-        """The words that run a command as root in a place, without using the site's network."""
+        """The command prefix that runs a command as root in a namespace, without using the site's network."""
         join_group = ["sh", "-c", 'echo 0 >"$0" && exec "$@"', str(self.group / namespace.host / "cgroup.procs")]
         pid = self.running[namespace.host].pid
         argv = [*join_group, "nsenter", "-t", str(pid), "-a", "setpriv", DROPPED_CAPABILITIES]

@@ -367,7 +367,7 @@ def test_action_returns_the_expected_plan_or_refusal(path: Path) -> None:
     waits = [argv for argv in plan.steps if any("sleep" in word for word in argv)]
     assert plan.takes == sum(int(argv[-1]) for argv in waits)
     assert bool(plan.undo) == bool(plan.inverse)
-    if plan.undo:  # the card of a revert is made of its words: those of the change itself would say the opposite
+    if plan.undo:  # the rollback's card needs its own text: that of the change would say the opposite
         assert plan.undo.summary not in ("", plan.summary)
         assert plan.undo.impact not in ("", plan.impact)
 
@@ -441,7 +441,7 @@ CASES_WITH_PLAN = list_cases_with("plan")
 
 @pytest.mark.parametrize("path", CASES_WITH_PLAN, ids=lambda path: f"{path.parent.name}-{path.stem}")
 def test_a_plan_says_what_the_change_and_its_undo_do(path: Path) -> None:
-    """`card` is what an approver reads. The card of the revert consists of the words after "Undo"."""
+    """`card` is what an approver reads. The rollback's card is the text after "Undo"."""
     case = read_case(path)
     action = CATALOG[path.parent.name]
     plan = action.plan(action.params.model_validate(case["with"]), make_snapshot(case))
@@ -585,7 +585,7 @@ def test_a_module_is_not_unloaded_with_interfaces_that_are_in_use(  # noqa: PLR0
 def test_persist_scripts_do_not_touch_a_file_written_by_someone_else(
     tmp_path: Path, shell: list[str], before: str | None, *, written: str, removed: str | None
 ) -> None:
-    """Writing may happen twice, and undoing also where nothing was written."""
+    """The write may run twice, and the rollback may run even if nothing was written."""
     file = tmp_path / "90-netdiag-a.conf"
 
     def run(script: str) -> tuple[int, str | None]:
@@ -606,7 +606,7 @@ CASES_WITH_ROLLBACK = list_cases_with("inverse")
 def test_every_precondition_is_checked_again_after_the_change(path: Path) -> None:
     """Each precondition is either the same before and after the change, or is restored by the rollback.
 
-    What lasts is written after the confirmation, so nothing reads it back before.
+    Persistent settings are written after the confirmation, so nothing reads them back earlier.
     """
     case = read_case(path)
     action = CATALOG[path.parent.name]
@@ -665,7 +665,7 @@ def test_restart_of_the_tunnel_that_netdiag_connects_through_is_refused(device: 
 
 
 def plan_sysctl_set(key: str, old: str, new: str) -> Any:
-    """The plan to set a value on the host of these cases (8 GB), where the old one is in force."""
+    """The plan to set a value on the host of these cases (8 GB), where the old one is active."""
     snapshot = make_snapshot({})
     values = SysctlFacts(namespaces={"4026531840": {key: old}})
     outcomes = {**snapshot.outcomes, "sysctl_net": (values,)}
@@ -751,7 +751,7 @@ def test_sysctl_risk_depends_on_the_value_and_the_host(key: str, old: str, new: 
     ],
 )
 def test_an_undo_to_a_value_below_the_floor_has_high_risk(key: str, old: str, new: str) -> None:
-    """The host gets back what it had, but two people look at it first."""
+    """The rollback restores the previous value, but needs two approvals."""
     plan = plan_sysctl_set(key, old, new)
     assert not isinstance(plan, Refused), plan.reason
     assert plan.undo.risk == "high"

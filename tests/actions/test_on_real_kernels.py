@@ -290,7 +290,7 @@ def daemon() -> Iterator[subprocess.Popen[bytes]]:
 
 
 def plan_realtime(pid: int, start: int, policy: str = "other") -> Plan:
-    """The plan for this process, with a short time of watching."""
+    """The plan for this process, with a short observation period."""
     router = dict.fromkeys(("interface", "container", "unit"), "") | {
         "name": "VI_1", "netns": "1", "netns_label": "host", "pid": pid, "start_time": start, "policy": policy,
         "realtime_priority": 0, "vrid": 51, "priority": 100, "advert_interval": 1.0, "master_down": 3.6,

@@ -1,4 +1,4 @@
-"""Tests what the bot finds in its files and its store that people have to look after."""
+"""Tests how the bot detects maintenance tasks from its files and its store."""
 
 from datetime import timedelta
 from pathlib import Path
@@ -20,7 +20,7 @@ rules: [{hosts: all, risk: [low], approve: {people: 1, from: [ops], ttl: 1h}}]
 
 
 class FakeFrontEnd:
-    """The front end, as far as it is asked. `token_problem` is why Slack refuses a token."""
+    """A minimal fake front end. `token_problem` is why Slack refuses a token."""
 
     def __init__(self) -> None:
         self.token_problem = ""

@@ -15,7 +15,7 @@ from bot.app import SystemClock
 from bot.cli import cli, commands
 
 assert commands.__all__, "importing them registers them"
-typer.testing._get_command = functools.cache(typer.testing._get_command)  # it makes all commands anew for each one
+typer.testing._get_command = functools.cache(typer.testing._get_command)  # it rebuilds all commands on each call
 Netdiag = Callable[..., Any]
 
 
@@ -26,7 +26,7 @@ def _logs(restored_logs: None) -> None:
 
 @pytest.fixture
 def initialized_state(tmp_path: Path) -> Path:
-    """The state directory of `netdiag`, with a store that was begun: a command that looks for one makes none."""
+    """The state directory of `netdiag`, with an initialised store, because read-only commands do not create one."""
 
     async def create_store() -> None:
         await (await Store.open(tmp_path / "state", SystemClock())).close()

@@ -1,4 +1,4 @@
-"""Tests `netdiag audit`: a log is verified, with and without the key, and tells the story of a change."""
+"""Tests `netdiag audit`: a log is verified, with and without the key, and shows the history of a change."""
 
 import asyncio
 import json
@@ -41,7 +41,7 @@ copy_log = fill_once(append_entries)
 
 
 def write_log(state_dir: Path) -> Path:
-    """Add five entries, and begin the log if there is none."""
+    """Add five entries, and create the log if there is none."""
     asyncio.run(append_entries(state_dir) if state_dir.exists() else copy_log(state_dir))
     return state_dir
 
@@ -87,7 +87,7 @@ def test_store_is_verified_against_an_external_public_key(netdiag: Netdiag, stat
 
 
 def test_truncated_log_can_still_be_read(netdiag: Netdiag, state: Path, tmp_path: Path) -> None:
-    """An old backup was restored: nothing can be written, and exactly then somebody must be able to read the log."""
+    """An old backup was restored: nothing can be written, which is just when somebody must be able to read the log."""
     old_database = (state / "netdiag.db").read_bytes()
     write_log(state)
     (state / "netdiag.db").write_bytes(old_database)
@@ -113,7 +113,7 @@ def test_an_error_in_another_file_does_not_hide_the_log(netdiag: Netdiag, state:
         assert netdiag("audit", *args).exit_code == 0, args
 
 
-# --- the story of a change -----------------------------------------------------------------------------------------
+# --- the history of a change ---------------------------------------------------------------------------------------
 
 
 @fill_once

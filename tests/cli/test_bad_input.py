@@ -1,4 +1,4 @@
-"""Bad input at the terminal is told where it is and what is wrong, without a result or a traceback."""
+"""Bad input at the terminal gets an error with the location and the cause, and no result or traceback."""
 
 import re
 import shutil
@@ -15,7 +15,7 @@ ROOT = Path(__file__).parents[2]
 
 @pytest.fixture
 def project(tmp_path: Path) -> Iterator[Path]:
-    """A copy of what the project ships, to spoil."""
+    """A copy of the shipped files that a test may corrupt."""
     for name in ("inventory", "playbooks"):
         shutil.copytree(ROOT / name, tmp_path / name)
     return tmp_path

@@ -1,4 +1,4 @@
-"""`netdiag doctor` reports each fault of the installation with its remedy, and changes nothing."""
+"""`netdiag doctor` reports each installation problem with advice, and changes nothing."""
 
 import asyncio
 import json
@@ -33,7 +33,7 @@ rules:
 
 @pytest.fixture(autouse=True)
 def _hide_other_stores(monkeypatch: pytest.MonkeyPatch) -> None:
-    """No other store of this machine is found: somebody may run a bot here."""
+    """Hide other stores on this machine, where a real bot may be running."""
     monkeypatch.setattr(find, "DEFAULT_STATE_DIRS", ())
     monkeypatch.setattr(find, "PROGRAM", "")
 
@@ -163,7 +163,7 @@ def test_on_call_status_and_config_errors_are_reported(netdiag: Netdiag, tmp_pat
     assert (status, 'oncall.yaml:1: no group "net-oncal" in policy.yaml; known: net-oncall' in output) == (1, True)
 
 
-# --- broken installations, each as somebody finds it at night ---------------------------------------------------------
+# --- broken installations ---------------------------------------------------------------------------------------------
 
 
 def create_store(root: Path) -> None:
@@ -172,7 +172,7 @@ def create_store(root: Path) -> None:
 
 
 def edit_log(statement: str) -> Callable[[Path], None]:
-    """Change the log in the database, as nobody should."""
+    """Tamper with the log in the database."""
 
     def edit(root: Path) -> None:
         create_store(root)
@@ -182,7 +182,7 @@ def edit_log(statement: str) -> Callable[[Path], None]:
 
 
 def restore_old_database(root: Path) -> None:
-    """`heads.log` knows a later end than the database: an old backup was put back by hand."""
+    """`heads.log` is ahead of the database: an old backup was restored manually."""
     create_store(root)
     old_database = (root / "state" / "netdiag.db").read_bytes()
     create_store(root)
@@ -202,7 +202,7 @@ def set_kill_switch(root: Path) -> None:
 
 
 def add_overdue_maintenance(root: Path) -> None:
-    """The last backup is old, and the bot found a sweep that nobody hears of."""
+    """The last backup is old, and the bot found a sweep whose results reach nobody."""
 
     async def add_overdue_maintenance() -> None:
         store = await Store.open(root / "state", FakeClock())
@@ -336,7 +336,7 @@ def test_doctor_and_audit_verify_agree_on_a_tampered_log(
 
 @contextmanager
 def become_nobody() -> Iterator[None]:
-    """Lose the rights of root for a while. Who has none needs not to."""
+    """Drop root privileges temporarily, if the process has them."""
     if os.geteuid():
         yield
         return

@@ -1,4 +1,4 @@
-"""`netdiag doctor --running` holds the files against a living bot, which it finds by the store."""
+"""`netdiag doctor --running` compares the files with a running bot, which it finds through the store."""
 
 import asyncio
 import os
@@ -79,7 +79,7 @@ async def test_config_files_are_compared_with_the_running_bot(tmp_path: Path, un
 ENVIRONMENT = {"NETDIAG_WINDOW": "5", "NETDIAG_CONCURRENCY": "9"}
 SETTINGS_TOML = "retention.raw = 8\nfindings_url = 'https://x'\n"
 REMOVED_SETTING_CASES: Mapping[str, tuple[Mapping[str, str], str, str]] = {
-    # the variables and the file that a command finds, and what it says of a setting that only the bot has
+    # the variables and the file that a command finds, and its message about a setting that only the bot has
     "a variable": ({"NETDIAG_WINDOW": "5"}, SETTINGS_TOML, "fault concurrency"),
     "a line of the file": (ENVIRONMENT, "retention.raw = 8\n", "fault findings_url"),
     "all that it compares of the file": (ENVIRONMENT, "state = '/srv'\n", "fault findings_url, retention_raw"),
@@ -111,7 +111,7 @@ async def test_readiness_comes_from_the_store_if_there_is_no_http_address() -> N
 
 
 async def test_address_that_the_bot_failed_to_bind_is_not_queried() -> None:
-    """Whoever has it may be another netdiag, which is ready."""
+    """The process that holds the address may be another netdiag, which is ready."""
     checks = {"slack": "", "http": "127.0.0.1:1 is taken"}
     hostname = socket.gethostname()
     bot = RunningBot(owner="bot-1", started="2030-05-13T09:00:00Z", machine=hostname, http="127.0.0.1:1", checks=checks)
@@ -119,7 +119,7 @@ async def test_address_that_the_bot_failed_to_bind_is_not_queried() -> None:
 
 
 async def test_bot_is_queried_over_http_if_the_store_is_unavailable() -> None:
-    """Nobody listens at port 1, neither a database nor a bot."""
+    """Nothing listens on port 1, neither a database nor a bot."""
 
     async def check_store() -> str:
         return "the database refuses the password"
@@ -168,7 +168,7 @@ async def test_bot_records_its_shutdown_unless_a_successor_has_started(tmp_path:
 
 
 async def test_several_bots_may_share_a_store(tmp_path: Path) -> None:
-    """The one that started first gives the last sign of life: nothing is wrong."""
+    """It is not an error if the bot that started first sent the latest heartbeat."""
     settings = load_settings({"state": tmp_path / "state"}, environ={"HOME": str(tmp_path)})
     clock = SystemClock()
     store = await Store.open(settings.state, clock)

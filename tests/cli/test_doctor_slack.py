@@ -1,4 +1,4 @@
-"""`netdiag doctor` tells what only Slack knows: tokens, channels, and whether the people of the policy may approve."""
+"""`netdiag doctor` checks what only Slack knows: tokens, channels, and whether the users in the policy may approve."""
 
 import shutil
 from collections.abc import Sequence
@@ -59,7 +59,7 @@ PEOPLE_CASES = {
 
 
 async def run_slack_checks(slack: LocalSlack, directory: Path, **overrides: object) -> Sequence[DoctorFinding]:
-    """What doctor says about Slack, in a folder with this policy."""
+    """What doctor says about Slack, in a directory with this policy."""
     (directory / "hosts.yaml").write_text("hosts: {here: {transport: local}}\n")
     (directory / "policy.yaml").write_text(POLICY)
     tokens = {"slack_bot_token": slack.bot_token, "slack_app_token": slack.app_token, "slack_api_url": slack.api_url}

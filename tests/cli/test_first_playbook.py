@@ -1,4 +1,4 @@
-"""The first steps of whoever writes a playbook: a recording, its case, a run, and the page of the finding."""
+"""A playbook author's first steps: a recording, its case, a run, and the page of the finding."""
 
 from pathlib import Path
 

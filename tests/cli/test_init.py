@@ -1,4 +1,4 @@
-"""`netdiag init` brings somebody from nothing to hosts that are read, and trusts no host key by itself."""
+"""`netdiag init` sets up working hosts from scratch, and never trusts a host key automatically."""
 
 import json
 import re
@@ -47,7 +47,7 @@ ROOT = Path(__file__).parents[2]
 
 @pytest.fixture
 def fresh_netdiag(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netdiag) -> Netdiag:
-    """Run `netdiag WORDS…` in an empty folder, as somebody whose ssh knows no host yet."""
+    """Run `netdiag WORDS…` in an empty directory, as a user with no known hosts."""
     for name in ("NETDIAG_INVENTORY", "ANSIBLE_CONFIG", "ANSIBLE_INVENTORY"):
         monkeypatch.delenv(name, raising=False)
     (tmp_path / "new").mkdir()
@@ -59,7 +59,7 @@ def fresh_netdiag(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netd
 
 @pytest.fixture
 def two_servers(tmp_path: Path) -> Iterator[tuple[Sshd, Sshd]]:
-    """Two hosts that let the same key in, which ssh uses by itself."""
+    """Two hosts that accept the same key, which ssh uses by default."""
     if unavailable_reason():
         pytest.skip(unavailable_reason())
     (tmp_path / ".ssh").mkdir(exist_ok=True)
@@ -73,7 +73,7 @@ def two_servers(tmp_path: Path) -> Iterator[tuple[Sshd, Sshd]]:
 
 @pytest.fixture
 def doctor_targets(monkeypatch: pytest.MonkeyPatch) -> list[str]:
-    """The hosts that `doctor` would look at. It costs more than the rest, and has tests of its own."""
+    """The hosts that `doctor` would check. It is slower than the rest, and has tests of its own."""
     targets: list[str] = []
     monkeypatch.setattr(doctor, "doctor", lambda target, **_: targets.append(target))
     return targets
@@ -221,11 +221,11 @@ def test_ansible_play_covers_only_the_hosts_that_lack_access(is_whole_inventory,
     assert play.startswith(f"- hosts: {pattern}\n")
 
 
-# These look for the hosts alone, so that nobody is asked for them if they are found after all.
+# These tests only run host discovery, so that nothing is contacted if hosts are found by mistake.
 
 
 def test_secret_files_are_not_read_as_inventory(tmp_path: Path) -> None:
-    """As in /etc/netdiag. A host's name is looked up in DNS, where everybody could read the token."""
+    """As in /etc/netdiag. Hostnames are looked up in DNS, which would leak the token."""
     (tmp_path / "secrets").mkdir()
     (tmp_path / "secrets/slack-bot-token").write_text("xoxb-1\n")
     assert not find_setup(load_settings({"inventory": tmp_path}, environ={}), None).existing.hosts

@@ -1,4 +1,4 @@
-"""Tests the commands without an inventory, and with files that lie anywhere."""
+"""Tests the commands without an inventory, and with files in any location."""
 
 import json
 import os
@@ -12,7 +12,7 @@ from tests.cli.conftest import Netdiag
 
 @pytest.fixture
 def bare_netdiag(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netdiag) -> Netdiag:
-    """Run `netdiag WORDS…` in an empty folder, as somebody does who tries it."""
+    """Run `netdiag WORDS…` in an empty directory, as a new user would."""
     for name in ("NETDIAG_INVENTORY", "ANSIBLE_CONFIG"):
         monkeypatch.delenv(name, raising=False)
     (tmp_path / "new").mkdir()

@@ -1,4 +1,4 @@
-"""A command that looks into a store, or acts on what is in it, begins none: in a new one, all would seem well."""
+"""A command that reads or acts on a store never creates one, because an empty store would look healthy."""
 
 import os
 from pathlib import Path
@@ -67,7 +67,7 @@ def test_missing_store_message_points_to_an_existing_store(tmp_path: Path, monke
 def test_unused_default_store_is_rejected_if_another_store_exists(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """An earlier netdiag left one in the home directory of whoever looked for changes there."""
+    """An earlier release created one in the home directory of any user who listed changes."""
     home = tmp_path / "home" / "netdiag"
     default_dir = tmp_path / "usual"
     home.parent.mkdir()

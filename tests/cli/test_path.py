@@ -1,4 +1,4 @@
-"""`netdiag path` prints what became of the packets, and writes their headers where it may."""
+"""`netdiag path` prints what happened to the packets, and writes their headers where permitted."""
 
 from collections.abc import Callable
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""`netdiag people` shows what it will change, and what somebody who leaves has left behind."""
+"""`netdiag people` shows what it will change, and what a departing user has left behind."""
 
 import asyncio
 import getpass

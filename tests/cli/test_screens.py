@@ -51,7 +51,7 @@ NAMESPACE = "web/shop-6d4cf56db6-x7k2p (net:[4026533643])"
 
 
 def make_titled_change(change_id: str, minutes: int, **fields: object) -> Change:
-    """A change whose action words it for people."""
+    """A change whose action provides a readable description."""
     base_change = build_change(Risk(str(fields.pop("risk", "low"))), now=START - timedelta(minutes=minutes))
     undo = Undo(summary="4096 -> 128", impact="connections are dropped again", title="lower the queue limit again")
     texts = {
@@ -112,7 +112,7 @@ def render_unhealthy_host() -> RenderableType:
 
 
 def render_handover() -> RenderableType:
-    """What the next shift reads."""
+    """The timeline for a shift handover."""
     node = ("node-3",)
     other = ("node-4",)
     queue = {"severity": Severity.CRITICAL, "finding": "accept-queue-overflow"}
@@ -138,12 +138,12 @@ def render_handover() -> RenderableType:
 
 
 def render_clock_facts() -> RenderableType:
-    """What an author asks for who writes a playbook about the clock."""
+    """The query of an author who is writing a playbook about the clock."""
     return render_probe(choose_probe(make_catalog(catalog(), read_fact_examples()), "clock"))
 
 
 def render_doctor_errors() -> RenderableType:
-    """What somebody sees at night who asks why no change is applied."""
+    """The screen that shows an on-call engineer why no change is being applied."""
     return render_findings(
         [
             DoctorFinding("inventory", "ok", "14 hosts in /etc/netdiag"),

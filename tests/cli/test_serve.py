@@ -1,4 +1,4 @@
-"""What is away stops only what needs it, and `netdiag serve` ends with status 2 only if a new start does not help."""
+"""An outage stops only what depends on it, and `netdiag serve` exits with status 2 only if a restart cannot help."""
 
 import asyncio
 import socket
@@ -48,7 +48,7 @@ def test_config_error_propagates_only_during_startup(
 def test_host_can_be_diagnosed_while_the_database_is_unavailable(
     netdiag: Netdiag, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """It may be away because of the very fault that somebody looks for."""
+    """It may be down because of the very fault that is being diagnosed."""
     pytest.importorskip("asyncpg")
     monkeypatch.setenv("NETDIAG_WINDOW", "0.2")
     playbook_dir = tmp_path / "playbooks"

@@ -1,4 +1,4 @@
-"""`netdiag silence` adds silences with a reason and an end, lists them and ends them early."""
+"""`netdiag silence` adds silences with a reason and an expiry, lists them and ends them early."""
 
 import getpass
 import json

@@ -16,7 +16,7 @@ CHECKOUT = Path(os.environ.get("RELEASE_CHECKOUT", Path(__file__).parents[2]))
 
 
 def run_python(release: str, directory: Path, *arguments: str) -> subprocess.CompletedProcess[str]:
-    """Run Python in a copy of the release's folder, which has its inventory and playbooks."""
+    """Run Python in a copy of the release's directory, which has its inventory and playbooks."""
     shutil.copytree(PROGRAMS / release, directory, dirs_exist_ok=True)
     environment = os.environ | {"PYTHONPATH": str(CHECKOUT)}
     return subprocess.run(

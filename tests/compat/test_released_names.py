@@ -61,7 +61,7 @@ def get_new_names(target: Any) -> dict[str, str]:
 
 
 def resolve_name(module: Any, name: str) -> tuple[bool, Any]:
-    """A name or `Class.member`. Fields without a default are no attributes of their class, only annotated there."""
+    """A name or `Class.member`. Fields without a default are not attributes of their class, only annotated there."""
     holder: Any = module
     for part in name.split("."):
         fields = {field for base in getattr(holder, "__mro__", ()) for field in inspect.get_annotations(base)}
@@ -72,7 +72,7 @@ def resolve_name(module: Any, name: str) -> tuple[bool, Any]:
 
 
 def broken_calls(function: Any, released_parameters: list[str]) -> Iterator[str]:
-    """What a call that was right then would stumble over today."""
+    """Why a call that was valid in that release would fail today."""
     today = {name: item for name, item in inspect.signature(function).parameters.items() if name not in OWN}
     then = {word.strip("*="): word for word in released_parameters if word not in OWN}
     then = {get_new_names(function).get(name, name): word for name, word in then.items()}

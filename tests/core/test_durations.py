@@ -1,4 +1,4 @@
-"""Are spans of time read as people write them, and written as people read them?"""
+"""Durations are parsed and formatted in their usual human-readable forms."""
 
 import pytest
 from hypothesis import given

@@ -1,4 +1,4 @@
-"""Values of which a large fleet has many take little memory, and stay what they are."""
+"""Models that a large fleet has many instances of use little memory, and keep their values."""
 
 from typing import Annotated, Any
 

@@ -1,4 +1,4 @@
-"""Tests what netdiag asks of its people, and what it leaves alone."""
+"""Tests which maintenance tasks netdiag reports, and which it ignores."""
 
 from datetime import UTC, datetime, timedelta
 

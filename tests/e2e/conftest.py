@@ -1,4 +1,4 @@
-"""The demo, started as a person would start it, and a second way into its hosts to know the truth by."""
+"""Fixtures that start the demo as a user would, with independent access to its hosts to verify their state."""
 
 import json
 import os
@@ -24,19 +24,19 @@ START_TIMEOUT = 120.0
 
 @dataclass(frozen=True)
 class Demo:
-    """A running `netdiag demo`: what it told in demo.json, and plain ssh into its hosts."""
+    """A running `netdiag demo`: the contents of its demo.json, and plain ssh into its hosts."""
 
     info: dict[str, str]
     directory: Path
 
     @property
     def environment(self) -> dict[str, str]:
-        """What the demo tells people to export."""
+        """The environment variables that the demo tells users to export."""
         variables = {"NETDIAG_STATE": self.info["state"], "NETDIAG_INVENTORY": self.info["inventory"]}
         return {**os.environ, **variables, "PYTHONUNBUFFERED": "1"}
 
     def netdiag(self, *args: str, user: str | None = None) -> subprocess.CompletedProcess[str]:
-        """The command line, as this user or as another one of the machine."""
+        """Run the CLI as the current user or as another local user."""
         setpriv_prefix = ["setpriv", f"--reuid={user}", f"--regid={user}", "--clear-groups"] if user else []
         return subprocess.run(
             [*setpriv_prefix, *NETDIAG, *args],
@@ -48,7 +48,7 @@ class Demo:
         )
 
     def ssh(self, host: str, command: str) -> str:
-        """What a command prints on a host, over OpenSSH's own client: not through anything that is under test."""
+        """A command's output on a host. It uses the OpenSSH client, to bypass the code under test."""
         inventory = Path(self.info["inventory"])
         hosts = yaml.safe_load((inventory / "hosts.yaml").read_text())
         defaults = hosts["defaults"]
@@ -57,7 +57,7 @@ class Demo:
             f"UserKnownHostsFile={inventory / defaults['known_hosts']}",
             "StrictHostKeyChecking=yes",
             "BatchMode=yes",
-            "KexAlgorithms=curve25519-sha256",  # the usual one costs a tenth of a second of processor time
+            "KexAlgorithms=curve25519-sha256",  # the default costs 0.1 s of CPU time
         ]
         user, key = (
             ("root", ADMIN_KEY) if defaults.get("gate") else (entry.get("user", defaults["user"]), defaults["key"])
@@ -75,7 +75,7 @@ class Demo:
         return self.ssh("node-3", f"sudo -n sh -c 'nsenter -t $(cat /run/nginx.pid) -n {command}'")
 
     def somaxconn(self) -> int:
-        """The container's cap on accept queues, from its kernel."""
+        """The container's somaxconn, from its kernel."""
         return int(self.run_in_container("cat /proc/sys/net/core/somaxconn"))
 
     def listener(self) -> tuple[int, int]:
@@ -90,8 +90,8 @@ class Demo:
 
 
 def start_demo(directory: Path, *args: str, netdiag: Sequence[str] = NETDIAG) -> tuple[subprocess.Popen[bytes], Demo]:
-    """`netdiag demo` on a free port, waited for until it says that it is ready."""
-    (directory / "demo.ready").unlink(missing_ok=True)  # a killed one leaves it
+    """Start `netdiag demo` on a free port, and wait until it reports that it is ready."""
+    (directory / "demo.ready").unlink(missing_ok=True)  # left behind if the demo was killed
     command = [*netdiag, "demo", "--port", "0", "--state", str(directory), *args]
     with (directory / "demo.log").open("wb") as log:
         process = subprocess.Popen(command, stdout=log, stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL)
@@ -114,14 +114,14 @@ def _wait_for(process: subprocess.Popen[bytes], directory: Path) -> None:
 
 
 def stop_demo(process: subprocess.Popen[bytes]) -> int:
-    """Ctrl-C, and what the demo said to the shell at its end."""
+    """Send SIGTERM, and return the demo's exit status."""
     process.terminate()
     return process.wait(timeout=60)
 
 
 @pytest.fixture
 def demo(tmp_path: Path) -> Iterator[Demo]:
-    """A demo with real hosts; skipped, with the reason, where this machine cannot have them."""
+    """A demo with real hosts; skipped, with the reason, where this machine cannot run them."""
     reason = fleet_unavailable_reason() or (None if shutil.which("ssh") else "no ssh client")
     if reason:
         pytest.skip(reason)
@@ -135,7 +135,7 @@ def demo(tmp_path: Path) -> Iterator[Demo]:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
-    """Five hosts, of which node-3 and node-4 are sick; skipped, with the reason, where this machine cannot have them.
+    """Five hosts, of which node-3 and node-4 are faulty; skipped, with the reason, where this machine cannot run them.
 
     Tests that use it run in the event loop of their module, and leave the hosts as they were.
     """
@@ -147,7 +147,7 @@ async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet
 
 @pytest_asyncio.fixture(loop_scope="module")
 async def deployment(fleet: Fleet, tmp_path: Path) -> AsyncIterator[Deployment]:
-    """An application over the fleet, in this process."""
+    """An in-process application for the fleet."""
     async with open_deployment(fleet, tmp_path) as instance:
         yield instance
 

@@ -1,6 +1,6 @@
-"""What do the tests of promises share? A demo fleet in this process, and an application over it.
+"""Shared setup for the guarantee tests: a demo fleet in this process, and an application that manages it.
 
-What the hosts say is asked outside of SSH (`Fleet.exec`), so the truth does not come through what is under test.
+Host state is read without SSH (`Fleet.exec`), so that verification does not depend on the code under test.
 """
 
 import asyncio
@@ -37,7 +37,7 @@ rm -rf /var/lib/netdiag
 
 @dataclass
 class Deployment:
-    """A fleet, and an application over it."""
+    """A fleet, and an application that manages it."""
 
     fleet: Fleet
     app: App
@@ -59,7 +59,7 @@ class Deployment:
         return await self.app.operations.approve(change, await self.app.directory.get_account(f"terminal:{user}"))
 
     async def record(self, change: str) -> ChangeRecord:
-        """The journal's word."""
+        """The change as the store has it."""
         change_record = await self.app.store.get(change)
         assert change_record is not None
         return change_record
@@ -69,7 +69,7 @@ class Deployment:
         return int((await self.fleet.exec_in_container("node-3", "nginx", READ_SOMAXCONN)).stdout)
 
     async def wait_for_somaxconn(self, value: int) -> None:
-        """Wait until the container's somaxconn has this value, and hear of it within milliseconds."""
+        """Wait until the container's somaxconn has this value, and detect it within milliseconds."""
         wait = f"import time\nwhile int(open('{READ_SOMAXCONN[1]}').read()) != {value}: time.sleep(0.002)"
         result = await self.fleet.exec_in_container(
             "node-3", "nginx", [find_python(), "-I", "-S", "-c", wait], within=60.0
@@ -77,7 +77,7 @@ class Deployment:
         assert result.returncode == 0, result.stderr
 
     async def events(self, change: str) -> list[str]:
-        """What the log says of a change, in order."""
+        """The audit log events of a change, in order."""
         entries = [entry async for entry in self.app.store.entries()]
         return [event.kind for entry in entries if (event := entry.event()).change == change]
 
@@ -92,7 +92,7 @@ async def wait_until(
 
 @asynccontextmanager
 async def open_deployment(fleet: Fleet, directory: Path) -> AsyncIterator[Deployment]:
-    """A new application with an inventory of its own, over hosts as they were at the start."""
+    """A new application with an inventory of its own, and hosts in their initial state."""
     await fleet.sh("node-3", RESTORE_SCRIPT)
     shutil.copytree(fleet.inventory_dir, directory / "inventory")
     settings = Settings(

@@ -55,7 +55,7 @@ def set_up(directory: Path) -> None:
 
 
 def install_host(directory: Path, name: str) -> "subprocess.Popen[bytes]":
-    """Start a host with a new key, which lets netdiag's user in. The machine's own user stands for it."""
+    """Start a host with a new key, which accepts netdiag's user. The local user stands in for that one."""
     host = directory / name
     host.mkdir(exist_ok=True)
     for file in host.glob("key*"):

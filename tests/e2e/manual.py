@@ -36,7 +36,7 @@ def type_command(argv: Sequence[str | Path], answers: Sequence[str]) -> tuple[in
     """
     master_fd, tty_fd = os.openpty()
     mode = termios.tcgetattr(tty_fd)
-    mode[3] &= ~termios.ECHO  # the screen has what netdiag said
+    mode[3] &= ~termios.ECHO  # netdiag's output is on the screen
     termios.tcsetattr(tty_fd, termios.TCSANOW, mode)
     os.write(master_fd, "".join(f"{answer}\n" for answer in answers).encode() + END_OF_INPUT.encode())
     output = b""
@@ -52,7 +52,7 @@ def type_command(argv: Sequence[str | Path], answers: Sequence[str]) -> tuple[in
 
 @dataclass(frozen=True)
 class Operator:
-    """Somebody who runs netdiag, and does what the manual says."""
+    """An operator who runs netdiag by following the manual."""
 
     netdiag: Sequence[str] = CHECKOUT_COMMAND
 

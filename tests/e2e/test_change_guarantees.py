@@ -1,4 +1,4 @@
-"""What is promised of approvals, on real hosts: nothing stale is written, one execution, somebody else's word."""
+"""Approval guarantees on real hosts: no stale writes, a single execution, and approval by a second person."""
 
 import asyncio
 

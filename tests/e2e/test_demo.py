@@ -24,7 +24,7 @@ PR_CAPBSET_DROP, CAP_SYS_ADMIN = 24, 21
 assert ctypes.CDLL(None).prctl(PR_CAPBSET_DROP, CAP_SYS_ADMIN, 0, 0, 0) == 0
 main()
 """
-"""netdiag, whose programs may mount nothing and make no namespaces."""
+"""A netdiag command without permission to mount or to create namespaces."""
 
 
 def check_policy_and_sweep(demo: Demo) -> None:
@@ -56,7 +56,7 @@ def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
         assert "node-3 is broken: try /netdiag node-3" in output
         (printed_command,) = re.findall(
             r"^  (.* diagnose) node-3$", output, re.MULTILINE
-        )  # as printed, from any folder
+        )  # as printed, from any directory
         result = subprocess.run(
             f"{printed_command} node-1 --window 0.5", shell=True, cwd="/", check=False, capture_output=True
         )

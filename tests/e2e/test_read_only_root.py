@@ -1,7 +1,7 @@
-"""The built package runs as nobody in particular, on a machine where nothing can be written but its state and /tmp.
+"""The built package runs as an arbitrary user, with only its state directory and /tmp writable.
 
-What the image promises, tried without an image: the wheel is built and unpacked into an environment of its own, every
-file system is made read-only but two directories, and the bot is served there as a user without a name.
+This tests the image's guarantees without an image: the wheel is built and unpacked into its own environment, all but
+two directories are made read-only, and the bot runs there under a uid that has no name.
 """
 
 import asyncio
@@ -37,7 +37,7 @@ exec setpriv --reuid="$NOBODY" --regid="$NOBODY" --clear-groups --inh-caps=-all 
 
 
 def locked_dependencies() -> Iterator[Distribution]:
-    """The libraries that an installation has, and no other: what only the tests need would hide what is missing."""
+    """Only the runtime dependencies: test dependencies would hide a missing one."""
     for name in re.findall(r"^([\w.-]+)==", (ROOT / "requirements.lock").read_text(), re.MULTILINE):
         try:
             yield distribution(name)
@@ -47,7 +47,7 @@ def locked_dependencies() -> Iterator[Distribution]:
 
 @pytest.fixture(scope="module")
 def place() -> Iterator[Path]:
-    """A directory that others may enter. Not pytest's own: each pytest that starts shuts others out of all of them."""
+    """A directory that other users can enter. pytest's own will not do: each new pytest run makes them all private."""
     with tempfile.TemporaryDirectory(prefix="netdiag-wheel-") as directory:
         path = Path(directory)
         path.chmod(0o755)
@@ -74,7 +74,7 @@ def python(place: Path) -> Path:
 
 @pytest.fixture
 def sandbox(python: Path, place: Path) -> dict[str, str]:
-    """The environment of a process that may write to two directories; skipped where that cannot be had."""
+    """The environment of a process that may write to two directories; skipped where that cannot be set up."""
     if os.geteuid() != 0 or not all(map(shutil.which, ("unshare", "setpriv", "mount"))):
         pytest.skip("needs root, unshare, setpriv and mount")
     state = place / "state"

@@ -1,4 +1,4 @@
-"""What is promised when a host or the bot is gone in mid-change: undone by the host itself, sent at most once."""
+"""Guarantees when a host or the bot is lost mid-change: the host rolls back, and a change is sent at most once."""
 
 import asyncio
 import os
@@ -23,7 +23,7 @@ async def test_host_cut_off_after_the_write_rolls_back_automatically(
     apply_task = asyncio.ensure_future(deployment.app.change_service.apply_one(proposal.change))  # noqa: TID251 - awaited below
     await deployment.wait_for_somaxconn(4096)
     await deployment.fleet.disconnect("node-3")
-    await deployment.wait_for_somaxconn(128)  # nobody could reach it: it did that itself
+    await deployment.wait_for_somaxconn(128)  # it was unreachable, so it did that itself
     await deployment.fleet.reconnect("node-3")
     await apply_task
     _advance_past_leases(deployment, monkeypatch)
@@ -71,7 +71,7 @@ async def test_change_of_a_killed_bot_is_settled_from_the_host_and_not_resent(
 
 
 async def _list_logins(deployment: Deployment) -> set[str]:
-    """The processes on node-3 through which bots are at work."""
+    """The processes on node-3 that serve the bots' sessions."""
     return set((await deployment.fleet.sh("node-3", "pgrep -u netdiag; pgrep -x sudo; :")).split())
 
 
@@ -80,7 +80,7 @@ async def _has_no_other_logins(deployment: Deployment, own_logins: set[str]) -> 
 
 
 def _advance_past_leases(deployment: Deployment, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Let so much time pass for the bot that no other one can be at work, and the host start nothing of it any more."""
+    """Advance the bot's clock until no other bot can be working, and the host would refuse to start the change."""
     monkeypatch.setattr(deployment.app.clock, "now", lambda: datetime.now(UTC) + timedelta(minutes=3))
 
 

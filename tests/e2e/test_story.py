@@ -1,4 +1,4 @@
-"""The story in a browser: ask, refused self-approval, approval by another, the kernel changed, the cure proved."""
+"""The main workflow in a browser: diagnosis, refused self-approval, approval, kernel change and verified fix."""
 
 import json
 import re
@@ -56,7 +56,7 @@ def assert_fits_on_phone(page: Page, screenshot_dir: Path | None, name: str, *lo
 
 
 def screenshot_thread(page: Page, last: Locator, path: Path) -> None:
-    """Take a picture of the thread, from its first message to the end of `last`."""
+    """Take a screenshot of the thread, from its first message to the end of `last`."""
     page.set_viewport_size({"width": 620, "height": 1300})  # so narrow that the thread fills the page
     page.mouse.move(0, 0)
     top = thread(page).locator("[data-ts]").first.bounding_box()
@@ -84,13 +84,13 @@ def thread(page: Page) -> Locator:
 
 
 def open_thread(page: Page) -> None:
-    """Another person has their own view: the thread is opened anew for each."""
+    """Each user has their own view, so the thread is reopened for each."""
     page.get_by_role("log", name="Messages in").get_by_role("button", name="view thread").last.click()
     expect(thread(page)).to_be_visible()
 
 
 def open_card(page: Page) -> Locator:
-    """The card that waits for a decision. It stays the same message for all its life."""
+    """The pending card. It remains the same message throughout the change's lifecycle."""
     pending_card = thread(page).locator("[data-ts]").filter(has=page.get_by_role("button", name="Approve this fix"))
     expect(pending_card).to_have_count(1, timeout=TIMEOUT_MS)
     return thread(page).locator(f"[data-ts='{pending_card.get_attribute('data-ts')}']")

@@ -1,6 +1,6 @@
-"""`netdiag serve` keeps a plan in a channel: due by itself or at a word, and a run outlives the process that began it.
+"""`netdiag serve` runs sweeps in a channel, on schedule or on request, and a run outlives its process.
 
-The bot is a process of its own; hosts are this machine.
+The bot runs in a separate process, and every host is this machine.
 """
 
 import asyncio
@@ -50,7 +50,7 @@ def write_inventory(directory: Path, slack: LocalSlack, when: str) -> Path:
 
 @asynccontextmanager
 async def run_server(slack: LocalSlack, directory: Path, window: float) -> AsyncIterator[asyncio.subprocess.Process]:
-    """`netdiag serve`, once Slack has greeted it."""
+    """Start `netdiag serve`, and wait for Slack's hello."""
     connection_count = slack.connections
     variables = {
         "NETDIAG_STATE": str(directory / "state"),
@@ -74,7 +74,7 @@ async def run_server(slack: LocalSlack, directory: Path, window: float) -> Async
 
 
 def channel_messages(slack: LocalSlack) -> list[StoredMessage]:
-    """What stands in the channel, without threads."""
+    """The messages in the channel, without thread replies."""
     return [message for message in slack.messages("netops") if message.thread_ts in (None, message.ts)]
 
 
@@ -99,7 +99,7 @@ async def wait_for_command(directory: Path) -> None:
 
 
 async def expire_lease(directory: Path) -> None:
-    """As if the lease of the run that is under way were over."""
+    """Expire the lease of the run in progress."""
     store = await Store.open(directory / "state", SystemClock())
     try:
         (sweep_run,) = await store.history.list_runs("fleet", phases=(RunPhase.RUNNING,))

@@ -1,4 +1,4 @@
-"""The story at the terminal: one operating-system user asks, another approves."""
+"""The main workflow at the terminal: one operating-system user requests a change, and another approves it."""
 
 import asyncio
 import grp
@@ -23,8 +23,8 @@ ROOT = Path(__file__).parents[2]
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}}
 
 
-# What a person's own installation would be: this checkout may lie where only root can read, so everything is loaded
-# before the process becomes the other user for good.
+# Stands in for a user's own installation. This checkout may be readable only by root, so everything is imported before
+# the process permanently switches user.
 AS_USER = """
 import importlib, os, pkgutil, pwd, sys
 import bot, sqlalchemy.dialects.sqlite.aiosqlite
@@ -67,8 +67,8 @@ class Deployment:
 
 @pytest.fixture
 def shared() -> Iterator[Path]:
-    """A directory as docs/operations.md has it for approvals by several people at the terminal."""
-    directory = Path(tempfile.mkdtemp(prefix="netdiag-"))  # tmp_path is root's alone
+    """A directory set up as in docs/operations.md, for approvals by several users at the terminal."""
+    directory = Path(tempfile.mkdtemp(prefix="netdiag-"))  # only root can enter tmp_path
     directory.chmod(0o755)
     try:
         state = directory / "state"

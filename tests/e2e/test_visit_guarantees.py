@@ -1,4 +1,4 @@
-"""What is promised of visits when things go wrong, on real hosts: unknown is not ok, one bad host stays one."""
+"""Visit guarantees under failure, on real hosts: unknown is never OK, and one bad host does not affect others."""
 
 import asyncio
 import json
@@ -69,7 +69,7 @@ def clear_limit_caches() -> None:
 
 @pytest.fixture
 def short_limits(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
-    """Let probes that run ss take eight seconds. The others have all their time: only they must answer here."""
+    """Limit probes that run ss to eight seconds. The others keep their timeouts, because they must succeed here."""
     real_section_seconds = program.section_seconds
     clear_limit_caches()
     for module in (program, output):
@@ -97,7 +97,7 @@ async def test_a_broken_tool_makes_only_what_needs_it_unknown(short_limits: None
         report = reports[host]
         assert report.status in {Status.UNKNOWN, Status.WARNING, Status.CRITICAL}
         unknown_probes = {item.probe: item.reason for item in report.coverage if item.state == "unknown"}
-        # socket_fds, for one, reads connections with ss where there is one, and from /proc where there is none
+        # socket_fds, for example, reads connections with ss if it is installed, and otherwise from /proc
         assert {"listen_queues"} <= set(unknown_probes) <= PROBES_USING_SS, (host, unknown_probes)
         assert all(unknown_probes.values()), "each with its reason"
         assert "accept-queue-overflow" in {item.id for item in report.undecided}

@@ -38,7 +38,7 @@ INSTALL = {
     "pipx": (("install.md", "pipx install"), ("install.md", "pipx inject netdiag-fleet asyncpg")),
     "systemd": (("operations.md", "deploy/install.sh"),),
 }
-"""Ways to install netdiag with the driver of PostgreSQL: the page of each command, and how it begins there."""
+"""Ways to install netdiag with the PostgreSQL driver: the page of each command, and how it begins there."""
 PEOPLE = {"alice": "U024BE7LH", "bob": "U061F7AUR", "carol": "U07CAROL1", "dave": "U09DAVE01"}
 SETTINGS = """\
 [http]
@@ -196,7 +196,7 @@ def unavailable_reason() -> str:
 def start(
     directory: Path, netdiag: Sequence[str] = CHECKOUT_COMMAND, **options: Any
 ) -> "subprocess.CompletedProcess[str]":
-    """Walk through the year in this folder, in a network, file system and process tree of its own."""
+    """Walk through the year in this directory, in a network, file system and process tree of its own."""
     inherited = {
         name: value for name, value in os.environ.items() if not name.startswith(("NETDIAG_", "SLACK_", "XDG_"))
     }

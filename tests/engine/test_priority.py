@@ -1,4 +1,4 @@
-"""Long computations wait for what people wait for, but not for ever."""
+"""Long computations yield to interactive requests, but not indefinitely."""
 
 import asyncio
 from contextvars import copy_context
@@ -42,7 +42,7 @@ async def test_sweep_delay_is_capped_at_half_of_the_time(
             pass
 
     async def is_sweep_delayed(seconds: float) -> bool:
-        """Whether the sweep waits for somebody who watches for so long."""
+        """Whether the sweep yields to a watch of this duration."""
         nonlocal now
         async with asyncio.timeout(30), asyncio.TaskGroup() as tasks:
             with prioritized(interactive=True):

@@ -1,4 +1,4 @@
-"""Tests that what hangs gives its place to others, and that there is an end to that."""
+"""Tests that a hung task releases its slot to others, up to a limit."""
 
 import asyncio
 
@@ -22,7 +22,7 @@ async def test_hanging_tasks_release_their_slots_up_to_a_limit() -> None:
         assert started == ["hung"] * len(hung) + ["fast"] * 9
         extra_tasks = [tasks.create_task(work("more", release)) for _ in range(3)]
         waiting = tasks.create_task(work("last"))
-        await asyncio.sleep(0.1)  # many times as long as it takes to be late
+        await asyncio.sleep(0.1)  # many times the threshold for a slow task
         assert (started.count("more"), slots.is_full, waiting.done()) == (2, True, False)
         release.set()
         await asyncio.gather(*hung, *extra_tasks, waiting)

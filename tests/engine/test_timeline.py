@@ -1,4 +1,4 @@
-"""A timeline has everything that concerned the hosts, in order, and says what nobody can know."""
+"""A timeline has everything that concerned the hosts, in order, and states what is unknown."""
 
 from datetime import timedelta
 

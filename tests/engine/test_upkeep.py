@@ -1,4 +1,4 @@
-"""Tests who is told what netdiag needs, when, and that nobody is told twice."""
+"""Tests who is notified of maintenance tasks, when, and that nobody is notified twice."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -17,7 +17,7 @@ DAY = 86_400
 
 
 class MaintenanceHarness:
-    """A team of four, whose alice has left. `sent` is what each was told."""
+    """A team of four, which alice has left. `sent` has the notifications for each."""
 
     def __init__(self) -> None:
         self.clock = FakeClock()
@@ -63,7 +63,7 @@ class MaintenanceHarness:
         )
 
     async def pass_days(self, days: float) -> list[tuple[str, list[str]]]:
-        """Look every six hours, and return what was told meanwhile."""
+        """Poll every six hours, and return the notifications that were sent meanwhile."""
         self.sent.clear()
         for _ in range(int(days * 4)):
             self.clock.tick(DAY / 4)
@@ -77,7 +77,7 @@ async def test_reminders_rotate_through_users_until_the_problem_is_fixed() -> No
     await harness.store.put_value(*KILL_SWITCH_KEY, halt)
     await harness.upkeep.poll()
     assert await harness.pass_days(0.75) == []  # it may still be on purpose
-    assert await harness.pass_days(5) == [("U0BOB", ["halt"])]  # who set it
+    assert await harness.pass_days(5) == [("U0BOB", ["halt"])]  # the user who set it
     assert await harness.pass_days(2) == [("U0DAVE", ["sweep"])]  # its owner
     assert [task.kind for task in harness.upkeep.due] == [MaintenanceKind.HALT, MaintenanceKind.SWEEP]
     assert [(kind, advice) for kind, _, advice in await read_due_tasks(harness.store)] == [

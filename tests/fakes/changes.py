@@ -1,4 +1,4 @@
-"""A small world to fix: one host with one value, a playbook that checks it, and a network that can fail."""
+"""A test setup for changes: one host with one value, a playbook that checks it, and a network that can fail."""
 
 import asyncio
 import inspect
@@ -52,7 +52,7 @@ class OffsetClock:
 
 
 class FakeDirectory:
-    """Everybody is in good standing except those in `ineligible`."""
+    """Everybody is eligible except those in `ineligible`."""
 
     def __init__(self) -> None:
         self.ineligible: dict[str, str] = {}
@@ -190,14 +190,14 @@ _PLAYBOOK_CACHE: dict[str, Playbook] = {}
 
 
 def load_values_playbook(text: str, actions: Mapping[str, Action[Any]]) -> Playbook:
-    """A playbook about values, checked once: that takes longer than most tests. It has the actions' names alone."""
+    """Load a playbook about values. It is cached: validation is slower than most tests, and only uses action names."""
     if text not in _PLAYBOOK_CACHE:
         _PLAYBOOK_CACHE[text] = read_playbook(text, "values.yaml", {"values": VALUES_PROBE}, actions)
     return _PLAYBOOK_CACHE[text]
 
 
 class ChangeHarness:
-    """The host, its network, the journal, and as many bots as a test starts."""
+    """The host, its network, the store, and as many bots as a test starts."""
 
     def __init__(self, root: Path, confirm_within: int = 30) -> None:
         """Give `confirm_within=1` where the host has to revert a change. A busy machine may confirm later than that."""
@@ -220,7 +220,7 @@ class ChangeHarness:
         self.playbook = load_values_playbook(PLAYBOOK, self.actions)
 
     def bot(self, **ports: Any) -> ChangeService:
-        """A bot process. It shares only the journal and the host with the others."""
+        """A bot process. It shares only the store and the host with the others."""
         defaults: dict[str, Any] = {
             "store": self.store,
             "policy": self.policy,
@@ -333,7 +333,7 @@ class CrashingPort:
 
 
 READ_ONLY_CALLS = {"get", "list", "get_value", "list_recent_values", "read_halt_reason", "get_account"}
-"""Calls that leave everything as it was: to die before one of them is no different from dying before the next."""
+"""Read-only calls: a crash before one of them is equivalent to a crash before the next call."""
 
 
 class CrashCounter:

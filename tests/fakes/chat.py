@@ -1,4 +1,4 @@
-"""A chat that remembers what it was told: the part of `Herald` that alerts use."""
+"""A fake chat that records its messages: the part of `Notifier` that alerts use."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass, field
@@ -10,20 +10,20 @@ from bot.engine.ports.chat import ClaimMessage, MessageLocation, claim_no_messag
 
 @dataclass
 class FakeChat:
-    """`down` refuses everything. `messages` holds what each message says now, in the order of their posting."""
+    """`down` rejects everything. `messages` holds the current text of each message, in posting order."""
 
     down: bool = False
     messages: dict[str, tuple[str, tuple[str, ...]]] = field(default_factory=dict)
     posts: list[str] = field(default_factory=list)
     edits: list[str] = field(default_factory=list)
     threads: dict[str, list[str]] = field(default_factory=dict)
-    """Runs told in the thread of a message, by its ts."""
+    """Runs posted in the thread of a message, by its ts."""
     reports: dict[str, Report] = field(default_factory=dict)
-    """By run, as told last."""
+    """The last posted report of each run."""
     adopted: dict[str, list[str]] = field(default_factory=dict)
-    """Runs that have nothing to tell, and whose cards go into the thread of a message, by its ts."""
+    """Runs that have nothing to report, and whose cards go into the thread of a message, by its ts."""
     impact_posts: list[str] = field(default_factory=list)
-    """Runs whose harm has a message of its own."""
+    """Runs whose impact has a message of its own."""
 
     async def post_message(
         self, channel: str, key: str, title: str, lines: Sequence[str], ended_heading: str = ""

@@ -1,4 +1,4 @@
-"""A clock that only moves when told to, and tokens that repeat in every run."""
+"""A clock that only tests advance, and tokens that repeat in every run."""
 
 from datetime import UTC, datetime, timedelta
 

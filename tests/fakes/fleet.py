@@ -1,4 +1,4 @@
-"""A fleet that is what a test says it is, read by real judging, swept into a memory history, told to a fake channel."""
+"""A fake fleet whose state tests set, with real evaluation, an in-memory history and a fake channel."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -54,7 +54,7 @@ def make_full_queues(*ports: int, host: str = "node-1", depth: int = 200) -> Vis
 
 
 class FakeSweepConfig:
-    """`SweepConfigSource`: the plan that a test sets."""
+    """`SweepConfigSource`: the configuration that a test sets."""
 
     def __init__(self, plan: SweepConfig) -> None:
         self.current = plan
@@ -66,7 +66,7 @@ class FakeSweepConfig:
 
 @dataclass
 class FakeObserver:
-    """An observer: what each host is, or a function that says so when it is asked."""
+    """An observer with the state of each host, or a function that returns it on each visit."""
 
     clock: FakeClock
     hosts: dict[str, VisitResult | Callable[[], Any]] = field(default_factory=dict)
@@ -85,7 +85,7 @@ class FakeObserver:
 
 
 class FakeFleet:
-    """The world, and as many processes over it as a test starts."""
+    """The shared environment for any number of bot processes."""
 
     def __init__(
         self, hosts: int = 3, plan: SweepConfig | None = None, playbooks: Mapping[str, Playbook] | None = None

@@ -168,7 +168,7 @@ class FileHost:
         return file.read_text().split(" ", 1)[0] if file.exists() else ""
 
     def find_rollback_pid(self, change: Change) -> int | None:
-        """The PID of the automatic revert, or None if it has ended or never ran."""
+        """The PID of the automatic rollback, or None if it has ended or never ran."""
         file = self.entry(change) / "deadman"
         if not file.exists() or not file.read_text().strip():
             return None
@@ -184,7 +184,7 @@ class FileHost:
         wait_until(lambda: self.find_rollback_pid(change) is None, "the automatic revert ends")
 
     def stop_reverts(self) -> None:
-        """End every automatic revert that still waits, as a reboot does."""
+        """End every automatic rollback that still waits, as a reboot does."""
         for entry in Path(self.layout.ledger).glob("*/deadman"):
             pid = self.find_rollback_pid(self.change(id=entry.parent.name))
             if pid is not None:

@@ -1,6 +1,6 @@
 """Names and texts that deceive readers or break programs, and checks that none of them does.
 
-They go through every way in and out of netdiag: tests/test_untrusted_text.py. Add yours to `NAMES`.
+They go through every input and output of netdiag: tests/test_untrusted_text.py. Add yours to `NAMES`.
 """
 
 import re
@@ -70,7 +70,7 @@ _CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u200b-\u200f\u2028-\u202e\u2
 
 
 def find_control_characters(text: str) -> list[str]:
-    """The characters in a text that steer a terminal or deceive its reader. Line breaks are fine."""
+    """The characters in a text that control a terminal or deceive its reader. Line breaks are fine."""
     return _CONTROL.findall(text)
 
 

@@ -1,4 +1,4 @@
-"""Hosts that lack a file, and what a probe's facts say that there is."""
+"""Simulates hosts that lack a file, and lists what a probe's facts report as present."""
 
 import re
 from collections.abc import Iterator, Sequence

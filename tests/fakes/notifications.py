@@ -1,4 +1,4 @@
-"""What a phone shows of a message, and whether that is fit to be read alone."""
+"""Extracts a message's push notification, and checks that it makes sense on its own."""
 
 import re
 from collections.abc import Iterator
@@ -9,11 +9,11 @@ from bot.adapters.slack.views.blocks import Message
 
 MAX_LENGTH = 100
 _CLOCK_TIME = re.compile(r"(?<!\S)\d{1,2}:\d{2}(?::\d{2})?(?![\w:/-])")
-"""`15:04`. The port of an address is none."""
+"""Matches `15:04`, but not the port of an address."""
 
 
 def notification_problems(message: Message) -> list[str]:
-    """Why the `text` of a message is no notification: it is long, empty, or has markup or clock times."""
+    """Why the `text` of a message is unsuitable as a notification: it is long, empty, or has markup or clock times."""
     text = unescape(message.text)
     problems = [f"{len(text)} characters"] if len(text) > MAX_LENGTH else []
     if not text.strip():
@@ -24,7 +24,7 @@ def notification_problems(message: Message) -> list[str]:
 
 
 def message_text(message: Any) -> str:
-    """Every text of a message, as it is read: runs of one line are joined."""
+    """Every text of a message, as displayed: the spans of one line are joined."""
 
     def texts(part: Any) -> Iterator[str]:
         if isinstance(part, dict):

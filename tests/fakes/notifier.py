@@ -86,7 +86,7 @@ class FakeNotifier:
         ]
 
     def list_updates(self, channel: str | None = None) -> list[tuple[str, str, str]]:
-        """(kind of news, finding, host) for every affected host in the visible digests."""
+        """(kind of update, finding, host) for every affected host in the visible digests."""
         return [
             (item.news.value, item.id, affected.host)
             for digest in self.visible_digests(channel)

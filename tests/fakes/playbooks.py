@@ -88,7 +88,7 @@ HEAD = "name: test\ntitle: A test\nabout: Is it?\nprobes: [queues, tcp_ext, sysc
 
 
 def make_playbook(findings: str, *, head: str = HEAD) -> Playbook:
-    """A playbook from the text of its findings (a list, indented by nothing)."""
+    """A playbook from the text of its findings (an unindented list)."""
     return read_playbook(head + findings, "test.yaml", PROBES, ACTIONS)
 
 
@@ -101,7 +101,7 @@ def make_counters(**delta: int) -> Counters:
 
 
 def make_snapshot(host: str = "node-1", **outcomes: ProbeOutcome | Facts) -> Snapshot:
-    """A visit that answered everything with nothing, but for what is given."""
+    """A visit in which all facts are empty except the given ones."""
     defaults: dict[str, ProbeOutcome] = {
         "units": (Units(units={}),),
         "queues": make_queue_samples([], [], []),

@@ -35,7 +35,7 @@ def overlay(base: Recording, *sections: str) -> Recording:
 
 
 def states() -> Mapping[str, Recording]:
-    """What a host can be. "unreachable" is no recording."""
+    """The possible states of a host. "unreachable" has no recording."""
     healthy = recording(DEMO / "node-1.yaml")
     return {
         "healthy": healthy,
@@ -50,7 +50,7 @@ def states() -> Mapping[str, Recording]:
 
 @dataclass(frozen=True)
 class Episode:
-    """A host is in a state from `begin` until `end`; with `period` it is in and out of it, so many seconds each."""
+    """A host is in a state from `begin` until `end`. With `period`, it enters or leaves it every `period` seconds."""
 
     host: str
     state: str
@@ -66,7 +66,7 @@ class Episode:
 
 @dataclass
 class FaultScript:
-    """What happens to the hosts. Where episodes meet, the first one counts."""
+    """What happens to the hosts. Where episodes overlap, the first one wins."""
 
     episodes: list[Episode] = field(default_factory=list)
     _by_host: dict[str, list[Episode]] = field(default_factory=dict)
@@ -91,7 +91,7 @@ class ReplayShell:
 
 
 class ReplayObserver:
-    """An observer of scripted hosts. A recording is replayed and parsed once for each question."""
+    """An observer of scripted hosts. A recording is replayed and parsed once for each request."""
 
     def __init__(self, clock: FakeClock, script: FaultScript) -> None:
         self.clock = clock
@@ -106,7 +106,7 @@ class ReplayObserver:
         self._state: dict[int, str] = {}
         """By the identity of a visit's outcomes, which stay the same when a run adds the stored totals to it."""
         self.reports: dict[tuple[str, str], HostReport] = {}
-        """(host, state) to the report of it, once for each."""
+        """The cached report for each (host, state)."""
 
     async def visit(self, host: Host, probe_names: Sequence[str]) -> VisitResult:
         self.visits += 1
@@ -128,7 +128,7 @@ class ReplayObserver:
     def evaluate(
         self, host: Host, result: VisitResult, playbooks: Sequence[Any], params: Mapping[str, Any]
     ) -> HostReport:
-        """The real judgement, once for each distinct visit; every run must ask with the same playbooks.
+        """The real evaluation, once for each distinct visit; every run must use the same playbooks.
 
         Measures are left out, and settings are the same everywhere: what follows from those has tests of its own.
         """

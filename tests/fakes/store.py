@@ -1,4 +1,4 @@
-"""A journal in memory with the same contract as the real store (see tests/adapters/store/test_contract.py)."""
+"""An in-memory store with the same contract as the real one (see tests/adapters/store/test_contract.py)."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
@@ -168,7 +168,7 @@ class MemoryStore:
         return [self.memory[entry_key] for _, entry_key in matches]
 
     def expire_values(self, before: datetime) -> int:
-        """Delete expired values that were set before a time; return how many. `MemoryHistory.thin` calls this."""
+        """Delete expired values that were set before a time; return how many. `MemoryHistory.prune` calls this."""
         expired = [
             entry_key for entry_key, at in self.updated_at.items() if entry_key[0] in EXPIRING_KINDS and at < before
         ]

@@ -101,7 +101,7 @@ class Crash(BaseException):
 
 
 class CrashingStore:
-    """A history or journal whose process dies at the `at`th writing call, before or after the write."""
+    """A history or store whose process dies at the `at`th writing call, before or after the write."""
 
     WRITES = frozenset(
         {
@@ -173,7 +173,7 @@ def make_scheduler(
     runs: FakeSweepRunner | None = None,
     notifier: Notifier | None = None,
 ) -> SchedulerHarness:
-    """Make a process with its parts. With the journal of another process it continues after that one."""
+    """Make a process with its parts. With the store of another process it continues after that one."""
     store = store or MemoryStore(clock)
     plans = FakePlans(sweeps)
     chosen_notifier = notifier or FakeNotifier()

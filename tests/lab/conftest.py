@@ -38,7 +38,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     """Repeat each incident test as often as requested. Each repeat is a separate test with its own number."""
     repeat_count = metafunc.config.getoption(
         REPEATS_OPTION, 1
-    )  # the option is unknown if pytest was started without the path of this folder
+    )  # the option is unknown if pytest was started without the path of this directory
     if repeat_count > 1 and metafunc.definition.get_closest_marker("incident"):
         metafunc.fixturenames.append("_turn")
         metafunc.parametrize(

@@ -38,7 +38,7 @@ echo whole
 """
 
 
-# A new address of IPv6 becomes valid a second or two after its link came up, and gets its routes then.
+# A new IPv6 address becomes valid a second or two after its link came up, and gets its routes then.
 WAIT_FOR_IPV6_SCRIPT = r"""
 . /etc/netdiag-demo/load.sh
 tentative() {

@@ -112,7 +112,7 @@ end() { # and wait: a process that is still ending holds its ports
 """
 
 
-# --- no way out ---------------------------------------------------------------------------------------------------
+# --- outbound routing ---------------------------------------------------------------------------------------------
 
 UDP_SENDER = """
 import socket, time
@@ -142,7 +142,7 @@ async def test_missing_default_route_is_reported_until_restored(node: LabHost) -
         await node.sh(f"{SHELL_HELPERS}\nend sender; ip route replace {default_route}")
 
 
-# --- through this host --------------------------------------------------------------------------------------------
+# --- forwarding ---------------------------------------------------------------------------------------------------
 
 TCP_CLIENT = """
 import socket, time
@@ -225,7 +225,7 @@ async def test_firewall_is_reported_only_if_it_blocks_wanted_traffic(node: LabHo
         await node.sh(f"{tool} -P FORWARD ACCEPT; {tool} -F; {REMOVE_POD}; end stranger")
 
 
-# --- name servers -------------------------------------------------------------------------------------------------
+# --- DNS servers --------------------------------------------------------------------------------------------------
 
 DNS_SERVER = """
 import socket
@@ -263,7 +263,7 @@ async def test_dead_dns_servers_are_distinguished_from_working_ones(node: LabHos
         await node.sh(f"printf '%s\\n' '{original_resolv_conf}' >/etc/resolv.conf")
 
 
-# --- sizes ---------------------------------------------------------------------------------------------------------
+# --- MTU -----------------------------------------------------------------------------------------------------------
 
 NON_READING_SERVER = """
 import socket, time
@@ -302,7 +302,7 @@ async def test_mtu_black_hole_is_distinguished_from_a_dead_peer(node: LabHost) -
             "at switch ip link add pb type veth peer name vb netns $(cat far.pid)\n"
             "at switch ip link add br0 type bridge; at switch ip link set br0 up\n"
             "for port in pa pb; do at switch ip link set $port master br0 up; done; at switch ip link set pb mtu 600\n"
-            # whole segments: what is cut later passes a bridge as a whole
+            # no GSO: a packet that is segmented later would cross the bridge whole
             "ip link set va gso_max_segs 1 up; ip addr add 198.51.100.1/24 dev va\n"
             "at far ip addr add 198.51.100.2/24 dev vb; at far ip link set vb up; at far ip link set lo up\n"
             f"run hoarder nsenter -t $(cat far.pid) -n $PYTHON -c '{NON_READING_SERVER}'; sleep 1\n"
@@ -315,7 +315,7 @@ async def test_mtu_black_hole_is_distinguished_from_a_dead_peer(node: LabHost) -
         assert black_hole.evidence["large_bytes"] == 1500
         assert black_hole.evidence["connections_that_hang"] >= 2
         assert [offer.params["key"] for offer in black_hole.offers] == ["net.ipv4.tcp_mtu_probing"]
-        # the peer ends: small packets are lost too, so the cause is not their size
+        # the peer goes down: small packets are lost too, so the cause is not their size
         await node.sh(f"{SHELL_HELPERS}\nat switch ip link set pb down")
         assert (await node.diagnose("mtu"))[0].findings == ()
         await node.sh(f"{SHELL_HELPERS}\nat switch ip link set pb mtu 1500 up")
@@ -344,7 +344,7 @@ async def test_container_mtu_above_the_uplink_mtu_is_reported_until_fixed(node: 
             await node.sh(f"iptables {clamp.format('A')}")
             assert (await node.findings("interfaces"))["container-mtu-above-uplink"].severity == "info"
             await node.sh(f"iptables {clamp.format('D')}")
-        # the kernel gives the bridge the size of its smallest port
+        # the kernel gives the bridge the MTU of its smallest port
         await node.sh(f"{SHELL_HELPERS}\nat box ip link set inside mtu 1400; ip link set veth0 mtu 1400")
         assert "container-mtu-above-uplink" not in await node.findings("interfaces")
     finally:
@@ -353,7 +353,7 @@ async def test_container_mtu_above_the_uplink_mtu_is_reported_until_fixed(node: 
         )
 
 
-# --- network cards --------------------------------------------------------------------------------------------------
+# --- NICs -----------------------------------------------------------------------------------------------------------
 
 BAD_CHECKSUM_SENDER = """
 import socket, struct, time

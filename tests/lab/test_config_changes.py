@@ -1,4 +1,4 @@
-"""Changes to a real host's network configuration are seen, attributed and put back."""
+"""Changes to a real host's network configuration are detected, attributed and reverted."""
 
 from collections.abc import AsyncIterator
 from datetime import timedelta

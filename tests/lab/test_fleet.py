@@ -45,7 +45,7 @@ async def ssh(fleet: Fleet, host: str, command: str) -> subprocess.CompletedProc
         "StrictHostKeyChecking=yes",
     ]
     options += ["BatchMode=yes", "ConnectTimeout=5", "IdentitiesOnly=yes"]
-    options += ["KexAlgorithms=curve25519-sha256"]  # the usual one costs a tenth of a second of processor time
+    options += ["KexAlgorithms=curve25519-sha256"]  # the usual one costs a tenth of a second of CPU time
     argv = [
         "ssh",
         "-F",
@@ -366,10 +366,10 @@ class Footprint:
         if self.passed_on():
             return leftovers
         others = list(self.left_with_its_number())
-        return leftovers if self.passed_on() else leftovers + others  # it may have been passed on just now
+        return leftovers if self.passed_on() else leftovers + others  # it may have been reassigned just now
 
     def left_with_its_number(self) -> Iterator[str]:
-        """Return what the next fleet with this number would have, too."""
+        """Return the leftovers whose names the next fleet with this number would also use."""
         fleet = plan_fleet(self.instance, 1)
         group = get_fleet_group(self.instance)
         leftovers = ["link"] if Path(f"/sys/class/net/{fleet.machine_interface}").exists() else []

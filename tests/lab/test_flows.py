@@ -1,4 +1,4 @@
-"""Flows that lead nowhere, ports that are gone and certificates that end: each is found on a real host, and cured."""
+"""Stale conntrack entries, exhausted ports and expiring certificates are each found and fixed on a real host."""
 
 import shutil
 from collections.abc import AsyncIterator
@@ -97,7 +97,7 @@ async def test_udp_client_recovers_when_its_stale_conntrack_entry_is_deleted(her
         await sh(here, UDP_SERVICE_SETUP)
         assert await sh(here, f"{SERVICE_FUNCTIONS}\nanswers") == "yes"
         assert "udp-flow-stale" not in await findings(here, "flows")
-        # the service moves, and the old server goes
+        # the service moves, and the old server stops
         await sh(
             here,
             (
@@ -151,8 +151,8 @@ while True:
     print(s.recv(9).decode(), flush=True)
     time.sleep(0.2)
 """
-# It answers each byte, and now and then the kernel's answer comes again, from far outside the window: as a switch or a
-# card does that kept a segment for long.
+# It answers each byte, and occasionally repeats the kernel's reply from far outside the window, like a switch or NIC
+# that has delayed a segment.
 OUT_OF_WINDOW_SERVER = """
 import socket, struct, threading, time
 def folded(data):
@@ -275,7 +275,7 @@ until [ "$(ss -Htln | grep -c ':[789]443 ')" = 3 ]; do sleep 0.1; done
 
 
 def make_certificate(name: str, days: int) -> str:
-    """Return a key and a certificate that ends in so many days, 90 after it began."""
+    """Return a key and a 90-day certificate that expires in this many days."""
     key = ec.generate_private_key(ec.SECP256R1())
     now = datetime.now(UTC)
     subject, issuer = (x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, text)]) for text in (name, "Example CA"))
@@ -301,7 +301,7 @@ async def test_only_the_certificate_that_expires_soon_is_reported(here: LabApp) 
             "old.example",
         )
         assert 3 < finding.evidence["days_left"] < 3.1
-        # what speaks no TLS makes nothing unknown
+        # a non-TLS port makes no check unknown
         assert not report.undecided
     finally:
         await sh(here, "end old new plain")

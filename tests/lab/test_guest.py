@@ -97,7 +97,7 @@ async def test_console_log_is_available_only_for_guests(fleet: Fleet) -> None:
 @needs_guests
 async def test_boot_failure_is_reported_and_a_reboot_keeps_the_host_key(fleet: Fleet) -> None:
     before = await fleet.sh("mem-1", "cat /proc/sys/kernel/random/boot_id /etc/ssh/ssh_host_ed25519_key.pub")
-    # Replaces the first program of the guest by one that ends at once.
+    # Replaces the guest's init with a program that exits at once.
     disk = f"/proc/{fleet._supervisor.pid}/root/run/netdiag-demo/{fleet.instance}/disk/mem-1/upper"
     init_script = Path(f"{disk}/etc/netdiag-demo/guest.sh")
     program = await asyncio.to_thread(init_script.read_text)

@@ -24,7 +24,7 @@ from tests.lab.nginx_pod import RECREATE_POD, wait_for_client_failures, wait_for
 pytestmark = pytest.mark.asyncio(loop_scope="module")
 PLAYBOOK = "listen-queue"
 POLL_SECONDS = 0.4
-"""Seconds between two looks at a value of the kernel."""
+"""Seconds between two reads of a kernel value."""
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
@@ -91,7 +91,7 @@ async def recreate_pod(fleet: Fleet) -> None:
 
 
 async def diagnose_until(lab: LabApp, is_expected: Callable[[HostReport], bool], *extra_playbooks: str) -> HostReport:
-    """Look at the host up to five times. On a busy machine its server and its clients stand still now and then."""
+    """Diagnose the host up to five times. On a busy machine, its server and clients occasionally stall."""
     for _ in range(5):
         report = await lab.diagnose("node-3", PLAYBOOK, *extra_playbooks)
         if is_expected(report):
@@ -100,7 +100,7 @@ async def diagnose_until(lab: LabApp, is_expected: Callable[[HostReport], bool],
 
 
 async def diagnose_overflow(lab: LabApp, *extra_playbooks: str) -> HostReport:
-    """Look at the host until its queue was full in two of three samples."""
+    """Diagnose the host until its queue was full in two of three samples."""
     return await diagnose_until(lab, lambda report: "accept-queue-overflow" in problem_ids(report), *extra_playbooks)
 
 
@@ -114,7 +114,7 @@ async def test_overflow_is_detected_fixed_by_one_approval_verified_and_rolled_ba
     await recreate_pod(here.fleet)
 
     await wait_for_client_failures(here.fleet.instance)
-    report = await diagnose_overflow(here, "socket-fds")  # what the server closes late is no leak
+    report = await diagnose_overflow(here, "socket-fds")  # sockets that the server closes late are not a leak
     assert report.status is Status.CRITICAL
     findings_by_id = {finding.id: finding for finding in report.findings}
     overflow_finding = findings_by_id["accept-queue-overflow"]
@@ -176,7 +176,7 @@ async def test_somaxconn_is_rolled_back_if_the_restart_fails(here: LabApp) -> No
 
 
 async def test_longer_queue_does_not_fix_a_slow_server(here: LabApp) -> None:
-    """It turns nobody away any more, and everybody waits more than a minute."""
+    """It no longer drops connections, but every client waits more than a minute."""
     settings = "/etc/default/nginx"
     change_service = here.app.change_service
     slow_server = f"COMMAND='{find_python()} -I -S /etc/netdiag-demo/shop.py 80 6'"
@@ -192,7 +192,7 @@ async def test_longer_queue_does_not_fix_a_slow_server(here: LabApp) -> None:
         assert slow_finding.evidence["wait_seconds"] == pytest.approx(129 / rate, rel=0.3)
         assert not report.proposals, "a longer queue cannot help"
 
-        # somebody raises the limit all the same
+        # somebody raises the limit anyway
         await run_in_pod(here.fleet, "sysctl -qw net.core.somaxconn=4096")
         playbook, host = change_service.playbooks[PLAYBOOK], change_service.host("node-3")
         visit = await change_service.observer.observe(host, [playbook])

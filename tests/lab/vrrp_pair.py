@@ -26,7 +26,7 @@ async def open_pair(directory: Path) -> AsyncIterator[LabApp]:
 
 @contextlib.asynccontextmanager
 async def restarted_pair(lab: LabApp) -> AsyncIterator[LabApp]:
-    """Start both keepalived anew with gw-1 as master, and with empty logs: old takeovers would count.
+    """Restart both keepalived with gw-1 as master, and with empty logs: old takeovers would count.
 
     It is done over SSH, so that the daemons belong to their hosts' control groups, and freeze with them.
     """
@@ -80,7 +80,7 @@ async def count_transitions(fleet: Fleet, host: str) -> int:
 
 
 async def wait_for_findings(lab: LabApp, *expected_findings: tuple[str, str]) -> ReportsByHost:
-    """Repeat runs until all of these findings are present. What takes several moves is not looked for before them."""
+    """Repeat runs until all of these findings are present, first waiting for any failovers that they need."""
 
     async def has_flapped() -> bool:
         return await count_transitions(lab.fleet, "gw-2") >= 3
@@ -102,6 +102,6 @@ async def is_healthy(lab: LabApp) -> bool:
 
 
 async def becomes_healthy(lab: LabApp) -> bool:
-    """Return whether both hosts become healthy after several moves. These are over when none has come for a while."""
+    """Return whether both hosts become healthy after several failovers, which takes a period without any."""
     await asyncio.sleep(QUIET_SECONDS)
     return bool(await wait_until(lambda: is_healthy(lab)))

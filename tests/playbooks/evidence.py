@@ -1,9 +1,9 @@
-"""Takes evidence away from findings whose fault is there, and tells what the diagnosis says then.
+"""Removes evidence from findings whose fault is present, and reports the resulting diagnosis.
 
 The faults are those of the playbooks' own cases. What can be missing is derived, so that it holds for every finding:
 
-- a probe that its condition rests on gives no facts, only a part of them, or fewer samples
-- a value that its condition reads is null, a counter or setting has no such name on this kernel or began anew, or a map
+- a probe that its condition depends on gives no facts, only a part of them, or fewer samples
+- a value that its condition reads is null, a counter or setting has no such name on this kernel or was reset, or a map
   has no entry of the namespace
 - in a recorded case, the host does not have one of the files that a probe asks for by name
 - the other hosts of the run could not be read, or there are none
@@ -33,12 +33,12 @@ from tests.fakes.missing import without_each_file
 from tests.playbooks.shipped import PROBES, load_shipped, read_cases
 
 VERDICTS = ("healthy", "undecided", "not applicable", "found")
-"""What can be said of a finding, the worst first."""
+"""The possible results for a finding, worst first."""
 
 
 @dataclass(frozen=True, slots=True)
 class Row:
-    """What is said of a finding whose fault is there, without some evidence."""
+    """The result for a finding whose fault is present, when some evidence is missing."""
 
     playbook: str
     finding: str
@@ -52,7 +52,7 @@ class Row:
 
 
 def make_table(playbook: Playbook) -> Sequence[Row]:
-    """Every finding of a playbook without each evidence that it rests on. Of several cases the worst answer counts."""
+    """Evaluate every finding of a playbook without each piece of its evidence. The worst result across cases counts."""
     worst_rows: dict[tuple[str, str], Row] = {}
     for check in playbook.checks:
         single_check = replace(playbook, checks=(check,), measures=())
@@ -130,7 +130,7 @@ _STRING_LITERAL = re.compile(r'"([^"]*)"|\'([^\']*)\'')
 
 
 def _list_references(check: FindingCheck) -> tuple[frozenset[str], frozenset[str]]:
-    """The names and the texts in the expressions that decide a check."""
+    """The names and string literals in the expressions that decide a check."""
     conditions = (check.where, check.when)
     expressions = [check.each, *check.lets.values(), *(item.expression for item in conditions if item)]
     source = " ".join(expression.source for expression in expressions if expression)
@@ -147,13 +147,13 @@ class Evidence:
     """The maps that have an entry of this name; empty for a field that may be null."""
     suffix: str = ""
     empties: bool = False
-    """Whether it is a map that has no entries then, rather than a value that is null."""
+    """Whether it is missing as an empty map, rather than as null."""
 
     def __str__(self) -> str:
         return f"{'.'.join(part for part in self.path if part != '*')}{self.suffix}"
 
     def read_by(self, names: frozenset[str], texts: frozenset[str]) -> bool:
-        """Whether expressions with these names and texts read it. A text may be a part of the name of a setting."""
+        """Whether expressions with these names and strings read it. A string may be part of a setting's name."""
         name = self.path[-1]
         if not self.lists:
             return name in names

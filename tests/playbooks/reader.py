@@ -26,7 +26,7 @@ class FakeTerminal(io.StringIO):
     """A terminal. With TERM=dumb it has 80 columns and no colours."""
 
     def isatty(self) -> bool:
-        """Say so."""
+        """Always claim to be a terminal."""
         return True
 
 

@@ -20,7 +20,7 @@ ACTIONS = action_catalog()
 
 
 def cache_by_case(function: Callable[..., Any]) -> Callable[..., Any]:
-    """The function, which remembers what came of each case as it is written: several tests ask the same."""
+    """Cache the function's result by the content of each case, because several tests run the same cases."""
     results: dict[Path, tuple[Any, Any]] = {}
 
     @wraps(function)

@@ -56,7 +56,7 @@ def read_fleet(file: Path) -> tuple[PlaybookCase, Playbook, Sequence[tuple[Host,
 
 
 class SlowReader:
-    """Reads the hosts of a case. What is not read together is ten seconds apart."""
+    """Reads the hosts of a case. Hosts that are not read together are ten seconds apart."""
 
     def __init__(self, visits: Mapping[str, VisitResult]) -> None:
         self.visits = visits

@@ -1,4 +1,4 @@
-"""No finding is called healthy while its fault is there and its evidence is missing."""
+"""No finding is reported as healthy while its fault is present and its evidence is missing."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Every shipped finding says what clients suffer, why, and what people can do."""
+"""Every shipped finding states the impact on clients, the cause, and what to do."""
 
 import re
 import shlex
@@ -21,7 +21,7 @@ MAX_COMMAND_CHARS = 110
 
 
 def has_all_texts(finding: FindingSpec) -> bool:
-    """Return whether a finding has all its words."""
+    """Return whether a finding has all its texts."""
     texts = (finding.harm, finding.relief, finding.short, finding.looks_like, finding.sources)
     return all(texts) and {*finding.units} == {*finding.evidence} and bool(finding.offer or finding.by_hand)
 

@@ -16,7 +16,7 @@ RECORDED_CASES = [
     for file in list_all_cases(DIRECTORY)
     if "\nrecording:" in (text := file.read_text()) and not NON_RECORDING_INPUT.search(text)
 ]
-"""Cases that rest on a recording alone."""
+"""Cases that depend only on a recording."""
 
 
 def summarize(report: HostReport) -> object:

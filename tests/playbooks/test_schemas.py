@@ -133,7 +133,7 @@ def test_every_key_has_help(playbooks: Draft202012Validator, cases: Draft202012V
     assert len(keys) > 500
     documented_elsewhere = re.compile(
         r"\.(anyOf|allOf)\..*|.*(\.Reading\..*|\.then\.(with|unknown))"
-    )  # others explain these
+    )  # documented elsewhere
     assert [
         key for key, schema in keys if not schema.get("description") and not documented_elsewhere.fullmatch(key)
     ] == []

@@ -96,7 +96,7 @@ def strip_types(value: Any) -> Any:
 
 
 def test_shipped_playbooks_load_identically_without_type_checking() -> None:
-    """To check their expressions takes three quarters of the time to load them."""
+    """Checking their expressions takes three quarters of the load time."""
     for spec in SPECS.values():
         shipped_playbook = load_shipped()[spec.name]
         type_checked_playbook = compile_playbook(spec, "1", PROBES, ACTIONS, prevalidated=False)[0]

@@ -1,4 +1,4 @@
-"""What a probe reads serves somebody: a playbook judges it, or an action, a view or another probe uses it."""
+"""Every fact that a probe reads is used: by a playbook, an action, a view or another probe."""
 
 import re
 from pathlib import Path
@@ -24,7 +24,7 @@ DESCRIPTIVE_FIELDS = {
     "FlowSeenFacts": {"why_untracked"},
     "Service": {"persistent"},
 }
-"""Fields that say what something is, for readers of `netdiag run --format json`. There is nothing to judge in them."""
+"""Descriptive fields for readers of `netdiag run --format json`. They have nothing to evaluate."""
 
 RELEASED_FIELDS = {
     "Limits": {"available"},
@@ -34,14 +34,14 @@ RELEASED_FIELDS = {
     "SockstatFacts": {"holders_known", "tcp_alloc_grown"},
     "VrrpHistory": {"last_stall", "link_changes"},
 }
-"""Fields of 0.1.0 that come with numbers that are judged, and that playbooks of others may use."""
+"""Fields from 0.1.0 that accompany evaluated numbers, and that third-party playbooks may use."""
 
 
 INFORMATIONAL_COUNTERS = {
     "Ip6InReceives", "Ip6OutRequests", "Ip6OutDiscards", "Icmp6InPktTooBigs",
     "Udp6InDatagrams", "Udp6NoPorts", "Udp6InErrors", "Udp6SndbufErrors",
 }  # fmt: skip
-"""Counters of 0.1.0 that only say how much there was, or whose IPv4 counterpart is no fault either."""
+"""Counters from 0.1.0 that only measure volume, or whose IPv4 counterpart is not a fault either."""
 
 
 @pytest.mark.parametrize("probe", PROBES)
@@ -55,7 +55,7 @@ def test_every_field_of_the_facts_is_used(probe: str) -> None:
 
 @pytest.mark.parametrize(
     "kind", [kind for kind in PATTERN_BY_KIND if kind != "link-up"]
-)  # of 0.1.0, for playbooks of others
+)  # from 0.1.0, for third-party playbooks
 def test_every_kernel_log_event_kind_is_used_by_a_playbook(kind: str) -> None:
     assert f'"{kind}"' in PLAYBOOKS
 

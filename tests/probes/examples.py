@@ -25,14 +25,14 @@ PLAYBOOKS = ROOT / "playbooks"
 CASES = Path(__file__).parent / "cases"
 PROBES = catalog()
 PLACEHOLDER = "…"
-"""Stands for what has fields of its own, and examples for them."""
+"""A placeholder for an object whose fields have their own examples."""
 NONCE = "0123456789abcdefghij"
 EMPTY_VALUES: Sequence[Any] = (None, "", [], {}, PLACEHOLDER, [PLACEHOLDER])
 MAX_ITEMS = 3
-"""Items of a list or map that an example has."""
+"""The number of list or map items in an example."""
 
 Record = dict[str, Any]
-"""The values of one thing, such as one listener, by the names of its fields."""
+"""The values of one object, such as one listener, by the names of its fields."""
 
 
 def take_examples() -> Mapping[str, Any]:
@@ -68,7 +68,7 @@ def _read_visits() -> Iterator[tuple[str, Facts]]:
 
 
 def _read_probe_cases() -> Iterator[tuple[str, Facts]]:
-    """What the parsers make of recorded output."""
+    """The facts that the parsers return for recorded output."""
     for file in sorted(CASES.glob("*/*.yaml")):
         case = yaml.load(file.read_text(), yaml.CSafeLoader)
         if "unknown" not in case:
@@ -100,7 +100,7 @@ def _read_http_checks() -> Iterator[tuple[str, Facts]]:
 
 
 def _collect(path: str, value: Any, records: dict[str, list[Record]]) -> Any:
-    """Note the fields of every thing in a value, and return what stands for the value itself."""
+    """Record the fields of every object in a value, and return the example for the value itself."""
     if isinstance(value, BaseModel):
         fields = {
             name: getattr(value, name) for name in (*type(value).model_fields, *type(value).model_computed_fields)
@@ -116,7 +116,7 @@ def _collect(path: str, value: Any, records: dict[str, list[Record]]) -> Any:
 
 
 def _choose_example(examples: list[Record]) -> Record:
-    """The record that tells most, and what it lacks from the others."""
+    """The most informative record, with its missing fields filled in from the others."""
     best_values: Record = {}
     for record in sorted(examples, key=lambda record: -sum(map(bool, record.values()))):
         best_values |= {name: value for name, value in record.items() if value and not best_values.get(name)}

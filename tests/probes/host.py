@@ -173,7 +173,7 @@ def serve_healthy(write_fd: int, clients: int) -> None:
 
 
 def hang_connections(write_fd: int) -> None:
-    """In its own namespace: connections whose server vanishes, with data on the way, and an idle one."""
+    """In its own namespace: connections whose server vanishes, with data in flight, and an idle one."""
     ctypes.CDLL(None).unshare(CLONE_NEWNET)
     for command in (
         *("link set lo up", f"addr add {DEAD_SERVER}/32 dev lo", "addr add 198.51.100.1/32 dev lo"),

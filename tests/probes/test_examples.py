@@ -1,4 +1,4 @@
-"""The examples of facts and the page that shows them are what the parsers make of recorded output today."""
+"""The examples of facts and the page that shows them match what the parsers now return for recorded output."""
 
 from bot.adapters.files.playbooks.fact_examples import read_fact_examples
 from bot.core.docs.facts_page import render_facts_page

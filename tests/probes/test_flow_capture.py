@@ -54,7 +54,7 @@ def format_filter(protocol: Protocol, address: str, *, rare: bool) -> str:
 
 @pytest.fixture(scope="module")
 def captured() -> Mapping[tuple[str, str], FlowCaptureFacts]:
-    """What was captured of each connection, once nothing is left of the captures."""
+    """What was captured of each connection, after all captures have exited."""
     filters = [[format_filter(*case, rare=rare) for rare in (False, True)] for case in CASES]
     commands = [["-I", "-S", "-c", CAPTURE, "0", "3", "1", "1000", *texts] for texts in (*filters, filters[0])]
     argv = ["unshare", "-n", sys.executable, "-c", TRAFFIC, json.dumps([commands, CASES, MARKER, [PORT, OTHER_PORT]])]

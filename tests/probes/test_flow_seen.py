@@ -21,7 +21,7 @@ pytestmark = pytest.mark.skipif(
 )
 
 OLD_SS = 'ss() { case $1 in -H*) return 1 ;; esac; command ss "$@"; }\n'
-# Two servers of TCP on one port with a client that waits, one of UDP, and others on the next port.
+# Two TCP servers on one port with a waiting client, one UDP server, and others on the next port.
 SERVERS = r"""
 import json, socket, subprocess, sys
 subprocess.run(["ip", "link", "set", "lo", "up"], check=True)

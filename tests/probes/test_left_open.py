@@ -1,6 +1,4 @@
-"""On a real kernel, a process that closes its sockets late is told from one that never does, and from one that does
-both.
-"""
+"""On a real kernel, the probe distinguishes processes that close their sockets late, never, or both."""
 
 import json
 import subprocess

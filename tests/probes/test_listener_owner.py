@@ -1,4 +1,4 @@
-"""A listener that turned clients away has an owner, also at a look at which nobody waits there."""
+"""A listener that dropped connections has an owner, even in a sample in which its queue is empty."""
 
 import os
 import subprocess

@@ -111,7 +111,7 @@ def test_namespace_without_queued_connections_is_not_entered(shell) -> None:
     assert longest_queue == host.QUEUED_CLIENTS
     # with busybox's timeout the sections do not share a shell, so this probe does not know what changed before
     sysctl_namespaces = set(outcomes["sysctl_net"][0].namespaces)
-    sysctl_namespaces -= {str(ground_truth["hanging"])}  # where segments are sent again
+    sysctl_namespaces -= {str(ground_truth["hanging"])}  # where segments are retransmitted
     assert sysctl_namespaces == entered_namespaces or (shell[0] == "busybox" and sysctl_namespaces > entered_namespaces)
 
 

@@ -1,4 +1,4 @@
-"""A file that a host does not have is never read as "there is nothing of the kind"."""
+"""A missing file is never interpreted as an empty result."""
 
 from collections.abc import Mapping
 from pathlib import Path
@@ -29,7 +29,7 @@ def _parse(readings: Mapping[str, tuple[Reading, ...]]) -> Mapping[str, Any]:
 
 @pytest.mark.parametrize("file", RECORDINGS, ids=lambda file: f"{file.parents[1].name}-{file.stem}")
 def test_a_missing_file_is_not_an_empty_list(file: Path) -> None:
-    """The probe has no facts then, says what it did not see, or another of its facts tells of it."""
+    """The probe then has no facts, reports what it could not read, or shows the gap in another fact."""
     readings_by_probe = {
         name: tuple(found) for name, found in load_recording(file.read_text()).probes.items() if name in PROBES
     }

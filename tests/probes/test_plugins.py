@@ -1,4 +1,4 @@
-"""Another package brings a probe and an action by entry points. What is broken in it is named, and hurts no other."""
+"""A plugin adds a probe and an action through entry points. Its errors are reported, and affect no other plugin."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""A recording that is shared names nobody, and its facts are the same but for the names."""
+"""A redacted recording identifies nobody, and its facts are unchanged apart from the names."""
 
 import contextlib
 import json
@@ -56,7 +56,7 @@ def read_cases(name: str) -> Mapping[str, tuple[tuple[Reading, ...], Mapping[str
 
 
 def list_addresses(text: str) -> set[str]:
-    """The IPv4 addresses that name somebody."""
+    """The IPv4 addresses that could identify somebody."""
     addresses = set()
     for word in re.findall(r"(?<![\w.])\d{1,3}(?:\.\d{1,3}){3}(?![\w.]*\.\d)", text):
         with contextlib.suppress(ValueError):
@@ -85,7 +85,7 @@ def compare(original: Any, other: Any, json_path: str = "") -> Iterator[tuple[st
 
 
 def sort_ignoring_text(items: list[Any]) -> list[Any]:
-    """The items by what is the same before and after: everything but texts."""
+    """The items, keyed by what redaction preserves: everything except strings."""
     if items and isinstance(items[0], str):
         return []
     return sorted(items, key=lambda item: re.sub(r'"(?:[^"\\]|\\.)*"', "", json.dumps(item)))

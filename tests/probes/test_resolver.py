@@ -1,4 +1,4 @@
-"""The probe of name servers finds out who resolves names, in a network of its own where nobody else is."""
+"""The resolver probe detects which DNS servers answer, in an isolated network namespace."""
 
 import os
 import shutil
@@ -37,7 +37,7 @@ pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a name
 
 
 def run_probe(tmp_path: Path, conf: str, servers: str = "", path: str = os.environ["PATH"], **files: str) -> Any:
-    """The facts of a host with this resolv.conf, and these name servers as ADDRESS=MODE."""
+    """The facts of a host with this resolv.conf, and these DNS servers as ADDRESS=MODE."""
     program = compose_program([PROBE], nonce=NONCE, window=0.2)
     (tmp_path / "server.py").write_text(SERVER)
     for number, (file_path, text) in enumerate({"/etc/resolv.conf": conf, **files}.items()):

@@ -1,4 +1,4 @@
-"""What parsers take for a short cut finds the same as the long way."""
+"""The parsers' fast paths give the same results as the slow paths."""
 
 import re
 from ipaddress import ip_interface

@@ -1,4 +1,4 @@
-"""Earlier visits confirm a total failure, and only counters above their usual rate cost a second look."""
+"""Earlier visits confirm a total failure, and only counters above their usual rate trigger a second reading."""
 
 from collections.abc import Sequence
 
@@ -37,7 +37,7 @@ class Visits:
     def visit(
         self, failed: int, flows: Sequence[FailingFlow] = (), seconds: float = INTERVAL, **heard: object
     ) -> list[str]:
-        """Return the destinations in a warning. `flows` and `heard` are what a second look would find."""
+        """Return the destinations in a warning. `flows` and `heard` are what a second reading would find."""
         self.now, self.failed = self.now + seconds, self.failed + failed
         facts = FailingFlowsFacts(flows=[], listeners=[], transfers=[])
         visit = TrafficVisit(facts, (), {"outbound": self.failed}, self.now, self.memory, seconds)

@@ -181,7 +181,7 @@ def diagnose(question: Question, output: bytes) -> HostReport:
 
 
 def list_warnings(report: HostReport) -> set[str]:
-    """Without `accept-queue-slow`, which appears by itself as the scene's queue gets older."""
+    """Without `accept-queue-slow`, which appears anyway as the scene's queue gets older."""
     return {finding.id for finding in report.findings if finding.severity is not Severity.INFO} - {"accept-queue-slow"}
 
 

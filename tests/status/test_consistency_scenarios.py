@@ -327,7 +327,7 @@ async def test_the_message_follows_a_real_alertmanager(team: Team, unused_tcp_po
         await silence("node-2")
         await wait_for_titles("✔ resolved: Down", "▲ 1 alert firing, 1 silenced or ended: Down")
         await silence("node-3")
-        await asyncio.sleep(1.5)  # a delivery may be on its way
+        await asyncio.sleep(1.5)  # a delivery may be in flight
         team.clock.offset_seconds += 181
         await wait_for_titles("✔ resolved: Down", "? silenced or ended: Down")
         assert await send("alerts", [make_alert("node-1", datetime.now(UTC))])

@@ -110,7 +110,7 @@ def test_all_errors_are_reported_together_in_line_order() -> None:
 
 
 def test_routes_stay_active_while_the_file_is_being_replaced(tmp_path: Path) -> None:
-    """Alertmanager would not send again what is refused for want of a file."""
+    """Alertmanager would not resend an alert that was rejected because the file was missing."""
     file = tmp_path / "alerts.yaml"
     routes = FileAlerts(tmp_path)
     file.write_text(VALID_YAML)

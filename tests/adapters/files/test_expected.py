@@ -1,4 +1,4 @@
-"""Tests what an inventory expects of all hosts, a group, a label or one host: the nearest counts."""
+"""Tests what an inventory expects of all hosts, a group, a label or one host: the most specific wins."""
 
 from collections.abc import Mapping
 from datetime import UTC, datetime

@@ -218,7 +218,7 @@ def test_native_format_reports_every_error_with_its_line(name: str, tmp_path: Pa
 
 
 def test_expected_paths_begin_at_each_host_of_a_selector(tmp_path: Path) -> None:
-    """People write one path a line or a key a line, and leave out what is empty."""
+    """Paths may be written in flow or block style, with empty values omitted."""
     reach = (
         "  - {from: 'role=web, !web-2', to: db-1:5432}\n  - from: web-*\n    to: dns.example.org:53\n    udp: true\n"
     )
@@ -406,7 +406,7 @@ def test_netdiag_variables_override_ansible_values_that_cannot_be_evaluated(tmp_
 
 
 def test_multiple_inventories_are_merged(tmp_path: Path) -> None:
-    """What netdiag's own file says of a host counts more, and its paths start where it lies."""
+    """Host settings in netdiag's own file take precedence, and its paths are relative to that file."""
     (tmp_path / "own").mkdir()
     native_yaml = "defaults: {user: late, key: k}\nhosts: {web1: {port: 1}, db1: }\ngroups: {x: [web2]}\n"
     (tmp_path / "own/hosts.yaml").write_text(native_yaml)

@@ -25,7 +25,7 @@ CASES = sorted((Path(__file__).parent / "inventories").glob("*.yaml"))
 
 
 def write_case(file: Path, directory: Path, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    """Write the files of a case, and go there, as people do who start Ansible."""
+    """Write the files of a case and change to their directory, as an Ansible user would."""
     case: dict[str, Any] = yaml.safe_load(file.read_text())
     for name, text in case["files"].items():
         path = directory / name
@@ -83,7 +83,7 @@ def test_ssh_logins_match_those_that_ansible_uses(file: Path, tmp_path: Path, mo
     (tmp_path / "fake-ssh").write_text(FAKE_SSH)
     (tmp_path / "fake-ssh").chmod(0o755)
     extra_env = {"ANSIBLE_SSH_EXECUTABLE": str(tmp_path / "fake-ssh"), "RECORDED": str(tmp_path / "recorded")}
-    # only the command line is of interest: no host is there
+    # only the command line matters: the host does not exist
     subprocess.run(
         ["ansible", "all", "-i", case["inventory"], "-m", "raw", "-a", "true", "--forks", "4"],
         env={**os.environ, **extra_env}, capture_output=True, check=False,
@@ -103,7 +103,7 @@ def test_ssh_logins_match_those_that_ansible_uses(file: Path, tmp_path: Path, mo
 
 
 def read_login(argv: list[str]) -> dict[str, str | None]:
-    """What a command line of ssh says: the last word but one is the host, and the command follows."""
+    """Parse an ssh command line: the last two arguments are the host and the command."""
     parsed = parse_ssh_arguments(shlex.join(argv))
     proxy = next((option for option in parsed.options if option[0] in ("proxyjump", "proxycommand")), ("", "none"))
     command = parse_jump_command(proxy[1]) if proxy[0] == "proxycommand" else None

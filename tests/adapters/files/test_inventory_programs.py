@@ -1,4 +1,4 @@
-"""Tests the programs that compute an inventory, and every remedy that a message about an inventory names."""
+"""Tests dynamic inventories, and the advice in every inventory error message."""
 
 import subprocess
 from pathlib import Path
@@ -8,7 +8,7 @@ import pytest
 from bot.adapters.files.inventory import load_inventory, programs
 from bot.core.errors import ConfigError
 
-# Stand in for ansible-core, which the usual tests go without: test_any_inventory.py asks the real one.
+# Stand-ins for ansible-core, which the default tests do not need: test_inventory_layouts.py runs the real one.
 FAKE_ANSIBLE_INVENTORY = """#!/bin/sh
 [ "$1" = -i ] && [ "$3" = --list ] || exit 9
 grep -q '^plugin:' "$2" || { echo "[ERROR]: no inventory: $2" >&2; exit 1; }
@@ -28,7 +28,7 @@ PLUGIN = "plugin: amazon.aws.aws_ec2\nregions: [eu-central-1]\n"
 
 @pytest.fixture
 def directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
-    """A folder of a project, on a machine without Ansible."""
+    """A project directory, on a machine without Ansible."""
     (tmp_path / "bin").mkdir()
     monkeypatch.setenv("PATH", f"{tmp_path}/bin:/usr/bin:/bin")
     monkeypatch.chdir(tmp_path)

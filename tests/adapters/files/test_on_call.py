@@ -1,4 +1,4 @@
-"""Each mistake in oncall.yaml has its line and remedy, and a faulty file leaves the rules in force."""
+"""Each error in oncall.yaml is reported with its line and advice, and an invalid file keeps the previous rules."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Packs are layers: a higher one replaces, tunes and switches off what is below, and each error names its place."""
+"""Packs are layers: a higher one replaces, tunes or disables lower ones, and each error names its location."""
 
 import re
 import subprocess
@@ -43,7 +43,7 @@ def write_playbook(directory: Path, name: str, finding: str = "", say: str = "x"
 
 @pytest.fixture
 def directories(tmp_path: Path) -> PlaybookDirectories:
-    """netdiag's own playbooks, one and two, and a folder of somebody's on top."""
+    """The built-in playbooks one and two, with a user's directory layered on top."""
     for name in ("one", "two"):
         write_playbook(tmp_path / "packaged", name)
     (tmp_path / "own").mkdir()
@@ -242,7 +242,7 @@ def git(directory: Path, *args: str) -> str:
 
 @pytest.fixture(scope="module")
 def repository(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Playbooks in `net/ops`, and beside them a link, a large file and a folder without playbooks."""
+    """Playbooks in `net/ops`, and beside them a link, a large file and a directory without playbooks."""
     repo_dir = tmp_path_factory.mktemp("ops.git")
     (repo_dir / "net").mkdir()
     write_playbook(repo_dir / "net/ops", "three")

@@ -1,4 +1,4 @@
-"""Somebody who leaves is removed from every file at once, and nothing is left without people."""
+"""A departing user is removed from every file at once, and nothing is left without a user."""
 
 import os
 import re
@@ -49,7 +49,7 @@ def directory(tmp_path: Path) -> Path:
 
 
 def find_names(value: Any) -> set[str]:
-    """Every text and key."""
+    """Every string value and key."""
     keys = (
         set(value) | {key for item in value.values() for key in find_names(item)} if isinstance(value, dict) else set()
     )

@@ -1,4 +1,4 @@
-"""What beginners write wrong gets a message that names the place, the cause and the remedy."""
+"""Each common beginner's mistake gets a message with the location, the cause and the fix."""
 
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -19,7 +19,7 @@ ACTIONS = actions.catalog()
 
 
 def lint(directory: Path, text: str) -> Sequence[str]:
-    """What an author is told about a playbook: its errors and the notes."""
+    """The errors and notes that are reported for a playbook."""
     (directory / "slow-server.yaml").write_text(text)
     notes = [f"note: {note}" for note in list_all_notes(directory, PROBES, ACTIONS)]
     problems = [*lint_playbooks(directory, PROBES, ACTIONS), *notes]
@@ -27,7 +27,7 @@ def lint(directory: Path, text: str) -> Sequence[str]:
 
 
 def run_test_case(directory: Path, text: str) -> Sequence[str]:
-    """What an author is told about a test case of the sound playbook."""
+    """The messages that are reported for a test case of the valid playbook."""
     (directory / "slow-server.yaml").write_text(MISTAKES["playbook"])
     file = directory / "cases" / "case.yaml"
     file.parent.mkdir()

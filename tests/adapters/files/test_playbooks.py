@@ -1,4 +1,4 @@
-"""Tests loading a folder of playbooks, and that every error in every file is reported."""
+"""Tests loading a directory of playbooks, and that every error in every file is reported."""
 
 from pathlib import Path
 

@@ -241,7 +241,7 @@ def test_invalid_file_keeps_the_previous_config_until_it_is_fixed(tmp_path: Path
 
 TWO_SWEEPS_YAML = "sweeps:\n  a: {every: 1h, target: all, channel: C0OPS}\n  b: {every: 2h, target: all, owner: bob}\n"
 PARTIAL_LOAD_CASES = [
-    # what replaces what in the file, the sweeps that run, and what people are told
+    # the replacement in the file, the sweeps that run, and the expected message
     ("every: 1h", "every: soon", "b", "the sweep a does not run"),
     ("every: 1h", "evry: 1h", "b", "the sweep a does not run"),
     ("owner: bob", "owner: zoe", "a", "the sweep b does not run"),

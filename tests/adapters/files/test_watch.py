@@ -1,4 +1,4 @@
-"""Changed files take effect while a bot runs, whole or not at all, and a request sees one version."""
+"""Changed files take effect while a bot runs, atomically, and a request sees one version."""
 
 from pathlib import Path
 from typing import Any
@@ -42,7 +42,7 @@ class WatchedFiles:
         (self.directory / name).write_text(text)
 
     async def poll(self, times: int = 2, **options: Any) -> list[tuple[str, str]]:
-        """What the log says of some looks."""
+        """Poll a few times, and return the logged events."""
         with capture_logs() as logs:
             for _ in range(times):
                 await self.watcher.poll(**options)

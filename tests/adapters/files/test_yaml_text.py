@@ -90,7 +90,7 @@ def test_a_replaced_name_keeps_its_quotes_and_the_column_of_its_comment(written:
 
 @pytest.mark.parametrize("name", ["hosts", "policy", "oncall", "sweeps", "alerts"])
 def test_every_part_of_the_examples_can_be_removed(name: str) -> None:
-    """Each change is compared with what was meant, and refused if it says anything else."""
+    """Each edit is compared with the intended data, and refused if it differs."""
     file = YamlText.read((ROOT / "inventory" / f"{name}.yaml").read_bytes(), f"{name}.yaml")
     paths = [path for path in file.document.values if path]
     assert paths

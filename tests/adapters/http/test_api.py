@@ -1,4 +1,4 @@
-"""`/api/v1` on loopback: tokens of the policy, typed answers, refusals in words, and the client of another netdiag."""
+"""`/api/v1` on loopback: policy tokens, typed responses, readable errors, and another netdiag as the client."""
 
 import asyncio
 import hashlib

@@ -1,4 +1,4 @@
-"""The HTTP server on loopback with a real store: access, stored alerts, and answers."""
+"""The HTTP server on loopback with a real store: access, stored alerts, and responses."""
 
 import asyncio
 import io
@@ -218,7 +218,7 @@ async def test_concurrent_alerts_are_all_stored(serve: Serve) -> None:
         assert len(rate_limit_notice[1]) > 1  # ten wait for the next hour, and the metric counts them
 
 
-# --- health and figures ----------------------------------------------------------------------------------------------
+# --- health and metrics ----------------------------------------------------------------------------------------------
 
 
 async def test_readiness_reports_the_failing_check(serve: Serve, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -320,7 +320,7 @@ def test_no_metric_has_a_high_cardinality_label() -> None:
             assert help_text
 
 
-# --- strangers -------------------------------------------------------------------------------------------------------
+# --- unexpected requests ---------------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize(

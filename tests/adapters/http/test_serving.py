@@ -106,7 +106,7 @@ async def test_shutdown_starts_no_new_change_and_finishes_those_in_progress(
             await asyncio.Event().wait()
         finally:
             apply_cancelled.set()
-            await asyncio.sleep(0.3)  # longer than people are answered
+            await asyncio.sleep(0.3)  # outlasts the wait for users' requests
             finished.set()
 
     async def fake_wait_for_jobs(_front: SlackFront) -> None:
@@ -134,7 +134,7 @@ async def test_callers_without_a_token_never_see_the_text_of_a_policy_error(bot:
 
 
 async def test_changed_files_are_reloaded_and_a_broken_one_is_reported(bot: RunningBot) -> None:
-    """A new host can be read, a broken inventory changes nothing, and whoever runs the bot hears of it."""
+    """A new host can be read, a broken inventory changes nothing, and the operator is notified."""
     (bot.inventory / "hosts.yaml").write_text(HOSTS.replace("here:", "there: {address: localhost}, here:"))
     async with asyncio.timeout(60):
         while "there" not in bot.app.inventory.hosts:

@@ -1,4 +1,4 @@
-"""`netdiag serve` starts whatever is away, and an error in a file stops only what hangs on it."""
+"""`netdiag serve` starts even if dependencies are down, and an error in a file stops only what depends on it."""
 
 import asyncio
 import json
@@ -67,7 +67,7 @@ async def start_bot(settings: Settings, ready: asyncio.Event) -> AsyncIterator[A
 
 
 async def wait_until_ready(settings: Settings, ignored_checks: Collection[str] = ()) -> Mapping[str, str]:
-    """Wait until no other part has trouble; returns why those that have some are not ready."""
+    """Wait until all other components are ready, and return why the remaining ones are not."""
     async with asyncio.timeout(60), aiohttp.ClientSession() as session:
         while True:
             await asyncio.sleep(0.05)
@@ -102,7 +102,7 @@ async def post_alert(settings: Settings) -> int:
 async def test_bot_starts_before_slack_and_the_database_are_available(
     tmp_path: Path, unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """As after a reboot of everything: nothing is lost, and people are answered without a restart."""
+    """As after a reboot of everything: nothing is lost, and the bot responds without a restart."""
     monkeypatch.setattr("bot.adapters.store.store.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
     if reason := explain_missing_postgresql():
         pytest.skip(reason)
@@ -138,7 +138,7 @@ async def test_bot_starts_before_slack_and_the_database_are_available(
 
 
 async def test_bot_stops_promptly_while_waiting_for_its_dependencies(tmp_path: Path, unused_tcp_port: int) -> None:
-    """Slack and the database accept connections and say nothing, and another program has the address."""
+    """Slack and the database accept connections and never respond, and another program has bound the address."""
     pytest.importorskip("asyncpg")
     unresponsive_server = socket.create_server(("127.0.0.1", unused_tcp_port))  # the kernel completes the handshakes
     slack: Any = SimpleNamespace(
@@ -161,7 +161,7 @@ async def test_bot_stops_promptly_while_waiting_for_its_dependencies(tmp_path: P
 
 
 INVALID_FILES = {
-    # a file with an error, and what its check says of it
+    # an invalid file, and the message of its check
     "hosts.yaml": (
         "hosts:\n  here: {address: localhost, transport: local, sudo: false}\n  db-1: {adress: x}\n",
         "netdiag knows only the 1 host without an error until",

@@ -1,4 +1,4 @@
-"""The official client of the Model Context Protocol reads the tools and calls them."""
+"""The official Model Context Protocol client lists and calls the tools."""
 
 from collections.abc import Mapping
 from typing import Any

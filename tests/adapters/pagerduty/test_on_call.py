@@ -1,4 +1,4 @@
-"""PagerDuty is asked as its reference says, on a local server, and what it does not say is unknown."""
+"""Requests to a local server follow PagerDuty's API reference, and anything missing from a response is unknown."""
 
 import asyncio
 import json
@@ -54,7 +54,7 @@ RESPONSE_CASES: dict[str, tuple[int, str, tuple[str, ...] | str]] = {
 
 @pytest.fixture
 async def server() -> AsyncIterator[tuple[str, list[web.Request]]]:
-    """A local server. The token says what it answers."""
+    """A local server. The token selects the response."""
     requests: list[web.Request] = []
 
     async def list_on_calls(request: web.Request) -> web.Response:

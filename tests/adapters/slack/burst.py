@@ -1,6 +1,6 @@
-"""Four people ask about twelve sick hosts at once, while Slack limits rates and loses replies.
+"""Four people ask about twelve faulty hosts at once, while Slack limits rates and loses replies.
 
-`python -m tests.adapters.slack.burst [SPEED]` plays it and prints what was lost and doubled, in real time by default.
+`python -m tests.adapters.slack.burst [SPEED]` runs it and prints what was lost and duplicated, in real time by default.
 """
 
 import asyncio
@@ -39,7 +39,7 @@ FAULTS: tuple[tuple[str, str, dict[str, Any]], ...] = (
 
 @dataclass
 class SlowOperations(FakeOperations):
-    """A desk whose hosts take a few seconds, with progress in between."""
+    """Fake operations whose diagnoses take a few seconds and report progress."""
 
     pause: Callable[[float], Awaitable[None]] = asyncio.sleep
     hosts: Sequence[HostReport] = field(default_factory=lambda: [make_faulty_host(f"node-{n}") for n in range(12)])
@@ -56,7 +56,7 @@ class SlowOperations(FakeOperations):
 
 @dataclass(frozen=True)
 class DeliveryResult:
-    """What became of the messages, by their keys. `stale` ones do not show their last state."""
+    """The delivery results by message key. `stale` ones do not show their last state."""
 
     expected: int
     lost: tuple[str, ...]
@@ -73,7 +73,7 @@ def list_keyed_messages(slack: LocalSlack) -> list[tuple[str, StoredMessage]]:
 
 
 async def diagnose_and_approve(bot: Bot, person: str, earlier_runs: int = 0) -> None:
-    """A person asks, after `earlier_runs` earlier runs. Bob approves the first change, and it is applied."""
+    """A user runs a diagnosis after `earlier_runs` others. Bob approves the first change, and it is applied."""
     assert (await bot.slack.command(person, "#netops", "/netdiag all")).ok
     requester = f"T0LOCAL:{bot.slack.people[person]}"
     number = 0
@@ -96,7 +96,7 @@ async def diagnose_and_approve(bot: Bot, person: str, earlier_runs: int = 0) -> 
 
 
 async def wait_until_idle(bot: Bot, idle_seconds: float) -> None:
-    """Wait until nothing waits any more, and the bot has not called Slack for `idle_seconds` seconds."""
+    """Wait until nothing is pending, and the bot has not called Slack for `idle_seconds` seconds."""
     call_count = -1
     last_activity = time.monotonic()
     while time.monotonic() - last_activity < idle_seconds:
@@ -107,7 +107,7 @@ async def wait_until_idle(bot: Bot, idle_seconds: float) -> None:
 
 
 async def burst(speed: float = 1) -> DeliveryResult:
-    """Play the burst `speed` times as fast as in real time."""
+    """Run the burst `speed` times as fast as in real time."""
     with patch.object(change_cards, "POLL_INTERVAL", change_cards.POLL_INTERVAL / speed):
         return await _burst(speed)
 
@@ -127,7 +127,7 @@ async def _burst(speed: float) -> DeliveryResult:
         operations = SlowOperations(bot.store, clock, pause=lambda seconds: asyncio.sleep(seconds / speed))
         bot.operations = bot.front._runs._operations = bot.front._clicks.operations = operations
         await bot.start()
-        await diagnose_and_approve(bot, REQUESTERS[0])  # alone and unhindered: what each of the others has to get, too
+        await diagnose_and_approve(bot, REQUESTERS[0])  # no contention: the baseline for the other requesters
         await wait_until_idle(bot, 0.5)
         baseline = dict(list_keyed_messages(slack))
         rate_limited_queue = make_fast_queue(speed)

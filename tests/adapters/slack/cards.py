@@ -1,4 +1,4 @@
-"""The cards of changes as cases: what is true around a change, and what people then read (cards.yaml)."""
+"""Test cases for change cards: the state and context of a change, and the expected text (cards.yaml)."""
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
@@ -26,17 +26,17 @@ _CARDS_DOCUMENT: Mapping[str, Any] = yaml.safe_load(CARDS_FILE.read_text("utf-8"
 
 @dataclass(frozen=True, slots=True)
 class CardCase:
-    """A change in a moment of its life. `expected_text` is the whole card, as `read_message` writes it."""
+    """A change at one point in its lifecycle. `expected_text` is the whole card, as `read_message` writes it."""
 
     record: ChangeRecord
     context: CardContext
     expected_text: str
     expected_reply: str
-    """The message in the thread, if somebody must hear of it."""
+    """The thread reply, if somebody must be notified."""
 
 
 def make_change(name: str) -> Change:
-    """A change of the file. What it does not say is as in `tests.fakes.approval`."""
+    """A change from the file, with defaults from `tests.fakes.approval`."""
     return Change.model_validate(
         _deep_merge(build_change().model_dump(mode="json", by_alias=True), _CARDS_DOCUMENT["changes"][name])
     )
@@ -78,7 +78,7 @@ CASES: Mapping[str, CardCase] = {name: _read_case(case) for name, case in _CARDS
 
 
 def read_message(message: Message) -> str:
-    """The message as text, with its buttons and their questions."""
+    """The message as text, with its buttons and their confirmation dialogs."""
     return "\n".join([message.text, *(line for block in message.blocks for line in _block_lines(block))]) + "\n"
 
 
@@ -121,7 +121,7 @@ def _format_inline(part: Mapping[str, Any]) -> str:
 
 
 def read_reply(case: CardCase) -> str:
-    """The message in the thread that tells of this moment, or "" if nobody must hear of it."""
+    """The thread reply for this state, or "" if nobody needs to be notified."""
     phase = (
         describe_phase(case.record, case.context) if find_card_phase(case.record, case.context) != "pending" else None
     )

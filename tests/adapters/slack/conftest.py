@@ -1,4 +1,4 @@
-"""The front end in a local Slack that takes any number of calls."""
+"""The front end in a local Slack without rate limits."""
 
 from collections.abc import AsyncIterator
 

@@ -1,4 +1,4 @@
-"""Test doubles for the desks, and sample reports. Decisions use the real rules; no host is contacted."""
+"""Test doubles for the operations ports, and sample reports. Decisions use the real rules; no host is contacted."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -113,7 +113,7 @@ CAPTURE = PathCapture(
 
 @dataclass
 class FakeOperations:
-    """`ports.Operations` that proposes what `proposals` returns, decides by the real rules, and applies on request."""
+    """`ports.Operations` that proposes `changes`, decides by the real rules, and applies on request."""
 
     store: MemoryStore
     clock: FakeClock

@@ -1,4 +1,4 @@
-"""What an alert does to users is heard once: on a phone, while it is true, however many alerts tell of it."""
+"""An impact is notified once, while it is current and in a form that suits a phone, however many alerts report it."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -56,12 +56,12 @@ class AlertChannel:
 
     @property
     def notifications(self) -> list[str]:
-        """The texts of the channel: posted last, shown last."""
+        """The texts in the channel, oldest first."""
         return [message.text for message in self.bot.slack.messages("#netops")]
 
 
 def read_channel_message(bot: Bot, text: str) -> str:
-    """The message of the channel whose notification begins with this text, as it is read."""
+    """The visible text of the channel message whose notification begins with this text."""
     [message] = [message for message in bot.slack.messages("#netops") if message.text.startswith(text)]
     return message_text(message)
 
@@ -104,7 +104,7 @@ async def test_alert_storm_posts_one_message_per_impact(bot: Bot) -> None:
     for number in range(6):
         location = await alerts.send_alert(f"Errors{number}")
         name = f"node-{number % 4}"
-        if number < 4:  # after that, the same host again: its fix waits already
+        if number < 4:  # then the same host again, whose fix is already pending
             change = build_change(id=f"c-{name}", host=name, fingerprint="accept-queue-overflow")
             record = ChangeRecord(change=change, digest=change.digest, state=ChangeState.PENDING, run=f"r{number}")
             await bot.store.create(record, EVENTS)
@@ -183,7 +183,7 @@ async def test_impact_is_posted_once_despite_a_crash_after_any_write(bot: Bot) -
     has_crashed = True
     while has_crashed:
         writes += 1
-        impact = f"{'shop' * writes} is slow"  # another one each time: the same would join the message before
+        impact = f"{'shop' * writes} is slow"  # different each time, or it would join the previous message
         host_report = host(status=Status.CRITICAL, findings=(make_finding(harm=impact),))
         location = await alerts.send_alert("Errors")
         store = CrashingStore(bot.store, writes)

@@ -1,4 +1,4 @@
-"""What an approver reads, at each step and for each end."""
+"""The notifications that an approver gets, at each step and for each outcome."""
 
 from dataclasses import replace
 
@@ -20,7 +20,7 @@ RECORD = make_pending_record(build_change(because=IMPACT, requester="alice"))
 
 
 def make_context(*names: str, **fields: object) -> NoticeContext:
-    """A scene in which these people are asked."""
+    """A scenario in which these users are asked to approve."""
     notices = tuple(Notice(step=NoticeStep.INITIAL, name=name, slack="U0X", at=TIMESTAMP) for name in names)
     return NoticeContext(RECORD.model_copy(update=fields), NoticeState(notices=notices), START, requester_name="alice")
 

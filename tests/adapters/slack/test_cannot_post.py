@@ -1,4 +1,4 @@
-"""A bot that cannot speak says so elsewhere: in its health check, its status, and to the owner of the channel."""
+"""A bot that cannot post reports that elsewhere: in its health check, its status, and to the owner of the channel."""
 
 import asyncio
 
@@ -25,7 +25,7 @@ async def test_a_revoked_token_fails_the_health_check_and_the_status(bot: Bot) -
 
 
 async def test_health_check_times_out_every_time_while_the_web_api_hangs(bot: Bot) -> None:
-    """The look that gives up first must not count as an answer."""
+    """The first check that times out must not count as a result."""
     bot.slack.revoke_token()
     bot.front._api._bot_token_checked_at = -1e9
     assert "token_revoked" in await bot.front.find_problem()

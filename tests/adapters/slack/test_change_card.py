@@ -1,4 +1,4 @@
-"""The card says what an approver must believe, all the rest is one press away, and what does not fit is refused."""
+"""The card shows what an approver relies on, the rest is one click away, and a change that does not fit is refused."""
 
 import json
 import re
@@ -36,7 +36,7 @@ from tests.fakes.clock import START
 from tests.fakes.hostile_text import HOSTILE_TEXTS, find_unescaped_markup, join_runs, texts
 
 ALLOWED_MARKUP = re.compile(r"a usergroup object|https://acme\.slack\.com")
-"""What netdiag itself puts on a card: whom to ask, and where the newer card is."""
+"""What netdiag itself puts on a card: the approvers, and the link to the newer card."""
 PEOPLE = frozenset({"U0ALICE", "U0BOB", "U0CAROL", "U0DAVE"})
 
 
@@ -106,7 +106,7 @@ def test_an_irreversible_change_offers_no_undo() -> None:
 
 
 def test_details_view_shows_every_field_covered_by_the_change_hash() -> None:
-    """Each text is unlike all others, so that none is taken for another. Commands are shown as they are typed."""
+    """Each text is unique, so that none is mistaken for another. Commands are shown verbatim."""
     base = make_change("queue").model_dump(mode="json", by_alias=True)
     base["plan"] |= {
         "takes": 41,
@@ -128,7 +128,7 @@ def test_details_view_shows_every_field_covered_by_the_change_hash() -> None:
     number = iter(range(1000))
 
     def add_markers(part: Any, name: str = "") -> Any:
-        """The same with a number in every text that may be any text."""
+        """The same value with a number in every free-text field."""
         if isinstance(part, dict):
             return {key: add_markers(value, key) for key, value in part.items()}
         if isinstance(part, list):

@@ -1,4 +1,4 @@
-"""People ask for changes by name, in words or in a form, and nothing that they typed is lost."""
+"""Users request changes by name, with a command or a form, and none of their input is lost."""
 
 import json
 from dataclasses import replace

@@ -235,7 +235,7 @@ INFORMAL_COMMANDS: dict[str, Command] = {
     "hello": Command(CommandWord.FORM),
     "check listen-queue port=443": Command(CommandWord.FORM, playbooks=("listen-queue",), params={"port": "443"}),
 }
-"""What people type with their thumbs, and what they meant."""
+"""Commands as typed on a phone, and their intended meaning."""
 
 AMBIGUOUS_COMMANDS: dict[str, tuple[str, ...]] = {
     "nod-3": ("node-3",),
@@ -260,7 +260,7 @@ AMBIGUOUS_COMMANDS: dict[str, tuple[str, ...]] = {
     "please restart nginx on node-3 because x": ("restart node-3 unit=nginx because x",),
     "set nod-3 net.core.somaxconn=4096 because x": ("set node-3 net.core.somaxconn=4096 because x",),
 }
-"""What is never guessed: a host that does not exist, and whatever changes something."""
+"""The parser never guesses a host that does not exist, or a command that changes something."""
 
 
 @pytest.mark.parametrize(("text", "command"), INFORMAL_COMMANDS.items(), ids=INFORMAL_COMMANDS)

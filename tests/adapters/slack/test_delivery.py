@@ -1,4 +1,4 @@
-"""Messages wait until Slack takes them: none is lost or doubled, and the urgent ones go first."""
+"""Messages are queued until Slack accepts them: none is lost or duplicated, and urgent ones go first."""
 
 import asyncio
 from dataclasses import replace
@@ -56,7 +56,7 @@ async def test_delayed_result_is_delivered_after_a_restart() -> None:
 
 
 class InstantClock:
-    """A time that passes when somebody sleeps, and then at once."""
+    """A fake clock that advances instantly on each sleep."""
 
     def __init__(self) -> None:
         self.now = 0.0

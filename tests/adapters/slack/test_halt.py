@@ -62,7 +62,7 @@ async def test_halt_reason_resolves_user_and_channel_mentions(bot: Bot) -> None:
 
 
 async def wait_for_message(bot: Bot, text: str) -> StoredMessage:
-    """Wait until a message in the channel says something."""
+    """Wait until a message in the channel contains the text."""
     await bot.slack.wait_until(lambda: any(text in message_text(message) for message in bot.slack.messages("#netops")))
     return next(message for message in bot.slack.messages("#netops") if text in message_text(message))
 

@@ -1,4 +1,4 @@
-"""The list of hosts, and the messages about the kill switch: what matters first, and what Slack takes."""
+"""The host list and the kill switch messages put the most important first, and fit Slack's limits."""
 
 from datetime import timedelta
 

@@ -137,7 +137,7 @@ async def test_bots_have_separate_inboxes_and_take_over_from_a_killed_peer(
 
 
 async def test_stalled_bot_skips_jobs_that_another_bot_took_over(store: MemoryStore) -> None:
-    """It also asks when it has given a sign of life in between, as its first new job does."""
+    """It checks even if it has sent a heartbeat in between, as it does for its first new job."""
     clock = FakeClock()
     handled_keys = list[str]()
     stalled_inbox, peer_inbox = (make_inbox(store, handled_keys, bot=name, clock=clock) for name in ("asleep", "other"))
@@ -156,7 +156,7 @@ async def test_stalled_bot_skips_jobs_that_another_bot_took_over(store: MemorySt
 
 
 async def test_job_reclaimed_from_a_dead_bot_is_not_lost(store: MemoryStore, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Both were stuck. This one takes its job back just when it sees that the other one has it."""
+    """Both bots were stalled. This one reclaims its job just as it sees that the other one owns it."""
     clock = FakeClock()
     handled_keys = list[str]()
     inbox, peer_inbox = (make_inbox(store, handled_keys, bot=name, clock=clock) for name in ("one", "two"))

@@ -123,7 +123,7 @@ class Bot:
         return await self.card_where(change, lambda card: words in blocks_json(card))
 
     async def card_in(self, change: str, moment: str) -> StoredMessage:
-        """Wait until the card has a heading of this moment, such as "expired". `cards.yaml` pins the wording."""
+        """Wait until the card has the heading for this state, such as "expired". `cards.yaml` pins the wording."""
         host = self.store.records[change].change.host
         heading_parts = [re.split(r"\{\w+\}", head.replace("{host}", host)) for head in WORDINGS[moment].headings]
         pattern = "|".join(".+".join(map(re.escape, parts)) for parts in heading_parts)
@@ -140,7 +140,7 @@ class Bot:
 
 
 def make_fast_queue(speed: float) -> CallQueue:
-    """Slack's pace, so many times as fast."""
+    """Slack's rate limits, sped up by a factor."""
     return CallQueue(lambda: time.monotonic() * speed, lambda seconds: asyncio.sleep(seconds / speed))
 
 
@@ -860,7 +860,7 @@ async def test_a_bot_that_waits_for_slack_can_be_stopped() -> None:
         asyncio.get_running_loop().call_later(0.05, stop.set)
         async with asyncio.timeout(60):
             await front.run(stop)
-        with pytest.raises(Unavailable, match="not connected to Slack"):  # an approval must not be lost by that
+        with pytest.raises(Unavailable, match="not connected to Slack"):  # that must not lose an approval
             await directory.get_account("slack:T0LOCAL:U0BOB")
 
 

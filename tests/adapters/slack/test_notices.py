@@ -1,4 +1,4 @@
-"""Approvers are told by direct message or in the thread, reminded, and left in peace once somebody acts."""
+"""Approvers are notified by DM or in the thread, and reminded until somebody acts."""
 
 import asyncio
 from collections.abc import Sequence
@@ -85,7 +85,7 @@ async def test_approvers_are_reminded_until_someone_acts_and_then_see_the_outcom
         permalink = await bot.front._api.client.chat_getPermalink(channel=card.channel, message_ts=card.ts)
         assert link == permalink["permalink"]
         clock.tick(1200)
-        for person in ("bob", "carol"):  # one message a fix: the reminder replaces the first
+        for person in ("bob", "carol"):  # one message per fix: the reminder replaces the first
             await wait_for_dms(bot, person, "10 minutes left to approve or deny. node-3: ")
         assert list_dms(bot, "alice") == []
         await slack.wait_until(lambda: "change.take" in actions(slack.message("#netops", parent.ts)))
@@ -104,7 +104,7 @@ async def test_approvers_are_reminded_until_someone_acts_and_then_see_the_outcom
 
         await RunThread("C0NETOPS", parent.ts).save(bot.store, "r2")
         await bot.operations.propose("slack:T0LOCAL:U0ALICE", "r2", id="c2", requester="alice")
-        next_request_text = "alice requested a fix."  # which does not change what was said before
+        next_request_text = "alice requested a fix."  # it leaves the earlier DM unchanged
         await wait_for_dms(bot, "bob", "You approved the fix on node-3. No action needed.", next_request_text)
         await bot.end()
 
@@ -144,7 +144,7 @@ async def test_on_call_user_is_mentioned_in_the_thread_if_dms_are_disabled() -> 
 
 
 async def open_home(bot: Bot, person: str, text: str) -> str:
-    """Open Home, and wait until it has these words."""
+    """Open the Home tab, and wait until it contains this text."""
     await bot.slack.open_home(person)
     await bot.slack.wait_until(
         lambda: (view := bot.slack.home(person)) is not None and text in str(join_runs(view.blocks))

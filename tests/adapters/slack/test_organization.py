@@ -1,4 +1,4 @@
-"""People of an Enterprise organisation ask, approve, deny and halt, however Slack names their team. Others do not."""
+"""Only members of the Enterprise organisation can request, approve, deny and halt, however Slack names their team."""
 
 from collections.abc import AsyncIterator
 from typing import Any
@@ -24,7 +24,7 @@ from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
 
 TEAM_BY_USER = {"U0ALICE": "E0ACME", "U0BOB": "T0SALES", "U0CAROL": "T0SALES", "U0EVE": "T0RIVAL"}
-"""Alice has the organisation for a team, Bob another workspace. Carol is in that one only, Eve in another company."""
+"""Alice's team is the organisation, Bob's another workspace. Carol is only in that one, Eve in another company."""
 
 
 @pytest.fixture(params=[False, True], ids=["workspace", "everywhere"])

@@ -1,4 +1,4 @@
-"""The message of a run follows the truth over its whole life, and claims no more than was verified."""
+"""A run's message stays up to date through every state, and claims no more than was verified."""
 
 from dataclasses import replace
 from typing import Any
@@ -50,7 +50,7 @@ def heading(rendered: Message) -> str:
 
 VOTE = Vote(person="bob", actor="slack:T:U", at="2030-05-13T09:00:00Z")
 STATE_CASES: dict[str, tuple[dict[str, Any], str, str]] = {
-    # what the record of the change says; the heading; a part of the message
+    # the fields of the change record; the heading; a part of the message
     "proposed": ({"state": ChangeState.PENDING}, IMPACT, "It needs approval from 1 of net-oncall (see thread)."),
     "one of two": (
         {"state": ChangeState.PENDING, "votes": (VOTE,), "people": 2},

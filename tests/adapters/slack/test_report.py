@@ -1,4 +1,4 @@
-"""The message of a run says first what users suffer, then why and what to do, whatever hosts print."""
+"""A run's message gives the impact first, then the cause and the fix, whatever hosts print."""
 
 import json
 from typing import Any

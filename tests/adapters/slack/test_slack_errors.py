@@ -1,4 +1,4 @@
-"""Errors of Slack or the network: no decision is lost, no message is posted twice, other work goes on."""
+"""Slack and network errors: no decision is lost, no message is posted twice, other work continues."""
 
 import asyncio
 import json

@@ -378,7 +378,7 @@ async def test_event_or_open_fault_absent_from_a_later_sweep_is_not_shown_as_res
     assert channel_texts(bot)[0] == original_text
 
 
-# --- orders ----------------------------------------------------------------------------------------------------------
+# --- commands --------------------------------------------------------------------------------------------------------
 
 
 @pytest.fixture

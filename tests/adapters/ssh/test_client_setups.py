@@ -1,4 +1,4 @@
-"""Tests with real servers that netdiag logs in where `ssh` does: by its configuration, agent, keys and known hosts."""
+"""Tests with real servers that netdiag logs in as `ssh` does: with its configuration, agent, keys and known hosts."""
 
 import os
 import subprocess
@@ -20,7 +20,7 @@ PASSPHRASE = "secret"
 
 
 class Home:
-    """A home directory with `~/.ssh`, an agent, and a server that lets its user in with the key `user`."""
+    """A home directory with `~/.ssh`, an agent, and a server that accepts the key `user`."""
 
     def __init__(self, directory: Path, server: Sshd, agent: Path) -> None:
         self.ssh = directory / ".ssh"
@@ -134,7 +134,7 @@ CLIENT_SETUPS: dict[str, Callable[[Home], dict[str, Any]]] = {
 
 
 def make_host(home: Home, **overrides: Any) -> Host:
-    """A host of which the inventory says address, port and user, and `changes`; None: it does not say this."""
+    """An inventory host with an address, port, user and `overrides`. A value of None omits the field."""
     fields = {
         "name": "node",
         "address": "127.0.0.1",
@@ -249,7 +249,7 @@ def _locked_default(home: Home) -> dict[str, Any]:
 
 
 def _security_key(home: Home) -> dict[str, Any]:
-    """A key on a device: the file has a handle for it, and only ssh-agent can ask to touch it."""
+    """A hardware-backed key: the file holds only a handle, and only ssh-agent can prompt for a touch."""
     key = _SKEd25519Key.make_private((b"p" * 32, "ssh:", 1, b"handle", b""))
     home.write("id_ed25519_sk", key.export_private_key("openssh").decode())
     return _unauthorized_key(home)
@@ -292,7 +292,7 @@ def _missing_user(home: Home) -> dict[str, Any]:
     return {**_password_auth(home), "user": "netdiag-to-be", "sudo": True}
 
 
-# What keeps netdiag out, the cause, and what the message must say of ssh.
+# What prevents the login, the cause, and what the message must say about ssh.
 LOGIN_FAILURE_CASES: dict[str, tuple[Callable[[Home], dict[str, Any]], FailureCause, str]] = {
     "a passphrase": (_locked_default, FailureCause.AUTH, "id_ed25519 cannot be used: it has a passphrase"),
     "a security key": (_security_key, FailureCause.AUTH, "id_ed25519_sk cannot be used: it is on a security key"),

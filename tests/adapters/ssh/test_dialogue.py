@@ -1,4 +1,4 @@
-"""Tests of open shells: what is sent to them only once, and when they are given up."""
+"""Tests persistent shells: what is sent to them only once, and when they are discarded."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -26,7 +26,7 @@ class OpenShell:
         self.process.write(data)
 
     async def ask(self, program: str) -> tuple[bytes, int | None, bool]:
-        """What a program prints, its status, and whether much was sent."""
+        """A program's output, its exit status, and whether many bytes were sent."""
         self.bytes = 0
         frame = await self.process.dialogue.run(self.write, program, max_bytes=1000)
         return frame.stdout, frame.status, self.bytes > 4000

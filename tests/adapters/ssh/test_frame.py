@@ -1,4 +1,4 @@
-"""Tests that a frame accepts only the complete output of one program, in any pieces and from every installed shell."""
+"""Tests that a frame accepts only the complete output of one program, in any chunks and from every installed shell."""
 
 import shutil
 import subprocess

@@ -1,4 +1,4 @@
-"""Tests that netdiag plans a login as OpenSSH does: `ssh -G` is asked the same question."""
+"""Tests that netdiag plans a login as OpenSSH does, by comparing it with `ssh -G`."""
 
 import shlex
 import shutil

@@ -378,7 +378,7 @@ async def test_closed_port_or_unresolvable_name_is_unreachable(
     def fail_lookup(*_: object, **__: object) -> None:
         raise socket.gaierror(socket.EAI_NONAME, "Name or service not known")
 
-    monkeypatch.setattr(socket, "getaddrinfo", fail_lookup)  # no test asks a name server
+    monkeypatch.setattr(socket, "getaddrinfo", fail_lookup)  # no test queries a DNS server
     unresolvable_host = host.model_copy(update={"address": "host.invalid"})
     unknown = expect_failure(
         await make_shell(unresolvable_host).run(unresolvable_host, "true", deadline=20, max_bytes=MAX_BYTES)

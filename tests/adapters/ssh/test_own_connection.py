@@ -1,4 +1,4 @@
-"""A visit knows the connection it came by, also below sudo and on any port, and no action may cut it."""
+"""A visit identifies its own SSH connection, even under sudo and on any port, and no action may cut it."""
 
 import os
 from collections.abc import Iterator

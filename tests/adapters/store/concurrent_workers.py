@@ -109,7 +109,7 @@ def _run(state: Path, barrier: Barrier, uid: int, work: Callable) -> None:
 
 
 def switch_user(uid: int, gid: int) -> None:
-    """Go on as another user, who may not read netdiag's files: this process was forked with all that is imported."""
+    """Continue as another user, who may be unable to read netdiag's files: all imports were done before the fork."""
     os.setgroups([])
     os.setgid(gid)
     os.setuid(uid)

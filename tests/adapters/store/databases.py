@@ -28,14 +28,14 @@ from tests.fakes.clock import FakeClock
 T = TypeVar("T")
 DATABASE_KINDS = ["sqlite", "postgresql"]
 DEBIAN_POSTGRESQL_DIR = Path("/usr/lib/postgresql")
-"""Debian installs the server programs here, in one folder per version, and not on PATH."""
+"""Debian installs the server programs here, in one directory per version, and not on PATH."""
 FAST_SETTINGS = {"fsync": "off", "synchronous_commit": "off", "full_page_writes": "off", "autovacuum": "off"}
 """Faster settings without durability, because the data is deleted after the tests."""
 AUDIT_TABLES = {"meta", "alembic_version", "tail", "audit", "heads"}
 START_TIMEOUT = 60.0
 """Seconds to wait for the server to start."""
 TEMPLATE_DIR = Path(tempfile.gettempdir()) / f"pg-first-{os.getpid()}"
-"""The folder of the first server, which all processes of `--workers` share: to make one takes a second."""
+"""The first server's data directory, shared by all test processes because creating one takes a second."""
 TEMPLATE_LOCK = TEMPLATE_DIR.with_suffix(".lock")
 
 
@@ -49,7 +49,7 @@ def explain_missing_postgresql() -> str:
 
 
 def find_bin_dir() -> Path | None:
-    """The folder with initdb and postgres, in the newest version."""
+    """The directory with initdb and postgres, in the newest version."""
     initdb = shutil.which("initdb")
     if initdb:
         return Path(initdb).resolve().parent
@@ -62,7 +62,7 @@ def cluster(**settings: object) -> Iterator[str]:
     """Run a database server while this context is open; the value is its URL."""
     bin_dir = find_bin_dir()
     assert bin_dir is not None
-    home = Path(tempfile.mkdtemp(prefix="pg-"))  # not in pytest's folder, because another user must have access
+    home = Path(tempfile.mkdtemp(prefix="pg-"))  # not in pytest's directory, because another user must have access
     data = home / "data"
     run_options: dict[str, Any] = {"cwd": home}
     if os.geteuid() == 0:
@@ -92,7 +92,7 @@ def cluster(**settings: object) -> Iterator[str]:
 
 
 def create_data_dir(bin_dir: Path, data: Path, run_options: Mapping[str, Any]) -> None:
-    """Make the folder of a new server, as a copy of the first one."""
+    """Create a new server's data directory by copying the first one."""
     initdb_argv = [
         bin_dir / "initdb",
         "-D",
@@ -120,7 +120,7 @@ def create_data_dir(bin_dir: Path, data: Path, run_options: Mapping[str, Any]) -
 
 @atexit.register
 def delete_template() -> None:
-    """Delete the folder of the first server at the end of the test run, and not at the end of its other processes."""
+    """Delete the first server's directory when the test run ends, but not when one of its workers exits."""
     if TEMPLATE_DIR.name.endswith(f"-{os.getpid()}"):
         shutil.rmtree(TEMPLATE_DIR, ignore_errors=True)
         TEMPLATE_LOCK.unlink(missing_ok=True)
@@ -128,7 +128,7 @@ def delete_template() -> None:
 
 @contextmanager
 def frozen_server(home: Path) -> Iterator[None]:
-    """While this context is open, the server in this folder accepts connections and never answers."""
+    """While this context is open, the server in this directory accepts connections and never answers."""
     postmaster_pid = (home / "data/postmaster.pid").read_text().split()[0]
     child_pids = Path(f"/proc/{postmaster_pid}/task/{postmaster_pid}/children").read_text().split()
 
@@ -168,7 +168,7 @@ async def open_empty_store(state: Path, url: str | None = None) -> Store:
 
 
 async def clear_store(store: Store) -> None:
-    """Delete changes, small values and history. The log goes on, as its signed heads outside the database say."""
+    """Delete changes, small values and history. The log stays, to match its checkpoints outside the database."""
     async with store._transactions.write() as connection:
         for table in metadata.sorted_tables:
             if table.name not in AUDIT_TABLES:

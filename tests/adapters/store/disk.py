@@ -16,7 +16,7 @@ TIMEOUT = 120
 
 
 def run_on_disk(test: Callable[[Path], Awaitable[None]], disk: Path) -> None:
-    """Run a test in a process with an empty disk, which nobody else sees. Without the right to mount it is skipped."""
+    """Run a test in a process with an empty private disk. It is skipped without permission to mount."""
     disk.mkdir()
     process = multiprocessing.get_context("fork").Process(target=_mount_and_run, args=(test, disk))
     process.start()

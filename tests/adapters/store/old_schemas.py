@@ -1,4 +1,4 @@
-"""Creates a store with an older schema from a dump, with a new key and newly signed heads."""
+"""Creates a store with an older schema from a dump, with a new key and newly signed checkpoints."""
 
 import sqlite3
 from contextlib import closing
@@ -9,10 +9,10 @@ from bot.core.audit import ChainHead
 
 OLD_SCHEMAS = (1, 2, 3, 4, 5)
 DUMPS = {schema: Path(__file__).parent / f"schema_{schema}.sql" for schema in OLD_SCHEMAS}
-"""An `iterdump` per old schema. It has no heads, because the repository has no key.
+"""An `iterdump` per old schema. It has no checkpoints, because the repository has no key.
 
 Those of 1 and 2 have one approved change. That of 3 is what netdiag 0.1.0 left after a morning of work with a host, a
-chat and its people. Schema 4 was written by netdiag 0.2.0 with simulated hosts: three sweep runs, and a two-step fix
+chat and its users. Schema 4 was written by netdiag 0.2.0 with simulated hosts: three sweep runs, and a two-step fix
 that was denied, applied, rolled back and proposed again. Schema 5 has two diagnoses and a sweep of a recorded host.
 """
 

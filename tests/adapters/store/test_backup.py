@@ -302,7 +302,7 @@ async def test_newer_store_is_replaced_only_with_force_and_is_moved_aside(tmp_pa
 
 
 async def test_restore_is_blocked_only_by_entries_that_would_be_lost(tmp_path: Path) -> None:
-    """Not those of the backup and of restores before, but also those of a log that took another way since."""
+    """Entries about the backup and earlier restores do not count, but those of a log that has since diverged do."""
     state = tmp_path / "state"
 
     async def append(*kinds: str) -> None:
@@ -320,7 +320,7 @@ async def test_restore_is_blocked_only_by_entries_that_would_be_lost(tmp_path: P
         restore_backup(tmp_path / "b.tar", state, force=False, name="again")
     restore_backup(tmp_path / "b.tar", state, force=True, name="again")
     await append("StoreRestored", "SilenceAdded")
-    with pytest.raises(ConfigError, match=r"SilenceAdded \(1\)"):  # as long as the backup, and yet not part of it
+    with pytest.raises(ConfigError, match=r"SilenceAdded \(1\)"):  # the same length as the backup, but not part of it
         restore_backup(tmp_path / "other.tar", state, force=False, name="third")
 
 

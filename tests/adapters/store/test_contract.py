@@ -1,4 +1,4 @@
-"""Tests that every journal behaves the same: the store on SQLite and PostgreSQL, and the fake in memory."""
+"""Tests that all stores behave the same: SQLite, PostgreSQL and the in-memory fake."""
 
 import asyncio
 from datetime import timedelta
@@ -80,7 +80,7 @@ async def test_a_decision_is_stored_and_logged_together(store: StorePort) -> Non
 
 
 async def test_a_host_has_one_open_proposal_for_a_fix(store: StorePort) -> None:
-    """Whoever asks at the same time gets the same one, and a newer one takes the place of the old in the same step."""
+    """Concurrent requests get the same one, and a newer one replaces the old one atomically."""
     await create_records(store, make_approved("c0ffee09", "node-4"))
 
     async def propose(change_id: str, **fields: Any) -> str:

@@ -569,7 +569,7 @@ async def test_a_late_reading_is_ignored_but_one_after_a_clock_jump_is_not(histo
     assert await record("1300", START + HOUR, START + HOUR) == ["1300"]
 
 
-# --- age -----------------------------------------------------------------------------------------------------------
+# --- retention -----------------------------------------------------------------------------------------------------
 
 
 async def test_old_measures_are_downsampled(history: FleetHistory) -> None:
@@ -668,7 +668,7 @@ PruningSetup = tuple[StorePort, FleetHistory, FakeClock]
 
 @pytest.fixture
 def pruning_setup(emptied_store: Store | None, monkeypatch: pytest.MonkeyPatch) -> PruningSetup:
-    """A journal with its history and clock. Each call of `thin` deletes at most two rows per kind."""
+    """A store with its history and clock. Each call of `prune` deletes at most two rows per kind."""
     clock = FakeClock()
     retention = Retention(batch=2)
     if emptied_store is None:
@@ -731,7 +731,7 @@ async def test_expired_values_are_deleted_in_batches(tmp_path: Path) -> None:
     await store.close()
 
 
-# --- both are one --------------------------------------------------------------------------------------------------
+# --- equivalence ---------------------------------------------------------------------------------------------------
 
 SCOPES = {"a": {"namespace": "host"}, "b": {"namespace": "host", "process": "nginx"}, "c": {"namespace": "shop/web"}}
 VISITS = st.lists(

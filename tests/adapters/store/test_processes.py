@@ -30,7 +30,7 @@ from tests.fakes.approval import ALICE, BOB, CAROL, build_change, make_pending_r
 from tests.fakes.clock import FakeClock
 from tests.fakes.permissions import make_world_readable
 
-FORK_CONTEXT = multiprocessing.get_context("fork")  # all is imported already, also for users who may not read the files
+FORK_CONTEXT = multiprocessing.get_context("fork")  # inherits all imports, for users who cannot read the files
 SHARED_GID = 54321
 UIDS = (54322, 54323)
 PEOPLE = (make_slack_account(ALICE), make_slack_account(BOB), make_slack_account(CAROL))
@@ -192,7 +192,7 @@ async def test_store_becomes_group_writable_after_its_directory_is_shared(
         return {path.name: (stat.S_IMODE(path.stat().st_mode), path.stat().st_gid) for path in state.iterdir()}
 
     private_permissions = read_permissions()
-    for mode in (0o2750, 0o0770):  # not shared: the group may not write, or new files would get another one
+    for mode in (0o2750, 0o0770):  # not shared: the group may not write, or new files would get another group
         state.chmod(mode)
         await propose(state, [])
         assert read_permissions() == private_permissions

@@ -1,4 +1,4 @@
-"""`Store.open_read_only` reads a store as it is. Whoever only looks creates, upgrades and writes nothing."""
+"""`Store.open_read_only` reads a store as it is. It creates, upgrades and writes nothing."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Tests that a lost or wrong signing key stops changes only, says what to do, and that its return is enough."""
+"""Tests that a lost or wrong signing key stops changes only, gives advice, and that restoring it is enough."""
 
 import asyncio
 import os

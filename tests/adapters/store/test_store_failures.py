@@ -187,7 +187,7 @@ async def test_database_replaced_with_an_old_copy_blocks_changes(tmp_path: Path)
 
 
 async def test_fully_rewritten_log_is_detected_by_an_external_checkpoint(tmp_path: Path) -> None:
-    """Somebody with the key and the directory can write a new log. The head in the channel still reveals that."""
+    """Somebody with the key and the directory can write a new log. The checkpoint in the channel still reveals that."""
     await copy_initial_store(tmp_path / "old")
     posted_checkpoints = find_anchors((tmp_path / "old" / "heads.log").read_text())
     await create_store(tmp_path / "new")
@@ -324,7 +324,7 @@ def test_a_store_on_a_disk_that_was_read_only_can_be_written_later_without_a_res
 
 
 async def test_unavailable_store_reports_why_until_it_is_opened(tmp_path: Path) -> None:
-    """The file that stops changes counts at once, and a full disk at the first start costs no signing key."""
+    """The kill switch file takes effect at once, and a full disk at the first start does not lose the signing key."""
     (tmp_path / "netdiag.db").touch()
     store = Store.placeholder(tmp_path, FakeClock(), "the database starts up")
     for operation in (store.head(), store.append([EVENT]), store.history.pauses(now=FakeClock().now())):

@@ -1,4 +1,4 @@
-"""A store moves to another database, or to a backup, completely or not at all, and nobody goes on in the old one."""
+"""A store is migrated or backed up completely or not at all, and nobody keeps writing to the old database."""
 
 import json
 import os
@@ -35,7 +35,7 @@ from tests.fakes.clock import START, FakeClock
 
 assert commands.__all__, "importing them registers them"
 AUDIT_TABLES = {"meta", "tail", "alembic_version", "audit", "heads"}
-"""Tables that `populate_store` gives rows which must fit together."""
+"""Tables whose rows from `populate_store` must be consistent with each other."""
 
 
 @pytest.fixture
@@ -51,7 +51,7 @@ async def empty_database(postgresql: str) -> str:
 
 @pytest.fixture
 async def state(tmp_path: Path) -> Path:
-    """A state directory whose store has rows in every table, with values that databases write in their own ways."""
+    """A state directory whose store has rows in every table, with values that databases represent differently."""
     await copy_populated_store(tmp_path / "state")
     with closing(sqlite3.connect(tmp_path / "state" / "netdiag.db")) as database:
         for table in metadata.sorted_tables:
@@ -143,7 +143,7 @@ async def test_a_move_that_fails_leaves_nothing_behind(
     with pytest.raises(NoStore, match="no store in this database"):
         await Store.open(state, FakeClock(), url=empty_database, create=False)
     with pytest.raises(ConfigError, match=r"this database is empty, but .* has an SQLite store; run `netdiag migrate`"):
-        await Store.open(state, FakeClock(), url=empty_database)  # who sets the database first would begin a new log
+        await Store.open(state, FakeClock(), url=empty_database)  # before migrating, this would start a new log
     monkeypatch.setattr(transfer, "MAX_SESSION_POLLS", 1)
     assert (await move_store(state, None, empty_database, lambda *_: None)).verification.checked == 6
     store = await Store.open(state, FakeClock(), url=empty_database)
@@ -162,7 +162,7 @@ async def test_an_interrupted_move_is_finished_and_another_store_is_never_replac
         database.execute("INSERT INTO memory (kind, key, value) VALUES ('thread', 'new', '{}')")
         database.commit()
         database.execute("PRAGMA journal_mode=DELETE")
-    with pytest.raises(ConfigError, match="not empty; specify an empty database"):  # somebody went on in the old one
+    with pytest.raises(ConfigError, match="not empty; specify an empty database"):  # somebody kept using the old one
         await move_store(state, None, empty_database, print)
     with closing(sqlite3.connect(state / "netdiag.db")) as database:
         database.execute("DELETE FROM memory WHERE key = 'new'")
@@ -210,7 +210,7 @@ async def test_a_backup_of_postgresql_is_made_while_it_is_used_and_restored_to_e
 async def test_leftover_wal_file_is_not_applied_to_another_database(
     state: Path, empty_database: str, tmp_path: Path
 ) -> None:
-    """A bot that was killed leaves its last commits in a file of their own."""
+    """A bot that was killed leaves its last commits in the WAL file."""
     file = state / "netdiag.db"
     wal_file = state / "netdiag.db-wal"
     create_backup(state, tmp_path / "b.tar", key=False, created_at=CREATED_AT)

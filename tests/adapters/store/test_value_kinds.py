@@ -17,7 +17,7 @@ CALL_PATTERN = re.compile(rf"\b({'|'.join(STORE_NAMES)})\s*\.\s*({'|'.join(VALUE
 
 
 def kinds() -> dict[str, str]:
-    """Every kind that the code reads from a journal or writes to it, with one place in the code."""
+    """Every kind that the code reads from a store or writes to it, with one place in the code."""
     location_by_kind = {}
     for file in ROOT.rglob("*.py"):
         text = file.read_text()
@@ -33,7 +33,7 @@ def kinds() -> dict[str, str]:
                 argument = node.args[0]
                 if (
                     node.func.attr == "update_values"
-                ):  # its places; those that are no constants are in another call, too
+                ):  # its keys; those that are not constants also appear in another call
                     value_keys = argument.elts if isinstance(argument, ast.List) else []
                     kinds = [
                         ast.Starred(item) for item in value_keys if isinstance(item, ast.Name) and item.id.isupper()

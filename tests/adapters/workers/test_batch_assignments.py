@@ -13,7 +13,7 @@ HOSTS = [
 
 
 def assign_all(assignments: BatchAssignments, *workers: Worker) -> dict[str, str]:
-    """Give all batches away in turn. Returns the worker of each host."""
+    """Assign all batches in turn. Returns the worker of each host."""
     worker_by_host: dict[str, str] = {}
     while not assignments.done:
         for worker in workers:
@@ -37,7 +37,7 @@ def test_most_hosts_keep_their_worker_when_one_is_added() -> None:
     before = assign_all(BatchAssignments(HOSTS, WORKERS[:3], 50), *WORKERS[:3])
     after = assign_all(BatchAssignments(HOSTS, WORKERS, 50), *WORKERS)
     moved_count = sum(before[name] != after[name] for name in before)
-    assert moved_count < 0.35 * len(HOSTS)  # a fourth has to
+    assert moved_count < 0.35 * len(HOSTS)  # a quarter have to move
 
 
 def test_only_unfinished_hosts_of_a_lost_worker_are_reassigned() -> None:

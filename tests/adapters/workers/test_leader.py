@@ -1,4 +1,4 @@
-"""The leader of a run goes on with its workers after their database was away for a moment."""
+"""The leader of a run continues with its workers after a brief database outage."""
 
 import json
 from collections.abc import AsyncIterator, Sequence
@@ -22,9 +22,9 @@ BATCH_SIZE = 8
 
 
 class FlakyDatabase:
-    """One worker that reads each batch at once. After each number of hosts in `lasts`, the database goes away.
+    """One worker that reads each batch at once. After each number of hosts in `lasts`, the database goes down.
 
-    `back` is how often it is opened until the worker is back.
+    `back` is the number of reconnections before the worker is back.
     """
 
     def __init__(self, fleet: FakeFleet, lasts: Sequence[int], back: int = 0) -> None:

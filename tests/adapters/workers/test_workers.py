@@ -45,9 +45,9 @@ OTHER_PLAYBOOK = make_playbook("  - {id: never, title: Never, when: 'false', sev
 
 
 class SlowObserver:
-    """Makes visits that take a while, and writes down each.
+    """Makes slow visits, and records each.
 
-    Without a `key`, no host lets it in. What the host `odd` says is no text.
+    Without a `key`, every login fails. The output of the host `odd` is not valid text.
     """
 
     def __init__(self, fleet: FakeFleet, visits: Path, *, key: bool, odd: str) -> None:
@@ -73,7 +73,7 @@ def visits(tmp_path: Path) -> Path:
 
 @pytest.fixture
 def start(postgresql: str, visits: Path) -> Iterator[Start]:
-    """Starts workers of a machine. They are copies of this process."""
+    """Starts the workers of a machine by forking this process."""
     pytest.importorskip("procrastinate")
     from bot.adapters.workers.worker import work
 
@@ -117,14 +117,14 @@ def execute(url: str, query: str) -> None:
 
 
 def kill(url: str, process: BaseProcess) -> None:
-    """Kill the only worker of machine a, and let its time of silence pass at once."""
+    """Kill the only worker of machine a, and expire its heartbeat at once."""
     process.kill()
     process.join()
     execute(url, "UPDATE netdiag_workers.workers SET seen = '-infinity' WHERE name = 'a/1'")
 
 
 async def await_workers(url: str, *names: str) -> None:
-    """Wait until these workers, and no others, have signed on."""
+    """Wait until these workers, and no others, have registered."""
     from bot.adapters.workers.database import open_database
 
     async with asyncio.timeout(60):
@@ -144,7 +144,7 @@ def count_visits(visits: Path) -> Counter[str]:
 async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
     postgresql: str, start: Start, visits: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(batch, "SLOW_VISIT_SECONDS", 600)  # on a busy machine, others would begin beside late visits
+    monkeypatch.setattr(batch, "SLOW_VISIT_SECONDS", 600)  # on a busy machine, slow visits would let others start
     first = start("a")
     _ = start("b")
     await await_workers(postgresql, "a/1", "b/1")
@@ -202,8 +202,8 @@ async def test_two_leaders_of_a_run_see_each_answer_once_though_two_workers_read
 async def test_bot_visits_the_hosts_that_a_misconfigured_worker_cannot(
     postgresql: str, start: Start, visits: Path
 ) -> None:
-    """One worker has other playbooks, and one no key. One has another address for a host, another localhost, and an
-    answer that cannot be written.
+    """One worker has other playbooks, and one no key. One has another address for a host, another localhost, and a
+    result that cannot be serialized.
     """
     start("a", playbooks={"test": OTHER_PLAYBOOK})
     start("b", moved="node-8", odd="node-10")

@@ -1,4 +1,4 @@
-"""Tests that the audit log reveals every edit: each byte, each entry and each head is changed."""
+"""Tests that the audit log reveals every edit: each byte, each entry and each checkpoint is changed."""
 
 import json
 from collections.abc import Sequence

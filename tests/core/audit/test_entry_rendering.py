@@ -1,4 +1,4 @@
-"""Tests that each entry of the log can be read by people, whatever it holds: old, cut, edited or hostile."""
+"""Tests that every log entry renders readably, whether it is old, truncated, edited or hostile."""
 
 import unicodedata
 from typing import Any

@@ -1,4 +1,4 @@
-"""The log speaks in sentences: each kind of entry has one, and what an entry lacks is left out."""
+"""Each kind of log entry renders as a sentence, which omits missing fields."""
 
 import re
 from dataclasses import replace

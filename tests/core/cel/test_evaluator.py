@@ -1,4 +1,4 @@
-"""Is an expression worth the same with the CEL library and without it?"""
+"""An expression evaluates to the same value with and without the CEL library."""
 
 import json
 import re
@@ -91,7 +91,7 @@ def compound_expressions(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str
 
 
 def _to_json(value: Any) -> str:
-    """The value as text. The library has no order in maps."""
+    """The value as text. The library's maps are unordered."""
     return json.dumps(value, sort_keys=True, default=repr)
 
 

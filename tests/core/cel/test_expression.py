@@ -315,7 +315,7 @@ JSON_VALUES = st.recursive(
 
 
 @given(JSON_VALUES)
-@example("\ud800")  # half a character, as JSON may write it
+@example("\ud800")  # a lone surrogate, which JSON allows
 def test_condition_on_arbitrary_facts_is_a_bool_or_unknown(value: object) -> None:
     names = VARIABLE_TYPES.bind("x", Expression.compile("tree.anything", VARIABLE_TYPES).kind)
     for source in ("x.a > 1", "x[0] == 'a'", "x.exists(y, y > 0)", "x == 1 || x > 2", "size(x) > 1", "x.matches('a')"):

@@ -1,8 +1,9 @@
 """Explores every order of events: one risky change, two replicas of the bot, one host, and the real decisions.
 
 The search is breadth first over complete states, so the first violation found has the shortest path. The answers of the
-code come from bot.core.approval. Whether they are right is judged separately: by who clicked, who is still a member,
-and what the host ran. Time moves in steps that matter: past a lease and the host's own deadline, and past the expiry.
+code come from bot.core.change.approval. Whether they are right is checked separately: by who clicked, who is still a
+member, and what the host ran. Time moves in steps that matter: past a lease and the host's own deadline, and past the
+expiry.
 """
 
 from collections import deque
@@ -40,7 +41,7 @@ TIME_STEPS_SECONDS = (130, 130, 900)
 
 
 REPLACEMENT = make_pending_record(build_change(id="c0ffee02"))
-"""The proposal that takes the place of the one under test."""
+"""The proposal that replaces the one under test."""
 
 
 class Violation(AssertionError):
@@ -57,7 +58,7 @@ class Implementation:
 
     A host that does not remember has no ledger, and its step leaves no trace to compare (after a restart, for example).
 
-    Each decision is asked for once: most states differ only in what it does not see.
+    Each decision is computed once: most states differ only in what it does not see.
     """
 
     approve: Callable[..., Decision] = approval.approve_change
@@ -81,7 +82,7 @@ class Implementation:
         return current._replace(record=self._records.setdefault((*current.record_key(), record.owner), record))
 
     def decide(self, current: "ModelState", decision: Callable[[], Decision], *inputs: object) -> Decision:
-        """The decision about the record of this state. `about` is its name, and what it sees beside the conditions."""
+        """The decision for this state's record. `inputs` are its name and what it depends on besides the conditions."""
         cache_key = (id(current.record), current.now, current.halted, current.forbidden, current.bob, *inputs)
         if cache_key not in self._decisions:
             self._decisions[cache_key] = decision()
@@ -98,7 +99,7 @@ class Replica(NamedTuple):
 
 
 class ModelState(NamedTuple):
-    """The complete state at one moment. `sound` is the oracle's judgement of the last intent."""
+    """The complete state at one moment. `sound` is the oracle's verdict on the last intent."""
 
     record: ChangeRecord
     now: datetime = START
@@ -183,7 +184,7 @@ def initial_state() -> ModelState:
 def successors(current: ModelState, implementation: Implementation) -> Iterator[Step]:
     """Every event that can come next, with the state after it. Raises Violation.
 
-    Nobody decides about a change that was replaced, so only what a paused replica still does can break a promise.
+    Nobody decides about a change that was replaced, so only what a paused replica still does can violate an invariant.
     """
     if current.record.state is not ChangeState.REPLACED:
         yield from _user_events(current, implementation)

@@ -1,6 +1,6 @@
 """A state machine with one risky change, two replicas of the bot, one host, and every failure between them.
 
-It drives the real decisions through a real journal, in any order: clicks, double clicks, denials, people who leave, a
+It drives the real decisions through a real store, in any order: clicks, double clicks, denials, people who leave, a
 policy that changes, time, drift, crashes, paused replicas, commands that are lost or late, and the kill switch. The
 oracle is independent of the code: who clicked, who is still a member, what the host ran. Its invariants are those of
 docs/contributing/change-protocol.md.
@@ -79,7 +79,7 @@ VOTERS_BY_STAGE = {"pending": (), "approved": ("bob", "carol"), "claimed": ("bob
 
 @dataclass
 class Command:
-    """A change on its way to the host. The host refuses to start it after `deadline`."""
+    """A change in transit to the host. The host refuses to start it after `deadline`."""
 
     deadline: datetime
     state: str = "flying"  # flying, running, ran, refused, lost
@@ -87,7 +87,7 @@ class Command:
 
 @dataclass
 class Host:
-    """The state of the host: its value, what it ran, and what is on its way."""
+    """The state of the host: its value, what it ran, and what is in transit."""
 
     value: str = "before"
     ran: int = 0
@@ -113,7 +113,7 @@ class Replica:
 
 
 class Lifecycle(RuleBasedStateMachine):
-    """The state machine of this module. Subclasses choose the journal."""
+    """The state machine of this module. Subclasses choose the store."""
 
     writes_intent_first = True
     on_disk = False
@@ -153,7 +153,7 @@ class Lifecycle(RuleBasedStateMachine):
         for _ in range({"claimed": 1, "sent": 3}.get(stage, 0)):
             self.proceed(0)
 
-    # --- what the machine knows ------------------------------------------------------------------------------------
+    # --- model state -----------------------------------------------------------------------------------------------
 
     @property
     def now(self) -> datetime:
@@ -177,7 +177,7 @@ class Lifecycle(RuleBasedStateMachine):
         """The oracle's own count: people who clicked, are still members and approvers, and did not request it."""
         return {name for name in self.clicked & self.approvers if self.active[name] and name != REQUESTER}
 
-    # --- people, time, the host's own life -------------------------------------------------------------------------
+    # --- users, time and host events -------------------------------------------------------------------------------
 
     @rule(name=st.sampled_from(sorted(PEOPLE)))
     def somebody_clicks(self, name: str) -> None:
@@ -358,7 +358,7 @@ class Lifecycle(RuleBasedStateMachine):
 
     @rule(name=st.sampled_from(sorted(PEOPLE)))
     def settle_manually(self, name: str) -> None:
-        """And settles the change by hand, by what is to be seen there."""
+        """The user settles the change manually, based on the state of the host."""
         if self.host.running:
             return
         observed = ChangeState.DONE if self.host.ran else ChangeState.FAILED
@@ -433,7 +433,7 @@ class Lifecycle(RuleBasedStateMachine):
                 self.host.ran += 1
                 self.host.value = "after"
 
-    # --- what must hold --------------------------------------------------------------------------------------------
+    # --- invariants ------------------------------------------------------------------------------------------------
 
     @invariant()
     def nothing_ran_twice(self) -> None:

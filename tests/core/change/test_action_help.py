@@ -1,4 +1,4 @@
-"""People are told of each action what it takes and risks, and that is what it takes and plans."""
+"""The help for each action describes the parameters that it really takes and the risk that it really plans."""
 
 import re
 

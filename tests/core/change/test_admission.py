@@ -1,4 +1,4 @@
-"""A fix has one open proposal: it stays with its votes while it can run, and a new one replaces it when it cannot."""
+"""A fix has one open proposal: it keeps its votes while it can run, and a new one replaces it when it cannot."""
 
 from collections.abc import Mapping
 from datetime import timedelta
@@ -124,13 +124,13 @@ def test_proposal_with_votes_is_not_replaced() -> None:
 
 
 def test_a_later_step_is_not_replaced_while_it_can_run() -> None:
-    """If it ended, the steps before it would be undone."""
+    """If it ended, the steps before it would be rolled back."""
     step = make_pending_record(build_change(follows="c0ffee00"))
     assert admit(step, fingerprint="f2", minutes=25).record.change == step.change
 
 
 def test_legacy_duplicate_with_votes_wins_over_the_one_without() -> None:
-    """An earlier release proposed the same again for each person who asked."""
+    """An earlier release created a duplicate proposal for each requester."""
     duplicate = make_pending_record(build_change(id="c0ffee00"))
     voted_record = make_pending_record().model_copy(update={"votes": approve(make_pending_record()).votes})
     admission = admit(duplicate, voted_record)

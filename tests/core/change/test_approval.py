@@ -829,7 +829,7 @@ HOUR_EARLIER = START - timedelta(hours=1)
 
 
 def test_a_clock_set_back_does_not_prolong_an_approval() -> None:
-    """Nobody knows any more how long ago the change was approved."""
+    """The age of the approval is then unknown."""
     decision = approval.claim_change(make_approved(), CURRENT_ACCOUNTS, make_conditions(now=HOUR_EARLIER), owner="one")
     assert (expect_transition(decision).state, "the clock was set back" in decision.record.reason) == (
         ChangeState.EXPIRED,
@@ -850,13 +850,13 @@ def test_a_clock_set_back_does_not_prolong_an_approval() -> None:
 
 
 def test_a_clock_set_back_does_not_prolong_a_claim() -> None:
-    """Else the claim of a dead owner would block its host for as long as the clock went back."""
+    """Otherwise the claim of a dead owner would block its host for as long as the clock went back."""
     assert expect_transition(approval.end_expired_claim(make_claimed(), HOUR_EARLIER)).state is ChangeState.APPROVED
     assert expect_transition(approval.end_expired_claim(make_sent(), HOUR_EARLIER)).state is ChangeState.UNKNOWN
     assert expect_declined(approval.end_expired_claim(make_claimed(), START - timedelta(seconds=30)))
 
 
-# --- settled by hand -----------------------------------------------------------------------------------------------
+# --- manual settlement ---------------------------------------------------------------------------------------------
 
 
 def settle_as(

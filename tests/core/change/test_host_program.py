@@ -218,7 +218,7 @@ def test_failed_irreversible_change_is_reported_as_unrestored(host: FileHost) ->
         (MAX_SKEW_SECONDS + 60, "clock"),
         (-(MAX_SKEW_SECONDS + 60), "clock"),
         (-(START_WINDOW_SECONDS + 1), "clock"),
-        (-(MAX_SKEW_SECONDS - 10), None),  # with less, the time to start would be over on a busy machine
+        (-(MAX_SKEW_SECONDS - 10), None),  # a shorter start deadline would expire on a busy machine
         (MAX_SKEW_SECONDS - 5, None),
     ],
 )

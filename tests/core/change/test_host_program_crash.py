@@ -25,7 +25,7 @@ exec {tool} "$@"
 """A tool that, at its n-th call, kills the whole process group: the program and what it waits for."""
 
 TOOLS = ("dd", "mv", "mkdir", "timeout", "setsid", "sync", "rm", "sleep")
-"""What writes, starts something or waits. Killed at a tool that only reads, the host is as at the one before."""
+"""Tools that write, start something or wait. A kill at a read-only tool leaves the same state as at the one before."""
 
 
 @pytest.fixture
@@ -38,7 +38,7 @@ def host(tmp_path: Path) -> Iterator[FileHost]:
 def crash_at(host: FileHost, call_number: int, change: Change) -> int:
     """Run the program so that its n-th tool call kills it. Returns the number of calls: all if `call_number` is 0.
 
-    If that call belongs to the automatic revert, or to something under `timeout`, only that process is killed.
+    If that call belongs to the automatic rollback, or to something under `timeout`, only that process is killed.
     """
     tools = host.root / f"tools{call_number}"
     calls = host.root / f"calls{call_number}"

@@ -1,4 +1,4 @@
-"""Tests the host programs on a host in trouble: disks that fail, clocks that jump, a full process table, a reboot."""
+"""Tests the host programs on a degraded host: disks that fail, clocks that jump, a full process table, a reboot."""
 
 import os
 import resource
@@ -32,7 +32,7 @@ DISK_FAILURE_COMMANDS = {
     "gone": "umount -l {disk}",
 }
 DISKS = {"/var": ("var",), "/run": ("run",), "/": ("var", "run")}
-"""The mounts that fail. Of the root file system, only what the programs write to can be full or gone in a test."""
+"""The mounts that fail. On the root file system, a test can only fill or remove what the programs write to."""
 
 READ_ONLY_ROOT = "mount -o remount,bind,ro / && mount -o remount,bind,ro /tmp 2>/dev/null; true"
 
@@ -74,7 +74,7 @@ def make_sysctl_host(root: Path, shell: str) -> tuple[FileHost, Plan]:
         for row, ruin in enumerate(sorted(DISK_FAILURE_COMMANDS))
         for column, where in enumerate(sorted(DISKS))
     ],
-)  # every two of the three meet once
+)  # covers each pair of the three once
 def test_rollback_works_when_the_disks_are_unwritable(tmp_path: Path, ruin: str, where: str, shell: str) -> None:
     host, plan = make_sysctl_host(tmp_path, shell)
     change = host.change(plan, confirm_within=2)
@@ -98,7 +98,7 @@ def test_rollback_works_when_the_disks_are_unwritable(tmp_path: Path, ruin: str,
     output_lines = apply_and_run_in_namespace(host, change, script)
     assert output_lines[:2] == ["512", "128"], "the automatic revert"
     if ruin == "gone" and "var" in DISKS[where]:
-        return  # there is no program left to start by hand
+        return  # there is no program left to start manually
     assert output_lines[2:] == ["reverted", "0", "128", "nothing to undo", "0"]
 
 
@@ -116,7 +116,7 @@ def test_without_flock_a_read_only_run_directory_does_not_block_rollback(tmp_pat
 
 @needs_root
 def test_change_with_a_lost_ledger_is_not_reported_as_never_started(tmp_path: Path) -> None:
-    """An empty directory under the lost mount would say so."""
+    """An empty directory under the lost mount would suggest that it never started."""
     host, plan = make_sysctl_host(tmp_path, "dash")
     change = host.change(plan, confirm_within=60)
     replay_program = host.root / "again"
@@ -138,7 +138,7 @@ def test_change_with_a_lost_ledger_is_not_reported_as_never_started(tmp_path: Pa
     assert (response.state, response.armed, response.after[0].passed) == ("begun", True, True)
 
 
-# --- by hand -------------------------------------------------------------------------------------------------------
+# --- manual recovery -----------------------------------------------------------------------------------------------
 
 
 def undo_now(host: FileHost, change: Change) -> tuple[int, str, str]:
@@ -258,8 +258,7 @@ def test_a_reboot_before_the_confirmation_leaves_nothing_of_the_change(host: Fil
 # --- a full process table ------------------------------------------------------------------------------------------
 
 MAX_PROCESSES = 40
-"""Processes that one user may have. Only root may fill the last places of a real table, so users with a limit take its
-place."""
+"""The process limit per user. Only root may fill the last slots of a real process table, so the limit simulates it."""
 
 FILL_PROCESS_TABLE = f"n=0; while [ $n -lt {MAX_PROCESSES} ]; do n=$((n + 1)); {shutil.which('sleep')} 1 & done"
 
@@ -298,7 +297,7 @@ class UnprivilegedHost:
         return out, process.returncode
 
     def allow(self, pid: int, processes: int) -> None:
-        """Let a process start another one only while its user has fewer than so many."""
+        """Let a process fork only while its user has fewer than this many processes."""
         limit = ["prlimit", f"--pid={pid}", f"--nproc={processes}:{MAX_PROCESSES}"]
         subprocess.run(limit, user=self.uid, group=self.uid, extra_groups=[], check=True)
 

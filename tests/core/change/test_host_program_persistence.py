@@ -117,11 +117,11 @@ def test_inquiry_detects_a_confirmation_killed_before_persisting(host: FileHost)
     )
 
 
-# --- steps that take long ------------------------------------------------------------------------------------------
+# --- slow steps ----------------------------------------------------------------------------------------------------
 
 
 def slow_plan(host: FileHost, seconds: float, **fields: object) -> Plan:
-    """A restart: it begins, is neither old nor new for a while, and ends although nobody waits."""
+    """A restart: it passes through an intermediate state, and completes even if nobody waits for it."""
     work = f"sleep {seconds}; echo new >{host.value}"
     return host.plan(steps=(("sh", "-c", work),), inverse=(), **fields)
 
@@ -142,7 +142,7 @@ def test_irreversible_step_may_run_past_its_time_limit(host: FileHost) -> None:
 
 
 def test_unfinished_irreversible_step_is_in_progress_rather_than_failed(host: FileHost) -> None:
-    """What it asked for (a job of systemd) goes on without it."""
+    """The work that it requested (a systemd job) continues without it."""
     shorten_timeouts(host, linger=0)
     release_file = host.root / "go"
     job = f"(until [ -e {release_file} ]; do sleep 0.05; done; echo new >{host.value}) >/dev/null 2>&1 & sleep 60"

@@ -1,7 +1,7 @@
 """Tests that the approval's invariants hold in every order of events, and that the tests would notice if they did not.
 
 `explore.py` visits every state that one risky change, two replicas and one host can reach. `lifecycle.py` takes random
-walks through the same story, with a real journal. Deliberately broken variants must be caught: a test that cannot fail
+walks through the same scenario, with a real store. Deliberately broken variants must be caught: a test that cannot fail
 proves nothing.
 """
 
@@ -73,7 +73,7 @@ DecisionInputs = tuple[ChangeRecord, Mapping[str, AccountStatus], Conditions]
 def make_flawed_decisions(
     distort: Callable[[ChangeRecord, Mapping[str, AccountStatus], Conditions], DecisionInputs],
 ) -> dict[str, Any]:
-    """The two decisions that judge an approval before anything is sent, both with the same flaw."""
+    """The two decisions that validate an approval before anything is sent, both with the same flaw."""
 
     def claim(record: ChangeRecord, fresh: Mapping[str, AccountStatus], at: Conditions, **kwargs: Any) -> Decision:
         distorted_record, distorted_accounts, conditions = distort(record, fresh, at)
@@ -171,7 +171,7 @@ MUTANTS = {
 def test_each_mutant_violates_an_invariant(name: str) -> None:
     implementation, invariant = MUTANTS[name]
     with pytest.raises(Violation, match=f"^{invariant}") as violation:
-        explore(implementation, limit=100_000)  # the whole world is about as large
+        explore(implementation, limit=100_000)  # about the size of the whole state space
     assert violation.value.trace
 
 

@@ -1,4 +1,4 @@
-"""Who is told that a change waits for approval, when, and what ends it."""
+"""Tests who is notified of a pending change, when, and what stops the notifications."""
 
 from dataclasses import replace
 from datetime import timedelta

@@ -1,4 +1,4 @@
-"""What people and programs are told of several steps is true for all of them, not for the first alone."""
+"""The reported status of a multi-step fix is true of all its steps, not only of the first."""
 
 from bot.core.assistant.answers import answer_change
 from bot.core.change.change import LaterStep

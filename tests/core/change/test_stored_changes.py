@@ -1,6 +1,6 @@
-"""A change that waits from before an upgrade can still be approved, and the earlier version can still read it.
+"""A change proposed before an upgrade can still be approved, and the earlier version can still read it.
 
-The files in `stored` were written by netdiag before changes had words for their undo, and before they had a title.
+The files in `stored` were written by netdiag before changes had rollback text, and before they had a title.
 """
 
 import json
@@ -17,7 +17,7 @@ FILES = sorted((Path(__file__).parent / "stored").glob("*.json"))
 
 
 def list_values(node: Any, json_path: str = "") -> Iterator[tuple[str, Any]]:
-    """Every value in a JSON document, with the way to it."""
+    """Every value in a JSON document, with its path."""
     children = node.items() if isinstance(node, dict) else enumerate(node) if isinstance(node, list) else ()
     yield json_path, node if not isinstance(node, dict | list) else type(node)
     for key, value in children:

@@ -1,4 +1,4 @@
-"""What was measured before and after a change is said as people say it, and only if it tells something."""
+"""Measurements from before and after a change are shown in readable form, and only if they are informative."""
 
 from typing import Any
 

@@ -1,4 +1,4 @@
-"""Conditions see what the inventory says of a host: its name, labels and groups, and what is expected of it."""
+"""Conditions see a host's inventory data: its name, labels and groups, and what is expected of it."""
 
 from collections.abc import Mapping
 from dataclasses import replace
@@ -21,7 +21,7 @@ EXPECTS = """expects:
 
 
 def diagnose(when: str, expect: Mapping[str, Any] | None = None, head: str = EXPECTS + HEAD) -> str:
-    """What becomes of a condition on an ingress host: "found", "healthy", "absent", or why it is undecided."""
+    """The result of a condition on an ingress host: "found", "healthy", "absent", or why it is undecided."""
     playbook = make_playbook(f"- id: test\n  when: >-\n    {when}\n  severity: warning\n  say: found\n", head=head)
     visit = replace(make_snapshot(), labels={"role": "ingress"}, groups=("edge",), expect=expect or {})
     report = diagnose_snapshot([playbook], replace(visit, expect_locations=dict.fromkeys(expect or {}, "h.yaml:7")), {})
@@ -36,7 +36,7 @@ def diagnose(when: str, expect: Mapping[str, Any] | None = None, head: str = EXP
         ('"edge" in host.groups', "found"),
         ('"role" in host.labels && host.labels.role == "ingress"', "found"),
         ('host.labels["role"] == "ingress"', "found"),
-        # a label that the host does not have is no missing evidence
+        # a label that the host does not have is not missing evidence
         ('host.labels.rack == "7"', "healthy"),
         ('host.labels.rack != "7"', "found"),
         ('"rack" in host.labels || has(host.labels.rack)', "healthy"),

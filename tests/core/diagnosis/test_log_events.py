@@ -1,4 +1,4 @@
-"""A finding that rests on a log message is an event at the time of that message."""
+"""A finding that is based on a log message is an event at the time of that message."""
 
 from pathlib import Path
 

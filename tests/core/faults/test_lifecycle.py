@@ -142,7 +142,7 @@ def test_daily_changes_do_not_count_as_flapping() -> None:
     assert not any(fault.flapping for fault in apply_observations("w-w-w-w-", interval=timedelta(days=1)) if fault)
 
 
-# --- what a report says -----------------------------------------------------------------------------------------------
+# --- observations from reports ----------------------------------------------------------------------------------------
 
 
 def make_finding(
@@ -362,7 +362,7 @@ TUNINGS = st.builds(
 
 @dataclass
 class Channel:
-    """A reader who believes all news. Nothing that the reader already believes may be notified again."""
+    """A model of a reader who believes every update. Nothing that the reader already believes may be notified again."""
 
     tuning: FaultTuning
     notified: Notified | None = None

@@ -1,4 +1,4 @@
-"""Seeded property tests: no text raises an exception, and a rule that is not understood is never taken for absent."""
+"""Seeded property tests: no text raises an exception, and a rule that is not understood is never treated as absent."""
 
 from ipaddress import ip_address
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Headers from several hosts are told as one story: who sent what, and where it was last seen."""
+"""Headers from several hosts are merged into one account of who sent what, and where it was last seen."""
 
 import ipaddress
 import struct
@@ -47,7 +47,7 @@ def make_arp_packet(at: float, direction: int, interface: str, address: str, *, 
 
 
 def make_captures(*packets: Sequence[CapturedPacket]) -> Sequence[HostCapture]:
-    """A client, a router and a server that looked at the same time."""
+    """A client, a router and a server that captured at the same time."""
     rows = zip(("web-1", "gw-1", "db-1"), (Role.CLIENT, Role.ROUTER, Role.SERVER), packets, strict=True)
     return [
         HostCapture(name, role, host_packets, started=-1, filtered_since=END, ended=END)

@@ -1,4 +1,4 @@
-"""A question about a path is read as people type it, or refused with the way to write it."""
+"""A path question is parsed as users type it, or refused with the correct syntax."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""A path is well only if connections got through, or every host up to the destination says that they would."""
+"""A path is healthy only if connections got through, or every host up to the destination says that they would."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Does an author learn from the catalogue what an expression can use, and how?"""
+"""The facts catalogue shows an author what an expression can use, and how."""
 
 from typing import Annotated
 

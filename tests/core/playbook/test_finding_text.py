@@ -1,4 +1,4 @@
-"""What does a finding tell people first?"""
+"""Tests which text a finding leads with."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""A misspelt counter or setting is told from one that only newer kernels have."""
+"""A misspelt counter or setting is distinguished from one that only newer kernels have."""
 
 import pytest
 

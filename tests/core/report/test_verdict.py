@@ -1,4 +1,4 @@
-"""What people are told of a run, and when a cause that was told is over."""
+"""Tests the verdict of a run, and when a reported cause counts as resolved."""
 
 from typing import Any
 

@@ -92,7 +92,7 @@ class Fleet:
     def run_sweep(
         self, *hosts: HostReport, delivered: bool = True, sweep: Sweep | None = None, off: str = "", **inputs: Any
     ) -> Digest:
-        """Run one sweep and return its digest. `told=False` means that the channel did not receive it."""
+        """Run one sweep and return its digest. `delivered=False` means that the channel did not receive it."""
         sweep = sweep or self.sweep
         self.now += self.every
         faults_by_host = {host.host: [fault for fault in self.faults if fault.host == host.host] for host in hosts}
@@ -121,7 +121,7 @@ class Fleet:
         return digest
 
     def since_last_sweep(self, host: str, finding_id: str = "listen-drops", **fields: Any) -> Finding:
-        """An event for the next sweep. Its visit comes a few seconds before it is judged."""
+        """An event for the next sweep. Its visit comes a few seconds before it is evaluated."""
         visit = self.now - timedelta(seconds=5)
         return make_event(host, visit, visit + self.every, finding_id, **fields)
 

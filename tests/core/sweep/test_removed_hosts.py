@@ -1,4 +1,4 @@
-"""Tests the news about hosts that were removed from the inventory: notified once, and never as resolved."""
+"""Tests the updates about hosts that were removed from the inventory: notified once, and never as resolved."""
 
 from bot.core.faults.lifecycle import update_removed_fault
 from bot.core.report.report import UndecidedFinding

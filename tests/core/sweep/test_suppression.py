@@ -1,4 +1,4 @@
-"""Tests what suppresses news: silences, maintenance, quiet hours and the rate cap."""
+"""Tests what suppresses updates: silences, maintenance, quiet hours and the rate cap."""
 
 from collections.abc import Sequence
 from dataclasses import replace
@@ -151,7 +151,7 @@ OBSERVATION_SERIES = st.lists(
 def test_rate_limit_never_delays_critical_updates_or_loses_any(
     observations: Sequence[tuple[str, str, str]], tuning: FaultTuning
 ) -> None:
-    """For any history of two faults, with and without the rate cap: critical news never waits, and none is lost."""
+    """For any history of two faults, with and without the rate cap: no critical update is delayed, and none is lost."""
     fleet = Fleet(replace(SWEEP, tuning=tuning))
     for first_letter, second_letter, reason in (*observations, ("c", "w", ""), ("c", "w", "")):
         findings = [

@@ -1,4 +1,4 @@
-"""Tests what is news to a channel: the kinds of news, and reminders."""
+"""Tests which updates a channel gets: their kinds, and reminders."""
 
 from dataclasses import replace
 

@@ -1,4 +1,4 @@
-"""A timeline tells each fault from its beginning to its end, merges what belongs together, and reads times as typed."""
+"""A timeline shows each fault from start to end, merges related events, and parses times as users type them."""
 
 from datetime import UTC, datetime, timedelta
 

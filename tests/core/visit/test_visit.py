@@ -28,7 +28,7 @@ from bot.core.visit.probe import (
 from bot.core.visit.program import compose_program, program_limits, with_dependencies
 from bot.core.visit.shell import MAX_NETNS, RUN_VISIT
 
-NONCE = uuid.uuid4().hex  # of this process alone: a test looks for it in all others
+NONCE = uuid.uuid4().hex  # unique to this process: a test searches all others for it
 SHELLS = {"dash": ["dash"], "bash": ["bash"], "busybox ash": ["busybox", "sh"]}
 SHELLS = {name: argv for name, argv in SHELLS.items() if shutil.which(argv[0])}
 

@@ -155,7 +155,7 @@ def text(words: str, **more: Any) -> dict[str, Any]:
 
 @pytest.fixture
 async def last_payload(slack, socket) -> Any:
-    """Start a workspace with a client that acknowledges everything. `await heard(kind)` returns the last payload."""
+    """Start a workspace with a client that acknowledges everything. `await last_payload(kind)` returns the newest."""
     async with socket(slack, lambda _envelope: {}):
 
         async def last(kind: str) -> dict[str, Any]:

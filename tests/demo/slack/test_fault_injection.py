@@ -1,4 +1,4 @@
-"""Each fault strikes where and as often as it is armed, and has the same effect on the app as on Slack."""
+"""Each fault triggers where and as often as it is armed, and has the same effect on the app as on Slack."""
 
 from typing import Any
 

@@ -18,7 +18,7 @@ from netdiag_demo.slack.state import PageUpdate
 from tests.conftest import fresh_page
 from tests.demo.slack.conftest import connected, open_client, workspace
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")  # the loop of the browser
+pytestmark = pytest.mark.asyncio(loop_scope="module")  # the browser's event loop
 expect.set_options(timeout=60_000)  # milliseconds; starting the browser can take long on a busy machine
 
 HOSTILE_TEXTS = [
@@ -152,7 +152,7 @@ async def client(running: LocalSlack) -> AsyncIterator[AsyncWebClient]:
 
 @dataclass(frozen=True)
 class OpenPage:
-    """The page, what went wrong on it, and the workspace in which nobody has said anything yet."""
+    """The page, its errors, and the empty workspace."""
 
     page: Page
     errors: list[str]
@@ -161,7 +161,7 @@ class OpenPage:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def opened(running: LocalSlack, browser: Browser) -> AsyncIterator[OpenPage]:
-    """Open the page once for all tests: a new one costs more than what most of them do."""
+    """Open the page once for all tests: opening it takes longer than most of them."""
     errors: list[str] = []
     async with fresh_page(await browser.new_context()) as page:
         page.on("pageerror", lambda error: errors.append(str(error)))
@@ -180,7 +180,7 @@ def slack(running: LocalSlack, opened: OpenPage) -> LocalSlack:
 
 @pytest_asyncio.fixture(loop_scope="module")
 async def page(slack: LocalSlack, opened: OpenPage) -> AsyncIterator[Page]:
-    """Be Alice in an empty #netops. Errors and blocked resources in the browser fail the test."""
+    """Act as Alice in an empty #netops. Errors and blocked resources in the browser fail the test."""
     await opened.page.evaluate("location.hash = '/as/alice/c/C0NETOPS'")
     await expect(channel(opened.page).get_by_role("article")).to_have_count(0)
     yield opened.page

@@ -1,6 +1,4 @@
-"""A team reads in a real browser what the bot finds: a sweep's digest, charts and a card; on a phone, why a connection
-does not get through.
-"""
+"""The bot's messages in a real browser: a sweep's digest, charts and a card, and a broken path on a phone."""
 
 import re
 from collections.abc import AsyncIterator
@@ -24,7 +22,7 @@ from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
 from tests.fakes.sweep import CONNTRACK_SUMMARY, DIGEST, HOST_HISTORY, KEY, SWEEP
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")  # the loop of the browser
+pytestmark = pytest.mark.asyncio(loop_scope="module")  # the browser's event loop
 expect.set_options(timeout=60_000)
 
 
@@ -64,7 +62,7 @@ async def opened(bot: Bot, browser: Browser) -> AsyncIterator[Page]:
 
 @pytest_asyncio.fixture(loop_scope="module")
 async def page(opened: Page) -> Page:
-    """Be Alice in #netops, without an open thread."""
+    """Act as Alice in #netops, without an open thread."""
     await opened.evaluate("location.hash = '/as/alice/c/C0NETOPS'")
     await expect(opened.get_by_role("radio", name="Alice Moreau")).to_be_checked()
     await expect(thread(opened)).to_be_hidden()

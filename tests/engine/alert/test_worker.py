@@ -1,4 +1,4 @@
-"""Tests the processing of alerts: every alert is posted and none is diagnosed twice, whatever crashes on the way."""
+"""Tests the processing of alerts: every alert is posted and none is diagnosed twice, even after a crash."""
 
 import asyncio
 from collections.abc import Callable, Collection, Mapping, Sequence
@@ -43,7 +43,7 @@ WEB_ROUTE = AlertRoute("web", (LabelMatch("alertname", "Web"),), channel="C0WEB"
 
 @dataclass
 class FakeDiagnoser:
-    """`diagnose` of the desk: counts its calls and returns what the test sets."""
+    """A fake `Operations.diagnose`: counts its calls and returns what the test sets."""
 
     asked: list[RunRequest] = field(default_factory=list)
     fault: Exception | None = None
@@ -73,7 +73,7 @@ class FakeAlertRoutes:
 
 
 class AlertHarness:
-    """Everything that outlives a process: the journal, the chat, the hosts."""
+    """Everything that outlives a process: the store, the chat, the hosts."""
 
     def __init__(self) -> None:
         self.clock = FakeClock()
@@ -389,7 +389,7 @@ REPEATABLE_CRASH_POINTS = ("after diagnose", "before put_value", "before update_
 
 
 async def test_crash_at_any_call_loses_and_duplicates_nothing() -> None:
-    """Crash at each call of the store, the chat or the desk, before or after it. Alertmanager tries again."""
+    """Crash at each call of the store, the chat or the operations, before or after it. Alertmanager tries again."""
     call_number = 1
     while await _crash_at_call(AlertHarness(), call_number):
         call_number += 1
@@ -431,7 +431,7 @@ async def _crash_at_call(world: AlertHarness, call_number: int) -> str:
 
 @dataclass
 class FixableHost:
-    """One host with one finding that a change would fix, and the desk that proposes it."""
+    """One host with one finding that a change would fix, and the operations that propose it."""
 
     world: AlertHarness
     fleet: FakeFleet
@@ -686,7 +686,7 @@ async def test_idle_bot_logs_no_lost_alerts_on_takeover(world: AlertHarness) -> 
 
 
 async def test_bot_cancelled_while_giving_up_its_alerts_still_stops(world: AlertHarness) -> None:
-    """It is told while it still leaves the alerts that another one has taken over."""
+    """It is cancelled while it is still releasing the alerts that another bot has taken over."""
     reading = asyncio.Event()
     cleanup_started = asyncio.Event()
     cleanup_allowed = asyncio.Event()

@@ -1,4 +1,4 @@
-"""Programs that act for a person ask within the policy, are counted and logged, and never propose by asking."""
+"""Assistants are bound by the policy, are counted and logged, and their queries never propose a change."""
 
 from dataclasses import replace
 from typing import Any

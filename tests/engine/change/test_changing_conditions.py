@@ -1,4 +1,4 @@
-"""Tests what may change between an approval and its proof: policy, people, freeze windows, kill switch, clocks."""
+"""Tests what may change between approval and verification: policy, users, freeze windows, kill switch, clocks."""
 
 import asyncio
 import sys
@@ -42,13 +42,13 @@ def run_after_program(bot: ChangeService, program_kind: str, callback: Interfere
     class InterceptingShell:
         async def run(self, *args: Any, **kwargs: Any) -> Any:
             output = await shell.run(*args, **kwargs)
-            if shell.sent[-1] == program_kind:  # type: ignore[attr-defined]  # the shell of a test
+            if shell.sent[-1] == program_kind:  # type: ignore[attr-defined]  # a fake shell
                 result = callback()
                 if result is not None:
                     await result
             return output
 
-    bot.shell = InterceptingShell()  # type: ignore[assignment]  # `close` is not asked for
+    bot.shell = InterceptingShell()  # type: ignore[assignment]  # `close` is never called
 
 
 def change_rules(world: ChangeHarness, **fields: Any) -> Callable[[], None]:
@@ -170,7 +170,7 @@ async def test_heartbeat_with_a_skewed_timestamp_is_not_treated_as_alive(world: 
 
 
 async def test_a_lost_outcome_is_settled_though_the_clock_went_back(world: ChangeHarness) -> None:
-    """The stored deadline is hours ahead then. The host is asked a minute later all the same."""
+    """The stored deadline is hours ahead then. The host is still queried a minute later."""
     bot = world.bot()
     change = await world.propose_and_approve(bot)
     world.clock.ahead = 20.0  # within what the host accepts
@@ -208,7 +208,7 @@ asyncio.run(approve())
 
 
 def slow_world(root: Path) -> ChangeHarness:
-    """A host on which the step takes a while: long enough to kill who waits for it."""
+    """A host on which the step takes a while: long enough to kill the process that waits for it."""
     world = ChangeHarness(root)
     write = world.host.write
     world.host.write = lambda value: ("sh", "-c", 'sleep 1; exec "$@"', "sh", *write(value))  # type: ignore[method-assign]
@@ -216,7 +216,7 @@ def slow_world(root: Path) -> ChangeHarness:
 
 
 async def test_the_terminal_waits_until_the_claim_of_a_dead_process_ends(world: ChangeHarness) -> None:
-    """And then applies its own change to that host."""
+    """It then applies its own change to that host."""
     terminal = world.bot()
     first = await world.propose_and_approve(terminal)
     second = await world.propose_and_approve(terminal, "2")

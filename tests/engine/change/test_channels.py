@@ -1,4 +1,4 @@
-"""The card of a change that nobody asked for in a channel goes to where people read about the host."""
+"""The card of a change that was not requested in a channel is posted to the channel that covers the host."""
 
 from bot.core.alert.route import AlertRoute, AlertRouting
 from bot.core.sweep.sweep import IntervalSchedule, Sweep, SweepConfig

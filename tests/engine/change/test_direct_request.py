@@ -1,4 +1,4 @@
-"""A change that is asked for by name goes the way of a finding's offer, and claims no more than it can prove."""
+"""A change requested by name follows the same workflow as a finding's fix, and claims only what it can verify."""
 
 from collections.abc import Mapping
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""A change has helped when its users are served, not when its finding alone is gone."""
+"""A change has helped when its users are served, not merely when its finding is gone."""
 
 from pathlib import Path
 
@@ -35,7 +35,7 @@ def with_evidence(proves: str, after: str = "12") -> str:
 
 
 def with_second_finding(severity: str = "warning", name: str = "v.name", explains: str = "value-wrong") -> str:
-    """Another finding, which is there as soon as the first one is gone."""
+    """Another finding, which appears as soon as the first one is gone."""
     return PLAYBOOK + CAUSE_TEMPLATE.replace("SEVERITY", severity).replace("NAME", name).replace("EXPLAINS", explains)
 
 

@@ -1,4 +1,4 @@
-"""Tests the kill switch through the desk: approved changes wait while it is set, and continue once it is cleared."""
+"""Tests the kill switch through `Operations`: approved changes wait until it is cleared."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Tests that a person can close an unknown outcome, and only if the host cannot tell it."""
+"""Tests that a person can close an unknown outcome, and only if the host cannot report it."""
 
 from pathlib import Path
 
@@ -73,7 +73,7 @@ async def test_host_outcome_takes_precedence_over_manual_settlement(world: Chang
 
 
 async def test_settlement_is_refused_while_an_automatic_rollback_is_pending(world: ChangeHarness) -> None:
-    """The automatic revert may come late, for example on a virtual machine that was paused."""
+    """The automatic rollback may come late, for example on a virtual machine that was paused."""
     bot = world.bot(confirm_within=5)
     change = await world.propose_and_approve(bot)
     world.shell.cut["confirm"] = "before"

@@ -1,4 +1,4 @@
-"""Limits hold whatever happens, nobody is told twice, and unknown on-call data asks the others."""
+"""Limits always hold, nobody is notified twice, and the other approvers are asked if on-call data is unknown."""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
@@ -40,7 +40,7 @@ class FakeConfig:
 
 @dataclass
 class FakeOnCall:
-    """`ports.OnCall` that answers what it is told to."""
+    """`ports.OnCall` with a preset answer."""
 
     answer: tuple[str, ...] | OnCallUnknown
     asked: int = 0

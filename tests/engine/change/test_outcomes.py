@@ -1,4 +1,4 @@
-"""Tests what the answers of a host mean for a change: not yet ended is not failed, and in force is not lasting."""
+"""Tests what a host's responses mean for a change: unfinished is not failed, and applied is not persistent."""
 
 from dataclasses import replace
 from pathlib import Path
@@ -64,7 +64,7 @@ def test_the_card_shows_the_commands_that_run_after_the_confirmation_too() -> No
 
 
 class TimingOutShell(LocalShell):
-    """Its time is always over before the program that applies a change has ended."""
+    """Always times out on the program that applies a change."""
 
     async def run(self, *args: Any, **options: Any) -> ProgramOutput | HostFailure:
         output = await super().run(*args, **options)

@@ -170,7 +170,7 @@ async def test_an_outcome_that_cannot_be_stored_waits_and_is_stored_later(world:
                 world.store.down = "disk full"
             return output
 
-    bot.shell = StoreOutageAfterConfirm()  # type: ignore[assignment]  # `close` is not asked for
+    bot.shell = StoreOutageAfterConfirm()  # type: ignore[assignment]  # `close` is never called
     result = await bot.apply_one(change)
     assert not isinstance(result, Postponed)
     assert result.state is ChangeState.INTENT, "done on the host, and not called so while it cannot be stored"
@@ -202,7 +202,7 @@ async def test_store_failure_at_the_intent_leaves_the_host_unchanged(world: Chan
             world.store.down = "disk full"
             return output
 
-    bot.shell = StoreOutageAfterHello()  # type: ignore[assignment]  # `close` is not asked for
+    bot.shell = StoreOutageAfterHello()  # type: ignore[assignment]  # `close` is never called
     with pytest.raises(StoreUnavailable):
         await bot.apply_one(change)
     assert shell.sent == ["hello"]
@@ -213,7 +213,7 @@ async def test_store_failure_at_the_intent_leaves_the_host_unchanged(world: Chan
 
 
 async def crash_at(world: ChangeHarness, counter: CrashCounter) -> str:
-    """Run a bot that dies at its n-th awaited call. Returns the place, or "" if the bot finished before that."""
+    """Run a bot that dies at its n-th awaited call. Returns the crash point, or "" if the bot finished before that."""
     bot = world.bot(
         **{
             name: CrashingPort(port, counter)
@@ -279,7 +279,7 @@ async def test_change_runs_at_most_once_and_settles_after_a_crash_at_any_point(t
     assert {state for *_, state in outcomes} == {ChangeState.DONE, ChangeState.REVERTED, ChangeState.FAILED}
     calls_by_crash_point = {crash_point: call_number for call_number, crash_point, _ in outcomes}
     assert {"before transact", "before run", "before visit"} <= {*calls_by_crash_point}
-    # until somebody looks whether it helped, a change that needs another one is no different
+    # until verification, a change that needs a follow-up behaves the same
     follow_up_outcomes = await crash_at_every_call(tmp_path, calls_by_crash_point["before visit"], follows=False)
     assert (follow_up_outcomes[0][1], {state for *_, state in follow_up_outcomes}) == (
         "before visit",

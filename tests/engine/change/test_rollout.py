@@ -1,4 +1,4 @@
-"""The same change on several hosts: one approval for exactly these, one host first, and an end at the first failure."""
+"""The same change on several hosts: one approval for exactly these, one host first, and a stop at the first failure."""
 
 import asyncio
 from collections.abc import Mapping

@@ -1,4 +1,4 @@
-"""Steps that belong together: one approval, one after another, and undone in reverse if one is not done."""
+"""Multi-step fixes: one approval, sequential execution, and rollback in reverse order if a step fails."""
 
 import sqlite3
 from collections.abc import Callable, Mapping
@@ -77,7 +77,7 @@ class MultiStepHost(ChangeHarness):
         self.root = root
         self.risks = dict.fromkeys(PARTS, Risk.LOW)
         self.lasting = frozenset[str]()
-        """Parts that cannot be undone."""
+        """Parts that cannot be rolled back."""
         for part in PARTS:
             (root / part).write_text("old\n")
         self.actions = {"part.set": Action("part.set", "Set a part", Part, ("values",), self.plan_part)}
@@ -207,7 +207,7 @@ async def test_expired_step_is_not_started(tmp_path: Path) -> None:
     world = MultiStepHost(tmp_path / "host", parts=2)
     short_ttl_rule = PolicyRule("all", frozenset(Risk), RuleApproval(1, ("net-oncall",), 20))
     world.policy.current = replace(POLICY, rules=(short_ttl_rule,))
-    world.clock.ahead = -25  # a host takes that for its own time
+    world.clock.ahead = -25  # within the clock skew that a host accepts
     bot = world.bot()
     change = await world.begun(bot)
     world.clock.ahead = 0
@@ -253,7 +253,7 @@ async def test_on_failure_keep_leaves_earlier_steps_applied(tmp_path: Path) -> N
 
 @pytest.mark.parametrize("parts", [2, 3])
 async def test_failed_rollback_of_earlier_steps_is_reported(tmp_path: Path, parts: int) -> None:
-    """Also if only some of the steps are undone."""
+    """This also holds if only some of the steps are rolled back."""
     world = MultiStepHost(tmp_path / "host", parts=parts)
     bot = world.bot()
     change = await world.begun(bot)
@@ -334,7 +334,7 @@ async def test_an_approver_who_left_does_not_count_for_the_next_step(tmp_path: P
 
 @pytest.mark.parametrize("fails", [False, True])
 async def test_crash_between_steps_yields_exactly_one_next_change(tmp_path: Path, fails: bool) -> None:
-    """Another one finds exactly one next change: the next step, or the undo. None is begun twice."""
+    """Another bot finds exactly one next change: the next step or the rollback. None is started twice."""
     world = MultiStepHost(tmp_path / "host", parts=2)
     change = await world.begun(world.bot())
     if fails:
@@ -381,7 +381,7 @@ async def test_rollback_is_recorded_despite_a_crash_right_after_it(tmp_path: Pat
 
 
 async def test_a_change_that_was_edited_in_the_store_begins_no_step(tmp_path: Path) -> None:
-    """Its own hash fits: only the log knows what people approved."""
+    """Its own hash is valid: only the audit log shows what was approved."""
     world = MultiStepHost(tmp_path / "host", parts=2)
     store = await Store.open(tmp_path / "state", world.clock)
     bot = world.bot(store=store)
@@ -423,7 +423,7 @@ GROUPS_WITH_LEADS: Mapping[str, ApproverGroup] = {**POLICY.groups, "leads": Appr
     [
         (POLICY.rules, "2 of net-oncall within 15 min"),
         ((POLICY.rules[0], LEADS_ONLY_RULE), "1 of net-oncall within 30 min"),
-        ((ONE_LEAD, TWO_OF_ALL), "1 of leads within 30 min"),  # two leads do not exist
+        ((ONE_LEAD, TWO_OF_ALL), "1 of leads within 30 min"),  # there are fewer than two leads
     ],
 )
 async def test_strictest_step_sets_the_approval_unless_approver_groups_differ(
@@ -477,7 +477,7 @@ async def test_unfinished_sequence_cannot_be_rolled_back(tmp_path: Path) -> None
 
 
 async def test_pending_rollback_pauses_the_sequence(tmp_path: Path) -> None:
-    """A bot died after the first step, and another one starts while the undo waits for approval."""
+    """A bot died after the first step, and another one starts while the rollback waits for approval."""
     world = MultiStepHost(tmp_path / "host", parts=2)
     bot = world.bot()
     change = await world.begun(bot)

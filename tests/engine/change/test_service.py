@@ -1,4 +1,4 @@
-"""Tests the way from a finding to its fix: proposed, approved, applied once, confirmed, and its effect checked."""
+"""Tests the workflow from a finding to its fix: proposed, approved, applied once, confirmed, and its effect checked."""
 
 import asyncio
 import os
@@ -121,7 +121,7 @@ async def test_a_broken_policy_or_a_store_that_is_down_refuses_the_proposal(worl
 
 
 async def test_concurrent_requests_for_a_fix_share_one_proposal(world: ChangeHarness) -> None:
-    """Also where they ask at the same time, through different bots."""
+    """This also holds for concurrent requests through different bots."""
     proposals = await asyncio.gather(*(world.propose(run=run) for run in ("r1", "r2", "r3")))
     [change] = {proposal.change for proposal in proposals}
     await world.vote(change, "T0TEAM:U0ALICE")

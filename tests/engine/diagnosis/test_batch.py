@@ -1,4 +1,4 @@
-"""Which hosts a worker reads as the leader of the run means them."""
+"""Tests which hosts a worker can read with the same definition as the leader of the run."""
 
 import pytest
 

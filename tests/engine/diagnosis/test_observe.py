@@ -1,4 +1,4 @@
-"""Tests what is told of a host whose shell hangs in the middle of a visit."""
+"""Tests what is reported for a host whose shell hangs in the middle of a visit."""
 
 import re
 from dataclasses import replace

@@ -1,4 +1,4 @@
-"""Tests the silence commands: permissions, log entries, and which silences are in force."""
+"""Tests the silence commands: permissions, log entries, and which silences are active."""
 
 import re
 from collections.abc import Callable

@@ -20,7 +20,7 @@ SWITCH = "switch"
 
 @dataclass
 class Lan(Network):
-    """The machine `switch` has a bridge for each link. Only `known` machines are in the inventory."""
+    """The machine `switch` has a bridge for each link. The inventory is `hosts`."""
 
     hosts: dict[str, Host] = field(default_factory=dict)
 

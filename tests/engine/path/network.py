@@ -1,4 +1,4 @@
-"""Builds a way of four hosts in network namespaces, each of them a host of an inventory, and breaks it.
+"""Builds a path of four hosts in network namespaces, each of them a host of an inventory, and breaks it.
 
 client 10.66.1.2 - 10.66.1.1 router 10.66.2.1 - 10.66.2.2 node 10.66.3.1 - 10.66.3.2 server (TCP 8080, UDP 5353)
                              router 10.66.4.1 - 10.66.4.2 node     a second link that no route uses
@@ -77,7 +77,7 @@ CLONE_NEWNET = 0x40000000
 
 @cache
 def playbooks() -> Mapping[str, Playbook]:
-    """The playbooks that have a part in paths."""
+    """The playbooks that path traces use."""
     directory = Path(__file__).parents[3] / "playbooks"
     catalog = probes.catalog()
     files = {name: directory / f"{name}.yaml" for name in PLAYBOOKS}
@@ -88,7 +88,7 @@ def playbooks() -> Mapping[str, Playbook]:
 
 
 class Echo(asyncio.DatagramProtocol):
-    """Sends datagrams back."""
+    """Echoes datagrams."""
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self.transport = cast(asyncio.DatagramTransport, transport)
@@ -98,7 +98,7 @@ class Echo(asyncio.DatagramProtocol):
 
 
 async def answer_http_request(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    """Answer a request once it is whole."""
+    """Answer a request once it is complete."""
     with suppress(OSError, asyncio.IncompleteReadError):
         await reader.readuntil(b"\r\n\r\n")
         writer.write(b"HTTP/1.0 204 No Content\r\n\r\n")
@@ -134,7 +134,7 @@ class Network:
     holders: list[subprocess.Popen[bytes]] = field(default_factory=list)
     address_book: AddressCache = field(default_factory=AddressCache)
     cleanups: list[Callable[[], object]] = field(default_factory=list)
-    """Ends the servers."""
+    """Stops the servers."""
     children: list[asyncio.subprocess.Process] = field(default_factory=list)
     """Programs that run on the hosts."""
 
@@ -197,14 +197,14 @@ class Network:
         self.cleanups.append((await asyncio.start_server(answer_http_request, sock=listener)).close)
 
     async def echo(self) -> None:
-        """Start a server that sends datagrams back."""
+        """Start a UDP echo server."""
         listener = self.open_socket("server", socket.SOCK_DGRAM)
         listener.bind(("0.0.0.0", 5353))
         transport, _ = await asyncio.get_running_loop().create_datagram_endpoint(Echo, sock=listener)
         self.cleanups.append(transport.close)
 
     def open_flow(self, to: tuple[str, int]) -> None:
-        """Begin to send datagrams from the client, and go on: the kernel forgets a flow after half a minute."""
+        """Keep sending datagrams from the client, because a conntrack entry expires after 30 seconds."""
         flow = self.open_socket("client", socket.SOCK_DGRAM)
         flow.setblocking(False)
         flow.connect(to)
@@ -212,14 +212,14 @@ class Network:
 
         def send() -> None:
             if flow.fileno() >= 0:
-                with suppress(OSError):  # what came back says that nobody hears it
+                with suppress(OSError):  # an ICMP error reported that nothing is listening
                     flow.send(b"again")
                 asyncio.get_running_loop().call_later(1, send)
 
         send()
 
     def stall_server(self) -> None:
-        """Instead of the server, one that accepts nothing and has a full queue."""
+        """Replace the server with one that accepts nothing and has a full queue."""
         self.stop()
         listener = self.open_socket("server", socket.SOCK_STREAM)
         listener.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
@@ -232,13 +232,13 @@ class Network:
         self.cleanups += [item.close for item in (listener, *clients)]
 
     def stop(self) -> None:
-        """End the servers."""
+        """Stop the servers."""
         for close in self.cleanups:
             close()
         self.cleanups.clear()
 
     def service(self, *unknown: str) -> PathService:
-        """What `netdiag path` asks. Some hosts may be missing in the inventory."""
+        """The service behind `netdiag path`. Some hosts may be left out of the inventory."""
         hosts = {name: host for name, host in HOSTS.items() if name not in unknown}
         observer = Observer(NamespaceShell(self.pids, self.gate), Clock(), probes.catalog())
         return PathService(Inventory(hosts=hosts), playbooks(), observer, Clock(), address_cache=self.address_book)
@@ -263,7 +263,7 @@ class Network:
 
 
 class Clock:
-    """The clock of this machine. That of the application would import all of it."""
+    """The system clock. Using the application's clock would import the whole application."""
 
     def now(self) -> datetime:
         return datetime.now(UTC)
@@ -308,12 +308,12 @@ class NamespaceShell:
         return stdout, child.returncode
 
     async def close(self) -> None:
-        """Nothing is open."""
+        """There is nothing to close."""
 
 
 @asynccontextmanager
 async def network() -> AsyncIterator[Network]:
-    """Build the network, with a server that answers, and take it down."""
+    """Build the network, with a server that answers, and tear it down afterwards."""
     directory = tempfile.TemporaryDirectory()
     gate = GateHost(Path(directory.name))
     gate.allow("allow read", "allow connect anywhere", "allow capture anywhere")

@@ -1,4 +1,4 @@
-"""In a large fleet, the owner of an address is found with few questions, and later ones need fewer."""
+"""In a large fleet, the owner of an address is found with few queries, and later lookups need fewer."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
@@ -19,7 +19,7 @@ CLIENT = NamespaceRef("web-0")
 
 @dataclass(frozen=True, slots=True)
 class FakeObserver(Observer):
-    """Hosts that tell their addresses: that of the inventory, and for some a second one."""
+    """Hosts that report their addresses: the one in the inventory and, for some, a second one."""
 
     second: Mapping[str, str] = field(default_factory=dict)
     asked: list[str] = field(default_factory=list)
@@ -36,7 +36,7 @@ class FakeObserver(Observer):
 async def find_owner(
     observer: FakeObserver, address: str, address_cache: AddressCache, mac: str = ""
 ) -> tuple[str, int]:
-    """Ask a new question. Returns the owner, and how many hosts had to tell their addresses for it."""
+    """Do a new lookup. Returns the owner, and how many hosts were queried for their addresses."""
     observer.asked.clear()
     owner = await OwnerSearch(FLEET, observer, observer.clock, address_cache, 64).find(address, mac, CLIENT)
     return owner[0].host if owner else "", len(observer.asked)

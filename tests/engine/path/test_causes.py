@@ -39,7 +39,7 @@ async def diagnose(
 
 
 def list_roots(report: Report) -> list[tuple[str, str]]:
-    """Each cause as its place and its finding."""
+    """Each cause as its location and its finding."""
     return sorted(
         (finding.evidence.get("broken_at", host.host), finding.evidence.get("path_finding", finding.id))
         for host in report.hosts

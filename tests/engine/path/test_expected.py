@@ -1,4 +1,4 @@
-"""The paths that the inventory expects are tried by sweeps, and a broken one is told with its host and cause."""
+"""Sweeps test the paths that the inventory expects, and report a broken one with its host and cause."""
 
 import os
 from collections.abc import Mapping
@@ -38,7 +38,7 @@ REACH = [{"from": "client,router", "to": "server:8080"}]
 
 
 def make_fleet(shell: Shell, reach: object, hosts: Mapping[str, Host] = BY_ADDRESS) -> FakeFleet:
-    """A bot that sweeps these hosts, and looks at nothing but their expected paths."""
+    """A bot that sweeps these hosts, and checks only their expected paths."""
     catalog = probes.catalog()
     action_catalog = actions.catalog()
     playbooks = {
@@ -76,7 +76,7 @@ async def test_broken_path_is_reported_once_with_its_cause_and_resolved_when_fix
 
 @dataclass
 class StubShell:
-    """Hosts whose attempts came to this; None: the connection to the host ends before."""
+    """Hosts whose attempts have these results. None means that the connection to the host is lost first."""
 
     tried: str | None = None
 

@@ -1,4 +1,4 @@
-"""The way of a connection is found from what each host says about the next one."""
+"""The path of a connection is found from what each host says about the next one."""
 
 from collections.abc import Mapping
 from typing import Any

@@ -1,4 +1,4 @@
-"""The fix for a broken path is proposed with the answer, and the path itself proves it, on real kernels."""
+"""The fix for a broken path is proposed with the answer, and the path itself verifies it, on real kernels."""
 
 import asyncio
 import os
@@ -56,7 +56,7 @@ def read_catalogs() -> tuple[Mapping[str, Probe[Any]], Mapping[str, Action[Any]]
 
 @dataclass
 class Bots:
-    """As many bots as a test starts. They share the hosts and the journal alone."""
+    """Any number of bots, which share only the hosts and the store."""
 
     net: Network
     ledgers: Path

@@ -1,4 +1,4 @@
-"""Against nginx on real kernels, `path` tells a faulty application from a faulty network."""
+"""Against nginx on real kernels, `path` distinguishes a faulty application from a faulty network."""
 
 import asyncio
 import os

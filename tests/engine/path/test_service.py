@@ -1,4 +1,4 @@
-"""On real kernels, the host that stops a connection is named with its cause, and a way that works is left in peace."""
+"""On real kernels, the host that stops a connection is named with its cause, and a working path is not flagged."""
 
 import asyncio
 import os
@@ -23,7 +23,7 @@ Step = Callable[[Network], Awaitable[object]]
 
 @dataclass(frozen=True)
 class Case:
-    """A fault, its remedy, and the answer to whether the client reaches the server. Without a remedy, all is well."""
+    """A fault, its fix, and the answer to whether the client reaches the server. A case without a fix is healthy."""
 
     breaks: Sequence[Step]
     host: str = ""
@@ -35,7 +35,7 @@ class Case:
     unknown: Sequence[str] = ()
     """Hosts that the inventory does not have. Without the server, it is a pod of the node."""
     packets: str = ""
-    """What a capture says of them, as a pattern. Without it, there is none."""
+    """A pattern for the capture's summary of the packets. If it is empty, there is no capture."""
 
 
 def run_on(host: str, script: str) -> Sequence[Step]:
@@ -52,7 +52,7 @@ async def serve(net: Network, address: str = "0.0.0.0", port: int = 8080) -> Non
 
 
 async def serve_datagrams(net: Network) -> None:
-    """An old flow keeps the translation that a rule gave it, though the rule has changed."""
+    """An existing conntrack entry keeps its NAT mapping, although the rule has changed."""
     await net.echo()
     await asyncio.to_thread(net.run, "node", NAT.format("udp", 5353, "10.66.3.77"))
     net.open_flow(("10.66.9.9", 5353))
@@ -80,7 +80,7 @@ UNRELATED_RULES = "iptables-legacy -A FORWARD -p udp -j DROP; iptables-legacy -A
 
 
 def make_firewall_case(host: str, tool: str, words: str, cause: str = "path-filtered") -> Case:
-    """A rule of the packet filter that denies the connection."""
+    """A firewall rule that denies the connection."""
     return Case(run_on(host, f"{tool} -A {words}"), host, cause, run_on(host, f"{tool} -F"))
 
 
@@ -193,7 +193,7 @@ CASES = {name: case for cases in NETWORKS for name, case in cases.items()}
 
 @pytest.fixture(scope="module")
 def answers() -> Mapping[str, Sequence[PathReport]]:
-    """The answers to each case: with the fault, and when it is mended.
+    """The answers to each case: with the fault, and after it is fixed.
 
     If a later case asks about the same server, its answer shows that: it names only the next fault.
     """

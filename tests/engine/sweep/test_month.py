@@ -1,7 +1,7 @@
 """Simulates a month of 80 hosts with scripted faults: each change is notified within one sweep and only once.
 
 Clock, chat and store are fakes. Everything else is the real code: due times and missed runs, reading, parsing, the
-shipped playbooks, evaluation, the lifecycle of faults, digests, silences and the desk. Hosts answer with recorded
+shipped playbooks, evaluation, the lifecycle of faults, digests, silences and the operations. Hosts answer with recorded
 visits. To save time, each distinct visit is evaluated once per host and its report is reused. Measures and kernel
 settings do not change, because other tests cover trends and fleet comparisons.
 """
@@ -301,7 +301,7 @@ def actual_causes(month: Month, host: str, now: datetime) -> Mapping[Key, tuple[
 
 
 def list_updates(month: Month, channel: str) -> Iterator[tuple[datetime, Key, str]]:
-    """The news that the channel received, run by run: (time, fault, kind of news)."""
+    """The updates that the channel received, run by run: (time, fault, kind of update)."""
     by_key = {key: when for when, _, key in month.runs}
     for key, message in month.fleet.notifier.messages.items():
         if message.channel == channel and message.digests:
@@ -340,7 +340,7 @@ async def test_simulated_month_reports_each_fault_change_once_and_on_time(
 
 
 def check_channel(month: Month, channel: str) -> None:
-    """Check that no news is repeated or false, and that every change is notified in time."""
+    """Check that no update is repeated or false, and that every change is notified in time."""
     reported: dict[Key, dict[datetime, str]] = {}
     for when, key, kind in list_updates(month, channel):
         if kind != "remind":
@@ -368,7 +368,7 @@ def check_channel(month: Month, channel: str) -> None:
 
 @dataclass
 class ChannelChecker:
-    """Compares the news in the channel with the scripted faults."""
+    """Compares the updates in the channel with the scripted faults."""
 
     month: Month
     channel: str

@@ -41,7 +41,7 @@ class PausePoint:
 
 
 class PausingProxy:
-    """A history or journal whose calls pass through a gate."""
+    """A history or store whose calls pass through a gate."""
 
     def __init__(self, real: Any, gate: PausePoint) -> None:
         self._real = real
@@ -131,7 +131,7 @@ async def test_updates_are_posted_once_wherever_one_replica_stalls(stores: Seque
 
 
 async def test_updates_are_posted_once_if_both_replicas_stall_while_posting() -> None:
-    """Block both processes at every pair of calls after both have stored the same news. Only one may post it.
+    """Block both processes at every pair of calls after both have stored the same update. Only one may post it.
 
     There are many pairs: this is done in memory, too.
     """

@@ -234,7 +234,7 @@ async def test_two_processes_share_the_runs(stores: Stores, clock: FakeClock) ->
 
 
 async def run_long_sweep(bot: SchedulerHarness, minutes: int) -> None:
-    """Start a due run that lasts this long, and check the sweeps every five minutes, when they were told it goes on."""
+    """Start a due run that lasts this long, and poll the sweeps every five minutes, after its lease was renewed."""
     bot.runs.gate = asyncio.Event()
     async with bot.scheduler.task_scope():
         for _ in range(0, minutes, 5):
@@ -320,11 +320,11 @@ async def test_manual_run_is_refused_while_one_is_in_progress(history: FleetHist
 async def test_run_is_resumed_after_a_crash_at_any_write(
     stores: Stores, clock: FakeClock, write: int, after: bool
 ) -> None:
-    """Before each of its five writes, and after the last. After one of the others is before the next."""
+    """Crash before each of its five writes, and after the last. After any other write equals before the next."""
     history = stores.history
     first = make_scheduler(history, clock, SWEEP, store=stores.store)
     await first.poll()
-    clock.tick(900 + 1900)  # two runs were missed, one is started late. Writes: notes, claim, judged, told, mark
+    clock.tick(900 + 1900)  # two runs were missed, one starts late. Writes: notes, claim, evaluated, posted, mark
     count = [0]
     crashing_history, store = (CrashingStore(real, count, write, after=after) for real in (history, first.store))
     crashing_bot = make_scheduler(crashing_history, clock, SWEEP, store=store)
