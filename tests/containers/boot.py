@@ -21,7 +21,8 @@ INIT_SCRIPT = """
 cd "$1"; mount --rbind root root; cd root
 mount -t proc proc proc; mount -t sysfs sysfs sys; mount -t cgroup2 cgroup2 sys/fs/cgroup
 mount -t tmpfs -o mode=755 tmpfs dev; mkdir -p dev/pts dev/net old
-for name in null zero full random urandom tty net/tun; do touch dev/$name; mount --bind /dev/$name dev/$name; done
+for name in null zero full random urandom tty; do touch dev/$name; mount --bind /dev/$name dev/$name; done
+touch dev/net/tun; mount --bind ../tun dev/net/tun
 mount -t devpts -o newinstance,ptmxmode=666,gid=5 devpts dev/pts; ln -s pts/ptmx dev/ptmx
 for path in var/lib/docker var/lib/containerd var/lib/containers home; do
     mkdir -p $path ../data/$path; mount --bind ../data/$path $path

@@ -13,6 +13,8 @@ from tests.machines.network import DNS_SERVER, GATEWAY, Network, wait_for
 PREPARE_SCRIPT = """
 mkdir -p {place}; cd {place}; mkdir upper work root data; chown {owner} upper data
 mount -t overlay -o lowerdir={lower},upperdir=upper,workdir=work overlay root
+# The machine gets its own node, as from systemd-nspawn: without udev, only root can open this computer's.
+[ -e tun ] || mknod -m 666 tun c 10 200
 cd root/etc
 echo {name} >hostname
 printf '127.0.0.1 localhost\\n{address} {name}\\n' >hosts
