@@ -105,5 +105,8 @@ def test_kube_proxy_without_the_api_server_is_reported(cluster: Cluster, shop: S
 
 def test_pods_counts_the_listeners_of_quiet_pods(cluster: Cluster, shop: Shop) -> None:
     (host,) = cluster.json("pods", "node-1")["hosts"]
-    listeners = {row["label"]: row["values"]["listeners"] for row in host["rows"]}
-    assert (listeners[shop.pod_name("web")], listeners[shop.pod_name("client")]) == (1, 0)
+    values = {row["label"]: row["values"] for row in host["rows"]}
+    assert values[shop.pod_name("web")]["listeners"] == 1
+    client = values[shop.pod_name("client")]
+    # If the visit meets one of the client's connections, it cannot rule out that this socket is a listener.
+    assert client["listeners"] in ((0, None) if client["tcp"] else (0,))
