@@ -184,7 +184,8 @@ async def test_forwarded_flows_are_not_checked_if_conntrack_cannot_be_read() -> 
         )
         observer = replace(service.observer, probes={**service.observer.probes, probe.name: restricted_probe})
         await perform(net, 'router! ! command -v conntrack || mount --bind /bin/false "$(command -v conntrack)"')
-        host = service.inventory.hosts["router"]
+        # A gate would refuse the edited probe.
+        host = service.inventory.hosts["router"].model_copy(update={"gate": False})
         selected_playbooks = [playbooks()["traffic"]]
         report = diagnose_host(host, await observer.observe(host, selected_playbooks), selected_playbooks, {})
     assert report.status == "unknown"
