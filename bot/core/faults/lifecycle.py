@@ -330,7 +330,8 @@ def _update_from_state(
         stage = transition.confirmed
     else:
         stage = transition.unconfirmed
-    update = _observed_fields(host, observed) | {"last": at, "stage": stage, "streak": streak}
+    last_seen_at = max(at, fault.last) if fault else at  # a sweep can be stored after a diagnosis that started later
+    update = _observed_fields(host, observed) | {"last": last_seen_at, "stage": stage, "streak": streak}
     if fault is None:
         fault = _create_fault(host, observed, FaultStage.UNCONFIRMED, at)
     elif fault.stage is FaultStage.RESOLVED:

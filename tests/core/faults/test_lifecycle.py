@@ -100,6 +100,11 @@ def test_transition_table_covers_every_stage_and_observation() -> None:
     } - {(None, False)}
 
 
+def test_older_observation_that_is_stored_late_keeps_the_last_seen_time():
+    *_, fault = apply_observations("ww", interval=-timedelta(seconds=1))
+    assert fault.last == START
+
+
 def test_fault_records_each_recurrence() -> None:
     *_, fault = apply_observations("w--w")
     assert fault is not None
