@@ -116,7 +116,8 @@ async def check_messages(team: Team) -> AsyncIterator[str]:
             yield f"{host} is listed as {status}, and its value is {team.hosts.value(host)}"
         for message in [message for message in messages if message.text.startswith((f"{host}:", f"{host} fixed"))]:
             is_report = "run.evidence" in actions(message)
-            if (is_fixed and is_report and IMPACT in message.text) or (not is_fixed and RECOVERY_TEXT in message.text):
+            claims_impact = IMPACT in message.text.replace(f"{IMPACT} (intermittent)", "")
+            if (is_fixed and is_report and claims_impact) or (not is_fixed and RECOVERY_TEXT in message.text):
                 yield f"the value is {team.hosts.value(host)}: {message.text}"
 
 

@@ -318,6 +318,9 @@ def _build_base_cause(line: DigestItem | OpenCause, label: str, digest: Digest) 
     if line.id == CHANGED and short:  # its title does not name the setting
         impact = short
         short = ""
+    is_flapping = line.flapping if isinstance(line, OpenCause) else line.news is UpdateKind.FLAPPING
+    if is_flapping:  # it may be absent right now, and a notification shows only this text
+        impact += " (intermittent)"
     return VerdictCause(
         id=line.id,
         severity=line.severity,
