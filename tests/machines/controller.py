@@ -106,7 +106,9 @@ class Netdiag:
         return script.stdout
 
     def install_gate(self, machine: Machine, verb: str = "install", *options: str) -> str:
-        return machine.sh(f"cat >/run/gate.sh; sh /run/gate.sh {verb}", stdin=self.write_installer(*options))
+        installer = self.write_installer(*options)
+        # A User-Mode Linux guest that shares its CPU can take minutes.
+        return machine.sh(f"cat >/run/gate.sh; sh /run/gate.sh {verb}", stdin=installer, within=600)
 
     def cli(self, *args: str, user: str = "alice", within: float = 300) -> Result:
         """Run `netdiag ARGS` in the installation's directory."""
