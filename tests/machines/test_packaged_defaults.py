@@ -36,7 +36,7 @@ def test_an_unmodified_nginx_gets_its_default_backlog(machine: Machine, netdiag:
     with clients(machine, 80, rate=server.rate) as load:
         assert load.measure(4).failed
         report = netdiag.diagnose(machine)
-        assert find_cause(report)["evidence"]["unit"] == server.unit
+        assert find_cause(report)["evidence"].get("unit") == server.unit, str(find_cause(report))
         (fix,) = report["proposals"]
         assert netdiag.approve(fix["change"])["effect"] == "resolved"
         assert read_backlog(machine, server) in server.backlog
