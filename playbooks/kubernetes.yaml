@@ -124,6 +124,9 @@ findings:
       target_port: e.port
       listening_on: e.other_ports
       pod: e.pod
+      server_pods: >-
+        kube_proxy.endpoints.filter(o, o.frontends == e.frontends && o.port == e.port && size(o.bound) == 0)
+        .map(o, o.pod)
       addresses: e.frontends
     inspect:
       - {run: "ss -ltun", netns: e.netns}
@@ -141,13 +144,14 @@ findings:
       target_port: {label: Target port}
       listening_on: {label: Pod listens on}
       pod: {label: Pod}
+      server_pods: {label: Affected pods}
       addresses: {label: Addresses}
     by_hand:
       - say: >-
           {misconfigured ? "Set the " + field + " to " + string(e.other_ports[0]) + ", or make the application listen on "
           + string(e.port) : "Check the pod's log to find out why it is not listening, and give it a readiness probe"}
         run: "nsenter -t {netns.namespaces[e.netns].pid} -n ss -ltnp"
-    explains: [ipvs-real-server-refuses, path-not-listening]
+    explains: [ipvs-real-server-refuses, path-not-listening, connections-failing]
     looks_like:
       - >-
         An unused port, such as one for metrics, is not reported if the Service has another working port and no
@@ -180,6 +184,7 @@ findings:
       resets: refused
       listening_on: e.bound
       pod: e.pod
+      server_pods: "[e.pod]"
       name: name
     inspect:
       - {run: "ss -ltun", netns: e.netns}
@@ -195,13 +200,14 @@ findings:
       resets: {label: Refused by the pod during the check, unit: connections, proves: true}
       listening_on: {label: Pod listens on}
       pod: {label: Pod}
+      server_pods: {label: Affected pods}
       name: {label: Exposed by}
     by_hand:
       - say: >-
           Make the application listen on all addresses ({"0.0.0.0" in e.bound ? ":: instead of 0.0.0.0" : "0.0.0.0, or
           :: for IPv6"}), and redeploy it
         run: "nsenter -t {netns.namespaces[e.netns].pid} -n ss -ltnp"
-    explains: [ipvs-real-server-refuses, path-loopback-only]
+    explains: [ipvs-real-server-refuses, path-loopback-only, connections-failing]
     looks_like:
       - An admin port that is deliberately bound to loopback is not reported, because no Service targets it.
     sources:

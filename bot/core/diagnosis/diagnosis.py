@@ -497,6 +497,8 @@ def _applies_to(cause: Finding, symptom: Finding) -> bool:
     """A cause that lists its clients explains only their flows and, without a namespace, nothing in other ones."""
     if "client_pods" in cause.evidence and "source" in symptom.scope:
         return False
+    if "server_pods" in cause.evidence and "source" in symptom.scope and not _arrives_at_server(symptom, cause):
+        return False
     explains_only_clients = (
         "client_pods" in cause.evidence and _namespace_of(cause) is None and _namespace_of(symptom) is not None
     )
@@ -507,6 +509,12 @@ def _applies_to(cause: Finding, symptom: Finding) -> bool:
 def _is_client(symptom: Finding, cause: Finding) -> bool:
     clients = cause.evidence.get("client_pods")
     return isinstance(clients, list | tuple) and symptom.evidence.get("namespace") in clients
+
+
+def _arrives_at_server(flow: Finding, cause: Finding) -> bool:
+    servers = cause.evidence["server_pods"]
+    is_inbound = flow.evidence.get("direction") == "inbound"
+    return is_inbound and isinstance(servers, list | tuple) and flow.evidence.get("namespace") in servers
 
 
 def _namespace_of(finding: Finding) -> str | None:

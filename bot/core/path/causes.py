@@ -9,13 +9,7 @@ from enum import IntEnum, auto
 
 from bot.core.diagnosis.diagnosis import sort_findings
 from bot.core.path.answer import PathHop, PathReport, format_hop
-from bot.core.path.observed import (
-    CONNECTIONS_FAILING,
-    find_proven_cause,
-    find_same_cause,
-    is_observation,
-    namespace_of_finding,
-)
+from bot.core.path.observed import find_proven_cause, find_same_cause, is_observation, namespace_of_finding
 from bot.core.path.question import PathQuestion
 from bot.core.path.ranking import get_traits, layer_order
 from bot.core.playbook.playbook import Playbook
@@ -94,7 +88,6 @@ def link_causes(
             *proof.superseded_findings,
             *_list_observations(proof, reports),
             *_list_rejections(proof, reports),
-            *_list_inbound_refusals(proof, reports),
         ):
             local_root = _find_local_root(symptom, reports[symptom.host])
             root_by_fingerprint.setdefault(local_root.finding.fingerprint, root)
@@ -243,28 +236,6 @@ def _list_rejections(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> 
             is_about_client = bool(wrong_address) and finding.evidence.get("top_client") == wrong_address
             if is_about_client and finding.explained_by is None and is_observation(finding):
                 yield _HostFinding(report.host, finding)
-
-
-def _list_inbound_refusals(proof: _ProvenTrace, reports: Mapping[str, HostReport]) -> Iterator[_HostFinding]:
-    """The server's own view of the connections to its closed port. Behind NAT, the client uses another address."""
-    if get_traits(proof.cause).layer is not Layer.CONNECTION or proof.hop.host not in reports:
-        return
-    closed_port = {
-        "kind": "refused",
-        "direction": "inbound",
-        "namespace": proof.hop.namespace,
-        "protocol": proof.question.protocol,
-        "to": proof.cause.scope.get("to"),
-        "port": proof.cause.scope.get("port"),
-    }
-    for finding in reports[proof.hop.host].findings:
-        attributes = {**finding.evidence, **finding.scope}
-        if (
-            finding.id == CONNECTIONS_FAILING
-            and finding.explained_by is None
-            and closed_port.items() <= attributes.items()
-        ):
-            yield _HostFinding(proof.hop.host, finding)
 
 
 def _follows_from(observation: Finding, hop: PathHop, proof: _ProvenTrace) -> bool:

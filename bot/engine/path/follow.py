@@ -72,7 +72,7 @@ class FlowFollower:
         observation_fingerprints = {finding.fingerprint for finding in report.findings if is_observation(finding)}
         flow_questions: dict[str, PathQuestion] = {}
         route_questions: dict[str, PathQuestion] = {}
-        for finding in sorted(report.findings, key=_rank_for_tracing):
+        for finding in report.findings:
             if finding.id not in TRACED_FINDINGS or finding.period:
                 continue
             is_suspected = finding.severity is Severity.INFO
@@ -163,12 +163,6 @@ class FlowFollower:
             detail for detail in first_hop.details if find_same_cause(first_hop, detail, [finding], playbooks)
         ]
         return bool(repeated_findings) and cause not in repeated_findings
-
-
-def _rank_for_tracing(finding: Finding) -> tuple[bool, int, bool]:
-    """A sort key. A client's trace also explains the refusals that its server sees, so those are traced last."""
-    is_inbound_refusal = finding.evidence.get("direction") == "inbound" and finding.scope.get("kind") == "refused"
-    return finding.explained_by is not None, SEVERITY_RANK[finding.severity], is_inbound_refusal
 
 
 def _flow_key(question: PathQuestion) -> FlowKey:

@@ -91,24 +91,6 @@ def test_an_observation_is_explained_only_if_the_cause_can_produce_it(name: str)
     assert roots == (["client"] if explained else ["client", host])
 
 
-@pytest.mark.parametrize(
-    ("difference", "roots"),
-    [
-        ({}, ["client"]),
-        ({"port": 443}, ["client", "web"]),
-        ({"to": "10.244.1.11"}, ["client", "web"]),
-        ({"protocol": "udp"}, ["client", "web"]),
-        ({"namespace": "shop"}, ["client", "web"]),
-    ],
-)
-def test_closed_port_behind_nat_explains_only_its_own_inbound_refusals(difference, roots):
-    endpoint = {"to": "10.244.1.10", "port": 8080}
-    cause = make_cause("path-not-listening", "connection", "symptom", "downtime", scope=endpoint)
-    flow = {"kind": "refused", "direction": "inbound", "namespace": "host", "protocol": "tcp", **endpoint, **difference}
-    refusals = make_finding("", "connections-failing", playbook="traffic", scope=flow)
-    assert list_roots(make_trace(make_question("client"), "web", cause), seen=("web", refusals)) == roots
-
-
 def test_two_rules_of_one_firewall_are_two_causes() -> None:
     other = make_cause("path-filtered", "firewall", evidence={"rule": "-j REJECT"})
     first = make_trace(make_question("client"), "gw", FIREWALL_CAUSE)
