@@ -12,7 +12,8 @@ from tests.slow.capped import NETDIAG, needs_root, run_netdiag, write
 pytestmark = [needs_root, pytest.mark.timeout(900)]
 
 MOUNT_STUBS = "mount -t overlay none -o lowerdir=$PWD/bin:/usr/sbin /usr/sbin"
-CHRONY = f"{MOUNT_STUBS}; mkdir /run/chrony; echo 1 >/run/chrony/chronyd.pid"
+# chronyc is only run if there is a process named chronyd.
+CHRONY = f"{MOUNT_STUBS}; cp /bin/sleep chronyd; setsid -f ./chronyd 800"
 TRACKING = "echo 'System time : 0.000001 seconds fast of NTP time'; echo 'Leap status : Normal'"
 POLICY = """\
 people: {alice: {terminal: root}, bob: {terminal: daemon}}
