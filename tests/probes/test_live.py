@@ -49,9 +49,9 @@ def run_visit(shell: tuple[str, ...]) -> tuple[Mapping[str, Any], Mapping[str, A
         program.flush()
         argv = [*UNSHARE, sys.executable, host.__file__, program.name, *shell]
         result = subprocess.run(argv, capture_output=True, text=True, timeout=120, check=True)
-    ground_truth = json.loads(result.stdout)
-    outcomes = parse_output(ground_truth["stdout"].encode("latin-1"), PROBES, nonce=NONCE, root=True)
-    return ground_truth, outcomes
+    kernel_state = json.loads(result.stdout)
+    outcomes = parse_output(kernel_state["stdout"].encode("latin-1"), PROBES, nonce=NONCE, root=True)
+    return kernel_state, outcomes
 
 
 @pytest.fixture(params=SHELLS.values(), ids=SHELLS.keys())
@@ -62,8 +62,8 @@ def shell(request: pytest.FixtureRequest) -> tuple[str, ...]:
 
 
 def test_every_probe_has_its_evidence(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
-    assert ground_truth["stderr"] == ""
+    kernel_state, outcomes = run_visit(shell)
+    assert kernel_state["stderr"] == ""
     reason_by_probe = {
         name: outcome.reason for name, outcome in outcomes.items() if isinstance(outcome, Unknown) and outcome.applies
     }
@@ -71,23 +71,23 @@ def test_every_probe_has_its_evidence(shell) -> None:
 
 
 def test_the_full_queue_is_seen_in_every_sample_with_its_owner(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     samples = [
-        next(listener for listener in facts.listeners if listener.port == ground_truth["queue"]["port"])
+        next(listener for listener in facts.listeners if listener.port == kernel_state["queue"]["port"])
         for facts in outcomes["listen_queues"]
     ]
     assert [
         (listener.recv_q, listener.send_q, listener.inode, listener.pid, listener.netns_label) for listener in samples
-    ] == [(4, 3, ground_truth["queue"]["inode"], ground_truth["queue"]["pid"], "host")] * 3
-    assert samples[0].netns == str(ground_truth["netns"])
+    ] == [(4, 3, kernel_state["queue"]["inode"], kernel_state["queue"]["pid"], "host")] * 3
+    assert samples[0].netns == str(kernel_state["netns"])
     assert samples[0].process.startswith("python")
     # the socket's own drops rise with each connection attempt, and are all that the namespace counted
-    assert 0 < samples[0].drops <= samples[2].drops <= ground_truth["overflows"]
+    assert 0 < samples[0].drops <= samples[2].drops <= kernel_state["overflows"]
 
 
 def test_silent_peer_is_reported_with_its_unacknowledged_bytes(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
-    (peer,) = (peer for peer in outcomes["silent_peers"][0].peers if peer.netns == str(ground_truth["hanging"]))
+    kernel_state, outcomes = run_visit(shell)
+    (peer,) = (peer for peer in outcomes["silent_peers"][0].peers if peer.netns == str(kernel_state["hanging"]))
     assert (peer.address, peer.port, peer.client) == (host.DEAD_SERVER, 2049, False)
     assert (peer.connections, peer.connects, peer.waiting) == (
         host.HANGING_CONNECTIONS,
@@ -100,28 +100,28 @@ def test_silent_peer_is_reported_with_its_unacknowledged_bytes(shell) -> None:
 
 
 def test_namespace_without_queued_connections_is_not_entered(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     entered_namespaces = {listener.netns for facts in outcomes["listen_queues"] for listener in facts.listeners}
-    assert entered_namespaces == {str(ground_truth["netns"]), str(ground_truth["inside"]["netns"])}
+    assert entered_namespaces == {str(kernel_state["netns"]), str(kernel_state["inside"]["netns"])}
     longest_queue = max(
         listener.recv_q
         for listener in outcomes["listen_queues"][0].listeners
-        if listener.netns == str(ground_truth["inside"]["netns"])
+        if listener.netns == str(kernel_state["inside"]["netns"])
     )
     assert longest_queue == host.QUEUED_CLIENTS
     # with busybox's timeout the sections do not share a shell, so this probe does not know what changed before
     sysctl_namespaces = set(outcomes["sysctl_net"][0].namespaces)
-    sysctl_namespaces -= {str(ground_truth["hanging"])}  # where segments are retransmitted
+    sysctl_namespaces -= {str(kernel_state["hanging"])}  # where segments are retransmitted
     assert sysctl_namespaces == entered_namespaces or (shell[0] == "busybox" and sysctl_namespaces > entered_namespaces)
 
 
 def test_overflows_are_counted_within_the_window_only(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     (facts,) = outcomes["tcp_ext"]
-    host_counters = facts.namespaces[str(ground_truth["netns"])]
-    leaker_namespace = facts.namespaces[str(ground_truth["inside"]["netns"])]
+    host_counters = facts.namespaces[str(kernel_state["netns"])]
+    leaker_namespace = facts.namespaces[str(kernel_state["inside"]["netns"])]
     assert (
-        0 < host_counters.delta["ListenOverflows"] < host_counters.value["ListenOverflows"] <= ground_truth["overflows"]
+        0 < host_counters.delta["ListenOverflows"] < host_counters.value["ListenOverflows"] <= kernel_state["overflows"]
     )
     assert host_counters.rate["ListenOverflows"] == pytest.approx(
         host_counters.delta["ListenOverflows"] / facts.seconds, rel=0.05
@@ -134,48 +134,48 @@ def test_overflows_are_counted_within_the_window_only(shell) -> None:
 
 
 def test_detached_and_close_wait_sockets_are_counted_separately(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
-    leaker = next(process for process in facts.processes if process.pid == ground_truth["inside"]["pid"])
+    leaker = next(process for process in facts.processes if process.pid == kernel_state["inside"]["pid"])
     assert leaker.detached == host.RESET_SOCKETS
     assert leaker.by_state["close_wait"] == host.CLOSE_WAIT
-    assert leaker.netns == str(ground_truth["inside"]["netns"])
+    assert leaker.netns == str(kernel_state["inside"]["netns"])
     assert leaker.fd_limit > 0
-    assert facts.listeners[str(ground_truth["queue"]["inode"])] == ground_truth["queue"]["pid"]
+    assert facts.listeners[str(kernel_state["queue"]["inode"])] == kernel_state["queue"]["pid"]
 
 
 def test_unusual_process_names_are_preserved(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
     names = {process.pid: process.process for process in facts.processes}
-    assert names[ground_truth["queue"]["pid"]] == "python [/]x"
-    assert names[ground_truth["inside"]["pid"]] == "[/]x ) S 1 1 1 "
-    assert names[ground_truth["estranged"]] == r"a\u2028b\x0d\x1b[31m"
+    assert names[kernel_state["queue"]["pid"]] == "python [/]x"
+    assert names[kernel_state["inside"]["pid"]] == "[/]x ) S 1 1 1 "
+    assert names[kernel_state["estranged"]] == r"a\u2028b\x0d\x1b[31m"
     assert {acceptor.process for acceptor in outcomes["acceptors"][0].acceptors} == {"python [/]x"}
 
 
 def test_sockets_of_another_namespace_are_not_counted_as_detached(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     (facts,) = outcomes["socket_fds"]
-    foreign_holder = next(process for process in facts.processes if process.pid == ground_truth["estranged"])
+    foreign_holder = next(process for process in facts.processes if process.pid == kernel_state["estranged"])
     assert foreign_holder.by_state == {"established": 2 * host.FOREIGN_SOCKETS}
     assert foreign_holder.detached == 0
-    assert foreign_holder.netns == str(ground_truth["netns"])
+    assert foreign_holder.netns == str(kernel_state["netns"])
 
 
 def test_sysctls_are_read_per_namespace(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     (netns_facts,), (parameters,) = outcomes["netns"], outcomes["sysctl_net"]
-    host_netns = str(ground_truth["netns"])
-    leaker_netns = str(ground_truth["inside"]["netns"])
+    host_netns = str(kernel_state["netns"])
+    leaker_netns = str(kernel_state["inside"]["netns"])
     assert set(netns_facts.namespaces) == {
         host_netns,
         leaker_netns,
-        *(str(ground_truth[name]) for name in ("calm", "busy", "hanging")),
+        *(str(kernel_state[name]) for name in ("calm", "busy", "hanging")),
     }
     assert netns_facts.namespaces[host_netns].host
     assert (netns_facts.namespaces[leaker_netns].pid, netns_facts.namespaces[leaker_netns].processes) == (
-        ground_truth["inside"]["pid"],
+        kernel_state["inside"]["pid"],
         1,
     )
     assert parameters.namespaces[leaker_netns]["net.core.somaxconn"] == "77"
@@ -187,24 +187,24 @@ def test_sysctls_are_read_per_namespace(shell) -> None:
 
 
 def test_socket_counts_match_the_kernel(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     (facts,) = outcomes["sockstat"]
-    assert facts.namespaces[str(ground_truth["inside"]["netns"])].tcp6_inuse == 1 + host.CLOSE_WAIT
+    assert facts.namespaces[str(kernel_state["inside"]["netns"])].tcp6_inuse == 1 + host.CLOSE_WAIT
     assert facts.tcp_alloc >= facts.tcp_inuse_all
-    words = ground_truth["inside_sockstat"].split()
-    assert facts.namespaces[str(ground_truth["inside"]["netns"])].tcp_inuse == int(words[words.index("TCP:") + 2])
+    words = kernel_state["inside_sockstat"].split()
+    assert facts.namespaces[str(kernel_state["inside"]["netns"])].tcp_inuse == int(words[words.index("TCP:") + 2])
 
 
 def test_a_visit_changes_nothing(shell) -> None:
-    ground_truth, _ = run_visit(shell)
-    assert ground_truth["sysctls_after"] == ground_truth["sysctls_before"]
-    assert len(ground_truth["sysctls_before"]) > 100
+    kernel_state, _ = run_visit(shell)
+    assert kernel_state["sysctls_after"] == kernel_state["sysctls_before"]
+    assert len(kernel_state["sysctls_before"]) > 100
 
 
 def test_replayed_recording_gives_the_same_outcomes(shell) -> None:
-    ground_truth, outcomes = run_visit(shell)
+    kernel_state, outcomes = run_visit(shell)
     recording = make_recording(
-        ground_truth["stdout"].encode("latin-1"), PROBES, NONCE, host="h", taken="2024-01-01T00:00:00Z", root=True
+        kernel_state["stdout"].encode("latin-1"), PROBES, NONCE, host="h", taken="2024-01-01T00:00:00Z", root=True
     )
     replay_nonce = "fedcba9876543210fedcba9876543210"
     stdout = replay_recording(load_recording(dump_recording(recording)), compose_program(PROBES, nonce=replay_nonce))
@@ -223,42 +223,42 @@ def login(request: pytest.FixtureRequest) -> tuple[str, ...]:
 
 
 def test_unprivileged_login_reads_the_host_queue_and_counters(login) -> None:
-    ground_truth, outcomes = run_visit(login)
+    kernel_state, outcomes = run_visit(login)
     unknown_probes = {name for name, outcome in outcomes.items() if isinstance(outcome, Unknown) and outcome.applies}
     needs_root = {probe.name for probe in PROBES if probe.root}
     assert unknown_probes <= {"kernel_log"} | needs_root, "everybody may read the kernel's log on some hosts"
     samples = [
-        next(listener for listener in facts.listeners if listener.port == ground_truth["queue"]["port"])
+        next(listener for listener in facts.listeners if listener.port == kernel_state["queue"]["port"])
         for facts in outcomes["listen_queues"]
     ]
     assert [(listener.recv_q, listener.send_q, listener.netns_label) for listener in samples] == [(4, 3, "host")] * 3
-    host_counters = outcomes["tcp_ext"][0].namespaces[str(ground_truth["netns"])]
+    host_counters = outcomes["tcp_ext"][0].namespaces[str(kernel_state["netns"])]
     assert (
-        0 < host_counters.delta["ListenOverflows"] < host_counters.value["ListenOverflows"] <= ground_truth["overflows"]
+        0 < host_counters.delta["ListenOverflows"] < host_counters.value["ListenOverflows"] <= kernel_state["overflows"]
     )
-    assert outcomes["sysctl_net"][0].namespaces[str(ground_truth["netns"])]["net.core.somaxconn"].isdecimal()
+    assert outcomes["sysctl_net"][0].namespaces[str(kernel_state["netns"])]["net.core.somaxconn"].isdecimal()
 
 
 def test_unprivileged_login_lists_namespaces_and_reports_denied_reads(login) -> None:
-    ground_truth, outcomes = run_visit(login)
+    kernel_state, outcomes = run_visit(login)
     (netns_facts,), (counts,), (sockets,) = outcomes["netns"], outcomes["sockstat"], outcomes["socket_fds"]
     assert [namespace.id for namespace in netns_facts.namespaces.values() if namespace.host] == [
-        str(ground_truth["netns"])
+        str(kernel_state["netns"])
     ]
     created_namespaces = {
-        ground_truth["netns"],
-        ground_truth["inside"]["netns"],
-        ground_truth["calm"],
-        ground_truth["busy"],
-        ground_truth["hanging"],
+        kernel_state["netns"],
+        kernel_state["inside"]["netns"],
+        kernel_state["calm"],
+        kernel_state["busy"],
+        kernel_state["hanging"],
     }
     assert len(netns_facts.namespaces) == len(created_namespaces)
     assert len(netns_facts.nameless) == len(netns_facts.namespaces) - 1
     assert netns_facts.unseen == []
     leaker_namespace = next(
-        namespace for namespace in netns_facts.namespaces.values() if namespace.pid == ground_truth["inside"]["pid"]
+        namespace for namespace in netns_facts.namespaces.values() if namespace.pid == kernel_state["inside"]["pid"]
     )
-    words = ground_truth["inside_sockstat"].split()
+    words = kernel_state["inside_sockstat"].split()
     assert counts.namespaces[leaker_namespace.id].tcp_inuse == int(words[words.index("TCP:") + 2])
     assert len(sockets.unseen) == 1
     assert "cannot be read: permission denied" in sockets.unseen[0]
