@@ -8,10 +8,6 @@ from collections.abc import Callable
 from importlib import import_module
 
 
-async def _return_empty_list(*_args: object, **_kwargs: object) -> list[object]:
-    return []
-
-
 async def _return_empty_dict(*_args: object, **_kwargs: object) -> dict[str, object]:
     return {}
 
@@ -39,7 +35,7 @@ ADDED_METHODS: dict[str, dict[str, Callable[..., object]]] = {
         "events": _return_empty_dict,
         "put_totals": _discard,
         "record_config": _discard,
-        "totals": _return_empty_list,
+        "totals": _return_empty_dict,
     },
 }
 """The default for each method that was added to a released protocol."""

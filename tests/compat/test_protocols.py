@@ -36,7 +36,7 @@ class DerivedHistory(FleetHistory):
 async def test_old_history_gets_the_added_methods_and_ignores_the_added_argument(history_class):
     history = history_class()
     complete_implementation(history, "bot.engine.ports.store:FleetHistory")
-    assert await history.totals("web-1") == []
+    assert await history.totals(["web-1"]) == {}
     assert await history.events(["web-1"], since=None) == {}
     assert await history.settings(["web-1"], include_parts=True) == ["web-1"]
 

@@ -300,9 +300,13 @@ class MemoryHistory:
             host: matches for host, matches in self.stored_changes.items() if host in hosts and matches[-1].at >= since
         }
 
-    async def totals(self, host: str) -> Sequence[PackedTotals]:
+    async def totals(self, hosts: Sequence[str]) -> Mapping[str, Sequence[PackedTotals]]:
         self._require_up()
-        return [totals for (name, _), (_, totals) in self.counters.items() if name == host]
+        totals_by_host: dict[str, list[PackedTotals]] = {}
+        for (host, _), (_, totals) in self.counters.items():
+            if host in hosts:
+                totals_by_host.setdefault(host, []).append(totals)
+        return totals_by_host
 
     async def put_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
         self._require_up()

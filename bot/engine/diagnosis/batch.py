@@ -22,6 +22,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.observe import SLOW_VISIT_SECONDS, Observer, diagnose_host
 from bot.engine.diagnosis.run import PlannedRun
+from bot.engine.diagnosis.totals_loader import TotalsLoader
 from bot.engine.path.expected import ExpectedPaths
 from bot.engine.path.service import PathService
 from bot.engine.pinned import pin_files
@@ -110,7 +111,7 @@ class BatchReader:
         playbooks = [pinned_reader.playbooks[name] for name in batch.playbooks if name in pinned_reader.playbooks]
         playbooks_match = {playbook.name: hash_playbook(playbook) for playbook in playbooks} == batch.playbooks
         reader = ComparingReader(
-            self._get_reader(batch.run, pinned_reader.inventory, playbooks), self.history, batch.sweep
+            self._get_reader(batch.run, pinned_reader.inventory, playbooks), TotalsLoader(self.history), batch.sweep
         )
         hosts = {name: host for name in batch.hosts if (host := pinned_reader.inventory.hosts.get(name))}
         hashes = hash_hosts(hosts.values(), pinned_reader.inventory)

@@ -12,6 +12,7 @@ from bot.core.report.report import HostReport
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.core.visit.totals import Comparison
 from bot.engine.diagnosis.observe import HostReader
+from bot.engine.diagnosis.totals_loader import TotalsLoader
 from bot.engine.diagnosis.traffic_history import compare_traffic
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.store import FleetHistory, StoreUnavailable
@@ -24,7 +25,7 @@ class ComparingReader:
     """Adds the stored totals to each visit. `sweep` is empty for a diagnosis."""
 
     reader: HostReader
-    history: FleetHistory
+    totals: TotalsLoader
     sweep: str = ""
 
     @property
@@ -36,7 +37,7 @@ class ComparingReader:
         if not isinstance(visit, Snapshot):
             return visit
         try:
-            stored_totals = await self.history.totals(host.name)
+            stored_totals = await self.totals.load(host.name)
         except StoreUnavailable as error:
             # The report then covers only the sample, and the stored totals stay for the next visit.
             # The outage is reported once for the whole run, when it cannot be stored.

@@ -30,6 +30,7 @@ from bot.core.timestamps import format_timestamp
 from bot.core.visit.snapshot import VisitResult
 from bot.engine.diagnosis.compare import ComparingReader
 from bot.engine.diagnosis.observe import HostReader, diagnose_host, visit_hosts
+from bot.engine.diagnosis.totals_loader import TotalsLoader
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.readers import NO_WORKERS, WorkerPool
@@ -112,7 +113,7 @@ async def read_hosts(
     params = plan.request.params
     shared_probes = probes_to_keep(playbooks)
     index = RunIndex(playbooks, params)
-    reader = ComparingReader(observer, history, sweep) if history else observer
+    reader = ComparingReader(observer, TotalsLoader(history), sweep) if history else observer
     reports: dict[str, HostReport] = {}
     cpu_lock = CpuWorkLock()  # many hosts respond at once; interactive requests get a turn between them
     on_progress(RunProgress(run, 0, host_count, "reading " + shorten_names([host.name for host in plan.hosts])))

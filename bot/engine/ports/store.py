@@ -184,8 +184,8 @@ class FleetHistory(Protocol):
     ) -> Mapping[str, Sequence[tuple[datetime, str]]]:
         """Every requested host's status in those of the `last` runs of a sweep that visited it, oldest first."""
 
-    async def totals(self, host: str) -> Sequence[PackedTotals]:
-        """The counter totals that are kept of a host's earlier visits.
+    async def totals(self, hosts: Sequence[str]) -> Mapping[str, Sequence[PackedTotals]]:
+        """The counter totals that are kept of each host's earlier visits. Hosts without any are omitted.
 
         `save_results` and `save_evaluation` store them.
         """

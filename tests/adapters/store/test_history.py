@@ -833,11 +833,11 @@ async def test_a_visit_replaces_its_totals_and_adds_its_events_until_they_expire
     second = report_event(START + HOUR)
     await history.save_results(VisitResults(START, "r1", [first]))
     await history.save_results(VisitResults(START + HOUR, "r2", [second]))
-    assert await history.totals("node-1") == [second.totals]
+    assert await history.totals(["node-1", "node-2"]) == {"node-1": [second.totals]}
     assert await history.events(["node-1", "node-2"], since=START) == {"node-1": [*first.findings, *second.findings]}
     assert await history.events(["node-1"], since=START + HOUR) == {"node-1": list(second.findings)}
     await history.prune(START + 91 * DAY)
-    assert (await history.totals("node-1"), await history.events(["node-1"], since=START)) == ([], {})
+    assert (await history.totals(["node-1"]), await history.events(["node-1"], since=START)) == ({}, {})
 
 
 async def test_a_host_keeps_a_limited_number_of_totals_and_events(history: FleetHistory) -> None:
@@ -846,6 +846,6 @@ async def test_a_host_keeps_a_limited_number_of_totals_and_events(history: Fleet
         at = START + number * HOUR
         await history.save_results(VisitResults(at, f"r{number}", [report_event(at, f"run {number}")]))
     newest = {f"run {MAX_EVENTS - offset}" for offset in range(MAX_TOTALS_PER_HOST - 1)}
-    assert {totals.key for totals in await history.totals("node-1")} == {"sweep nightly", *newest}
+    assert {totals.key for totals in (await history.totals(["node-1"]))["node-1"]} == {"sweep nightly", *newest}
     stored_events = (await history.events(["node-1"], since=START))["node-1"]
     assert (len(stored_events), stored_events[0]) == (MAX_EVENTS, *report_event(START + HOUR).findings)

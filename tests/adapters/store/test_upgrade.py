@@ -147,7 +147,7 @@ async def test_a_store_of_schema_5_opens_with_its_history(tmp_path: Path) -> Non
     assert [round(point.mean, -2) for point in drops] == [500] * 3
     assert "accept-queue-overflow" in {fault.id for fault in await history.faults()}
     assert [run.sweep for run in await history.list_runs() if run.digest] == ["queues"]
-    assert (await history.totals(host), await history.events([host], since=since)) == ([], {})
+    assert (await history.totals([host]), await history.events([host], since=since)) == ({}, {})
     assert (await store.verify()).verdict is LogState.OK
     await store.close()
 

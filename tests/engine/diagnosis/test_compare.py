@@ -229,7 +229,7 @@ async def test_totals_of_a_removed_namespace_are_deleted() -> None:
     del site.namespaces[POD]
     site.wait(MINUTES)
     await site.sweep()
-    (totals,) = await site.fleet.history.totals("node-1")
+    (totals,) = (await site.fleet.history.totals(["node-1"]))["node-1"]
     assert POD not in totals.unpack().model_dump_json()
 
 
@@ -397,7 +397,7 @@ async def verify_fix(site: SimulatedHost, directory: Path) -> None:
     harness.visit_result = read_both
     bot = harness.bot(history=history)
     await bot.apply_one(await harness.propose_and_approve(bot))
-    (totals,) = [packed.unpack() for packed in await history.totals("node-3")]
+    (totals,) = [packed.unpack() for packed in (await history.totals(["node-3"]))["node-3"]]
     assert totals.fixed is not None
     assert (totals.fixed.id, totals.fixed.scope) == (harness.playbook.checks[0].id, {"name": "it"})
     fixed = totals.fixed.model_copy(update={"id": "accept-queue-overflow", "scope": {"netns": HOST}})

@@ -16,9 +16,13 @@ from bot.core.report.report import Finding, HostReport
 from bot.core.visit.totals import MAX_TOTALS_PER_HOST, SWEEP_KEY_PREFIX, PackedTotals
 
 
-async def get_totals(connection: AsyncConnection, host: str) -> Sequence[PackedTotals]:
-    query = select(counter_totals).where(counter_totals.c.host == host)
-    return [PackedTotals(key=row["key"], body=row["body"]) for row in await rows.fetch_all(connection, query)]
+async def get_totals(connection: AsyncConnection, hosts: Sequence[str]) -> Mapping[str, Sequence[PackedTotals]]:
+    totals_by_host: dict[str, list[PackedTotals]] = defaultdict(list)
+    for batch in split_items(hosts):
+        query = select(counter_totals).where(counter_totals.c.host.in_(batch))
+        for row in await rows.fetch_all(connection, query):
+            totals_by_host[row["host"]].append(PackedTotals(key=row["key"], body=row["body"]))
+    return dict(totals_by_host)
 
 
 async def put_totals(connection: AsyncConnection, totals: Mapping[str, PackedTotals], at: datetime) -> None:

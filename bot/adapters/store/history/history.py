@@ -126,9 +126,9 @@ class HistoryStore:
         async with self._transactions.read_history() as connection:
             return await visits.get_changes(connection, hosts, since)
 
-    async def totals(self, host: str) -> Sequence[PackedTotals]:
+    async def totals(self, hosts: Sequence[str]) -> Mapping[str, Sequence[PackedTotals]]:
         async with self._transactions.read_history() as connection:
-            return await counters.get_totals(connection, host)
+            return await counters.get_totals(connection, hosts)
 
     async def put_totals(self, host: str, totals: PackedTotals, at: datetime) -> None:
         async with self._transactions.exclusive() as connection:
