@@ -2,36 +2,33 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import datetime, timedelta
+from datetime import datetime
 from functools import lru_cache
 from typing import Any
 
 from bot.core.diagnosis import checks
 from bot.core.diagnosis.across_hosts import evaluate_across_hosts
-from bot.core.diagnosis.checks import CheckedItem, CheckOutcome, PlainFacts
+from bot.core.diagnosis.checks import CheckOutcome, PlainFacts
 from bot.core.diagnosis.container_ids import (
     add_container_ids_to_findings,
     add_container_ids_to_measures,
     list_named_containers,
 )
+from bot.core.diagnosis.findings import make_finding
 from bot.core.diagnosis.kernel_settings import comparable_settings, pack_config
 from bot.core.diagnosis.measures import compute_measure
 from bot.core.diagnosis.past import PastGap, compare_visits
 from bot.core.diagnosis.retained_visit import RetainedVisit
+from bot.core.diagnosis.root_causes import link_root_causes
 from bot.core.diagnosis.run_index import RunIndex, index_visits
 from bot.core.lean_model import intern_value
 from bot.core.playbook.params import bind_parameters
-from bot.core.playbook.playbook import FindingCheck, OfferRule, Playbook, required_by_playbooks
-from bot.core.playbook.template import Template
-from bot.core.report.events import is_counter_event
-from bot.core.report.fingerprint import VOLATILE_KEYS, scopes_agree
+from bot.core.playbook.playbook import FindingCheck, Playbook, required_by_playbooks
 from bot.core.report.measure import Measure
 from bot.core.report.report import (
     SEVERITY_RANK,
     Finding,
     HostReport,
-    Offer,
-    Period,
     ProbeCoverage,
     Severity,
     Status,
@@ -42,13 +39,6 @@ from bot.core.visit.probe import PartialFacts, Unknown, qualify_reason
 from bot.core.visit.snapshot import Snapshot
 
 MAX_REASONS = 3
-_MAX_AGE_SECONDS = 3650 * 86_400
-"""An age comes from the host, and a larger one could overflow a date."""
-
-
-# Causes are looked up by the network namespace in their scope. A symptom without one may have its cause anywhere.
-_NAMESPACE_KEY = "netns"
-_ANY_NAMESPACE = "*"
 
 
 def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params: Mapping[str, Any]) -> HostReport:
@@ -84,7 +74,7 @@ def diagnose_snapshot(playbooks: Iterable[Playbook], snapshot: Snapshot, params:
         results.add_events(result for result in past_results if isinstance(result, Finding))
         results.add_gaps(result for result in past_results if isinstance(result, PastGap))
     container_namespaces = list_named_containers(plain_facts)
-    linked_findings = _link_root_causes(
+    linked_findings = link_root_causes(
         add_container_ids_to_findings(results.findings, container_namespaces), selected_playbooks
     )
     earlier_fingerprints = host_past.select_earlier_events(linked_findings) if host_past else ()
@@ -157,7 +147,7 @@ def add_cross_host_findings(
     current_fingerprints = {finding.fingerprint for finding in results.findings}
     # A current finding replaces the past event with the same fingerprint.
     host_findings = [finding for finding in report.findings if finding.fingerprint not in current_fingerprints]
-    sorted_findings = sort_findings(_link_root_causes([*host_findings, *results.findings], selected_playbooks))
+    sorted_findings = sort_findings(link_root_causes([*host_findings, *results.findings], selected_playbooks))
     not_passed_ids = {finding.id for finding in host_findings if finding.severity is not Severity.INFO}
     not_passed_ids |= {part.id for part in report.undecided}
     has_no_peers = index.is_alone(host_visit)
@@ -236,7 +226,7 @@ class _EvaluatedChecks:
         if not (outcome.matches or outcome.unknown or outcome.inapplicable):
             self.healthy_ids.append(check.id)
             return
-        new_findings = [_make_finding(check, playbook, row, outcome, self.taken_at) for row in outcome.matches.values()]
+        new_findings = [make_finding(check, playbook, row, outcome, self.taken_at) for row in outcome.matches.values()]
         self.findings.extend(new_findings)
         self.undecided.extend(_list_undecided(check, playbook, outcome))
         if not new_findings and not outcome.unknown:
@@ -286,84 +276,6 @@ def measure_evidence(
     variables = plain_facts.variables(bind_parameters(playbook, params))
     row = checks.find_item(list(checks.evaluate_items(check, variables, only_matching=False)), fingerprint)
     return None if row is None else checks.collect_evidence(check, row.variables)
-
-
-def _make_finding(
-    check: FindingCheck, playbook: Playbook, row: CheckedItem, outcome: CheckOutcome, taken_at: datetime
-) -> Finding:
-    summary = check.message.render(row.variables)
-    return Finding(
-        id=check.id,
-        playbook=playbook.name,
-        severity=_choose_severity(check, row, outcome),
-        title=check.title,
-        scope=row.scope,
-        summary=summary,
-        cause=check.cause.render(row.variables),
-        evidence=checks.collect_evidence(check, row.variables),
-        fingerprint=row.fingerprint,
-        harm=check.messages.impact.render(row.variables) or summary,
-        relief=check.messages.resolved_text.render(row.variables),
-        short=check.messages.short_cause.render(row.variables),
-        units=check.messages.units,
-        by_hand=row.render_steps(),
-        inspect=row.render_inspect(),
-        period=_log_message_period(check, row, taken_at),
-        offers=tuple(offer for rule in check.offers if (offer := _make_offer(rule, row, outcome)) is not None),
-        traits=check.traits,
-    )
-
-
-def _log_message_period(check: FindingCheck, row: CheckedItem, taken_at: datetime) -> Period | None:
-    """The time of a finding's log message. Counting from the start of the visit never makes it too recent."""
-    age = check.age.value(row.variables) if check.age else None
-    if not isinstance(age, int | float):
-        return None
-    logged_at = taken_at - timedelta(seconds=min(max(age, 0), _MAX_AGE_SECONDS))
-    return Period(start=logged_at, end=logged_at)
-
-
-def _choose_severity(check: FindingCheck, row: CheckedItem, outcome: CheckOutcome) -> Severity:
-    for severity, condition in check.severity_rules:
-        truth = condition.evaluate(row.variables)
-        if truth is True:
-            return severity
-        if isinstance(truth, Unknown):
-            outcome.add_undecided(f"cannot tell whether it is {severity}: {truth.reason}")
-    return check.default_severity
-
-
-def _make_offer(rule: OfferRule, row: CheckedItem, outcome: CheckOutcome) -> Offer | None:
-    applies = rule.when.evaluate(row.variables) if rule.when else True
-    if applies is True:
-        params = {key: _parameter_value(value, row) for key, value in rule.params.items()}
-    else:
-        params = {}
-    unknown_value = next((value for value in (applies, *params.values()) if isinstance(value, Unknown)), None)
-    if unknown_value is not None:
-        outcome.add_undecided(f"cannot tell whether {rule.action} would help: {unknown_value.reason}")
-        return None
-    if applies is not True:
-        return None
-    follow_up = _make_offer(rule.then, row, outcome) if rule.then else None
-    return Offer(
-        action=rule.action,
-        params=params,
-        say=rule.message.render(row.variables),
-        then=follow_up,
-        expected=rule.expected,
-        together=rule.together,
-        keeps=rule.keep_on_failure,
-    )
-
-
-def _parameter_value(value: object, row: CheckedItem) -> Any:
-    if isinstance(value, Template):
-        return value.value(row.variables)
-    if isinstance(value, list):
-        items = [_parameter_value(item, row) for item in value]
-        return next((item for item in items if isinstance(item, Unknown)), items)
-    return value
 
 
 def _list_undecided(check: FindingCheck, playbook: Playbook, outcome: CheckOutcome) -> Iterable[UndecidedFinding]:
@@ -423,102 +335,6 @@ def _info_only_probes(playbooks: Iterable[Playbook]) -> frozenset[str]:
         info_probes.update(for_info_checks)
         essential_probes.update(for_other_checks)
     return frozenset(info_probes - essential_probes)
-
-
-def _link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]) -> Sequence[Finding]:
-    if not findings:
-        return findings
-    symptoms_by_check = {
-        (playbook.name, check.id): check.explains for playbook in playbooks for check in playbook.checks
-    }
-    causes_by_symptom: dict[tuple[str, str | None], list[Finding]] = {}
-    for cause in sorted(findings, key=lambda cause: SEVERITY_RANK[cause.severity]):
-        for symptom in symptoms_by_check[cause.playbook, cause.id]:
-            causes_by_symptom.setdefault((symptom, _namespace_of(cause)), []).append(cause)
-            causes_by_symptom.setdefault((symptom, _ANY_NAMESPACE), []).append(cause)
-    direct_cause_by_fingerprint: dict[str, str] = {}
-    for finding in findings:
-        namespace = _namespace_of(finding)
-        namespaces = (_ANY_NAMESPACE,) if namespace is None else (namespace, None)
-        local_causes = (cause for key in namespaces for cause in causes_by_symptom.get((finding.id, key), ()))
-        worst_cause = next(
-            (cause for cause in local_causes if _may_explain(cause, finding) and _applies_to(cause, finding)), None
-        )
-        if worst_cause is None:
-            any_netns_causes = causes_by_symptom.get((finding.id, _ANY_NAMESPACE), ())
-            worst_cause = next(
-                (cause for cause in any_netns_causes if _may_explain(cause, finding) and _is_client(finding, cause)),
-                None,
-            )
-        if worst_cause is not None:
-            direct_cause_by_fingerprint[finding.fingerprint] = worst_cause.fingerprint
-    direct_cause_by_fingerprint |= _link_same_impact(
-        [finding for finding in findings if finding.fingerprint not in direct_cause_by_fingerprint]
-    )
-
-    def find_root(fingerprint: str) -> str:
-        visited = {fingerprint}
-        while fingerprint in direct_cause_by_fingerprint and direct_cause_by_fingerprint[fingerprint] not in visited:
-            fingerprint = direct_cause_by_fingerprint[fingerprint]
-            visited.add(fingerprint)
-        return fingerprint
-
-    return [
-        finding.model_copy(update={"explained_by": find_root(finding.fingerprint)})
-        if finding.fingerprint in direct_cause_by_fingerprint
-        else finding
-        for finding in findings
-    ]
-
-
-def _link_same_impact(roots: Sequence[Finding]) -> dict[str, str]:
-    """Fold findings with the same impact, place and fix under the worst of them, because they are one fault.
-
-    The impact alone is not enough: two separate causes can make the same destination unreachable.
-    """
-    root_by_fault_key: dict[tuple[object, ...], str] = {}
-    root_by_symptom = {}
-    for finding in sorted(roots, key=lambda root: SEVERITY_RANK[root.severity]):
-        if finding.scope and finding.offers:
-            fixes_key = repr([(offer.action, offer.params) for offer in finding.offers])
-            fault_key = (finding.harm, repr(sorted(finding.scope.items())), fixes_key, finding.period is None)
-            root_fingerprint = root_by_fault_key.setdefault(fault_key, finding.fingerprint)
-            if root_fingerprint != finding.fingerprint:
-                root_by_symptom[finding.fingerprint] = root_fingerprint
-    return root_by_symptom
-
-
-def _may_explain(cause: Finding, symptom: Finding) -> bool:
-    """A counter that has stopped rising does not explain what is happening now."""
-    return symptom.period is not None or not is_counter_event(cause)
-
-
-def _applies_to(cause: Finding, symptom: Finding) -> bool:
-    """A cause that lists its clients explains only their flows and, without a namespace, nothing in other ones."""
-    if "client_pods" in cause.evidence and "source" in symptom.scope:
-        return False
-    if "server_pods" in cause.evidence and "source" in symptom.scope and not _arrives_at_server(symptom, cause):
-        return False
-    explains_only_clients = (
-        "client_pods" in cause.evidence and _namespace_of(cause) is None and _namespace_of(symptom) is not None
-    )
-    shared_scope_keys = (cause.scope.keys() & symptom.scope.keys()) - VOLATILE_KEYS
-    return scopes_agree(cause.scope, symptom.scope) and (not explains_only_clients or bool(shared_scope_keys))
-
-
-def _is_client(symptom: Finding, cause: Finding) -> bool:
-    clients = cause.evidence.get("client_pods")
-    return isinstance(clients, list | tuple) and symptom.evidence.get("namespace") in clients
-
-
-def _arrives_at_server(flow: Finding, cause: Finding) -> bool:
-    servers = cause.evidence["server_pods"]
-    is_inbound = flow.evidence.get("direction") == "inbound"
-    return is_inbound and isinstance(servers, list | tuple) and flow.evidence.get("namespace") in servers
-
-
-def _namespace_of(finding: Finding) -> str | None:
-    return str(finding.scope[_NAMESPACE_KEY]) if _NAMESPACE_KEY in finding.scope else None
 
 
 def sort_findings(findings: Sequence[Finding]) -> Sequence[Finding]:

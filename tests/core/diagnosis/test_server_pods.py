@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.core.diagnosis.diagnosis import _link_root_causes
+from bot.core.diagnosis.root_causes import link_root_causes
 from tests.core.sweep.channel import make_finding
 from tests.playbooks.shipped import load_shipped
 
@@ -31,5 +31,5 @@ def test_wrong_target_port_explains_only_refusals_by_its_pods(pod, direction, po
         scope={"netns": "2", "source": "", "port": port},
         evidence={"namespace": pod, "direction": direction},
     )
-    _, linked_flow = _link_root_causes([cause, flow], list(load_shipped().values()))
+    _, linked_flow = link_root_causes([cause, flow], list(load_shipped().values()))
     assert (linked_flow.explained_by == cause.fingerprint) is is_explained

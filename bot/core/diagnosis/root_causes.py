@@ -1,0 +1,112 @@
+"""Links each symptom on a host to the finding that is its root cause."""
+
+from collections.abc import Sequence
+
+from bot.core.playbook.playbook import Playbook
+from bot.core.report.events import is_counter_event
+from bot.core.report.fingerprint import VOLATILE_KEYS, scopes_agree
+from bot.core.report.report import (
+    SEVERITY_RANK,
+    Finding,
+)
+
+# Causes are looked up by the network namespace in their scope. A symptom without one may have its cause anywhere.
+_NAMESPACE_KEY = "netns"
+_ANY_NAMESPACE = "*"
+
+
+def link_root_causes(findings: Sequence[Finding], playbooks: Sequence[Playbook]) -> Sequence[Finding]:
+    """Set `explained_by` on each symptom. In a chain of causes, it names the first one."""
+    if not findings:
+        return findings
+    symptoms_by_check = {
+        (playbook.name, check.id): check.explains for playbook in playbooks for check in playbook.checks
+    }
+    causes_by_symptom: dict[tuple[str, str | None], list[Finding]] = {}
+    for cause in sorted(findings, key=lambda cause: SEVERITY_RANK[cause.severity]):
+        for symptom in symptoms_by_check[cause.playbook, cause.id]:
+            causes_by_symptom.setdefault((symptom, _namespace_of(cause)), []).append(cause)
+            causes_by_symptom.setdefault((symptom, _ANY_NAMESPACE), []).append(cause)
+    direct_cause_by_fingerprint: dict[str, str] = {}
+    for finding in findings:
+        namespace = _namespace_of(finding)
+        namespaces = (_ANY_NAMESPACE,) if namespace is None else (namespace, None)
+        local_causes = (cause for key in namespaces for cause in causes_by_symptom.get((finding.id, key), ()))
+        worst_cause = next(
+            (cause for cause in local_causes if _may_explain(cause, finding) and _applies_to(cause, finding)), None
+        )
+        if worst_cause is None:
+            any_netns_causes = causes_by_symptom.get((finding.id, _ANY_NAMESPACE), ())
+            worst_cause = next(
+                (cause for cause in any_netns_causes if _may_explain(cause, finding) and _is_client(finding, cause)),
+                None,
+            )
+        if worst_cause is not None:
+            direct_cause_by_fingerprint[finding.fingerprint] = worst_cause.fingerprint
+    direct_cause_by_fingerprint |= _link_same_impact(
+        [finding for finding in findings if finding.fingerprint not in direct_cause_by_fingerprint]
+    )
+
+    def find_root(fingerprint: str) -> str:
+        visited = {fingerprint}
+        while fingerprint in direct_cause_by_fingerprint and direct_cause_by_fingerprint[fingerprint] not in visited:
+            fingerprint = direct_cause_by_fingerprint[fingerprint]
+            visited.add(fingerprint)
+        return fingerprint
+
+    return [
+        finding.model_copy(update={"explained_by": find_root(finding.fingerprint)})
+        if finding.fingerprint in direct_cause_by_fingerprint
+        else finding
+        for finding in findings
+    ]
+
+
+def _link_same_impact(roots: Sequence[Finding]) -> dict[str, str]:
+    """Fold findings with the same impact, place and fix under the worst of them, because they are one fault.
+
+    The impact alone is not enough: two separate causes can make the same destination unreachable.
+    """
+    root_by_fault_key: dict[tuple[object, ...], str] = {}
+    root_by_symptom = {}
+    for finding in sorted(roots, key=lambda root: SEVERITY_RANK[root.severity]):
+        if finding.scope and finding.offers:
+            fixes_key = repr([(offer.action, offer.params) for offer in finding.offers])
+            fault_key = (finding.harm, repr(sorted(finding.scope.items())), fixes_key, finding.period is None)
+            root_fingerprint = root_by_fault_key.setdefault(fault_key, finding.fingerprint)
+            if root_fingerprint != finding.fingerprint:
+                root_by_symptom[finding.fingerprint] = root_fingerprint
+    return root_by_symptom
+
+
+def _may_explain(cause: Finding, symptom: Finding) -> bool:
+    """A counter that has stopped rising does not explain what is happening now."""
+    return symptom.period is not None or not is_counter_event(cause)
+
+
+def _applies_to(cause: Finding, symptom: Finding) -> bool:
+    """A cause that lists its clients explains only their flows and, without a namespace, nothing in other ones."""
+    if "client_pods" in cause.evidence and "source" in symptom.scope:
+        return False
+    if "server_pods" in cause.evidence and "source" in symptom.scope and not _arrives_at_server(symptom, cause):
+        return False
+    explains_only_clients = (
+        "client_pods" in cause.evidence and _namespace_of(cause) is None and _namespace_of(symptom) is not None
+    )
+    shared_scope_keys = (cause.scope.keys() & symptom.scope.keys()) - VOLATILE_KEYS
+    return scopes_agree(cause.scope, symptom.scope) and (not explains_only_clients or bool(shared_scope_keys))
+
+
+def _is_client(symptom: Finding, cause: Finding) -> bool:
+    clients = cause.evidence.get("client_pods")
+    return isinstance(clients, list | tuple) and symptom.evidence.get("namespace") in clients
+
+
+def _arrives_at_server(flow: Finding, cause: Finding) -> bool:
+    servers = cause.evidence["server_pods"]
+    is_inbound = flow.evidence.get("direction") == "inbound"
+    return is_inbound and isinstance(servers, list | tuple) and flow.evidence.get("namespace") in servers
+
+
+def _namespace_of(finding: Finding) -> str | None:
+    return str(finding.scope[_NAMESPACE_KEY]) if _NAMESPACE_KEY in finding.scope else None
