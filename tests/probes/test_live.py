@@ -7,6 +7,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import cache
 from typing import Any
 
@@ -17,6 +18,7 @@ from bot.core.visit.probe import Unknown
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.core.visit.recording import dump_recording, load_recording, make_recording, replay_recording
 from bot.probes import catalog
+from bot.probes.failing_flows.follow_up import RARE_FAILURES
 from tests.probes import host
 
 SHELLS = {"dash": ("dash",), "bash": ("bash",), "busybox ash": ("busybox", "sh")}
@@ -262,3 +264,14 @@ def test_unprivileged_login_lists_namespaces_and_reports_denied_reads(login) -> 
     assert counts.namespaces[leaker_namespace.id].tcp_inuse == int(words[words.index("TCP:") + 2])
     assert len(sockets.unseen) == 1
     assert "cannot be read: permission denied" in sockets.unseen[0]
+
+
+def test_extended_sample_is_not_killed_and_restarted(tmp_path) -> None:
+    starts = tmp_path / "starts"
+    probe = replace(RARE_FAILURES, script=f"echo started >>{starts}\n{RARE_FAILURES.script}")
+    probes = with_dependencies([probe.name], {**catalog(), probe.name: probe})
+    program = compose_program(probes, nonce=NONCE, window=0.02)
+    result = subprocess.run([*UNSHARE, "sh"], input=program.encode(), capture_output=True, timeout=120, check=True)
+    (facts,) = parse_output(result.stdout, probes, nonce=NONCE, root=True)[probe.name]
+    assert facts.flows == []
+    assert starts.read_text() == "started\n"

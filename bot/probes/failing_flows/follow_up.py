@@ -113,5 +113,6 @@ RARE_FAILURES = replace(
     facts=RareFailures,
     timeout=2.0 * WATCH_SECONDS,
     after=("netns",),
+    runs_alone=True,
 )
 IDLE_LOGS = replace(_BASE_VARIANT, script=READ_LOGS + "read_logs </dev/null\n", parse=_parse_logs)
