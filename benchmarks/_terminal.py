@@ -31,8 +31,8 @@ def time_run(directory: Path, window: float, *, bare: bool) -> dict[str, float]:
         report += process.stdout.read()
     seconds_to_exit = time.monotonic() - started
     usage_after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    if "checks" not in report:
-        raise RuntimeError(f"the host was not diagnosed: {report}")
+    if "checks" not in report or process.returncode == 1:  # a finding would add the time of a path trace
+        raise RuntimeError(f"expected a diagnosis without findings: {report}")
     cpu = usage_after.ru_utime + usage_after.ru_stime - usage_before.ru_utime - usage_before.ru_stime
     return {"printed": seconds_to_report, "exited": seconds_to_exit, "cpu": cpu}
 
@@ -42,6 +42,9 @@ def main() -> None:
     hide_startup_files()
     Path("/run/sshd").mkdir(exist_ok=True)
     directory = Path(sys.argv[1])
+    # The machine's DNS server has no route in this namespace, which netdiag would report and trace.
+    (directory / "resolv.conf").touch()
+    subprocess.run(["mount", "--bind", directory / "resolv.conf", "/etc/resolv.conf"], check=True)
     SshdFleet(directory, 1, None)
     host = {"address": host_address(0), "port": PORT, "user": getpass.getuser(), "sudo": False}
     host |= {"key": str(directory / "id"), "known_hosts": str(directory / "known_hosts")}
