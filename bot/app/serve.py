@@ -46,7 +46,7 @@ from bot.engine.sweep.commands import SweepCommands
 from bot.engine.sweep.scheduler import Scheduler
 from bot.engine.trends.history_chart import HistoryRenderer
 
-SLACK_GRACE_SECONDS = 15.0
+SLACK_CONNECT_WAIT_SECONDS = 15.0
 """Seconds that sweeps and alerts wait for Slack at startup, so that their first messages can be posted."""
 
 
@@ -251,7 +251,7 @@ async def find_alert_error(app: App, alert_worker: AlertWorker) -> str:
 
 
 async def start_when_ready(
-    work: Callable[[], Awaitable[None]], ready: asyncio.Event, grace: float = SLACK_GRACE_SECONDS
+    work: Callable[[], Awaitable[None]], ready: asyncio.Event, grace: float = SLACK_CONNECT_WAIT_SECONDS
 ) -> None:
     """Start `work` once Slack is connected, or after `grace` seconds: hosts must be checked even without Slack."""
     with suppress(TimeoutError):

@@ -60,12 +60,12 @@ class PastGap:
 
 @dataclass(frozen=True, slots=True)
 class HostPast:
-    """The time that a visit covers. `fixes` has the shorter periods since each fix that was verified within it."""
+    """The time that a visit covers. Each fix that was verified within it starts a shorter period."""
 
     current: VisitTotals
     present: PlainFacts
     full_period: PastFacts
-    fixes: Sequence[PastFacts]
+    post_fix_periods: Sequence[PastFacts]
 
     @property
     def previous(self) -> PreviousVisit | None:
@@ -80,7 +80,8 @@ class HostPast:
             for check, past_rule in checks_with_past:
                 bound_params = bind_parameters(playbook, params)
                 present_variables = self.present.with_expectations(playbook).variables(bound_params)
-                period_facts = [self.full_period, *(fix for fix in self.fixes if _is_related(fix, check, playbooks))]
+                related_periods = [period for period in self.post_fix_periods if _is_related(period, check, playbooks)]
+                period_facts = [self.full_period, *related_periods]
                 for past in period_facts:
                     variables = past.facts.with_expectations(playbook).variables(bound_params)
                     for row in _evaluate_past(
@@ -171,13 +172,13 @@ def compare_visits(
         current_totals,
         facts,
         facts_since(earlier),
-        [facts_since(fix) for fix in sorted(totals_after_fixes, key=lambda totals: totals.uptime)],
+        [facts_since(totals) for totals in sorted(totals_after_fixes, key=lambda totals: totals.uptime)],
     )
 
 
-def _is_related(fix: PastFacts, check: FindingCheck, playbooks: Sequence[Playbook]) -> bool:
+def _is_related(period: PastFacts, check: FindingCheck, playbooks: Sequence[Playbook]) -> bool:
     """Whether a check is the fixed finding, one of its symptoms or one of its causes."""
-    fixed_id = fix.earlier.fixed.id if fix.earlier and fix.earlier.fixed else ""
+    fixed_id = period.earlier.fixed.id if period.earlier and period.earlier.fixed else ""
     symptoms_by_check = {
         finding_check.id: finding_check.explains for playbook in playbooks for finding_check in playbook.checks
     }
@@ -190,9 +191,9 @@ def _choose_period(periods: Sequence[PastFacts], scope: Mapping[str, Any]) -> Pa
     """The period since the latest fix in this scope, so that what it fixed is not reported again."""
     full_period, *post_fix_periods = periods
     matching_periods = [
-        fix
-        for fix in post_fix_periods
-        if fix.earlier and fix.earlier.fixed and scopes_agree(fix.earlier.fixed.scope, scope)
+        period
+        for period in post_fix_periods
+        if period.earlier and period.earlier.fixed and scopes_agree(period.earlier.fixed.scope, scope)
     ]
     return matching_periods[-1] if matching_periods else full_period
 

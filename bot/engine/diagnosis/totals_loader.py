@@ -17,7 +17,7 @@ class _Query:
 class TotalsLoader:
     """Runs one query at a time. Hosts that are requested in the meantime share the next one.
 
-    With a query for each host, a sweep would occupy the whole connection pool, and approvals would wait behind it.
+    With a query for each host, a large sweep would spend much of its CPU time on starting transactions.
     """
 
     def __init__(self, history: FleetHistory) -> None:

@@ -280,7 +280,7 @@ class DiagnosisCommands:
                     )
                     if result_post and (verdict := _path_verdict(outcome)):
                         await self._store_verdict(
-                            run_id, result_post, message, verdict, build_path_footer(outcome), fixed_blocks=1
+                            run_id, result_post, message, verdict, build_path_footer(outcome), permanent_block_count=1
                         )
                     thread_ts = origin.thread or (result_post or posted).ts
                     await self._post_details(origin.channel, thread_ts, run_id, (), list_path_files(outcome))
@@ -399,13 +399,19 @@ class DiagnosisCommands:
         verdict: Verdict,
         footer: Sequence[Block],
         *,
-        fixed_blocks: int = 0,
+        permanent_block_count: int = 0,
         replaceable: bool = False,
     ) -> None:
         """Store the posted result, so that it can be updated when its causes are resolved."""
         try:
             await self._cards.verdicts.save(
-                run_id, result_post, message, verdict, footer, fixed_blocks=fixed_blocks, replaceable=replaceable
+                run_id,
+                result_post,
+                message,
+                verdict,
+                footer,
+                permanent_block_count=permanent_block_count,
+                replaceable=replaceable,
             )
         except Exception:
             log.exception("slack.verdict.unremembered", run=run_id)  # the thread still reports each change

@@ -105,7 +105,7 @@ class VerdictMessages:
         later_events = collect_events_since(parent, records, faults, self.clock.now())
         return (
             len(posted_verdict.places) == 1
-            and find_next_step(posted_verdict.causes[0], later_events).fixed_by == record.change.id
+            and find_next_step(posted_verdict.causes[0], later_events).resolving_change_id == record.change.id
         )
 
     async def save(
@@ -116,7 +116,7 @@ class VerdictMessages:
         verdict: Verdict,
         footer: Sequence[Block],
         *,
-        fixed_blocks: int = 0,
+        permanent_block_count: int = 0,
         replaceable: bool = False,
         absent: Collection[FindingRef] = (),
         accepts_hosts: bool = False,
@@ -124,7 +124,7 @@ class VerdictMessages:
     ) -> None:
         """Store a posted message, so that it can be updated when its causes change.
 
-        `footer` is shown below the verdict; its last `fixed_blocks` blocks remain once everything is resolved.
+        `footer` is shown below the verdict; its last `permanent_block_count` blocks remain once everything is resolved.
         `replaceable`: a later result for the same hosts supersedes it. `absent`: the places that are already resolved.
         `accepts_hosts`: it reports an alert, and more hosts can be added. `notified`: it was a new message rather than
         an edit.
@@ -137,7 +137,7 @@ class VerdictMessages:
             (),
             message_fingerprint(message),
             verdict.model_dump(mode="json"),
-            fixed_blocks,
+            permanent_block_count,
             tuple(sorted(absent)),
             firing=(run,) if accepts_hosts else (),
         )

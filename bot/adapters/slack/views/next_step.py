@@ -91,7 +91,7 @@ class NextStep:
     """Replaces the impact in the heading if the current impact is unknown."""
     card: str = ""
     persistence_note: str = ""
-    fixed_by: str = ""
+    resolving_change_id: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -200,7 +200,12 @@ def _describe_resolution(progress: Sequence[FixProgress]) -> NextStep:
     text = f"{results_text}.{approval_note}"
     brief = "The fix is not persistent." if persistence_note else ""
     return NextStep(
-        "Fixed. ", text, brief, resolved=True, persistence_note=persistence_note, fixed_by=resolution.record.change.id
+        "Fixed. ",
+        text,
+        brief,
+        resolved=True,
+        persistence_note=persistence_note,
+        resolving_change_id=resolution.record.change.id,
     )
 
 
