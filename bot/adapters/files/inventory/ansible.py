@@ -100,7 +100,7 @@ def _read_with_ansible(
     for file in unsupported_files:
         plugin = file.value.get("plugin")
         message = f"configures the inventory plugin {plugin}" if plugin else "is encrypted with Ansible Vault"
-        advice = f"{INVENTORY_PROGRAM} -i {file.path} --list > hosts.json"
+        advice = f"{INVENTORY_PROGRAM} -i {file.path} --list --output hosts.json"
         draft.notes.append(f"{file.path}: {message}, so only {INVENTORY_PROGRAM} can read it, {reason}: {advice}")
         draft.sources[str(file.path)] = "nobody"
     return False

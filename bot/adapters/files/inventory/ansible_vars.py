@@ -10,7 +10,7 @@ from bot.adapters.files.inventory.templates import HostVariables, TemplateError
 from bot.core.errors import Location
 from bot.core.hosts.ssh_arguments import SshArguments, parse_jump_command, parse_ssh_arguments
 
-EXPORT_COMMAND = "ansible-inventory --list > hosts.json"
+EXPORT_COMMAND = "ansible-inventory --list --output hosts.json"
 
 _TRUE = frozenset({"true", "yes", "on", "1", "y", "t"})
 _FALSE = frozenset({"false", "no", "off", "0", "n", "f"})
