@@ -24,6 +24,7 @@ from pydantic import (
     field_validator,
 )
 
+from bot.adapters.files.access import check_access
 from bot.adapters.files.limited import decode_text, parse_toml, read_limited
 from bot.adapters.files.playbooks.directories import (
     CHECKED_OUT_PLAYBOOKS,
@@ -196,11 +197,11 @@ class Settings(BaseModel):
 
     @property
     def own_files(self) -> Path:
-        if self.inventory.exists():
+        if os.path.exists(self.inventory):
             first = self.inventory
         else:
             first = Path(str(self.inventory).partition(",")[0].strip())
-        return self.config or (first.parent if first.is_file() else first)
+        return self.config or (first.parent if os.path.isfile(first) else first)
 
     @property
     def retention(self) -> Retention:
@@ -303,6 +304,7 @@ def _choose_file(explicit: SourcedValue | None, defaults: Sequence[Path]) -> Pat
     if explicit is None:
         return next((file for file in defaults if _exists(file)), None)
     path = Path(explicit.value)
+    check_access(path)
     file = path / LOCAL_FILE if os.path.isdir(path) else path
     if _exists(file):
         return file
@@ -317,7 +319,7 @@ def _exists(file: Path) -> bool:
     try:
         return stat.S_ISREG(file.stat().st_mode)  # since Python 3.14, `is_file` hides a PermissionError
     except PermissionError:
-        return file.is_absolute()  # an explicit or system-wide file: reading it reports the error
+        return file.is_absolute()  # the system-wide file: reading it reports the error
     except OSError:
         return False
 
@@ -340,7 +342,7 @@ def _find_playbooks(configured: Any, state: Path, *, without_builtin: bool) -> P
     packaged = find_packaged_playbooks()
     if isinstance(configured, list | tuple):
         parts = configured
-    elif Path(configured).exists():
+    elif os.path.exists(configured):
         parts = [configured]
     else:
         parts = str(configured).split(",")

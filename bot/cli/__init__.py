@@ -21,6 +21,7 @@ import typer
 from typer.core import TyperArgument, TyperGroup, TyperOption
 
 from bot import __version__
+from bot.adapters.files.access import report_denied_paths
 from bot.cli.encoding import enable_encoding_fallback
 from bot.core.errors import NetdiagError, RequestError
 
@@ -180,7 +181,8 @@ def main() -> None:
     enable_encoding_fallback()
     _import_command(sys.argv[1:])
     try:
-        cli()
+        with report_denied_paths():
+            cli()
     except NetdiagError as error:
         from bot.cli import terminal  # noqa: PLC0415 - `run` loads rich during the sampling window
 

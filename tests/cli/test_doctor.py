@@ -4,8 +4,7 @@ import asyncio
 import json
 import os
 import shutil
-from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from collections.abc import Callable, Mapping
 from pathlib import Path
 
 import pytest
@@ -20,7 +19,7 @@ from tests.adapters.store.test_store_failures import TAMPERING, edit_database
 from tests.cli.conftest import Netdiag
 from tests.cli.test_audit import write_log
 from tests.fakes.clock import FakeClock
-from tests.fakes.permissions import make_world_readable
+from tests.fakes.permissions import become_nobody, make_world_readable
 
 POLICY = """\
 people: {alice: {terminal: alice}}
@@ -332,19 +331,6 @@ def test_doctor_and_audit_verify_agree_on_a_tampered_log(
     ]
     assert (audit_finding["state"], audit_finding["detail"]) == ("fault", output)
     assert output.startswith("tampered at entry")
-
-
-@contextmanager
-def become_nobody() -> Iterator[None]:
-    """Drop root privileges temporarily, if the process has them."""
-    if os.geteuid():
-        yield
-        return
-    os.seteuid(65_534)
-    try:
-        yield
-    finally:
-        os.seteuid(0)
 
 
 def test_unreadable_state_names_its_owner_and_other_checks_still_run(

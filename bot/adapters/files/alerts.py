@@ -1,5 +1,6 @@
 """Reads alert routes from `alerts.yaml`. Without the file, alerts are rejected."""
 
+import os
 import re
 from collections.abc import Callable, Collection, Iterator
 from dataclasses import dataclass
@@ -70,7 +71,7 @@ class FileAlerts(ConfigFile[AlertRouting]):
     @property
     def exists(self) -> bool:
         """Whether the file exists or is still loaded: it may be missing briefly while it is replaced."""
-        return any(file.exists() for file in self.files()) or self.version() != NO_FILE
+        return any(os.path.exists(file) for file in self.files()) or self.version() != NO_FILE
 
     def routing(self) -> AlertRouting:
         """The active routes, or none without a file. Raises ConfigError if the file was never valid."""

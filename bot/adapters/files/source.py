@@ -9,6 +9,7 @@ from typing import Any, Generic, Protocol, TypeVar
 
 import structlog
 
+from bot.adapters.files.access import check_access
 from bot.adapters.files.protected_file import read_protected_file
 from bot.core.errors import ConfigError
 
@@ -180,6 +181,7 @@ def list_names(directory: Path, name: str) -> tuple[Path, Path]:
 
 def find_file(directory: Path, name: str) -> Path:
     """The `.yaml` or `.yml` path that exists, defaulting to the former. Raises ConfigError if both exist."""
+    check_access(directory)
     yaml_path, yml_path = list_names(directory, name)
     if not yml_path.exists():
         return yaml_path

@@ -33,8 +33,10 @@ def has_store(state: Path) -> bool:
         return True  # the disk is unavailable; opening the store reports that
     if is_denied:
         owner = _name_owner(state)
-        advice = f"run `sudo -u {owner} netdiag …`, or share the state directory (see `netdiag manual operations`)"
-        error = ConfigError.with_advice(f"{state}: only {owner} can access this store", advice)
+        problem = f"only {owner} can access this store" if owner else "permission denied"
+        command = f"`sudo -u {owner} netdiag …`" if owner else "this as the bot's user"
+        advice = f"run {command}, or share the state directory (see `netdiag manual operations`)"
+        error = ConfigError.with_advice(f"{state}: {problem}", advice)
         raise error from PermissionError(str(database))
     return has_data
 
@@ -99,11 +101,11 @@ def _suggest_other_store(state: Path, problem: str) -> NoStore | None:
     return None
 
 
-def _name_owner(path: Path) -> str:
+def _name_owner(path: Path) -> str | None:
     try:
         return path.owner()
     except OSError:  # a parent directory is inaccessible too
-        return "its owner"
+        return None
     except KeyError:
         return f"#{path.stat().st_uid}"
 

@@ -1,10 +1,12 @@
 """Reads the inventory, in netdiag's own format or any Ansible format."""
 
+import os
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 from bot.adapters.files import strict_yaml
+from bot.adapters.files.access import check_access, report_denied_paths
 from bot.adapters.files.inventory import netdiag
 from bot.adapters.files.inventory.ansible_config import find_config, list_default_inventories
 from bot.adapters.files.inventory.ansible_groups import check_size
@@ -21,6 +23,7 @@ MAX_YAML_EVENTS = 2_000_000
 DEFAULT_DIRECTORY = Path("inventory")
 
 
+@report_denied_paths()
 def load_inventory(directory: Path, config_dir: Path | None = None, *, lenient: bool = False) -> Inventory:
     """Read an inventory from one or more comma-separated files or directories. Raises ConfigError.
 
@@ -29,6 +32,8 @@ def load_inventory(directory: Path, config_dir: Path | None = None, *, lenient: 
     error skips only the affected host and is recorded in `notes`.
     """
     paths = _find_paths(directory)
+    for path in paths:
+        check_access(path)
     config = find_config(paths[0]) if paths[0].exists() else None
     files = [file for path in paths for file in find_files(path, config.ignored if config else ())]
     directories = [path if path.is_dir() else path.parent for path in paths]
@@ -49,17 +54,17 @@ def load_inventory(directory: Path, config_dir: Path | None = None, *, lenient: 
 
 def locate_inventory(directory: Path) -> Path:
     """`directory`, or Ansible's default inventory if the default directory is missing."""
-    if directory.exists():
+    if os.path.exists(directory):
         return directory
     return Path(",".join(map(str, _find_paths(directory))))
 
 
 def has_inventory(directory: Path) -> bool:
-    return directory != DEFAULT_DIRECTORY or directory.exists() or bool(list_default_inventories())
+    return directory != DEFAULT_DIRECTORY or os.path.exists(directory) or bool(list_default_inventories())
 
 
 def _find_paths(directory: Path) -> Sequence[Path]:
-    if directory == DEFAULT_DIRECTORY and not directory.exists():
+    if directory == DEFAULT_DIRECTORY and not os.path.exists(directory):
         return list_default_inventories() or [directory]
     return split_paths(directory)
 

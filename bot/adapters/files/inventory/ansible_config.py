@@ -64,7 +64,8 @@ def _is_readable(file: Path) -> bool:
 def _list_candidates(project: Path, environ: Mapping[str, str]) -> Iterator[Path]:
     if env_path := environ.get("ANSIBLE_CONFIG"):
         yield Path(env_path) / FILE if Path(env_path).is_dir() else Path(env_path)
-    if not project.stat().st_mode & 0o002:  # Ansible also ignores a world-writable directory
+    # Ansible also ignores a world-writable directory.
+    if os.path.isdir(project) and not project.stat().st_mode & 0o002:
         yield project / FILE
     yield from (Path("~/.ansible.cfg").expanduser(), Path("/etc/ansible") / FILE)
 

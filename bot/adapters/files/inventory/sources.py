@@ -58,7 +58,7 @@ class SourceFile:
 
 
 def split_paths(inventory: Path) -> list[Path]:
-    if inventory.exists():
+    if os.path.exists(inventory):
         return [inventory]
     return [Path(part.strip()).expanduser() for part in str(inventory).split(",") if part.strip()]
 

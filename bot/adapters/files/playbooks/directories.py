@@ -1,5 +1,6 @@
 """Defines the playbook directories. The settings import this module, so it must stay free of heavy imports."""
 
+import os
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -44,4 +45,4 @@ def find_packaged_playbooks() -> Path:
 
 
 def is_same_directory(one: Path, other: Path) -> bool:
-    return one == other or (one.exists() and other.exists() and one.samefile(other))
+    return one == other or (os.path.exists(one) and os.path.exists(other) and one.samefile(other))

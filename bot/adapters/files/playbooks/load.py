@@ -8,6 +8,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
+from bot.adapters.files.access import is_readable_directory
 from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.playbooks.packs import MAX_PLAYBOOK_BYTES, ChosenFile, Layers, is_misnamed_pack, read_layers
 from bot.adapters.files.playbooks.truncated_strings import find_truncated_strings
@@ -45,11 +46,11 @@ def load_valid_playbooks(
 ) -> tuple[Mapping[str, Playbook], str]:
     """The valid playbooks, and a note on what is missing. An invalid override falls back to the layer below.
 
-    Raises ConfigError if no directory exists.
+    Raises ConfigError if no directory is readable.
     """
     directories = PlaybookDirectories.of(directory)
     directories = replace(
-        directories, layers=tuple(layer for layer in directories.layers if layer.is_dir()) or directories.layers
+        directories, layers=tuple(filter(is_readable_directory, directories.layers)) or directories.layers
     )
     invalid_files: set[Path] = set()
     previous_count = -1

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
 
+from bot.adapters.files.access import check_access
 from bot.adapters.files.playbooks.directories import PlaybookDirectories
 from bot.adapters.files.source import list_yaml_files
 from bot.adapters.files.strict_yaml import Document, load
@@ -96,12 +97,12 @@ class Layers:
 
 
 def read_layers(directories: PlaybookDirectories) -> Layers:
-    """Raises ConfigError if a directory does not exist."""
+    """Raises ConfigError if a directory is inaccessible or does not exist."""
     layers = Layers(directories)
     for directory in directories.layers:
+        layer = _read_directory(directory, layers.problems)
         if not directory.is_dir():
             raise ConfigError(f"{directory}: no such directory; create it and add playbooks (*.yaml)")
-        layer = _read_directory(directory, layers.problems)
         for pack, location in list_git_packs(layer):
             try:
                 layers.items.append(_read_fetched(pack, directories.fetched, layers.problems))
@@ -144,6 +145,7 @@ def describe_origin(file: Path, directories: PlaybookDirectories) -> str:
 
 
 def _read_directory(directory: Path, problems: list[str]) -> Layer:
+    check_access(directory, listing=True)
     files = list_yaml_files(directory)
     problems += [
         f"{after}: {before.name} also exists; keep only one"
