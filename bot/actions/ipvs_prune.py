@@ -27,7 +27,7 @@ from bot.core.hosts.expected import normalize_ipvs
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.endpoints import EndpointsFacts
-from bot.probes.ipvs import IpvsFacts, RealServer, Table
+from bot.probes.ipvs.facts import IpvsFacts, RealServer, Table
 from bot.probes.kube_proxy import KubeProxyFacts
 from bot.probes.netns import Namespace, NetnsFacts
 

@@ -16,7 +16,7 @@ from bot.core.change.command import Command
 from bot.core.change.guide import Guide, Target
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
-from bot.probes.ipvs import IpvsFacts, Table
+from bot.probes.ipvs.facts import IpvsFacts, Table
 from bot.probes.netns import Namespace, NetnsFacts
 
 

@@ -19,7 +19,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.kubernetes import KubernetesApi
 from bot.probes.endpoints import MALFORMED_OBJECT_ERRORS, EndpointsFacts, match_endpoints, select_services
-from bot.probes.ipvs import IpvsFacts
+from bot.probes.ipvs.facts import IpvsFacts
 from bot.probes.kube_proxy import KubeProxyFacts
 
 T = TypeVar("T")

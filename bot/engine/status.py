@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime
 
 from bot.core.change.approval import ChangeRecord, ChangeState
-from bot.core.faults.lifecycle import CheckedScope, observe_faults
+from bot.core.faults.observation import CheckedScope, observe_faults
 from bot.core.report.report import SEVERITY_RANK, HostReport, OpenFinding
 from bot.core.status.change import ChangeStatus, Records, change_status, list_related
 from bot.core.status.finding import PRESENT_STATES, FindingStatus, finding_status, is_cause

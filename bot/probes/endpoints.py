@@ -13,7 +13,7 @@ from typing import Any
 from bot.core.text import sanitize_text
 from bot.core.visit.probe import Cost, Facts, Idle, JoinedFacts, ParseError, Probe, Reading
 from bot.core.visit.scripts import read_script
-from bot.probes.ipvs import IpvsFacts
+from bot.probes.ipvs.facts import IpvsFacts
 
 MAX_LIST_BYTES = 2_000_000
 """Maximum bytes read of each list; enough for more than a thousand services."""

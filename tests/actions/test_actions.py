@@ -25,7 +25,7 @@ from bot.probes._ssh_connection import SshConnection, SshProcess
 from bot.probes.endpoints import EndpointsFacts
 from bot.probes.forwarding import ForwardingFacts, Router
 from bot.probes.identity import IdentityFacts
-from bot.probes.ipvs import IpvsFacts, RealServer, Table
+from bot.probes.ipvs.facts import IpvsFacts, RealServer, Table
 from bot.probes.keepalived import KeepalivedFacts, VrrpInstance
 from bot.probes.links import Link, LinksFacts
 from bot.probes.logins import LoginsFacts

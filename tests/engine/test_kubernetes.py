@@ -26,7 +26,7 @@ from bot.core.visit.program import compose_program
 from bot.core.visit.recording import load_recording, replay_recording
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.kubernetes import ENDPOINT_SLICES_PATH, SERVICES_PATH, Kubernetes
-from bot.probes.ipvs import IpvsFacts, RealServer, Service, Table
+from bot.probes.ipvs.facts import IpvsFacts, RealServer, Service, Table
 from bot.probes.kube_proxy import KubeProxyFacts
 from bot.probes.netns import Namespace, NetnsFacts
 from tests.playbooks.shipped import PROBES, load_shipped

@@ -7,7 +7,8 @@ from pathlib import Path
 import pytest
 
 from bot.adapters.files.playbooks.finding_pages import build_finding_pages, write_pages
-from bot.core.docs.finding_page import GENERATED_NOTICE, INDEX_FILE, split_alternatives, template_to_sentence
+from bot.core.docs.finding_page import GENERATED_NOTICE, INDEX_FILE
+from bot.core.docs.template_text import split_alternatives, template_to_sentence
 from bot.core.playbook.template import split_template
 from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES, SPECS, build_pages
 

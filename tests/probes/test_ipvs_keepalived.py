@@ -9,7 +9,8 @@ import pytest
 from bot.core.visit.probe import Reading
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._keepalived_files import UNRESOLVED, ParseBudget, define_readers, read_statements
-from bot.probes.ipvs import IpvsFacts, parse
+from bot.probes.ipvs import parse
+from bot.probes.ipvs.facts import IpvsFacts
 from bot.probes.ipvs.keepalived import FILTER
 from bot.probes.ipvs.script import _READ_OWNERS
 from bot.probes.netns import Namespace, NetnsFacts

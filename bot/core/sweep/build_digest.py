@@ -4,7 +4,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import asdict
 
 from bot.core.faults.fault import HOST_UNREAD
-from bot.core.faults.lifecycle import PRESENT_STAGES, unknown_checks_fingerprint, unreadable_host_fingerprint
+from bot.core.faults.lifecycle import PRESENT_STAGES
+from bot.core.faults.observation import unknown_checks_fingerprint, unreadable_host_fingerprint
 from bot.core.report.order import WORST_FIRST, list_disabled, reasons_for_unknown
 from bot.core.report.report import SEVERITY_RANK, HostReport, Report, Severity
 from bot.core.sweep.channel_state import make_notification

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from datetime import datetime, timedelta
 
 from bot.core.faults.fault import ENDED_STAGES, Fault, FaultStage, Notified
-from bot.core.faults.lifecycle import unknown_checks_fingerprint, unreadable_host_fingerprint
+from bot.core.faults.observation import unknown_checks_fingerprint, unreadable_host_fingerprint
 from bot.core.sweep.digest import Digest, FaultNotification, UnknownHosts
 
 

@@ -10,7 +10,7 @@ from bot.core.report.counts import MAX_LISTED_ROWS, MAX_ROWS, CountedThing, Host
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
-from bot.probes.ipvs import IpvsFacts
+from bot.probes.ipvs.facts import IpvsFacts
 from bot.probes.listen_queues import Listener, ListenFacts
 from bot.probes.netns import NetnsFacts
 from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts

@@ -14,7 +14,8 @@ import structlog
 
 from bot.core.faults.expected import close_expected_fault, is_expected_fault, separate_expected
 from bot.core.faults.fault import ENDED_STAGES, Fault
-from bot.core.faults.lifecycle import CheckedScope, FaultTuning, Observation, observe_faults, update_faults
+from bot.core.faults.lifecycle import FaultTuning, update_faults
+from bot.core.faults.observation import CheckedScope, Observation, observe_faults
 from bot.core.faults.silence import Silence, find_silence
 from bot.core.hosts.host import Host, Inventory
 from bot.core.hosts.window import open_window_reason

@@ -18,7 +18,8 @@ import pytest
 
 from bot.adapters.chart import ChartPainter
 from bot.core.faults.fault import Fault, FaultStage
-from bot.core.faults.lifecycle import FaultTuning, ObservedFault, update_seen_fault
+from bot.core.faults.lifecycle import FaultTuning, update_seen_fault
+from bot.core.faults.observation import ObservedFault
 from bot.core.report.report import Severity, Status
 from bot.core.trends.history import HostHistory, MeasureCurve, Point
 from bot.core.trends.outlook import Outlook

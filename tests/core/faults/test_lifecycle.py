@@ -12,16 +12,13 @@ from bot.core.faults.fault import CHECKS_UNKNOWN, ENDED_STAGES, HOST_UNREAD, Fau
 from bot.core.faults.lifecycle import (
     PRESENT_STAGES,
     TRANSITIONS,
-    CheckedScope,
     FaultTuning,
-    Observation,
-    ObservedFault,
-    observe_faults,
     update_absent_fault,
     update_faults,
     update_removed_fault,
     update_seen_fault,
 )
+from bot.core.faults.observation import CheckedScope, Observation, ObservedFault, observe_faults
 from bot.core.hosts.host import FailureCause, HostFailure
 from bot.core.report.report import SEVERITY_RANK, Finding, HostReport, ProbeCoverage, Severity, Status, UndecidedFinding
 from bot.core.sweep.digest import UpdateKind

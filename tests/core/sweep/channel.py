@@ -6,7 +6,8 @@ from datetime import datetime, timedelta
 from typing import Any
 
 from bot.core.faults.fault import Fault, FaultStage
-from bot.core.faults.lifecycle import CheckedScope, FaultTuning, observe_faults, update_faults
+from bot.core.faults.lifecycle import FaultTuning, update_faults
+from bot.core.faults.observation import CheckedScope, observe_faults
 from bot.core.faults.silence import Silence
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.core.report.report import EvidenceUnit, Finding, HostReport, Period, Report, Severity, Status, UndecidedFinding

@@ -3,7 +3,8 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.core.faults.lifecycle import FaultTuning, observe_faults, update_faults
+from bot.core.faults.lifecycle import FaultTuning, update_faults
+from bot.core.faults.observation import observe_faults
 from bot.core.sweep.channel_state import (
     mark_answered,
     mark_notified,

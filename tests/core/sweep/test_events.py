@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 
 from bot.core.faults.fault import FaultStage
-from bot.core.faults.lifecycle import observe_faults, update_faults
+from bot.core.faults.lifecycle import update_faults
+from bot.core.faults.observation import observe_faults
 from bot.core.report.report import Finding, Severity, Status
 from bot.core.status.finding import FindingState, HostState, finding_status, host_status
 from bot.core.sweep.channel_state import mark_answered

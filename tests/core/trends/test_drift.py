@@ -10,7 +10,7 @@ from bot.core.change.approval import ChangeRecord, ChangeState
 from bot.core.change.change import Plan
 from bot.core.durations import format_duration, format_duration_range
 from bot.core.faults.fault import Fault, FaultStage
-from bot.core.faults.lifecycle import CheckedScope, observe_faults
+from bot.core.faults.observation import CheckedScope, observe_faults
 from bot.core.numbers import format_number, format_rate
 from bot.core.report.report import HostReport, Severity, Status
 from bot.core.trends.drift import list_applied_settings

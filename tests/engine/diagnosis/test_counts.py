@@ -20,7 +20,7 @@ from bot.core.visit.probe import Unknown
 from bot.core.visit.snapshot import Snapshot
 from bot.engine.diagnosis.counts import count_host
 from bot.probes._ssh_connection import SshConnection, SshProcess
-from bot.probes.ipvs import IpvsFacts, RealServer, Service, Table
+from bot.probes.ipvs.facts import IpvsFacts, RealServer, Service, Table
 from bot.probes.listen_queues import Listener, ListenFacts
 from bot.probes.netns import NetnsFacts
 from bot.probes.socket_fds import ProcessSockets, SocketFdsFacts

@@ -19,7 +19,8 @@ import pytest
 from bot.actions import catalog as actions
 from bot.adapters.files.playbooks.load import load_playbooks
 from bot.core.faults.fault import HOST_UNREAD
-from bot.core.faults.lifecycle import FaultTuning, unreadable_host_fingerprint
+from bot.core.faults.lifecycle import FaultTuning
+from bot.core.faults.observation import unreadable_host_fingerprint
 from bot.core.faults.silence import Silence, SilenceRequest, find_silence
 from bot.core.hosts.host import Host, Inventory, Transport
 from bot.core.hosts.window import TimeWindow, open_window_reason
