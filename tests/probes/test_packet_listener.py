@@ -30,18 +30,15 @@ def test_listener_failure_is_reported_with_its_reason(reason: str, command: str)
     assert parse_rows(result.stdout.splitlines())[0]["7"].skip_reasons == ({reason} - {""})
 
 
-@pytest.mark.parametrize(("direction", "turned_away"), [(socket.PACKET_OUTGOING, True), (socket.PACKET_HOST, False)])
-def test_only_an_outgoing_fin_counts_as_a_server_close(
-    monkeypatch: pytest.MonkeyPatch, direction: int, turned_away: bool
-) -> None:
+@pytest.mark.parametrize(("direction", "is_early_close"), [(socket.PACKET_OUTGOING, True), (socket.PACKET_HOST, False)])
+def test_only_an_outgoing_fin_counts_as_a_server_close(direction: int, is_early_close: bool) -> None:
     def pack_reply(sequence: int, flags: int) -> bytes:
         addresses = socket.inet_aton("10.0.0.1") + socket.inet_aton("10.0.0.2")
         return struct.pack("!BxH8x8sHHIIBB", 0x45, 40, addresses, 80, 40_000, sequence, 0, 0x50, flags)
 
-    monkeypatch.setattr("sys.argv", ["listener", "7", "errors", "2"])
-    functions, _, _ = read_script("bot.probes.failing_flows", "listen_for_errors.py.txt").partition("def open_raw")
-    listener: dict[str, Any] = {"answered": set(), "opened": {}, "ended": {}, "at": 0}
-    exec(functions, listener)
-    listener["follow"](pack_reply(100, listener["SYN"] | listener["ACK"]), "eth0", socket.PACKET_OUTGOING)
-    listener["follow"](pack_reply(101, listener["FIN"] | listener["ACK"]), "eth0", direction)
-    assert ("away" in listener["ended"].values()) == turned_away
+    listener: dict[str, Any] = {"__name__": "listener"}
+    exec(read_script("bot.probes.failing_flows", "listen_for_errors.py.txt"), listener)
+    tracker = listener["ConnectionTracker"]()
+    tracker.add_packet(pack_reply(100, listener["SYN"] | listener["ACK"]), "eth0", socket.PACKET_OUTGOING, timestamp=0)
+    tracker.add_packet(pack_reply(101, listener["FIN"] | listener["ACK"]), "eth0", direction, timestamp=0)
+    assert tracker.has_early_close() == is_early_close
