@@ -324,4 +324,6 @@ async def test_diagnoses_per_person_count_across_bots(tmp_path: Path, slack: Loc
 async def test_command_queue_length_is_limited(bot: Bot) -> None:
     for user in USERS * 20:
         await bot.slack.command(user, "netops", "/netdiag silent*")
-    assert bot.count_private(BUSY_TEXT) == 200 - 100 - 4, "100 are queued and 4 are running"
+    refusals = 200 - 100 - 4  # 100 are queued and 4 are running
+    await bot.slack.wait_until(lambda: bot.count_private(BUSY_TEXT) >= refusals)
+    assert bot.count_private(BUSY_TEXT) == refusals
