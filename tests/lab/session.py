@@ -50,7 +50,8 @@ class LabSession:
 
 def get_proposal(report: HostReport, finding: str) -> Proposal:
     """Return the proposal for a finding. It must be possible to approve it."""
-    match = next(proposal for proposal in report.proposals if proposal.for_ == finding)
+    match = next((proposal for proposal in report.proposals if proposal.for_ == finding), None)
+    assert match is not None, f"findings: {report.findings}, undecided: {report.undecided}, failure: {report.failure}"
     assert match.refused is None, match.refused
     return match
 

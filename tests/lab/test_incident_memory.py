@@ -150,5 +150,5 @@ async def test_exhausted_memory_is_traced_to_its_process_and_freed(here: LabApp)
         # the load that causes the kernel message keeps connecting to the server and would fill the memory again
         await here.fleet.sh("mem-1", ". /etc/netdiag-demo/load.sh; unload tcp-memory")
         record = await here.approve_and_apply(get_proposal(report, "tcp-memory-exhausted", "service.restart"))
-        assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record
+        assert (record.state, record.effect) == (ChangeState.DONE, Effect.RESOLVED), record.reason or record.effect_note
         assert await read_tcp_pages(here.fleet) < max_pages / 2
