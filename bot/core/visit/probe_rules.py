@@ -19,7 +19,7 @@ _MODIFYING_COMMANDS = re.compile(
     r"|nft\s([^|;\n]*\s)?(-\w*f|--file)\b"
     r"|systemctl\s+(start|stop|restart|reload|kill|mask|enable|disable)|pkill|killall|reboot|rm\s|mv\s|cp\s|tee\b"
     r'|kill\s(?!"\$timer"|-KILL 0[;\n])'  # an unprivileged script's time limit ends only its own processes
-    r"|dd\s[^|;\n]*\bof=|mkdir|touch\s|chmod|chown|truncate|tcpdump|nstat)"
+    r"|dd\s[^|;\n]*\bof=|touch\s|(mkdir|chmod|chown|truncate|tcpdump|nstat)\b)"
 )
 """Commands that a visit must never contain, because they change the host or load kernel modules."""
 _NAME = re.compile(r"[a-z][a-z0-9_]*")

@@ -147,6 +147,7 @@ MUTATING_COMMANDS = [
     "rm -f /x",
     "kill 1",
     "nstat",
+    "truncate -s 0 /x",
 ]
 
 
@@ -156,6 +157,12 @@ def test_a_visit_that_would_change_the_host_is_refused(tmp_path: Path, script: s
     file.write_text("about: x\n" + FACTS + PASSING_EXPECTATION)
     output = run_case(file, PLAYBOOK, {**PROBES, "queues": replace(PROBES["queues"], script=script)})
     assert any(phrases.PROBE_WRITES in line for line in output)
+
+
+def test_a_word_that_only_starts_like_a_modifying_command_is_allowed(tmp_path: Path) -> None:
+    file = tmp_path / "case.yaml"
+    file.write_text("about: x\n" + FACTS + PASSING_EXPECTATION)
+    assert not run_case(file, PLAYBOOK, {**PROBES, "queues": replace(PROBES["queues"], script="echo truncated")})
 
 
 def test_omitted_dependency_probe_is_empty_unless_expected_to_be_unknown(tmp_path: Path) -> None:
