@@ -1,6 +1,7 @@
 """Tests dynamic inventories, and the advice in every inventory error message."""
 
 import subprocess
+import sysconfig
 from pathlib import Path
 
 import pytest
@@ -8,12 +9,8 @@ import pytest
 from bot.adapters.files.inventory import load_inventory, programs
 from bot.core.errors import ConfigError
 
-# Stand-ins for ansible-core, which the default tests do not need: test_inventory_layouts.py runs the real one.
-FAKE_ANSIBLE_INVENTORY = """#!/bin/sh
-[ "$1" = -i ] && [ "$3" = --list ] || exit 9
-grep -q '^plugin:' "$2" || { echo "[ERROR]: no inventory: $2" >&2; exit 1; }
-echo '{"_meta": {"hostvars": {"web1": {"ansible_host": "192.0.2.1"}}}, "cloud": {"hosts": ["web1"]}}'
-"""
+ANSIBLE_INVENTORY = Path(sysconfig.get_path("scripts"), "ansible-inventory")
+# test_inventory_layouts.py runs the real `ansible`.
 FAKE_ANSIBLE = """#!/bin/sh
 echo 'web1 | SUCCESS => {
     "msg": {"ansible_user": "b3Bz", "ansible_host": "MTkyLjAuMi45", "ansible_port": null}
@@ -23,7 +20,12 @@ web2 | FAILED! => {
 }'
 exit 2
 """
-PLUGIN = "plugin: amazon.aws.aws_ec2\nregions: [eu-central-1]\n"
+PLUGIN = "plugin: amazon.aws.aws_ec2\nregions: [eu-central-1]\ngroups: {web: tags.web is defined}\n"
+BUILT_IN_PLUGIN = """
+plugin: ansible.builtin.generator
+hosts: {name: "web{{ number }}", parents: [{name: cloud}]}
+layers: {number: ["1"]}
+"""
 
 
 @pytest.fixture
@@ -42,14 +44,14 @@ def write(file: Path, text: str) -> Path:
 
 
 def test_plugin_inventory_uses_ansible_or_suggests_an_export_command(directory: Path) -> None:
-    file = write(directory / "aws_ec2.yml", PLUGIN)
+    file = write(directory / "generator.yml", BUILT_IN_PLUGIN)
     with pytest.raises(ConfigError, match="Install ansible-core, or run it elsewhere: ") as refusal:
         load_inventory(file)
     command = str(refusal.value).rpartition("elsewhere: ")[2]
-    write(directory / "bin/ansible-inventory", FAKE_ANSIBLE_INVENTORY)
-    subprocess.run(command, shell=True, check=True)
+    (directory / "bin/ansible-inventory").symlink_to(ANSIBLE_INVENTORY)
+    subprocess.run(command, shell=True, check=True, stdin=subprocess.DEVNULL)
     (directory / "bin/ansible-inventory").rename(directory / "gone")
-    assert load_inventory(Path("hosts.json")).hosts["web1"].address == "192.0.2.1"
+    assert load_inventory(Path("hosts.json")).groups == {"cloud": ("web1",)}
 
     (directory / "gone").rename(directory / "bin/ansible-inventory")
     inventory = load_inventory(file)

@@ -138,7 +138,8 @@ def detect_format(path: Path, *, explicit: bool = True) -> SourceFile:
         if not _looks_like_yaml(text, path):
             return SourceFile(path, Kind.INI, text, explicit=explicit)
         top_keys = {"".join(groups) for groups in _TOP_KEY.findall(text)}
-        if not text.strip() or _is_native(top_keys):
+        # Ansible's plugins also have options named `groups` and `hosts`.
+        if not text.strip() or (_is_native(top_keys) and "plugin" not in top_keys):
             return SourceFile(path, Kind.NATIVE, text, explicit=explicit)
     return _detect_data_format(path, text, _parse_data(text, path), explicit=explicit)
 
