@@ -18,6 +18,7 @@ import signal
 import socket
 import struct
 import sys
+import threading
 import time
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -105,13 +106,26 @@ def write_counts(served: int, failed: int) -> None:
         os.replace(f"{path}.new", path)
 
 
+def start_counts_writer(counts: dict[str, int]) -> None:
+    """Keep the file of counts current. A write to a busy disk can take seconds, and must not pause the clients."""
+
+    def write_repeatedly() -> None:
+        while True:
+            time.sleep(TICK_SECONDS)
+            write_counts(**counts)
+
+    write_counts(**counts)
+    threading.Thread(target=write_repeatedly, daemon=True).start()
+
+
 def dial_repeatedly(address: Address, count: int) -> None:
     """Simulate `count` clients forever. A request fails unless it connects in time and gets the status 200."""
+    counts = {"served": 0, "failed": 0}
+    start_counts_writer(counts)
     selector = selectors.DefaultSelector()
     clients = [SimulatedClient(time.monotonic() + random.random()) for _ in range(count)]  # noqa: S311 - timing jitter
     started = time.monotonic()
     reported_ready = False
-    counts = {"served": 0, "failed": 0}
 
     def finish_request(client: SimulatedClient, *, served: bool = False) -> None:
         counts["served" if served else "failed"] += 1
@@ -158,7 +172,6 @@ def dial_repeatedly(address: Address, count: int) -> None:
                     connect(client)
                 else:
                     finish_request(client)
-        write_counts(**counts)
         if (
             not reported_ready
             and now > started + 1.0
