@@ -67,6 +67,8 @@ def attach_hosts(nodes: Iterable[tuple[FleetHost, int]], switch: int) -> None:
         for link in node.legs:
             if node.is_guest:
                 commands.append(f"tuntap add dev {link.port} mode tap")
+                # The guest drops GSO frames, which can stall an upload for minutes.
+                commands.append(f"link set {link.port} gso_max_segs 1")
             else:
                 commands.append(f"link add {link.port} type veth peer name {link.name} address {link.mac} netns {pid}")
             commands.append(f"link set {link.port} master {link.bridge} up")

@@ -29,6 +29,7 @@ ssh-keygen -q -t ed25519 -N '' -f key
 install -D -m 0600 key.pub root/root/.ssh/authorized_keys
 echo "{address} $(cat root/etc/ssh/ssh_host_ed25519_key.pub)" >known_hosts
 ip tuntap add {tap} mode tap
+ip link set {tap} gso_max_segs 1  # the guest drops GSO frames, which can stall an upload for minutes
 ip link set {tap} master br0 up
 """
 
