@@ -28,6 +28,8 @@ from bot.core.visit.program import section_seconds
 from netdiag_demo.slack import DeliveryTiming
 from netdiag_demo.slack import local as local_slack
 
+pytest_plugins = ["tests.needs"]
+
 # A slow example on a busy machine is not a failure. Each run tries the same examples; `HYPOTHESIS_PROFILE=thorough`
 # tries many others.
 SUPPRESSED_CHECKS = [hypothesis.HealthCheck.too_slow]
@@ -92,12 +94,8 @@ def _is_io_bound(path: Path, prefixes: tuple[str, ...]) -> bool:
     return path.relative_to(Path(__file__).parent).as_posix().startswith(prefixes)
 
 
-@pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark everything in `tests/slow` as slow, and start with the longest files."""
-    for item in items:
-        if item.path.parent.name == "slow":
-            item.add_marker("slow")
+    """Start with the longest files."""
     ranks = {f"test_{name}": rank for rank, name in enumerate(SLOWEST_FILES)}
     items.sort(key=lambda item: ranks.get(item.path.stem, len(ranks)))
 

@@ -1,0 +1,90 @@
+"""The markers that sort the tests into `make test`, `make test-system` and `make slow`.
+
+A test without a marker runs as any user on a minimal Debian. Every other test declares what it needs:
+
+    @pytest.mark.needs("root", "nft")
+
+A requirement is a key of `CHECKS`, or else the name or path of a program.
+"""
+
+import functools
+import os
+import shutil
+from collections.abc import Callable, Mapping
+from pathlib import Path
+
+import pytest
+
+from netdiag_demo import fleet_unavailable_reason
+from netdiag_demo.fleet.extra_hosts import PARTS
+
+MARKERS = (
+    "needs(REQUIREMENT, ...): needs root, a browser or a program beyond POSIX; skipped if this machine lacks it",
+    "exhaustive: the long form of a property test or simulation, whose short form runs in `make test`",
+    "system: added to tests with `needs` or `exhaustive`; run by `make test-system` instead of `make test`",
+    "slow: takes long, or needs a machine that is not busy; run by `make slow` only",
+)
+SYSTEM_PATH = "/usr/local/sbin:/usr/sbin:/sbin"
+BROWSERS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+"""In order of preference. The headless shell takes half of the CPU time."""
+DEBIAN_POSTGRESQL_DIR = Path("/usr/lib/postgresql")
+"""Debian installs the server programs here, in one directory per version, and not on PATH."""
+
+
+def find_program(name: str) -> str | None:
+    return shutil.which(name) or shutil.which(name, path=SYSTEM_PATH)
+
+
+def find_browser() -> str | None:
+    return next(filter(None, map(find_program, BROWSERS)), None)
+
+
+def find_postgresql() -> Path | None:
+    """The directory with initdb and postgres, in the newest version."""
+    if initdb := shutil.which("initdb"):
+        return Path(initdb).resolve().parent
+    versions = [file for file in DEBIAN_POSTGRESQL_DIR.glob("*/bin/initdb") if file.parts[-3].isdigit()]
+    return max(versions, key=lambda file: int(file.parts[-3])).parent if versions else None
+
+
+CHECKS: Mapping[str, Callable[[], str | None]] = {
+    "root": lambda: None if os.geteuid() == 0 else "needs root",
+    "browser": lambda: None if find_browser() else "needs Chromium",
+    "postgresql": lambda: None if find_postgresql() else "needs PostgreSQL",
+    "fleet": fleet_unavailable_reason,
+    **{f"fleet:{part}": functools.partial(fleet_unavailable_reason, [part]) for part in PARTS},
+}
+"""Each check returns why this machine does not meet the requirement, or None. A fleet is the demo's live hosts."""
+
+
+@functools.cache
+def explain_unmet(requirement: str) -> str | None:
+    if requirement in CHECKS:
+        return CHECKS[requirement]()
+    return None if find_program(requirement) else f"needs {requirement}"
+
+
+def list_needs(item: pytest.Item) -> list[str]:
+    return [requirement for marker in item.iter_markers("needs") for requirement in marker.args]
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    for marker in MARKERS:
+        config.addinivalue_line("markers", marker)
+
+
+@pytest.hookimpl(tryfirst=True)  # before `-m` selects by marker
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+    for item in items:
+        if item.path.parent.name == "slow":
+            item.add_marker("slow")
+        if list_needs(item) or item.get_closest_marker("exhaustive"):
+            item.add_marker("system")
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Check the requirements when a test is about to run, not in every worker that collects it."""
+    for requirement in list_needs(item):
+        if reason := explain_unmet(requirement):
+            pytest.skip(reason)
