@@ -41,6 +41,9 @@ changes, so the result says whether a sync happened."""
 UNCHANGED_SECONDS = 60
 """A server must be unchanged this long before its removal, because somebody may just have added it."""
 
+DEAD = "dead"
+IN_USE = "in use"
+
 FORWARD_FLAGS = {"Masq": "-m", "Route": "-g"}
 """Every command needs this option. Without it, `ipvsadm -e` changes NAT to direct routing without a warning."""
 PROTOCOL_FLAGS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
@@ -133,12 +136,21 @@ def list_real_servers(snapshot: Snapshot) -> Sequence[Target]:
         return ()
     host_netns_ids = {namespace.id for namespace in netns_facts.namespaces.values() if namespace.host}
     targets = []
-    for server in sorted(facts.real_servers, key=lambda server: (server.accepted > 0, server.service)):
+    for server in sorted(facts.real_servers, key=lambda server: server.service):
         params = {"service": server.service, "real_server": server.address}
         if server.netns not in host_netns_ids:
             params["netns"] = server.netns
-        targets.append(Target(params, f"weight {server.weight}, {server.established} open"))
-    return targets
+        targets.append(Target(params, f"weight {server.weight}, {server.established} open", _mark(server)))
+    return sorted(targets, key=lambda target: (DEAD, "", IN_USE).index(target.mark))
+
+
+def _mark(server: RealServer) -> str:
+    """Judge a server from the table alone. UDP flows prove nothing, because a dead server has them too."""
+    completed = 0 if server.service.endswith("/udp") else server.entries - server.failed
+    if server.established or completed:
+        return IN_USE
+    is_failing = server.refused or server.unanswered or server.syn_recv
+    return DEAD if is_failing and not server.accepted else ""
 
 
 def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:

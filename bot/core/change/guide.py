@@ -14,6 +14,8 @@ class Target:
 
     params: Mapping[str, str]
     now: str
+    mark: str = ""
+    """A verdict to show before its name, if there is evidence for one: "dead", "in use"."""
 
 
 @dataclass(frozen=True, slots=True)
