@@ -8,7 +8,7 @@ import pytest
 
 from bot.core.change import approval
 from bot.core.change.approval import Admission, ChangeRecord, ChangeState, Declined, Transitioned
-from bot.core.change.change import HostCheck
+from bot.core.change.change import HostCheck, OtherHost
 from tests.fakes.approval import (
     ALICE,
     BOB,
@@ -141,3 +141,30 @@ def test_legacy_duplicate_with_votes_wins_over_the_one_without() -> None:
 def test_repeated_rollback_request_reuses_the_proposal() -> None:
     first = make_pending_record(build_change(reverts="c0ffee00"))
     assert admit(first, reverts="c0ffee00").record.change == first.change
+
+
+OFFERS: Mapping[str, dict[str, Any]] = {
+    **{name: fields for name, (fields, _) in REPLACEMENT_CASES.items()},
+    **DUPLICATE_CASES,
+}
+SECOND_HOST = OtherHost(host="node-4", change="c0ffee09", digest="d", summary="s", steps=(("true",),))
+
+
+@pytest.mark.parametrize("others", [(), (SECOND_HOST,)], ids=["one host", "rollout"])
+@pytest.mark.parametrize("fields", OFFERS.values(), ids=OFFERS.keys())
+def test_an_offer_never_replaces_a_request(fields: dict[str, Any], others: tuple[OtherHost, ...]) -> None:
+    admission = admit(make_pending_record(build_change(reason="INC-42", others=others)), **fields)
+    assert {transition.record.state for transition in admission.transitions} == {ChangeState.PENDING}
+
+
+def test_a_request_for_another_value_leaves_the_first_request_open() -> None:
+    offered = [("sysctl.set", {"key": "net.core.somaxconn", "value": "16384"})]
+    admission = admit(
+        make_pending_record(build_change(reason="INC-42")), reason="INC-43", offered=offered, **OTHER_VALUE
+    )
+    assert [transition.record.change.id for transition in admission.transitions] == ["c0ffee02"]
+
+
+def test_a_repeated_request_replaces_one_that_can_no_longer_run() -> None:
+    admission = admit(make_pending_record(build_change(reason="INC-42")), reason="INC-42", plan=DRIFTED_PLAN)
+    assert admission.transitions[0].record.state is ChangeState.REPLACED

@@ -1,7 +1,8 @@
 """Deduplicates proposals for the same fix.
 
 A repeated proposal keeps the open one, with its card and votes. If the host has changed, the commands that were voted
-on can no longer run, so the new proposal replaces a pending one. An approved change is never replaced.
+on can no longer run, so the new proposal replaces a pending one. An approved change is never replaced, and a
+user's request is replaced only by another request for the same change.
 """
 
 from collections.abc import Collection, Mapping, Sequence
@@ -72,7 +73,9 @@ def admit_proposal(
     transitions = [
         replace_change(old_record, survivor, replacement_reasons[old_record.change.id] or "it was proposed twice", now)
         for old_record in competing_records
-        if old_record.state is ChangeState.PENDING and old_record is not survivor
+        if old_record.state is ChangeState.PENDING
+        and old_record is not survivor
+        and _may_replace(survivor.change, old_record.change)
     ]
     final_decision = (
         proposal if survivor is new_record else record_repeated_request(survivor, new_record.asker, new_record.run, now)
@@ -119,7 +122,13 @@ def _competes(old: Change, new: Change, offered: Collection[Fix]) -> bool:
     fix = old.action, old.with_
     if fix == (new.action, new.with_):
         return True
-    return bool(offered) and (old.fingerprint, old.action) == (new.fingerprint, new.action) and fix not in offered
+    is_for_same_finding = (old.fingerprint, old.action) == (new.fingerprint, new.action)
+    return bool(offered) and not old.reason and is_for_same_finding and fix not in offered
+
+
+def _may_replace(new: Change, old: Change) -> bool:
+    """Only a request has a reason. Anyone who may run a diagnosis can trigger an offer, including a guest."""
+    return bool(new.reason or old.reverts or not old.reason)
 
 
 def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) -> str:
@@ -130,6 +139,8 @@ def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) ->
         return "the host has changed"
     if old.state is not ChangeState.PENDING or old.votes or old.change.follows:  # other changes depend on it
         return ""
+    if not _may_replace(new.change, old.change):
+        return ""
     created = parse_timestamp(old.change.created)
     expires = parse_timestamp(old.change.expires)
     old_hosts = [other.host for other in old.change.others]
@@ -139,7 +150,6 @@ def _explain_replacement(old: ChangeRecord, new: ChangeRecord, now: datetime) ->
         (old_hosts != new_hosts, "the set of hosts has changed"),
         (len(old.change.later) != len(new.change.later) and not old.change.reason, "its steps have changed"),
         (new.change.reason not in {"", old.change.reason}, "it was requested with a different reason"),
-        # a playbook's offer never replaces a user's request
         (old.change.fingerprint != new.change.fingerprint and not old.change.reason, "it was for another finding"),
         (expires - now < (expires - created) / 4, "it was about to expire"),
     )
