@@ -215,8 +215,11 @@ cancel_rollback() { ! is_rollback_pending || kill -s KILL -- "-${ROLLBACK_PROCES
 require_deadline() {
   read_time
   clock_offset=$((NOW - BOT_NOW))
-  [ "$clock_offset" -le "$SKEW" ] && [ "$clock_offset" -ge "-$SKEW" ] ||
-    refuse clock "the host's clock is $clock_offset s off the bot's (at most $SKEW s): fix its clock, then request the change again"
+  [ "$clock_offset" -ge "-$SKEW" ] ||
+    refuse clock "the host's clock is $((-clock_offset)) s behind the bot's (at most $SKEW s): fix its clock, then request the change again"
+  # A program that was delayed on its way looks the same as a clock that is ahead.
+  [ "$clock_offset" -le "$SKEW" ] ||
+    refuse clock "it started $clock_offset s late (at most $SKEW s): the host is overloaded, or its clock is ahead; request the change again"
   [ "$NOW" -le "$NOT_AFTER" ] || refuse late "the program came $((NOW - NOT_AFTER)) s after its deadline"
 }
 

@@ -438,7 +438,7 @@ async def test_change_fails_on_a_host_with_clock_skew(world: ChangeHarness) -> N
     result = await bot.apply_one(await world.propose_and_approve(bot))
     assert not isinstance(result, Postponed)
     assert result.state is ChangeState.FAILED
-    assert re.search(r"the host's clock is -(900|899|89\d) s off", result.reason), result.reason
+    assert re.search(r"the host's clock is (900|899|89\d) s behind", result.reason), result.reason
     assert world.host.write_count == 0
 
 
