@@ -150,7 +150,8 @@ class RemoteShell:
             async with asyncio.timeout_at(expires_at if link.lock.locked() else None):
                 await link.lock.acquire()
         except TimeoutError:
-            return _make_timeout_failure(host, "another netdiag program is still running on the host")
+            reason = f"{host.name} is busy with other netdiag requests; try again in a minute"
+            return HostFailure(cause=FailureCause.TIMEOUT, reason=reason, remedy="")
         self._idle_links.pop(link, None)
         try:
             return await self._run_on_link(link, program, expires_at, max_bytes, silence)

@@ -20,8 +20,11 @@ from bot.core.report.report import Offer
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.context import ChangeContext
+from bot.engine.ports.hosts import ProgramOutput
 
 TIMEOUT_SECONDS = 30.0
+QUEUE_SECONDS = 90.0
+"""Seconds that a check may wait for its turn: a host runs one netdiag program at a time, and a sweep may be ahead."""
 _MAX_OUTPUT_BYTES = 16_384
 
 
@@ -57,13 +60,19 @@ def _add_visit(snapshot: Snapshot, probe_names: Sequence[str], visit: VisitResul
     return replace(snapshot, outcomes={**outcomes, **snapshot.outcomes})
 
 
+async def _run_check(context: ChangeContext, host: Host, program: str) -> ProgramOutput | HostFailure:
+    return await context.shell.run(
+        host, program, deadline=QUEUE_SECONDS + TIMEOUT_SECONDS, max_bytes=_MAX_OUTPUT_BYTES, silence=TIMEOUT_SECONDS
+    )
+
+
 async def find_gate_refusal(context: ChangeContext, host: Host, change: Change) -> str | None:
     """Why the host's gate would refuse the change or its later steps, with the rules to add; None if it would not."""
     reasons = []
     if host.uses_gate:
         for step in list_steps(change):
             request = format_change_request("check", step, context.actions)
-            output = await context.shell.run(host, request, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_OUTPUT_BYTES)
+            output = await _run_check(context, host, request)
             if isinstance(output, HostFailure):
                 return f"the preflight check on {host.name} failed: {output.reason}"
             if output.status != 0:
@@ -80,7 +89,7 @@ async def find_preflight_error(context: ChangeContext, host: Host, change: Chang
         program = format_script_request("preflight", *tools)
     else:
         program = compose_preflight_program(tools, context.layout)
-    output = await context.shell.run(host, program, deadline=TIMEOUT_SECONDS, max_bytes=_MAX_OUTPUT_BYTES)
+    output = await _run_check(context, host, program)
     if isinstance(output, HostFailure):
         return f"the preflight check on {host.name} failed: {output.reason}"
     preflight = parse_preflight(output.stdout, tools)
