@@ -9,12 +9,11 @@ from bot.adapters.slack.outbound.users import SlackDirectory
 from bot.adapters.slack.preflight import PreflightRow
 from bot.app.system import AccountDirectory
 from bot.core.change.policy import Policy, approver_groups, find_person
-from bot.core.people import AccountStatus
+from bot.core.people import USER_NOT_FOUND_ERRORS, AccountStatus
 from bot.core.text import format_count, format_first_names
 from bot.engine.ports.on_call import OnCallUnknown
 
 SUBJECT = "people"
-USER_NOT_FOUND_ERRORS = ("user_not_found", "user_not_visible")
 GROUP_NOT_FOUND_ERROR = "no_such_subteam"
 
 

@@ -46,6 +46,9 @@ class AccountDirectory:
             return await self.directories[kind].get_account(key)
         if kind == "terminal":
             return AccountStatus(Actor("terminal", name, name), ineligible_reason=_account_error(name))
+        if kind == "slack":
+            reason = "can only be looked up by `netdiag serve`"
+            return AccountStatus(Actor("slack", name), ineligible_reason=reason, lookup_error="not_connected")
         return AccountStatus(
             Actor("schedule", name, name), ineligible_reason=f"identities of kind {kind!r} cannot be checked here"
         )

@@ -3,6 +3,8 @@
 from dataclasses import dataclass
 from typing import Literal
 
+USER_NOT_FOUND_ERRORS = ("user_not_found", "user_not_visible")
+
 
 @dataclass(frozen=True, slots=True)
 class Actor:
@@ -38,6 +40,11 @@ class AccountStatus:
     ineligible_reason: str = ""
     usergroups: frozenset[str] = frozenset()
     lookup_error: str = ""
+
+    @property
+    def is_unverified(self) -> bool:
+        """Whether the lookup failed without saying anything about the account, so that a retry may succeed."""
+        return bool(self.lookup_error) and self.lookup_error not in USER_NOT_FOUND_ERRORS
 
 
 def explain_unknown_person(name: str) -> str:

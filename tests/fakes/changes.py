@@ -52,14 +52,16 @@ class OffsetClock:
 
 
 class FakeDirectory:
-    """Everybody is eligible except those in `ineligible`."""
+    """Everybody is eligible except those in `ineligible`. While `error` is set, every lookup fails with it."""
 
     def __init__(self) -> None:
         self.ineligible: dict[str, str] = {}
+        self.error = ""
 
     async def get_account(self, key: str) -> AccountStatus:
         kind, _, user_id = key.partition(":")
-        return AccountStatus(Actor(kind, user_id), self.ineligible.get(key, ""))  # type: ignore[arg-type]
+        reason = f"could not be looked up: {self.error}" if self.error else self.ineligible.get(key, "")
+        return AccountStatus(Actor(kind, user_id), reason, lookup_error=self.error)  # type: ignore[arg-type]
 
 
 class FakePolicySource:

@@ -40,6 +40,7 @@ SENTENCES: Mapping[str, tuple[str, ...]] = {
     "VotesVoided": ("{CHANGE} needs approval again", ": {reason}"),
     "ChangeExpired": ("{CHANGE} expired without being applied",),
     "ChangeClaimed": ("netdiag claimed {CHANGE}",),
+    "ChangeDelayed": ("{CHANGE} was delayed", ": {reason}"),
     "ClaimReleased": ("{CHANGE} was requeued", ": {reason}"),
     "ClaimLapsed": ("{CHANGE} was requeued", ": {reason}"),
     "IntentWritten": ("netdiag started applying {CHANGE}",),

@@ -187,9 +187,9 @@ LOGGED_KINDS: Mapping[str, EventKind] = {
     **dict.fromkeys(
         (
             *("ChangeProposed", "ChangeReplaced", "ProposalRefused", "ChangeExpired", "ChangeDenied", "ChangeApproved"),
-            *("VoteCast", "VoteRevoked", "VotesVoided", "ApprovalRefused", "ClaimReleased", "IntentWritten"),
-            *("ChangeSettled", "ChangeSettledByHand", "OutcomeUnknown", "OutcomeStillUnknown", "EffectObserved"),
-            *("ChangeReverted", "RolloutStopped", "ChangesHalted", "ResumeAsked", "ChangesResumed"),
+            *("VoteCast", "VoteRevoked", "VotesVoided", "ApprovalRefused", "ChangeDelayed", "ClaimReleased"),
+            *("IntentWritten", "ChangeSettled", "ChangeSettledByHand", "OutcomeUnknown", "OutcomeStillUnknown"),
+            *("EffectObserved", "ChangeReverted", "RolloutStopped", "ChangesHalted", "ResumeAsked", "ChangesResumed"),
         ),
         EventKind.CHANGE,
     ),

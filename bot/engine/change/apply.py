@@ -64,6 +64,8 @@ async def apply_change(context: ChangeContext, change_id: str) -> ChangeRecord |
     )
     if isinstance(claim_decision, Declined):
         return Postponed(claim_decision.record, claim_decision.reason)
+    if claim_decision.record.state is ChangeState.APPROVED:
+        return Postponed(claim_decision.record, claim_decision.record.reason)
     if claim_decision.record.state is not ChangeState.CLAIMED:
         return claim_decision.record
     return await _send_change(context, claim_decision.record, host)

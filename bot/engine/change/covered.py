@@ -7,7 +7,7 @@ from bot.core.change import approval
 from bot.core.change.approval import Admission, ChangeRecord, ChangeState, Declined, Transitioned
 from bot.core.change.change import Change
 from bot.core.change.policy import PolicyDenial
-from bot.core.errors import NetdiagError, RequestError
+from bot.core.errors import NetdiagError, RequestError, Unavailable
 from bot.core.report.report import Finding
 from bot.core.timestamps import format_timestamp
 from bot.engine.change.context import ChangeContext
@@ -21,13 +21,16 @@ async def start_covered_change(
     """Store a change with the first one's votes, which are rechecked. Returns the reason for a refusal, or None.
 
     If too few votes are still valid, it waits for approval. Missing timestamps are set from now. Raises ConfigError,
-    StoreUnavailable.
+    StoreUnavailable, and Unavailable while a voter cannot be looked up.
     """
     # Only a transaction verifies a stored change against the audit log, and an edited one must not approve anything.
     verified_record = (await context.store.transact(first.change.id, lambda value: Declined(value, ""))).record
     if not first.change.digest == first.digest == verified_record.digest:
         return "the stored change is not the one that was approved"
     first = verified_record
+    accounts = await context.read_voter_accounts(first)
+    if lookup_failures := approval.describe_unverified_votes(first.votes, accounts):
+        raise Unavailable(f"the change on {change.host} is delayed: {'; '.join(lookup_failures.values())}")
     try:
         conditions = await context.read_conditions(context.host(change.host))
     except RequestError as error:
@@ -44,12 +47,13 @@ async def start_covered_change(
     # each part needs the quorum of the whole
     record = decision.record.model_copy(update={"people": max(decision.record.people, first.people)})
     events = decision.events
-    accounts = await context.read_voter_accounts(first)
     for vote in first.votes:
         if record.state is ChangeState.PENDING:
             vote_result = approval.approve_change(record, accounts[vote.actor], conditions, vote.why)
             record = vote_result.record
             events = (*events, *vote_result.events)
+            if isinstance(vote_result, Declined):
+                record = record.model_copy(update={"reason": f"the approval is no longer valid: {vote_result.reason}"})
     if finding:
         await context.store.put_value(value_kinds.FINDING, change.id, finding.model_dump(mode="json"))
     transition = Transitioned(record, events)

@@ -231,7 +231,7 @@ async def test_the_terminal_waits_until_the_claim_of_a_dead_process_ends(world: 
     abandoned_record = await world.record(first)
     assert (abandoned_record.state, abandoned_record.reason) == (
         ChangeState.APPROVED,
-        "the bot stopped before anything was sent",
+        "the last attempt timed out before anything was sent",
     )
 
 

@@ -60,7 +60,9 @@ from bot.core.change.approval.votes import (
     approve_change,
     create_proposal,
     deny_change,
+    describe_unverified_votes,
     expire_change,
+    explain_lost_approval,
     required_approval,
     revoke_vote,
 )

@@ -10,7 +10,7 @@ from datetime import datetime, timedelta
 from bot.core.change.approval.record import ChangeOutcome, ChangeRecord, Conditions, Decision, Declined, Effect, Vote
 from bot.core.change.approval.transition_request import CLOCK_TOLERANCE, TransitionRequest
 from bot.core.change.approval.transition_table import MANUAL_OUTCOMES, TRANSITIONS, ChangeState, ChangeTransition
-from bot.core.change.approval.votes import current_requirement, find_counted_voter
+from bot.core.change.approval.votes import current_requirement, describe_unverified_votes, find_counted_voter
 from bot.core.change.change import Plan
 from bot.core.change.host_program import DEFAULT_LAYOUT, max_duration
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial, find_requirement
@@ -55,8 +55,9 @@ def claim_change(
 ) -> Decision:
     """Claim an approved change to apply it. Everything that was true at approval must still be true.
 
-    `accounts` holds the current status of every `vote.actor`; a missing one counts as a failed look-up. Votes that
-    no longer count are dropped. If too few are left, the state returns to PENDING. If the claim succeeds, the state is
+    `accounts` holds the current status of every `vote.actor`; a missing one counts as ineligible. Votes that
+    no longer count are dropped. If too few are left, the state returns to PENDING. A vote whose lookup has failed is
+    kept, and the change stays APPROVED until it can be verified. If the claim succeeds, the state is
     CLAIMED, `fence` is one higher, and the lease is `lease` seconds plus the time that the plan asks for. Keep
     `record.fence` for `record_intent`, `settle_change` and `release_claim`.
     """
@@ -94,17 +95,30 @@ def _evaluate_approval(
     requirement = current_requirement(transition, conditions)
     if isinstance(requirement, PolicyDenial):
         return transition.refuse(requirement.reason)
+    quorum = max(requirement.quorum, record.people)
     votes = record.votes
     void_reasons: tuple[str, ...] = ()
     if accounts is not None:
         votes, void_reasons = _recount_votes(record, accounts, conditions, requirement)
-    quorum = max(requirement.quorum, record.people)
-    if len(votes) >= quorum:
-        return votes
-    description = "; ".join(void_reasons) or f"the policy now requires {quorum} approvals"
-    fields = {"votes": votes, "people": quorum, "owner": None, "lease": None}
-    reason = f"the approval is no longer valid: {description}"
-    return transition.move_to(ChangeState.PENDING, {"void": list(void_reasons)}, reason=reason, **fields)
+    if len(votes) < quorum:
+        description = "; ".join(void_reasons) or f"the policy now requires {quorum} approvals"
+        fields = {"votes": votes, "people": quorum, "owner": None, "lease": None}
+        reason = f"the approval is no longer valid: {description}"
+        return transition.move_to(ChangeState.PENDING, {"void": list(void_reasons)}, reason=reason, **fields)
+    lookup_failures = describe_unverified_votes(votes, accounts or {})
+    if len(votes) - len(lookup_failures) < quorum:
+        return _delay(transition, "; ".join(lookup_failures.values()))
+    return tuple(vote for vote in votes if vote not in lookup_failures)
+
+
+def _delay(transition: TransitionRequest, cause: str) -> Decision:
+    """Keep the approval, and store the cause once so that the card can show it."""
+    record = transition.record
+    reason = f"{cause}; the approval stays valid; retrying until {record.change.expires}"
+    if record.state is not ChangeState.APPROVED or record.reason == reason:
+        return transition.refuse(cause)
+    fence = record.fence + 1  # an approved change with a fence is shown as waiting
+    return transition.move_to(ChangeState.APPROVED, {"fence": fence}, reason=reason, fence=fence)
 
 
 def release_claim(record: ChangeRecord, now: datetime, *, fence: int, reason: str) -> Decision:
@@ -133,10 +147,10 @@ def end_expired_claim(record: ChangeRecord, now: datetime) -> Decision:
         return transition.refuse(f"{record.owner} has claimed it until {record.lease}")
     data = {"fence": record.fence, "owner": record.owner}
     if record.state is ChangeState.INTENT:
-        reason = "the bot stopped while applying it; the outcome will be read from the host"
+        reason = "no result was recorded in time; the outcome will be read from the host"
         return transition.move_to(ChangeState.UNKNOWN, data, reason=reason, lease=None)
     return transition.move_to(
-        ChangeState.APPROVED, data, reason="the bot stopped before anything was sent", owner=None, lease=None
+        ChangeState.APPROVED, data, reason="the last attempt timed out before anything was sent", owner=None, lease=None
     )
 
 
@@ -349,7 +363,11 @@ def _recount_votes(
         if account is None or account.actor.key != vote.actor:
             void_reasons.append(f"{vote.person} could not be looked up")
             continue
-        voter = find_counted_voter(record, account, conditions.policy, requirement)
+        voter = (
+            vote.person
+            if account.is_unverified
+            else find_counted_voter(record, account, conditions.policy, requirement)
+        )
         if isinstance(voter, PolicyDenial):
             void_reasons.append(voter.reason)
         else:

@@ -78,6 +78,7 @@ TRANSITIONS: Mapping[tuple[ChangeState | None, ChangeTransition], Mapping[Change
         (ChangeState.APPROVED, ChangeTransition.EXPIRE): {ChangeState.EXPIRED: "ChangeExpired"},
         (ChangeState.APPROVED, ChangeTransition.CLAIM): {
             ChangeState.CLAIMED: "ChangeClaimed",
+            ChangeState.APPROVED: "ChangeDelayed",
             ChangeState.PENDING: "VotesVoided",
             ChangeState.EXPIRED: "ChangeExpired",
         },

@@ -1,5 +1,6 @@
 """Decides whether a change may be proposed, and whose votes count, both at the click and at the claim."""
 
+from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from typing import Any
 
@@ -135,8 +136,27 @@ def approve_change(record: ChangeRecord, account: AccountStatus, conditions: Con
         description = f"approved by {', '.join(vote.person for vote in votes)}"
     else:
         next_state = ChangeState.PENDING
-        description = f"{len(votes)} of {quorum} approvals"
+        description = _format_tally(len(votes), quorum)
     return transition.move_to(next_state, data, reason=description, votes=votes, people=quorum)
+
+
+def _format_tally(vote_count: int, quorum: int) -> str:
+    return f"{vote_count} of {quorum} approvals"
+
+
+def explain_lost_approval(record: ChangeRecord) -> str:
+    """Why a pending change has lost a vote since the last one was cast, or ""."""
+    is_tally = record.reason == _format_tally(len(record.votes), record.people)
+    return record.reason if record.state is ChangeState.PENDING and not is_tally else ""
+
+
+def describe_unverified_votes(votes: Iterable[Vote], accounts: Mapping[str, AccountStatus]) -> Mapping[Vote, str]:
+    """The votes whose lookup has failed, each with the error. They neither count nor lapse."""
+    return {
+        vote: f"{vote.person} {account.ineligible_reason}"
+        for vote in votes
+        if (account := accounts.get(vote.actor)) and account.is_unverified
+    }
 
 
 def deny_change(record: ChangeRecord, account: AccountStatus, reason: str, conditions: Conditions) -> Decision:

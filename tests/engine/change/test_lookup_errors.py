@@ -1,0 +1,80 @@
+"""A failed lookup of an approver delays a change. It neither runs the change nor discards the vote."""
+
+from pathlib import Path
+
+import pytest
+
+from bot.app.system import AccountDirectory
+from bot.core.change.approval import ChangeRecord, ChangeState, explain_lost_approval
+from bot.core.errors import Unavailable
+from bot.core.people import AccountStatus
+from bot.core.status.change import Phase, find_phase
+from bot.engine.change.apply import Postponed
+from bot.engine.change.rollout import continue_rollout
+from tests.engine.change.test_rollout import Fleet, request_rollout
+from tests.fakes.approval import BOB, make_slack_account
+from tests.fakes.changes import ChangeHarness
+
+
+async def assert_waits_and_then_runs(harness: ChangeHarness, change: str) -> None:
+    assert isinstance(await harness.bot().apply_one(change), Postponed)
+    record = await harness.record(change)
+    assert (find_phase(record, harness.clock.now()), record.voters) == (Phase.WAITING, "alice")
+    assert "alice could not be looked up: internal_error" in record.reason
+    assert isinstance(await harness.bot().apply_one(change), Postponed)
+    assert harness.host.write_count == 0
+    harness.directory.error = ""
+    result = await harness.bot().apply_one(change)
+    assert isinstance(result, ChangeRecord)
+    assert (result.state, harness.host.write_count) == (ChangeState.DONE, 1)
+
+
+async def test_an_error_at_the_claim_delays_the_change(tmp_path: Path) -> None:
+    harness = ChangeHarness(tmp_path)
+    change = await harness.propose_and_approve()
+    harness.directory.error = "internal_error"
+    await assert_waits_and_then_runs(harness, change)
+    assert harness.event_kinds().count("ChangeDelayed") == 1
+
+
+async def test_an_error_just_before_sending_delays_the_change(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    harness = ChangeHarness(tmp_path)
+    change = await harness.propose_and_approve()
+    get_account = harness.directory.get_account
+
+    async def answer_once(key: str) -> AccountStatus:
+        monkeypatch.undo()
+        account = await get_account(key)
+        harness.directory.error = "internal_error"
+        return account
+
+    monkeypatch.setattr(harness.directory, "get_account", answer_once)
+    await assert_waits_and_then_runs(harness, change)
+
+
+async def test_the_vote_of_a_user_who_no_longer_exists_is_dropped_with_a_reason(tmp_path: Path) -> None:
+    harness = ChangeHarness(tmp_path)
+    change = await harness.propose_and_approve()
+    harness.directory.error = "user_not_found"
+    await harness.bot().apply_one(change)
+    record = await harness.record(change)
+    assert (record.state, record.votes) == (ChangeState.PENDING, ())
+    assert "user_not_found" in explain_lost_approval(record)
+
+
+async def test_an_error_between_two_hosts_delays_the_rollout(tmp_path: Path) -> None:
+    fleet = Fleet(tmp_path)
+    bot = fleet.bot()
+    change = (await request_rollout(fleet, "web")).change.id
+    await bot.approve(change, make_slack_account(BOB))
+    await bot.apply_one(change)
+    fleet.first.directory.error = "internal_error"
+    with pytest.raises(Unavailable, match="node-2 is delayed: bob could not be looked up"):
+        await continue_rollout(bot, await bot.get_record(change))
+    fleet.first.directory.error = ""
+    await bot.wait_until_settled(change)
+    assert fleet.values[:2] == ["new", "new"]
+
+
+async def test_a_process_without_slack_leaves_a_slack_vote_to_the_bot() -> None:
+    assert (await AccountDirectory().get_account(f"slack:{BOB}")).is_unverified
