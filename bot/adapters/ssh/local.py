@@ -10,6 +10,7 @@ from typing import cast
 from bot.adapters.ssh.dialogue import NO_SUDO, ShellDialogue
 from bot.adapters.ssh.frame import FrameError, explain_unsendable_program
 from bot.adapters.ssh.sudo import SudoRefusal, explain_sudo_error
+from bot.adapters.this_machine import is_this_machine, parse_ip
 from bot.core.hosts.host import FailureCause, Host, HostFailure
 from bot.engine.ports.hosts import ProgramOutput
 
@@ -90,6 +91,10 @@ class LocalShell:
     ) -> ProgramOutput | HostFailure:
         """See `ports.Shell.run`. There is no connection, so every run is `fresh`."""
         del fresh
+        # The inventory was checked when it was loaded, but a floating address may have moved since.
+        if _has_foreign_address(host):
+            reason = f"{host.name}: its transport is local, but {host.address} is not this machine"
+            return HostFailure(cause=FailureCause.UNREACHABLE, reason=reason, remedy="use SSH for this host")
         if problem := explain_unsendable_program(program):
             return HostFailure(
                 cause=FailureCause.PROTOCOL, reason=f"{host.name}: {problem}", remedy="correct the parameters"
@@ -138,6 +143,11 @@ class LocalShell:
 
     async def close(self) -> None:
         """Do nothing: no shell stays open."""
+
+
+def _has_foreign_address(host: Host) -> bool:
+    is_label = host.address == host.name.rpartition("@")[2] and not parse_ip(host.address)
+    return not is_label and not is_this_machine(host.address)
 
 
 async def _open_shell(host: Host) -> tuple[_LocalProcess, int | None, SudoRefusal]:

@@ -59,6 +59,9 @@ def _make_host(inventory: Inventory, term: str, destination: Destination, user: 
     if destination.port:
         overrides["port"] = destination.port
     inventory_host = inventory.hosts.get(destination.host)
+    # A port may be forwarded to another machine, and the local transport would ignore it.
+    if inventory_host is not None and destination.port and inventory_host.transport is Transport.LOCAL:
+        overrides["transport"] = Transport.SSH
     if inventory_host is not None:
         return inventory_host.model_copy(update=overrides)
     if term == LOCALHOST:

@@ -45,6 +45,17 @@ async def run_local(
     return result
 
 
+@pytest.mark.parametrize(("name", "address"), [("fw-1", "10.9.0.50"), ("fw-1", "fw.example"), ("10.9.0.50",) * 2])
+async def test_another_machine_is_never_reached_locally(
+    make_shell: ShellFactory, tmp_path: Path, name: str, address: str
+) -> None:
+    host = Host(name=name, address=address, transport="local", sudo=False)
+    result = await make_shell(host).run(host, f"touch {tmp_path}/ran", deadline=20, max_bytes=MAX_BYTES)
+    assert isinstance(result, HostFailure)
+    assert f"{address} is not this machine" in result.reason
+    assert not (tmp_path / "ran").exists()
+
+
 async def test_local_program_returns_its_output_and_exit_status(make_shell: ShellFactory) -> None:
     result = await run_local(make_shell, "echo out; echo err >&2; exit 7")
     assert (result.stdout, result.status, result.host_key) == (b"out\n", 7, "local")

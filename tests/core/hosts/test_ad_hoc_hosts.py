@@ -70,3 +70,8 @@ def test_likely_typo_is_rejected_instead_of_used_as_an_ad_hoc_host(target: str) 
 @pytest.mark.parametrize("target", ["all", "role=web", "web-*", "-oProxyCommand=x", "ops@-x", "user@ho st"])
 def test_non_destination_target_adds_no_host_to_an_empty_inventory(target: str) -> None:
     assert add_ad_hoc_hosts(EMPTY_INVENTORY, target, "me", ALIASES, allow_bare_names=True) is EMPTY_INVENTORY
+
+
+def test_a_port_after_a_local_host_is_reached_over_ssh() -> None:
+    inventory = Inventory(hosts={"localhost": Host(name="localhost", address="localhost", transport=Transport.LOCAL)})
+    assert resolve_target(inventory, "localhost:2222")[0].transport is Transport.SSH

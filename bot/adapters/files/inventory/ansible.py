@@ -38,6 +38,7 @@ from bot.adapters.files.inventory.programs import (
 from bot.adapters.files.inventory.sources import Kind, SourceFile
 from bot.adapters.files.inventory.templates import TemplateError
 from bot.core.errors import ConfigError, Location
+from bot.core.hosts.host import Transport
 from bot.core.hosts.ssh_arguments import Destination, parse_destination
 
 _IMPLICIT_GROUPS = frozenset({ALL, UNGROUPED})
@@ -177,6 +178,7 @@ def _add_hosts(draft: InventoryDraft, scope: AnsibleScope, sources: Sequence[Pat
         ).items():
             settings.convert(host, values)
     _resolve_jump_hosts(settings.raw_values)
+    _add_local_addresses(scope, settings.raw_values)
     valid_names = _map_to_valid_names(draft, tree.hosts, "host")
     path_resolver = ProjectPaths(scope.config.directory, draft.notes.append)
     for host, valid_name in valid_names.items():
@@ -198,6 +200,25 @@ def _add_hosts(draft: InventoryDraft, scope: AnsibleScope, sources: Sequence[Pat
         draft.groups[valid_name] = GroupDraft(
             location, {valid_names[host]: location for host in tree.list_members(group)}
         )
+
+
+def _add_local_addresses(scope: AnsibleScope, raw_values: Mapping[str, dict[str, RawValue]]) -> None:
+    """Treat the names of hosts with `ansible_connection: local` as addresses, which must then be this machine's.
+
+    Ansible uses that connection for appliances that it manages through an API, too. Only a single such host without a
+    group or a domain is taken for the control machine.
+    """
+    hosts = [
+        host
+        for host, settings in raw_values.items()
+        if "transport" in settings
+        and settings["transport"].value == Transport.LOCAL
+        and "netdiag_transport" not in scope.collect(host)
+    ]
+    for host in hosts:
+        is_label = len(hosts) == 1 and "." not in host and _IMPLICIT_GROUPS.issuperset(scope.tree.lineage(host))
+        if not is_label:
+            raw_values[host].setdefault("address", RawValue(host, scope.tree.locations[host]))
 
 
 def _add_expected(draft: InventoryDraft, valid_name: str, compute: Callable[[], Any], location: Location) -> None:

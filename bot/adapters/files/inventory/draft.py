@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from bot.adapters.files.strict_yaml import format_scalar
+from bot.adapters.this_machine import is_this_machine, parse_ip
 from bot.core.errors import ConfigError, Location, suggest_name
 from bot.core.hosts.cluster import Cluster
 from bot.core.hosts.expected import merge_expected, normalize_expected
@@ -370,7 +371,25 @@ def _convert_values(
         draft.add_problem(
             host.raw["recording"].location, f'host "{name}" has a recording but not transport: replay; add it'
         )
+    if transport is Transport.LOCAL and (destination := _find_other_machine(name, host, values)):
+        advice = "use SSH for it, or set its address to localhost if it is"
+        message = f"its connection is local, but {destination} is not this machine; {advice}"
+        draft.skip_host(name, host.raw["transport"].location, message)
     return values
+
+
+def _find_other_machine(name: str, host: HostDraft, values: Mapping[str, Any]) -> str | None:
+    """Where a host with a local connection really is, unless it is this machine. A name alone is only a label."""
+    own_settings = {key for key, raw in host.raw.items() if key in values and not raw.inherited_from}
+    address: str = values["address"]
+    if ("address" in own_settings or parse_ip(name)) and not is_this_machine(address):
+        return address
+    if is_this_machine(name):
+        return None
+    # Through a forwarded port or a jump host, even 127.0.0.1 is another machine.
+    if "port" in own_settings and values["port"] != Host.model_fields["port"].default:
+        return f"port {values['port']} of {address}"
+    return f"{address} behind {values['jump']}" if "jump" in own_settings else None
 
 
 def _find_known_hosts(directory: Path, config_dir: Path | None) -> str:
