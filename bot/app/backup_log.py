@@ -1,8 +1,10 @@
 """Backs up, restores and moves the store, and records each in the audit log."""
 
 from collections.abc import Mapping
+from dataclasses import replace
 from pathlib import Path
 
+from bot.adapters.slack.inbound.inbox import LEGACY_OPEN_JOBS, OPEN_JOBS
 from bot.adapters.store import (
     Backup,
     MoveResult,
@@ -14,6 +16,7 @@ from bot.adapters.store import (
     restore_backup,
     restore_to_database,
 )
+from bot.adapters.store.state_dir import HALT
 from bot.adapters.store.tables import SCHEMA
 from bot.adapters.store.transfer import OnProgress
 from bot.app import SystemClock, terminal_actor
@@ -21,11 +24,13 @@ from bot.app.existing_store import reject_stray_store
 from bot.core.audit import AuditEvent
 from bot.core.errors import ConfigError, NetdiagError
 from bot.core.timestamps import format_timestamp
+from bot.engine.change.restore import void_approvals
 from bot.engine.ports import value_kinds
 from bot.engine.ports.store import StoreUnavailable
 from bot.settings import Settings
 
 LAST_BACKUP_KEY = (value_kinds.BACKUP, "last")
+RESTORING = "a restore has not finished, so the approvals in its backup are still valid: run it again"
 
 
 async def back_up_and_log(settings: Settings, file: Path, *, include_key: bool) -> tuple[Backup, str]:
@@ -45,17 +50,32 @@ async def back_up_and_log(settings: Settings, file: Path, *, include_key: bool) 
 
 
 async def restore_and_log(settings: Settings, file: Path, *, force: bool) -> tuple[RestoreResult, str]:
-    """Restore a backup. Also returns the reason this could not be logged, or "". Raises ConfigError."""
+    """Restore a backup and void its approvals. Also returns the reason this could not be logged, or "".
+
+    Changes are halted until the approvals are void, so they stay halted if this fails. Raises ConfigError.
+    """
     now = SystemClock().now()
-    archive_name = f"replaced-{now:%Y%m%dT%H%M%SZ}"
+    name = f"replaced-{now:%Y%m%dT%H%M%SZ}"
+    state = settings.state
     if settings.store:
-        result = await restore_to_database(file, settings.store, settings.state, force=force, name=archive_name)
+        result = await restore_to_database(file, settings.store, state, force=force, name=name, halt_reason=RESTORING)
     else:
-        result = restore_backup(file, settings.state, force=force, name=archive_name)
+        result = restore_backup(file, state, force=force, name=name, halt_reason=RESTORING)
     replaced_path = str(result.replaced) if result.replaced else ""
     data = {"file": str(file), "entries": result.store.entries, "replaced": replaced_path}
     event = AuditEvent("StoreRestored", terminal_actor().key, format_timestamp(now), data=data)
-    return result, await _log_event(settings, event)
+    try:
+        async with await Store.open(state, SystemClock(), url=settings.store, create=False) as store:
+            await store.append([event])
+            need_approval = await void_approvals(store, now)
+            # The bot would resume the clicks that were unfinished at the backup, and one may be an approval.
+            for key in (OPEN_JOBS, LEGACY_OPEN_JOBS):
+                await store.put_value(*key, {})
+            if not result.halt and RESTORING in await store.read_halt_reason():
+                (state / HALT).unlink()
+    except (StoreUnavailable, NetdiagError) as error:
+        return result, f"{error}. All changes are stopped until you run the restore again"
+    return replace(result, need_approval=need_approval), ""
 
 
 async def move_and_log(settings: Settings, target: str | None, on_progress: OnProgress) -> tuple[MoveResult, str]:

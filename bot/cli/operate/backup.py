@@ -50,16 +50,23 @@ def restore(
 
     netdiag first checks that the backup is complete and that its audit log verifies.
     The previous store is kept in a subdirectory of the state directory. A PostgreSQL database must be empty.
+    Changes that were approved but not finished need a new approval.
 
     Example: netdiag restore netdiag.tar
     """
     from bot.app.backup_log import restore_and_log  # noqa: PLC0415
+    from bot.core.change.approval import ChangeState  # noqa: PLC0415
+    from bot.core.change.wording import label_steps  # noqa: PLC0415
 
     settings = command_settings(state=state)
     result, audit_error = run_coroutine(lambda: restore_and_log(settings, file.absolute(), force=force))
     note = f"; the previous store is in {result.replaced}" if result.replaced else ""
     location = "the database" if settings.store else settings.state
     terminal.print_line(f"{location}: restored, {result.verification.checked} log entries verified{note}")
+    for record in result.need_approval:
+        scope = "needs" if record.state is ChangeState.PENDING else "had started; the rest of it needs"
+        change = record.change
+        terminal.print_line(f"{change.id} ({change.host}: {label_steps(change)}) {scope} a new approval")
     if result.halt:
         terminal.print_line(f"the kill switch is still set: delete {result.halt} to allow changes again")
     terminal.warn_unlogged(audit_error)

@@ -20,8 +20,8 @@ async def start_covered_change(
 ) -> str | None:
     """Store a change with the first one's votes, which are rechecked. Returns the reason for a refusal, or None.
 
-    If too few votes are still valid, it waits for approval. Missing timestamps are set from now. Raises ConfigError,
-    StoreUnavailable, and Unavailable while a voter cannot be looked up.
+    If too few votes are still valid, or they predate a restore, it waits for approval. Missing timestamps are set from
+    now. Raises ConfigError, StoreUnavailable, and Unavailable while a voter cannot be looked up.
     """
     # Only a transaction verifies a stored change against the audit log, and an edited one must not approve anything.
     verified_record = (await context.store.transact(first.change.id, lambda value: Declined(value, ""))).record
@@ -47,7 +47,8 @@ async def start_covered_change(
     # each part needs the quorum of the whole
     record = decision.record.model_copy(update={"people": max(decision.record.people, first.people)})
     events = decision.events
-    for vote in first.votes:
+    is_void = await context.store.get_value(value_kinds.VOID_APPROVAL, first.change.id) is not None
+    for vote in () if is_void else first.votes:
         if record.state is ChangeState.PENDING:
             vote_result = approval.approve_change(record, accounts[vote.actor], conditions, vote.why)
             record = vote_result.record

@@ -72,4 +72,5 @@ SLACK_LOCKS = _permanent("slack-turns", "{bot: keys}", "the messages that each o
 SWEEP = _permanent("sweep", "a time and a schedule", "how far a sweep has run, to detect missed runs")
 SWEEP_STOPPED = _permanent("sweep-stopped", "{sweep: message}", "the invalid sweeps that were reported")
 MAINTENANCE = _permanent("upkeep", "{key: time} or the reminders", "the maintenance that is due, and since when")
+VOID_APPROVAL = _permanent("void-approval", "{restored}", "marks a change whose approval predates a restore")
 WORKER = _permanent("worker", "{owner, at}", "the heartbeat of the process that applies changes")

@@ -11,7 +11,7 @@ import shutil
 import sqlite3
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -26,6 +26,7 @@ from bot.adapters.store.state_dir import HALT as HALT_FILE
 from bot.adapters.store.tables import SCHEMA
 from bot.adapters.store.transfer import copy_from_file
 from bot.core.audit import AuditEntry, ChainHead, LogState, LogVerifier, Verification, find_anchors
+from bot.core.change.approval import ChangeRecord
 from bot.core.change.kill_switch import KILL_SWITCH_KEY, KillSwitch
 from bot.core.errors import ConfigError
 
@@ -42,10 +43,14 @@ class RestoreResult:
     verification: Verification
     replaced: Path | None
     halt: Path | None
+    need_approval: Sequence[ChangeRecord] = ()
+    """The changes whose approvals were voided afterwards."""
 
 
-def restore_backup(file: Path, state: Path, *, force: bool, name: str) -> RestoreResult:
+def restore_backup(file: Path, state: Path, *, force: bool, name: str, halt_reason: str = "") -> RestoreResult:
     """Restore a backup, moving the old store to `state / name`. `force` also replaces a newer or unrelated store.
+
+    A `halt_reason` is written to the `halt` file before anything is replaced, unless that file exists.
 
     Raises ConfigError, without changing anything, if the backup is incomplete or fails verification, the store is in
     use, or the signing key would be missing.
@@ -55,12 +60,15 @@ def restore_backup(file: Path, state: Path, *, force: bool, name: str) -> Restor
             _check_replaceable(backup.state_dir, locked_connection, backup.store, backup.work_dir / DATABASE)
         names = _choose_files(backup, force)
         halt_file = _keep_halted(backup.state_dir, locked_connection)
+        _write_halt_file(backup.state_dir, halt_reason)
         return RestoreResult(
             backup.store, backup.verification, _swap_files(backup, [DATABASE, *names], state / name), halt_file
         )
 
 
-async def restore_to_database(file: Path, url: str, state: Path, *, force: bool, name: str) -> RestoreResult:
+async def restore_to_database(
+    file: Path, url: str, state: Path, *, force: bool, name: str, halt_reason: str = ""
+) -> RestoreResult:
     """Like `restore_backup`, into an empty database on a server. `force` replaces another log's key."""
     with _unpack(file, state, name) as backup:
         if backup.store.schema != SCHEMA:
@@ -68,6 +76,7 @@ async def restore_to_database(file: Path, url: str, state: Path, *, force: bool,
             raise ConfigError(f"{file}: its store has schema {backup.store.schema}, not {SCHEMA}; {advice}")
         names = _choose_files(backup, force)
         async with copy_from_file(backup.work_dir / DATABASE, url):
+            _write_halt_file(backup.state_dir, halt_reason)
             archive_dir = _swap_files(backup, names, state / name)
         return RestoreResult(backup.store, backup.verification, archive_dir, None)
 
@@ -230,7 +239,6 @@ def _choose_files(backup: _UnpackedBackup, force: bool) -> list[str]:
 
 def _keep_halted(state_dir: StateDir, locked_connection: sqlite3.Connection) -> Path | None:
     """Carry over a set kill switch as a `halt` file, since an older backup would silently clear it."""
-    file = state_dir.path / HALT_FILE
     try:
         rows = locked_connection.execute(
             "SELECT value FROM memory WHERE kind = ? AND key = ?", KILL_SWITCH_KEY
@@ -240,10 +248,15 @@ def _keep_halted(state_dir: StateDir, locked_connection: sqlite3.Connection) -> 
         return None  # corrupt or empty, so its kill switch cannot be read
     if not kill_switches:
         return None
-    if not file.exists():
+    _write_halt_file(state_dir, f"the kill switch was set when the store was restored: {kill_switches[0].description}")
+    return state_dir.path / HALT_FILE
+
+
+def _write_halt_file(state_dir: StateDir, reason: str) -> None:
+    file = state_dir.path / HALT_FILE
+    if reason and not file.exists():
         with os.fdopen(open_or_create(file, os.O_WRONLY, state_dir.file), "w") as out:
-            out.write(f"the kill switch was set when the store was restored: {kill_switches[0].description}\n")
-    return file
+            out.write(f"{reason}\n")
 
 
 def _swap_files(backup: _UnpackedBackup, names: list[str], archive_dir: Path) -> Path | None:
