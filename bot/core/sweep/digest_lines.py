@@ -8,6 +8,7 @@ from bot.core.faults.events import list_occurrences
 from bot.core.faults.fault import NETDIAG_PLAYBOOK, SETTING_CHANGED, Fault, FaultStage
 from bot.core.faults.lifecycle import PRESENT_STAGES
 from bot.core.report.report import SEVERITY_RANK, Period, Severity
+from bot.core.report.subject import CAUSE
 from bot.core.report.verdict import strip_figures
 from bot.core.sweep.digest import AffectedHost, DigestItem, OpenCause, Symptom, UpdateKind
 from bot.core.sweep.digest_input import DigestInput
@@ -194,9 +195,18 @@ def _list_symptoms(context: DigestInput, causes: Sequence[Fault], symptoms: _Sym
     for cause in causes:
         for symptom in symptoms.get(fault_key(cause), ()):
             impact = symptom.harm or symptom.summary
-            is_similar = strip_figures(impact) == strip_figures(cause.harm) or is_same_problem(symptom, cause)
-            repeats_cause = is_similar and symptom.host == cause.host
-            if symptom.severity is not Severity.INFO and not repeats_cause and not _is_silenced(context, symptom):
+            is_worth_listing = symptom.severity is not Severity.INFO and not _repeats_cause(symptom, cause)
+            if is_worth_listing and not _is_silenced(context, symptom):
                 _, affected_hosts = hosts_by_impact.setdefault(strip_figures(impact), (impact, {}))
                 affected_hosts[symptom.host] = None
     return tuple(Symptom(harm=impact, hosts=tuple(hosts)) for impact, hosts in hosts_by_impact.values())
+
+
+def _repeats_cause(symptom: Fault, cause: Fault) -> bool:
+    if symptom.host != cause.host:
+        return False
+    if strip_figures(symptom.harm or symptom.summary) == strip_figures(cause.harm) or is_same_problem(symptom, cause):
+        return True
+    # Another check of the same playbook, about the same listener or interface, only says it in other words.
+    subject = {(key, value) for key, value in symptom.subject.items() if key != CAUSE}
+    return symptom.playbook == cause.playbook and bool(subject) and subject <= cause.subject.items()

@@ -76,6 +76,13 @@ def test_symptoms_that_come_with_their_cause_are_listed_under_it_and_end_with_it
     assert list_updates(fleet.run_sweep(host_report("n1"))) == [("resolved", RULE_FINDING.id, ("n1",))]
 
 
+@pytest.mark.parametrize(("interface", "is_listed"), [("eth0", False), ("eth1", True)])
+def test_a_symptom_that_restates_its_cause_is_not_listed(interface: str, is_listed: bool) -> None:
+    cause = RULE_FINDING.model_copy(update={"scope": {"interface": "eth0"}})
+    symptom = COUNTER_FINDING.model_copy(update={"scope": {"interface": interface}})
+    assert bool(sweep_twice(default_fleet(), cause, symptom).items[0].symptoms) == is_listed
+
+
 def test_a_destination_recovers_and_fails_again_while_its_cause_stays() -> None:
     fleet = default_fleet()
     sweep_twice(fleet, RULE_FINDING, ORDERS_FLOW)
