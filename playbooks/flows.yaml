@@ -65,9 +65,7 @@ findings:
         with:
           service: "{f.service}"
           backend: "{f.backend}"
-        say: >-
-          The next datagram creates a new conntrack entry that follows the current rules. Other entries are not
-          affected.
+        say: The next datagram creates a new conntrack entry.
     explains: [path-flow-stale, path-server-silent]
     looks_like:
       - If a dead backend is still in the rules, new flows fail too, and the entry is not stale.

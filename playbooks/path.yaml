@@ -1398,7 +1398,7 @@ findings:
         with:
           service: "{flow_route.to}:{string(flow_route.port)}"
           backend: "{t.server}:{string(t.server_port)}"
-        say: The next datagram starts a new flow, which follows the current rules. Other flows are not affected.
+        say: The next datagram starts a new flow.
 
   - id: path-flow-bypasses-nat
     title: A stale conntrack entry is bypassing DNAT

@@ -82,17 +82,15 @@ findings:
         when: p.unit != "" && !p.survives_restart
         with:
           unit: "{p.unit}"
-        say: >-
-          This frees the sockets and drops all connections held by {p.unit}. It does not fix the leak: CLOSE_WAIT
-          sockets will build up again.
+        say: This frees the leaked sockets.
       - action: container.restart
         when: p.unit == "" && p.container_id != ""
         with: {pod: "{p.pod}", container: "{p.container}"}
-        say: This frees the sockets, but does not fix the leak.
+        say: This frees the leaked sockets.
       - action: container.restart
         when: p.unit == "" && p.engine != ""
         with: {container: "{p.container}"}
-        say: This frees the sockets, but does not fix the leak.
+        say: This frees the leaked sockets.
       - action: process.terminate
         when: (p.unit == "" && p.container_id == "" && p.engine == "") || p.survives_restart
         with:
@@ -100,10 +98,8 @@ findings:
           start_time: "{p.start_time}"
           kill_after: 30  # a container's PID 1 ignores SIGTERM unless it has a handler
         say: >-
-          This frees the sockets and drops all connections held by {p.process} (PID {p.pid}). {p.pod != "" ||
-          p.container !=
-          "" ? "Its container restarts if it has a restart policy." : "netdiag found no supervisor that would restart
-          the process."} The leak itself is not fixed.
+          {p.pod != "" || p.container != "" ? "Its container restarts if it has a restart policy."
+          : "netdiag found no supervisor that would restart the process."}
     looks_like:
       - "Established connections are not reported as a leak, however many there are."
       - "An overloaded server is slow to close its sockets, but does close them. netdiag takes two samples at least three seconds apart, and reports a leak only if the oldest sockets are still open."
@@ -179,17 +175,15 @@ findings:
         when: p.unit != "" && !p.survives_restart
         with:
           unit: "{p.unit}"
-        say: >-
-          This frees the sockets and drops all connections held by {p.unit}. It does not fix the leak: disconnected
-          sockets will build up again.
+        say: This frees the leaked sockets.
       - action: container.restart
         when: p.unit == "" && p.container_id != ""
         with: {pod: "{p.pod}", container: "{p.container}"}
-        say: This frees the sockets, but does not fix the leak.
+        say: This frees the leaked sockets.
       - action: container.restart
         when: p.unit == "" && p.engine != ""
         with: {container: "{p.container}"}
-        say: This frees the sockets, but does not fix the leak.
+        say: This frees the leaked sockets.
       - action: process.terminate
         when: (p.unit == "" && p.container_id == "" && p.engine == "") || p.survives_restart
         with:
@@ -197,10 +191,8 @@ findings:
           start_time: "{p.start_time}"
           kill_after: 30  # a container's PID 1 ignores SIGTERM unless it has a handler
         say: >-
-          This frees the sockets and drops all connections held by {p.process} (PID {p.pid}). {p.pod != "" ||
-          p.container !=
-          "" ? "Its container restarts if it has a restart policy." : "netdiag found no supervisor that would restart
-          the process."} The leak itself is not fixed.
+          {p.pod != "" || p.container != "" ? "Its container restarts if it has a restart policy."
+          : "netdiag found no supervisor that would restart the process."}
     looks_like:
       - Sockets in CLOSE_WAIT are still in the TCP tables, and are reported as `close-wait-leak`.
       - "An overloaded server is slow to close disconnected sockets, whereas a leaking server never closes them."

@@ -89,9 +89,7 @@ findings:
           2 * top[0].bytes > sockstat.tcp_mem_pages * l.page_size
         with:
           unit: "{top[0].unit}"
-        say: >-
-          This frees the memory immediately and drops all connections held by {top[0].unit}. The memory will fill up
-          again unless the program reads from its connections or closes them.
+        say: The memory will fill up again unless the program reads from its connections or closes them.
       - action: process.terminate
         when: >-
           unread && (top[0].unit == "" || top[0].survives_restart) && top[0].pid != 0 &&
@@ -100,18 +98,14 @@ findings:
           pid: "{top[0].pid}"
           start_time: "{top[0].start_time}"
           kill_after: 30  # a container's PID 1 ignores SIGTERM unless it has a handler
-        say: >-
-          This frees the memory immediately and drops all connections held by {top[0].process}[{top[0].pid}] in
-          {top[0].netns_label}.
+        say: This frees the memory immediately.
       - action: sysctl.set
         when: cap >= l.tcp_max + l.tcp_max / 8
         with:
           netns: host
           key: net.ipv4.tcp_mem
           value: "{string(cap / 2) + \" \" + string(cap * 2 / 3) + \" \" + string(cap)}"
-        say: >-
-          This only buys time, because the same processes will fill the extra memory too. The new limit is at most twice
-          the old one, and at most a quarter of RAM.
+        say: The new limit is at most twice the old one, and at most a quarter of RAM.
 
   - id: tcp-memory-pressure
     title: TCP memory pressure
@@ -170,9 +164,7 @@ findings:
           netns: host
           key: net.ipv4.tcp_mem
           value: "{string(cap / 2) + \" \" + string(cap * 2 / 3) + \" \" + string(cap)}"
-        say: >-
-          This only buys time, because the same processes will fill the extra memory too. The new limit is at most twice
-          the old one, and at most a quarter of RAM.
+        say: The new limit is at most twice the old one, and at most a quarter of RAM.
     looks_like:
       - A general memory shortage is a different problem. Only TCP's own buffers count against tcp_mem.
     sources:

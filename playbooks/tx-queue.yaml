@@ -106,18 +106,14 @@ findings:
           netns: "{q.netns}"
           device: "{q.device}"
           how: default
-        say: >-
-          This removes the shaper, so that {q.device} can send again. The {q.qlen} queued packets are dropped and their
-          sockets are freed. The link stays up.
+        say: "{q.device} can then send again, and its link stays up."
       - action: qdisc.reset
         when: "!shaper && q.host"
         with:
           netns: "{q.netns}"
           device: "{q.device}"
           how: flush
-        say: >-
-          This empties the queue and frees the sockets, but does not wake up a stopped driver. If the backlog returns,
-          follow the manual steps.
+        say: If the backlog returns, follow the manual steps.
 
   - id: sockets-held-by-kernel
     title: Closed sockets that the kernel cannot free

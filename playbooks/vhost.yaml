@@ -58,7 +58,7 @@ findings:
       - action: module.load
         when: '!vhost.device && vhost.module in ["", "loadable"]'
         with: {module: vhost_net}
-        say: Running virtual machines will not use it until they are stopped and started with vhost=on.
+        say: To use it, a virtual machine must be stopped and started with vhost=on.
     looks_like:
       - Emulated NICs (e1000, rtl8139) cannot use vhost-net. See `emulated-network-card`.
       - vhost-user and macvtap with vhost also bypass QEMU, and are not reported.

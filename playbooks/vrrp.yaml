@@ -219,9 +219,7 @@ findings:
         with:
           pid: "{r.pid}"
           start_time: "{mine[0].start_time}"
-        say: >-
-          keepalived[{r.pid}] will run ahead of all normal processes, regardless of its CPU quota, and netdiag will
-          verify that it no longer waits. This lasts until keepalived restarts, and does not reduce the CPU load.
+        say: The priority applies regardless of keepalived's CPU quota.
     looks_like:
       - "If the whole machine or cgroup was paused, a higher priority does not help. That case is reported only as `vrrp-flapping`."
       - "Short waits for a CPU are normal, so netdiag ignores up to 0.1 ms of run delay per time slice."

@@ -151,6 +151,7 @@ def _build_plan(container: Container, dependents: Sequence[Container]) -> Plan:
             (*_build_script_call(RESTART_SCRIPTS, target), str(WATCH_SECONDS)) for target in affected_containers
         ),
         told=tuple(_describe_step(target, container) for target in affected_containers),
+        readable=tuple(map(_write_readable, affected_containers)),
         takes=WATCH_SECONDS * len(affected_containers),
         step_limit=STEP_TIMEOUT_SECONDS,
         precondition=tuple(_check_state(target, "unchanged") for target in affected_containers),
@@ -189,6 +190,12 @@ def _describe_step(container: Container, network_owner: Container) -> str:
     else:
         reason = f" It uses the network namespace of {network_owner.label}."
     return f"Runs `{container.engine} restart {container.name}`{user_note}{unit_note}.{reason}"
+
+
+def _write_readable(container: Container) -> tuple[str, ...]:
+    sudo = ("sudo", "-u", container.user) if container.user else ()
+    command = shlex.join((*sudo, container.engine, "restart", container.name))
+    return (command, "# Or its systemd unit, if it has one.") if container.engine == "podman" else (command,)
 
 
 def _describe_network(container: Container) -> str:

@@ -3,6 +3,7 @@
 The kernel lowers the MTU of a VLAN or macvlan with that of its parent, but does not raise it again.
 """
 
+import shlex
 from collections.abc import Mapping
 
 from bot.actions._common import describe_namespace, enter_namespace
@@ -77,12 +78,19 @@ def add_stacked_mtu_rollback(
     ]
     assert plan.undo is not None
     names = ", ".join(old_mtu_by_link)
+    undo_fields = {
+        "summary": f"{plan.undo.summary}, and restore the MTU of {names}",
+        "readable": tuple(
+            (shlex.join((*nsenter, "ip", "link", "set", "dev", name, "mtu", old)),)
+            for name, old in old_mtu_by_link.items()
+        ),
+    }
     return plan.model_copy(
         update={
             "precondition": (*plan.precondition, *checks),
             "inverse": (*plan.inverse, *restore_steps),
             "impact": f"it also lowers the MTU of {names}; {plan.impact}",
-            "undo": plan.undo.model_copy(update={"summary": f"{plan.undo.summary}, and restore the MTU of {names}"}),
+            "undo": plan.undo.model_copy(update=undo_fields),
         }
     )
 

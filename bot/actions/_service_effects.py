@@ -29,12 +29,18 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot) -> Plan:
     facts = snapshot.facts("unit_details")
     details = find_details(name, snapshot)
     if isinstance(facts, Unknown) and "unit_details" in snapshot.outcomes:
-        return _append_impact_note(plan, f"its configuration and dependent units were not checked ({facts.reason})")
+        return _add_gap(
+            plan,
+            "its configuration and dependent units were not checked",
+            f"The unit's details could not be read: {facts.reason}.",
+        )
     if details is None or details.software not in CONFIG_TESTS:
         return plan
     if details.untestable:
         reason = _UNTESTABLE_REASONS.get(details.untestable, "its files could not all be identified")
-        return _append_impact_note(plan, f"its configuration is not tested first, because {reason}")
+        return _add_gap(
+            plan, "its configuration is not tested first", f"A config test is not possible, because {reason}."
+        )
     # The host's limits know the service by its own name, not by an alias.
     service = details.server if details.name.endswith(".socket") else details.name
     test_description = f"Tests the configuration ({CONFIG_TESTS[details.software]}), and stops if it has an error."
@@ -42,6 +48,7 @@ def add_config_test(plan: Plan, name: str, snapshot: Snapshot) -> Plan:
         update={
             "steps": ((TEST_CONFIG_COMMAND, service), *plan.steps),
             "told": (test_description, *(plan.told or map(" ".join, plan.steps))),
+            "readable": ((f"{CONFIG_TESTS[details.software]}  # stops on an error",), *plan.readable),
         }
     )
 
@@ -76,8 +83,9 @@ def add_affected_units(
     return plan
 
 
-def _append_impact_note(plan: Plan, text: str) -> Plan:
-    return plan.model_copy(update={"impact": f"{plan.impact}; {text}"})
+def _add_gap(plan: Plan, warning: str, explanation: str) -> Plan:
+    """The card has room for the warning, and its details for the explanation."""
+    return plan.model_copy(update={"impact": f"{plan.impact}; {warning}", "does": f"{plan.does} {explanation}"})
 
 
 def _prepend_warning(plan: Plan, text: str) -> Plan:

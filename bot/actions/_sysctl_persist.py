@@ -50,6 +50,8 @@ class DropIn:
     check_after: HostCheck
     is_new: bool
     caveat: str
+    readable_write: str = ""
+    readable_restore: str = ""
 
 
 def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
@@ -82,6 +84,8 @@ def plan_drop_in(key: str, value: str, snapshot: Snapshot) -> DropIn | Refused:
         check_before=check,
         check_after=check.model_copy(update={"expect": line}),
         is_new=not old_line,
+        readable_write=f"echo {shlex.quote(line)} > {path}",
+        readable_restore=f"echo {shlex.quote(old_line)} > {path}" if old_line else f"rm {path}",
         caveat="; ".join(filter(None, (caveat, _describe_kube_proxy_override(key, snapshot)))),
     )
 

@@ -15,6 +15,7 @@ from bot.core.change.action import Action, Params, Refused
 from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
 from bot.core.change.guide import Guide, Target
+from bot.core.change.readable import is_script
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.container_engine.facts import ContainerEngineFacts
@@ -113,15 +114,19 @@ def _build_plan(process: ProcessSockets, runtime: ContainerRuntimeFacts) -> Plan
         argv=("sh", "-c", READ_STATE, "sh", *log_name_and_id),
         expect="restarted",
     )
+    stop_command = _build_stop_command(runtime, process.container_id, grace_seconds)
+    readable_stop = f"crictl stop --timeout={grace_seconds} {process.container_id[:12]}  # sent with curl"
+    wait_description = f"Waits up to {START_TIMEOUT_SECONDS} s for the kubelet to start it again."
     return Plan(
         steps=(
-            _build_stop_command(runtime, process.container_id, grace_seconds),
+            stop_command,
             ("sh", "-c", WAIT_FOR_START, "sh", *log_name_and_id, str(START_TIMEOUT_SECONDS)),
         ),
         told=(
             f"Stops container {process.container} ({process.container_id[:12]}) through the CRI: {signal_note}.",
-            f"Waits up to {START_TIMEOUT_SECONDS} s for the kubelet to start it again.",
+            wait_description,
         ),
+        readable=((readable_stop,), (f"# {wait_description}",)) if is_script(stop_command) else (),
         takes=START_TIMEOUT_SECONDS,
         step_limit=START_TIMEOUT_SECONDS + 60,
         precondition=(check_same_process(process.pid, process.start_time),),

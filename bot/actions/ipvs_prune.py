@@ -315,8 +315,8 @@ def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
             "connections to the other servers are not affected; runs only if the server is unchanged for"
             f" {UNCHANGED_SECONDS} seconds"
         ),
-        not_fixed="; ".join([*drain_notes, re_add_warning]),
-        keep=persistence_advice,
+        not_fixed="; ".join(drain_notes),
+        keep=f"{re_add_warning}. {persistence_advice}".strip(),
         rests=UNCHANGED_SECONDS,
         takes=wait_seconds + SYNC_SECONDS * sync_periods,
         undo=_describe_undo(server, namespace, only_drain=only_drain),

@@ -120,8 +120,8 @@ def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Pla
         done=done_title,
         does=effect,
         impact=impact,
-        not_fixed=f"existing entries keep the old timeout until their next packet; {reset_warning}",
-        keep=persistence_advice,
+        not_fixed="existing entries keep the old timeout until their next packet",
+        keep=f"{reset_warning}. {persistence_advice}",
         undo=Undo(
             summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(new)} -> {_join_values(old)} {namespace_phrase}",
             title=f"set {undo_title}",
@@ -162,12 +162,12 @@ def _describe_persistence(table: Table, new: Sequence[int]) -> tuple[str, str]:
         tcp, tcpfin, udp = new
         config = f"ipvs: {{tcpTimeout: {tcp}s, tcpFinTimeout: {tcpfin}s, udpTimeout: {udp}s}}"
         return (
-            "lost after a reboot, and when kube-proxy restarts if its configuration sets timeouts",
+            "It is lost after a reboot, and when kube-proxy restarts if its configuration sets timeouts",
             f"Set {config} in the ConfigMap kube-system/kube-proxy, and restart kube-proxy.",
         )
     if table.keepalived_config:
-        return "lost after a reboot", f'Add "{line}" to global_defs in {table.keepalived_config}.'
-    return "lost after a reboot", f"Run this at each boot: ipvsadm --set {_join_values(tuple(new))}"
+        return "It is lost after a reboot", f'Add "{line}" to global_defs in {table.keepalived_config}.'
+    return "It is lost after a reboot", f"Run this at each boot: ipvsadm --set {_join_values(tuple(new))}"
 
 
 def _describe_risk_and_impact(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:

@@ -117,10 +117,8 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
         done=f"kernel module {params.module} loaded",
         does=effect.effect,
         impact=effect.impact,
-        not_fixed="; ".join(
-            filter(None, (effect.not_fixed, "lost after a reboot, unless it is listed in /etc/modules-load.d"))
-        ),
-        keep=f"Add a file with the line {params.module} to /etc/modules-load.d.",
+        not_fixed=effect.not_fixed,
+        keep=f"It is lost at the next reboot, unless a file in /etc/modules-load.d lists {params.module}.",
         undo=Undo(
             summary=f"unload the kernel module {params.module}",
             title=f"unload the kernel module {params.module}",
@@ -128,6 +126,7 @@ def plan(params: ModuleLoad, snapshot: Snapshot) -> Plan | Refused:
             does=unload_effect,
             impact=f"{unload_impact}; the rollback fails if the module is in use",
             not_fixed="its dependencies stay loaded, which is harmless",
+            readable=((f"rmmod {params.module}  # unless it is in use",),) if params.module in UNLOAD_UNUSED else (),
         ),
     )
 

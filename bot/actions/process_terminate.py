@@ -80,7 +80,9 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
             advice = "add kill_after=1 to send SIGKILL"
         return Refused(f"{process.process} is PID 1 of its container and ignores SIGTERM: {advice}")
     wait_seconds = kill_after or WAIT_SECONDS
+    readable = [f"kill -TERM {pid}", f"# Waits up to {wait_seconds} s for it to exit."]
     if kill_after:
+        readable.append(f"kill -KILL {pid}  # if it has not")
         wait_note = f"SIGKILL if it is still running after {wait_seconds} s"
     else:
         wait_note = f"waits up to {wait_seconds} s for it to exit"
@@ -96,6 +98,7 @@ def plan(params: ProcessParams, snapshot: Snapshot) -> Plan | Refused:
         done=f"{process.process} terminated",
         does="Frees its memory, its connections and its file descriptors.",
         told=(f"Sends SIGTERM to {process.process} (pid {pid}), and {wait_note}.",),
+        readable=(tuple(readable),),
         impact="all its connections drop, and it stays down unless something starts it again",
         not_fixed="the bug in the application, which will leak again after a restart",
     )

@@ -128,10 +128,13 @@ def _plan_flush(
     description_by_step: dict[Argv, str] = {
         length_step: f"Changes the txqueuelen of {device} and restores it, which empties its queues before Linux 7.1."
     }
+    readable = [tuple(f"ip link set dev {device} txqueuelen {length}" for length in length_step[-2:])]
     for script in dict.fromkeys(flush.script for flush in flushes):
         commands = [command for flush in flushes if flush.script == script for command in flush.commands]
         flush_step = ("sh", "-c", script, "sh", device, str(max_backlog), *commands)
         description_by_step[flush_step] = "If the backlog remains, empties the qdiscs with tc and keeps their settings."
+        tc_commands = [f"tc {command}" for command in commands] or [f"# Replaces the htb queues of {device} with tc."]
+        readable.append(("# If the backlog remains:", *tc_commands))
     if not flushes and _kernel_keeps_backlog(snapshot):
         longest_queue = max(queues, key=lambda queue: queue.qlen)
         return Refused(
@@ -162,6 +165,7 @@ def _plan_flush(
         done=f"transmit queues of {device} flushed",
         does="Frees the sockets that the queued packets are holding.",
         told=tuple(description_by_step.values()),
+        readable=tuple(readable),
         impact=(
             f"{_describe_loss(queued_packets)}; "
             f"{device} stays up{caveats}{_describe_pause(device, carries_ssh=carries_ssh)}"

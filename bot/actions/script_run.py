@@ -70,8 +70,8 @@ def plan(params: ScriptRun, snapshot: Snapshot) -> Plan | Refused:
         summary=_summarize(command, script, "command"),
         title=f"run {label}",
         done=f"{label} completed",
-        does=f"Script {name} is declared in {RUNBOOKS_PATH}.",
-        impact=f"{script.description.rstrip('.')}. {_describe_limits(script)}",
+        does=f"{script.description.rstrip('.')}.",
+        impact=_describe_limits(script, "script"),
         step_limit=script.timeout + STEP_MARGIN_SECONDS,
         undo=_describe_rollback(label, script, arguments) if script.rollback else None,
     )
@@ -126,8 +126,8 @@ def _summarize(command: Sequence[str], script: Script, part: str) -> str:
     return f"run {shlex.join(command)} as {script.user} (SHA-256 {script.sha256[part][:12]})"
 
 
-def _describe_limits(script: Script) -> str:
-    return f"The script runs as {script.user} for at most {script.timeout} s"
+def _describe_limits(script: Script, noun: str) -> str:
+    return f"the {noun} runs as {script.user} for at most {script.timeout} s"
 
 
 def _describe_rollback(label: str, script: Script, arguments: Mapping[str, str]) -> Undo:
@@ -137,8 +137,8 @@ def _describe_rollback(label: str, script: Script, arguments: Mapping[str, str])
         summary=_summarize(command, script, "rollback"),
         title=f"run {shlex.join(command)}",
         done=f"{label} rolled back",
-        does="The rollback script reverts the script's effect.",
-        impact=f"This reverts {label}. {_describe_limits(script)}",
+        does=f"Reverts {label}.",
+        impact=_describe_limits(script, "rollback script"),
     )
 
 

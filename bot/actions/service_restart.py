@@ -29,7 +29,7 @@ from bot.core.visit.snapshot import Snapshot
 from bot.probes.unit_details import UnitDetails, UnitDetailsFacts
 from bot.probes.units import SocketUnit, Unit, UnitsFacts
 
-_IMPACT = "restarting drops open connections, may briefly refuse new ones, and applies any pending config changes"
+_IMPACT = "the restart drops open connections and applies any pending config changes"
 _NOT_FIXED = "a cause inside the application, such as a leak or a stall"
 
 WATCH_SECONDS = 5
@@ -93,7 +93,7 @@ def _plan_restart(name: str, snapshot: Snapshot) -> Plan | Refused:
         summary=f"restart {unit.name}" + (f" (main process {unit.main_pid})" if unit.main_pid else ""),
         title=f"restart {strip_service_suffix(unit.name)}",
         done=f"{unit.name} restarted",
-        does="It starts with new processes and new sockets.",
+        does="It starts with new processes and sockets, and may briefly refuse connections.",
         impact=_IMPACT,
         not_fixed=_NOT_FIXED,
     )
@@ -107,9 +107,14 @@ def _adapt_to_service(restart_plan: Plan, unit: Unit | UnitDetails) -> Plan | Re
     if not unit.starts_unchecked:
         return restart_plan
     watch_step = ("sh", "-c", WATCH_SERVICE, "sh", unit.name, str(WATCH_SECONDS))
-    descriptions = (*map(" ".join, restart_plan.steps), f"Checks that it stays up for {WATCH_SECONDS} s.")
+    description = f"Checks that it stays up for {WATCH_SECONDS} s."
     return restart_plan.model_copy(
-        update={"steps": (*restart_plan.steps, watch_step), "told": descriptions, "takes": WATCH_SECONDS}
+        update={
+            "steps": (*restart_plan.steps, watch_step),
+            "told": (*map(" ".join, restart_plan.steps), description),
+            "readable": ((f"# {description}",),),
+            "takes": WATCH_SECONDS,
+        }
     )
 
 

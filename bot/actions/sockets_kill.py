@@ -1,5 +1,6 @@
 """Closes the TCP connections in one state on one port. This does not fix a leak: the process keeps the descriptors."""
 
+import shlex
 from functools import partial
 from typing import Literal
 
@@ -123,6 +124,7 @@ def plan(params: SocketsKill, snapshot: Snapshot) -> Plan | Refused:
         done=f"{connections_label.removeprefix('the ')} on port {port}{owner_suffix} closed",
         does=effect,
         told=(f"Lists the connections in {KILLED_FILE}, and closes them with ss -K.",),
+        readable=((shlex.join((*nsenter, "ss", "-K", "-t", "state", params.state, f"sport = :{port}")),),),
         impact=impact,
         not_fixed=not_fixed,
     )

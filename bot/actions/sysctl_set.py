@@ -227,6 +227,11 @@ def _build_write_command(key: str, value: str) -> Argv:
     return ("sh", "-c", CLEAR_VALUE, "sh", key)
 
 
+def _list_readable_writes(nsenter: Argv, key: str, value: str) -> tuple[tuple[str, ...], ...]:
+    """Only clearing a value takes a script."""
+    return () if value else ((" ".join((*nsenter, f"sysctl -w {key}=''")),),)
+
+
 def _find_current_value(values: SysctlFacts, snapshot: Snapshot, netns: str, key: str) -> str | None:
     """The current value, from whichever probe read it."""
     known_value = values.namespaces.get(netns, {}).get(key)
@@ -285,6 +290,7 @@ def _build_plan(
     namespace_phrase = describe_namespace(namespace.label, namespace.id)
     risk, impact = describe_effect(key, old, value, sockstat)
     verb, done_title, effect = _describe_change(key, old, value, sockstat, owner)
+    undo = _describe_undo(key, (value, old), namespace_phrase, sockstat, owner)
     runtime_plan = Plan(
         steps=((*nsenter, *_build_write_command(key, value)),),
         precondition=(*identity_checks, check),
@@ -297,8 +303,9 @@ def _build_plan(
         does=effect,
         impact=impact,
         not_fixed="; ".join(_list_caveats(key, old, value)),
-        undo=_describe_undo(key, (value, old), namespace_phrase, sockstat, owner),
+        undo=undo.model_copy(update={"readable": _list_readable_writes(nsenter, key, old)}),
         other_sysctl="" if has_safe_range(key) else key,
+        readable=_list_readable_writes(nsenter, key, value),
     )
     if not params.persist:
         return runtime_plan.model_copy(update={"keep": describe_reset(key, value, namespace, owner, snapshot)})
@@ -320,9 +327,12 @@ def _add_drop_in(runtime_plan: Plan, drop_in: DropIn) -> Plan:
             "inverse": (*runtime_plan.inverse, drop_in.restore),
             "lasting": (drop_in.write,),
             "lasts": (drop_in.check_after,),
+            "readable": (*runtime_plan.readable, (drop_in.readable_write,)),
             "summary": f"{runtime_plan.summary}, also after a reboot ({drop_in.path})",
             "not_fixed": "; ".join(filter(None, (runtime_plan.not_fixed, drop_in.caveat))),
-            "undo": runtime_plan.undo.model_copy(update={"summary": undo_summary}),
+            "undo": runtime_plan.undo.model_copy(
+                update={"summary": undo_summary, "readable": (*runtime_plan.undo.readable, (drop_in.readable_restore,))}
+            ),
         }
     )
 
@@ -333,6 +343,7 @@ def _persist_only(runtime_plan: Plan, drop_in: DropIn, key: str, value: str) -> 
     return Plan(
         steps=(drop_in.write,),
         told=(f"Writes {key} = {value} to {drop_in.path}.",),
+        readable=((drop_in.readable_write,),),
         precondition=(*runtime_plan.precondition, drop_in.check_before),
         inverse=(drop_in.restore,),
         verify=(*runtime_plan.precondition, drop_in.check_after),
@@ -347,6 +358,7 @@ def _persist_only(runtime_plan: Plan, drop_in: DropIn, key: str, value: str) -> 
         undo=Undo(
             summary=f"{drop_in.path} is {'removed' if drop_in.is_new else 'restored'}",
             title=f"stop persisting {setting}",
+            readable=((drop_in.readable_restore,),),
             does="The current value stays active until the next reboot.",
             impact="the value is reset at the next reboot",
         ),

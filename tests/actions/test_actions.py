@@ -18,9 +18,11 @@ from bot.actions._common import format_owner
 from bot.core.change.action import Refused
 from bot.core.change.change import Plan, Undo
 from bot.core.change.host_program import collapse_blanks
+from bot.core.change.readable import format_command, is_script, list_readable_commands
 from bot.core.report.report import Risk
 from bot.core.visit.probe import Facts, Unknown
 from bot.core.visit.snapshot import Snapshot
+from bot.engine.change.revert import inverse_change
 from bot.probes._ssh_connection import SshConnection, SshProcess
 from bot.probes.endpoints import EndpointsFacts
 from bot.probes.forwarding import ForwardingFacts, Router
@@ -41,6 +43,7 @@ from bot.probes.sysctl_net import KEYS, SysctlFacts
 from bot.probes.unit_details import UnitDetailsFacts
 from bot.probes.units import Unit, UnitsFacts
 from tests import snapshots
+from tests.fakes.approval import build_change
 from tests.fakes.host import SHELLS
 
 CATALOG = actions.catalog()
@@ -367,9 +370,20 @@ def test_action_returns_the_expected_plan_or_refusal(path: Path) -> None:
     waits = [argv for argv in plan.steps if any("sleep" in word for word in argv)]
     assert plan.takes == sum(int(argv[-1]) for argv in waits)
     assert bool(plan.undo) == bool(plan.inverse)
+    assert_commands_are_readable(plan)
+    if plan.inverse:
+        assert_commands_are_readable(inverse_change(build_change(plan=plan), "c2", "n", "dave", "p").plan)
     if plan.undo:  # the rollback's card needs its own text: that of the change would say the opposite
         assert plan.undo.summary not in ("", plan.summary)
         assert plan.undo.impact not in ("", plan.impact)
+
+
+def assert_commands_are_readable(plan: Plan) -> None:
+    """A plain command is shown verbatim, and a script as an equivalent or a comment."""
+    lines = list_readable_commands(plan)
+    assert {format_command(argv) for argv in plan.shown_steps if not is_script(argv)} <= set(lines)
+    assert [line for line in lines if re.search("sh -c|netdiag-[a-z]+ |see the details", line)] == []
+    assert not all(line.startswith("#") for line in lines)
 
 
 def format_card_text(plan: Plan) -> str:
@@ -379,6 +393,8 @@ def format_card_text(plan: Plan) -> str:
 
 def _list_card_lines(plan: Plan | Undo, risk: Risk) -> Iterator[str]:
     lines = [("Does", line) for line in getattr(plan, "told", ())]
+    if isinstance(plan, Plan):
+        lines += [("Runs", line) for line in list_readable_commands(plan)]
     limits = [("Risk", risk), ("Impact", plan.impact), ("Does not fix", plan.not_fixed)]
     yield from (plan.title, plan.does)
     closing_lines = [("To keep it", getattr(plan, "keep", "")), ("Result", plan.done)]

@@ -232,7 +232,7 @@ def _confirm_approval(change: str, **paths: Any) -> str:
             "It will be on hold, because all changes are stopped: "
             f"{humanize_timestamps(halt_reason, terminal.today())}."
         )
-    if not terminal.confirm(f"{timing_note} Approve?"):
+    if not terminal.confirm(f"{overall_risk(record.change).capitalize()} risk. {timing_note} Approve?"):
         terminal.print_error("not approved, nothing was changed")
         raise typer.Exit(EXIT_NOT_DONE)
     return record.change.id

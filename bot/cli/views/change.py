@@ -1,6 +1,6 @@
 """Renders changes for the terminal: as list entries, as a plan to approve, and in full detail."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from datetime import datetime
 
 from rich.console import Group, RenderableType
@@ -8,22 +8,22 @@ from rich.text import Text
 
 from bot.cli.terminal import Table, command_line, indent_lines, make_cell
 from bot.core.audit import format_command
-from bot.core.change.approval import MANUAL_OUTCOMES, ChangeRecord, ChangeState
+from bot.core.change.approval import MANUAL_OUTCOMES, ChangeRecord, ChangeState, explain_lost_approval
 from bot.core.change.approvers import list_missing_approvers
-from bot.core.change.change import Change, FollowUp, HostCheck
+from bot.core.change.change import Change, FollowUp, HostCheck, Outline
 from bot.core.change.policy import Policy
-from bot.core.change.sequence import list_steps, list_undo_commands, overall_risk
+from bot.core.change.readable import is_script
+from bot.core.change.sequence import list_commands, list_steps, list_undo_commands, overall_risk
 from bot.core.change.wording import (
     describe_benefit,
     describe_change_hosts,
     describe_failure,
-    describe_impact,
     describe_next_step,
     describe_other_hosts,
-    describe_persistence,
     describe_undo,
     describe_verification,
     format_step,
+    group_by_hosts,
     label_steps,
 )
 from bot.core.people import format_actor
@@ -41,7 +41,8 @@ STYLES = {
     ChangeState.FAILED: "red",
     ChangeState.STALE: "red",
 }
-LABEL_WIDTH = 13
+IRREVERSIBLE = "none, this change is irreversible"
+LABEL_WIDTH = 14
 """The width of the labels, so that the rows line up."""
 STATES_WITH_REASON = frozenset({ChangeState.FAILED, ChangeState.DENIED, ChangeState.UNKNOWN})
 
@@ -111,41 +112,44 @@ def _name_requester(record: ChangeRecord) -> str:
 
 
 def render_plan(record: ChangeRecord, now: datetime | None) -> RenderableType:
+    """What an approver reads: the commands, then the reason, risk and rollback, then the caveats."""
     change = record.change
-    plan = record.change.plan
-    host = sanitize_text(change.host)
-    rollback_text = describe_undo(change)
     hosts_label = sanitize_text(describe_change_hosts(change))
-    parts: list[RenderableType] = [Text.assemble((hosts_label, "bold"), (f": {format_title(record)}", "bold"))]
+    parts: list[RenderableType] = [Text(f"{hosts_label}: {format_title(record)}", style="bold")]
     parts += [indent_lines(Text(sanitize_text(text, 1_000))) for text in (describe_benefit(change), change.say) if text]
-    parts += [_label_rows((("why", change.because), ("reason", change.reason)))]
-    for number, step in enumerate(list_steps(change)):
-        heading = f"then, {step.plan.risk} risk" if number else f"runs on {host}"
-        parts += _command_lines(heading, step.plan.shown_steps)
-        parts += _command_lines("once it is confirmed, to make it persistent", step.plan.lasting)
-    for other in change.others:
-        if other.steps != plan.shown_steps:
-            parts += _command_lines(f"then on {other.host}", other.steps)
-    auto_rollback_note = f"automatic if {host} is unreachable for {change.confirm_within} s"
-    follow_up = _describe_follow_up(change.then) if change.then and not record.effect_note else ""
-    rows = (
-        ("risk", f"{overall_risk(change)}: {describe_impact(change)}"),
-        (
-            "rollback",
-            f"{rollback_text}; {auto_rollback_note}" if rollback_text else "none, this change is irreversible",
-        ),
+    parts.append(Text(""))
+    for hosts, commands in group_by_hosts(change, lambda outline: outline.commands):
+        parts += _command_lines(f"runs on {sanitize_text(hosts, 4_000) or hosts_label}", commands)
+    if describe_undo(change):
+        auto_rollback_note = f"automatic if the host is unreachable for {change.confirm_within} s"
+    else:
+        auto_rollback_note = ""
+    main_rows = (
+        ("why", change.because),
+        ("reason", change.reason),
+        ("risk", _describe_hosts_with(change, lambda outline: f"{overall_risk(change)}: {outline.impact}")),
+        ("rollback", _describe_hosts_with(change, lambda outline: outline.rollback or IRREVERSIBLE)),
+        ("", auto_rollback_note),
+    )
+    other_rows = (
         ("on failure", describe_failure(change)),
-        ("does not fix", list_steps(change)[-1].plan.not_fixed),
-        ("not persistent", describe_persistence(change)),
+        ("does not fix", _describe_hosts_with(change, lambda outline: outline.not_fixed)),
+        ("not persistent", _describe_hosts_with(change, lambda outline: outline.keep)),
         ("verification", describe_verification(change)),
-        ("then", describe_other_hosts(change)),
+        ("rollout", describe_other_hosts(change)),
         ("sequence", format_step(change)),
-        ("then", follow_up),
+        ("then", _describe_follow_up(change.then) if change.then and not record.effect_note else ""),
         ("requested by", f"{_name_requester(record)}, {format_utc(parse_timestamp(change.created), now)}"),
         ("approval", f"{record.approval}, {len(record.votes)} so far"),
         ("approval rule", record.approval_reason),
+        ("approve again", explain_lost_approval(record)),
     )
-    return Group(*parts, _label_rows(rows))
+    return Group(*parts, Text(""), _label_rows(main_rows), Text(""), _label_rows(other_rows))
+
+
+def _describe_hosts_with(change: Change, describe: Callable[[Outline], str]) -> list[str]:
+    """One text for all hosts, or one for each group of hosts if they differ."""
+    return [f"{hosts}: {text}" if hosts else text for hosts, text in group_by_hosts(change, describe) if text]
 
 
 def _describe_follow_up(follow_up: FollowUp) -> str:
@@ -193,9 +197,20 @@ def render_details(record: ChangeRecord, now: datetime | None, status: ChangeSta
         ("hash", record.digest),
         ("host key", change.host_key),
     )
-    rollback_lines = _command_lines("rollback commands", list_undo_commands(change))
+    command_lines = (
+        *_exact_command_lines(change),
+        *_command_lines("rollback commands", [*map(format_command, list_undo_commands(change))]),
+    )
     closing_lines = (*output_lines(record), *settling_lines(record))
-    return Group(render_plan(record, now), *rollback_lines, Text(""), _label_rows(rows), *closing_lines)
+    return Group(render_plan(record, now), *command_lines, Text(""), _label_rows(rows), *closing_lines)
+
+
+def _exact_command_lines(change: Change) -> Iterator[RenderableType]:
+    """The commands of each host for which the plan shows a readable equivalent."""
+    other_commands = [(other.host, other.steps) for other in change.others if other.steps != change.plan.shown_steps]
+    for host, commands in ((change.host, list_commands(change)), *other_commands):
+        if any(map(is_script, commands)):
+            yield from _command_lines(f"exact commands on {sanitize_text(host)}", [*map(format_command, commands)])
 
 
 def output_lines(record: ChangeRecord) -> Iterator[RenderableType]:
@@ -226,11 +241,11 @@ def _label_rows(rows: Sequence[tuple[str, str | Sequence[str]]]) -> RenderableTy
     return indent_lines(grid) if grid.row_count else Group()
 
 
-def _command_lines(label: str, commands: Sequence[Sequence[str]]) -> list[RenderableType]:
+def _command_lines(label: str, commands: Sequence[str]) -> list[RenderableType]:
     """Each command unwrapped on its own line, so that it can be copied."""
     if not commands:
         return []
-    return [indent_lines(Text(label, style="dim")), *(command_line(format_command(argv), 4) for argv in commands)]
+    return [indent_lines(Text(label, style="dim")), *(command_line(command, 4) for command in commands)]
 
 
 def describe_effect(record: ChangeRecord) -> str:

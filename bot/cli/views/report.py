@@ -335,8 +335,8 @@ def proposal_lines(proposal: Proposal, approvers: str = "") -> Iterator[Renderab
     for label, words in details:
         if words:
             yield indent_lines(Text(f"{label}{sanitize_text(words, 600)}", style="dim"), 4)
-    for argv in proposal.commands:
-        yield command_line(f"$ {format_command(argv)}", 8)
+    for line in proposal.readable or map(format_command, proposal.commands):
+        yield command_line(line if line.startswith("#") else f"$ {line}", 8)
     approval_note = approvers or f"needs {proposal.approval}"
     yield indent_lines(Text.assemble(f"{approval_note}: ", (f"netdiag approve {proposal.change}", "bold")), 4)
 

@@ -52,7 +52,8 @@ class Undo(FrozenModel):
     does: str = _omit_if_empty()
     done: str = _omit_if_empty()
     runs: Argv = _omit_if_empty(())
-    """These four are like those of `Plan`."""
+    readable: tuple[tuple[str, ...], ...] = _omit_if_empty(())
+    """These five are like those of `Plan`."""
 
 
 class Plan(FrozenModel):
@@ -78,8 +79,9 @@ class Plan(FrozenModel):
     summary: str
     """One line: "net.core.somaxconn 128 -> 4096 in shop (net:[4026532414])"."""
     impact: str
+    """What can go wrong, in one short line. This is the only warning on the approval card itself."""
     not_fixed: str = ""
-    """What this does not fix. Shown before approval."""
+    """What this does not fix, other than what `keep` says. Slack shows it under *Details*."""
     takes: int = Field(default=0, ge=0, le=600)
     """Seconds that the steps may deliberately wait (to drain or to observe). The claim is extended by this much."""
     rests: int = Field(default=0, ge=0, le=600)
@@ -99,7 +101,7 @@ class Plan(FrozenModel):
     does: str = _omit_if_empty()
     """The effect, in one sentence with figures."""
     told: tuple[str, ...] = _omit_if_empty(())
-    """One sentence for each of `steps`, where the commands are too long to read on a phone."""
+    """One sentence for each of `steps`. The card shows it as a comment for a script that has no `readable` form."""
     bare_summary: str = _omit_if_empty()
     """For a rollback: `summary` without the ID of the change that it reverts."""
     keep: str = _omit_if_empty()
@@ -110,6 +112,9 @@ class Plan(FrozenModel):
     """The key that it sets, if netdiag has no safe range for that key. The policy must list it in `other_sysctls`."""
     runs: Argv = _omit_if_empty(())
     """The command that the host runs for a step that only names a declared script."""
+    readable: tuple[tuple[str, ...], ...] = _omit_if_empty(())
+    """For each script among `steps` and `lasting`, in order: the lines that an operator would type instead, such as
+    "kill -TERM 812". Every other command is always shown as it is."""
 
     @property
     def shown_steps(self) -> tuple[Argv, ...]:
@@ -149,6 +154,18 @@ class LaterStep(FrozenModel):
     """Whether it activates the earlier steps, as a reload does. It runs again after they are rolled back."""
 
 
+class Outline(FrozenModel):
+    """What an approver reads about the change on one host."""
+
+    title: str
+    done: str
+    commands: tuple[str, ...]
+    impact: str
+    rollback: str
+    not_fixed: str
+    keep: str
+
+
 class OtherHost(FrozenModel):
     """The same change on another host. It is stored separately, and the first change's hash includes its hash."""
 
@@ -157,6 +174,7 @@ class OtherHost(FrozenModel):
     digest: str
     summary: str
     steps: tuple[Argv, ...]
+    outline: Outline | None = _omit_if_empty(None)
 
 
 class Change(FrozenModel):
@@ -204,6 +222,8 @@ class Change(FrozenModel):
     """The hosts that follow if this one succeeds. One approval covers all of them."""
     follows: str = _omit_if_empty()
     """The ID of the change whose approval covers this one."""
+    target: str = _omit_if_empty()
+    """The group or pattern that selected this host and `others`, as it was typed."""
 
     def canonical_json(self) -> bytes:
         document = self.model_dump(mode="json", by_alias=True)

@@ -1,18 +1,23 @@
 """The descriptions of a change that all front ends share."""
 
-from collections.abc import Iterable, Mapping
-from typing import Any
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any, TypeVar
 
 from bot.core.audit.sentences import choose_label
-from bot.core.change.change import Change
+from bot.core.change.change import Change, OtherHost, Outline
 from bot.core.change.legacy_text import read_plan_title
+from bot.core.change.readable import format_command, list_readable_commands
 from bot.core.change.sequence import is_reversible, list_irreversible_steps, list_repeated_steps, list_steps
 from bot.core.numbers import format_approximate
 from bot.core.report.report import EvidenceUnit, Proposal, Risk
-from bot.core.text import format_count
+from bot.core.text import sanitize_text
 
 UNFINISHED = "Not finished"
 WATCH = "Watch"
+MAX_HOSTS_LENGTH = 50
+"""The length of a list of hosts, or of a pattern, that fits into a title."""
+
+T = TypeVar("T")
 
 
 def describe_fix(proposal: Proposal) -> str:
@@ -25,18 +30,71 @@ def describe_next_step(action: str, note: str) -> str:
     return f"{text}: {note}" if note else text
 
 
+def list_hosts(change: Change) -> tuple[str, ...]:
+    return (change.host, *(other.host for other in change.others))
+
+
 def describe_change_hosts(change: Change) -> str:
-    """For example "node-1", or "node-1 and 4 more hosts"."""
-    if change.others:
-        return f"{change.host} and {format_count(len(change.others), 'more host')}"
-    return change.host
+    """For a title: "web-1, web-2", or "12 hosts (web-*)" if the names are too long."""
+    hosts = list_hosts(change)
+    names = ", ".join(hosts)
+    if not change.others or len(names) <= MAX_HOSTS_LENGTH:
+        return names
+    return f"{len(hosts)} hosts ({sanitize_text(change.target or names, MAX_HOSTS_LENGTH)})"
 
 
 def describe_other_hosts(change: Change) -> str:
-    hosts = ", ".join(other.host for other in change.others)
-    if hosts:
-        return f"the same on {hosts}, stopping at the first host where it fails or does not help"
-    return ""
+    """Every host of a rollout, in order. "" for a single host."""
+    if not change.others:
+        return ""
+    return f"{change.host} first, then {', '.join(list_hosts(change)[1:])}; stops at the first failure"
+
+
+def outline_change(change: Change) -> Outline:
+    """The change on its own host, with all its steps."""
+    plans = [step.plan for step in list_steps(change)]
+    own_change = change.model_copy(update={"others": ()})
+    return Outline(
+        title=describe_steps(own_change),
+        done=describe_result(own_change),
+        commands=tuple(line for plan in plans for line in list_readable_commands(plan)),
+        impact=describe_impact(change),
+        rollback=describe_undo(change),
+        not_fixed=plans[-1].not_fixed,
+        keep=describe_persistence(change),
+    )
+
+
+def group_by_hosts(change: Change, select: Callable[[Outline], T]) -> list[tuple[str, T]]:
+    """Each distinct value of a field, after the hosts that have it. The hosts are "" if all have the same value."""
+    outlines = (outline_change(change), *(_outline_other_host(change, other) for other in change.others))
+    hosts_by_value: dict[T, list[str]] = {}
+    for host, outline in zip(list_hosts(change), outlines, strict=True):
+        hosts_by_value.setdefault(select(outline), []).append(host)
+    return [(", ".join(hosts) if len(hosts_by_value) > 1 else "", value) for value, hosts in hosts_by_value.items()]
+
+
+def _outline_other_host(change: Change, other: OtherHost) -> Outline:
+    if other.outline:
+        return other.outline
+    # Earlier releases stored only the summary and the commands.
+    outline = outline_change(change)
+    if (other.summary, other.steps) == (change.plan.summary, change.plan.shown_steps):
+        return outline
+    commands = (f"# {sanitize_text(other.summary, 1_000)}", *map(format_command, other.steps))
+    return outline.model_copy(update={"commands": commands})
+
+
+def _merge_titles(titles: Sequence[str]) -> str:
+    """One title that is true for all hosts: "raise somaxconn 128/1024 → 4096"."""
+    word_lists = [title.split(" ") for title in dict.fromkeys(titles)]
+    if len(set(map(len, word_lists))) > 1:
+        return " / ".join(dict.fromkeys(titles))
+    return " ".join("/".join(dict.fromkeys(words)) for words in zip(*word_lists, strict=True))
+
+
+def _list_other_outlines(change: Change) -> list[Outline]:
+    return [other.outline for other in change.others if other.outline]
 
 
 def describe_verification(change: Change) -> str:
@@ -50,17 +108,20 @@ def describe_verification(change: Change) -> str:
 
 
 def describe_steps(change: Change) -> str:
-    return ", then ".join(read_plan_title(step.plan) for step in list_steps(change))
+    title = ", then ".join(read_plan_title(step.plan) for step in list_steps(change))
+    return _merge_titles([title, *(other.title for other in _list_other_outlines(change))])
 
 
 def label_steps(change: Change) -> str:
     """For lists and the audit log: "somaxconn 128 → 4096, restart nginx"."""
-    return ", ".join(choose_label(read_plan_title(step.plan), step.plan.done) for step in list_steps(change))
+    label = ", ".join(choose_label(read_plan_title(step.plan), step.plan.done) for step in list_steps(change))
+    return _merge_titles([label, *(choose_label(other.title, other.done) for other in _list_other_outlines(change))])
 
 
 def describe_result(change: Change) -> str:
     """Once it has run: "somaxconn 128 → 4096, nginx.service restarted"."""
-    return ", ".join(step.plan.done or read_plan_title(step.plan) for step in list_steps(change))
+    result = ", ".join(step.plan.done or read_plan_title(step.plan) for step in list_steps(change))
+    return _merge_titles([result, *(other.done for other in _list_other_outlines(change))])
 
 
 def describe_benefit(change: Change) -> str:

@@ -179,6 +179,8 @@ class Proposal(FrozenModel):
     refused: str | None = None
     quorum: str = Field(default="", exclude_if=lambda quorum: not quorum)
     """The required approvers, without the time limit: "1 of net-oncall"."""
+    readable: tuple[str, ...] = Field(default=(), exclude_if=lambda lines: not lines)
+    """`commands` as an operator would type them: "kill -TERM 812" for the script that terminates a process."""
 
 
 class ProbeCoverage(FrozenModel):

@@ -354,6 +354,7 @@ def _proposal_of_change(change: Change, *, approval: str = "", refused: str | No
         with_=dict(change.with_),
         risk=overall_risk(change),
         commands=list_commands(change),
+        readable=wording.outline_change(change).commands,
         inverse=list_undo_commands(change),
         digest="" if refused else change.digest,
         reversible=is_reversible(change),

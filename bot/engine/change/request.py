@@ -75,7 +75,7 @@ async def request_direct_change(
             raise result
     requests = [item for item in plan_results if isinstance(item, ProposalRequest)]
     if len(hosts) > 1:
-        proposal = await propose_rollout(context, requests)
+        proposal = await propose_rollout(context, requests, change_request.target)
     else:
         proposal = await propose_change(context, requests[0])
     record = await context.store.get(proposal.change) if proposal.refused is None else None

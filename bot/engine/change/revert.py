@@ -117,6 +117,7 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
         title=undo.title or "roll back an earlier change",
         done=undo.done,
         runs=undo.runs,
+        readable=undo.readable,
         does=undo.does or f"Restores the state before change {change.id}.",
         impact=undo.impact,
         not_fixed=undo.not_fixed or "the problem that it fixed may return",
@@ -131,6 +132,7 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
             done=plan.done,
             does=plan.does,
             runs=plan.runs,
+            readable=plan.readable,
         ),
     )
     return change.model_copy(
@@ -146,6 +148,7 @@ def inverse_change(change: Change, new_id: str, nonce: str, requester: str, poli
             "say": "",
             "reason": "",
             "others": (),
+            "target": "",
             "follows": "",
             "step": 0,
             "steps": 0,

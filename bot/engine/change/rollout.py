@@ -10,9 +10,10 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from bot.core.change.approval import ChangeRecord, ChangeState, required_approval, stop_rollout
-from bot.core.change.change import Change, OtherHost
+from bot.core.change.change import Change, OtherHost, Plan
 from bot.core.change.change_request import NotProposed
 from bot.core.change.policy import ApprovalRequirement, PolicyDenial
+from bot.core.change.wording import outline_change
 from bot.core.report.report import Finding, Proposal
 from bot.core.status.change import GOOD_EFFECTS, SETTLED_STATES, change_status, find_phase, is_finished, is_past_expiry
 from bot.core.timestamps import format_timestamp
@@ -32,7 +33,7 @@ BATCH_SIZE = 5
 """Hosts that are changed concurrently once the canary has succeeded."""
 
 
-async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalRequest]) -> Proposal:
+async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalRequest], target: str = "") -> Proposal:
     """Propose the same change on all hosts, with the first as the canary. Raises NotProposed if any host refuses."""
     drafts = [await draft_change(context, request) for request in requests]
     host_drafts = [(request.host.name, draft) for request, draft in zip(requests, drafts, strict=True)]
@@ -45,6 +46,7 @@ async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalReq
         advice = f"Request it for the other hosts: {remaining_hosts}" if remaining_hosts else "No hosts remain"
         raise NotProposed(f"{details}. {advice}")
     canary, *other_drafts = [draft for draft in drafts if isinstance(draft, Change)]
+    _require_same_script(canary, other_drafts)
     requirement = await _find_common_approval(context, (canary, *other_drafts))
     now = context.clock.now()
     timestamps = {
@@ -69,10 +71,26 @@ async def propose_rollout(context: ChangeContext, requests: Sequence[ProposalReq
             digest=change.digest,
             summary=change.plan.summary,
             steps=change.plan.shown_steps,
+            outline=outline_change(change),
         )
         for change in other_changes
     )
-    return await submit_draft(context, requests[0], canary.model_copy(update={"others": other_hosts}))
+    return await submit_draft(context, requests[0], canary.model_copy(update={"others": other_hosts, "target": target}))
+
+
+def _require_same_script(canary: Change, others: Sequence[Change]) -> None:
+    """Raise NotProposed unless a declared script is identical on all hosts. Its name says nothing about its effect."""
+    for other in others:
+        if canary.plan.runs and _identify_script(other.plan) != _identify_script(canary.plan):
+            raise NotProposed(
+                f"{canary.host} and {other.host} differ in this script's command, content, user, description, timeout "
+                "or rollback; request them separately"
+            )
+
+
+def _identify_script(plan: Plan) -> tuple[object, ...]:
+    """The summaries include the user and the SHA-256."""
+    return plan.runs, plan.summary, plan.does, plan.impact, plan.undo
 
 
 async def _find_common_approval(context: ChangeContext, changes: Sequence[Change]) -> ApprovalRequirement:

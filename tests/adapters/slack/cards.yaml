@@ -187,9 +187,7 @@ cards:
           nsenter -t 53 -n sysctl -w net.core.somaxconn=4096
       *Step 1 of 2: *shop drops about 500 connections a second.
       *Low risk: *no traffic is interrupted.
-      *Rollback: *set 128 again. Automatic if a step fails or the host is unreachable for 20 s.
-      *Does not fix: *shop keeps 128 until it is reloaded, which is step 2; lost when the pod is replaced.
-      *Not persistent: *set `net.core.somaxconn` in the pod's securityContext.
+      *Rollback: *set 128 again; automatic on failure.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: no traffic is interrupted. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from @U0BOB or @U0CAROL · expires 09:30 · requested by dave
   several steps with one approval:
@@ -202,8 +200,7 @@ cards:
           systemctl reload shop
       *Why: *shop drops about 500 connections a second.
       *Medium risk: *connections stay.
-      *Rollback: *set 128 again, then reload shop. Automatic if a step fails or the host is unreachable for 20 s.
-      *Not persistent: *Set `net.core.somaxconn` in the pod's securityContext.
+      *Rollback: *set 128 again, then reload shop; automatic on failure.
       [Approve (Approve this? node-3: net.core.somaxconn 128 → 4096, then reload shop. Medium risk: connections stay. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 2 approvals from @U0BOB and @U0CAROL, because service.reload cannot be rolled back, so it counts as high risk · expires 09:15 · requested by dave
   a restart stays after a rollback, and the card says why it needs two approvals:
@@ -216,7 +213,7 @@ cards:
           systemctl restart nginx
       *Why: *nginx is dropping connections on :80.
       *High risk: *open connections are closed.
-      *Rollback: *lower `somaxconn` 4096 → 128. Automatic if a step fails or the host is unreachable for 20 s. The step “restart nginx” cannot be rolled back.
+      *Rollback: *lower `somaxconn` 4096 → 128; none for “restart nginx”.
       [Approve (Approve this? node-3: raise somaxconn 128 → 4096, then restart nginx. High risk: open connections are closed. It can be partly rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 2 approvals from @U0BOB and @U0CAROL, because service.restart is high risk · expires 09:15 · requested by dave
   what was done may stay:
@@ -228,8 +225,7 @@ cards:
           systemctl reload shop
       *Why: *shop drops about 500 connections a second.
       *Medium risk: *connections stay.
-      *Rollback: *set 128 again, then reload shop. Automatic if the host is unreachable for 20 s. If a step fails, earlier steps stay applied.
-      *Not persistent: *Set `net.core.somaxconn` in the pod's securityContext.
+      *Rollback: *set 128 again, then reload shop.
       [Approve (Approve this? node-3: net.core.somaxconn 128 → 4096, then reload shop. Medium risk: connections stay. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 2 approvals from net-oncall, because service.reload cannot be rolled back, so it counts as high risk · expires 09:15 · requested by dave
   one of two approved:
@@ -241,10 +237,9 @@ cards:
       node-4: legacy-api is leaking sockets. Approve a fix? High risk.
       # node-4: net.core.somaxconn 128 → 4096?
           service legacy-api restart
-      *Why: *legacy-api is leaking sockets. Tell the warehouse first, whose orders wait meanwhile.
+      *Why: *legacy-api is leaking sockets.
       *High risk: *every connection of legacy-api drops, and it does not answer until it is up again.
       *Rollback: *none.
-      *Does not fix: *legacy-api does not close finished connections, so they pile up again.
       [Approve (Run this now? node-4: net.core.somaxconn 128 → 4096. High risk: every connection of legacy-api drops, and it does not answer until it is up again. It cannot be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       *Approved by bob. *Needs 1 more approval from @U0CAROL · expires 09:15 · requested by dave
       bob: INC-4711
@@ -255,10 +250,9 @@ cards:
       node-4: legacy-api is leaking sockets. Approve a fix? High risk.
       # node-4: net.core.somaxconn 128 → 4096?
           service legacy-api restart
-      *Why: *legacy-api is leaking sockets. Tell the warehouse first, whose orders wait meanwhile.
+      *Why: *legacy-api is leaking sockets.
       *High risk: *every connection of legacy-api drops, and it does not answer until it is up again.
       *Rollback: *none.
-      *Does not fix: *legacy-api does not close finished connections, so they pile up again.
       [Approve (Approve this? node-4: net.core.somaxconn 128 → 4096. High risk: every connection of legacy-api drops, and it does not answer until it is up again. It cannot be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 2 approvals from @S0DUTY, because service.restart is high risk · expires 09:15 · requested by dave · @U0CAROL is on it
   long commands:
@@ -267,13 +261,12 @@ cards:
     says: |
       lb-1: some clients of 198.18.0.220:6379 are refused. Approve a fix? Medium risk.
       # lb-1: net.core.somaxconn 128 → 4096?
-      - Sends nobody new to 198.19.0.223:8000.
-      - Waits up to 45 seconds until its connections have ended.
-      - Takes it out of the table.
+          ipvsadm -e -t 198.18.0.220:6379 -r 198.19.0.223:8000 -g -w 0
+          # Waits up to 45 seconds until its connections have ended.
+          ipvsadm -d -t 198.18.0.220:6379 -r 198.19.0.223:8000
       *Why: *some clients of 198.18.0.220:6379 are refused.
       *Medium risk: *connections through the other server are not touched.
-      *Rollback: *put the server back. Automatic if a step fails or the host is unreachable for 20 s.
-      *Does not fix: *a saved table that is loaded at boot brings it back.
+      *Rollback: *put the server back; automatic on failure.
       [Approve (Run this now? lb-1: net.core.somaxconn 128 → 4096. Medium risk: connections through the other server are not touched. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from @U0BOB, carol or @U0DAVE · expires 09:30 · requested by dave
   a revert:
@@ -284,7 +277,7 @@ cards:
       # node-3: net.core.somaxconn 128 → 4096?
           nsenter -t 53 -n sysctl -w net.core.somaxconn=128
       *Low risk: *shop may drop connections again.
-      *Rollback: *raise the queue limit of shop. Automatic if a step fails or the host is unreachable for 20 s.
+      *Rollback: *raise the queue limit of shop; automatic on failure.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: shop may drop connections again. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from @U0BOB · expires 09:30 · rollback requested by carol
   from an older release:
@@ -294,7 +287,7 @@ cards:
       # node-3: net.core.somaxconn 128 → 4096?
           sysctl -w net.core.somaxconn=4096
       *Low risk: *none.
-      *Rollback: *possible. Automatic if a step fails or the host is unreachable for 20 s.
+      *Rollback: *possible; automatic on failure.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: none. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from net-oncall · expires 09:30 · requested by dave
   asked by a sweep, until tomorrow:
@@ -304,13 +297,12 @@ cards:
     says: |
       lb-1: some clients of 198.18.0.220:6379 are refused. Approve a fix? Medium risk.
       # lb-1: net.core.somaxconn 128 → 4096?
-      - Sends nobody new to 198.19.0.223:8000.
-      - Waits up to 45 seconds until its connections have ended.
-      - Takes it out of the table.
+          ipvsadm -e -t 198.18.0.220:6379 -r 198.19.0.223:8000 -g -w 0
+          # Waits up to 45 seconds until its connections have ended.
+          ipvsadm -d -t 198.18.0.220:6379 -r 198.19.0.223:8000
       *Why: *some clients of 198.18.0.220:6379 are refused.
       *Medium risk: *connections through the other server are not touched.
-      *Rollback: *put the server back. Automatic if a step fails or the host is unreachable for 20 s.
-      *Does not fix: *a saved table that is loaded at boot brings it back.
+      *Rollback: *put the server back; automatic on failure.
       [Approve (Run this now? lb-1: net.core.somaxconn 128 → 4096. Medium risk: connections through the other server are not touched. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from net-oncall · expires 09:30, on a day · requested by the nightly sweep (owner: dave)
   halted:
@@ -689,10 +681,7 @@ cards:
           ipvsadm --set 900 30 300
       *Why: *“INC-4711: ended connections fill the table”
       *Low risk: *no open connection is interrupted.
-      *Rollback: *remember ended TCP connections longer again. Automatic if a step fails or the host is unreachable for 20 s.
-      *Does not fix: *lost after a reboot.
-      *Not persistent: *run this at each boot: ipvsadm --set 900 30 300.
-      *Verification: *the new state is read back, but its effect is not measured.
+      *Rollback: *remember ended TCP connections longer again; automatic on failure.
       [Approve (Run this now? node-3: net.core.somaxconn 128 → 4096. Low risk: no open connection is interrupted. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from @U0BOB or @U0CAROL · expires 09:30 · requested by alice
 
@@ -724,23 +713,28 @@ cards:
     change: fleet
     around: {asked: [[bob, U0BOB]]}
     says: |
-      node-3 and 2 more hosts: net.core.somaxconn 128 → 4096? Approve a fix? Low risk.
-      # node-3 and 2 more hosts: net.core.somaxconn 128 → 4096?
+      node-3, node-4, node-5: net.core.somaxconn 128 → 4096? Approve a fix? Low risk.
+      # node-3, node-4, node-5: net.core.somaxconn 128 → 4096?
+      On `node-3`:
           sysctl -w net.core.somaxconn=4096
+      On `node-4`:
+          # 128 -> 4096
+          sysctl -w net.core.somaxconn=4096
+      On `node-5`:
+          # 256 -> 4096
+          nsenter -t 7 sysctl
       *Why: *“INC-4711”
       *Low risk: *none.
-      *Rollback: *possible. Automatic if a step fails or the host is unreachable for 20 s.
-      *Verification: *the new state is read back, but its effect is not measured.
-      *Then: *the same on `node-4`, `node-5`, stopping at the first host where it fails or does not help.
-      [Approve (Run this now? node-3 and 2 more hosts: net.core.somaxconn 128 → 4096. Low risk: none. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
+      *Rollback: *possible.
+      [Approve (Run this now? node-3, node-4, node-5: net.core.somaxconn 128 → 4096. Low risk: none. It can be rolled back.)] [Deny…] [Details] [⋮ Approve with a reason…]
       Needs 1 approval from @U0BOB · expires 09:30 · requested by alice
 
   on several hosts, and the first is good:
     change: fleet
     record: {state: done, effect: not-measured, effect_note: nothing was measured}
     says: |
-      node-3 and 2 more hosts: in progress.
-      # node-3 and 2 more hosts: in progress
+      node-3, node-4, node-5: in progress.
+      # node-3, node-4, node-5: in progress
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started.
       [Details] [Roll back… (Request a rollback? node-3: possible. This needs approval.)]
@@ -750,15 +744,15 @@ cards:
     change: fleet
     record: {state: done, effect: not-measured, effect_note: nothing was measured, stopped: "node-4: never allowed"}
     says: |
-      node-3 and 2 more hosts: incomplete. Not every host was changed.
-      # node-3 and 2 more hosts: incomplete
+      node-3, node-4, node-5: incomplete. Not every host was changed.
+      # node-3, node-4, node-5: incomplete
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started. Cause: `node-4`: never allowed.
       [Details] [Roll back… (Request a rollback? node-3: possible. This needs approval.)]
       (Requested by alice)
     note: |
-      node-3 and 2 more hosts: incomplete. Not every host was changed.
-      @U0ALICE *node-3 and 2 more hosts: incomplete.* Not every host was changed.
+      node-3, node-4, node-5: incomplete. Not every host was changed.
+      @U0ALICE *node-3, node-4, node-5: incomplete.* Not every host was changed.
       *Change: *`net.core.somaxconn` 128 → 4096.
       *1 of 3 hosts changed: *`node-3`: applied; `node-4`, `node-5`: not started. Cause: `node-4`: never allowed.
 

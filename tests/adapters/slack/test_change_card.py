@@ -260,3 +260,23 @@ def test_details_describes_a_long_command_and_the_full_program_shows_it() -> Non
     assert "Waits for 30 s." in details
     assert script not in details
     assert script in extract_text(build_change_details(pending_record))
+
+
+@pytest.mark.parametrize("length", [10, 200, 290, 3_000])
+def test_the_confirmation_states_the_risk_however_long_the_impact_is(length: int) -> None:
+    plan = make_plan().model_copy(update={"impact": "data is lost; " + "x" * length})
+    [(approve, *_)] = list_action_rows(build_change_card(make_record(build_change(plan=plan)), "token", START))
+    assert re.search(r"Low risk: data is lost.* It can be rolled back\.$", approve["confirm"]["text"]["text"])
+
+
+def test_each_caveat_is_under_details_once_and_not_on_the_card() -> None:
+    change = make_change("queue").model_copy(update={"say": "Helps only with a longer backlog"})
+    card = extract_text(build_change_card(make_record(change), "token", START).blocks)
+    details = extract_text(build_change_summary(make_record(change), "token"))
+    for caveat in (change.say, change.plan.not_fixed, change.plan.keep, "unreachable for 20 s"):
+        assert (card.count(caveat), details.count(caveat)) == (0, 1), caveat
+
+
+def test_a_card_says_why_it_needs_approval_again() -> None:
+    record = make_record(reason="the approval is no longer valid: bob is deactivated")
+    assert "bob is deactivated" in extract_text(build_change_card(record, "token", START).blocks)

@@ -8,6 +8,7 @@ import pytest
 
 from bot.adapters.slack import Catalog
 from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.views.change_summary import build_change_summary
 from bot.adapters.slack.views.forms import change_request as form
 from bot.adapters.slack.views.forms.run import RunFormOrigin
 from bot.blockkit import find_violations
@@ -28,7 +29,9 @@ async def test_typed_change_request_posts_a_card_and_claims_no_measured_effect(b
     card = await bot.card("cw1")
     assert (card.thread_ts, actions(card)) == (None, PENDING_ACTIONS)
     assert "“INC-4711”" in message_text(card)
-    assert "its effect is not measured" in message_text(card)
+    record = await bot.operations.store.get("cw1")
+    assert record is not None
+    assert "its effect is not measured" in json.dumps(build_change_summary(record, "token"))
     await bot.slack.command("carol", "#netops", SET_COMMAND)
     await bot.slack.wait_until(lambda: bot.slack.ephemerals("carol"))
     assert f"p{card.ts.replace('.', '')}" in blocks_json(bot.slack.ephemerals("carol")[-1]), "one wish has one card"

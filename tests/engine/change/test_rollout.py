@@ -1,6 +1,7 @@
 """The same change on several hosts: one approval for exactly these, one host first, and a stop at the first failure."""
 
 import asyncio
+import re
 from collections.abc import Mapping
 from dataclasses import replace
 from pathlib import Path
@@ -8,8 +9,12 @@ from typing import Any
 
 import pytest
 
+from bot.adapters.slack.views.change_card import build_change_card
+from bot.cli import terminal
+from bot.cli.views.change import render_plan
 from bot.core.change.action import Action
 from bot.core.change.approval import ChangeRecord, ChangeState, Effect
+from bot.core.change.change import Undo
 from bot.core.change.change_request import DirectChangeRequest, NotProposed
 from bot.core.change.policy import ApproverGroup, PolicyRule, RuleApproval
 from bot.core.errors import RequestError
@@ -19,6 +24,7 @@ from bot.core.visit.snapshot import Snapshot, VisitResult
 from bot.engine.change.rollout import BATCH_SIZE
 from bot.engine.change.service import ChangeService
 from bot.engine.ports.hosts import ProgramOutput
+from tests.adapters.slack.cards import read_message
 from tests.fakes.approval import ALICE, BOB, POLICY, make_slack_account
 from tests.fakes.changes import NODE, ChangeHarness
 
@@ -32,10 +38,14 @@ class Fleet:
         root.mkdir(exist_ok=True)
         self.worlds = {name: ChangeHarness(root / name) for name in HOST_NAMES}
         self.first = self.worlds[HOST_NAMES[0]]
+        self.plan_fields: dict[str, Mapping[str, Any]] = {}
+        """What to override in the plan of each host."""
         set_value = self.first.actions["value.set"]
 
         def plan(params: Any, visit: Snapshot) -> Any:
-            return self.worlds[visit.host].actions["value.set"].plan(params, visit)
+            result = self.worlds[visit.host].actions["value.set"].plan(params, visit)
+            fields = self.plan_fields.get(visit.host)
+            return result.model_copy(update=fields) if fields else result
 
         self.actions: Mapping[str, Action[Any]] = {"value.set": replace(set_value, plan=plan)}
         hosts = {name: NODE.model_copy(update={"name": name}) for name in HOST_NAMES}
@@ -161,3 +171,61 @@ async def test_hosts_with_different_approver_groups_cannot_share_an_approval(fle
     with pytest.raises(NotProposed, match=r"node-1 needs 1 of net-oncall .* node-2 needs 1 of dba"):
         await request_rollout(fleet, "web")
     assert not fleet.first.store.records
+
+
+SCRIPT = {
+    "runs": ("/srv/trim-cache", "--old"),
+    "summary": "run /srv/trim-cache --old as app (SHA-256 0a1b)",
+    "does": "Trim the page cache.",
+    "impact": "the script runs as app",
+    "undo": Undo(summary="run /srv/trim-cache --restore", impact="none"),
+}
+OTHER_SCRIPTS = {
+    "command": {"runs": ("/srv/drop-archive", "--all")},
+    "content": {"summary": "run /srv/trim-cache --old as app (SHA-256 ffff)"},
+    "user": {"impact": "the script runs as root"},
+    "description": {"does": "Delete the WAL archive."},
+    "rollback": {"undo": None, "inverse": ()},
+}
+
+
+@pytest.mark.parametrize("difference", OTHER_SCRIPTS.values(), ids=OTHER_SCRIPTS)
+async def test_a_script_that_differs_between_hosts_is_refused(fleet: Fleet, difference: dict[str, Any]) -> None:
+    fleet.plan_fields = {"node-1": SCRIPT, "node-2": SCRIPT | difference}
+    with pytest.raises(NotProposed, match=r"node-1 and node-2 differ in this script's .*; request them separately"):
+        await request_rollout(fleet, "web")
+    fleet.plan_fields["node-2"] = SCRIPT
+    assert (await request_rollout(fleet, "web")).change.others
+
+
+def read_card_and_plan(record: ChangeRecord, fleet: Fleet) -> list[str]:
+    console = terminal.stdout()
+    with console.capture() as capture:
+        console.print(render_plan(record, None), width=300)
+    return [read_message(build_change_card(record, "token", fleet.first.clock.now())).replace("`", ""), capture.get()]
+
+
+def describe_raise(old: int, pid: int, impact: str) -> dict[str, Any]:
+    return {
+        "steps": (("nsenter", "-t", str(pid), "-n", "sysctl", "-w", "x=4096"),),
+        "title": f"raise x {old} → 4096",
+        "impact": impact,
+        "undo": Undo(summary="s", impact="i", title=f"lower x 4096 → {old}"),
+    }
+
+
+async def test_slack_and_the_terminal_show_what_differs_between_hosts(fleet: Fleet) -> None:
+    fleet.plan_fields = {"node-1": describe_raise(128, 51, "none"), "node-2": describe_raise(512, 77, "data is lost")}
+    for text in read_card_and_plan(await request_rollout(fleet, "web"), fleet):
+        assert "node-1, node-2: raise x 128/512 → 4096" in text
+        assert re.search(r"node-1:?\s+nsenter -t 51 .*\n.*node-2:?\s+nsenter -t 77 ", text)
+        assert re.search(r"node-2[:,].*data is lost", text)
+        assert re.search(r"node-1[:,] lower x 4096 → 128.*\n.*node-2[:,] lower x 4096 → 512", text)
+
+
+async def test_a_long_list_of_hosts_is_titled_by_count_and_pattern_and_named_below(fleet: Fleet) -> None:
+    fleet.plan_fields = dict.fromkeys(HOST_NAMES, describe_raise(128, 51, "none"))
+    for text in read_card_and_plan(await request_rollout(fleet, "node-*"), fleet):
+        assert "7 hosts (node-*): raise x 128 → 4096" in text
+        assert f"node-1 first, then {', '.join(HOST_NAMES[1:])}" in text
+        assert text.count("nsenter") == 1

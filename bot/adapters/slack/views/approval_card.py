@@ -1,8 +1,9 @@
-"""Builds the text of a card that is waiting for approval. No I/O."""
+"""Builds the text of a card that is waiting for approval: commands, reason, risk and rollback. No I/O.
 
-from collections.abc import Iterator
-from itertools import groupby
-from operator import itemgetter
+The title and *Approve* must fit on one phone screen, so every other caveat belongs in `change_summary`.
+"""
+
+from collections.abc import Iterator, Sequence
 
 from bot.adapters.slack.views.approver_notice import join_mentions, mention_element
 from bot.adapters.slack.views.blocks import (
@@ -10,8 +11,6 @@ from bot.adapters.slack.views.blocks import (
     Element,
     Message,
     actor_mention,
-    bold_line,
-    bullet_list,
     clock_time,
     end_sentence,
     fixed_width_text,
@@ -24,50 +23,51 @@ from bot.adapters.slack.views.blocks import (
 )
 from bot.adapters.slack.views.card_context import CardContext
 from bot.adapters.slack.views.card_progress import format_voters
-from bot.adapters.slack.views.change_details import TEXT_LIMIT, format_command
-from bot.core.change.approval import ChangeRecord
+from bot.adapters.slack.views.change_details import TEXT_LIMIT
+from bot.adapters.slack.views.change_summary import labeled_host_lines
+from bot.core.change.approval import ChangeRecord, explain_lost_approval
 from bot.core.change.approvers import Approver
-from bot.core.change.change import Change, Plan
-from bot.core.change.sequence import list_irreversible_steps, list_steps, overall_risk
+from bot.core.change.change import Change
+from bot.core.change.sequence import list_irreversible_steps, overall_risk
 from bot.core.change.wording import (
     describe_change_hosts,
-    describe_failure,
-    describe_impact,
     describe_other_hosts,
-    describe_persistence,
     describe_steps,
-    describe_undo,
-    describe_verification,
     format_step,
+    group_by_hosts,
+    list_hosts,
 )
 from bot.core.text import format_count, sanitize_text
 
 HEADING_MAX = 150
-MAX_COMMAND_LENGTH = 90
-"""The length of a command that takes two lines on a phone. Longer ones are described instead."""
-MAX_COMMANDS = 3
 
 
 def write_approval_text(record: ChangeRecord, context: CardContext) -> Message:
     """The card without its buttons. The last block goes below the buttons."""
     change = record.change
-    heading = shorten_heading(f"{describe_change_hosts(change)}: {describe_steps(change)}?", change.host)
+    hosts = describe_change_hosts(change)
+    heading = f"{hosts}: {describe_steps(change)}?"
+    if not change.others:  # the hosts of a rollout may differ only in their domain
+        heading = shorten_heading(heading, change.host)
     heading_fits = len(sanitize_text(heading, TEXT_LIMIT)) <= HEADING_MAX
     if heading_fits:
         intro = []
     else:
         intro = [text_line(text_run(describe_steps(change), bold=True, max_length=TEXT_LIMIT))]
-    impact = shorten_heading(f"{change.host}: {change.because}", change.host)
+    impact = shorten_heading(f"{hosts}: {change.because}", change.host)
     if change.reverts:
         summary = heading
         question = "A rollback needs approval."
     else:
-        summary = end_sentence(impact) if change.because else heading
+        summary = end_sentence(impact) if change.because and not change.others else heading
         question = f"Approve {format_step(change) or 'a fix'}?"
     text = notification_text(summary, question, f"{overall_risk(change).capitalize()} risk.")
+    # Slack puts space between blocks, but not between the lines of one block.
+    paragraphs = [rich_text_block(*labeled_host_lines(*paragraph)) for paragraph in _list_paragraphs(record)]
     blocks = (
-        header_block(heading if heading_fits else f"{change.host}: approve this change?"),
-        rich_text_block(*intro, *_describe_commands(change), *_consequences(change)),
+        header_block(heading if heading_fits else f"{hosts}: approve this change?"),
+        rich_text_block(*intro, *_describe_commands(change)),
+        *(block for block in paragraphs if block["elements"]),
         rich_text_block(text_line(*_approver_line(record, context)), *list_vote_reasons(record)),
     )
     return Message(text, blocks)
@@ -111,71 +111,33 @@ def mention_requester(record: ChangeRecord) -> Iterator[Element]:
 
 
 def _describe_commands(change: Change) -> Iterator[Element]:
-    commands = (line for step in list_steps(change) for line in _list_commands(step.plan))
-    for is_code, lines in groupby(commands, itemgetter(1)):
-        texts = [text for text, _ in lines]
-        if is_code:
-            yield fixed_width_text(texts)
-        else:
-            yield bullet_list(text_run(text, max_length=TEXT_LIMIT) for text in texts)
+    for hosts, commands in group_by_hosts(change, lambda outline: outline.commands):
+        if hosts:
+            yield text_line(text_run(f"On {hosts}:", max_length=TEXT_LIMIT))
+        yield fixed_width_text(commands)
 
 
-def _list_commands(plan: Plan) -> list[tuple[str, bool]]:
-    """The lines that show a plan, each with whether it is a command and not a sentence."""
-    if plan.runs:
-        return [(format_command(plan.runs), True)]
-    commands = [format_command(argv) for argv in plan.steps]
-    if len(plan.told) == len(commands):
-        # A short command stands for itself between the sentences.
-        return [
-            (command, True) if sentence == " ".join(argv) else (sentence, False)
-            for sentence, command, argv in zip(plan.told, commands, plan.steps, strict=True)
-        ]
-    if len(commands) <= MAX_COMMANDS and max(map(len, commands)) <= MAX_COMMAND_LENGTH:
-        return [(command, True) for command in commands]
-    effect = end_sentence(plan.does or plan.summary)
-    noun = "commands" if len(commands) > 1 else "command"
-    return [(f"{effect} Details has the {noun}.", False)]
+def _list_paragraphs(record: ChangeRecord) -> Iterator[tuple[str, Sequence[tuple[str, str]]]]:
+    """Each label, with its text for each group of hosts."""
+    change = record.change
+    if not change.reverts:
+        reason = f"“{change.reason}”" if change.reason else change.because
+        yield format_step(change).capitalize() or "Why", [("", reason)]
+    if change.plan.runs:
+        yield "Script", [("", change.plan.does)]
+    yield f"{overall_risk(change).capitalize()} risk", group_by_hosts(change, lambda outline: outline.impact)
+    yield "Rollback", group_by_hosts(change, lambda outline: _describe_rollback(change, outline.rollback))
+    if describe_change_hosts(change) != ", ".join(list_hosts(change)):
+        yield "Hosts", [("", describe_other_hosts(change))]
+    yield "Needs approval again", [("", explain_lost_approval(record))]
 
 
-def _consequences(change: Change) -> Iterator[Element]:
-    """One line for each thing that an approver has to weigh. Details has the effect of each step."""
-    steps = list_steps(change)
-    reason = f"“{change.reason}”" if change.reason else change.because
-    explanation = [
-        end_sentence(text) for text in (reason, *(step.say for step in steps)) if text and not change.reverts
-    ]
-    labeled_texts = (
-        (format_step(change).capitalize() or "Why", " ".join(explanation)),
-        (f"{overall_risk(change).capitalize()} risk", describe_impact(change)),
-        ("Rollback", _describe_rollback(change)),
-        ("Does not fix", "" if change.later else change.plan.not_fixed),
-        ("Not persistent", describe_persistence(change)),
-        ("Persistent", "it also survives a reboot" if any(step.plan.lasting for step in steps) else ""),
-        ("Verification", describe_verification(change)),
-        ("Then", describe_other_hosts(change) or _describe_next(change)),
-    )
-    for name, text in labeled_texts:
-        if text:
-            yield bold_line(f"{name}: ", text_run(end_sentence(text), max_length=TEXT_LIMIT))
-
-
-def _describe_rollback(change: Change) -> str:
-    if not (undo := describe_undo(change)):
+def _describe_rollback(change: Change, undo: str) -> str:
+    if not undo:
         return "none"
-    unreachable_clause = f"the host is unreachable for {change.confirm_within} s."
-    trigger_text = f"Automatic if a step fails or {unreachable_clause}"
-    if change.later and change.keeps:
-        trigger_text = f"Automatic if {unreachable_clause} If a step fails, {describe_failure(change)}."
-    irreversible_notes = [
-        f"The step “{step.plan.title or step.plan.summary}” cannot be rolled back."
-        for step in list_irreversible_steps(change)
-    ]
-    return " ".join((end_sentence(undo), trigger_text, *irreversible_notes))
-
-
-def _describe_next(change: Change) -> str:
-    next_step = change.then
-    if next_step and next_step.expected and next_step.title:
-        return f"{next_step.title}, which needs a separate approval"
-    return ""
+    irreversible_titles = " and ".join(
+        f"“{step.plan.title or step.plan.summary}”" for step in list_irreversible_steps(change)
+    )
+    if irreversible_titles:
+        return f"{undo}; none for {irreversible_titles}."
+    return undo if change.others or change.keeps else f"{undo}; automatic on failure"

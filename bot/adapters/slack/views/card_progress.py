@@ -75,7 +75,7 @@ _REQUESTER_AND_VOTERS = (NotificationAudience.REQUESTER, NotificationAudience.VO
 
 WORDINGS: Mapping[str, Wording] = {
     "halted": Wording(
-        ("{host}: change on hold",),
+        ("{all_hosts}: change on hold",),
         (
             ("", "{stopper} stopped all changes at {stopped}: “{halted}”"),
             ("", "All changes are stopped: {halt_file}."),
@@ -84,8 +84,8 @@ WORDINGS: Mapping[str, Wording] = {
         ),
         "All changes are stopped.",
     ),
-    "approved": Wording(("{host}: approved, starting now",), (("Change", "{title}."),)),
-    "waiting": Wording(("{host}: approved, waiting to start",), (("Change", "{title}."), ("Why", "{reason}."))),
+    "approved": Wording(("{all_hosts}: approved, starting now",), (("Change", "{title}."),)),
+    "waiting": Wording(("{all_hosts}: approved, waiting to start",), (("Change", "{title}."), ("Why", "{reason}."))),
     "running": Wording(("{host}: applying the change",), (("Change", "{title}."),)),
     "under-way": Wording(
         (
@@ -180,10 +180,14 @@ WORDINGS: Mapping[str, Wording] = {
         _REQUESTER_AND_VOTERS,
     ),
     "denied": Wording(
-        ("{host}: {denier} denied this change",), (("", "“{denial}”"),), "Nothing was changed.", _REQUESTER, brief=True
+        ("{all_hosts}: {denier} denied this change",),
+        (("", "“{denial}”"),),
+        "Nothing was changed.",
+        _REQUESTER,
+        brief=True,
     ),
     "expired": Wording(
-        ("{host}: expired after {lifetime} without approval",),
+        ("{all_hosts}: expired after {lifetime} without approval",),
         (("", "It was requested at {created}, because {because}."),),
         "Nothing was changed.",
         _REQUESTER,
@@ -191,7 +195,7 @@ WORDINGS: Mapping[str, Wording] = {
         brief=True,
     ),
     "too-late": Wording(
-        ("{host}: approved, but could not start in time",),
+        ("{all_hosts}: approved, but could not start in time",),
         (),
         "Nothing was changed.",
         _REQUESTER,
@@ -199,7 +203,7 @@ WORDINGS: Mapping[str, Wording] = {
         brief=True,
     ),
     "replaced": Wording(
-        ("{host}: replaced by a newer card",), (("", "{newer}"),), "Nothing ran from this one.", brief=True
+        ("{all_hosts}: replaced by a newer card",), (("", "{newer}"),), "Nothing ran from this one.", brief=True
     ),
 }
 

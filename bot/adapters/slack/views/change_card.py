@@ -36,10 +36,10 @@ from bot.core.change.change import Change
 from bot.core.change.sequence import overall_risk
 from bot.core.change.wording import (
     describe_change_hosts,
-    describe_impact,
     describe_reversibility,
     describe_steps,
     describe_undo,
+    group_by_hosts,
 )
 from bot.core.status.change import NOT_STARTED, Phase, find_phase
 from bot.core.text import sanitize_text
@@ -52,6 +52,8 @@ APPROVE_WITH_REASON = "change.approve-with-reason"
 DETAILS = "change.details"
 RUN_AGAIN = "run.again"
 """Runs the command in the button's value, as if it were typed after `/netdiag`."""
+MIN_RISK_LENGTH = len("Medium risk…")
+"""A confirmation may cut the impact short, which the card shows in full, but never the risk level."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,7 +88,7 @@ def build_change_card(record: ChangeRecord, token: str, now: datetime | CardCont
 
 def _build_approval_card(record: ChangeRecord, token: str, context: CardContext) -> Message:
     content = write_approval_text(record, context)
-    deny = build_button(DENY, "Deny…", token, f"Deny this fix on {record.change.host}, with a reason")
+    deny = build_button(DENY, "Deny…", token, f"Deny this fix on {describe_change_hosts(record.change)}, with a reason")
     decision_buttons = [_approve_button(record, token), deny]
     row = actions_block(*decision_buttons, _details_button(record, token), _build_menu(APPROVE_WITH_REASON, token))
     terminal_hint = f"To review and approve this change in a terminal, run: netdiag approve {record.change.id}"
@@ -141,7 +143,7 @@ def _build_footer(record: ChangeRecord, *, brief: bool) -> Block:
 
 def _build_refusal_card(record: ChangeRecord, problem: str) -> Message:
     change = record.change
-    heading = f"{change.host}: this change must be approved in the terminal"
+    heading = f"{describe_change_hosts(change)}: this change must be approved in the terminal"
     content = f"This change cannot be approved here: {problem}."
     hint = f"To review it: netdiag changes show {change.id}  ·  To approve it: netdiag approve {change.id}"
     body = rich_text_block(
@@ -183,13 +185,12 @@ def _all_texts(part: object) -> Iterator[str]:
 
 def _confirmation_text(change: Change) -> str:
     """Repeat the host, change and risk, because a different card may have scrolled under the user's finger."""
+    summary = sanitize_text(f"{describe_change_hosts(change)}: {end_sentence(describe_steps(change))}", TEXT_LIMIT)
     rollback_note = f"It {describe_reversibility(change)}."
-    summary = f"{describe_change_hosts(change)}: {end_sentence(describe_steps(change))}"
-    risk = f"{overall_risk(change).capitalize()} risk: {end_sentence(describe_impact(change))}"
-    full_text = sanitize_text(f"{summary} {risk} {rollback_note}", TEXT_LIMIT)
-    if len(full_text) <= CONFIRMATION_MAX:
-        return full_text
-    return sanitize_text(f"{summary} {rollback_note}", TEXT_LIMIT)
+    impacts = "; ".join(impact for _, impact in group_by_hosts(change, lambda outline: outline.impact))
+    risk = f"{overall_risk(change).capitalize()} risk: {end_sentence(impacts)}"
+    room = CONFIRMATION_MAX - len(f"{summary}  {rollback_note}")
+    return f"{summary} {sanitize_text(risk, max(room, MIN_RISK_LENGTH))} {rollback_note}"
 
 
 def _approve_button(record: ChangeRecord, token: str) -> Element:
@@ -197,7 +198,7 @@ def _approve_button(record: ChangeRecord, token: str) -> Element:
     confirmation_dialog = build_confirmation(
         "Run this now?" if is_last_approval else "Approve this?", _confirmation_text(record.change), "Approve"
     )
-    button = build_button(APPROVE, "Approve", token, f"Approve this fix on {record.change.host}")
+    button = build_button(APPROVE, "Approve", token, f"Approve this fix on {describe_change_hosts(record.change)}")
     return button | {"style": "primary", "confirm": confirmation_dialog}
 
 

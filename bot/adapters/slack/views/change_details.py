@@ -4,7 +4,6 @@ The sections are in execution order. Fields that no section knows are listed at 
 """
 
 import json
-import shlex
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
@@ -23,6 +22,8 @@ from bot.adapters.slack.views.blocks import (
     text_run,
 )
 from bot.core.change.approval import ChangeRecord, ChangeState
+from bot.core.change.readable import format_command
+from bot.core.change.wording import outline_change
 from bot.core.text import sanitize_text
 
 TEXT_LIMIT = 4_000
@@ -41,6 +42,9 @@ _LABELS = {
     "requester": "requested by",
     "confirm_within": "rollback timer (s)",
     "done": "Result",
+    "keep": "not persistent",
+    "not_fixed": "does not fix",
+    "readable": "shown on the card as",
     "takes": "expected wait in steps (s)",
     "rests": "delay after the request (s)",
     "keeps": "keep completed steps if a later step fails",
@@ -69,17 +73,10 @@ def build_change_details(record: ChangeRecord) -> dict[str, Any]:
         rich_text_block(bold_line("Plan"), bullet_list(_plan_lines(change))),
         *_build_later_step_blocks(change),
         *_build_follow_up_blocks(change["then"]),
-        *_build_rollout_blocks(change),
+        *_build_rollout_blocks(change, outline_change(record.change).model_dump(mode="json")),
         _audit_record_block(change, record),
     ]
     return modal_view("Full program", blocks)
-
-
-def format_command(argv: Sequence[str]) -> str:
-    """Quote a command for sh, or as JSON if it has deceptive characters, so that no two commands look the same."""
-    if all(" " <= char <= "~" for word in argv for char in word):
-        return shlex.join(argv)
-    return json.dumps(list(argv), ensure_ascii=True)
 
 
 def build_history_blocks(record: ChangeRecord, *, readback: bool = True) -> Iterable[Block]:
@@ -197,7 +194,7 @@ def _build_follow_up_blocks(follow_up: Mapping[str, Any] | None) -> Iterable[Blo
     return [rich_text_block(bold_line("Possible follow-up steps, each with a separate approval"), steps)]
 
 
-def _build_rollout_blocks(change: Mapping[str, Any]) -> Iterable[Block]:
+def _build_rollout_blocks(change: Mapping[str, Any], own_outline: Mapping[str, Any]) -> Iterable[Block]:
     parts: list[Element] = []
     for item in change.get("others", ()):
         id_and_digest = text_run(f"{item['change']} {item['digest']}", code=True)
@@ -205,6 +202,8 @@ def _build_rollout_blocks(change: Mapping[str, Any]) -> Iterable[Block]:
         parts.append(bold_line(f"{item['host']}: ", text, id_and_digest))
         if item["steps"] != change["plan"]["steps"]:
             parts += _command_parts(item["steps"])
+        differences = {name: value for name, value in item.get("outline", {}).items() if value != own_outline[name]}
+        parts += _fact_lines(_remaining_fields(differences, frozenset()))
     if parts:
         return [rich_text_block(bold_line("Then rolled out to these hosts"), *parts)]
     return []

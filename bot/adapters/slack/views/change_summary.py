@@ -1,4 +1,4 @@
-"""Builds the *Details* modal: what each step does, in execution order. *Full program* has the exact text. No I/O."""
+"""Builds the *Details* modal: what each step does, and the caveats. *Full program* has the exact text. No I/O."""
 
 from collections.abc import Iterator, Sequence
 from itertools import zip_longest
@@ -18,12 +18,19 @@ from bot.adapters.slack.views.blocks import (
     text_line,
     text_run,
 )
-from bot.adapters.slack.views.change_details import TEXT_LIMIT, build_history_blocks, format_command
+from bot.adapters.slack.views.change_details import TEXT_LIMIT, build_history_blocks
 from bot.core.change.approval import ChangeRecord
 from bot.core.change.change import Argv, Change, HostCheck, Plan
 from bot.core.change.legacy_text import read_plan_title
+from bot.core.change.readable import format_command
 from bot.core.change.sequence import follow_chain, list_repeated_steps, list_steps
-from bot.core.change.wording import describe_other_hosts
+from bot.core.change.wording import (
+    describe_failure,
+    describe_other_hosts,
+    describe_undo,
+    describe_verification,
+    group_by_hosts,
+)
 from bot.core.text import format_count
 
 FULL_PROGRAM = "change.program"
@@ -40,22 +47,45 @@ def build_change_summary(record: ChangeRecord, token: str) -> dict[str, Any]:
         blocks.append(
             rich_text_block(bold_line(f"{label}: {read_plan_title(step.plan)}"), *_describe_step(step, change))
         )
-    follow_ups = ", then ".join(step.title or step.action for step in follow_chain(change.then))
-    follow_up_lines = [
-        *_labeled_lines("Then", describe_other_hosts(change)),
-        *_labeled_lines("May follow, with a separate approval", follow_ups),
-    ]
-    if follow_up_lines:
-        blocks.append(rich_text_block(*follow_up_lines))
+    if caveats := list(_list_caveats(change)):
+        blocks.append(rich_text_block(bold_line("Notes"), bullet_list(caveats)))
     blocks.append(actions_block(build_button(FULL_PROGRAM, "Full program", token)))
     blocks.append(context_block(f"Change {change.id} on {change.host}. The full program has every command and check."))
     return modal_view("Details", blocks)
 
 
+def labeled_host_lines(name: str, texts_by_hosts: Sequence[tuple[str, str]]) -> Iterator[Element]:
+    """One line for each group of hosts that has a text. The hosts are named unless they are ""."""
+    for hosts, text in texts_by_hosts:
+        if text:
+            hosts_runs = [text_run(f"on {hosts}, ", max_length=TEXT_LIMIT)] if hosts else []
+            yield bold_line(f"{name}: ", *hosts_runs, text_run(end_sentence(text), max_length=TEXT_LIMIT))
+
+
+def _list_caveats(change: Change) -> Iterator[Element]:
+    follow_ups = ", then ".join(step.title or step.action for step in follow_chain(change.then))
+    yield from _labeled_lines("Hosts", describe_other_hosts(change))
+    yield from labeled_host_lines("Does not fix", group_by_hosts(change, lambda outline: outline.not_fixed))
+    yield from labeled_host_lines("Not persistent", group_by_hosts(change, lambda outline: outline.keep))
+    yield from _labeled_lines("Automatic rollback", _describe_rollback_trigger(change))
+    yield from _labeled_lines("Verification", describe_verification(change))
+    yield from _labeled_lines("May follow, with a separate approval", follow_ups)
+
+
+def _describe_rollback_trigger(change: Change) -> str:
+    if not describe_undo(change):
+        return ""
+    unreachable_clause = f"the host is unreachable for {change.confirm_within} s"
+    if change.later and change.keeps:
+        return f"if {unreachable_clause}. If a step fails, {describe_failure(change)}"
+    scope_note = "; only on that host" if change.others else ""
+    return f"if a step fails or {unreachable_clause}{scope_note}"
+
+
 def _describe_step(step: Change, full_change: Change) -> Iterator[Element]:
     plan = step.plan
-    if plan.does:
-        yield text_line(text_run(end_sentence(plan.does), max_length=TEXT_LIMIT))
+    if explanation := " ".join(end_sentence(text) for text in (plan.does, step.say) if text):
+        yield text_line(text_run(explanation, max_length=2 * TEXT_LIMIT))
     yield from _describe_commands(plan.shown_steps, plan.told)
     yield bullet_list(_list_safeguards(step, full_change))
 
@@ -68,8 +98,6 @@ def _list_safeguards(step: Change, full_change: Change) -> Iterator[Element]:
     yield from _labeled_lines("Checked before", _name_checks(plan.precondition))
     yield from _labeled_lines("Checked after", _name_checks(verifications))
     yield from _labeled_lines(f"{plan.risk.capitalize()} risk", plan.impact)
-    if not step.later:  # what an earlier step leaves undone is the purpose of the next
-        yield from _labeled_lines("Does not fix", plan.not_fixed)
     rollback = "this step runs again" if step in list_repeated_steps(full_change) else _name_rollback(plan)
     yield from _labeled_lines("Rollback", rollback)
 
@@ -104,5 +132,4 @@ def _name_rollback(plan: Plan) -> str:
 
 
 def _labeled_lines(name: str, text: str) -> Iterator[Element]:
-    if text:
-        yield bold_line(f"{name}: ", text_run(end_sentence(text), max_length=TEXT_LIMIT))
+    return labeled_host_lines(name, [("", text)])

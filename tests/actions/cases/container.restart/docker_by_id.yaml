@@ -12,6 +12,7 @@ card: |
   It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change.
   - Change: restart Docker container web
   - Does: Runs `docker restart web`.
+  - Runs: docker restart web
   - Risk: high
   - Impact: its connections are closed
   - Does not fix: a cause inside the application, such as a leak or a stall

@@ -14,6 +14,8 @@ card: |
   - Change: restart Docker containers vpn, api
   - Does: Runs `docker restart vpn`.
   - Does: Runs `docker restart api`. It uses the network namespace of vpn.
+  - Runs: docker restart vpn
+  - Runs: docker restart api
   - Risk: high
   - Impact: their connections are closed
   - Does not fix: a cause inside the application, such as a leak or a stall

@@ -13,6 +13,8 @@ card: |
   - Change: restart container stream of pod shop/live-0
   - Does: Stops container stream (abababababab) through the CRI: leaky is PID 1 and ignores SIGTERM, so it is killed.
   - Does: Waits up to 120 s for the kubelet to start it again.
+  - Runs: crictl stop --timeout=1 abababababab  # sent with curl
+  - Runs: # Waits up to 120 s for the kubelet to start it again.
   - Risk: high
   - Impact: its connections are closed, and it stays down unless the pod's restartPolicy is Always
   - Does not fix: a cause inside the application, such as a leak or a stall

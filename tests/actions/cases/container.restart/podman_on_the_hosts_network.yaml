@@ -12,6 +12,8 @@ card: |
   The container starts again in the host's network namespace, which keeps its sysctls.
   - Change: restart Podman container web
   - Does: Runs `podman restart web`, or restarts its systemd unit if it has one.
+  - Runs: podman restart web
+  - Runs: # Or its systemd unit, if it has one.
   - Risk: high
   - Impact: its connections are closed
   - Does not fix: a cause inside the application, such as a leak or a stall

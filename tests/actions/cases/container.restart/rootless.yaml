@@ -12,6 +12,8 @@ card: |
   It gets a new network namespace: sysctls set at runtime are reset, and its IP address may change.
   - Change: restart Podman container web@dev
   - Does: Runs `podman restart web` as dev, or restarts its systemd unit if it has one.
+  - Runs: sudo -u dev podman restart web
+  - Runs: # Or its systemd unit, if it has one.
   - Risk: high
   - Impact: its connections are closed
   - Does not fix: a cause inside the application, such as a leak or a stall

@@ -14,6 +14,8 @@ card: |
   - Change: restart container stream of pod shop/live-0
   - Does: Stops container stream (abababababab) through the CRI: SIGKILL after 30 s.
   - Does: Waits up to 120 s for the kubelet to start it again.
+  - Runs: /usr/bin/crictl --runtime-endpoint=unix:///run/crio/crio.sock stop --timeout=30 abababababababababababababababababababababababababababababababab
+  - Runs: # Waits up to 120 s for the kubelet to start it again.
   - Risk: high
   - Impact: its connections are closed, and it stays down unless the pod's restartPolicy is Always
   - Does not fix: a cause inside the application, such as a leak or a stall

@@ -7,10 +7,12 @@ card: |
   - Does: Sets the weight of 10.0.3.1:80 to 0, so it gets no new connections.
   - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
   - Does: Deletes it from the IPVS table.
+  - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.3.1:80 -m -w 0
+  - Runs: # Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.3.1:80
   - Risk: medium
   - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - Does not fix: keepalived manages this server (/etc/lvs.conf:9) and puts it back on restart
-  - To keep it: Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
+  - To keep it: keepalived manages this server (/etc/lvs.conf:9) and puts it back on restart. Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
   - Result: 10.0.3.1:80 removed from 10.9.0.1:6379
   Undo: add 10.0.3.1:80 to 10.9.0.1:6379 again
   New clients are sent there as before.

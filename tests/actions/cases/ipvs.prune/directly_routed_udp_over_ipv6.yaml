@@ -9,10 +9,12 @@ card: |
   - Does: Sets the weight of [fd00:2::2]:53 to 0, so it gets no new connections.
   - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
   - Does: Deletes it from the IPVS table.
+  - Runs: ipvsadm -e -u '[fd00:9::1]:53' -r '[fd00:2::2]:53' -g -w 0
+  - Runs: # Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Runs: ipvsadm -d -u '[fd00:9::1]:53' -r '[fd00:2::2]:53'
   - Risk: medium
   - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - Does not fix: a saved table that is loaded at boot brings the server back
-  - To keep it: Save the table again, if it is loaded from a file at boot.
+  - To keep it: a saved table that is loaded at boot brings the server back. Save the table again, if it is loaded from a file at boot.
   - Result: [fd00:2::2]:53 removed from [fd00:9::1]:53/udp
   Undo: add [fd00:2::2]:53 to [fd00:9::1]:53/udp again
   New clients are sent there as before.

@@ -7,10 +7,11 @@ card: |
   IPVS stops sending new connections to 10.0.2.3:80. Its 3 open connections continue.
   - Change: 10.0.2.3:80 of 10.9.0.1:6379/tcp gets no new connections (weight 0)
   - Does: Sets the weight of 10.0.2.3:80 to 0, so it gets no new connections.
+  - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.3:80 -m -w 0
   - Risk: medium
   - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - Does not fix: the server stays in the table with weight 0; a saved table that is loaded at boot brings the server back
-  - To keep it: Save the table again, if it is loaded from a file at boot.
+  - Does not fix: the server stays in the table with weight 0
+  - To keep it: a saved table that is loaded at boot brings the server back. Save the table again, if it is loaded from a file at boot.
   - Result: 10.0.2.3:80 weight 1 → 0
   Undo: undrain 10.0.2.3:80 (weight 0 → 1)
   New clients are sent there as before.

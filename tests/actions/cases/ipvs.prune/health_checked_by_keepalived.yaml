@@ -8,10 +8,13 @@ card: |
   - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
   - Does: Deletes it from the IPVS table.
   - Does: Watches for 31 seconds, and fails if keepalived puts it back into service.
+  - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.3.2:80 -m -w 0
+  - Runs: # Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.3.2:80
+  - Runs: # Watches for 31 seconds, and fails if keepalived puts it back into service.
   - Risk: medium
   - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - Does not fix: keepalived manages this server (/etc/lvs.conf:9) and puts it back on restart, and whenever its health check (/etc/lvs.conf:11) recovers
-  - To keep it: Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
+  - To keep it: keepalived manages this server (/etc/lvs.conf:9) and puts it back on restart, and whenever its health check (/etc/lvs.conf:11) recovers. Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
   - Result: 10.0.3.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.3.2:80 to 10.9.0.1:6379 again
   New clients are sent there as before.

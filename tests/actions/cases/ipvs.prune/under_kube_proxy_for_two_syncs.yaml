@@ -12,10 +12,14 @@ card: |
   - Does: Deletes it from the IPVS table.
   - Does: Watches for 31 seconds, and fails if kube-proxy puts it back into service.
   - Does: Watches for another 31 seconds.
+  - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
+  - Runs: # Waits up to 5 seconds for its connections to end, and rolls back if they do not.
+  - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
+  - Runs: # Watches for 31 seconds, and fails if kube-proxy puts it back into service.
+  - Runs: # Watches for another 31 seconds.
   - Risk: medium
   - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - Does not fix: kube-proxy adds it again at its next sync if it is an endpoint
-  - To keep it: Restart kube-proxy on this node if it is not syncing.
+  - To keep it: kube-proxy adds it again at its next sync if it is an endpoint. Restart kube-proxy on this node if it is not syncing.
   - Result: 10.0.2.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.2:80 to 10.9.0.1:6379 again
   New clients are sent there as before.

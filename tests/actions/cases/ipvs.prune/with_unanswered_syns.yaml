@@ -11,10 +11,12 @@ card: |
   - Does: Sets the weight of 10.0.2.10:80 to 0, so it gets no new connections.
   - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
   - Does: Deletes it from the IPVS table.
+  - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.10:80 -m -w 0
+  - Runs: # Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.10:80
   - Risk: medium
   - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - Does not fix: a saved table that is loaded at boot brings the server back
-  - To keep it: Save the table again, if it is loaded from a file at boot.
+  - To keep it: a saved table that is loaded at boot brings the server back. Save the table again, if it is loaded from a file at boot.
   - Result: 10.0.2.10:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.10:80 to 10.9.0.1:6379 again
   New clients are sent there as before.

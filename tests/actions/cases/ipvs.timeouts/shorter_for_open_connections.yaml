@@ -3,10 +3,11 @@ card: |
   set IPVS timeout tcp 900 → 300 s, udp 300 → 30 s
   IPVS expires idle TCP connections after 300 seconds and idle UDP flows after 30 seconds.
   - Change: IPVS timeouts (tcp tcpfin udp) 900 120 300 -> 300 120 30 on the host
+  - Runs: ipvsadm --set 300 120 30
   - Risk: medium
   - Impact: an open TCP connection that sends nothing for 300 seconds breaks; a UDP client that sends nothing for 30 seconds may get another real server
-  - Does not fix: existing entries keep the old timeout until their next packet; lost after a reboot
-  - To keep it: Run this at each boot: ipvsadm --set 300 120 30
+  - Does not fix: existing entries keep the old timeout until their next packet
+  - To keep it: It is lost after a reboot. Run this at each boot: ipvsadm --set 300 120 30
   - Result: IPVS timeout tcp 900 → 300 s, udp 300 → 30 s
   Undo: set IPVS timeout tcp 300 → 900 s, udp 30 → 300 s
   IPVS expires idle TCP connections after 900 seconds and idle UDP flows after 300 seconds.

@@ -11,6 +11,9 @@ card: |
   - Does: Notes the working connections.
   - Does: ip link set dev eth1 mtu 1500
   - Does: Watches them for 3 s, and rolls back if they break.
+  - Runs: # Notes the working connections.
+  - Runs: ip link set dev eth1 mtu 1500
+  - Runs: # Watches them for 3 s, and rolls back if they break.
   - Risk: medium
   - Impact: large packets are lost if its neighbours use another MTU; some NICs reset their link for a few seconds when mtu changes to 1500
   - To keep it: It is lost at the next reboot, and the host's network manager may revert it sooner.

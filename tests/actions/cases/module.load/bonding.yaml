@@ -4,10 +4,11 @@ card: |
   load the kernel module bonding
   Interfaces can be bonded.
   - Change: load the kernel module bonding
+  - Runs: modprobe bonding
   - Risk: low
   - Impact: no traffic is interrupted: an unused interface bond0 appears
-  - Does not fix: the bond itself is not set up; lost after a reboot, unless it is listed in /etc/modules-load.d
-  - To keep it: Add a file with the line bonding to /etc/modules-load.d.
+  - Does not fix: the bond itself is not set up
+  - To keep it: It is lost at the next reboot, unless a file in /etc/modules-load.d lists bonding.
   - Result: kernel module bonding loaded
   Undo: unload the kernel module bonding
   The module's features are no longer available.

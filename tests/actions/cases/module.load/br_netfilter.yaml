@@ -3,10 +3,11 @@ card: |
   load the kernel module br_netfilter
   The host's firewall and NAT also apply to bridged packets.
   - Change: load the kernel module br_netfilter
+  - Runs: modprobe br_netfilter
   - Risk: high
   - Impact: virtual machines and containers lose any connection that the firewall denies
-  - Does not fix: the net.bridge.bridge-nf-call-* sysctls, which get the kernel's defaults; lost after a reboot, unless it is listed in /etc/modules-load.d
-  - To keep it: Add a file with the line br_netfilter to /etc/modules-load.d.
+  - Does not fix: the net.bridge.bridge-nf-call-* sysctls, which get the kernel's defaults
+  - To keep it: It is lost at the next reboot, unless a file in /etc/modules-load.d lists br_netfilter.
   - Result: kernel module br_netfilter loaded
   Undo: unload the kernel module br_netfilter
   Bridged packets bypass the host's firewall and NAT.

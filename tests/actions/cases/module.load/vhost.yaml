@@ -3,10 +3,11 @@ card: |
   load the kernel module vhost_net
   New virtual machines can use in-kernel virtio networking, which is faster.
   - Change: load the kernel module vhost_net
+  - Runs: modprobe vhost_net
   - Risk: low
   - Impact: no traffic is interrupted
-  - Does not fix: running virtual machines stay slow until they are restarted; lost after a reboot, unless it is listed in /etc/modules-load.d
-  - To keep it: Add a file with the line vhost_net to /etc/modules-load.d.
+  - Does not fix: running virtual machines stay slow until they are restarted
+  - To keep it: It is lost at the next reboot, unless a file in /etc/modules-load.d lists vhost_net.
   - Result: kernel module vhost_net loaded
   Undo: unload the kernel module vhost_net
   New virtual machines use slower userspace networking.

@@ -7,6 +7,8 @@ card: |
   - Change: keepalived[26] in 0123456789ab: scheduling batch -> rr, real-time priority 50
   - Does: Gives keepalived (process 26) real-time priority 50.
   - Does: Watches it for 40 seconds, and rolls back if it is still starved.
+  - Runs: chrt --reset-on-fork --rr --pid 50 26
+  - Runs: # Watches it for 40 seconds, and rolls back if it is still starved.
   - Risk: medium
   - Impact: keepalived preempts normal processes, for at most 95% of a CPU
   - Does not fix: the CPU load, so keepalived's scripts may still time out

@@ -4,6 +4,9 @@ card: |
   Frees its memory, its connections and its file descriptors.
   - Change: terminate legacy-api[4711] on the host
   - Does: Sends SIGTERM to legacy-api (pid 4711), and SIGKILL if it is still running after 30 s.
+  - Runs: kill -TERM 4711
+  - Runs: # Waits up to 30 s for it to exit.
+  - Runs: kill -KILL 4711  # if it has not
   - Risk: high
   - Impact: all its connections drop, and it stays down unless something starts it again
   - Does not fix: the bug in the application, which will leak again after a restart

@@ -14,6 +14,11 @@ card: |
   - Change: empty the transmit queues of eth0 on the host
   - Does: Changes the txqueuelen of eth0 and restores it, which empties its queues before Linux 7.1.
   - Does: If the backlog remains, empties the qdiscs with tc and keeps their settings.
+  - Runs: ip link set dev eth0 txqueuelen 1001
+  - Runs: ip link set dev eth0 txqueuelen 1000
+  - Runs: # If the backlog remains:
+  - Runs: tc qdisc replace dev eth0 root pfifo
+  - Runs: tc qdisc del dev eth0 root
   - Risk: medium
   - Impact: the queued packets are dropped (1,000 at the time of the check); eth0 stays up; connections over eth0 may stall briefly, including netdiag's own
   - Does not fix: the cause of the stall: packets may pile up again until the driver is reset

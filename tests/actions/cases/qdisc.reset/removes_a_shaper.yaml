@@ -3,6 +3,7 @@ card: |
   remove the tbf shaper from eth1
   The interface is no longer rate-limited.
   - Change: remove the shaper of eth1 on the host: tbf rate 8bit burst 225b lat 3.94e+03s
+  - Runs: tc qdisc del dev eth1 root
   - Risk: medium
   - Impact: the queued packets are dropped (588 at the time of the check)
   - Does not fix: whatever configured the shaper may add it again

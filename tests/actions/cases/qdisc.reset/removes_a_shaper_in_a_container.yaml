@@ -3,6 +3,7 @@ card: |
   remove the tbf shaper from eth0 in shop
   The interface is no longer rate-limited.
   - Change: remove the shaper of eth0 in shop (net:[4026532414]): tbf rate 8bit
+  - Runs: nsenter -t 4711 -n tc qdisc del dev eth0 root
   - Risk: medium
   - Impact: the queued packets are dropped (0 at the time of the check)
   - Does not fix: whatever configured the shaper may add it again

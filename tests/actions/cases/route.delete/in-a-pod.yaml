@@ -11,6 +11,9 @@ card: |
   - Does: Notes the working connections.
   - Does: nsenter -t 4711 -n ip -4 route delete unicast 10.2.0.0/24 table main metric 0 via 10.1.0.2 dev eth1
   - Does: Watches them for 3 s, and rolls back if they break.
+  - Runs: # Notes the working connections.
+  - Runs: nsenter -t 4711 -n ip -4 route delete unicast 10.2.0.0/24 table main metric 0 via 10.1.0.2 dev eth1
+  - Runs: # Watches them for 3 s, and rolls back if they break.
   - Risk: medium
   - Impact: without one, that traffic fails
   - To keep it: It is lost when shop is replaced.

@@ -11,6 +11,9 @@ card: |
   - Does: Notes the working connections.
   - Does: ip -4 route replace unicast 10.2.0.0/24 table main metric 0 via 10.1.0.3 dev eth1
   - Does: Watches them for 3 s, and rolls back if they break.
+  - Runs: # Notes the working connections.
+  - Runs: ip -4 route replace unicast 10.2.0.0/24 table main metric 0 via 10.1.0.3 dev eth1
+  - Runs: # Watches them for 3 s, and rolls back if they break.
   - Risk: medium
   - Impact: open connections also go via 10.1.0.3 dev eth1
   - To keep it: It is lost at the next reboot, and the host's network manager may revert it sooner.

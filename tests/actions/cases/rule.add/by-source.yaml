@@ -11,6 +11,9 @@ card: |
   - Does: Notes the working connections.
   - Does: ip -4 rule add priority 90 from 10.6.0.0/24 lookup 100
   - Does: Watches them for 3 s, and rolls back if they break.
+  - Runs: # Notes the working connections.
+  - Runs: ip -4 rule add priority 90 from 10.6.0.0/24 lookup 100
+  - Runs: # Watches them for 3 s, and rolls back if they break.
   - Risk: medium
   - Impact: open connections that match are rerouted too
   - To keep it: It is lost at the next reboot, and the host's network manager may revert it sooner.

@@ -18,14 +18,15 @@ plan:
   inverse: [[netdiag-script, rollback, unban, jail=sshd, address=203.0.113.9]]
 card: |
   run unban jail=sshd address=203.0.113.9
-  Script unban is declared in /etc/netdiag/runbooks.
+  Lift a fail2ban ban.
   - Change: run /usr/local/sbin/unban lift sshd 203.0.113.9 as root (SHA-256 ca978112ca1b)
+  - Runs: /usr/local/sbin/unban lift sshd 203.0.113.9
   - Risk: low
-  - Impact: Lift a fail2ban ban. The script runs as root for at most 20 s
+  - Impact: the script runs as root for at most 20 s
   - Result: unban jail=sshd address=203.0.113.9 completed
   Undo: run /usr/local/sbin/unban restore sshd 203.0.113.9
-  The rollback script reverts the script's effect.
+  Reverts unban jail=sshd address=203.0.113.9.
   - Change: run /usr/local/sbin/unban restore sshd 203.0.113.9 as root (SHA-256 ca978112ca1b)
   - Risk: low
-  - Impact: This reverts unban jail=sshd address=203.0.113.9. The script runs as root for at most 20 s
+  - Impact: the rollback script runs as root for at most 20 s
   - Result: unban jail=sshd address=203.0.113.9 rolled back

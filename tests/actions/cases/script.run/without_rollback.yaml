@@ -17,9 +17,10 @@ plan:
   step_limit: 330
 card: |
   run failover
-  Script failover is declared in /etc/netdiag/runbooks.
+  Promote the standby.
   - Change: run /opt/failover as postgres (SHA-256 2e7d2c03a950)
+  - Runs: /opt/failover
   - Risk: high
-  - Impact: Promote the standby. The script runs as postgres for at most 300 s
+  - Impact: the script runs as postgres for at most 300 s
   - Result: failover completed
   There is no undo.

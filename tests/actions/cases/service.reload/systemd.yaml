@@ -3,6 +3,7 @@ card: |
   reload nginx
   It rereads its configuration without interrupting service.
   - Change: reload nginx.service (main process 812)
+  - Runs: systemctl reload nginx.service
   - Risk: medium
   - Impact: connections stay open; any pending configuration edits take effect
   - Does not fix: settings that the service only reads when it starts

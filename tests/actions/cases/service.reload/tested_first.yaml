@@ -9,6 +9,8 @@ card: |
   - Change: reload nginx.service (main process 812)
   - Does: Tests the configuration (nginx -t), and stops if it has an error.
   - Does: systemctl reload nginx.service
+  - Runs: nginx -t  # stops on an error
+  - Runs: systemctl reload nginx.service
   - Risk: medium
   - Impact: connections stay open; any pending configuration edits take effect
   - Does not fix: settings that the service only reads when it starts

@@ -14,8 +14,11 @@ card: |
   restart app.socket and app
   The socket is closed and reopened.
   - Change: restart app.socket, app-admin.socket, app.service
+  - Runs: systemctl stop --job-mode=ignore-requirements app.socket app-admin.socket
+  - Runs: systemctl stop --job-mode=ignore-requirements app.service
+  - Runs: systemctl start app.socket app-admin.socket app.service
   - Risk: high
-  - Impact: restarting drops open connections, may briefly refuse new ones, and applies any pending config changes
+  - Impact: the restart drops open connections and applies any pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: app.socket and app.service restarted
   There is no undo.

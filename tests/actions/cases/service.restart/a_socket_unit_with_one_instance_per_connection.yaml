@@ -14,8 +14,10 @@ card: |
   restart echo.socket
   The socket is closed and reopened.
   - Change: restart echo.socket
+  - Runs: systemctl stop --job-mode=ignore-requirements echo.socket
+  - Runs: systemctl start echo.socket
   - Risk: high
-  - Impact: restarting drops open connections, may briefly refuse new ones, and applies any pending config changes
+  - Impact: the restart drops open connections and applies any pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: echo.socket restarted
   There is no undo.

@@ -8,10 +8,11 @@ facts:
     of_pid: {"900": old.service}
 card: |
   restart old
-  It starts with new processes and new sockets.
+  It starts with new processes and sockets, and may briefly refuse connections.
   - Change: restart old.service
+  - Runs: systemctl restart old.service
   - Risk: high
-  - Impact: restarting drops open connections, may briefly refuse new ones, and applies any pending config changes
+  - Impact: the restart drops open connections and applies any pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: old.service restarted
   There is no undo.

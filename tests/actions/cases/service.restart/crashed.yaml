@@ -10,6 +10,9 @@ card: |
   - Does: systemctl reset-failed shop.service
   - Does: systemctl restart shop.service
   - Does: Checks that it stays up for 5 s.
+  - Runs: systemctl reset-failed shop.service
+  - Runs: systemctl restart shop.service
+  - Runs: # Checks that it stays up for 5 s.
   - Risk: high
   - Impact: the service starts with its current configuration
   - Does not fix: the reason why it stopped

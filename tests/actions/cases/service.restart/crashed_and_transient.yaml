@@ -7,6 +7,7 @@ card: |
   start shop
   It failed with result signal.
   - Change: start shop.service (failed with result signal)
+  - Runs: systemctl restart shop.service
   - Risk: high
   - Impact: the service starts with its current configuration
   - Does not fix: the reason why it stopped

@@ -7,6 +7,7 @@ card: |
   start shop
   It exited with result exit-code and is waiting for its automatic restart.
   - Change: start shop.service (exited with result exit-code and is waiting for its automatic restart)
+  - Runs: systemctl restart shop.service
   - Risk: high
   - Impact: the service starts with its current configuration
   - Does not fix: the reason why it stopped

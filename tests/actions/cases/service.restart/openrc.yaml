@@ -2,10 +2,11 @@ manager: openrc
 with: {unit: shop}
 card: |
   restart shop
-  It starts with new processes and new sockets.
+  It starts with new processes and sockets, and may briefly refuse connections.
   - Change: restart shop (main process 99)
+  - Runs: rc-service shop restart
   - Risk: high
-  - Impact: restarting drops open connections, may briefly refuse new ones, and applies any pending config changes
+  - Impact: the restart drops open connections and applies any pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: shop restarted
   There is no undo.

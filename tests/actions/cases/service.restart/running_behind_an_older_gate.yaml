@@ -4,10 +4,11 @@ plan:
   steps: [[systemctl, restart, nginx.service]]
 card: |
   restart nginx
-  It starts with new processes and new sockets.
+  It starts with new processes and sockets, and may briefly refuse connections. The unit's details could not be read: this version is not installed.
   - Change: restart nginx.service (main process 812)
+  - Runs: systemctl restart nginx.service
   - Risk: high
-  - Impact: restarting drops open connections, may briefly refuse new ones, and applies any pending config changes; its configuration and dependent units were not checked (this version is not installed)
+  - Impact: the restart drops open connections and applies any pending config changes; its configuration and dependent units were not checked
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: nginx.service restarted
   There is no undo.

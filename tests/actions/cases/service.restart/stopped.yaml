@@ -7,6 +7,7 @@ card: |
   start down
   It is not running.
   - Change: start down.service (is not running)
+  - Runs: systemctl restart down.service
   - Risk: high
   - Impact: the service starts with its current configuration; someone may have stopped it on purpose
   - Does not fix: the reason why it stopped

@@ -9,6 +9,7 @@ card: |
   start cart
   It is not running.
   - Change: start cart (is not running)
+  - Runs: service cart restart
   - Risk: high
   - Impact: the service starts with its current configuration; someone may have stopped it on purpose
   - Does not fix: the reason why it stopped

@@ -5,10 +5,11 @@ plan:
   steps: [[systemctl, restart, nginx.service]]
 card: |
   restart nginx
-  It starts with new processes and new sockets.
+  It starts with new processes and sockets, and may briefly refuse connections.
   - Change: restart nginx.service (main process 812)
+  - Runs: systemctl restart nginx.service
   - Risk: high
-  - Impact: systemd also restarts api.service, jobs.service; restarting drops open connections, may briefly refuse new ones, and applies any pending config changes
+  - Impact: systemd also restarts api.service, jobs.service; the restart drops open connections and applies any pending config changes
   - Does not fix: a cause inside the application, such as a leak or a stall
   - Result: nginx.service restarted
   There is no undo.

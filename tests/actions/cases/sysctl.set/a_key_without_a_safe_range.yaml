@@ -8,6 +8,7 @@ card: |
   set tcp_congestion_control cubic → bbr in the shop namespace
   Sets net.ipv4.tcp_congestion_control to bbr.
   - Change: net.ipv4.tcp_congestion_control cubic -> bbr in shop (net:[4026532414])
+  - Runs: nsenter -t 4711 -n sysctl -w net.ipv4.tcp_congestion_control=bbr
   - Risk: high
   - Impact: netdiag does not know the effect of bbr; see the kernel's documentation
   - Does not fix: netdiag verifies only the value, and a rollback restores only this key

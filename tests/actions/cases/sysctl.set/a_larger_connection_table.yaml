@@ -3,6 +3,7 @@ card: |
   raise nf_conntrack_max 262144 → 524288
   The conntrack table can hold up to 524,288 entries.
   - Change: net.netfilter.nf_conntrack_max 262144 -> 524288 on the host
+  - Runs: sysctl -w net.netfilter.nf_conntrack_max=524288
   - Risk: low
   - Impact: no traffic is interrupted; 524,288 conntrack entries use up to 167 MB of this host's 8.6 GB
   - Does not fix: whatever is filling the table; lookups also slow down as it grows

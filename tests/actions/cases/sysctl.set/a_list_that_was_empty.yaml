@@ -7,6 +7,7 @@ card: |
   set ip_local_reserved_ports (empty) → 8080 in the shop namespace
   Sets net.ipv4.ip_local_reserved_ports to 8080.
   - Change: net.ipv4.ip_local_reserved_ports (empty) -> 8080 in shop (net:[4026532414])
+  - Runs: nsenter -t 4711 -n sysctl -w net.ipv4.ip_local_reserved_ports=8080
   - Risk: high
   - Impact: netdiag does not know the effect of 8080; see the kernel's documentation
   - Does not fix: netdiag verifies only the value, and a rollback restores only this key

@@ -3,6 +3,7 @@ card: |
   set forwarding 0 → 1 on cni0
   Packets that arrive on cni0 are forwarded.
   - Change: net.ipv4.conf.cni0.forwarding 0 -> 1 on the host
+  - Runs: sysctl -w net.ipv4.conf.cni0.forwarding=1
   - Risk: medium
   - Impact: packets arriving on this interface can reach all of the host's networks, subject to its firewall
   - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.

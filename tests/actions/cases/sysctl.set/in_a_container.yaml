@@ -4,6 +4,7 @@ card: |
   raise somaxconn 128 → 4096 in the shop namespace
   Allows a listen backlog of up to 4,096 connections.
   - Change: net.core.somaxconn 128 -> 4096 in shop (net:[4026532414])
+  - Runs: nsenter -t 4711 -n sysctl -w net.core.somaxconn=4096
   - Risk: low
   - Impact: no traffic is interrupted
   - Does not fix: servers that are already listening keep their current backlog until they are restarted

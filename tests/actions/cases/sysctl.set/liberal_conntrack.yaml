@@ -5,6 +5,7 @@ card: |
   set nf_conntrack_tcp_be_liberal 0 → 1
   Out-of-window packets go through NAT and no longer reset their connection.
   - Change: net.netfilter.nf_conntrack_tcp_be_liberal 0 -> 1 on the host
+  - Runs: sysctl -w net.netfilter.nf_conntrack_tcp_be_liberal=1
   - Risk: medium
   - Impact: no traffic is interrupted
   - Does not fix: out-of-window resets still bypass NAT

@@ -6,6 +6,7 @@ card: |
   set rp_filter 1 → 2 on eth1
   Loose mode: a packet is accepted if any interface has a route back to its source.
   - Change: net.ipv4.conf.eth1.rp_filter 1 -> 2 on the host
+  - Runs: sysctl -w net.ipv4.conf.eth1.rp_filter=2
   - Risk: medium
   - Impact: no traffic is interrupted
   - Does not fix: a higher value on `all` or on the interface, which takes precedence

@@ -4,6 +4,7 @@ card: |
   raise tcp_mem 188319 251092 376638 → 262144 349525 524288
   TCP can use up to 2.1 GB of memory.
   - Change: net.ipv4.tcp_mem 188319 251092 376638 -> 262144 349525 524288 on the host
+  - Runs: sysctl -w 'net.ipv4.tcp_mem=262144 349525 524288'
   - Risk: medium
   - Impact: less memory is left for applications: this host has 8.6 GB
   - Does not fix: the processes that hold the memory keep it, and may reach the new limit too

@@ -3,6 +3,7 @@ card: |
   raise somaxconn 4096 → 8192
   Allows a listen backlog of up to 8,192 connections.
   - Change: net.core.somaxconn 4096 -> 8192 on the host
+  - Runs: sysctl -w net.core.somaxconn=8192
   - Risk: low
   - Impact: no traffic is interrupted
   - Does not fix: servers that are already listening keep their current backlog until they are restarted

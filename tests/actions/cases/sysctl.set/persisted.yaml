@@ -5,6 +5,8 @@ card: |
   raise somaxconn 4096 → 8192
   Allows a listen backlog of up to 8,192 connections.
   - Change: net.core.somaxconn 4096 -> 8192 on the host, also after a reboot (/etc/sysctl.d/zz-netdiag-net.core.somaxconn.conf)
+  - Runs: sysctl -w net.core.somaxconn=8192
+  - Runs: echo 'net.core.somaxconn = 8192' > /etc/sysctl.d/zz-netdiag-net.core.somaxconn.conf
   - Risk: low
   - Impact: no traffic is interrupted
   - Does not fix: servers that are already listening keep their current backlog until they are restarted

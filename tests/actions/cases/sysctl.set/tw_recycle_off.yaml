@@ -5,6 +5,7 @@ card: |
   set tcp_tw_recycle 1 → 0
   Clients that share a NAT address can all connect.
   - Change: net.ipv4.tcp_tw_recycle 1 -> 0 on the host
+  - Runs: sysctl -w net.ipv4.tcp_tw_recycle=0
   - Risk: low
   - Impact: no traffic is interrupted; TIME_WAIT returns to 60 s
   - To keep it: The value is lost at the next reboot. To keep it, request the change with persist=true.
