@@ -78,7 +78,7 @@ findings:
       {rs.netns_label}: {rs.service} is still sending clients to {rs.address}, which {rs.refused != null && rs.refused >
       0 ? "is refusing them" : "is not answering"} (1 of {rs.others_weighted + 1} active real servers)
     because: >-
-      The virtual service still has a real server that no longer exists. {(size(rs.other_ports) > 0 ? "The same address
+      The virtual service still has a real server that does not belong in it. {(size(rs.other_ports) > 0 ? "The same address
       also serves it on port " + rs.other_ports.map(p, string(p)).join(", ") + ". " : "") + (rs.port_disagrees &&
       size(rs.other_ports) == 0 ? "Its port differs from that of the other real servers. " : "") + (unexpected ? "The
       inventory does not list it for this service. " : "") + (lacking ? "Kubernetes no longer lists it as an endpoint of
@@ -95,8 +95,9 @@ findings:
     harm: 1 in {rs.others_weighted + 1} clients of {name} is failing
     relief: "{name} is serving all clients again"
     short: >-
-      IPVS is still sending clients to {rs.address}, which no longer exists.{stalled == "" ? "" : " kube-proxy has
-      stopped syncing: " + stalled + "."}
+      IPVS is still sending clients to {rs.address}, which {rs.refused != null && rs.refused > 0 ? "is refusing
+      connections" : rs.unanswered > 0 || rs.syn_recv > 0 ? "is not answering" : "is not a current backend"}.{stalled ==
+      "" ? "" : " kube-proxy has stopped syncing: " + stalled + "."}
     units:
       refused_by_director: {label: Refused, unit: test connections, proves: true}
       dialled_by_director: {label: Attempted, unit: test connections}

@@ -132,6 +132,7 @@ PROBES_WITHOUT_NAMES = frozenset({
     "certificates", "packet_filter", "flow_filter", "route_rules", "sysctl_boot",  # text from the host's administrator
     "logins",  # addresses, and the interfaces that the host's administrator named
     "checks", "scripts",  # free text: test_checks_and_scripts_print_text
+    "ipvs_servers",  # addresses, numbers and the options of ipvsadm
     "flow_arp",  # MAC addresses
     "flow_routing",  # addresses, and text from a routing daemon
     "flow_dns",  # addresses, and names that are checked against the question

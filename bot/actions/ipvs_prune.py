@@ -1,13 +1,13 @@
-"""Removes a stale real server from an IPVS virtual service without breaking open connections.
+"""Removes a dead or unused real server from an IPVS virtual service. A server that is in use is only drained.
 
-It sets the weight to 0, so that the server gets no new connections, waits until its connections have ended, and then
-deletes it. A server with established connections is only drained, because waiting for them could take hours.
+netdiag judges use from the packet counters, the connection entries and a test connection. The host judges it again
+before it sets the weight to 0, and once more before it deletes the server.
 
 keepalived does not compare the table with its configuration, not even on a reload. It adds a configured server again
 when it restarts, and when the server's health check recovers.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any
 
@@ -19,21 +19,36 @@ from bot.actions._common import (
     enter_namespace,
     require_facts_of_namespace,
 )
+from bot.actions._ipvs_text import (
+    describe_impact,
+    describe_persistence,
+    describe_undo,
+    describe_use,
+    format_server,
+    format_service,
+)
 from bot.core.change.action import Action, Refused
-from bot.core.change.change import Argv, HostCheck, Plan, Undo
+from bot.core.change.change import Argv, HostCheck, Plan
 from bot.core.change.command import Command, write_script_call
 from bot.core.change.guide import Guide, Target
+from bot.core.change.ipvs_use import IN_USE, IPVS_UNUSED_COMMAND, Use
 from bot.core.hosts.expected import normalize_ipvs
 from bot.core.report.report import Risk
+from bot.core.visit.probe import Probe
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.endpoints import EndpointsFacts
 from bot.probes.ipvs.facts import IpvsFacts, RealServer, Table
+from bot.probes.ipvs_servers import (
+    ENDPOINT,
+    PROTOCOL_FLAGS,
+    READ_OPTIONS,
+    IpvsServersFacts,
+    ServerUse,
+    build_servers_probe,
+    format_target,
+)
 from bot.probes.kube_proxy import KubeProxyFacts
 from bot.probes.netns import Namespace, NetnsFacts
-
-# Seconds to wait for connections to end. The shorter wait applies if two sync periods are watched afterwards.
-DRAIN_SECONDS = 45
-SHORT_DRAIN_SECONDS = 5
 
 SYNC_SECONDS = 31
 """Seconds, a little more than kube-proxy's usual sync period. Some versions, such as 1.34.3, sync only when something
@@ -41,31 +56,15 @@ changes, so the result says whether a sync happened."""
 UNCHANGED_SECONDS = 60
 """A server must be unchanged this long before its removal, because somebody may just have added it."""
 
-DEAD = "dead"
-IN_USE = "in use"
+DEAD_MARK = "dead"
+IN_USE_MARK = "in use"
 
-FORWARD_FLAGS = {"Masq": "-m", "Route": "-g"}
+FORWARD_FLAGS = {"Masq": "-m", "Route": "-g", "Tunnel": "-i"}
 """Every command needs this option. Without it, `ipvsadm -e` changes NAT to direct routing without a warning."""
-PROTOCOL_FLAGS = {"tcp": "-t", "udp": "-u", "sctp": "--sctp-service"}
 SYNCING_OWNERS = ("kube-proxy", "kube-router")
 
-RE_ADD_WARNINGS = {
-    "kube-proxy": "kube-proxy adds it again at its next sync if it is an endpoint",
-    "kube-router": "kube-router should have removed it, and may add it again",
-    "keepalived": "if its configuration defines the server, keepalived adds it again on restart",
-    "ldirectord": "ldirectord adds it again",
-}
-"""What may re-add the server, by the table's owner."""
-PERSISTENCE_ADVICE = {
-    "kube-proxy": "Restart kube-proxy on this node if it is not syncing.",
-    "kube-router": "Check the kube-router log for why it did not remove the server.",
-    "keepalived": "Remove the server from keepalived's configuration, and reload keepalived.",
-    "ldirectord": "Remove the server from ldirectord's configuration.",
-}
-"""How to make the removal permanent, by the table's owner."""
-
-# Prints whether the server exists, its options, its thresholds (which `ipvsadm -e` resets), and whether another server
-# has weight: "-m -w 1 0 0, others yes".
+# Prints whether the server exists, its basic options, its thresholds, and whether another server has weight:
+# "-m -w 1 0 0, others yes".
 READ_SERVER = (
     r"""{ ipvsadm -Sn && ipvsadm -Ln "$1" "$2" --thresholds; } | """
     r"""awk -v kind="$1" -v service="$2" -v server="$3" '
@@ -74,32 +73,6 @@ READ_SERVER = (
   $1 == "->" && $2 == server { limits = $3 " " $4 }
   END { print (how == "" ? "absent" : how " " limits) ", others " (others ? "yes" : "no") }'"""
 )
-
-# Uses the clock and does not count rounds: on a busy host, one round takes longer than a second.
-WAIT_FOR_DRAIN = r"""read -r up rest </proc/uptime; end=$((${up%.*} + $4))
-while :; do
-  active=$(ipvsadm -Ln "$1" "$2" | awk -v server="$3" '$1 == "->" && $2 == server { print $5 }')
-  [ "${active:-0}" -gt 0 ] || exit 0
-  read -r up rest </proc/uptime
-  [ "${up%.*}" -lt "$end" ] || {
-    echo "$active connections are still active: the drain needs more time"; exit 1; }
-  sleep 1
-done"""
-
-# ActiveConn includes unanswered SYNs, which IPVS keeps for a minute, so it outlasts the drain of a server that is gone.
-# This reads the connection table instead, which is slower. Without the expected header, awk and the step fail.
-WAIT_FOR_ESTABLISHED = r"""read -r up rest </proc/uptime; end=$((${up%.*} + $4))
-while :; do
-  active=$(ipvsadm -Lnc | awk -v service="$2" -v server="$3" '
-    $3 == "state" && $5 == "virtual" && $6 == "destination" { header = 1 }
-    $3 == "ESTABLISHED" && $5 == service && $6 == server { count++ }
-    END { print count + 0; exit !header }') || { echo "the IPVS connection table could not be read"; exit 1; }
-  [ "$active" -gt 0 ] || exit 0
-  read -r up rest </proc/uptime
-  [ "${up%.*}" -lt "$end" ] || {
-    echo "$active connections are still active: the drain needs more time"; exit 1; }
-  sleep 1
-done"""
 
 WATCH_ABSENCE = r"""read -r up rest </proc/uptime; end=$((${up%.*} + $4))
 while :; do
@@ -141,40 +114,60 @@ def list_real_servers(snapshot: Snapshot) -> Sequence[Target]:
         if server.netns not in host_netns_ids:
             params["netns"] = server.netns
         targets.append(Target(params, f"weight {server.weight}, {server.established} open", _mark(server)))
-    return sorted(targets, key=lambda target: (DEAD, "", IN_USE).index(target.mark))
+    return sorted(targets, key=lambda target: (DEAD_MARK, "", IN_USE_MARK).index(target.mark))
 
 
 def _mark(server: RealServer) -> str:
     """Judge a server from the table alone. UDP flows prove nothing, because a dead server has them too."""
     completed = 0 if server.service.endswith("/udp") else server.entries - server.failed
     if server.established or completed:
-        return IN_USE
+        return IN_USE_MARK
     is_failing = server.refused or server.unanswered or server.syn_recv
-    return DEAD if is_failing and not server.accepted else ""
+    return DEAD_MARK if is_failing and not server.accepted else ""
+
+
+def build_use_probe(changes: Sequence[IpvsPrune]) -> Probe[IpvsServersFacts]:
+    return build_servers_probe(format_target(params.netns, params.service, params.real_server) for params in changes)
 
 
 def plan(params: IpvsPrune, snapshot: Snapshot) -> Plan | Refused:
-    """Plan to drain, wait and delete. With open connections, only drain. With weight 0, wait and delete."""
+    """Plan to drain and delete. If the server is in use, only drain."""
     result = require_facts_of_namespace(snapshot, params.netns, "ipvs", IpvsFacts)
     if isinstance(result, Refused):
         return result
     namespace, facts = result
-    server_key = (namespace.id, params.service, params.real_server)
-    server = next(
-        (server for server in facts.real_servers if (server.netns, server.service, server.address) == server_key), None
-    )
+    servers = {
+        server.address: server
+        for server in facts.real_servers
+        if (server.netns, server.service) == (namespace.id, params.service)
+    }
+    server = servers.pop(params.real_server, None)
     if server is None:
         return Refused(
             f"{params.service} has no real server {params.real_server} {describe_namespace(namespace.label)}"
         )
-    refusal = _reason_to_refuse(server, snapshot)
-    if refusal:
+    usage = _find_usage(params, server, snapshot)
+    others = [other for other in servers.values() if other.weight > 0]
+    if refusal := _reason_to_refuse(server, snapshot) or _reason_to_keep(server, usage, others):
         return Refused(refusal)
     table = facts.tables[namespace.id]
-    removal_plan = _build_plan(server, namespace, table)
+    removal_plan = _build_plan(server, usage, others, namespace, table)
     if table.owner not in SYNCING_OWNERS:
         return removal_plan
     return removal_plan.model_copy(update={"does": f"{removal_plan.does} {_describe_endpoint_check(server, snapshot)}"})
+
+
+def _find_usage(params: IpvsPrune, server: RealServer, snapshot: Snapshot) -> ServerUse | None:
+    """The verdict on the server. Without one, the table's entries can show that it is in use, but not the opposite."""
+    facts = snapshot.facts("ipvs_servers")
+    target = format_target(params.netns, params.service, params.real_server)
+    if isinstance(facts, IpvsServersFacts) and target in facts.servers:
+        return facts.servers[target]
+    if server.established:
+        return ServerUse(use=Use.OPEN, count=server.established, options="")
+    if count := server.entries - server.failed:
+        return ServerUse(use=Use.FLOWS if server.service.endswith("/udp") else Use.SERVED, count=count, options="")
+    return None
 
 
 def _describe_endpoint_check(server: RealServer, snapshot: Snapshot) -> str:
@@ -229,13 +222,6 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str | None:
         (address in endpoints, f"Kubernetes lists {address} as an endpoint of {service}: it is not stale"),
         (server.left_alone, f"kube-proxy is configured to ignore {service} (excludeCIDRs)"),
         (server.appeared, f"{address} was added during the visit: another program is updating the table"),
-        (
-            server.weight == 0 and server.established > 0,
-            (
-                f"{address} gets no new connections (weight 0), "
-                f"but has {server.established} open ones: wait until they end"
-            ),
-        ),
         (not server.others_weighted, f"{address} is the last real server of {service} with a weight above 0"),
         (server.accepted > 0, f"{address} accepted a connection from the director: it is not stale"),
         (
@@ -246,80 +232,102 @@ def _reason_to_refuse(server: RealServer, snapshot: Snapshot) -> str | None:
     return next((reason for applies, reason in refusal_conditions if applies), None)
 
 
-def _build_plan(server: RealServer, namespace: Namespace, table: Table) -> Plan:
+def _reason_to_keep(server: RealServer, usage: ServerUse | None, others: Sequence[RealServer]) -> str | None:
+    """Why the server's use or options forbid both a drain and a removal. `others` are the servers with weight."""
+    if server.forward == "Tunnel" and not (usage and usage.options):
+        return f"the tunnel options of {server.address} could not be read, so a rollback could not restore them"
+    if usage is None:
+        return None
+    if usage.options and usage.options.split()[:3] != _list_basic_options(server):
+        return f"{server.address} was changed during the visit: another program is updating the table"
+    if usage.use not in IN_USE:
+        return None
+    state = f"{server.address} {describe_use(usage)}"
+    if server.weight == 0 and usage.use == Use.FLOWS:
+        advice = "set net.ipv4.vs.expire_nodest_conn=1 first, so that they move to other servers"
+        return f"{state} although it is drained, and a removal would cut those clients off: {advice}"
+    if server.weight == 0:
+        return f"{state} although it is drained (weight 0): wait until its clients have gone"
+    if others and all(_mark(other) == DEAD_MARK for other in others):
+        return f"{state}, and the other real servers of {server.service} are failing"
+    return None
+
+
+def _list_basic_options(server: RealServer) -> list[str]:
+    return [FORWARD_FLAGS[server.forward], "-w", str(server.weight)]
+
+
+def _build_plan(
+    server: RealServer, usage: ServerUse | None, others: Sequence[RealServer], namespace: Namespace, table: Table
+) -> Plan:
     nsenter, identity_checks = enter_namespace(namespace)
     vip, _, protocol = server.service.rpartition("/")
     protocol_flag = PROTOCOL_FLAGS[protocol]
-    forward_flag = FORWARD_FLAGS[server.forward]
 
-    def ipvsadm(verb: str, *weight: str) -> Argv:
-        return (*nsenter, "ipvsadm", verb, protocol_flag, vip, "-r", server.address, *weight)
+    def ipvsadm(verb: str, *options: str) -> Argv:
+        return (*nsenter, "ipvsadm", verb, protocol_flag, vip, "-r", server.address, *options)
 
     def script(text: str, *args: str) -> Argv:
         return (*nsenter, "sh", "-c", text, "sh", protocol_flag, vip, server.address, *args)
 
-    weight = str(server.weight)
-    check = HostCheck(
-        about=f"{server.address} in {server.service}",
-        argv=script(READ_SERVER),
-        expect=f"{forward_flag} -w {weight} 0 0, others yes",
-    )
-    drain = ipvsadm("-e", forward_flag, "-w", "0")
-    undrain = ipvsadm("-e", forward_flag, "-w", weight)
+    # If the options were not read, the precondition fails for a server that has any others.
+    options = usage.options.split() if usage and usage.options else _list_basic_options(server)
+    is_basic = options == _list_basic_options(server) and server.forward != "Tunnel"
+
+    def check_options(expected: Sequence[str]) -> HostCheck:
+        about = f"{server.address} in {server.service}"
+        if is_basic:
+            state = " ".join((*expected, "0 0")) if expected else "absent"
+            return HostCheck(about=about, argv=script(READ_SERVER), expect=f"{state}, others yes")
+        return HostCheck(about=about, argv=script(READ_OPTIONS), expect=f"others yes, {' '.join(expected) or 'absent'}")
+
+    drained_options = (*options[:2], "0", *options[3:])
+    drain = ipvsadm("-e", *drained_options)
+    undrain = ipvsadm("-e", *options)
+    require_unused = (*nsenter, IPVS_UNUSED_COMMAND, protocol_flag, vip, server.address)
     remove = ipvsadm("-d")
-    add = ipvsadm("-a", forward_flag, "-w", weight)
+    is_in_use = usage is not None and usage.use in IN_USE
     # With inhibit_on_failure, keepalived adds a deleted server again with weight 0 as soon as its check fails.
-    only_drain = server.established > 0 or (server.inhibit_on_failure and server.weight > 0)
-    managing_program, sync_periods = _choose_watch(server, table.owner, only_drain=only_drain)
-    watch_steps = (script(WATCH_ABSENCE, str(SYNC_SECONDS)),) * sync_periods
-    drain_seconds = SHORT_DRAIN_SECONDS if sync_periods > 1 else DRAIN_SECONDS
-    wait_step = script(WAIT_FOR_ESTABLISHED if server.syn_recv else WAIT_FOR_DRAIN, str(drain_seconds))
-    expected_output = f"{forward_flag} -w 0 0 0, others yes" if only_drain else "absent, others yes"
+    only_drain = is_in_use or (server.inhibit_on_failure and server.weight > 0)
     if only_drain:
         change_steps = [drain]
-    elif server.weight == 0:
-        change_steps = [wait_step, remove]
+        title = f"drain {server.address} (weight {server.weight} → 0)"
+        done_title = f"{server.address} weight {server.weight} → 0"
     else:
-        change_steps = [drain, wait_step, remove]
+        # The second check finds a client that arrived between the first one and the drain.
+        change_steps = [require_unused, drain, require_unused, remove] if server.weight else [require_unused, remove]
+        title = f"remove {server.address} from {format_service(server)}"
+        done_title = f"{server.address} removed from {format_service(server)}"
     descriptions = {
-        drain: f"Sets the weight of {server.address} to 0, so it gets no new connections.",
-        wait_step: f"Waits up to {drain_seconds} seconds for its connections to end, and rolls back if they do not.",
+        require_unused: "Stops if the server is in use.",
+        drain: "Sets its weight to 0, so it gets no new clients.",
         remove: "Deletes it from the IPVS table.",
     }
+    managing_program, sync_periods = _choose_watch(server, table.owner, only_drain=only_drain)
     watch_descriptions = (
-        f"Watches for {SYNC_SECONDS} seconds, and fails if {managing_program} puts it back into service.",
-        f"Watches for another {SYNC_SECONDS} seconds.",
+        f"Watches for {SYNC_SECONDS} s, and fails if {managing_program} puts it back.",
+        f"Watches for another {SYNC_SECONDS} s.",
     )
-    re_add_warning, persistence_advice = _describe_persistence(server, table)
-    drain_notes = ["the server stays in the table with weight 0"] if only_drain else []
-    connections_note = f" Its {server.established:,} open connections continue." if server.established else ""
-    if only_drain:
-        title = f"drain {server.address} (weight {weight} → 0)"
-        done_title = f"{server.address} weight {weight} → 0"
-    else:
-        title = f"remove {server.address} from {_format_service(server)}"
-        done_title = f"{server.address} removed from {_format_service(server)}"
-    wait_seconds = drain_seconds if wait_step in change_steps else 0
+    re_add_warning, persistence_advice = describe_persistence(server, table)
+    has_spare = any(other.accepted or _mark(other) == IN_USE_MARK for other in others)
+    impact = describe_impact(usage, server, only_drain=only_drain, has_spare=has_spare)
     return Plan(
-        steps=(*change_steps, *watch_steps),
-        precondition=(*identity_checks, check),
-        inverse=(undrain,) if only_drain else (add, undrain),
-        verify=(*identity_checks, check.model_copy(update={"expect": expected_output})),
+        steps=(*change_steps, *[script(WATCH_ABSENCE, str(SYNC_SECONDS))] * sync_periods),
+        precondition=(*identity_checks, check_options(options)),
+        inverse=(undrain,) if only_drain else (ipvsadm("-a", *options), undrain),
+        verify=(*identity_checks, check_options(drained_options if only_drain else ())),
         risk=Risk.MEDIUM,
-        summary=_describe_change(server, namespace, only_drain=only_drain),
+        summary=f"{format_server(server, namespace)} is {'drained (weight 0)' if only_drain else 'removed'}",
         title=title,
         done=done_title,
-        does=f"IPVS stops sending new connections to {server.address}.{connections_note}",
+        does=f"IPVS stops sending new clients to {server.address}.",
         told=(*(descriptions[step] for step in change_steps), *watch_descriptions[:sync_periods]),
-        impact=(
-            "connections to the other servers are not affected; runs only if the server is unchanged for"
-            f" {UNCHANGED_SECONDS} seconds"
-        ),
-        not_fixed="; ".join(drain_notes),
-        keep=f"{re_add_warning}. {persistence_advice}".strip(),
+        impact="; ".join(filter(None, (impact, re_add_warning))),
+        not_fixed="its current clients stay on it; prune it again once they have gone" if is_in_use else "",
+        keep=persistence_advice,
         rests=UNCHANGED_SECONDS,
-        takes=wait_seconds + SYNC_SECONDS * sync_periods,
-        undo=_describe_undo(server, namespace, only_drain=only_drain),
+        takes=SYNC_SECONDS * sync_periods,
+        undo=describe_undo(server, namespace, only_drain=only_drain),
     )
 
 
@@ -333,88 +341,58 @@ def _choose_watch(server: RealServer, owner: str, *, only_drain: bool) -> tuple[
     return owner, sync_periods
 
 
-def _describe_persistence(server: RealServer, table: Table) -> tuple[str, str]:
-    """Return what would re-add the server, and how to prevent that."""
-    if server.configured_at:
-        health_check_note = (
-            f", and whenever its health check ({server.health_check_at}) recovers" if server.health_check_at else ""
-        )
-        return (
-            f"keepalived manages this server ({server.configured_at}) and puts it back on restart{health_check_note}",
-            f"Delete the real_server block at {server.configured_at}, and reload keepalived.",
-        )
-    if table.owner == "keepalived" and table.keepalived_config_complete:
-        return f"whatever added the server may add it again; it is not in {table.keepalived_config} or its includes", ""
-    return (
-        RE_ADD_WARNINGS.get(table.owner, "a saved table that is loaded at boot brings the server back"),
-        PERSISTENCE_ADVICE.get(table.owner, "Save the table again, if it is loaded from a file at boot."),
-    )
+# The steps of releases up to 0.3.0. The gate accepts them, so that those changes can still be applied and rolled back.
+WAIT_FOR_DRAIN = r"""read -r up rest </proc/uptime; end=$((${up%.*} + $4))
+while :; do
+  active=$(ipvsadm -Ln "$1" "$2" | awk -v server="$3" '$1 == "->" && $2 == server { print $5 }')
+  [ "${active:-0}" -gt 0 ] || exit 0
+  read -r up rest </proc/uptime
+  [ "${up%.*}" -lt "$end" ] || {
+    echo "$active connections are still active: the drain needs more time"; exit 1; }
+  sleep 1
+done"""
 
+WAIT_FOR_ESTABLISHED = r"""read -r up rest </proc/uptime; end=$((${up%.*} + $4))
+while :; do
+  active=$(ipvsadm -Lnc | awk -v service="$2" -v server="$3" '
+    $3 == "state" && $5 == "virtual" && $6 == "destination" { header = 1 }
+    $3 == "ESTABLISHED" && $5 == service && $6 == server { count++ }
+    END { print count + 0; exit !header }') || { echo "the IPVS connection table could not be read"; exit 1; }
+  [ "$active" -gt 0 ] || exit 0
+  read -r up rest </proc/uptime
+  [ "${up%.*}" -lt "$end" ] || {
+    echo "$active connections are still active: the drain needs more time"; exit 1; }
+  sleep 1
+done"""
 
-def _describe_change(server: RealServer, namespace: Namespace, *, only_drain: bool) -> str:
-    if only_drain:
-        effect = "gets no new connections (weight 0)"
-    elif server.weight == 0:
-        effect = "is removed once it has no active connections"
-    else:
-        effect = "gets no new connections, and is removed once it has no active one"
-    return f"{server.address} of {server.service}{_format_namespace_suffix(namespace)} {effect}"
-
-
-def _describe_undo(server: RealServer, namespace: Namespace, *, only_drain: bool) -> Undo:
-    outcome = "gets new connections again" if only_drain else "is put back and gets new connections again"
-    effect = "New clients are sent there as before."
-    impact = "they cannot connect if it is still down"
-    if server.weight == 0:
-        outcome = "is put back, and gets no new connections"
-        effect = "It gets no clients until its weight is raised."
-        impact = "no traffic is interrupted"
-    if only_drain:
-        title = f"undrain {server.address} (weight 0 → {server.weight})"
-        done_title = f"{server.address} weight 0 → {server.weight}"
-    else:
-        title = f"add {server.address} to {_format_service(server)} again"
-        done_title = f"{server.address} back in {_format_service(server)}"
-    return Undo(
-        summary=(
-            f"{server.address} of {server.service}{_format_namespace_suffix(namespace)} "
-            f"{outcome} (weight {server.weight})"
-        ),
-        title=title,
-        done=done_title,
-        does=effect,
-        impact=impact,
-        not_fixed="the reason why the server was stale",
-    )
-
-
-def _format_namespace_suffix(namespace: Namespace) -> str:
-    if namespace.host:
-        return ""
-    return f" {describe_namespace(namespace.label, namespace.id)}"
-
-
-def _format_service(server: RealServer) -> str:
-    return server.service.removesuffix("/tcp")
-
-
-_PLACEHOLDER_PATTERNS = {"kind": "|".join(PROTOCOL_FLAGS.values()), "forward": "|".join(FORWARD_FLAGS.values())}
-_PLACEHOLDER_PATTERNS |= dict.fromkeys(("service", "server"), r"([0-9.]+|\[[0-9a-f:.]+\]):[0-9]+")
-_command = partial(Command, netns=True, types=_PLACEHOLDER_PATTERNS)
+_BASIC_TYPES = {"kind": "|".join(PROTOCOL_FLAGS.values()), "forward": "-m|-g", "service": ENDPOINT, "server": ENDPOINT}
+_EXTENDED_TYPES = _BASIC_TYPES | {"forward": "-m|-g|-i", "tunnel": "ipip|gue|gre", "checksum": "(--tun-(no|rem)?csum)?"}
+_command = partial(Command, netns=True, types=_BASIC_TYPES)
 _TARGET = "<service> <server>"
 _SERVER_ARGUMENTS = "<kind> <service> -r <server>"
-_PROOF = write_script_call(READ_SERVER, f"<kind> {_TARGET}"), "<forward> -w <weight> 0 0, others yes"
+_MORE_OPTIONS = " <--tun-type:tunnel> <--tun-port:port> <checksum> <-x:upper> <-y:lower>"
+
+
+def _declare_edits(read: str, output: str, more_options: str, types: Mapping[str, str]) -> Iterator[Command]:
+    """The commands that drain and restore a server, and the check whose `output` proves its previous state."""
+    command = partial(Command, netns=True, types=types)
+    proof = write_script_call(read, f"<kind> {_TARGET}"), output
+    yield command("read", proof[0])
+    yield command("change", f"ipvsadm -e {_SERVER_ARGUMENTS} <forward> -w 0{more_options}", _TARGET)
+    for verb in ("-a", "-e"):
+        template = f"ipvsadm {verb} {_SERVER_ARGUMENTS} <forward> -w <weight>{more_options}"
+        yield command("undo", template, _TARGET, proof=proof)
+
+
 COMMANDS = (
-    _command("read", _PROOF[0]),
+    # A gate's ledger names the basic shapes by their hash, so they must not change.
+    *_declare_edits(READ_SERVER, "<forward> -w <weight> 0 0, others yes", "", _BASIC_TYPES),
+    *_declare_edits(READ_OPTIONS, f"others yes, <forward> -w <weight>{_MORE_OPTIONS}", _MORE_OPTIONS, _EXTENDED_TYPES),
+    _command("change", f"ipvsadm -d {_SERVER_ARGUMENTS}", _TARGET),
+    _command("read", f"{IPVS_UNUSED_COMMAND} <kind> {_TARGET}", _TARGET),
     *(
         _command("read", write_script_call(text, f"<kind> {_TARGET} <seconds>"))
         for text in (WAIT_FOR_DRAIN, WAIT_FOR_ESTABLISHED, WATCH_ABSENCE)
-    ),
-    _command("change", f"ipvsadm -e {_SERVER_ARGUMENTS} <forward> -w 0", _TARGET),
-    _command("change", f"ipvsadm -d {_SERVER_ARGUMENTS}", _TARGET),
-    *(
-        _command("undo", f"ipvsadm {verb} {_SERVER_ARGUMENTS} <forward> -w <weight>", _TARGET, proof=_PROOF)
-        for verb in ("-a", "-e")
     ),
 )
 ACTION = Action(
@@ -424,11 +402,12 @@ ACTION = Action(
     reads=("netns", "ipvs"),
     may_read=("endpoints",),
     reads_late=("kube_proxy",),
+    reads_target=build_use_probe,
     plan=plan,
     evaluate_result=evaluate_watch,
     guide=Guide(
         risk="medium",
-        undo="the server with its weight",
+        undo="the server with its weight, forwarding method, tunnel options and thresholds",
         example={"service": "10.96.0.10:6379", "real_server": "10.244.1.7:80"},
         complete=complete_service,
         list_targets=list_real_servers,

@@ -103,7 +103,6 @@ def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Pla
         argv=(*nsenter, "ipvsadm", "-Ln", "--timeout"),
         expect=f"Timeout (tcp tcpfin udp): {_join_values(old)}",
     )
-    reset_warning, persistence_advice = _describe_persistence(table, new)
     done_title, effect = _describe_change(old, new)
     undo_title, undo_effect = _describe_change(new, old)
     return Plan(
@@ -121,7 +120,7 @@ def _build_plan(namespace: Namespace, table: Table, new: tuple[int, ...]) -> Pla
         does=effect,
         impact=impact,
         not_fixed="existing entries keep the old timeout until their next packet",
-        keep=f"{reset_warning}. {persistence_advice}",
+        keep=_describe_persistence(table, new),
         undo=Undo(
             summary=f"IPVS timeouts (tcp tcpfin udp) {_join_values(new)} -> {_join_values(old)} {namespace_phrase}",
             title=f"set {undo_title}",
@@ -147,27 +146,23 @@ def _describe_change(old: Sequence[int], new: Sequence[int]) -> tuple[str, str]:
     return f"IPVS timeout {values}", f"IPVS expires {expiry_phrase}."
 
 
-def _describe_persistence(table: Table, new: Sequence[int]) -> tuple[str, str]:
-    """Return what resets the timeouts, and how to prevent that."""
+def _describe_persistence(table: Table, new: Sequence[int]) -> str:
+    """Say what resets the timeouts, and how to prevent that."""
     timeouts = list(zip(TIMEOUT_SUBJECTS, new, strict=True))
     # All three are named, because keepalived resets those that the line omits.
     line = "lvs_timeouts " + " ".join(f"{name} {seconds}" for name, seconds in timeouts)
     if table.timeouts_configured_at:
-        return (
-            f"keepalived resets the timeouts on reload or restart (lvs_timeouts at {table.timeouts_configured_at})",
-            f'Change {table.timeouts_configured_at} to "{line}".',
-        )
+        return f'keepalived resets them on reload. Change {table.timeouts_configured_at} to "{line}".'
     if table.owner == "kube-proxy":
         # kube-proxy ignores its --ipvs-* flags when it has a configuration file, as it does with kubeadm.
         tcp, tcpfin, udp = new
         config = f"ipvs: {{tcpTimeout: {tcp}s, tcpFinTimeout: {tcpfin}s, udpTimeout: {udp}s}}"
-        return (
-            "It is lost after a reboot, and when kube-proxy restarts if its configuration sets timeouts",
-            f"Set {config} in the ConfigMap kube-system/kube-proxy, and restart kube-proxy.",
-        )
+        return f"Set {config} in the ConfigMap kube-system/kube-proxy, and restart kube-proxy."
+    if table.keepalived_unread:
+        return "keepalived is running and may reset them on reload; its configuration could not be read."
     if table.keepalived_config:
-        return "It is lost after a reboot", f'Add "{line}" to global_defs in {table.keepalived_config}.'
-    return "It is lost after a reboot", f"Run this at each boot: ipvsadm --set {_join_values(tuple(new))}"
+        return f'Add "{line}" to global_defs in {table.keepalived_config}.'
+    return f"Run this at each boot: ipvsadm --set {_join_values(tuple(new))}"
 
 
 def _describe_risk_and_impact(old: Sequence[int], new: Sequence[int]) -> tuple[Risk, str]:

@@ -504,6 +504,10 @@ def may_still_change(record: ChangeRecord, now: datetime) -> bool:
     return find_phase(record, now) in ACTIVE_PHASES
 
 
+DRAIN_SECONDS = 45
+SHORT_DRAIN_SECONDS = 5
+
+
 def rollout_lines(change: Change, others: Mapping[str, ChangeRecord]) -> Iterator[Text]:
     for other in change.others:
         if record := others.get(other.change):

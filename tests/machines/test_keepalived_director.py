@@ -96,8 +96,9 @@ async def test_a_configured_server_returns_on_restart_until_its_block_is_deleted
     assert not await director.serves_everyone()
     report = await director.netdiag.diagnose("lb-1", "ipvs")
     proposal = get_proposal(report, "ipvs-stale-real-server")
-    assert proposal.not_fixed == f"keepalived manages this server ({INCLUDED_CONFIG}:9) and puts it back on restart"
+    assert proposal.impact.endswith("keepalived puts it back on restart")
     record = await director.netdiag.apply_fix(report, "ipvs-stale-real-server")
+    assert f"{INCLUDED_CONFIG}:9" in record.change.plan.keep
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     await director.sh(RELOAD)
     assert await director.serves_everyone()
@@ -114,9 +115,7 @@ async def test_a_configured_server_returns_on_restart_until_its_block_is_deleted
 async def test_a_removal_is_not_reported_as_a_fix_if_the_health_check_puts_the_server_back(director: Director) -> None:
     await director.start(STALE_SERVER_BLOCK % CHECK)
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    assert (
-        f"its health check ({INCLUDED_CONFIG}:10) recovers" in get_proposal(report, "ipvs-stale-real-server").not_fixed
-    )
+    assert "its health check recovers" in get_proposal(report, "ipvs-stale-real-server").impact
     async with asyncio.TaskGroup() as tasks:
         apply_task = tasks.create_task(director.netdiag.apply_fix(report, "ipvs-stale-real-server"))
         while await director.stale_weight() and not apply_task.done():
@@ -143,7 +142,8 @@ async def test_the_printed_commands_remove_a_server_that_keepalived_does_not_kno
     await director.start()
     await director.sh("ipvsadm -a -t @NET@.220:7000 -r @BACK@.223:8000 -m")
     report = await director.netdiag.diagnose("lb-1", "ipvs")
-    assert f"it is not in {MAIN_CONFIG} or its includes" in get_proposal(report, "ipvs-stale-real-server").not_fixed
+    record = await director.netdiag.app.change_service.store.get(get_proposal(report, "ipvs-stale-real-server").change)
+    assert f"it is not in {MAIN_CONFIG} or its includes" in record.change.plan.keep
     drain, delete = get_finding(report, "ipvs-stale-real-server").by_hand
     assert drain.run in [step.run for step in get_finding(report, "ipvs-real-server-refuses").by_hand]
     await director.sh(drain.run)
@@ -178,7 +178,7 @@ async def test_advised_config_line_makes_the_ipvs_timeout_persistent(
     record = await director.netdiag.apply_fix(report, "ipvs-tcpfin-timeout-long")
     assert record.effect is Effect.RESOLVED, (record.reason, record.effect_note)
     plan = record.change.plan
-    assert ("keepalived resets the timeouts on reload" in plan.not_fixed) == bool(setting)
+    assert ("keepalived resets them on reload" in plan.keep) == bool(setting)
     assert (await director.sh(f"{RELOAD}; ipvsadm -Ln --timeout")).endswith(after_reload)
 
     assert place in plan.keep

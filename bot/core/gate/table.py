@@ -12,6 +12,7 @@ from bot.core.hosts.url import PARENT_SEGMENT, URL_CHARACTERS
 
 _IP_PATTERN = f"({ADDRESS})(%[A-Za-z0-9_.@-]+)?"
 _HOST_PATTERN = f"({_IP_PATTERN}|[A-Za-z0-9_][A-Za-z0-9_.-]*)"
+_ENDPOINT_PATTERN = "([0-9.]+|[[][0-9a-f:.]+[]]):[0-9]+"
 _COUNT_PATTERN = "[1-9]|[12][0-9]|30"
 PARAMETERS = {
     "flow_to": _HOST_PATTERN,
@@ -41,6 +42,7 @@ PARAMETERS = {
     "sysctl_path": "(/proc/sys/net(/[A-Za-z0-9_-]+)+)?!(secret|_key)$",
     "sysctl_paths": "(/proc/sys/(net(/[A-Za-z0-9_-]+)+|fs/file-max)( |$))*!secret|_key( |$)",
     "sysctl_namespaces": "([0-9]+( |$))*",
+    "ipvs_servers": f"((host|[0-9]+) (-t|-u|--sctp-service) {_ENDPOINT_PATTERN} {_ENDPOINT_PATTERN}( |$))*",
     "unit_names": r"([A-Za-z0-9:_.@][A-Za-z0-9:_.@\\-]*( |$))*",
 }
 """The parameters that a visit may have. They are typed like the placeholders of a `Command`."""

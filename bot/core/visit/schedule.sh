@@ -24,6 +24,7 @@ add_probe() {
   probe_name=$1 probe_rank=$2 probe_samples=$3 probe_seconds=$4 probe_bytes=$5 probe_traits=$6 probe_idle=$7
   probe_triggers=$8 probe_files=$9 probe_first=${10} probe_skips=${11} probe_more=${12} probe_variables=${13}
   case $uid:$probe_traits in 0:*a*) ;; *r*a*) return ;; esac
+  case $probe_traits in *n*) needs_namespaces=yes ;; esac
   case $probe_traits in
     *a*)
       separate_sections="${separate_sections}section $probe_name 1 $probe_seconds $probe_bytes$nl"
@@ -36,7 +37,6 @@ add_probe() {
   sent="$sent $probe_variables" added=$((added + 1))
   [ "$probe_seconds" -le $longest_timeout ] || longest_timeout=$probe_seconds
   [ "$probe_bytes" -le $largest_output ] || largest_output=$probe_bytes
-  case $probe_traits in *n*) needs_namespaces=yes ;; esac
   case $probe_traits in *s*) needs_sizes=yes ;; esac
   case $probe_traits in *g*) ;; *) return ;; esac
   eval "files_$probe_name=\"\$probe_files \$probe_first\""

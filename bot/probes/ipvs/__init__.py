@@ -247,6 +247,7 @@ def _build_table(pid: int, samples: Sequence[IpvsReading], label: str, seconds: 
         keepalived_config=config.path,
         keepalived_config_complete=all(config.complete for config in configs),
         timeouts_configured_at=config.timeouts_location,
+        keepalived_unread=any(pid in sample.unread_keepalived for sample in samples),
     )
 
 

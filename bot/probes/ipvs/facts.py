@@ -133,6 +133,8 @@ class Table(Facts):
     """`file:line` of `lvs_timeouts` in that configuration; empty when it has none."""
     stalled: str = ""
     """Why the kube-proxy that owns it is not syncing; empty if it is, or if `kube_proxy` was not read."""
+    keepalived_unread: bool = False
+    """Whether keepalived runs in this namespace and its configuration was not read, so it may manage the table."""
 
 
 class LeftFlows(InNamespace):

@@ -23,10 +23,13 @@ number_lines() {
 print_keepalived() {
   table=$1 keepalived_pid=$2
   read_process_ids "$keepalived_pid" && ! grep -sqx keepalived "/proc/$process_parent/comm" || return 0
-  may_read configuration || return 0
-  configuration=$(print_running_configuration "$keepalived_pid")
+  configuration=
+  if may_read configuration; then
+    configuration=$(print_running_configuration "$keepalived_pid")
+    [ -n "$configuration" ] || echo 'not-read configuration private'
+  fi
   [ -n "$configuration" ] || {
-    echo 'not-read configuration private'
+    echo "unread $table keepalived"
     return
   }
   printf '%s\n' "$configuration" | grep '^virtual_server' >/dev/null || return 0

@@ -37,6 +37,8 @@ class IpvsReading:
     has_test_client: bool = True
     configs: dict[int, dict[int, dict[str, list[tuple[int, str]]]]] = field(default_factory=dict)
     """Numbered lines of keepalived's configuration by table, pid of keepalived and path."""
+    unread_keepalived: set[int] = field(default_factory=set)
+    """Tables next to a keepalived whose configuration was not read."""
 
 
 def parse_reading(text: str) -> IpvsReading:
@@ -83,6 +85,8 @@ def _parse_detail(reading: IpvsReading, words: list[str], netns_ids: Mapping[int
 
 def _add_connections(reading: IpvsReading, pid: int, rest: list[str]) -> None:
     protocol, vip, vport, server_address, server_port, state, count = rest
+    if state == "ASSURED":  # a template whose client has connected
+        state = "NONE"
     if state != "NONE":  # the template of a persistent service is not a connection
         table_counts = reading.state_counts_by_table.setdefault(pid, {})
         name = sanitize_text(state, 20)
@@ -96,7 +100,10 @@ def _add_connections(reading: IpvsReading, pid: int, rest: list[str]) -> None:
     server_counts[state] = server_counts.get(state, 0) + parse_number(count)
 
 
-_KINDS = ("file", "line", "conn", "lasts", "cut", "total", "owner", "timeout", "sysctl", "local", "excluded", "connect")
+_KINDS = (
+    "file", "line", "conn", "lasts", "cut", "total", "owner", "unread", "timeout", "sysctl", "local", "excluded",
+    "connect",
+)  # fmt: skip
 
 
 def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> None:
@@ -126,6 +133,8 @@ def _add_detail(reading: IpvsReading, kind: str, pid: int, rest: list[str]) -> N
             reading.connection_totals[pid] = _ipvs.parse_connection_total(rest)
         case "owner":  # the first one was found by its own network device, which is the most reliable sign
             reading.owners.setdefault(pid, sanitize_text(" ".join(rest), 40))
+        case "unread":
+            reading.unread_keepalived.add(pid)
         case "timeout":
             reading.timeouts[pid] = " ".join(rest)
         case "sysctl":

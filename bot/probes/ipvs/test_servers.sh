@@ -36,7 +36,7 @@ plan=$({
   }
   # conn PID PROTOCOL SERVICE_ADDRESS SERVICE_PORT SERVER_ADDRESS SERVER_PORT STATE COUNT
   $1 == "conn" {
-    if ($3 != "TCP" || $8 == "NONE") next
+    if ($3 != "TCP" || $8 == "NONE" || $8 == "ASSURED") next
     key = $2 " " format_endpoint($4, $5) " " format_endpoint($6, $7)
     total[key] += $9
     if ($8 == "ESTABLISHED") open[key] += $9

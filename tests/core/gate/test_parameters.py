@@ -23,6 +23,7 @@ from bot.probes import (
     flow_counters,
     flow_request,
     flow_route,
+    ipvs_servers,
     sysctl_keys,
     sysctl_net,
     unit_details,
@@ -73,6 +74,10 @@ def list_probes() -> Iterator[Probe]:
     yield sysctl_keys.build_sysctl_probe(
         ["fs.file-max", "net.ipv4.tcp_fastopen_key", "net.a.b", "-x"], ["host", "12", "²"]
     )
+    yield ipvs_servers.build_servers_probe([])
+    yield ipvs_servers.build_servers_probe(
+        ["host -t 10.0.0.1:80 10.0.0.2:0", "12 --sctp-service [fd00::1]:80 [::ffff:10.0.0.2]:80", "host -t a b", "-x"]
+    )
     yield unit_details.build_units_probe([])
     yield unit_details.build_units_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
 
@@ -108,6 +113,7 @@ def test_every_probe_parameter_and_its_source_module_are_covered_by_tests() -> N
         "flow_capture",
         "flow_counters",
         "flow_request",
+        "ipvs_servers",
         "sysctl_keys",
         "sysctl_net",
         "unit_details",

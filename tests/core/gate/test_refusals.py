@@ -397,7 +397,10 @@ def is_read(argv: list[str], scripts: set[str]) -> bool:
     match argv[4:] if argv[0] == "nsenter" else argv:
         case ["sh", "-c", script, *_]:
             return script in scripts or ("sleep" in script and "kill" not in script)
-        case ["netdiag-traffic", "note" | "check" | "check-logins"] | ["netdiag-main-process", *_]:
+        case ["netdiag-traffic", "note" | "check" | "check-logins"] | [
+            "netdiag-main-process" | "netdiag-ipvs-unused",
+            *_,
+        ]:
             return True
         case ["netdiag-script", verb, *_]:
             return verb in ("sha256", "state")

@@ -4,21 +4,21 @@ with:
   real_server: 10.0.2.3:80
 card: |
   drain 10.0.2.3:80 (weight 1 → 0)
-  IPVS stops sending new connections to 10.0.2.3:80. Its 3 open connections continue.
-  - Change: 10.0.2.3:80 of 10.9.0.1:6379/tcp gets no new connections (weight 0)
-  - Does: Sets the weight of 10.0.2.3:80 to 0, so it gets no new connections.
+  IPVS stops sending new clients to 10.0.2.3:80.
+  - Change: 10.0.2.3:80 of 10.9.0.1:6379/tcp is drained (weight 0)
+  - Does: Sets its weight to 0, so it gets no new clients.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.3:80 -m -w 0
   - Risk: medium
-  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - Does not fix: the server stays in the table with weight 0
-  - To keep it: a saved table that is loaded at boot brings the server back. Save the table again, if it is loaded from a file at boot.
+  - Impact: the server is in use (3 open connections), so it is only drained
+  - Does not fix: its current clients stay on it; prune it again once they have gone
+  - To keep it: If the table is loaded from a file at boot, save it again.
   - Result: 10.0.2.3:80 weight 1 → 0
   Undo: undrain 10.0.2.3:80 (weight 0 → 1)
   New clients are sent there as before.
   - Change: 10.0.2.3:80 of 10.9.0.1:6379/tcp gets new connections again (weight 1)
   - Risk: medium
-  - Impact: they cannot connect if it is still down
-  - Does not fix: the reason why the server was stale
+  - Impact: clients cannot connect if the server is down
+  - Does not fix: the reason for the prune
   - Result: 10.0.2.3:80 weight 0 → 1
 plan:
   steps:

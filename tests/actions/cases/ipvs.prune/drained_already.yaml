@@ -2,44 +2,34 @@ with:
   netns: host
   service: 10.9.0.1:6379/tcp
   real_server: 10.0.2.4:80
+facts:
+  ipvs_servers:
+    servers:
+      host -t 10.9.0.1:6379 10.0.2.4:80:
+        {use: idle, count: 0, options: -m -w 0}
 card: |
   remove 10.0.2.4:80 from 10.9.0.1:6379
-  IPVS stops sending new connections to 10.0.2.4:80.
-  - Change: 10.0.2.4:80 of 10.9.0.1:6379/tcp is removed once it has no active connections
-  - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  IPVS stops sending new clients to 10.0.2.4:80.
+  - Change: 10.0.2.4:80 of 10.9.0.1:6379/tcp is removed
+  - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
-  - Runs: # Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.4:80
   - Risk: medium
-  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - To keep it: a saved table that is loaded at boot brings the server back. Save the table again, if it is loaded from a file at boot.
+  - Impact: the server has no recent traffic
+  - To keep it: If the table is loaded from a file at boot, save it again.
   - Result: 10.0.2.4:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.4:80 to 10.9.0.1:6379 again
   It gets no clients until its weight is raised.
   - Change: 10.0.2.4:80 of 10.9.0.1:6379/tcp is put back, and gets no new connections (weight 0)
   - Risk: medium
   - Impact: no traffic is interrupted
-  - Does not fix: the reason why the server was stale
+  - Does not fix: the reason for the prune
   - Result: 10.0.2.4:80 back in 10.9.0.1:6379
 plan:
   steps:
-  - - sh
-    - -c
-    - "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  active=$(ipvsadm -Ln \"$1\" \"$2\" |\
-      \ awk -v server=\"$3\" '$1 == \"->\" && $2 == server { print $5 }')\n  [ \"${active:-0}\" -gt 0 ] || exit 0\n\
-      \  read -r up rest </proc/uptime\n  [ \"${up%.*}\" -lt \"$end\" ] || {\n    echo \"$active connections are still\
-      \ active: the drain needs more time\"; exit 1; }\n  sleep 1\ndone"
-    - sh
-    - -t
-    - 10.9.0.1:6379
-    - 10.0.2.4:80
-    - '45'
-  - - ipvsadm
-    - -d
-    - -t
-    - 10.9.0.1:6379
-    - -r
-    - 10.0.2.4:80
+  - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.4:80']
+  - [ipvsadm, -d, -t, '10.9.0.1:6379', -r, '10.0.2.4:80']
   precondition:
   - - - readlink
       - /proc/self/ns/net
@@ -95,5 +85,5 @@ plan:
       - 10.0.2.4:80
     - equals
     - absent, others yes
-  takes: 45
+  takes: 0
   rests: 60

@@ -1,26 +1,33 @@
 with: {netns: host, service: "10.9.0.1:6379/tcp", real_server: "10.0.3.2:80"}
 owner: keepalived
+facts:
+  ipvs_servers:
+    servers:
+      host -t 10.9.0.1:6379 10.0.3.2:80:
+        {use: refusing, count: 0, options: -m -w 1}
 card: |
   remove 10.0.3.2:80 from 10.9.0.1:6379
-  IPVS stops sending new connections to 10.0.3.2:80.
-  - Change: 10.0.3.2:80 of 10.9.0.1:6379/tcp gets no new connections, and is removed once it has no active one
-  - Does: Sets the weight of 10.0.3.2:80 to 0, so it gets no new connections.
-  - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  IPVS stops sending new clients to 10.0.3.2:80.
+  - Change: 10.0.3.2:80 of 10.9.0.1:6379/tcp is removed
+  - Does: Stops if the server is in use.
+  - Does: Sets its weight to 0, so it gets no new clients.
+  - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
-  - Does: Watches for 31 seconds, and fails if keepalived puts it back into service.
+  - Does: Watches for 31 s, and fails if keepalived puts it back.
+  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.3.2:80 -m -w 0
-  - Runs: # Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.3.2:80
-  - Runs: # Watches for 31 seconds, and fails if keepalived puts it back into service.
+  - Runs: # Watches for 31 s, and fails if keepalived puts it back.
   - Risk: medium
-  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - To keep it: keepalived manages this server (/etc/lvs.conf:9) and puts it back on restart, and whenever its health check (/etc/lvs.conf:11) recovers. Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
+  - Impact: the server is dead (its port is closed); keepalived puts it back on restart, or when its health check recovers
+  - To keep it: Delete the real_server block at /etc/lvs.conf:9, and reload keepalived.
   - Result: 10.0.3.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.3.2:80 to 10.9.0.1:6379 again
   New clients are sent there as before.
   - Change: 10.0.3.2:80 of 10.9.0.1:6379/tcp is put back and gets new connections again (weight 1)
   - Risk: medium
-  - Impact: they cannot connect if it is still down
-  - Does not fix: the reason why the server was stale
+  - Impact: clients cannot connect if the server is down
+  - Does not fix: the reason for the prune
   - Result: 10.0.3.2:80 back in 10.9.0.1:6379
-plan: {takes: 76}
+plan: {takes: 31}

@@ -3,81 +3,52 @@ with:
   service: 10.9.0.1:6379/tcp
   real_server: 10.0.2.2:80
 owner: kube-proxy
+facts:
+  ipvs_servers:
+    servers:
+      host -t 10.9.0.1:6379 10.0.2.2:80:
+        {use: refusing, count: 0, options: -m -w 1}
 card: |
   remove 10.0.2.2:80 from 10.9.0.1:6379
-  IPVS stops sending new connections to 10.0.2.2:80. Kubernetes has no such Service.
-  - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp gets no new connections, and is removed once it has no active one
-  - Does: Sets the weight of 10.0.2.2:80 to 0, so it gets no new connections.
-  - Does: Waits up to 5 seconds for its connections to end, and rolls back if they do not.
+  IPVS stops sending new clients to 10.0.2.2:80. Kubernetes has no such Service.
+  - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is removed
+  - Does: Stops if the server is in use.
+  - Does: Sets its weight to 0, so it gets no new clients.
+  - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
-  - Does: Watches for 31 seconds, and fails if kube-proxy puts it back into service.
-  - Does: Watches for another 31 seconds.
+  - Does: Watches for 31 s, and fails if kube-proxy puts it back.
+  - Does: Watches for another 31 s.
+  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
-  - Runs: # Waits up to 5 seconds for its connections to end, and rolls back if they do not.
+  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
-  - Runs: # Watches for 31 seconds, and fails if kube-proxy puts it back into service.
-  - Runs: # Watches for another 31 seconds.
+  - Runs: # Watches for 31 s, and fails if kube-proxy puts it back.
+  - Runs: # Watches for another 31 s.
   - Risk: medium
-  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - To keep it: kube-proxy adds it again at its next sync if it is an endpoint. Restart kube-proxy on this node if it is not syncing.
+  - Impact: the server is dead (its port is closed); kube-proxy puts it back if it is an endpoint
+  - To keep it: Restart kube-proxy on this node if it is not syncing.
   - Result: 10.0.2.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.2:80 to 10.9.0.1:6379 again
   New clients are sent there as before.
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is put back and gets new connections again (weight 1)
   - Risk: medium
-  - Impact: they cannot connect if it is still down
-  - Does not fix: the reason why the server was stale
+  - Impact: clients cannot connect if the server is down
+  - Does not fix: the reason for the prune
   - Result: 10.0.2.2:80 back in 10.9.0.1:6379
 plan:
   steps:
-  - - ipvsadm
-    - -e
-    - -t
-    - 10.9.0.1:6379
-    - -r
-    - 10.0.2.2:80
-    - -m
-    - -w
-    - '0'
-  - - sh
-    - -c
-    - "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  active=$(ipvsadm -Ln \"$1\" \"$2\" |\
-      \ awk -v server=\"$3\" '$1 == \"->\" && $2 == server { print $5 }')\n  [ \"${active:-0}\" -gt 0 ] || exit 0\n\
-      \  read -r up rest </proc/uptime\n  [ \"${up%.*}\" -lt \"$end\" ] || {\n    echo \"$active connections are still\
-      \ active: the drain needs more time\"; exit 1; }\n  sleep 1\ndone"
-    - sh
-    - -t
-    - 10.9.0.1:6379
-    - 10.0.2.2:80
-    - '5'
-  - - ipvsadm
-    - -d
-    - -t
-    - 10.9.0.1:6379
-    - -r
-    - 10.0.2.2:80
-  - - sh
-    - -c
-    - "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  if ipvsadm -Ln \"$1\" \"$2\" | awk -v\
+  - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.2:80']
+  - [ipvsadm, -e, -t, '10.9.0.1:6379', -r, '10.0.2.2:80', -m, -w, '0']
+  - [netdiag-ipvs-unused, -t, '10.9.0.1:6379', '10.0.2.2:80']
+  - [ipvsadm, -d, -t, '10.9.0.1:6379', -r, '10.0.2.2:80']
+  - [sh, -c, "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  if ipvsadm -Ln \"$1\" \"$2\" | awk -v\
       \ server=\"$3\" '$1 == \"->\" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then\n    echo \"the program\
       \ that manages the table put $3 back into service\"; exit 1\n  fi\n  read -r up rest </proc/uptime\n  [ \"${up%.*}\"\
-      \ -lt \"$end\" ] || exit 0\n  sleep 1\ndone"
-    - sh
-    - -t
-    - 10.9.0.1:6379
-    - 10.0.2.2:80
-    - '31'
-  - - sh
-    - -c
-    - "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  if ipvsadm -Ln \"$1\" \"$2\" | awk -v\
+      \ -lt \"$end\" ] || exit 0\n  sleep 1\ndone", sh, -t, '10.9.0.1:6379', '10.0.2.2:80', '31']
+  - [sh, -c, "read -r up rest </proc/uptime; end=$((${up%.*} + $4))\nwhile :; do\n  if ipvsadm -Ln \"$1\" \"$2\" | awk -v\
       \ server=\"$3\" '$1 == \"->\" && $2 == server && $4 > 0 { up = 1 } END { exit !up }'; then\n    echo \"the program\
       \ that manages the table put $3 back into service\"; exit 1\n  fi\n  read -r up rest </proc/uptime\n  [ \"${up%.*}\"\
-      \ -lt \"$end\" ] || exit 0\n  sleep 1\ndone"
-    - sh
-    - -t
-    - 10.9.0.1:6379
-    - 10.0.2.2:80
-    - '31'
+      \ -lt \"$end\" ] || exit 0\n  sleep 1\ndone", sh, -t, '10.9.0.1:6379', '10.0.2.2:80', '31']
   precondition:
   - - - readlink
       - /proc/self/ns/net
@@ -133,5 +104,5 @@ plan:
       - 10.0.2.2:80
     - equals
     - absent, others yes
-  takes: 67
+  takes: 62
   rests: 60

@@ -3,23 +3,25 @@ owner: keepalived
 table: {keepalived_config: /etc/lvs.conf, keepalived_config_complete: true}
 card: |
   remove 10.0.2.2:80 from 10.9.0.1:6379
-  IPVS stops sending new connections to 10.0.2.2:80.
-  - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp gets no new connections, and is removed once it has no active one
-  - Does: Sets the weight of 10.0.2.2:80 to 0, so it gets no new connections.
-  - Does: Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  IPVS stops sending new clients to 10.0.2.2:80.
+  - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is removed
+  - Does: Stops if the server is in use.
+  - Does: Sets its weight to 0, so it gets no new clients.
+  - Does: Stops if the server is in use.
   - Does: Deletes it from the IPVS table.
+  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -e -t 10.9.0.1:6379 -r 10.0.2.2:80 -m -w 0
-  - Runs: # Waits up to 45 seconds for its connections to end, and rolls back if they do not.
+  - Runs: # Stops if the server is in use.
   - Runs: ipvsadm -d -t 10.9.0.1:6379 -r 10.0.2.2:80
   - Risk: medium
-  - Impact: connections to the other servers are not affected; runs only if the server is unchanged for 60 seconds
-  - To keep it: whatever added the server may add it again; it is not in /etc/lvs.conf or its includes.
+  - Impact: the server was not tested yet; the change stops if it is in use
+  - To keep it: Whatever added the server may add it again; it is not in /etc/lvs.conf or its includes.
   - Result: 10.0.2.2:80 removed from 10.9.0.1:6379
   Undo: add 10.0.2.2:80 to 10.9.0.1:6379 again
   New clients are sent there as before.
   - Change: 10.0.2.2:80 of 10.9.0.1:6379/tcp is put back and gets new connections again (weight 1)
   - Risk: medium
-  - Impact: they cannot connect if it is still down
-  - Does not fix: the reason why the server was stale
+  - Impact: clients cannot connect if the server is down
+  - Does not fix: the reason for the prune
   - Result: 10.0.2.2:80 back in 10.9.0.1:6379
-plan: {takes: 45}
+plan: {takes: 0}

@@ -9,7 +9,7 @@ card: |
   - Risk: low
   - Impact: no open connection is interrupted
   - Does not fix: existing entries keep the old timeout until their next packet
-  - To keep it: keepalived resets the timeouts on reload or restart (lvs_timeouts at /etc/lvs.conf:3). Change /etc/lvs.conf:3 to "lvs_timeouts tcp 900 tcpfin 30 udp 300".
+  - To keep it: keepalived resets them on reload. Change /etc/lvs.conf:3 to "lvs_timeouts tcp 900 tcpfin 30 udp 300".
   - Result: IPVS timeout tcpfin 120 → 30 s
   Undo: set IPVS timeout tcpfin 30 → 120 s
   IPVS expires connections in FIN_WAIT after 120 seconds.

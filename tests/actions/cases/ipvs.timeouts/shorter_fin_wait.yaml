@@ -9,7 +9,7 @@ card: |
   - Risk: low
   - Impact: no open connection is interrupted
   - Does not fix: existing entries keep the old timeout until their next packet
-  - To keep it: It is lost after a reboot. Run this at each boot: ipvsadm --set 900 30 300
+  - To keep it: Run this at each boot: ipvsadm --set 900 30 300
   - Result: IPVS timeout tcpfin 120 → 30 s
   Undo: set IPVS timeout tcpfin 30 → 120 s
   IPVS expires connections in FIN_WAIT after 120 seconds.

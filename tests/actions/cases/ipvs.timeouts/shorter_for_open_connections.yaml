@@ -7,7 +7,7 @@ card: |
   - Risk: medium
   - Impact: an open TCP connection that sends nothing for 300 seconds breaks; a UDP client that sends nothing for 30 seconds may get another real server
   - Does not fix: existing entries keep the old timeout until their next packet
-  - To keep it: It is lost after a reboot. Run this at each boot: ipvsadm --set 300 120 30
+  - To keep it: Run this at each boot: ipvsadm --set 300 120 30
   - Result: IPVS timeout tcp 900 → 300 s, udp 300 → 30 s
   Undo: set IPVS timeout tcp 300 → 900 s, udp 30 → 300 s
   IPVS expires idle TCP connections after 900 seconds and idle UDP flows after 300 seconds.

@@ -1,0 +1,124 @@
+# Prints the verdict on an IPVS real server (`Use`) and a count, from the output of measure_use.
+#
+# Packets alone prove nothing. Clients keep sending to a dead server, IPVS counts resets and ICMP errors as replies, and
+# without NAT it sees no replies at all.
+
+# Returns whether an ADDRESS:PORT is the wanted one. Port 0 stands for every port.
+function is_endpoint(endpoint, wanted) {
+  if (wanted ~ /:0$/) sub(/[0-9]+$/, "0", endpoint)
+  return endpoint == wanted
+}
+
+# Returns whether a UDP server's replies are more than ICMP errors, which quote the request after their own headers.
+function is_answering(address,   error_size, reply_size) {
+  if (received[address] <= 0 || replies[address] <= 0) return 0
+  error_size = received_bytes[address] / received[address] + (address ~ /^\[/ ? 48 : 28)
+  if (error_size > (address ~ /^\[/ ? 1280 : 576)) error_size = address ~ /^\[/ ? 1280 : 576
+  reply_size = reply_bytes[address] / replies[address]
+  return reply_size < 0.75 * error_size || reply_size > 1.25 * error_size
+}
+
+# Returns the verdict on a UDP server.
+function judge_datagrams(   address) {
+  if (is_nat && test == "refused" && !is_answering(server)) return "refusing 0"
+  # A log server never replies, so silence counts only if another server of the service is answering.
+  if (is_nat && test != "accepted" && received[server] >= 2 && !replies[server]) {
+    for (address in replies) {
+      if (is_answering(address) && replies[address] * 2 >= received[address]) return "silent 0"
+    }
+  }
+  if (flows && !weight && expires) return "movable " flows
+  if (flows) return "flows " flows
+  if (received[server] > 0) return "packets " received[server]
+  return judge_quiet()
+}
+
+# Returns the verdict on a TCP or SCTP server.
+function judge_connections(   test_failed, age, failed, newer) {
+  if (open) return "open " open
+  # A failed handshake is one packet from the client and its retransmissions. A connection takes at least three.
+  if (received[server] > 2 * started[server] + 4 * hanging) return "packets " received[server]
+  # Without NAT, a server may listen on the virtual address alone, so the test can only show that it works.
+  test_failed = is_nat && (test == "refused" || test == "silent")
+  # With NAT, a refusal leaves the same entry as a connection that ended with a reset.
+  for (age in resets) {
+    if (is_nat && (test_failed || started[server] || !has_ever_served)) failures[age] += resets[age]
+    else add_served(age + 0, resets[age])
+  }
+  for (age in failures) {
+    failed += failures[age]
+    if (age + 0 < served_age) newer += failures[age]
+  }
+  # The entries of completed connections outlast the server by minutes, so later failures overrule them.
+  if (test != "accepted" && (served ? served_age >= 5 && newer >= (test_failed ? 1 : 3) : failed || test_failed)) {
+    return test_failed ? (test == "refused" ? "refusing 0" : "silent 0") : "failing " failed
+  }
+  return served && weight ? "served " served : judge_quiet()
+}
+
+# Returns the verdict on a server without traffic.
+function judge_quiet() {
+  if (pinned) return "pinned " pinned
+  return test == "accepted" && weight ? "listening 0" : "idle 0"
+}
+
+# Counts completed connections, and keeps the age of the latest in seconds.
+function add_served(age, count) {
+  if (!served || age < served_age) served_age = age
+  served += count
+}
+
+BEGIN {
+  protocol = kind == "-t" ? "TCP" : kind == "-u" ? "UDP" : "SCTP"
+  # The kernel's fixed timeouts give an entry's age. A state without one counts as just seen.
+  count = split("SYN_RECV 60 CLOSE 10 TIME_WAIT 120 CLOSE_WAIT 60 LAST_ACK 30 INIT1 4 INIT 61 REJECTED 4 CLOSED 4", word)
+  for (k = 1; k < count; k += 2) timeout[word[k]] = word[k + 1]
+}
+
+# The columns are Conns, InPkts, OutPkts, InBytes and OutBytes.
+($1 == "before" || $1 == "after") && $2 == "->" {
+  sign = $1 == "after" ? 1 : -1
+  started[$3] += sign * $4
+  received[$3] += sign * $5
+  replies[$3] += sign * $6
+  received_bytes[$3] += sign * $7
+  reply_bytes[$3] += sign * $8
+  if ($3 == server) {
+    readings++
+    has_ever_served = $5 > 2 * $4
+  }
+}
+$1 == "test" { test = $2 }
+$1 == "expires" { expires = $2 + 0 }
+$1 == "timeouts" { timeout["FIN_WAIT"] = $(NF - 1) }
+$1 == "neighbor" { neighbors[/FAILED|INCOMPLETE/ ? "unresolved" : "resolved"] = 1 }
+$0 == "entry complete" { is_complete = 1 }
+
+# The columns are protocol, expiry, state, client, service and server. The template of a port 0 service has protocol IP.
+$1 == "entry" && ($2 == protocol || $2 == "IP") && is_endpoint($6, service) && is_endpoint($7, server) {
+  split($3, left, ":")
+  age = $4 in timeout ? timeout[$4] - left[1] * 60 - left[2] : 0
+  if ($4 == "NONE" || $4 == "ASSURED") pinned++
+  else if (protocol == "UDP") flows++
+  else if ($4 == "ESTABLISHED") open++
+  else if ($4 ~ /^CLOSED?$/) resets[age]++
+  else if ($4 !~ /^(SYN_RECV|INIT1?|REJECTED)$/) add_served(age, 1)
+  else {
+    failures[age]++
+    hanging++
+  }
+}
+
+$1 == "table" && $2 == "->" && $3 == server {
+  readings++
+  is_nat = $4 == "Masq"
+  weight = $5 + 0
+  if (!is_complete && protocol == "UDP") flows = $7 + 0
+  if (!is_complete && protocol != "UDP") open = $6 + 0
+}
+
+END {
+  if (readings != 3) exit 1
+  if ("unresolved" in neighbors && !("resolved" in neighbors) && test != "accepted") print "unreachable 0"
+  else print (protocol == "UDP" ? judge_datagrams() : judge_connections())
+}

@@ -1,0 +1,22 @@
+# Prints the verdict on each real server in $ipvs_servers, and its ipvsadm options.
+# shellcheck disable=SC2154 # a parameter of the visit: ipvs_servers
+
+# Without IPVS, ipvsadm would load the kernel module.
+[ -e /proc/net/ip_vs ] || exit 0
+set -f
+# shellcheck disable=SC2086 # split into words on purpose
+set -- $ipvs_servers
+while [ $# -ge 4 ]; do
+  namespace=$1 kind=$2 service=$3 server=$4
+  shift 4
+  enter=
+  if [ "$namespace" != host ] && [ "$namespace" != "$NETNS_SELF" ]; then
+    pid=$(printf '%s\n' "$NETNS" | awk -v inode="$namespace" '$1 == inode { print $2 }')
+    [ -n "$pid" ] || continue
+    enter="nsenter -t $pid -n"
+  fi
+  verdict=$($enter sh -c "$JUDGE_USE"'judge_use "$@"' sh "$kind" "$service" "$server") &&
+    options=$($enter sh -c "$READ_OPTIONS" sh "$kind" "$service" "$server") &&
+    echo "$namespace $kind $service $server $verdict ${options#*, }"
+done
+:
