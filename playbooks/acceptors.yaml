@@ -146,6 +146,7 @@ findings:
       - close-wait-leak
       - tcp-socket-leak
     looks_like:
+      - A process that is paused now and then is not reported. It must not run at all for three seconds.
       - A stopped standby worker is not reported while other processes still accept from the same socket.
     sources:
       - "proc_pid_stat(5), states T and t; cgroup.freeze in https://docs.kernel.org/admin-guide/cgroup-v2.html"

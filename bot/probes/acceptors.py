@@ -1,7 +1,7 @@
 """Reads why processes are not accepting connections from a nearly full accept queue.
 
 The threads of the socket's owners, and of their children that share it, are sampled three times in half a second. A
-state only counts if it appears in all three samples.
+state only counts if it appears in all three samples. A stopped process is then watched for three more seconds.
 """
 
 import re
@@ -44,7 +44,7 @@ class Acceptor(Facts):
     blocked_in: str
     """Kernel function that a blocked thread is in (wchan), such as "rpc_wait_bit_killable"; empty if unknown."""
     stopped: bool
-    """Whether all threads were stopped by a signal or debugger, or frozen by their cgroup, in all three samples."""
+    """Whether all threads were stopped by a signal or debugger, or frozen by their cgroup, and none ran for 3 s."""
     descriptors: int
     """Number of open file descriptors."""
     fd_limit: int
@@ -83,6 +83,7 @@ class _Process:
     name: str = ""
     fd_limit: int = 0
     throttled_period_counts: list[int] = field(default_factory=list)
+    context_switch_counts: set[int] = field(default_factory=set)
 
 
 @dataclass(slots=True)
@@ -117,6 +118,8 @@ def parse(readings: Sequence[Reading], _other_facts: JoinedFacts) -> AcceptorsFa
                 holders.append((parse_number(holder_pid), parse_number(inode), parse_number(descriptor_count)))
             case ["throttled", throttled_pid, periods]:
                 processes[parse_number(throttled_pid)].throttled_period_counts.append(parse_number(periods))
+            case ["switches", switched_pid, count]:
+                processes[parse_number(switched_pid)].context_switch_counts.add(parse_number(count))
             case ["look", _]:
                 samples.append({})
             case _ if line:
@@ -165,6 +168,7 @@ def _build_acceptor(
         tid for tid in sorted(tids_in_all_samples, key=int) if all(sample[tid].state == "D" for sample in samples)
     ]
     stopped_tids = [tid for tid in tids_in_all_samples if all(sample[tid].is_stopped() for sample in samples)]
+    has_run = len(process.context_switch_counts) > 1
     wchans = (sanitize_text(samples[-1][tid].wchan, 64) for tid in blocked_tids)
     return Acceptor(
         inode=inode,
@@ -173,7 +177,7 @@ def _build_acceptor(
         threads=len(samples[-1]) or len(samples[0]),
         blocked=len([tid for tid in blocked_tids if tid not in stopped_tids]),
         blocked_in=next((wchan for wchan in wchans if wchan not in ("", "0")), ""),
-        stopped=bool(tids_in_all_samples) and len(stopped_tids) == len(tids_in_all_samples),
+        stopped=bool(tids_in_all_samples) and len(stopped_tids) == len(tids_in_all_samples) and not has_run,
         descriptors=descriptor_count,
         fd_limit=process.fd_limit,
         throttled=max(0, process.throttled_period_counts[-1] - process.throttled_period_counts[0])
@@ -188,6 +192,7 @@ PROBE = Probe(
     script=SCRIPT,
     parse=parse,
     facts=AcceptorsFacts,
+    timeout=8.0,
     max_bytes=1_048_576,
     after=("listen_queues", "socket_fds"),
     labels=("listen_queues", "socket_fds"),
