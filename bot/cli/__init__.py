@@ -112,6 +112,7 @@ def _make_config_option() -> Any:
         config: Path | None = typer.Option(  # noqa: B008 - typer's way
             None,
             metavar="DIR",
+            readable=False,
             help="Directory with netdiag.toml, policy.yaml, sweeps.yaml and the other configuration files. "
             "Default: the inventory's directory",
         ),

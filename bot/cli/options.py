@@ -39,6 +39,7 @@ InventoryOption = Annotated[
         "--inventory",
         "-i",
         metavar="PATH",
+        readable=False,  # here and below: netdiag's own message names the user and the remedy
         help="hosts.yaml or any Ansible inventory, as a file or directory. Can be repeated. "
         "Default: ./inventory, or the inventory in ansible.cfg",
     ),
@@ -48,6 +49,7 @@ PlaybooksOption = Annotated[
     typer.Option(
         "--playbooks",
         metavar="DIR",
+        readable=False,
         help="Use only the playbooks in this directory. Can be repeated; later ones take precedence. "
         "Default: the built-in playbooks and ./playbooks",
     ),
@@ -57,6 +59,7 @@ StateOption = Annotated[
     typer.Option(
         "--state",
         metavar="DIR",
+        readable=False,
         help="Directory of the store and the audit key. Default: the `state` setting, or ~/.local/state/netdiag",
     ),
 ]
