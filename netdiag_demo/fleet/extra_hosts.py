@@ -190,8 +190,10 @@ PARTS: Final[Mapping[str, Sequence[HostSpec]]] = MappingProxyType(
         "kernel": (("lab-1", 237, SPARE_GUEST), ("client-2", 238, LAB_CLIENT)),
     }
 )
-FULL_DEMO_PARTS: Final = ("ipvs", "vrrp")
-"""The parts that `netdiag demo --full` adds."""
+DEMO_PARTS: Final = ("ipvs",)
+"""The parts of `netdiag demo`, if this machine can run them."""
+FULL_DEMO_PARTS: Final = (*DEMO_PARTS, "vrrp")
+"""The parts of `netdiag demo --full`."""
 
 TOOLS_BY_PART: Final[Mapping[str, Mapping[str, str]]] = MappingProxyType(
     {"ipvs": {"ipvsadm": "ipvsadm"}, "vrrp": {"keepalived": "keepalived"}}

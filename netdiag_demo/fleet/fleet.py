@@ -75,10 +75,18 @@ class Fleet:
         self_approval: str = "never",
         overlay: bool = True,
         gate: bool = False,
+        wait_for_guests: bool = True,
     ) -> "AsyncIterator[Fleet]":
         """Run a fleet while the `with` block runs. The arguments are those of `start`."""
         fleet = await cls.start(
-            directory, hosts, people, parts=parts, self_approval=self_approval, overlay=overlay, gate=gate
+            directory,
+            hosts,
+            people,
+            parts=parts,
+            self_approval=self_approval,
+            overlay=overlay,
+            gate=gate,
+            wait_for_guests=wait_for_guests,
         )
         try:
             yield fleet
@@ -96,16 +104,16 @@ class Fleet:
         self_approval: str = "never",
         overlay: bool = True,
         gate: bool = False,
+        wait_for_guests: bool = True,
     ) -> "Fleet":
         """Start a fleet and write its inventory to `directory`.
 
         `parts` selects additional hosts, see `netdiag_demo.fleet.extra_hosts`. `people` are the people in its policy,
         by name: {"slack": id, "terminal": user}. Without people, no policy is written. Leftovers of killed fleets are
         removed first. The fleet stops when this process ends, even if it is killed. With `gate`, the bot's key
-        only reaches the gate.
+        only reaches the gate. Without `wait_for_guests`, guests may still be booting when this returns.
         Raises FleetError if this machine cannot run the fleet (see `fleet_unavailable_reason`) or one is already
-        running in
-        `directory`, and ValueError for an invalid number of hosts or an unknown part.
+        running in `directory`, and ValueError for an invalid number of hosts or an unknown part.
         """
         plan_fleet(0, hosts, get_part_hosts(parts))  # validates the arguments before anything is started
         reason = await asyncio.to_thread(fleet_unavailable_reason, parts)
@@ -117,8 +125,9 @@ class Fleet:
             inventory_dir, hosts, parts, "overlay" if overlay else "bind"
         )
         try:
+            arguments = {"owner": os.getpid(), "directory": str(inventory_dir), "gate": gate_files}
             reply = await supervisor_client.send_command(
-                supervisor, {"do": "up", "owner": os.getpid(), "directory": str(inventory_dir), "gate": gate_files}
+                supervisor, {"do": "up", **arguments, "wait_for_guests": wait_for_guests}
             )
             layout = plan_fleet(reply["instance"], hosts, get_part_hosts(parts))
             await asyncio.to_thread(
@@ -138,6 +147,11 @@ class Fleet:
         limitations = tuple(reply["weak"])
         pids = dict(reply["pids"])
         return cls(inventory_dir, nodes, layout.instance, limitations, pids, supervisor, serials, reply["switch"])
+
+    async def wait_for_guests(self) -> None:
+        """Wait until every guest has booted. Raises FleetError with its console's last lines if one does not."""
+        async with self._lock:
+            await supervisor_client.send_command(self._supervisor, {"do": "wait_for_guests"})
 
     async def down(self) -> None:
         """Stop the fleet. Only its inventory remains on the machine. Safe to call twice."""

@@ -1,12 +1,12 @@
 """Provides recordings of the demo hosts for machines that cannot run a fleet.
 
-Their names start with `recorded-`. A recorded host gives the same answers at every visit. netdiag can diagnose it and
-propose changes, but cannot apply them.
+A recorded host gives the same answers at every visit. netdiag can diagnose it and name the fix, but cannot apply it.
+The recordings of a part of the fleet are in a directory with its name.
 """
 
 import re
 import shutil
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
 
@@ -27,15 +27,24 @@ _REDACTION_SECRET: Final = b"demo hosts"
 
 
 def write_recorded_inventory(
-    directory: Path | str, people: inventory_files.PolicyPeople | None = None, *, self_approval: str = "never"
+    directory: Path | str,
+    people: inventory_files.PolicyPeople | None = None,
+    *,
+    self_approval: str = "never",
+    parts: Sequence[str] = (),
+    prefix: str = PREFIX,
 ) -> Path:
-    """Write an inventory of recorded hosts to `directory` and return its path. `people` is as in `Fleet.start`."""
+    """Write an inventory of recorded hosts to `directory` and return its path.
+
+    `people` and `parts` are as in `Fleet.start`. The name of each host starts with `prefix`.
+    """
     inventory_dir = Path(directory).resolve()
     (inventory_dir / "recordings").mkdir(parents=True, exist_ok=True)
     hosts = {}
-    for path in sorted(RECORDINGS.glob("*.yaml")):
+    directories = [RECORDINGS, *(RECORDINGS / part for part in parts)]
+    for path in (path for source in directories for path in sorted(source.glob("*.yaml"))):
         shutil.copyfile(path, inventory_dir / "recordings" / path.name)
-        hosts[PREFIX + path.stem] = {
+        hosts[prefix + path.stem] = {
             "address": "recorded",
             "transport": "replay",
             "recording": f"recordings/{path.name}",
@@ -51,8 +60,8 @@ def write_recorded_inventory(
 def format_notice(reason: str) -> str:
     """Return the notice for users that the hosts are recorded. `reason` comes from `fleet_unavailable_reason`."""
     return (
-        f"This machine cannot run demo hosts: {reason}. The hosts named {PREFIX}* are recordings, so they always show "
-        "the same values and no fix can be applied to them."
+        f"This machine cannot run demo hosts: {reason}. The hosts are recordings, so they always show the same "
+        "values, and no fix can be applied or approved."
     )
 
 
@@ -77,7 +86,7 @@ async def record_hosts(
         recording = make_recording(
             output.stdout, all_probes, nonce, host=host.name, taken=recorded_at, root=output.root
         )
-        recordings[host.name] = redact_recording(recording, name=PREFIX + host.name, secret=_REDACTION_SECRET)
+        recordings[host.name] = redact_recording(recording, name=host.name, secret=_REDACTION_SECRET)
     return recordings
 
 

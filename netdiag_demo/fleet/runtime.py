@@ -62,8 +62,10 @@ class FleetRuntime:
 
     # --- start and stop ---
 
-    def up(self, owner: int, directory: str, *, gate: Mapping[str, str] | None = None) -> dict[str, Any]:
-        """Start the fleet. Returns once sshd answers on every host and the clients have created their load."""
+    def up(
+        self, owner: int, directory: str, *, gate: Mapping[str, str] | None = None, wait_for_guests: bool = True
+    ) -> dict[str, Any]:
+        """Start the fleet. Returns once sshd answers on the hosts and the clients have created their load."""
         deadline = time.monotonic() + START_TIMEOUT
         self.write_metadata(owner, directory)
         disk = self.claim.directory / "disk"
@@ -99,10 +101,10 @@ class FleetRuntime:
         network.attach_hosts([(node, self.running[node.name].pid) for node in namespace_hosts], self.switch.pid)
         for running_host in (self.switch, *self.running.values()):
             running_host.signal_network_ready()
-        for node in guests:
-            self.running[node.name].wait_until_started(deadline)
+        if wait_for_guests:
+            self.wait_for_guests()
         client_outputs = [self.start_clients(node, self.switch.pid) for node in self.plan.nodes if node.role.crowd]
-        for node in self.plan.nodes:
+        for node in namespace_hosts:
             wait_for_sshd(node, deadline)
         for lines in client_outputs:
             lines.read_line(deadline)
@@ -114,6 +116,15 @@ class FleetRuntime:
             "room": str(self.claim.directory),
             "weak": self.list_limitations(),
         }
+
+    def wait_for_guests(self) -> dict[str, Any]:
+        """Wait until every guest has booted and its sshd answers."""
+        deadline = time.monotonic() + START_TIMEOUT
+        for node in self.plan.nodes:
+            if node.is_guest:
+                self.running[node.name].wait_until_started(deadline)
+                wait_for_sshd(node, deadline)
+        return {}
 
     def write_metadata(self, owner: int, directory: str) -> None:
         """Update the metadata that a later fleet needs to clean up after this one."""
@@ -352,6 +363,7 @@ class FleetRuntime:
 
 COMMANDS: dict[str, Callable[..., dict[str, Any]]] = {
     "up": FleetRuntime.up,
+    "wait_for_guests": FleetRuntime.wait_for_guests,
     "cut": FleetRuntime.disconnect,
     "heal": FleetRuntime.reconnect,
     "freeze": FleetRuntime.freeze,

@@ -51,6 +51,7 @@ def build_snapshot(state: WorkspaceState, person: Person) -> Json:
         },
         "commands": [asdict(command) for command in state.manifest.commands],
         "shortcuts": [asdict(shortcut) for shortcut in state.manifest.shortcuts],
+        "suggestions": [asdict(suggestion) for suggestion in state.suggestions],
         "home_tab": state.manifest.home_tab,
         "messages_tab": state.manifest.messages_tab,
         "messages_read_only": state.manifest.messages_read_only,

@@ -5,7 +5,7 @@ All other data of the workspace is immutable: a change replaces the current `Wor
 
 import asyncio
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, field, replace
 
@@ -69,6 +69,15 @@ class WorkspaceTokens:
     revoked: bool = False
 
 
+@dataclass(frozen=True, slots=True)
+class Suggestion:
+    """A step that the page suggests: a command to type, or a person to switch to."""
+
+    label: str
+    command: str = ""
+    person: str = ""
+
+
 @dataclass
 class WorkspaceState:
     """The running workspace. Every change goes through `commit`, which notifies the pages and waiting tests."""
@@ -88,6 +97,7 @@ class WorkspaceState:
     uploads: dict[str, StoredFile] = field(default_factory=dict)
     _user_by_queue: dict[asyncio.Queue[PageUpdate], str] = field(default_factory=dict)
     _changed: asyncio.Condition = field(default_factory=asyncio.Condition)
+    suggestions: Sequence[Suggestion] = ()
 
     def commit(self, workspace: Workspace, *updates: PageUpdate) -> None:
         """Replace the current workspace and send the updates to the pages that may see them."""

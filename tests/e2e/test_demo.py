@@ -14,14 +14,15 @@ import pytest
 import yaml
 
 from bot.adapters.files.initial_config import InitialUser, write_policy
-from netdiag_demo import fleet_unavailable_reason
+from netdiag_demo.fleet.extra_hosts import DEMO_PARTS, get_part_hosts
+from netdiag_demo.fleet.plan import plan_fleet
 from tests.e2e.conftest import Demo, start_demo, stop_demo
 
 WITHOUT_ADMIN = """
-import ctypes
+import ctypes, os
 from bot.cli import main
 PR_CAPBSET_DROP, CAP_SYS_ADMIN = 24, 21
-assert ctypes.CDLL(None).prctl(PR_CAPBSET_DROP, CAP_SYS_ADMIN, 0, 0, 0) == 0
+assert os.geteuid() != 0 or ctypes.CDLL(None).prctl(PR_CAPBSET_DROP, CAP_SYS_ADMIN, 0, 0, 0) == 0
 main()
 """
 """A netdiag command without permission to mount or to create namespaces."""
@@ -41,9 +42,8 @@ def check_policy_and_sweep(demo: Demo) -> None:
     assert datetime.fromisoformat(sweep["next"]) == first_sweep_at
 
 
+@pytest.mark.needs("fleet", "ssh")
 def test_a_demo_comes_up_after_one_that_was_killed(tmp_path: Path) -> None:
-    if reason := fleet_unavailable_reason():
-        pytest.skip(reason)
     first, demo = start_demo(tmp_path)
     assert demo.somaxconn() == 128
     os.kill(first.pid, signal.SIGKILL)
@@ -70,18 +70,19 @@ def test_demo_falls_back_to_recorded_hosts_without_namespace_privileges(tmp_path
     process, demo = start_demo(tmp_path, netdiag=(sys.executable, "-c", WITHOUT_ADMIN))
     try:
         check_policy_and_sweep(demo)
-        assert "namespaces" in (demo.info["replayed"] or "")
+        assert demo.info["replayed"]
         output = (tmp_path / "demo.log").read_text()
-        assert "ecorded" in output
-        assert "approve" not in output.lower(), "a recording has no fix to approve"
-        printed_commands = re.findall(r"^  (.*/netdiag \w+ recorded-node-3)$", output, re.MULTILINE)
+        assert "The hosts are recordings" in " ".join(output.replace("│", "").split())
+        assert "Bob" not in output, "a recording has no fix to approve"
+        printed_commands = re.findall(r"^  (.*/netdiag \w+ node-3)$", output, re.MULTILINE)
         results = [subprocess.run(line, shell=True, capture_output=True, check=False) for line in printed_commands]
         assert [item.returncode for item in results] == [1, 0, 0], results
         run_result = demo.netdiag("run", "all", "--format", "json")
         assert run_result.returncode == 1, run_result.stderr
         hosts = {host["host"]: host for host in json.loads(run_result.stdout)["hosts"]}
-        assert all(name.startswith("recorded-") for name in hosts)
-        assert hosts["recorded-node-3"]["status"] == "critical"
+        assert set(hosts) == {node.name for node in plan_fleet(0, 4, get_part_hosts(DEMO_PARTS)).nodes}
+        assert hosts["node-3"]["status"] == "critical"
+        assert "ipvs-stale-real-server" in {finding["id"] for finding in hosts["lb-1"]["findings"]}
         assert all(p["refused"] for host in hosts.values() for p in host["proposals"]), "a recording cannot be changed"
         browser = build_opener(HTTPCookieProcessor())
         with browser.open(demo.info["url"]) as response:

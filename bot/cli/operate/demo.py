@@ -14,7 +14,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 from fcntl import LOCK_EX, LOCK_NB, flock
 from pathlib import Path
-from typing import Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any
 
 import typer
 from pydantic import SecretStr
@@ -27,6 +27,9 @@ from bot.cli.logs import configure_logging
 from bot.cli.options import PlaybooksOption, StateOption, run_coroutine
 from bot.core.errors import ConfigError
 from bot.settings import load_settings
+
+if TYPE_CHECKING:
+    from netdiag_demo import Fleet
 
 DEFAULT_PORT = 8787
 READY_FILE = "demo.ready"
@@ -48,7 +51,7 @@ def demo(
     hosts: Annotated[
         int, typer.Option("--hosts", metavar="N", min=4, max=200, help="Number of demo nodes.")
     ] = _DEFAULT_NODE_COUNT,
-    full: Annotated[bool, typer.Option("--full", help="Add an IPVS director and a VRRP pair to the nodes.")] = False,
+    full: Annotated[bool, typer.Option("--full", help="Add a VRRP pair to the hosts.")] = False,
     playbooks: PlaybooksOption = None,
     state: StateOption = None,
 ) -> None:
@@ -67,11 +70,11 @@ def demo(
 
     async def work() -> None:
         with _exclusive_demo(directory):
-            async with _run_slack_and_hosts(directory, port, hosts, full=full) as (overrides, demo_info):
+            async with _run_slack_and_hosts(directory, port, hosts, full=full) as (overrides, demo_info, fleet):
                 settings = base_settings.model_copy(update=overrides)
                 (directory / "demo.json").write_text(json.dumps(demo_info, indent=2), encoding="utf-8")
                 _write_wrapper_script(directory / COMMAND_FILE, demo_info)
-                await _run_demo(settings, demo_info, directory, open_page=open_page)
+                await _run_demo(settings, demo_info, directory, fleet, open_page=open_page)
 
     run_coroutine(work)
 
@@ -98,18 +101,20 @@ def _exclusive_demo(directory: Path) -> Iterator[None]:
 @asynccontextmanager
 async def _run_slack_and_hosts(
     directory: Path, port: int, node_count: int, *, full: bool
-) -> AsyncIterator[tuple[dict[str, Any], dict[str, Any]]]:
+) -> AsyncIterator[tuple[dict[str, Any], dict[str, Any], "Fleet | None"]]:
+    """Yield the bot's settings, the contents of demo.json, and the fleet, which is None for recorded hosts."""
     terminal.print_note("Starting a local Slack.")
     from bot.app import terminal_actor  # noqa: PLC0415 - the demo's parts load only for the demo
-    from netdiag_demo import Fleet, fleet_unavailable_reason  # noqa: PLC0415
+    from netdiag_demo import Fleet, fleet_unavailable_reason, tour  # noqa: PLC0415
     from netdiag_demo.fleet import control, inventory_files  # noqa: PLC0415
-    from netdiag_demo.fleet.extra_hosts import FULL_DEMO_PARTS, PARTS  # noqa: PLC0415
-    from netdiag_demo.fleet.replay import PREFIX, write_recorded_inventory  # noqa: PLC0415
+    from netdiag_demo.fleet.extra_hosts import DEMO_PARTS, get_part_hosts  # noqa: PLC0415
+    from netdiag_demo.fleet.replay import format_notice, write_recorded_inventory  # noqa: PLC0415
     from netdiag_demo.slack import PEOPLE, LocalSlack, default_channels  # noqa: PLC0415
 
     reason = fleet_unavailable_reason()
-    faulty_host = f"{PREFIX}node-3" if reason else "node-3"
-    hint = f"{faulty_host} is broken: try `/netdiag {faulty_host}`"
+    hint = f"{tour.FAULTY_HOST} is broken: try `/netdiag {tour.FAULTY_HOST}`"
+    if reason is not None:
+        hint += f"\n{format_notice(reason)}"
     demo_channels = [
         replace(channel, purpose=hint) if channel.name == "netops" else channel for channel in default_channels(PEOPLE)
     ]
@@ -134,38 +139,54 @@ async def _run_slack_and_hosts(
             "pid": os.getpid(),
             "state": str(directory / "store"),
             "replayed": reason,
-            "sick": faulty_host,
+            "sick": tour.FAULTY_HOST,
             "command": str(directory / COMMAND_FILE),
             "first_sweep": first_sweep_at.isoformat(),
         }
         if reason is not None:
-            inventory_dir = write_recorded_inventory(directory / "recorded", people)
+            inventory_dir = write_recorded_inventory(directory / "recorded", people, parts=DEMO_PARTS, prefix="")
+            slack.state.suggestions = tour.RECORDED_TOUR
             if full or node_count != _DEFAULT_NODE_COUNT:
                 terminal.print_note("Ignoring --hosts and --full: they do not apply to recorded hosts.")
             inventory_files.write_sweeps(inventory_dir, "alice", channel_ids["netops"], first=first_sweep_at)
-            yield {**overrides, "inventory": inventory_dir}, {**demo_info, "inventory": str(inventory_dir)}
+            yield {**overrides, "inventory": inventory_dir}, {**demo_info, "inventory": str(inventory_dir)}, None
             return
-        extra_host_groups = FULL_DEMO_PARTS if full else ()
-        reason = fleet_unavailable_reason(extra_host_groups)
-        if reason is not None:
-            raise ConfigError(f"--full is not available here: {reason}; the demo works without it")
-        host_count = node_count + sum(len(PARTS[part]) for part in extra_host_groups)
+        parts = _choose_parts(full=full)
+        host_count = node_count + len(get_part_hosts(parts))
         terminal.print_note(f"Starting {host_count} Linux hosts, some of them with faults.")
         fleet_context = Fleet.up(
-            directory / "fleet", hosts=node_count, people=people, parts=extra_host_groups, gate=True
+            directory / "fleet", hosts=node_count, people=people, parts=parts, gate=True, wait_for_guests=False
         )
         async with fleet_context as fleet, control.serve_requests(fleet):
             inventory_dir = fleet.inventory_dir
+            slack.state.suggestions = tour.list_live_tour(fleet)
             inventory_files.write_sweeps(inventory_dir, "alice", channel_ids["netops"], first=first_sweep_at)
             yield (
                 {**overrides, "inventory": inventory_dir},
                 {**demo_info, "inventory": str(inventory_dir), "fleet": fleet.instance},
+                fleet,
             )
     finally:
         await slack.stop()
 
 
-async def _run_demo(settings: Any, demo_info: dict[str, Any], directory: Path, *, open_page: bool) -> None:
+def _choose_parts(*, full: bool) -> tuple[str, ...]:
+    """The groups of hosts to start beside the nodes. Raises ConfigError if `--full` cannot work here."""
+    from netdiag_demo.fleet.extra_hosts import DEMO_PARTS, FULL_DEMO_PARTS, fleet_unavailable_reason  # noqa: PLC0415
+
+    parts = FULL_DEMO_PARTS if full else DEMO_PARTS
+    reason = fleet_unavailable_reason(parts)
+    if reason is None:
+        return parts
+    if full:
+        raise ConfigError(f"--full is not available here: {reason}; the demo works without it")
+    terminal.print_note(f"The demo has no IPVS director on this machine: {reason}")
+    return ()
+
+
+async def _run_demo(
+    settings: Any, demo_info: dict[str, Any], directory: Path, fleet: "Fleet | None", *, open_page: bool
+) -> None:
     from bot.app import open_app  # noqa: PLC0415
     from bot.app.serve import run_bot  # noqa: PLC0415
 
@@ -181,8 +202,8 @@ async def _run_demo(settings: Any, demo_info: dict[str, Any], directory: Path, *
         (directory / READY_FILE).touch()
         if open_page:
             webbrowser.open(demo_info["url"])
-        if not demo_info["replayed"]:
-            await _report_clients(demo_info["fleet"], demo_info["sick"])
+        if fleet is not None:
+            await asyncio.gather(_prepare_director(fleet), _report_clients(fleet.instance, demo_info["sick"]))
 
     terminal.print_note("Starting the bot.")
     async with open_app(settings) as app, asyncio.TaskGroup() as tasks:
@@ -190,6 +211,24 @@ async def _run_demo(settings: Any, demo_info: dict[str, Any], directory: Path, *
         announcer = tasks.create_task(announce())
         await stop.wait()
         announcer.cancel()
+
+
+async def _prepare_director(fleet: "Fleet") -> None:
+    """Give the IPVS director its fault once it has booted. The rest of the demo works without it."""
+    from netdiag_demo import tour  # noqa: PLC0415
+    from netdiag_demo.fleet.faults import inject_fault  # noqa: PLC0415
+    from netdiag_demo.fleet.machine import FleetError  # noqa: PLC0415
+
+    if tour.DIRECTOR not in fleet.hosts:
+        return
+    terminal.print_note(f"The IPVS director {tour.DIRECTOR} is booting in the background.")
+    try:
+        await fleet.wait_for_guests()
+        await inject_fault(fleet, tour.DIRECTOR_FAULT)
+    except (FleetError, TimeoutError) as error:
+        terminal.print_note(f"{tour.DIRECTOR} is not available: {str(error) or 'it did not respond in time'}")
+    else:
+        terminal.print_note(f"{tour.DIRECTOR} is up, and has a stale real server: try /netdiag {tour.DIRECTOR}")
 
 
 async def _report_clients(fleet_id: int, host: str) -> None:
@@ -232,7 +271,7 @@ def _ready_message(demo_info: dict[str, Any]) -> RenderableType:
     command = _demo_command(demo_info["command"])
     first_sweep_at = datetime.fromisoformat(demo_info["first_sweep"]).astimezone()
     third_step = (
-        "Switch to Bob (bottom left), open the thread and approve the fix.\n   Nobody can approve their own request."
+        "Switch to Bob (top right), open the thread and approve the fix.\n   Nobody can approve their own request."
     )
     if demo_info["replayed"]:
         third_step = "Click Evidence to see the measurements behind the diagnosis."
@@ -241,7 +280,8 @@ def _ready_message(demo_info: dict[str, Any]) -> RenderableType:
         "1. Open  ", (demo_info["url"], "bold cyan"), "\n",
         "2. In #netops, as Alice, type  ", (f"/netdiag {faulty_host}", "bold"), "\n",
         f"3. {third_step}\n",
-        f"4. At {first_sweep_at:%H:%M}, a scheduled sweep checks all hosts and posts in #netops.\n\n",
+        "4. Follow the suggestions below the input field to try the other operations.\n",
+        f"5. At {first_sweep_at:%H:%M}, a scheduled sweep checks all hosts and posts in #netops.\n\n",
         ("Ctrl-C stops everything.", "dim"),
     )  # fmt: skip
     if demo_info["replayed"]:

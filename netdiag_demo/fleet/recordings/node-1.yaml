@@ -1,4 +1,4 @@
-host: recorded-node-1
+host: node-1
 taken: '2026-12-26T01:17:17Z'
 root: true
 root_reason: ''
@@ -159,7 +159,7 @@ probes:
     uptime: 17246.5
   identity:
   - text: |
-      hostname=recorded-node-1
+      hostname=node-1
       kernel=7.3.0
       boot_id=00000000-0000-4000-8000-000000000000
       uid=0

@@ -1,4 +1,4 @@
-host: recorded-node-2
+host: node-2
 taken: '2026-12-26T01:17:21Z'
 root: true
 root_reason: ''
@@ -164,7 +164,7 @@ probes:
     uptime: 17249.7
   identity:
   - text: |
-      hostname=recorded-node-2
+      hostname=node-2
       kernel=7.3.0
       boot_id=00000000-0000-4000-8000-000000000000
       uid=0

@@ -1,4 +1,4 @@
-host: recorded-node-3
+host: node-3
 taken: '2026-12-26T01:17:24Z'
 root: true
 root_reason: ''
@@ -209,7 +209,7 @@ probes:
     uptime: 17252.85
   identity:
   - text: |
-      hostname=recorded-node-3
+      hostname=node-3
       kernel=7.3.0
       boot_id=00000000-0000-4000-8000-000000000000
       uid=0

@@ -1,4 +1,4 @@
-host: recorded-node-4
+host: node-4
 taken: '2026-12-26T01:17:27Z'
 root: true
 root_reason: ''
@@ -159,7 +159,7 @@ probes:
     uptime: 17256.11
   identity:
   - text: |
-      hostname=recorded-node-4
+      hostname=node-4
       kernel=7.3.0
       boot_id=00000000-0000-4000-8000-000000000000
       uid=0

@@ -6,6 +6,7 @@ import { blocks } from "./blocks.js";
 import { composer } from "./composer.js";
 import { h, icon, reconcile } from "./dom.js";
 import { drawList } from "./messages.js";
+import { personButton } from "./person_menu.js";
 import { go } from "./route.js";
 import { stick } from "./stick.js";
 import { inChannel, isMember, me, store, title } from "./store.js";
@@ -52,7 +53,7 @@ function homeFrame() {
 function head(room, tab) {
   const menuButton = h("button", { class: "round only-narrow", type: "button", "aria-label": "Open the sidebar", onclick: () => document.body.classList.toggle("sidebar-open") }, icon("menu"));
   const name = room.is_im ? [avatar(store.state.bot.id, "small"), h("h2", {}, store.state.bot.name), h("span", { class: "badge" }, "APP")] : [icon("hash"), h("h2", {}, room.name)];
-  return h("header", { class: "room-head" }, h("div", { class: "room-line" }, menuButton, name, room.is_im ? null : h("span", { class: "topic" }, room.topic?.value), members(room), acting()), room.is_im && store.state.home_tab ? tabs(room, tab) : null);
+  return h("header", { class: "room-head" }, h("div", { class: "room-line" }, menuButton, name, room.is_im ? null : h("span", { class: "topic" }, room.topic?.value), members(room), personButton()), room.is_im && store.state.home_tab ? tabs(room, tab) : null);
 }
 
 function members(room) {
@@ -61,10 +62,6 @@ function members(room) {
   const here = room.members.includes(bot.id);
   const label = `${room.members.length} members${here ? "" : `; ${bot.name} is not in this channel`}`;
   return h("span", { class: "members", title: label, "aria-label": label, role: "img" }, h("span", { class: "stack" }, room.members.slice(0, 3).map((id) => avatar(id, "tiny"))), h("span", {}, room.members.length));
-}
-
-function acting() {
-  return h("span", { class: "acting-chip", title: "You act as this person" }, avatar(me(), "tiny"), h("span", {}, store.state.people[me()].real_name));
 }
 
 function tabs(room, tab) {

@@ -5,6 +5,7 @@ import { avatar } from "./avatar.js";
 import { h, icon } from "./dom.js";
 import { toast } from "./popover.js";
 import { store } from "./store.js";
+import { markDone, suggestionButtons } from "./suggestions.js";
 
 /** Creates the input field for a channel, or for a thread in it. */
 export function composer(room, thread, label) {
@@ -26,7 +27,15 @@ export function composer(room, thread, label) {
   const hint = h("div", { class: "usage", role: "status", hidden: true });
   const sendButton = h("button", { class: "send", type: "submit", "aria-label": "Send", title: "Send (Enter)" }, icon("send"));
   const keys = h("span", { class: "keys" }, h("kbd", {}, "Enter"), " to send · ", h("kbd", {}, "Shift+Enter"), " for a new line", thread ? null : [" · ", h("kbd", {}, "/"), " for commands"]);
-  const form = h("form", { class: "composer", autocomplete: "off" }, popup, hint, area, h("div", { class: "composer-foot" }, keys, sendButton));
+  const hasSuggestions = store.state.suggestions.length > 0 && !thread && !room.is_im;
+  const suggestions = h("span", { class: "suggestions" }, hasSuggestions ? suggestionButtons(fill) : null);
+  const form = h("form", { class: "composer", autocomplete: "off" }, popup, hint, area, h("div", { class: "composer-foot" }, hasSuggestions ? suggestions : keys, sendButton));
+
+  function fill(command) {
+    area.value = command;
+    changed();
+    area.focus();
+  }
 
   function changed() {
     store.drafts.set(key, area.value);
@@ -90,6 +99,8 @@ export function composer(room, thread, label) {
     if (!text) return;
     area.value = "";
     changed();
+    markDone(text);
+    if (hasSuggestions) suggestions.replaceChildren(...suggestionButtons(fill));
     const answer = await act("say", { channel: room.id, text, thread_ts: thread });
     // Slackbot reports failed commands in the channel. Other errors are shown here.
     if (!answer.ok && !text.startsWith("/")) {

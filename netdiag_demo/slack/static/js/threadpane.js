@@ -3,6 +3,7 @@
 import { composer } from "./composer.js";
 import { h, icon } from "./dom.js";
 import { article, drawList } from "./messages.js";
+import { personButton } from "./person_menu.js";
 import { go } from "./route.js";
 import { stick } from "./stick.js";
 import { inThread, isMember, me, messages, store, title } from "./store.js";
@@ -42,7 +43,7 @@ function frame(room, ts) {
   const close = () => go({ channel: room.id, tab: store.route.tab });
   const foot = room.is_im || isMember(room) ? composer(room, ts, "Reply…") : null;
   return [
-    h("header", { class: "thread-head" }, h("h2", {}, "Thread"), h("span", { class: "thread-where" }, title(room)), h("button", { class: "round", type: "button", "aria-label": "Close thread", onclick: close }, icon("close"))),
+    h("header", { class: "thread-head" }, h("h2", {}, "Thread"), h("span", { class: "thread-where" }, title(room)), personButton(), h("button", { class: "round", type: "button", "aria-label": "Close thread", onclick: close }, icon("close"))),
     h(
       "div",
       { class: "thread-scroll" },
