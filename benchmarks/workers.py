@@ -18,6 +18,7 @@ from benchmarks._figures import Result, Table, format_number
 from benchmarks._replayed import write_inventory
 
 databases: Any = import_module("tests.adapters.store.databases")
+needs: Any = import_module("tests.needs")
 """Starts the PostgreSQL of Debian's package."""
 TITLE = "A sweep by several workers"
 ROOT = Path(__file__).parents[1]
@@ -42,7 +43,8 @@ def missing() -> str | None:
     """Why this benchmark cannot run here, or None."""
     if find_spec("procrastinate") is None:
         return "procrastinate is not installed"
-    return databases.explain_missing_postgresql() or None
+    reason: str | None = needs.explain_unmet("postgresql")
+    return reason
 
 
 def measure(effort: Effort, on_progress: ProgressPrinter) -> Result:

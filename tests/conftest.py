@@ -6,7 +6,6 @@ import functools
 import gc
 import logging
 import os
-import shutil
 import signal
 import subprocess
 import tempfile
@@ -27,8 +26,7 @@ from bot.core.visit.probe import Probe
 from bot.core.visit.program import section_seconds
 from netdiag_demo.slack import DeliveryTiming
 from netdiag_demo.slack import local as local_slack
-
-pytest_plugins = ["tests.needs"]
+from tests.needs import find_browser
 
 # A slow example on a busy machine is not a failure. Each run tries the same examples; `HYPOTHESIS_PROFILE=thorough`
 # tries many others.
@@ -162,21 +160,13 @@ def screenshot_dir() -> Path | None:
     return directory
 
 
-def find_chromium() -> str:
-    """The path of a browser; the test is skipped without one. The headless shell takes half of the CPU time."""
-    paths = filter(
-        None, map(shutil.which, ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"))
-    )
-    return next(paths, None) or pytest.skip("no chromium on PATH (Debian: apt-get install chromium-headless-shell)")
-
-
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def browser() -> AsyncIterator[Browser]:
     """Headless Chromium from PATH, one for all tests of a module, which run in its event loop:
-    `pytest.mark.asyncio(loop_scope="module")`. Without one they are skipped.
+    `pytest.mark.asyncio(loop_scope="module")`.
     """
     async with async_playwright() as playwright:
-        chromium = await playwright.chromium.launch(executable_path=find_chromium(), args=CHROMIUM_ARGS)
+        chromium = await playwright.chromium.launch(executable_path=find_browser(), args=CHROMIUM_ARGS)
         yield chromium
         await chromium.close()
 

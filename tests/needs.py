@@ -10,6 +10,7 @@ A requirement is a key of `CHECKS`, or else the name or path of a program.
 import functools
 import os
 import shutil
+import subprocess
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
@@ -47,9 +48,26 @@ def find_postgresql() -> Path | None:
     return max(versions, key=lambda file: int(file.parts[-3])).parent if versions else None
 
 
+def explain_missing_browser() -> str | None:
+    """Whether a message fits on a phone depends on the font, so the tests use Slack's."""
+    if not find_browser():
+        return "needs Chromium"
+    if not any(Path("/usr/share/fonts").rglob("Lato-Regular.*")):
+        return "needs the font Lato"
+    return None
+
+
+def explain_missing_namespaces() -> str | None:
+    command = ["unshare", "--net", "--pid", "--mount", "--fork", "--mount-proc", "ip", "link"]
+    result = subprocess.run(command, capture_output=True, text=True, check=False)
+    return f"needs root, namespaces and iproute2: {result.stderr.strip()}" if result.returncode else None
+
+
 CHECKS: Mapping[str, Callable[[], str | None]] = {
     "root": lambda: None if os.geteuid() == 0 else "needs root",
-    "browser": lambda: None if find_browser() else "needs Chromium",
+    "namespaces": explain_missing_namespaces,
+    "tun": lambda: None if Path("/dev/net/tun").exists() else "needs /dev/net/tun",
+    "browser": explain_missing_browser,
     "postgresql": lambda: None if find_postgresql() else "needs PostgreSQL",
     "fleet": fleet_unavailable_reason,
     **{f"fleet:{part}": functools.partial(fleet_unavailable_reason, [part]) for part in PARTS},

@@ -1,7 +1,4 @@
-"""Retakes the screenshots in the README and the manual by running browser tests: `make pictures`.
-
-With the font Lato, they look like Slack (Debian: apt-get install fonts-lato).
-"""
+"""Retakes the screenshots in the README and the manual by running browser tests: `make pictures`."""
 
 import os
 import subprocess

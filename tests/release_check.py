@@ -77,7 +77,7 @@ def list_supported_pythons() -> list[str]:
 
 def list_parts() -> dict[str, list[str]]:
     """The command of each part, in the order in which they run."""
-    parts = {"lint": ["make", "lint"]}
+    parts = {"lint": ["make", "lint", "lint-system"]}
     oldest, *_, newest = list_supported_pythons()
     parts[f"python{oldest}"] = ["make", "test-python", f"VERSION={oldest}"]
     parts[f"python{newest}"] = ["make", "coverage", f"VERSION={newest}"]

@@ -10,7 +10,6 @@ import json
 import os
 import re
 import shlex
-import shutil
 import socket
 import subprocess
 import sys
@@ -320,16 +319,16 @@ def unit(tmp_path: Path) -> Path:
 
 
 def analyze(*args: str) -> "subprocess.CompletedProcess[str]":
-    if shutil.which("systemd-analyze") is None:
-        pytest.skip("no systemd-analyze on PATH (Debian: apt-get install systemd)")
     return subprocess.run(["systemd-analyze", *args], check=False, capture_output=True, text=True)
 
 
+@pytest.mark.needs("systemd-analyze")
 def test_unit_passes_systemd_analyze_verify(unit: Path) -> None:
     result = analyze("verify", "--man=no", str(unit))
     assert (result.returncode, result.stderr.strip()) == (0, "")
 
 
+@pytest.mark.needs("systemd-analyze")
 def test_unit_has_a_low_systemd_exposure_score(unit: Path) -> None:
     result = analyze("security", "--offline=true", "--no-pager", str(unit))
     match = re.search(r"Overall exposure level for \S+: ([\d.]+)", result.stdout)
@@ -364,9 +363,8 @@ def test_alert_rules_use_existing_metrics_and_labels(rule: dict[str, Any]) -> No
     assert rule["labels"]["severity"] in ("critical", "warning")
 
 
+@pytest.mark.needs("promtool")
 def test_alert_rules_pass_their_promtool_tests() -> None:
-    if shutil.which("promtool") is None:
-        pytest.skip("no promtool on PATH (Debian: apt-get install prometheus)")
     argv = ["promtool", "test", "rules", str(ROOT / "tests" / "prometheus_rules.yaml")]
     result = subprocess.run(argv, check=False, capture_output=True, text=True)
     assert result.returncode == 0, result.stdout + result.stderr

@@ -96,7 +96,7 @@ def test_the_probe_of_a_package_is_found_and_reads_this_host(checkout: Path) -> 
     assert host["healthy"] == ["disk-fails"]
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a network namespace of its own")
+@pytest.mark.needs("root")
 def test_the_finding_its_offer_and_the_command_work_on_a_kernel(checkout: Path) -> None:
     lower_ttl_script = "sysctl -qw net.ipv4.ip_default_ttl=8 && exec python -m bot"
     netdiag = ["unshare", "--net", "sh", "-c", lower_ttl_script.replace("python", sys.executable) + ' "$@"', "sh"]

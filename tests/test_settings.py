@@ -114,7 +114,7 @@ def test_machine_wide_settings_file_is_the_fallback(tmp_path: Path, monkeypatch:
     assert load_settings(environ={}).state != loaded_settings.state
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as another user")
+@pytest.mark.needs("root")
 def test_settings_load_from_an_inaccessible_working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """`sudo -u netdiag netdiag doctor` is typed in root's home directory."""
     make_world_readable(tmp_path)

@@ -13,7 +13,6 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
-from shutil import which
 from subprocess import PIPE, Popen
 from typing import Any
 
@@ -68,6 +67,7 @@ from tests.fakes.alerts import make_body
 from tests.fakes.approval import build_change, make_conditions, make_plan
 from tests.fakes.gate import make_change
 from tests.fakes.hostile_text import NAMES, find_control_characters, find_unescaped_markup, join_runs, texts
+from tests.shells import EACH_SHELL_NAME, SHELLS
 
 ROOT = Path(__file__).parents[1]
 CASES = Path(__file__).parent / "probes" / "cases"
@@ -203,7 +203,6 @@ for line in sys.stdin:
     print(json.dumps([began, said]), flush=True)
 """
 """A process that takes each name that it is sent, runs a command, and prints its own start time and the output."""
-SHELLS = {name: argv for name, *argv in (["dash"] * 2, ["bash"] * 2, ["busybox", "busybox", "sh"]) if which(name)}
 
 
 @contextmanager
@@ -225,7 +224,8 @@ def named_process(*command: str) -> Iterator[tuple[Popen[str], Callable[[str], t
         process.stdin.close()
 
 
-@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize("shell", EACH_SHELL_NAME)
+@pytest.mark.needs("ip")
 def test_visit_finds_its_ssh_connection_despite_odd_ancestor_names(shell: str) -> None:
     nonce = "0" * 32
     program = compose_program([units.PROBE], nonce=nonce, window=0.2)
@@ -245,7 +245,7 @@ def test_visit_finds_its_ssh_connection_despite_odd_ancestor_names(shell: str) -
             assert (connection.peer, connection.port, connection.device) == ("127.0.0.1", 22, "lo")
 
 
-@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize("shell", EACH_SHELL_NAME)
 def test_a_change_finds_its_process_whatever_its_name(shell: str) -> None:
     # tests/probes/test_pid_files.py covers the search for the pid.
     find_service = READ_MAIN_PROCESS.replace(LIST_PID_FILES, 'list_pid_files() { echo "web $1"; }\n')

@@ -8,6 +8,8 @@ from tests.accuracy.description import Description
 from tests.accuracy.engineer import Document, Engineer
 from tests.accuracy.site import START_SECONDS, Namespace, build_site, unavailable_reason
 
+pytestmark = pytest.mark.needs("fleet")
+
 NODES = (1, 2, 3)
 CLEAR_OVERLAY_SCRIPT = "ip route flush root 10.244.0.0/16 proto boot; ip link del flannel.1 || :"
 # The default gateway is outside the inventory, as in a cloud, and does not route the containers' networks.

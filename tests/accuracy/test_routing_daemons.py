@@ -12,6 +12,8 @@ from tests.accuracy.description import Description
 from tests.accuracy.engineer import Document, Engineer
 from tests.accuracy.site import START_SECONDS, Namespace, Site, build_site, unavailable_reason
 
+pytestmark = pytest.mark.needs("fleet")
+
 # gw-2 is also the server. It does not forward, which must not be mistaken for the cause.
 SITE = """
 clients:

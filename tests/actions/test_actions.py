@@ -44,7 +44,7 @@ from bot.probes.unit_details import UnitDetailsFacts
 from bot.probes.units import Unit, UnitsFacts
 from tests import snapshots
 from tests.fakes.approval import build_change
-from tests.fakes.host import SHELLS
+from tests.shells import EACH_SHELL
 
 CATALOG = actions.catalog()
 PROBES = probes.catalog()
@@ -495,7 +495,7 @@ echo "  -> 10.0.2.2:80  Masq 1 $ACTIVE 0"
 """
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 @pytest.mark.parametrize(
     ("script", "server", "active", "says"),
     [
@@ -526,7 +526,7 @@ TCP 14:58  ESTABLISHED 10.0.1.2:40001     10.9.0.1:6379      10.0.3.2:80
 """
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 @pytest.mark.parametrize(
     ("table", "server", "error"),
     [
@@ -549,7 +549,7 @@ FAKE_SLEEP = 'n=0; sleep() { n=$((n + ${GROWS:-0})); [ -z "$GROWS" ] || echo "1 
 """Replaces sleep: while the script sleeps, the process waits this many nanoseconds for a CPU."""
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 @pytest.mark.parametrize(
     ("grows", "says"),
     [("0", ""), ("999999999", ""), ("4300000000", "it still waited 4300 ms of 40 s for a CPU"), ("", "")],
@@ -565,7 +565,7 @@ def test_cpu_wait_check_fails_if_the_process_is_still_starved(
     assert (result.returncode, result.stderr.strip()) == (int(bool(says)), says)
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 @pytest.mark.parametrize(
     ("module", "file", "text", "says"),
     [
@@ -592,7 +592,7 @@ def test_a_module_is_not_unloaded_with_interfaces_that_are_in_use(  # noqa: PLR0
     )
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 @pytest.mark.parametrize(
     ("before", "written", "removed"),
     [(None, "a = 8", None), ("a = 8", "a = 8", None), ("a = 9", "a = 9", "a = 9")],

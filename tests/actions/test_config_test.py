@@ -1,7 +1,5 @@
 """A restart first tests the configuration of a real nginx or HAProxy, in root mode and through the gate."""
 
-import os
-import shutil
 import subprocess
 from collections.abc import Callable, Iterator
 
@@ -15,10 +13,7 @@ from bot.probes import unit_details
 from tests.actions.test_restart_by_pid_file import Host, apply
 
 __all__ = ["apply"]
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not all(map(shutil.which, ("service", "nginx", "haproxy"))),
-    reason="needs root, service, nginx and haproxy",
-)
+pytestmark = pytest.mark.needs("root", "service", "nginx", "haproxy")
 SITE_CONFIG_PATH = "/run/conf/site.cfg"
 NGINX = "nginx -e stderr -c /run/nginx.conf"
 HAPROXY = "haproxy -D -f /run/haproxy.cfg -f /run/conf -p /run/shop.pid"

@@ -24,10 +24,7 @@ from tests.actions.test_actions import make_blank_facts, make_namespace
 from tests.actions.test_on_real_kernels import make_plan, make_snapshot
 from tests.fakes.host import FileHost
 
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not Path("/dev/net/tun").exists(),
-    reason="creating a tap interface needs root and /dev/net/tun",
-)
+pytestmark = pytest.mark.needs("namespaces", "tun")
 
 HOLD_TAP = """
 import fcntl, os, signal, struct, sys

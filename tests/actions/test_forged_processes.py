@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from bot.actions.container_restart import READ_STATE
-from tests.fakes.host import SHELLS
+from tests.shells import EACH_SHELL_NAME, SHELLS
 
 
 def run_script(shell: str, script: str, *arguments: str) -> str:
@@ -14,7 +14,7 @@ def run_script(shell: str, script: str, *arguments: str) -> str:
     return subprocess.run(argv, capture_output=True, text=True, check=False).stdout.strip()
 
 
-@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize("shell", EACH_SHELL_NAME)
 @pytest.mark.parametrize(
     ("parent", "state"),
     [

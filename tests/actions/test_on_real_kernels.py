@@ -34,9 +34,7 @@ KEY = "net.core.somaxconn"
 NO_SSH_CONNECTION = SshConnection(processes=[], netns="", port=0, peer="", device="")
 """No connection that these changes could cut."""
 
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not shutil.which("nsenter"), reason="namespaces are made and entered as root"
-)
+pytestmark = pytest.mark.needs("root", "nsenter", "service")
 
 
 def read_start_time(pid: int) -> int:
@@ -409,8 +407,6 @@ def sysv_host(tmp_path: Path) -> Iterator[FileHost]:
     """A host with one running sysv service."""
     script = Path("/etc/init.d/netdiag-test-shop")
     pidfile = Path("/run/netdiag-test-shop.pid")
-    if not shutil.which("service") or not script.parent.is_dir():
-        pytest.skip("this machine has no init scripts")
     host = FileHost(tmp_path)
     for path, text in ((script, INIT_SCRIPT.format(root=tmp_path)), (tmp_path / "daemon", DAEMON)):
         path.write_text(text)

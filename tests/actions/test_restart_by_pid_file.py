@@ -1,7 +1,5 @@
 """A restart finds a real daemon by a pid file in its user's directory, in root mode and through the gate."""
 
-import os
-import shutil
 import subprocess
 import time
 from collections.abc import Callable, Iterator
@@ -16,12 +14,11 @@ from bot.core.gate.change_requests import format_change_request
 from bot.core.visit.probe import Facts, Reading
 from bot.probes import units
 from tests.actions.test_on_real_kernels import CATALOG, NO_SSH_CONNECTION, make_plan, make_snapshot
-from tests.fakes.gate import SYSTEMS, GateHost, make_change
-from tests.fakes.host import NONCE, SHELLS, FileHost
+from tests.fakes.gate import GateHost, make_change
+from tests.fakes.host import NONCE, FileHost
+from tests.shells import SHELLS, SYSTEMS, mark_programs
 
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not all(map(shutil.which, ("service", "setpriv"))), reason="needs root, service and setpriv"
-)
+pytestmark = pytest.mark.needs("root", "service", "setpriv")
 PID_FILE = "/run/shop/15-main.pid"
 INIT_SCRIPT = f"""#!/bin/sh
 [ "$1" = start ] || kill "$(cat /run/daemon)"
@@ -59,7 +56,13 @@ def host() -> Iterator[Host]:
         yield Host(("nsenter", "-t", str(namespace_process.pid), "-m"))
 
 
-@pytest.fixture(params=[f"{mode} {system}" for mode in ("root", "gate") for system in SYSTEMS])
+@pytest.fixture(
+    params=[
+        pytest.param(f"{mode} {name}", marks=mark_programs(*programs))
+        for mode in ("root", "gate")
+        for name, programs in SYSTEMS.items()
+    ]
+)
 def apply(request: pytest.FixtureRequest, host: Host, tmp_path: Path) -> Iterator[Callable[[Plan], HostResponse]]:
     mode, system = request.param.split()
     if mode == "root":

@@ -1,7 +1,6 @@
 """Applies and rolls back routes, routing rules, link attributes and sysctls in a real network namespace."""
 
 import os
-import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -23,9 +22,7 @@ from tests.actions.test_on_real_kernels import CATALOG, NO_SSH_CONNECTION, make_
 from tests.fakes.host import FileHost, wait_until
 
 __all__ = ["space"]
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not shutil.which("ethtool"), reason="namespaces are made and entered as root"
-)
+pytestmark = pytest.mark.needs("root", "ethtool")
 
 NETWORK_SETUP = """link add br0 type bridge
 link add name va type veth peer name vb

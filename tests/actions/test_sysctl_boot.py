@@ -17,7 +17,7 @@ from bot.core.change.change import Plan
 from bot.core.visit.probe import Reading
 from bot.probes import sysctl_boot
 from tests.actions.test_actions import make_snapshot
-from tests.fakes.host import SHELLS
+from tests.shells import EACH_SHELL_NAME, SHELLS
 
 KEY = "net.core.somaxconn"
 NETDIAG_DROP_IN = f"/etc/sysctl.d/zz-netdiag-{KEY}.conf"
@@ -96,7 +96,7 @@ def test_a_change_names_the_line_that_resets_it_at_boot(tmp_path: Path, files: F
     assert planned.keep == (f"{source} at boot." if source else NOT_SET_AT_BOOT)
 
 
-@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize("shell", EACH_SHELL_NAME)
 def test_a_value_that_is_set_at_boot_needs_no_warning(tmp_path: Path, shell: str) -> None:
     planned = plan_sysctl_set(tmp_path, {**DEBIAN_12, **UFW_ON}, shell, value="8192")
     assert isinstance(planned, Plan)

@@ -1,6 +1,5 @@
 """A network change keeps SSH sessions and established connections working, and its rollback restores stacked MTUs."""
 
-import os
 import shutil
 import subprocess
 import sys
@@ -16,10 +15,11 @@ from bot.core.change.host_response import Applied, FailedOnHost, HostResponse
 from bot.probes.netns import Namespace
 from tests.actions.test_on_real_kernels import NO_SSH_CONNECTION, open_namespace, space
 from tests.actions.test_routes_on_real_kernels import plan_action, read_logins, read_net_config, run_in_netns
-from tests.fakes.host import SHELLS, FileHost, wait_until
+from tests.fakes.host import FileHost, wait_until
+from tests.shells import SHELLS
 
 __all__ = ["space"]
-pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("sshd"), reason="needs root and sshd")
+pytestmark = pytest.mark.needs("root", "sshd")
 
 Start = Callable[..., None]
 

@@ -4,13 +4,11 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.adapters.store.databases import cluster, explain_missing_postgresql
+from tests.adapters.store.databases import cluster
 
 
 @pytest.fixture(scope="session")
 def postgresql() -> Iterator[str]:
-    """The URL of a server. If none can be started, the test is skipped with the reason."""
-    if reason := explain_missing_postgresql():
-        pytest.skip(reason)
+    """The URL of a server."""
     with cluster() as url:
         yield url

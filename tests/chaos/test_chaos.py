@@ -4,7 +4,6 @@ from pathlib import Path
 
 import pytest
 
-from netdiag_demo import fleet_unavailable_reason
 from tests.chaos.campaign import POINTS, Campaign
 
 QUICK_POINTS = (
@@ -19,9 +18,8 @@ QUICK_POINTS = (
 )
 
 
+@pytest.mark.needs("fleet")
 async def test_changes_stay_correct_under_injected_failures(tmp_path: Path) -> None:
-    if reason := fleet_unavailable_reason():
-        pytest.skip(reason)
     points = [point for point in POINTS if point.name in QUICK_POINTS]
     assert len(points) == len(QUICK_POINTS)
     async with Campaign.open(tmp_path, seed=1, hosts=len(points)) as campaign:

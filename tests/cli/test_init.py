@@ -38,7 +38,6 @@ from tests.adapters.ssh.servers import (
     fingerprint,
     public_key,
     sshd,
-    unavailable_reason,
 )
 from tests.cli.conftest import Netdiag
 
@@ -60,8 +59,6 @@ def fresh_netdiag(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, netdiag: Netd
 @pytest.fixture
 def two_servers(tmp_path: Path) -> Iterator[tuple[Sshd, Sshd]]:
     """Two hosts that accept the same key, which ssh uses by default."""
-    if unavailable_reason():
-        pytest.skip(unavailable_reason())
     (tmp_path / ".ssh").mkdir(exist_ok=True)
     with sshd(tmp_path / "one") as first_server, sshd(tmp_path / "two") as two_servers:
         two_servers.authorize(first_server.key)
@@ -83,6 +80,7 @@ def write_known_hosts(home: Path, *hosts: tuple[int, Path]) -> None:
     (home / ".ssh/known_hosts").write_text("".join(f"[127.0.0.1]:{port} {public_key(key)}\n" for port, key in hosts))
 
 
+@pytest.mark.needs("sshd")
 def test_init_sets_up_only_hosts_with_a_confirmed_host_key(
     fresh_netdiag: Netdiag, two_servers: tuple[Sshd, Sshd], tmp_path: Path, doctor_targets: list[str]
 ) -> None:
@@ -166,6 +164,7 @@ def test_fingerprint_after_a_host_name_applies_only_to_that_host(tmp_path: Path,
     assert not fingerprints.confirm((host or "any",), FINGERPRINT_B)
 
 
+@pytest.mark.needs("sshd")
 def test_host_behind_a_jump_host_is_checked_once_both_keys_are_confirmed(
     fresh_netdiag: Netdiag, two_servers: tuple[Sshd, Sshd], monkeypatch: pytest.MonkeyPatch, doctor_targets: list[str]
 ) -> None:
@@ -300,6 +299,7 @@ def test_users_are_parsed_with_slack_ids_and_the_first_gets_the_local_login() ->
             parse_people(text, "al")
 
 
+@pytest.mark.needs("sshd")
 def test_the_gate_is_the_default_answer_and_its_installer_the_next_step(
     fresh_netdiag: Netdiag,
     two_servers: tuple[Sshd, Sshd],
@@ -329,6 +329,7 @@ def test_the_gate_is_the_default_answer_and_its_installer_the_next_step(
     ("old", "name"),
     [("{}", "id_netdiag"), ("{gate: true, key: ~/.ssh/id_ed25519}", "id_netdiag"), ("{gate: true, key: ~/bot}", "bot")],
 )
+@pytest.mark.needs("sshd")
 def test_a_new_gate_host_gets_a_dedicated_key_and_the_others_keep_theirs(
     fresh_netdiag: Netdiag, old: str, name: str
 ) -> None:

@@ -86,7 +86,7 @@ def test_unused_default_store_is_rejected_if_another_store_exists(
     assert netdiag("changes", "list", "--state", str(home)).exit_code == 0
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as another user")
+@pytest.mark.needs("root")
 def test_inaccessible_state_directory_names_who_can_open_it(tmp_path: Path) -> None:
     make_world_readable(tmp_path)
     (tmp_path / "state").mkdir()

@@ -137,6 +137,7 @@ async def test_a_failing_inventory_program_hides_the_password(tmp_path: Path, pr
     assert f"cannot connect to http://***@{proxy.address}" in output
 
 
+@pytest.mark.needs("git")
 async def test_a_git_pack_hides_its_token(tmp_path: Path, proxy: Proxy, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("https_proxy", f"http://user:{SECRET}@{proxy.address}")
     pack = GitPackSpec(git=f"https://{SECRET}@upstream.invalid/packs.git", commit="a" * 40)

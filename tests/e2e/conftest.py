@@ -2,7 +2,6 @@
 
 import json
 import os
-import shutil
 import subprocess
 import sys
 import time
@@ -14,7 +13,7 @@ import pytest
 import pytest_asyncio
 import yaml
 
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
 from netdiag_demo.fleet.inventory_files import ADMIN_KEY
 from tests.e2e.deployment import PEOPLE, Deployment, open_deployment
 
@@ -121,10 +120,7 @@ def stop_demo(process: subprocess.Popen[bytes]) -> int:
 
 @pytest.fixture
 def demo(tmp_path: Path) -> Iterator[Demo]:
-    """A demo with real hosts; skipped, with the reason, where this machine cannot run them."""
-    reason = fleet_unavailable_reason() or (None if shutil.which("ssh") else "no ssh client")
-    if reason:
-        pytest.skip(reason)
+    """A demo with real hosts."""
     process, instance = start_demo(tmp_path)
     try:
         yield instance
@@ -135,12 +131,10 @@ def demo(tmp_path: Path) -> Iterator[Demo]:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
-    """Five hosts, of which node-3 and node-4 are faulty; skipped, with the reason, where this machine cannot run them.
+    """Five hosts, of which node-3 and node-4 are faulty.
 
     Tests that use it run in the event loop of their module, and leave the hosts as they were.
     """
-    if reason := fleet_unavailable_reason():
-        pytest.skip(reason)
     async with Fleet.up(tmp_path_factory.mktemp("fleet"), hosts=5, people=PEOPLE) as fleet:
         yield fleet
 

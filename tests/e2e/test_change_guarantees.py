@@ -7,7 +7,7 @@ import pytest
 from bot.core.change.approval import ChangeState, Declined, Transitioned
 from tests.e2e.deployment import Deployment
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 
 
 async def test_manual_change_after_the_proposal_makes_it_stale(deployment: Deployment) -> None:

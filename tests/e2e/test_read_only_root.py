@@ -74,9 +74,7 @@ def python(place: Path) -> Path:
 
 @pytest.fixture
 def sandbox(python: Path, place: Path) -> dict[str, str]:
-    """The environment of a process that may write to two directories; skipped where that cannot be set up."""
-    if os.geteuid() != 0 or not all(map(shutil.which, ("unshare", "setpriv", "mount"))):
-        pytest.skip("needs root, unshare, setpriv and mount")
+    """The environment of a process that may write to two directories."""
     state = place / "state"
     scratch = place / "scratch"
     inventory = place / "inventory"
@@ -116,6 +114,7 @@ def run(python: Path, env: dict[str, str], *words: str) -> "subprocess.Completed
     return subprocess.run(command(python, *words), env=env, cwd="/", check=False, capture_output=True, text=True)
 
 
+@pytest.mark.needs("namespaces")
 def test_sandbox_blocks_writes_outside_its_writable_directories(python: Path, sandbox: dict[str, str]) -> None:
     write_script = "import os, sys; print(os.getuid()); open(sys.argv[1], 'w')"
     for path in ("/x", "/tmp/x", "/var/tmp/x", "/dev/shm/x", str(python.parent / "x"), str(ROOT / "x")):
@@ -126,6 +125,7 @@ def test_sandbox_blocks_writes_outside_its_writable_directories(python: Path, sa
     assert run(python, sandbox, "-c", write_script, f"{sandbox['STATE']}/x").returncode == 0
 
 
+@pytest.mark.needs("namespaces")
 def test_run_command_works_on_a_read_only_root(python: Path, sandbox: dict[str, str]) -> None:
     result = run(python, sandbox, "-m", "bot", "run", "here", "clock", "--format", "json")
     assert result.returncode in (0, 1, 3), result.stderr
@@ -161,6 +161,7 @@ def test_the_demo_comes_with_the_package(python: Path) -> None:
     assert all(Path(file).is_relative_to(python.parents[1]) for file in files)
 
 
+@pytest.mark.needs("namespaces")
 def test_charts_render_on_a_read_only_root(python: Path, sandbox: dict[str, str]) -> None:
     chart_script = (
         "import io; from matplotlib.backends.backend_agg import FigureCanvasAgg; from matplotlib.figure import Figure\n"
@@ -171,6 +172,7 @@ def test_charts_render_on_a_read_only_root(python: Path, sandbox: dict[str, str]
     assert result.stdout.strip() == "b'PNG'", result.stderr
 
 
+@pytest.mark.needs("namespaces")
 async def test_bot_serves_and_stops_cleanly_on_a_read_only_root(
     python: Path, sandbox: dict[str, str], unused_tcp_port: int
 ) -> None:

@@ -12,7 +12,7 @@ import pytest
 from bot.core.change.approval import ChangeState
 from tests.e2e.deployment import Deployment, wait_until
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 
 
 async def test_host_cut_off_after_the_write_rolls_back_automatically(

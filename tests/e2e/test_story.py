@@ -12,8 +12,11 @@ from playwright.sync_api import Browser, Locator, Page, ViewportSize, expect, sy
 
 from netdiag_demo.fleet.disk import find_python
 from tests import phrases
-from tests.conftest import CHROMIUM_ARGS, find_chromium
+from tests.conftest import CHROMIUM_ARGS
 from tests.e2e.conftest import Demo
+from tests.needs import find_browser
+
+pytestmark = pytest.mark.needs("browser", "fleet", "ssh")
 
 TIMEOUT_MS = 120_000  # milliseconds: a visit takes its window, a change its confirmation, and the machine may be busy
 VIEWPORT: ViewportSize = {"width": 1440, "height": 1000}
@@ -23,7 +26,7 @@ PHONE: ViewportSize = {"width": 390, "height": 844}
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Browser]:
     with sync_playwright() as playwright:
-        chromium = playwright.chromium.launch(executable_path=find_chromium(), args=CHROMIUM_ARGS)
+        chromium = playwright.chromium.launch(executable_path=find_browser(), args=CHROMIUM_ARGS)
         yield chromium
         chromium.close()
 

@@ -17,7 +17,9 @@ import pytest
 
 from bot.app import open_app
 from bot.settings import Settings
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
+
+pytestmark = pytest.mark.needs("fleet")
 
 ROOT = Path(__file__).parents[2]
 PEOPLE = {"alice": {"terminal": "root"}, "bob": {"terminal": "daemon"}}
@@ -82,8 +84,6 @@ def shared() -> Iterator[Path]:
 
 @pytest.fixture
 async def deployment(shared: Path) -> AsyncIterator[Deployment]:
-    if reason := fleet_unavailable_reason():
-        pytest.skip(reason)
     async with Fleet.up(shared / "fleet", people=PEOPLE) as fleet:
         for path in (shared / "fleet", fleet.inventory_dir):
             os.chmod(path, 0o755)

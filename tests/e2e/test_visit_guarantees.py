@@ -16,7 +16,7 @@ from bot.core.visit.program import with_dependencies
 from bot.probes import catalog
 from tests.e2e.deployment import Deployment
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 
 FAILURE_MODE_BY_HOST = {"node-3": "slow", "node-4": "flood", "node-5": "garbage"}
 

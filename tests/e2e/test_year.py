@@ -8,8 +8,7 @@ from tests.e2e import year
 
 
 @pytest.mark.slow
+@pytest.mark.needs("namespaces", "sshd")
 def test_manual_commands_work_through_a_simulated_year_of_operations(tmp_path: Path) -> None:
-    if reason := year.unavailable_reason():
-        pytest.skip(reason)
     result = year.start(tmp_path, capture_output=True, text=True)
     assert result.returncode == 0, result.stdout + result.stderr

@@ -33,6 +33,7 @@ from tests.e2e.machine import (
     set_up,
 )
 from tests.e2e.manual import CHECKOUT_COMMAND, ROOT, Operator, find_command
+from tests.needs import explain_unmet
 
 INSTALL = {
     "pipx": (("install.md", "pipx install"), ("install.md", "pipx inject netdiag-fleet asyncpg")),
@@ -123,7 +124,7 @@ class Year:
 
     def reboot_before_postgresql(self) -> None:
         """The store is migrated to PostgreSQL, which then starts later than the bot."""
-        if reason := databases.explain_missing_postgresql():
+        if reason := explain_unmet("postgresql"):
             print(f"left out: {reason}")
             return
         original_settings = self.settings.read_text()
@@ -190,7 +191,7 @@ def unavailable_reason() -> str:
     unshare = ("unshare", "--net", "--mount", "--pid", "--fork", "--mount-proc")
     if subprocess.run([*unshare, "true"], capture_output=True, check=False).returncode:
         return "this machine does not allow new network and mount namespaces; are you root?"
-    return servers.unavailable_reason()
+    return explain_unmet("sshd") or ""
 
 
 def start(

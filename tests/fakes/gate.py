@@ -11,13 +11,7 @@ from bot.adapters.ssh.installer import list_files
 from bot.core.change.change import Change, Plan
 from bot.core.change.host_program import HostLayout
 from bot.core.gate.requests import PROTOCOL_VERSION, read_refusal
-
-SYSTEMS = {
-    name: (shell, awk)
-    for name, (shell, awk) in {"dash": ("dash", "mawk"), "bash": ("bash", "gawk"), "busybox": ("busybox",) * 2}.items()
-    if shutil.which(shell) and shutil.which(awk)
-}
-"""The shell and the awk of Debian, RHEL and Alpine."""
+from tests.shells import SYSTEMS
 
 
 def make_change(action: str, plan: Plan, change_id: str = "c0ffee01") -> Change:

@@ -22,13 +22,6 @@ from bot.core.change.host_program import (
 from bot.core.change.host_response import HostResponse, parse_response
 from bot.core.report.report import Risk
 
-SHELLS = {
-    name: argv
-    for name, argv in {"dash": ["dash"], "bash": ["bash"], "busybox": ["busybox", "sh"]}.items()
-    if shutil.which(argv[0])
-}
-"""Every POSIX sh that is installed here. The programs must behave the same in each."""
-
 NONCE = "5ca1ab1e5ca1ab1e"
 
 TOOLS = (

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Sequence
 import pytest
 import pytest_asyncio
 
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
 from netdiag_demo.fleet.faults import heal_all_faults
 
 REPEATS_OPTION = "--incident-repeats"
@@ -17,21 +17,6 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", f"incident: causes, diagnoses and fixes a real incident, see {REPEATS_OPTION}")
-    config.addinivalue_line("markers", "parts(NAME, ...): skipped if this machine cannot run a fleet with these parts")
-
-
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Check whether the machine can run the fleet before a test runs, not in every worker that collects the test."""
-    for marker in item.iter_markers("parts"):
-        skip_unless_available(marker.args)
-
-
-def skip_unless_available(parts: Sequence[str] = ()) -> None:
-    """Skip the test with the reason if this machine cannot run a fleet with these parts."""
-    reason = fleet_unavailable_reason(parts)
-    if reason is not None:
-        pytest.skip(f"cannot run {', '.join(parts) or 'hosts in namespaces'} on this machine: {reason}")
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -55,7 +40,6 @@ PEOPLE = {name: {"slack": f"U0{name.upper()}", "terminal": name} for name in ("a
 
 
 async def lab(tmp_path_factory: pytest.TempPathFactory, parts: Sequence[str]) -> AsyncIterator[Fleet]:
-    skip_unless_available(parts)
     async with Fleet.up(tmp_path_factory.mktemp("lab"), hosts=0, parts=parts, people=PEOPLE, gate=True) as fleet:
         yield fleet
 

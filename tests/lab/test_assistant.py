@@ -26,6 +26,8 @@ from tests.engine.assistant.test_service import strip_host_text
 from tests.fakes.notifications import message_text
 from tests.lab.playbooks import PLAYBOOKS
 
+pytestmark = pytest.mark.needs("fleet")
+
 TOKEN = "a-token-that-a-portal-has"
 ASSISTANTS = f"""
 assistants:

@@ -23,7 +23,7 @@ from tests.lab.playbooks import CATALOG, load_shipped
 from tests.lab.session import open_session
 
 pytestmark = [
-    pytest.mark.parts(),
+    pytest.mark.needs("fleet"),
     pytest.mark.asyncio(loop_scope="module"),
 ]
 
@@ -205,9 +205,8 @@ FIREWALL_TOOLS = ("iptables", "iptables-legacy")
 
 
 @pytest.mark.parametrize("tool", FIREWALL_TOOLS)
+@pytest.mark.needs("iptables")
 async def test_firewall_is_reported_only_if_it_blocks_wanted_traffic(node: LabHost, tool: str) -> None:
-    if shutil.which(tool) is None:
-        pytest.skip(f"no {tool}")
     try:
         await node.sh(f"{CREATE_POD}\nsysctl -qw net.ipv4.ip_forward=1; {tool} -A INPUT -s 203.0.113.9 -j DROP")
         outside_client = TCP_CLIENT.replace("203.0.113.9", "203.0.113.1")
@@ -293,7 +292,7 @@ done
 """
 
 
-@pytest.mark.skipif(shutil.which("ping") is None, reason="no ping (Debian: apt-get install iputils-ping)")
+@pytest.mark.needs("ping")
 async def test_mtu_black_hole_is_distinguished_from_a_dead_peer(node: LabHost) -> None:
     try:
         await node.sh(
@@ -459,6 +458,18 @@ async def test_stopped_process_explains_its_full_accept_queue(node: LabHost) -> 
         assert "acceptor-stopped" not in await node.findings("acceptors")
     finally:
         await node.sh(f"{SHELL_HELPERS}\nend crowd")
+
+
+async def test_process_that_runs_between_samples_is_not_called_stopped(node: LabHost) -> None:
+    pause_repeatedly = "while kill -STOP $0; do sleep 2; kill -CONT $0; sleep 0.01; done"
+    try:
+        await node.sh(f"{SHELL_HELPERS}\nrun crowd $PYTHON -c '{FULL_QUEUE_SERVER}'; sleep 1")
+        await node.sh(f"{SHELL_HELPERS}\nrun pauses sh -c '{pause_repeatedly}' $(cat crowd.pid)")
+        findings = await node.findings("acceptors", "listen-queue")
+        assert "accept-queue-near-full" in findings
+        assert "acceptor-stopped" not in findings
+    finally:
+        await node.sh(f"{SHELL_HELPERS}\nend pauses; kill -CONT $(cat crowd.pid); end crowd")
 
 
 # --- links without a neighbour ------------------------------------------------------------------------------------

@@ -14,7 +14,7 @@ from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
 from tests.lab.test_common_faults import SHELL_HELPERS
 
-pytestmark = [pytest.mark.parts(), pytest.mark.asyncio(loop_scope="module")]
+pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 HOST = "node-1"
 NETWORK_SETUP = """
 peer far

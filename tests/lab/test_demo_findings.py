@@ -18,7 +18,6 @@ from bot.engine.diagnosis.observe import Observer, diagnose_host
 from bot.engine.diagnosis.run import select_playbooks
 from netdiag_demo import Fleet
 from netdiag_demo.fleet.replay import format_notice, write_recorded_inventory
-from tests.lab.conftest import skip_unless_available
 from tests.lab.playbooks import CATALOG, load_shipped
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -59,7 +58,6 @@ def finding_ids(report: HostReport, *severities: Severity) -> set[str]:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def live(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Mapping[str, HostReport]]:
-    skip_unless_available()
     async with Fleet.up(tmp_path_factory.mktemp("fleet")) as fleet:
         yield await diagnose_all(load_inventory(fleet.inventory_dir))
 
@@ -74,7 +72,7 @@ async def recorded(tmp_path_factory: pytest.TempPathFactory) -> Mapping[str, Hos
     }
 
 
-@pytest.fixture(params=["live", "recorded"])
+@pytest.fixture(params=[pytest.param("live", marks=pytest.mark.needs("fleet")), "recorded"])
 def host_reports(request: pytest.FixtureRequest) -> Mapping[str, HostReport]:
     reports_by_host: Mapping[str, HostReport] = request.getfixturevalue(request.param)
     return reports_by_host

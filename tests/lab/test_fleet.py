@@ -23,7 +23,7 @@ from netdiag_demo.fleet.plan import plan_fleet
 from tests.lab.nginx_pod import RECREATE_POD, wait_for_client_failures, wait_for_client_recovery
 
 pytestmark = [
-    pytest.mark.parts(),
+    pytest.mark.needs("fleet"),
     pytest.mark.asyncio(loop_scope="module"),
 ]
 ROOT = Path(__file__).resolve().parents[2]

@@ -15,7 +15,7 @@ from netdiag_demo.fleet.faults import FAULTS
 from netdiag_demo.fleet.machine import FleetError
 
 ROOT = Path(__file__).resolve().parents[2]
-needs_hosts = pytest.mark.parts("queue")
+needs_hosts = pytest.mark.needs("fleet:queue")
 
 
 def demo(*args: str, stdin: str = "") -> "subprocess.CompletedProcess[str]":

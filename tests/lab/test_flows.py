@@ -1,6 +1,5 @@
 """Stale conntrack entries, exhausted ports and expiring certificates are each found and fixed on a real host."""
 
-import shutil
 from collections.abc import AsyncIterator
 from datetime import UTC, datetime, timedelta
 
@@ -19,7 +18,7 @@ from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 from tests.lab.test_common_faults import SHELL_HELPERS
 
 pytestmark = [
-    pytest.mark.parts(),
+    pytest.mark.needs("fleet"),
     pytest.mark.asyncio(loop_scope="module"),
 ]
 HOST = "node-1"
@@ -91,7 +90,7 @@ run ask nsenter -t $(cat pod.pid) -n $PYTHON -c '{UDP_CLIENT}'
 """
 
 
-@pytest.mark.skipif(shutil.which("conntrack") is None, reason="no conntrack (Debian: apt-get install conntrack)")
+@pytest.mark.needs("conntrack")
 async def test_udp_client_recovers_when_its_stale_conntrack_entry_is_deleted(here: LabApp) -> None:
     try:
         await sh(here, UDP_SERVICE_SETUP)
@@ -119,7 +118,7 @@ async def test_udp_client_recovers_when_its_stale_conntrack_entry_is_deleted(her
         await sh(here, "end ask answer pod far; iptables -t nat -F PREROUTING")
 
 
-@pytest.mark.skipif(shutil.which("conntrack") is None, reason="no conntrack (Debian: apt-get install conntrack)")
+@pytest.mark.needs("conntrack")
 async def test_conntrack_entry_that_predates_its_nat_rule_is_deleted(here: LabApp) -> None:
     try:
         # Without a server the service has no rule, and its datagrams leave as they are. Another rule starts tracking.
@@ -287,7 +286,7 @@ def make_certificate(name: str, days: int) -> str:
     return (key_pem + builder.sign(key, hashes.SHA256()).public_bytes(Encoding.PEM)).decode()
 
 
-@pytest.mark.skipif(shutil.which("openssl") is None, reason="no openssl")
+@pytest.mark.needs("openssl")
 async def test_only_the_certificate_that_expires_soon_is_reported(here: LabApp) -> None:
     try:
         for name, days in (("old", 3), ("new", 80)):

@@ -13,10 +13,10 @@ from bot.core.trends.forecast import HISTORY_WINDOW
 from bot.engine.diagnosis.observe import diagnose_host
 from bot.engine.ports.store import VisitResults
 from bot.engine.trends.load_history import load_trend_history
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, LabApp, open_lab_app
 
-pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module")]
+pytestmark = [pytest.mark.needs("fleet"), pytest.mark.slow, pytest.mark.asyncio(loop_scope="module")]
 FD_LIMIT = 120
 LEAKS_PER_SECOND = 4
 VISIT_INTERVAL_SECONDS = 0.3
@@ -43,9 +43,6 @@ setsid "$PYTHON" -I -S -c '{CLIENT_SCRIPT}' </dev/null >/run/caller.out 2>&1 &
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
-    reason = fleet_unavailable_reason()
-    if reason is not None:
-        pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
     directory = tmp_path_factory.mktemp("forecast")
     async with (
         Fleet.up(directory / "fleet", hosts=1, people=PEOPLE) as fleet,

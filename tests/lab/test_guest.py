@@ -16,7 +16,7 @@ from netdiag_demo.fleet.extra_hosts import PARTS, get_part_hosts
 from netdiag_demo.fleet.plan import plan_fleet
 
 pytestmark = pytest.mark.asyncio(loop_scope="module")
-needs_guests = pytest.mark.parts("memory")
+needs_guests = pytest.mark.needs("fleet:memory")
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")

@@ -16,12 +16,12 @@ import pytest_asyncio
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import HostReport, Offer, Severity, Status
 from bot.core.visit.snapshot import Snapshot
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
 from netdiag_demo.fleet.disk import find_python
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, get_proposal, open_lab_app
 from tests.lab.nginx_pod import RECREATE_POD, wait_for_client_failures, wait_for_client_recovery
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 PLAYBOOK = "listen-queue"
 POLL_SECONDS = 0.4
 """Seconds between two reads of a kernel value."""
@@ -29,9 +29,6 @@ POLL_SECONDS = 0.4
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
-    reason = fleet_unavailable_reason()
-    if reason is not None:
-        pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
     directory = tmp_path_factory.mktemp("accept")
     async with (
         Fleet.up(directory / "fleet", hosts=3, people=PEOPLE) as fleet,

@@ -30,7 +30,7 @@ from tests.lab.playbooks import load_shipped
 from tests.lab.session import ALICE, BOB, LabSession, get_finding, open_session
 
 pytestmark = [
-    pytest.mark.parts("ipvs"),
+    pytest.mark.needs("fleet:ipvs"),
     pytest.mark.asyncio(loop_scope="module"),
     pytest.mark.usefixtures("healed"),
     pytest.mark.timeout(600),

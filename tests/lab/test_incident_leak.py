@@ -12,18 +12,15 @@ import pytest_asyncio
 
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Status
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 PLAYBOOK = "socket-fds"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
-    reason = fleet_unavailable_reason()
-    if reason is not None:
-        pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
     directory = tmp_path_factory.mktemp("leak")
     async with (
         Fleet.up(directory / "fleet", people=PEOPLE) as fleet,

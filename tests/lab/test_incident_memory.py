@@ -12,19 +12,16 @@ from bot.adapters.ssh import HostShell
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.hosts.host import HostFailure
 from bot.core.report.report import HostReport, Status
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
-pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module")]
+pytestmark = [pytest.mark.needs("fleet:memory"), pytest.mark.slow, pytest.mark.asyncio(loop_scope="module")]
 PLAYBOOK = "tcp-memory"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
-    reason = fleet_unavailable_reason(["memory"])
-    if reason is not None:
-        pytest.skip(f"no guest with a small memory on this machine: {reason}")
     directory = tmp_path_factory.mktemp("memory")
     fleet_context = Fleet.up(directory / "fleet", hosts=0, parts=["memory"], people=PEOPLE)
     async with fleet_context as fleet, open_lab_app(fleet, Path(directory / "state"), window=4.0) as lab_app:

@@ -9,19 +9,16 @@ import pytest_asyncio
 
 from bot.core.change.approval import ChangeState, Effect
 from bot.core.report.report import Status
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.needs("fleet:queue"), pytest.mark.asyncio(loop_scope="module")]
 PLAYBOOK = "tx-queue"
 
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
-    reason = fleet_unavailable_reason(["queue"])
-    if reason is not None:
-        pytest.skip(f"no second leg to break on this machine: {reason}")
     directory = tmp_path_factory.mktemp("queue")
     fleet_context = Fleet.up(directory / "fleet", hosts=0, parts=["queue"], people=PEOPLE, gate=True)
     async with fleet_context as fleet, open_lab_app(fleet, Path(directory / "state")) as lab_app:

@@ -32,7 +32,7 @@ from tests.lab.vrrp_pair import (
 
 SKIP_REASON = cpu_quota.quota_unavailable_reason()
 pytestmark = [
-    pytest.mark.parts("vrrp"),
+    pytest.mark.needs("fleet:vrrp"),
     pytest.mark.skipif(SKIP_REASON is not None, reason=f"no VRRP pair with a CPU quota on this machine: {SKIP_REASON}"),
     pytest.mark.timeout(600),
 ]

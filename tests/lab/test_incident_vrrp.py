@@ -23,7 +23,7 @@ from tests.lab.vrrp_pair import (
 )
 
 pytestmark = [
-    pytest.mark.parts("vrrp"),
+    pytest.mark.needs("fleet:vrrp"),
     pytest.mark.asyncio(loop_scope="module"),
     pytest.mark.timeout(400),
 ]

@@ -14,7 +14,12 @@ from netdiag_demo.fleet import faults
 from netdiag_demo.fleet.faults import FAULTS
 from tests.lab.session import LabSession, get_finding, get_proposal, open_session
 
-pytestmark = [pytest.mark.slow, pytest.mark.asyncio(loop_scope="module"), pytest.mark.usefixtures("healed")]
+pytestmark = [
+    pytest.mark.needs("fleet:kernel"),
+    pytest.mark.slow,
+    pytest.mark.asyncio(loop_scope="module"),
+    pytest.mark.usefixtures("healed"),
+]
 
 
 # Counters that rise while the fault is active: a name as in nstat, or a file with the row and column of a hex number.

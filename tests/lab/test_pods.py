@@ -14,9 +14,8 @@ from bot.core.report.pods import HostPods, PodsRow
 from bot.engine.diagnosis.observe import Observer
 from bot.engine.diagnosis.pods import PODS_PROBES, build_pods_table
 from netdiag_demo import Fleet
-from tests.lab.conftest import skip_unless_available
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.needs("fleet"), pytest.mark.asyncio(loop_scope="module")]
 
 
 class RealClock:
@@ -29,7 +28,6 @@ class RealClock:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def fleet(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[Fleet]:
-    skip_unless_available()
     async with Fleet.up(tmp_path_factory.mktemp("fleet")) as running_fleet:
         yield running_fleet
 

@@ -7,7 +7,11 @@ import pytest
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 
-pytestmark = [pytest.mark.asyncio(loop_scope="module"), pytest.mark.usefixtures("healed")]
+pytestmark = [
+    pytest.mark.needs("fleet:queue"),
+    pytest.mark.asyncio(loop_scope="module"),
+    pytest.mark.usefixtures("healed"),
+]
 
 
 async def count_sockets(fleet: Fleet) -> int:

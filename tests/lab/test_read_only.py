@@ -14,7 +14,7 @@ from tests.lab.footprint import check_that_playbooks_change_nothing, read_state
 from tests.lab.playbooks import CATALOG
 
 pytestmark = [
-    pytest.mark.parts(),
+    pytest.mark.needs("fleet"),
     pytest.mark.asyncio(loop_scope="module"),
 ]
 

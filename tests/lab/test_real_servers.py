@@ -2,7 +2,6 @@
 
 import asyncio
 import shlex
-import shutil
 from collections.abc import AsyncIterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -11,11 +10,11 @@ import pytest
 import pytest_asyncio
 
 from bot.core.change.approval import ChangeState, Effect
-from netdiag_demo import Fleet, fleet_unavailable_reason
+from netdiag_demo import Fleet
 from netdiag_demo.fleet.disk import find_python
 from tests.lab.app import PEOPLE, LabApp, get_proposal, open_lab_app
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")
+pytestmark = [pytest.mark.needs("fleet", "redis-server"), pytest.mark.asyncio(loop_scope="module")]
 HOST = "node-1"
 MAX_DIAGNOSES = 5
 """On a busy machine, the clients can be too slow to fill the queue during a visit."""
@@ -61,8 +60,6 @@ class Server:
 
 def get_server_spec(name: str) -> Server:
     if name == "redis":
-        if not shutil.which("redis-server"):
-            pytest.skip("needs Debian's redis-server")
         set_up = "echo 'enable-debug-command local' >>/etc/redis/redis.conf"
         set_up += "; install -d -o redis /var/lib/redis /var/log/redis"
         return Server("redis-server", set_up, "redis", "accept-queue-overflow", "listen-queue")
@@ -79,8 +76,6 @@ def copy_init_script(service: str) -> str:
 
 @pytest_asyncio.fixture(scope="module", loop_scope="module")
 async def here(tmp_path_factory: pytest.TempPathFactory) -> AsyncIterator[LabApp]:
-    if reason := fleet_unavailable_reason():
-        pytest.skip(f"cannot run hosts in namespaces on this machine: {reason}")
     directory = tmp_path_factory.mktemp("servers")
     async with (
         Fleet.up(directory / "fleet", hosts=1, people=PEOPLE) as fleet,

@@ -9,7 +9,11 @@ import pytest_asyncio
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 
-pytestmark = [pytest.mark.asyncio(loop_scope="module"), pytest.mark.usefixtures("healed")]
+pytestmark = [
+    pytest.mark.needs("fleet:vrrp"),
+    pytest.mark.asyncio(loop_scope="module"),
+    pytest.mark.usefixtures("healed"),
+]
 
 
 async def read_syslog(fleet: Fleet, host: str) -> str:

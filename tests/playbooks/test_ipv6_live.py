@@ -1,8 +1,6 @@
 """The playbooks find real IPv6 faults, built in network namespaces."""
 
-import os
 import shlex
-import shutil
 import socket
 import ssl
 import struct
@@ -28,10 +26,7 @@ from bot.probes.tracked_flows.script import SMALL_TABLE_ENTRIES
 from tests.core.firewall.lab import Lab, build_lab
 from tests.playbooks.shipped import PROBES, load_shipped
 
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not all(map(shutil.which, ("nft", "conntrack", "ip6tables-nft", "openssl"))),
-    reason="needs root, nft, conntrack, iptables and openssl",
-)
+pytestmark = pytest.mark.needs("root", "nft", "conntrack", "ip6tables-nft", "openssl")
 NONCE = "0123456789abcdef0123456789abcdef"
 SERVER = "fd07:2::2"
 IPV6_ONLY = "ip -4 addr flush dev eth0"

@@ -16,6 +16,7 @@ TUTORIAL = (ROOT / "docs" / "playbook-sysctl.md").read_text("utf-8")
 """The command that starts the sandbox, and the steps inside it."""
 
 
+@pytest.mark.needs("sysctl", "ip")
 def test_the_tutorial_leads_from_nothing_to_an_approved_fix(tmp_path: Path) -> None:
     *unshare_prefix, shell = shlex.split(SANDBOX_COMMAND)
     assert shell == "bash"

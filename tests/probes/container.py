@@ -1,17 +1,13 @@
 """Runs probe scripts beside a container whose root a test sets up, in namespaces that have no route out."""
 
 import json
-import os
 import shutil
 import subprocess
 import sys
 from collections.abc import Sequence
 from pathlib import Path
 
-import pytest
-
 BUSYBOX = shutil.which("busybox") or ""
-needs_container = pytest.mark.skipif(os.geteuid() != 0 or not BUSYBOX, reason="needs busybox, and root for namespaces")
 
 # The container is one process with its own root, and its own mount, network and UTS namespaces. It is also its own DNS
 # server, on 127.0.0.53 and ::1. It takes the name and the arguments of the program that it stands for.

@@ -1,15 +1,9 @@
 """Runs a log reader on a throwaway host, which has its own processes, network, /run and /var/log."""
 
-import os
-import shutil
 import subprocess
 from dataclasses import dataclass
-from pathlib import Path
 
-import pytest
-
-AWK_BY_SHELL = {"dash": "mawk", "bash": "gawk", "busybox": "busybox"}
-"""The awk that is used with each shell."""
+from tests.shells import SYSTEMS
 
 _PREPARE = r"""
 for directory in /run /var/log /var/lib /srv; do mount -t tmpfs -o mode=755 tmpfs $directory; done
@@ -47,16 +41,9 @@ class LogHost:
         variables = {
             "PATH": "/usr/sbin:/usr/bin:/sbin:/bin",
             "HOST_SHELL": self.shell,
-            "HOST_AWK": AWK_BY_SHELL[self.shell],
+            "HOST_AWK": SYSTEMS[self.shell][1],
         }
         argv = [*namespaces, "bash", "-ec", program, "bash", script]
         result = subprocess.run(argv, env=variables, capture_output=True, text=True, timeout=120, check=False)
         assert result.returncode == 0, result.stderr
         return result.stdout
-
-
-def make_host(shell: str) -> LogHost:
-    required_tools = (shell, AWK_BY_SHELL[shell], "setpriv", "/usr/bin/python3")
-    if os.geteuid() != 0 or not all(map(shutil.which, required_tools)) or not Path("/srv").is_dir():
-        pytest.skip(f"needs root, /srv and {', '.join(required_tools)}")
-    return LogHost(shell)

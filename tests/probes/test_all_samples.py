@@ -4,7 +4,6 @@ Kinds that no parser reads are listed there with a reason. A capture that is not
 """
 
 import os
-import shutil
 import subprocess
 import tempfile
 from collections.abc import Callable, Sequence
@@ -282,8 +281,6 @@ def test_every_capture_of_a_kind_is_in_the_table(kind: str) -> None:
     ids=lambda word: word,
 )
 def test_a_capture_is_read_right_or_refused_with_a_reason(kind: str, name: str) -> None:
-    if kind in ("dmesg", "syslog") and shutil.which("awk") is None:
-        pytest.skip("no awk")
     lines = (SAMPLES / kind / name).read_text(errors="replace").splitlines()
     expected = PARSED_KINDS[kind]["files"][name]
     if isinstance(expected, dict) and "refused" in expected:

@@ -13,9 +13,9 @@ from bot.probes import keepalived
 from bot.probes._keepalived_files import define_readers
 from bot.probes.ipvs.keepalived import FILTER
 from bot.probes.ipvs.script import _READ_OWNERS, _READ_SETTINGS
-from tests.probes.container import install_busybox, needs_container, run_beside_container, write_files
+from tests.probes.container import install_busybox, run_beside_container, write_files
 
-pytestmark = needs_container
+pytestmark = pytest.mark.needs("root", "busybox")
 
 
 def read_inside(path: str, functions: str = UNPRIVILEGED) -> str:

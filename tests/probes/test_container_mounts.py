@@ -8,7 +8,10 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import NONCE, SHELLS, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE
+from tests.shells import EACH_SHELL
+
+pytestmark = pytest.mark.needs("namespaces", "ss")
 
 HOST_SCRIPT = """
 mkfifo ready
@@ -18,7 +21,7 @@ exec "$@"
 """
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_the_id_comes_from_the_mount_over_etc_hosts(shell: tuple[str, ...], tmp_path: Path) -> None:
     container = tmp_path / "containers" / ("ab" * 32)
     container.mkdir(parents=True)

@@ -13,9 +13,9 @@ from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Reading
 from bot.probes._names import MAX_HOSTS_BYTES
 from bot.probes.flow_route import PROBE, parse
-from tests.probes.container import SYSTEM_PATH, install_busybox, needs_container, run_beside_container, write_files
+from tests.probes.container import SYSTEM_PATH, install_busybox, run_beside_container, write_files
 
-pytestmark = needs_container
+pytestmark = pytest.mark.needs("root", "busybox")
 
 RECORDS = {
     "db.shop.test": "127.0.1.1",

@@ -2,7 +2,6 @@
 
 import json
 import os
-import shutil
 import subprocess
 import sys
 import threading
@@ -118,7 +117,7 @@ users:
         return parse([Reading(text=result.stdout)], {})
 
 
-@pytest.fixture(params=["kubectl", "stand-in"])
+@pytest.fixture(params=[pytest.param("kubectl", marks=pytest.mark.needs("kubectl")), "stand-in"])
 def node(request: pytest.FixtureRequest, tmp_path: Path) -> Node:
     client = tmp_path / "bin"
     client.mkdir()
@@ -126,8 +125,6 @@ def node(request: pytest.FixtureRequest, tmp_path: Path) -> Node:
         fake_kubectl = client / "kubectl"
         fake_kubectl.write_text(FAKE_KUBECTL.format(python=sys.executable))
         os.chmod(fake_kubectl, 0o755)
-    elif shutil.which("kubectl") is None:
-        pytest.skip("no kubectl on this machine")
     return Node(tmp_path, client)
 
 

@@ -1,6 +1,5 @@
 """A destination is an address before anything connects to it, and it is never shell code."""
 
-import os
 import shutil
 import subprocess
 from pathlib import Path
@@ -21,7 +20,7 @@ CONNTRACK_LINE = (
 )
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a network namespace")
+@pytest.mark.needs("root")
 def test_a_host_without_python_takes_the_destination_as_data(tmp_path: Path) -> None:
     for tool in ("bash", "timeout", "sleep"):
         (tmp_path / tool).symlink_to(shutil.which(tool) or tool)

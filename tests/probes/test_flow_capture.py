@@ -1,7 +1,6 @@
 """On a real kernel, a capture has the headers of one connection and no payload, and ends when nobody waits for it."""
 
 import json
-import os
 import subprocess
 import sys
 from collections.abc import Mapping
@@ -15,7 +14,7 @@ from bot.core.path.question import Protocol
 from bot.core.visit.probe import Reading
 from bot.probes.flow_capture import CAPTURE, FlowCaptureFacts, parse
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+pytestmark = pytest.mark.needs("root")
 
 MARKER = "secret of the application"
 PORT = 7001

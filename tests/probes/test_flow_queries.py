@@ -4,7 +4,9 @@ import pytest
 
 from bot.core.path.flow import Flow, bind_flow
 from bot.probes import flow_dns, flow_routing
-from tests.probes.log_host import make_host
+from tests.probes.log_host import LogHost
+
+pytestmark = pytest.mark.needs("namespaces")
 
 # The client only reports its uid. tests/accuracy/test_routing_daemons.py runs the real daemons.
 BIRD_SOCKET = """
@@ -19,12 +21,12 @@ LINK = "mv /run/bird/bird.ctl /run/bird/other; ln -s bird/other /run/bird.ctl; c
 )
 def test_root_socket_is_accessed_as_the_user_who_could_have_placed_it(directory: str, user: int) -> None:
     script = bind_flow(flow_routing.PROBE, Flow("10.0.0.1")).script
-    assert f"known bird 10.0.0.{user % 256}/32" in make_host("dash").run(BIRD_SOCKET + directory, script)
+    assert f"known bird 10.0.0.{user % 256}/32" in LogHost("dash").run(BIRD_SOCKET + directory, script)
 
 
 @pytest.mark.parametrize("name", ["1.1%51200d", "a." * 200])
 def test_nothing_is_sent_for_a_destination_that_is_no_dns_name(name: str) -> None:
     script = bind_flow(flow_dns.PROBE, Flow(name)).script
-    output = make_host("dash").run("", f"(\n{script}\n) 2>&1; :")
+    output = LogHost("dash").run("", f"(\n{script}\n) 2>&1; :")
     assert output.startswith("the destination is")
     assert "server" not in output

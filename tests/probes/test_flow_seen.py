@@ -1,8 +1,6 @@
 """On a real kernel, the probe finds who listens for a connection, with any version of ss and any shell."""
 
 import json
-import os
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -15,10 +13,9 @@ from bot.core.visit.scripts import read_script
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes import flow_seen
 from bot.probes.flow_seen import PROBE, FlowListener, parse
+from tests.shells import command_line_params
 
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not shutil.which("ss"), reason="needs ss, and root for a network namespace"
-)
+pytestmark = pytest.mark.needs("root", "ss")
 
 OLD_SS = 'ss() { case $1 in -H*) return 1 ;; esac; command ss "$@"; }\n'
 # Two TCP servers on one port with a waiting client, one UDP server, and others on the next port.
@@ -36,8 +33,9 @@ print(json.dumps([subprocess.run(words, stdout=subprocess.PIPE, text=True, check
 """
 
 
+@pytest.mark.needs("busybox")
 def test_only_listeners_for_the_flow_are_found() -> None:
-    shells = [command for command in (["sh"], ["busybox", "sh"]) if shutil.which(command[0])]
+    shells = [["sh"], ["busybox", "sh"]]
     variants = [(protocol, ss, shell) for protocol in ("tcp", "udp") for ss in ("", OLD_SS) for shell in shells]
     scripts = [
         [*shell, "-c", ss + bind_flow(PROBE, Flow(to="127.0.0.1", port=7001, protocol=protocol)).script]
@@ -57,7 +55,7 @@ def test_only_listeners_for_the_flow_are_found() -> None:
         assert sorted(listeners, key=lambda listener: listener.limit) == expected[protocol]
 
 
-@pytest.mark.parametrize("shell", [command for command in ("sh", "busybox sh") if shutil.which(command.split()[0])])
+@pytest.mark.parametrize("shell", command_line_params("sh", "busybox sh"))
 def test_names_are_searched_only_in_files_that_every_user_can_read(public_path: Path, shell: str) -> None:
     (public_path / "app/private").mkdir(parents=True)
     for name, mode in {"app/open": 0o644, "app/closed": 0o640, "app/private/open": 0o644, "shadow": 0o640}.items():

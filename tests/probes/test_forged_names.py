@@ -2,7 +2,6 @@
 
 import os
 import re
-import shutil
 import subprocess
 import tempfile
 from collections.abc import Iterator, Sequence
@@ -18,13 +17,13 @@ from bot.probes._sockets import ADD_HOLDERS, GROUP_SOCKETS
 from bot.probes.netns import Namespace, NetnsFacts
 from bot.probes.units import SocketUnit, UnitsFacts
 from tests.probes.forger import visit
-from tests.probes.test_live import SHELLS, pytestmark  # noqa: F401 - skips these tests, too
+from tests.shells import EACH_AWK, EACH_SHELL
+
+pytestmark = pytest.mark.needs("namespaces", "ss")
 
 
-@pytest.fixture(params=SHELLS.values(), ids=SHELLS.keys())
+@pytest.fixture(params=EACH_SHELL)
 def shell(request: pytest.FixtureRequest) -> Sequence[str]:
-    if not shutil.which(request.param[0]):
-        pytest.skip(f"no {request.param[0]} here")
     return request.param
 
 
@@ -132,10 +131,8 @@ def test_a_cgroup_name_does_not_change_the_numbers_of_a_listener(shell, cgroup: 
     ] == ' ",pid=1,'
 
 
-@pytest.mark.parametrize("awk", [["mawk"], ["gawk"], ["busybox", "awk"]], ids=" ".join)
+@pytest.mark.parametrize("awk", EACH_AWK)
 def test_process_and_cgroup_names_do_not_change_the_owner_of_a_connection(awk: list[str], cgroup: Path) -> None:
-    if not shutil.which(awk[0]):
-        pytest.skip(f"needs {awk[0]}")
     command = ["sh", "-c", f"{ADD_HOLDERS}ss -tanoie | add_holders"]
     holders = f'made["rows"] = subprocess.check_output({command!r}, text=True)\n'
     created = visit(with_cgroup(cgroup, NAMES_LIKE_FIELDS + holders), ["identity"]).created
@@ -394,7 +391,7 @@ made["pid"] = start(configure)
 """
 
 
-@pytest.mark.skipif(not shutil.which("nft"), reason="needs nft")
+@pytest.mark.needs("nft")
 def test_the_name_of_a_table_is_not_run_as_a_command_of_nft(shell) -> None:
     script = f"({catalog()['flow_filter'].script}); echo left; nsenter -t $flow_pid -n nft list tables"
     output = run_inside(TABLE_NAMED_LIKE_A_COMMAND, script, shell, flow_to="127.0.0.1", **FLOW)

@@ -2,7 +2,6 @@
 
 import os
 import re
-import shutil
 import subprocess
 from collections.abc import Sequence
 from dataclasses import replace
@@ -15,13 +14,12 @@ from bot.core.visit.output import parse_output, split_sections
 from bot.core.visit.probe import Probe, Unknown
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog, identity, links, resolver, routes
+from tests.shells import EACH_SHELL
 
-SHELLS = {"dash": ["dash"], "bash": ["bash"], "busybox ash": ["busybox", "sh"]}
-SHELLS = {name: argv for name, argv in SHELLS.items() if shutil.which(argv[0])}
 NONCE = "0123456789abcdef0123456789abcdef"
 
 
-@pytest.fixture(params=SHELLS.values(), ids=SHELLS.keys())
+@pytest.fixture(params=EACH_SHELL)
 def shell(request: pytest.FixtureRequest) -> Sequence[str]:
     return request.param
 
@@ -167,7 +165,7 @@ VISIT_PROCESS_ROW = re.compile(r"run .*\t(sh|dash|head|timeout|awk|mawk|grep)\n"
 """Rows of the visit's own processes, which come and go."""
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a namespace of its own")
+@pytest.mark.needs("root")
 @pytest.mark.parametrize("name", PROBES_WITH_GATHER)
 def test_skip_patterns_of_other_probes_hide_no_lines_from_a_probe(name: str) -> None:
     probe = PROBES_WITH_GATHER[name]

@@ -14,8 +14,10 @@ from bot.core.visit.output import parse_output, split_sections
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes._text import split_idle
-from tests.probes.test_live import NONCE, SHELLS, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
-from tests.probes.test_silent_peers import AWKS
+from tests.probes.test_live import NONCE, UNSHARE
+from tests.shells import EACH_AWK, EACH_SHELL
+
+pytestmark = pytest.mark.needs("namespaces", "ss")
 
 HOST_PROGRAM = """
 import contextlib, ctypes, json, os, socket, subprocess, sys, time
@@ -64,7 +66,7 @@ print(json.dumps([spaces, done.stdout]))
 """
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_only_a_namespace_without_packets_or_new_sockets_is_skipped(shell: Sequence[str]) -> None:
     probes = with_dependencies(["tcp_ext", "sockstat", "kernel_tables"], catalog())
     program = compose_program(probes, nonce=NONCE, window=2)
@@ -100,7 +102,7 @@ WINDOWS = {
 }
 
 
-@pytest.mark.parametrize("awk", AWKS.values(), ids=AWKS.keys())
+@pytest.mark.parametrize("awk", EACH_AWK)
 @pytest.mark.parametrize(("first", "last", "idle"), WINDOWS.values(), ids=WINDOWS.keys())
 def test_ipv6_counts_as_activity_once_it_is_in_use(awk, first, last, idle, tmp_path):
     def sample(number, counters, activity, expression):

@@ -1,13 +1,14 @@
 """A process that a user named after a daemon is not trusted, and cannot displace the real one."""
 
 import re
-import shutil
 
 import pytest
 
 from bot.core.visit.probe import Reading
 from bot.probes import catalog, keepalived, keepalived_log
-from tests.probes.log_host import LogHost, make_host
+from tests.probes.log_host import LogHost
+
+pytestmark = pytest.mark.needs("namespaces")
 
 DEFINE_START = r"""
 # start USER PROGRAM ARGUMENT...: runs a copy of sh that only waits, and adds it to $pid
@@ -22,7 +23,7 @@ MASTER_LINE = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
 
 @pytest.fixture
 def host() -> LogHost:
-    return make_host("dash")
+    return LogHost("dash")
 
 
 def read_keepalived(host: LogHost, imitations: int, lines: int = 0, seconds: int = 60) -> keepalived.KeepalivedFacts:
@@ -90,12 +91,12 @@ threading.Thread(target=serve, args=[socket.create_server(('127.0.0.1', 10249))]
     return re.findall(r"(?m)^metric at (.*)", host.run(setup, script))
 
 
-@pytest.mark.skipif(not shutil.which("curl"), reason="needs curl")
+@pytest.mark.needs("curl")
 def test_only_a_few_metrics_from_kube_proxys_port_are_printed(host: LogHost) -> None:
     assert serve_metrics(host, r"b'HTTP/1.0 200 OK\r\n\r\n' + metric % 1 * 1000") == ["1"] * 8
 
 
-@pytest.mark.skipif(not shutil.which("wget"), reason="needs wget")
+@pytest.mark.needs("wget")
 @pytest.mark.parametrize(("status", "metrics"), [("200 OK", ["1"]), ("302 Found", [])])
 def test_wget_follows_no_redirect_from_kube_proxys_port(host: LogHost, status: str, metrics: list[str]) -> None:
     hide_curl = "for curl in $(type -aP curl); do mount --bind /dev/null $curl; done"
@@ -103,7 +104,7 @@ def test_wget_follows_no_redirect_from_kube_proxys_port(host: LogHost, status: s
     assert serve_metrics(host, response, hide_curl) == metrics
 
 
-@pytest.mark.skipif(not shutil.which("busybox"), reason="needs busybox")
+@pytest.mark.needs("busybox")
 @pytest.mark.parametrize("status", ["200 OK", "302 Found"])
 def test_busybox_reads_the_metrics_and_follows_no_redirect(host: LogHost, status: str) -> None:
     hide_tools = "for tool in $(type -aP curl wget); do mount --bind /dev/null $tool; done"

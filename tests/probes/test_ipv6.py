@@ -1,7 +1,6 @@
 """On a real kernel, the playbooks find the same faults over IPv6 as over IPv4."""
 
 import re
-import shutil
 import subprocess
 import sys
 from datetime import UTC, datetime
@@ -18,11 +17,11 @@ from bot.probes import catalog, tcp_ext
 from bot.probes.keepalived import KeepalivedFacts
 from tests.playbooks.shipped import load_shipped
 from tests.probes import ipv6_host
-from tests.probes.test_live import NONCE, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE
 
-needs_keepalived = pytest.mark.skipif(
-    not (shutil.which("keepalived") and shutil.which("nft")), reason="needs keepalived and nft"
-)
+pytestmark = pytest.mark.needs("namespaces", "ss")
+
+needs_keepalived = pytest.mark.needs("keepalived", "nft")
 
 
 def diagnose(scenario: str, directory: Path, *names: str) -> tuple[Snapshot, tuple[Finding, ...]]:

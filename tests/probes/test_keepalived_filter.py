@@ -1,6 +1,5 @@
 """Only the VRRP settings of a keepalived configuration leave the host."""
 
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -10,6 +9,7 @@ from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes._keepalived_files import define_readers
 from bot.probes.keepalived.config import parse_routers
 from bot.probes.keepalived.script import _FILTER
+from tests.shells import EACH_AWK_LINE
 
 CONFIGURATION = """\
 $PASSWORD=s3cret
@@ -52,7 +52,7 @@ vrrp_instance VI_1
 """
 
 
-@pytest.mark.parametrize("awk", [awk for awk in ("mawk", "gawk", "busybox awk") if shutil.which(awk.split()[0])])
+@pytest.mark.parametrize("awk", EACH_AWK_LINE)
 def test_the_filter_keeps_the_routers_and_nothing_else(awk: str, tmp_path: Path) -> None:
     def filter_config(text: str) -> str:
         (tmp_path / "main").write_text(text)

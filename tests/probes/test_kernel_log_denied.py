@@ -1,6 +1,5 @@
 """A denied dmesg leaves a real host unknown. In a container, the checks that need it do not apply."""
 
-import os
 import subprocess
 from pathlib import Path
 
@@ -25,7 +24,7 @@ def test_on_a_real_host_the_probe_fails_with_the_reason() -> None:
     assert "Operation not permitted" in result.stderr
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a network namespace")
+@pytest.mark.needs("root")
 def test_in_a_container_the_probe_does_not_apply() -> None:
     result = run_denied("unshare", "--net")
     assert result.returncode == 0, result.stderr

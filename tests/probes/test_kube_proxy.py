@@ -5,8 +5,11 @@ import shlex
 import pytest
 
 from bot.probes import kube_proxy
-from tests.probes.log_host import AWK_BY_SHELL, LogHost, make_host
+from tests.probes.log_host import LogHost
 from tests.probes.test_imitated_daemons import DEFINE_START
+from tests.shells import EACH_SYSTEM
+
+pytestmark = pytest.mark.needs("namespaces")
 
 TABLE = """table {family} kube-proxy {{
   chain service-AAAAAAAA-shop/db/tcp/sql {{ meta l4proto tcp {rule}; }}
@@ -18,9 +21,9 @@ IPV6 = {"family": "ip6", "type": "ipv6", "address": "fd00::1"}
 SERVICE = "service shop/db 10.96.1.1:5432/tcp"
 
 
-@pytest.fixture(params=AWK_BY_SHELL)
+@pytest.fixture(params=EACH_SYSTEM)
 def host(request: pytest.FixtureRequest) -> LogHost:
-    return make_host(request.param)
+    return LogHost(request.param)
 
 
 def read_node(host: LogHost, setup: str, plan: str = "-") -> list[str]:

@@ -19,19 +19,18 @@ from bot.core.visit.file_reads import AWK_LIBRARY
 from bot.core.visit.scripts import read_script
 from bot.probes import catalog
 from tests.probes.awk_programs import BOT, GATE, programs_in, standalone_programs
+from tests.shells import EACH_AWK
 
-AWKS = {"mawk": ["mawk"], "gawk": ["gawk"], "busybox": ["busybox", "awk"]}
 LARGE_NUMBERS = (2**31 - 2, 2**31 + 1, 2**32 - 2, 2**63 - 2)
 """Just below each boundary, so that a rising counter crosses it."""
 CASES = yaml.safe_load(Path(__file__).with_name("large_numbers.yaml").read_text())
 GATHERS = {name: probe.gather for name, probe in catalog().items() if probe.gather}
 
 
-@pytest.fixture(params=AWKS)
+@pytest.fixture(params=EACH_AWK)
 def awk(request: pytest.FixtureRequest) -> Sequence[str]:
-    if not (path := shutil.which(request.param)):
-        pytest.skip(f"needs {request.param}")
-    return [path, *AWKS[request.param][1:]]
+    program, *arguments = request.param
+    return [shutil.which(program), *arguments]
 
 
 def fill(template: object, number: int) -> str:

@@ -1,6 +1,5 @@
 """The beginning of /proc/PID/net/tcp shows how many connections wait at a listener, wherever it is cut."""
 
-import shutil
 import subprocess
 from collections.abc import Sequence
 from pathlib import Path
@@ -8,9 +7,8 @@ from pathlib import Path
 import pytest
 
 from bot.probes.listen_queues.script import FIRST_ROW_BYTES, HEAD_BYTES, SCAN_TABLES
+from tests.shells import EACH_SHELL
 
-SHELLS = {"dash": ["dash"], "bash": ["bash"], "busybox ash": ["busybox", "sh"]}
-SHELLS = {name: argv for name, argv in SHELLS.items() if shutil.which(argv[0])}
 HEADER = (
     "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode".ljust(149) + "\n"
 )
@@ -62,7 +60,7 @@ CASES: dict[str, tuple[list[int | str], bool]] = {
 }
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_a_queue_is_found_among_listeners_and_never_among_connections(shell: Sequence[str], tmp_path: Path) -> None:
     paths = []
     for number, (rows, _) in enumerate(CASES.values()):
@@ -92,14 +90,14 @@ def test_the_first_row_is_enough_for_a_single_listener(family: int, queued: int,
     assert result.stdout == ("table\n" if queued == 4 else "\n")
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_missing_table_counts_as_no_queue(shell: Sequence[str], tmp_path: Path) -> None:
     (tmp_path / "there").write_text(format_table([20]))
     assert detect_queues(shell, 1, tmp_path / "gone", tmp_path / "there") == [False, True]
 
 
 @pytest.mark.parametrize("last", [2, ESTABLISHED], ids=["a queue", "no queue"])
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_result_is_independent_of_where_the_table_is_truncated(shell, last: int | str, tmp_path: Path) -> None:
     full_table = format_table([0, 1, 0, HALF_OPEN, 0, 1, 0, 0, last, ESTABLISHED])
     paths = []

@@ -1,6 +1,5 @@
 """A listener that dropped connections has an owner, even in a sample in which its queue is empty."""
 
-import os
 import subprocess
 import sys
 
@@ -11,7 +10,7 @@ from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from tests.probes.test_live import NONCE, UNSHARE
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root: it makes namespaces")
+pytestmark = pytest.mark.needs("root")
 
 SERVER = """
 import socket, subprocess, sys, time

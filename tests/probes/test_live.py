@@ -1,8 +1,6 @@
 """The complete program finds real faults on a real kernel, in every shell."""
 
 import json
-import os
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -20,24 +18,14 @@ from bot.core.visit.recording import dump_recording, load_recording, make_record
 from bot.probes import catalog
 from bot.probes.failing_flows.follow_up import RARE_FAILURES
 from tests.probes import host
+from tests.shells import EACH_SHELL
 
-SHELLS = {"dash": ("dash",), "bash": ("bash",), "busybox ash": ("busybox", "sh")}
 NONCE = "0123456789abcdef0123456789abcdef"
 PROBES = with_dependencies(catalog(), catalog())
 UNSHARE = ("unshare", "--net", "--pid", "--mount", "--fork", "--kill-child", "--mount-proc")
 
 
-def _skip_reason() -> str:
-    if os.geteuid() != 0:
-        return "needs root: it makes namespaces"
-    missing = [tool for tool in ("unshare", "ip", "ss", "nsenter") if not shutil.which(tool)]
-    if missing:
-        return f"needs {', '.join(missing)}"
-    result = subprocess.run([*UNSHARE, "true"], capture_output=True, text=True, check=False)
-    return "" if result.returncode == 0 else f"no namespaces here: {result.stderr.strip()}"
-
-
-pytestmark = pytest.mark.skipif(bool(reason := _skip_reason()), reason=reason)
+pytestmark = pytest.mark.needs("namespaces", "ss")
 
 
 @cache
@@ -56,10 +44,8 @@ def run_visit(shell: tuple[str, ...]) -> tuple[Mapping[str, Any], Mapping[str, A
     return kernel_state, outcomes
 
 
-@pytest.fixture(params=SHELLS.values(), ids=SHELLS.keys())
+@pytest.fixture(params=EACH_SHELL)
 def shell(request: pytest.FixtureRequest) -> tuple[str, ...]:
-    if not shutil.which(request.param[0]):
-        pytest.skip(f"no {request.param[0]} here")
     return request.param
 
 
@@ -219,8 +205,6 @@ NO_PTRACE = ("setpriv", "--bounding-set=-sys_ptrace", "--inh-caps=-sys_ptrace", 
 
 @pytest.fixture(params=[AS_NOBODY, NO_PTRACE], ids=["nobody", "root without CAP_SYS_PTRACE"])
 def login(request: pytest.FixtureRequest) -> tuple[str, ...]:
-    if not shutil.which("setpriv"):
-        pytest.skip("no setpriv here")
     return request.param
 
 

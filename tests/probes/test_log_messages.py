@@ -1,7 +1,6 @@
 """Which repeated log messages count as a service's network error, and how little of any log leaves the host."""
 
 import random
-import shutil
 import string
 import subprocess
 from collections.abc import Iterable, Iterator
@@ -16,8 +15,8 @@ from bot.probes.failing_flows.script import FIND_LIMITS
 from bot.probes.keepalived_log import REDUCE
 from bot.probes.keepalived_log.events import parse_events
 from tests.probes import test_keepalived_log
+from tests.shells import EACH_AWK_LINE
 
-AWKS = ("mawk", "gawk", "busybox awk")
 ERRORS = (
     "[error] 7#7: *9 no live upstreams while connecting to upstream, client: 10.0.0.9",
     "[error] 7#7: *9 checkout.shop.example could not be resolved (3: Host not found), client: 10.0.0.9",
@@ -68,10 +67,8 @@ STALL_MESSAGES = (
 )
 
 
-@pytest.fixture(params=AWKS)
+@pytest.fixture(params=EACH_AWK_LINE)
 def awk(request: pytest.FixtureRequest) -> str:
-    if not shutil.which(request.param.split()[0]):
-        pytest.skip(f"needs {request.param}")
     return request.param
 
 

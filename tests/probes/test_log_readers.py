@@ -1,7 +1,6 @@
 """Logs are read with the rights of whoever chose their names, and nothing in a name or a line can pose as a record."""
 
 import re
-from pathlib import Path
 
 import pytest
 
@@ -9,7 +8,10 @@ from bot.core.visit.probe import NoEvidence, NotApplicable, Reading
 from bot.core.visit.unprivileged import IDENTIFY_PROCESS
 from bot.probes import keepalived_log, kernel_log
 from bot.probes.failing_flows.script import READ_LOGS
-from tests.probes.log_host import AWK_BY_SHELL, LogHost, make_host
+from tests.probes.log_host import LogHost
+from tests.shells import EACH_SYSTEM
+
+pytestmark = pytest.mark.needs("namespaces")
 
 READ_RECENT_LOGS = READ_LOGS + "read_logs"
 READ_PROCESS_LOG = READ_LOGS + 'read_own_log "$pid"'
@@ -19,9 +21,9 @@ MASTER_LOG_LINE = "Sat Nov 21 15:20:25 2026: (VI_1) Entering MASTER STATE"
 JOURNALD = "/lib/systemd/systemd-journald"
 
 
-@pytest.fixture(params=AWK_BY_SHELL)
+@pytest.fixture(params=EACH_SYSTEM)
 def host(request: pytest.FixtureRequest) -> LogHost:
-    return make_host(request.param)
+    return LogHost(request.param)
 
 
 def list_logs(output: str) -> list[str]:
@@ -79,7 +81,7 @@ def test_root_does_not_list_a_directory_that_others_can_write_to(mode: str) -> N
 /usr/bin/find "$@" | tee -a /run/seen
 END"""
     output, _, seen_by_root = (
-        make_host("dash").run(setup, f"{READ_RECENT_LOGS}; echo ===; cat /run/seen").partition("===")
+        LogHost("dash").run(setup, f"{READ_RECENT_LOGS}; echo ===; cat /run/seen").partition("===")
     )
     assert list_logs(output) == ["/var/log/private/a.log", "/var/log/shared/a.log"]
     assert sorted(re.findall(r"(\S+)//", seen_by_root)) == ["/var/log/private/a.log", "/var/log/shared"]
@@ -201,7 +203,7 @@ def test_a_log_that_becomes_a_symlink_after_it_was_listed_is_not_read() -> None:
 listed=$(/usr/bin/find "$@"); ln -sf /srv/private swapped.log; echo "$listed"
 END
         chmod +x /run/bin/find"""
-    assert list_logs(make_host("dash").run(setup, READ_RECENT_LOGS)) == ["/var/log/app/kept.log"]
+    assert list_logs(LogHost("dash").run(setup, READ_RECENT_LOGS)) == ["/var/log/app/kept.log"]
 
 
 @pytest.mark.parametrize(("user", "is_read"), [(0, True), (4242, False)])
@@ -221,7 +223,7 @@ def test_only_the_beginning_of_a_huge_journal_is_read() -> None:
         echo >>/srv/journal; write_log 0 /srv/journal
         printf '#!/bin/sh\nexec cat /srv/journal\n' | install /dev/stdin /run/bin/journalctl"""
     script = READ_RECENT_LOGS.replace("timeout 2 journalctl", "timeout 60 journalctl")  # for a busy machine
-    assert list_logs(make_host("bash").run(setup, script)) == ["journal"]
+    assert list_logs(LogHost("bash").run(setup, script)) == ["journal"]
 
 
 def test_server_messages_are_found_in_syslog(host: LogHost) -> None:
@@ -258,7 +260,7 @@ def test_fake_keepalived_does_not_hide_the_real_log(host: LogHost) -> None:
     assert headings == [("", "/srv/a?--?0?journal"), ("0 ", "/var/log/syslog"), ("", "others")]
 
 
-@pytest.mark.skipif(not Path(JOURNALD).exists(), reason="needs systemd-journald")
+@pytest.mark.needs(JOURNALD)
 def test_keepalived_journal_entries_from_other_users_are_ignored(host: LogHost) -> None:
     send = (
         "import socket; socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)"

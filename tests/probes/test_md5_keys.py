@@ -1,6 +1,5 @@
 """`ss -i` prints TCP-MD5 keys at the beginning of its output, and again after every 5 MB. They stay on the host."""
 
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -10,7 +9,9 @@ from bot.probes._sockets import GROUP_SOCKETS
 from bot.probes.tcp_retransmits import _PARSE_SOCKETS
 from tests.probes.forger import visit
 from tests.probes.test_forged_names import cgroup, shell, with_cgroup  # noqa: F401 - fixtures
-from tests.probes.test_live import pytestmark  # noqa: F401 - skips these tests, too
+from tests.shells import EACH_AWK
+
+pytestmark = [pytest.mark.needs("namespaces", "ss"), pytest.mark.needs("namespaces", "ss")]
 
 # ruff: noqa: F811 - the fixtures are imported
 SIGNING_HELPERS = r"""
@@ -81,10 +82,8 @@ BEFORE_HEADER = ROW.replace("10.0.0.2", "10.0.0.9")
 LISTING = f"canary\nESTAB {BEFORE_HEADER}canaryState Recv-Q Send-Q\nESTAB {ROW}canary\\040ESTAB {ROW}canary {ROW}"
 
 
-@pytest.mark.parametrize("awk", [["mawk"], ["gawk"], ["busybox", "awk"]], ids=" ".join)
+@pytest.mark.parametrize("awk", EACH_AWK)
 def test_only_rows_after_the_header_with_a_known_state_are_read(awk: list[str]) -> None:
-    if not shutil.which(awk[0]):
-        pytest.skip(f"needs {awk[0]}")
     rows, groups = (
         subprocess.check_output([*awk, "-v", "id=1", "-v", "shown=9", program], input=LISTING, text=True).splitlines()
         for program in (_PARSE_SOCKETS, GROUP_SOCKETS)

@@ -15,7 +15,7 @@ from bot.probes._filter_rules import READ_RULES
 from bot.probes.packet_filter import MIN_LOST_SINCE_BOOT, PacketFilterFacts
 from tests.core.firewall.lab import build_lab
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nft"), reason="needs root and nft")
+pytestmark = pytest.mark.needs("root", "nft", "gawk", "busybox")
 NONCE = "0123456789abcdef0123456789abcdef"
 NFT_RULE_TEMPLATE = "nft 'add table ip filter; add chain ip filter in {{ type filter hook input priority 0; {}; }}'"
 FIREWALLD = f"nft -f {os.path.dirname(__file__)}/../core/firewall/rules/firewalld.rules"
@@ -23,8 +23,7 @@ FIREWALLD = f"nft -f {os.path.dirname(__file__)}/../core/firewall/rules/firewall
 
 def select_awk(awk: str) -> str:
     """The command for a shell that uses this awk."""
-    if not (path := shutil.which(awk)):
-        pytest.skip(f"needs {awk}")
+    path = shutil.which(awk)
     # a PID namespace of its own hides the machine's other network namespaces
     return (
         f"mkdir /run/bin; ln -s {path} /run/bin/awk; mount --bind /run/bin /usr/local/sbin; unshare -pf --mount-proc sh"

@@ -7,9 +7,9 @@ import pytest
 from bot.core.change.pid_files import READ_MAIN_PROCESS
 from bot.core.visit.probe import Reading
 from bot.probes import units
-from tests.probes.container import needs_container
+from tests.shells import command_line_params
 
-pytestmark = needs_container
+pytestmark = pytest.mark.needs("root", "busybox")
 SERVICES = ("database", "postgres", "redis-server", "php8.2-fpm")
 HOST_SCRIPT = """
 mount -t tmpfs -o mode=755 run /run; mount -t tmpfs init /etc/init.d; cd /run
@@ -51,7 +51,7 @@ write() { echo "$3" >"$1"; chown "$2" "$1"; }
         ("chmod 1777 .; write database.pid 0 $of_root; write postgres.pid 4242 $of_user", {"database": True}),
     ],
 )
-@pytest.mark.parametrize("shell", ["dash", "bash", "busybox sh"])
+@pytest.mark.parametrize("shell", command_line_params("dash", "bash", "busybox sh"))
 def test_only_trustworthy_pid_files_identify_a_service(shell: str, setup: str, services: dict[str, bool]) -> None:
     unshare = ["unshare", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
     checks = f'for name in {" ".join(SERVICES)}; do {shell} -c "$2" sh $name || echo; done'

@@ -8,7 +8,10 @@ import pytest
 from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
-from tests.probes.test_live import NONCE, SHELLS, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE
+from tests.shells import EACH_SHELL
+
+pytestmark = pytest.mark.needs("namespaces", "ss")
 
 HOST_PROGRAM = """
 import ctypes, os, socket, subprocess, sys, time
@@ -30,7 +33,7 @@ subprocess.run(sys.argv[1:], check=True)
 """
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_only_the_namespaces_with_a_queue_are_entered(shell: tuple[str, ...]) -> None:
     probes = with_dependencies(["listen_queues"], catalog())
     program = compose_program(probes, nonce=NONCE, window=0.2).encode()

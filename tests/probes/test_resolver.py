@@ -33,7 +33,7 @@ while True:
         server.sendto(question[:2] + bytes([0x81, 0x80 | code]) + question[4:], asker)
 """
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a namespace of its own")
+pytestmark = pytest.mark.needs("root")
 
 
 def run_probe(tmp_path: Path, conf: str, servers: str = "", path: str = os.environ["PATH"], **files: str) -> Any:

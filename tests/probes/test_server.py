@@ -1,7 +1,5 @@
 """The backlog that a server asks for is read from its configuration, for the right socket."""
 
-import os
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -17,9 +15,9 @@ from bot.probes._server import (
     split_server_configs,
 )
 from tests.probes.container import write_files
+from tests.shells import EACH_SHELL
 
 RENAMED_PROCESS = "import sys; open('/proc/self/comm', 'w').write(sys.argv[1]); print(flush=True); sys.stdin.read()"
-SHELLS = [shell for shell in (["dash"], ["bash"], ["busybox", "sh"]) if shutil.which(shell[0])]
 NGINX = {
     "main.conf": "events {}\nhttp {\n  include sites/*;  # relative to this file\n}\n",
     "sites/a": "server { listen 80; listen [::]:80 backlog=900; }\r\n# listen 80 backlog=1;\r\n",
@@ -71,8 +69,9 @@ OVERSIZED_CONFIG = {"main.conf": "listen 80;\n" * MAX_STATEMENTS + "listen 80 ba
         ("python3", "-c", NGINX, "0.0.0.0:80", None, ""),
     ],
 )
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_backlog_is_read_from_the_server_configuration(  # noqa: PLR0917
-    tmp_path: Path, process, option, files, local, backlog, source
+    tmp_path: Path, shell, process, option, files, local, backlog, source
 ) -> None:
     for name, text in files.items():
         (tmp_path / name).parent.mkdir(exist_ok=True)
@@ -81,19 +80,18 @@ def test_backlog_is_read_from_the_server_configuration(  # noqa: PLR0917
     argv = [sys.executable, "-IS", "named.py", process, option, str(tmp_path / "main.conf")]
     with subprocess.Popen(argv, cwd=tmp_path, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as server:
         server.stdout.readline()
-        for shell in SHELLS:
-            script = f"{PRINT_SERVER_CONFIG}\nprint_server_config {server.pid}"
-            output = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
-            rest, configs = split_server_configs(output)
-            server_facts = describe_server({"pid": server.pid, "process": process}, local, None, configs, {})["server"]
-            assert (rest.strip(), server_facts.backlog, server_facts.source.removeprefix(f"{tmp_path}/")) == (
-                "",
-                backlog,
-                source,
-            )
+        script = f"{PRINT_SERVER_CONFIG}\nprint_server_config {server.pid}"
+        output = subprocess.run([*shell, "-c", script], capture_output=True, text=True, check=True).stdout
+        rest, configs = split_server_configs(output)
+        server_facts = describe_server({"pid": server.pid, "process": process}, local, None, configs, {})["server"]
+        assert (rest.strip(), server_facts.backlog, server_facts.source.removeprefix(f"{tmp_path}/")) == (
+            "",
+            backlog,
+            source,
+        )
 
 
-@pytest.mark.parametrize("shell", SHELLS, ids=" ".join)
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_the_name_of_the_working_directory_is_not_run(tmp_path: Path, shell) -> None:
     (tmp_path / "site").mkdir()
     directory = Path(f"{tmp_path}/site -exec touch {tmp_path}/marker ; -path ")
@@ -133,7 +131,7 @@ def test_only_addresses_and_backlog_settings_leave_the_host(tmp_path: Path) -> N
     assert (describe(output, "haproxy").backlog, describe(output, "haproxy").source) == (7, f"{tmp_path}/a?b.conf:2")
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root to start a process of another user")
+@pytest.mark.needs("root")
 def test_a_file_that_the_servers_user_may_not_read_leaves_the_backlog_unknown(public_path: Path) -> None:
     (public_path / "gunicorn.conf.py").write_text("backlog = 64\n")
     assert describe(read_config(public_path, "gunicorn", user=4242), "gunicorn").backlog == 64
@@ -148,7 +146,7 @@ def test_deny_configuration_disables_the_read(tmp_path: Path, monkeypatch: pytes
     assert (server.backlog, "`deny configuration`" in server.not_read) == (None, True)
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root to start a process of another user")
+@pytest.mark.needs("root")
 @pytest.mark.parametrize("include", ["home/app/site.conf", "link.conf", "home/app/*.conf", "home/*/site.conf"])
 def test_an_include_in_a_closed_directory_leaves_the_backlog_unknown(public_path: Path, include: str) -> None:
     files = {"home/app/site.conf": "listen 80 backlog=64;", "link.conf": "-> home/app/site.conf"}

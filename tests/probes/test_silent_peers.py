@@ -1,6 +1,5 @@
 """How long a peer has been silent follows from the timer of its connection, in every awk."""
 
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -8,8 +7,8 @@ import pytest
 
 from bot.core.visit.file_reads import AWK_LIBRARY
 from bot.probes.silent_peers import GATHER
+from tests.shells import EACH_AWK
 
-AWKS = {name: argv for name, *argv in (["mawk"] * 2, ["gawk"] * 2, ["busybox", "busybox", "awk"]) if shutil.which(name)}
 HEADER = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode"
 ROW = "   7: {ours}:{port} {theirs}:0801 {state} {waits}:00000000 {timer} 0 {asked} 7 2 0 {wait} 0 0 1 -1"
 IPV6_HEX = "B80D0120000000000000000009000000"
@@ -48,7 +47,7 @@ ROWS = {
 
 
 @pytest.mark.parametrize("opened", [1, 9999], ids=["few", "many"])
-@pytest.mark.parametrize("awk", AWKS.values(), ids=AWKS.keys())
+@pytest.mark.parametrize("awk", EACH_AWK)
 @pytest.mark.parametrize(("row", "expected"), ROWS.values(), ids=ROWS.keys())
 def test_silent_peer_is_reported_with_its_duration(
     awk: list[str], row: dict[str, str], expected: str | None, opened: int, tmp_path: Path

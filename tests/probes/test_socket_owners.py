@@ -2,14 +2,13 @@
 
 import os
 import re
-import shutil
 import socket
 import subprocess
 
 import pytest
 
 from bot.probes._sockets import ADD_HOLDERS, GROUP_SOCKETS
-from tests.fakes.host import SHELLS
+from tests.shells import EACH_SHELL_NAME, SHELLS
 
 
 @pytest.mark.parametrize(("uid", "named"), [(5001, ["owner 3", "owner 9"]), (5002, [])])
@@ -36,8 +35,8 @@ def test_idle_connections_to_a_port_of_two_users_are_not_reported(uid, reported)
     assert len(re.findall(r"(?m)^held 6379 ", rows)) == reported
 
 
-@pytest.mark.skipif(not shutil.which("ss"), reason="needs ss")
-@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.needs("ss")
+@pytest.mark.parametrize("shell", EACH_SHELL_NAME)
 def test_the_holders_of_a_socket_are_found_by_its_inode(shell):
     with (
         socket.create_server(("127.0.0.1", 0)) as server,

@@ -1,6 +1,5 @@
 """Small descriptor tables are read only if a listener or a leak is unexplained without them."""
 
-import shutil
 import subprocess
 import sys
 from collections.abc import Sequence
@@ -13,7 +12,10 @@ from bot.core.visit.output import parse_output
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes.socket_fds.script import SCRIPT
-from tests.probes.test_live import NONCE, SHELLS, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE
+from tests.shells import EACH_SHELL
+
+pytestmark = pytest.mark.needs("namespaces", "ss")
 
 HOST_PROGRAM = """
 import os, resource, socket, subprocess, sys, time
@@ -77,10 +79,8 @@ def visit(kind: str, shell: Sequence[str]) -> Any:
     return parse_output(result.stdout, probes, nonce=NONCE, root=True)["socket_fds"][-1]  # type: ignore[index]
 
 
-@pytest.fixture(params=SHELLS.values(), ids=SHELLS.keys())
+@pytest.fixture(params=EACH_SHELL)
 def shell(request: pytest.FixtureRequest) -> Sequence[str]:
-    if not shutil.which(request.param[0]):
-        pytest.skip(f"no {request.param[0]} here")
     return request.param
 
 

@@ -1,6 +1,5 @@
 """Hanging connections are found in the kernel's tables, and in the output of old and new versions of `ss`."""
 
-import shutil
 import subprocess
 from pathlib import Path
 
@@ -8,6 +7,7 @@ import pytest
 
 from bot.core.visit.file_reads import AWK_LIBRARY
 from bot.probes.tcp_retransmits import _PARSE_SOCKETS, GATHER
+from tests.shells import EACH_AWK
 
 SS_ROW = "ESTAB 0 90000 192.0.2.7:443 {peer} timer:(on,3.2sec,5) ino:7 sk:1 <->\n\t {more} retrans:1/9 unacked:12\n"
 ROWS = {
@@ -28,7 +28,6 @@ def test_full_packet_size_is_derived_from_ss_output(peer: str, more: str, size: 
     assert (row[0], row[5], row[6], row[7], row[9]) == ("row", peer, "5", "9", size)
 
 
-AWKS = {name: argv for name, *argv in (["mawk"] * 2, ["gawk"] * 2, ["busybox", "busybox", "awk"]) if shutil.which(name)}
 HEADER = "  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode"
 ROW_PREFIX = "0: 070200C0:01BB 090200C0:C350"
 IDLE_ROW = f"{ROW_PREFIX} 01 00000000:00000000 00:00000000 00000000"
@@ -47,7 +46,7 @@ TABLES = {
 }
 
 
-@pytest.mark.parametrize("awk", AWKS.values(), ids=AWKS.keys())
+@pytest.mark.parametrize("awk", EACH_AWK)
 @pytest.mark.parametrize(("tables", "opened", "waits"), TABLES.values(), ids=TABLES.keys())
 def test_connection_awaiting_retransmission_is_detected(
     awk: list[str], tables: tuple[list[str], list[str]], opened: int, waits: str, tmp_path: Path

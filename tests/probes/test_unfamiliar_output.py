@@ -35,7 +35,7 @@ from tests.playbooks.shipped import DIRECTORY, PROBES, load_shipped
 from tests.probes import test_keepalived_log as logs
 from tests.probes import unfamiliar
 from tests.probes.forger import _HELPERS
-from tests.probes.test_live import NONCE, UNSHARE, _skip_reason
+from tests.probes.test_live import NONCE, UNSHARE
 from tests.probes.unfamiliar import add_unfamiliar
 
 SEED_COUNT = int(os.environ.get("UNFAMILIAR_SEEDS", "1"))
@@ -204,7 +204,7 @@ def list_violations(baseline_report: HostReport, mutated_reports: Iterable[HostR
     return violations
 
 
-@pytest.mark.skipif(bool(_skip_reason()) or not shutil.which("nft"), reason="needs root, namespaces and nft")
+@pytest.mark.needs("namespaces", "ss", "nft")
 @pytest.mark.parametrize("node", NODES.values(), ids=NODES)
 def test_unfamiliar_tool_output_neither_creates_nor_hides_findings(node: Node) -> None:
     programs = [compose_program(choose_probes(question), nonce=NONCE, window=0.5) for question in node.questions]

@@ -23,9 +23,9 @@ from bot.core.visit.unprivileged import (
     UNUSED_GROUP,
     split_not_read,
 )
-from tests.probes.container import SYSTEM_PATH, install_busybox, needs_container
+from tests.probes.container import SYSTEM_PATH, install_busybox
 
-pytestmark = needs_container
+pytestmark = pytest.mark.needs("root", "busybox")
 USER_ID = 4242
 OTHER_ID = 4343
 AS_USER = ["setpriv", "--reuid", str(USER_ID), "--regid", str(OTHER_ID), "--clear-groups"]

@@ -1,7 +1,6 @@
 """A local user's namespaces, servers and processes cannot mislead a probe, or make root do unbounded work."""
 
 import os
-import shutil
 import subprocess
 from collections.abc import Sequence
 from pathlib import Path
@@ -17,9 +16,11 @@ from bot.probes._names import RESOLVE
 from bot.probes.kube_proxy.services import parse_services
 from bot.probes.netns import Namespace, NetnsFacts
 from tests.probes.forger import visit
-from tests.probes.log_host import make_host
+from tests.probes.log_host import LogHost
 from tests.probes.test_forged_names import run_inside, shell  # noqa: F401 - a fixture
-from tests.probes.test_live import NONCE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE
+
+pytestmark = pytest.mark.needs("namespaces", "ss")
 
 # ruff: noqa: F811 - the imported fixture is a parameter
 
@@ -61,7 +62,7 @@ start(listen, then=respond)
 """
 
 
-@pytest.mark.skipif(not shutil.which("curl"), reason="needs curl")
+@pytest.mark.needs("curl")
 def test_only_the_beginning_of_a_huge_response_on_kube_proxys_port_is_read(shell: Sequence[str]) -> None:
     output = visit(HUGE_METRICS, ["kube_proxy"], shell).output
     assert "metric at 111" in output
@@ -88,7 +89,7 @@ start(configure)
 """
 
 
-@pytest.mark.skipif(not Path("/usr/sbin/ethtool").exists(), reason="needs ethtool")
+@pytest.mark.needs("ethtool")
 def test_ethtool_has_no_capabilities_in_another_namespace(shell: Sequence[str]) -> None:
     output = visit(REPORTING_ETHTOOL, ["net_config_full"], shell).output
     assert "Features for dccp: CapEff: 0000000000000000" in output
@@ -155,7 +156,7 @@ def test_the_name_of_the_first_open_file_does_not_add_a_socket(shell: Sequence[s
 
 def test_the_pid_file_of_a_time_daemon_is_not_read() -> None:
     setup = "install -d -o 4242 /run/chrony; echo 1 >/srv/private; ln -s /srv/private /run/chrony/chronyd.pid"
-    assert "daemon none" in make_host("dash").run(setup, f"PLAN=none\n{clock.SCRIPT}").splitlines()
+    assert "daemon none" in LogHost("dash").run(setup, f"PLAN=none\n{clock.SCRIPT}").splitlines()
 
 
 @pytest.mark.parametrize(("owner", "upstreams"), [(4242, ["behind=10.9.9.9"]), (0, [])])
@@ -165,4 +166,4 @@ def test_a_dns_servers_directory_leads_only_to_files_of_its_user(owner: int, ups
         install -d -o 4242 /run/dnsmasq; ln -s /srv/private /run/dnsmasq/resolv.conf"""
     functions, separator, _ = resolver.SCRIPT.partition("\nservers=")
     assert separator
-    assert make_host("dash").run(setup, f"{functions}\nlist_upstreams").split() == upstreams
+    assert LogHost("dash").run(setup, f"{functions}\nlist_upstreams").split() == upstreams

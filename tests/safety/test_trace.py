@@ -33,7 +33,10 @@ ROOT_PROGRAMS = {
 PROC_MAGIC_LINK = re.compile(r"/proc/\d+/(root|cwd|exe|fd/\d+)(/|$)")
 """A path whose meaning the process decides."""
 
-pytestmark = pytest.mark.skipif(bool(skip_reason := unavailable_reason()), reason=skip_reason)
+pytestmark = [
+    pytest.mark.needs("namespaces"),
+    pytest.mark.skipif(bool(skip_reason := unavailable_reason()), reason=skip_reason),
+]
 
 
 @pytest.fixture(scope="module")

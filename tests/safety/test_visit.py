@@ -41,7 +41,10 @@ MACHINE_WIDE_PROBES = ("kernel_log", "kernel_tables", "clock", "nics")
 PARAMETERS = {"wait": "60"}
 """With the default, `accept-queue-slow` would depend on how long the host took to start."""
 
-pytestmark = pytest.mark.skipif(bool(skip_reason := unavailable_reason()), reason=skip_reason)
+pytestmark = [
+    pytest.mark.needs("namespaces"),
+    pytest.mark.skipif(bool(skip_reason := unavailable_reason()), reason=skip_reason),
+]
 visit_once = cache(visit_host)
 
 

@@ -6,8 +6,6 @@ import sys
 from dataclasses import dataclass
 from pathlib import Path
 
-import pytest
-
 MEMORY_LIMIT_BYTES = 1 << 30
 NETDIAG = ("prlimit", f"--data={MEMORY_LIMIT_BYTES}", "--cpu=120", sys.executable, "-m", "bot")
 SANDBOX = "ip link set lo up; for dir in /run /var/lib; do mount -t tmpfs none $dir; done; mount -t sysfs none /sys"
@@ -18,8 +16,6 @@ print("\\nusage", used.ru_utime + used.ru_stime, used.ru_maxrss >> 10)
 sys.exit(status)
 """
 """A small parent process, because a child of pytest would inherit its peak memory."""
-
-needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for namespaces")
 
 
 @dataclass(frozen=True, slots=True)

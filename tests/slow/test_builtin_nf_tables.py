@@ -9,10 +9,9 @@ from bot.core.path.flow import Flow, bind_flow
 from bot.core.visit.probe import Reading
 from bot.probes import flow_filter, net_config
 from tests.core.firewall.lab import Lab, build_lab
-from tests.slow.capped import needs_root
 
 pytestmark = [
-    needs_root,
+    pytest.mark.needs("root"),
     pytest.mark.skipif(Path("/sys/module/nf_tables/refcnt").exists(), reason="nf_tables is a module here"),
 ]
 RULE = "tcp dport 80 drop"

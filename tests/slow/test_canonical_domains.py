@@ -5,9 +5,9 @@ from pathlib import Path
 
 import pytest
 
-from tests.slow.capped import needs_root, run_netdiag, write
+from tests.slow.capped import run_netdiag, write
 
-pytestmark = needs_root
+pytestmark = pytest.mark.needs("root")
 
 HOSTS = "127.0.0.1 web.b.example. db.eu.a.example. a.b.c.a.example.\n"
 CONFIG = "CanonicalDomains a.example b.example\nHost *.b.example\n Port 2222\nHost alias\n HostName web\n"

@@ -9,7 +9,6 @@ from bot.core.path.question import parse_question
 from netdiag_demo import Fleet
 from netdiag_demo.fleet import faults
 from tests.lab.app import PEOPLE, REQUESTER, get_proposal, open_lab_app
-from tests.lab.conftest import skip_unless_available
 
 pytestmark = pytest.mark.timeout(600)
 
@@ -37,8 +36,8 @@ for _ in range(600):
 """
 
 
+@pytest.mark.needs("fleet:ipvs")
 async def test_path_blames_the_directors_entry_for_a_stale_real_server(tmp_path: Path) -> None:
-    skip_unless_available(["ipvs"])
     async with (
         Fleet.up(tmp_path / "fleet", hosts=0, parts=["ipvs"], people=PEOPLE) as fleet,
         open_lab_app(fleet, tmp_path / "state") as lab,
@@ -53,8 +52,8 @@ async def test_path_blames_the_directors_entry_for_a_stale_real_server(tmp_path:
         assert (fix.action, record.state, record.effect) == ("ipvs.prune", ChangeState.DONE, Effect.RESOLVED), record
 
 
+@pytest.mark.needs("fleet")
 async def test_mtu_change_is_reverted_and_verified_by_the_flow(tmp_path: Path) -> None:
-    skip_unless_available()
     async with (
         Fleet.up(tmp_path / "fleet", hosts=1, people=PEOPLE) as fleet,
         open_lab_app(fleet, tmp_path / "state") as lab,

@@ -4,7 +4,6 @@ Each scenario is diagnosed again after its fix. The fault's log messages and cou
 """
 
 import asyncio
-import os
 import shutil
 from dataclasses import dataclass, replace
 
@@ -19,7 +18,7 @@ from bot.settings import CHECKED_OUT_PLAYBOOKS
 from tests.engine.path.network import Network, network, playbooks
 from tests.engine.path.test_follow import run_step
 
-pytestmark = [pytest.mark.skipif(os.geteuid() != 0, reason="needs root for namespaces"), pytest.mark.timeout(300)]
+pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(300)]
 
 PLAYBOOK_NAMES = ("traffic", "retransmits", "packet-filter")
 MOUNT_TMPFS = "mount -t tmpfs tmpfs /run; mount -t tmpfs tmpfs /var/log; cd /run\n"
@@ -152,7 +151,7 @@ async def test_one_client_with_a_slow_link_raises_no_warning() -> None:
     assert severity_by_id["transfer-fills-queue"] is Severity.INFO
 
 
-@pytest.mark.skipif(not shutil.which("haproxy"), reason="needs haproxy")
+@pytest.mark.needs("haproxy")
 async def test_a_path_to_a_server_that_closes_every_connection_is_broken() -> None:
     async with network() as net:
         await prepare(net, f"server! {HAPROXY}", "router> get 10.66.3.2 5000")
@@ -161,7 +160,7 @@ async def test_a_path_to_a_server_that_closes_every_connection_is_broken() -> No
     assert (report.status, report.broken_at, report.cause.id) == ("broken", "server", "server-closes-connections")
 
 
-@pytest.mark.skipif(not shutil.which("haproxy"), reason="needs haproxy")
+@pytest.mark.needs("haproxy")
 async def test_a_proxy_that_resets_its_backend_connections_is_not_full() -> None:
     # HAProxy ends each health check with a reset
     proxy = HAPROXY.replace("127.0.0.1:5432 check port 5433 inter 2s", "10.66.3.1:80 check inter 100ms")

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from tests.slow.capped import needs_root, run_netdiag, write
+from tests.slow.capped import run_netdiag, write
 
-pytestmark = needs_root
+pytestmark = pytest.mark.needs("root")
 
 UNPRIVILEGED = "setpriv --bounding-set -sys_time --inh-caps -sys_time"
 """Without CAP_SYS_TIME, a daemon cannot set the machine's clock."""

@@ -11,8 +11,9 @@ from bot.core.report.request import RunRequest
 from netdiag_demo import Fleet
 from netdiag_demo.fleet.faults import PRELUDE
 from tests.lab.app import PEOPLE, REQUESTER, LabApp, open_lab_app
-from tests.lab.conftest import skip_unless_available
 from tests.slow.ipv6 import BACK, NET, use_ipv6
+
+pytestmark = pytest.mark.needs("fleet:queue", "fleet:vrrp")
 
 HOST = "queue-1"
 CLIENT = "node-1"
@@ -45,7 +46,6 @@ async def here(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
 ) -> AsyncIterator[LabApp]:
     parts = getattr(request, "param", ["queue"])
-    skip_unless_available(parts)
     async with Fleet.up(tmp_path / "fleet", hosts=1, parts=parts, people=PEOPLE) as fleet:
         await use_ipv6(fleet, monkeypatch)
         # Hosts are compared only within a group, and the fleet puts each role into its own.

@@ -13,7 +13,6 @@ from tests.lab import test_incident_memory as memory
 from tests.lab import test_incident_queue as queue
 from tests.lab import test_incident_vrrp as vrrp
 from tests.lab.app import PEOPLE, LabApp, open_lab_app
-from tests.lab.conftest import skip_unless_available
 from tests.lab.vrrp_pair import restarted_pair
 from tests.slow.ipv6 import NET, use_ipv6
 
@@ -22,13 +21,13 @@ pytestmark = pytest.mark.timeout(600)
 
 @asynccontextmanager
 async def start_ipv6_lab(part: str, directory: Path, patch: pytest.MonkeyPatch, window: float) -> AsyncIterator[LabApp]:
-    skip_unless_available([part])
     async with Fleet.up(directory / "fleet", hosts=0, parts=[part], people=PEOPLE) as fleet:
         await use_ipv6(fleet, patch)
         async with open_lab_app(fleet, directory / "state", window) as lab:
             yield lab
 
 
+@pytest.mark.needs("fleet:queue")
 async def test_stuck_transmit_queue_is_fixed_over_ipv6(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async with start_ipv6_lab("queue", tmp_path, monkeypatch, 2.0) as lab:
         await lab.fleet.sh("queue-1", "ip -4 address flush dev eth1")
@@ -36,6 +35,7 @@ async def test_stuck_transmit_queue_is_fixed_over_ipv6(tmp_path: Path, monkeypat
         await queue.test_a_slow_queue_that_moves_is_not_stuck(lab)
 
 
+@pytest.mark.needs("fleet:memory")
 async def test_tcp_memory_exhaustion_is_fixed_over_ipv6(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async with start_ipv6_lab("memory", tmp_path, monkeypatch, 4.0) as lab:
         for host in lab.fleet.hosts:
@@ -47,6 +47,7 @@ async def test_tcp_memory_exhaustion_is_fixed_over_ipv6(tmp_path: Path, monkeypa
             assert (await lab.fleet.sh("mem-1", "ss -Htn 'sport = :9000'")).count(f"[{NET}239]") > 50
 
 
+@pytest.mark.needs("fleet:vrrp")
 async def test_keepalived_split_brain_is_detected_over_ipv6(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     async with start_ipv6_lab("vrrp", tmp_path, monkeypatch, 3.0) as lab:
         for host in lab.fleet.hosts:

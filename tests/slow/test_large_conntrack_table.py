@@ -3,11 +3,15 @@
 import subprocess
 import sys
 
+import pytest
+
 from benchmarks._namespace import ROOT
 from bot.core.visit.program import compose_program, with_dependencies
 from bot.probes import catalog
 from bot.probes.tracked_flows.script import MAX_ENTRIES
-from tests.probes.test_live import NONCE, UNSHARE, pytestmark  # noqa: F401 - skips these tests, too
+from tests.probes.test_live import NONCE, UNSHARE
+
+pytestmark = pytest.mark.needs("namespaces", "ss")
 
 ROUTER = """
 import subprocess, sys, time

@@ -12,9 +12,9 @@ from pathlib import Path
 import pytest
 
 from tests.lab.playbooks import PLAYBOOKS
-from tests.slow.capped import needs_root, run_netdiag, write
+from tests.slow.capped import run_netdiag, write
 
-pytestmark = [needs_root, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(900)]
 
 Files = dict[str, str]
 KIB = 1024

@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 
-from tests.slow.capped import NETDIAG, needs_root, run_netdiag, write
+from tests.slow.capped import NETDIAG, run_netdiag, write
 
-pytestmark = [needs_root, pytest.mark.timeout(900)]
+pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(900)]
 
 MOUNT_STUBS = "mount -t overlay none -o lowerdir=$PWD/bin:/usr/sbin /usr/sbin"
 # chronyc is only run if there is a process named chronyd.

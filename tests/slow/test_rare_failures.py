@@ -1,6 +1,5 @@
 """A client that tries once in ten seconds is enough to show an outage, on a real kernel and through the gate."""
 
-import os
 from dataclasses import dataclass, field
 
 import pytest
@@ -18,7 +17,7 @@ from tests.engine.path.network import Network, network
 from tests.engine.path.test_follow import PUBLIC_CLIENT_SETUP, SERVE
 from tests.slow.test_failing_services import perform, prepare
 
-pytestmark = [pytest.mark.skipif(os.geteuid() != 0, reason="needs root for namespaces"), pytest.mark.timeout(400)]
+pytestmark = [pytest.mark.needs("root"), pytest.mark.timeout(400)]
 
 INFREQUENT_CLIENT = "client> get 10.66.3.2 80 0.1"
 

@@ -131,10 +131,19 @@ async def wait_until_consistent(team: Team, events: list[str]) -> None:
         assert time.monotonic() < deadline, "\n".join((*contradictions, f"after: {', '.join(events)}"))
 
 
+async def test_every_message_agrees_with_the_store_after_a_few_events(tmp_path: Path) -> None:
+    await check_random_events(tmp_path, seed=2, steps=3)
+
+
+@pytest.mark.exhaustive
 @pytest.mark.parametrize("seed", range(FIRST_SEED, FIRST_SEED + RUNS))
 async def test_every_message_agrees_with_the_store_once_things_settle(tmp_path: Path, seed: int) -> None:
+    await check_random_events(tmp_path, seed, STEPS)
+
+
+async def check_random_events(tmp_path: Path, seed: int, steps: int) -> None:
     rng = random.Random(seed)
-    events = ["run", "approve", *rng.choices(list(WEIGHT_BY_EVENT), list(WEIGHT_BY_EVENT.values()), k=STEPS)]
+    events = ["run", "approve", *rng.choices(list(WEIGHT_BY_EVENT), list(WEIGHT_BY_EVENT.values()), k=steps)]
     async with open_team(tmp_path, bots=1 + seed % 2) as team:
         for number, event in enumerate(events, 1):
             await perform_event(team, event, rng)

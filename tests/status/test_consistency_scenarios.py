@@ -24,7 +24,7 @@ from bot.core.report.request import RunRequest
 from bot.engine.change.offers import propose_offers
 from bot.engine.status import read_related
 from tests.adapters.slack.test_live import actions
-from tests.adapters.store.databases import DATABASE_KINDS, cluster, explain_missing_postgresql
+from tests.adapters.store.databases import DATABASE_KINDS, cluster
 from tests.status.team import APPROVAL_TTL_SECONDS, HOSTS, IMPACT, RECOVERY_TEXT, TOKEN, Team, message_text, open_team
 from tests.status.test_consistency_property import wait_until_consistent
 
@@ -198,8 +198,6 @@ async def test_an_html_error_page_is_an_outage_and_loses_neither_verdict_nor_app
 
 @pytest.fixture(params=DATABASE_KINDS)
 def store(request: pytest.FixtureRequest) -> Iterator[str | None]:
-    if request.param == "postgresql" and (reason := explain_missing_postgresql()):
-        pytest.skip(reason)
     with cluster() if request.param == "postgresql" else nullcontext() as url:
         yield url
 
@@ -266,7 +264,7 @@ async def test_doctor_compares_each_of_two_bots_with_its_own_settings(team: Team
     await team.wait_until(are_both_ready)
 
 
-@pytest.mark.skipif(not ALERTMANAGER, reason="needs Debian's prometheus-alertmanager")
+@pytest.mark.needs("prometheus-alertmanager")
 async def test_the_message_follows_a_real_alertmanager(team: Team, unused_tcp_port_factory: Any) -> None:
     hook = {"url": f"http://{team.app.settings.http_listen}/alerts", "send_resolved": True}
     route = {"receiver": "netdiag", "group_by": ["alertname"], "group_wait": "0s", "group_interval": "1s"}

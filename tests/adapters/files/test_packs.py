@@ -265,6 +265,7 @@ def include_git_pack(directories: PlaybookDirectories, repository: Path, directo
     (directories.user_layers[0] / "pack.yaml").write_text(text)
 
 
+@pytest.mark.needs("git")
 def test_git_pack_is_fetched_once_and_layered_below_its_including_directory(
     directories: PlaybookDirectories, repository: Path
 ) -> None:
@@ -283,6 +284,7 @@ def test_git_pack_is_fetched_once_and_layered_below_its_including_directory(
     assert load_playbooks(directories, PROBES, ACTIONS)["three"].checks[0].message.source == "mine"
 
 
+@pytest.mark.needs("git")
 def test_modified_git_pack_file_is_rejected_and_fetched_again(
     directories: PlaybookDirectories, repository: Path
 ) -> None:
@@ -307,6 +309,7 @@ def test_modified_git_pack_file_is_rejected_and_fetched_again(
         ("net/oops", 'no directory "net/oops"'),
     ],
 )
+@pytest.mark.needs("git")
 def test_unusable_git_pack_is_not_cached(
     directories: PlaybookDirectories, repository: Path, directory: str, expected: str
 ) -> None:
@@ -317,6 +320,7 @@ def test_unusable_git_pack_is_not_cached(
     assert list(directories.fetched.iterdir()) == []
 
 
+@pytest.mark.needs("git")
 def test_a_repository_that_is_too_large_is_not_fetched(
     directories: PlaybookDirectories, repository: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -326,6 +330,7 @@ def test_a_repository_that_is_too_large_is_not_fetched(
         fetch_packs(directories)
 
 
+@pytest.mark.needs("git")
 def test_git_pack_cannot_include_other_packs(directories: PlaybookDirectories, repository: Path) -> None:
     include_git_pack(directories, repository, "nested")
     fetch_packs(directories)

@@ -189,6 +189,7 @@ def test_file_managed_by_another_tool_is_not_edited(tmp_path: Path, head: bytes)
     assert "managed by another tool" in explain_unwritable(FileChange(tmp_path / "f", head, b""))
 
 
+@pytest.mark.needs("patch")
 def test_diff_applies_cleanly_with_patch(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir(tmp_path)
     Path("f").write_bytes(b"a\r\nb\x0cc")

@@ -20,7 +20,7 @@ from bot.engine.retry import Backoff
 from bot.settings import Settings, load_settings
 from netdiag_demo.slack import LocalSlack
 from tests import phrases
-from tests.adapters.store.databases import cluster, explain_missing_postgresql, frozen_server
+from tests.adapters.store.databases import cluster, frozen_server
 from tests.fakes.alerts import make_body, make_raw_alert
 from tests.fakes.notifications import message_text
 
@@ -99,13 +99,12 @@ async def post_alert(settings: Settings) -> int:
         return response.status
 
 
+@pytest.mark.needs("postgresql")
 async def test_bot_starts_before_slack_and_the_database_are_available(
     tmp_path: Path, unused_tcp_port: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """As after a reboot of everything: nothing is lost, and the bot responds without a restart."""
     monkeypatch.setattr("bot.adapters.store.store.SHUTDOWN_TIMEOUT_SECONDS", 0.5)
-    if reason := explain_missing_postgresql():
-        pytest.skip(reason)
     socket_dir = tmp_path / "pg"
     ready = asyncio.Event()
     store = f"postgresql+asyncpg://netdiag@/postgres?host={socket_dir}"

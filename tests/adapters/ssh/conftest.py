@@ -7,7 +7,7 @@ import pytest
 
 from bot.adapters.ssh import HostShell
 from bot.core.hosts.host import Host
-from tests.adapters.ssh.servers import Sshd, make_inventory, sshd, unavailable_reason
+from tests.adapters.ssh.servers import Sshd, make_inventory, sshd
 
 ShellFactory = Callable[..., HostShell]
 
@@ -15,8 +15,6 @@ ShellFactory = Callable[..., HostShell]
 @pytest.fixture
 def server(tmp_path: Path) -> Iterator[Sshd]:
     """A new sshd for one test."""
-    if unavailable_reason():
-        pytest.skip(unavailable_reason())
     with sshd(tmp_path / "sshd") as running_server:
         yield running_server
 

@@ -3,7 +3,6 @@
 import getpass
 import os
 import random
-import shutil
 import signal
 import socket
 import subprocess
@@ -37,12 +36,6 @@ MaxStartups 100
 # bash would read the .bashrc of whoever runs the tests, which takes long
 SetEnv HOME={directory}
 """
-
-
-def unavailable_reason() -> str:
-    """Why sshd cannot be started on this machine, or ""."""
-    missing_tools = [tool for tool in (SSHD, "ssh-keygen") if shutil.which(tool) is None]
-    return f"{' and '.join(missing_tools)} is not installed here" if missing_tools else ""
 
 
 def keygen(file: Path, *arguments: str, kind: str = "ed25519") -> Path:

@@ -16,6 +16,8 @@ from bot.engine.ports.hosts import ProgramOutput
 from tests.adapters.ssh.conftest import ShellFactory
 from tests.adapters.ssh.servers import CURRENT_USER, Sshd, keygen, make_inventory, public_key, sign, ssh_agent, sshd
 
+pytestmark = pytest.mark.needs("sshd")
+
 PASSPHRASE = "secret"
 
 

@@ -9,7 +9,7 @@ import pytest
 from bot.adapters.ssh.dialogue import ShellDialogue
 from bot.adapters.ssh.local import _LocalProcess
 from bot.core.visit.program import CACHE_MARKER
-from tests.adapters.ssh.test_frame import SHELLS
+from tests.adapters.ssh.test_frame import EACH_LOGIN_SHELL
 
 PROGRAM_PARTS = {letter: f'echo "$of it\'s {letter}"\n: ' + "'x' " * 1000 for letter in "abcd"}
 
@@ -43,7 +43,7 @@ async def open_shell(command: str) -> AsyncIterator[OpenShell]:
         await shell.process.wait_exited()
 
 
-@pytest.mark.parametrize("words", SHELLS)
+@pytest.mark.parametrize("words", EACH_LOGIN_SHELL)
 async def test_shell_caches_the_three_most_recently_used_program_parts(words: str) -> None:
     async with open_shell(words) as shell:
         uploads = ""

@@ -1,6 +1,5 @@
 """Tests that a frame accepts only the complete output of one program, in any chunks and from every installed shell."""
 
-import shutil
 import subprocess
 from itertools import pairwise
 
@@ -9,10 +8,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.adapters.ssh.frame import FrameError, OutputFrame, explain_unsendable_program, wrap_program, wrap_upload
+from tests.shells import command_line_params, mark_programs
 
 NONCE = "k3" * 16
-SHELLS = [shell for shell in ("sh", "dash", "bash --posix", "bash", "busybox ash", "ksh", "mksh", "zsh --emulate sh") if
-          shutil.which(shell.split()[0])]  # fmt: skip
+SHELL_LINES = ("sh", "dash", "bash --posix", "bash", "busybox ash", "ksh", "mksh", "zsh --emulate sh")
+EACH_LOGIN_SHELL = command_line_params(*SHELL_LINES)
 
 
 def split_at(data: bytes, cut_offsets: list[int]) -> list[bytes]:
@@ -86,7 +86,7 @@ def test_leading_noise_is_accepted_only_if_allowed(noise: bytes, stdout: bytes) 
 
 
 @pytest.mark.parametrize("bulk", [False, True])
-@pytest.mark.parametrize("shell", SHELLS)
+@pytest.mark.parametrize("shell", EACH_LOGIN_SHELL)
 def test_every_shell_frames_a_program_and_survives_it(shell: str, bulk: bool) -> None:
     if bulk and "bash" not in shell:
         pytest.skip("only bash leaves on the pipe what it did not need yet")
@@ -118,10 +118,13 @@ def test_program_truncated_in_transit_is_not_run() -> None:
     for size in range(0, len(full_data) - 60, 7):
         result = subprocess.run(["bash"], input=full_data[:size], capture_output=True, timeout=30, check=False)
         assert b"begun" not in result.stdout
+
+
+@pytest.mark.parametrize("shell", EACH_LOGIN_SHELL)
+def test_no_shell_runs_a_truncated_program(shell: str) -> None:
     plain = wrap_program("echo begun\n" + ": \n" * 100 + "echo ended", NONCE)
-    for shell in SHELLS:
-        result = subprocess.run(shell.split(), input=plain[:200], capture_output=True, timeout=30, check=False)
-        assert b"begun" not in result.stdout, shell
+    result = subprocess.run(shell.split(), input=plain[:200], capture_output=True, timeout=30, check=False)
+    assert b"begun" not in result.stdout
 
 
 @pytest.mark.parametrize("bulk", [False, True])
@@ -138,7 +141,13 @@ def test_any_text_reaches_a_shell_unchanged(bulk: bool, text: str) -> None:
     assert (frame.stdout.decode(), frame.status) == (text, 0)
 
 
-@pytest.mark.parametrize(("shell", "bulk"), [*((shell, False) for shell in SHELLS), ("bash --posix", True)])
+@pytest.mark.parametrize(
+    ("shell", "bulk"),
+    [
+        *(pytest.param(line, False, marks=mark_programs(line.split()[0])) for line in SHELL_LINES),
+        ("bash --posix", True),
+    ],
+)
 def test_an_upload_arrives_unchanged_and_is_acknowledged_before_its_end(shell: str, bulk: bool) -> None:
     text = "it's 'é'.\n\n\n$(x) \\ #" * 6_007 + ".\n"
     upload = wrap_upload("kept", text, NONCE, bulk=bulk)

@@ -1,7 +1,6 @@
 """Tests that netdiag plans a login as OpenSSH does, by comparing it with `ssh -G`."""
 
 import shlex
-import shutil
 import subprocess
 from collections.abc import Mapping
 from pathlib import Path
@@ -48,7 +47,7 @@ def format_proxy_jump(options: ClientOptions) -> list[str]:
     return [",".join(str(parse_destination(hop)) for hop in text.split(","))] if text not in ("", "none") else []
 
 
-@pytest.mark.skipif(shutil.which("ssh") is None, reason="ssh is not installed here")
+@pytest.mark.needs("ssh")
 @pytest.mark.parametrize(("text", "words"), CASES)
 def test_a_login_is_planned_as_ssh_plans_it(
     text: str, words: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch

@@ -21,6 +21,9 @@ from bot.engine.ports.hosts import ProgramOutput
 from tests import phrases
 from tests.adapters.ssh.conftest import ShellFactory
 from tests.adapters.ssh.servers import CURRENT_USER, Sshd, closed_port, fingerprint, keygen, sshd
+from tests.shells import EACH_SHELL_NAME
+
+pytestmark = pytest.mark.needs("sshd")
 
 MAX_BYTES = 100_000
 
@@ -116,12 +119,10 @@ ODD_PROGRAMS = {
 }
 
 
-@pytest.mark.parametrize("kind", ["dash", "bash", "busybox"])
+@pytest.mark.parametrize("kind", EACH_SHELL_NAME)
 async def test_programs_leave_the_shell_as_it_was_and_their_output_is_exact(
     kind: str, server: Sshd, make_shell: ShellFactory, tmp_path: Path
 ) -> None:
-    if shutil.which(kind) is None:
-        pytest.skip(f"{kind} is not installed here")
     (tmp_path / "bin").mkdir()
     (tmp_path / "bin/sh").symlink_to(str(shutil.which(kind)))
     server.stop()
@@ -498,7 +499,7 @@ AuthorizedKeysCommandUser root
 """
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="sshd only runs such a command as another user if it is root")
+@pytest.mark.needs("root")
 async def test_a_login_that_takes_twelve_seconds_succeeds(tmp_path: Path, make_shell: ShellFactory) -> None:
     with sshd(tmp_path / "slow", SLOW_LOGIN.format(6, tmp_path / "slow")) as server:
         started = time.monotonic()
@@ -509,7 +510,7 @@ async def test_a_login_that_takes_twelve_seconds_succeeds(tmp_path: Path, make_s
         assert time.monotonic() - started > 11
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="sshd only runs such a command as another user if it is root")
+@pytest.mark.needs("root")
 async def test_login_timeout_is_distinguished_from_a_dead_host(
     tmp_path: Path, make_shell: ShellFactory, monkeypatch: pytest.MonkeyPatch
 ) -> None:

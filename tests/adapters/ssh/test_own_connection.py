@@ -20,7 +20,9 @@ from bot.probes.units import UnitsFacts
 from tests.actions.test_actions import make_namespace
 from tests.adapters.ssh.conftest import ShellFactory
 from tests.adapters.ssh.servers import Sshd
-from tests.adapters.ssh.test_sudo import _skip_reason, sshd_with_users
+from tests.adapters.ssh.test_sudo import sshd_with_users
+
+pytestmark = pytest.mark.needs("namespaces", "sshd", "sudo")
 
 NONCE = "0123456789abcdef0123456789abcdef"
 SELECTED_PROBES = with_dependencies(["netns"], probes.catalog())
@@ -28,8 +30,6 @@ SELECTED_PROBES = with_dependencies(["netns"], probes.catalog())
 
 @pytest.fixture(params=["!", ""], ids=["sudo", "sudo with a terminal of its own"])
 def server(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Sshd]:
-    if _skip_reason():
-        pytest.skip(_skip_reason())
     with sshd_with_users(tmp_path / "world", pty=request.param) as running_server:
         yield running_server
 

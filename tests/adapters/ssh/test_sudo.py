@@ -1,7 +1,6 @@
 """Tests that programs run as root if sudo needs no password, else as the login user with sudo's error message."""
 
 import json
-import os
 import shutil
 import subprocess
 import sys
@@ -19,8 +18,10 @@ from bot.engine.ports.hosts import ProgramOutput
 from bot.probes import catalog
 from bot.probes.netns import NetnsFacts
 from tests.adapters.ssh.conftest import ShellFactory
-from tests.adapters.ssh.servers import Sshd, sshd, unavailable_reason
+from tests.adapters.ssh.servers import Sshd, sshd
 from tests.fakes.permissions import make_world_readable
+
+pytestmark = pytest.mark.needs("namespaces", "sshd", "sudo")
 
 # A mount namespace for sshd with its own users and sudoers, so that this machine stays unchanged.
 MOUNT_USERS_SCRIPT = """\
@@ -40,18 +41,6 @@ nd-tty, nd-noexec ALL=(ALL) NOPASSWD: ALL
 Defaults:nd-tty requiretty
 Defaults:nd-noexec noexec
 """
-
-
-def _skip_reason() -> str:
-    if unavailable_reason():
-        return unavailable_reason()
-    if os.geteuid() != 0:
-        return "only root can give sshd users and sudoers of its own"
-    missing_tools = [tool for tool in ("sudo", "unshare", "mount") if shutil.which(tool) is None]
-    if missing_tools:
-        return f"{missing_tools[0]} is not installed here"
-    result = subprocess.run(["unshare", "--mount", "true"], capture_output=True, check=False)
-    return "" if result.returncode == 0 else "this kernel or container lets nobody make a mount namespace"
 
 
 @contextmanager
@@ -82,8 +71,6 @@ def prepare_mount_namespace(directory: Path, pty: str = "!") -> tuple[str, ...]:
 @pytest.fixture
 def sudo_server(tmp_path: Path) -> Iterator[Callable[..., Sshd]]:
     """Start a server with the users of `SUDOERS`, and one who is not in sudoers."""
-    if _skip_reason():
-        pytest.skip(_skip_reason())
     with sshd_with_users(tmp_path / "world") as server:
         yield lambda: server
 
@@ -158,8 +145,6 @@ async def test_root_needs_no_sudo(sudo_server: Callable[[], Sshd], make_shell: S
 
 
 async def test_sudo_use_pty_does_not_alter_the_output(tmp_path: Path, make_shell: ShellFactory) -> None:
-    if _skip_reason():
-        pytest.skip(_skip_reason())
     with sshd_with_users(tmp_path / "world", pty="") as server:  # the default since sudo 1.9.14
         host = server.host(user="nd-free", sudo=True)
         shell = make_shell(host)
@@ -171,8 +156,6 @@ async def test_sudo_use_pty_does_not_alter_the_output(tmp_path: Path, make_shell
 
 
 async def test_missing_sudo_is_reported(tmp_path: Path, make_shell: ShellFactory) -> None:
-    if _skip_reason():
-        pytest.skip(_skip_reason())
     tools = tmp_path / "tools"
     tools.mkdir()
     for tool in ("sh", "id"):
@@ -220,8 +203,6 @@ LOCAL_SUDO_CASES = [
 
 @pytest.mark.parametrize(("user", "sudo", "uid", "reason"), LOCAL_SUDO_CASES)
 def test_local_transport_also_uses_sudo(user: str, sudo: str, uid: str, reason: str, tmp_path: Path) -> None:
-    if _skip_reason():
-        pytest.skip(_skip_reason())
     argv = [*prepare_mount_namespace(tmp_path / "world"), sys.executable, "-c", AS_USER, str(UID_BY_USER[user]), sudo]
     result = subprocess.run(argv, capture_output=True, text=True, timeout=60, check=False)
     assert result.returncode == 0, result.stderr

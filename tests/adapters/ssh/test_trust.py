@@ -15,6 +15,8 @@ from bot.engine.ports.hosts import ProgramOutput
 from tests.adapters.ssh.conftest import ShellFactory, make_inventory
 from tests.adapters.ssh.servers import Sshd, fingerprint, keygen, public_key, sign, ssh_agent, sshd
 
+pytestmark = pytest.mark.needs("sshd")
+
 
 def expect_failure(result: ProgramOutput | HostFailure) -> HostFailure:
     assert isinstance(result, HostFailure), result

@@ -6,7 +6,6 @@ user if the tests run as root, which PostgreSQL refuses. Its data is deleted aft
 
 import atexit
 import fcntl
-import importlib.util
 import os
 import shutil
 import signal
@@ -18,17 +17,17 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, TypeVar
 
+import pytest
 from sqlalchemy import delete, text
 from sqlalchemy.ext.asyncio import create_async_engine
 
 from bot.adapters.store import Store
 from bot.adapters.store.history.tables import metadata
 from tests.fakes.clock import FakeClock
+from tests.needs import find_postgresql
 
 T = TypeVar("T")
-DATABASE_KINDS = ["sqlite", "postgresql"]
-DEBIAN_POSTGRESQL_DIR = Path("/usr/lib/postgresql")
-"""Debian installs the server programs here, in one directory per version, and not on PATH."""
+DATABASE_KINDS = ["sqlite", pytest.param("postgresql", marks=pytest.mark.needs("postgresql"))]
 FAST_SETTINGS = {"fsync": "off", "synchronous_commit": "off", "full_page_writes": "off", "autovacuum": "off"}
 """Faster settings without durability, because the data is deleted after the tests."""
 AUDIT_TABLES = {"meta", "alembic_version", "tail", "audit", "heads"}
@@ -39,28 +38,10 @@ TEMPLATE_DIR = Path(tempfile.gettempdir()) / f"pg-first-{os.getpid()}"
 TEMPLATE_LOCK = TEMPLATE_DIR.with_suffix(".lock")
 
 
-def explain_missing_postgresql() -> str:
-    """Why no PostgreSQL server can be started; "" if one can."""
-    if importlib.util.find_spec("asyncpg") is None:
-        return "no asyncpg here (pip install asyncpg)"
-    if find_bin_dir() is None:
-        return "no PostgreSQL server here (Debian: apt-get install postgresql)"
-    return ""
-
-
-def find_bin_dir() -> Path | None:
-    """The directory with initdb and postgres, in the newest version."""
-    initdb = shutil.which("initdb")
-    if initdb:
-        return Path(initdb).resolve().parent
-    versions = [file for file in DEBIAN_POSTGRESQL_DIR.glob("*/bin/initdb") if file.parts[-3].isdigit()]
-    return max(versions, key=lambda file: int(file.parts[-3])).parent if versions else None
-
-
 @contextmanager
 def cluster(**settings: object) -> Iterator[str]:
     """Run a database server while this context is open; the value is its URL."""
-    bin_dir = find_bin_dir()
+    bin_dir = find_postgresql()
     assert bin_dir is not None
     home = Path(tempfile.mkdtemp(prefix="pg-"))  # not in pytest's directory, because another user must have access
     data = home / "data"

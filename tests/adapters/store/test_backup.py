@@ -116,7 +116,7 @@ async def test_backup_taken_during_writes_is_consistent(tmp_path: Path) -> None:
     assert await verify_store(tmp_path / "state") >= (LogState.OK, counts[-1])
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act for another user")
+@pytest.mark.needs("root")
 async def test_files_restored_by_root_belong_to_the_store_owner(tmp_path: Path) -> None:
     state = tmp_path / "state"
     state.mkdir()

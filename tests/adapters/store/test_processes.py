@@ -149,7 +149,7 @@ def make_shared_state(directory: Path) -> Path:
     return state
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
+@pytest.mark.needs("root")
 async def test_wal_files_are_writable_by_concurrent_unix_users(tmp_path: Path) -> None:
     """The first process creates SQLite's journal files, and the group can write them from the start."""
     state = make_shared_state(tmp_path)
@@ -161,7 +161,7 @@ async def test_wal_files_are_writable_by_concurrent_unix_users(tmp_path: Path) -
     assert record.fence == event_counts["Counted"] == times * len(UIDS)
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
+@pytest.mark.needs("root")
 async def test_users_of_one_group_share_a_state_directory(tmp_path: Path) -> None:
     """The bot's user owns the directory; an approver in its group approves at the terminal at the same time."""
     state = make_shared_state(tmp_path)
@@ -178,7 +178,7 @@ async def test_users_of_one_group_share_a_state_directory(tmp_path: Path) -> Non
     assert all(owner == UIDS[0] for name, (_, owner) in modes.items() if name in {"heads.log", "audit.pub"})
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
+@pytest.mark.needs("root")
 async def test_store_becomes_group_writable_after_its_directory_is_shared(
     tmp_path: Path,
 ) -> None:

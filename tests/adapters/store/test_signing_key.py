@@ -135,7 +135,7 @@ def assert_unsigned_reason(state: Path, uid: int, expected: str) -> None:
     asyncio.run(check())
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
+@pytest.mark.needs("root")
 async def test_unreadable_key_blocks_the_store_owner_but_not_other_approvers(tmp_path: Path) -> None:
     make_world_readable(tmp_path)
     state = tmp_path / "state"
@@ -150,7 +150,7 @@ async def test_unreadable_key_blocks_the_store_owner_but_not_other_approvers(tmp
     run_in_processes([(assert_unsigned_reason, (state, UIDS[0], "chown"))])
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can act as other users")
+@pytest.mark.needs("root")
 async def test_in_a_read_only_directory_the_log_can_be_read(tmp_path: Path) -> None:
     make_world_readable(tmp_path)
     state = tmp_path / "state"

@@ -289,7 +289,7 @@ async def write_and_die(state: Path) -> None:
     os._exit(0)
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can mount a disk read-only")
+@pytest.mark.needs("root")
 @pytest.mark.parametrize("left", ["closed", "crashed"])
 def test_read_only_disk_blocks_changes_but_allows_reads(tmp_path: Path, left: str) -> None:
     async def test(disk: Path) -> None:
@@ -307,7 +307,7 @@ def test_read_only_disk_blocks_changes_but_allows_reads(tmp_path: Path, left: st
     run_on_disk(test, tmp_path / "disk")
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can mount a disk read-only")
+@pytest.mark.needs("root")
 def test_a_store_on_a_disk_that_was_read_only_can_be_written_later_without_a_restart(tmp_path: Path) -> None:
     async def test(disk: Path) -> None:
         await copy_initial_store(disk / "state")

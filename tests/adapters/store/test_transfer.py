@@ -33,6 +33,8 @@ from tests.adapters.store.old_schemas import dump
 from tests.adapters.store.test_backup import CREATED_AT, copy_populated_store, populate_store
 from tests.fakes.clock import START, FakeClock
 
+pytestmark = pytest.mark.needs("postgresql")
+
 assert commands.__all__, "importing them registers them"
 AUDIT_TABLES = {"meta", "tail", "alembic_version", "audit", "heads"}
 """Tables whose rows from `populate_store` must be consistent with each other."""

@@ -208,6 +208,7 @@ async def test_value_without_a_timestamp_is_never_pruned(tmp_path: Path) -> None
     await store.close()
 
 
+@pytest.mark.needs("postgresql")
 async def test_postgresql_upgrade_adds_the_value_timestamp_column(tmp_path: Path, postgresql: str) -> None:
     def describe_table(sync_connection: Connection) -> str:
         return f"{inspect(sync_connection).get_columns('memory')} {inspect(sync_connection).get_indexes('memory')}"
@@ -409,7 +410,7 @@ async def test_tampered_store_is_not_upgraded(tmp_path: Path) -> None:
     await store.close()
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="only root can mount a disk read-only")
+@pytest.mark.needs("root")
 def test_an_old_store_on_a_read_only_disk_is_read(tmp_path: Path) -> None:
     async def test(disk: Path) -> None:
         make_old_store(disk / "state")

@@ -14,7 +14,7 @@ from bot.adapters.store.connect import connect_database
 from bot.adapters.store.server import name_database
 from bot.core.errors import ConfigError, Unavailable
 from bot.core.store_url import parse_store_url, redact_url
-from tests.adapters.store.databases import cluster, explain_missing_postgresql
+from tests.adapters.store.databases import cluster
 from tests.fakes.clock import FakeClock
 
 
@@ -53,9 +53,7 @@ def test_an_invalid_url_is_refused_and_not_shown(url: str) -> None:
     assert "secret" not in f"{raised.value} {redact_url(url)}"
 
 
-@pytest.mark.skipif(
-    bool(explain_missing_postgresql()) or shutil.which("openssl") is None, reason="needs PostgreSQL and openssl"
-)
+@pytest.mark.needs("postgresql", "openssl")
 async def test_libpq_options_take_effect(tmp_path: Path, unused_tcp_port: int) -> None:
     with tempfile.TemporaryDirectory() as directory:
         key = Path(directory, "key")

@@ -141,6 +141,7 @@ def count_visits(visits: Path) -> Counter[str]:
     return Counter(line.split()[1] for line in visits.read_text().splitlines()) if visits.exists() else Counter()
 
 
+@pytest.mark.needs("postgresql")
 async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
     postgresql: str, start: Start, visits: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -176,6 +177,7 @@ async def test_a_sweep_reads_each_host_once_though_a_worker_is_killed(
     assert count_visits(visits) == visit_counts, "it goes on with what was read"
 
 
+@pytest.mark.needs("postgresql")
 async def test_two_leaders_of_a_run_see_each_answer_once_though_two_workers_read_the_same_hosts(
     postgresql: str, start: Start
 ) -> None:
@@ -199,6 +201,7 @@ async def test_two_leaders_of_a_run_see_each_answer_once_though_two_workers_read
     assert sorted(first) == sorted(second) == sorted(names)
 
 
+@pytest.mark.needs("postgresql")
 async def test_bot_visits_the_hosts_that_a_misconfigured_worker_cannot(
     postgresql: str, start: Start, visits: Path
 ) -> None:
@@ -222,6 +225,7 @@ async def test_bot_visits_the_hosts_that_a_misconfigured_worker_cannot(
     assert fleet.observer.reads == len(hosts_read_by_bot) <= 3 + BATCH_SIZE, "who cannot log in gets one batch"
 
 
+@pytest.mark.needs("postgresql")
 async def test_the_bot_finds_a_worker_that_was_started_beside_it(postgresql: str, start: Start, tmp_path: Path) -> None:
     hosts = {
         f"node-{number}": {"transport": "replay", "recording": str(RECORDINGS / "node-1.yaml")} for number in range(6)
@@ -255,6 +259,7 @@ async def test_the_bot_finds_a_worker_that_was_started_beside_it(postgresql: str
     await await_workers(postgresql)
 
 
+@pytest.mark.needs("postgresql")
 async def test_queue_of_another_version_is_replaced_only_when_unused(
     postgresql: str, start: Start, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -26,10 +26,11 @@ from bot.core.change.host_response import (
     Unverified,
     parse_response,
 )
-from tests.fakes.host import NONCE, SHELLS, FileHost, wait_until
+from tests.fakes.host import NONCE, FileHost, wait_until
+from tests.shells import EACH_SHELL, EACH_SHELL_NAME, SHELLS
 
 
-@pytest.fixture(params=sorted(SHELLS))
+@pytest.fixture(params=EACH_SHELL_NAME)
 def host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
     file_host = FileHost(tmp_path, SHELLS[request.param])
     yield file_host
@@ -274,9 +275,8 @@ def test_a_ledger_that_cannot_be_written_is_refused_before_anything_is_done(host
 
 
 @pytest.mark.parametrize("disk", ["full", "read-only"])
+@pytest.mark.needs("root")
 def test_a_full_or_read_only_disk_is_refused_before_anything_is_done(host: FileHost, disk: str) -> None:
-    if os.geteuid() != 0:
-        pytest.skip("mounting a small disk needs root")
     ledger = host.root / "disk"
     ledger.mkdir()
     host.layout = replace(host.layout, ledger=str(ledger / "ledger"))
@@ -479,12 +479,12 @@ def test_a_change_id_is_never_a_path(tmp_path: Path, name: str) -> None:
         host.program(host.change(id=name))
 
 
-@given(st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\0")))
+@pytest.mark.parametrize("shell", EACH_SHELL)
+@given(text=st.text(st.characters(exclude_categories=["Cs"], exclude_characters="\0")))
 @settings(max_examples=60, deadline=None)
-def test_any_text_survives_quoting(text: str) -> None:
-    for shell in SHELLS.values():
-        result = subprocess.run([*shell, "-c", f"printf %s {quote_word(text)}"], capture_output=True, check=True)
-        assert result.stdout == text.encode()
+def test_any_text_survives_quoting(shell: list[str], text: str) -> None:
+    result = subprocess.run([*shell, "-c", f"printf %s {quote_word(text)}"], capture_output=True, check=True)
+    assert result.stdout == text.encode()
 
 
 def test_host_output_cannot_forge_an_answer(host: FileHost) -> None:

@@ -13,7 +13,8 @@ from bot.core.change.approval import ChangeOutcome, ChangeState
 from bot.core.change.change import Change
 from bot.core.change.host_response import AlreadySeen, Applied, InquiryResponse, RefusedOnHost
 from bot.engine.change.reconcile import settle_outcome
-from tests.fakes.host import SHELLS, FileHost, wait_until
+from tests.fakes.host import FileHost, wait_until
+from tests.shells import EACH_SHELL_NAME, SHELLS
 
 CRASHING_TOOL_SCRIPT = """#!/bin/sh
 set -C
@@ -131,7 +132,7 @@ def test_host_stays_locked_until_the_step_of_a_killed_program_ends(host: FileHos
 # --- hosts without flock -------------------------------------------------------------------------------------------
 
 
-@pytest.fixture(params=sorted(SHELLS))
+@pytest.fixture(params=EACH_SHELL_NAME)
 def no_flock_host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
     file_host = FileHost(tmp_path, SHELLS[request.param])
     file_host.restrict_tools("flock")

@@ -17,9 +17,8 @@ from bot.core.change.approval import ChangeOutcome, ChangeState
 from bot.core.change.change import Change, HostCheck, Plan
 from bot.core.change.host_response import Applied, InquiryResponse, RefusedOnHost, Unverified, parse_response
 from bot.engine.change.reconcile import settle_outcome
-from tests.fakes.host import NONCE, SHELLS, FileHost, wait_until
-
-needs_root = pytest.mark.skipif(os.geteuid() != 0, reason="mounts and other users need root")
+from tests.fakes.host import NONCE, FileHost, wait_until
+from tests.shells import EACH_SHELL_NAME, SHELLS
 
 KEY = "net.core.somaxconn"
 
@@ -66,7 +65,7 @@ def make_sysctl_host(root: Path, shell: str) -> tuple[FileHost, Plan]:
     return host, plan
 
 
-@needs_root
+@pytest.mark.needs("root", "busybox")
 @pytest.mark.parametrize(
     ("ruin", "where", "shell"),
     [
@@ -102,7 +101,7 @@ def test_rollback_works_when_the_disks_are_unwritable(tmp_path: Path, ruin: str,
     assert output_lines[2:] == ["reverted", "0", "128", "nothing to undo", "0"]
 
 
-@needs_root
+@pytest.mark.needs("root")
 def test_without_flock_a_read_only_run_directory_does_not_block_rollback(tmp_path: Path) -> None:
     host, plan = make_sysctl_host(tmp_path, "dash")
     host.restrict_tools("flock")
@@ -114,7 +113,7 @@ def test_without_flock_a_read_only_run_directory_does_not_block_rollback(tmp_pat
     assert apply_and_run_in_namespace(host, host.change(plan), script) == ["128"]
 
 
-@needs_root
+@pytest.mark.needs("root")
 def test_change_with_a_lost_ledger_is_not_reported_as_never_started(tmp_path: Path) -> None:
     """An empty directory under the lost mount would suggest that it never started."""
     host, plan = make_sysctl_host(tmp_path, "dash")
@@ -147,7 +146,7 @@ def undo_now(host: FileHost, change: Change) -> tuple[int, str, str]:
     return result.returncode, result.stdout, result.stderr
 
 
-@pytest.fixture(params=sorted(SHELLS))
+@pytest.fixture(params=EACH_SHELL_NAME)
 def host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
     file_host = FileHost(tmp_path, SHELLS[request.param])
     yield file_host
@@ -302,8 +301,8 @@ class UnprivilegedHost:
         subprocess.run(limit, user=self.uid, group=self.uid, extra_groups=[], check=True)
 
 
-@needs_root
-@pytest.mark.parametrize("shell", sorted(SHELLS))
+@pytest.mark.needs("root")
+@pytest.mark.parametrize("shell", EACH_SHELL_NAME)
 def test_a_process_table_that_is_full_when_the_revert_is_due_only_delays_it(shell: str) -> None:
     with UnprivilegedHost(shell, 0) as unprivileged:
         host, change = unprivileged.host, unprivileged.host.change(confirm_within=5)  # time to lower the limit first
@@ -367,7 +366,7 @@ def fill_process_table_at(call: int) -> ChangeState | None:
         return outcome.state
 
 
-@needs_root
+@pytest.mark.needs("root")
 def test_full_process_table_leaves_the_old_value_and_a_true_outcome() -> None:
     with ThreadPoolExecutor(10) as pool:
         outcomes = list(pool.map(fill_process_table_at, range(1, 22, 2)))

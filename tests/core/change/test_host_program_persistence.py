@@ -22,10 +22,11 @@ from bot.core.change.host_response import (
     parse_response,
 )
 from bot.engine.change.reconcile import settle_outcome
-from tests.fakes.host import NONCE, SHELLS, FileHost, wait_until
+from tests.fakes.host import NONCE, FileHost, wait_until
+from tests.shells import EACH_SHELL_NAME, SHELLS
 
 
-@pytest.fixture(params=sorted(SHELLS))
+@pytest.fixture(params=EACH_SHELL_NAME)
 def host(request: pytest.FixtureRequest, tmp_path: Path) -> Iterator[FileHost]:
     file_host = FileHost(tmp_path, SHELLS[request.param])
     yield file_host

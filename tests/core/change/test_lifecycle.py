@@ -36,6 +36,7 @@ class OnDiskLifecycle(Lifecycle):
     on_disk = True
 
 
+@pytest.mark.exhaustive
 def test_invariants_hold_and_a_final_state_is_reachable_in_every_event_order() -> None:
     """I1 to I6 and I8 in every reachable state. I10: a final state can be reached from each of them."""
     state_graph = explore(Implementation())
@@ -168,6 +169,7 @@ MUTANTS = {
 
 
 @pytest.mark.parametrize("name", MUTANTS)
+@pytest.mark.exhaustive
 def test_each_mutant_violates_an_invariant(name: str) -> None:
     implementation, invariant = MUTANTS[name]
     with pytest.raises(Violation, match=f"^{invariant}") as violation:

@@ -4,7 +4,6 @@
 """
 
 import os
-import shutil
 from collections.abc import Iterator
 from pathlib import Path
 from random import Random
@@ -15,9 +14,7 @@ from bot.core.path.flow import Flow
 from tests.core.firewall.generate import IPSETS, generate_iptables, generate_nftables
 from tests.core.firewall.lab import ADDRESSES, FLUSH, PORTS, Lab, build_lab
 
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not shutil.which("nft") or not shutil.which("ipset"), reason="needs root, nft and ipset"
-)
+pytestmark = pytest.mark.needs("root", "nft", "ipset")
 RULES = Path(__file__).parent / "rules"
 IPTABLES_SYN_RULE = "iptables-nft -A INPUT -p tcp --syn"
 NFT_NEW_STATE_RULE = (

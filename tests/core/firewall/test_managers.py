@@ -1,7 +1,5 @@
 """With the real ufw and firewalld, the rule that decides is named, and the suggested command lets the client in."""
 
-import os
-import shutil
 from collections.abc import Iterator
 from datetime import UTC, datetime
 
@@ -18,7 +16,7 @@ from bot.probes import flow_route
 from tests.core.firewall.lab import ADDRESSES, Lab, build_lab
 from tests.engine.path.network import playbooks
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nft"), reason="needs root and nft")
+pytestmark = pytest.mark.needs("root", "nft")
 ISOLATE_CONFIG_SCRIPT = (
     "cp -a /etc/{0} /run/{0}.etc; mount --bind /run/{0}.etc /etc/{0}; mount -t tmpfs none /var/log; "
 )
@@ -99,7 +97,7 @@ def test_the_advice_covers_what_would_block_the_connection_next(lab: Lab, rules:
     assert lab.connect("client", "10.7.2.2", 80, timeout=3) == "accept"
 
 
-@pytest.mark.skipif(not shutil.which("ufw"), reason="needs ufw")
+@pytest.mark.needs("ufw")
 def test_ufw_rule_is_identified_and_the_advice_opens_the_port(lab: Lab) -> None:
     lab.run("firewall", ISOLATE_CONFIG_SCRIPT.format("ufw") + "ufw limit 22/tcp && ufw --force enable")
     for to in ("fd07:1::1", "10.7.2.2"):
@@ -109,7 +107,7 @@ def test_ufw_rule_is_identified_and_the_advice_opens_the_port(lab: Lab) -> None:
     assert [lab.connect("client", "10.7.1.1", 22, timeout=3) for _ in range(6)] == ["accept"] * 5 + ["reject"]
 
 
-@pytest.mark.skipif(not shutil.which("firewalld"), reason="needs firewalld")
+@pytest.mark.needs("firewalld")
 def test_firewalld_rule_is_identified_and_the_advice_opens_the_port(lab: Lab) -> None:
     start = (
         "mkdir /run/dbus; dbus-daemon --system --nofork --nopidfile >/run/log 2>&1 & echo $! >/run/pids;"

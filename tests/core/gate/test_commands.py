@@ -15,12 +15,13 @@ from bot.core.gate.change_requests import format_change_request
 from bot.core.gate.table import write_table
 from bot.engine.change.revert import inverse_change
 from tests.actions.test_actions import CASES_WITH_PLAN, CATALOG, make_snapshot, read_case
-from tests.fakes.gate import SYSTEMS, GateHost, make_change
+from tests.fakes.gate import GateHost, make_change
+from tests.shells import EACH_SYSTEM
 
 PRINT_CHANGE_SCRIPT = 'main() { printf "%s\\0" "$CHANGE" "$2$3$4"; }; main "$@"; exit\n'
 
 
-@pytest.fixture(scope="module", params=SYSTEMS)
+@pytest.fixture(scope="module", params=EACH_SYSTEM)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     """A gate that prints the ledger's text and the functions of a change instead of applying it."""
     with GateHost(

@@ -1,7 +1,5 @@
 """The installer with the real sshd, sudo and useradd, on a host made of namespaces and overlays."""
 
-import os
-import shutil
 import subprocess
 from collections.abc import Iterator
 from contextlib import ExitStack
@@ -16,10 +14,7 @@ from tests.fakes.gate import frame
 from tests.fakes.host import wait_until
 
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
-pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not all(shutil.which(tool, path=PATH) for tool in ("sshd", "sudo", "useradd")),
-    reason="needs root, sshd, sudo and useradd",
-)
+pytestmark = pytest.mark.needs("root", "sshd", "sudo", "useradd")
 MOUNTS = """
 for directory in /run /home /var/log; do mount -t tmpfs -o mode=755 tmpfs $directory; done
 for directory in /etc /usr/libexec /var/lib; do
@@ -153,12 +148,10 @@ def test_a_key_that_was_removed_manually_gets_no_further_answer(host: Host) -> N
     [
         ("exec", INSTALL_DIRECTORIES[1], "dash"),
         ("noexec", INSTALL_DIRECTORIES[2], "bash"),
-        ("ro", INSTALL_DIRECTORIES[2], "busybox sh"),
+        pytest.param("ro", INSTALL_DIRECTORIES[2], "busybox sh", marks=pytest.mark.needs("busybox")),
     ],
 )
 def test_installer_uses_another_directory_if_usr_is_read_only(host: Host, options: str, place: str, shell: str) -> None:
-    if not shutil.which(shell.partition(" ")[0]):
-        pytest.skip(f"needs {shell}")
     host.sh(f"mount -o remount,bind,ro /usr/libexec; mount -o remount,bind,{options} /var/lib")
     assert [host.install("old", shell=shell) for _ in range(2)] == ["changed", "up to date"]
     session = host.connect()

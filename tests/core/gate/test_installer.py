@@ -10,7 +10,7 @@ import pytest
 from bot.adapters.ssh.installer import write_installer
 from bot.core.visit.scripts import read_script
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="the installer needs root")
+pytestmark = pytest.mark.needs("root")
 AUTHORIZED_KEYS = "home/netdiag/.ssh/authorized_keys"
 
 

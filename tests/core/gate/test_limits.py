@@ -33,6 +33,8 @@ from tests.core.gate.test_refusals import (  # noqa: F401
 )
 from tests.fakes.gate import GateHost, frame
 
+pytestmark = pytest.mark.needs("root")
+
 NO_PID = "99999999"
 
 

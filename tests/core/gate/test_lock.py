@@ -14,10 +14,13 @@ from bot.adapters.ssh import installer
 from bot.core.change import host_response
 from bot.core.change.change import Change, HostCheck
 from bot.core.gate.table import command_id
-from tests.core.gate.test_refusals import ACTIONS, KEY, LIMITS, make_apply_request, pytestmark, send, set_sysctl  # noqa: F401
+from tests.core.gate.test_refusals import ACTIONS, KEY, LIMITS, make_apply_request, send, set_sysctl
 from tests.engine.path.network import wait_for_sleeper
-from tests.fakes.gate import SYSTEMS, GateHost, frame
+from tests.fakes.gate import GateHost, frame
 from tests.fakes.host import wait_until
+from tests.shells import EACH_SYSTEM
+
+pytestmark = pytest.mark.needs("root")
 
 RESTART = ACTIONS["container.restart"]
 WAIT_COMMAND_ID = command_id(
@@ -111,7 +114,7 @@ def write_slow_change(*records: str, reversible: bool = True, within: int = 1) -
     return change, "\t".join((make_apply_request(change), *records))
 
 
-@pytest.mark.parametrize("system", SYSTEMS)
+@pytest.mark.parametrize("system", EACH_SYSTEM)
 def test_undo_now_interrupts_long_steps_and_their_change_rolls_back(tmp_path: Path, system: str) -> None:
     with start_host(tmp_path, system) as host:
         first_change = host.make_change()

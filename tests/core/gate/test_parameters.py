@@ -1,6 +1,5 @@
 """The gate accepts every parameter that the bot can produce. tests/engine/path sends those of real networks."""
 
-import os
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -29,9 +28,10 @@ from bot.probes import (
     unit_details,
 )
 from bot.settings import Settings
-from tests.fakes.gate import SYSTEMS, GateHost
+from tests.fakes.gate import GateHost
+from tests.shells import EACH_SYSTEM
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="the limits must belong to root")
+pytestmark = pytest.mark.needs("root")
 ADDRESSES = ("10.0.0.1", "::", "FD00::5", "::ffff:10.0.0.1", "fe80::1%eth0.5", "fe80::1%.hidden")
 NAMES = ("db", "_db-1.example.org.", "1db")
 INTERFACES = ("eth0.5", "wg+home", "-x", ".a", "é", "a|b", "$(id)", "*")
@@ -82,7 +82,7 @@ def list_probes() -> Iterator[Probe]:
     yield unit_details.build_units_probe(["a@b\\x2d:1.service", "nginx", "-H", "a b", "*", "../x"])
 
 
-@pytest.fixture(scope="module", params=SYSTEMS)
+@pytest.fixture(scope="module", params=EACH_SYSTEM)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     """A gate that checks each visit, but runs no probe."""
     stub_scripts = {"visit": "add_probe() { :; }; run_visit() { :; }"}

@@ -1,14 +1,14 @@
 """The lines of the limits about logs and configuration: the gate accepts them, and the probes enforce them."""
 
-import os
 from collections.abc import Iterator
 
 import pytest
 
 from bot.core.visit.unprivileged import UNPRIVILEGED
-from tests.fakes.gate import SYSTEMS, GateHost
+from tests.fakes.gate import GateHost
+from tests.shells import EACH_SYSTEM
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="the limits must belong to root")
+pytestmark = pytest.mark.needs("root")
 PRIVACY_LINES = ("deny logs", "deny configuration", "allow log-lines")
 REPORT_SCRIPT = f"""{UNPRIVILEGED}
 run_visit() {{
@@ -19,7 +19,7 @@ run_visit() {{
 """
 
 
-@pytest.fixture(scope="module", params=SYSTEMS)
+@pytest.fixture(scope="module", params=EACH_SYSTEM)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     """A gate whose visit prints which of the three lines a probe finds."""
     host = GateHost(tmp_path_factory.mktemp("gate"), request.param, {"visit": REPORT_SCRIPT})

@@ -30,8 +30,9 @@ from bot.engine.change.revert import inverse_change
 from bot.probes import expected_paths, flow_attempts, flow_capture, sysctl_net
 from tests.actions.test_actions import CASES_WITH_PLAN
 from tests.core.gate.test_commands import plan_case
-from tests.fakes.gate import SYSTEMS, GateHost, make_change
+from tests.fakes.gate import GateHost, make_change
 from tests.fakes.host import wait_until
+from tests.shells import EACH_SYSTEM
 
 ACTIONS = actions.catalog()
 PROBES = probes.catalog()
@@ -39,10 +40,10 @@ KEY = "net.core.somaxconn"
 NONCE = "n" * 32
 LIMITS = ("allow read", f"allow sysctl.set host {KEY} 1024..65535", "allow service.reload host nginx.service")
 IDS = (f"c{number}" for number in count())
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for a network namespace")
+pytestmark = pytest.mark.needs("root")
 
 
-@pytest.fixture(scope="module", params=SYSTEMS)
+@pytest.fixture(scope="module", params=EACH_SYSTEM)
 def running_gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     with GateHost(tmp_path_factory.mktemp("gate"), request.param).serve(["unshare", "-n"]) as host:
         assert host.send("run|greet|x").stdout == b"netdiag-hello x\n"
@@ -349,7 +350,7 @@ def is_allowed(kind: str, argv: list[str], proven_values: set[str]) -> bool:
     return in_range or (kind == "undo" and bool({value, f"{KEY} = {value}"} & proven_values))
 
 
-@pytest.mark.parametrize("system", SYSTEMS)
+@pytest.mark.parametrize("system", EACH_SYSTEM)
 def test_no_generated_request_runs_a_command_outside_the_limits(system: str, tmp_path: Path) -> None:
     seed = int(os.environ.get("GATE_SEED", "32"))
     rounds = int(os.environ.get("GATE_ROUNDS", "120"))

@@ -11,10 +11,11 @@ import pytest
 from bot.core.change import host_response
 from bot.core.runbooks.parameters import has_type
 from tests.core.gate.test_refusals import HOSTILE_VALUES, make_apply_request, mutate
-from tests.fakes.gate import SYSTEMS, GateHost
+from tests.fakes.gate import GateHost
 from tests.fakes.runbooks import IDS, RunbookHost, trusted_directory
+from tests.shells import EACH_SYSTEM
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="the declarations must belong to root")
+pytestmark = pytest.mark.needs("root")
 DECLARATIONS = """
 [check probe]
 command = ROOT/own/log check
@@ -40,7 +41,7 @@ BAN_ARGUMENTS = {"jail": "sshd", "address": "10.0.0.9", "seconds": "60"}
 KICK_ARGUMENTS = {"who": "a.b", "count": "0", "from": "::1"}
 
 
-@pytest.fixture(params=SYSTEMS)
+@pytest.fixture(params=EACH_SYSTEM)
 def host(request: pytest.FixtureRequest) -> Iterator[RunbookHost]:
     with trusted_directory() as root, GateHost(root, request.param).serve() as gate:
         runbook_host = RunbookHost(gate, gated=True)

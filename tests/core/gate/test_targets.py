@@ -11,9 +11,11 @@ from pathlib import Path
 import pytest
 
 from tests.core.gate.test_limits import check, write_record
-from tests.core.gate.test_refusals import IDS, gate, pytestmark, run_in_netns, running_gate  # noqa: F401
+from tests.core.gate.test_refusals import IDS, gate, run_in_netns, running_gate  # noqa: F401
 from tests.engine.path.network import wait_for_sleeper
 from tests.fakes.gate import GateHost
+
+pytestmark = pytest.mark.needs("root")
 
 SET_COMM_SCRIPT = """
 import pathlib, sys, threading

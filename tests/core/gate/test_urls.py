@@ -8,10 +8,11 @@ from bot.core.gate.requests import format_visit_request
 from bot.core.hosts.url import Url
 from bot.core.path.flow import Flow, bind_flow
 from bot.probes import flow_request
-from tests.fakes.gate import SYSTEMS, GateHost, GateResponse
+from tests.fakes.gate import GateHost, GateResponse
+from tests.shells import EACH_SYSTEM
 
 
-@pytest.fixture(scope="module", params=SYSTEMS)
+@pytest.fixture(scope="module", params=EACH_SYSTEM)
 def gate(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[GateHost]:
     """A gate that prints the path that it passes on, but runs no probe."""
     replaced = {"visit": 'add_probe() { :; }; run_visit() { echo "allowed=$request_path"; }'}

@@ -1,23 +1,21 @@
-import os
 from collections.abc import Iterator
 
 import pytest
 
-from tests.fakes.gate import SYSTEMS, GateHost
+from tests.fakes.gate import GateHost
 from tests.fakes.runbooks import RunbookHost, trusted_directory
+from tests.shells import SYSTEMS, mark_programs
 
-SETUPS = [*(f"gate-{system}" for system in SYSTEMS), "root-dash"]
+GATE_SETUPS = [pytest.param(f"gate-{name}", marks=mark_programs(*programs)) for name, programs in SYSTEMS.items()]
 
 
 def open_host(setup: str) -> Iterator[RunbookHost]:
-    if os.geteuid() != 0:
-        pytest.skip("the declarations must belong to root")
     mode, system = setup.split("-")
     with trusted_directory() as root, GateHost(root, system).serve() as gate:
         yield RunbookHost(gate, gated=mode == "gate")
 
 
-@pytest.fixture(params=SETUPS)
+@pytest.fixture(params=[*GATE_SETUPS, "root-dash"])
 def host(request: pytest.FixtureRequest) -> Iterator[RunbookHost]:
     """The gate with each shell and awk, and root mode."""
     yield from open_host(request.param)

@@ -8,6 +8,8 @@ from bot.core.visit.probe import Unknown
 from tests.fakes.host import wait_until
 from tests.fakes.runbooks import RunbookHost
 
+pytestmark = pytest.mark.needs("root")
+
 PLUGINS = Path("/usr/lib/nagios/plugins")
 
 
@@ -91,7 +93,7 @@ def test_a_check_that_cannot_run_leaves_the_others_alone(host: RunbookHost) -> N
     }
 
 
-@pytest.mark.skipif(not (PLUGINS / "check_disk").exists(), reason="needs the Debian package monitoring-plugins-basic")
+@pytest.mark.needs(str(PLUGINS / "check_disk"))
 def test_debians_plugins_work_unchanged(debian: RunbookHost) -> None:
     debian.declare(f"""
         [check disk]

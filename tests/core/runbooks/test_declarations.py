@@ -7,6 +7,8 @@ import pytest
 from bot.core.visit.probe import Unknown
 from tests.fakes.runbooks import RunbookHost
 
+pytestmark = pytest.mark.needs("root")
+
 CANONICAL_DECLARATIONS = """\
 [check up]
 command = /bin/echo "a  b" '#' c#d {x}

@@ -20,6 +20,8 @@ from bot.engine.change.revert import inverse_change
 from tests.fakes.host import wait_until
 from tests.fakes.runbooks import IDS, RunbookHost
 
+pytestmark = pytest.mark.needs("root")
+
 IRREVERSIBLE = """
 [script fix]
 description = Fix it

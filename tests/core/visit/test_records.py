@@ -14,6 +14,7 @@ from bot.core.visit.probe import Probe
 from bot.core.visit.records import READ_RECORDS, RECORD_FUNCTIONS
 from bot.core.visit.unprivileged import UNPRIVILEGED
 from bot.probes import catalog
+from tests.shells import EACH_AWK_LINE, command_line_params
 
 DECLARED_RECORDS = yaml.safe_load(files("bot.probes").joinpath("records.yaml").read_text("utf-8"))
 WRITE_PATTERN = r"""(?:\bcarry\((?:sprintf\()?|\becho (?=[^;\n]*>&4))["']*([\w-]+)"""
@@ -36,9 +37,7 @@ def list_conditions(probe: Probe[Any]) -> list[str]:
 
 
 def run_with_records(argv: Sequence[str]) -> str:
-    if not (program := shutil.which(argv[0])):
-        pytest.skip(f"needs {argv[0]}")
-    return subprocess.check_output([program, *argv[1:]], env={"CARRY": SAMPLE_RECORDS}, text=True)
+    return subprocess.check_output([shutil.which(argv[0]), *argv[1:]], env={"CARRY": SAMPLE_RECORDS}, text=True)
 
 
 def test_declarations_are_complete() -> None:
@@ -66,7 +65,7 @@ def test_probes_read_records_only_through_the_shared_functions() -> None:
         assert all(condition.startswith("record:") for condition in list_conditions(probe)), name
 
 
-@pytest.mark.parametrize("shell", ["dash", "bash", "busybox sh"])
+@pytest.mark.parametrize("shell", command_line_params("dash", "bash", "busybox sh"))
 def test_shell_readers_match_whole_leading_fields(shell: str) -> None:
     script = """
         for key in queued looked look ooked 'queue 3' 'q*'; do ! has_record "$key" || echo "$key"; done
@@ -75,7 +74,7 @@ def test_shell_readers_match_whole_leading_fields(shell: str) -> None:
     assert run_with_records([*shell.split(), "-c", RECORD_FUNCTIONS + script]) == "queued\nlooked\n1 /*\n12 5\n/*\n"
 
 
-@pytest.mark.parametrize("awk", ["mawk", "gawk", "busybox awk"])
+@pytest.mark.parametrize("awk", EACH_AWK_LINE)
 def test_awk_readers_match_whole_leading_fields(awk: str) -> None:
     program = """BEGIN {
         print has_record("looked"), has_record("look"), has_record("ooked")

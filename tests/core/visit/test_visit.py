@@ -1,7 +1,6 @@
 """The program of a visit runs in every common shell, and a probe that fails does not affect the others."""
 
 import re
-import shutil
 import subprocess
 import tempfile
 import uuid
@@ -27,10 +26,9 @@ from bot.core.visit.probe import (
 )
 from bot.core.visit.program import compose_program, program_limits, with_dependencies
 from bot.core.visit.shell import MAX_NETNS, RUN_VISIT
+from tests.shells import EACH_SHELL
 
 NONCE = uuid.uuid4().hex  # unique to this process: a test searches all others for it
-SHELLS = {"dash": ["dash"], "bash": ["bash"], "busybox ash": ["busybox", "sh"]}
-SHELLS = {name: argv for name, argv in SHELLS.items() if shutil.which(argv[0])}
 
 
 class OutputFacts(Facts):
@@ -71,7 +69,7 @@ def text_of(outcome: object) -> str:
     return outcome[-1].text
 
 
-@pytest.fixture(params=SHELLS.values(), ids=SHELLS.keys())
+@pytest.fixture(params=EACH_SHELL)
 def shell(request: pytest.FixtureRequest) -> Sequence[str]:
     return request.param
 

@@ -18,7 +18,7 @@ from netdiag_demo.slack.state import PageUpdate
 from tests.conftest import fresh_page
 from tests.demo.slack.conftest import connected, open_client, workspace
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")  # the browser's event loop
+pytestmark = [pytest.mark.needs("browser"), pytest.mark.asyncio(loop_scope="module")]
 expect.set_options(timeout=60_000)  # milliseconds; starting the browser can take long on a busy machine
 
 HOSTILE_TEXTS = [

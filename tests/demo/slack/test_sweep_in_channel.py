@@ -22,7 +22,7 @@ from tests.fakes.clock import FakeClock
 from tests.fakes.store import MemoryStore
 from tests.fakes.sweep import CONNTRACK_SUMMARY, DIGEST, HOST_HISTORY, KEY, SWEEP
 
-pytestmark = pytest.mark.asyncio(loop_scope="module")  # the browser's event loop
+pytestmark = [pytest.mark.needs("browser"), pytest.mark.asyncio(loop_scope="module")]
 expect.set_options(timeout=60_000)
 
 

@@ -9,7 +9,8 @@ from bot.core.change.change import Argv
 from bot.core.change.host_preflight import compose_preflight_program, parse_preflight
 from bot.core.change.host_tools import PROGRAM_TOOLS, list_needed_tools
 from tests.fakes.changes import ChangeHarness
-from tests.fakes.host import SHELLS, FileHost
+from tests.fakes.host import FileHost
+from tests.shells import EACH_SHELL
 
 
 @pytest.mark.parametrize(
@@ -57,7 +58,7 @@ def test_the_tools_of_a_step_are_found(tmp_path: Path, step: Argv, tools: set[st
     assert set(list_needed_tools([plan])) - {*PROGRAM_TOOLS, "sh"} == tools
 
 
-@pytest.mark.parametrize("shell", SHELLS.values(), ids=SHELLS.keys())
+@pytest.mark.parametrize("shell", EACH_SHELL)
 def test_tool_name_is_not_interpreted_by_the_shell(shell: list[str]) -> None:
     tools = ("cat", "no such; exit", "$(exit)")
     result = subprocess.run(shell, input=compose_preflight_program(tools).encode(), capture_output=True, check=True)

@@ -1,7 +1,5 @@
 """HTTP checks against nginx on real kernels, through the gate."""
 
-import os
-import shutil
 from dataclasses import replace
 
 import pytest
@@ -11,7 +9,7 @@ from tests.engine.path.network import HOSTS
 from tests.engine.path.web import SECRET, WebSite, respond, web_site
 
 pytestmark = [
-    pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nginx"), reason="needs root and nginx"),
+    pytest.mark.needs("root", "nginx"),
     pytest.mark.timeout(600),
 ]
 

@@ -1,6 +1,5 @@
 """On real kernels, a diagnosis of all hosts reports one fault as one cause, and unrelated faults as separate ones."""
 
-import os
 from collections.abc import AsyncIterator
 from pathlib import Path
 
@@ -16,7 +15,7 @@ from tests.engine.path.test_proposal import ENABLE_STRICT_RP_FILTER, Bots
 from tests.fakes.approval import DAVE
 
 pytestmark = [
-    pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces"),
+    pytest.mark.needs("root"),
     pytest.mark.timeout(600),
 ]
 

@@ -1,7 +1,6 @@
 """On real kernels, the item of the configuration that breaks a path is named, and only its host is marked."""
 
 import asyncio
-import os
 import socket
 from collections.abc import Mapping
 from typing import NamedTuple
@@ -12,7 +11,7 @@ from bot.core.path.answer import PathReport
 from tests.engine.path.network import network
 
 pytestmark = [
-    pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces"),
+    pytest.mark.needs("root"),
     pytest.mark.timeout(900),
 ]  # a fixture asks most questions
 

@@ -1,14 +1,12 @@
 """On real kernels, a second machine with a host's IP or MAC address is named, and its lookalikes are not."""
 
-import os
-
 import pytest
 
 from bot.core.hosts.host import Host
 from tests.engine.path.lan import SWITCH, Lan, lan
 from tests.engine.path.test_names import get_host_and_cause
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+pytestmark = pytest.mark.needs("root")
 
 CLIENT = "10.67.0.2"
 WEB = "10.67.0.3"

@@ -1,6 +1,5 @@
 """Sweeps test the paths that the inventory expects, and report a broken one with its host and cause."""
 
-import os
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import timedelta
@@ -57,7 +56,7 @@ async def sweep(fleet: FakeFleet) -> Digest:
     return sweep_run.digest
 
 
-@pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+@pytest.mark.needs("root")
 async def test_broken_path_is_reported_once_with_its_cause_and_resolved_when_fixed() -> None:
     async with network() as net:
         fleet = make_fleet(NamespaceShell(net.pids, net.gate), REACH, HOSTS)

@@ -1,7 +1,6 @@
 """On real kernels, a diagnosis names the failing connections and their cause, and leaves healthy look-alikes alone."""
 
 import asyncio
-import os
 import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
@@ -17,7 +16,7 @@ from bot.engine.path.follow import FlowFollower
 from tests.engine.path.network import Network, network, playbooks
 
 pytestmark = [
-    pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces"),
+    pytest.mark.needs("root"),
     pytest.mark.timeout(1_200),  # the first test to run also waits for `reports` to build and diagnose every scene
 ]
 

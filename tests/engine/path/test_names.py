@@ -1,15 +1,13 @@
 """A name that does not resolve is followed to its DNS server, which is a real dnsmasq here."""
 
 import asyncio
-import os
-import shutil
 
 import pytest
 
 from bot.core.path.answer import PathReport
 from tests.engine.path.network import Network, network
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("dnsmasq"), reason="needs root and dnsmasq")
+pytestmark = pytest.mark.needs("root", "dnsmasq")
 
 DATABASE = "db.laboratory.example:8080"
 """The length byte of a label with ten characters is a line break."""

@@ -1,7 +1,6 @@
 """While test connections wait for a reply, a trace reads what it would otherwise read afterwards."""
 
 import asyncio
-import os
 from collections.abc import Sequence
 from typing import Any
 
@@ -14,7 +13,7 @@ from bot.engine.path.inspector import FULL_WINDOW_SECONDS, HopInspector
 from bot.probes.flow_attempts import Attempt, FlowAttemptsFacts
 from tests.engine.path.network import network
 
-pytestmark = [pytest.mark.slow, pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")]
+pytestmark = [pytest.mark.slow, pytest.mark.needs("root")]
 
 NAT = """
 iptables-legacy -t nat -A PREROUTING -d 10.66.9.9 -p tcp -j DNAT --to-destination 10.66.3.2:8080

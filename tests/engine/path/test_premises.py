@@ -1,13 +1,11 @@
 """On real kernels, a finding whose premise does not hold is not named as the cause, and nothing is proposed for it."""
 
-import os
-
 import pytest
 
 from bot.core.path.answer import PathReport, split_summary
 from tests.engine.path.network import Network, network
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+pytestmark = pytest.mark.needs("root")
 
 SERVER = "10.66.3.2:8080"
 NO_FORWARDING = "echo 0 >/proc/sys/net/ipv4/ip_forward"

@@ -1,7 +1,5 @@
 """A trace reports its hops as it finds them."""
 
-import os
-
 import pytest
 
 from bot.core.path.question import parse_question
@@ -9,7 +7,7 @@ from bot.core.people import Actor
 from bot.core.report.request import RunProgress
 from tests.engine.path.network import ADDRESSES, network
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+pytestmark = pytest.mark.needs("root")
 
 
 async def test_hops_are_reported_one_by_one_before_the_attempts() -> None:

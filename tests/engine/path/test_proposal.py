@@ -1,7 +1,6 @@
 """The fix for a broken path is proposed with the answer, and the path itself verifies it, on real kernels."""
 
 import asyncio
-import os
 from collections.abc import AsyncIterator, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cache
@@ -39,7 +38,7 @@ from tests.fakes.approval import ALICE, BOB, DAVE, make_slack_account
 from tests.fakes.changes import FakeDirectory, FakePolicySource
 from tests.fakes.store import MemoryStore
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+pytestmark = pytest.mark.needs("root")
 
 PLAYBOOKS = Path(__file__).parents[3] / "playbooks"
 DESTINATION = "10.66.3.2:8080"

@@ -1,6 +1,5 @@
 """The finding that docs/contributing/path.md adds is named as the cause without any change to Python."""
 
-import os
 import re
 from pathlib import Path
 from textwrap import dedent, indent
@@ -11,7 +10,7 @@ from bot.adapters.files.playbooks.load import read_playbook
 from tests.engine.path import network as lab
 from tests.playbooks.shipped import ACTIONS, DIRECTORY, PROBES
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+pytestmark = pytest.mark.needs("root")
 
 PAGE = Path(__file__).parents[3] / "docs/contributing/path.md"
 

@@ -1,15 +1,13 @@
 """Against nginx on real kernels, `path` distinguishes a faulty application from a faulty network."""
 
 import asyncio
-import os
-import shutil
 
 import pytest
 
 from bot.core.path.answer import PathReport, PathStatus, Side
 from tests.engine.path.web import SECRET, close, reset, respond, web_site
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0 or not shutil.which("nginx"), reason="needs root and nginx")
+pytestmark = pytest.mark.needs("root", "nginx")
 
 DROP_EVERY_THIRD = "-m statistic --mode nth --every 3 --packet 0 -j DROP"
 

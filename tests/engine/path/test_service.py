@@ -1,7 +1,6 @@
 """On real kernels, the host that stops a connection is named with its cause, and a working path is not flagged."""
 
 import asyncio
-import os
 import re
 import socket
 from collections.abc import Awaitable, Callable, Mapping, Sequence
@@ -14,7 +13,7 @@ from bot.core.errors import RequestError
 from bot.core.path.answer import PathReport
 from tests.engine.path.network import Network, network
 
-pytestmark = pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces")
+pytestmark = pytest.mark.needs("root")
 
 SERVER = "10.66.3.2:8080"
 VIP_ENDPOINT = "10.66.9.9:8080"

@@ -1,16 +1,13 @@
 """With real keepalived, a master that fails the connection is compared with its backup."""
 
-import os
-import shutil
-
 import pytest
 
 from tests.engine.path.lan import Lan, lan
 from tests.engine.path.test_names import get_host_and_cause
 
 pytestmark = [
-    pytest.mark.skipif(os.geteuid() != 0, reason="needs root for network namespaces"),
-    pytest.mark.skipif(not shutil.which("keepalived"), reason="needs keepalived"),
+    pytest.mark.needs("root"),
+    pytest.mark.needs("keepalived"),
 ]
 
 VIP = "10.67.0.100"

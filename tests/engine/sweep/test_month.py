@@ -210,7 +210,7 @@ def month(monkeypatch: pytest.MonkeyPatch) -> Month:
     return Month(fleet, script, observer, flapping)
 
 
-async def simulate(month: Month) -> None:
+async def simulate(month: Month, until: datetime = END) -> None:
     """Run through the month: each due run is executed, recorded as missed, or posted late."""
     fleet = month.fleet
     watermarks = dict.fromkeys((sweep.name for sweep in SWEEPS), START)
@@ -218,7 +218,7 @@ async def simulate(month: Month) -> None:
     user_actions = sorted([(at(21, 1), "silence"), (at(24, 9.8), "ask")])
     missed_reason = ""
     last_pruned_at = START
-    while fleet.clock.now() < END:
+    while fleet.clock.now() < until:
         begin, sweep = min(
             ((due, sweep) for sweep in SWEEPS if (due := next_start_time(sweep, fleet.clock.now()))), key=_due_order
         )
@@ -316,6 +316,14 @@ def list_updates(month: Month, channel: str) -> Iterator[tuple[datetime, Key, st
             yield from ((by_key[key], (host, unreadable_host_fingerprint(host)), "resolved") for host in digest.sighted)
 
 
+async def test_first_days_report_each_fault_change_once_and_on_time(month: Month) -> None:
+    await simulate(month, until=at(5))
+    for channel in (NET_CHANNEL, DBA_CHANNEL):
+        assert list(list_updates(month, channel))
+        check_channel(month, channel)
+
+
+@pytest.mark.exhaustive
 @pytest.mark.timeout(900)  # needs about ten seconds of CPU time, more on a busy machine
 async def test_simulated_month_reports_each_fault_change_once_and_on_time(
     month: Month, capsys: pytest.CaptureFixture[str]
