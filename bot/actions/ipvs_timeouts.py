@@ -1,6 +1,8 @@
 """Sets the IPVS idle timeouts. An open connection picks up the new timeout with its next packet."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
+from typing import Any
 
 from pydantic import Field
 
@@ -14,6 +16,8 @@ from bot.core.change.action import Action, Refused
 from bot.core.change.change import HostCheck, Plan, Undo
 from bot.core.change.command import Command
 from bot.core.change.guide import Guide, Target
+from bot.core.durations import parse_duration
+from bot.core.errors import RequestError
 from bot.core.report.report import Risk
 from bot.core.visit.snapshot import Snapshot
 from bot.probes.ipvs.facts import IpvsFacts, Table
@@ -21,7 +25,7 @@ from bot.probes.netns import Namespace, NetnsFacts
 
 
 class IpvsTimeouts(NamespaceParams):
-    """The timeouts in seconds; 0 keeps the current value."""
+    """The timeouts in seconds; 0 keeps the current value. A typed request can also have a unit, as in 15m."""
 
     tcp: int = Field(default=0, ge=0, le=86_400)
     """For idle ESTABLISHED entries. A value below a client's keep-alive period breaks idle connections."""
@@ -41,6 +45,14 @@ IMPACT_IF_SHORTER = {
     "tcpfin": "no open connection is interrupted",
     "udp": "a UDP client that sends nothing for {new:,} seconds may get another real server",
 }
+
+
+def convert_units(raw_params: Mapping[str, Any]) -> Mapping[str, Any]:
+    params = dict(raw_params)
+    for name in MIN_TIMEOUT_SECONDS.keys() & params.keys():
+        with suppress(RequestError):  # a bare number, or a value that validation refuses with the allowed range
+            params[name] = parse_duration(str(params[name]))
+    return params
 
 
 def list_tables(snapshot: Snapshot) -> Sequence[Target]:
@@ -219,6 +231,7 @@ ACTION = Action(
         undo="the old timeouts",
         example={"tcpfin": "30"},
         value_params=frozenset({"tcp", "tcpfin", "udp"}),
+        expand_shorthand=convert_units,
         list_targets=list_tables,
     ),
     commands=COMMANDS,

@@ -111,6 +111,8 @@ def parse_raw_params(raw_params: Mapping[str, Any]) -> Mapping[str, Any]:
         raise RequestError(f"a change sets one key: request {keys[0]} first, then the others")
     if not keys:
         return raw_params
+    if repeated_name := next((name for name in ("key", "value") if name in raw_params), ""):
+        raise RequestError(f'"{repeated_name}" is given twice: use KEY=VALUE, or key= and value=')
     other_params = {name: value for name, value in raw_params.items() if name not in keys}
     return {**other_params, "key": keys[0], "value": raw_params[keys[0]]}
 
