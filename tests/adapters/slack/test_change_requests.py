@@ -97,6 +97,60 @@ def test_the_form_keeps_the_arguments_of_a_script() -> None:
     assert form.read_change_request_form(state).params == arguments
 
 
+SYSCTLS = [
+    Target({"key": "net.core.somaxconn"}, "128"),
+    Target({"key": "net.core.somaxconn", "netns": "4026"}, "128 in shop"),
+    Target({"key": "net.core.rmem_max"}, "212992"),
+]
+REAL_SERVERS = [
+    Target({"service": "10.96.0.10:80/tcp", "real_server": "10.0.1.7:80"}, "weight 1, 0 open", "dead"),
+    Target({"service": "10.96.0.10:80/tcp", "real_server": "10.0.1.8:80"}, "weight 1, 3 open", "in use"),
+    Target({"service": "10.96.0.11:80/tcp", "real_server": "10.0.1.8:80"}, "weight 1, 0 open"),
+]
+
+
+def build_form(action: str, params: dict[str, str], targets: list[Target] | None) -> dict:
+    """The elements of the form, by block."""
+    command = Command(CommandWord.PROPOSE, "node-1", (action,), params, "x")
+    view = form.build_change_request_form(CATALOG, RunFormOrigin("C1"), command, targets)
+    return {block["block_id"]: block["element"] for block in view["blocks"] if block["type"] == "input"}
+
+
+@pytest.mark.parametrize("is_loaded", [False, True])
+@pytest.mark.parametrize(
+    ("action", "params", "targets"),
+    [
+        ("sysctl.set", {"key": "net.core.somaxconn", "value": "1"}, SYSCTLS),
+        ("sysctl.set", {"key": "net.core.somaxconn", "value": "1", "netns": "shop"}, SYSCTLS),
+        ("sysctl.set", {"key": "net.core.somaxconn", "value": "1", "netns": "4026"}, SYSCTLS),
+        ("sysctl.set", {"key": "net.core.other", "value": "1 2", "persist": "yes", "typo": "a, b"}, SYSCTLS),
+        ("ipvs.prune", {"service": "10.96.0.10:80/tcp", "real_server": "10.0.1.9:80"}, REAL_SERVERS),
+        ("ipvs.timeouts", {"tcp": "15m", "netns": "shop"}, [Target({"netns": "host"}, "tcp 900")]),
+        ("process.terminate", {"pid": "812", "start_time": "5"}, []),
+        ("no.such-action", {"a": "1"}, []),
+    ],
+)
+def test_the_form_submits_every_typed_value(
+    action: str, params: dict[str, str], targets: list[Target], is_loaded: bool
+) -> None:
+    state = {
+        block: {block: {"value": element.get("initial_value"), "selected_option": element.get("initial_option")}}
+        for block, element in build_form(action, params, targets if is_loaded else None).items()
+    }
+    assert form.read_change_request_form(state).params == params
+
+
+def test_a_partial_request_leaves_only_the_targets_that_agree_with_it() -> None:
+    menu = build_form("ipvs.prune", {"real_server": "10.0.1.8"}, REAL_SERVERS)[form.TARGET]
+    assert (len(menu["options"]), "initial_option" in menu) == (2, False)
+
+
+def test_the_prune_form_marks_the_dead_real_server() -> None:
+    menu = build_form("ipvs.prune", {}, REAL_SERVERS)[form.TARGET]
+    labels = [option["text"]["text"].partition(" in 10.96")[0] for option in menu["options"]]
+    assert labels == ["Dead · 10.0.1.7:80", "In use · 10.0.1.8:80", "10.0.1.8:80"]
+
+
 async def test_sockets_query_is_answered_in_one_short_message(bot: Bot) -> None:
     await bot.slack.command("alice", "#netops", "/netdiag sockets node-3")
     expected = "node-3: shop[812] has the most sockets, 900."

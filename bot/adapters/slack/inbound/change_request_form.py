@@ -67,8 +67,11 @@ class ChangeRequestForms:
     async def reopen(self, ack: Ack, body: Body) -> None:
         await ack()
         click = clicks.read_click(body)
+        request, _, reason = click.token.partition(" because ")  # the grammar need not accept a reason from a form
         try:
-            command = parse_command(click.token, self.forms.catalog.playbooks, self.forms.catalog.names)
+            command = replace(
+                parse_command(request, self.forms.catalog.playbooks, self.forms.catalog.names), rest=reason
+            )
         except RequestError:
             command = Command(CommandWord.PROPOSE)
         requester = replace(click.where, thread=click.thread if click.container != "ephemeral" else "")
@@ -80,6 +83,8 @@ class ChangeRequestForms:
         origin, form_command = _read_view(view)
         if origin is None:
             return
+        if clicks.read_click(body).action == form.ACTION:
+            form_command = self._drop_foreign_params(form_command, read_state(view))
         new_view = self._build_form(origin, form_command)
         try:
             # Without a hash: the choice must also replace values for the previous choice that have just arrived.
@@ -89,6 +94,16 @@ class ChangeRequestForms:
             return
         requester = submitting_user(body, origin.channel, origin.thread)
         await self._read_current_values(requester, form_command, answer.get("view") or {})
+
+    def _drop_foreign_params(self, form_command: Command, state: Body) -> Command:
+        """After another action was chosen, drop the values that were in the fields of the previous one."""
+        action = self.forms.catalog.actions.get("".join(form_command.playbooks))
+        declared_names = {parameter.name for parameter in action.parameters} if action else set()
+        typed_names = form.read_change_request_form({form.ARGUMENTS: state.get(form.ARGUMENTS)}).params.keys()
+        kept_names = declared_names | typed_names
+        return replace(
+            form_command, params={name: value for name, value in form_command.params.items() if name in kept_names}
+        )
 
     async def options(self, ack: Ack, body: Body) -> None:
         await ack(options=list(form.match_hosts(self.forms.catalog, str(body.get("value") or ""))))

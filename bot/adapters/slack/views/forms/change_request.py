@@ -8,6 +8,7 @@ from typing import Any
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.typed_names import quote_word
+from bot.adapters.slack.typed_text import split_words
 from bot.adapters.slack.views.answers import BUTTON_VALUE_MAX, OPEN_CHANGE_FORM, Catalog
 from bot.adapters.slack.views.blocks import (
     Block,
@@ -40,6 +41,7 @@ from bot.adapters.slack.views.forms.run import CHANNEL, RunFormOrigin
 from bot.core.change.action_help import ActionHelp, ParameterHelp
 from bot.core.change.change_request import MAX_REASON_LENGTH
 from bot.core.change.guide import Target
+from bot.core.errors import RequestError
 
 CALLBACK = "wish.form"
 HOST = "wish.host"
@@ -56,8 +58,10 @@ def build_change_request_form(
 ) -> dict[str, Any]:
     """Build the form. `targets` is None until the host has been checked. `notice` is an error or a progress note."""
     action_name = "".join(filled.playbooks)
-    if sysctl_key := next((name for name in filled.params if "." in name), ""):  # typed as `net.core.somaxconn=4096`
-        filled = replace(filled, params={**filled.params, "key": sysctl_key, "value": filled.params[sysctl_key]})
+    sysctl_key = next((name for name in filled.params if "." in name), "")  # typed as `net.core.somaxconn=4096`
+    if sysctl_key and filled.params.keys().isdisjoint({"key", "value"}):
+        other_params = {name: value for name, value in filled.params.items() if name != sysctl_key}
+        filled = replace(filled, params={**other_params, "key": sysctl_key, "value": filled.params[sysctl_key]})
     blocks: list[Block] = [rich_text_block(text_line(text_run(notice, bold=True, max_length=1_000)))] if notice else []
     blocks.append(build_input(HOST, "Host", _host_select(catalog, filled.target), dispatch_action=True))
     action_options = [
@@ -66,6 +70,8 @@ def build_change_request_form(
     blocks.append(build_input(ACTION, "Action", _build_menu(ACTION, action_options, action_name), dispatch_action=True))
     if action_name in catalog.actions:
         blocks += _list_fields(catalog.actions[action_name], filled, targets)
+    elif filled.params:
+        blocks.append(_arguments_field([quote_word(f"{name}={value}") for name, value in filled.params.items()]))
     reason_input = build_text_input(
         REASON, filled.rest, "INC-42: the accept queue overflows at peak", MAX_REASON_LENGTH
     )
@@ -103,7 +109,7 @@ def missing_fields_message(command: Command) -> Message:
 def read_change_request_form(state: Mapping[str, Any]) -> Command:
     target = read_selected_value(state, TARGET)
     params = dict(word.split("=", 1) for word in shlex.split(target) if "=" in word)
-    for word in re.sub(r"\s*=\s*", "=", read_typed_text(state, ARGUMENTS)).replace(",", " ").split():
+    for word in _split_arguments(read_typed_text(state, ARGUMENTS)):
         name, _, value = word.partition("=")
         params.setdefault(name, value)  # a word without a value is refused by name, and not dropped
     for block_id in state:
@@ -116,8 +122,16 @@ def read_change_request_form(state: Mapping[str, Any]) -> Command:
     return Command(CommandWord.PROPOSE, read_selected_value(state, HOST), (action,) if action else (), params, reason)
 
 
+def _split_arguments(text: str) -> list[str]:
+    text = re.sub(r",\s*(?=[\w.]+=)", " ", re.sub(r"\s*=\s*", "=", text))
+    try:
+        return split_words(text)
+    except RequestError:
+        return [text]  # the action refuses the stray quotation mark
+
+
 def find_field(name: str, state: Mapping[str, Any]) -> str:
-    return next((block for block in (f"{PARAMETER}{name}", TARGET) if block in state), ACTION)
+    return next((block for block in (f"{PARAMETER}{name}", ARGUMENTS, TARGET) if block in state), ACTION)
 
 
 def match_hosts(catalog: Catalog, typed_text: str) -> Sequence[Element]:
@@ -126,39 +140,52 @@ def match_hosts(catalog: Catalog, typed_text: str) -> Sequence[Element]:
 
 
 def _list_fields(action: ActionHelp, filled: Command, targets: Sequence[Target] | None) -> Iterator[Block]:
-    all_options = [_target_option(target) for target in targets or ()]
-    options = [option for option in all_options if len(option["value"]) <= OPTION_VALUE_MAX]
-    covered_params = {name for target in targets or () for name in target.params}
-    if options and len(options) == len(all_options) < OPTIONS_MAX:
-        preselected = _find_preselected([option["value"] for option in options], filled.params)
-        yield build_input(TARGET, "Target and current value", _build_menu(TARGET, options, preselected))
-    else:
-        covered_params = set()
-        if targets is not None:
-            yield context_block("The host has no options to list, or too many for a menu. Type the values.")
+    """Every value of `filled` is in one of the fields: selected in the menu, or else as text."""
+    listed_params = {name for target in targets or () for name in target.params} | {"netns"}
+    typed_target = {name: value for name, value in filled.params.items() if name in listed_params}
+    menu = _build_target_menu(targets or (), typed_target)
+    if menu:
+        yield build_input(TARGET, "Target and current value", menu)
+    elif targets is not None:
+        yield context_block("The host lists nothing that matches, or too much for a menu. Type the values.")
+    shown_params = listed_params if menu else set()
     for parameter in action.parameters:
-        if parameter.name not in {*covered_params, "netns"} and not parameter.found:
+        is_optional_detail = parameter.found or parameter.name == "netns"
+        if parameter.name not in shown_params and (parameter.name in filled.params or not is_optional_detail):
             yield _parameter_field(parameter, filled.params.get(parameter.name, ""))
-    if action.takes_any_key:
-        declared_params = {parameter.name for parameter in action.parameters}
-        typed_text = " ".join(f"{name}={value}" for name, value in filled.params.items() if name not in declared_params)
-        yield build_input(ARGUMENTS, "Arguments", build_text_input(ARGUMENTS, typed_text, "name=value"), optional=True)
+    shown_params |= {parameter.name for parameter in action.parameters}
+    other_words = [quote_word(f"{name}={value}") for name, value in filled.params.items() if name not in shown_params]
+    if action.takes_any_key or other_words:
+        yield _arguments_field(other_words)
 
 
-def _find_preselected(options: Sequence[str], params: Mapping[str, str]) -> str:
-    assignments = {f"{name}={value}{suffix}" for name, value in params.items() for suffix in ("", "/tcp", ".service")}
-    exact_matches = [option for option in options if set(shlex.split(option)) <= assignments]
-    if exact_matches:
-        return max(exact_matches, key=len)
-    # A partial request selects the only option that agrees with it.
-    partial_matches = [option for option in options if _matches_params(option, params)]
-    return partial_matches[0] if len(partial_matches) == 1 else ""
+def _arguments_field(words: Sequence[str]) -> Block:
+    return build_input(
+        ARGUMENTS, "Arguments", build_text_input(ARGUMENTS, " ".join(words), "name=value"), optional=True
+    )
 
 
-def _matches_params(option: str, params: Mapping[str, str]) -> bool:
-    """Whether an option has each given value that it names. An address may be given without its port."""
-    values = dict(word.split("=", 1) for word in shlex.split(option) if "=" in word)
-    return all(f"{values[name]}:".startswith(f"{params[name]}:") for name in values.keys() & params.keys())
+def _build_target_menu(targets: Sequence[Target], typed: Mapping[str, str]) -> Element | None:
+    """None if a menu cannot hold the targets, or none of them is the one that was typed."""
+    matches = [target for target in targets if _agrees(target, typed)]
+    if "netns" not in typed:  # a request that names no namespace is for the host, if the host has a match
+        best_matches = [target for target in matches if target.params.get("netns", "host") == "host"] or matches
+    else:
+        best_matches = matches
+    is_decided = len(best_matches) == 1
+    options = [_target_option(target) for target in (targets if is_decided else matches)]
+    if not 0 < len(options) < OPTIONS_MAX or any(len(option["value"]) > OPTION_VALUE_MAX for option in options):
+        return None
+    return build_menu(TARGET, options, _target_option(best_matches[0])["value"] if is_decided else "")
+
+
+def _agrees(target: Target, typed: Mapping[str, str]) -> bool:
+    """Whether a target has every typed value. A port, a protocol or ".service" may have been left out."""
+    values = {"netns": "host", **target.params}
+    return all(
+        re.fullmatch(rf"{re.escape(value)}(?::\d+)?(?:/[a-z]+|\.service)?", values.get(name, ""))
+        for name, value in typed.items()
+    )
 
 
 def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
@@ -167,7 +194,7 @@ def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
     if not choices and parameter.takes == "true or false":
         choices = ("true", "false")
     if choices:
-        element = _build_menu(block_id, build_options(choices), value)
+        element = _build_menu(block_id, build_options(dict.fromkeys([*choices, value])), value)
     else:
         element = build_text_input(block_id, value, parameter.example)
     label = parameter.name.replace("_", " ").capitalize()
@@ -178,7 +205,8 @@ def _parameter_field(parameter: ParameterHelp, value: str) -> Block:
 def _target_option(target: Target) -> Element:
     names = " in ".join(reversed([value for name, value in target.params.items() if name != "netns"]))
     value = " ".join(quote_word(f"{name}={value}") for name, value in target.params.items())
-    return build_option(f"{names}: {target.now}" if names else target.now, value)
+    label = f"{names}: {target.now}" if names else target.now
+    return build_option(f"{target.mark.capitalize()} · {label}" if target.mark else label, value)
 
 
 def _host_select(catalog: Catalog, chosen: str) -> Element:
