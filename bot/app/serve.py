@@ -30,7 +30,8 @@ from bot.core.hosts.selector import select_hosts
 from bot.core.live_mapping import LiveMapping
 from bot.core.people import Actor
 from bot.core.report.request import RunRequest
-from bot.core.timeline.timeline import Timeline, parse_moment
+from bot.core.timeline.period import parse_since
+from bot.core.timeline.timeline import Timeline
 from bot.core.trends.finding_index import index_findings
 from bot.core.trends.host_history import titles_by_measure
 from bot.engine.alert.addresses import HostAddresses
@@ -94,6 +95,7 @@ async def _run_components(  # noqa: PLR0917 - as for `run_bot`
         inventory=app.inventory,
         actions={name: describe_action(action) for name, action in app.change_service.actions.items()},
         check=lambda command: check_command(app, command),
+        people=lambda: app.policy.current().people,
         findings=lambda: index_findings(app.operations.playbooks.values()),
     )
 
@@ -208,7 +210,7 @@ def check_command(app: App, command: Command) -> None:
 async def read_timeline(app: App, target: str, since: str, actor: Actor) -> Timeline:
     """The timeline of hosts since a user-entered time. Raises RequestError, ConfigError or StoreUnavailable."""
     hosts = select_hosts(app.inventory, target)
-    start = parse_moment(since, app.clock.now())
+    start = parse_since(since, app.clock.now())
     timeline = await app.timeline_reader().read(hosts, start)
     await app.log_read(actor, f"the timeline of {target}")
     return timeline

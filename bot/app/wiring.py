@@ -34,7 +34,7 @@ from bot.core.hosts.host import Inventory
 from bot.core.hosts.selector import select_hosts
 from bot.core.live_mapping import LazyMapping
 from bot.core.people import Actor
-from bot.core.timeline.timeline import parse_moment
+from bot.core.timeline.period import parse_since
 from bot.core.trends.config_changes import ConfigDiff
 from bot.core.visit.probe import Probe
 from bot.engine.assistant.service import AssistantService
@@ -138,7 +138,7 @@ class App:
                 f"diff takes one host, and this target has {len(other_hosts) + 1}; use `timeline` for several"
             )
         config_history = ConfigHistory(self.operations.observer, self.store.history, self.store)
-        return await config_history.diff(host, parse_moment(since, self.clock.now()), actor)
+        return await config_history.diff(host, parse_since(since, self.clock.now()), actor)
 
     async def log_read(self, actor: Actor, subject: str) -> str:
         """Record a read of the audit log. Returns the reason that failed, or ""."""

@@ -1,12 +1,13 @@
 """Retired names of the Slack front end. Kept apart from `retired`, because importing Slack's libraries is slow."""
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass
 
 from bot.adapters.slack.command import CommandWord
 from bot.adapters.slack.command_spec import Access, JobKind
 from bot.adapters.slack.command_table import COMMANDS
-from bot.adapters.slack.syntax import ChangeSyntax
-from bot.adapters.slack.typed_changes import TypedChange, parse_typed_change
+from bot.adapters.slack.grammar.change_syntax import parse_typed_change
+from bot.adapters.slack.typed_changes import TypedChange
 from bot.adapters.slack.typed_names import TypedNames
 from bot.adapters.slack.views.answers import short_answer
 from bot.adapters.slack.views.blocks import LINE_MAX, Element, Message, context_block, text_run
@@ -22,16 +23,36 @@ from bot.core.sweep.digest import Digest
 from bot.core.sweep.digest_text import ENDED_OR_BETTER
 from bot.core.sweep.sweep import Sweep
 
+
+@dataclass(frozen=True, slots=True)
+class ChangeVerb:
+    """A verb that starts a request: its action, and the parameters that can be given by position."""
+
+    action: str
+    positional: tuple[str, ...]
+    usage: str
+
+
+_POSITIONAL = {"prune": ("service", "real_server"), "restart": ("unit",), "script": ("script",), "propose": ("action",)}
 USAGE = {spec.word: spec.usage for spec in reversed(COMMANDS) if spec.name and not spec.arguments.action}
-VERBS = {spec.name: spec.arguments.parse.verb for spec in COMMANDS if isinstance(spec.arguments.parse, ChangeSyntax)}
+VERBS = {
+    spec.name: ChangeVerb(spec.arguments.action, _POSITIONAL.get(spec.name, ()), spec.usage)
+    for spec in COMMANDS
+    if spec.word is CommandWord.PROPOSE
+}
 NOT_FOR_GUESTS = frozenset(spec.word.value for spec in COMMANDS if spec.access is Access.MEMBER)
 SWEEP_WORDS = frozenset(spec.word for spec in COMMANDS if spec.kind is JobKind.CONTROL)
 CHANGE_WORDS = frozenset({CommandWord.AUDIT, CommandWord.UNDO, CommandWord.APPROVE})
 URGENT = sum(spec.essential for spec in COMMANDS)
 
 
-def read_wish_text(verb: str, text: str, names: TypedNames, split: Callable[[str], Sequence[str]]) -> TypedChange:
-    return parse_typed_change(VERBS[verb], text, names, split)
+def read_wish_text(
+    verb: str,
+    text: str,
+    names: TypedNames,
+    split: Callable[[str], Sequence[str]],  # noqa: ARG001 - the grammar splits the words itself
+) -> TypedChange:
+    return parse_typed_change(VERBS[verb].action, text, names)
 
 
 def quoted_text(text: str, most: int = LINE_MAX) -> Element:

@@ -14,6 +14,7 @@ from bot.adapters.slack.views.change_lists import build_checkpoint_message
 from bot.adapters.store import Store
 from bot.core.audit import AuditEvent, ChainHead, find_anchors
 from bot.core.change.audit_rows import AuditActivity, AuditRow
+from bot.core.errors import RequestError
 from tests import phrases
 from tests.adapters.store.databases import fill_once
 from tests.cli.conftest import Netdiag
@@ -257,7 +258,9 @@ def test_a_post_in_the_audit_channel_reveals_a_truncated_log(
         ("node-3 --by Bob", [8]),
         ("--by carol --since 2030-05-15", [9]),
         ("--by carol --until 2030-05-15", [7]),
-        ("node-30", []),
+        ("--by carol --since 2030-05-16 --until 2030-05-16", [9]),
+        ("node-3,db-1,!node-3", [9]),
+        ("db-1 --by bob", []),
     ],
 )
 def test_entries_are_filtered_by_host_person_and_time(
@@ -279,3 +282,19 @@ def test_entries_are_filtered_by_host_person_and_time(
     for source in ((), ("--file", log)):
         listing = netdiag("audit", "list", *filters.split(), *source, "--format", "json")
         assert [entry["seq"] for entry in json.loads(listing.stdout)] == expected
+
+
+@pytest.mark.parametrize(
+    ("filters", "problem"),
+    [
+        ("node-30", 'no host or group "node-30"'),
+        ("--by yesterday", 'no user "yesterday"'),
+        ("--since 1h --until 2h", "the period is empty"),
+        ("--since 2999-01-01", "the period is empty"),
+    ],
+)
+@pytest.mark.usefixtures("state")
+def test_a_filter_that_can_match_nothing_is_an_error(netdiag: Netdiag, filters: str, problem: str) -> None:
+    listing = netdiag("audit", "list", *filters.split())
+    assert isinstance(listing.exception, RequestError)
+    assert problem in str(listing.exception)

@@ -73,6 +73,10 @@ class Command:
             return f"{name} {format_typed_change(change_request)}"
         if self.is_watch:
             return f"{replace(self, rest='').to_text(name)} for {self.rest}"
+        if self.word is CommandWord.HALT:
+            return f"{name} halt because {self.rest}"
+        if self.word is CommandWord.UNDO and self.params:
+            return " ".join(piece for piece in (name, "rollback", self.target, *self.params.values()) if piece)
         word = "rollback" if self.word is CommandWord.UNDO else self.word.value
         if self.rest:
             return " ".join(piece for piece in (name, word, self.target, self.rest) if piece)

@@ -43,11 +43,14 @@ class JobKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Arguments:
-    """A command's arguments. `parse` reads their exact syntax, and `collect` writes that syntax for a sentence."""
+    """A command's arguments. `parse` reads their exact syntax.
+
+    `collect` writes that syntax for a sentence. A command that changes state has none: see `grammar.paraphrases`.
+    """
 
     usage: str
     parse: Callable[[CommandWord, str, TypedNames], Command]
-    collect: Callable[[Sentence], list[str]]
+    collect: Callable[[Sentence], list[str]] | None = None
     action: str = ""
     """The action, if the command requests one specific change."""
     single_host: bool = False
@@ -64,7 +67,10 @@ class CommandSpec:
     example: str
     arguments: Arguments
     keywords: tuple[str, ...]
-    """The patterns that ask for this command in a sentence: see `phrasing.patterns`."""
+    """The patterns that ask for this command in a sentence: see `phrasing.patterns`.
+
+    For a strict command, they only choose the usage to show when a request is not understood.
+    """
     access: Access
     handler: Handler
     kind: JobKind = JobKind.QUERY
@@ -75,6 +81,13 @@ class CommandSpec:
     """Whether the short help lists it."""
     reserved: bool = False
     """Whether its name takes precedence over a playbook's. A new command must not take the name of a playbook."""
+    overview: str = ""
+    """The command that shows the state that this one changes. It is offered when a request is not understood."""
+
+    @property
+    def is_strict(self) -> bool:
+        """Whether it changes state or offers to, so that only `grammar` may read its arguments."""
+        return self.arguments.collect is None
 
     @property
     def usage(self) -> str:

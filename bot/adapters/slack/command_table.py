@@ -8,15 +8,16 @@ from collections.abc import Mapping
 from bot.adapters.slack import syntax
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.command_spec import Access, Arguments, CommandSpec, JobKind
+from bot.adapters.slack.grammar import control_syntax
 from bot.adapters.slack.phrasing import collectors
 from bot.adapters.slack.phrasing.vocabulary import (
-    ACTION_KEYWORDS,
     ALERTS,
     CHANGES,
     CHECK,
     HEALTH,
     HOSTS,
     IPVS,
+    PAST_ACTIONS,
     REAL_SERVER,
     REMOVE,
     RESUME,
@@ -27,16 +28,15 @@ from bot.adapters.slack.phrasing.vocabulary import (
     SYMPTOM,
 )
 from bot.adapters.slack.syntax import ChangeSyntax, TargetSyntax
-from bot.adapters.slack.typed_changes import ChangeVerb
 from bot.core.faults import silence
 
 _NO_ARGUMENTS = Arguments("", syntax.parse_nothing, collectors.collect_nothing)
 _IN_THREAD = Arguments("", syntax.parse_thread_command, collectors.collect_nothing)
 _TARGET = Arguments("TARGET", TargetSyntax(), collectors.collect_target)
-_HOST_FILTER = Arguments("[HOST]", TargetSyntax(required=False, single_host=True), collectors.collect_filter)
-_CHANGE_FILTER = Arguments("[TARGET]", TargetSyntax(required=False), collectors.collect_change_filter)
-_ID = Arguments("ID", syntax.parse_id, collectors.collect_id)
-_STARTS_WITH_DIGIT = r"\d.*"
+_TARGET_FILTER = Arguments("[TARGET]", TargetSyntax(required=False), collectors.collect_filter)
+_CHANGE_FILTER = Arguments("[TARGET|ID]", TargetSyntax(required=False), collectors.collect_change_filter)
+_ID = Arguments("ID", control_syntax.parse_id)
+_TIME = r"\d.*|today|yesterday"
 
 _CONNECTIVITY_WORDS = (
     "access|connect|connecting|connectivity|curl|get-to|hit|mtr|path|ping|reach|reachability|reachable|reaching|"
@@ -49,18 +49,11 @@ _ROLL_BACK = "rollback|roll-back|roll|undo|revert|reverse|back-out|put-back|put-
 _APPROVAL_WORDS = (
     "approve|approval|deny|reject|decline|pending|waiting|awaiting|outstanding|sign-off|lgtm|proposal|proposed"
 )
-_PAST_ACTION_WORDS = (
-    "applied|approved|changed|denied|did|done|made|pruned|rejected|requested|restarted|reverted|rolled-back|touched"
-)
 _SCRIPT = "script|runbook"
 
 
-def _build_change_arguments(
-    name: str, action: str, positional: tuple[str, ...], usage: str, collect: collectors.Collector
-) -> Arguments:
-    """The arguments of a change request. `positional` are the parameters that can be given by position."""
-    verb = ChangeVerb(action, positional, f"{name} {usage}")
-    return Arguments(usage, ChangeSyntax(verb), collect, action)
+def _build_change_arguments(action: str, usage: str) -> Arguments:
+    return Arguments(usage, ChangeSyntax(action), action=action)
 
 
 COMMANDS: tuple[CommandSpec, ...] = (
@@ -155,7 +148,12 @@ COMMANDS: tuple[CommandSpec, ...] = (
         label="Show a sysctl",
         example="sysctl web-1 somaxconn",
         arguments=Arguments("TARGET [KEY]", TargetSyntax(extra=r".+"), collectors.collect_key),
-        keywords=("sysctl|kernel-parameter|kernel-setting|tunable", "<key>", f"{SHOW}|value <key>"),
+        keywords=(
+            "sysctl|kernel-parameter|kernel-setting|tunable",
+            "<key>",
+            f"{SHOW}|value <key>",
+            "<assignment> <question>",
+        ),
         access=Access.GUEST,
         handler=lambda bot, request: bot.runs.run(request.job),
         kind=JobKind.RUN,
@@ -166,15 +164,12 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Set a sysctl",
         example="set web-1 net.core.somaxconn=4096 because INC-42",
-        arguments=_build_change_arguments(
-            "set", "sysctl.set", (), "HOST KEY=VALUE because REASON", collectors.collect_setting
-        ),
+        arguments=_build_change_arguments("sysctl.set", "HOST KEY=VALUE because REASON"),
         keywords=(
             f"{SET} sysctl|kernel-parameter|kernel-setting|<key>",
             f"{SET} conntrack|backlog|accept-queue|listen-queue|listen-backlog",
             "<assignment>",
             "sysctl <assignment>",
-            "<key> to <number>",
             "set <host> !<topic>|<interface>",
         ),
         access=Access.POLICY_USER,
@@ -206,13 +201,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Prune an IPVS real server",
         example="prune lb-1 10.96.0.10:80 10.244.1.7:80 because INC-42",
-        arguments=_build_change_arguments(
-            "prune",
-            "ipvs.prune",
-            ("service", "real_server"),
-            "HOST SERVICE SERVER because REASON",
-            collectors.collect_real_server,
-        ),
+        arguments=_build_change_arguments("ipvs.prune", "HOST SERVICE SERVER because REASON"),
         keywords=(
             "prune",
             f"{REMOVE} {REAL_SERVER}|{IPVS}|<endpoint>",
@@ -232,9 +221,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Set IPVS timeouts",
         example="timeouts lb-1 tcpfin=30 because INC-42",
-        arguments=_build_change_arguments(
-            "timeouts", "ipvs.timeouts", (), "HOST tcpfin=30 because REASON", collectors.collect_timeouts
-        ),
+        arguments=_build_change_arguments("ipvs.timeouts", "HOST [TCP TCPFIN UDP] [tcpfin=30s ...] because REASON"),
         keywords=(f"{SET} timeout|tcpfin !<key>", f"{SET} timeout|tcpfin {IPVS}|tcp|udp|fin|fin-wait|fin_wait !<key>"),
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.change_requests.propose(request.job),
@@ -247,9 +234,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Restart a service",
         example="restart web-1 nginx because INC-42",
-        arguments=_build_change_arguments(
-            "restart", "service.restart", ("unit",), "HOST SERVICE because REASON", collectors.collect_unit
-        ),
+        arguments=_build_change_arguments("service.restart", "HOST SERVICE because REASON"),
         keywords=(
             "restart",
             f"{_RESTART} <host>|<unknown>|<name>|service|daemon|unit|systemctl !container|pod|{REAL_SERVER}",
@@ -259,15 +244,14 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.change_requests.propose(request.job),
         kind=JobKind.CHANGE,
         terminal="propose",
+        essential=True,
     ),
     CommandSpec(
         name="script",
         word=CommandWord.PROPOSE,
         label="Run a declared script",
         example="script web-1 unban address=203.0.113.9 because INC-42",
-        arguments=_build_change_arguments(
-            "script", "script.run", ("script",), "HOST NAME [NAME=VALUE ...] because REASON", collectors.collect_script
-        ),
+        arguments=_build_change_arguments("script.run", "HOST NAME [NAME=VALUE ...] because REASON"),
         keywords=(
             "run|execute|launch|trigger script",
             "run|execute|launch|trigger script declared|custom|own",
@@ -283,13 +267,16 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.PROPOSE,
         label="Request any other change",
         example="propose",
-        arguments=_build_change_arguments(
-            "propose", "", ("action",), "HOST ACTION [NAME=VALUE ...] because REASON", collectors.collect_action
-        ),
+        arguments=_build_change_arguments("", "HOST ACTION [NAME=VALUE ...] because REASON"),
         keywords=(
             "propose !fix",
             "request|propose|make change",
-            *(pattern for patterns in ACTION_KEYWORDS.values() for pattern in patterns),
+            "reload|modprobe",
+            "restart|bounce container|pod",
+            f"add|create|replace|point|{SET}|{REMOVE} route|default-route|gateway",
+            f"{SET}|bring mtu|<interface>",
+            "kill|close|terminate process|pid|<number>|socket|connection|close-wait|close_wait",
+            "load module",
         ),
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.change_requests.propose(request.job),
@@ -314,13 +301,14 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.changes.link_pending(request.command.target),
         aliases=("deny", "reject"),
         terminal="changes list --pending",
+        essential=True,
     ),
     CommandSpec(
         name="rollback",
         word=CommandWord.UNDO,
         label="Roll back a change",
         example="rollback web-1",
-        arguments=_CHANGE_FILTER,
+        arguments=Arguments("[TARGET|ID] [last] [KEYWORD]", syntax.parse_rollback_command),
         keywords=(
             _ROLL_BACK,
             f"{_ROLL_BACK} {CHANGES}|fix|<host>|<key>|it|that",
@@ -333,6 +321,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.changes.roll_back(request.origin, request.command),
         aliases=("undo", "revert"),
         terminal="rollback",
+        overview="changes",
         essential=True,
     ),
     CommandSpec(
@@ -340,7 +329,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.HALT,
         label="Stop all changes",
         example="halt bad rollout",
-        arguments=Arguments("REASON", syntax.parse_halt, collectors.collect_halt),
+        arguments=Arguments("[because] REASON", control_syntax.parse_halt),
         keywords=(
             f"halt|stop|freeze|kill-switch|killswitch|emergency-stop !<host>|<unknown>|{SWEEPS}|{ALERTS}",
             f"halt !{SWEEPS}",
@@ -351,6 +340,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.orders.set_kill_switch(request),
         kind=JobKind.CONTROL,
         terminal="halt",
+        overview="status",
         essential=True,
         reserved=True,
     ),
@@ -359,7 +349,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.RESUME,
         label="Allow changes again",
         example="resume",
-        arguments=_NO_ARGUMENTS,
+        arguments=Arguments("", control_syntax.parse_resume),
         keywords=(
             f"resume|continue|unhalt|unfreeze !{SWEEPS}|{ALERTS}",
             f"{RESUME} {CHANGES}|halt|freeze !{SWEEPS}|{ALERTS}",
@@ -369,6 +359,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.orders.set_kill_switch(request),
         kind=JobKind.CONTROL,
         terminal="resume",
+        overview="status",
         essential=True,
         reserved=True,
     ),
@@ -458,13 +449,14 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.CHANGES,
         label="List recent changes",
         example="changes web-1",
-        arguments=_HOST_FILTER,
+        arguments=_TARGET_FILTER,
         keywords=(
             "changes|fixes",
             f"{SHOW}|recent|last|latest|status|history change|fixes",
             "fix|change|restart|rollback work|worked|applied|succeed|succeeded|help|status <question>",
             "fix|change|restart|rollback work|worked|applied|succeed|succeeded|help|status <host> <question>",
             "restarted|applied|pruned|rolled-back|reverted|approved <question>",
+            f"did someone|somebody|anyone|anybody|we|you {_RESTART}|{SET}|{REMOVE}|{_ROLL_BACK}|reload <question>",
             f"changed|fixed|done|did !who|<key>|{SYMPTOM} you <question>",
         ),
         access=Access.MEMBER,
@@ -481,19 +473,17 @@ COMMANDS: tuple[CommandSpec, ...] = (
         keywords=(
             "audit",
             "audit log|trail|entry|entries|record|history|search|verify|export",
-            f"who|who's {_PAST_ACTION_WORDS}|set|ran",
-            f"who|who's {_PAST_ACTION_WORDS}|set|ran {CHANGES}|fix|restart|<host>|<key>",
-            f"who|who's {_PAST_ACTION_WORDS}|set|ran {CHANGES}|fix|restart|<key> <host>",
-            (
-                f"{CHANGES}|{_PAST_ACTION_WORDS}|approve|do <person>|<duration>|<time> "
-                "!config|configuration|changed|<host>"
-            ),
-            f"{CHANGES}|{_PAST_ACTION_WORDS}|approve|do <person> {SHOW}",
+            f"who|who's {PAST_ACTIONS}|set|ran",
+            f"who|who's {PAST_ACTIONS}|set|ran {CHANGES}|fix|restart|<host>|<key>",
+            f"who|who's {PAST_ACTIONS}|set|ran {CHANGES}|fix|restart|<key> <host>",
+            (f"{CHANGES}|{PAST_ACTIONS}|approve|do <person>|<duration>|<time> !config|configuration|changed|<host>"),
+            f"{CHANGES}|{PAST_ACTIONS}|approve|do <person> {SHOW}",
             "what|which did|has <unknown>|i change|changed|approve|approved|request|requested",
         ),
         access=Access.MEMBER,
         handler=lambda bot, request: bot.changes.show_audit_log(request.origin, request.command),
         terminal="audit list",
+        essential=True,
         reserved=True,
     ),
     CommandSpec(
@@ -501,9 +491,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.DIFF,
         label="Show configuration changes",
         example="diff web-1 2h",
-        arguments=Arguments(
-            "HOST [2h]", TargetSyntax(extra=_STARTS_WITH_DIGIT), collectors.collect_period, single_host=True
-        ),
+        arguments=Arguments("HOST [2h]", TargetSyntax(extra=_TIME), collectors.collect_period, single_host=True),
         keywords=(
             "diff|drift|different|difference",
             "what|what's|whats|anything|something|has changed",
@@ -520,7 +508,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.TIMELINE,
         label="Show recent events",
         example="timeline web-1 2h",
-        arguments=Arguments("TARGET [2h]", TargetSyntax(extra=_STARTS_WITH_DIGIT), collectors.collect_period),
+        arguments=Arguments("TARGET [2h]", TargetSyntax(extra=_TIME), collectors.collect_period),
         keywords=(
             "timeline|event|activity|recap|postmortem",
             "what|what's|whats|anything happened",
@@ -560,7 +548,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.SILENCE,
         label="Silence notifications",
         example="silence web-1 for 2h because maintenance",
-        arguments=Arguments(silence.USAGE, syntax.parse_silence, collectors.collect_silence),
+        arguments=Arguments(silence.USAGE, control_syntax.parse_silence),
         keywords=(
             _SILENCE,
             f"{_SILENCE}|ignore <host>|<all>|<duration>|{ALERTS}",
@@ -572,6 +560,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         handler=lambda bot, request: bot.orders.add_silence(request),
         kind=JobKind.CONTROL,
         terminal="silence add",
+        overview="silences",
         reserved=True,
     ),
     CommandSpec(
@@ -598,13 +587,14 @@ COMMANDS: tuple[CommandSpec, ...] = (
         name="unsilence",
         word=CommandWord.UNSILENCE,
         label="End a silence",
-        example="unsilence 3f9a2c",
+        example="unsilence s3f9a2c",
         arguments=_ID,
         keywords=(f"{_UNSILENCE} <id>", "end|remove|cancel|delete|lift silence|mute <id>"),
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.orders.end_silence(request),
         kind=JobKind.CONTROL,
         terminal="silence end",
+        overview="silences",
         reserved=True,
     ),
     CommandSpec(
@@ -612,19 +602,20 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.EXPECT,
         label="Accept one finding as expected",
         example="expect web-1 connections-failing to=10.0.0.9:514 because retired",
-        arguments=Arguments(silence.EXPECT_USAGE, syntax.parse_expect, collectors.collect_expected_finding),
+        arguments=Arguments(silence.EXPECT_USAGE, control_syntax.parse_expect),
         keywords=("expect <name>", "accept|mark expected|normal|known"),
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.orders.add_expected(request),
         kind=JobKind.CONTROL,
         terminal="expected add",
+        overview="expected",
     ),
     CommandSpec(
         name="expected",
         word=CommandWord.EXPECTED,
         label="List expected findings",
         example="expected",
-        arguments=_HOST_FILTER,
+        arguments=_TARGET_FILTER,
         keywords=("expected finding", "list|show expected", "remove|delete expected finding !<id>"),
         access=Access.GUEST,
         handler=lambda bot, request: bot.orders.list_expected(request.command.target),
@@ -635,13 +626,14 @@ COMMANDS: tuple[CommandSpec, ...] = (
         name="unexpect",
         word=CommandWord.UNEXPECT,
         label="Remove an expected finding",
-        example="unexpect 3f9a2c",
+        example="unexpect s3f9a2c",
         arguments=_ID,
         keywords=("unexpect <id>", "remove|delete expected <id>"),
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.orders.end_silence(request),
         kind=JobKind.CONTROL,
         terminal="expected remove",
+        overview="expected",
     ),
     CommandSpec(
         name="sweeps",
@@ -664,12 +656,13 @@ COMMANDS: tuple[CommandSpec, ...] = (
         word=CommandWord.SWEEP,
         label="Run, pause or resume a sweep",
         example="sweep nightly pause 2h router move",
-        arguments=Arguments("NAME now | pause 2h REASON | resume", syntax.parse_sweep, collectors.collect_sweep),
+        arguments=Arguments("NAME now | pause 2h REASON | resume", control_syntax.parse_sweep),
         keywords=(f"run|start|trigger|{STOP}|{RESUME} {SWEEPS}", f"sweep now|{STOP}|{RESUME}", "run sweep now|nightly"),
         access=Access.POLICY_USER,
         handler=lambda bot, request: bot.orders.control_sweep(request),
         kind=JobKind.CONTROL,
         terminal="sweep",
+        overview="sweeps",
         reserved=True,
     ),
     CommandSpec(
@@ -697,6 +690,7 @@ COMMANDS: tuple[CommandSpec, ...] = (
         keywords=(
             "status|version|doctor|ping|uptime|halted|frozen !<host>|<all>|<endpoint>|<address>|<name>",
             f"itself|yourself|bot|netdiag {CHECK}|{HEALTH}|running|working !<host>",
+            f"halt|resume|kill-switch|killswitch <question> !<host>|{SWEEPS}|{ALERTS}",
             "are you alive|there|up|ok|online|working|running|healthy !<host>",
             f"kill-switch|killswitch|{CHANGES} on|active|halted|stopped|frozen|allowed|paused <question> !<host>",
         ),

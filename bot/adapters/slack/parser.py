@@ -1,11 +1,12 @@
 """Parses the text after `/netdiag` or after a mention of the bot, as typed on a phone.
 
-Text in a command's exact syntax is that command. Anything else is read as a sentence: the command whose keywords fit
-best collects its arguments from it, and the result is parsed as if it had been typed.
+Text in a command's exact syntax is that command. A paraphrase of a command that changes state is offered as the exact
+command (`AmbiguousCommand`), or opens a form. Both must account for every word: see `grammar`.
 
-Inventory names take precedence over keywords, and the target is optional in a thread. A sentence runs a command that
-only reads. A command that changes state is offered instead (`AmbiguousCommand`), or opens a form. No word is dropped
-silently: an unknown one is an error, or is listed in `Command.ignored`.
+Anything else is read as a sentence, which can only lead to a command that reads: the one whose keywords fit best
+collects its arguments, and the words that it does not know are listed in `Command.ignored`.
+
+Inventory names take precedence over keywords, and the target is optional in a thread.
 """
 
 import re
@@ -15,8 +16,9 @@ from dataclasses import replace
 from functools import partial
 
 from bot.adapters.slack.command import Command, CommandWord, is_complete_change_request
-from bot.adapters.slack.command_spec import CommandSpec
-from bot.adapters.slack.command_table import BY_NAME, COMMANDS, find_spec
+from bot.adapters.slack.command_spec import CommandSpec, JobKind
+from bot.adapters.slack.command_table import BY_NAME, COMMANDS
+from bot.adapters.slack.grammar.rewrite import NearMiss, Rewrite, rewrite_request, strip_opening
 from bot.adapters.slack.phrasing import vocabulary
 from bot.adapters.slack.phrasing.collectors import find_target
 from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS, find_help_topic
@@ -26,11 +28,12 @@ from bot.adapters.slack.typed_names import (
     AmbiguousCommand,
     ThreadSubject,
     TypedNames,
+    UnexpectedWord,
     UsageError,
     clean_word,
     unknown_name_error,
 )
-from bot.adapters.slack.typed_text import strip_formatting
+from bot.adapters.slack.typed_text import STRIKETHROUGH, strip_formatting
 from bot.core.errors import RequestError
 from bot.core.hosts.url import is_url
 from bot.core.text import sanitize_text
@@ -82,18 +85,19 @@ def parse_command(
         return Command(CommandWord.FORM)
     spec, arguments = _split_command(plain_text, names)
     request, _ = split_reason(plain_text)
+    if (struck := STRIKETHROUGH.search(plain_text)) and struck.start() < len(request):
+        raise RequestError(f"{sanitize_text(struck[0], 60)} is struck through: use only the words that you mean")
     word_count = len(request.split())
-    too_long_error = RequestError(f"the command is too long ({word_count} words, the limit is {MAX_WORDS})")
-    if word_count > MAX_WORDS and not (spec and spec.changes_state):
-        raise too_long_error
-    if spec is None:
-        return _parse_sentence(plain_text, names)
+    if word_count > MAX_WORDS and not (spec and spec.kind is JobKind.CONTROL):
+        raise RequestError(f"the command is too long ({word_count} words, the limit is {MAX_WORDS})")
+    if spec is None or _is_symptom(spec, plain_text, names):
+        return _parse_prose(plain_text, names)
     try:
         return _parse_arguments(spec, arguments, names)
     except RequestError as error:
         if word_count > MAX_WORDS:
-            raise too_long_error from None
-        return _parse_sentence_instead(plain_text, names, spec, error)
+            raise
+        return _parse_prose_instead(plain_text, names, spec, error)
 
 
 def _is_exact_name(names: TypedNames, word: str) -> bool:
@@ -106,6 +110,8 @@ def _split_command(text: str, names: TypedNames) -> tuple[CommandSpec | None, st
     first_word = words[0]
     rest = words[1] if len(words) > 1 else ""
     spec = BY_NAME.get(clean_word(first_word).rstrip(":").lower() or first_word)
+    if spec and spec.is_strict and "?" in first_word:
+        rest = f"{first_word} {rest}"  # no strict syntax accepts a question
     if spec and spec.reserved and first_word not in names.targets:
         return spec, rest
     label_key, equals, _ = first_word.partition("=")
@@ -116,28 +122,66 @@ def _split_command(text: str, names: TypedNames) -> tuple[CommandSpec | None, st
     return spec, rest
 
 
+def _is_symptom(spec: CommandSpec, text: str, names: TypedNames) -> bool:
+    """Whether the command's name starts a complaint: "timeouts on web-1"."""
+    has_values = re.search(r"=|\bbecause\b| \d\w* \d", text)
+    return spec.name == "timeouts" and not has_values and any(map(names.is_filler, text.split()))
+
+
 def _parse_arguments(spec: CommandSpec, arguments: str, names: TypedNames) -> Command:
     try:
         command = spec.arguments.parse(spec.word, arguments, names)
     except UsageError as error:
-        raise RequestError(f"{error}: {spec.usage}") from None
+        raise RequestError(f"{error}: {spec.usage}") from error
     if command.word is CommandWord.AGAIN:
         return parse_command(names.thread.rerun_command, names.playbooks, names.targets)
     return command
 
 
-def _parse_sentence_instead(text: str, names: TypedNames, spec: CommandSpec, error: RequestError) -> Command:
-    """Read text that starts like a command as a sentence. If that finds nothing better, the syntax error stands."""
+def _parse_prose(text: str, names: TypedNames) -> Command:
+    rewrite = rewrite_request(text, names)
+    if isinstance(rewrite, Rewrite):
+        return _offer_rewrite(rewrite, names)
+    name, _, arguments = strip_opening(text, names).partition(" ")
+    if (
+        (spec := BY_NAME.get(name.lower()))
+        and spec.is_strict
+        and "?" not in text
+        and not _is_symptom(spec, text, names)
+    ):
+        return _parse_polite_command(spec, arguments, names, rewrite)
+    return _parse_sentence(text, names, rewrite)
+
+
+def _parse_polite_command(spec: CommandSpec, arguments: str, names: TypedNames, near_miss: NearMiss | None) -> Command:
+    """Offer the exact command that follows "please", or whose name has a typo."""
     try:
-        command = _parse_sentence(text, names)
+        _parse_arguments(spec, arguments, names)
+    except RequestError:
+        raise _explain_refusal(spec, near_miss) from None
+    return _offer_rewrite(Rewrite(f"{spec.name} {arguments}"), names)
+
+
+def _parse_prose_instead(text: str, names: TypedNames, spec: CommandSpec, error: RequestError) -> Command:
+    """Read text that starts like a command in other ways. If that finds nothing better, the syntax error stands."""
+    rewrite = rewrite_request(text, names)
+    if isinstance(rewrite, Rewrite):
+        explains_default = rewrite.has_defaults and not isinstance(error, AmbiguousCommand) and spec.is_strict
+        return _offer_rewrite(rewrite, names, f"{error}. " if explains_default else "")
+    if spec.is_strict or spec.word is CommandWord.AUDIT:
+        with suppress(RequestError):
+            if topic := find_help_topic(read_sentence(split_reason(text)[0], names, _CHANGE_VERBS)):
+                return Command(CommandWord.HELP, topic)
+        if rewrite and spec.name in (rewrite.name, "set") and isinstance(error.__cause__, UnexpectedWord):
+            raise _explain_refusal(spec, rewrite) from None
+        if spec.overview and not isinstance(error, AmbiguousCommand):
+            raise AmbiguousCommand(str(error), (), [spec.overview]) from None
+        raise error
+    try:
+        command = _parse_sentence(text, names, rewrite)
     except AmbiguousCommand as sentence_error:
-        has_suggestions = isinstance(error, AmbiguousCommand) and error.suggestions
-        if has_suggestions and (spec.changes_state or not sentence_error.suggestions):
+        if isinstance(error, AmbiguousCommand) and error.suggestions and not sentence_error.suggestions:
             raise error from None
-        if spec.changes_state:
-            raise AmbiguousCommand(
-                f"{error}. {sentence_error}", sentence_error.names, sentence_error.suggestions
-            ) from None
         raise
     except RequestError:
         raise error from None
@@ -145,12 +189,29 @@ def _parse_sentence_instead(text: str, names: TypedNames, spec: CommandSpec, err
     is_mistyped = command.ignored and is_terse and command.word is spec.word
     if is_mistyped or (command.word is CommandWord.FORM and spec is not _DIAGNOSE):
         raise error
-    if spec.changes_state and command.word in (CommandWord.SWEEPS, CommandWord.SILENCES):
-        raise AmbiguousCommand(str(error), (), [command.word.value])  # the list has the missing name or id
     return command
 
 
-def _parse_sentence(text: str, names: TypedNames) -> Command:
+def _offer_rewrite(rewrite: Rewrite, names: TypedNames, problem: str = "") -> Command:
+    """Return the command only if the user still has to confirm it, in a form or in the list of a rollback."""
+    name, _, arguments = rewrite.text.partition(" ")
+    command = _parse_arguments(BY_NAME[name], arguments, names)
+    opens_form = command.word is CommandWord.PROPOSE and not is_complete_change_request(command)
+    if (opens_form or command.word is CommandWord.UNDO) and not rewrite.joins_hosts:
+        return command
+    message = f"{problem}Did you mean this? {sanitize_text(rewrite.text, 500)}"
+    raise AmbiguousCommand(message, (rewrite.text,), [rewrite.text])
+
+
+def _explain_refusal(spec: CommandSpec, near_miss: NearMiss | None) -> AmbiguousCommand:
+    """Show the usage. No change is offered, because the words that were not understood may mean the opposite."""
+    spec = BY_NAME[near_miss.name] if near_miss and spec.name == "set" else spec  # its verbs start other changes too
+    problem = f": {near_miss.error}" if near_miss and near_miss.name == spec.name else ""
+    message = f"Nothing was changed{problem}. To {spec.label[0].lower()}{spec.label[1:]}, use {spec.usage}"
+    return AmbiguousCommand(f"{message}.", (spec.usage,), [spec.overview] if spec.overview else [])
+
+
+def _parse_sentence(text: str, names: TypedNames, near_miss: NearMiss | None) -> Command:
     request_text, reason = split_reason(text)
     sentence = read_sentence(request_text, names, _CHANGE_VERBS, reason)
     if topic := find_help_topic(sentence):
@@ -159,9 +220,11 @@ def _parse_sentence(text: str, names: TypedNames) -> Command:
     if definition and not find_target(sentence) and not names.thread.target:
         return Command(CommandWord.HELP, rest=definition[1])
     specs = _find_best_commands(sentence, COMMANDS)
-    if reason and not any(spec.changes_state for spec in specs):  # only a change has a reason
+    if specs and all(spec.is_strict for spec in specs):
+        raise _explain_refusal(specs[0], near_miss)
+    if reason:  # only a change has a reason
         sentence = read_sentence(f"{request_text}, {reason}", names, _CHANGE_VERBS)
-        specs = _find_best_commands(sentence, (spec for spec in COMMANDS if not spec.changes_state))
+    specs = _find_best_commands(sentence, (spec for spec in COMMANDS if not spec.is_strict))
     _check_spelling(sentence, specs[0] if specs else _DIAGNOSE)
     if not specs:
         _check_is_diagnosis(sentence)
@@ -183,7 +246,7 @@ def _find_best_commands(sentence: Sentence, specs: Iterable[CommandSpec]) -> lis
             keyword_count = sum(1 for token in sentence.tokens if token.keywords & keywords)
             ranked_specs.append(((score, keyword_count), spec))
     best_rank = max((rank for rank, _ in ranked_specs), default=None)
-    return sorted((spec for rank, spec in ranked_specs if rank == best_rank), key=lambda spec: spec.changes_state)
+    return [spec for rank, spec in ranked_specs if rank == best_rank]
 
 
 def _check_spelling(sentence: Sentence, spec: CommandSpec) -> None:
@@ -218,11 +281,11 @@ def _check_is_diagnosis(sentence: Sentence) -> None:
     suggestions = _list_suggestions([(_DIAGNOSE, sentence)]) if hosts else []
     is_requested = sentence.has(f"{vocabulary.CHECK}|{vocabulary.SYMPTOM}|{vocabulary.HEALTH}")
     if not is_requested and any(token.negated and token.word in _CHANGE_VERBS for token in sentence.tokens):
-        raise AmbiguousCommand("No change was requested. Did you mean one of these?", (), [*suggestions, "approve"])
+        raise AmbiguousCommand("Nothing was changed. To request a change, use propose.", ("propose",), suggestions)
     lead_token = next((token for token in sentence.tokens if token.leads), None)
     if lead_token is not None and _is_change_verb(lead_token) and not is_requested:
         message = f'I cannot "{lead_token.text}" that. To choose from the changes that I can make, use propose.'
-        raise AmbiguousCommand(message, ("propose",), [*suggestions, f"propose {','.join(hosts)}".strip()])
+        raise AmbiguousCommand(message, ("propose",), suggestions)
     if (
         sentence.names.thread.target
         and not sentence.has("check|look")
@@ -245,6 +308,7 @@ def _check_is_diagnosis(sentence: Sentence) -> None:
 
 
 def _format_arguments(spec: CommandSpec, sentence: Sentence) -> str:
+    assert spec.arguments.collect is not None, "a sentence never leads to a strict command"
     return " ".join(word for word in spec.arguments.collect(sentence) if word)
 
 
@@ -271,27 +335,11 @@ def _build_command(spec: CommandSpec, sentence: Sentence) -> Command:
             raise AmbiguousCommand(f"{error}.", (), suggestions) from None
         raise
     command_text = f"{spec.name} {arguments}".strip()
-    ignored_words = _list_ignored(spec, sentence, f"{command_text} {command.target}")
-    if not find_spec(command).changes_state:
-        return replace(command, ignored=ignored_words)
-    is_certain = not ignored_words and not any(token.corrected for token in sentence.tokens)
-    starts_with_name = sentence.tokens[0].word == spec.name
-    if (
-        command.word is CommandWord.PROPOSE
-        and is_certain
-        and (starts_with_name or not is_complete_change_request(command))
-    ):
-        return command  # an incomplete request opens its form
-    message = f"Did you mean this? {sanitize_text(command_text, 500)}"
-    if ignored_words:
-        message += f". Ignored: {sanitize_text(', '.join(ignored_words), 200)}."
-    raise AmbiguousCommand(message, (command_text,), [command_text])
+    return replace(command, ignored=_list_ignored(spec, sentence, f"{command_text} {command.target}"))
 
 
 def _offer_other_targets(spec: CommandSpec, sentence: Sentence) -> list[str]:
-    """The command for some hosts if it names none, or else a diagnosis. A change gets no suggested host."""
-    if spec.changes_state:
-        return []
+    """The command for some hosts if it names none, or else a diagnosis."""
     if find_target(sentence) and not any(map(is_url, sentence.values(Kind.ENDPOINT))):
         return _list_suggestions([(_DIAGNOSE, sentence)]) if spec is not _DIAGNOSE else []
     hosts = list(sentence.names.hosts)[:MAX_SUGGESTIONS]
@@ -301,14 +349,15 @@ def _offer_other_targets(spec: CommandSpec, sentence: Sentence) -> list[str]:
 
 
 def _list_ignored(spec: CommandSpec, sentence: Sentence, command_text: str) -> tuple[str, ...]:
-    """The words that the command does not reflect. A change is stricter: it reports even common words."""
-    keywords = list_keywords(spec.keywords) | vocabulary.PLACEHOLDERS
+    """The words that the command does not reflect."""
 
     def is_understood(token: Token) -> bool:
         if token.is_filler or token.value.lstrip(":@").replace(",", "") in command_text.replace(",", ""):
             return True
-        if spec.changes_state:
-            return bool(token.keywords & keywords)
+        if _is_change_verb(token) and token.word in BY_NAME and BY_NAME[token.word].is_strict:
+            return token.word in list_keywords(spec.keywords)
+        if token.word in vocabulary.OUTCOMES and spec.word in (CommandWord.AUDIT, CommandWord.CHANGES):
+            return False
         return token.kind in (Kind.WORD, Kind.ALL) or token.text in command_text
 
     return tuple(dict.fromkeys(token.text for token in sentence.tokens if not is_understood(token)))

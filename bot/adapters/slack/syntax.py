@@ -5,22 +5,21 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 
 from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.grammar.change_syntax import parse_rollback, parse_typed_change
+from bot.adapters.slack.grammar.reason import check_reason
 from bot.adapters.slack.phrasing.help_topics import HELP_TOPICS
 from bot.adapters.slack.phrasing.sentence import split_reason
 from bot.adapters.slack.phrasing.vocabulary import PLACEHOLDERS
 from bot.adapters.slack.typed_audit import read_audit_filters
-from bot.adapters.slack.typed_changes import ChangeVerb, find_sysctl_key, parse_typed_change
-from bot.adapters.slack.typed_names import AmbiguousCommand, TypedNames, UsageError, clean_word
+from bot.adapters.slack.typed_changes import find_sysctl_key
+from bot.adapters.slack.typed_names import TypedNames, UsageError, clean_word
 from bot.adapters.slack.typed_text import split_words
-from bot.core.durations import parse_duration
 from bot.core.errors import RequestError
-from bot.core.faults import silence
 from bot.core.path.question import CAPTURE, parse_question
 from bot.core.report.watch import SUGGESTED_WATCH, parse_watch
 from bot.core.text import sanitize_text
 
 AUDIT_USAGE = "[TARGET] [by PERSON] [since TIME] [until TIME] [csv]"
-_HOST_LIST = re.compile(r"^(?:[^\s,]+,\s*)+")
 _WATCH = re.compile(
     r"(?P<diagnosis>.*?)(?:^|\s)for\s+(?P<span>[0-9][0-9.]*\s?[a-z]+(?:\s?[0-9]+\s?[a-z]+)?)[.!?]?", re.IGNORECASE
 )
@@ -53,15 +52,6 @@ def parse_help(word: CommandWord, text: str, names: TypedNames) -> Command:
     return parse_nothing(word, text, names)
 
 
-def parse_id(word: CommandWord, text: str, names: TypedNames) -> Command:
-    words = _split(text, names)
-    if not words or names.find_target(words[0]) or names.is_keyword(words[0]):
-        raise UsageError(f'"{word}" needs an id')
-    if len(words) > 1:
-        raise _unexpected(words[1])
-    return Command(word, clean_word(words[0]))
-
-
 @dataclass(frozen=True, slots=True)
 class TargetSyntax:
     """`TARGET [EXTRA]`, in any order. `extra` is a regular expression for the second argument, if there is one."""
@@ -87,9 +77,7 @@ class TargetSyntax:
         if self.required and not target:
             raise UsageError(f'"{word}" needs a target')
         if word is CommandWord.SYSCTL and "=" in extra:
-            raise AmbiguousCommand(
-                "sysctl only reads. Use set to request a change.", ("set",), (f"set {target} {extra}",)
-            )
+            raise UsageError("sysctl only reads, so use set to request a change")
         return Command(word, target, rest=extra)
 
     def _is_extra(self, word: str, names: TypedNames) -> bool:
@@ -169,92 +157,21 @@ def _add_parameter(params: dict[str, str], piece: str) -> None:
 class ChangeSyntax:
     """`HOST VALUES because REASON`. Missing parts stay empty, and a form asks for them."""
 
-    verb: ChangeVerb
+    action: str
 
     def __call__(self, word: CommandWord, text: str, names: TypedNames) -> Command:
-        request = parse_typed_change(self.verb, text, names, split_words)
-        without_reason, _ = split_reason(text)
-        filler_words = [piece for piece in without_reason.split() if names.is_filler(piece)]
-        if filler_words and not request.params:  # "timeouts on web-1" is a symptom
-            raise _unexpected(filler_words[0])
+        request = parse_typed_change(self.action, text, names)
         actions = (request.action,) if request.action else ()
         return Command(word, request.target, actions, dict(request.params), request.reason)
 
 
-def parse_silence(word: CommandWord, text: str, names: TypedNames) -> Command:
-    arguments = _complete_hosts(text, names)
-    request = silence.parse_silence(arguments)
-    _refuse_prose(request, names)
-    return Command(word, rest=arguments)
-
-
-def parse_expect(word: CommandWord, text: str, names: TypedNames) -> Command:
-    arguments = _complete_hosts(text, names)
-    _refuse_prose(silence.parse_expected(arguments), names)
-    return Command(word, rest=arguments)
-
-
-def _refuse_prose(request: silence.SilenceRequest, names: TypedNames) -> None:
-    for word in (request.hosts, *request.findings.split()):
-        if not names.find_target(word) and (word.lower() in PLACEHOLDERS or names.is_filler(word)):
-            raise _unexpected(word)
-
-
-def _complete_hosts(rest: str, names: TypedNames) -> str:
-    """The text with its leading hosts as the inventory spells them, or with the host of the thread."""
-    if names.thread.host and not any(map(names.find_target, rest.split()[:1])):
-        rest = f"{names.thread.host} {rest}"
-    # Remove the spaces in "web-1, web-2", so that the list is one word.
-    hosts, separator, remainder = _HOST_LIST.sub(lambda match: "".join(match[0].split()), rest).partition(" ")
-    return f"{names.find_target(hosts) or hosts}{separator}{remainder}"
-
-
-def parse_halt(word: CommandWord, text: str, _names: TypedNames) -> Command:
-    if not text:
-        raise UsageError("the kill switch needs a reason")
-    return Command(word, rest=text)
-
-
-def parse_sweep(word: CommandWord, text: str, _names: TypedNames) -> Command:
-    name, _, action = text.partition(" ")
-    if not name:
-        return Command(CommandWord.SWEEPS)
-    return Command(word, name, rest=_normalize_sweep_action(name, action.strip()))
-
-
-def _normalize_sweep_action(name: str, action: str) -> str:
-    """Check the action of `sweep NAME ACTION` and return it in its normal form. Raises RequestError."""
-    verb, _, rest = action.partition(" ")
-    verb = verb.lower()
-    if not verb:
-        raise UsageError(f"no action given for sweep {name}")
-    if verb not in ("now", "pause", "resume"):
-        raise UsageError(f'unknown sweep action "{verb}"')
-    if verb != "pause":
-        if rest.strip():
-            raise UsageError(f'unexpected "{rest.strip()}" after "{verb}"')
-        return verb
-    _, reason = parse_pause(rest)
-    if not reason:
-        raise UsageError("a pause needs a reason")
-    return f"pause {rest.strip()}"
-
-
-def parse_pause(text: str) -> tuple[int, str]:
-    """Parse `2h REASON` or `for 2h because REASON` into seconds and reason. Raises RequestError."""
-    words = text.split()
-    if words and words[0] == "for":
-        del words[0]
-    for count in range(min(len(words), 4), 0, -1):
-        try:
-            seconds = int(parse_duration(" ".join(words[:count])))
-        except RequestError:
-            continue
-        reason = words[count:]
-        if reason and reason[0] == "because":
-            del reason[0]
-        return seconds, " ".join(reason)
-    raise UsageError("missing or invalid duration")
+def parse_rollback_command(word: CommandWord, text: str, names: TypedNames) -> Command:
+    request, reason = split_reason(text)
+    check_reason(reason, names)
+    target, filters = parse_rollback(request, names)
+    if reason and not target:
+        raise UsageError("a rollback needs a target, and takes no reason")
+    return Command(word, target, params=filters, ignored=(reason,) if reason else ())
 
 
 def parse_path(_word: CommandWord, text: str, names: TypedNames) -> Command:

@@ -10,6 +10,7 @@ from fnmatch import fnmatchcase
 from bot.adapters.slack.phrasing.vocabulary import FILLER
 from bot.core.errors import RequestError
 from bot.core.hosts.cluster import OBJECT_NAME
+from bot.core.hosts.selector import is_glob
 from bot.core.hosts.url import is_url
 from bot.core.text import sanitize_text
 
@@ -32,6 +33,10 @@ class AmbiguousCommand(RequestError):
 
 class UsageError(RequestError):
     """The arguments do not fit the command's syntax. The parser adds the usage to the message."""
+
+
+class UnexpectedWord(UsageError):
+    """A word has no place in the command."""
 
 
 def unknown_name_error(kind: str, typed: str, names: Sequence[str], suggestions: Sequence[str]) -> AmbiguousCommand:
@@ -94,7 +99,7 @@ class TypedNames:
     def _find_term(self, term: str) -> str:
         sign = "!" if term.startswith("!") else ""
         name = term.removeprefix("!")
-        if set(name) & set("*?["):
+        if is_glob(name):
             globs = (
                 glob
                 for glob in (name, name.lower())

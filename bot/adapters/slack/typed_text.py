@@ -11,7 +11,8 @@ _QUOTES = str.maketrans("“”„‘’", '"""\'\'')  # noqa: RUF001 - phones i
 _APOSTROPHE_PLACEHOLDER = "\ue000"
 """A placeholder for an apostrophe inside a word, which must not open a quotation."""
 _CODE = re.compile(r"(`+)([^`]+)\1")
-_EMPHASIS = re.compile(r"(?<![^\s,(!])([*_~])(\S(?:.*?\S)??)\1(?![^\s,.:;!?)])")
+_EMPHASIS = re.compile(r"(?<![^\s,(!])([*_])(\S(?:.*?\S)??)\1(?![^\s,.:;!?)])")
+STRIKETHROUGH = re.compile(r"(?<!\w)~[^\s~](?:[^~]*[^\s~])?~(?!\w)")
 _REASON_START = re.compile(r"\b(?:because|halt|pause)\s", re.IGNORECASE)
 _LABELED_LINK = re.compile(r"<(?P<url>https?://(?P<rest>[^|<>]*))\|(?P<label>[^<>]*)>")
 
@@ -29,7 +30,7 @@ def strip_formatting(text: str, is_name: Callable[[str], bool]) -> str:
 
     def unwrap(span: re.Match[str]) -> str:
         marker, content = span.groups()
-        words = re.split(r"[\s,]+", content.strip("_~"))
+        words = re.split(r"[\s,]+", content.strip("_"))
         is_glob = marker == "*" and "=" not in content and not (is_name(words[0]) or is_name(words[-1]))
         is_in_reason = _REASON_START.search(span.string, 0, span.start())
         if is_glob or is_name(span[0]) or is_in_reason:
@@ -44,8 +45,12 @@ def strip_formatting(text: str, is_name: Callable[[str], bool]) -> str:
 def _choose_url_or_label(link: re.Match[str]) -> str:
     """Slack shortens the label of a pasted URL. But it also links a host name, which was not typed as a URL."""
     is_host_name = "/" not in link["label"] and link["rest"].rstrip("/").lower() == link["label"].lower()
-    is_in_reason = _REASON_START.search(link.string, 0, link.start())
-    return link["label"] if is_host_name or is_in_reason else link["url"]
+    if is_host_name:
+        return link["label"]
+    is_shortened_url = link["rest"].removeprefix("www.").partition("/")[0] in link["label"]
+    if _REASON_START.search(link.string, 0, link.start()) and not is_shortened_url:
+        return f"{link['label']} ({link['url']})"
+    return link["url"]
 
 
 def split_words(text: str) -> list[str]:

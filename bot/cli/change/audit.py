@@ -4,7 +4,7 @@ import json
 from collections import deque
 from collections.abc import AsyncIterator, Callable, Iterable, Sequence
 from contextlib import aclosing
-from dataclasses import asdict, dataclass
+from dataclasses import asdict, dataclass, replace
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Annotated, Any
@@ -32,12 +32,13 @@ from bot.core.audit import (
     format_verdict,
     list_changes,
 )
-from bot.core.audit.filters import AuditFilter
+from bot.core.audit.filters import AuditFilter, LoggedNames
 from bot.core.change.policy import find_person
-from bot.core.errors import RequestError
+from bot.core.errors import ConfigError, RequestError
+from bot.core.hosts.host import Inventory
 from bot.core.people import format_actor
 from bot.core.text import sanitize_text
-from bot.core.timeline.timeline import parse_moment
+from bot.core.timeline.period import check_start, parse_period
 from bot.core.timestamps import format_stored_time
 
 audit = typer.Typer(no_args_is_help=True, help="List, export and verify the audit log.")
@@ -121,7 +122,8 @@ def _list_stored(
             if audit_filter == AuditFilter(change=audit_filter.change):
                 rows = _parse_rows(await log.store.newest_entries(limit, first=first_seq, change=audit_filter.change))
             else:
-                rows = await _search(log.store.entries(first=first_seq), audit_filter, name_actor, limit)
+                rows, logged_names = await _search(log.store.entries(first=first_seq), audit_filter, name_actor, limit)
+                audit_filter.check(logged_names, policy.people)
             change_ids = frozenset[str]().union(*(list_changes(_read_event(body)) for _, body in rows))
             related_rows = _parse_rows(await log.store.entries_of(change_ids))
             terminal.warn_unlogged(await log.log_read(terminal_actor(), f"audit from {first_seq}"))
@@ -134,13 +136,25 @@ def _list_stored(
 
 async def _search(
     entries: AsyncIterator[AuditEntry], audit_filter: AuditFilter, name_actor: Callable[[str], str], limit: int
-) -> list[Row]:
+) -> tuple[list[Row], LoggedNames]:
     matching_rows: deque[Row] = deque(maxlen=limit)
+    logged_names = LoggedNames()
     async for entry in entries:
         body = _read_body(entry)
+        logged_names.add(_read_event(body), name_actor)
         if audit_filter.matches(_read_event(body), name_actor):
             matching_rows.append((entry, body))
-    return list(matching_rows)
+    return list(matching_rows), logged_names
+
+
+def _load_inventory(inventory: list[Path] | None, state: Path | None) -> Inventory:
+    """The log stays readable without a valid inventory. Only its groups and labels are then unknown."""
+    from bot.app.hosts import load_hosts  # noqa: PLC0415
+
+    try:
+        return load_hosts(command_settings(inventory=inventory, state=state))
+    except ConfigError:
+        return Inventory(hosts={})
 
 
 def _parse_rows(entries: Iterable[AuditEntry]) -> list[Row]:
@@ -156,7 +170,7 @@ def list_entries(
     inventory: InventoryOption = None,
     state: StateOption = None,
     file: ExportOption = None,
-    host: Annotated[str | None, typer.Argument(metavar="[HOST]", help="Host names or globs, comma-separated.")] = None,
+    host: Annotated[str | None, typer.Argument(metavar="[TARGET]", help="Show only entries about these hosts.")] = None,
     by: Annotated[str | None, typer.Option(metavar="PERSON", help="Show only what this person did.")] = None,
     since: Annotated[str | None, typer.Option(metavar="TIME", help="Start, such as 2d, 15:44 or a date (UTC).")] = None,
     until: Annotated[str | None, typer.Option(metavar="TIME", help="End, in the same format.")] = None,
@@ -169,19 +183,28 @@ def list_entries(
       netdiag audit list node-3 --by alice --since 2d
     """
     now = datetime.now(UTC)
+    start, end = parse_period(since or "", until or "", now)
     audit_filter = AuditFilter(
         hosts=tuple(host.split(",")) if host and host != "all" else (),
         person=(by or "").removeprefix("@"),
-        since=parse_moment(since, now) if since else None,
-        until=parse_moment(until, now) if until else None,
+        since=start,
+        until=end,
         change=change or "",
     )
+    if audit_filter.hosts:
+        audit_filter = replace(audit_filter, inventory=_load_inventory(inventory, state))
     if file is None:
         listing = _list_stored(first, last, audit_filter, inventory, state)
     else:
         rows = _read_export(first, file)
+        logged_names = LoggedNames()
+        for _, body in rows:
+            logged_names.add(_read_event(body), format_actor)
+        audit_filter.check(logged_names)
         matching_rows = [(entry, body) for entry, body in rows if audit_filter.matches(_read_event(body), format_actor)]
         listing = _NewestEntries(matching_rows[-last:], rows)
+    if not listing.rows:  # a log that was written with another clock can have entries from the future
+        check_start(start, now)
     if output is Format.JSON:
         terminal.print_json([_entry_document(entry, body) for entry, body in listing.rows])
         return

@@ -40,6 +40,7 @@ from bot.core.people import AccountStatus
 from bot.core.status.change import ChangeStatus, Records, change_status
 from bot.core.text import format_count, sanitize_text
 from bot.core.timestamps import humanize_timestamps
+from bot.engine.change.search import list_changes_of
 from bot.engine.ports.store import StoreUnavailable
 from bot.engine.status import read_change_status, read_related
 
@@ -65,7 +66,7 @@ class ManualOutcome(StrEnum):
 @changes.command("list")
 def list_changes(
     waiting: Annotated[bool, typer.Option("--pending", help="Show only changes that need approval.")] = False,
-    host: Annotated[str | None, typer.Option(help="Show only changes on this host.")] = None,
+    host: Annotated[str | None, typer.Option(metavar="TARGET", help="Show only changes on these hosts.")] = None,
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
     state: StateOption = None,
@@ -82,7 +83,7 @@ def list_changes(
         policy = app.policy.current()
         if app.policy.error_message:
             terminal.print_error(app.policy.error_message)
-        records = await app.store.list(states=states, host=host)
+        records = await list_changes_of(app.store, app.inventory, host or "", states=states)
         return records, await read_related(app.store, records), policy
 
     records, related_records, policy = _run_reconciled(work, read_only=True, inventory=inventory, state=state)

@@ -1,7 +1,6 @@
 """`netdiag history TARGET`: shows past measures of hosts, their forecasts and their faults."""
 
 from collections.abc import Iterator, Sequence
-from datetime import timedelta
 from pathlib import Path
 from typing import Annotated
 
@@ -22,7 +21,7 @@ from bot.cli.options import (
     run_coroutine,
 )
 from bot.cli.terminal import format_status, indent_lines
-from bot.core.durations import format_duration, format_duration_range, parse_duration
+from bot.core.durations import format_duration, format_duration_range
 from bot.core.errors import ConfigError, RequestError
 from bot.core.faults.fault import ENDED_STAGES, Fault, FaultStage
 from bot.core.hosts.selector import select_hosts
@@ -31,6 +30,7 @@ from bot.core.report.events import describe_event
 from bot.core.report.measure import format_scope, split_measure_key
 from bot.core.report.report import SEVERITY_RANK, Finding, Period, Severity
 from bot.core.text import format_count, format_first_names, sanitize_text
+from bot.core.timeline.period import parse_since
 from bot.core.timestamps import format_utc
 from bot.core.trends.finding_index import index_findings
 from bot.core.trends.forecast import Confidence
@@ -53,7 +53,7 @@ MAX_ROWS = 40
 def history(
     target: TargetArgument,
     measure: Annotated[str, typer.Option(metavar="GLOB", help="Show only matching measures, such as 'tcp-*'.")] = "*",
-    since: Annotated[str, typer.Option(metavar="DURATION", help="How far back to look, such as 12h or 7d.")] = "7d",
+    since: Annotated[str, typer.Option(metavar="TIME", help='12h, 15:44 or "2030-05-13 15:44" (UTC).')] = "7d",
     picture: Annotated[Path | None, typer.Option(metavar="FILE", help="Also draw one host's history as a PNG.")] = None,
     output: FormatOption = Format.TEXT,
     inventory: InventoryOption = None,
@@ -75,7 +75,6 @@ def history(
     """
     from bot.app import draw_history, open_app  # noqa: PLC0415
 
-    lookback = timedelta(seconds=parse_duration(since))
     settings = command_settings(inventory=inventory, playbooks=playbooks, state=state)
 
     async def work() -> list[HostHistory]:
@@ -84,9 +83,10 @@ def history(
             if picture is not None and len(hosts) > 1:
                 raise RequestError(f"--picture takes one host, but {sanitize_text(target)} matches {len(hosts)}")
             now = app.clock.now()
+            start = parse_since(since, now)
             measure_titles = titles_by_measure(app.operations.playbooks.values())
             host_histories = [
-                await load_host_history(app.fault_history.history, host.name, now - lookback, now, measure_titles)
+                await load_host_history(app.fault_history.history, host.name, start, now, measure_titles)
                 for host in hosts
             ]
             if finding is not None:

@@ -19,17 +19,16 @@ from bot.cli.options import (
     run_coroutine,
 )
 from bot.cli.terminal import Table, command_line, indent_lines
-from bot.core.errors import RequestError
 from bot.core.hosts.selector import select_hosts
 from bot.core.text import sanitize_text
 from bot.core.timeline.events import TimelineEvent
+from bot.core.timeline.period import parse_period, parse_since
 from bot.core.timeline.timeline import (
     Timeline,
     event_symbol,
     format_event,
     format_open_event,
     group_by_day,
-    parse_moment,
     timeline_document,
     write_markdown,
 )
@@ -71,10 +70,7 @@ def timeline(
         async with open_app(settings, create=False, read_only=True) as app:
             hosts = select_hosts(app.inventory, target)
             now = app.clock.now()
-            begin = parse_moment(since, now)
-            end = parse_moment(until, now) if until else None
-            if begin >= (end or now):
-                raise RequestError("--since must be before --until")
+            begin, end = parse_since(since, now), parse_period(since, until, now)[1]
             result = await app.timeline_reader().read(hosts, begin, end)
             terminal.warn_unlogged(await app.log_read(terminal_actor(), f"the timeline of {target}"))
             return result

@@ -82,14 +82,16 @@ class AskHistory(FrozenModel):
     """Arguments for a host's history."""
 
     host: Host
-    since: str = Field(default="7d", max_length=20, description="How far back to look, such as 12h or 7d.")
+    since: str = Field(
+        default="7d", max_length=40, description="Start of the period, such as 12h, 15:44 or a date (UTC)."
+    )
     measure: str = Field(default="*", max_length=200, description="Include only measures whose ID matches this glob.")
 
 
 class AskChanges(FrozenModel):
     """Arguments for listing changes."""
 
-    host: Name | None = Field(default=None, description="Include only changes on this host.")
+    host: Name | None = Field(default=None, description="Include only changes on the hosts of this target.")
     waiting: bool = Field(default=False, description="Include only changes that are awaiting approval.")
     change: Name | None = Field(default=None, description="Return only the change with this ID.")
 

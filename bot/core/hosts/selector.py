@@ -6,7 +6,7 @@ without duplicates.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 
 from bot.core.errors import RequestError, suggest_name
@@ -37,6 +37,17 @@ def select_hosts(inventory: Inventory, target: str) -> tuple[Host, ...]:
     return tuple(host for name, host in inventory.hosts.items() if name in selected_names)
 
 
+def select_logged_hosts(inventory: Inventory, target: str, logged_hosts: Iterable[str]) -> frozenset[str]:
+    """The names that `target` selects, including hosts that are only in a log. Raises RequestError."""
+    hosts = {**inventory.hosts, **{name: find_logged_host(inventory, name) for name in logged_hosts}}
+    return frozenset(host.name for host in select_hosts(inventory.model_copy(update={"hosts": hosts}), target))
+
+
+def find_logged_host(inventory: Inventory, name: str) -> Host:
+    """A log outlives the inventory. A host that has left it has only its name."""
+    return inventory.hosts.get(name) or Host.model_construct(name=name, address=name)
+
+
 def selector_includes(selector: str, host: Host) -> bool:
     """Whether a selector includes `host`. Unlike in a target, a term that matches no host is not an error."""
     terms = [term.strip() for term in selector.split(",") if term.strip()]
@@ -59,8 +70,10 @@ def term_matches(term: str, host: Host) -> bool:
 
 
 def is_selector(term: str) -> bool:
-    if term in ("", ALL_HOSTS) or "=" in term:
-        return True
+    return term in ("", ALL_HOSTS) or "=" in term or is_glob(term)
+
+
+def is_glob(term: str) -> bool:
     # The brackets around an IPv6 address are not a glob.
     return not _GLOB_CHARACTERS.isdisjoint(_BRACKETED_IPV6.sub("", term))
 

@@ -1,14 +1,11 @@
 """Defines a timeline, and writes it as JSON for programs and as Markdown for a post-mortem."""
 
-import re
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from typing import Any
 
 from bot.core.docs.markdown import format_code, format_prose
-from bot.core.durations import parse_duration
-from bot.core.errors import RequestError
 from bot.core.report.report import Severity
 from bot.core.text import format_first_names, sanitize_text
 from bot.core.timeline.events import EventKind, TimelineEvent
@@ -16,7 +13,6 @@ from bot.core.timestamps import format_timestamp, format_utc
 
 SEVERITY_SYMBOLS: Mapping[str, str] = {Severity.CRITICAL: "✖", Severity.WARNING: "▲"}
 MAX_NAMES = 12
-_TIME_OF_DAY = re.compile(r"([01]?\d|2[0-3]):([0-5]\d)")
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,27 +35,6 @@ class Timeline:
     def title(self) -> str:
         names = format_first_names([sanitize_text(host) for host in self.hosts], MAX_NAMES)
         return f"{names}, {format_utc(self.since).removesuffix(' UTC')} to {format_utc(self.until, self.since)}"
-
-
-def parse_moment(text: str, now: datetime) -> datetime:
-    """Parse `2h` (ago), `15:44` (the last one) or `2030-05-13 15:44`; the default zone is UTC. Raises RequestError."""
-    time_text = "00:00" if text.strip().lower() == "today" else text.strip()
-    if time_match := _TIME_OF_DAY.fullmatch(time_text):
-        time_today = now.astimezone(UTC).replace(
-            hour=int(time_match[1]), minute=int(time_match[2]), second=0, microsecond=0
-        )
-        return time_today if time_today <= now else time_today - timedelta(days=1)
-    try:
-        at = datetime.fromisoformat(time_text)
-    except ValueError:
-        try:
-            return now - timedelta(seconds=parse_duration(time_text))
-        except RequestError:
-            raise RequestError(
-                f'"{sanitize_text(time_text, 40)}" is not a time; use 2h, '
-                f'15:44 or "{now.astimezone(UTC):%Y-%m-%d %H:%M}"'
-            ) from None
-    return at if at.tzinfo else at.replace(tzinfo=UTC)
 
 
 def format_event(event: TimelineEvent) -> str:

@@ -10,7 +10,6 @@ from pydantic import BaseModel
 from bot.core.assistant import answers, questions, values
 from bot.core.change.approval import ChangeState
 from bot.core.change.change_request import DirectChangeRequest
-from bot.core.durations import parse_duration
 from bot.core.errors import RequestError, suggest_name
 from bot.core.faults.fault import ENDED_STAGES
 from bot.core.hosts.selector import select_hosts
@@ -18,6 +17,7 @@ from bot.core.path.question import parse_question
 from bot.core.people import AccountStatus, Actor
 from bot.core.report.request import RunProgress, RunRequest
 from bot.core.status.finding import current_fault
+from bot.core.timeline.period import parse_since
 from bot.core.timestamps import format_timestamp
 from bot.core.trends.host_history import measure_histories, titles_by_measure
 from bot.engine.faults.host_states import read_host_states
@@ -107,7 +107,7 @@ async def _read_history(context: AssistantContext, args: questions.AskHistory) -
     if other_hosts:
         raise RequestError(f"history covers one host, but {args.host} selects {1 + len(other_hosts)}")
     now = context.operations.clock.now()
-    since = now - timedelta(seconds=parse_duration(args.since))
+    since = parse_since(args.since, now)
     measure_titles = titles_by_measure(context.operations.playbooks.values())
     history = await load_host_history(context.history, host.name, since, now, measure_titles)
     return answers.answer_history(history, measure_histories(history, args.measure), _finding_titles(context))

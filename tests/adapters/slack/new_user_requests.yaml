@@ -33,10 +33,10 @@
 - {text: "restart nginx on node-3", intent: "propose restart", command: "propose node-3 service.restart unit=nginx"}
 - {text: "restrat keepalived lb-1", intent: "propose restart", command: "propose lb-1 service.restart unit=keepalived"}
 - {text: "fix the default route on node-2", intent: "propose route fix", command: "diagnose node-2 routes*"}
-- {text: "remove node-4 from the ipvs pool on lb-1", intent: "propose real server removal", command: "propose lb-1 ipvs.prune"}
+- {text: "remove node-4 from the ipvs pool on lb-1", intent: "propose real server removal", command: "*use prune HOST*"}
 - {text: "restart nginx", intent: "ask which host", command: "propose service.restart unit=nginx"}
 - {text: "set sysctl on node-1", intent: "ask key and value", command: "propose node-1 sysctl.set"}
-- {text: "roll back the last change on node-3", intent: "propose rollback", command: "rollback node-3"}
+- {text: "roll back the last change on node-3", intent: "propose rollback", command: "rollback node-3 last"}
 - {text: "what's waiting for approval?", intent: "list pending approvals", command: "approve"}
 - {text: "approve", intent: "ask which or point to button", command: "approve"}
 - {text: "ask bob to approve the fix", intent: "request approval from bob", command: "help approvers"}
@@ -44,7 +44,7 @@
 - {text: "who can approve changes", intent: "list approvers", command: "help approvers"}
 - {text: "did the fix on node-3 work?", intent: "show verification", command: "changes node-3"}
 - {text: "audit log", intent: "show audit log", command: "audit"}
-- {text: "what did alice change today?", intent: "audit by user", command: "audit by=alice since=00:00"}
+- {text: "what did alice change today?", intent: "audit by user", command: "audit by=alice since=today until=today"}
 - {text: "verify the audit log", intent: "verify signatures", command: "help signatures"}
 - {text: "list runbooks", intent: "list playbooks", command: "playbooks"}
 - {text: "run the http check on node-1", intent: "run HTTP playbook", command: "diagnose node-1 http"}
@@ -53,7 +53,7 @@
 - {text: "check node-3 every 5 minutes", intent: "schedule check", command: "help schedules"}
 - {text: "show scheduled checks", intent: "list schedules", command: "sweeps"}
 - {text: "stop monitoring node-4", intent: "remove schedule", command: "help schedules"}
-- {text: "what changed since yesterday?", intent: "show recent changes", command: "timeline all 2d"}
+- {text: "what changed since yesterday?", intent: "show recent changes", command: "timeline all yesterday"}
 - {text: "any alerts firing?", intent: "show alerts", command: "timeline all"}
 - {text: "diagnose lb-1 whenever an alert fires", intent: "explain Alertmanager setup", command: "help alerts"}
 - {text: "what is an MTU black hole?", intent: "explain finding", command: "help MTU black hole"}
@@ -103,7 +103,7 @@
 - {text: "go ahead and fix it", intent: "propose last fix or ask host", command: "diagnose"}
 - {text: "restart node-4", intent: "ask which service", command: "propose node-4 service.restart"}
 - {text: "undo", intent: "propose rollback or ask which", command: "rollback"}
-- {text: "can that restart be rolled back?", intent: "explain rollback", command: "rollback"}
+- {text: "can that restart be rolled back?", intent: "explain rollback", command: "changes"}
 - {text: "pending", intent: "list pending approvals", command: "approve"}
 - {text: "has carol approved my change yet", intent: "show approval status", command: "changes"}
 - {text: "reject bob's restart", intent: "deny or point to button", command: "approve"}
@@ -154,14 +154,14 @@
 - {text: "bounce nginx on node-2, not node-3", intent: "restart nginx on node-2 only", command: "propose node-2,!node-3 service.restart unit=nginx"}
 - {text: "change the default route on node-4 to 10.0.0.1", intent: "correct the route", command: "propose node-4 route.replace to=0.0.0.0/0 via=10.0.0.1"}
 - {text: "remove stale real server 10.0.0.14:80 from lb-1", intent: "remove the IPVS real server", command: "propose lb-1 ipvs.prune real_server=10.0.0.14:80"}
-- {text: "take node-4 out of the pool on lb-1", intent: "remove or drain the real server", command: "propose lb-1 ipvs.prune"}
+- {text: "take node-4 out of the pool on lb-1", intent: "remove or drain the real server", command: "*use prune HOST*"}
 - {text: "undo that", intent: "rollback, ask which", command: "rollback"}
 - {text: "look at node-1 but don't restart anything", intent: "diagnose node-1", command: "diagnose node-1"}
 - {text: "what's waiting for approval", intent: "list pending approvals", command: "approve"}
 - {text: "approve alice's fix", intent: "show the pending approval", command: "approve"}
 - {text: "who can approve my change?", intent: "list approvers", command: "help approvers"}
 - {text: "did the fix on node-3 work", intent: "history or diagnosis of node-3", command: "changes node-3"}
-- {text: "what did bob change yesterday", intent: "history by bob", command: "audit by=bob since=2d"}
+- {text: "what did bob change yesterday", intent: "history by bob", command: "audit by=bob since=yesterday until=yesterday"}
 - {text: "verify the audit log signatures", intent: "verify the audit log", command: "help signatures"}
 - {text: "what runbooks do we have", intent: "list playbooks", command: "playbooks"}
 - {text: "run nagios plugin check_disk on node-2", intent: "run that playbook or list playbooks"}

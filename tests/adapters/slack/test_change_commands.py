@@ -30,6 +30,10 @@ async def test_revert_offers_the_rollback_and_only_the_button_requests_it(bot: B
     await bot.operations.apply("c10aaaa", AccountStatus(Actor("slack", "T0LOCAL:U0BOB")), DONE, Effect.RESOLVED)
     assert actions(await send_command(bot, "revert node-3", "dave")) == [], "guests see no changes"
     assert actions(await send_command(bot, "revert node-1")) == []
+    for text in ("rollback c10aa", "undo the last change on node-3", "roll back the somaxconn change on node-3"):
+        assert actions(await send_command(bot, text)) == [ROLL_BACK], text
+    for text in ("rollback c99", "roll back the conntrack_max change on node-3"):
+        assert actions(await send_command(bot, text)) == [], text
     offer = await send_command(bot, "revert node-3")
     assert (actions(offer), list(bot.store.records)) == ([ROLL_BACK], ["c10aaaa"])
     await bot.slack.click("alice", "#netops", offer.ts, ROLL_BACK)

@@ -10,9 +10,9 @@ from hypothesis import strategies as st
 
 from bot.adapters.slack.command import Command, CommandWord
 from bot.adapters.slack.command_table import BY_NAME, COMMANDS
+from bot.adapters.slack.grammar.control_syntax import parse_pause
 from bot.adapters.slack.inbound.references import remove_mention, resolve_references
 from bot.adapters.slack.parser import parse_command
-from bot.adapters.slack.syntax import parse_pause
 from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
 from bot.core.errors import RequestError
 from bot.core.faults.silence import parse_silence
@@ -90,8 +90,7 @@ VALID_COMMANDS: dict[str, Command] = {
     ),
     "restart node-3 nginx": make_propose_command("service.restart", {"unit": "nginx"}),
     "Restart nginx on Node 3 because INC-1": make_propose_command("service.restart", {"unit": "nginx"}, "INC-1"),
-    "restart node-3 node-4": make_propose_command("service.restart", {"unit": "node-4"}),
-    "restart node-3 node-4 nginx": Command(
+    "restart node-3, node-4 nginx": Command(
         CommandWord.PROPOSE, "node-3,node-4", ("service.restart",), {"unit": "nginx"}
     ),
     "propose node-3 module.load module=tcp_bbr because faster": make_propose_command(
@@ -104,8 +103,8 @@ VALID_COMMANDS: dict[str, Command] = {
 }
 
 INVALID_COMMANDS: dict[str, str] = {
-    "halt": "halt REASON",
-    "resume now": 'unexpected "now"',
+    "halt": "needs a reason",
+    "resume later": 'unexpected "later"',
     "node-3 lisen-queue": "no playbook lisen-queue. Did you mean listen-queue",
     "node-3 nowhere": "list them",
     "node-3 port=1 port=2": "given twice",
@@ -120,7 +119,7 @@ INVALID_COMMANDS: dict[str, str] = {
     "silence " + "x" * 2001: "the limit is 2000",
     "sweep nightly": "no action given for sweep nightly",
     "sweep nightly stop": 'unknown sweep action "stop"',
-    "sweep nightly now please": 'unexpected "please" after "now"',
+    "sweep nightly now twice": 'unexpected "twice" after "now"',
     "sweep nightly pause": "missing or invalid duration",
     "sweep nightly pause the move": "missing or invalid duration",
     "sweep nightly pause 2h": "needs a reason",
@@ -130,7 +129,12 @@ INVALID_COMMANDS: dict[str, str] = {
     "unsilence": "needs an id",
     "sockets": "needs a target",
     "restart node-3 nginx now-ish": "restart HOST SERVICE because REASON",
-    "restart node-3 nginx unit=apache": 'unexpected "nginx"',
+    "restart node-3 nginx unit=apache": '"unit" is given twice',
+    "restart node-3 node-4": "one target",
+    "restart node-3 node-4 nginx": "one target",
+    "~node-3~": "struck through",
+    "sysctl node-3 a.b=1": "use set",
+    "set nod-3 net.core.somaxconn=4096 because x": 'no host "nod-3" (try node-3)',
     "audit alice bob": 'unexpected "bob"',
     "again": "name a host",
     "what's for dinner": '"dinner" is not',
@@ -178,6 +182,8 @@ INFORMAL_COMMANDS: dict[str, Command] = {
     "check the listen-queue of node-3": Command(CommandWord.RUN, "node-3", ("listen-queue",)),
     "listen-queue on node-3": Command(CommandWord.RUN, "node-3", ("listen-queue",)),
     "pods on node-3 and node-4": Command(CommandWord.PODS, "node-3,node-4"),
+    "halp": Command(CommandWord.HELP),
+    "restrat node-3 nginx": make_propose_command("service.restart", {"unit": "nginx"}),
     "hlep": Command(CommandWord.HELP),
     "help me": Command(CommandWord.HELP),
     "?": Command(CommandWord.HELP),
@@ -199,7 +205,6 @@ INFORMAL_COMMANDS: dict[str, Command] = {
     "*node-3*": NODE_3,
     "*node-3:*": NODE_3,
     "_*`Node-3`*_": NODE_3,
-    "~node-3~": NODE_3,
     "*node-3, node-4*": NODES,
     "*node-3*,*node-4*": NODES,
     "all,!*node-3*": Command(CommandWord.RUN, "all,!node-3"),
@@ -243,22 +248,18 @@ AMBIGUOUS_COMMANDS: dict[str, tuple[str, ...]] = {
     "node-2": ("node-1", "node-3", "node-4"),
     "node-3,nod-4": ("node-3,node-4",),
     "node-3 lisen-queue port=1": ("node-3 listen-queue port=1",),
-    "halt": ("halt no reason given",),
+    "halt": ("halt because no reason given",),
     "hatl bad rollout": ("halt bad rollout",),
-    "halp bad rollout": ("halt bad rollout",),
-    "stop bad rollout": ("halt bad rollout",),
+    "halp bad rollout": ("status",),
+    "stop bad rollout": ("status",),
     "please halt it's bad": ("halt it's bad",),
     "can you resume": ("resume",),
-    "halp": ("help", "halt no reason given"),
     "resme": ("resume",),
     "silnce node-3 for 2h because x": ("silence node-3 for 2h because x",),
     "swep nightly now": ("sweep nightly now",),
     "reboot node-3": ("node-3",),
     "please drain node-3": ("node-3",),
-    "sysctl node-3 a.b=1": ("set node-3 a.b=1",),
-    "restrat node-3 nginx": ("restart node-3 unit=nginx",),
     "please restart nginx on node-3 because x": ("restart node-3 unit=nginx because x",),
-    "set nod-3 net.core.somaxconn=4096 because x": ("set node-3 net.core.somaxconn=4096 because x",),
 }
 """The parser never guesses a host that does not exist, or a command that changes something."""
 
@@ -376,7 +377,9 @@ REFERENCES = {
 @pytest.mark.parametrize(("text", "expected"), REFERENCES.items(), ids=REFERENCES)
 def test_a_reason_keeps_names_instead_of_ids(text: str, expected: str) -> None:
     resolved_text = resolve_references(text, {"U0BOB": "bob", "C0NET": "netops"})
-    assert parse_command(f"halt {resolved_text}", PLAYBOOKS, TARGETS) == Command(CommandWord.HALT, rest=expected)
+    assert parse_command(f"halt because {resolved_text}", PLAYBOOKS, TARGETS) == Command(
+        CommandWord.HALT, rest=expected
+    )
 
 
 WORDS = st.text("abcxyz-.*0189", min_size=1, max_size=12)

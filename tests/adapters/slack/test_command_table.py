@@ -31,7 +31,9 @@ NEW_USER_REQUESTS = yaml.safe_load(Path(__file__).with_name("new_user_requests.y
 LABEL_ANSWERED_BY = {
     "diagnose": "",  # the diagnosis form
     "again": "diagnose",  # the parser substitutes the thread's command
-    # These need an id or a name, so the answer is the list that has it.
+    # These need more arguments, so the answer has the usage and a button for the list.
+    "silence": "silences",
+    "expect": "expected",
     "unsilence": "silences",
     "unexpect": "expected",
     "sweep": "sweeps",

@@ -159,3 +159,23 @@ async def test_again_repeats_the_diagnosis_of_the_thread(work: Workspace) -> Non
     first, *_, last = (event.data for event in events if event.kind == "HostsRead")
     assert (last["target"], last["playbooks"]) == (first["target"], first["playbooks"])
     assert last["run"] != first["run"]
+
+
+@pytest.mark.parametrize(
+    ("text", "answer"),
+    [
+        ("audit since yesterday until today", "Audit log: 1 change"),
+        ("audit node-*,!node-30", "Audit log: 1 change"),
+        ("audit since 1h until 2h", "the period is empty"),
+        ("audit since 2999-01-01", "the period is empty"),
+        ("audit by bbo", 'no user "bbo"'),
+        ("audit node-31", 'no host or group "node-31"'),
+        ("changes node-*", "somaxconn"),
+        ("changes node-31", 'no host or group "node-31"'),
+        ("history node-31", 'no host or group "node-31"'),
+        ("history node-*", "history covers one host"),
+        ("timeline node-3 2999-01-01", "the period is empty"),
+    ],
+)
+async def test_a_filter_finds_its_changes_or_is_an_error(work: Workspace, text: str, answer: str) -> None:
+    assert answer in message_text(await work.ask(text))

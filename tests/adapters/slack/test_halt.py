@@ -36,7 +36,7 @@ async def test_guest_can_neither_halt_nor_resume(bot: Bot, typed: str) -> None:
 
 
 async def test_halt_requires_a_reason(bot: Bot) -> None:
-    assert "halt REASON" in await send_command(bot, "alice", "halt")
+    assert "needs a reason" in await send_command(bot, "alice", "halt")
     assert await bot.store.read_halt_reason() == ""
 
 

@@ -8,7 +8,8 @@ from bot.core.errors import RequestError
 from bot.core.faults.fault import Fault, FaultStage
 from bot.core.report.report import Severity
 from bot.core.timeline.events import EventKind, TimelineEvent, list_fault_events, list_open_faults, merge_events
-from bot.core.timeline.timeline import Timeline, parse_moment, write_markdown
+from bot.core.timeline.period import parse_moment
+from bot.core.timeline.timeline import Timeline, write_markdown
 from tests.fakes.clock import START
 
 SINCE = START - timedelta(hours=2)

@@ -1,6 +1,6 @@
 """Carries out the commands about stored changes: `audit`, `rollback` and `approve`."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
@@ -9,6 +9,7 @@ import structlog
 
 from bot.adapters.slack.command import Command
 from bot.adapters.slack.errors import CALL_ERRORS, error_code
+from bot.adapters.slack.grammar.slots import CHANGE_ID
 from bot.adapters.slack.inbound.dispatch import answer_directly
 from bot.adapters.slack.outbound.api import SlackApi
 from bot.adapters.slack.outbound.change_cards import ChangeCards
@@ -21,13 +22,14 @@ from bot.adapters.slack.views.blocks import File, Message
 from bot.adapters.slack.views.change_card import available_buttons
 from bot.adapters.slack.views.change_lists import build_change_list
 from bot.core.audit import AuditEvent
+from bot.core.audit.filters import check_person
 from bot.core.change.audit_rows import AuditRow, build_audit_row, list_participants, write_csv
 from bot.core.change.notices import is_waiting
 from bot.core.errors import RequestError
-from bot.core.hosts.selector import select_hosts
+from bot.core.hosts.selector import select_logged_hosts
 from bot.core.status.change import ChangeStatus, change_status
 from bot.core.text import format_count
-from bot.core.timeline.timeline import parse_moment
+from bot.core.timeline.period import check_start, parse_period
 from bot.core.timestamps import format_timestamp, format_utc, parse_timestamp
 from bot.engine.ports.chat import PeopleDirectory
 from bot.engine.ports.clock import Clock
@@ -63,14 +65,16 @@ class ChangeCommands:
         """Offer the changes that can be rolled back. Their buttons put a change's id into `rest`."""
         if command.rest:
             return await self._request_rollback(origin, command.rest)
-        return await self._offer_rollback(command.target)
+        return await self._offer_rollback(command.target, command.params)
 
     async def show_audit_log(self, origin: RequestOrigin, command: Command) -> Message:
         now = self.clock.now()
         person = command.params.get("by", "")
-        since = _parse_time(command.params.get("since", ""), now)
-        until = _parse_time(command.params.get("until", ""), now)
+        since, until = parse_period(command.params.get("since", ""), command.params.get("until", ""), now)
+        check_start(since, now)
         changes, searched_all = await self._find_changes(command.target, MAX_AUDIT_CHANGES)
+        if person not in ("", "me"):
+            await self._check_person(person)
         participant = (origin.actor.key if person == "me" else person).lower()
         rows = [
             _build_row(change) for change in changes if not person or participant in list_participants(change.record)
@@ -95,6 +99,10 @@ class ChangeCommands:
         if not filter_suffix:
             notes.append("To filter: audit web-1 by alice since 2d")
         return build_change_list(title, rows[:MAX_LINES], now, note=" ".join(notes))
+
+    async def _check_person(self, person: str) -> None:
+        records = await self.store.list(limit=MAX_AUDIT_CHANGES)
+        check_person(person, set(self.catalog.people()).union(*map(list_participants, records)))
 
     async def _send_csv(self, origin: RequestOrigin, title: str, rows: Sequence[AuditRow]) -> str:
         """Send the file as a DM, because guests could read it in the channel. Returns a note for the user."""
@@ -121,8 +129,14 @@ class ChangeCommands:
             "Approve or deny on the card, which shows what will run.", pending_changes[:MAX_LINES], omitted_note
         )
 
-    async def _offer_rollback(self, target: str) -> Message:
+    async def _offer_rollback(self, target: str, filters: Mapping[str, str]) -> Message:
         changes, _ = await self._find_changes(target)
+        if subject := filters.get("about"):
+            changes = [change for change in changes if subject.lower() in _build_row(change).change.lower()]
+            if not changes:
+                return short_answer(f'No change{_target_suffix(target)} has "{subject}" in its title.')
+        if "last" in filters:
+            changes = [change for change in changes if change.record.intent_at][:1]
         now = self.clock.now()
         pending_rollbacks = [
             change for change in changes if change.record.change.reverts and is_waiting(change.record, now)
@@ -153,18 +167,13 @@ class ChangeCommands:
         return await self._render_list("Rollback requested.", [change_status(rollback, {}, self.clock.now())])
 
     async def _find_changes(self, target: str, limit: int = MAX_RECENT_CHANGES) -> tuple[list[ChangeStatus], bool]:
-        """The changes of a target, or the one with this id, newest first, and whether all were searched.
+        """The changes of a target, or the one with this ID or its prefix, newest first, and whether all were searched.
 
         Steps that share an approval count as one change. Raises RequestError for a target that was never known.
         """
         records = {record.change.id: record for record in await self.store.list(limit=limit)}
         host_by_change = {ident: record.change.host for ident, record in records.items()}
-        if not target and host_by_change:
-            hosts_or_ids = set(host_by_change.values())
-        elif target in host_by_change or target in host_by_change.values():  # the host may have left the inventory
-            hosts_or_ids = {target}
-        else:
-            hosts_or_ids = {host.name for host in select_hosts(self.catalog.inventory, target or "all")}
+        hosts_or_ids = _select_hosts_or_id(self.catalog, target, host_by_change)
         matching_records = [
             record for ident, record in records.items() if {ident, host_by_change[ident]} & hosts_or_ids
         ]
@@ -184,12 +193,24 @@ class ChangeCommands:
         return build_change_list(title, rows, self.clock.now(), note=note, links=links, undoable=undoable)
 
 
+def _select_hosts_or_id(catalog: Catalog, target: str, host_by_change: Mapping[str, str]) -> frozenset[str]:
+    if not target:
+        return frozenset(host_by_change.values())
+    try:
+        return select_logged_hosts(catalog.inventory, target, host_by_change.values())
+    except RequestError:
+        ids = [target] if target in host_by_change else [ident for ident in host_by_change if ident.startswith(target)]
+        if len(ids) > 1:
+            raise RequestError(f'{len(ids)} changes start with "{target}": give more of the ID') from None
+        if not ids and CHANGE_ID.fullmatch(target):
+            raise RequestError(f'no recent change has the ID "{target}"') from None
+        if not ids:
+            raise
+        return frozenset(ids)
+
+
 def _build_row(status: ChangeStatus) -> AuditRow:
     return build_audit_row(status.record, status.label)
-
-
-def _parse_time(text: str, now: datetime) -> datetime | None:
-    return parse_moment(text, now) if text else None
 
 
 def _row_time(row: AuditRow) -> datetime:

@@ -21,12 +21,13 @@ from bot.core.change.kill_switch import HaltStatus
 from bot.core.change.notices import is_waiting
 from bot.core.errors import RequestError
 from bot.core.faults.fault import Fault
-from bot.core.hosts.selector import select_hosts
+from bot.core.hosts.selector import select_hosts, select_logged_hosts
 from bot.core.people import Actor
 from bot.core.report.events import drop_repeats
 from bot.core.report.report import Severity
 from bot.core.status.finding import HostState
 from bot.core.timestamps import format_timestamp
+from bot.engine.change.search import list_changes_of
 from bot.engine.ports import value_kinds
 from bot.engine.ports.clock import Clock
 from bot.engine.ports.operations import SweepList
@@ -80,7 +81,7 @@ class QueryCommands:
         return answers.list_playbooks(self.catalog.playbooks)
 
     async def list_changes(self, host: str) -> Message:
-        records = await self.store.list(host=host or None, limit=answers.MAX_ROWS)
+        records = await list_changes_of(self.store, self.catalog.inventory, host, limit=answers.MAX_ROWS)
         return answers.list_changes(records, self.clock.now(), host, await read_related(self.store, records))
 
     async def show_status(self, actor: Actor) -> Message:
@@ -193,6 +194,16 @@ class QueryCommands:
             events = [event for event in events if event.id in finding_ids]
         related_changes = await read_related(self.store, records)
         return answers.history_message(subject, runs, records, now, related_changes, events=events)
+
+    async def find_one_host(self, target: str) -> str:
+        """The name of the host, which may have left the inventory. Raises RequestError."""
+        if target in self.catalog.hosts or await self.store.list(host=target, limit=1):
+            return target
+        logged_hosts = {host for run in await self._find_runs() for host in run.hosts}
+        host, *other_hosts = select_logged_hosts(self.catalog.inventory, target, logged_hosts)
+        if other_hosts:
+            raise RequestError(f"history covers one host, but {target} selects {1 + len(other_hosts)}")
+        return host
 
     async def _find_runs(self, actor: str = "", host: str = "") -> list[answers.PastRun]:
         """Find runs in the newest part of the log, newest first: those of `actor`, or the results for `host` only."""

@@ -77,7 +77,7 @@ class Replies:
 
     async def show_history(self, request: CommandRequest) -> None:
         origin = request.origin
-        host = request.command.target
+        host = await self.queries.find_one_host(request.command.target)
         message = await self.queries.show_history(host, origin.actor, request.command.rest)
         await send_answer(self.api, origin, message, key=f"ask:{request.job.key}")
         if not request.command.rest:  # the chart covers all findings

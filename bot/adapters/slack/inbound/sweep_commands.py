@@ -4,8 +4,8 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 
 from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.grammar.control_syntax import parse_pause
 from bot.adapters.slack.inbound.dispatch import CommandRequest, answer_directly, origin_of
-from bot.adapters.slack.syntax import parse_pause
 from bot.adapters.slack.views import expected as expected_view
 from bot.adapters.slack.views import halt
 from bot.adapters.slack.views import sweeps as sweep_view

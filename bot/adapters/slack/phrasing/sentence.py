@@ -101,40 +101,29 @@ class Sentence:
 
 
 _REASON_SEPARATOR = re.compile(r"(?:^|[\s,;(]+)(?:because|cuz|due to|reason:|reason is)(?:\s+|$)", re.IGNORECASE)
-_UNIT = r"(?:s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?)"
 _TOKEN_PATTERNS: Sequence[tuple[Kind, re.Pattern[str]]] = (
     (Kind.TIME, re.compile(r"\d\d?:\d\d|\d{4}-\d\d-\d\d")),
-    (Kind.DURATION, re.compile(rf"(?:\d+(?:\.\d+)?{_UNIT})+", re.IGNORECASE)),
+    (Kind.DURATION, re.compile(rf"(?:\d+(?:\.\d+)?{vocabulary.TIME_UNIT})+", re.IGNORECASE)),
     (Kind.NUMBER, re.compile(r":?\d+(?:/(?:tcp|udp))?|\d{1,3}(?:,\d{3})+")),
     (Kind.PARAMETER, re.compile(r".*=.*", re.DOTALL)),
     (Kind.ENDPOINT, re.compile(r"(?:[^\s:]+|\[.+\]):\w+(?:/\w+)?")),
     (Kind.ADDRESS, re.compile(r"(?:\d+(?:\.\d+){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:]*)(?:/\d+)?", re.IGNORECASE)),
     (Kind.PERSON, re.compile(r"@\S+")),
     (Kind.TICKET, re.compile(r"(?:[A-Z]{2,}|inc|chg)-\d+|#\d+")),
-    (Kind.ID, re.compile(r"(?=.*\d)[0-9a-f]{6,}")),
-    (Kind.INTERFACE, re.compile(r"(?:eth|en[ops]|bond|br|wg|tun|vlan|docker|cni)\d[\w.]*")),
+    (Kind.ID, re.compile(rf"(?=.*\d)[0-9a-f]{{6,}}|{vocabulary.SILENCE_ID}")),
+    (Kind.INTERFACE, re.compile(vocabulary.INTERFACE)),
     (Kind.HOST, re.compile(r"[a-z][a-z-]*-\d+[a-z]?", re.IGNORECASE)),
 )
-_NUMBER_WORDS = {
-    "a": 1,
-    "an": 1,
-    "one": 1,
-    "two": 2,
-    "three": 3,
-    "few": 3,
-    "four": 4,
-    "five": 5,
-    "ten": 10,
-    "thirty": 30,
-}
+_NUMBER_WORDS = {**vocabulary.NUMBER_WORDS, "few": 3}
 _TIME_PHRASES = (
     (re.compile(r"\bhalf an hour\b", re.IGNORECASE), "30m"),
     (re.compile(r"\b(?:overnight|last night)\b", re.IGNORECASE), "1d"),
-    (re.compile(r"\byesterday\b", re.IGNORECASE), "2d"),  # long enough to cover all of it
-    (re.compile(r"\b(?:today|this (?:morning|afternoon))\b", re.IGNORECASE), "00:00"),
+    (re.compile(r"\bthis (?:morning|afternoon)\b", re.IGNORECASE), "today"),
     (re.compile(r"\b(?:last|past|next|this) (h)our\b|\b(?:last|past|this) (?:(d)ay|(w)eek)\b", re.I), r"1\1\2\3"),
 )
-_SPELLED_DURATION = re.compile(rf"(?<![\w.:=-])(\d+|{'|'.join(_NUMBER_WORDS)}) ({_UNIT})\b(?![-=])", re.IGNORECASE)
+_SPELLED_DURATION = re.compile(
+    rf"(?<![\w.:=-])(\d+|{'|'.join(_NUMBER_WORDS)}) ({vocabulary.TIME_UNIT})\b(?![-=])", re.IGNORECASE
+)
 _ARTICLES = frozenset({"a", "an", "the"})
 _INFLECTION = re.compile(r".{4,}(?:ed|ing|ly)")
 _EXCLUDED_CORRECTIONS = vocabulary.COMMON_WORDS - {"help"}
@@ -153,9 +142,17 @@ def split_reason(text: str) -> tuple[str, str]:
 def read_sentence(text: str, names: TypedNames, verbs: Collection[str], reason: str = "") -> Sentence:
     """`verbs` are the words that ask for something to be done, which a negation cancels. Raises RequestError."""
     clauses = [_read_clause(words, names) for words in _split_clauses(text, names)]
-    tokens = [token for clause in clauses for token in _mark_clause(clause, verbs)]
     is_question = any(_is_question(clause) for clause in clauses)
+    if is_question:
+        clauses = [clause if _is_question(clause) else _ignore_past_actions(clause) for clause in clauses]
+    tokens = [token for clause in clauses for token in _mark_clause(clause, verbs)]
     return Sentence(tuple(_correct_typos(tokens, names)), names, reason, is_question)
+
+
+def _ignore_past_actions(clause: Sequence[Token]) -> list[Token]:
+    """In "I restarted nginx, is it ok now?", the restart is background and not what the question is about."""
+    past_actions = vocabulary.PAST_ACTIONS.split("|")
+    return [replace(token, keywords=frozenset()) if token.word in past_actions else token for token in clause]
 
 
 def _split_clauses(text: str, names: TypedNames) -> Iterator[list[str]]:
@@ -242,6 +239,8 @@ def _read_token(typed_word: str, names: TypedNames) -> Token:
         return Token(text, Kind.ASSIGNMENT if equals else Kind.KEY, f"{key}{equals}{value}")
     if target := names.find_target(text):
         return Token(text, Kind.HOST, target)
+    if text.lower() in ("today", "yesterday"):
+        return Token(text, Kind.TIME, text.lower())
     if keywords:
         return Token(text, Kind.WORD, text, keywords)
     kind = next((kind for kind, shape in _TOKEN_PATTERNS if shape.fullmatch(text)), Kind.UNKNOWN)
@@ -275,12 +274,13 @@ def _mark_clause(clause: Sequence[Token], verbs: Collection[str]) -> Iterator[To
             is_excluded = token.word != "but" or index > 0
         elif token.kind is not Kind.HOST and not token.is_filler:
             is_excluded = False
-        is_noun = not vocabulary.NOUN_MARKERS.isdisjoint(earlier_words[-1:])
+        has_subject = not vocabulary.SUBJECTS.isdisjoint(earlier_words[-1:]) and earlier_words[0] != "how"
+        is_described = has_subject or not vocabulary.NOUN_MARKERS.isdisjoint(earlier_words[-1:])
         yield replace(
             token,
             previous=previous,
             leads=token is lead_token,
-            imperative=not is_question and not is_noun,
+            imperative=not is_question and not is_described,
             negated=is_excluded if token.kind is Kind.HOST else is_cancelled,
         )
 

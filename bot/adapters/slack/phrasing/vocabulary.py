@@ -31,9 +31,10 @@ COMMON_WORDS = _words("""
     much network networking new next no node not off once one only open other over people port possible really recent
     recently request right root say seeing seem server service she should so some someone something sort state still
     such sure system take than their them then they thing think through time today too tried try trying under unless
-    until use used user using value very via way well were when where whether which while who whole without yet
+    until use used user using value very via way well were when where whether which while who whole without
+    yesterday yet
 """)
-"""Words that do not matter to a request that only reads. In a request for a change, they are reported as ignored."""
+"""Words that do not matter to a request that only reads."""
 
 PLACEHOLDERS = _words("""
     alert alerts change container daemon everything ipvs last notification notifications pod process real script server
@@ -54,7 +55,57 @@ NEGATIONS = _words("avoid can't cannot cant couldn't didn't doesn't don't dont f
 EXCLUSIONS = _words("besides but except excluding not skip without")
 NOUN_MARKERS = _words("after before during last latest my our previous recent since that the this your")
 """After one of these, a verb such as "restart" is a noun."""
+SUBJECTS = _words("already he i she somebody someone they we")
+"""After one of these, a verb such as "set" reports what was done."""
 CONJUNCTIONS = _words("but just so then")
+
+QUALIFIERS = (
+    NEGATIONS
+    | EXCLUSIONS
+    | (QUESTION_WORDS - _words("are has have is"))
+    | _words("""
+        actually after afterwards ago already aren't before can could earlier hypothetically idea if instead
+        kidding later may maybe means might must needed nevermind nope once only perhaps said says shall shouldn't soon
+        suppose then till today tomorrow tonight unless unnecessary until wait weekend whether while will would wouldn't
+        yesterday yet during forever overnight noon midnight minute minutes hour hours day days week weeks month months
+        monday tuesday wednesday thursday friday saturday sunday
+    """)
+)
+"""Words that make a request a question, a negation, a condition, or a matter of another time."""
+FUNCTION_WORDS = (
+    QUALIFIERS
+    | QUESTION_WORDS
+    | _words("""
+        a about again all also an and any anything anywhere as asap at back be because been both by declared do down
+        each else every everyone everywhere for from here i in it it's its just like loop me my neither next none nor
+        nothing now of off ok on one or other our out over please pls same so some something than thanks that the their
+        them there these they this those to too twice up us we with you your
+    """)
+)
+"""Words that are never the name of a service, script, sweep or finding."""
+CAUSES = _words("""
+    broken crashed dead decommissioned deploy down dropping drops errors failing fire flapping frozen full gone hanging
+    hung incident leak leaking maintenance migrating migration move moving noisy outage overflowing overflows patching
+    reboot rebooting recabling replacing retired slow stuck swap swapping unresponsive upgrade upgrading wedged
+""")
+"""A clause with one of these words gives the reason for a change."""
+OUTCOMES = _words("cancelled declined denied expired failed rejected")
+"""No list can be filtered by these, so they are reported as ignored."""
+
+TIME_UNIT = r"(?:s|secs?|seconds?|m|mins?|minutes?|h|hrs?|hours?|d|days?|w|weeks?)"
+NUMBER_WORDS: Mapping[str, int] = {
+    "a": 1,
+    "an": 1,
+    "one": 1,
+    "two": 2,
+    "three": 3,
+    "four": 4,
+    "five": 5,
+    "ten": 10,
+    "thirty": 30,
+}
+INTERFACE = r"(?:eth|en[ops]|bond|br|wg|tun|vlan|docker|cni)\d[\w.]*"
+SILENCE_ID = r"s[0-9a-f]{6}"
 
 CHECK = _any_of("""
     analyse analyze check checkup debug diagnose diagnosis diagnostic examine inspect investigate look scan test
@@ -76,9 +127,12 @@ SET = _any_of("""
     adjust bump change configure decrease disable double enable increase lower make modify put raise reduce set shorten
     tune turn-off turn-on tweak update
 """)
-REMOVE = _any_of("clean clean-up clear delete drop evict get-rid kick prune purge remove take-out")
+REMOVE = _any_of("clean clean-up clear delete drain drop evict get-rid kick prune purge remove take-out")
 STOP = _any_of("abort block cancel disable freeze halt hold pause stop suspend turn-off")
 RESUME = _any_of("allow continue enable lift re-enable reenable resume turn-on unblock unfreeze unhalt unpause")
+PAST_ACTIONS = _any_of(
+    "applied approved changed denied did done made pruned rejected requested restarted reverted rolled-back touched"
+)
 CHANGES = _any_of("automation change fixes remediation rollout")
 ALERTS = _any_of("alarm alert alerting noise notification notify notifying page paging spam spamming warning")
 SWEEPS = _any_of("cron monitoring periodic recurring schedule scheduled scheduled-check sweep")
@@ -115,8 +169,11 @@ PLAYBOOKS_BY_TOPIC: Mapping[str, tuple[str, ...]] = {
 }
 """The playbooks that cover a subject. A subject without any is too broad for a subset, so all of them run."""
 
-DAEMONS = _words("docker firewalld keepalived kube-proxy mysql nftables podman postgres postgresql redis ssh")
-"""Words of the vocabulary that are also the names of services."""
+DAEMONS = _words("""
+    cron docker firewalld keepalived kube-proxy mysql named networking nftables podman postgres postgresql redis ssh
+    tuned
+""")
+"""Names of services that could be taken for a keyword or a verb."""
 
 WELL_KNOWN_PORTS: Mapping[str, int] = {
     "http": 80,
@@ -138,26 +195,6 @@ SYSCTL_NAMES: Mapping[str, str] = {
     "file-max": "fs.file-max",
 }
 """Names of sysctls besides the last part of their key."""
-
-ACTION_KEYWORDS: Mapping[str, tuple[str, ...]] = {
-    "service.reload": ("reload", "reload <host>", "reload <host> service|config"),
-    "container.restart": ("restart|bounce container|pod", "restart|bounce container|pod <host> docker|podman|<name>"),
-    "route.add": (
-        "add|create route|default-route",
-        "add|create route|default-route <host>",
-        f"via route <address> <address> !{SYMPTOM}|{CHECK}|{SHOW}|{SET}|{REMOVE}|replace",
-    ),
-    "route.delete": (f"{REMOVE} route|default-route", f"{REMOVE} route|default-route <host>"),
-    "route.replace": (
-        f"{SET}|replace|point route|default-route|gateway",
-        f"{SET}|replace|point|correct|fix route|default-route|gateway <address>",
-    ),
-    "link.set": (f"{SET} mtu", f"{SET} mtu <number>", f"{SET}|bring <interface>"),
-    "process.terminate": ("kill|terminate process|pid|<number>",),
-    "sockets.kill": ("kill|close|terminate socket|connection|close-wait|close_wait",),
-    "module.load": ("load module", "modprobe"),
-}
-"""Keyword patterns of the actions that have no command of their own."""
 
 SHARED_WORDS = frozenset().union(
     FILLER,

@@ -64,6 +64,8 @@ class Catalog:
     """Raises RequestError if a command cannot be carried out, so that a form can say so while it is open."""
     actions: Mapping[str, ActionHelp] = field(default_factory=dict)
     findings: Callable[[], FindingIndex] = lambda: FindingIndex({})
+    people: Callable[[], Collection[str]] = tuple
+    """Returns the users in the policy."""
 
     @property
     def targets(self) -> tuple[str, ...]:

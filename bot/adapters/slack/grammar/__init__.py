@@ -1,0 +1,1 @@
+"""The grammar of requests that change state. A request counts only if the grammar accounts for each of its words."""

@@ -1,0 +1,46 @@
+"""Checks the reason of a request. It is free text, so it must not hide a question, an exception or a condition."""
+
+import re
+
+from bot.adapters.slack.grammar.slots import DURATION, find_typed_target
+from bot.adapters.slack.phrasing import vocabulary
+from bot.adapters.slack.typed_names import TypedNames, UsageError, clean_word
+from bot.core.text import sanitize_text
+
+_QUOTATION = re.compile(r'"[^"]*"|`[^`]*`')
+_QUALIFIER = re.compile(
+    r"""
+    [^\s?]*\?+[!)]*(?!\S)
+    | \b(?: except | excluding | unless | apart\ from | other\ than | (?<!see\ )(?<!check\ )if | hypothetically
+          | only\ (?:on|when|after|once) | never\ ?mind | just\ kidding | scratch\ that | dry[\ -]run )\b
+    | (?: (?<=[,;.(—-])\ ? | \bbut\ )
+      (?: don't | do\ not | only | (?:no,?\ )?wait | hold | actually | maybe | after | when | once | skip | leave
+        | tomorrow | tonight | later | cancel | ignore | at\ \d+ | not\ (?:on|for|now|yet|before|until|today) )\b
+    | \bbut\ not\b
+    """,
+    re.IGNORECASE | re.VERBOSE,
+)
+_TIME_OF_DAY = re.compile(r"\d\d?(?::\d\d)?[ap]m|\d\d?:\d\d")
+_EXCLUDED_NAME = re.compile(r"\b(?:not|skip|without)(?: on)? (\S+)", re.IGNORECASE)
+
+
+def check_reason(reason: str, names: TypedNames) -> None:
+    """Raise UsageError if the text after "because" seems to limit the request or take it back."""
+    text = _QUOTATION.sub("", reason)
+    exclusions = (match for match in _EXCLUDED_NAME.finditer(text) if find_typed_target(match[1], names))
+    if qualifier := _QUALIFIER.search(text) or next(exclusions, None):
+        raise UsageError(
+            f'"{sanitize_text(qualifier[0].strip(), 60)}" reads like a question, exception or condition, but a reason '
+            "does not limit a request. Reword the request, or put the reason in quotation marks"
+        )
+
+
+def find_doubtful_word(reason: str, names: TypedNames) -> str:
+    """The first word that suggests that text without "because" is part of the request and not its reason, or ""."""
+    for typed in _QUOTATION.sub("", reason).split():
+        word = clean_word(typed).lower()
+        is_markup = typed.startswith(("-", "~")) and len(typed) > 1
+        is_argument = find_typed_target(typed, names) or DURATION.fullmatch(word) or _TIME_OF_DAY.fullmatch(word)
+        if is_markup or is_argument or typed.endswith("?") or word in vocabulary.QUALIFIERS:
+            return typed
+    return ""

@@ -1,0 +1,204 @@
+"""Splits a request into words, and defines the types of value that a phrase can contain."""
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from fnmatch import fnmatchcase
+
+from bot.adapters.slack.phrasing import vocabulary
+from bot.adapters.slack.typed_changes import find_sysctl_key
+from bot.adapters.slack.typed_names import TypedNames, clean_word, looks_like_host
+from bot.adapters.slack.typed_text import split_words
+from bot.core.hosts.selector import ALL_HOSTS
+
+Slot = Callable[[Sequence[str], TypedNames], Iterator[tuple[int, str]]]
+"""Yields each way to read a value from the first words: their number, and the value as a command spells it."""
+
+TICKET = re.compile(r"(?:[A-Z]{2,}|inc|chg)-?\d+|#\d+")
+CHANGE_ID = re.compile(r"c(?=.*\d)[0-9a-f]+|c[0-9a-f]{5,}")
+"""An ID or its prefix."""
+DURATION = re.compile(rf"(?:\d+(?:\.\d+)?(?:{vocabulary.TIME_UNIT}|ms))+", re.IGNORECASE)
+_UNIT = re.compile(rf"{vocabulary.TIME_UNIT}|ms", re.IGNORECASE)
+_NUMBER = re.compile(r"\d+|\d{1,3}(?:,\d{3})+")
+_IPV4 = r"\d+(?:\.\d+){3}"
+_IPV6 = r"[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*"
+_ENDPOINT = rf"(?:{_IPV4}|\[{_IPV6}\])(?::\d+(?:/\w+)?)?|{_IPV6}"
+_INFLECTED_WORD = re.compile(r"[a-z]{3,}(?:ed|ly)")
+_NUMBERED_HOST = re.compile(r"[a-z-]+\d+", re.IGNORECASE)
+_ALL_HOSTS = re.compile(r"(?:all|every)(?: of)?(?: the| our)? (?:host|node|server|machine)s?|the (?:whole )?fleet")
+MAX_VALUE_WORDS = 4
+
+
+def split_request(text: str, names: TypedNames) -> list[str]:
+    """The words without punctuation. A comma list, and a number with its unit, are one word each.
+
+    A question mark stays, so that no phrase matches a question. Raises RequestError.
+    """
+    words: list[str] = []
+    for word in names.join_numbers(split_words(re.sub(r"\s*=\s*", "=", text))):
+        previous = words[-1] if words else ""
+        unit = _UNIT.fullmatch(clean_word(word)) if re.fullmatch(r"(?:.+=)?[\d.]*\d", previous) else None
+        if unit and "?" not in word:
+            words[-1] += word[: 2 if unit[0].lower() == "ms" else 1].lower()
+        elif word == "," or (previous.endswith(",") and _are_alike(previous, word, names)):
+            words[-1:] = [previous + word]
+        else:
+            words.append(word)
+    return [word for word in map(_strip_punctuation, words) if word]
+
+
+def _are_alike(first: str, second: str, names: TypedNames) -> bool:
+    """Whether two words continue a list. A list of addresses fits no phrase, so it is not read as two arguments."""
+    are_hosts = find_typed_target(first, names) and find_typed_target(second, names)
+    return bool(are_hosts) or all(re.fullmatch(_ENDPOINT, clean_word(word), re.IGNORECASE) for word in (first, second))
+
+
+def _strip_punctuation(word: str) -> str:
+    if "?" in word[len(word.rstrip("?!.,;)`")) :]:
+        return f"{clean_word(word)}?"
+    return word.rstrip(".,;") if "=" in word else clean_word(word).removesuffix(":") or word.strip(".,;:!")
+
+
+def find_typed_target(word: str, names: TypedNames) -> str:
+    """Like `find_target`, but without synonyms of `all`, and without globs that match no host."""
+    target = "" if word.endswith("?") else names.find_target(word)
+    typed_terms = clean_word(word).lower().split(",")
+    for typed, term in zip(filter(None, typed_terms), target.split(","), strict=False):
+        name = term.removeprefix("!")
+        is_synonym = name == ALL_HOSTS and typed.removeprefix("!") != ALL_HOSTS
+        if is_synonym or ("*" in name and not any(fnmatchcase(known, name) for known in names.targets)):
+            return ""
+    return target
+
+
+def is_prose(word: str) -> bool:
+    """Whether a word belongs to the sentence around a name, and so cannot be that name."""
+    return word.lower() in vocabulary.FUNCTION_WORDS or word.lower() in vocabulary.PLACEHOLDERS
+
+
+def _one_word(read: Callable[[str, TypedNames], str]) -> Slot:
+    def slot(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
+        if not words[0].endswith("?") and (value := read(words[0], names)):
+            yield 1, value
+
+    return slot
+
+
+def _shaped_like(pattern: str) -> Slot:
+    return _one_word(lambda word, _names: word if re.fullmatch(pattern, word, re.IGNORECASE) else "")
+
+
+def _read_hosts(word: str, names: TypedNames) -> str:
+    """A target without a label, which could be an argument: `script deploy env=prod`."""
+    return "" if "=" in word else find_typed_target(word.removesuffix("'s"), names)
+
+
+def _read_group(word: str, names: TypedNames) -> str:
+    target = find_typed_target(word, names)
+    return "" if target == ALL_HOSTS else target
+
+
+def _read_host_list(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
+    """Read "web-1 and web-2". Groups do not count: "web and prod" may mean the hosts that are in both."""
+    if len(words) > 2 and words[1].lower() in ("and", "&"):  # noqa: PLR2004 - two names and a conjunction
+        hosts = [*find_typed_target(words[0], names).split(","), find_typed_target(words[2], names)]
+        if all(host in names.hosts for host in hosts):
+            yield 3, ",".join(hosts)
+
+
+def _read_all_hosts(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, str]]:
+    for count in range(1, min(MAX_VALUE_WORDS, len(words)) + 1):
+        if _ALL_HOSTS.fullmatch(" ".join(words[:count]).lower()):
+            yield count, ALL_HOSTS
+
+
+def _read_logged_target(word: str, names: TypedNames) -> str:
+    """A target, a change's ID, or a host that has left the inventory."""
+    return find_typed_target(word, names) or (word if CHANGE_ID.fullmatch(word) or looks_like_host(word) else "")
+
+
+def _read_word(word: str, names: TypedNames) -> str:
+    """The name of a service, script or the like, in a place where only that name can be."""
+    if word.lower() in vocabulary.DAEMONS:
+        return word
+    is_host = word in names.hosts or (_NUMBERED_HOST.fullmatch(word) and names.find_close(word)[1])
+    is_name = re.fullmatch(r"[^\W\d][\w@.:/+-]*", word) and not TICKET.fullmatch(word)
+    return word if is_name and not (is_host or is_prose(word) or _INFLECTED_WORD.fullmatch(word.lower())) else ""
+
+
+def _read_name(word: str, names: TypedNames) -> str:
+    """A name in a place where it could also be the next word of a sentence, as in "restart history on web-1"."""
+    return "" if names.is_keyword(word) and word.lower() not in vocabulary.DAEMONS else _read_word(word, names)
+
+
+def _read_finding(word: str, names: TypedNames) -> str:
+    """A finding's ID, or a glob for a topic: the IDs of its findings start with its name."""
+    if vocabulary.PLAYBOOKS_BY_TOPIC.get(word.lower()):
+        return f"{word.lower()}*"
+    return _read_word(word, names) if "-" in word and not names.find_target(word) else ""
+
+
+def _read_key(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, str]]:
+    for count in range(1, min(MAX_VALUE_WORDS, len(words)) + 1):
+        name = "-".join(words[:count])
+        if (count == 1 or "." not in name) and (key := find_sysctl_key(name)):
+            yield count, key
+
+
+def _read_subject(words: Sequence[str], names: TypedNames) -> Iterator[tuple[int, str]]:
+    """The word by which the title of a change names its setting or service."""
+    if keys := list(_read_key(words, names)):
+        yield from ((count, key.rpartition(".")[2]) for count, key in keys)
+    elif name := _read_name(words[0], names):
+        yield 1, name
+
+
+def _read_setting(word: str, _names: TypedNames) -> str:
+    name, _, value = word.partition("=")
+    key = find_sysctl_key(name)
+    return f"{key}={value}" if key and value else ""
+
+
+def _read_numbers(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, str]]:
+    for count in range(1, min(MAX_VALUE_WORDS, len(words)) + 1):
+        if all(map(_NUMBER.fullmatch, words[:count])):
+            yield count, " ".join(words[:count]).replace(",", "")
+
+
+def _read_duration(words: Sequence[str], _names: TypedNames) -> Iterator[tuple[int, str]]:
+    for count in range(1, min(MAX_VALUE_WORDS, len(words)) + 1):
+        amount, *unit = (word.lower() for word in words[:count])
+        if all(map(DURATION.fullmatch, words[:count])):
+            yield count, "".join(words[:count])
+        elif amount in vocabulary.NUMBER_WORDS and re.fullmatch(vocabulary.TIME_UNIT, " ".join(unit)):
+            yield count, f"{vocabulary.NUMBER_WORDS[amount]}{unit[0][0]}"
+        elif [amount, *unit] == ["half", "an", "hour"]:
+            yield count, "30m"
+
+
+SLOTS: Mapping[str, Slot] = {
+    "target": _one_word(find_typed_target),
+    "hosts": _one_word(_read_hosts),
+    "group": _one_word(_read_group),
+    "host_list": _read_host_list,
+    "all_hosts": _read_all_hosts,
+    "logged_target": _one_word(_read_logged_target),
+    "word": _one_word(_read_word),
+    "name": _one_word(_read_name),
+    "sweep": _one_word(lambda word, _names: "" if is_prose(word) else word),
+    "finding": _one_word(_read_finding),
+    "action": _shaped_like(r"\w+(?:[.-]\w+)+"),
+    "param": _shaped_like(r"[^=]+=.*"),
+    "setting": _one_word(_read_setting),
+    "key": _read_key,
+    "subject": _read_subject,
+    "numbers": _read_numbers,
+    "number": _shaped_like(r"\d+"),
+    "seconds": _shaped_like(rf"\d+|{DURATION.pattern}"),
+    "duration": _read_duration,
+    "endpoint": _shaped_like(_ENDPOINT),
+    "address": _shaped_like(rf"{_IPV4}|{_IPV6}"),
+    "network": _shaped_like(rf"(?:{_IPV4}|{_IPV6})/\d+"),
+    "interface": _shaped_like(vocabulary.INTERFACE),
+    "silence_id": _shaped_like(vocabulary.SILENCE_ID),
+    "ticket": _one_word(lambda word, names: word if TICKET.fullmatch(word) and not names.find_name(word) else ""),
+}

@@ -1,0 +1,154 @@
+"""A request that changes state does exactly what its words say, or nothing."""
+
+import random
+import re
+from pathlib import Path
+
+import pytest
+
+from bot.adapters.slack.command import Command, CommandWord
+from bot.adapters.slack.command_table import BY_NAME, COMMANDS, find_spec
+from bot.adapters.slack.grammar.paraphrases import PARAPHRASES
+from bot.adapters.slack.parser import parse_command
+from bot.adapters.slack.phrasing import vocabulary
+from bot.adapters.slack.phrasing.patterns import list_keywords
+from bot.adapters.slack.typed_names import AmbiguousCommand, ThreadSubject
+from bot.adapters.slack.views.answers import help_message
+from bot.core.errors import RequestError
+from bot.core.faults.silence import parse_expected, parse_silence
+from tests.adapters.slack import outcomes
+
+CHANGE_REQUESTS = outcomes.read_requests(Path(__file__).with_name("change_requests.txt"))
+NEAR_MISSES = [text for text, _ in outcomes.read_requests(Path(__file__).with_name("near_misses.txt"))]
+
+
+def parse(text: str, thread: ThreadSubject | None = None) -> Command:
+    return parse_command(text, outcomes.PLAYBOOKS, (*outcomes.GROUPS, *outcomes.HOSTS), thread, outcomes.HOSTS)
+
+
+def list_changes(request: str) -> list[Command]:
+    """The changes that a request makes, opens a form for, or offers on any of its buttons."""
+    thread = outcomes.THREAD if request.startswith(outcomes.IN_THREAD) else None
+    try:
+        commands = [parse(request.removeprefix(outcomes.IN_THREAD), thread)]
+    except AmbiguousCommand as error:
+        commands = [parse(suggestion, thread) for suggestion in error.suggestions]
+    except RequestError:
+        commands = []
+    return [command for command in commands if find_spec(command).is_strict]
+
+
+@pytest.mark.parametrize(("text", "expected"), CHANGE_REQUESTS, ids=[text for text, _ in CHANGE_REQUESTS])
+def test_a_request_leads_to_exactly_its_change(text: str, expected: str) -> None:
+    assert outcomes.describe_outcome(text) == expected
+
+
+@pytest.mark.parametrize("text", NEAR_MISSES)
+def test_a_near_miss_neither_makes_nor_offers_a_change(text: str) -> None:
+    assert list_changes(text) == []
+
+
+@pytest.mark.parametrize(
+    ("text", "hint"),
+    [
+        ("set somaxconn=1 on web-1 in web because x", "a request has one target"),
+        ("set web-1 ~db-1~ somaxconn=1 because x", "~db-1~ is struck through"),
+        ("restart nginx on web-1 tomorrow", 'unexpected "tomorrow"'),
+        ("restart nginx on web because x, except web-2", '"except" reads like'),
+        ("timeouts lb-1 600 because x", "timeouts HOST [TCP TCPFIN UDP]"),
+        ("set ipvs timeouts on lb-1 to 900 30", "timeouts HOST [TCP TCPFIN UDP]"),
+        ("prune lb-1 10.0.1.7:80", 'or "lb-1 real_server=10.0.1.7:80"'),
+        ("halt status", "use halt because REASON"),
+        ("audit denied", 'unexpected "denied"'),
+    ],
+)
+def test_a_refusal_names_the_problem(text: str, hint: str) -> None:
+    with pytest.raises(RequestError, match=re.escape(hint)):
+        parse(text)
+
+
+@pytest.mark.parametrize(
+    ("text", "word"),
+    [("show denied changes", "denied"), ("if it fails again restart nginx on web-1", "restart")],
+)
+def test_a_read_reports_a_filter_or_change_that_it_did_not_apply(text: str, word: str) -> None:
+    assert word in parse(text).ignored
+
+
+@pytest.mark.parametrize("name", ["restart", "audit", "approve"])
+def test_the_short_help_lists_the_everyday_commands(name: str) -> None:
+    assert f"/netdiag {name}" in help_message("/netdiag").text
+
+
+def test_every_command_that_changes_state_is_strict() -> None:
+    assert {spec.name for spec in COMMANDS if spec.is_strict} == {
+        "rollback",
+        *(spec.name for spec in COMMANDS if spec.changes_state),
+    }
+    assert all(BY_NAME[paraphrase.name].is_strict for paraphrase in PARAPHRASES)
+
+
+VALID_COMMANDS = (
+    "set web-1 somaxconn=8192 because INC-1",
+    "set somaxconn to 8192 on web because INC-1",
+    "set web,!web-2 somaxconn=8192 netns=shop because INC-1",
+    "restart web-1 nginx because INC-1",
+    "restart nginx on web-1,web-2 because INC-1",
+    "prune lb-1 10.96.0.10:80 10.0.1.7:80 because INC-1",
+    "prune 10.0.1.7:80 from 10.96.0.10:80 on lb-1 because INC-1",
+    "timeouts lb-1 900 60 200 because INC-1",
+    "timeouts lb-1 tcp=15m because INC-1",
+    "script web-1 unban address=203.0.113.9 because INC-1",
+    "propose web-1 module.load module=tcp_bbr because INC-1",
+    "silence web-1 for 2h because INC-1",
+    "silence web-1 rp-filter-drops for 2h because INC-1",
+    "expect web-1 connections-failing to=10.0.0.9:514 because INC-1",
+    "unsilence s1a2b3c",
+    "sweep nightly now",
+    "sweep nightly pause 2h because INC-1",
+    "halt bad rollout",
+    "resume",
+    "rollback web-1",
+    "[thread] restart nginx because INC-1",
+    "[thread] script deploy env=prod because INC-1",
+    "[thread] silence for 2h because INC-1",
+)
+RISKY_WORDS = (
+    *("all", "everything", "everywhere", "web", "db-1", "role=web", "*", "!db-1", "~db-1~", "not", "don't", "except"),
+    *("and", "if", "?", "tomorrow", "7", "ms", "h", "10.0.0.9:80", "xylophone", "a=1", "--help", "because"),
+)
+OTHER_WORDS = sorted(vocabulary.SHARED_WORDS.union(*(list_keywords(spec.keywords) for spec in COMMANDS)))
+HOSTS_BY_GROUP = {"all": outcomes.HOSTS, "*": outcomes.HOSTS, **dict.fromkeys(outcomes.GROUPS[1:], ("web-1", "web-2"))}
+
+
+def list_hosts(command: Command) -> set[str]:
+    parse_selection = {CommandWord.SILENCE: parse_silence, CommandWord.EXPECT: parse_expected}.get(command.word)
+    terms = (parse_selection(command.rest).hosts if parse_selection else command.target).split(",")
+    included = {host for term in terms if term and term[0] != "!" for host in HOSTS_BY_GROUP.get(term, (term,))}
+    return (included or set(outcomes.HOSTS)) - {term[1:] for term in terms if term.startswith("!")}
+
+
+def is_typed_in_thread_as_target(text: str, word: str, command: Command) -> bool:
+    """In a thread, a command may name other hosts than the thread's."""
+    return text.startswith(outcomes.IN_THREAD) and f" {word} " in command.to_text()
+
+
+@pytest.mark.parametrize("text", VALID_COMMANDS)
+def test_an_inserted_word_never_widens_a_change_and_is_never_dropped(text: str) -> None:
+    [original] = list_changes(text)
+    prefix = outcomes.IN_THREAD if text.startswith(outcomes.IN_THREAD) else ""
+    words = text.removeprefix(prefix).split()
+    for word in (*RISKY_WORDS, *random.Random(text).sample(OTHER_WORDS, 4)):
+        for position in range(len(words) + 1):
+            new_text = " ".join([*words[:position], word, *words[position:]])
+            try:
+                command = parse(new_text, outcomes.THREAD if prefix else None)
+            except RequestError:
+                continue  # reported, and nothing happens without a click
+            if not find_spec(command).is_strict or outcomes.describe_command(command).startswith("form"):
+                continue
+            assert (command.word, command.playbooks) == (original.word, original.playbooks), new_text
+            if not is_typed_in_thread_as_target(text, word, command):
+                assert list_hosts(command) <= list_hosts(original), new_text
+            is_syntax = command == original and word in ("because", "on", "to", "for", "sysctl", "netdiag")
+            assert is_syntax or word in " ".join([command.to_text(), *command.ignored]), new_text
